@@ -2,8 +2,8 @@
 
 PYTHON := .venv/bin/python
 
-.PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group bench-ann \
-        bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
+.PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
+        bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-search clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
@@ -113,6 +113,11 @@ bench-group: ## Print what a mirror costs, beside PostgreSQL 15 with a synchrono
 	@scripts/bootstrap test
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/group/run.py $(ARGS)
+
+bench-cluster: ## Print the speed of tables in one, two and three data groups beside one server
+	@scripts/bootstrap bench-tpch
+	@$(MAKE) --no-print-directory build
+	@.venv-tpch/bin/python bench/cluster/run.py $(ARGS)
 
 bench-ann: ## Print the speed of vector search beside hnswlib, FAISS and usearch
 	@scripts/bootstrap bench-ann

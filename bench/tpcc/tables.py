@@ -105,9 +105,9 @@ INVARIANTS = {
 }
 
 
-def load(server: Server, warehouse_count: int) -> None:
+def load(server: Server, warehouse_count: int, schema: str = SCHEMA) -> None:
     with psycopg.connect(server.info.dsn, autocommit=True) as connection:
-        connection.execute(SCHEMA)
+        connection.execute(schema)
         connection.execute(
             f"""INSERT INTO item SELECT i, i % 10000 + 1, 'item ' || i, 1 + i % 9900 / 100.0,
                 CASE WHEN i % 10 = 0 THEN 'ORIGINAL ' ELSE '' END || md5(i::text)

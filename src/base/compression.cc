@@ -1,10 +1,18 @@
 #include "base/compression.h"
 
+#include <zlib.h>
 #include <zstd.h>
 
 #include <memory>
 
+#include "base/check.h"
+
 namespace helios {
+namespace {
+
+Status Damaged() { return Error(ErrorCode::kDataCorrupted).Message("compressed data are damaged"); }
+
+}  // namespace
 
 Result<std::string> DecompressZstd(std::string_view packed) {
   const std::unique_ptr<ZSTD_DStream, decltype(&ZSTD_freeDStream)> stream(ZSTD_createDStream(),
@@ -20,9 +28,45 @@ Result<std::string> DecompressZstd(std::string_view packed) {
     plain.append(step.data(), out.pos);
     const bool is_stuck = left != 0 && in.pos == consumed && out.pos == 0;
     if (ZSTD_isError(left) != 0 || is_stuck) {
-      return Error(ErrorCode::kDataCorrupted).Message("compressed data are damaged");
+      return Damaged();
     }
   }
+  return plain;
+}
+
+std::string CompressBlock(BlockCompression method, int level, std::string_view plain) {
+  const bool is_zlib = method == BlockCompression::kZlib;
+  const auto bytes_max = is_zlib ? compressBound(plain.size()) : ZSTD_compressBound(plain.size());
+  std::string packed(bytes_max, '\0');
+  if (is_zlib) {
+    uLongf byte_count = packed.size();
+    HELIOS_CHECK(compress2(reinterpret_cast<Bytef*>(packed.data()), &byte_count,
+                           reinterpret_cast<const Bytef*>(plain.data()), plain.size(),
+                           level) == Z_OK);
+    packed.resize(byte_count);
+    return packed;
+  }
+  const size_t byte_count =
+      ZSTD_compress(packed.data(), packed.size(), plain.data(), plain.size(), level);
+  HELIOS_CHECK(ZSTD_isError(byte_count) == 0);
+  packed.resize(byte_count);
+  return packed;
+}
+
+Result<std::string> DecompressBlock(BlockCompression method, std::string_view packed,
+                                    size_t plain_bytes) {
+  std::string plain(plain_bytes, '\0');
+  if (method == BlockCompression::kZlib) {
+    uLongf byte_count = plain.size();
+    const int result = uncompress(reinterpret_cast<Bytef*>(plain.data()), &byte_count,
+                                  reinterpret_cast<const Bytef*>(packed.data()), packed.size());
+    if (result != Z_OK || byte_count != plain_bytes) return Damaged();
+    return plain;
+  }
+  // An error is a number beyond any length.
+  const size_t byte_count =
+      ZSTD_decompress(plain.data(), plain.size(), packed.data(), packed.size());
+  if (byte_count != plain_bytes) return Damaged();
   return plain;
 }
 

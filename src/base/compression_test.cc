@@ -28,5 +28,20 @@ TEST(DecompressZstd, RefusesWhatIsDamaged) {
   EXPECT_FALSE(DecompressZstd("").ok());
 }
 
+TEST(CompressBlock, ComesBackWithItsLengthAndNotWithAnother) {
+  const std::string plain = std::string(100'000, 'x') + "end";
+  for (const auto method : {BlockCompression::kZlib, BlockCompression::kZstd}) {
+    const std::string packed = CompressBlock(method, 1, plain);
+    EXPECT_LT(packed.size(), 1'000u);
+    const auto got = DecompressBlock(method, packed, plain.size());
+    ASSERT_TRUE(got.ok());
+    EXPECT_EQ(*got, plain);
+    EXPECT_FALSE(DecompressBlock(method, packed, plain.size() - 1).ok());
+    EXPECT_FALSE(DecompressBlock(method, packed, plain.size() + 1).ok());
+    EXPECT_FALSE(DecompressBlock(method, packed.substr(1), plain.size()).ok());
+    EXPECT_FALSE(DecompressBlock(method, "", plain.size()).ok());
+  }
+}
+
 }  // namespace
 }  // namespace helios

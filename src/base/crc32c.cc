@@ -31,8 +31,8 @@ constexpr CrcTables kCrcTables = MakeCrcTables();
 
 }  // namespace
 
-uint32_t Crc32c(std::string_view bytes) {
-  uint32_t crc = ~uint32_t{0};
+uint32_t Crc32c(std::string_view bytes, uint32_t before) {
+  uint32_t crc = ~before;
   while (bytes.size() >= 8) {
     const uint64_t word = LoadLittleEndian<uint64_t>(bytes.data()) ^ crc;
     crc = 0;

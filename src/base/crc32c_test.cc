@@ -21,5 +21,12 @@ TEST(Crc32cTest, ExamplesOfTheStandard) {
   EXPECT_EQ(Crc32c(falling), 0x113fdb5cu);
 }
 
+TEST(Crc32cTest, BytesMayComeInParts) {
+  const std::string_view whole = "12345678901234567890";
+  for (size_t cut = 0; cut <= whole.size(); ++cut) {
+    EXPECT_EQ(Crc32c(whole.substr(cut), Crc32c(whole.substr(0, cut))), Crc32c(whole));
+  }
+}
+
 }  // namespace
 }  // namespace helios

@@ -15,7 +15,7 @@ inline uint64_t HashInt(uint64_t value) {
   return value;
 }
 
-// XXH3, 64 bits. Stable across versions and machines: it places rows on shards and is on disk.
+// XXH3, 64 bits. Stable across versions and machines: results are on disk.
 uint64_t HashBytes(std::string_view bytes);
 
 inline uint64_t HashCombine(uint64_t seed, uint64_t hash) {

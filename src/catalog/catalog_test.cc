@@ -5,6 +5,7 @@
 #include "catalog/names.h"
 #include "catalog/partition.h"
 #include "catalog/routine.h"
+#include "catalog/shards.h"
 #include "catalog/snapshot.h"
 #include "catalog/type_lookup.h"
 
@@ -71,11 +72,45 @@ TEST(ObjectCodecTest, TablesInDataGroupsListTheirShards) {
   EXPECT_EQ(EncodeObject(read), bytes);
 }
 
-TEST(ObjectCodecTest, ATableInSeveralShardsIsNotReadAsOne) {
-  const auto decoded =
-      DecodeObject(R"({"kind":"table","oid":20000,"name":"t","shards":[{"group":1,"space":20000},)"
-                   R"({"group":2,"space":20001}]})");
-  EXPECT_TRUE(decoded.status().Is(ErrorCode::kDataCorrupted));
+TEST(ObjectCodecTest, TablesOverSeveralGroupsListEachShard) {
+  const std::shared_ptr<Table> table = MakeTable(20000, "t");
+  const std::vector<std::vector<uint32_t>> lists = {{2, 0, 2}, {0, 0}, {1}};
+  for (const std::vector<uint32_t>& groups : lists) {
+    table->shard_groups = groups;
+    const auto decoded = DecodeObject(EncodeObject(*table));
+    ASSERT_TRUE(decoded.ok()) << decoded.status().ToString();
+    const auto& read = static_cast<const Table&>(**decoded);
+    EXPECT_EQ(read.shard_groups, groups);
+    EXPECT_EQ(read.group, 0u);
+    EXPECT_EQ(read.storage_id, 20000u);
+  }
+}
+
+TEST(ObjectCodecTest, ShardsWithoutACommonSpaceAreDamaged) {
+  const std::string begin = R"({"kind":"table","oid":20000,"name":"t",)";
+  const auto is_damaged = [&begin](const std::string& rest) {
+    return DecodeObject(begin + rest).status().Is(ErrorCode::kDataCorrupted);
+  };
+  const std::string first = R"("shards":[{"group":1,"space":20000},)";
+  EXPECT_TRUE(is_damaged(R"("spread":true,)" + first + R"({"group":2,"space":20001}]})"));
+  EXPECT_TRUE(is_damaged(first + R"({"group":2,"space":20000}]})"));
+  EXPECT_FALSE(is_damaged(R"("spread":true,)" + first + R"({"group":2,"space":20000}]})"));
+}
+
+TEST(ShardsTest, ATableLiesInOneGroupIfAllItsShardsDo) {
+  Table table;
+  EXPECT_EQ(OnlyGroupOf(table), 0u);
+  table.group = 2;
+  EXPECT_EQ(OnlyGroupOf(table), 2u);
+  table.group = 0;
+  table.shard_groups = {1, 1};
+  EXPECT_EQ(OnlyGroupOf(table), 1u);
+  EXPECT_TRUE(LiesElsewhere(table));
+  table.shard_groups = {0, 1};
+  EXPECT_EQ(OnlyGroupOf(table), std::nullopt);
+  EXPECT_TRUE(LiesElsewhere(table));
+  table.shard_groups = {0, 0};
+  EXPECT_FALSE(LiesElsewhere(table));
 }
 
 TEST(ObjectCodecTest, PartitionsComeBack) {

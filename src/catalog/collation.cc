@@ -16,6 +16,19 @@ constexpr std::string_view kIcuLocales =
 #include "catalog/internal/icu_locales.def"
     ;
 
+// Those of MySQL, which hold texts with other letters to be equal. As above, none goes away. The
+// locales are expr's own (expr/internal/mysql_letters.h).
+constexpr Oid kFirstMySqlCollation = 15000;
+struct MySqlCollation {
+  const char* name;
+  const char* locale;
+};
+constexpr MySqlCollation kMySqlCollations[] = {
+    {"utf8mb4_0900_ai_ci", "mysql-ai-ci"},         {"utf8mb4_0900_as_ci", "mysql-as-ci"},
+    {"utf8mb4_general_ci", "mysql-ai-ci-pad"},     {"utf8mb4_unicode_ci", "mysql-ai-ci-pad"},
+    {"utf8mb4_unicode_520_ci", "mysql-ai-ci-pad"},
+};
+
 Collation MakePredefined(Oid oid, std::string name, char provider, std::string locale) {
   Collation collation;
   collation.oid = oid;
@@ -40,6 +53,11 @@ std::vector<Collation> MakeAllPredefined() {
     const std::string locale(rest.substr(0, end));
     all.push_back(MakePredefined(oid++, locale + "-x-icu", 'i', locale));
     rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
+  }
+  oid = kFirstMySqlCollation;
+  for (const MySqlCollation& own : kMySqlCollations) {
+    all.push_back(MakePredefined(oid++, own.name, 'i', own.locale));
+    all.back().deterministic = false;
   }
   return all;
 }

@@ -131,6 +131,8 @@ struct Table : Object {
   // hidb::DataGroup: it has the rows, and the entries of all indexes. 0: the group that runs SQL.
   // Of a partitioned table: where new partitions go.
   uint32_t group = 0;
+  // The group of each shard, by its number: `group` is 0 then. Empty: the table has no shards.
+  std::vector<uint32_t> shard_groups;
   std::vector<Column> columns;  // In attnum order, dropped ones included.
   std::vector<Constraint> constraints;
   std::vector<Trigger> triggers;          // By name, in which order they fire.

@@ -12,11 +12,10 @@ Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 
 }  // namespace
 
-Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const GroupAddresses& groups,
-                                 ClusterFile* file, bool* is_new) {
-  *is_new = false;
+Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const std::string& cluster,
+                                 const GroupAddresses& groups, const RegisterData& register_data) {
   const uint32_t group = question.group;
-  if (!question.cluster.empty() && question.cluster != file->cluster) {
+  if (!question.cluster.empty() && question.cluster != cluster) {
     return ConfigError()
         .Message("the data of g{} belong to another cluster", group)
         .Hint("Compare --cluster with the servers that these data were made for.");
@@ -38,18 +37,14 @@ Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const GroupAdd
                 fmt::join(question.members, ","))
         .Hint("Give this group a name of its own, or correct --data-group at group 0.");
   }
-  const auto known = file->known.find(group);
-  if (known != file->known.end() && known->second != question.data) {
-    return ConfigError()
-        .Message("g{} comes with other data than it had", group)
-        .Hint(
-            "Start it with its old data directory. If that is lost, and its tables with it, remove "
-            "the line of g{} from the file CLUSTER in the data directories of group 0.",
-            group);
-  }
-  *is_new = known == file->known.end();
-  file->known[group] = question.data;
-  return ClusterAnswer{.cluster = file->cluster, .groups = groups};
+  HELIOS_TRY(const std::string known, register_data(question));
+  if (known == question.data) return ClusterAnswer{.cluster = cluster, .groups = groups};
+  return ConfigError()
+      .Message("g{} comes with other data than it had", group)
+      .Hint(
+          "Start it with its old data directory. If that is lost, and its tables with it, start it "
+          "with --lost-data {}.",
+          known);
 }
 
 }  // namespace helios::cluster

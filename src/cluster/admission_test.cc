@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "cluster/cluster_file.h"
+
 namespace helios::cluster {
 namespace {
 
@@ -9,26 +11,33 @@ class AdmissionTest : public testing::Test {
  protected:
   // The error's text; empty: the group may take part.
   std::string Ask(const ClusterQuestion& question) {
-    const auto answer = AdmitGroup(question, groups_, &file_, &is_new_);
+    const auto answer = AdmitGroup(question, "c", groups_,
+                                   [this](const ClusterQuestion& from) -> Result<std::string> {
+                                     if (known_.empty() || known_ == from.lost) known_ = from.data;
+                                     return known_;
+                                   });
     if (answer.ok()) {
       EXPECT_EQ(answer->cluster, "c");
       return "";
     }
     EXPECT_TRUE(answer.status().Is(ErrorCode::kConfigFileError));
+    hint_ = answer.status().info().hint;
     return answer.status().info().message;
   }
 
   const GroupAddresses groups_{{2, {"db4:1", "db5:1"}}};
-  ClusterFile file_{.cluster = "c", .data = "c"};
-  bool is_new_ = false;
+  std::string known_;  // The data of g2.
+  std::string hint_;
 };
 
 TEST_F(AdmissionTest, AGroupIsKnownByItsDataFromThenOn) {
   EXPECT_EQ(Ask({.group = 2, .data = "d", .members = {"db5:1"}}), "");
-  EXPECT_TRUE(is_new_);
   EXPECT_EQ(Ask({.cluster = "c", .group = 2, .data = "d", .members = {"db5:1"}}), "");
-  EXPECT_FALSE(is_new_);
   EXPECT_EQ(Ask({.group = 2, .data = "other", .members = {"db5:1"}}),
+            "g2 comes with other data than it had");
+  EXPECT_NE(hint_.find("--lost-data d."), std::string::npos) << hint_;
+  EXPECT_EQ(Ask({.group = 2, .data = "other", .members = {"db5:1"}, .lost = "d"}), "");
+  EXPECT_EQ(Ask({.group = 2, .data = "third", .members = {"db5:1"}, .lost = "d"}),
             "g2 comes with other data than it had");
 }
 
@@ -39,16 +48,14 @@ TEST_F(AdmissionTest, OthersAreRefused) {
             "the cluster has no data group g3");
   EXPECT_EQ(Ask({.group = 2, .data = "d", .members = {"db9:1"}}),
             "the cluster has another data group g2");
-  EXPECT_TRUE(file_.known.empty());
+  EXPECT_EQ(known_, "");
 }
 
-TEST(ClusterFile, IsReadAsItWasWritten) {
-  const ClusterFile file{
-      .cluster = "c", .group = 2, .data = "d", .known = {{3, "three"}, {10, "ten"}}};
+TEST(ClusterFileTest, IsReadAsItWasWritten) {
+  const ClusterFile file{.cluster = "c", .group = 2, .data = "d"};
   const auto read = ClusterFile::Decode(file.Encode());
   ASSERT_TRUE(read.ok()) << read.status().ToString();
   EXPECT_EQ(read->Encode(), file.Encode());
-  EXPECT_EQ(read->known, file.known);
   for (const char* text : {"", "heliosdb cluster\nformat 2\n", "heliosdb cluster\nformat 1\n"}) {
     EXPECT_TRUE(ClusterFile::Decode(text).status().Is(ErrorCode::kDataCorrupted)) << text;
   }

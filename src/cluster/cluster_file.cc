@@ -46,9 +46,7 @@ std::string RandomName() {
 }
 
 std::string ClusterFile::Encode() const {
-  std::string text = fmt::format("{}cluster {}\ngroup {}\ndata {}\n", kMagic, cluster, group, data);
-  for (const auto& [other, name] : known) text += fmt::format("g{} {}\n", other, name);
-  return text;
+  return fmt::format("{}cluster {}\ngroup {}\ndata {}\n", kMagic, cluster, group, data);
 }
 
 Result<ClusterFile> ClusterFile::Decode(std::string_view text) {
@@ -60,14 +58,7 @@ Result<ClusterFile> ClusterFile::Decode(std::string_view text) {
   if (Take(&text, ' ') != "group" || !ReadNumber(Take(&text, '\n'), &file.group)) return Damaged();
   if (Take(&text, ' ') != "data") return Damaged();
   file.data = Take(&text, '\n');
-  if (file.data.empty()) return Damaged();
-  while (!text.empty()) {
-    std::string_view line = Take(&text, '\n');
-    std::string_view title = Take(&line, ' ');
-    uint32_t group = 0;
-    if (!Take(&title, 'g').empty() || !ReadNumber(title, &group) || line.empty()) return Damaged();
-    file.known.emplace(group, line);
-  }
+  if (file.data.empty() || !text.empty()) return Damaged();
   return file;
 }
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 
@@ -15,8 +14,6 @@ struct ClusterFile {
   std::string cluster;  // The random name of group 0's data; empty: it is not known yet.
   uint32_t group = 0;
   std::string data;  // The random name of this group's data.
-  // Of group 0: the data of each data group, as they were when it first came.
-  std::map<uint32_t, std::string> known;
 
   std::string Encode() const;
   // XX001 for anything that Encode did not write.

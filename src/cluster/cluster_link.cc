@@ -2,12 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <deque>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "cluster/admission.h"
+#include "cluster/call_metrics.h"
 #include "cluster/identity.h"
 #include "cluster/membership.h"
 #include "cluster/storage_carrier.h"
@@ -47,24 +49,40 @@ class Forwarder final : public hidb::Carrier {
 class ClusterLink::Remote {
  public:
   explicit Remote(StorageCarrier::Options options)
-      : name_(options.name), carrier_(std::move(options)) {}
+      : name_(options.name),
+        calls_(fmt::format("g{}", name_.group)),
+        carrier_(std::move(options)) {}
 
   Result<hidb::StorageService*> Find() {
     // Without the mutex: who waits for an answer holds up nobody else.
     HELIOS_TRY(carrier_.CheckReachable());
-    const sys::MutexLock lock(mutex_);
-    if (storage_ == nullptr) {
-      HELIOS_TRY(storage_,
-                 hidb::RemoteStorage::Open(std::make_unique<Forwarder>(carrier_), {.name = name_}));
+    const uint64_t loss_count = carrier_.loss_count();
+    {
+      const sys::MutexLock lock(mutex_);
+      if (storage_ == nullptr) HELIOS_TRY(Open());
+      if (greeted_loss_count_ >= loss_count) return storage_.get();
     }
+    HELIOS_TRY(storage_->Greet());
+    const sys::MutexLock lock(mutex_);
+    greeted_loss_count_ = std::max(greeted_loss_count_, loss_count);
     return storage_.get();
   }
 
  private:
+  Status Open() HELIOS_REQUIRES(mutex_) {
+    greeted_loss_count_ = carrier_.loss_count();
+    HELIOS_TRY(storage_, hidb::RemoteStorage::Open(std::make_unique<Forwarder>(carrier_),
+                                                   {.name = name_, .listener = &calls_}));
+    return Status::Ok();
+  }
+
   const hidb::GroupName name_;
+  CallMetrics calls_;
   StorageCarrier carrier_;
   sys::Mutex mutex_;
-  std::unique_ptr<hidb::RemoteStorage> storage_ HELIOS_GUARDED_BY(mutex_);
+  std::unique_ptr<hidb::RemoteStorage> storage_;  // Made once, under the mutex.
+  // Of the carrier, before the last greeting.
+  uint64_t greeted_loss_count_ HELIOS_GUARDED_BY(mutex_) = 0;
 };
 
 ClusterLink::ClusterLink(ClusterOptions options)
@@ -150,10 +168,13 @@ Status ClusterLink::Identify() {
   HELIOS_TRY(ClusterFile file, ReadFile(&members));
   GroupAddresses groups = options_.groups;
   if (options_.group != 0) {
+    // Before group 0 registers the name: a server that ends in between keeps it.
+    HELIOS_TRY(file.Store(options_.directory));
     HELIOS_TRY(ClusterAnswer answer, AskFirstGroup({.cluster = file.cluster,
                                                     .group = options_.group,
                                                     .data = file.data,
-                                                    .members = members}));
+                                                    .members = members,
+                                                    .lost = options_.lost_data}));
     file.cluster = answer.cluster;
     groups.merge(answer.groups);
   }
@@ -209,25 +230,33 @@ Result<rpc::Frame> ClusterLink::AskServer(const std::string& address,
       .Hint("Update the servers of group 0 first.");
 }
 
+Result<ClusterAnswer> ClusterLink::Admit(const ClusterQuestion& question) {
+  if (options_.group != 0) {
+    return ConfigError()
+        .Message("{} belongs to {}, and not to group 0", options_.address,
+                 GroupTitle(options_.group))
+        .Hint("--cluster names the servers that run SQL.");
+  }
+  const sys::MutexLock admission(admission_mutex_);
+  hidb::StorageService* storage = nullptr;
+  std::string cluster;
+  {
+    const sys::MutexLock lock(mutex_);
+    storage = storage_;
+    cluster = file_.cluster;
+  }
+  if (storage == nullptr) {
+    return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
+  }
+  return AdmitGroup(question, cluster, options_.groups, [storage](const ClusterQuestion& from) {
+    return storage->across_groups().RegisterData({from.group, from.data, from.lost});
+  });
+}
+
 void ClusterLink::AnswerQuestion(const rpc::Frame& question, rpc::Channel& channel) {
   const auto answer = [&]() -> Result<ClusterAnswer> {
     HELIOS_TRY(const ClusterQuestion from, DecodeClusterQuestion(question.body));
-    if (options_.group != 0) {
-      return ConfigError()
-          .Message("{} belongs to {}, and not to group 0", options_.address,
-                   GroupTitle(options_.group))
-          .Hint("--cluster names the servers that run SQL.");
-    }
-    const sys::MutexLock lock(mutex_);
-    if (storage_ == nullptr) {
-      return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
-    }
-    ClusterFile file = file_;
-    bool is_new = false;
-    HELIOS_TRY(ClusterAnswer admitted, AdmitGroup(from, options_.groups, &file, &is_new));
-    if (is_new) HELIOS_TRY(file.Store(options_.directory));
-    file_ = std::move(file);
-    return admitted;
+    return Admit(from);
   }();
   if (answer.ok()) {
     Answer(channel, FrameKind::kClusterAnswer, Encode(*answer));
@@ -259,6 +288,8 @@ void ClusterLink::CloseStorage() {
     storage_ = nullptr;
     leads_ = false;
   }
+  // Whoever has found it there has done with it then.
+  { const sys::MutexLock admission(admission_mutex_); }
   door_.Close();
 }
 

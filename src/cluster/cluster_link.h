@@ -25,6 +25,7 @@ struct ClusterOptions {
   uint32_t group = 0;     // That this server belongs to.
   // Of group 0: the servers of each data group. Of a data group: those of group 0.
   GroupAddresses groups;
+  std::string lost_data;    // Of a data group: as ClusterQuestion::lost.
   std::string secret_file;  // Empty: no encryption, for a cluster on one machine only.
   // Of a server that is alone in its group: its own address. A member's port is GroupNode's.
   std::string address;
@@ -68,6 +69,7 @@ class ClusterLink final : public hidb::Groups {
   Result<ClusterAnswer> AskFirstGroup(const ClusterQuestion& question);
   Result<rpc::Frame> AskServer(const std::string& address, const ClusterQuestion& question);
   void AnswerQuestion(const rpc::Frame& question, rpc::Channel& channel);
+  Result<ClusterAnswer> Admit(const ClusterQuestion& question);
   std::shared_ptr<Remote> FindRemote(hidb::GroupId group);
   bool Answers(hidb::GroupId group);
   // Keeps the metrics about data groups, also while no statement needs them.
@@ -76,6 +78,8 @@ class ClusterLink final : public hidb::Groups {
   const ClusterOptions options_;
   std::unique_ptr<sys::TlsContext> tls_;  // Null: no encryption.
   MemoryTracker memory_{"requests of other servers", /*limit_bytes=*/size_t{1} << 30};
+  // Held while this server's storage is asked about the data of another group. Comes first.
+  sys::Mutex admission_mutex_;
   mutable sys::Mutex mutex_;
   ClusterFile file_ HELIOS_GUARDED_BY(mutex_);
   GroupAddresses groups_ HELIOS_GUARDED_BY(mutex_);
@@ -84,7 +88,7 @@ class ClusterLink final : public hidb::Groups {
   // Shared with calls that look for the group while others do.
   std::map<hidb::GroupId, std::shared_ptr<Remote>> remotes_ HELIOS_GUARDED_BY(mutex_);
   // So often in a row, group 0 has closed the connection instead of an answer.
-  int silent_end_count_ = 0;
+  std::atomic<int> silent_end_count_{0};
   StorageDoor door_;
   std::unique_ptr<rpc::Acceptor> acceptor_;  // Null on a member, whose GroupNode has it.
   sys::CondVar stopping_;

@@ -63,6 +63,7 @@ class StorageCarrier::ChannelExchange final : public hidb::Exchange {
  private:
   Status Lose(const Status& cause) {
     channel_.reset();
+    ++carrier_.loss_count_;
     carrier_.CloseIdle();
     return carrier_.Unreachable(cause);
   }
@@ -87,6 +88,7 @@ Result<std::unique_ptr<hidb::Exchange>> StorageCarrier::Send(std::string request
     const Status written =
         WriteMessage(*channel, FrameKind::kStorageRequest, request, DeadlineAfter(kWriteTimeoutUs));
     if (written.ok()) return std::make_unique<ChannelExchange>(*this, std::move(channel));
+    ++loss_count_;
     // The request has not arrived whole. An old connection may have broken before.
     if (is_new) return Unreachable(written);
   }
@@ -109,6 +111,7 @@ std::unique_ptr<rpc::Channel> StorageCarrier::TakeIdle() {
     idle_.pop_back();
     // Storage says nothing unasked: this is the end of the connection.
     if (!channel->HasInput()) return channel;
+    ++loss_count_;
     ended.push_back(std::move(channel));
   }
   return nullptr;

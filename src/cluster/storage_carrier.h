@@ -1,5 +1,7 @@
 #pragma once
 
+#include <atomic>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -32,6 +34,8 @@ class StorageCarrier final : public hidb::Carrier {
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override;
   // Whether a server of the group can be reached that leads it.
   Status CheckReachable();
+  // How many connections have broken. Since the last one, another process may answer.
+  uint64_t loss_count() const { return loss_count_.load(); }
 
  private:
   class ChannelExchange;
@@ -49,6 +53,7 @@ class StorageCarrier final : public hidb::Carrier {
 
   const Options options_;
   const std::string sender_;
+  std::atomic<uint64_t> loss_count_{0};
   sys::Mutex mutex_;
   std::vector<std::unique_ptr<rpc::Channel>> idle_ HELIOS_GUARDED_BY(mutex_);
   std::string leader_ HELIOS_GUARDED_BY(mutex_);    // Who led last; empty: nobody is known.

@@ -137,6 +137,23 @@ TEST_F(StorageDoorTest, AServerThatComesBackIsUsedAgain) {
   while (!storage->AllocateOids(1).ok()) Pause(1000);
 }
 
+// Goal: an updated server that speaks a newer version is noticed.
+TEST_F(StorageDoorTest, ItIsKnownWhenAnotherProcessMayAnswer) {
+  auto owned = std::make_unique<StorageCarrier>(
+      StorageCarrier::Options{.name = name_, .addresses = {address_}});
+  StorageCarrier& carrier = *owned;
+  const auto storage = hidb::RemoteStorage::Open(std::move(owned), {.name = name_}).value();
+  EXPECT_TRUE(storage->AllocateOids(1).ok());
+  EXPECT_TRUE(carrier.CheckReachable().ok());
+  EXPECT_EQ(carrier.loss_count(), 0u);
+  door_.Close();
+  door_.Open(*node_, {.name = name_, .memory = &memory_});
+  while (!carrier.CheckReachable().ok()) Pause(1000);
+  EXPECT_GT(carrier.loss_count(), 0u);
+  EXPECT_TRUE(storage->Greet().ok());
+  EXPECT_TRUE(storage->AllocateOids(1).ok());
+}
+
 TEST_F(StorageDoorTest, AServerThatHangsIsGivenUp) {
   door_.Close();
   acceptor_->Stop();

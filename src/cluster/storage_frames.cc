@@ -66,6 +66,7 @@ std::string Encode(const ClusterQuestion& question) {
   AppendVarint(&bytes, question.group);
   AppendLengthPrefixed(&bytes, question.data);
   AppendTexts(&bytes, question.members);
+  AppendLengthPrefixed(&bytes, question.lost);
   return bytes;
 }
 
@@ -76,6 +77,10 @@ Result<ClusterQuestion> DecodeClusterQuestion(std::string_view bytes) {
   HELIOS_TRY(question.group, TakeGroup(&reader));
   HELIOS_TRY(question.data, TakeText(&reader));
   HELIOS_TRY(question.members, TakeTexts(&reader));
+  // Servers of earlier releases have nothing more to say.
+  if (!reader.empty()) {
+    HELIOS_TRY(question.lost, TakeText(&reader));
+  }
   return question;
 }
 

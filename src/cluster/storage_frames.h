@@ -27,6 +27,7 @@ struct ClusterQuestion {
   uint32_t group = 0;
   std::string data;                  // The random name of its data.
   std::vector<std::string> members;  // The addresses of its servers.
+  std::string lost;  // The name of data that the group had, and that nobody has any more.
 };
 
 // The addresses of the servers of each group, by its number.

@@ -45,6 +45,8 @@ class EngineImpl : public Engine {
     return std::unique_ptr<Session>(std::move(session));
   }
 
+  int32_t NewProcessId() override { return core_.sessions.Reserve(); }
+
   std::vector<std::pair<std::string, std::string>> ReportedSettings(
       const Session& session) override {
     const Settings& settings = static_cast<const SessionImpl&>(session).state().settings();

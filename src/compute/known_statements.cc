@@ -47,7 +47,7 @@ bool ReadsKeyRange(const sql::plan::Node& root) {
   const sql::plan::Node* node = &root;
   while (node->kind == NodeKind::kProject || node->kind == NodeKind::kLimit ||
          node->kind == NodeKind::kSort || node->kind == NodeKind::kAggregate ||
-         node->kind == NodeKind::kLockRows) {
+         node->kind == NodeKind::kLockRows || node->kind == NodeKind::kGather) {
     node = node->children[0].get();
   }
   if (node->kind != NodeKind::kScan) return false;

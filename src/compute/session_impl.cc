@@ -124,7 +124,7 @@ Status SessionImpl::Open() {
   TakeDefaults(user->name, SettingsFor(*database, ForRole(user->oid)), &settings);
   state_.SetSessionRole(user->oid, false);
   HELIOS_TRY(TakeStartSettings(catalog_, *user, options.settings));
-  HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max));
+  HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max, options.process_id));
   if (state_.storage().is_follower()) settings.SetInternal("in_hot_standby", "on", false);
   settings.TakeReportedChanges();
   state_.ShowActivity(user->oid);

@@ -53,6 +53,9 @@ class SessionImpl : public Session,
   void ClosePortal(std::string_view name) override { portals_.Close(name); }
   void AbortStatement() override { block_.FailStatement(); }
   void SetPolicy(const SessionPolicy& policy) override { state_.SetPolicy(policy); }
+  std::string GetSetting(std::string_view name) const override {
+    return state_.settings().Raw(name);
+  }
   TransactionStatus transaction_status() const override { return block_.status(); }
   const TextFormat& text_format() const override { return state_.settings().text_format(); }
   const TextFormat& ParameterFormat() override;

@@ -132,6 +132,17 @@ TEST_F(SessionPolicyTest, OnlyCommitAndRollbackEndATransaction) {
   client.Sql("rollback");
 }
 
+TEST_F(SessionPolicyTest, ASettingOpensNoTransactionThatOnlyCommitEnds) {
+  TestClient client(*engine_, Options(End::kCommit, Scope::kStatement));
+  client.Sql("set default_transaction_isolation = 'repeatable read'");
+  EXPECT_EQ(client.state(), 'I');
+  client.Sql("select * from t");
+  EXPECT_EQ(client.state(), 'T');
+  other_.Sql("insert into t values (1)");
+  EXPECT_EQ(client.Sql("select count(*) from t"), Rows{"0"});
+  client.Sql("rollback");
+}
+
 TEST_F(SessionPolicyTest, ADialectMayUndoAllOfATransactionThatOnlyCommitEnds) {
   TestClient client(*engine_, Options(End::kCommit, Scope::kTransaction));
   client.Sql("insert into t values (1)");
@@ -152,6 +163,30 @@ TEST_F(SessionPolicyTest, ThePolicyMayChange) {
   client.session().SetPolicy({.implicit_end = End::kStatement, .error_scope = Scope::kStatement});
   client.Sql("insert into t values (3)");
   EXPECT_EQ(Stored(), "1 2 3");
+}
+
+// As MySQL, unless its client has asked for several.
+TEST_F(SessionPolicyTest, ATextMayHaveToBeOneStatement) {
+  TestClient client(*engine_, Options(End::kStatement, Scope::kStatement));
+  client.session().SetPolicy({.implicit_end = End::kStatement,
+                              .error_scope = Scope::kStatement,
+                              .takes_several_statements = false});
+  EXPECT_EQ(client.Sql("insert into t values (1); delete from t"),
+            Rows{"42601 several statements in one text are not allowed"});
+  EXPECT_EQ(Stored(), "-");
+  EXPECT_EQ(client.Sql("insert into t values (1);"), Rows{});
+  EXPECT_EQ(Stored(), "1");
+}
+
+TEST_F(SessionPolicyTest, ASessionMayHaveAnIdThatWasGivenBefore) {
+  const int32_t process_id = engine_->NewProcessId();
+  SessionOptions options = Options(End::kStatement, Scope::kStatement);
+  options.process_id = process_id;
+  TestClient client(*engine_, options);
+  EXPECT_EQ(client.session().process_id(), process_id);
+  // It is taken now, and others get their own.
+  EXPECT_NE(TestClient(*engine_, options).session().process_id(), process_id);
+  EXPECT_NE(TestClient(*engine_).session().process_id(), process_id);
 }
 
 }  // namespace

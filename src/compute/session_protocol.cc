@@ -86,6 +86,8 @@ const sql::ast::Statement* QueryWithParameters(const sql::ast::Statement& statem
   const sql::ast::Statement* query = nullptr;
   if (const auto* explain = sql::ast::TryAs<sql::ast::ExplainStatement>(&statement)) {
     query = explain->query.get();
+  } else if (const auto* perform = sql::ast::TryAs<sql::ast::PerformStatement>(&statement)) {
+    query = perform->query.get();
   } else if (const auto* cursor = sql::ast::TryAs<sql::ast::DeclareCursorStatement>(&statement)) {
     query = cursor->query.get();
   } else if (const auto* table = sql::ast::TryAs<sql::ast::CreateTableAsStatement>(&statement)) {
@@ -114,6 +116,7 @@ void AddEffects(SessionState& state, StatementFacts* facts) {
   facts->unchanged_rows = effects.unchanged_rows;
   facts->generated_id = effects.generated_id;
   facts->warning_count = effects.warning_count;
+  state.NoteFacts(*facts);
 }
 
 }  // namespace
@@ -184,6 +187,12 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
       // SET statement_timeout holds for the statements behind it; each has the whole time.
       StatementTimer timer(state_);
       HELIOS_TRY(sql::RawStatement next, statements.Next());
+      if (!state_.policy().takes_several_statements && !statements.AtEnd()) {
+        HELIOS_TRY(const sql::RawStatement second, statements.Next());
+        return Error(ErrorCode::kSyntaxError)
+            .Message("several statements in one text are not allowed")
+            .Position(second.location + 1);
+      }
       HELIOS_TRY(CheckRunnable(*next.statement));
       HELIOS_TRY(CheckNoParameters(*next.statement));
       HELIOS_TRY(EnsureCurrent(next.statement.get()));
@@ -225,7 +234,7 @@ Status SessionImpl::RunUndoable(const sql::ast::Statement& statement, const Run&
   } else {
     status = run();
   }
-  if (status.ok()) block_.NoteStatement();
+  if (status.ok()) block_.NoteStatement(statement.kind);
   return status;
 }
 

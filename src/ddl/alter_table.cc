@@ -12,6 +12,7 @@
 #include "ddl/policies.h"
 #include "ddl/rewrite_reason.h"
 #include "ddl/role_edit.h"
+#include "ddl/shards.h"
 #include "ddl/statistics_objects.h"
 #include "ddl/stored_composites.h"
 #include "ddl/system_triggers.h"
@@ -57,6 +58,16 @@ Status TableAlteration::ChangeOwner(const ast::AlterCommand& command) {
   }
   for (const Oid part : parts) helios::compute::ChangeOwner(editor_, part, role->oid);
   return Status::Ok();
+}
+
+Status TableAlteration::ChangeOptions(const ast::AlterCommand& command) {
+  asks_for_shards_ |= HasShardOptions(command.options);
+  if (command.action == AlterAction::kResetOptions) {
+    for (const ast::Option& option : command.options) table_->options.erase(option.name);
+    return Status::Ok();
+  }
+  HELIOS_TRY(SetOptions(command.options, table_.get()));
+  return ResolveColumnLists(command.options, runner_.catalog().Lookup(), table_.get());
 }
 
 Status TableAlteration::Apply(const ast::AlterCommand& command) {
@@ -110,11 +121,8 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
     case AlterAction::kNoInherit:
       return ChangeParents(runner_.catalog(), command, table_.get());
     case AlterAction::kSetOptions:
-      HELIOS_TRY(SetOptions(command.options, table_.get()));
-      return ResolveSortKey(command.options, runner_.catalog().Lookup(), table_.get());
     case AlterAction::kResetOptions:
-      for (const ast::Option& option : command.options) table_->options.erase(option.name);
-      return Status::Ok();
+      return ChangeOptions(command);
     case AlterAction::kClusterOn:
     case AlterAction::kSetWithoutCluster:
       return SetClusteredIndex(editor_.current(), command.name, table_.get());
@@ -138,9 +146,6 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
 // The rows follow when all commands are done. Partitions stay where they are.
 Status TableAlteration::MoveTo(const std::string& tablespace) {
   HELIOS_TRY(table_->group, GroupToMoveTo(runner_.catalog(), tablespace, *table_));
-  for (const Oid index : table_->indexes) {
-    HELIOS_TRY(CheckIndexInGroup(*editor_.current().FindIndex(index), table_->group));
-  }
   return Status::Ok();
 }
 
@@ -193,11 +198,13 @@ Status TableAlteration::FireRewrite() {
 }
 
 Status TableAlteration::Finish() {
+  HELIOS_TRY(
+      PlaceRowsAnew(runner_.catalog(), editor_.current(), before_, asks_for_shards_, table_.get()));
   HELIOS_TRY(FireRewrite());
   HELIOS_TRY(FollowColumns(runner_.catalog(), editor_, before_, *table_));
   HELIOS_TRY(StoredComposites stored, StoredRows());
   if (ChangesShape()) HELIOS_TRY(stored.Prepare(editor_));
-  const bool moves = rewrite_ || table_->group != before_.group;
+  const bool moves = rewrite_ || MovesRows(before_, *table_);
   HELIOS_TRY(moves && before_.storage_id != 0 ? MoveRows() : KeepRows());
   return stored.Rewrite();
 }
@@ -485,6 +492,8 @@ Status RunAlterTable(SessionParts& session, const ast::AlterTableStatement& stat
   const auto& table = static_cast<const catalog::Table&>(*object);
   HELIOS_TRY(CheckRelationKind(statement, table));
   const Oid oid = object->oid;
+  // Dialects may ask whether the table is there, and no more.
+  if (statement.commands.empty()) return Status::Ok();
   const ast::AlterCommand& first = statement.commands.front();
   if (first.action == AlterAction::kDetachPartition && first.concurrently) {
     return DetachOnline(session, statement);

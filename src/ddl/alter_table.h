@@ -81,6 +81,7 @@ class TableAlteration {
   void EraseConstraint(catalog::Table& table, const catalog::Constraint& removed);
 
   Status ChangeOwner(const sql::ast::AlterCommand& command);
+  Status ChangeOptions(const sql::ast::AlterCommand& command);
   Status MoveTo(const std::string& tablespace);
   Result<StoredComposites> StoredRows() const;
   bool ChangesShape() const;
@@ -99,7 +100,8 @@ class TableAlteration {
   // Column number -> the SQL of its new value over the old row.
   std::map<int16_t, std::string> new_values_;
   bool rewrite_ = false;
-  int32_t rewrite_reason_ = 0;  // As event triggers are told.
+  bool asks_for_shards_ = false;  // The statement says how many, or by which key.
+  int32_t rewrite_reason_ = 0;    // As event triggers are told.
 };
 
 }  // namespace helios::compute

@@ -5,6 +5,7 @@
 #include "base/sqlstate.h"
 #include "catalog/trigger.h"
 #include "ddl/search_trigger.h"
+#include "ddl/time_trigger.h"
 #include "sql/plan/write_nodes.h"
 #include "types/record.h"
 
@@ -42,15 +43,20 @@ bool HasChanged(const exec::TriggerCall& call) {
 std::optional<Oid> FindBuiltInTrigger(std::string_view schema, std::string_view name) {
   const bool is_here = schema.empty() || schema == "pg_catalog";
   if (is_here && name == kSuppressRedundantFunction) return kSuppressRedundant;
+  if (const std::optional<Oid> found = FindTimeTrigger(schema, name)) return found;
   return FindSearchTrigger(schema, name);
 }
 
 std::string_view BuiltInTriggerName(Oid function) {
-  return function == kSuppressRedundant ? kSuppressRedundantFunction : SearchTriggerName(function);
+  if (function == kSuppressRedundant) return kSuppressRedundantFunction;
+  const std::string_view name = TimeTriggerName(function);
+  return !name.empty() ? name : SearchTriggerName(function);
 }
 
 Result<Value> FireBuiltInTrigger(const catalog::CatalogTypeLookup& lookup,
-                                 const exec::TriggerCall& call) {
+                                 const exec::TriggerCall& call, int64_t now_us,
+                                 const TimeZone& zone) {
+  if (!TimeTriggerName(call.trigger.function).empty()) return FireTimeTrigger(call, now_us, zone);
   if (call.trigger.function != kSuppressRedundant) return FireSearchTrigger(lookup, call);
   HELIOS_TRY(RequireUpdateOfRow(call));
   if (HasChanged(call)) return call.new_row;

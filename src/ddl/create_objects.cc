@@ -95,9 +95,6 @@ Status RunCreateIndex(SessionParts& session, const ast::CreateIndexStatement& st
         .Message("cannot create index on partitioned table \"{}\" concurrently", table->name);
   }
   HELIOS_TRY(CheckNewIndexTablespace(session.catalog(), statement.tablespace, *table));
-  if (statement.concurrently) {
-    HELIOS_TRY(RequireDefaultTablespace(*table, "CREATE INDEX CONCURRENTLY"));
-  }
   const Oid table_oid = table->oid;
   // Nobody else sees a temporary table.
   const bool online = statement.concurrently && !table->temporary;

@@ -8,6 +8,7 @@
 #include "ddl/partition_bounds.h"
 #include "ddl/partition_parts.h"
 #include "ddl/partitions.h"
+#include "ddl/shards.h"
 #include "ddl/statistics_objects.h"
 #include "ddl/table_builder.h"
 #include "ddl/table_options.h"
@@ -130,7 +131,10 @@ Status RunCreateTable(QueryRunner& runner, const ast::CreateTableStatement& stat
     HELIOS_TRY(AddColumns(statement, builder));
     HELIOS_TRY(builder.CheckInherited());
   }
-  HELIOS_TRY(ResolveSortKey(statement.options, catalog.Lookup(), table.get()));
+  HELIOS_TRY(ResolveColumnLists(statement.options, catalog.Lookup(), table.get()));
+  if (parent_oid != kInvalidOid) {
+    InheritShardOptions(*catalog.Current()->FindTable(parent_oid), table.get());
+  }
   if (statement.partition_by != nullptr) {
     table->storage_id = 0;
     HELIOS_TRY(table->partition_key, MakePartitionKey(catalog, *statement.partition_by, *table));
@@ -142,6 +146,7 @@ Status RunCreateTable(QueryRunner& runner, const ast::CreateTableStatement& stat
     HELIOS_TRY(builder.AddConstraint(constraint, ""));
   }
   HELIOS_TRY(builder.FinishConstraints());
+  HELIOS_TRY(PlaceRows(catalog, editor.current(), table.get()));
   HELIOS_TRY(builder.Finish());
   if (parent_oid != kInvalidOid) {
     auto parent = editor.Copy<catalog::Table>(parent_oid);

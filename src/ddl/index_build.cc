@@ -185,7 +185,7 @@ Status CheckVectorMemory(SessionCatalog& catalog, const catalog::Table& table,
                          const sql::plan::IndexTarget& index) {
   if (!index.layout->vector.has_value() || index.predicate != nullptr) return Status::Ok();
   const uint64_t row_count = catalog.state().storage().Statistics(table.storage_id).row_count;
-  return catalog.state().storage().CheckVectorMemory(*index.layout->vector, row_count);
+  return catalog.state().storage().CheckVectorMemory(*index.layout, row_count);
 }
 
 }  // namespace

@@ -267,11 +267,6 @@ Status RunReindex(SessionParts& session, const ast::ReindexStatement& statement)
   }
   HELIOS_TRY(const Work work, FindWork(session.catalog(), statement, options.concurrently));
   for (const auto& [table, indexes] : work) {
-    if (!options.concurrently || indexes.empty()) continue;
-    HELIOS_TRY(RequireDefaultTablespace(*session.catalog().Current()->FindTable(table),
-                                        "REINDEX CONCURRENTLY"));
-  }
-  for (const auto& [table, indexes] : work) {
     // Dropped while this waited for another one.
     if (session.catalog().Current()->FindTable(table) == nullptr) continue;
     if (!options.concurrently) {

@@ -85,8 +85,10 @@ Status SetPassword(SessionCatalog& catalog, const ast::Option& option, Role* rol
         .Message("MD5-encrypted passwords are not supported")
         .Hint("Give the password itself or a SCRAM-SHA-256 verifier.");
   }
-  role->password =
-      ParseScramVerifier(option.text).has_value() ? option.text : MakeScramVerifier(option.text);
+  const bool with_native_key = catalog.state().settings().Bool("mysql_native_passwords");
+  role->password = ParseScramVerifier(option.text).has_value()
+                       ? option.text
+                       : MakeScramVerifier(option.text, with_native_key);
   return Status::Ok();
 }
 
@@ -359,6 +361,7 @@ Status RunCreateRole(SessionCatalog& catalog, const ast::CreateRoleStatement& st
   HELIOS_TRY(CheckCreation(catalog, editor, *role));
   HELIOS_TRY(CheckRoleName(role->name));
   if (editor.current().FindRole(role->name) != nullptr) {
+    if (statement.if_not_exists) return Status::Ok();
     return Error(ErrorCode::kDuplicateObject).Message("role \"{}\" already exists", role->name);
   }
   HELIOS_TRY(role->oid, catalog.NewOid());

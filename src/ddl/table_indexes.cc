@@ -11,7 +11,6 @@
 #include "ddl/own_columns.h"
 #include "ddl/partition_bounds.h"
 #include "ddl/table_builder.h"
-#include "ddl/tablespaces.h"
 #include "expr/function_registry.h"
 #include "expr/guarded_calls.h"
 #include "session/access/name_resolution.h"
@@ -263,7 +262,6 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
     index->keys.push_back(std::move(key));
   }
   HELIOS_TRY(CheckIndexKind(*index, catalog_));
-  HELIOS_TRY(CheckIndexInGroup(*index, table_->group));
   HELIOS_TRY(CheckUniqueInPartitions(*table_, *index));
   HELIOS_TRY(CheckIndexCollations(editor_.current(), *table_, *index));
   sql::PlannerContext order_context = catalog_.MakePlannerContext();

@@ -7,6 +7,8 @@
 
 #include "base/ascii.h"
 #include "base/compression_mode.h"
+#include "ddl/shards.h"
+#include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "types/io.h"
 
@@ -41,7 +43,7 @@ constexpr std::string_view kCompressionMode = "compression_mode";
 // An option of HeliosDB's own, in the spelling that is stored. None: it is not one.
 Result<std::optional<std::string>> ReadStorageOption(const std::string& name,
                                                      const std::string& value) {
-  // ResolveSortKey reads it.
+  // ResolveColumnLists reads it.
   if (name == sql::kSortKeyOption) return std::optional<std::string>(value);
   if (name != kStorageFormat && name != kCompressionMode) return std::optional<std::string>();
   std::string upper = AsciiUpper(value);
@@ -108,12 +110,16 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
       HELIOS_TRY(CheckViewOption(name, value));
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.
-    } else if (table->table_kind == catalog::TableKind::kPartitioned) {
-      // Its partitions have them.
-      return Error(ErrorCode::kInvalidParameterValue)
-          .Message("unrecognized parameter \"{}\"", name);
     } else {
-      HELIOS_TRY(std::optional<std::string> own, ReadStorageOption(name, value));
+      HELIOS_TRY(std::optional<std::string> own, ReadShardOption(name, value));
+      if (!own.has_value() && table->table_kind == catalog::TableKind::kPartitioned) {
+        // Its partitions have the others.
+        return Error(ErrorCode::kInvalidParameterValue)
+            .Message("unrecognized parameter \"{}\"", name);
+      }
+      if (!own.has_value()) {
+        HELIOS_TRY(own, ReadStorageOption(name, value));
+      }
       if (own.has_value()) {
         table->options[name] = std::move(*own);
         continue;
@@ -125,14 +131,21 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
   return CheckTogether(*table);
 }
 
-Status ResolveSortKey(const std::vector<sql::ast::Option>& options, const TypeLookup& types,
-                      catalog::Table* table) {
-  const bool is_set = std::ranges::any_of(options, [](const sql::ast::Option& option) {
-    return option.space.empty() && option.name == sql::kSortKeyOption;
-  });
-  if (!is_set) return Status::Ok();
-  std::string& key = table->options[std::string(sql::kSortKeyOption)];
-  HELIOS_TRY(key, sql::ReadSortKey(key, *table, types));
+Status ResolveColumnLists(const std::vector<sql::ast::Option>& options, const TypeLookup& types,
+                          catalog::Table* table) {
+  const auto is_set = [&options](std::string_view name) {
+    return std::ranges::any_of(options, [name](const sql::ast::Option& option) {
+      return option.space.empty() && option.name == name;
+    });
+  };
+  if (is_set(sql::kSortKeyOption)) {
+    std::string& key = table->options[std::string(sql::kSortKeyOption)];
+    HELIOS_TRY(key, sql::ReadSortKey(key, *table, types));
+  }
+  if (is_set(sql::kShardKeyOption)) {
+    std::string& key = table->options[std::string(sql::kShardKeyOption)];
+    HELIOS_TRY(key, sql::ReadShardKey(key, *table));
+  }
   return Status::Ok();
 }
 

@@ -2,7 +2,6 @@
 
 #include <optional>
 
-#include "catalog/index_methods.h"
 #include "session/access/built_ins.h"
 #include "session/known_tablespaces.h"
 #include "session/session_catalog.h"
@@ -110,19 +109,8 @@ Status RefuseReindexTablespace(SessionCatalog& catalog, const std::string& name)
       .Hint("Indexes lie in the tablespace of their table.");
 }
 
-Status CheckIndexInGroup(const catalog::Index& index, uint32_t group) {
-  const catalog::IndexMethod& method = catalog::MethodOf(index);
-  const bool is_bound = method.kind == catalog::IndexKind::kInverted || method.is_vector();
-  if (group == 0 || !is_bound) return Status::Ok();
-  return Error(ErrorCode::kFeatureNotSupported)
-      .Message("access method \"{}\" is not supported outside of tablespace \"pg_default\"",
-               method.name);
-}
-
-Status RequireDefaultTablespace(const catalog::Table& table, std::string_view command) {
-  if (table.group == 0) return Status::Ok();
-  return Error(ErrorCode::kFeatureNotSupported)
-      .Message("{} is not supported outside of tablespace \"pg_default\"", command);
+Status RequireGroup(SessionCatalog& catalog, uint32_t group) {
+  return CheckPrivilege(catalog, TablespaceOf(OptionsOf(catalog), group));
 }
 
 Status CheckDatabaseTablespace(SessionCatalog& catalog, const std::string& name) {

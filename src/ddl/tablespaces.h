@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "base/status.h"
 #include "catalog/objects.h"
@@ -32,10 +31,8 @@ Status CheckIndexTablespace(SessionCatalog& catalog, const std::string& name,
                             const catalog::Table& table);
 // REINDEX (TABLESPACE ...) would move the index.
 Status RefuseReindexTablespace(SessionCatalog& catalog, const std::string& name);
-// Whether a table in this group can have the index.
-Status CheckIndexInGroup(const catalog::Index& index, uint32_t group);
-// Refuses the command for tables in data groups.
-Status RequireDefaultTablespace(const catalog::Table& table, std::string_view command);
+// Whether the user may place something in the group.
+Status RequireGroup(SessionCatalog& catalog, uint32_t group);
 
 // Whether TABLESPACE `name` may stand behind a database.
 Status CheckDatabaseTablespace(SessionCatalog& catalog, const std::string& name);

@@ -40,8 +40,12 @@ auto FindLabel(std::vector<catalog::EnumLabel>& labels, const std::string& label
 Status CreateEnum(SessionCatalog& catalog, const ast::CreateTypeStatement& statement) {
   HELIOS_TRY(LockTypeName(catalog, statement.name));
   DdlEditor editor(catalog);
-  HELIOS_TRY(std::shared_ptr<UserType> type,
-             NewUserType(catalog, editor, statement.name, UserType::TypeKind::kEnum));
+  Result<std::shared_ptr<UserType>> made =
+      NewUserType(catalog, editor, statement.name, UserType::TypeKind::kEnum);
+  if (statement.if_not_exists && made.status().Is(ErrorCode::kDuplicateObject)) {
+    return Status::Ok();
+  }
+  HELIOS_TRY(std::shared_ptr<UserType> type, std::move(made));
   for (const std::string& text : statement.labels) {
     HELIOS_TRY(CheckLabel(text));
     if (FindLabel(type->labels, text) != type->labels.end()) {

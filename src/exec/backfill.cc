@@ -62,11 +62,13 @@ class EntryWriter {
   EntryWriter(QueryState& query, hidb::SpaceId space, uint64_t entry_count)
       : query_(query), space_(space), is_large_(entry_count >= kLoadRowsMin) {}
 
-  Status Put(std::string_view key, std::string_view value) {
+  // `slot`: of the entry's row.
+  Status Put(std::string_view key, std::string_view value, hidb::Slot slot) {
     if (is_large_ && entry_count_ == 0) HELIOS_TRY(BeginLoad(key));
     ++entry_count_;
     if (load_ != nullptr) return load_->AddEntry(key, value);
-    HELIOS_TRY(query_.context.writes->Put(space_, key, value, query_.context.write_command()));
+    HELIOS_TRY(
+        query_.context.writes->Put(space_, key, value, query_.context.write_command(), slot));
     return entry_count_ % kVectorRowsMax == 0 ? query_.StageIfLarge() : Status::Ok();
   }
   Status Finish() { return load_ == nullptr ? Status::Ok() : load_->Finish(); }
@@ -117,22 +119,24 @@ Status WriteEntries(QueryState& query, const plan::WriteTarget& target,
     // As IndexEncoder::MakeEntry has it. The key has been put together for sorting.
     value.clear();
     AppendVarint(&value, entry.parts_bytes);
-    return entries.Put(entry.key, value);
+    return entries.Put(entry.key, value, hidb::SlotOfRow(target.layout->shards, entry.row_key()));
   }));
   return entries.Finish();
 }
 
 // The same for an inverted index.
-Status WriteLists(QueryState& query, std::span<Filling* const> parts) {
+Status WriteLists(QueryState& query, const plan::WriteTarget& target,
+                  std::span<Filling* const> parts) {
   std::vector<PostingBuilder*> postings;
   for (Filling* const part : parts) postings.push_back(part->postings.get());
   const hidb::SpaceId space = hidb::OutsideSpace(parts[0]->encoder->target().layout->space);
   size_t list_count = 0;
-  return WritePostings(postings, [&](const PostingBuilder::Entry& list) -> Status {
-    HELIOS_TRY(
-        query.context.writes->Put(space, list.key, list.value, query.context.write_command()));
+  const auto write = [&](const PostingBuilder::Entry& list, hidb::Slot slot) -> Status {
+    HELIOS_TRY(query.context.writes->Put(space, list.key, list.value, query.context.write_command(),
+                                         slot));
     return ++list_count % kVectorRowsMax == 0 ? query.StageIfLarge() : Status::Ok();
-  });
+  };
+  return WritePostings(postings, target.layout->shards.get(), write);
 }
 
 // Reads every row of the context's view, and of its columns those that some of the indexes are made
@@ -217,7 +221,7 @@ class Backfill {
       std::vector<Filling*> fillings;
       for (Part& part : parts_) fillings.push_back(&part.fillings[i]);
       if (parts_[0].fillings[i].postings != nullptr) {
-        HELIOS_TRY(WriteLists(query_, fillings));
+        HELIOS_TRY(WriteLists(query_, target_, fillings));
         for (Filling* const filling : fillings) filling->postings.reset();
       }
       if (parts_[0].fillings[i].sorted == nullptr) continue;
@@ -360,7 +364,8 @@ class OnlineBatch {
   std::vector<hidb::IndexEntry> entries_;
 };
 
-Status FillSorted(QueryState& query, const IndexEncoder& encoder, SortedEntries* sorted) {
+Status FillSorted(QueryState& query, const plan::WriteTarget& target, const IndexEncoder& encoder,
+                  SortedEntries* sorted) {
   HELIOS_TRY(sorted->Finish());
   OnlineBatch batch(query, encoder.target().layout->space);
   while (true) {
@@ -370,19 +375,22 @@ Status FillSorted(QueryState& query, const IndexEncoder& encoder, SortedEntries*
       hidb::IndexEntry& entry = batch.Add();
       encoder.MakeEntry(std::string(from.parts()), from.row_key(), &entry.key, &entry.value);
       entry.version = from.version;
+      entry.slot = hidb::SlotOfRow(target.layout->shards, from.row_key());
     }
     HELIOS_TRY(batch.Flush());
   }
 }
 
 // Lists hold rows as of the snapshot. All that writers do later stands above them.
-Status FillPostings(QueryState& query, const IndexEncoder& encoder, PostingBuilder* postings) {
+Status FillPostings(QueryState& query, const plan::WriteTarget& target, const IndexEncoder& encoder,
+                    PostingBuilder* postings) {
   HELIOS_TRY(postings->Finish());
   OnlineBatch batch(query, hidb::OutsideSpace(encoder.target().layout->space));
-  HELIOS_TRY(WritePostings({&postings, 1}, [&](const PostingBuilder::Entry& list) {
-    batch.Add() = {std::string(list.key), std::string(list.value), query.context.snapshot};
+  const auto write = [&](const PostingBuilder::Entry& list, hidb::Slot slot) {
+    batch.Add() = {std::string(list.key), std::string(list.value), query.context.snapshot, slot};
     return batch.FlushIfFull();
-  }));
+  };
+  HELIOS_TRY(WritePostings({&postings, 1}, target.layout->shards.get(), write));
   return batch.Flush();
 }
 
@@ -432,11 +440,12 @@ Status FillIndexOnline(std::shared_ptr<const plan::Plan> owner, const plan::Writ
       hidb::IndexEntry& entry = vectors.Add();
       encoder.MakeEntry(entries.parts[row], row_keys.View(row), &entry.key, &entry.value);
       entry.version = static_cast<Timestamp>(versions.At<int64_t>(row));
+      entry.slot = hidb::SlotOfRow(target.layout->shards, row_keys.View(row));
     }
     HELIOS_TRY(vectors.Flush());
   }
-  return layout.inverted ? FillPostings(query, encoder, &postings)
-                         : FillSorted(query, encoder, &sorted);
+  return layout.inverted ? FillPostings(query, target, encoder, &postings)
+                         : FillSorted(query, target, encoder, &sorted);
 }
 
 Status CheckIndexUnique(std::shared_ptr<const plan::Plan> owner, const plan::WriteTarget& target,

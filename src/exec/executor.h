@@ -72,7 +72,10 @@ struct ExecutionContext {
   hidb::CommandId write_command() const {
     return newest_command == nullptr ? command : *newest_command;
   }
-  bool repeatable_read = false;   // A changed row is 40001; else kWriteConflict: run again.
+  bool repeatable_read = false;  // A changed row is 40001; else kWriteConflict: run again.
+  bool may_read_newer = false;   // The snapshot is this statement's alone: a newer one would do.
+  // The transaction has locked rows, so that it may have seen what is not durable yet.
+  bool has_locked_rows = false;
   std::vector<Value> parameters;  // $1..$n, of the plan's types.
   // Text format, session services, times. `parameters`, `subplan_runner` and `canceled` are set by
   // the execution.
@@ -114,6 +117,7 @@ struct NodeStats {
   uint64_t removed_rows = 0;                   // By a filter or join condition.
   std::optional<hidb::NearestReport> nearest;  // Of the last search in a vector index.
   hidb::SegmentReport segments;                // Of scans.
+  std::vector<hidb::GroupReport> groups;       // Of what asks data groups, and not one alone.
 };
 
 struct QueryState;

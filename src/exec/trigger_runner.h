@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <vector>
 
 #include "base/status.h"
 #include "types/value.h"
@@ -23,6 +24,8 @@ struct TriggerCall {
   // Records of the table's columns in layout order; NULL where there is none.
   Value old_row;
   Value new_row;
+  // Positions of the columns that an UPDATE sets. Null: of other events.
+  const std::vector<uint32_t>* set = nullptr;
 };
 
 // The rights of a role, for as long as this lives.

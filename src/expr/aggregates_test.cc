@@ -7,6 +7,7 @@
 #include "expr/any_row.h"
 #include "expr/evaluator.h"
 #include "expr/function_registry.h"
+#include "expr/split_aggregate.h"
 #include "types/io.h"
 
 namespace helios::expr {
@@ -136,6 +137,28 @@ struct Case {
   std::string expected;
 };
 
+// Each half of the rows goes to the parts, and their results to the call that merges them.
+std::string RunInPlaces(const SplitAggregate& split, const Case& test) {
+  const auto middle = test.rows.begin() + static_cast<ptrdiff_t>(test.rows.size() / 2);
+  const std::vector<std::string> halves[] = {{test.rows.begin(), middle},
+                                             {middle, test.rows.end()}};
+  std::vector<std::string> merged(std::size(halves));
+  std::vector<Oid> types;
+  for (const SplitAggregate::Part& part : split.parts) {
+    const TypeInfo* const declared = FindType(part.function->result);
+    types.push_back(declared->is_pseudo ? test.result : part.function->result);
+    const bool is_converted = part.argument != kInvalidOid;
+    for (size_t half = 0; half < std::size(halves); ++half) {
+      Runner runner(*part.function, is_converted ? std::vector{part.argument} : test.actual,
+                    types.back());
+      const std::string result = runner.Run(halves[half]);
+      if (result.starts_with("ERROR")) return result;
+      merged[half] += (types.size() > 1 ? "|" : "") + result;
+    }
+  }
+  return Runner(*split.merge, types, test.result).Run(merged);
+}
+
 void CheckAll(const std::vector<Case>& cases) {
   for (const Case& test : cases) {
     Runner runner(test.name, test.declared, test.actual, test.result);
@@ -143,6 +166,9 @@ void CheckAll(const std::vector<Case>& cases) {
     const std::string split = runner.RunSplit(test.rows);
     if (split != "cannot be split") {
       EXPECT_EQ(split, test.expected) << test.name << " split";
+    }
+    if (const SplitAggregate* const places = FindSplit(Find(test.name, test.declared))) {
+      EXPECT_EQ(RunInPlaces(*places, test), test.expected) << test.name << " in two places";
     }
   }
 }

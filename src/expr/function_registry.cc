@@ -33,6 +33,7 @@ constexpr ProcRow kProcs[] = {
   {oid, name, key, arguments, result, flags, defaults, names, outputs, sql},
 #include "expr/tables/extension_functions.def"
 #include "expr/tables/generated/functions.def"
+#include "expr/tables/mysql_functions.def"
 #undef HELIOS_PROC
     // HeliosDB's own.
     {8999, "helios_backup", "helios_backup", "25 23", type_oid::kText, "sv--", 1, "directory,keep",
@@ -71,6 +72,7 @@ constexpr OperatorRow kOperators[] = {
                                   negator)                                                         \
   {oid, name, left, right, result, function, commutator, negator, extension},
 #include "expr/tables/extension_operators.def"
+#include "expr/tables/mysql_operators.def"
 #undef HELIOS_EXTENSION_OPERATOR
 };
 

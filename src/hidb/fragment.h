@@ -18,7 +18,7 @@ namespace helios::hidb {
 // A scan as one message that can travel (fragment.proto): what storage evaluates for a query, with
 // everything that it may ask for meanwhile.
 struct SentFragment {
-  std::string bytes;
+  std::string bytes;  // Empty: the request has steps that only compute can carry out.
   // What only compute can evaluate of the filter, such as the name of an object: a filter for the
   // rows that arrive. Null: nothing. If there is some, the limit stays here too.
   expr::ExprPtr rest;

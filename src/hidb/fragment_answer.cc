@@ -37,7 +37,9 @@ class Answer final : public FragmentAnswer {
   Status Start(StorageService& storage) {
     if (fragment_->lists_rows()) HELIOS_TRY(ListRows(storage));
     HELIOS_TRY(stream_, storage.Scan(fragment_->request()));
-    return Status::Ok();
+    if (stream_ != nullptr) return Status::Ok();
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("this server cannot carry out the steps of a scan");
   }
 
   // Reads the entries once more, for the keys alone: the scan itself gives no rows that its filter
@@ -48,7 +50,9 @@ class Answer final : public FragmentAnswer {
     request.unread_columns.clear();
     request.filter = nullptr;
     request.work = nullptr;
+    request.steps = nullptr;
     request.with_row_key = true;
+    request.with_order_key = false;
     request.limit = kListedRowsMax + 1;
     HELIOS_TRY(const std::unique_ptr<ScanStream> entries, storage.Scan(std::move(request)));
     Chunk keys;
@@ -73,6 +77,13 @@ class Answer final : public FragmentAnswer {
       message->mutable_search()->set_strategy(std::string(nearest->strategy));
       message->mutable_search()->set_passing_share(nearest->passing_share);
       message->mutable_search()->set_distance_count(nearest->distance_count);
+    }
+    for (const GroupReport& report : stream_->group_reports()) {
+      messages::FilteredResultSet::Group* const group = message->add_groups();
+      group->set_group(report.group);
+      group->set_row_count(report.row_count);
+      group->set_byte_count(report.byte_count);
+      group->set_call_us(static_cast<uint64_t>(report.call_us));
     }
     for (const std::unique_ptr<RowFilter>& filter : fragment_->row_filters()) {
       message->add_filtered_counts(filter == nullptr ? 0 : filter->dropped_count());

@@ -1,16 +1,19 @@
 #include <algorithm>
+#include <limits>
 #include <utility>
 
+#include "base/stack.h"
 #include "hidb/fragment.h"
 #include "hidb/internal/content.h"
 #include "hidb/internal/entry_query_codec.h"
 #include "hidb/internal/expression_decoder.h"
 #include "hidb/internal/layout_codec.h"
-#include "hidb/internal/request_columns.h"
 #include "hidb/internal/sent_types.h"
+#include "hidb/internal/step_codec.h"
 #include "hidb/internal/value_codec.h"
 #include "hidb/internal/view_codec.h"
 #include "hidb/row_filters.h"
+#include "hidb/scan_columns.h"
 #include "hidb/vector_values.h"
 #include "types/datetime/zone.h"
 
@@ -45,9 +48,9 @@ class Fragment final : public ReceivedFragment {
     HELIOS_TRY(DecodeLayouts(message));
     HELIOS_TRY(DecodeKeys(message));
     HELIOS_TRY(DecodeOutput(message));
-    HELIOS_TRY(DecodeFilter(message));
     HELIOS_TRY(view_.Decode(message.view()));
     request_.view = view_.view();
+    HELIOS_TRY(DecodeExpressions(message));
     for (const messages::RowFilter& filter : message.row_filters()) {
       HELIOS_TRY(DecodeRowFilter(filter));
     }
@@ -119,6 +122,9 @@ class Fragment final : public ReceivedFragment {
     HELIOS_TRY(DecodeRanges(message.ranges(), &request_.ranges));
     request_.reverse = message.reverse();
     request_.any_order = message.any_order();
+    if (!message.has_slot()) return Status::Ok();
+    if (message.slot() > std::numeric_limits<Slot>::max()) return Malformed("slot");
+    request_.slot = static_cast<Slot>(message.slot());
     return Status::Ok();
   }
 
@@ -128,19 +134,21 @@ class Fragment final : public ReceivedFragment {
     request_.takes_scaled = message.takes_scaled();
     request_.with_row_key = message.with_row_key();
     request_.with_version = message.with_version();
+    request_.with_order_key = message.with_order_key();
+    if (request_.with_order_key && request_.any_order) return Malformed("request");
     const bool may_have_version = request_.index == nullptr && !request_.reverse &&
                                   message.view().writes().empty() &&
                                   message.view().staged().empty();
     return request_.with_version && !may_have_version ? Malformed("request") : Status::Ok();
   }
 
-  Status DecodeFilter(const PredicatePushdownRequest& message) {
+  // The filter and the steps behind it.
+  Status DecodeExpressions(const PredicatePushdownRequest& message) {
     for (const messages::Value& value : message.parameters()) {
       HELIOS_TRY(Value parameter, DecodeValue(value, &types_));
       parameters_.push_back(std::move(parameter));
     }
     context_.parameters = parameters_;
-    if (message.conjuncts().empty()) return Status::Ok();
     std::vector<TypeForm> columns = ColumnsOf(request_);
     // Their values come in a form that no function knows.
     for (size_t i = 0; i < request_.columns.size(); ++i) {
@@ -149,6 +157,14 @@ class Fragment final : public ReceivedFragment {
         columns[i] = {{}, PhysicalType::kFixed16};
       }
     }
+    const StepSource source{
+        .parameters = parameters_,
+        .lookup = &types_,
+        .decode_scan = [this](std::string_view bytes) { return DecodeOther(bytes); }};
+    HELIOS_TRY(request_.steps, DecodeSteps(message, columns, source));
+    const bool may_have_steps = !message.has_nearest() && message.unread_columns().empty();
+    if (request_.steps != nullptr && !may_have_steps) return Malformed("request");
+    if (message.conjuncts().empty()) return Status::Ok();
     const ExpressionDecoder decoder(columns, parameters_, &types_);
     std::vector<expr::ExprPtr> conjuncts;
     for (const messages::Expression& conjunct : message.conjuncts()) {
@@ -164,6 +180,16 @@ class Fragment final : public ReceivedFragment {
     filter->children = std::move(conjuncts);
     request_.filter = std::move(filter);
     return Status::Ok();
+  }
+
+  // Another scan, which has its own surroundings.
+  Result<std::shared_ptr<const ScanRequest>> DecodeOther(std::string_view bytes) const {
+    HELIOS_TRY(std::shared_ptr<const ReceivedFragment> other,
+               DecodeFragment(bytes, context_.memory, context_.canceled));
+    const ScanRequest* const request = &other->request();
+    const bool reads_same_state = request->view.timestamp == request_.view.timestamp;
+    if (other->lists_rows() || !reads_same_state) return Malformed("join");
+    return std::shared_ptr<const ScanRequest>(std::move(other), request);
   }
 
   Status DecodeRowFilter(const messages::RowFilter& filter) {
@@ -214,6 +240,8 @@ class Fragment final : public ReceivedFragment {
 Result<std::unique_ptr<ReceivedFragment>> DecodeFragment(std::string_view bytes,
                                                          MemoryTracker* memory,
                                                          const std::atomic<bool>* canceled) {
+  // A join has another request within.
+  HELIOS_TRY(CheckStack());
   PredicatePushdownRequest message;
   if (!message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
     return Malformed("request");

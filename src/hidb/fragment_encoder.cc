@@ -1,16 +1,18 @@
 #include <algorithm>
 #include <limits>
 #include <utility>
+#include <vector>
 
 #include "hidb/fragment.h"
 #include "hidb/internal/entry_query_codec.h"
 #include "hidb/internal/expression_encoder.h"
 #include "hidb/internal/layout_codec.h"
-#include "hidb/internal/request_columns.h"
+#include "hidb/internal/step_codec.h"
 #include "hidb/internal/value_codec.h"
 #include "hidb/internal/view_codec.h"
 #include "hidb/outside_values.h"
 #include "hidb/partial_work.h"
+#include "hidb/scan_columns.h"
 #include "types/datetime/zone.h"
 
 namespace helios::hidb {
@@ -83,18 +85,14 @@ void EncodeRowFilter(const RowFilterSummary& summary, messages::RowFilter* out) 
 
 // What is left of the filter. It begins with the first conjunct that cannot travel: the later ones
 // may fail for rows that this one refuses.
-expr::ExprPtr EncodeFilter(const ScanRequest& request, std::span<const TypeForm> columns,
+expr::ExprPtr EncodeFilter(const expr::Expr& filter, ExpressionEncoder& encoder,
                            PredicatePushdownRequest* out) {
-  const expr::Expr& filter = *request.filter;
   std::vector<const expr::Expr*> conjuncts;
   if (filter.kind == expr::ExprKind::kAnd) {
     for (const expr::ExprPtr& conjunct : filter.children) conjuncts.push_back(conjunct.get());
   } else {
     conjuncts.push_back(&filter);
   }
-  expr::EvalContext no_context;
-  ExpressionEncoder encoder(request.context == nullptr ? no_context : *request.context, columns,
-                            out);
   size_t sent_count = 0;
   for (; sent_count < conjuncts.size(); ++sent_count) {
     if (encoder.Encode(*conjuncts[sent_count], out->add_conjuncts())) continue;
@@ -107,6 +105,19 @@ expr::ExprPtr EncodeFilter(const ScanRequest& request, std::span<const TypeForm>
     rest->children.push_back(conjuncts[i]->Clone());
   }
   return rest;
+}
+
+// False: the request has steps that only compute can carry out.
+bool EncodeExpressions(const ScanRequest& request, PredicatePushdownRequest* out,
+                       expr::ExprPtr* rest) {
+  expr::EvalContext no_context;
+  std::vector<TypeForm> columns = ColumnsOf(request);
+  ExpressionEncoder encoder(request.context == nullptr ? no_context : *request.context, columns,
+                            out);
+  if (request.filter != nullptr) *rest = EncodeFilter(*request.filter, encoder, out);
+  if (request.steps == nullptr) return true;
+  // They get only rows that the whole filter lets pass.
+  return *rest == nullptr && EncodeSteps(*request.steps, columns, encoder, out);
 }
 
 }  // namespace
@@ -127,13 +138,14 @@ Result<SentFragment> EncodeFragment(const ScanRequest& request) {
   message.set_takes_scaled(request.takes_scaled);
   message.set_with_row_key(request.with_row_key);
   message.set_with_version(request.with_version);
+  message.set_with_order_key(request.with_order_key);
+  if (request.slot.has_value()) message.set_slot(*request.slot);
   if (request.context != nullptr) {
     EncodeSurroundings(*request.context, message.mutable_surroundings());
   }
   SentFragment sent;
-  if (request.filter != nullptr) {
-    sent.rest = EncodeFilter(request, ColumnsOf(request), &message);
-  }
+  const bool has_expressions = request.filter != nullptr || request.steps != nullptr;
+  if (has_expressions && !EncodeExpressions(request, &message, &sent.rest)) return SentFragment();
   if (sent.rest == nullptr) message.set_limit(request.limit);
   EncodeOwnWrites(request, message.mutable_view());
   if (request.work != nullptr) {

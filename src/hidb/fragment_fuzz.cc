@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "hidb/fragment.h"
-#include "hidb/internal/request_columns.h"
+#include "hidb/scan_columns.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace helios;  // NOLINT: a fuzzer of one function.

@@ -85,6 +85,20 @@ TEST_F(FragmentTest, RowsComeInEveryOrder) {
   ExpectSame(filtered, 700);
 }
 
+TEST_F(FragmentTest, OrderKeysStandBehindTheRows) {
+  ScanRequest request = IndexScan({kTimestampMax}, false, {{"name 7", "name 8"}});
+  request.columns = {0};
+  request.with_order_key = true;
+  const auto stream = bytes_->Scan(request).value();
+  Chunk rows;
+  ASSERT_TRUE(stream->Next(&rows).ok());
+  ASSERT_EQ(rows.column_count(), 2u);
+  EXPECT_EQ(rows.column(0).At<int32_t>(0), 70);
+  EXPECT_EQ(rows.column(1).View(0), "name 70k10070");
+  request.any_order = true;
+  EXPECT_TRUE(bytes_->Scan(request).value()->Next(&rows).Is(ErrorCode::kDataCorrupted));
+}
+
 TEST_F(FragmentTest, TheReaderSeesItsOwnWrites) {
   storage::TestSession session(*node_);
   ASSERT_TRUE(session.Put("k10001", -1, "changed", 1).ok());

@@ -7,6 +7,7 @@ namespace {
 class NoGroupTransactions final : public GroupTransactions {
  public:
   Result<TimestampBlock> DrawTimestamps(uint64_t) override { return Refusal(); }
+  Result<std::string> RegisterData(const DataName&) override { return Refusal(); }
   Status Join(TxnId, uint64_t) override { return Refusal(); }
   Status EndBefore(TxnId) override { return Refusal(); }
   void FailWait(TxnId) override {}

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "base/ids.h"
@@ -28,6 +29,13 @@ struct TimestampBlock {
   Timestamp first = 0;
   // No snapshot in use, now or later, is older.
   Timestamp watermark = 0;
+};
+
+// The data of a data group, as group 0 tells them from others.
+struct DataName {
+  GroupId group = 0;
+  std::string name;  // Random.
+  std::string lost;  // Under which name the group had data that nobody has any more.
 };
 
 // What has become of a transaction that writes in several groups.
@@ -58,10 +66,14 @@ class GroupTransactions {
   // `count` timestamps that follow each other. What the caller's commits may build on is durable
   // then: values of sequences, and rows that others had locked.
   virtual Result<TimestampBlock> DrawTimestamps(uint64_t count) = 0;
+  // Under which name the group's data are known. It is `data.name` if they come for the first time,
+  // or if those that were known are lost. Later leaders know it too.
+  virtual Result<std::string> RegisterData(const DataName& data) = 0;
 
   // --- of data groups
   // To be called before any other call for the transaction. `owner` as of
-  // StorageService::BeginTransaction. 40001 when EndBefore has shut it out.
+  // StorageService::BeginTransaction. 40001 when EndBefore has shut it out; storage on another
+  // machine says so with the next call.
   virtual Status Join(TxnId txn, uint64_t owner) = 0;
   // Rolls back all transactions below `first` that are not prepared, and lets no more of them join.
   // Their server is gone, or leads no more.

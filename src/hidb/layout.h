@@ -13,6 +13,8 @@
 
 namespace helios::hidb {
 
+struct ShardMap;  // shards.h
+
 // Names one ordered key space of a shard: the rows of a table or the entries of an index. It is the
 // catalog's storage id (pg_class.relfilenode), so TRUNCATE and rewrites move to a new space and
 // leave the old one to be dropped at commit.
@@ -22,6 +24,12 @@ using SpaceId = uint32_t;
 struct KeyRange {
   std::string begin;
   std::string end;
+};
+
+// A range of one space.
+struct KeySearch {
+  SpaceId space = 0;
+  KeyRange range;
 };
 
 // A line that no value is above.
@@ -64,6 +72,11 @@ struct TableLayout {
   CompressionMode compression = CompressionMode::kQueryLow;
   // The order of rows inside a column segment; empty: that of their keys.
   std::vector<SortKeyPart> sort_key;
+  // How the rows are spread over groups; null: all lie in one.
+  std::shared_ptr<const ShardMap> shards;
+  // Positions in `columns` of the shard key. Empty: the table has no shards, or they follow from
+  // row ids alone.
+  std::vector<uint32_t> shard_columns;
 };
 
 // In a request's list of columns: not a column but the transaction that wrote the row (xid).

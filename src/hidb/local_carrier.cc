@@ -41,9 +41,10 @@ Result<std::unique_ptr<StorageService>> StorageThroughBytes(StorageService& stor
                                                             MemoryTracker* memory) {
   const GroupName name{.cluster = "local", .group = 0};
   StorageHost host(storage, {.name = name, .term = storage.Replication().term, .memory = memory});
-  HELIOS_TRY(std::unique_ptr<RemoteStorage> remote,
-             RemoteStorage::Open(std::make_unique<LocalCarrier>(host.Admit()),
-                                 {.name = name, .varies_forms = true}));
+  HELIOS_TRY(
+      std::unique_ptr<RemoteStorage> remote,
+      RemoteStorage::Open(std::make_unique<LocalCarrier>(host.Admit()),
+                          {.name = name, .varies_forms = true, .run_beside = &RunNothingBeside}));
   return std::unique_ptr<StorageService>(std::move(remote));
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 
 #include "base/memory.h"
@@ -22,6 +23,10 @@ class LocalCarrier final : public Carrier {
  private:
   const std::unique_ptr<StoragePeer> peer_;
 };
+
+// For RemoteStorage::Options::run_beside: nothing is worth a thread of its own where calls are
+// served at once.
+inline bool RunNothingBeside(const std::function<void()>& /*task*/) { return false; }
 
 // Storage as compute sees it over a network: every call goes through bytes, both ways. Tests run
 // the server with it, to prove that messages hold all that storage needs. The forms of vectors in

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <atomic>
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -69,6 +71,20 @@ struct RowLockRequest {
 struct RowLockOutcome {
   bool skipped = false;  // kSkipLocked and held by another.
   bool changed = false;  // A version later than the snapshot was committed (also a delete).
+};
+
+// Keys that nobody else may have: of new rows, or of new entries in a unique index.
+struct KeyClaim {
+  SpaceId space = 0;
+  // Of rows; only its space counts here. Null: entries of an index, which begin with the keys.
+  std::shared_ptr<const TableLayout> table;
+  std::span<const std::string> keys;
+  bool only_locks = false;  // Nobody asks here whether they are free.
+};
+// The first claim that cannot be had.
+struct TakenKeys {
+  size_t claim = 0;        // Its position. Behind the last one: all can be had.
+  std::vector<bool> keys;  // By key: whether it is taken.
 };
 
 }  // namespace helios::hidb

@@ -59,6 +59,15 @@ std::vector<SpaceId> ReadSet::Spaces() const {
   return spaces;
 }
 
+std::optional<std::vector<std::string>> ReadSet::KeysIn(SpaceId id) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = spaces_.find(id);
+  if (found == spaces_.end()) return std::vector<std::string>();
+  const Space& space = found->second;
+  if (space.is_whole || !space.ranges.empty()) return std::nullopt;
+  return std::vector<std::string>(space.keys.begin(), space.keys.end());
+}
+
 bool ReadSet::empty() const {
   std::lock_guard lock(mutex_);
   return spaces_.empty();

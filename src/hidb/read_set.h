@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -27,6 +28,8 @@ class ReadSet {
   bool Covers(SpaceId space, std::string_view key) const;
   bool empty() const;
   std::vector<SpaceId> Spaces() const;  // Ascending.
+  // The single keys that were read in the space; none: ranges were read too.
+  std::optional<std::vector<std::string>> KeysIn(SpaceId space) const;
 
   // As docs/formats/prepared.md has it. Decode replaces what is here; kDataCorrupted.
   void Encode(std::string* to) const;

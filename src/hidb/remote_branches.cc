@@ -18,16 +18,18 @@ Result<TimestampBlock> RemoteBranches::DrawTimestamps(uint64_t count) {
   return TimestampBlock{answer.timestamps().first(), answer.timestamps().watermark()};
 }
 
-Status RemoteBranches::Join(TxnId txn, uint64_t owner) {
+Result<std::string> RemoteBranches::RegisterData(const DataName& data) {
   messages::Request request = requester_.NewRequest();
-  request.mutable_join()->set_transaction(txn.value());
-  request.mutable_join()->set_owner(owner);
-  HELIOS_TRY(const std::unique_ptr<AnswerReader> answers, requester_.Send(request));
-  const Result<messages::Answer> answer = answers->Next();
-  if (answers->is_lost()) requester_.ReleaseRequest(request.number());
-  HELIOS_TRY(answer.status());
-  if (answer->begun().transaction() != txn.value()) return MissingResult();
-  requester_.NoteBegun(txn, answer->begun().term());
+  request.mutable_register_data()->set_group(data.group);
+  request.mutable_register_data()->set_name(data.name);
+  request.mutable_register_data()->set_lost(data.lost);
+  HELIOS_TRY(messages::Answer answer, requester_.Ask(request));
+  if (!answer.has_data_name()) return MissingResult();
+  return std::move(*answer.mutable_data_name()->mutable_name());
+}
+
+Status RemoteBranches::Join(TxnId txn, uint64_t owner) {
+  requester_.transactions().Join(txn, owner);
   return Status::Ok();
 }
 
@@ -55,7 +57,7 @@ Status RemoteBranches::Prepare(const BranchRequest& request) {
     EncodeDropped(dropped, to->add_dropped_columns());
   }
   HELIOS_TRY(requester_.AskForOutcome(message));
-  requester_.NoteEnded(request.txn);
+  requester_.transactions().End(request.txn);
   return Status::Ok();
 }
 
@@ -66,7 +68,7 @@ Result<Timestamp> RemoteBranches::Decide(const CommitRequest& request,
   EncodeCommit(request, to->mutable_commit());
   to->mutable_branches()->Add(branches.begin(), branches.end());
   HELIOS_TRY(const messages::Answer answer, requester_.AskForOutcome(message));
-  requester_.NoteEnded(request.txn);
+  requester_.transactions().End(request.txn);
   return answer.committed().timestamp();
 }
 

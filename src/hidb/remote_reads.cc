@@ -1,17 +1,15 @@
 // Reads at storage on another machine, and what is asked about spaces.
-#include <algorithm>
 #include <utility>
 
 #include "hidb/fragment.h"
-#include "hidb/internal/chunk_codec.h"
+#include "hidb/internal/get_codec.h"
 #include "hidb/internal/layout_codec.h"
 #include "hidb/internal/received_rows.h"
-#include "hidb/internal/request_columns.h"
 #include "hidb/internal/requester.h"
 #include "hidb/internal/state_codec.h"
 #include "hidb/internal/view_codec.h"
-#include "hidb/outside_values.h"
 #include "hidb/remote_storage.h"
+#include "hidb/scan_columns.h"
 
 namespace helios::hidb {
 namespace {
@@ -29,30 +27,6 @@ class RemoteLease final : public SnapshotLease {
   const Timestamp timestamp_;
 };
 
-// The own writes to these rows, and to what they have outside.
-void EncodeOwnWrites(const GetRequest& request, messages::View* out) {
-  const SpaceId outside = OutsideSpace(request.table->space);
-  std::vector<KeyRange> rows;
-  std::vector<KeyRange> values;
-  if (request.view.writes != nullptr) {
-    const auto only = [](std::string key) {
-      std::string end = key + '\0';
-      return KeyRange{std::move(key), std::move(end)};
-    };
-    const bool has_outside = request.view.writes->Capture().buffer->HasWrites(outside);
-    for (const std::string& key : request.row_keys) {
-      rows.push_back(only(key));
-      if (!has_outside) continue;
-      for (const uint32_t position : request.columns) {
-        if (position == kWriterColumn) continue;
-        values.push_back(only(OutsideKey(request.table->columns[position].id, key)));
-      }
-    }
-  }
-  const WatchedRanges watched[] = {{request.table->space, rows}, {outside, values}};
-  EncodeView(request.view, watched, out);
-}
-
 }  // namespace
 
 Result<std::unique_ptr<SnapshotLease>> RemoteStorage::AcquireSnapshot(SnapshotHorizon horizon) {
@@ -69,6 +43,7 @@ Result<std::unique_ptr<SnapshotLease>> RemoteStorage::AcquireSnapshot(SnapshotHo
 
 Result<std::unique_ptr<ScanStream>> RemoteStorage::Scan(ScanRequest request) {
   HELIOS_TRY(SentFragment sent, EncodeFragment(request));
+  if (sent.bytes.empty()) return std::unique_ptr<ScanStream>();
   messages::Request message = requester_->NewRequest();
   message.set_scan(std::move(sent.bytes));
   const std::atomic<bool>* const canceled =
@@ -80,52 +55,43 @@ Result<std::unique_ptr<ScanStream>> RemoteStorage::Scan(ScanRequest request) {
 }
 
 Status RemoteStorage::Get(const GetRequest& request, Chunk* out, std::vector<bool>* found) {
-  if (request.view.reads != nullptr) {
-    for (const std::string& key : request.row_keys) {
-      request.view.reads->AddKey(request.table->space, key);
-    }
-  }
   messages::Request message = requester_->NewRequest();
-  messages::GetRequest* const to = message.mutable_get();
-  EncodeLayout(*request.table, to->mutable_table());
-  for (const std::string& key : request.row_keys) to->add_row_keys(key);
-  to->mutable_columns()->Add(request.columns.begin(), request.columns.end());
-  to->mutable_unread_columns()->Add(request.unread_columns.begin(), request.unread_columns.end());
-  EncodeOwnWrites(request, to->mutable_view());
+  EncodeGet(request, message.mutable_get());
   HELIOS_TRY(messages::Answer answer, requester_->Ask(message));
-  messages::FoundRows& rows = *answer.mutable_found_rows();
-  if (static_cast<size_t>(rows.found_size()) != request.row_keys.size()) return MissingResult();
-  found->assign(rows.found().begin(), rows.found().end());
-
-  ScanRequest shape;
-  shape.table = request.table;
-  shape.columns = request.columns;
-  shape.unread_columns = request.unread_columns;
-  if (rows.rows().row_count() > 0) {
-    HELIOS_TRY(ChunkDecoder(shape).Decode(*rows.mutable_rows(), out));
-  } else {
-    *out = Chunk();
-    for (const TypeForm& column : ColumnsOf(shape)) {
-      out->AddColumn(Vector(column.type, column.physical, /*row_count_max=*/1));
-    }
-  }
-  const auto found_count = static_cast<size_t>(std::ranges::count(*found, true));
-  return out->row_count() == found_count ? Status::Ok() : MissingResult();
+  return DecodeFound(request, answer.mutable_found_rows(), out, found);
 }
 
 Result<bool> RemoteStorage::Exists(SpaceId space, const KeyRange& range, const ReadView& view,
                                    std::string* key) {
-  if (view.reads != nullptr) view.reads->AddRange(space, range);
+  const KeySearch search{space, range};
+  HELIOS_TRY(std::vector<std::optional<std::string>> found, FindFirst({&search, 1}, view));
+  const bool exists = found[0].has_value();
+  if (exists && key != nullptr) *key = *std::move(found[0]);
+  return exists;
+}
+
+Result<std::vector<std::optional<std::string>>> RemoteStorage::FindFirst(
+    std::span<const KeySearch> searches, const ReadView& view) {
   messages::Request request = requester_->NewRequest();
   messages::ExistsRequest* const to = request.mutable_exists();
-  to->set_space(space);
-  EncodeRange(range, to->mutable_range());
-  const WatchedRanges watched[] = {{space, {&range, 1}}};
+  std::vector<WatchedRanges> watched;
+  for (const KeySearch& search : searches) {
+    if (view.reads != nullptr) view.reads->AddRange(search.space, search.range);
+    messages::ExistsRequest::Search* const out = to->add_searches();
+    out->set_space(search.space);
+    EncodeRange(search.range, out->mutable_range());
+    watched.push_back({search.space, {&search.range, 1}});
+  }
   EncodeView(view, watched, to->mutable_view());
-  HELIOS_TRY(const messages::Answer answer, requester_->Ask(request));
-  if (!answer.has_existence()) return MissingResult();
-  if (answer.existence().exists() && key != nullptr) *key = answer.existence().key();
-  return answer.existence().exists();
+  HELIOS_TRY(messages::Answer answer, requester_->Ask(request));
+  messages::Existence& existence = *answer.mutable_existence();
+  if (static_cast<size_t>(existence.found_size()) != searches.size()) return MissingResult();
+  std::vector<std::optional<std::string>> keys(searches.size());
+  for (size_t i = 0; i < keys.size(); ++i) {
+    messages::Existence::Found& found = *existence.mutable_found(static_cast<int>(i));
+    if (found.has_key()) keys[i] = std::move(*found.mutable_key());
+  }
+  return keys;
 }
 
 Result<std::vector<KeyRange>> RemoteStorage::SplitRange(SpaceId space, const KeyRange& range,
@@ -186,10 +152,12 @@ Status RemoteStorage::OpenVectorIndex(const IndexLayout& index, const VectorInde
   return Status::Ok();
 }
 
-Status RemoteStorage::CheckVectorMemory(const VectorIndexOptions& index, uint64_t vector_count) {
+Status RemoteStorage::CheckVectorMemory(const IndexLayout& index, uint64_t vector_count) {
   messages::Request request = requester_->NewRequest();
-  EncodeVectors(index, request.mutable_check_vector_memory()->mutable_vectors());
-  request.mutable_check_vector_memory()->set_vector_count(vector_count);
+  messages::CheckVectorMemoryRequest* const to = request.mutable_check_vector_memory();
+  EncodeVectors(*index.vector, to->mutable_vectors());
+  to->set_vector_count(vector_count);
+  to->set_space(index.space);
   return requester_->Ask(request).status();
 }
 

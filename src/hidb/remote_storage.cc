@@ -27,7 +27,10 @@ void EncodeOptions(SpaceId sequence, const SequenceOptions& options,
 
 Result<std::unique_ptr<RemoteStorage>> RemoteStorage::Open(std::unique_ptr<Carrier> carrier,
                                                            Options options) {
-  auto requester = std::make_unique<Requester>(std::move(carrier), std::move(options.name));
+  auto requester = std::make_unique<Requester>(
+      std::move(carrier), Requester::Options{.name = std::move(options.name),
+                                             .listener = options.listener,
+                                             .run_beside = std::move(options.run_beside)});
   HELIOS_TRY(requester->Greet());
   return std::unique_ptr<RemoteStorage>(
       new RemoteStorage(std::move(requester), options.varies_forms));
@@ -40,6 +43,8 @@ RemoteStorage::RemoteStorage(std::unique_ptr<Requester> requester, bool varies_f
       varies_forms_(varies_forms) {}
 
 RemoteStorage::~RemoteStorage() = default;
+
+Status RemoteStorage::Greet() { return requester_->Greet(); }
 
 PreparedTransactions& RemoteStorage::prepared() { return *prepared_; }
 
@@ -80,6 +85,7 @@ Status RemoteStorage::SetSequence(SpaceId sequence, const SequenceState& state) 
   to->set_sequence(sequence);
   to->mutable_state()->set_last_value(state.last_value);
   to->mutable_state()->set_is_called(state.is_called);
+  to->mutable_state()->set_only_forward(state.only_forward);
   return requester_->Ask(request).status();
 }
 
@@ -89,7 +95,8 @@ Result<SequenceState> RemoteStorage::ReadSequence(SpaceId sequence,
   EncodeOptions(sequence, options, request.mutable_read_sequence());
   HELIOS_TRY(const messages::Answer answer, requester_->Ask(request));
   if (!answer.has_sequence_state()) return MissingResult();
-  return SequenceState{answer.sequence_state().last_value(), answer.sequence_state().is_called()};
+  return SequenceState{.last_value = answer.sequence_state().last_value(),
+                       .is_called = answer.sequence_state().is_called()};
 }
 
 // --- the catalog and the group

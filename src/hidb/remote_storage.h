@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -10,6 +11,7 @@
 
 namespace helios::hidb {
 
+class CallListener;
 class Requester;
 class RemoteBranches;
 class RemotePrepared;
@@ -27,11 +29,20 @@ class RemoteStorage final : public StorageService {
     GroupName name;
     // For tests: rows arrive in vectors whose forms change from chunk to chunk.
     bool varies_forms = false;
+    CallListener* listener = nullptr;  // Outlives the storage; null: nobody counts.
+    // Runs a task beside its caller, for what nobody waits for. False: it cannot, and the caller
+    // does it. Whoever sets this lets all tasks end before the storage goes. Null: there are
+    // threads.
+    std::function<bool(std::function<void()> task)> run_beside;
   };
   // Greets the host. 0A000 when the two speak no common version of the protocol.
   static Result<std::unique_ptr<RemoteStorage>> Open(std::unique_ptr<Carrier> carrier,
                                                      Options options);
   ~RemoteStorage() override;
+
+  // Greets it again: another process may answer by now, perhaps of another release. Others may go
+  // on with their calls meanwhile.
+  Status Greet();
 
   Result<std::unique_ptr<SnapshotLease>> AcquireSnapshot(SnapshotHorizon horizon) override;
   Result<std::unique_ptr<ScanStream>> Scan(ScanRequest request) override;
@@ -40,15 +51,20 @@ class RemoteStorage final : public StorageService {
   Status Get(const GetRequest& request, Chunk* out, std::vector<bool>* found) override;
   Result<bool> Exists(SpaceId space, const KeyRange& range, const ReadView& view,
                       std::string* key) override;
+  Result<std::vector<std::optional<std::string>>> FindFirst(std::span<const KeySearch> searches,
+                                                            const ReadView& view) override;
   uint64_t EstimateRows(SpaceId space) override;
   SpaceStatistics Statistics(SpaceId space) override;
   Status MakeSegments(const std::shared_ptr<const TableLayout>& table) override;
   std::vector<SegmentState> ListSegments(SpaceId table) override;
   Status OpenVectorIndex(const IndexLayout& index, const VectorIndexBuild& build) override;
-  Status CheckVectorMemory(const VectorIndexOptions& index, uint64_t vector_count) override;
+  Status CheckVectorMemory(const IndexLayout& index, uint64_t vector_count) override;
 
   TxnId BeginTransaction(uint64_t owner) override;
   Result<std::vector<RowLockOutcome>> LockRows(const RowLockRequest& request) override;
+  Status LockAndGet(const RowLockRequest& lock, const GetRequest& read, LockedRows* out) override;
+  Result<TakenKeys> ClaimKeys(RowLockRequest lock, std::span<const KeyClaim> claims,
+                              const ReadView& view) override;
   Status LockTable(TxnId txn, SpaceId object, TableLockMode mode,
                    const LockOptions& options) override;
   Status AwaitTableHolders(TxnId txn, SpaceId object, TableLockMode mode,

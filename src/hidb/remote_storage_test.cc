@@ -5,8 +5,11 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <functional>
+#include <limits>
 
+#include "hidb/call_listener.h"
 #include "hidb/index_fill.h"
 #include "hidb/internal/fake_storage.h"
 #include "hidb/local_carrier.h"
@@ -46,6 +49,17 @@ std::string Describe(const Result<T>& result, Show show) {
 
 std::string ShowNumber(auto number) { return std::to_string(number); }
 
+// Each call has a name of its own.
+class Names final : public CallListener {
+ public:
+  void OnCall(std::string_view name, int64_t waited_us) override {
+    EXPECT_NE(name, "other");
+    EXPECT_GE(waited_us, 0);
+    ++call_count;
+  }
+  std::atomic<int> call_count = 0;
+};
+
 class RemoteStorageTest : public testing::Test {
  protected:
   RemoteStorageTest() {
@@ -69,7 +83,8 @@ class RemoteStorageTest : public testing::Test {
     std::unique_ptr<StoragePeer> peer = host.Admit();
     peer_ = peer.get();
     remote_ = std::move(
-        RemoteStorage::Open(std::make_unique<LocalCarrier>(std::move(peer)), {.name = name})
+        RemoteStorage::Open(std::make_unique<LocalCarrier>(std::move(peer)),
+                            {.name = name, .listener = &calls_, .run_beside = &RunNothingBeside})
             .value());
   }
 
@@ -90,6 +105,7 @@ class RemoteStorageTest : public testing::Test {
   }
 
   FakeStorage storage_;
+  Names calls_;
   MemoryTracker memory_{"test", 0};
   StoragePeer* peer_ = nullptr;
   std::unique_ptr<RemoteStorage> remote_;
@@ -115,6 +131,11 @@ TEST_F(RemoteStorageTest, ReadsAskForTheSame) {
   ExpectSame([&](StorageService& storage, TxnId) {
     std::string key;
     return Describe(storage.Exists(kTable, {"k", "l"}, view_, &key), ShowNumber<bool>) + key;
+  });
+  ExpectSame([&](StorageService& storage, TxnId) {
+    const KeySearch searches[] = {{kTable, {"k", "l"}}, {2, {"a", ""}}};
+    return Describe(storage.FindFirst(searches, view_),
+                    [](const auto& keys) { return keys[0].value_or("") + keys[1].value_or(""); });
   });
   ExpectSame([&](StorageService& storage, TxnId) {
     return Describe(storage.SplitRange(kTable, {"a", "z"}, 4), [](const auto& parts) {
@@ -145,7 +166,7 @@ TEST_F(RemoteStorageTest, SegmentsAndVectorIndexesAreAskedForTheSame) {
     return progress + Describe(status);
   });
   ExpectSame([&](StorageService& storage, TxnId) {
-    return Describe(storage.CheckVectorMemory(*index_.vector, 5));
+    return Describe(storage.CheckVectorMemory(index_, 5));
   });
 }
 
@@ -166,12 +187,29 @@ TEST_F(RemoteStorageTest, LocksAreAskedForTheSame) {
     });
   });
   ExpectSame([&](StorageService& storage, TxnId txn) {
+    LockedRows locked;
+    const Status status = storage.LockAndGet(
+        {.txn = txn, .space = kTable, .keys = keys, .options = lock_options_, .snapshot = 4},
+        {.table = table_, .row_keys = keys, .columns = {0}, .view = view_}, &locked);
+    return fmt::format("{} {} {}", Describe(status), locked.outcomes.size(), locked.found.size());
+  });
+  ExpectSame([&](StorageService& storage, TxnId txn) {
+    const std::vector<std::string> own = {"k"};
+    const KeyClaim claims[] = {{kTable, table_, own, false}, {2, nullptr, keys, true}};
+    const auto taken =
+        storage.ClaimKeys({.txn = txn, .options = lock_options_, .snapshot = 4}, claims, view_);
+    return Describe(taken, [](const TakenKeys& taken) {
+      return fmt::format("{} {}", taken.claim, taken.keys.size());
+    });
+  });
+  ExpectSame([&](StorageService& storage, TxnId txn) {
     return Describe(storage.LockTable(txn, kTable, TableLockMode::kShare, lock_options_));
   });
   ExpectSame([&](StorageService& storage, TxnId txn) {
     return Describe(storage.AwaitTableHolders(txn, kTable, TableLockMode::kShare, lock_options_));
   });
   ExpectSame([&](StorageService& storage, TxnId txn) {
+    (void)storage.LockTable(txn, kTable, TableLockMode::kShare, lock_options_).ok();
     storage.ReleaseLocks(txn, storage.LockMark(txn) - 1);
     return std::string();
   });
@@ -225,7 +263,7 @@ TEST_F(RemoteStorageTest, CommitsCarryTheSame) {
     });
   });
   ExpectSame([&](StorageService& storage, TxnId) {
-    const IndexEntry entry{"key", "value", 3};
+    const IndexEntry entry{"key", "value", 3, 4};
     return Describe(storage.FillIndex(2, {&entry, 1}));
   });
 }
@@ -261,6 +299,10 @@ TEST_F(RemoteStorageTest, TransactionsOverSeveralGroupsAreAskedForTheSame) {
     });
   });
   ExpectSame([&](StorageService& storage, TxnId) {
+    return Describe(storage.across_groups().RegisterData({3, "new", "old"}),
+                    [](const std::string& known) { return known; });
+  });
+  ExpectSame([&](StorageService& storage, TxnId) {
     return Describe(storage.across_groups().EndBefore(TxnId(3)));
   });
   ExpectSame([&](StorageService& storage, TxnId) {
@@ -271,17 +313,6 @@ TEST_F(RemoteStorageTest, TransactionsOverSeveralGroupsAreAskedForTheSame) {
     return Describe(storage.across_groups().OldestBranch(),
                     [](TxnId txn) { return ShowNumber(txn.value()); });
   });
-}
-
-// A data group has not begun the transaction, and releases it all the same.
-TEST_F(RemoteStorageTest, ATransactionThatJoinedEndsWithItsServer) {
-  const TxnId txn(500);
-  EXPECT_TRUE(remote_->Commit({.txn = txn}).status().Is(ErrorCode::kSerializationFailure));
-  ASSERT_TRUE(remote_->across_groups().Join(txn, 9).ok());
-  EXPECT_EQ(storage_.asked, "join 500 9");
-  EXPECT_TRUE(remote_->LockTable(txn, kTable, TableLockMode::kAccessShare, lock_options_).ok());
-  peer_->Leave();
-  EXPECT_EQ(storage_.aborted, std::vector<TxnId>{txn});
 }
 
 // Each command keeps a timestamp of its own, and the commit names them.
@@ -324,7 +355,7 @@ TEST_F(RemoteStorageTest, IdentifiersAndTheCatalogAreAskedForTheSame) {
     });
   });
   ExpectSame([&](StorageService& storage, TxnId) {
-    return Describe(storage.SetSequence(3, {-5, true}));
+    return Describe(storage.SetSequence(3, {-5, true, true}));
   });
   ExpectSame([&](StorageService& storage, TxnId) {
     return Describe(storage.LoadCatalog(), [](const std::vector<CatalogRecord>& records) {
@@ -339,6 +370,13 @@ TEST_F(RemoteStorageTest, IdentifiersAndTheCatalogAreAskedForTheSame) {
                        state.members.at(0).heard_us);
   });
   EXPECT_TRUE(remote_->is_follower());
+}
+
+TEST_F(RemoteStorageTest, CallsAreCounted) {
+  const int before = calls_.call_count;
+  (void)remote_->EstimateRows(kTable);
+  (void)remote_->Locks(LockScope::kAll);
+  EXPECT_EQ(calls_.call_count, before + 2);
 }
 
 TEST_F(RemoteStorageTest, ServersHearOfANewerCatalog) {
@@ -368,6 +406,27 @@ TEST_F(RemoteStorageTest, AScanComesInPartsAndEndsWithItsReader) {
   ASSERT_TRUE(stream->Next(&rows).ok());
   stream.reset();
   EXPECT_EQ(storage_.stream_count, 0);
+}
+
+TEST_F(RemoteStorageTest, AScanOfASlotTellsWhichGroupsHadItsRows) {
+  storage_.chunk_count_max = 2;
+  ScanRequest request;
+  request.table = table_;
+  request.columns = {0};
+  request.slot = std::numeric_limits<Slot>::max();
+  request.view = {.timestamp = kTimestampMax};
+  const auto stream = remote_->Scan(request).value();
+  Chunk rows;
+  for (uint64_t row_count = 1; row_count <= 2; ++row_count) {
+    ASSERT_TRUE(stream->Next(&rows).ok());
+    const std::vector<GroupReport> reports = stream->group_reports();
+    ASSERT_EQ(reports.size(), 1u);
+    EXPECT_EQ(reports[0].group, 3u);
+    EXPECT_EQ(reports[0].row_count, row_count);
+    EXPECT_EQ(reports[0].byte_count, 4u);
+    EXPECT_EQ(reports[0].call_us, 5);
+  }
+  EXPECT_EQ(storage_.slot, request.slot);
 }
 
 TEST_F(RemoteStorageTest, ASnapshotLivesAsLongAsItsLease) {

@@ -1,7 +1,10 @@
 // Transactions, their locks and their ends at storage on another machine.
+#include <optional>
 #include <utility>
 
+#include "hidb/internal/claim_codec.h"
 #include "hidb/internal/commit_codec.h"
+#include "hidb/internal/get_codec.h"
 #include "hidb/internal/lock_codec.h"
 #include "hidb/internal/remote_prepared.h"
 #include "hidb/internal/requester.h"
@@ -33,29 +36,37 @@ TxnId RemoteStorage::BeginTransaction(uint64_t owner) {
   if ((*answers)->is_lost()) requester_->ReleaseRequest(request.number());
   if (!answer.ok()) return {};
   const TxnId txn(answer->begun().transaction());
-  if (txn.valid()) requester_->NoteBegun(txn, answer->begun().term());
+  if (txn.valid()) requester_->transactions().Begin(txn, answer->begun().term());
   return txn;
 }
 
 Result<std::vector<RowLockOutcome>> RemoteStorage::LockRows(const RowLockRequest& request) {
   messages::Request message = requester_->NewRequest(request.txn);
-  messages::LockRowsRequest* const to = message.mutable_lock_rows();
-  to->set_space(request.space);
-  for (const std::string& key : request.keys) to->add_keys(key);
-  to->set_mode(static_cast<uint32_t>(request.mode));
-  EncodeOptions(request.options, to->mutable_options());
-  to->set_snapshot(request.snapshot);
-  to->set_is_covered(request.is_covered);
+  EncodeRowLocks(request, message.mutable_lock_rows());
   HELIOS_TRY(const messages::Answer answer, requester_->Ask(message, request.options.canceled));
-  const messages::RowLockOutcomes& locks = answer.row_locks();
-  const auto key_count = static_cast<int>(request.keys.size());
-  if (locks.skipped_size() != key_count || locks.changed_size() != key_count) {
-    return MissingResult();
-  }
-  std::vector<RowLockOutcome> outcomes;
-  outcomes.reserve(request.keys.size());
-  for (int i = 0; i < key_count; ++i) outcomes.push_back({locks.skipped(i), locks.changed(i)});
-  return outcomes;
+  return DecodeOutcomes(answer.row_locks(), request.keys.size());
+}
+
+Status RemoteStorage::LockAndGet(const RowLockRequest& lock, const GetRequest& read,
+                                 LockedRows* out) {
+  messages::Request message = requester_->NewRequest(lock.txn);
+  RowLockRequest without_keys = lock;
+  without_keys.keys = {};
+  EncodeRowLocks(without_keys, message.mutable_lock_and_get()->mutable_lock());
+  EncodeGet(read, message.mutable_lock_and_get()->mutable_read());
+  HELIOS_TRY(messages::Answer answer, requester_->Ask(message, lock.options.canceled));
+  messages::LockedRows& locked = *answer.mutable_locked_rows();
+  HELIOS_TRY(out->outcomes, DecodeOutcomes(locked.locks(), read.row_keys.size()));
+  return DecodeFound(read, locked.mutable_rows(), &out->rows, &out->found);
+}
+
+Result<TakenKeys> RemoteStorage::ClaimKeys(RowLockRequest lock, std::span<const KeyClaim> claims,
+                                           const ReadView& view) {
+  messages::Request message = requester_->NewRequest(lock.txn);
+  EncodeClaims(lock, claims, view, message.mutable_claim_keys());
+  HELIOS_TRY(const messages::Answer answer, requester_->Ask(message, lock.options.canceled));
+  if (!answer.has_taken_keys()) return MissingResult();
+  return DecodeTaken(answer.taken_keys(), claims);
 }
 
 Status RemoteStorage::LockTable(TxnId txn, SpaceId object, TableLockMode mode,
@@ -82,15 +93,18 @@ std::vector<LockState> RemoteStorage::Locks(LockScope scope) {
 }
 
 uint64_t RemoteStorage::LockMark(TxnId txn) {
+  const KnownTransactions& transactions = requester_->transactions();
+  if (const std::optional<uint64_t> mark = transactions.LockMark(txn)) return *mark;
   messages::Request request = requester_->NewRequest(txn);
   request.mutable_lock_mark();
-  Result<messages::Answer> answer = requester_->Ask(request);
+  static_cast<void>(requester_->Ask(request).ok());
   // Too many locks do no harm, too few would.
-  return answer.ok() && answer->has_lock_mark() ? answer->lock_mark().mark() : UINT64_MAX;
+  return transactions.LockMark(txn).value_or(UINT64_MAX);
 }
 
 void RemoteStorage::ReleaseLocks(TxnId txn, uint64_t mark) {
-  if (mark == UINT64_MAX) return;
+  const std::optional<uint64_t> newest = requester_->transactions().LockMark(txn);
+  if (mark >= newest.value_or(UINT64_MAX)) return;
   messages::Request request = requester_->NewRequest(txn);
   request.mutable_release_locks()->set_mark(mark);
   // Otherwise they go at the end of the transaction.
@@ -117,17 +131,26 @@ Result<Timestamp> RemoteStorage::Commit(const CommitRequest& request) {
   messages::Request message = requester_->NewRequest(request.txn);
   EncodeCommit(request, message.mutable_commit());
   HELIOS_TRY(const messages::Answer answer, requester_->AskForOutcome(message));
-  requester_->NoteEnded(request.txn);
+  requester_->transactions().End(request.txn);
   return answer.committed().timestamp();
 }
 
 void RemoteStorage::Abort(TxnId txn) {
   messages::Request request = requester_->NewRequest(txn);
   request.mutable_abort();
+  switch (requester_->transactions().End(txn)) {
+    case KnownTransactions::Rest::kNothing:
+      return;
+    case KnownTransactions::Rest::kUnknown:
+      return requester_->ReleaseTransaction(txn);
+    case KnownTransactions::Rest::kTrifles:
+      return requester_->ReleaseTrifle(txn);
+    case KnownTransactions::Rest::kMuch:
+      break;
+  }
   const Result<std::unique_ptr<AnswerReader>> answers = requester_->Send(request);
   if (answers.ok()) static_cast<void>((*answers)->Next().ok());
   if (!answers.ok() || (*answers)->is_lost()) requester_->ReleaseTransaction(txn);
-  requester_->NoteEnded(txn);
 }
 
 Status RemoteStorage::StageWrites(TxnId txn, WriteSet* writes) {
@@ -147,6 +170,7 @@ Status RemoteStorage::StageWrites(TxnId txn, WriteSet* writes) {
   for (size_t i = 0; i < staged.size(); ++i) {
     if (staged[i].command != sent.commands(static_cast<int>(i)).command()) return MissingResult();
   }
+  requester_->transactions().NoteStaged(txn);
   writes->ReplaceByStaged(staged);
   return Status::Ok();
 }
@@ -159,6 +183,7 @@ Status RemoteStorage::FillIndex(SpaceId index, std::span<const IndexEntry> entri
     to->set_key(entry.key);
     to->set_value(entry.value);
     to->set_version(entry.version);
+    to->set_slot(entry.slot);
   }
   return requester_->Ask(request).status();
 }
@@ -191,7 +216,7 @@ Status RemotePrepared::Prepare(const PrepareRequest& request) {
   }
   to->set_count_max(request.count_max);
   HELIOS_TRY(requester_.AskForOutcome(message));
-  requester_.NoteEnded(request.txn);
+  requester_.transactions().End(request.txn);
   return Status::Ok();
 }
 

@@ -10,6 +10,7 @@
 #include "expr/evaluator.h"
 #include "hidb/layout.h"
 #include "hidb/read_set.h"
+#include "hidb/shards.h"
 #include "hidb/write_set.h"
 #include "types/vector.h"
 
@@ -22,8 +23,11 @@ struct ReadView {
   const WriteSet* writes = nullptr;  // Null: no writes of its own.
   CommandId before_command = 0;      // Own writes of earlier commands are visible.
   ReadSet* reads = nullptr;          // Where to note what is read; null: nowhere.
-  // Nothing else is read at `timestamp`: a newer state will do, if it saves a wait.
+  // Nothing else is read at `timestamp`: a newer state will do, if it saves a wait. Whoever makes
+  // several calls of one takes it back.
   bool takes_newer = false;
+  // Of the own writes to a sharded table, those in the group that is asked.
+  GroupPart part = {};
 };
 
 // The rows whose vectors are nearest to this one.
@@ -34,6 +38,7 @@ struct Nearest {
 
 struct EntryQuery;   // Which entries of an inverted index a row must have: inverted_index.h.
 struct PartialWork;  // What is done to rows behind the filter: partial_work.h.
+struct ScanSteps;    // What becomes of the rows where they lie: scan_steps.h.
 
 // A fragment that runs where the data lies: read, filter, project, limit.
 struct ScanRequest {
@@ -41,7 +46,9 @@ struct ScanRequest {
   std::shared_ptr<const IndexLayout>
       index;                     // Null: by row key. Rows then come in that key's order.
   std::vector<KeyRange> ranges;  // Of that key space, disjoint, ascending.
-  bool reverse = false;          // Ranges from last to first, each backwards.
+  // Of a sharded table: only rows of this slot are wanted, and others may be left out.
+  std::optional<Slot> slot;
+  bool reverse = false;  // Ranges from last to first, each backwards.
   // Rows may come in any order, which is faster where segments have a sort key.
   bool any_order = false;
   // Of a vector index: rows come from near to far. Requires: `index` is one, no ranges.
@@ -60,12 +67,20 @@ struct ScanRequest {
   // Appends the timestamp of each row's version as a last column (int8), for FillIndex. Requires:
   // rows by row key, forwards, without own writes.
   bool with_version = false;
+  // Appends the key that rows are ordered by, so that the rows of several scans can be merged. It
+  // is the last column (bytea), and sorts as bytes: the row key, the entry of the index or, of a
+  // search in a vector index, the distance. Requires: `any_order` is not set.
+  bool with_order_key = false;
   std::shared_ptr<const expr::Expr> filter;  // Over the output columns; null: none.
   uint64_t limit = 0;                        // Rows after the filter; 0: all.
   // What storage may do besides: leave out rows that operators above would drop. Null: nothing.
   std::shared_ptr<const PartialWork> work;
+  // What is done to the rows behind all that: the stream has the columns of the last step. It is
+  // null where storage cannot do that, and the caller has to. Null: nothing. Requires: a context,
+  // neither `nearest` nor `unread_columns`.
+  std::shared_ptr<const ScanSteps> steps;
   ReadView view;
-  expr::EvalContext* context = nullptr;  // For the filter. Outlives the stream.
+  expr::EvalContext* context = nullptr;  // For the filter and the steps. Outlives the stream.
 };
 
 // Rows that a scan found in column segments: those that it read, and those that it passed over,
@@ -73,6 +88,14 @@ struct ScanRequest {
 struct SegmentReport {
   uint64_t read_count = 0;
   uint64_t skipped_count = 0;
+};
+
+// What one group has sent for a scan that asked several.
+struct GroupReport {
+  uint32_t group = 0;  // GroupId
+  uint64_t row_count = 0;
+  uint64_t byte_count = 0;  // As the rows lie in memory.
+  int64_t call_us = 0;      // How long the calls took, all together.
 };
 
 class ScanStream {
@@ -83,6 +106,8 @@ class ScanStream {
   // Of a search in a vector index.
   virtual std::optional<NearestReport> nearest_report() const { return std::nullopt; }
   virtual SegmentReport segment_report() const { return {}; }
+  // By group; empty if one group alone was asked.
+  virtual std::vector<GroupReport> group_reports() const { return {}; }
 };
 
 }  // namespace helios::hidb

@@ -6,6 +6,7 @@
 
 #include "envelope.pb.h"
 #include "hidb/internal/protocol.h"
+#include "hidb/local_carrier.h"
 #include "hidb/prepared.h"
 #include "hidb/remote_storage.h"
 
@@ -69,12 +70,22 @@ void Read(hidb::StorageService& storage) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   MemoryTracker memory("fuzzer", size_t{64} << 20);
   const auto opened = hidb::RemoteStorage::Open(
-      std::make_unique<FixedCarrier>(std::string(reinterpret_cast<const char*>(data), size)), {});
+      std::make_unique<FixedCarrier>(std::string(reinterpret_cast<const char*>(data), size)),
+      {.run_beside = &hidb::RunNothingBeside});
   hidb::StorageService& storage = **opened;
   Read(storage);
   const TxnId txn = storage.BeginTransaction(0);
   const std::vector<std::string> keys = {"k"};
   static_cast<void>(storage.LockRows({.txn = txn, .space = 1, .keys = keys}).ok());
+  const hidb::KeyClaim claim{1, nullptr, keys};
+  static_cast<void>(storage.ClaimKeys({.txn = txn}, {&claim, 1}, {}).ok());
+  auto table = std::make_shared<hidb::TableLayout>();
+  table->columns.push_back({1, {type_oid::kText}, PhysicalType::kVarlen, std::nullopt});
+  hidb::LockedRows locked;
+  static_cast<void>(storage
+                        .LockAndGet({.txn = txn, .keys = keys},
+                                    {.table = table, .row_keys = keys, .columns = {0}}, &locked)
+                        .ok());
   static_cast<void>(storage.Locks(hidb::LockScope::kAll));
   static_cast<void>(storage.ListOpenTransactions());
   hidb::WriteSet writes(&memory);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/codec.h"
+#include "hidb/groups.h"
 #include "hidb/internal/peer_holdings.h"
 #include "hidb/internal/protocol.h"
 #include "hidb/internal/served_call.h"
@@ -22,7 +23,7 @@ Status CheckFields(std::string_view bytes, Request::CallCase call) {
   while (!reader.empty()) {
     HELIOS_TRY(const uint64_t tag, reader.Varint());
     const uint64_t number = tag >> 3;
-    if (number > Request::kCatalogVersionFieldNumber && number != static_cast<uint64_t>(call)) {
+    if (number > Request::kJoinsForFieldNumber && number != static_cast<uint64_t>(call)) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("storage does not know field {} of a request", number)
           .Hint("Run the same release on all servers.");
@@ -64,7 +65,7 @@ class ServedPeer final : public StoragePeer {
     Status status = is_parsed ? Check(bytes, request) : Malformed("request");
     if (status.ok()) status = CarryOut(request, answers, &last);
     if (!status.ok()) {
-      last.Clear();
+      last.clear_result();
       EncodeError(status, last.mutable_error());
     }
     answers.Write(last, /*is_last=*/true);
@@ -80,7 +81,8 @@ class ServedPeer final : public StoragePeer {
     }
     HELIOS_TRY(CheckFields(bytes, request.call_case()));
     HELIOS_TRY(CheckName(request));
-    if (request.transaction() == 0 || request.term() == options_.term) return Status::Ok();
+    const bool has_locks = request.transaction() != 0 && !request.has_joins_for();
+    if (!has_locks || request.term() == options_.term) return Status::Ok();
     return Error(ErrorCode::kSerializationFailure)
         .Message("the transaction has lost its locks, because another server leads the group now")
         .Hint("The transaction might succeed if retried.");
@@ -114,9 +116,11 @@ class ServedPeer final : public StoragePeer {
                     .last = *last};
     Status status;
     if (call.txn().valid() && !request.has_abort()) {
-      status = held_.EnterTransaction(call.txn(), canceled);
+      status = Enter(call);
       if (status.ok()) {
         status = Dispatch(call);
+        last->mutable_transaction()->set_term(options_.term);
+        last->mutable_transaction()->set_lock_mark(storage_.LockMark(call.txn()));
         held_.LeaveTransaction(call.txn());
       }
     } else {
@@ -124,6 +128,17 @@ class ServedPeer final : public StoragePeer {
     }
     held_.EndRequest(request.number());
     return status;
+  }
+
+  // The request uses its transaction then, which may be a new one.
+  Status Enter(const ServedCall& call) {
+    if (!call.request.has_joins_for()) return held_.EnterTransaction(call.txn(), call.canceled);
+    HELIOS_TRY(const bool is_new,
+               held_.AdmitTransaction(call.txn(), call.request.number(), call.canceled));
+    if (!is_new) return Status::Ok();
+    Status joined = storage_.across_groups().Join(call.txn(), call.request.joins_for());
+    if (!joined.ok()) held_.ForgetTransaction(call.txn());
+    return joined;
   }
 
   // By subject: the calls of each have numbers of their own.
@@ -166,7 +181,8 @@ class ServedPeer final : public StoragePeer {
       if (number == request.number()) return Malformed("release");
       held_.Release(number);
     }
-    for (const uint64_t txn : request.release().transactions()) held_.Abort(TxnId(txn));
+    for (const uint64_t txn : request.release().transactions()) held_.Refuse(TxnId(txn));
+    for (const uint64_t txn : request.release().trifles()) held_.Abort(TxnId(txn));
     return Status::Ok();
   }
 

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -48,6 +49,13 @@ struct GetRequest {
   ReadView view;
 };
 
+// Rows that were locked and read in one call.
+struct LockedRows {
+  std::vector<RowLockOutcome> outcomes;  // By key.
+  std::vector<bool> found;               // By key.
+  Chunk rows;                            // Those found, in the order asked.
+};
+
 // One catalog record; the bytes are the catalog module's.
 struct CatalogRecord {
   std::string key;
@@ -83,6 +91,7 @@ struct IndexEntry {
   std::string key;
   std::string value;
   Timestamp version = 0;
+  Slot slot = 0;  // As of WriteSet::Put.
 };
 
 struct SequenceOptions {
@@ -96,11 +105,18 @@ struct SequenceOptions {
 struct SequenceState {
   int64_t last_value = 0;
   bool is_called = false;
+  bool only_forward = false;  // For SetSequence: a sequence that is further on stays as it is.
 };
 
 struct SpaceStatistics {
   uint64_t row_count = 0;  // See EstimateRows.
   uint64_t total_bytes = 0;
+};
+
+// Of what one group has of a space.
+struct GroupStatistics {
+  uint32_t group = 0;
+  SpaceStatistics statistics;
 };
 
 class GroupTransactions;
@@ -129,9 +145,16 @@ class StorageService {
   // first.
   virtual Result<bool> Exists(SpaceId space, const KeyRange& range, const ReadView& view,
                               std::string* key) = 0;
+  // Exists for many ranges, in one call over a network: the first key in each, if there is one.
+  virtual Result<std::vector<std::optional<std::string>>> FindFirst(
+      std::span<const KeySearch> searches, const ReadView& view);
   // For planning: an estimate, kept as commits go by. Asks no file.
   virtual uint64_t EstimateRows(SpaceId space) = 0;
   virtual SpaceStatistics Statistics(SpaceId space) = 0;
+  // The same by group. Groups that cannot be reached are missing.
+  virtual std::vector<GroupStatistics> StatisticsByGroup(SpaceId space) {
+    return {{0, Statistics(space)}};
+  }
   // Makes column segments of the table where it has none or worn ones, and returns when they are
   // there. Tables that are read through get them by themselves, a little later.
   virtual Status MakeSegments(const std::shared_ptr<const TableLayout>& table) = 0;
@@ -145,6 +168,16 @@ class StorageService {
   // Waits for each key in turn. kDeadlockDetected (40P01) picks this transaction as the victim.
   // Locks last until Commit, Abort, or ReleaseLocks to a mark taken before.
   virtual Result<std::vector<RowLockOutcome>> LockRows(const RowLockRequest& request) = 0;
+  // LockRows, and then Get: over a network, that saves a round trip. Rows that were skipped are
+  // read too. If none of the rows is there, the locks of this call are given back. Requires: both
+  // requests have the same space and keys.
+  virtual Status LockAndGet(const RowLockRequest& lock, const GetRequest& read,
+                            LockedRows* out) = 0;
+  // Locks the keys of one claim after the other, as LockRows, and looks then whether `view` has
+  // rows or entries with them. Ends at the first claim with a key that is taken. `lock` has no
+  // space and no keys. Requires: each claim has at most kVectorRowsMax keys.
+  virtual Result<TakenKeys> ClaimKeys(RowLockRequest lock, std::span<const KeyClaim> claims,
+                                      const ReadView& view) = 0;
   virtual Status LockTable(TxnId txn, SpaceId object, TableLockMode mode,
                            const LockOptions& options) = 0;
   // Waits until the transactions that hold `object` now in a mode that conflicts with `mode` have
@@ -161,8 +194,8 @@ class StorageService {
   // Brings a vector index into memory, built from its entries if need be: all processors work at
   // it. Searches do so by themselves. 53200 when it does not fit, 57014 when it is canceled.
   virtual Status OpenVectorIndex(const IndexLayout& index, const VectorIndexBuild& build) = 0;
-  // 53200 when an index of so many vectors would not fit into memory.
-  virtual Status CheckVectorMemory(const VectorIndexOptions& index, uint64_t vector_count) = 0;
+  // 53200 when such an index of so many vectors would not fit into memory where its space lies.
+  virtual Status CheckVectorMemory(const IndexLayout& index, uint64_t vector_count) = 0;
   // A place in the order in which the transaction got its locks, and the release of all that came
   // after it: when a savepoint's work is taken back.
   virtual uint64_t LockMark(TxnId txn) = 0;

@@ -34,17 +34,17 @@ WriteSet::WriteSet(MemoryTracker* tracker)
     : buffer_(std::make_shared<Buffer>()), reservation_(tracker) {}
 WriteSet::~WriteSet() = default;
 
-Status WriteSet::Put(SpaceId space, std::string_view key, std::string_view value,
-                     CommandId command) {
-  return Add(space, key, value, command);
+Status WriteSet::Put(SpaceId space, std::string_view key, std::string_view value, CommandId command,
+                     Slot slot) {
+  return Add(space, key, value, command, slot);
 }
 
-Status WriteSet::Delete(SpaceId space, std::string_view key, CommandId command) {
-  return Add(space, key, std::nullopt, command);
+Status WriteSet::Delete(SpaceId space, std::string_view key, CommandId command, Slot slot) {
+  return Add(space, key, std::nullopt, command, slot);
 }
 
 Status WriteSet::Add(SpaceId space, std::string_view key, std::optional<std::string_view> value,
-                     CommandId command) {
+                     CommandId command, Slot slot) {
   std::unique_lock lock(mutex_);
   HELIOS_CHECK(log_.empty() || log_.back().command <= command);
   const size_t value_bytes = value ? value->size() : 0;
@@ -68,7 +68,7 @@ Status WriteSet::Add(SpaceId space, std::string_view key, std::optional<std::str
     versions.back().value = std::move(copy);
     return Status::Ok();
   }
-  versions.push_back({command, std::move(copy)});
+  versions.push_back({command, slot, std::move(copy)});
   log_.push_back({command, space, entry});
   bytes_ = bytes;
   return Status::Ok();
@@ -88,7 +88,8 @@ std::optional<WriteSet::Write> WriteSet::Buffer::Find(SpaceId space, std::string
 
 std::vector<WriteSet::Write> WriteSet::Buffer::Range(SpaceId space, std::string_view begin,
                                                      std::string_view end, bool reverse,
-                                                     size_t count_max, CommandId before) const {
+                                                     size_t count_max, CommandId before,
+                                                     const GroupPart& part) const {
   std::vector<Write> writes;
   std::shared_lock lock(mutex_);
   const auto found = spaces_.find(space);
@@ -97,9 +98,9 @@ std::vector<WriteSet::Write> WriteSet::Buffer::Range(SpaceId space, std::string_
   const auto first = keys.lower_bound(begin);
   const auto last = end.empty() ? keys.end() : keys.lower_bound(end);
   const auto take = [&](const Space::value_type& entry) {
-    if (const Version* version = NewestBefore(entry.second, before); version != nullptr) {
-      writes.push_back({entry.first, version->value});
-    }
+    const Version* const version = NewestBefore(entry.second, before);
+    if (version == nullptr || !part.Has(version->slot)) return;
+    writes.push_back({entry.first, version->value});
   };
   if (!reverse) {
     for (auto entry = first; entry != last && writes.size() < count_max; ++entry) take(*entry);
@@ -195,6 +196,20 @@ void WriteSet::ForEach(const Visit& visit) const {
   }
 }
 
+void WriteSet::ForEachWithSlot(const VisitWithSlot& visit) const {
+  for (const auto& [space, keys] : buffer_->spaces_) {
+    for (const auto& [key, versions] : keys) {
+      visit(space, versions.back().slot, key, versions.back().value);
+    }
+  }
+}
+
+void WriteSet::ForEachSlot(SpaceId space, const std::function<void(Slot)>& visit) const {
+  const auto keys = buffer_->spaces_.find(space);
+  if (keys == buffer_->spaces_.end()) return;
+  for (const auto& [key, versions] : keys->second) visit(versions.back().slot);
+}
+
 std::vector<SpaceId> WriteSet::Spaces() const {
   std::vector<SpaceId> spaces;
   std::shared_lock lock(mutex_);
@@ -228,6 +243,14 @@ void WriteSet::CommandWrites::ForEach(const Visit& visit) const {
   for (const LogEntry& entry : log_) {
     const auto& [key, versions] = *entry.entry;
     visit(entry.space, key, NewestBefore(versions, entry.command + 1)->value);
+  }
+}
+
+void WriteSet::CommandWrites::ForEachWithSlot(const VisitWithSlot& visit) const {
+  for (const LogEntry& entry : log_) {
+    const auto& [key, versions] = *entry.entry;
+    const Version* const version = NewestBefore(versions, entry.command + 1);
+    visit(entry.space, version->slot, key, version->value);
   }
 }
 

@@ -15,12 +15,21 @@
 #include "base/ids.h"
 #include "base/memory.h"
 #include "hidb/layout.h"
+#include "hidb/shards.h"
 
 namespace helios::hidb {
 
 // Numbers the commands of one transaction, from 1, never going back. A command sees the writes of
 // earlier commands only, so `INSERT INTO t SELECT ... FROM t` ends.
 using CommandId = uint32_t;
+
+// Of the writes of a transaction, those that lie in one of the groups of a sharded table.
+struct GroupPart {
+  std::shared_ptr<const ShardMap> shards;  // Null: all of them.
+  uint32_t group = 0;
+
+  bool Has(Slot slot) const { return shards == nullptr || shards->GroupOfSlot(slot) == group; }
+};
 
 // The buffered writes of one transaction: what its commit carries and what its own reads see above
 // their snapshot. Keys are those of hidb/layout.h, without space and timestamp.
@@ -41,14 +50,17 @@ class WriteSet {
     std::optional<Write> Find(SpaceId space, std::string_view key, CommandId before) const;
     // Up to `count_max` such writes with begin <= key < end (an empty end is unbounded), in key
     // order or, with `reverse`, backwards from `end`. To go on, move the bound past the last key.
+    // Of a sharded table, only those in `part` are meant.
     std::vector<Write> Range(SpaceId space, std::string_view begin, std::string_view end,
-                             bool reverse, size_t count_max, CommandId before) const;
+                             bool reverse, size_t count_max, CommandId before,
+                             const GroupPart& part = {}) const;
     bool HasWrites(SpaceId space) const;
 
    private:
     friend class WriteSet;
     struct Version {
       CommandId command;
+      Slot slot;  // Of the row that the key belongs to.
       std::optional<std::string> value;
     };
     using Space = std::map<std::string, std::vector<Version>, std::less<>>;
@@ -60,8 +72,11 @@ class WriteSet {
   explicit WriteSet(MemoryTracker* tracker);
   ~WriteSet();
 
-  Status Put(SpaceId space, std::string_view key, std::string_view value, CommandId command);
-  Status Delete(SpaceId space, std::string_view key, CommandId command);
+  // `slot`: of the row, or of the row that an entry or a value outside belongs to. Of no matter
+  // where the table has no shards.
+  Status Put(SpaceId space, std::string_view key, std::string_view value, CommandId command,
+             Slot slot = 0);
+  Status Delete(SpaceId space, std::string_view key, CommandId command, Slot slot = 0);
 
   // Whether there is neither a buffered write nor a staged one.
   bool empty() const;
@@ -80,8 +95,15 @@ class WriteSet {
       std::function<void(SpaceId, std::string_view key, const std::optional<std::string>& value)>;
   // Every space's final writes in order, for commit. Requires: no concurrent calls.
   void ForEach(const Visit& visit) const;
+  // The same, with the slot of each write. Requires: no concurrent calls.
+  using VisitWithSlot = std::function<void(SpaceId, Slot, std::string_view key,
+                                           const std::optional<std::string>& value)>;
+  void ForEachWithSlot(const VisitWithSlot& visit) const;
   // Those with buffered writes, ascending.
   std::vector<SpaceId> Spaces() const;
+  // The slots of a space's buffered writes, each as often as it has keys. Requires: no concurrent
+  // calls.
+  void ForEachSlot(SpaceId space, const std::function<void(Slot)>& visit) const;
   // Final row count changes per table, for commit.
   std::map<SpaceId, int64_t> RowCountDeltas() const;
 
@@ -128,7 +150,7 @@ class WriteSet {
   };
 
   Status Add(SpaceId space, std::string_view key, std::optional<std::string_view> value,
-             CommandId command);
+             CommandId command, Slot slot);
   void DropBuffered();
   void SetStaged(std::shared_ptr<const StagedList> staged);
 
@@ -147,6 +169,7 @@ class WriteSet::CommandWrites {
   CommandId command() const { return log_.front().command; }
   // Each key once, in the order of writing.
   void ForEach(const Visit& visit) const;
+  void ForEachWithSlot(const VisitWithSlot& visit) const;
 
  private:
   friend class WriteSet;

@@ -46,6 +46,41 @@ TEST_F(WriteSetTest, RangesGoBothWays) {
   EXPECT_EQ(Keys("", "", false, 100, 1), Strings());
 }
 
+TEST_F(WriteSetTest, AGroupSeesTheWritesToItsShards) {
+  auto shards = std::make_shared<ShardMap>();
+  shards->groups = {7, 8};
+  // Slots of the shards 0 and 1 (docs/formats/shards.md).
+  ASSERT_TRUE(writes_.Put(kSpace, "a", "1", 1, 0).ok());
+  ASSERT_TRUE(writes_.Put(kSpace, "b", "2", 1, 32768).ok());
+  ASSERT_TRUE(writes_.Delete(kSpace, "c", 2, 0).ok());
+  ASSERT_TRUE(writes_.Put(kSpace, "d", "3", 2, 32768).ok());
+  const auto keys_in = [&](uint32_t group, bool reverse, size_t count_max) {
+    std::string keys;
+    for (const WriteSet::Write& write : writes_.Capture().buffer->Range(
+             kSpace, "", "", reverse, count_max, kAll, {shards, group})) {
+      keys += write.key;
+    }
+    return keys;
+  };
+  EXPECT_EQ(keys_in(7, false, 10), "ac");
+  EXPECT_EQ(keys_in(8, true, 10), "db");
+  EXPECT_EQ(keys_in(8, false, 1), "b");
+  EXPECT_EQ(keys_in(9, false, 10), "");
+  Strings seen;
+  const auto note = [&](SpaceId, Slot slot, std::string_view key, const auto&) {
+    seen.push_back(fmt::format("{}:{}", key, slot));
+  };
+  writes_.ForEachWithSlot(note);
+  EXPECT_EQ(seen, (Strings{"a:0", "b:32768", "c:0", "d:32768"}));
+  seen.clear();
+  for (const WriteSet::CommandWrites& writes : writes_.ByCommand()) writes.ForEachWithSlot(note);
+  EXPECT_EQ(seen, (Strings{"a:0", "b:32768", "c:0", "d:32768"}));
+  std::vector<Slot> slots;
+  writes_.ForEachSlot(kSpace, [&](Slot slot) { slots.push_back(slot); });
+  writes_.ForEachSlot(kSpace + 1, [&](Slot slot) { slots.push_back(slot); });
+  EXPECT_EQ(slots, (std::vector<Slot>{0, 32768, 0, 32768}));
+}
+
 TEST_F(WriteSetTest, RollbackRestoresEarlierVersions) {
   ASSERT_TRUE(writes_.Put(kSpace, "a", "1", 1).ok());
   writes_.AddRowCount(kSpace, 1, 1);

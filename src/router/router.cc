@@ -1,12 +1,11 @@
 #include "router/router.h"
 
 #include <algorithm>
-#include <limits>
 #include <optional>
 #include <utility>
 
 #include "base/check.h"
-#include "router/internal/deadlock_search.h"
+#include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
 #include "router/internal/kept_answers.h"
 #include "router/internal/long_waits.h"
@@ -15,9 +14,6 @@
 
 namespace helios::router {
 namespace {
-
-// Says that a mark is a position in Transaction::marks, not a place in the locks of group 0.
-constexpr uint64_t kListedMark = uint64_t{1} << 63;
 
 Status NotSupported(std::string_view what) {
   return Error(ErrorCode::kFeatureNotSupported)
@@ -33,11 +29,11 @@ class Router::Prepared final : public hidb::PreparedTransactions {
 
   Status Prepare(const hidb::PrepareRequest& request) override {
     const Transaction* const txn = router_.transactions_->Find(request.txn);
-    const std::vector<hidb::SpaceId> written = request.writes->Spaces();
-    const bool reaches_others = (txn != nullptr && !txn->joined.empty()) ||
-                                std::ranges::any_of(written, [this](hidb::SpaceId space) {
-                                  return router_.spaces_.Find(space) != 0;
-                                });
+    WriteCounts counts;
+    const bool reaches_others =
+        (txn != nullptr && !txn->joined.empty()) ||
+        std::ranges::any_of(WrittenGroups(*request.writes, router_.spaces_, &counts),
+                            [](hidb::GroupId group) { return group != 0; });
     if (reaches_others) return NotSupported("PREPARE TRANSACTION is");
     HELIOS_TRY(router_.first_.prepared().Prepare(request));
     router_.transactions_->End(request.txn);
@@ -70,6 +66,12 @@ Router::Router(const RouterOptions& options, hidb::StorageService& first)
       row_ids_(std::make_unique<RowIds>()),
       statistics_(std::make_unique<SpaceStatisticsCache>(clock_)),
       prepared_(std::make_unique<Prepared>(*this)),
+      gather_({.find = [this](hidb::GroupId group) { return ReachGroup(group); },
+               .run_beside =
+                   [this](std::function<void()> task) {
+                     return RunBeside(std::move(task), /*urgent=*/true);
+                   },
+               .clock = &clock_}),
       pool_({.name = "groups"}),
       long_waits_(std::make_unique<LongWaits>(clock_, options.deadlock_patience_us,
                                               [this] { static_cast<void>(EndDeadlock().ok()); })) {}
@@ -80,22 +82,17 @@ Router::~Router() {
 }
 
 Result<hidb::StorageService*> Router::Reach(hidb::SpaceId space) {
-  const hidb::GroupId group = spaces_.Find(space);
+  const SpaceMap::Home home = spaces_.Locate(space);
+  if (home.shards == nullptr) return ReachGroup(home.group);
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("this is not supported for tables that are spread over groups");
+}
+
+Result<hidb::StorageService*> Router::ReachGroup(hidb::GroupId group) {
   if (group == 0) return &first_;
   // Nobody there would keep what its snapshots see.
   if (first_.is_follower()) return NotSupported("queries on a hot standby are");
   return gate_->Find(group);
-}
-
-// The group's service, once the group knows the transaction.
-Result<hidb::StorageService*> Router::Join(Transaction* txn, hidb::GroupId group) {
-  if (group == 0) return &first_;
-  HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-  if (txn->HasJoined(group)) return service;
-  // Before the call: if its answer is lost, the end of the transaction has to reach the group.
-  txn->joined.push_back(group);
-  HELIOS_TRY(service->across_groups().Join(txn->id, txn->owner));
-  return service;
 }
 
 // --- reads
@@ -107,53 +104,77 @@ Result<std::unique_ptr<hidb::SnapshotLease>> Router::AcquireSnapshot(
 
 Result<std::unique_ptr<hidb::ScanStream>> Router::Scan(hidb::ScanRequest request) {
   HELIOS_CHECK(request.table != nullptr);
-  HELIOS_TRY(hidb::StorageService* const service, Reach(request.table->space));
-  if (service != &first_) {
-    if (request.entries != nullptr) return NotSupported("inverted indexes are");
-    if (request.nearest.has_value()) return NotSupported("vector indexes are");
-  }
+  const SpaceMap::Home home = spaces_.Locate(request.table->space);
+  if (home.shards != nullptr) return ScanShards(std::move(request), home.shards->shards);
+  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
   return service->Scan(std::move(request));
 }
 
 Result<std::vector<hidb::KeyRange>> Router::SplitRange(hidb::SpaceId space,
                                                        const hidb::KeyRange& range,
                                                        size_t part_count) {
-  HELIOS_TRY(hidb::StorageService* const service, Reach(space));
+  const SpaceMap::Home home = spaces_.Locate(space);
+  if (home.shards != nullptr) return SplitShards(*home.shards->shards, space, range, part_count);
+  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
   return service->SplitRange(space, range, part_count);
 }
 
 Status Router::Get(const hidb::GetRequest& request, Chunk* out, std::vector<bool>* found) {
-  HELIOS_TRY(hidb::StorageService* const service, Reach(request.table->space));
+  const SpaceMap::Home home = spaces_.Locate(request.table->space);
+  if (home.shards != nullptr) return GetFromShards(request, *home.shards->shards, out, found);
+  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
   return service->Get(request, out, found);
 }
 
 Result<bool> Router::Exists(hidb::SpaceId space, const hidb::KeyRange& range,
                             const hidb::ReadView& view, std::string* key) {
-  HELIOS_TRY(hidb::StorageService* const service, Reach(space));
+  const SpaceMap::Home home = spaces_.Locate(space);
+  if (home.shards != nullptr) {
+    const hidb::KeySearch search{space, range};
+    HELIOS_TRY(std::vector<std::optional<std::string>> first, FindFirst({&search, 1}, view));
+    if (first[0].has_value() && key != nullptr) *key = *std::move(first[0]);
+    return first[0].has_value();
+  }
+  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
   return service->Exists(space, range, view, key);
 }
 
 uint64_t Router::EstimateRows(hidb::SpaceId space) {
-  return spaces_.Find(space) == 0 ? first_.EstimateRows(space) : Statistics(space).row_count;
+  const SpaceMap::Home home = spaces_.Locate(space);
+  const bool is_here = home.group == 0 && home.shards == nullptr;
+  return is_here ? first_.EstimateRows(space) : Statistics(space).row_count;
 }
 
 hidb::SpaceStatistics Router::Statistics(hidb::SpaceId space) {
-  if (spaces_.Find(space) == 0) return first_.Statistics(space);
-  return statistics_->Find(space, [&]() -> std::optional<hidb::SpaceStatistics> {
-    const Result<hidb::StorageService*> service = Reach(space);
-    if (!service.ok()) return std::nullopt;
-    return (*service)->Statistics(space);
-  });
+  const SpaceMap::Home home = spaces_.Locate(space);
+  if (home.group == 0 && home.shards == nullptr) return first_.Statistics(space);
+  return statistics_->Find(space, [&] { return SumStatistics(space); });
+}
+
+std::vector<hidb::GroupStatistics> Router::StatisticsByGroup(hidb::SpaceId space) {
+  std::vector<hidb::GroupStatistics> parts;
+  for (const hidb::GroupId group : spaces_.GroupsOf(space)) {
+    const Result<hidb::StorageService*> service = group == 0 ? &first_ : gate_->Find(group);
+    if (service.ok()) parts.push_back({group, (*service)->Statistics(space)});
+  }
+  return parts;
 }
 
 Status Router::MakeSegments(const std::shared_ptr<const hidb::TableLayout>& table) {
-  HELIOS_TRY(hidb::StorageService* const service, Reach(table->space));
-  return service->MakeSegments(table);
+  return OnEach(spaces_.GroupsOf(table->space), [&](hidb::GroupId group) -> Status {
+    HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
+    return service->MakeSegments(table);
+  });
 }
 
 std::vector<hidb::SegmentState> Router::ListSegments(hidb::SpaceId table) {
-  const Result<hidb::StorageService*> service = Reach(table);
-  return service.ok() ? (*service)->ListSegments(table) : std::vector<hidb::SegmentState>();
+  std::vector<hidb::SegmentState> segments;
+  for (const hidb::GroupId group : spaces_.GroupsOf(table)) {
+    const Result<hidb::StorageService*> service = ReachGroup(group);
+    if (!service.ok()) continue;
+    std::ranges::move((*service)->ListSegments(table), std::back_inserter(segments));
+  }
+  return segments;
 }
 
 // --- transactions
@@ -165,87 +186,6 @@ TxnId Router::BeginTransaction(uint64_t owner) {
 }
 
 hidb::OpenTransactions Router::ListOpenTransactions() { return first_.ListOpenTransactions(); }
-
-Result<std::vector<hidb::RowLockOutcome>> Router::LockRows(const hidb::RowLockRequest& request) {
-  Transaction* const txn = transactions_->Find(request.txn);
-  const hidb::GroupId group = spaces_.Find(request.space);
-  // Whoever has locks in one group alone closes no cycle over several.
-  if (txn == nullptr || (group == 0 && txn->joined.empty())) return first_.LockRows(request);
-  HELIOS_TRY(hidb::StorageService* const service, Join(txn, group));
-  const LongWaits::Wait wait(*long_waits_);
-  return service->LockRows(request);
-}
-
-Status Router::LockTable(TxnId id, hidb::SpaceId object, hidb::TableLockMode mode,
-                         const hidb::LockOptions& options) {
-  const Transaction* const txn = transactions_->Find(id);
-  if (txn == nullptr || txn->joined.empty()) return first_.LockTable(id, object, mode, options);
-  const LongWaits::Wait wait(*long_waits_);
-  return first_.LockTable(id, object, mode, options);
-}
-
-Status Router::AwaitTableHolders(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
-                                 const hidb::LockOptions& options) {
-  const LongWaits::Wait wait(*long_waits_);
-  return first_.AwaitTableHolders(txn, object, mode, options);
-}
-
-std::vector<hidb::LockState> Router::Locks(hidb::LockScope scope) {
-  std::vector<hidb::LockState> locks = first_.Locks(scope);
-  for (const hidb::GroupId group : gate_->List()) {
-    const Result<hidb::StorageService*> service = gate_->Find(group);
-    if (!service.ok()) continue;
-    std::ranges::move((*service)->Locks(scope), std::back_inserter(locks));
-  }
-  return locks;
-}
-
-// The lists of the groups are not of one moment, so a cycle counts only if it is there twice.
-Status Router::EndDeadlock() {
-  WaitGraph graph;
-  graph.Add(Locks(hidb::LockScope::kWaits));
-  if (!graph.FindVictim().has_value()) return Status::Ok();
-  WaitGraph again;
-  again.Add(Locks(hidb::LockScope::kWaits));
-  graph.Intersect(again);
-  const std::optional<TxnId> victim = graph.FindVictim();
-  if (!victim.has_value()) return Status::Ok();
-  // It waits in one of them.
-  first_.across_groups().FailWait(*victim);
-  for (const hidb::GroupId group : gate_->List()) {
-    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-    service->across_groups().FailWait(*victim);
-  }
-  return Status::Ok();
-}
-
-uint64_t Router::LockMark(TxnId id) {
-  Transaction* const txn = transactions_->Find(id);
-  if (txn == nullptr || txn->joined.empty()) return first_.LockMark(id);
-  std::vector<uint64_t> places = {first_.LockMark(id)};
-  for (const hidb::GroupId group : txn->joined) {
-    const Result<hidb::StorageService*> service = gate_->Find(group);
-    // Without an answer, locks rather stay too long.
-    places.push_back(service.ok() ? (*service)->LockMark(id)
-                                  : std::numeric_limits<uint64_t>::max());
-  }
-  if (txn->marks.empty() || txn->marks.back() != places) txn->marks.push_back(std::move(places));
-  return kListedMark | (txn->marks.size() - 1);
-}
-
-void Router::ReleaseLocks(TxnId id, uint64_t mark) {
-  const Transaction* const txn = transactions_->Find(id);
-  if (txn == nullptr || txn->joined.empty()) return first_.ReleaseLocks(id, mark);
-  // A mark from before a group has joined: all locks there came later.
-  std::vector<uint64_t> places = {mark};
-  if ((mark & kListedMark) != 0) places = txn->marks.at(mark & ~kListedMark);
-  places.resize(txn->joined.size() + 1, 0);
-  first_.ReleaseLocks(id, places[0]);
-  for (size_t i = 0; i < txn->joined.size(); ++i) {
-    const Result<hidb::StorageService*> service = gate_->Find(txn->joined[i]);
-    if (service.ok()) (*service)->ReleaseLocks(id, places[i + 1]);
-  }
-}
 
 Status Router::KeepOutcome(TxnId id) {
   HELIOS_TRY(first_.KeepOutcome(id));
@@ -259,29 +199,15 @@ hidb::PreparedTransactions& Router::prepared() { return *prepared_; }
 
 hidb::GroupTransactions& Router::across_groups() { return first_.across_groups(); }
 
-// --- indexes and loads
-
-Status Router::FillIndex(hidb::SpaceId index, std::span<const hidb::IndexEntry> entries) {
-  if (spaces_.Find(index) != 0) return NotSupported("CREATE INDEX CONCURRENTLY is");
-  return first_.FillIndex(index, entries);
-}
-
-Status Router::OpenVectorIndex(const hidb::IndexLayout& index,
-                               const hidb::VectorIndexBuild& build) {
-  if (spaces_.Find(index.space) != 0) return NotSupported("vector indexes are");
-  return first_.OpenVectorIndex(index, build);
-}
-
-Status Router::CheckVectorMemory(const hidb::VectorIndexOptions& index, uint64_t vector_count) {
-  return first_.CheckVectorMemory(index, vector_count);
-}
+// --- loads
 
 bool Router::takes_loads() const { return hidb::FindBulkLoader(first_) != nullptr; }
 
 Result<std::unique_ptr<hidb::BulkLoad>> Router::BeginBulkLoad(
     const hidb::BulkLoadRequest& request) {
+  const SpaceMap::Home home = spaces_.Locate(request.space);
   // Null: the rows go through the write set.
-  if (spaces_.Find(request.space) != 0) return std::unique_ptr<hidb::BulkLoad>();
+  if (home.group != 0 || home.shards != nullptr) return std::unique_ptr<hidb::BulkLoad>();
   hidb::BulkLoader* const loader = hidb::FindBulkLoader(first_);
   HELIOS_CHECK(loader != nullptr);
   return loader->BeginBulkLoad(request);
@@ -290,10 +216,25 @@ Result<std::unique_ptr<hidb::BulkLoad>> Router::BeginBulkLoad(
 // --- identifiers, the catalog, replication
 
 Result<uint64_t> Router::AllocateRowIds(hidb::SpaceId space, uint64_t count) {
-  if (spaces_.Find(space) == 0) return first_.AllocateRowIds(space, count);
+  const SpaceMap::Home home = spaces_.Locate(space);
+  if (home.shards != nullptr) return AllocateSharded(space, count);
+  if (home.group == 0) return first_.AllocateRowIds(space, count);
   return row_ids_->Take(space, count, [&](uint64_t more) -> Result<uint64_t> {
-    HELIOS_TRY(hidb::StorageService* const service, Reach(space));
+    HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
     return service->AllocateRowIds(space, more);
+  });
+}
+
+// Rows with new ids may be committed in any group, and the ids must not come again after a crash.
+// Group 0 ensures that for values of sequences. So it counts the rows by a sequence that has the
+// number of their space. A value is the last id of a block.
+Result<uint64_t> Router::AllocateSharded(hidb::SpaceId space, uint64_t count) {
+  return row_ids_->Take(space, count, [&](uint64_t more) -> Result<uint64_t> {
+    const auto block = static_cast<int64_t>(more);
+    HELIOS_TRY(
+        const int64_t last,
+        first_.NextSequenceValue(space, {.start = block, .increment = block, .name = "rows"}));
+    return static_cast<uint64_t>(last) - more + 1;
   });
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "hidb/groups.h"
 #include "hidb/prepared.h"
 #include "hidb/storage_service.h"
+#include "router/gather.h"
 #include "router/space_map.h"
 #include "sys/clock.h"
 #include "sys/thread.h"
@@ -19,6 +21,8 @@
 namespace helios::router {
 
 struct Transaction;
+struct GroupSearch;
+struct LockShare;
 struct Share;
 class GroupGate;
 class LongWaits;
@@ -40,12 +44,13 @@ struct RouterOptions {
 };
 
 // Storage that lies in several groups, as the server that runs SQL sees it: each call goes to the
-// group that has the space. Snapshots, locks on tables, the catalog, OIDs and sequences are those
-// of group 0. A transaction may write in several groups
+// group that has the space, or, of a sharded table, to those that have the rows
+// (docs/adr/0050-shards-by-key.md). Snapshots, locks on tables, the catalog, OIDs and sequences are
+// those of group 0. A transaction may write in several groups
 // (docs/adr/0049-one-clock-for-all-groups.md).
 //
-// Refused outside of group 0 with 0A000: inverted indexes, vector indexes, CREATE INDEX
-// CONCURRENTLY and PREPARE TRANSACTION. SERIALIZABLE transactions must keep to one group.
+// PREPARE TRANSACTION is refused with 0A000 after writes outside of group 0. SERIALIZABLE
+// transactions must keep to one group.
 //
 // Thread safety: as StorageService. Lifetime: shorter than what the options name; longer than its
 // leases and streams.
@@ -64,14 +69,22 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   Status Get(const hidb::GetRequest& request, Chunk* out, std::vector<bool>* found) override;
   Result<bool> Exists(hidb::SpaceId space, const hidb::KeyRange& range, const hidb::ReadView& view,
                       std::string* key) override;
+  Result<std::vector<std::optional<std::string>>> FindFirst(
+      std::span<const hidb::KeySearch> searches, const hidb::ReadView& view) override;
   uint64_t EstimateRows(hidb::SpaceId space) override;
   hidb::SpaceStatistics Statistics(hidb::SpaceId space) override;
+  std::vector<hidb::GroupStatistics> StatisticsByGroup(hidb::SpaceId space) override;
   Status MakeSegments(const std::shared_ptr<const hidb::TableLayout>& table) override;
   std::vector<hidb::SegmentState> ListSegments(hidb::SpaceId table) override;
 
   TxnId BeginTransaction(uint64_t owner) override;
   hidb::OpenTransactions ListOpenTransactions() override;
   Result<std::vector<hidb::RowLockOutcome>> LockRows(const hidb::RowLockRequest& request) override;
+  Status LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest& read,
+                    hidb::LockedRows* out) override;
+  Result<hidb::TakenKeys> ClaimKeys(hidb::RowLockRequest lock,
+                                    std::span<const hidb::KeyClaim> claims,
+                                    const hidb::ReadView& view) override;
   Status LockTable(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
                    const hidb::LockOptions& options) override;
   Status AwaitTableHolders(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
@@ -80,7 +93,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   Status FillIndex(hidb::SpaceId index, std::span<const hidb::IndexEntry> entries) override;
   Status OpenVectorIndex(const hidb::IndexLayout& index,
                          const hidb::VectorIndexBuild& build) override;
-  Status CheckVectorMemory(const hidb::VectorIndexOptions& index, uint64_t vector_count) override;
+  Status CheckVectorMemory(const hidb::IndexLayout& index, uint64_t vector_count) override;
   uint64_t LockMark(TxnId txn) override;
   void ReleaseLocks(TxnId txn, uint64_t mark) override;
   Result<Timestamp> Commit(const hidb::CommitRequest& request) override;
@@ -112,10 +125,44 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
 
   Router(const RouterOptions& options, hidb::StorageService& first);
 
-  // The service that has the space.
+  Result<uint64_t> AllocateSharded(hidb::SpaceId space, uint64_t count);
+  // The service that has the space. 0A000 if several have a part of it.
   Result<hidb::StorageService*> Reach(hidb::SpaceId space);
+  // For calls without a transaction.
+  Result<hidb::StorageService*> ReachGroup(hidb::GroupId group);
+
+  // --- router_locks.cc
   Result<hidb::StorageService*> Join(Transaction* txn, hidb::GroupId group);
+  std::optional<hidb::GroupId> GroupOfLocks(const hidb::RowLockRequest& request,
+                                            std::vector<hidb::GroupId>* groups) const;
+  Result<std::vector<hidb::RowLockOutcome>> LockInOrder(const hidb::RowLockRequest& request,
+                                                        const std::vector<hidb::GroupId>& groups);
+  Status LockBeside(const hidb::RowLockRequest& request, bool only_free,
+                    std::span<LockShare> shares);
+  Status GiveBack(TxnId txn, std::span<LockShare> shares);
   Status EndDeadlock();
+
+  // --- gather_reads.cc: of sharded tables
+  using Shards = std::shared_ptr<const hidb::ShardMap>;
+  Result<std::unique_ptr<hidb::ScanStream>> ScanShards(hidb::ScanRequest request,
+                                                       const Shards& shards);
+  Status GetFromShards(const hidb::GetRequest& request, const hidb::ShardMap& shards, Chunk* out,
+                       std::vector<bool>* found);
+  Result<std::vector<hidb::KeyRange>> SplitShards(const hidb::ShardMap& shards, hidb::SpaceId space,
+                                                  const hidb::KeyRange& range, size_t part_count);
+  // None: not all groups have answered.
+  std::optional<hidb::SpaceStatistics> SumStatistics(hidb::SpaceId space);
+
+  // --- router_claims.cc
+  Result<std::optional<hidb::TakenKeys>> ClaimFree(
+      const hidb::RowLockRequest& lock, std::span<const hidb::KeyClaim> claims,
+      const hidb::ReadView& view, const std::shared_ptr<const hidb::ShardMap>& shards,
+      Transaction* txn);
+  Result<hidb::TakenKeys> FindTaken(std::span<const hidb::KeyClaim> claims,
+                                    const hidb::ReadView& view);
+  Result<std::vector<std::optional<std::string>>> AskForFirst(std::span<GroupSearch> places,
+                                                              size_t search_count,
+                                                              const hidb::ReadView& view);
 
   // --- router_commit.cc
   Result<std::vector<Share>> Divide(const hidb::CommitRequest& request, const Transaction& txn);
@@ -132,6 +179,8 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // Calls `work` for each group, side by side, and returns the first error.
   Status OnEach(std::span<const hidb::GroupId> groups,
                 const std::function<Status(hidb::GroupId)>& work);
+  // The same for the numbers below `count`.
+  Status OnEachOf(size_t count, const std::function<Status(size_t)>& work);
 
   const RouterOptions options_;
   const sys::Clock& clock_;
@@ -143,6 +192,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   std::unique_ptr<RowIds> row_ids_;
   std::unique_ptr<SpaceStatisticsCache> statistics_;
   std::unique_ptr<Prepared> prepared_;
+  const GatherEnvironment gather_;
   sys::ElasticPool pool_;  // Ends branches, and makes calls side by side.
   std::unique_ptr<LongWaits> long_waits_;
 };

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "base/check.h"
+#include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
-#include "router/internal/selected_writes.h"
 #include "router/internal/share.h"
 #include "router/internal/transactions.h"
 #include "router/router.h"
@@ -30,6 +30,20 @@ bool IsLost(const Status& status) {
          status.Is(ErrorCode::kConnectionFailure);
 }
 
+// Whether all that was read in a space lies in the group. Of a range in a sharded table nobody
+// knows.
+bool HasReadOnlyIn(hidb::GroupId group, const hidb::ReadSet& reads, hidb::SpaceId space,
+                   const SpaceMap::Home& home) {
+  if (home.shards == nullptr) return home.group == group;
+  const hidb::ShardMap& shards = *home.shards->shards;
+  if (shards.Groups().size() == 1) return shards.groups[0] == group;
+  const std::optional<std::vector<std::string>> keys = reads.KeysIn(space);
+  return home.shards->has_rows && keys.has_value() &&
+         std::ranges::all_of(*keys, [&](const std::string& key) {
+           return shards.GroupOfSlot(shards.SlotOfRow(key)) == group;
+         });
+}
+
 void Pause(std::chrono::milliseconds duration) {
   sys::Mutex mutex;
   sys::CondVar never;
@@ -45,10 +59,11 @@ void Pause(std::chrono::milliseconds duration) {
 Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
                                           const Transaction& txn) {
   std::map<hidb::GroupId, Share> shares;
+  WriteCounts counts = txn.staged_counts;
   for (const hidb::GroupId group : txn.joined) shares[group];
   if (request.writes != nullptr) {
-    for (const hidb::SpaceId space : request.writes->Spaces()) {
-      shares[spaces_.Find(space)].has_buffered = true;
+    for (const hidb::GroupId group : WrittenGroups(*request.writes, spaces_, &counts)) {
+      shares[group].has_buffered = true;
     }
     if (const auto staged = request.writes->staged(); staged != nullptr) {
       for (const hidb::WriteSet::Staged& entry : *staged) {
@@ -58,10 +73,15 @@ Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
     }
   }
   for (const hidb::SpaceId space : request.dropped_spaces) {
-    shares[spaces_.Find(space)].dropped_spaces.push_back(space);
+    std::vector<hidb::GroupId> groups = spaces_.GroupsOf(space);
+    // Group 0 has counted the row ids of a sharded table.
+    if (groups.size() > 1 && groups[0] != 0) groups.push_back(0);
+    for (const hidb::GroupId group : groups) shares[group].dropped_spaces.push_back(space);
   }
   for (const hidb::DroppedColumn& dropped : request.dropped_columns) {
-    shares[spaces_.Find(dropped.table)].dropped_columns.push_back(dropped);
+    for (const hidb::GroupId group : spaces_.GroupsOf(dropped.table)) {
+      shares[group].dropped_columns.push_back(dropped);
+    }
   }
   if (!request.catalog.empty() || !request.temporary_spaces.empty() || txn.keeps_outcome) {
     shares[0].must_decide = true;
@@ -73,12 +93,18 @@ Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
   }
   // A single group that changes gets the request as it is.
   if (std::ranges::count_if(divided, &Share::changes) < 2) return divided;
-  for (Share& share : divided) {
+  WriteParts parts;
+  for (const Share& share : divided) {
     if (!share.has_writes()) continue;
-    const Selection selection{
-        [this, &share](hidb::SpaceId space) { return spaces_.Find(space) == share.group; },
-        share.staged};
-    HELIOS_TRY(share.writes, SelectFinal(*request.writes, selection, &memory_));
+    std::unique_ptr<hidb::WriteSet>& part = parts[share.group];
+    part = std::make_unique<hidb::WriteSet>(&memory_);
+    // First: it takes the place of what is buffered.
+    if (!share.staged.empty()) part->ReplaceByStaged(share.staged);
+  }
+  if (parts.empty()) return divided;
+  HELIOS_TRY(DivideFinal(*request.writes, spaces_, counts, &parts));
+  for (Share& share : divided) {
+    if (share.has_writes()) share.writes = std::move(parts.at(share.group));
   }
   return divided;
 }
@@ -90,11 +116,12 @@ Status Router::CheckSerializable(const hidb::CommitRequest& request,
     return Status::Ok();
   }
   const hidb::GroupId group = shares.front().group;
-  const std::vector<hidb::SpaceId> read = request.reads->Spaces();
-  const bool is_alone = shares.size() == 1 && std::ranges::all_of(read, [&](hidb::SpaceId space) {
-                          return spaces_.Find(space) == group;
-                        });
-  if (is_alone) return Status::Ok();
+  const auto is_read_there = [&](hidb::SpaceId space) {
+    return HasReadOnlyIn(group, *request.reads, space, spaces_.Locate(space));
+  };
+  if (shares.size() == 1 && std::ranges::all_of(request.reads->Spaces(), is_read_there)) {
+    return Status::Ok();
+  }
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("SERIALIZABLE is not supported for transactions over several groups")
       .Hint("Use REPEATABLE READ, or place the tables in one group.");
@@ -262,14 +289,19 @@ bool Router::RunBeside(std::function<void()> task, bool urgent) {
 
 Status Router::OnEach(std::span<const hidb::GroupId> groups,
                       const std::function<Status(hidb::GroupId)>& work) {
+  return OnEachOf(groups.size(), [&](size_t i) { return work(groups[i]); });
+}
+
+Status Router::OnEachOf(size_t count, const std::function<Status(size_t)>& work) {
+  if (count == 1) return work(0);
   struct Calls {
     sys::Mutex mutex;
     sys::CondVar ended;
     size_t open_count HELIOS_GUARDED_BY(mutex) = 0;
     Status first_error HELIOS_GUARDED_BY(mutex);
   } calls;
-  const auto call = [&calls, &work](hidb::GroupId group) {
-    Status status = work(group);
+  const auto call = [&calls, &work](size_t number) {
+    Status status = work(number);
     const sys::MutexLock lock(calls.mutex);
     if (!status.ok() && calls.first_error.ok()) calls.first_error = std::move(status);
     // Under the mutex: whoever waits takes `calls` away.
@@ -277,13 +309,12 @@ Status Router::OnEach(std::span<const hidb::GroupId> groups,
   };
   {
     const sys::MutexLock lock(calls.mutex);
-    calls.open_count = groups.size();
+    calls.open_count = count;
   }
-  for (size_t i = 0; i < groups.size(); ++i) {
-    const hidb::GroupId group = groups[i];
+  for (size_t i = 0; i < count; ++i) {
     // The last one needs no other thread.
-    const bool is_last = i + 1 == groups.size();
-    if (is_last || !RunBeside([&call, group] { call(group); }, /*urgent=*/true)) call(group);
+    const bool is_last = i + 1 == count;
+    if (is_last || !RunBeside([&call, i] { call(i); }, /*urgent=*/true)) call(i);
   }
   sys::MutexLock lock(calls.mutex);
   while (calls.open_count > 0) calls.ended.Wait(lock);
@@ -291,31 +322,41 @@ Status Router::OnEach(std::span<const hidb::GroupId> groups,
 }
 
 Status Router::StageWrites(TxnId id, hidb::WriteSet* writes) {
-  std::map<hidb::GroupId, std::unique_ptr<hidb::WriteSet>> parts;
-  if (!spaces_.empty()) {
-    for (const hidb::SpaceId space : writes->Spaces()) parts[spaces_.Find(space)];
-  }
   Transaction* const txn = transactions_->Find(id);
+  if (txn == nullptr || spaces_.empty()) return first_.StageWrites(id, writes);
+  WriteCounts counts = txn->staged_counts;
+  WriteParts parts;
+  for (const hidb::GroupId group : WrittenGroups(*writes, spaces_, &counts)) {
+    parts.emplace(group, std::make_unique<hidb::WriteSet>(&memory_));
+  }
   const bool is_local = parts.empty() || (parts.size() == 1 && parts.contains(0));
-  if (txn == nullptr || is_local) return first_.StageWrites(id, writes);
+  if (is_local) {
+    HELIOS_TRY(first_.StageWrites(id, writes));
+    txn->staged_counts = std::move(counts);
+    return Status::Ok();
+  }
+  HELIOS_TRY(DivideBuffered(*writes, spaces_, &parts));
+  std::vector<hidb::GroupId> groups;
+  for (const auto& [group, part] : parts) {
+    HELIOS_TRY(Join(txn, group).status());
+    groups.push_back(group);
+  }
+  HELIOS_TRY(OnEach(groups, [&](hidb::GroupId group) -> Status {
+    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
+    return service->StageWrites(id, parts.at(group).get());
+  }));
   hidb::WriteSet::StagedList staged;
-  for (auto& [group, part] : parts) {
-    const auto is_here = [this, group = group](hidb::SpaceId space) {
-      return spaces_.Find(space) == group;
-    };
-    HELIOS_TRY(part, SelectBuffered(*writes, is_here, &memory_));
-    HELIOS_TRY(hidb::StorageService* const service, Join(txn, group));
-    HELIOS_TRY(service->StageWrites(id, part.get()));
+  for (const auto& [group, part] : parts) {
     const std::shared_ptr<const hidb::WriteSet::StagedList> own = part->staged();
     HELIOS_CHECK(own != nullptr);
     for (const hidb::WriteSet::Staged& entry : *own) {
       staged.push_back(entry);
       if (group != 0) txn->staged.emplace(entry.timestamp, group);
     }
-    part.reset();
   }
   std::ranges::sort(staged, {}, &hidb::WriteSet::Staged::timestamp);
   writes->ReplaceByStaged(staged);
+  txn->staged_counts = std::move(counts);
   return Status::Ok();
 }
 

@@ -2,7 +2,6 @@
 
 #include <thread>
 
-#include "hidb/inverted_index.h"
 #include "hidb/prepared.h"
 #include "router/testing/cluster.h"
 
@@ -205,18 +204,6 @@ TEST(RouterTest, RefusesWhatOtherGroupsDoNotDo) {
   const auto is_refused = [](const Status& status) {
     return status.Is(ErrorCode::kFeatureNotSupported);
   };
-  hidb::ScanRequest search;
-  search.table = LayoutOf(1);
-  search.nearest.emplace();
-  EXPECT_TRUE(is_refused(router.Scan(search).status()));
-  search.nearest.reset();
-  search.entries = std::make_shared<hidb::EntryQuery>();
-  EXPECT_TRUE(is_refused(router.Scan(search).status()));
-  hidb::IndexLayout index;
-  index.space = TestCluster::TableOf(1);
-  EXPECT_TRUE(is_refused(router.OpenVectorIndex(index, {})));
-  EXPECT_TRUE(is_refused(router.FillIndex(TestCluster::TableOf(1), {})));
-
   TestTransaction prepared(router);
   ASSERT_TRUE(prepared.Add(1, "a", 1).ok());
   hidb::PrepareRequest prepare;

@@ -6,34 +6,68 @@
 
 namespace helios::router {
 
-hidb::GroupId SpaceMap::Find(hidb::SpaceId space) const {
-  if (empty()) return 0;
-  const std::shared_ptr<const Groups> groups = groups_.load();
+SpaceMap::Home SpaceMap::Locate(hidb::SpaceId space) const {
+  if (empty()) return {};
+  const std::shared_ptr<const Homes> homes = homes_.load();
   // Values outside their rows lie with them.
-  const auto found = groups->find(space & ~hidb::kOutsideBit);
-  return found == groups->end() ? 0 : found->second;
+  const auto found = homes->find(space & ~hidb::kOutsideBit);
+  return found == homes->end() ? Home() : found->second;
+}
+
+hidb::GroupId SpaceMap::Find(hidb::SpaceId space) const { return Locate(space).group; }
+
+std::vector<uint32_t> SpaceMap::GroupsOf(hidb::SpaceId space) const {
+  const Home home = Locate(space);
+  return home.shards == nullptr ? std::vector{home.group} : home.shards->shards->Groups();
+}
+
+std::shared_ptr<const ShardedSpace> SpaceMap::FindShards(hidb::SpaceId space) const {
+  return Locate(space).shards;
 }
 
 template <typename Change>
 void SpaceMap::Update(Change change) {
   const sys::MutexLock lock(mutex_);
-  auto groups = std::make_shared<Groups>(*groups_.load());
-  change(*groups);
-  const size_t count = groups->size();
-  groups_.store(std::move(groups));
+  auto homes = std::make_shared<Homes>(*homes_.load());
+  change(*homes);
+  const size_t count = homes->size();
+  homes_.store(std::move(homes));
   count_.store(count, std::memory_order_release);
 }
 
 void SpaceMap::Place(std::span<const hidb::SpaceId> spaces, hidb::GroupId group) {
-  Update([&](Groups& groups) {
+  Update([&](Homes& homes) {
     for (const hidb::SpaceId space : spaces) {
       if (group == 0) {
-        groups.erase(space);
+        homes.erase(space);
       } else {
-        groups[space] = group;
+        homes[space] = {group, nullptr};
       }
     }
   });
+}
+
+void SpaceMap::PlaceShards(std::span<const hidb::ShardedSpaces> tables) {
+  Update([&](Homes& homes) {
+    for (const hidb::ShardedSpaces& table : tables) {
+      const auto make = [&table](bool has_rows, std::shared_ptr<const hidb::ShardMap> values) {
+        return std::make_shared<const ShardedSpace>(
+            ShardedSpace{table.shards, has_rows, std::move(values)});
+      };
+      const std::shared_ptr<const ShardedSpace> entries = make(/*has_rows=*/false, nullptr);
+      homes[table.rows] = {0, make(/*has_rows=*/true, nullptr)};
+      for (const hidb::SpaceId index : table.indexes) homes[index] = {0, entries};
+      for (const auto& [index, values] : table.values) {
+        homes[index] = {0, make(/*has_rows=*/false, values)};
+      }
+    }
+  });
+}
+
+void SpaceMap::PlaceShards(hidb::SpaceId rows, std::span<const hidb::SpaceId> indexes,
+                           std::shared_ptr<const hidb::ShardMap> shards) {
+  const hidb::ShardedSpaces table{rows, {indexes.begin(), indexes.end()}, std::move(shards), {}};
+  PlaceShards({&table, 1});
 }
 
 void SpaceMap::Remove(std::span<const hidb::SpaceId> spaces) { Place(spaces, 0); }

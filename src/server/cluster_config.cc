@@ -32,10 +32,12 @@ Status CheckStorageRole(ServerConfig* config) {
     return Invalid().Message("--data-group is for the servers that run SQL, not for data groups");
   }
   const auto pg = config->given.find("ports.pg");
-  if (pg != config->given.end() && config->pg.is_open) {
+  const bool wants_pg = pg != config->given.end() && config->pg.is_open;
+  if (wants_pg || config->mysql.is_open) {
     return Invalid()
         .Message("a server with the role storage serves no SQL")
-        .Hint("Leave --pg-port out. Clients connect to the servers of --cluster.");
+        .Hint("Leave {} out. Clients connect to the servers of --cluster.",
+              wants_pg ? "--pg-port" : "--mysql-port");
   }
   for (const auto& [key, text] : config->given) {
     const auto begins = [&key = key](std::string_view name) { return key.starts_with(name); };
@@ -104,6 +106,9 @@ Result<std::map<uint32_t, std::vector<std::string>>> ParseDataGroups(std::string
 
 Status CheckCluster(ServerConfig* config) {
   if (config->only_stores) return CheckStorageRole(config);
+  if (!config->lost_data.empty()) {
+    return Invalid().Message("--lost-data is for servers with --roles storage");
+  }
   if (config->group == 0 && config->cluster.empty()) return Status::Ok();
   return Invalid()
       .Message("--group and --cluster are for servers with --roles storage")
@@ -124,6 +129,7 @@ Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig
   cluster::ClusterOptions options{.directory = config.data_dir,
                                   .group = config.group,
                                   .groups = config.data_groups,
+                                  .lost_data = config.lost_data,
                                   .secret_file = config.group_secret_file};
   if (config.only_stores) options.groups = {{0, config.cluster}};
   if (!IsMember(config)) {

@@ -36,8 +36,10 @@ Result<uint64_t> SplitUnit(std::string_view text, std::string_view* unit) {
   return number;
 }
 
-Result<PortSetting> ParsePort(std::string_view text) {
+// `usual`: what "on" stands for; 0: the protocol has none.
+Result<PortSetting> ParsePort(std::string_view text, uint16_t usual = 0) {
   if (text == "off") return PortSetting{};
+  if (text == "on" && usual != 0) return PortSetting{true, usual};
   auto number = ParseNumber(text);
   if (!number.ok() || *number > 65535) {
     return Invalid().Message("\"{}\" is not a port (0 to 65535, or off)", text);
@@ -159,8 +161,13 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          HELIOS_TRY(c->http, ParsePort(text));
          return Status::Ok();
        }},
-      {"ports.mysql", "--mysql-port", "PORT", "MySQL protocol: only off",
-       [](Text text, ServerConfig*) { return RefusePort(text, "MySQL"); }},
+      {"ports.mysql", "--mysql-port", "PORT",
+       "MySQL protocol: on for 3306, 0 for any free port (default off)",
+       [](Text text, ServerConfig* c) {
+         constexpr uint16_t kUsual = 3306;
+         HELIOS_TRY(c->mysql, ParsePort(text, kUsual));
+         return Status::Ok();
+       }},
       {"ports.sqlserver", "--sqlserver-port", "PORT", "SQL Server protocol: only off",
        [](Text text, ServerConfig*) { return RefusePort(text, "SQL Server"); }},
       {"ports.oracle", "--oracle-port", "PORT", "Oracle protocol: only off",
@@ -229,11 +236,22 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          for (const std::string& address : c->cluster) HELIOS_TRY(rpc::ParseAddress(address));
          return Status::Ok();
        }},
+      {"cluster.lost_data", "--lost-data", "NAME",
+       "Names data of this group that are lost for ever: it goes on without them",
+       [](Text text, ServerConfig* c) {
+         c->lost_data = text;
+         return Status::Ok();
+       }},
       {"cluster.data_groups", "--data-group", "NAME=LIST",
        "A data group and the addresses of its servers, as g2=db4:7432; may be repeated",
        [](Text text, ServerConfig* c) {
          HELIOS_TRY(c->data_groups, ParseDataGroups(text));
          return Status::Ok();
+       }},
+      {"mysql.local_infile", "--mysql-local-infile", "on|off",
+       "Whether LOAD DATA LOCAL may ask MySQL's clients for their files (default off)",
+       [](Text text, ServerConfig* c) {
+         return SetChoice<bool>(text, {{"on", true}, {"off", false}}, &c->mysql_local_infile);
        }},
       {"auth.method", "--auth", "scram|trust", "How clients prove who they are (default scram)",
        [](Text text, ServerConfig* c) {
@@ -480,7 +498,8 @@ Status FinishConfig(ServerConfig* config) {
   }
   if (config->thread_count == 0) config->thread_count = sys::ProcessorCount();
   HELIOS_TRY(CheckCluster(config));
-  if (!config->pg.is_open && !config->http.is_open && !config->only_stores) {
+  const bool has_port = config->pg.is_open || config->mysql.is_open || config->http.is_open;
+  if (!has_port && !config->only_stores) {
     return Invalid().Message("every port is off: nobody could connect");
   }
   if (config->auth == AuthSetting::kTrust) {

@@ -34,6 +34,8 @@ struct ServerConfig {
   std::string socket_dir;  // Empty: no Unix socket.
   uint32_t socket_permissions = 0777;
   PortSetting pg = {true, 5432};
+  PortSetting mysql;
+  bool mysql_local_infile = false;  // Whether LOAD DATA LOCAL is allowed.
   PortSetting http = {true, 8080};
   PortSetting hidb;  // Says which of the group's members this server is; closed: nothing is said.
   std::vector<std::string> group_members;  // Addresses; empty: this server is alone.
@@ -46,6 +48,7 @@ struct ServerConfig {
   bool only_stores = false;          // The role storage, without SQL.
   uint32_t group = 0;                // The data group that this server belongs to; 0: it runs SQL.
   std::vector<std::string> cluster;  // Of a data group: the addresses of the servers that run SQL.
+  std::string lost_data;  // Of a data group: the name of data that it had and that are gone.
   std::map<uint32_t, std::vector<std::string>> data_groups;  // Of those: addresses, by number.
   AuthSetting auth = AuthSetting::kScram;
   std::string superuser_password_file;

@@ -34,7 +34,9 @@ unix_socket_permissions = 0o750
 [ports]
 pg = 0
 http = "off"
-mysql = "off"
+mysql = "on"
+[mysql]
+local_infile = "on"
 [auth]
 method = "trust"
 [limits]
@@ -58,6 +60,9 @@ hnsw.ef_search = 50
   EXPECT_TRUE(config.pg.is_open);
   EXPECT_EQ(config.pg.port, 0);
   EXPECT_FALSE(config.http.is_open);
+  EXPECT_TRUE(config.mysql.is_open);
+  EXPECT_EQ(config.mysql.port, 3306);
+  EXPECT_TRUE(config.mysql_local_infile);
   EXPECT_EQ(config.auth, AuthSetting::kTrust);
   EXPECT_EQ(config.connection_count_max, 77u);
   EXPECT_EQ(config.login_timeout_us, 500'000);
@@ -80,8 +85,8 @@ TEST(Config, FileErrorsNameTheLine) {
   EXPECT_EQ(TomlError("threads = 1.5"),
             "x.toml, line 1: threads: expected a text, a number or a list of them");
   EXPECT_TRUE(TomlError("x = ").starts_with("x.toml, line 1: "));
-  EXPECT_EQ(TomlError("[ports]\nmysql = 3306"),
-            "x.toml, line 2: ports.mysql: this version does not serve the MySQL protocol");
+  EXPECT_EQ(TomlError("[ports]\noracle = 1521"),
+            "x.toml, line 2: ports.oracle: this version does not serve the Oracle protocol");
   EXPECT_EQ(TomlError("[settings]\nwork_mm = 1"),
             "x.toml, line 2: work_mm: unrecognized configuration parameter \"work_mm\"");
   EXPECT_EQ(TomlError("[settings]\nport = 1"),

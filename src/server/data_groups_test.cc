@@ -1,11 +1,15 @@
 // Statements about tables in a data group, over two groups in memory.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
 #include <memory>
+#include <string>
 #include <thread>
+#include <vector>
 
 #include "compute/test_client.h"
 #include "dialect/pg/library.h"
@@ -19,7 +23,7 @@ namespace {
 using compute::test::Rows;
 using compute::test::TestClient;
 
-// Group 0, and the data group g1, which may be away.
+// Group 0, and the data groups g1 and g2, which may be away.
 class DataGroupsTest : public ::testing::Test, public hidb::Groups {
  protected:
   DataGroupsTest() {
@@ -39,7 +43,9 @@ class DataGroupsTest : public ::testing::Test, public hidb::Groups {
   ~DataGroupsTest() override {
     engine_.reset();
     router_.reset();
-    nodes_[1].reset();  // It asks the other one for the time.
+    // They ask the first one for the time.
+    nodes_[2].reset();
+    nodes_[1].reset();
   }
 
   Result<hidb::StorageService*> Find(hidb::GroupId group) override {
@@ -49,37 +55,51 @@ class DataGroupsTest : public ::testing::Test, public hidb::Groups {
     return nodes_[group].get();
   }
 
+  bool HasRows(hidb::SpaceId space, const std::vector<uint32_t>& groups) {
+    return std::ranges::any_of(groups, [&](uint32_t group) {
+      return *nodes_[group]->Exists(space, {}, {kTimestampMax}, nullptr);
+    });
+  }
+  // `options` place the table in these groups.
+  void DropWhileAway(const std::string& options, const std::vector<uint32_t>& groups) {
+    TestClient client(*engine_);
+    EXPECT_EQ(client.Sql("create table t (a int primary key) " + options), Rows{});
+    client.Sql("insert into t select * from generate_series(1, 100)");
+    EXPECT_EQ(client.Sql("select sum(a) from t"), Rows{"5050"});
+    const Rows space = client.Sql("select relfilenode from pg_class where relname = 't'");
+    const auto number = static_cast<hidb::SpaceId>(std::stoul(space.at(0)));
+    EXPECT_EQ(spaces_.GroupsOf(number), groups);
+    for (const uint32_t group : groups) EXPECT_TRUE(HasRows(number, {group}));
+
+    is_away_ = true;
+    EXPECT_THAT(client.Sql("select * from t").at(0), testing::StartsWith("08006 group"));
+    EXPECT_EQ(client.Sql("drop table t"), Rows{});
+    EXPECT_TRUE(HasRows(number, groups));
+
+    is_away_ = false;
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
+    while ((!spaces_.empty() || HasRows(number, groups)) &&
+           std::chrono::steady_clock::now() < deadline) {
+      for (const uint32_t group : groups) nodes_[group]->RunMaintenance();
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    EXPECT_TRUE(spaces_.empty());
+    EXPECT_FALSE(HasRows(number, groups));
+  }
+
   std::atomic<bool> is_away_{false};
-  std::array<std::unique_ptr<storage::Node>, 2> nodes_;
-  router::SpaceMap spaces_{{{1, "g1"}}};
+  std::array<std::unique_ptr<storage::Node>, 3> nodes_;
+  router::SpaceMap spaces_{{{1, "g1"}, {2, "g2"}}};
   std::unique_ptr<router::Router> router_;
   std::unique_ptr<compute::Engine> engine_;
 };
 
 TEST_F(DataGroupsTest, ATableIsDroppedWhileItsGroupIsAwayAndErasedWhenItIsBack) {
-  TestClient client(*engine_);
-  EXPECT_EQ(client.Sql("create table t (a int primary key) tablespace g1"), Rows{});
-  client.Sql("insert into t values (1), (2)");
-  EXPECT_EQ(client.Sql("select sum(a) from t"), Rows{"3"});
-  const Rows space = client.Sql("select relfilenode from pg_class where relname = 't'");
-  const auto number = static_cast<hidb::SpaceId>(std::stoul(space.at(0)));
-  EXPECT_EQ(spaces_.Find(number), 1u);
-  const auto has_rows = [&] { return *nodes_[1]->Exists(number, {}, {kTimestampMax}, nullptr); };
-  EXPECT_TRUE(has_rows());
+  DropWhileAway("tablespace g1", {1});
+}
 
-  is_away_ = true;
-  EXPECT_EQ(client.Sql("select * from t"), Rows{"08006 group 1 does not answer"});
-  EXPECT_EQ(client.Sql("drop table t"), Rows{});
-  EXPECT_TRUE(has_rows());
-
-  is_away_ = false;
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
-  while ((!spaces_.empty() || has_rows()) && std::chrono::steady_clock::now() < deadline) {
-    nodes_[1]->RunMaintenance();
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
-  }
-  EXPECT_TRUE(spaces_.empty());
-  EXPECT_FALSE(has_rows());
+TEST_F(DataGroupsTest, AShardedTableIsErasedInEachOfItsGroups) {
+  DropWhileAway("with (shards = 4)", {1, 2});
 }
 
 TEST_F(DataGroupsTest, ATableThatWasRolledBackLeavesNoPlace) {

@@ -11,7 +11,10 @@
 #include <utility>
 
 #include "compute/engine.h"
+#include "dialect/mysql/library.h"
 #include "dialect/pg/library.h"
+#include "exec/step_executor.h"
+#include "exec/worker_pool.h"
 #include "hidb/local_carrier.h"
 #include "server/backup_command.h"
 #include "server/cluster_config.h"
@@ -59,21 +62,28 @@ class Embedded final : public EmbeddedNode {
     } else {
       HELIOS_TRY(MakeGroups(&node_options));
     }
+    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill"));
+    if (node_options.groups != nullptr) {
+      // The engine, with threads of its own, is opened later.
+      workers_.emplace(config.thread_count - 1);
+      steps_.emplace(exec::StepExecutor::Options{.workers = &*workers_, .spill = spill_.get()});
+      node_options.steps = &*steps_;
+    }
     HELIOS_TRY(node_, open_storage(node_options));
-    if (groups_ != nullptr) HELIOS_TRY(groups_->Open(*node_, node_options));
+    HELIOS_TRY(const bool through_bytes, cluster != nullptr ? Result<bool>(false) : WantsBytes());
+    if (groups_ != nullptr) HELIOS_TRY(groups_->Open(*node_, node_options, through_bytes));
     if (cluster != nullptr) {
       cluster_storage_ = std::make_unique<ClusterStorage>(*cluster, DataGroupsOf(config));
       HELIOS_TRY(cluster_storage_->Open(*node_));
     }
-    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill"));
     pg_port_ = pg_port;
     HELIOS_TRY(Configure(config));
-    HELIOS_TRY(hidb::StorageService* const storage, ConnectStorage());
+    HELIOS_TRY(hidb::StorageService* const storage, ConnectStorage(through_bytes));
     compute::EngineOptions options;
     options.storage = storage;
     if (groups_ != nullptr) options.data_groups = &groups_->tables();
     if (cluster_storage_ != nullptr) options.data_groups = &cluster_storage_->groups();
-    options.library = &compute::PostgreSqlLibrary();
+    options.library = &library_;
     options.spill = spill_.get();
     options.memory_limit_bytes = config.memory_limit_bytes - storage_bytes - lock_bytes;
     options.thread_count = config.thread_count;
@@ -113,8 +123,10 @@ class Embedded final : public EmbeddedNode {
   // For tests that ask for them: several groups in this process share the memory of one.
   Status MakeGroups(storage::NodeOptions* options) {
     const char* const wish = std::getenv("HELIOSDB_GROUPS");
-    if (wish == nullptr) return Status::Ok();
-    HELIOS_TRY(groups_, LocalGroups::Make(wish));
+    const char* const shards = std::getenv("HELIOSDB_SHARDS");
+    if (wish == nullptr && shards == nullptr) return Status::Ok();
+    HELIOS_TRY(groups_,
+               LocalGroups::Make(wish == nullptr ? "" : wish, shards == nullptr ? "" : shards));
     sys::Log(sys::LogLevel::kWarning, "tables lie in several groups of this process, for a test");
     options->groups = groups_.get();
     options->background_maintenance = false;
@@ -123,13 +135,10 @@ class Embedded final : public EmbeddedNode {
     return Status::Ok();
   }
 
-  // Calls go straight to the node where there are no other groups, but for tests that ask for
-  // groups or messages.
-  Result<hidb::StorageService*> ConnectStorage() {
-    if (cluster_storage_ != nullptr) return &cluster_storage_->storage();
-    hidb::StorageService& storage = groups_ != nullptr ? groups_->router() : *node_;
+  // Whether a test asks for messages where calls would go straight to a node.
+  static Result<bool> WantsBytes() {
     const char* const fragments = std::getenv("HELIOSDB_FRAGMENTS");
-    if (fragments == nullptr) return &storage;
+    if (fragments == nullptr) return false;
     if (std::string_view(fragments) != "bytes") {
       return Error(ErrorCode::kConfigFileError)
           .Message("HELIOSDB_FRAGMENTS is \"{}\", and can only be \"bytes\"", fragments)
@@ -137,17 +146,29 @@ class Embedded final : public EmbeddedNode {
     }
     sys::Log(sys::LogLevel::kWarning,
              "every call of storage is written to bytes and read back, for a test");
-    HELIOS_TRY(through_bytes_, hidb::StorageThroughBytes(storage, &message_memory_));
+    return true;
+  }
+
+  Result<hidb::StorageService*> ConnectStorage(bool through_bytes) {
+    if (cluster_storage_ != nullptr) return &cluster_storage_->storage();
+    // The messages of several groups begin behind the router: they do not say which row has which
+    // slot.
+    if (groups_ != nullptr) return &groups_->router();
+    if (!through_bytes) return node_.get();
+    HELIOS_TRY(through_bytes_, hidb::StorageThroughBytes(*node_, &message_memory_));
     return through_bytes_.get();
   }
 
   // Closed in reverse: the engine, then what it stands on.
-  std::unique_ptr<LocalGroups> groups_;  // Null but in tests.
+  std::unique_ptr<SpillDirectory> spill_;
+  std::optional<exec::WorkerPool> workers_;  // Of `steps_`.
+  std::optional<exec::StepExecutor> steps_;  // Nothing: there are no other groups.
+  std::unique_ptr<LocalGroups> groups_;      // Null but in tests.
   std::unique_ptr<storage::Node> node_;
   std::unique_ptr<ClusterStorage> cluster_storage_;  // Null: there are no other groups.
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.
-  std::unique_ptr<SpillDirectory> spill_;
+  const compute::MySqlLibrary library_{compute::PostgreSqlLibrary()};
   std::unique_ptr<compute::Engine> engine_;
   std::optional<StorageMetrics> metrics_;
   std::optional<StorageWatch> watch_;

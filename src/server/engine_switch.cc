@@ -38,6 +38,11 @@ Result<std::unique_ptr<compute::Session>> EngineSwitch::OpenSession(
   return engine->OpenSession(options, observer);
 }
 
+int32_t EngineSwitch::NewProcessId() {
+  const std::shared_lock lock(mutex_);
+  return engine_ == nullptr ? 0 : engine_->NewProcessId();
+}
+
 // A session lives no longer than its engine.
 std::vector<std::pair<std::string, std::string>> EngineSwitch::ReportedSettings(
     const compute::Session& session) {

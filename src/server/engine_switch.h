@@ -28,6 +28,7 @@ class EngineSwitch final : public compute::Engine {
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
   Result<std::unique_ptr<compute::Session>> OpenSession(
       const compute::SessionOptions& options, compute::SessionObserver& observer) override;
+  int32_t NewProcessId() override;
   std::vector<std::pair<std::string, std::string>> ReportedSettings(
       const compute::Session& session) override;
   void CancelSession(int32_t process_id, uint32_t secret_key) override;

@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
+#include <numeric>
+#include <optional>
 #include <string>
 
 #include "base/check.h"
+#include "hidb/local_carrier.h"
 #include "sys/deadline.h"
 #include "sys/files.h"
 
@@ -14,7 +17,22 @@ namespace helios::server {
 namespace {
 
 constexpr uint32_t kGroupsMax = 16;
+constexpr uint32_t kShardsMax = 64;
 constexpr std::chrono::seconds kMaintenanceInterval(1);
+
+// Nothing: it is no number from 2 to `max`.
+std::optional<uint32_t> ParseCount(std::string_view digits, uint32_t max) {
+  uint32_t count = 0;
+  const char* const end = digits.data() + digits.size();
+  const bool is_whole = std::from_chars(digits.data(), end, count).ptr == end;
+  return is_whole && count > 1 && count <= max ? std::optional(count) : std::nullopt;
+}
+
+Status BadWish(std::string_view variable, std::string_view wish, std::string_view allowed) {
+  return Error(ErrorCode::kConfigFileError)
+      .Message("{} is \"{}\", and can be {}", variable, wish, allowed)
+      .Hint("It is for tests of HeliosDB itself. Leave it out.");
+}
 
 Status MakeDirectory(const std::string& path) {
   return sys::PathExists(path) ? Status::Ok() : sys::CreateDirectory(path);
@@ -22,11 +40,18 @@ Status MakeDirectory(const std::string& path) {
 
 }  // namespace
 
-Result<std::unique_ptr<LocalGroups>> LocalGroups::Make(std::string_view wish) {
-  uint32_t count = 0;
-  const char* const end = wish.data() + wish.size();
-  if (std::from_chars(wish.data(), end, count).ptr == end && count > 1 && count <= kGroupsMax) {
-    return std::unique_ptr<LocalGroups>(new LocalGroups(count, {}, count));
+Result<std::unique_ptr<LocalGroups>> LocalGroups::Make(std::string_view wish,
+                                                       std::string_view shards) {
+  Wish numbers;
+  if (!shards.empty()) {
+    const std::optional<uint32_t> shard_count = ParseCount(shards, kShardsMax);
+    if (!shard_count.has_value())
+      return BadWish("HELIOSDB_SHARDS", shards, "a number from 2 to 64");
+    numbers.shard_count = *shard_count;
+  }
+  if (const std::optional<uint32_t> group_count = ParseCount(wish, kGroupsMax)) {
+    numbers.group_count = numbers.round = *group_count;
+    return std::unique_ptr<LocalGroups>(new LocalGroups({}, numbers));
   }
   std::vector<hidb::DataGroup> list;
   for (size_t begin = 0; begin <= wish.size() && list.size() < kGroupsMax;) {
@@ -34,18 +59,23 @@ Result<std::unique_ptr<LocalGroups>> LocalGroups::Make(std::string_view wish) {
     const std::string_view name = wish.substr(begin, comma - begin);
     begin = comma + 1;
     if (name.empty() || (name.front() >= '0' && name.front() <= '9')) {
-      return Error(ErrorCode::kConfigFileError)
-          .Message("HELIOSDB_GROUPS is \"{}\", and can be a number from 2 to {}, or names", wish,
-                   kGroupsMax)
-          .Hint("It is for tests of HeliosDB itself. Leave it out.");
+      return BadWish("HELIOSDB_GROUPS", wish, "a number from 2 to 16, or names");
     }
     list.push_back({static_cast<uint32_t>(list.size() + 1), std::string(name)});
   }
-  const size_t with_first = list.size() + 1;
-  return std::unique_ptr<LocalGroups>(new LocalGroups(with_first, std::move(list), 0));
+  numbers.group_count = static_cast<uint32_t>(list.size() + 1);
+  return std::unique_ptr<LocalGroups>(new LocalGroups(std::move(list), numbers));
 }
 
-Status LocalGroups::Open(storage::Node& first, storage::NodeOptions options) {
+std::vector<uint32_t> LocalGroups::Tables::ForNewShards() {
+  // Statements that name no group are to reach all of them.
+  if (wish_.round == 0 && wish_.shard_count == 0) return spaces_.ForNewShards();
+  std::vector<uint32_t> groups(wish_.group_count);
+  std::iota(groups.begin(), groups.end(), uint32_t{0});
+  return groups;
+}
+
+Status LocalGroups::Open(storage::Node& first, storage::NodeOptions options, bool through_bytes) {
   HELIOS_CHECK(!options.background_maintenance);
   {
     const sys::MutexLock lock(mutex_);
@@ -59,8 +89,13 @@ Status LocalGroups::Open(storage::Node& first, storage::NodeOptions options) {
     options.reserved_disk_bytes = 0;
     HELIOS_TRY(MakeDirectory(options.directory));
     HELIOS_TRY(nodes_.emplace_back(), storage::OpenNode(options));
+    hidb::StorageService* service = nodes_.back().get();
+    if (through_bytes) {
+      HELIOS_TRY(messages_.emplace_back(), hidb::StorageThroughBytes(*service, &message_memory_));
+      service = messages_.back().get();
+    }
     const sys::MutexLock lock(mutex_);
-    services_[group] = nodes_.back().get();
+    services_[group] = service;
   }
   router::RouterOptions routing;
   routing.groups = this;
@@ -95,6 +130,7 @@ void LocalGroups::Close() {
       const sys::MutexLock lock(mutex_);
       services_[nodes_.size()] = nullptr;
     }
+    if (messages_.size() == nodes_.size()) messages_.pop_back();
     nodes_.pop_back();
   }
 }

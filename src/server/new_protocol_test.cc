@@ -5,6 +5,7 @@
 #include "compute/test_client.h"
 #include "dialect/pg/library.h"
 #include "protocol/common/listener.h"
+#include "protocol/common/session_connection.h"
 #include "sql/dialect.h"
 #include "storage/node.h"
 #include "sys/stream.h"
@@ -53,27 +54,23 @@ class LineDialect final : public sql::Dialect {
 // --- the protocol
 
 // Answers with the rows, then "ok" and a count, or an error.
-class LineConnection final : public protocol::Connection,
-                             public compute::SessionObserver,
-                             private compute::ResultSink {
+class LineConnection final : public protocol::SessionConnection, private compute::ResultSink {
  public:
   LineConnection(sys::Socket socket, compute::Engine& engine, const sql::Dialect& dialect)
-      : Connection(std::move(socket)), engine_(engine), dialect_(dialect) {}
+      : SessionConnection(std::move(socket)), engine_(engine), dialect_(dialect) {}
 
   bool ServerSpeaksFirst() const override { return true; }
   Next Serve(Reason reason, sys::WakeEvent&) override {
     sys::PlainStream stream(socket().fd());
     if (reason == Reason::kStarted) {
       using Policy = compute::SessionPolicy;
-      Result<std::unique_ptr<compute::Session>> session =
-          engine_.OpenSession({.user = "helios",
-                               .database = "helios",
-                               .dialect = &dialect_,
-                               .policy = {.implicit_end = Policy::ImplicitEnd::kStatement,
-                                          .error_scope = Policy::ErrorScope::kStatement}},
-                              *this);
-      if (!session.ok()) return Close();
-      session_ = std::move(*session);
+      const Status opened =
+          OpenSession(engine_, {.user = "helios",
+                                .database = "helios",
+                                .dialect = &dialect_,
+                                .policy = {.implicit_end = Policy::ImplicitEnd::kStatement,
+                                           .error_scope = Policy::ErrorScope::kStatement}});
+      if (!opened.ok()) return Close();
       out_ = "welcome\n";
     } else {
       char bytes[256];
@@ -81,7 +78,7 @@ class LineConnection final : public protocol::Connection,
       if (!read.ok() || read->outcome != sys::ReadOutcome::kBytes) return Leave();
       in_.append(bytes, read->byte_count);
       for (size_t end = in_.find('\n'); end != std::string::npos; end = in_.find('\n')) {
-        const Status status = session_->ExecuteSimple(in_.substr(0, end), *this);
+        const Status status = session()->ExecuteSimple(in_.substr(0, end), *this);
         in_.erase(0, end + 1);
         if (status.ok()) continue;
         out_ += fmt::format("error {} {}\n", SqlState(status.code()), status.info().message);
@@ -90,15 +87,11 @@ class LineConnection final : public protocol::Connection,
     if (!stream.Write(std::exchange(out_, {}), sys::kNoDeadline).ok()) return Leave();
     return Park(sys::kNoDeadline, false);
   }
-  void AskToEnd(const Status&) override { Wake(); }
-
-  // --- SessionObserver
   void OnNotification() override {}
-  void OnTerminate(Status) override { Abort(); }
 
  private:
   Next Leave() {
-    session_.reset();
+    CloseSession();
     return Close();
   }
 
@@ -108,7 +101,7 @@ class LineConnection final : public protocol::Connection,
     for (size_t row = 0; row < rows.row_count(); ++row) {
       for (const Vector& column : rows.columns()) {
         if (!column.IsNull(row)) {
-          HELIOS_TRY(FormatText(column, row, session_->text_format(), &out_));
+          HELIOS_TRY(FormatText(column, row, session()->text_format(), &out_));
         }
         out_ += &column == &rows.columns().back() ? '\n' : ',';
       }
@@ -130,7 +123,6 @@ class LineConnection final : public protocol::Connection,
 
   compute::Engine& engine_;
   const sql::Dialect& dialect_;
-  std::unique_ptr<compute::Session> session_;
   std::string in_, out_;
 };
 

@@ -12,7 +12,7 @@
 #include "protocol/common/connection.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/server.h"
-#include "protocol/pg/server.h"
+#include "server/client_ports.h"
 #include "server/cluster_config.h"
 #include "server/directory_checks.h"
 #include "server/embedded.h"
@@ -43,44 +43,9 @@ constexpr size_t kHttpThreadsMax = 64;
 // A data group asks again after so long whether it can be opened.
 constexpr int64_t kRetryPauseUs = sys::kMicrosPerSecond / 5;
 
-// The sockets of one protocol, on every configured address that can be opened; all have the same
-// port. An address may come later than the server, and should not keep clients from the others.
-// `host` becomes the first address.
-Result<std::vector<sys::ListeningSocket>> OpenPort(const ServerConfig& config, PortSetting setting,
-                                                   std::string_view option, std::string* host) {
-  std::vector<sys::ListeningSocket> sockets;
-  if (!setting.is_open) return sockets;
-  std::vector<Status> failures;
-  for (const std::string& address : config.listen) {
-    const uint16_t port = sockets.empty() ? setting.port : sockets.front().port();
-    auto opened = sys::ListenTcp(address, port);
-    if (!opened.ok()) {
-      failures.push_back(std::move(opened).status());
-      continue;
-    }
-    if (sockets.empty()) *host = address;
-    for (auto& socket : *opened) sockets.push_back(std::move(socket));
-  }
-  if (sockets.empty() && !failures.empty()) {
-    std::string& hint = failures[0].mutable_info().hint;
-    if (!hint.empty()) hint += fmt::format(" The options are {} and --listen.", option);
-    return failures[0];
-  }
-  for (const Status& failure : failures) {
-    sys::Log(sys::LogLevel::kWarning, "an address is not served, the others are",
-             {{"reason", failure.info().message}, {"option", option}});
-  }
-  return sockets;
-}
-
 // An error of other servers, which may be over soon.
 bool IsPassing(const Status& status) {
   return status.Is(ErrorCode::kConnectionFailure) || status.Is(ErrorCode::kCannotConnectNow);
-}
-
-std::string UrlHost(const std::string& address) {
-  if (address == "0.0.0.0" || address == "::") return sys::HostName();
-  return address.find(':') == std::string::npos ? address : "[" + address + "]";
 }
 
 class RunningServer {
@@ -93,15 +58,8 @@ class RunningServer {
     LimitConnections();
     HELIOS_TRY(tls_, OpenTls(config_));
     // Before the data are opened: a port that is taken should not cost a recovery.
-    HELIOS_TRY(auto pg_sockets, OpenPort(config_, config_.pg, "--pg-port", &pg_host_));
+    HELIOS_TRY(clients_.Open(config_));
     HELIOS_TRY(auto http_sockets, OpenPort(config_, config_.http, "--http-port", &http_host_));
-    const uint16_t pg_port = pg_sockets.empty() ? 0 : pg_sockets.front().port();
-    if (!config_.socket_dir.empty() && config_.pg.is_open) {
-      const std::string path = fmt::format("{}/.s.PGSQL.{}", config_.socket_dir, pg_port);
-      HELIOS_TRY(auto local, sys::ListenUnix(path, config_.socket_permissions));
-      pg_sockets.push_back(std::move(local));
-      socket_path_ = path;
-    }
     reactor_ = std::make_unique<sys::Reactor>();
     runner_ = std::make_unique<protocol::ConnectionRunner>(
         *reactor_,
@@ -112,21 +70,20 @@ class RunningServer {
     HELIOS_TRY(cluster_, OpenClusterLink(config_));
     if (IsMember(config_)) {
       // Clients are told to wait, or to go elsewhere.
-      StartPg(std::move(pg_sockets));
+      ListenToClients();
       is_member_ = true;
-      host_ = std::make_unique<MemberHost>(config_, MakeMemberServer(pg_port));
+      host_ = std::make_unique<MemberHost>(config_, MakeMemberServer(clients_.pg_port()));
       joining_ = sys::Thread("group start",
                              [this, options = GroupOptionsOf(config_)] { JoinGroup(options); });
       return Status::Ok();
     }
     if (config_.only_stores) {
-      StartPg({});
       joining_ = sys::Thread("storage start", [this] { JoinCluster(); });
       return Status::Ok();
     }
-    HELIOS_TRY(node_, EmbeddedNode::Open(config_, pg_port, &writes_, cluster_.get()));
+    HELIOS_TRY(node_, EmbeddedNode::Open(config_, clients_.pg_port(), &writes_, cluster_.get()));
     engines_.Open(*node_->engine());
-    StartPg(std::move(pg_sockets));
+    ListenToClients();
     phase_ = Phase::kServing;
     return WriteReadyFile();
   }
@@ -166,10 +123,8 @@ class RunningServer {
     fmt::print("{}\nData in {}\n", VersionText(), config_.data_dir);
     if (is_member_) fmt::print("A member of a group: the log says which part it plays\n");
     if (config_.only_stores) fmt::print("Stores for data group g{}, without SQL\n", config_.group);
-    if (pg_ != nullptr && pg_->port() != 0) {
-      const std::string host = UrlHost(pg_host_);
-      fmt::print("\n  psql \"postgresql://helios@{}:{}/helios\"\n",
-                 host == "*" ? "127.0.0.1" : host, pg_->port());
+    if (const std::string examples = clients_.Examples(); !examples.empty()) {
+      fmt::print("\n{}", examples);
       if (config_.auth == AuthSetting::kTrust) {
         fmt::print("  Everybody on this machine gets in without a password (--auth trust).\n");
       } else if (sys::PathExists(InitialPasswordPath(config_))) {
@@ -191,9 +146,7 @@ class RunningServer {
     is_stopping_.store(true);
     joining_.Join();
     (void)RemoveReadyFile().ok();
-    // While the socket is ours: later the name may be another server's.
-    if (!socket_path_.empty()) (void)sys::RemoveFile(socket_path_).ok();
-    if (pg_ != nullptr) pg_->StopListening();
+    clients_.StopListening();
     if (runner_ != nullptr) {
       engines_.Close(
           Error(ErrorCode::kCannotConnectNow).Message("the database system is shutting down"));
@@ -214,7 +167,6 @@ class RunningServer {
     }
     group.reset();
     if (runner_ != nullptr) runner_->Stop();
-    pg_.reset();
     node_.reset();
     if (http_ != nullptr) http_->StopListening();
     if (http_runner_ != nullptr) {
@@ -417,23 +369,15 @@ class RunningServer {
     return is_open ? Status::Ok() : engines_.status();
   }
 
-  void StartPg(std::vector<sys::ListeningSocket> sockets) {
-    protocol::pg::ServerOptions options;
-    options.auth = config_.auth == AuthSetting::kTrust ? protocol::pg::AuthMethod::kTrust
-                                                       : protocol::pg::AuthMethod::kScram;
-    options.tls = tls_.get();
-    options.require_tls = config_.tls == TlsSetting::kRequired;
-    options.connection_count_max = config_.connection_count_max;
-    options.login_timeout_us = config_.login_timeout_us;
-    options.check_ready = [this] { return engines_.status(); };
-    pg_ = std::make_unique<protocol::pg::Server>(engines_, *runner_, options);
-    if (!sockets.empty()) pg_->Listen(*reactor_, std::move(sockets));
+  void ListenToClients() {
+    clients_.Listen(
+        config_,
+        {.engines = engines_, .runner = *runner_, .reactor = *reactor_, .tls = tls_.get()});
   }
 
   Status WriteReadyFile() const {
     if (config_.ready_file.empty()) return Status::Ok();
-    std::string ports;
-    if (pg_->port() != 0) ports += fmt::format("\"pg\": {}", pg_->port());
+    std::string ports = clients_.Numbers();
     if (http_->port() != 0) {
       ports += fmt::format("{}\"http\": {}", ports.empty() ? "" : ", ", http_->port());
     }
@@ -456,13 +400,11 @@ class RunningServer {
   std::unique_ptr<protocol::ConnectionRunner> runner_;
   std::unique_ptr<protocol::ConnectionRunner> http_runner_;
   protocol::http::Router router_;
-  std::unique_ptr<protocol::pg::Server> pg_;
+  ClientPorts clients_;
   std::unique_ptr<protocol::http::Server> http_;
   std::atomic<Phase> phase_{Phase::kStarting};
   WriteState writes_;
-  std::string pg_host_;  // The first address that is served.
-  std::string http_host_;
-  std::string socket_path_;  // Of the Unix socket, once it is ours.
+  std::string http_host_;  // The first address that is served.
 
   // Of a member of a group.
   std::atomic<bool> is_stopping_{false};

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "exec/step_executor.h"
+#include "exec/worker_pool.h"
 #include "server/spill_directory.h"
 #include "server/storage_metrics.h"
 #include "storage/node.h"
@@ -10,10 +12,15 @@
 namespace helios::server {
 namespace {
 
-// Of the memory limit. The rest is for requests, and for what nobody counts.
+// Of the memory limit. The rest is for requests, for what queries do here, and for what nobody
+// counts.
 constexpr uint64_t kStoragePercent = 75;
 constexpr uint64_t kLockPercent = 5;
 constexpr uint64_t kLockBytesMax = uint64_t{1} << 30;
+// What a step of a scan may hold before it goes to disk.
+constexpr uint64_t kOperatorPercent = 5;
+constexpr uint64_t kOperatorBytesMin = uint64_t{8} << 20;
+constexpr uint64_t kOperatorBytesMax = uint64_t{256} << 20;
 
 class StorageOnly final : public EmbeddedNode {
  public:
@@ -29,8 +36,15 @@ class StorageOnly final : public EmbeddedNode {
     options.lock_memory_bytes = std::min(percent_bytes * kLockPercent, kLockBytesMax);
     options.groups = &cluster_;
     options.group = config.group;
-    HELIOS_TRY(node_, open_storage(options));
     HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill"));
+    workers_.emplace(config.thread_count - 1);
+    steps_.emplace(exec::StepExecutor::Options{
+        .workers = &*workers_,
+        .spill = spill_.get(),
+        .operator_memory_bytes =
+            std::clamp(percent_bytes * kOperatorPercent, kOperatorBytesMin, kOperatorBytesMax)});
+    options.steps = &*steps_;
+    HELIOS_TRY(node_, open_storage(options));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
     watch_.emplace(*node_, config.data_dir, writes);
     cluster_.OpenStorage(*node_);
@@ -44,8 +58,10 @@ class StorageOnly final : public EmbeddedNode {
  private:
   cluster::ClusterLink& cluster_;
   // Closed in reverse.
+  std::unique_ptr<SpillDirectory> spill_;
+  std::optional<exec::WorkerPool> workers_;
+  std::optional<exec::StepExecutor> steps_;
   std::unique_ptr<storage::Node> node_;
-  std::unique_ptr<SpillDirectory> spill_;  // Nothing spills; the metrics of all servers are alike.
   std::optional<StorageMetrics> metrics_;
   std::optional<StorageWatch> watch_;
 };

@@ -1,7 +1,11 @@
 #include "session/catalog_records.h"
 
+#include <fmt/core.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "catalog/databases.h"
 #include "session/access/predefined_roles.h"
@@ -12,28 +16,35 @@ namespace {
 
 using ObjectPtr = std::shared_ptr<const catalog::Object>;
 
-// Begins the keys of spaces that are to be erased. The value is the group, in decimal digits.
+// Begins the keys of spaces that are to be erased. The value has the groups, in decimal digits with
+// blanks between them.
 constexpr std::string_view kDroppedPrefix = "dropped/";
 
 std::string DroppedKey(hidb::SpaceId space) {
   return std::string(kDroppedPrefix) + std::to_string(space);
 }
 
-// 0 for what is no number.
-uint32_t ParseNumber(std::string_view digits) {
-  uint32_t number = 0;
-  const char* const end = digits.data() + digits.size();
-  const auto parsed = std::from_chars(digits.data(), end, number);
-  return parsed.ec == std::errc() && parsed.ptr == end ? number : 0;
+// Empty: these are no numbers.
+std::vector<uint32_t> ParseNumbers(std::string_view digits) {
+  std::vector<uint32_t> numbers;
+  const char* at = digits.data();
+  const char* const end = at + digits.size();
+  while (true) {
+    const auto parsed = std::from_chars(at, end, numbers.emplace_back());
+    if (parsed.ec != std::errc()) return {};
+    if (parsed.ptr == end) return numbers;
+    if (*parsed.ptr != ' ') return {};
+    at = parsed.ptr + 1;
+  }
 }
 
 Status ReadDropped(std::string_view key, std::string_view value, Catalogs* catalogs) {
-  const hidb::SpaceId space = ParseNumber(key.substr(kDroppedPrefix.size()));
-  const uint32_t group = ParseNumber(value);
-  if (space == 0 || group == 0) {
+  const std::vector<hidb::SpaceId> space = ParseNumbers(key.substr(kDroppedPrefix.size()));
+  std::vector<uint32_t> groups = ParseNumbers(value);
+  if (space.size() != 1 || groups.empty()) {
     return Error(ErrorCode::kDataCorrupted).Message("catalog record \"{}\" is damaged", key);
   }
-  catalogs->dropped_spaces[space] = group;
+  catalogs->dropped_spaces[space.front()] = std::move(groups);
   return Status::Ok();
 }
 
@@ -79,8 +90,8 @@ hidb::CatalogRecord RemovalOf(Oid database, const catalog::Object& object) {
   return {RecordKey(database, object), std::nullopt};
 }
 
-hidb::CatalogRecord RecordOfDropped(hidb::SpaceId space, uint32_t group) {
-  return {DroppedKey(space), std::to_string(group)};
+hidb::CatalogRecord RecordOfDropped(hidb::SpaceId space, const std::vector<uint32_t>& groups) {
+  return {DroppedKey(space), fmt::format("{}", fmt::join(groups, " "))};
 }
 
 hidb::CatalogRecord RemovalOfDropped(hidb::SpaceId space) {

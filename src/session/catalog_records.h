@@ -19,8 +19,8 @@ namespace helios::compute {
 struct Catalogs {
   uint64_t version = 0;  // Storage's. A snapshot has that of its own last change.
   std::map<Oid, std::shared_ptr<const catalog::Snapshot>> databases;
-  // Of tables that are gone: spaces that their data groups, by number, have not erased yet.
-  std::map<hidb::SpaceId, uint32_t> dropped_spaces;
+  // Of tables that are gone: spaces with the groups, by number, that have not erased them yet.
+  std::map<hidb::SpaceId, std::vector<uint32_t>> dropped_spaces;
 
   // Null: there is no such database.
   std::shared_ptr<const catalog::Snapshot> Find(Oid database) const;
@@ -32,7 +32,7 @@ struct Catalogs {
 hidb::CatalogRecord RecordOf(Oid database, const catalog::Object& object);
 hidb::CatalogRecord RemovalOf(Oid database, const catalog::Object& object);
 // The same for an entry of Catalogs::dropped_spaces.
-hidb::CatalogRecord RecordOfDropped(hidb::SpaceId space, uint32_t group);
+hidb::CatalogRecord RecordOfDropped(hidb::SpaceId space, const std::vector<uint32_t>& groups);
 hidb::CatalogRecord RemovalOfDropped(hidb::SpaceId space);
 
 // What the records hold, with the predefined roles. XX001 when one cannot be read.

@@ -293,23 +293,26 @@ Result<Timestamp> CatalogStore::Commit(const CatalogChanges& changes, const cata
 
 bool CatalogStore::DropsElsewhere(const hidb::CommitRequest& request) const {
   return groups_ != nullptr &&
-         std::ranges::any_of(request.dropped_spaces,
-                             [this](hidb::SpaceId space) { return groups_->Find(space) != 0; });
+         std::ranges::any_of(request.dropped_spaces, [this](hidb::SpaceId space) {
+           return groups_->GroupsOf(space).back() != 0;
+         });
 }
 
 // Their groups may be away now.
 void CatalogStore::ListDropped(hidb::CommitRequest* request, Catalogs* next) const {
   if (groups_ == nullptr) return;
   std::erase_if(request->dropped_spaces, [&](hidb::SpaceId space) {
-    const uint32_t group = groups_->Find(space);
-    if (group == 0) return false;
-    request->catalog.push_back(RecordOfDropped(space, group));
-    next->dropped_spaces[space] = group;
+    std::vector<uint32_t> groups = groups_->GroupsOf(space);
+    if (groups.back() == 0) return false;
+    // Group 0 has given the row ids of a table that is spread, and keeps their number.
+    if (groups.size() > 1 && groups.front() != 0) groups.insert(groups.begin(), 0);
+    request->catalog.push_back(RecordOfDropped(space, groups));
+    next->dropped_spaces[space] = std::move(groups);
     return true;
   });
 }
 
-Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces) {
+Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces, uint32_t group) {
   const std::lock_guard commit_lock(commit_mutex_);
   Catalogs next;
   {
@@ -317,9 +320,17 @@ Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces) {
     next = *current_;
   }
   hidb::CommitRequest request;
+  std::vector<hidb::SpaceId> erased;  // By all of their groups.
   for (const hidb::SpaceId space : spaces) {
+    std::vector<uint32_t>& groups = next.dropped_spaces[space];
+    std::erase(groups, group);
+    if (!groups.empty()) {
+      request.catalog.push_back(RecordOfDropped(space, groups));
+      continue;
+    }
     request.catalog.push_back(RemovalOfDropped(space));
     next.dropped_spaces.erase(space);
+    erased.push_back(space);
   }
   request.txn = storage_.BeginTransaction(0);
   request.base_catalog_version = next.version++;
@@ -327,7 +338,7 @@ Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces) {
     storage_.Abort(request.txn);
     return committed.status();
   }
-  groups_->Remove(spaces);
+  groups_->Remove(erased);
   const std::lock_guard lock(mutex_);
   current_ = std::make_shared<const Catalogs>(std::move(next));
   return Status::Ok();

@@ -84,8 +84,8 @@ class CatalogStore {
                            hidb::CommitRequest request);
   // Whether the commit drops something there.
   bool DropsElsewhere(const hidb::CommitRequest& request) const;
-  // Takes spaces from that list, which are erased.
-  Status ForgetDropped(std::span<const hidb::SpaceId> spaces);
+  // Takes spaces from that list which the group has erased.
+  Status ForgetDropped(std::span<const hidb::SpaceId> spaces, uint32_t group);
 
   // `snapshot` with those indexes marked as being built that became ready after `timestamp`: they
   // have no entries for a reader at that moment.

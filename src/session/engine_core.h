@@ -55,8 +55,11 @@ struct Activity {
 // Thread safety: all calls, from any thread.
 class SessionRegistry {
  public:
-  // Gives the session its process id and secret key. 53300 when there are too many.
-  Status Add(SessionState* session, size_t session_count_max);
+  // Gives the session its secret key and its process id, which is `wanted` unless that is 0 or
+  // taken. 53300 when there are too many.
+  Status Add(SessionState* session, size_t session_count_max, int32_t wanted = 0);
+  // A process id that Add gives to nobody else.
+  int32_t Reserve();
   void Remove(SessionState* session);
 
   void Cancel(int32_t process_id, uint32_t secret_key);
@@ -74,6 +77,9 @@ class SessionRegistry {
   void Deliver(Oid database, const std::vector<Notification>& notifications);
 
  private:
+  // Requires: the mutex is held.
+  int32_t NextProcessId();
+
   sys::Mutex mutex_;
   std::map<int32_t, SessionState*> sessions_;
   int32_t next_process_id_ = 1000;

@@ -83,6 +83,8 @@ struct SessionPolicy {
   ErrorScope error_scope = ErrorScope::kTransaction;
   // For StatementFacts::unchanged_rows. An UPDATE then compares each row with what it was.
   bool counts_unchanged_rows = false;
+  // Whether ExecuteSimple takes a text of several statements. Otherwise nothing of it runs (42601).
+  bool takes_several_statements = true;
   uint64_t dialect_modes = 0;  // sql::Modes::bits
 };
 
@@ -142,6 +144,10 @@ class Session {
   // From the next statement on (SET autocommit, SET sql_mode). An open transaction stays as it is.
   virtual void SetPolicy(const SessionPolicy& policy) = 0;
 
+  // What a setting has now, and empty if there is none of this name. Also those that SQL makes up,
+  // as "mysql.autocommit".
+  virtual std::string GetSetting(std::string_view name) const = 0;
+
   virtual TransactionStatus transaction_status() const = 0;
   // How values are written as text for this client now (DateStyle, TimeZone, ...).
   virtual const TextFormat& text_format() const = 0;
@@ -197,14 +203,18 @@ struct SessionOptions {
   // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
   std::vector<std::pair<std::string, std::string>> settings;
   SessionPolicy policy;
+  // From Engine::NewProcessId, for a client that has heard it already. 0: it gets one now.
+  int32_t process_id = 0;
 };
 
-// What SCRAM-SHA-256 (RFC 5802, RFC 7677) needs of a role.
+// What is kept of a role's password, for SCRAM-SHA-256 (RFC 5802, RFC 7677).
 struct ScramVerifier {
   uint32_t iterations = 4096;
   std::string salt;        // Raw bytes.
   std::string stored_key;  // 32 raw bytes.
   std::string server_key;  // 32 raw bytes.
+  // For MySQL's older clients: the SHA-1 of the password's SHA-1. Empty: it is not kept.
+  std::string native_key;
 };
 
 // The compute role as protocols see it. Thread safety: all calls, from any thread.
@@ -220,6 +230,9 @@ class Engine {
   // connections, 57P03 shutting down, 22023 bad start-up setting. `observer` outlives the session.
   virtual Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
                                                        SessionObserver& observer) = 0;
+  // A number for a session to come, where the protocol names it before the login. 0: there is none
+  // now.
+  virtual int32_t NewProcessId() { return 0; }
   // The settings to report at start (ParameterStatus), in order, as this session has them now.
   virtual std::vector<std::pair<std::string, std::string>> ReportedSettings(
       const Session& session) = 0;

@@ -215,7 +215,7 @@ void SessionCatalog::Set(std::shared_ptr<const catalog::Snapshot> base,
   }
   Transaction& txn = state_.txn();
   if (hidb::DataGroups* const groups = state_.core().options.data_groups) {
-    txn.new_places.Add(txn.catalog != nullptr ? *txn.catalog : *base, *next, *groups);
+    txn.new_places.Add(txn.catalog != nullptr ? *txn.catalog : *base, next, *groups);
   }
   txn.base_catalog = std::move(base);
   txn.catalog = std::move(next);

@@ -14,15 +14,27 @@ Status TerminatedByCommand() {
 
 }  // namespace
 
-Status SessionRegistry::Add(SessionState* session, size_t session_count_max) {
+int32_t SessionRegistry::NextProcessId() {
+  while (sessions_.find(next_process_id_) != sessions_.end()) ++next_process_id_;
+  const int32_t process_id = next_process_id_++;
+  if (next_process_id_ < 1000) next_process_id_ = 1000;  // After an overflow.
+  return process_id;
+}
+
+int32_t SessionRegistry::Reserve() {
+  std::lock_guard lock(mutex_);
+  return NextProcessId();
+}
+
+Status SessionRegistry::Add(SessionState* session, size_t session_count_max, int32_t wanted) {
   std::lock_guard lock(mutex_);
   if (sessions_.size() >= session_count_max) {
     return Error(ErrorCode::kTooManyConnections).Message("sorry, too many clients already");
   }
-  while (sessions_.find(next_process_id_) != sessions_.end()) ++next_process_id_;
-  session->set_identity(next_process_id_, sys::SecureRandom32());
-  sessions_[next_process_id_++] = session;
-  if (next_process_id_ < 1000) next_process_id_ = 1000;  // After an overflow.
+  const bool is_free = wanted > 0 && sessions_.find(wanted) == sessions_.end();
+  const int32_t process_id = is_free ? wanted : NextProcessId();
+  session->set_identity(process_id, sys::SecureRandom32());
+  sessions_[process_id] = session;
   return Status::Ok();
 }
 

@@ -26,6 +26,12 @@ namespace helios::compute {
 
 class SchemaEvents;
 
+// What a dialect keeps in a session.
+class DialectData {
+ public:
+  virtual ~DialectData() = default;
+};
+
 // What all parts of a session share: who it is, its settings, its transaction, and the statement
 // that runs.
 //
@@ -62,6 +68,8 @@ class SessionState {
   // What the text means that is being run: the client's own, or that of a routine, which is
   // PostgreSQL's.
   const sql::binder::Rules& rules() const;
+  // Null until the dialect needs it.
+  std::unique_ptr<DialectData>& dialect_data() { return dialect_data_; }
   // Counts what the session holds.
   MemoryTracker& memory() { return memory_; }
   Inbox& inbox() { return inbox_; }
@@ -116,6 +124,16 @@ class SessionState {
     uint32_t warning_count = 0;
   };
   Effects& effects() { return effects_; }
+  // Of the client's last statement that came through.
+  const StatementFacts& last_facts() const { return last_facts_; }
+  void NoteFacts(const StatementFacts& facts) {
+    last_facts_ = facts;
+    ++facts_count_;
+    if (facts.generated_id.has_value()) last_generated_id_ = *facts.generated_id;
+  }
+  uint64_t facts_count() const { return facts_count_; }  // Of all such statements.
+  // The first number that a statement took from an identity column, of the last one that did.
+  int64_t& last_generated_id() { return last_generated_id_; }
   // The statements and routines that are under way inside it.
   Frames& frames() { return frames_; }
   // What event triggers may ask about the innermost statement that has some; null: none has.
@@ -176,12 +194,16 @@ class SessionState {
   Bounds bounds_;
 
   std::unique_ptr<Transaction> txn_;  // Null between transactions.
+  std::unique_ptr<DialectData> dialect_data_;
 
   Cancellation cancellation_;
   int64_t statement_start_us_ = 0;
   ResultSink* sink_ = nullptr;
   std::vector<Notice>* held_notices_ = nullptr;  // Null: they go out at once.
   Effects effects_;
+  StatementFacts last_facts_;
+  uint64_t facts_count_ = 0;
+  int64_t last_generated_id_ = 0;
   Frames frames_;
   SchemaEvents* events_ = nullptr;
 

@@ -37,13 +37,14 @@ bool SpaceEraser::Waits() {
 void SpaceEraser::Run() {
   while (Waits()) {
     if (core_.storage.is_follower()) continue;
+    const std::shared_ptr<const Catalogs> newest = core_.catalog.Newest();
     std::map<uint32_t, std::vector<hidb::SpaceId>> by_group;
-    for (const auto& [space, group] : core_.catalog.Newest()->dropped_spaces) {
-      by_group[group].push_back(space);
+    for (const auto& [space, groups] : newest->dropped_spaces) {
+      for (const uint32_t group : groups) by_group[group].push_back(space);
     }
     for (const auto& [group, spaces] : by_group) {
-      Status status = Erase(spaces);
-      if (status.ok()) status = core_.catalog.ForgetDropped(spaces);
+      Status status = Erase(spaces, group);
+      if (status.ok()) status = core_.catalog.ForgetDropped(spaces, group);
       if (status.ok()) continue;
       // The next look tries again.
       sys::Log(sys::LogLevel::kDebug, "could not erase dropped tables",
@@ -52,8 +53,10 @@ void SpaceEraser::Run() {
   }
 }
 
-Status SpaceEraser::Erase(const std::vector<hidb::SpaceId>& spaces) {
+Status SpaceEraser::Erase(const std::vector<hidb::SpaceId>& spaces, uint32_t group) {
   hidb::StorageService& storage = core_.storage;
+  // Nobody else uses them any more, so that calls can go to one of their groups alone.
+  core_.options.data_groups->Place(spaces, group);
   // The transaction that dropped a table may have written there before, and its group may not have
   // heard of the commit. These rows would come after the erasure. Reading has the group ask.
   HELIOS_TRY(const std::unique_ptr<hidb::SnapshotLease> newest, storage.AcquireSnapshot());

@@ -25,8 +25,8 @@ class SpaceEraser {
  private:
   void Run();
   bool Waits();  // False: it is to stop.
-  // Erases spaces that lie in one group. On error, all are still to be erased.
-  Status Erase(const std::vector<hidb::SpaceId>& spaces);
+  // Erases what one group has of the spaces. On error, all is still to be erased.
+  Status Erase(const std::vector<hidb::SpaceId>& spaces, uint32_t group);
 
   EngineCore& core_;
   sys::Mutex mutex_;

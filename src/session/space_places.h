@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <vector>
 
 #include "hidb/data_groups.h"
@@ -29,7 +30,7 @@ class NewPlaces {
   NewPlaces& operator=(const NewPlaces&) = delete;
 
   // Places what came into data groups between two catalogs of the transaction.
-  void Add(const catalog::Snapshot& before, const catalog::Snapshot& after,
+  void Add(const catalog::Snapshot& before, const std::shared_ptr<const catalog::Snapshot>& after,
            hidb::DataGroups& groups);
   size_t count() const { return spaces_.size(); }
   // Keep will not keep those that came after the first `count`.

@@ -7,6 +7,7 @@
 
 #include "catalog/databases.h"
 #include "catalog/objects.h"
+#include "hidb/shards.h"
 #include "session/catalog_store.h"
 #include "storage/node.h"
 
@@ -14,21 +15,39 @@ namespace helios::compute {
 namespace {
 
 using SnapshotPtr = std::shared_ptr<const catalog::Snapshot>;
+using DroppedSpaces = std::map<hidb::SpaceId, std::vector<uint32_t>>;
 
 class FakeGroups final : public hidb::DataGroups {
  public:
   const std::vector<hidb::DataGroup>& List() const override { return list_; }
   void Place(std::span<const hidb::SpaceId> spaces, uint32_t group) override {
-    for (const hidb::SpaceId space : spaces) places[space] = group;
+    Remove(spaces);
+    for (const hidb::SpaceId space : spaces) {
+      if (group != 0) places[space] = group;
+    }
+  }
+  void PlaceShards(std::span<const hidb::ShardedSpaces> tables) override {
+    for (const hidb::ShardedSpaces& table : tables) {
+      shards[table.rows] = table.shards;
+      for (const hidb::SpaceId space : table.indexes) shards[space] = table.shards;
+    }
   }
   uint32_t Find(hidb::SpaceId space) const override {
     const auto found = places.find(space);
     return found == places.end() ? 0 : found->second;
   }
+  std::vector<uint32_t> GroupsOf(hidb::SpaceId space) const override {
+    const auto found = shards.find(space);
+    return found == shards.end() ? std::vector<uint32_t>{Find(space)} : found->second->Groups();
+  }
   void Remove(std::span<const hidb::SpaceId> spaces) override {
-    for (const hidb::SpaceId space : spaces) places.erase(space);
+    for (const hidb::SpaceId space : spaces) {
+      places.erase(space);
+      shards.erase(space);
+    }
   }
   std::map<hidb::SpaceId, uint32_t> places;
+  std::map<hidb::SpaceId, std::shared_ptr<const hidb::ShardMap>> shards;
 
  private:
   std::vector<hidb::DataGroup> list_ = {{2, "g2"}};
@@ -57,14 +76,14 @@ TEST(NewPlacesTest, APlaceEndsWithItsTransactionUnlessItIsKept) {
   const SnapshotPtr second = With(first, MakeTable(2, 2));
   {
     NewPlaces places;
-    places.Add(*empty, *first, groups);
+    places.Add(*empty, first, groups);
     EXPECT_EQ(groups.Find(1), 2u);
   }
   EXPECT_TRUE(groups.places.empty());
   NewPlaces places;
-  places.Add(*empty, *first, groups);
+  places.Add(*empty, first, groups);
   const size_t savepoint = places.count();
-  places.Add(*first, *second, groups);
+  places.Add(*first, second, groups);
   places.RollbackTo(savepoint);
   EXPECT_EQ(groups.Find(2), 2u);  // Until the end: what was written there still names it.
   places.Keep();
@@ -77,8 +96,51 @@ TEST(NewPlacesTest, ATransactionDoesNotTakeThePlaceOfATableThatWasThere) {
   groups.places[1] = 2;
   const auto renamed = MakeTable(1, 2);
   renamed->name = "renamed";
-  { NewPlaces().Add(*before, *With(before, renamed), groups); }
+  { NewPlaces().Add(*before, With(before, renamed), groups); }
   EXPECT_EQ(groups.Find(1), 2u);
+}
+
+std::shared_ptr<catalog::Table> MakeSpreadTable(Oid oid) {
+  std::shared_ptr<catalog::Table> table = MakeTable(oid, 0);
+  table->columns = {{.number = 1, .name = "day", .type = {type_oid::kDate}},
+                    {.number = 2, .name = "id", .type = {type_oid::kInt8}}};
+  table->primary_key = {1, 2};
+  table->options["shard_key"] = "2";
+  table->shard_groups = {2, 1, 2};
+  return table;
+}
+
+std::shared_ptr<catalog::Index> MakeIndex(Oid oid, Oid table) {
+  auto index = std::make_shared<catalog::Index>();
+  index->oid = index->storage_id = oid;
+  index->name = "i" + std::to_string(oid);
+  index->schema = catalog::kPublicSchema;
+  index->owner = catalog::kBootstrapRole;
+  index->table = table;
+  return index;
+}
+
+TEST(NewPlacesTest, ASpreadTableLiesInAllItsGroupsWithItsIndexes) {
+  FakeGroups groups;
+  const SnapshotPtr empty = catalog::EmptySnapshot();
+  const SnapshotPtr first = With(With(empty, MakeSpreadTable(1)), MakeIndex(2, 1));
+  const SnapshotPtr second = With(first, MakeIndex(3, 1));
+  NewPlaces places;
+  places.Add(*empty, first, groups);
+  EXPECT_EQ(places.count(), 2u);
+  const hidb::ShardMap& map = *groups.shards.at(1);
+  EXPECT_EQ(groups.shards.at(2).get(), &map);
+  EXPECT_EQ(map.groups, (std::vector<uint32_t>{2, 1, 2}));
+  EXPECT_EQ(map.row_key.size(), 2u);
+  EXPECT_EQ(map.slot_columns, (std::vector<uint32_t>{1}));
+
+  const size_t savepoint = places.count();
+  places.Add(*first, second, groups);
+  EXPECT_TRUE(groups.shards.contains(3));
+  places.RollbackTo(savepoint);
+  places.Keep();
+  EXPECT_FALSE(groups.shards.contains(3));
+  EXPECT_TRUE(groups.shards.contains(1));
 }
 
 class PlacesOfCatalogTest : public testing::Test {
@@ -110,6 +172,7 @@ TEST_F(PlacesOfCatalogTest, ATableIsFoundAgainUntilItsGroupHasErasedIt) {
   const SnapshotPtr empty = store_.Current(catalog::kHeliosDatabase);
   ASSERT_TRUE(Commit(empty, With(With(empty, MakeTable(20'000, 2)), MakeTable(20'001, 0))).ok());
   const std::map<hidb::SpaceId, uint32_t> expected = {{20'000, 2}};
+  const DroppedSpaces dropped = {{20'000, {2}}};
   EXPECT_EQ(PlacesAfterRestart(), expected);
 
   const SnapshotPtr full = store_.Current(catalog::kHeliosDatabase);
@@ -117,13 +180,37 @@ TEST_F(PlacesOfCatalogTest, ATableIsFoundAgainUntilItsGroupHasErasedIt) {
   catalog::Editor editor(full);
   editor.Remove(20'000);
   ASSERT_TRUE(Commit(full, editor.Finish(full->version() + 1), {20'000}).ok());
-  EXPECT_EQ(store_.Newest()->dropped_spaces, expected);
+  EXPECT_EQ(store_.Newest()->dropped_spaces, dropped);
   EXPECT_EQ(PlacesAfterRestart(), expected);
 
   const std::vector<hidb::SpaceId> erased = {20'000};
-  ASSERT_TRUE(store_.ForgetDropped(erased).ok());
+  ASSERT_TRUE(store_.ForgetDropped(erased, 2).ok());
   EXPECT_TRUE(store_.Newest()->dropped_spaces.empty());
   EXPECT_TRUE(groups_.places.empty());
+  EXPECT_TRUE(PlacesAfterRestart().empty());
+}
+
+TEST_F(PlacesOfCatalogTest, ADroppedSpreadTableIsErasedGroupByGroup) {
+  const SnapshotPtr empty = store_.Current(catalog::kHeliosDatabase);
+  const SnapshotPtr full = With(empty, MakeSpreadTable(20'000));
+  ASSERT_TRUE(Commit(empty, full).ok());
+  NewPlaces places;
+  places.Add(*empty, full, groups_);
+  places.Keep();
+
+  const SnapshotPtr current = store_.Current(catalog::kHeliosDatabase);
+  catalog::Editor editor(current);
+  editor.Remove(20'000);
+  ASSERT_TRUE(Commit(current, editor.Finish(current->version() + 1), {20'000}).ok());
+  EXPECT_EQ(store_.Newest()->dropped_spaces, (DroppedSpaces{{20'000, {0, 1, 2}}}));
+
+  const std::vector<hidb::SpaceId> erased = {20'000};
+  ASSERT_TRUE(store_.ForgetDropped(erased, 0).ok());
+  ASSERT_TRUE(store_.ForgetDropped(erased, 1).ok());
+  EXPECT_EQ(store_.Newest()->dropped_spaces, (DroppedSpaces{{20'000, {2}}}));
+  EXPECT_EQ(PlacesAfterRestart(), (std::map<hidb::SpaceId, uint32_t>{{20'000, 2}}));
+  ASSERT_TRUE(store_.ForgetDropped(erased, 2).ok());
+  EXPECT_TRUE(groups_.shards.empty());
   EXPECT_TRUE(PlacesAfterRestart().empty());
 }
 

@@ -40,6 +40,8 @@ Statements ClassOf(const PreparedStatements& prepared, const sql::ast::Statement
       return ClassOf(prepared, *sql::ast::As<sql::ast::PrepareStatement>(statement).query);
     case StatementKind::kExplain:
       return ClassOf(prepared, *sql::ast::As<sql::ast::ExplainStatement>(statement).query);
+    case StatementKind::kSeries:
+      return ClassOf(prepared, sql::ast::As<sql::ast::SeriesStatement>(statement).MainPart());
     case StatementKind::kExecute: {
       const auto& name = sql::ast::As<sql::ast::ExecuteStatement>(statement).name;
       const auto found = prepared.find(name);
@@ -48,6 +50,7 @@ Statements ClassOf(const PreparedStatements& prepared, const sql::ast::Statement
     }
     case StatementKind::kTransaction:
     case StatementKind::kSet:
+    case StatementKind::kPerform:
     case StatementKind::kShow:
     case StatementKind::kDeallocate:
     case StatementKind::kDeclareCursor:

@@ -120,6 +120,8 @@ std::string_view FixedName(StatementKind kind) {
       return "COMMENT";
     case StatementKind::kTruncate:
       return "TRUNCATE TABLE";
+    case StatementKind::kPerform:
+      return "PERFORM";
     case StatementKind::kShow:
       return "SHOW";
     case StatementKind::kPrepare:
@@ -190,6 +192,8 @@ std::string_view StatementName(const ast::Statement& statement) {
       return "SELECT";
     case StatementKind::kTransaction:
       return TransactionName(ast::As<ast::TransactionStatement>(statement));
+    case StatementKind::kSeries:
+      return StatementName(ast::As<ast::SeriesStatement>(statement).MainPart());
     case StatementKind::kSet: {
       const auto& set = ast::As<ast::SetStatement>(statement);
       const bool reset = set.set == ast::SetKind::kReset || set.set == ast::SetKind::kResetAll;

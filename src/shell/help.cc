@@ -131,7 +131,8 @@ constexpr Topic kTopics[] = {
      "    { column type [ COLLATE collation ] [ constraint [ ... ] ] | table_constraint | LIKE "
      "table } [, "
      "... ]\n) [ WITH ( storage_format = 'ROW' | 'HCC' | 'HYBRID', compression_mode = ..., "
-     "sort_key = 'column [ DESC ] [, ...]' ) ]"},
+     "sort_key = 'column [ DESC ] [, ...]',\n"
+     "    shards = n, shard_key = 'column [, ...]' ) ]"},
     {"CREATE TABLE AS",
      "CREATE [ TEMPORARY ] TABLE [ IF NOT EXISTS ] name [ ( column [, ...] ) ] AS query"},
     {"CREATE TYPE",

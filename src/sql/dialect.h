@@ -30,8 +30,10 @@ class Dialect {
   virtual ~Dialect() = default;
   Dialect(const Dialect&) = delete;
 
-  // Reads a text of any number of statements. `visit` sees each of them, in order, before the first
-  // is given. Error positions are characters from 1.
+  // Reads a text of any number of statements. `visit` sees each of them, in order, before it is
+  // given. PostgreSQL reads all before the first is given; others may read each when its turn
+  // comes, so that the ones before an error run. `visit` is good for as long as the source. Error
+  // positions are characters from 1.
   virtual Result<std::unique_ptr<StatementSource>> Open(
       std::string_view text, Modes modes, const StatementSource::Visit& visit) const = 0;
   // The one statement of a text; null: it has none, or several.

@@ -59,6 +59,7 @@ Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statemen
     optimizer::FindDeterminedGroups(passes.plan);
   }
   optimizer::FindPointStatement(*plan);
+  if (context.settings.enable_optimizer) optimizer::GatherFromGroups(passes);
   return plan;
 }
 

@@ -22,7 +22,8 @@
 namespace helios::sql {
 
 // Knows CREATE TABLE (columns, NOT NULL, DEFAULT, PRIMARY KEY, UNIQUE, CHECK, REFERENCES,
-// GENERATED), CREATE INDEX, CREATE VIEW and CREATE TYPE AS ENUM, as far as plans need them.
+// GENERATED, TABLESPACE g1), CREATE INDEX, CREATE VIEW and CREATE TYPE AS ENUM, as far as plans
+// need them.
 class TestCatalog {
  public:
   TestCatalog() : snapshot_(catalog::EmptySnapshot()) {

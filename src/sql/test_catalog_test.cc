@@ -132,6 +132,9 @@ void TestCatalog::CreateTable(const ast::CreateTableStatement& statement) {
   table->schema = catalog::kPublicSchema;
   table->owner = catalog::kBootstrapRole;
   table->storage_id = NextOid();
+  if (!statement.tablespace.empty()) {
+    table->group = static_cast<uint32_t>(std::stoul(statement.tablespace.substr(1)));
+  }
   PlannerContext context = Context();
   int16_t number = 0;
   for (const ast::ColumnDefinition& definition : statement.columns) {

@@ -13,41 +13,14 @@
 #include "storage/commit_log.h"
 #include "storage/data_store.h"
 #include "storage/node_options.h"
+#include "storage/node_parts.h"
 #include "sys/clock.h"
 #include "sys/fault_plan.h"
 #include "sys/mutex.h"
 #include "sys/thread.h"
 #include "txn/timestamp_oracle.h"
 
-namespace helios::txn {
-class LockTable;
-class SnapshotRegistry;
-}  // namespace helios::txn
-
 namespace helios::storage {
-
-struct ScanEnvironment;
-class AcrossGroups;
-class Decisions;
-class GroupClock;
-class StagedRegistry;
-class Identifiers;
-class Sequences;
-class RowCounts;
-class GarbageCollector;
-class ReadPoint;
-class RowCache;
-class SegmentStore;
-class HighestKeys;
-class CommitEntry;
-class CommitQueue;
-class CommitValidator;
-class Erasures;
-class Outcomes;
-class PreparedRegistry;
-class Record;
-class Staging;
-class VectorIndexes;
 
 // A storage node: rows, index entries and catalog records over one KvStore, as HIDB asks for them.
 // docs/formats/kv.md says how they lie.
@@ -65,6 +38,8 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   Status Get(const hidb::GetRequest& request, Chunk* out, std::vector<bool>* found) override;
   Result<bool> Exists(hidb::SpaceId space, const hidb::KeyRange& range, const hidb::ReadView& view,
                       std::string* key) override;
+  Result<std::vector<std::optional<std::string>>> FindFirst(
+      std::span<const hidb::KeySearch> searches, const hidb::ReadView& asked) override;
   uint64_t EstimateRows(hidb::SpaceId space) override;
   hidb::SpaceStatistics Statistics(hidb::SpaceId space) override;
   Status MakeSegments(const std::shared_ptr<const hidb::TableLayout>& table) override;
@@ -73,6 +48,11 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   TxnId BeginTransaction(uint64_t owner) override;
   hidb::OpenTransactions ListOpenTransactions() override;
   Result<std::vector<hidb::RowLockOutcome>> LockRows(const hidb::RowLockRequest& request) override;
+  Status LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest& read,
+                    hidb::LockedRows* out) override;
+  Result<hidb::TakenKeys> ClaimKeys(hidb::RowLockRequest lock,
+                                    std::span<const hidb::KeyClaim> claims,
+                                    const hidb::ReadView& view) override;
   Status LockTable(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
                    const hidb::LockOptions& options) override;
   Status AwaitTableHolders(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
@@ -81,7 +61,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   Status FillIndex(hidb::SpaceId index, std::span<const hidb::IndexEntry> entries) override;
   Status OpenVectorIndex(const hidb::IndexLayout& index,
                          const hidb::VectorIndexBuild& build) override;
-  Status CheckVectorMemory(const hidb::VectorIndexOptions& index, uint64_t vector_count) override;
+  Status CheckVectorMemory(const hidb::IndexLayout& index, uint64_t vector_count) override;
   uint64_t LockMark(TxnId txn) override;
   void ReleaseLocks(TxnId txn, uint64_t mark) override;
   Result<Timestamp> Commit(const hidb::CommitRequest& request) override;
@@ -144,6 +124,8 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
 
   std::unique_ptr<hidb::SnapshotLease> LeaseOf(hidb::SnapshotHorizon horizon);
   Result<std::unique_ptr<hidb::ScanStream>> ScanHere(hidb::ScanRequest request);
+  Result<bool> ExistsAt(hidb::SpaceId space, const hidb::KeyRange& range,
+                        const hidb::ReadView& view, std::string* key);
   void MakeAcrossGroups();
   bool is_data_group() const { return options_.groups != nullptr && options_.group != 0; }
   Timestamp OldestSnapshot() const;
@@ -172,6 +154,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   void StoreRowCounts(bool durable);
   bool FinishTransaction(TxnId txn);
   Status FinishUnwritten(TxnId txn);
+  Status AwaitAllStored();
   void WakeMaintenance();
   void EraseDropped(const std::vector<hidb::SpaceId>& spaces,
                     const std::vector<hidb::DroppedColumn>& columns);

@@ -270,6 +270,9 @@ void Node::FinishAlone(const LoneCommit& commit) {
 // Commits what a branch has prepared, under the timestamp that the deciding group has drawn. That
 // may be long ago: until the branch has ended, readers above it wait for it.
 Status Node::CommitBranch(const hidb::CommitRequest& request, Timestamp timestamp) {
+  // First. Caches of rows begin to note changes, and then read at the newest snapshot. Of what was
+  // noted before that, the snapshot has to show all.
+  if (!oracle_->AwaitComplete(timestamp)) return EarlierOneIsLost();
   LoneCommit commit{request};
   AddStaged(&commit);
   // Staging now would take later timestamps. A branch has little left to write.
@@ -277,8 +280,6 @@ Status Node::CommitBranch(const hidb::CommitRequest& request, Timestamp timestam
   commit.timestamp = timestamp;
   FillBatch(&commit);
   HELIOS_TRY(AppendAlone(commit));
-  // Readers of the newest state find it from now on.
-  if (!oracle_->AwaitComplete(timestamp)) return EarlierOneIsLost();
   FinishAlone(commit);
   return Status::Ok();
 }
@@ -433,8 +434,11 @@ bool Node::FinishTransaction(TxnId txn) {
 // The end of a transaction without a place in the log. Who takes locks reads what is stored but not
 // durable yet; what it has seen, or has not found any more, must be before its client goes on.
 Status Node::FinishUnwritten(TxnId txn) {
-  if (!FinishTransaction(txn) || oracle_->AwaitAllStored()) return Status::Ok();
-  return EarlierOneIsLost();
+  return FinishTransaction(txn) ? AwaitAllStored() : Status::Ok();
+}
+
+Status Node::AwaitAllStored() {
+  return oracle_->AwaitAllStored() ? Status::Ok() : EarlierOneIsLost();
 }
 
 void Node::Abort(TxnId txn) {

@@ -1,5 +1,6 @@
 // A node as one of several groups.
 #include "storage/internal/across_groups.h"
+#include "storage/internal/garbage_collector.h"
 #include "storage/internal/identifiers.h"
 #include "storage/node.h"
 
@@ -24,6 +25,10 @@ void Node::MakeAcrossGroups() {
       .acquire = [this](hidb::SnapshotHorizon horizon) { return LeaseOf(horizon); },
       .commit = [this](const hidb::CommitRequest& request) { return CommitHere(request); },
       .roll_back = [this](TxnId txn) { return FinishUnwritten(txn); }});
+  if (!is_data_group()) return;
+  collector_->SetAwaitWrites([this](hidb::SpaceId space, Timestamp timestamp) {
+    return across_groups_->AwaitWrites(space, timestamp);
+  });
 }
 
 }  // namespace helios::storage

@@ -1,6 +1,8 @@
 // The locks of transactions on rows and tables, as the compute role asks for them.
 #include <optional>
+#include <utility>
 
+#include "hidb/key_claims.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/row_reader.h"
 #include "storage/internal/staged_registry.h"
@@ -40,6 +42,23 @@ Result<std::vector<hidb::RowLockOutcome>> Node::LockRows(const hidb::RowLockRequ
     outcomes[index].changed = !outcomes[index].skipped && newest[index] > request.snapshot;
   }
   return outcomes;
+}
+
+Status Node::LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest& read,
+                        hidb::LockedRows* out) {
+  const size_t mark = locks_->Mark(lock.txn);
+  HELIOS_TRY(out->outcomes, LockRows(lock));
+  HELIOS_TRY(Get(read, &out->rows, &out->found));
+  if (out->rows.row_count() > 0) return Status::Ok();
+  ReleaseLocks(lock.txn, mark);
+  // A guest without locks may end unseen, and what has removed the rows must be durable by then.
+  return is_data_group() ? AwaitAllStored() : Status::Ok();
+}
+
+Result<hidb::TakenKeys> Node::ClaimKeys(hidb::RowLockRequest lock,
+                                        std::span<const hidb::KeyClaim> claims,
+                                        const hidb::ReadView& view) {
+  return hidb::ClaimsInTurn(*this, view).Run(std::move(lock), claims);
 }
 
 Status Node::LockTable(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,

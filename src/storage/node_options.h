@@ -4,6 +4,7 @@
 #include <string>
 
 #include "hidb/groups.h"
+#include "hidb/scan_steps.h"
 #include "kv/open.h"
 #include "storage/commit_log.h"
 #include "storage/data_store.h"
@@ -39,6 +40,8 @@ struct NodeOptions {
   // Null: there is one group.
   hidb::Groups* groups = nullptr;
   hidb::GroupId group = 0;
+  // Carries out the steps of scans; outlives the node. Null: whoever asks has to do it.
+  hidb::StepRunner* steps = nullptr;
 };
 
 struct NodeMetrics {

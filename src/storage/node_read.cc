@@ -31,7 +31,7 @@ bool HasBuffered(const hidb::ReadView& view, hidb::SpaceId space, const hidb::Ke
   const auto buffer = view.writes->Capture().buffer;
   return !buffer
               ->Range(space, range.begin, range.end, /*reverse=*/false, /*count_max=*/1,
-                      view.before_command)
+                      view.before_command, view.part)
               .empty();
 }
 
@@ -49,6 +49,47 @@ bool HasSorted(const SegmentList& segments, const hidb::KeyRange& range) {
     return segment->is_sorted && (covered.end.empty() || range.begin < covered.end) &&
            (range.end.empty() || covered.begin < range.end);
   });
+}
+
+// Reads rows by their keys as `view` shows them. Requires: all that it shows is there.
+Status ReadRows(const ScanEnvironment& environment, HighestKeys* highest_keys,
+                const hidb::GetRequest& request, const hidb::ReadView& view, Chunk* out,
+                std::vector<bool>* found) {
+  const ReadPoint read_point(view, environment.snapshots, environment.staged, /*shows_rows=*/true);
+  // Whoever wants no columns mostly is about to insert, in ascending order as often as not.
+  if (!request.columns.empty()) highest_keys = nullptr;
+  const SegmentStore* const segments = request.columns.empty() ? nullptr : environment.segments;
+  RowReader rows({environment.store, environment.row_cache, highest_keys, segments},
+                 request.table->space, read_point, view);
+  RowDecoder decoder(WantedColumns(*request.table, request.columns, request.unread_columns));
+  std::optional<OutsideReader> outside;  // Made when a value lies outside its row.
+  *out = MakeOutput(*request.table, request.columns, /*with_row_key=*/false,
+                    /*row_count_max=*/request.row_keys.size());
+  found->assign(request.row_keys.size(), false);
+  size_t row = 0;
+  for (size_t index = 0; index < request.row_keys.size(); ++index) {
+    if (view.reads != nullptr) {
+      view.reads->AddKey(request.table->space, request.row_keys[index]);
+    }
+    std::string_view value;
+    HELIOS_TRY(const bool exists, rows.Find(request.row_keys[index], &value));
+    if (!exists) continue;
+    (*found)[index] = true;
+    if (out->column_count() > 0) {
+      HELIOS_TRY(decoder.Decode(value, out, row));
+      if (!decoder.outside().empty()) {
+        if (!outside.has_value()) {
+          outside.emplace(environment.store, environment.outside_reads, *request.table,
+                          request.columns, read_point, view, OutsideReader::Order::kByKey);
+        }
+        outside->Note(request.row_keys[index], row, decoder.outside());
+      }
+    }
+    ++row;
+  }
+  out->SetRowCount(row);
+  if (outside.has_value()) HELIOS_TRY(outside->Read({}, nullptr, out));
+  return read_point.AwaitDurable();
 }
 
 class Lease final : public hidb::SnapshotLease {
@@ -114,6 +155,10 @@ Result<std::unique_ptr<hidb::SnapshotLease>> Node::AcquireSnapshot(hidb::Snapsho
 
 Result<std::unique_ptr<hidb::ScanStream>> Node::Scan(hidb::ScanRequest request) {
   HELIOS_CHECK(request.table != nullptr);
+  if (request.steps != nullptr) {
+    if (options_.steps == nullptr) return std::unique_ptr<hidb::ScanStream>();
+    return options_.steps->Run(*this, std::move(request));
+  }
   if (options_.groups == nullptr) return ScanHere(std::move(request));
   // An entry of an index mostly comes with a change of its row, but for those of a new index.
   std::vector<ReadArea> areas;
@@ -136,9 +181,13 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
                vector_indexes_->Open(
                    *request.index,
                    {.canceled = request.context == nullptr ? nullptr : request.context->canceled}));
-    return MakeNearestScan(*scan_environment_, std::move(index), std::move(request),
-                           [this](const hidb::GetRequest& rows, Chunk* out,
-                                  std::vector<bool>* found) { return Get(rows, out, found); });
+    // Whoever begins the scan has waited for the whole table.
+    const auto fetch_rows = [this](const hidb::GetRequest& rows, Chunk* out,
+                                   std::vector<bool>* found) {
+      point_reads_.fetch_add(rows.row_keys.size(), std::memory_order_relaxed);
+      return ReadRows(*scan_environment_, /*highest_keys=*/nullptr, rows, rows.view, out, found);
+    };
+    return MakeNearestScan(*scan_environment_, std::move(index), std::move(request), fetch_rows);
   }
   if (CanReadSegments(request)) {
     std::shared_ptr<const SegmentList> segments =
@@ -172,43 +221,10 @@ Status Node::Get(const hidb::GetRequest& request, Chunk* out, std::vector<bool>*
   std::unique_ptr<hidb::SnapshotLease> lease;
   if (options_.groups != nullptr) {
     const ReadArea area{.space = request.table->space, .keys = request.row_keys};
-    HELIOS_TRY(lease, across_groups_->BeginRead({&area, 1}, &view));
+    // The transaction may have seen such a row under a lock. Others wait until it is durable.
+    HELIOS_TRY(lease, across_groups_->BeginRead({&area, 1}, &view, hidb::SnapshotHorizon::kStored));
   }
-  const ReadPoint read_point(view, *snapshots_, *staged_, /*shows_rows=*/true);
-  // Whoever wants no columns mostly is about to insert, in ascending order as often as not.
-  HighestKeys* const highest_keys = request.columns.empty() ? highest_keys_.get() : nullptr;
-  const SegmentStore* const segments = request.columns.empty() ? nullptr : segments_.get();
-  RowReader rows({*store_, row_cache_.get(), highest_keys, segments}, request.table->space,
-                 read_point, view);
-  RowDecoder decoder(WantedColumns(*request.table, request.columns, request.unread_columns));
-  std::optional<OutsideReader> outside;  // Made when a value lies outside its row.
-  *out = MakeOutput(*request.table, request.columns, /*with_row_key=*/false,
-                    /*row_count_max=*/request.row_keys.size());
-  found->assign(request.row_keys.size(), false);
-  size_t row = 0;
-  for (size_t index = 0; index < request.row_keys.size(); ++index) {
-    if (request.view.reads != nullptr) {
-      request.view.reads->AddKey(request.table->space, request.row_keys[index]);
-    }
-    std::string_view value;
-    HELIOS_TRY(const bool exists, rows.Find(request.row_keys[index], &value));
-    if (!exists) continue;
-    (*found)[index] = true;
-    if (out->column_count() > 0) {
-      HELIOS_TRY(decoder.Decode(value, out, row));
-      if (!decoder.outside().empty()) {
-        if (!outside.has_value()) {
-          outside.emplace(*store_, outside_reads_, *request.table, request.columns, read_point,
-                          view, OutsideReader::Order::kByKey);
-        }
-        outside->Note(request.row_keys[index], row, decoder.outside());
-      }
-    }
-    ++row;
-  }
-  out->SetRowCount(row);
-  if (outside.has_value()) HELIOS_TRY(outside->Read({}, nullptr, out));
-  return read_point.AwaitDurable();
+  return ReadRows(*scan_environment_, highest_keys_.get(), request, view, out, found);
 }
 
 Result<bool> Node::Exists(hidb::SpaceId space, const hidb::KeyRange& range,
@@ -219,6 +235,32 @@ Result<bool> Node::Exists(hidb::SpaceId space, const hidb::KeyRange& range,
     const ReadArea area{.space = space, .ranges = {&range, 1}};
     HELIOS_TRY(lease, across_groups_->BeginRead({&area, 1}, &view));
   }
+  return ExistsAt(space, range, view, key);
+}
+
+Result<std::vector<std::optional<std::string>>> Node::FindFirst(
+    std::span<const hidb::KeySearch> searches, const hidb::ReadView& asked) {
+  hidb::ReadView view = asked;
+  std::unique_ptr<hidb::SnapshotLease> lease;
+  if (options_.groups != nullptr) {
+    std::vector<ReadArea> areas;
+    for (const hidb::KeySearch& search : searches) {
+      areas.push_back({.space = search.space, .ranges = {&search.range, 1}});
+    }
+    HELIOS_TRY(lease, across_groups_->BeginRead(areas, &view));
+  }
+  std::vector<std::optional<std::string>> keys(searches.size());
+  for (size_t i = 0; i < searches.size(); ++i) {
+    std::string key;
+    HELIOS_TRY(const bool exists, ExistsAt(searches[i].space, searches[i].range, view, &key));
+    if (exists) keys[i] = std::move(key);
+  }
+  return keys;
+}
+
+// Requires: all that the view has to show there is there.
+Result<bool> Node::ExistsAt(hidb::SpaceId space, const hidb::KeyRange& range,
+                            const hidb::ReadView& view, std::string* key) {
   point_reads_.fetch_add(1, std::memory_order_relaxed);
   if (view.reads != nullptr) view.reads->AddRange(space, range);
   if (!HasBuffered(view, space, range)) {

@@ -494,6 +494,19 @@ TEST_P(NodeTest, SequencesBehaveAsPostgres) {
   EXPECT_EQ(node_->NextSequenceValue(8, down).value(), -2);
 }
 
+TEST_P(NodeTest, ASequenceThatIsFurtherOnStays) {
+  const hidb::SequenceOptions options;
+  const auto follow = [this](int64_t value) {
+    return node_->SetSequence(7, {.last_value = value, .is_called = true, .only_forward = true});
+  };
+  ASSERT_TRUE(follow(10).ok());
+  EXPECT_EQ(node_->NextSequenceValue(7, options).value(), 11);
+  ASSERT_TRUE(follow(5).ok());
+  EXPECT_EQ(node_->NextSequenceValue(7, options).value(), 12);
+  ASSERT_TRUE(follow(20).ok());
+  EXPECT_EQ(node_->NextSequenceValue(7, options).value(), 21);
+}
+
 // Goal: values that a transaction took are durable with its commit, at one sync a commit.
 TEST_P(NodeTest, CommitsMakeSequencesDurable) {
   const auto syncs = [this] { return node_->GetMetrics().kv.syncs; };

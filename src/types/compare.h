@@ -37,8 +37,8 @@ int CompareRowsForSort(const Vector& left, size_t left_row, const Vector& right,
                        SortOrder order);
 
 // Whether hashes[i] of rows is written (false) or combined into (true).
-// Equal values hash alike; all NULLs hash alike. Stable across machines and versions: shards are
-// placed by it (docs/formats/keys.md).
+// Equal values hash alike; all NULLs hash alike. Stable across machines and versions: results are
+// on disk (docs/formats/keys.md).
 void HashVector(const Vector& vector, size_t row_count, uint64_t* hashes, bool combine);
 // The hash of one value that is not NULL.
 using HashFunction = uint64_t (*)(const void* value);

@@ -7,6 +7,7 @@
 #include "types/bits.h"
 #include "types/datetime/datetime.h"
 #include "types/embedding.h"
+#include "types/integer_range.h"
 #include "types/internal/sink.h"
 #include "types/io.h"
 #include "types/numeric/numeric.h"
@@ -249,6 +250,10 @@ Result<int32_t> MakeTypmod(Oid type, const std::vector<int64_t>& modifiers) {
 bool HasTypmodCoercion(SqlType target) {
   if (target.typmod < 0) return false;
   switch (target.oid) {
+    case type_oid::kInt2:
+    case type_oid::kInt4:
+    case type_oid::kInt8:
+      return RangeOf(target) != nullptr;
     case type_oid::kVarchar:
     case type_oid::kBpchar:
     case type_oid::kBit:
@@ -274,6 +279,12 @@ bool HasTypmodCoercion(SqlType target) {
 Status ApplyTypmod(SqlType target, bool is_explicit, Vector* vector, size_t row) {
   if (target.typmod < 0 || vector->IsNull(row)) return Status::Ok();
   switch (target.oid) {
+    case type_oid::kInt2:
+      return CheckIntegerRange(target, vector->At<int16_t>(row));
+    case type_oid::kInt4:
+      return CheckIntegerRange(target, vector->At<int32_t>(row));
+    case type_oid::kInt8:
+      return CheckIntegerRange(target, vector->At<int64_t>(row));
     case type_oid::kVarchar:
     case type_oid::kBpchar: {
       const StringRef value = vector->At<StringRef>(row);

@@ -1,6 +1,7 @@
 """What clients and operators of a cluster count on, and which servers it refuses."""
 
 import itertools
+import re
 import shutil
 import subprocess
 import time
@@ -87,6 +88,53 @@ def test_a_killed_group_comes_back_with_its_tables(cluster: Cluster, client: psy
     cluster.groups["g2"].start()
     cluster.await_reachable("g2")
     assert client.execute(TOTAL).fetchone() == (100_000,)
+
+
+def test_searches_find_the_same_in_a_group_that_was_killed(cluster: Cluster, client: psycopg.Connection) -> None:
+    """Vector indexes come back from their entries, and with them what a transaction left half way."""
+    client.execute("CREATE EXTENSION IF NOT EXISTS vector")
+    client.execute("CREATE TABLE place (id int PRIMARY KEY, tags text[], at vector(2)) TABLESPACE g2")
+    client.execute(
+        "INSERT INTO place SELECT g, ARRAY['t' || g % 10], ARRAY[g, 0]::vector FROM generate_series(1, 2000) g"
+    )
+    client.execute("CREATE INDEX ON place USING gin (tags)")
+    client.execute("CREATE INDEX CONCURRENTLY ON place USING hnsw (at vector_l2_ops)")
+    with client.transaction():
+        client.execute("UPDATE place SET tags = '{moved}', at = '[-5, 0]' WHERE id = 7")
+        client.execute("UPDATE account SET balance = balance WHERE id = 7")
+    cluster.groups["g2"].kill()
+    cluster.groups["g2"].start()
+    cluster.await_reachable("g2")
+    nearest = "SELECT id FROM place ORDER BY at <-> '[-4, 0]' LIMIT 3"
+    assert client.execute(nearest).fetchall() == [(7,), (1,), (2,)]
+    client.execute("SET enable_seqscan = off")
+    assert client.execute("SELECT id FROM place WHERE tags @> '{moved}'").fetchall() == [(7,)]
+    assert client.execute("SELECT count(*) FROM place WHERE tags @> '{t7}'").fetchone() == (199,)
+    client.execute("DROP TABLE place")
+
+
+def test_sharded_tables_need_only_the_groups_of_their_rows(cluster: Cluster, client: psycopg.Connection) -> None:
+    client.execute(
+        "CREATE TABLE visit (guest int, id int, PRIMARY KEY (guest, id)) WITH (shards = 8, shard_key = 'guest')"
+    )
+    client.execute("INSERT INTO visit SELECT g % 50, g FROM generate_series(1, 1000) g")
+    cluster.groups["g2"].kill()
+    with pytest.raises(psycopg.OperationalError, match="data group g2"):
+        client.execute("SELECT count(*) FROM visit")
+    counts, refusals = [], []
+    for guest in range(50):
+        try:
+            counts += client.execute(f"SELECT count(*) FROM visit WHERE guest = {guest}").fetchall()
+        except psycopg.OperationalError as error:
+            refusals.append(str(error))
+    assert counts and refusals
+    assert set(counts) == {(20,)}
+    assert all("data group g2" in refusal for refusal in refusals)
+
+    cluster.groups["g2"].start()
+    cluster.await_reachable("g2")
+    assert client.execute("SELECT count(*), sum(id) FROM visit").fetchone() == (1000, 500_500)
+    client.execute("DROP TABLE visit")
 
 
 def test_a_group_that_hangs_is_given_up(cluster: Cluster, client: psycopg.Connection) -> None:
@@ -192,6 +240,7 @@ STORAGE = ["--roles", "storage", "--group", "g2", "--cluster", "127.0.0.1:7001"]
     [
         (["--roles", "storage"], "the role storage needs --group and --cluster"),
         (["--group", "g2"], "--group and --cluster are for servers with --roles storage"),
+        (["--lost-data", "x"], "--lost-data is for servers with --roles storage"),
         ([*STORAGE, "--pg-port", "7002"], "a server with the role storage serves no SQL"),
         ([*STORAGE, "--auth", "trust"], "says nothing to a server with the role storage"),
         (["--data-group", "two=127.0.0.1:7001"], '"two" is not the name of a data group'),
@@ -261,6 +310,34 @@ def test_the_next_leader_of_group_0_takes_the_data_groups(tmp_path: Path) -> Non
                 connection.execute("SET lock_timeout = '20s'")
                 connection.execute("UPDATE t SET a = 0 WHERE a = 1")
                 assert connection.execute("SELECT count(*), min(a) FROM t").fetchone() == (100, 0)
+            leader.start()
+            first.await_whole()
+        finally:
+            data.stop()
+
+
+def test_the_next_leader_of_group_0_knows_the_data_of_a_group(tmp_path: Path) -> None:
+    """Otherwise tables would look empty after a failover and the loss of a disk."""
+    data = StorageMember("g1", tmp_path / "g1", Host(), ["--memory-limit", "256MB"], "")
+    first = Group(memory_limit="256MB", options=["--data-group", f"g1={data.address}"])
+    servers = ",".join(copy.address for copy in first.copies)
+    data.group_options = ["--roles", "storage", "--group", "g1", "--cluster", servers]
+    with first:
+        data.start()
+        try:
+            leader = first.await_leader()
+            await_reachable(leader, "g1")
+            leader.kill()
+            await_reachable(first.await_leader(), "g1")
+            data.stop()
+            shutil.rmtree(data.data_dir)
+            text = refusal(data)
+            assert "g1 comes with other data than it had" in text
+            lost = re.search(r"--lost-data (\w+)", text)
+            assert lost is not None
+            data.group_options += ["--lost-data", lost[1]]
+            data.start()
+            await_reachable(first.await_leader(), "g1")
             leader.start()
             first.await_whole()
         finally:

@@ -1,4 +1,7 @@
-"""Clients that move money and append to lists, come back by themselves, and note what they saw."""
+"""Clients that move money and append to lists, come back by themselves, and note what they saw.
+
+Those of a cluster (test/cluster/clients.py) build on them.
+"""
 
 import contextlib
 import dataclasses
@@ -9,9 +12,9 @@ import threading
 import time
 
 import psycopg
-from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from group.history import Append, Outcome, Read, Txn
 from harness.group import Group
+from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
 CLIENT_COUNT = 8
 READER_COUNT = 2
@@ -77,18 +80,31 @@ class Keys:
 class Work(Txn):
     """A transaction of a client."""
 
+    # 0: the client has not asked for it, and cannot find out what became of the transaction.
     txid: int = 0
     # From, to, amount; noted in `journal` under this value, which is in a list as well.
     transfer: tuple[int, int, int] | None = None
     journal: int = 0
 
 
+@dataclasses.dataclass(frozen=True)
+class Task:
+    """What the clients of a load have in common."""
+
+    dsn: str
+    level: str
+    keys: Keys
+    stop: threading.Event
+
+
 def without(dsn: str, host: str, port: int) -> str:
-    """The other members."""
+    """The other members, if there are any."""
     settings = conninfo_to_dict(dsn)
-    members = zip(str(settings["host"]).split(","), str(settings["port"]).split(","))
+    members = zip(str(settings["host"]).split(","), str(settings["port"]).split(","), strict=True)
     others = [member for member in members if member != (host, str(port))]
-    settings["host"], settings["port"] = (",".join(part) for part in zip(*others))
+    if not others:
+        return dsn
+    settings["host"], settings["port"] = (",".join(part) for part in zip(*others, strict=True))
     return make_conninfo(**settings)
 
 
@@ -96,20 +112,20 @@ class Client(threading.Thread):
     """Runs transactions until `stop` is set and it knows what became of each of them."""
 
     writes = True
+    # How long the server may owe an answer.
+    patience_seconds = PATIENCE_SECONDS
 
-    def __init__(
-        self, name: str, dsn: str, level: str, keys: Keys, seed: int, stop: threading.Event
-    ) -> None:
+    def __init__(self, name: str, task: Task, seed: int) -> None:
         super().__init__(name=name, daemon=True)
         self.history: list[Work] = []
         self.problems: list[str] = []
         self.pause_seconds_max = 0.0
         self.in_doubt_count = 0
-        self._dsn = f"{dsn} connect_timeout={CONNECT_SECONDS_MAX} application_name={name}"
-        self._level = level
-        self._keys = keys
+        self._dsn = f"{task.dsn} connect_timeout={CONNECT_SECONDS_MAX} application_name={name}"
+        self._level = task.level
+        self._keys = task.keys
         self._random = random.Random(seed)
-        self._halted = stop
+        self._halted = task.stop
         self._in_doubt: Work | None = None
         self._answered_at = time.monotonic()
         # Another descriptor of the connection's socket, for whoever loses patience.
@@ -139,7 +155,7 @@ class Client(threading.Thread):
     def hang_up_if_late(self) -> None:
         """Ends the connection if the server owes an answer for too long. Called by another thread."""
         since, line = self._waits_since, self._line
-        if since is not None and line is not None and time.monotonic() - since > PATIENCE_SECONDS:
+        if since is not None and line is not None and time.monotonic() - since > self.patience_seconds:
             self._left_out_until = time.monotonic() + RECHECK_SECONDS
             with contextlib.suppress(OSError):
                 line.shutdown(socket.SHUT_RDWR)
@@ -168,7 +184,7 @@ class Client(threading.Thread):
                 self._note(error)
                 if work.outcome is Outcome.UNKNOWN:
                     if error.sqlstate in DOUBTFUL:
-                        self._in_doubt = work
+                        self._in_doubt = work if work.txid else None
                         self.in_doubt_count += 1
                     else:
                         work.outcome = Outcome.ABORTED
@@ -181,7 +197,7 @@ class Client(threading.Thread):
         if self.writes:
             work.began = time.monotonic()
         self._execute(connection, f"BEGIN ISOLATION LEVEL {self._level}")
-        for key in self._random.choices(self._keys.active(), k=3):
+        for key in self._choose_keys(3):
             self._read_list(connection, work, key)
         self._execute(connection, "COMMIT")
         work.outcome = Outcome.COMMITTED
@@ -190,23 +206,38 @@ class Client(threading.Thread):
     def _write(self, connection: psycopg.Connection, work: Work) -> None:
         work.began = time.monotonic()
         self._execute(connection, f"BEGIN ISOLATION LEVEL {self._level}")
-        work.txid = self._execute(connection, "SELECT txid_current()").fetchone()[0]
+        if self._wants_txid():
+            work.txid = self._execute(connection, "SELECT txid_current()").fetchone()[0]
         # In the order of the keys, accounts last, so that no deadlock arises.
-        for key in sorted(self._random.choices(self._keys.active(), k=self._random.randint(1, 4))):
+        for key in sorted(self._choose_keys(self._random.randint(1, 4))):
             if self._random.random() < 0.4:
                 self._read_list(connection, work, key)
             else:
                 self._append(connection, work, key)
         if self._random.random() < 0.5:
-            self._move(connection, work, self._append(connection, work, max(self._keys.active())))
+            self._finish(connection, work)
         work.outcome = Outcome.UNKNOWN
         self._execute(connection, "COMMIT")
         work.outcome = Outcome.COMMITTED
         work.ended = time.monotonic()
         self._note_answer()
 
+    def _choose_keys(self, count: int) -> list[int]:
+        return self._random.choices(self._keys.active(), k=count)
+
+    def _wants_txid(self) -> bool:
+        return True
+
+    def _table_of(self, _key: int) -> str:
+        return "list"
+
+    def _finish(self, connection: psycopg.Connection, work: Work) -> None:
+        """What half of the writing transactions do at their end."""
+        self._move(connection, work, self._append(connection, work, max(self._keys.active())))
+
     def _read_list(self, connection: psycopg.Connection, work: Work, key: int) -> None:
-        row = self._execute(connection, f"SELECT items FROM list WHERE key = {key}").fetchone()
+        sql = f"SELECT items FROM {self._table_of(key)} WHERE key = {key}"
+        row = self._execute(connection, sql).fetchone()
         work.operations.append(Read(key, tuple(row[0]) if row else ()))
 
     def _append(self, connection: psycopg.Connection, work: Work, key: int) -> int:
@@ -214,7 +245,7 @@ class Client(threading.Thread):
         work.operations.append(Append(key, value))
         self._execute(
             connection,
-            f"INSERT INTO list VALUES ({key}, ARRAY[{value}]) "
+            f"INSERT INTO {self._table_of(key)} AS list VALUES ({key}, ARRAY[{value}]) "
             "ON CONFLICT (key) DO UPDATE SET items = list.items || EXCLUDED.items",
         )
         return value
@@ -283,25 +314,11 @@ class Builder(Client):
 
 
 class Load:
-    """All clients of a round, and, where the level allows it, two that read from followers."""
+    """Clients that run at the same time."""
 
-    def __init__(self, group: Group, level: str, keys: Keys, rng: random.Random) -> None:
-        self._stop = threading.Event()
-        self.writers = [
-            Client(f"client-{number}", group.dsn(), level, keys, rng.getrandbits(64), self._stop)
-            for number in range(CLIENT_COUNT)
-        ]
-        self.clients = list(self.writers)
-        self.clients.append(
-            Builder("builder", group.dsn(), level, keys, rng.getrandbits(64), self._stop)
-        )
-        # A snapshot that is a little old may show an order that no serial one explains.
-        if level != "SERIALIZABLE":
-            dsn = group.dsn(target_session_attrs="standby")
-            self.clients += [
-                Reader(f"reader-{number}", dsn, level, keys, rng.getrandbits(64), self._stop)
-                for number in range(READER_COUNT)
-            ]
+    def __init__(self, clients: list[Client], stop: threading.Event) -> None:
+        self.clients = clients
+        self._stop = stop
         self._watch = threading.Thread(target=self._lose_patience, daemon=True)
 
     def start(self) -> None:
@@ -317,6 +334,10 @@ class Load:
                 client.problems.append(f"{client.name} does not end")
 
     @property
+    def writers(self) -> list[Client]:
+        return [client for client in self.clients if client.writes]
+
+    @property
     def history(self) -> list[Work]:
         return [work for client in self.clients for work in client.history]
 
@@ -329,3 +350,17 @@ class Load:
             for client in self.clients:
                 client.hang_up_if_late()
             time.sleep(0.05)  # How exactly clients keep to their patience.
+
+
+def load_group(group: Group, level: str, keys: Keys, rng: random.Random) -> Load:
+    """The clients of a round, and, where the level allows it, two that read from followers."""
+    task = Task(group.dsn(), level, keys, threading.Event())
+    clients = [Client(f"client-{number}", task, rng.getrandbits(64)) for number in range(CLIENT_COUNT)]
+    clients.append(Builder("builder", task, rng.getrandbits(64)))
+    # A snapshot that is a little old may show an order that no serial one explains.
+    if level != "SERIALIZABLE":
+        followers = dataclasses.replace(task, dsn=group.dsn(target_session_attrs="standby"))
+        clients += [
+            Reader(f"reader-{number}", followers, rng.getrandbits(64)) for number in range(READER_COUNT)
+        ]
+    return Load(clients, task.stop)

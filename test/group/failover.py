@@ -38,8 +38,8 @@ from group.clients import (
     BODY_SIZES,
     SETUP,
     Keys,
-    Load,
     Work,
+    load_group,
 )
 from group.history import Append, Outcome, check
 from harness.group import MEMBER_COUNT, Group, Member
@@ -95,7 +95,7 @@ class Trial:
         """What happened in a line, and what was wrong."""
         rng = self._random
         level = rng.choice(LEVELS)
-        load = Load(self._group, level, self._keys, rng)
+        load = load_group(self._group, level, self._keys, rng)
         load.start()
         # The moment of the strike is the point of the test, so these are waits by the clock.
         time.sleep(rng.uniform(*BEFORE_SECONDS))
@@ -111,11 +111,8 @@ class Trial:
         problems = load.problems + self._check(load.history, level)
         outcomes = Counter(work.outcome for work in load.history)
         doubts = sum(client.in_doubt_count for client in load.writers)
-        return (
-            f"{strike}, {level}: {outcomes[Outcome.COMMITTED]} transactions, {doubts} in doubt,"
-            f" longest pause {max(pauses):.2f} s",
-            problems,
-        )
+        summary = f"{strike}, {level}: {outcomes[Outcome.COMMITTED]} transactions, {doubts} in doubt"
+        return f"{summary}, longest pause {max(pauses):.2f} s", problems
 
     def check_after_restart(self) -> list[str]:
         self._group.stop()
@@ -264,16 +261,7 @@ class Trial:
 
         problems += map(str, check(history, level, final))
         problems += self._check_journal({work.journal for work in history if work.journal}, final)
-        present = {value for values in final.values() for value in values}
-        for work in history:
-            appended = [o.value for o in work.operations if isinstance(o, Append)]
-            missing = [value for value in appended if value not in present]
-            if 0 < len(missing) < len(appended):
-                problems.append(f"half of {work} is there")
-            if work.transfer is not None and appended and not missing:
-                source, target, amount = work.transfer
-                self._balances[source] -= amount
-                self._balances[target] += amount
+        problems += follow_transfers(history, final, self._balances)
         if balances != self._balances:
             problems.append(
                 f"the accounts' sum is {sum(balances.values())}; "
@@ -309,9 +297,27 @@ def read_content(member: Member) -> Content:
     return {key: tuple(items) for key, items in lists}, dict(balances)
 
 
+def follow_transfers(
+    history: list[Work], final: dict[int, tuple[int, ...]], balances: dict[int, int]
+) -> list[str]:
+    """Moves in `balances` what committed transactions have moved; returns those that are there by half."""
+    problems = []
+    present = {value for values in final.values() for value in values}
+    for work in history:
+        appended = [o.value for o in work.operations if isinstance(o, Append)]
+        missing = [value for value in appended if value not in present]
+        if 0 < len(missing) < len(appended):
+            problems.append(f"half of {work} is there")
+        if work.transfer is not None and appended and not missing:
+            source, target, amount = work.transfer
+            balances[source] -= amount
+            balances[target] += amount
+    return problems
+
+
 def compare(got: Content, wanted: Content, what: str) -> list[str]:
     problems = []
-    for name, ours, theirs in zip(("list", "account"), got, wanted):
+    for name, ours, theirs in zip(("list", "account"), got, wanted, strict=True):
         keys = sorted(key for key in ours.keys() | theirs.keys() if ours.get(key) != theirs.get(key))
         if keys:
             problems.append(f"{what}: {name} {keys[0]} and {len(keys) - 1} others")
@@ -319,14 +325,15 @@ def compare(got: Content, wanted: Content, what: str) -> list[str]:
 
 
 def report_pauses(pauses: dict[str, list[float]]) -> None:
-    """Of each client the longest pause in each round, by what struck the group."""
-    print(f"\n{'longest pause, s':<20} {'median':>7} {'99 %':>7} {'max':>7}")
+    """Of each client the longest pause in each round, by what was struck and how."""
+    width = max(map(len, ["longest pause, s", *pauses]))
+    print(f"\n{'longest pause, s':<{width}} {'median':>7} {'99 %':>7} {'max':>7}")
     everything = [pause for some in pauses.values() for pause in some]
     for name, some in [*sorted(pauses.items()), ("all", everything)]:
         if some:
-            some = sorted(some)
-            high = some[min(len(some) - 1, int(0.99 * len(some)))]
-            print(f"{name:<20} {statistics.median(some):>7.2f} {high:>7.2f} {some[-1]:>7.2f}")
+            rising = sorted(some)
+            high = rising[min(len(rising) - 1, int(0.99 * len(rising)))]
+            print(f"{name:<{width}} {statistics.median(rising):>7.2f} {high:>7.2f} {rising[-1]:>7.2f}")
 
 
 def run(

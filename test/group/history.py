@@ -15,6 +15,9 @@ A cycle of them is an anomaly, and its edges say which (Adya):
 * G-nonadjacent: several rw, no two in a row, which snapshots exclude as well;
 * G2: any number of rw, such as a skewed write.
 
+A statement that reads several lists does so in one snapshot, whatever the isolation level is. If it
+shows a commit by half, or a later commit without an earlier one, it is "fractured".
+
 Without a graph it finds reads of values that were rolled back (G1a) or that their transaction
 replaced later (G1b), lists that are no beginnings of each other, values that are there twice, reads
 that miss the transaction's own appends (internal), values that are lost, and, if transactions say
@@ -26,7 +29,7 @@ import dataclasses
 import enum
 from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator
-from itertools import accumulate
+from itertools import accumulate, pairwise
 
 
 class Outcome(enum.Enum):
@@ -46,6 +49,8 @@ class Append:
 class Read:
     key: int
     values: tuple[int, ...]
+    # Reads of a transaction with the same number come from one statement.
+    statement: int | None = None
 
 
 @dataclasses.dataclass(eq=False)
@@ -73,7 +78,18 @@ class Anomaly:
         return f"{self.kind}: {self.text}"
 
 
-_ALWAYS = {"G0", "G1a", "G1b", "G1c", "internal", "incompatible order", "duplicate", "lost", "stale"}
+_ALWAYS = {
+    "G0",
+    "G1a",
+    "G1b",
+    "G1c",
+    "fractured",
+    "internal",
+    "incompatible order",
+    "duplicate",
+    "lost",
+    "stale",
+}
 _SNAPSHOT = _ALWAYS | {"G-single", "G-nonadjacent"}
 # What each level excludes; REPEATABLE READ reads from one snapshot, as in PostgreSQL.
 FORBIDDEN = {
@@ -101,7 +117,11 @@ def find_anomalies(
         anomalies += _check_internal(txn, reads_repeat)
     if final is not None:
         anomalies += book.lost()
-    return anomalies + _find_cycles(book.edges())
+    anomalies += _find_cycles(book.edges(), _CYCLES)
+    if not reads_repeat:
+        # Otherwise the whole transaction has one snapshot, and its cycles say the same.
+        anomalies += _find_cycles(book.statement_edges(), [_FRACTURED])
+    return anomalies
 
 
 class _Book:
@@ -128,22 +148,42 @@ class _Book:
         self._check_times()
 
     def edges(self) -> "_Graph":
+        graph = self._write_edges()
+        for txn in self.committed:
+            self._add_seen(graph, txn)
+            self._add_missed(graph, txn)
+        return graph
+
+    def statement_edges(self) -> "_Graph":
+        """Only what statements that read several lists miss counts, each of them as a transaction."""
+        graph = self._write_edges()
+        for txn in self.committed:
+            self._add_seen(graph, txn)
+            for statement in _statements(txn):
+                self._add_seen(graph, statement)
+                self._add_missed(graph, statement)
+        return graph
+
+    def _write_edges(self) -> "_Graph":
         graph = _Graph()
         for key, values in self.order.items():
-            for earlier, later in zip(values, values[1:]):
+            for earlier, later in pairwise(values):
                 graph.add(self._writer.get((key, earlier)), self._writer.get((key, later)), "ww", key)
-        for txn in self.committed:
-            for key, values in _outside_reads(txn):
-                if values and values[-1] not in self._places[key]:
-                    continue  # Reported as an incompatible order.
-                # Where the read ends in the key's order; -1: before its first value.
-                place = self._places[key][values[-1]] if values else -1
-                if values:
-                    graph.add(self._writer.get((key, values[-1])), txn, "wr", key)
-                following = self.order[key][place + 1 : place + 2]
-                if following:
-                    graph.add(txn, self._writer.get((key, following[0])), "rw", key)
         return graph
+
+    def _add_seen(self, graph: "_Graph", txn: Txn) -> None:
+        for key, values in _outside_reads(txn):
+            # A value without a place was reported as an incompatible order.
+            if values and values[-1] in self._places[key]:
+                graph.add(self._writer.get((key, values[-1])), txn, "wr", key)
+
+    def _add_missed(self, graph: "_Graph", txn: Txn) -> None:
+        for key, values in _outside_reads(txn):
+            # Where the read ends in the key's order; -1: before its first value.
+            place = self._places[key].get(values[-1]) if values else -1
+            following = self.order[key][place + 1 : place + 2] if place is not None else ()
+            if following:
+                graph.add(txn, self._writer.get((key, following[0])), "rw", key)
 
     def lost(self) -> list[Anomaly]:
         """Values of committed transactions that are in no final list."""
@@ -254,6 +294,18 @@ def _outside_reads(txn: Txn) -> Iterator[tuple[int, tuple[int, ...]]]:
             yield operation.key, values
 
 
+def _statements(txn: Txn) -> list[Txn]:
+    """Of each statement that reads several lists what it saw of others."""
+    reads = [operation for operation in txn.operations if isinstance(operation, Read)]
+    found: dict[int, list[Append | Read]] = defaultdict(list)
+    for read, (key, values) in zip(reads, _outside_reads(txn), strict=True):
+        if read.statement is not None:
+            found[read.statement].append(Read(key, values))
+    return [
+        Txn(seen, name=f"statement {number} of {txn.name}") for number, seen in found.items() if len(seen) > 1
+    ]
+
+
 def _check_internal(txn: Txn, reads_repeat: bool) -> list[Anomaly]:
     """Whether the transaction sees its own appends, and the same list again if reads repeat."""
     known: dict[int, tuple[int, ...]] = {}
@@ -273,10 +325,23 @@ def _check_internal(txn: Txn, reads_repeat: bool) -> list[Anomaly]:
     return []
 
 
+@dataclasses.dataclass(frozen=True)
+class _Cycle:
+    """What makes a cycle an anomaly of this name."""
+
+    name: str
+    kinds: frozenset[str]
+    # The edge that it cannot do without.
+    first_kind: str
+    # Where further rw edges may stand: "none", "apart" (never two in a row) or "any".
+    later_rw: str
+
+
+_STRENGTH = {"ww": 0, "wr": 1, "rw": 2}
+
+
 class _Graph:
     """Transactions and the strongest dependency between each two."""
-
-    _STRENGTH = {"ww": 0, "wr": 1, "rw": 2}
 
     def __init__(self) -> None:
         self.txns: dict[int, Txn] = {}
@@ -288,10 +353,10 @@ class _Graph:
             return
         self.txns[id(first)], self.txns[id(second)] = first, second
         known = self.next[id(first)].get(id(second))
-        if known is None or self._STRENGTH[kind] < self._STRENGTH[known[0]]:
+        if known is None or _STRENGTH[kind] < _STRENGTH[known[0]]:
             self.next[id(first)][id(second)] = (kind, key)
 
-    def knots(self, kinds: set[str]) -> Iterator[list[int]]:
+    def knots(self, kinds: frozenset[str]) -> Iterator[list[int]]:
         """The strongly connected parts with more than one transaction, after Tarjan."""
         index: dict[int, int] = {}
         low: dict[int, int] = {}
@@ -327,20 +392,14 @@ class _Graph:
                         if len(knot) > 1:
                             yield knot
 
-    def cycle(
-        self, knot: list[int], kinds: set[str], first_kind: str, later_rw: str
-    ) -> list[int] | None:
-        """A short cycle in `knot` that begins with an edge of `first_kind`.
-
-        `later_rw` says where further rw edges may stand: "none", "apart" (never two in a row) or
-        "any".
-        """
+    def cycle(self, knot: list[int], wanted: _Cycle) -> list[int] | None:
+        """A short one in `knot` that begins with the edge that is wanted."""
         members = set(knot)
         for start in knot:
             for second, (kind, _) in self.next[start].items():
-                if kind != first_kind or second not in members:
+                if kind != wanted.first_kind or second not in members:
                     continue
-                path = self._path(second, start, members, kinds, kind == "rw", later_rw)
+                path = self._path(second, start, members, wanted)
                 if path is not None:
                     return [start, *path]
         return None
@@ -348,19 +407,17 @@ class _Graph:
     def explain(self, cycle: list[int]) -> str:
         """The transactions of a cycle with what leads from each to the next."""
         parts = []
-        for first, second in zip(cycle, cycle[1:]):
+        for first, second in pairwise(cycle):
             kind, key = self.next[first][second]
             parts.append(f"{self.txns[first]} -{kind} on key {key}-> ")
         return "".join(parts) + (self.txns[cycle[0]].name or "the first")
 
-    def _successors(self, node: int, kinds: set[str]) -> Iterator[int]:
+    def _successors(self, node: int, kinds: frozenset[str]) -> Iterator[int]:
         return (successor for successor, (kind, _) in self.next[node].items() if kind in kinds)
 
-    def _path(
-        self, start: int, end: int, members: set[int], kinds: set[str], after_rw: bool, later_rw: str
-    ) -> list[int] | None:
+    def _path(self, start: int, end: int, members: set[int], wanted: _Cycle) -> list[int] | None:
         """The shortest way by breadth; a state is a transaction and whether an rw edge led there."""
-        begin = (start, after_rw)
+        begin = (start, wanted.first_kind == "rw")
         came_from: dict[tuple[int, bool], tuple[int, bool] | None] = {begin: None}
         queue = deque([begin])
         while queue:
@@ -368,12 +425,12 @@ class _Graph:
             node, came_by_rw = state
             for successor, (kind, _) in self.next[node].items():
                 is_rw = kind == "rw"
-                if successor not in members or kind not in kinds:
+                if successor not in members or kind not in wanted.kinds:
                     continue
-                if is_rw and (later_rw == "none" or (later_rw == "apart" and came_by_rw)):
+                if is_rw and (wanted.later_rw == "none" or (wanted.later_rw == "apart" and came_by_rw)):
                     continue
                 # The cycle begins with rw: with "apart" it must not end with one.
-                if successor == end and not (is_rw and later_rw == "apart"):
+                if successor == end and not (is_rw and wanted.later_rw == "apart"):
                     path = [end]
                     back: tuple[int, bool] | None = state
                     while back is not None:
@@ -387,29 +444,30 @@ class _Graph:
         return None
 
 
-# From the strongest: which edges a cycle has, which one it cannot do without, and where further rw
-# edges may stand.
+_WRITES, _SEEN, _ALL = frozenset({"ww"}), frozenset({"ww", "wr"}), frozenset({"ww", "wr", "rw"})
+# From the strongest.
 _CYCLES = [
-    ("G0", {"ww"}, "ww", "none"),
-    ("G1c", {"ww", "wr"}, "wr", "none"),
-    ("G-single", {"ww", "wr", "rw"}, "rw", "none"),
-    ("G-nonadjacent", {"ww", "wr", "rw"}, "rw", "apart"),
-    ("G2", {"ww", "wr", "rw"}, "rw", "any"),
+    _Cycle("G0", _WRITES, "ww", "none"),
+    _Cycle("G1c", _SEEN, "wr", "none"),
+    _Cycle("G-single", _ALL, "rw", "none"),
+    _Cycle("G-nonadjacent", _ALL, "rw", "apart"),
+    _Cycle("G2", _ALL, "rw", "any"),
 ]
+_FRACTURED = _Cycle("fractured", _ALL, "rw", "any")
 
 
-def _find_cycles(graph: _Graph) -> list[Anomaly]:
+def _find_cycles(graph: _Graph, wanted: list[_Cycle]) -> list[Anomaly]:
     anomalies = []
     explained: set[int] = set()
-    for name, kinds, first_kind, later_rw in _CYCLES:
-        for knot in graph.knots(kinds):
+    for kind in wanted:
+        for knot in graph.knots(kind.kinds):
             # A knot that has a stronger anomaly says nothing by the weaker ones in it.
             if explained & set(knot):
                 continue
-            cycle = graph.cycle(knot, kinds, first_kind, later_rw)
+            cycle = graph.cycle(knot, kind)
             if cycle is not None:
                 explained.update(knot)
-                anomalies.append(Anomaly(name, graph.explain(cycle)))
+                anomalies.append(Anomaly(kind.name, graph.explain(cycle)))
     return anomalies
 
 

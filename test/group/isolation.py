@@ -13,14 +13,14 @@ import time
 from collections import Counter
 
 import psycopg
-from group.clients import SETUP, Keys, Load
+from group.clients import SETUP, Keys, load_group
 from group.history import FORBIDDEN, Outcome, check, find_anomalies
 from harness.group import Group
 
 
 def run_level(group: Group, level: str, keys: Keys, rng: random.Random, seconds: float) -> list[str]:
     """Prints what happened; returns what was wrong."""
-    load = Load(group, level, keys, rng)
+    load = load_group(group, level, keys, rng)
     load.start()
     # Time for many transactions to meet, on either leader.
     time.sleep(seconds / 2)

@@ -90,6 +90,39 @@ def test_g2_skewed_write() -> None:
     assert kinds(*history) == ["G2"]
 
 
+def together(name: str, *reads: tuple[int, ...]) -> Txn:
+    """A transaction that reads several lists with one statement."""
+    return Txn([Read(key, tuple(values), statement=1) for key, *values in reads], name=name)
+
+
+def test_statement_that_shows_half_of_a_commit() -> None:
+    """READ COMMITTED allows that to two statements, and not to one."""
+    writer = txn("T1", ("a", 1, 1), ("a", 2, 1))
+    final = {1: (1,), 2: (1,)}
+    found = check([writer, together("T2", (1, 1), (2,))], "READ COMMITTED", final)
+    assert [anomaly.kind for anomaly in found] == ["fractured"]
+    assert check([writer, txn("T2", ("r", 1, 1), ("r", 2))], "READ COMMITTED", final) == []
+
+
+def test_statement_that_shows_a_commit_without_an_earlier_one() -> None:
+    writers = [txn("T1", ("a", 1, 1)), txn("T2", ("r", 1, 1), ("a", 2, 1))]
+    found = check([*writers, together("T3", (1,), (2, 1))], "READ COMMITTED")
+    assert [anomaly.kind for anomaly in found] == ["fractured"]
+    assert check([*writers, together("T3", (1, 1), (2,))], "READ COMMITTED") == []
+
+
+def test_statements_that_show_two_commits_in_opposite_orders() -> None:
+    writers = [txn("T1", ("a", 1, 1)), txn("T2", ("a", 2, 1))]
+    readers = [together("T3", (1, 1), (2,)), together("T4", (1,), (2, 1))]
+    assert [anomaly.kind for anomaly in check(writers + readers, "READ COMMITTED")] == ["fractured"]
+
+
+def test_statement_sees_its_own_transaction() -> None:
+    """What the transaction has appended itself says nothing about others."""
+    writer = Txn([Append(1, 1), Append(2, 1), Read(1, (1,), 1), Read(2, (1,), 1)], name="T1")
+    assert check([writer, together("T2", (1,), (2,))], "READ COMMITTED", final={1: (1,), 2: (1,)}) == []
+
+
 def test_lists_that_are_no_beginnings_of_each_other() -> None:
     history = (
         txn("T1", ("a", 1, 1)),

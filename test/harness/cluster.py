@@ -22,12 +22,18 @@ def await_reachable(sql: Member, name: str) -> None:
 class Cluster:
     """Owns a folder in the temporary one, a server for SQL and one for each data group."""
 
-    def __init__(self, names: tuple[str, ...] = ("g1", "g2"), *, options: list[str] | None = None) -> None:
+    def __init__(
+        self,
+        names: tuple[str, ...] = ("g1", "g2"),
+        *,
+        options: list[str] | None = None,
+        memory_limit: str = "256MB",
+    ) -> None:
         self.home = Path(tempfile.mkdtemp(prefix="heliosdb-cluster-"))
         self._secret = self.home / "secret"
         self._secret.write_text(secrets.token_hex(16))
         self._secret.chmod(0o600)
-        shared = ["--memory-limit", "256MB"]
+        shared = ["--memory-limit", memory_limit]
         self.sql = Member("sql", self.home / "sql", Host(), [*shared, "--auth", "trust", *(options or [])], "")
         self.groups = {name: StorageMember(name, self.home / name, Host(), shared, "") for name in names}
         self.sql.group_options = ["--group-secret-file", str(self._secret)]

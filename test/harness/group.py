@@ -207,7 +207,7 @@ class StorageMember(Member):
 class Group:
     """Owns a folder in the temporary one and three servers; the last of them is the witness.
 
-    Without a witness all three hold the data. With `storage_options` it is a data group on this machine.
+    Without a witness all three hold the data. With `storage_options` it is a data group.
     """
 
     name = "group"
@@ -226,13 +226,15 @@ class Group:
         self._has_witness = has_witness
         password = ""
         shared = ["--memory-limit", memory_limit, *(options or []), *(storage_options or [])]
-        if any(host.address != "127.0.0.1" for host in hosts):
+        is_local = all(host.address == "127.0.0.1" for host in hosts)
+        if not is_local and "--group-secret-file" not in shared:
+            shared += ["--group-secret-file", str(self._secret("secret", secrets.token_hex(16)))]
+        if not storage_options and is_local:
+            shared += ["--auth", "trust"]
+        elif not storage_options:
             password = secrets.token_hex(8)
             shared += ["--auth", "scram"]
             shared += ["--superuser-password-file", str(self._secret("password", password))]
-            shared += ["--group-secret-file", str(self._secret("secret", secrets.token_hex(16)))]
-        elif not storage_options:
-            shared += ["--auth", "trust"]
         kind = StorageMember if storage_options else Member
         self.members = [
             kind(f"server-{number}", self._home / str(number), host, shared, password)

@@ -1,7 +1,8 @@
 """Servers whose tables lie in several groups of one process.
 
 `HELIOSDB_GROUPS` in the environment has a server open them: `3` sends new tables round three groups,
-`g1,g2` makes two data groups that statements name.
+`g1,g2` makes two data groups that statements name. With `HELIOSDB_SHARDS=4` beside it, each new table has
+four shards that go round all groups.
 """
 
 import os
@@ -11,6 +12,7 @@ from harness.wire import Result
 # Parts of the errors of 0A000 that name what a table in a data group cannot have.
 _REFUSALS = (
     'outside of tablespace "pg_default"',
+    "for tables that are spread over groups",
     "for tables in other groups",
     "over several groups",
 )

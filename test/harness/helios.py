@@ -34,6 +34,7 @@ class HeliosServer:
         self._home = Path(tempfile.mkdtemp(prefix="heliosdb-"))
         self.data_dir = data_dir or self._home / "data"
         self.http_port = 0
+        self.mysql_port = 0
         self.info = ConnInfo("127.0.0.1", 0, USER, "", DATABASE)
 
     @property
@@ -57,10 +58,12 @@ class HeliosServer:
         with self.log_path.open("ab") as log:
             # No server outlives a test that died.
             self._process = subprocess.Popen(
-                ["setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"]
-                + ["--data-dir", str(self.data_dir), "--listen", "127.0.0.1"]
-                + ["--pg-port", "0", "--http-port", "0", "--auth", self._auth]
-                + ["--ready-file", str(self.ready_path), *self._options],
+                [
+                    *("setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"),
+                    *("--data-dir", str(self.data_dir), "--listen", "127.0.0.1"),
+                    *("--pg-port", "0", "--http-port", "0", "--auth", self._auth),
+                    *("--ready-file", str(self.ready_path), *self._options),
+                ],
                 stdout=log,
                 stderr=log,
                 start_new_session=True,
@@ -68,6 +71,7 @@ class HeliosServer:
         wait_until(self._is_ready, START_SECONDS_MAX, f"HeliosDB, see {self.log_path}")
         ports = json.loads(self.ready_path.read_text())["ports"]
         self.http_port = ports.get("http", 0)
+        self.mysql_port = ports.get("mysql", 0)
         password = ""
         if self._auth == "scram":
             password = (self.data_dir / "initial_password").read_text().strip()

@@ -19,8 +19,8 @@ def test_examples(database: ConnInfo, tmp_path: Path) -> None:
             result = connection.query(statement.sql)[0]
             if result.columns:
                 answers.append([row[0] for row in result.text_rows()])
-    backup = answers.pop(4)
+    backup = answers.pop(5)
     assert backup[0].startswith("backup 1 in ")
-    assert answers[:3] == [["DE"], ["1"], ["HCC"]]
-    assert sorted(answers[3]) == ["day", "id", "region"]
-    assert answers[4:] == [["1"]]
+    assert answers[:4] == [["DE"], ["1"], ["pg_default"], ["HCC"]]
+    assert sorted(answers[4]) == ["day", "id", "region"]
+    assert answers[5:] == [["1"]]

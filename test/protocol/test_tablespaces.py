@@ -22,6 +22,21 @@ INSERT INTO entry (account, note) SELECT g, repeat('x', 3000) FROM generate_seri
 INSERT INTO reading SELECT * FROM generate_series(0, 199);
 """
 PLACES = "SELECT tablename, tablespace FROM pg_tables WHERE schemaname = 'public' ORDER BY 1"
+SHARDED = """
+CREATE TABLE visit (region text, id int, note text, PRIMARY KEY (region, id)) WITH (shard_key = 'region', shards = 6);
+CREATE TABLE "log" ("order" int, line text) WITH (shard_key = '"order"');
+CREATE INDEX ON visit (id);
+INSERT INTO visit SELECT 'region ' || g % 50, g, repeat('x', 3000) FROM generate_series(1, 500) g;
+INSERT INTO "log" SELECT g, 'line ' || g FROM generate_series(1, 500) g;
+"""
+SHARDS = """
+SELECT c.relname, reloptions, shard, tablespace FROM helios_shards s JOIN pg_class c ON c.oid = s.relid
+WHERE schemaname = 'public' ORDER BY 1, 3
+"""
+SHARDED_CONTENT = """
+SELECT (SELECT sum(length(note)) FROM visit), (SELECT count(*) FROM visit WHERE region = 'region 7'),
+       (SELECT region FROM visit WHERE id = 99), (SELECT max(line) FROM "log" WHERE "order" < 100)
+"""
 CONTENT = """
 SELECT (SELECT count(*) FROM account WHERE owner LIKE 'owner%'), (SELECT sum(length(note)) FROM entry),
        (SELECT sum(day) FROM reading)
@@ -92,3 +107,22 @@ def test_tables_are_found_again_after_a_crash(server: HeliosServer) -> None:
     assert places != before[0]
     answer = run(server.info, "psql", "-At", "-c", CONTENT)
     assert answer == "100||4950\n"
+
+
+def test_sharded_tables_are_dumped_copied_and_found_again(server: HeliosServer) -> None:
+    run(server.info, "psql", "-v", "ON_ERROR_STOP=1", "-q", "-c", SHARDED)
+    questions = (SHARDS, SHARDED_CONTENT)
+    answers = [run(server.info, "psql", "-c", question) for question in questions]
+    assert "{shard_key=region,shards=6}" in answers[0]
+
+    dump = run(server.info, "pg_dump")
+    run(server.info, "psql", "-c", "CREATE DATABASE restored")
+    run(server.info, "psql", "-d", "restored", "-v", "ON_ERROR_STOP=1", "-q", text=dump)
+    run(server.info, "psql", "-d", "postgres", "-c", "CREATE DATABASE twin TEMPLATE helios")
+    for database in ("restored", "twin"):
+        assert [run(server.info, "psql", "-d", database, "-c", question) for question in questions] == answers
+
+    run(server.info, "psql", "-d", "postgres", "-c", "DROP DATABASE twin")
+    server.kill()
+    server.restart()
+    assert [run(server.info, "psql", "-c", question) for question in questions] == answers

@@ -7,6 +7,7 @@
 
 #include "base/codec.h"
 #include "base/memory.h"
+#include "hidb/inverted_index.h"
 #include "test/sim/network.h"
 #include "types/codec/row_codec.h"
 
@@ -23,6 +24,8 @@ constexpr uint64_t kEntriesMax = 1'000'000;  // In a list.
 constexpr int64_t kLockTimeoutUs = 2 * sys::kMicrosPerSecond;
 
 hidb::SpaceId SpaceOf(hidb::GroupId group) { return 20'000 + group; }
+// An inverted index, which leads from a balance to the accounts that have it.
+hidb::SpaceId IndexOf(hidb::GroupId group) { return 30'000 + group; }
 
 std::shared_ptr<const hidb::TableLayout> LayoutOf(hidb::GroupId group) {
   auto table = std::make_shared<hidb::TableLayout>();
@@ -36,6 +39,9 @@ std::string KeyOf(uint64_t number) {
   AppendBigEndian<uint64_t>(&key, number);
   return key;
 }
+
+// All words have one length, so none begins another.
+std::string WordOf(int64_t balance) { return KeyOf(static_cast<uint64_t>(balance)); }
 
 // A transaction that undoes itself unless it is committed.
 class Work {
@@ -76,6 +82,15 @@ class Work {
     encoder.Encode(values, &row);
     return writes_.Put(SpaceOf(group), key, row, 1);
   }
+  Status PutEntry(hidb::GroupId group, const std::string& key, int64_t balance) {
+    const std::string word = WordOf(balance);
+    std::string entry;
+    AppendVarint(&entry, word.size());
+    return writes_.Put(IndexOf(group), word + key, entry, 1);
+  }
+  Status DeleteEntry(hidb::GroupId group, const std::string& key, int64_t balance) {
+    return writes_.Delete(IndexOf(group), WordOf(balance) + key, 1);
+  }
   Status Commit() {
     const hidb::CommitRequest request{.txn = txn_, .writes = &writes_};
     HELIOS_TRY(storage_.Commit(request));
@@ -96,11 +111,9 @@ int64_t EntryOf(uint64_t number, size_t group_count) {
   return static_cast<int64_t>(number * (kGroupCount + 1) + group_count);
 }
 
-Status AddRows(hidb::StorageService& storage, hidb::GroupId group, Timestamp timestamp,
-               std::map<uint64_t, int64_t>* rows) {
-  hidb::ScanRequest request;
+Status AddRows(hidb::StorageService& storage, hidb::GroupId group, hidb::ScanRequest request,
+               Timestamp timestamp, std::map<uint64_t, int64_t>* rows) {
   request.table = LayoutOf(group);
-  request.ranges = {{}};
   request.columns = {0};
   request.with_row_key = true;
   request.view.timestamp = timestamp;
@@ -116,12 +129,51 @@ Status AddRows(hidb::StorageService& storage, hidb::GroupId group, Timestamp tim
   }
 }
 
+hidb::ScanRequest AllRows() {
+  hidb::ScanRequest request;
+  request.ranges = {{}};
+  return request;
+}
+// By the index.
+hidb::ScanRequest AccountsWith(hidb::GroupId group, int64_t balance) {
+  auto index = std::make_shared<hidb::IndexLayout>();
+  index->space = IndexOf(group);
+  index->inverted = true;
+  auto query = std::make_shared<hidb::EntryQuery>();
+  query->kind = hidb::EntryQuery::Kind::kWord;
+  query->word = WordOf(balance);
+  query->is_exact = true;
+  hidb::ScanRequest request;
+  request.index = std::move(index);
+  request.entries = std::move(query);
+  return request;
+}
+
+// Looks for the accounts that have as much as the first one, which the rows tell too.
+Status Search(hidb::StorageService& storage, hidb::GroupId group, Timestamp timestamp,
+              const std::map<uint64_t, int64_t>& rows, std::string* problem) {
+  if (rows.empty()) return Status::Ok();
+  const int64_t balance = rows.begin()->second;
+  std::map<uint64_t, int64_t> wanted;
+  for (const auto& [key, value] : rows) {
+    if (key < kLengths && value == balance) wanted.emplace(key, value);
+  }
+  std::map<uint64_t, int64_t> found;
+  const Status status = AddRows(storage, group, AccountsWith(group, balance), timestamp, &found);
+  if (!status.ok() && !status.Is(ErrorCode::kIndexCorrupted)) return status;
+  if (!status.ok() || found != wanted) {
+    *problem = fmt::format("the index of group {} finds {} accounts instead of {}", group,
+                           found.size(), wanted.size());
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 void PlaceBank(router::SpaceMap& spaces) {
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
-    const hidb::SpaceId space = SpaceOf(group);
-    spaces.Place({&space, 1}, group);
+    const hidb::SpaceId own[] = {SpaceOf(group), IndexOf(group)};
+    spaces.Place(own, group);
   }
 }
 
@@ -134,6 +186,7 @@ Status OpenBank(hidb::StorageService& storage) {
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
     for (uint64_t account = 0; account < kAccounts; ++account) {
       HELIOS_TRY(work.Put(group, KeyOf(account), kStart));
+      HELIOS_TRY(work.PutEntry(group, KeyOf(account), kStart));
     }
     for (uint64_t list = 0; list < kLists; ++list) {
       HELIOS_TRY(work.Put(group, KeyOf(kLengths + list), 0));
@@ -174,6 +227,8 @@ Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept) {
     HELIOS_TRY(const std::vector<int64_t> values, work.Read(part.group, keys));
     if (values.size() != 2) return Error(ErrorCode::kInternal).Message("an account is missing");
     HELIOS_TRY(work.Put(part.group, keys[0], values[0] + part.change));
+    HELIOS_TRY(work.DeleteEntry(part.group, keys[0], values[0]));
+    HELIOS_TRY(work.PutEntry(part.group, keys[0], values[0] + part.change));
     if (is_local && index > 0) continue;
     const uint64_t place = kEntries + part.list * kEntriesMax + static_cast<uint64_t>(values[1]);
     const size_t group_count = is_local ? 1 : payment.parts.size();
@@ -190,8 +245,9 @@ Result<BankState> ReadBank(hidb::StorageService& storage) {
   std::map<int64_t, int64_t> entry_counts;
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
     std::map<uint64_t, int64_t> rows;
-    HELIOS_TRY(AddRows(storage, group, snapshot->timestamp(), &rows));
+    HELIOS_TRY(AddRows(storage, group, AllRows(), snapshot->timestamp(), &rows));
     state.is_open |= !rows.empty();
+    HELIOS_TRY(Search(storage, group, snapshot->timestamp(), rows, &state.problem));
     int64_t length_sum = 0;
     int64_t entry_count = 0;
     for (const auto& [key, value] : rows) {

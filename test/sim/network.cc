@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "envelope.pb.h"
+#include "hidb/local_carrier.h"
 #include "hidb/remote_storage.h"
 #include "sys/mutex.h"
 
@@ -104,8 +105,9 @@ class Network::Links final : public hidb::Groups {
     const sys::MutexLock lock(remote.mutex);
     if (remote.storage == nullptr) {
       HELIOS_TRY(remote.storage,
-                 hidb::RemoteStorage::Open(std::make_unique<Way>(network_, self_, group),
-                                           {.name = NameOf(group)}));
+                 hidb::RemoteStorage::Open(
+                     std::make_unique<Way>(network_, self_, group),
+                     {.name = NameOf(group), .run_beside = &hidb::RunNothingBeside}));
     }
     return remote.storage.get();
   }

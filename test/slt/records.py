@@ -2,7 +2,8 @@
 
 The format is SQLite's, with three additions for our own files (`test/sql`):
 
-* `skipif groups` leaves out a record where HELIOSDB_GROUPS is set.
+* `skipif groups` leaves out a record where HELIOSDB_GROUPS is set, `skipif shards` where HELIOSDB_SHARDS
+  is set too.
 * `statement error 23505` wants exactly that SQLSTATE.
 * A result block may hold one line per row with tabs between the columns, instead of one line per
   value.
@@ -13,8 +14,13 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
-# The names that `skipif` and `onlyif` call us by. `groups`: tables lie in several groups.
-ENGINES = frozenset({"postgresql"} | ({"groups"} if "HELIOSDB_GROUPS" in os.environ else set()))
+# The names that `skipif` and `onlyif` call us by.
+ENGINES = frozenset(
+    {"postgresql"}
+    # Tables lie in several groups: each in one of them, or all of them in several.
+    | ({"groups"} if "HELIOSDB_GROUPS" in os.environ else set())
+    | ({"shards"} if "HELIOSDB_SHARDS" in os.environ else set())
+)
 # Whether the next record is for the engines that the word names, or for all others.
 CONDITIONS = {"onlyif": True, "skipif": False}
 

@@ -7,6 +7,10 @@ of its rows: as committed, as its open transaction sees them, and as each savepo
 A search runs twice in one snapshot: as written, so that an index may answer it, and with `+ 0` behind
 the distance, which no index can. The lists of distances must agree. Rows of equal distance may take
 each other's place at the end of a list, unless the query orders them.
+
+Each commit also counts the writer's rows in a table of its own, and every snapshot must agree with
+that. Where `HELIOSDB_GROUPS=3` sends new tables round, the three tables lie in three groups. So most
+commits write in two of them, and their changes of the indexes come late.
 """
 
 import dataclasses
@@ -58,6 +62,7 @@ def setup(dimensions: int, method: str) -> list[str]:
         "CREATE TABLE item (id int PRIMARY KEY, tenant int NOT NULL, price int NOT NULL,"
         f" embedding vector({dimensions}))",
         "CREATE INDEX item_tenant ON item (tenant)",
+        "CREATE TABLE tally (writer int PRIMARY KEY, item_count int NOT NULL)",
     ]
     options = f"WITH (lists = {LISTS})" if method == "ivfflat" else ""
     for operators, (operator_class, has_ivfflat) in enumerate(OPERATORS.values()):
@@ -386,6 +391,13 @@ class Writer:
 
     def _search(self) -> None:
         assert self._session is not None
+        others = self._session.execute(
+            "SELECT writer, item_count, n FROM tally, LATERAL (SELECT count(*) AS n FROM item"
+            f" WHERE id % {self._writer_count} = writer) AS found"
+            f" WHERE writer <> {self.number} AND item_count <> n"
+        )
+        if others:
+            self.problems.append(f"writer {self.number}: sees commits by half: {others}")
         for _ in range(3):
             search = random_search(self._rng, self._vectors, self.operators)
             self.search_count += 1
@@ -408,6 +420,11 @@ class Writer:
 
     def _commit(self) -> None:
         assert self._session is not None and self._rows is not None
+        if self._rows != self.committed:
+            self._session.execute(
+                f"INSERT INTO tally VALUES ({self.number}, {len(self._rows)})"
+                " ON CONFLICT (writer) DO UPDATE SET item_count = excluded.item_count"
+            )
         self.in_doubt = self._rows
         self._session.execute("COMMIT")
         self.committed, self.in_doubt, self._rows = self._rows, None, None

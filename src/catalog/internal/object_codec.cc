@@ -14,6 +14,7 @@
 #include "catalog/partition.h"
 #include "catalog/policy.h"
 #include "catalog/routine.h"
+#include "catalog/shards.h"
 #include "catalog/trigger.h"
 #include "types/bytea.h"
 
@@ -522,6 +523,19 @@ Status Corrupt(std::string_view bytes, std::string_view why) {
       .Detail("The record starts with \"{}\".", bytes.substr(0, 60));
 }
 
+// A table that is spread has the same space in all of its groups.
+bool AreShardsSound(const json& record) {
+  const auto shards = record.find("shards");
+  if (shards == record.end()) return true;
+  if (shards->size() > kShardCountMax) return false;
+  if (shards->size() > 1 && !record.value("spread", false)) return false;
+  const auto space_of = [](const json& shard) { return shard.value("space", uint32_t{0}); };
+  for (const json& shard : *shards) {
+    if (space_of(shard) != space_of(shards->front())) return false;
+  }
+  return true;
+}
+
 }  // namespace
 
 std::shared_ptr<Object> CopyOf(const Object& object) {
@@ -564,9 +578,7 @@ Result<std::shared_ptr<const Object>> DecodeObject(std::string_view bytes) {
     if (object->oid == kInvalidOid || object->name.empty()) {
       return Corrupt(bytes, "no oid or no name");
     }
-    if (record.contains("shards") && record.at("shards").size() > 1) {
-      return Corrupt(bytes, "a table in several shards");
-    }
+    if (!AreShardsSound(record)) return Corrupt(bytes, "shards that are not of one table");
     if (object->kind() == ObjectKind::kIndex &&
         FindIndexMethod(static_cast<Index&>(*object).method) == nullptr) {
       return Corrupt(bytes, "unknown index method");

@@ -1,6 +1,7 @@
 // Where a table lies, as its record says it (docs/formats/catalog.md).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -8,27 +9,42 @@
 
 namespace helios::catalog {
 
-// A part of a table with spaces of its own.
 struct Shard {
   uint32_t group = 0;
-  uint32_t space = 0;  // Of its rows.
+  uint32_t space = 0;  // Of the table's rows.
 };
 
-// A table in a data group lists its shards. There is one as yet: DecodeObject refuses more.
+inline std::vector<Shard> ShardsOf(const Table& table) {
+  std::vector<Shard> shards;
+  for (const uint32_t group : table.shard_groups) shards.push_back({group, table.storage_id});
+  if (shards.empty() && table.group != 0) shards.push_back({table.group, table.storage_id});
+  return shards;
+}
+
+// A table lists its shards if it is spread over groups, or lies in a data group as a whole.
 template <typename Io>
 void ShardFields(Io& io, Table& table) {
-  std::vector<Shard> shards;
-  if (table.group != 0) shards.push_back({table.group, table.storage_id});
-  Shard own = {0, table.group == 0 ? table.storage_id : 0};
-  io.Field("storage_id", own.space);
+  std::vector<Shard> shards = ShardsOf(table);
+  uint32_t space = shards.empty() ? table.storage_id : 0;
+  bool is_spread = !table.shard_groups.empty();
+  io.Field("storage_id", space);
+  io.Field("spread", is_spread);
   io.List("shards", shards, [](auto& item, Shard& shard) {
     item.Field("group", shard.group);
     item.Field("space", shard.space);
   });
-  if (!shards.empty()) own = shards.front();
+  uint32_t group = 0;
+  std::vector<uint32_t> shard_groups;
+  if (!shards.empty()) space = shards.front().space;
+  if (is_spread) {
+    for (const Shard& shard : shards) shard_groups.push_back(shard.group);
+  } else if (!shards.empty()) {
+    group = shards.front().group;
+  }
   // Writing leaves the object alone.
-  if (own.group != table.group) table.group = own.group;
-  if (own.space != table.storage_id) table.storage_id = own.space;
+  if (group != table.group) table.group = group;
+  if (space != table.storage_id) table.storage_id = space;
+  if (shard_groups != table.shard_groups) table.shard_groups = std::move(shard_groups);
 }
 
 }  // namespace helios::catalog

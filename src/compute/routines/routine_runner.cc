@@ -199,7 +199,10 @@ Result<RoutineRunner::Fired> RoutineRunner::FindFired(const exec::TriggerCall& c
 
 Result<Value> RoutineRunner::FireTrigger(const exec::TriggerCall& call) {
   if (!BuiltInTriggerName(call.trigger.function).empty()) {
-    return FireBuiltInTrigger(session_.catalog().Lookup(), call);
+    const TimeZone* const zone = session_.text_format().zone;
+    return FireBuiltInTrigger(session_.catalog().Lookup(), call,
+                              session_.state().statement_start_us(),
+                              zone == nullptr ? TimeZone::Utc() : *zone);
   }
   HELIOS_TRY(const Fired fired, FindFired(call));
   Value answer;

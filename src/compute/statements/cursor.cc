@@ -184,6 +184,7 @@ bool IsOneScan(const sql::plan::Node& node) {
     case sql::plan::NodeKind::kProject:
     case sql::plan::NodeKind::kLimit:
     case sql::plan::NodeKind::kSort:
+    case sql::plan::NodeKind::kGather:
       return IsOneScan(*node.children[0]);
     case sql::plan::NodeKind::kSetOperation:
       return sql::plan::AsPartitionScan(node) != nullptr;

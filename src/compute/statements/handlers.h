@@ -43,6 +43,10 @@ Status RunVacuum(SessionImpl& session, const ast::VacuumStatement& statement,
 // --- queries inside other statements (query.cc)
 Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
                   const Portal& portal, UtilityResult* result);
+Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement,
+                  const Portal& portal);
+Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
+                 UtilityResult* result);
 Status RunExecute(SessionImpl& session, const ast::ExecuteStatement& statement, ResultSink& sink,
                   UtilityResult* result);
 Status RunCreateTableAs(SessionImpl& session, const ast::CreateTableAsStatement& statement,

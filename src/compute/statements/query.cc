@@ -9,6 +9,7 @@
 #include "compute/statements/statement_facts.h"
 #include "compute/statements/utility_fields.h"
 #include "ddl/index_build.h"
+#include "ddl/shards.h"
 #include "ddl/table_builder.h"
 #include "ddl/table_options.h"
 #include "ddl/tablespaces.h"
@@ -127,6 +128,12 @@ sql::plan::NodeActuals ActualsOf(const exec::Execution& execution, const sql::pl
     actuals.search = stats->nearest->strategy;
     actuals.passing_share = stats->nearest->passing_share;
     actuals.distance_count = stats->nearest->distance_count;
+  }
+  for (const hidb::GroupReport& report : stats->groups) {
+    actuals.groups.push_back({.name = sql::plan::GroupName(report.group),
+                              .rows = report.row_count,
+                              .bytes = report.byte_count,
+                              .total_us = report.call_us});
   }
   return actuals;
 }
@@ -249,6 +256,14 @@ Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
   while (!text.empty() && text.back() == '\n') text.pop_back();
   result->rows = std::make_unique<ChunkListSource>(LineRows(text, flags.options.json, type));
   return Status::Ok();
+}
+
+Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement,
+                  const Portal& portal) {
+  const std::vector<Oid>& types = portal.prepared->description.parameter_types;
+  HELIOS_TRY(const PlanPtr plan, runner.PlanLocked(*statement.query, types));
+  HELIOS_TRY(runner.CheckReadOnly(*statement.query, *plan));
+  return runner.Measure(plan, portal.parameters).status();
 }
 
 Result<std::vector<Value>> EvaluateArguments(QueryRunner& runner,
@@ -379,7 +394,8 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
     table->columns.push_back(std::move(column));
   }
   HELIOS_TRY(SetOptions(wanted.options, table));
-  return ResolveSortKey(wanted.options, catalog.Lookup(), table);
+  HELIOS_TRY(ResolveColumnLists(wanted.options, catalog.Lookup(), table));
+  return PlaceRows(catalog, *catalog.Current(), table);
 }
 
 // The query's plan. One that is not run yet needs no rights on what it will read.

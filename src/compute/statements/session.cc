@@ -81,6 +81,9 @@ Status RunTransaction(SessionImpl& session, const ast::TransactionStatement& sta
   switch (statement.transaction) {
     case ast::TransactionKind::kBegin:
     case ast::TransactionKind::kStart:
+      if (statement.commits_open && block.status() == TransactionStatus::kInTransaction) {
+        HELIOS_TRY(block.End(/*commit=*/true, /*chain=*/false));
+      }
       return block.Begin(statement.modes);
     case ast::TransactionKind::kCommit:
       // COMMIT of a failed transaction rolls back and says so.

@@ -28,6 +28,8 @@ bool IsAllowedReadOnly(const ast::Statement& statement) {
   switch (statement.kind) {
     case StatementKind::kTransaction:
     case StatementKind::kSet:
+    case StatementKind::kPerform:  // What they run is looked at for itself.
+    case StatementKind::kSeries:
     case StatementKind::kShow:
     case StatementKind::kPrepare:
     case StatementKind::kExecute:
@@ -43,7 +45,7 @@ bool IsAllowedReadOnly(const ast::Statement& statement) {
     case StatementKind::kLock:
     case StatementKind::kSetConstraints:
     case StatementKind::kCheckpoint:
-    case StatementKind::kCall:  // What they run is looked at for itself.
+    case StatementKind::kCall:  // As kPerform.
     case StatementKind::kDo:
       return true;
     case StatementKind::kCopy:
@@ -211,6 +213,8 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       break;
       HELIOS_RUN(*this, Transaction, &result)
       HELIOS_RUN(*this, Set, &result)
+      HELIOS_RUN(runner_, Perform, portal)
+      HELIOS_RUN(*this, Series, sink, &result)
       HELIOS_RUN(*this, Show, &result)
       HELIOS_RUN(*this, Prepare, text)
       HELIOS_RUN(*this, Execute, sink, &result)

@@ -103,6 +103,8 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     }
     case NodeKind::kSort:
       return BuildSort(query, NodeAs<plan::SortNode>(node), group);
+    case NodeKind::kGather:
+      return MakeGather(query, NodeAs<plan::GatherNode>(node));
     case NodeKind::kWithCte:
       return MakeWithCte(query, NodeAs<plan::WithCteNode>(node));
     case NodeKind::kCteScan:

@@ -189,8 +189,9 @@ hidb::SpaceId ChangedTable(const plan::Node& node) {
   switch (node.kind) {
     case plan::NodeKind::kInsert: {
       const auto& insert = static_cast<const plan::InsertNode&>(node);
-      const bool updates = insert.on_conflict == plan::InsertNode::OnConflict::kUpdate;
-      return updates ? insert.target->layout->space : 0;
+      const bool changes = insert.on_conflict == plan::InsertNode::OnConflict::kUpdate ||
+                           insert.on_conflict == plan::InsertNode::OnConflict::kReplace;
+      return changes ? insert.target->layout->space : 0;
     }
     case plan::NodeKind::kUpdate:
       return static_cast<const plan::UpdateNode&>(node).target->layout->space;

@@ -1,5 +1,7 @@
 #include "exec/internal/operator.h"
 
+#include <algorithm>
+
 #include "base/canceled.h"
 #include "base/stack.h"
 #include "exec/deferred_checks.h"
@@ -65,6 +67,8 @@ void Operator::Publish(const NodeStats& before) {
   to.segments.read_count += stats_.segments.read_count - before.segments.read_count;
   to.segments.skipped_count += stats_.segments.skipped_count - before.segments.skipped_count;
   if (stats_.nearest.has_value()) to.nearest = stats_.nearest;
+  AddReports(stats_.groups, &to.groups);
+  stats_.groups.clear();
 }
 
 QueryState::QueryState(std::shared_ptr<const plan::Plan> plan_in, ExecutionContext context_in)
@@ -170,6 +174,16 @@ Status QueryState::FinishStatement() {
     HELIOS_TRY(CheckUniqueNow(*this, *note.target, *note.index, note.parts));
   }
   return trigger_events == nullptr ? Status::Ok() : trigger_events->Finish();
+}
+
+void AddReports(const std::vector<hidb::GroupReport>& reports, std::vector<hidb::GroupReport>* to) {
+  for (const hidb::GroupReport& report : reports) {
+    auto known = std::ranges::find(*to, report.group, &hidb::GroupReport::group);
+    if (known == to->end()) known = to->insert(known, {.group = report.group});
+    known->row_count += report.row_count;
+    known->byte_count += report.byte_count;
+    known->call_us += report.call_us;
+  }
 }
 
 PhysicalType PhysicalOf(const plan::Node& node, size_t column) {

@@ -161,6 +161,9 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node,
 PhysicalType PhysicalOf(const plan::Node& node, size_t column);
 std::vector<PhysicalType> PhysicalsOf(const plan::Node& node);
 
+// Adds the counts of the reports to those for the same groups.
+void AddReports(const std::vector<hidb::GroupReport>& reports, std::vector<hidb::GroupReport>* to);
+
 // An operator with one child.
 class UnaryOperator : public Operator {
  public:

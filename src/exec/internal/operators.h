@@ -31,6 +31,8 @@ Result<OperatorPtr> MakeHashJoin(QueryState& query, const plan::JoinNode& node,
                                  ParallelGroup* group);
 OperatorPtr MakeApply(QueryState& query, const plan::ApplyNode& node, OperatorPtr left,
                       OperatorPtr right);
+// Hands the child to storage as the steps of its scan.
+Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node);
 OperatorPtr MakeSetOperation(QueryState& query, const plan::SetOperationNode& node,
                              std::vector<OperatorPtr> children);
 

@@ -40,9 +40,11 @@ double PipelineRows(const QueryState& query, const plan::Node& node) {
 
 double ScannedRows(const QueryState& query, const plan::ScanNode& scan) {
   // The estimate is of what passes the filter; a scan of the whole table reads all of it.
-  if (!scan.bounds.empty() || scan.entries != nullptr || query.context.storage == nullptr) {
-    return scan.estimated_rows;
-  }
+  const bool reads_part = scan.given == nullptr ? !scan.bounds.empty() || scan.entries != nullptr
+                                                : scan.given->ranges.size() != 1 ||
+                                                      !scan.given->ranges[0].begin.empty() ||
+                                                      !scan.given->ranges[0].end.empty();
+  if (reads_part || query.context.storage == nullptr) return scan.estimated_rows;
   const uint64_t rows = query.context.storage->EstimateRows(scan.layout->space);
   return std::max(scan.estimated_rows, static_cast<double>(rows));
 }

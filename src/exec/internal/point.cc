@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/stack.h"
+#include "exec/internal/newer_state.h"
 #include "exec/internal/operator.h"
 #include "exec/internal/point_row.h"
 #include "exec/internal/write/foreign_keys.h"
@@ -63,7 +64,7 @@ class ReadRun final : public PointRun {
     HELIOS_TRY(const bool is_possible, row_.EncodeKey(&key_));
     if (!is_possible) return Status::Ok();
     const hidb::ReadView view{context_->snapshot, context_->writes, context_->command,
-                              context_->reads};
+                              context_->reads, TakesNewer(plan(), *context_)};
     Chunk row;
     HELIOS_TRY(row_.Fetch(*context_->storage, key_, view, &row));
     HELIOS_TRY(select_list_.Evaluate(std::move(row), out));
@@ -114,20 +115,19 @@ class QueryRun : public PointRun {
   // wanted is left to others: also a key that no row has, which they may want to add, or are just
   // adding. No rows: there is none.
   Status LockAndFetchNewest(PointRow& reader, hidb::RowLockMode mode, RowLocker& locker,
-                            const std::vector<std::string>& keys, Chunk* row) {
+                            const std::string& key, Chunk* row) {
     hidb::StorageService& storage = *query().context.storage;
-    const hidb::SpaceId space = reader.scan().layout->space;
-    const uint64_t mark = storage.LockMark(query().context.txn);
+    const TxnId txn = query().context.txn;
+    // Storage itself gives back the lock of a row that is not there.
+    const uint64_t mark = reader.has_filter() ? storage.LockMark(txn) : 0;
     RowLocker::Options options{.mode = mode, .wait = hidb::LockWait::kSkipLocked};
-    HELIOS_TRY(const auto outcomes, locker.LockStored(space, keys, options));
-    if (outcomes[0].skipped) {
-      HELIOS_TRY(reader.Fetch(storage, keys[0], query().NewestView(), row));
-      if (row->row_count() == 0) return Status::Ok();
+    hidb::RowLockOutcome outcome;
+    HELIOS_TRY(reader.LockAndFetch(locker, options, key, query().NewestView(), row, &outcome));
+    if (outcome.skipped && row->row_count() > 0) {
       options.wait = hidb::LockWait::kWait;
-      HELIOS_TRY(locker.LockStored(space, keys, options).status());
+      HELIOS_TRY(reader.LockAndFetch(locker, options, key, query().NewestView(), row, &outcome));
     }
-    HELIOS_TRY(reader.Fetch(storage, keys[0], query().NewestView(), row));
-    if (row->row_count() == 0) storage.ReleaseLocks(query().context.txn, mark);
+    if (reader.has_filter() && row->row_count() == 0) storage.ReleaseLocks(txn, mark);
     return Status::Ok();
   }
 
@@ -150,7 +150,7 @@ class LockRun final : public QueryRun {
     locker_.Restart();
   }
   Status Run(Chunk* out, uint64_t* affected_rows) override {
-    HELIOS_TRY(const bool is_possible, row_.EncodeKey(keys_.data()));
+    HELIOS_TRY(const bool is_possible, row_.EncodeKey(&key_));
     if (!is_possible) return Status::Ok();
     Chunk row;
     if (query().context.repeatable_read || target_.wait != hidb::LockWait::kWait) {
@@ -158,7 +158,7 @@ class LockRun final : public QueryRun {
     } else {
       // As updates do: what the last holder of the lock has written need not be durable yet, and a
       // plain read would wait for that.
-      HELIOS_TRY(LockAndFetchNewest(row_, target_.mode, locker_, keys_, &row));
+      HELIOS_TRY(LockAndFetchNewest(row_, target_.mode, locker_, key_, &row));
     }
     HELIOS_TRY(select_list_.Evaluate(std::move(row), out));
     *affected_rows = out->row_count();
@@ -168,7 +168,7 @@ class LockRun final : public QueryRun {
     row_.Forget();
     select_list_.Forget();
     End();
-    return keys_[0].capacity() <= KeptRun::kTextBytesMax;
+    return key_.capacity() <= KeptRun::kTextBytesMax;
   }
 
  private:
@@ -176,10 +176,10 @@ class LockRun final : public QueryRun {
   Status LockSeen(Chunk* row) {
     hidb::StorageService& storage = *query().context.storage;
     // Nobody waits for a row that the statement does not see.
-    HELIOS_TRY(row_.Fetch(storage, keys_[0], query().StatementView(), row));
+    HELIOS_TRY(row_.Fetch(storage, key_, query().StatementView(), row));
     if (row->row_count() == 0) return Status::Ok();
     HELIOS_TRY(const auto outcomes,
-               locker_.LockStored(target_.space, keys_,
+               locker_.LockStored(target_.space, {&key_, 1},
                                   {.mode = target_.mode,
                                    .wait = target_.wait,
                                    .snapshot = query().context.snapshot,
@@ -190,14 +190,14 @@ class LockRun final : public QueryRun {
     }
     if (!outcomes[0].changed) return Status::Ok();
     if (query().context.repeatable_read) return ConcurrentChange(/*deleted=*/false);
-    return row_.Fetch(storage, keys_[0], query().NewestView(), row);
+    return row_.Fetch(storage, key_, query().NewestView(), row);
   }
 
   const plan::LockRowsNode::Target& target_;
   PointRow row_;
   SelectList select_list_;
   RowLocker locker_;
-  std::vector<std::string> keys_ = std::vector<std::string>(1);
+  std::string key_;
 };
 
 // INSERT, UPDATE and DELETE.
@@ -251,14 +251,17 @@ class WriteRun : public QueryRun {
     HELIOS_TRY(const bool is_possible, reader.EncodeKey(keys_.data()));
     if (!is_possible) return Status::Ok();
     if (!query().context.repeatable_read) {
-      return LockAndFetchNewest(reader, mode, writer_->locker(), keys_, row);
+      return LockAndFetchNewest(reader, mode, writer_->locker(), keys_[0], row);
     }
     hidb::StorageService& storage = *query().context.storage;
     // Rows that the snapshot does not show are none of our business, and need no lock.
     HELIOS_TRY(reader.Fetch(storage, keys_[0], query().StatementView(), row));
     if (row->row_count() == 0) return Status::Ok();
-    HELIOS_TRY(writer_->LockForChange(keys_, mode));
-    return reader.Fetch(storage, keys_[0], query().NewestView(), row);
+    hidb::RowLockOutcome outcome;
+    HELIOS_TRY(reader.LockAndFetch(writer_->locker(),
+                                   {.mode = mode, .snapshot = query().context.snapshot}, keys_[0],
+                                   query().NewestView(), row, &outcome));
+    return outcome.changed ? ConcurrentChange(/*deleted=*/!reader.was_found()) : Status::Ok();
   }
 
  private:

@@ -80,21 +80,40 @@ Result<bool> PointRow::EncodeKey(std::string* key) {
   return true;
 }
 
-Status PointRow::Fetch(hidb::StorageService& storage, const std::string& key,
-                       const hidb::ReadView& view, Chunk* out) {
+Status PointRow::Ask(const std::string& key, const hidb::ReadView& view) {
   HELIOS_TRY(RequirePopulated(scan_));
   request_.row_keys[0] = key;
   request_.view = view;
+  return Status::Ok();
+}
+
+Status PointRow::Fetch(hidb::StorageService& storage, const std::string& key,
+                       const hidb::ReadView& view, Chunk* out) {
+  HELIOS_TRY(Ask(key, view));
   *out = Chunk();
-  HELIOS_TRY(storage.Get(request_, out, &found_));
-  if (!found_[0]) {
+  HELIOS_TRY(storage.Get(request_, out, &found_.found));
+  return Show(out);
+}
+
+Status PointRow::LockAndFetch(RowLocker& locker, const RowLocker::Options& options,
+                              const std::string& key, const hidb::ReadView& view, Chunk* out,
+                              hidb::RowLockOutcome* outcome) {
+  HELIOS_TRY(Ask(key, view));
+  HELIOS_TRY(locker.LockAndGet(request_, options, &found_));
+  *outcome = found_.outcomes[0];
+  *out = std::move(found_.rows);
+  return Show(out);
+}
+
+Status PointRow::Show(Chunk* out) {
+  if (!was_found()) {
     *out = Chunk();
     return Status::Ok();
   }
   out->SetRowCount(1);
   if (scan_.with_row_key) {
     Vector column({type_oid::kBytea}, PhysicalType::kVarlen, 1);
-    column.SetString(0, key);
+    column.SetString(0, request_.row_keys[0]);
     out->AddColumn(std::move(column));
   }
   if (!filter_.has_value()) return Status::Ok();

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "exec/internal/operator.h"
+#include "exec/internal/write/row_locker.h"
 #include "hidb/storage_service.h"
 #include "sql/plan/source_nodes.h"
 #include "types/codec/key_codec.h"
@@ -45,21 +46,33 @@ class PointRow {
   PointRow(const plan::ScanNode& scan, expr::EvalContext& context);
 
   const plan::ScanNode& scan() const { return scan_; }
+  // Whether there may be a row that Fetch does not give.
+  bool has_filter() const { return filter_.has_value(); }
   // The row key that the scan's bound names; false when a value is NULL, which equals nothing.
   Result<bool> EncodeKey(std::string* key);
   // Reads the row as the scan would show it; no rows when there is none or the filter drops it.
   Status Fetch(hidb::StorageService& storage, const std::string& key, const hidb::ReadView& view,
                Chunk* out);
+  // Locks the row first. `outcome` says what came of that. The lock of a row that is not there is
+  // given back; one that the filter drops stays locked.
+  Status LockAndFetch(RowLocker& locker, const RowLocker::Options& options, const std::string& key,
+                      const hidb::ReadView& view, Chunk* out, hidb::RowLockOutcome* outcome);
+  // Whether the row was there at the last look, whatever the filter says of it.
+  bool was_found() const { return found_.found[0]; }
   // Lets go of the execution, so that another one may follow.
   void Forget();
 
  private:
+  Status Ask(const std::string& key, const hidb::ReadView& view);
+  // Makes what storage has found of it as the scan would show it.
+  Status Show(Chunk* out);
+
   const plan::ScanNode& scan_;
   std::vector<KeyColumn> key_columns_;
   std::vector<PointValue> key_values_;  // One for each of them.
   std::optional<expr::Evaluator> filter_;
   hidb::GetRequest request_;  // All but the key and the view stays.
-  std::vector<bool> found_;
+  hidb::LockedRows found_;
 };
 
 }  // namespace helios::exec

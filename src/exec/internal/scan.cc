@@ -6,8 +6,11 @@
 #include "exec/internal/entry_search.h"
 #include "exec/internal/exact_search.h"
 #include "exec/internal/join_keys.h"
+#include "exec/internal/newer_state.h"
 #include "exec/internal/parallel.h"
 #include "exec/internal/top_rows.h"
+#include "exec/step_executor.h"
+#include "hidb/scan_steps.h"
 #include "hidb/storage_service.h"
 #include "hidb/vector_values.h"
 #include "sql/plan/key_ranges.h"
@@ -49,18 +52,35 @@ struct Morsels : SharedState {
 
 class ScanOperator : public Operator {
  public:
-  ScanOperator(QueryState& query, const plan::ScanNode& node, ParallelGroup* group)
-      : Operator(query, node), scan_(node) {
+  // `make_steps`: storage carries out what it gives, and the rows have the columns of the last
+  // step. Empty: there are none.
+  ScanOperator(QueryState& query, const plan::ScanNode& node, ParallelGroup* group,
+               MakeSteps make_steps = {})
+      : Operator(query, node), scan_(node), make_steps_(std::move(make_steps)) {
     if (group != nullptr) {
       morsels_ = group->Share<Morsels>(node);
       worker_count_ = group->worker_count;
     }
     for (const plan::ScanNode::JoinKeys& keys : node.join_keys) {
       const auto join = query.joins_above.find(keys.join);
+      // It runs in storage, too.
+      if (join == query.joins_above.end() && make_steps_ != nullptr) continue;
       HELIOS_CHECK(join != query.joins_above.end());
       filters_.push_back(std::make_unique<JoinKeyFilter>(query, node, keys, join->second));
       work_->row_filters.push_back(filters_.back().get());
     }
+    if (node.given != nullptr && node.given->work != nullptr) {
+      std::ranges::copy(node.given->work->row_filters, std::back_inserter(work_->row_filters));
+    }
+  }
+
+  Result<hidb::ScanRequest> Request() {
+    HELIOS_TRY(slot_, SlotOf(query_, scan_));
+    HELIOS_TRY(Reach reach, FindReach());
+    hidb::ScanRequest request = MakeRequest();
+    request.index = std::move(reach.index);
+    request.ranges = std::move(reach.ranges);
+    return request;
   }
 
   // Filters of rows know the scan's columns by their position.
@@ -71,18 +91,29 @@ class ScanOperator : public Operator {
  protected:
   Status DoOpen() override {
     stream_.reset();
+    reported_.clear();
     pending_ = Chunk();
     done_ = false;
     for (const auto& filter : filters_) filter->Start();
     std::ranges::sort(filters_, {}, [](const auto& filter) { return filter->build_row_count(); });
     for (size_t i = 0; i < filters_.size(); ++i) work_->row_filters[i] = filters_[i].get();
+    if (make_steps_ != nullptr) {
+      HELIOS_TRY(steps_, make_steps_());
+    } else if (scan_.given != nullptr) {
+      steps_ = scan_.given->steps;
+    }
+    HELIOS_TRY(slot_, SlotOf(query_, scan_));
     if (morsels_ != nullptr) return OpenShared();
     if (scan_.nearest.has_value()) return OpenNearest();
     HELIOS_TRY(Reach reach, FindReach());
-    if (reach.ranges.empty()) {
+    // An aggregate may have something to say of no rows.
+    if (reach.ranges.empty() && steps_ == nullptr) {
       done_ = true;
       return Status::Ok();
     }
+    // What others have stored under a lock, and this transaction has seen, may be older than that.
+    takes_newer_ = !query_.context.has_locked_rows && TakesNewer(*query_.plan, query_.context) &&
+                   IsOnlyRead(*query_.plan, scan_);
     return OpenStream(std::move(reach.index), std::move(reach.entries), std::move(reach.ranges));
   }
 
@@ -99,6 +130,7 @@ class ScanOperator : public Operator {
       if (exact_ != nullptr && out->row_count() > 0) exact_->Restore(out);
       if (scan_.nearest.has_value()) stats().nearest = stream_->nearest_report();
       NoteDropped();
+      if (query_.context.instrument) NoteGroups();
       if (out->row_count() > query_.vector_rows) {
         pending_ = std::move(*out);
         pending_first_ = 0;
@@ -109,11 +141,27 @@ class ScanOperator : public Operator {
       stats().segments.read_count += segments.read_count;
       stats().segments.skipped_count += segments.skipped_count;
       stream_.reset();
+      reported_.clear();
       if (morsels_ == nullptr) done_ = true;
     }
   }
 
  private:
+  // What has come from each data group since the last call.
+  void NoteGroups() {
+    std::vector<hidb::GroupReport> reports = stream_->group_reports();
+    std::vector<hidb::GroupReport> news = reports;
+    for (hidb::GroupReport& one : news) {
+      const auto known = std::ranges::find(reported_, one.group, &hidb::GroupReport::group);
+      if (known == reported_.end()) continue;
+      one.row_count -= known->row_count;
+      one.byte_count -= known->byte_count;
+      one.call_us -= known->call_us;
+    }
+    reported_ = std::move(reports);
+    AddReports(news, &stats().groups);
+  }
+
   // What storage has left out for want of a key.
   void NoteDropped() {
     uint64_t dropped_count = 0;
@@ -169,8 +217,15 @@ class ScanOperator : public Operator {
     return reach;
   }
 
+  Reach GivenReach() const {
+    Reach reach{scan_.given->index, scan_.given->ranges, scan_.given->entries};
+    if (reach.entries != nullptr) reach.ranges.emplace_back();
+    return reach;
+  }
+
   // By the keys of a join above, where there are few, else by the scan's own bounds.
   Result<Reach> FindReach() {
+    if (scan_.given != nullptr) return GivenReach();
     if (scan_.entries != nullptr) return FindEntries();
     Reach reach{.index = scan_.index};
     double least_part = 0;
@@ -235,19 +290,45 @@ class ScanOperator : public Operator {
     request.index = std::move(index);
     if (entries == nullptr) request.ranges = std::move(ranges);
     request.entries = std::move(entries);
+    if (steps_ != nullptr) return OpenStepped(std::move(request));
     // Who asks for row keys locks the rows, and looks at them again.
-    const bool is_exact = request.entries != nullptr && request.entries->is_exact &&
-                          !request.with_row_key && work_->row_filters.empty();
+    const bool is_exact = scan_.entries != nullptr && request.entries != nullptr &&
+                          request.entries->is_exact && !request.with_row_key &&
+                          work_->row_filters.empty();
     exact_ = is_exact ? std::make_unique<const ExactSearch>(scan_) : nullptr;
     if (is_exact) exact_->Reduce(&request);
     HELIOS_TRY(stream_, query_.context.storage->Scan(std::move(request)));
     return Status::Ok();
   }
 
+  Status OpenStepped(hidb::ScanRequest request) {
+    request.steps = steps_;
+    // Steps may count on one group, which only a value of the shard key tells.
+    if (scan_.shard_key.empty() || slot_.has_value()) {
+      HELIOS_TRY(stream_, query_.context.storage->Scan(request));
+      if (stream_ != nullptr) return Status::Ok();
+    }
+    // Storage cannot do it: the rows come here.
+    StepExecutor executor({.workers = query_.context.workers,
+                           .spill = query_.context.spill,
+                           .operator_memory_bytes = query_.context.operator_memory_bytes});
+    HELIOS_TRY(stream_, executor.Run(*query_.context.storage, std::move(request)));
+    return Status::Ok();
+  }
+
   hidb::ScanRequest MakeRequest() {
+    if (scan_.given != nullptr) {
+      hidb::ScanRequest request = *scan_.given;
+      request.takes_scaled = takes_scaled_;
+      if (!work_->row_filters.empty()) request.work = work_;
+      // Threads that share the rows read them at one moment.
+      if (morsels_ != nullptr) request.view.takes_newer = false;
+      return request;
+    }
     hidb::ScanRequest request;
     request.table = scan_.layout;
     request.index = scan_.index;
+    request.slot = slot_;
     request.reverse = scan_.reverse;
     request.any_order = !scan_.ordered;
     request.columns = scan_.columns;
@@ -259,6 +340,7 @@ class ScanOperator : public Operator {
     request.limit = scan_.limit;
     if (!work_->row_filters.empty()) request.work = work_;
     request.view = query_.StatementView();
+    request.view.takes_newer = takes_newer_;
     request.context = &query_.eval;
     return request;
   }
@@ -270,7 +352,9 @@ class ScanOperator : public Operator {
     HELIOS_TRY(Reach reach, FindReach());
     morsels_->index = reach.index;
     morsels_->entries = reach.entries;
-    if (reach.looked_up != nullptr || reach.entries != nullptr) {
+    // Those that came from elsewhere may be the keys of a join.
+    const bool may_be_keys = scan_.given != nullptr && reach.ranges.size() > worker_count_ * 4;
+    if (reach.looked_up != nullptr || reach.entries != nullptr || may_be_keys) {
       ShareOut(std::move(reach.ranges));
       return Status::Ok();
     }
@@ -318,12 +402,17 @@ class ScanOperator : public Operator {
   std::vector<std::unique_ptr<JoinKeyFilter>> filters_;
   uint64_t dropped_count_ = 0;  // By them, as far as the statistics have it.
   const std::shared_ptr<hidb::PartialWork> work_ = std::make_shared<hidb::PartialWork>();
+  std::optional<hidb::Slot> slot_;  // That all wanted rows have, if it is known.
   std::unique_ptr<hidb::ScanStream> stream_;
+  std::vector<hidb::GroupReport> reported_;   // By the stream, when it was last asked.
   std::unique_ptr<const ExactSearch> exact_;  // Null: all of the filter is needed.
+  const MakeSteps make_steps_;
+  std::shared_ptr<const hidb::ScanSteps> steps_;  // Null: none.
   Chunk pending_;
   size_t pending_first_ = 0;
   bool done_ = false;
   bool takes_scaled_ = false;
+  bool takes_newer_ = false;
 };
 
 }  // namespace
@@ -360,9 +449,37 @@ Status RequirePopulated(const plan::ScanNode& node) {
       .Hint("Use the REFRESH MATERIALIZED VIEW command.");
 }
 
+// Where a value is NULL no row is wanted, and any slot will do to find that out. Where one cannot
+// be computed, that matters only if there are rows.
+Result<std::optional<hidb::Slot>> SlotOf(QueryState& query, const plan::ScanNode& node) {
+  const std::optional<hidb::Slot> unknown;
+  std::vector<KeyColumn> columns;
+  std::string key;
+  for (const expr::ExprPtr& expression : node.shard_key) {
+    const Result<Value> value = expr::EvaluateConstant(*expression, query.eval);
+    if (!value.ok()) return unknown;
+    columns.emplace_back(expression->type, expression->physical, SortOrder{});
+    HELIOS_TRY(AppendKey(columns.back(), *value, &key));
+  }
+  return columns.empty() ? unknown : hidb::SlotOfKey(columns, key);
+}
+
 Result<OperatorPtr> MakeScan(QueryState& query, const plan::ScanNode& node, ParallelGroup* group) {
   HELIOS_TRY(RequirePopulated(node));
   return std::make_unique<ScanOperator>(query, node, group);
+}
+
+Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& node,
+                                    MakeSteps make_steps) {
+  HELIOS_TRY(RequirePopulated(node));
+  return std::make_unique<ScanOperator>(query, node, /*group=*/nullptr, std::move(make_steps));
+}
+
+Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& node) {
+  HELIOS_TRY(RequirePopulated(node));
+  // It never opens, and knows no join.
+  const MakeSteps none = [] { return std::shared_ptr<const hidb::ScanSteps>(); };
+  return ScanOperator(query, node, /*group=*/nullptr, none).Request();
 }
 
 Result<OperatorPtr> MakeFilteredScan(QueryState& query, const plan::ScanNode& node,

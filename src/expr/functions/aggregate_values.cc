@@ -4,6 +4,7 @@
 #include <array>
 #include <cstring>
 
+#include "expr/any_row.h"
 #include "expr/internal/aggregate.h"
 #include "expr/internal/families.h"
 #include "expr/internal/kept_value.h"
@@ -494,6 +495,7 @@ std::span<const AggregateEntry> ValueAggregates() {
       {"string_agg", "*", MakeStringAggregate()},
       {"array_agg", "2776", MakeArrayAggregate(false)},
       {"array_agg", "2277", MakeArrayAggregate(true)},
+      {"mysql.any_value", "*", *AnyRowAggregate()},
   };
   return *entries;
 }

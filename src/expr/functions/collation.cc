@@ -11,6 +11,7 @@
 #include <memory>
 
 #include "expr/internal/kernel.h"
+#include "expr/internal/mysql_letters.h"
 #include "types/text.h"
 
 namespace helios::expr {
@@ -80,19 +81,28 @@ std::string KeyOf(const UCollator& collator, std::string_view text) {
   return key;
 }
 
+// Null where the order is MySQL's own.
+Result<const UCollator*> FindCollator(std::string_view locale) {
+  if (internal::IsMySqlLocale(locale)) return nullptr;
+  return CollatorOf(locale);
+}
+
 template <bool kWithText>
 Status MakeKeys(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
   const UCollator* collator = nullptr;
   std::string locale;
+  internal::MySqlCollation of_mysql;
   const bool has_padding = call.argument_types[0].oid == type_oid::kBpchar;
   return internal::ForValidRows(row_count, *out, [&](size_t row, StepCounter* steps) -> Status {
-    if (collator == nullptr || arguments[1]->View(row) != locale) {
+    if (locale.empty() || arguments[1]->View(row) != locale) {
       locale = arguments[1]->View(row);
-      HELIOS_TRY(collator, CollatorOf(locale));
+      HELIOS_TRY(collator, FindCollator(locale));
+      if (collator == nullptr) of_mysql = internal::ReadMySqlLocale(locale);
     }
     std::string_view text = arguments[0]->View(row);
     if (has_padding) text = TrimTrailingBlanks(text);
-    std::string key = KeyOf(*collator, text);
+    std::string key =
+        collator == nullptr ? internal::MySqlKeyOf(text, of_mysql) : KeyOf(*collator, text);
     steps->Add(key.size());
     if (kWithText) key.append(text);
     out->SetString(row, key);
@@ -131,6 +141,10 @@ Result<std::string> MapLetters(std::string_view text, std::string_view locale) {
       .Message("case conversion failed: {}", u_errorName(error));
 }
 
+std::string Fold(std::string_view text, std::string_view locale) {
+  return internal::FoldLetters(text, internal::ReadMySqlLocale(locale).has_accents);
+}
+
 Status Mark(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
   for (size_t row = 0; row < row_count; ++row) out->CopyFrom(row, *arguments[0], row);
   return Status::Ok();
@@ -154,8 +168,8 @@ ScalarFunction MakeMark() {
   return mark;
 }
 
-const std::array<ScalarFunction, 7>& Functions() {
-  static const std::array<ScalarFunction, 7> functions = {
+const std::array<ScalarFunction, 8>& Functions() {
+  static const std::array<ScalarFunction, 8> functions = {
       MakeMark(),
       Make(8981, "collation_key", 2, MakeKeys<false>),
       Make(8982, "collation_key", 2, MakeKeys<true>),
@@ -163,6 +177,7 @@ const std::array<ScalarFunction, 7>& Functions() {
       Make(8984, "upper", 2, Map<MapLetters<u_strToUpper>>),
       Make(8985, "lower", 2, Map<MapLetters<u_strToLower>>),
       Make(8986, "initcap", 2, Map<MapLetters<ToTitle>>),
+      Make(8987, "fold", 2, Map<Fold>),
   };
   return functions;
 }
@@ -175,14 +190,17 @@ const ScalarFunction* GetCollationFunction(CollationFunction function) {
 
 std::span<const ScalarFunction* const> CollationFunctions() {
   static const auto pointers = [] {
-    std::array<const ScalarFunction*, 6> list;
+    std::array<const ScalarFunction*, 7> list;
     for (size_t i = 0; i < list.size(); ++i) list[i] = &Functions()[i + 1];
     return list;
   }();
   return pointers;
 }
 
+bool HasFold(std::string_view locale) { return internal::IsMySqlLocale(locale); }
+
 Result<std::string> CollationVersion(const std::string& locale) {
+  if (internal::IsMySqlLocale(locale)) return std::string("1");
   HELIOS_TRY(const UCollator* collator, CollatorOf(locale));
   UVersionInfo version;
   ucol_getVersion(collator, version);

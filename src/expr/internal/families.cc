@@ -3,6 +3,7 @@
 #include "expr/internal/extension_families.h"
 #include "expr/internal/geometry_functions.h"
 #include "expr/internal/money.h"
+#include "expr/internal/mysql_families.h"
 #include "expr/internal/range_functions.h"
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
@@ -12,17 +13,29 @@ namespace helios::expr {
 
 std::span<const std::span<const KernelEntry>> ScalarFamilies() {
   static const std::span<const KernelEntry> kFamilies[] = {
-      ArithmeticKernels(),  ComparisonKernels(), NumericKernels(),       FloatMathKernels(),
-      CastKernels(),        StringKernels(),     StringFormatKernels(),  LikeKernels(),
-      RegexpKernels(),      DateTimeKernels(),   DateTimeFieldKernels(), ArrayKernels(),
-      MiscKernels(),        ByteaKernels(),      JsonKernels(),          JsonBuildKernels(),
-      JsonRecordKernels(),  JsonPathKernels(),   AclKernels(),           ExtensionKernels(),
-      NetworkKernels(),     HashKernels(),       CharsetKernels(),       SendKernels(),
-      TransactionKernels(), EmbeddingKernels(),  MoneyKernels(),         StandardTypeKernels(),
-      TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
-      HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
-      LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
-      RecordKernels(),
+      ArithmeticKernels(),    ComparisonKernels(),
+      NumericKernels(),       FloatMathKernels(),
+      CastKernels(),          StringKernels(),
+      StringFormatKernels(),  LikeKernels(),
+      RegexpKernels(),        DateTimeKernels(),
+      DateTimeFieldKernels(), ArrayKernels(),
+      MiscKernels(),          ByteaKernels(),
+      JsonKernels(),          JsonBuildKernels(),
+      JsonRecordKernels(),    JsonPathKernels(),
+      AclKernels(),           ExtensionKernels(),
+      NetworkKernels(),       HashKernels(),
+      CharsetKernels(),       SendKernels(),
+      TransactionKernels(),   EmbeddingKernels(),
+      MoneyKernels(),         StandardTypeKernels(),
+      TrigramKernels(),       CitextKernels(),
+      FuzzyKernels(),         UnaccentKernels(),
+      HstoreKernels(),        RangeKernels(),
+      TextSearchKernels(),    TsvectorKernels(),
+      LtreeKernels(),         GeometryKernels(),
+      GeometryCurveKernels(), TransitionKernels(),
+      RecordKernels(),        MySqlNumberKernels(),
+      MySqlTextKernels(),     MySqlTextSearchKernels(),
+      MySqlDateKernels(),     MySqlDateFormatKernels(),
   };
   return kFamilies;
 }

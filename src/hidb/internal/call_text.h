@@ -37,11 +37,11 @@ inline std::string CallText(const WriteSet& writes) {
 
 // What a view sees of the transaction's writes to one key.
 inline std::string CallText(const ReadView& view, SpaceId space, const std::string& key) {
-  if (view.writes == nullptr) return fmt::format("{}", view.timestamp);
-  const auto own = view.writes->Capture();
-  const auto write = own.buffer->Find(space, key, view.before_command);
-  return fmt::format("{} {}", view.timestamp,
-                     write.has_value() ? write->value.value_or("deleted") : "nothing");
+  std::string text = std::to_string(view.timestamp);
+  if (view.writes == nullptr) return text;
+  const auto write = view.writes->Capture().buffer->Find(space, key, view.before_command);
+  // Writes elsewhere are not seen, and do not travel.
+  return write.has_value() ? text + " " + write->value.value_or("deleted") : text;
 }
 
 }  // namespace helios::hidb

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "hidb/internal/request_columns.h"
+#include "hidb/scan_columns.h"
 #include "types/numeric/scaled.h"
 
 namespace helios::hidb {
@@ -117,7 +117,7 @@ void ChunkEncoder::Encode(const Chunk& chunk, messages::FilteredResultSet* out) 
 }
 
 ChunkDecoder::ChunkDecoder(const ScanRequest& request)
-    : columns_(ColumnsOf(request)), takes_scaled_(request.takes_scaled), entries_(columns_.size()) {
+    : columns_(OutputOf(request)), takes_scaled_(request.takes_scaled), entries_(columns_.size()) {
   const TypeLookup* const lookup =
       request.context == nullptr ? nullptr : request.context->text_format.lookup;
   for (size_t i = 0; i < columns_.size(); ++i) {

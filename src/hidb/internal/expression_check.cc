@@ -84,6 +84,34 @@ class Checker {
     return false;
   }
 
+  bool Check(const AggregateStep::Call& call) const {
+    const expr::AggregateFunction& function = *call.function;
+    // Those about a row that is not there take any number of arguments.
+    if (function.is_hypothetical || call.arguments.size() != function.arguments.size() ||
+        call.direct_argument_count != function.direct_count) {
+      return false;
+    }
+    for (size_t i = 0; i < call.arguments.size(); ++i) {
+      const Expr& argument = *call.arguments[i];
+      // States keep values of a type as the type says, not as the argument does.
+      if (!Fits(function.arguments[i], FormOf(argument)) ||
+          PhysicalTypeOf(argument.type.oid, lookup_) != argument.physical) {
+        return false;
+      }
+    }
+    const TypeForm result{call.type, call.physical};
+    if (!Fits(function.result, result)) return false;
+    switch (function.result) {
+      case type_oid::kAny:
+      case type_oid::kAnyElement:
+      case type_oid::kAnyEnum:
+      case type_oid::kAnyNonArray:
+        return !call.arguments.empty() && LiesAs(FormOf(*call.arguments.back()), result);
+      default:
+        return true;
+    }
+  }
+
   // Whether code that reads values of the one form may read those of the other.
   bool LiesAs(const TypeForm& a, const TypeForm& b) const {
     return a.physical == b.physical && ContentOf(a) == ContentOf(b);
@@ -234,6 +262,10 @@ bool ServesAs(const Value& value, const TypeForm& form, const TypeLookup* lookup
 
 bool IsSound(const Expr& node, std::span<const TypeForm> columns, const TypeLookup* lookup) {
   return Checker(columns, lookup).Check(node);
+}
+
+bool IsSound(const AggregateStep::Call& call, const TypeLookup* lookup) {
+  return Checker({}, lookup).Check(call);
 }
 
 }  // namespace helios::hidb

@@ -4,6 +4,7 @@
 
 #include "expr/expr.h"
 #include "hidb/internal/value_codec.h"
+#include "hidb/scan_steps.h"
 #include "types/type_lookup.h"
 
 namespace helios::hidb {
@@ -12,6 +13,8 @@ namespace helios::hidb {
 // looking what they are. `columns` are those of the expression's input. The binder makes sound
 // expressions only, but for a few forms that this does not know.
 bool IsSound(const expr::Expr& node, std::span<const TypeForm> columns, const TypeLookup* lookup);
+// The same for the call of an aggregate with sound arguments.
+bool IsSound(const AggregateStep::Call& call, const TypeLookup* lookup);
 
 // Whether a parameter of this form may have the value.
 bool ServesAs(const Value& value, const TypeForm& form, const TypeLookup* lookup);

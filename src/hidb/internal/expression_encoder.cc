@@ -31,6 +31,13 @@ bool HasColumns(const Expr& expression) {
   return found;
 }
 
+// Whether a function of these arguments may write this one as text: those of any type do.
+bool MayWriteAsText(const std::vector<Oid>& declared, size_t argument) {
+  const TypeInfo* const type =
+      FindType(argument < declared.size() ? declared[argument] : Oid{type_oid::kAny});
+  return type != nullptr && type->is_pseudo;
+}
+
 const ScalarFunction* FunctionOf(const Expr& node) {
   switch (node.kind) {
     case ExprKind::kFunction:
@@ -118,6 +125,11 @@ ExpressionEncoder::ExpressionEncoder(expr::EvalContext& context, std::span<const
 
 bool ExpressionEncoder::Encode(const Expr& expression, messages::Expression* out) {
   return Add(expression, columns_, 1, out);
+}
+
+bool ExpressionEncoder::Encode(const Expr& expression, std::span<const TypeForm> columns,
+                               messages::Expression* out) {
+  return Add(expression, columns, 1, out);
 }
 
 bool ExpressionEncoder::Add(const Expr& node, std::span<const TypeForm> columns, int depth,
@@ -298,14 +310,17 @@ bool ExpressionEncoder::NeedsCompute(const Expr& node) const {
            (NamesObjects(cast.type.oid) || ShowsNames(*cast.children[0]));
   }
   if (node.kind != ExprKind::kFunction) return false;
-  // Functions of any type may write their arguments as text.
   for (size_t i = 0; i < node.children.size(); ++i) {
-    const Oid declared =
-        i < function->arguments.size() ? function->arguments[i] : Oid{type_oid::kAny};
-    const TypeInfo* const type = FindType(declared);
-    if (type != nullptr && type->is_pseudo && ShowsNames(*node.children[i])) return true;
+    if (MayWriteAsText(function->arguments, i) && ShowsNames(*node.children[i])) return true;
   }
   return NamesObjects(function->result);
+}
+
+bool ExpressionEncoder::ShowsNames(const AggregateStep::Call& call) const {
+  for (size_t i = 0; i < call.arguments.size(); ++i) {
+    if (MayWriteAsText(call.function->arguments, i) && ShowsNames(*call.arguments[i])) return true;
+  }
+  return false;
 }
 
 // Whether values of the type stand for objects of the catalog, whose names they show.

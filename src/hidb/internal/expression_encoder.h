@@ -10,6 +10,7 @@
 #include "fragment.pb.h"
 #include "hidb/internal/sent_types.h"
 #include "hidb/internal/value_codec.h"
+#include "hidb/scan_steps.h"
 
 namespace helios::hidb {
 
@@ -28,6 +29,14 @@ class ExpressionEncoder {
 
   // False: only compute can evaluate it, and `out` holds nothing of use.
   bool Encode(const expr::Expr& expression, messages::Expression* out);
+  // The same for one that looks at other columns.
+  bool Encode(const expr::Expr& expression, std::span<const TypeForm> columns,
+              messages::Expression* out);
+  // Whether what the aggregate writes into its result shows names of the catalog.
+  bool ShowsNames(const AggregateStep::Call& call) const;
+  void AddType(Oid type) { types_.Add(type); }
+  // Knows the types of users. May be null.
+  const TypeLookup* lookup() const { return context_.text_format.lookup; }
 
  private:
   bool Add(const expr::Expr& node, std::span<const TypeForm> columns, int depth,

@@ -23,6 +23,10 @@ class FakeBranches final : public GroupTransactions {
     HELIOS_TRY(Note("draw {}", count));
     return TimestampBlock{26, 27};
   }
+  Result<std::string> RegisterData(const DataName& data) override {
+    HELIOS_TRY(Note("register {} {} {}", data.group, data.name, data.lost));
+    return std::string("known");
+  }
   Status Join(TxnId txn, uint64_t owner) override { return Note("join {} {}", txn.value(), owner); }
   Status EndBefore(TxnId first) override { return Note("end before {}", first.value()); }
   void FailWait(TxnId txn) override { (void)Note("fail wait {}", txn.value()).ok(); }

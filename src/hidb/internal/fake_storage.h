@@ -14,7 +14,8 @@
 #include "base/canceled.h"
 #include "hidb/internal/call_text.h"
 #include "hidb/internal/fake_branches.h"
-#include "hidb/prepared.h"
+#include "hidb/internal/fake_prepared.h"
+#include "hidb/internal/fake_reads.h"
 #include "hidb/storage_service.h"
 #include "sys/deadline.h"
 #include "sys/mutex.h"
@@ -22,7 +23,7 @@
 namespace helios::hidb {
 
 // Thread safety: all calls, from any thread; the public members between calls.
-class FakeStorage final : public StorageService, public PreparedTransactions {
+class FakeStorage final : public StorageService {
  public:
   Status error;                // What calls return that can fail.
   std::string asked;           // The last call with its arguments.
@@ -30,17 +31,21 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
   std::atomic<int> lease_count = 0;
   std::atomic<int> stream_count = 0;
   int32_t chunk_count_max = 1000;  // Of a scan, whose rows have one int4.
+  std::optional<Slot> slot;        // That the last scan asked for.
   uint64_t catalog_version = 3;
+  uint64_t lock_mark = 14;
+  std::atomic<int> wait_count = 0;
   std::atomic<bool> waits = false;  // Locks on rows are granted to nobody.
 
   Result<std::unique_ptr<SnapshotLease>> AcquireSnapshot(SnapshotHorizon horizon) override {
     HELIOS_TRY(Note("snapshot {}", static_cast<int>(horizon)));
-    return std::make_unique<Lease>(*this);
+    return std::make_unique<FakeLease>(lease_count);
   }
   Result<std::unique_ptr<ScanStream>> Scan(ScanRequest request) override {
     HELIOS_TRY(Note("scan {} {}", request.table->space,
                     CallText(request.view, request.table->space, "k")));
-    return std::make_unique<Stream>(*this);
+    slot = request.slot;
+    return std::make_unique<FakeStream>(stream_count, chunk_count_max);
   }
   Result<std::vector<KeyRange>> SplitRange(SpaceId space, const KeyRange& range,
                                            size_t part_count) override {
@@ -82,6 +87,7 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
     HELIOS_TRY(Note("lock rows {} {} {} {} {} {} {}", request.txn.value(), request.space,
                     fmt::join(request.keys, ","), static_cast<int>(request.mode),
                     CallText(request.options), request.snapshot, request.is_covered));
+    if (waits) ++wait_count;
     while (waits) {
       if (request.options.canceled->load()) return Canceled();
       sys::MutexLock lock(mutex_);
@@ -90,6 +96,22 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
     std::vector<RowLockOutcome> outcomes(request.keys.size());
     for (RowLockOutcome& outcome : outcomes) outcome.changed = true;
     return outcomes;
+  }
+  Status LockAndGet(const RowLockRequest& lock, const GetRequest& read, LockedRows* out) override {
+    HELIOS_TRY(out->outcomes, LockRows(lock));
+    const std::string locked = asked;
+    HELIOS_TRY(Get(read, &out->rows, &out->found));
+    return Note("{} and {}", locked, std::string(asked));
+  }
+  Result<TakenKeys> ClaimKeys(RowLockRequest lock, std::span<const KeyClaim> claims,
+                              const ReadView& view) override {
+    std::string text;
+    for (const KeyClaim& claim : claims) {
+      text += fmt::format(" {} {} {} {} {}", claim.space, claim.table != nullptr, claim.only_locks,
+                          fmt::join(claim.keys, ","), CallText(view, claim.space, claim.keys[0]));
+    }
+    HELIOS_TRY(Note("claim {} {}{}", lock.txn.value(), CallText(lock.options), text));
+    return TakenKeys{claims.size() - 1, std::vector<bool>(claims.back().keys.size(), true)};
   }
   Status LockTable(TxnId txn, SpaceId object, TableLockMode mode,
                    const LockOptions& options) override {
@@ -107,17 +129,18 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
   }
   Status FillIndex(SpaceId index, std::span<const IndexEntry> entries) override {
     const IndexEntry first = entries.empty() ? IndexEntry() : entries[0];
-    return Note("fill {} {} {} {} {}", index, entries.size(), first.key, first.value,
-                first.version);
+    return Note("fill {} {} {} {} {} {}", index, entries.size(), first.key, first.value,
+                first.version, first.slot);
   }
   Status OpenVectorIndex(const IndexLayout& index, const VectorIndexBuild& build) override {
     if (build.progress != nullptr) build.progress(1, 2);
     return Note("open {} {}", index.space, index.vector->dimension_count);
   }
-  Status CheckVectorMemory(const VectorIndexOptions& index, uint64_t vector_count) override {
-    return Note("memory {} {}", index.dimension_count, vector_count);
+  Status CheckVectorMemory(const IndexLayout& index, uint64_t vector_count) override {
+    return Note("memory {} {} {}", index.space, index.vector->dimension_count, vector_count);
   }
-  uint64_t LockMark(TxnId txn) override { return Answer(14, "mark {}", txn.value()); }
+  // Not noted: a host asks after each call of a transaction.
+  uint64_t LockMark(TxnId /*txn*/) override { return lock_mark; }
   void ReleaseLocks(TxnId txn, uint64_t mark) override {
     static_cast<void>(Note("release {} {}", txn.value(), mark).ok());
   }
@@ -144,17 +167,7 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
     return Status::Ok();
   }
 
-  PreparedTransactions& prepared() override { return *this; }
-  Status Prepare(const PrepareRequest& request) override {
-    return Note("prepare {} {} {} {} [{}] {}", request.txn.value(), request.owner, request.gid,
-                request.note, CallText(*request.writes), request.count_max);
-  }
-  Result<std::vector<PreparedTransaction>> List() override {
-    HELIOS_TRY(Note("list prepared"));
-    return std::vector<PreparedTransaction>{{TxnId(16), "gid", "note"}};
-  }
-  Status Commit(TxnId txn) override { return Note("commit prepared {}", txn.value()); }
-  Status Rollback(TxnId txn) override { return Note("roll back prepared {}", txn.value()); }
+  PreparedTransactions& prepared() override { return prepared_; }
   GroupTransactions& across_groups() override { return branches_; }
 
   Result<uint64_t> AllocateRowIds(SpaceId space, uint64_t count) override {
@@ -170,7 +183,7 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
     return int64_t{-19};
   }
   Status SetSequence(SpaceId sequence, const SequenceState& state) override {
-    return Note("set {} {} {}", sequence, state.last_value, state.is_called);
+    return Note("set {} {} {} {}", sequence, state.last_value, state.is_called, state.only_forward);
   }
   Result<SequenceState> ReadSequence(SpaceId sequence, const SequenceOptions& options) override {
     HELIOS_TRY(Note("read {} {}", sequence, CallText(options)));
@@ -198,27 +211,6 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
   }
 
  private:
-  struct Lease final : SnapshotLease {
-    explicit Lease(FakeStorage& storage) : storage(storage) { ++storage.lease_count; }
-    ~Lease() override { --storage.lease_count; }
-    Timestamp timestamp() const override { return 100; }
-    FakeStorage& storage;
-  };
-
-  struct Stream final : ScanStream {
-    explicit Stream(FakeStorage& storage) : storage(storage) { ++storage.stream_count; }
-    ~Stream() override { --storage.stream_count; }
-    Status Next(Chunk* out) override {
-      *out = Chunk();
-      if (count == storage.chunk_count_max) return Status::Ok();
-      out->AddColumn(Value::Int4(++count).ToConstant());
-      out->SetRowCount(1);
-      return Status::Ok();
-    }
-    FakeStorage& storage;
-    int32_t count = 0;
-  };
-
   template <typename... Args>
   Status Note(fmt::format_string<Args...> format, Args&&... args) {
     const sys::MutexLock lock(mutex_);
@@ -231,6 +223,7 @@ class FakeStorage final : public StorageService, public PreparedTransactions {
     return answer;
   }
 
+  FakePrepared prepared_{[this](const std::string& call) { return Note("{}", call); }};
   FakeBranches branches_{[this](const std::string& call) { return Note("{}", call); }};
   sys::Mutex mutex_;
   sys::CondVar never_;

@@ -44,6 +44,48 @@ Result<LockOptions> DecodeOptions(const messages::LockOptions& options,
   return decoded;
 }
 
+void EncodeRowLocks(const RowLockRequest& request, messages::LockRowsRequest* out) {
+  out->set_space(request.space);
+  for (const std::string& key : request.keys) out->add_keys(key);
+  out->set_mode(static_cast<uint32_t>(request.mode));
+  EncodeOptions(request.options, out->mutable_options());
+  out->set_snapshot(request.snapshot);
+  out->set_is_covered(request.is_covered);
+}
+
+Result<RowLockRequest> DecodeRowLocks(const messages::LockRowsRequest& request, TxnId txn,
+                                      std::span<const std::string> keys,
+                                      const std::atomic<bool>* canceled) {
+  RowLockRequest decoded;
+  decoded.txn = txn;
+  decoded.space = request.space();
+  decoded.keys = keys;
+  HELIOS_TRY(decoded.mode, ToEnum(request.mode(), RowLockMode::kUpdate));
+  HELIOS_TRY(decoded.options, DecodeOptions(request.options(), canceled));
+  decoded.snapshot = request.snapshot();
+  decoded.is_covered = request.is_covered();
+  return decoded;
+}
+
+void EncodeOutcomes(const std::vector<RowLockOutcome>& outcomes, messages::RowLockOutcomes* out) {
+  for (const RowLockOutcome& outcome : outcomes) {
+    out->add_skipped(outcome.skipped);
+    out->add_changed(outcome.changed);
+  }
+}
+
+Result<std::vector<RowLockOutcome>> DecodeOutcomes(const messages::RowLockOutcomes& outcomes,
+                                                   size_t key_count) {
+  const auto count = static_cast<int>(key_count);
+  if (outcomes.skipped_size() != count || outcomes.changed_size() != count) {
+    return Malformed("answer");
+  }
+  std::vector<RowLockOutcome> decoded;
+  decoded.reserve(key_count);
+  for (int i = 0; i < count; ++i) decoded.push_back({outcomes.skipped(i), outcomes.changed(i)});
+  return decoded;
+}
+
 void EncodeLocks(const std::vector<LockState>& locks, messages::LockStates* out) {
   for (const LockState& lock : locks) {
     messages::LockStates::Lock* const to = out->add_locks();

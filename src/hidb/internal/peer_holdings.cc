@@ -7,6 +7,18 @@
 #include "hidb/internal/value_codec.h"
 
 namespace helios::hidb {
+namespace {
+
+// A request that nobody waits for any more arrives soon, or never.
+constexpr size_t kRefusedMax = 4096;
+
+Status LostTransaction() {
+  return Error(ErrorCode::kSerializationFailure)
+      .Message("the transaction has lost its locks, and was rolled back")
+      .Hint("The transaction might succeed if retried.");
+}
+
+}  // namespace
 
 // --- requests
 
@@ -93,21 +105,30 @@ void PeerHoldings::AddTransaction(uint64_t number, TxnId txn) {
   transactions_[txn].begun_by = number;
 }
 
-Status PeerHoldings::EnterTransaction(TxnId txn, const CancelFlag& canceled) {
-  sys::MutexLock lock(mutex_);
+bool PeerHoldings::Enter(TxnId txn, const CancelFlag& canceled, sys::MutexLock& lock) {
   while (true) {
     const auto found = transactions_.find(txn);
-    if (found == transactions_.end()) {
-      return Error(ErrorCode::kSerializationFailure)
-          .Message("the transaction has lost its locks, and was rolled back")
-          .Hint("The transaction might succeed if retried.");
-    }
+    if (found == transactions_.end()) return false;
     if (found->second.user == nullptr) {
       found->second.user = canceled;
-      return Status::Ok();
+      return true;
     }
     changed_.Wait(lock);
   }
+}
+
+Status PeerHoldings::EnterTransaction(TxnId txn, const CancelFlag& canceled) {
+  sys::MutexLock lock(mutex_);
+  return Enter(txn, canceled, lock) ? Status::Ok() : LostTransaction();
+}
+
+Result<bool> PeerHoldings::AdmitTransaction(TxnId txn, uint64_t number,
+                                            const CancelFlag& canceled) {
+  sys::MutexLock lock(mutex_);
+  if (Enter(txn, canceled, lock)) return false;
+  if (refused_.contains(txn)) return LostTransaction();
+  transactions_[txn] = {.begun_by = number, .user = canceled, .staged = {}};
+  return true;
 }
 
 void PeerHoldings::LeaveTransaction(TxnId txn) {
@@ -151,6 +172,15 @@ void PeerHoldings::Abort(TxnId txn) {
   }
   storage_.Abort(txn);
   ForgetTransaction(txn);
+}
+
+void PeerHoldings::Refuse(TxnId txn) {
+  {
+    const sys::MutexLock lock(mutex_);
+    refused_.insert(txn);
+    if (refused_.size() > kRefusedMax) refused_.erase(refused_.begin());
+  }
+  Abort(txn);
 }
 
 void PeerHoldings::Release(uint64_t number) {

@@ -61,6 +61,9 @@ class PeerHoldings {
   void AddTransaction(uint64_t number, TxnId txn);
   // Waits for other requests of the transaction. 40001 if the server has no such transaction.
   Status EnterTransaction(TxnId txn, const CancelFlag& canceled);
+  // The same for one that may come with this request. True: it does, and the caller has it join at
+  // storage. 40001 if the server has given it up meanwhile.
+  Result<bool> AdmitTransaction(TxnId txn, uint64_t number, const CancelFlag& canceled);
   void LeaveTransaction(TxnId txn);
   // Requires of the rest: the caller has entered the transaction.
   void NoteStaged(TxnId txn, const WriteSet::StagedList& staged);
@@ -71,6 +74,8 @@ class PeerHoldings {
   // --- the end
   // Ends the requests of the transaction that are being served, then the transaction.
   void Abort(TxnId txn);
+  // The same for one whose request may still be on its way: it will not join any more.
+  void Refuse(TxnId txn);
   // What a request took, which ends first if it is still being served.
   void Release(uint64_t number);
   // Ends all requests, waits for them, and releases everything.
@@ -83,6 +88,9 @@ class PeerHoldings {
     std::set<Timestamp> staged;
   };
 
+  // False: the server has no such transaction.
+  bool Enter(TxnId txn, const CancelFlag& canceled, sys::MutexLock& lock) HELIOS_REQUIRES(mutex_);
+
   StorageService& storage_;
   const bool keeps_snapshots_;
   sys::Mutex mutex_;
@@ -93,6 +101,7 @@ class PeerHoldings {
   std::multiset<Timestamp> snapshot_times_ HELIOS_GUARDED_BY(mutex_);
   std::map<uint64_t, OpenScan> scans_ HELIOS_GUARDED_BY(mutex_);
   std::map<TxnId, Transaction> transactions_ HELIOS_GUARDED_BY(mutex_);
+  std::set<TxnId> refused_ HELIOS_GUARDED_BY(mutex_);  // The newest of them.
 };
 
 }  // namespace helios::hidb

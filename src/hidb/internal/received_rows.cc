@@ -63,6 +63,7 @@ class ReceivedRows final : public ScanStream {
 
   std::optional<NearestReport> nearest_report() const override { return search_; }
   SegmentReport segment_report() const override { return segments_; }
+  std::vector<GroupReport> group_reports() const override { return groups_; }
 
  private:
   Status End(Status status) {
@@ -115,6 +116,13 @@ class ReceivedRows final : public ScanStream {
       search_ = {StrategyNamed(message.search().strategy()), message.search().passing_share(),
                  message.search().distance_count()};
     }
+    groups_.clear();
+    for (const messages::FilteredResultSet::Group& group : message.groups()) {
+      groups_.push_back({.group = group.group(),
+                         .row_count = group.row_count(),
+                         .byte_count = group.byte_count(),
+                         .call_us = static_cast<int64_t>(group.call_us())});
+    }
     if (static_cast<size_t>(message.filtered_counts_size()) != dropped_counts_.size()) {
       return Malformed("answer");
     }
@@ -140,6 +148,7 @@ class ReceivedRows final : public ScanStream {
   std::vector<uint64_t> dropped_counts_;   // By row filter, as last told.
   std::optional<NearestReport> search_;
   SegmentReport segments_;
+  std::vector<GroupReport> groups_;
   uint64_t chunk_count_ = 0;
   uint64_t returned_ = 0;  // Rows, counted if there is a filter here.
   bool ended_ = false;

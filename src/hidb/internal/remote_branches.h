@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "hidb/groups.h"
@@ -13,6 +14,8 @@ class RemoteBranches final : public GroupTransactions {
   explicit RemoteBranches(Requester& requester) : requester_(requester) {}
 
   Result<TimestampBlock> DrawTimestamps(uint64_t count) override;
+  Result<std::string> RegisterData(const DataName& data) override;
+  // The transaction joins with its next call, which returns the errors of both.
   Status Join(TxnId txn, uint64_t owner) override;
   Status EndBefore(TxnId first) override;
   void FailWait(TxnId txn) override;

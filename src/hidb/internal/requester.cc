@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "hidb/internal/call_names.h"
 #include "hidb/internal/protocol.h"
 #include "hidb/internal/value_codec.h"
 
@@ -20,9 +21,15 @@ Status MissingResult() { return Malformed("answer"); }
 
 // --- answers
 
-Status AnswerReader::Lose(Status status) {
+void AnswerReader::End() {
   has_ended_ = true;
+  requester_.NoteCall(call_, begun_us_);
+}
+
+Status AnswerReader::Lose(Status status) {
+  End();
   is_lost_ = true;
+  if (txn_.valid()) requester_.transactions().NoteLost(txn_);
   return status;
 }
 
@@ -38,17 +45,18 @@ Result<messages::Answer> AnswerReader::Next() {
   if (answer.has_catalog_behind()) {
     requester_.NoteCatalog(answer.catalog_behind().catalog_version());
   }
-  has_ended_ = answer.is_last() || answer.has_error();
+  if (answer.has_transaction()) requester_.transactions().Update(txn_, answer.transaction());
+  if (answer.is_last() || answer.has_error()) End();
   if (answer.has_error()) return DecodeError(answer.error());
   return answer;
 }
 
 // --- requests
 
-Requester::Requester(std::unique_ptr<Carrier> carrier, GroupName name)
+Requester::Requester(std::unique_ptr<Carrier> carrier, Options options)
     : carrier_(std::move(carrier)),
-      name_(std::move(name)),
-      watch_([this](uint64_t number) { Cancel(number); }) {}
+      options_(std::move(options)),
+      watch_([this](uint64_t number) { CancelBeside(number); }) {}
 
 Status Requester::Greet() {
   messages::Request request = NewRequest();
@@ -67,32 +75,34 @@ Status Requester::Greet() {
 messages::Request Requester::NewRequest(TxnId txn) {
   messages::Request request;
   request.set_version(version_);
-  request.set_cluster(name_.cluster);
-  request.set_group(name_.group);
+  request.set_cluster(options_.name.cluster);
+  request.set_group(options_.name.group);
   request.set_number(next_number_.fetch_add(1, std::memory_order_relaxed));
   request.set_catalog_version(catalog_version());
-  if (!txn.valid()) return request;
-  request.set_transaction(txn.value());
-  const sys::MutexLock lock(mutex_);
-  const auto known = terms_.find(txn.value());
-  if (known != terms_.end()) request.set_term(known->second);
+  if (txn.valid()) transactions_.Describe(txn, &request);
   return request;
 }
 
 Result<std::unique_ptr<AnswerReader>> Requester::Send(const messages::Request& request,
                                                       const std::atomic<bool>* canceled,
                                                       uint64_t scan) {
-  if (has_unreleased_.load(std::memory_order_acquire)) HELIOS_TRY(SendReleases());
+  if (has_rest_.load(std::memory_order_acquire)) HELIOS_TRY(TellRest());
   if (request.ByteSizeLong() > std::numeric_limits<int32_t>::max()) {
     return Error(ErrorCode::kOutOfMemory)
         .Message("the transaction's own writes are too many for a message to storage")
         .Hint("Commit earlier.");
   }
   const Cancelable work{scan == 0 ? request.number() : scan, canceled};
+  return Begin(request, work);
+}
+
+Result<std::unique_ptr<AnswerReader>> Requester::Begin(const messages::Request& request,
+                                                       const Cancelable& work) {
+  const int64_t begun_us = clock_.MonotonicMicros();
   // Some carriers wait for answers here already.
   const CancelWatch::Wait wait(watch_, work);
   HELIOS_TRY(std::unique_ptr<Exchange> exchange, carrier_->Send(request.SerializeAsString()));
-  return std::make_unique<AnswerReader>(*this, std::move(exchange), work);
+  return std::make_unique<AnswerReader>(*this, request, begun_us, std::move(exchange), work);
 }
 
 Result<messages::Answer> Requester::Ask(const messages::Request& request,
@@ -119,64 +129,109 @@ void Requester::Cancel(uint64_t number) {
   if (answers.ok()) static_cast<void>((*answers)->Next().ok());
 }
 
-// --- releases
-
-// Sends all that is not released yet.
-Status Requester::SendReleases() {
-  messages::Request request = NewRequest();
+// One that is not answered must not hold up the others.
+void Requester::CancelBeside(uint64_t number) {
   {
     const sys::MutexLock lock(mutex_);
-    request.mutable_release()->Swap(&unreleased_);
-    has_unreleased_.store(false, std::memory_order_release);
+    if (!canceling_.insert(number).second) return;
   }
-  const auto send = [&]() -> Status {
-    HELIOS_TRY(std::unique_ptr<Exchange> exchange, carrier_->Send(request.SerializeAsString()));
-    AnswerReader answers(*this, std::move(exchange), {});
-    Status status = answers.Next().status();
+  RunBeside([this, number] {
+    Cancel(number);
+    const sys::MutexLock lock(mutex_);
+    canceling_.erase(number);
+  });
+}
+
+void Requester::RunBeside(const std::function<void()>& task) {
+  const bool runs = options_.run_beside != nullptr ? options_.run_beside(task) : pool_.Submit(task);
+  if (!runs) task();
+}
+
+// --- releases
+
+Status Requester::Tell(const messages::Release& release) {
+  Status status;
+  for (int attempt = 0; attempt < kReleaseAttempts; ++attempt) {
+    messages::Request request = NewRequest();
+    *request.mutable_release() = release;
+    Result<std::unique_ptr<AnswerReader>> answers = Begin(request, {});
+    status = answers.status();
+    if (!answers.ok()) continue;
+    status = (*answers)->Next().status();
     // What the host refuses it does not hold.
-    return answers.is_lost() ? status : Status::Ok();
-  };
-  Status status = send();
-  if (status.ok()) return status;
-  const sys::MutexLock lock(mutex_);
-  unreleased_.MergeFrom(request.release());
-  has_unreleased_.store(true, std::memory_order_release);
+    if (!(*answers)->is_lost()) return Status::Ok();
+  }
   return status;
 }
 
-void Requester::Release(const messages::Release& release) {
+Status Requester::TellRest() {
+  const sys::MutexLock telling(rest_mutex_);
+  messages::Release release;
   {
     const sys::MutexLock lock(mutex_);
-    unreleased_.MergeFrom(release);
-    has_unreleased_.store(true, std::memory_order_release);
+    release.Swap(&rest_);
   }
-  for (int attempt = 0; attempt < kReleaseAttempts; ++attempt) {
-    if (SendReleases().ok()) return;
+  Status status = release.ByteSizeLong() > 0 ? Tell(release) : Status::Ok();
+  const sys::MutexLock lock(mutex_);
+  if (status.ok()) {
+    has_rest_.store(rest_.ByteSizeLong() > 0, std::memory_order_release);
+  } else {
+    rest_.MergeFrom(release);
   }
+  return status;
+}
+
+void Requester::ReleaseTransaction(TxnId txn) {
+  {
+    const sys::MutexLock lock(mutex_);
+    rest_.add_transactions(txn.value());
+    has_rest_.store(true, std::memory_order_release);
+  }
+  // Otherwise the next request tries again.
+  static_cast<void>(TellRest().ok());
 }
 
 void Requester::ReleaseRequest(uint64_t number) {
   messages::Release release;
   release.add_requests(number);
-  Release(release);
+  ReleaseBeside(release);
 }
 
-void Requester::ReleaseTransaction(TxnId txn) {
+void Requester::ReleaseTrifle(TxnId txn) {
   messages::Release release;
-  release.add_transactions(txn.value());
-  Release(release);
+  release.add_trifles(txn.value());
+  ReleaseBeside(release);
+}
+
+void Requester::ReleaseBeside(const messages::Release& release) {
+  {
+    const sys::MutexLock lock(mutex_);
+    beside_.MergeFrom(release);
+    // Whoever is at it takes this along.
+    if (std::exchange(is_releasing_, true)) return;
+  }
+  RunBeside([this] {
+    while (true) {
+      messages::Release next;
+      {
+        const sys::MutexLock lock(mutex_);
+        next.Swap(&beside_);
+        is_releasing_ = next.ByteSizeLong() > 0;
+        if (!is_releasing_) return;
+      }
+      if (Tell(next).ok()) continue;
+      const sys::MutexLock lock(mutex_);
+      rest_.MergeFrom(next);
+      has_rest_.store(true, std::memory_order_release);
+    }
+  });
 }
 
 // --- what is remembered
 
-void Requester::NoteBegun(TxnId txn, uint64_t term) {
-  const sys::MutexLock lock(mutex_);
-  terms_[txn.value()] = term;
-}
-
-void Requester::NoteEnded(TxnId txn) {
-  const sys::MutexLock lock(mutex_);
-  terms_.erase(txn.value());
+void Requester::NoteCall(messages::Request::CallCase call, int64_t begun_us) {
+  if (options_.listener == nullptr) return;
+  options_.listener->OnCall(CallName(call), clock_.MonotonicMicros() - begun_us);
 }
 
 void Requester::NoteCatalog(uint64_t version) {

@@ -2,19 +2,24 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
 #include "base/ids.h"
 #include "base/status.h"
 #include "envelope.pb.h"
+#include "hidb/call_listener.h"
 #include "hidb/carrier.h"
 #include "hidb/internal/cancel_watch.h"
+#include "hidb/internal/known_transactions.h"
+#include "sys/clock.h"
 #include "sys/mutex.h"
+#include "sys/thread.h"
 
 namespace helios::hidb {
 
@@ -25,8 +30,19 @@ class Requester;
 // Thread safety: none. Lifetime: shorter than the requester.
 class AnswerReader {
  public:
-  AnswerReader(Requester& requester, std::unique_ptr<Exchange> exchange, const Cancelable& work)
-      : requester_(requester), exchange_(std::move(exchange)), work_(work) {}
+  // `begun_us`: when the request went out, by the requester's clock.
+  AnswerReader(Requester& requester, const messages::Request& request, int64_t begun_us,
+               std::unique_ptr<Exchange> exchange, const Cancelable& work)
+      : requester_(requester),
+        call_(request.call_case()),
+        txn_(request.transaction()),
+        begun_us_(begun_us),
+        exchange_(std::move(exchange)),
+        work_(work) {}
+  ~AnswerReader() {
+    if (!has_ended_) End();
+  }
+  AnswerReader(const AnswerReader&) = delete;
 
   // Waits for the next one. An error in it is returned, and ends the answers. Requires:
   // !has_ended().
@@ -36,9 +52,13 @@ class AnswerReader {
   bool is_lost() const { return is_lost_; }
 
  private:
+  void End();
   Status Lose(Status status);
 
   Requester& requester_;
+  const messages::Request::CallCase call_;
+  const TxnId txn_;  // Of the request; it may have none.
+  const int64_t begun_us_;
   const std::unique_ptr<Exchange> exchange_;
   const Cancelable work_;
   bool has_ended_ = false;
@@ -50,9 +70,16 @@ class AnswerReader {
 // Thread safety: all calls, from any thread.
 class Requester {
  public:
-  Requester(std::unique_ptr<Carrier> carrier, GroupName name);
+  // As of RemoteStorage::Options.
+  struct Options {
+    GroupName name;
+    CallListener* listener = nullptr;
+    std::function<bool(std::function<void()> task)> run_beside;
+  };
+  Requester(std::unique_ptr<Carrier> carrier, Options options);
 
-  // Agrees with the host on a version. Before all other calls.
+  // Agrees with the host on a version: before all other calls, and whenever the host may be another
+  // one.
   Status Greet();
   bool is_follower() const { return is_follower_; }
 
@@ -68,36 +95,52 @@ class Requester {
   // The same for what ends or changes a transaction for good: 40003 if the answer is lost.
   Result<messages::Answer> AskForOutcome(const messages::Request& request);
 
-  // Of what a request has taken.
+  // Lets go of what a request has taken, or of a transaction that has locked and written nothing.
+  // Storage hears of it while the caller goes on.
   void ReleaseRequest(uint64_t number);
+  void ReleaseTrifle(TxnId txn);
+  // Gives up a transaction whose requests may still be on their way. No later request comes to
+  // storage before this one.
   void ReleaseTransaction(TxnId txn);
 
-  void NoteBegun(TxnId txn, uint64_t term);
-  void NoteEnded(TxnId txn);
+  KnownTransactions& transactions() { return transactions_; }
   void NoteCatalog(uint64_t version);
+  void NoteCall(messages::Request::CallCase call, int64_t begun_us);
   CancelWatch& watch() { return watch_; }
   uint64_t catalog_version() const { return catalog_version_.load(std::memory_order_acquire); }
 
  private:
+  Result<std::unique_ptr<AnswerReader>> Begin(const messages::Request& request,
+                                              const Cancelable& work);
+  void RunBeside(const std::function<void()>& task);
   // Ends what the request of this number does, or the scan that it began.
   void Cancel(uint64_t number);
-  // What storage cannot be told now it is told with a later request.
-  void Release(const messages::Release& release);
-  Status SendReleases();
+  void CancelBeside(uint64_t number);
+  void ReleaseBeside(const messages::Release& release);
+  Status Tell(const messages::Release& release);
+  // Tells what storage could not be told before.
+  Status TellRest();
 
   const std::unique_ptr<Carrier> carrier_;
-  const GroupName name_;
-  uint32_t version_ = 0;
-  bool is_follower_ = false;
+  const Options options_;
+  const sys::Clock& clock_ = sys::SystemClock();
+  std::atomic<uint32_t> version_{0};
+  std::atomic<bool> is_follower_{false};
   std::atomic<uint64_t> next_number_{1};
   std::atomic<uint64_t> catalog_version_{0};
 
+  KnownTransactions transactions_;
+
+  sys::Mutex rest_mutex_;  // Held while storage is told the rest: later requests wait. Comes first.
   sys::Mutex mutex_;
-  // Of open transactions: the term of the leader that has their locks.
-  std::unordered_map<uint64_t, uint64_t> terms_ HELIOS_GUARDED_BY(mutex_);
-  messages::Release unreleased_ HELIOS_GUARDED_BY(mutex_);
-  std::atomic<bool> has_unreleased_{false};
-  CancelWatch watch_;  // The last: its thread sends requests.
+  messages::Release rest_ HELIOS_GUARDED_BY(mutex_);
+  std::atomic<bool> has_rest_{false};
+  messages::Release beside_ HELIOS_GUARDED_BY(mutex_);  // Nobody waits for these.
+  bool is_releasing_ HELIOS_GUARDED_BY(mutex_) = false;
+  std::set<uint64_t> canceling_ HELIOS_GUARDED_BY(mutex_);
+  // The last: their threads send requests.
+  sys::ElasticPool pool_{{.name = "releases"}};
+  CancelWatch watch_;
 };
 
 // For answers that lack what was asked for.

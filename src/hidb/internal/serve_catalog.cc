@@ -64,7 +64,9 @@ Status ServeIdentifier(ServedCall& call) {
     case Request::kSetSequence: {
       const messages::SequenceState& state = request.set_sequence().state();
       return call.storage.SetSequence(request.set_sequence().sequence(),
-                                      {state.last_value(), state.is_called()});
+                                      {.last_value = state.last_value(),
+                                       .is_called = state.is_called(),
+                                       .only_forward = state.only_forward()});
     }
     case Request::kReadSequence: {
       const messages::ReadSequenceRequest& from = request.read_sequence();

@@ -1,5 +1,6 @@
 // What storage does for transactions that reach beyond its group.
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -10,17 +11,6 @@
 
 namespace helios::hidb {
 namespace {
-
-Status ServeJoin(ServedCall& call) {
-  const messages::JoinRequest& from = call.request.join();
-  const TxnId txn(from.transaction());
-  if (!txn.valid()) return Malformed("transaction");
-  HELIOS_TRY(call.storage.across_groups().Join(txn, from.owner()));
-  call.held.AddTransaction(call.request.number(), txn);
-  call.last.mutable_begun()->set_transaction(txn.value());
-  call.last.mutable_begun()->set_term(call.term);
-  return Status::Ok();
-}
 
 Status ServeBranch(ServedCall& call) {
   const messages::BranchRequest& from = call.request.prepare_branch();
@@ -90,13 +80,17 @@ Status ServeGroup(ServedCall& call) {
   switch (call.request.call_case()) {
     case Request::kDrawTimestamps:
       return ServeDraw(call);
-    case Request::kJoin:
-      return ServeJoin(call);
     case Request::kEndBefore:
       return groups.EndBefore(TxnId(call.request.end_before().transaction()));
     case Request::kFailWait:
       groups.FailWait(TxnId(call.request.fail_wait().transaction()));
       return Status::Ok();
+    case Request::kRegisterData: {
+      const messages::DataName& from = call.request.register_data();
+      HELIOS_TRY(std::string known, groups.RegisterData({from.group(), from.name(), from.lost()}));
+      call.last.mutable_data_name()->set_name(std::move(known));
+      return Status::Ok();
+    }
     case Request::kAskOutcome:
       return ServeOutcome(call);
     case Request::kEndBranch:

@@ -3,10 +3,11 @@
 #include <utility>
 
 #include "hidb/fragment.h"
-#include "hidb/internal/chunk_codec.h"
+#include "hidb/internal/get_codec.h"
 #include "hidb/internal/layout_codec.h"
 #include "hidb/internal/served_call.h"
 #include "hidb/internal/state_codec.h"
+#include "hidb/internal/value_codec.h"
 #include "hidb/internal/view_codec.h"
 #include "sys/mutex.h"
 
@@ -72,37 +73,32 @@ Status ServeSnapshot(ServedCall& call) {
 }
 
 Status ServeGet(ServedCall& call) {
-  const messages::GetRequest& from = call.request.get();
-  GetRequest request;
-  HELIOS_TRY(TableLayout table, DecodeLayout(from.table(), /*types=*/nullptr));
-  HELIOS_TRY(DecodeColumns(table, from.columns(), from.unread_columns(), &request.columns,
-                           &request.unread_columns));
-  request.table = std::make_shared<const TableLayout>(std::move(table));
-  if (static_cast<size_t>(from.row_keys_size()) > kVectorRowsMax) return Malformed("request");
-  request.row_keys.assign(from.row_keys().begin(), from.row_keys().end());
-  ReceivedView view(call.memory);
-  HELIOS_TRY(view.Decode(from.view()));
-  HELIOS_TRY(call.held.CheckView(view.view().timestamp));
-  request.view = view.view();
+  ReceivedGet received(call.memory);
+  HELIOS_TRY(received.Decode(call.request.get(), call.held));
   Chunk rows;
   std::vector<bool> found;
-  HELIOS_TRY(call.storage.Get(request, &rows, &found));
-  messages::FoundRows* const out = call.last.mutable_found_rows();
-  out->mutable_found()->Add(found.begin(), found.end());
-  if (rows.row_count() > 0) ChunkEncoder().Encode(rows, out->mutable_rows());
+  HELIOS_TRY(call.storage.Get(received.request(), &rows, &found));
+  EncodeFound(rows, found, call.last.mutable_found_rows());
   return Status::Ok();
 }
 
 Status ServeExists(ServedCall& call) {
   const messages::ExistsRequest& from = call.request.exists();
-  HELIOS_TRY(const KeyRange range, DecodeRange(from.range()));
+  std::vector<KeySearch> searches;
+  for (const messages::ExistsRequest::Search& search : from.searches()) {
+    HELIOS_TRY(KeyRange range, DecodeRange(search.range()));
+    searches.push_back({search.space(), std::move(range)});
+  }
   ReceivedView view(call.memory);
   HELIOS_TRY(view.Decode(from.view()));
   HELIOS_TRY(call.held.CheckView(view.view().timestamp));
-  std::string key;
-  HELIOS_TRY(const bool exists, call.storage.Exists(from.space(), range, view.view(), &key));
-  call.last.mutable_existence()->set_exists(exists);
-  if (exists) call.last.mutable_existence()->set_key(std::move(key));
+  HELIOS_TRY(const std::vector<std::optional<std::string>> found,
+             call.storage.FindFirst(searches, view.view()));
+  messages::Existence* const out = call.last.mutable_existence();
+  for (const std::optional<std::string>& key : found) {
+    messages::Existence::Found* const to = out->add_found();
+    if (key.has_value()) to->set_key(*key);
+  }
   return Status::Ok();
 }
 
@@ -144,8 +140,10 @@ Status ServeOpenVectorIndex(ServedCall& call) {
 
 Status ServeCheckVectorMemory(ServedCall& call) {
   const messages::CheckVectorMemoryRequest& from = call.request.check_vector_memory();
-  HELIOS_TRY(const VectorIndexOptions options, DecodeVectors(from.vectors()));
-  return call.storage.CheckVectorMemory(options, from.vector_count());
+  IndexLayout index;
+  index.space = from.space();
+  HELIOS_TRY(index.vector, DecodeVectors(from.vectors()));
+  return call.storage.CheckVectorMemory(index, from.vector_count());
 }
 
 }  // namespace

@@ -1,9 +1,12 @@
 // Transactions of another server: their locks, their writes and their ends.
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "hidb/index_fill.h"
+#include "hidb/internal/claim_codec.h"
 #include "hidb/internal/commit_codec.h"
+#include "hidb/internal/get_codec.h"
 #include "hidb/internal/lock_codec.h"
 #include "hidb/internal/served_call.h"
 #include "hidb/internal/state_codec.h"
@@ -36,20 +39,41 @@ Status ServeBegin(ServedCall& call) {
 Status ServeLockRows(ServedCall& call) {
   const messages::LockRowsRequest& from = call.request.lock_rows();
   const std::vector<std::string> keys(from.keys().begin(), from.keys().end());
-  RowLockRequest request;
-  request.txn = call.txn();
-  request.space = from.space();
-  request.keys = keys;
-  HELIOS_TRY(request.mode, ToEnum(from.mode(), RowLockMode::kUpdate));
-  HELIOS_TRY(request.options, DecodeOptions(from.options(), call.canceled.get()));
-  request.snapshot = from.snapshot();
-  request.is_covered = from.is_covered();
+  HELIOS_TRY(const RowLockRequest request,
+             DecodeRowLocks(from, call.txn(), keys, call.canceled.get()));
   HELIOS_TRY(const std::vector<RowLockOutcome> outcomes, call.storage.LockRows(request));
-  messages::RowLockOutcomes* const out = call.last.mutable_row_locks();
-  for (const RowLockOutcome& outcome : outcomes) {
-    out->add_skipped(outcome.skipped);
-    out->add_changed(outcome.changed);
-  }
+  EncodeOutcomes(outcomes, call.last.mutable_row_locks());
+  return Status::Ok();
+}
+
+Status ServeLockAndGet(ServedCall& call) {
+  const messages::LockAndGetRequest& from = call.request.lock_and_get();
+  ReceivedGet received(call.memory);
+  HELIOS_TRY(received.Decode(from.read(), call.held));
+  const GetRequest& read = received.request();
+  if (from.lock().space() != read.table->space) return Malformed("request");
+  HELIOS_TRY(const RowLockRequest lock,
+             DecodeRowLocks(from.lock(), call.txn(), read.row_keys, call.canceled.get()));
+  LockedRows locked;
+  HELIOS_TRY(call.storage.LockAndGet(lock, read, &locked));
+  messages::LockedRows* const out = call.last.mutable_locked_rows();
+  EncodeOutcomes(locked.outcomes, out->mutable_locks());
+  EncodeFound(locked.rows, locked.found, out->mutable_rows());
+  return Status::Ok();
+}
+
+Status ServeClaimKeys(ServedCall& call) {
+  const messages::ClaimKeysRequest& from = call.request.claim_keys();
+  ReceivedClaims received(call.memory);
+  HELIOS_TRY(received.Decode(from));
+  // Claims that only lock come without a moment: they read nothing.
+  const bool reads = !std::ranges::all_of(received.claims(), &KeyClaim::only_locks);
+  if (reads) HELIOS_TRY(call.held.CheckView(received.view().timestamp));
+  HELIOS_TRY(RowLockRequest lock,
+             DecodeRowLocks(from.lock(), call.txn(), /*keys=*/{}, call.canceled.get()));
+  HELIOS_TRY(const TakenKeys taken,
+             call.storage.ClaimKeys(std::move(lock), received.claims(), received.view()));
+  EncodeTaken(taken, call.last.mutable_taken_keys());
   return Status::Ok();
 }
 
@@ -126,7 +150,9 @@ Status ServeFillIndex(ServedCall& call) {
   std::vector<IndexEntry> entries;
   for (const messages::FillIndexRequest::Entry& entry : from.entries()) {
     if (entry.version() == 0) return Malformed("index entry");
-    entries.push_back({entry.key(), entry.value(), entry.version()});
+    if (entry.slot() > std::numeric_limits<Slot>::max()) return Malformed("index entry");
+    entries.push_back(
+        {entry.key(), entry.value(), entry.version(), static_cast<Slot>(entry.slot())});
   }
   // The rows are read at a snapshot that keeps what hides the entries.
   if (IsBeginFill(entries)) HELIOS_TRY(call.held.CheckView(entries[0].version));
@@ -160,12 +186,15 @@ Status ServeLock(ServedCall& call) {
   switch (call.request.call_case()) {
     case Request::kLockRows:
       return ServeLockRows(call);
+    case Request::kLockAndGet:
+      return ServeLockAndGet(call);
+    case Request::kClaimKeys:
+      return ServeClaimKeys(call);
     case Request::kLockTable:
     case Request::kAwaitTableHolders:
       return ServeTableLock(call);
     case Request::kLockMark:
-      call.last.mutable_lock_mark()->set_mark(call.storage.LockMark(call.txn()));
-      return Status::Ok();
+      return Status::Ok();  // Each answer has it.
     case Request::kReleaseLocks:
       call.storage.ReleaseLocks(call.txn(), call.request.release_locks().mark());
       return Status::Ok();

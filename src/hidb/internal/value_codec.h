@@ -2,6 +2,7 @@
 
 #include "base/status.h"
 #include "fragment.pb.h"
+#include "hidb/scan_columns.h"
 #include "types/type_lookup.h"
 #include "types/value.h"
 
@@ -18,11 +19,6 @@ Result<Enum> ToEnum(uint32_t number, Enum last) {
   return static_cast<Enum>(number);
 }
 
-// A type together with how its values lie.
-struct TypeForm {
-  SqlType type;
-  PhysicalType physical = PhysicalType::kVarlen;
-};
 void EncodeType(SqlType type, PhysicalType physical, messages::Type* out);
 Result<TypeForm> DecodeType(const messages::Type& type);
 

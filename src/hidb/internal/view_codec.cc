@@ -28,7 +28,7 @@ void EncodeView(const ReadView& view, std::span<const WatchedRanges> watched, me
     for (const KeyRange& range : one.ranges) {
       for (WriteSet::Write& write : own.buffer->Range(
                one.space, range.begin, range.end, /*reverse=*/false,
-               /*count_max=*/std::numeric_limits<size_t>::max(), view.before_command)) {
+               /*count_max=*/std::numeric_limits<size_t>::max(), view.before_command, view.part)) {
         messages::View::Write* const to = out->add_writes();
         to->set_space(one.space);
         to->set_key(std::move(write.key));

@@ -1,2 +1,2 @@
-helios_module(NAME protocol/common DEPS base sys types)
+helios_module(NAME protocol/common DEPS base sys types expr)
 target_include_directories(helios_protocol_common PUBLIC "${CMAKE_SOURCE_DIR}/src")

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "protocol/common/password_check.h"
 #include "sys/crypto.h"
 
 namespace helios::protocol {
@@ -78,6 +79,15 @@ TEST(Scram, FirstMessagesThatAreNone) {
                                      "n,,n=u", "n,,n=u,r=", "n,,n=u,r=a\x01", "q,,n=,r=abc"}) {
     EXPECT_FALSE(MakeServer().FirstMessage(bad).ok()) << bad;
   }
+}
+
+TEST(Scram, AVerifierKnowsItsPasswordInClear) {
+  const auto verifier = MakeScramVerifier("caf\u00e9", "salt", 4096);
+  EXPECT_TRUE(MatchesPassword(verifier, "caf\u00e9"));
+  // The same letter in two pieces.
+  EXPECT_TRUE(MatchesPassword(verifier, "cafe\u0301"));
+  EXPECT_FALSE(MatchesPassword(verifier, "cafe"));
+  EXPECT_FALSE(MatchesPassword(verifier, ""));
 }
 
 }  // namespace

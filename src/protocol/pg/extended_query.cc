@@ -37,7 +37,7 @@ bool PgConnection::Extended(char type, std::string_view body) {
   }
   if (!status.ok()) {
     // An error of ours (a malformed Bind) has to end the session's transaction too.
-    session_->AbortStatement();
+    session()->AbortStatement();
     SendError(status);
     skip_until_sync_ = true;
     // A client that asked with Flush, not Sync, waits for an answer.
@@ -72,7 +72,7 @@ Result<std::string_view> PgConnection::ToUtf8(std::string_view text, std::string
 }
 
 Result<compute::PreparedPtr> PgConnection::FindStatement(std::string_view name) {
-  compute::PreparedPtr found = name.empty() ? unnamed_statement_ : session_->FindStatement(name);
+  compute::PreparedPtr found = name.empty() ? unnamed_statement_ : session()->FindStatement(name);
   if (found != nullptr) return found;
   Status missing = name.empty() ? Error(ErrorCode::kInvalidSqlStatementName)
                                       .Message("unnamed prepared statement does not exist")
@@ -80,17 +80,17 @@ Result<compute::PreparedPtr> PgConnection::FindStatement(std::string_view name) 
                                 : Error(ErrorCode::kInvalidSqlStatementName)
                                       .Message("prepared statement \"{}\" does not exist", name)
                                       .ToStatus();
-  session_->LogError(missing, "");
+  session()->LogError(missing, "");
   return missing;
 }
 
 Result<compute::PortalHandle*> PgConnection::FindPortal(std::string_view name) {
   compute::PortalHandle* const found =
-      name.empty() ? unnamed_portal_.get() : session_->FindPortal(name);
+      name.empty() ? unnamed_portal_.get() : session()->FindPortal(name);
   if (found != nullptr && found->is_open()) return found;
   Status missing =
       Error(ErrorCode::kInvalidCursorName).Message("portal \"{}\" does not exist", name);
-  session_->LogError(missing, "");
+  session()->LogError(missing, "");
   return missing;
 }
 
@@ -103,14 +103,14 @@ Status PgConnection::Parse(std::string_view body) {
   if (message.statement.empty()) {
     // The old one goes even if the new one is wrong.
     unnamed_statement_.reset();
-    HELIOS_TRY(unnamed_statement_, session_->Prepare(message.sql, message.parameter_types));
+    HELIOS_TRY(unnamed_statement_, session()->Prepare(message.sql, message.parameter_types));
   } else {
     // A name that is taken is refused before the text is looked at.
-    compute::PreparedPtr prepared = session_->FindStatement(message.statement);
+    compute::PreparedPtr prepared = session()->FindStatement(message.statement);
     if (prepared == nullptr) {
-      HELIOS_TRY(prepared, session_->Prepare(message.sql, message.parameter_types));
+      HELIOS_TRY(prepared, session()->Prepare(message.sql, message.parameter_types));
     }
-    HELIOS_TRY(session_->NameStatement(message.statement, std::move(prepared)));
+    HELIOS_TRY(session()->NameStatement(message.statement, std::move(prepared)));
   }
   AppendEmpty('1', &channel_.out());
   return Status::Ok();
@@ -133,17 +133,17 @@ Status PgConnection::Bind(std::string_view body) {
   }
   Result<std::vector<Value>> parameters = DecodeParameters(message, types);
   if (!parameters.ok()) {
-    session_->LogError(parameters.status(), prepared->text);
+    session()->LogError(parameters.status(), prepared->text);
     return std::move(parameters).status();
   }
   if (message.portal.empty()) {
-    HELIOS_TRY(session_->Bind(prepared, std::move(parameters).value(), &unnamed_portal_));
+    HELIOS_TRY(session()->Bind(prepared, std::move(parameters).value(), &unnamed_portal_));
     HELIOS_TRY(CheckResultFormats(message, *unnamed_portal_));
   } else {
     compute::PortalPtr bound;
-    HELIOS_TRY(session_->Bind(prepared, std::move(parameters).value(), &bound));
-    HELIOS_TRY(session_->NamePortal(message.portal, std::move(bound)));
-    HELIOS_TRY(CheckResultFormats(message, *session_->FindPortal(message.portal)));
+    HELIOS_TRY(session()->Bind(prepared, std::move(parameters).value(), &bound));
+    HELIOS_TRY(session()->NamePortal(message.portal, std::move(bound)));
+    HELIOS_TRY(CheckResultFormats(message, *session()->FindPortal(message.portal)));
   }
   SetFormats(&message);
   AppendEmpty('2', &channel_.out());
@@ -162,7 +162,7 @@ void PgConnection::SetFormats(BindMessage* message) {
 
 Result<Value> PgConnection::DecodeParameter(SqlType type, std::string_view bytes,
                                             bool is_text) const {
-  const TextFormat& format = session_->text_format();
+  const TextFormat& format = session()->text_format();
   std::string decoded;
   if (is_text) {
     HELIOS_TRY(bytes, ToUtf8(bytes, &decoded));
@@ -180,7 +180,7 @@ Result<std::vector<Value>> PgConnection::DecodeParameters(const BindMessage& mes
                                                           const std::vector<Oid>& types) const {
   std::vector<Value> values;
   if (types.empty()) return values;
-  const TextFormat& format = session_->ParameterFormat();
+  const TextFormat& format = session()->ParameterFormat();
   values.reserve(types.size());
   for (size_t i = 0; i < types.size(); ++i) {
     const BindMessage::Parameter& parameter = message.parameters[i];
@@ -214,7 +214,7 @@ Status PgConnection::CheckResultFormats(const BindMessage& message,
                                         const compute::PortalHandle& portal) {
   for (const int16_t code : message.result_formats) HELIOS_TRY(CheckFormatCode(code));
   if (message.result_formats.size() <= 1) return Status::Ok();
-  const auto* const fields = session_->DescribePortal(portal);
+  const auto* const fields = session()->DescribePortal(portal);
   if (fields == nullptr || fields->size() == message.result_formats.size()) return Status::Ok();
   return Error(ErrorCode::kProtocolViolation)
       .Message("bind message has {} result formats but query has {} columns",
@@ -245,7 +245,7 @@ Status PgConnection::Describe(std::string_view body) {
   }
   if (message.kind == 'P') {
     HELIOS_TRY(const compute::PortalHandle* portal, FindPortal(message.name));
-    const auto* const fields = session_->DescribePortal(*portal);
+    const auto* const fields = session()->DescribePortal(*portal);
     if (fields != nullptr) {
       return AppendRowDescription(*fields, FormatsOf(message.name), charset_, &out);
     }
@@ -264,7 +264,7 @@ Status PgConnection::Execute(std::string_view body) {
   const int64_t start_us = NowUs();
   PgSink sink = MakeSink(FormatsOf(message.portal));
   const int64_t row_count_max = message.row_count_max > 0 ? message.row_count_max : 0;
-  auto outcome = session_->Execute(*portal, row_count_max, sink);
+  auto outcome = session()->Execute(*portal, row_count_max, sink);
   server_.metrics().statements.Add();
   server_.metrics().statement_seconds.ObserveMicros(NowUs() - start_us);
   is_broken_ = sink.is_broken();
@@ -279,13 +279,13 @@ Status PgConnection::CloseTarget(std::string_view body) {
   HELIOS_TRY(message.name, ToUtf8(message.name, &name));
   if (message.kind == 'S') {
     if (message.name.empty()) unnamed_statement_.reset();
-    session_->ForgetStatement(message.name);
+    session()->ForgetStatement(message.name);
   } else if (message.kind == 'P') {
     if (message.name.empty()) {
       unnamed_portal_.reset();
       unnamed_formats_.clear();
     }
-    session_->ClosePortal(message.name);
+    session()->ClosePortal(message.name);
     portal_formats_.erase(std::string(message.name));
   } else {
     return Error(ErrorCode::kProtocolViolation)

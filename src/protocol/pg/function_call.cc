@@ -61,7 +61,7 @@ bool PgConnection::CallFunction(std::string_view body) {
     return false;
   }
   if (!status.ok()) {
-    session_->AbortStatement();
+    session()->AbortStatement();
     SendError(status);
   }
   return Sync();
@@ -90,7 +90,7 @@ Status PgConnection::RunFunction(std::string_view body, PgSink& client) {
                         {
                           const MessageScope scope(&out, 'V');
                           status = AppendValue(rows.column(0), 0, static_cast<Format>(format),
-                                               session_->text_format(), charset_, &out);
+                                               session()->text_format(), charset_, &out);
                         }
                         if (!status.ok()) out.resize(start);
                         return status;
@@ -100,11 +100,11 @@ Status PgConnection::RunFunction(std::string_view body, PgSink& client) {
 Status PgConnection::RunStatement(std::string_view sql, std::span<const Oid> types,
                                   std::vector<Value> parameters, PgSink& client,
                                   const std::function<Status(const Chunk&)>& on_rows) {
-  HELIOS_TRY(const compute::PreparedPtr prepared, session_->Prepare(sql, types));
+  HELIOS_TRY(const compute::PreparedPtr prepared, session()->Prepare(sql, types));
   compute::PortalPtr portal;
-  HELIOS_TRY(session_->Bind(prepared, std::move(parameters), &portal));
+  HELIOS_TRY(session()->Bind(prepared, std::move(parameters), &portal));
   RowSink sink(client, on_rows);
-  return session_->Execute(*portal, 0, sink).status();
+  return session()->Execute(*portal, 0, sink).status();
 }
 
 Result<PgConnection::CalledFunction> PgConnection::FindFunction(Oid oid, PgSink& client) {

@@ -17,27 +17,23 @@ int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
 
 PgConnection::PgConnection(Server& server, sys::ListeningSocket::Accepted accepted,
                            Admission::Ticket ticket, int64_t login_deadline_us)
-    : Connection(std::move(accepted.socket)),
+    : SessionConnection(std::move(accepted.socket)),
       server_(server),
       peer_(std::move(accepted.peer)),
       ticket_(std::move(ticket)),
       login_deadline_us_(login_deadline_us),
       keepalive_(server.options().keepalive),
       channel_(std::make_unique<sys::PlainStream>(socket().fd())) {
-  channel_.stream().SetGiveUpFlag(&is_canceled_);
+  channel_.stream().SetGiveUpFlag(&is_canceled());
 }
 
 PgConnection::~PgConnection() { Leave(); }
 
 void PgConnection::Leave() {
-  if (session_ != nullptr) {
-    {
-      const std::lock_guard lock(end_mutex_);
-      cancelable_ = nullptr;
-    }
+  if (session() != nullptr) {
     unnamed_portal_.reset();
     unnamed_statement_.reset();
-    session_.reset();
+    CloseSession();
     server_.metrics().connections.Add(-1);
   }
   if (has_place_) server_.ReturnPlace();
@@ -45,55 +41,11 @@ void PgConnection::Leave() {
   ticket_.Release();
 }
 
-void PgConnection::AskToEnd(const Status& reason) {
-  {
-    const std::lock_guard lock(end_mutex_);
-    if (is_ending_) return;
-    end_reason_ = reason;
-    is_ending_ = true;
-  }
-  // Somebody who is still logging in is not worth the wait for his next word.
-  if (!is_started_) Abort();
-  Wake();
-}
-
-void PgConnection::CancelStatement() {
-  is_canceled_ = true;
-  {
-    const std::lock_guard lock(end_mutex_);
-    if (cancelable_ != nullptr) cancelable_->Cancel();
-  }
-  Wake();
-}
-
-void PgConnection::OnTerminate(Status reason) {
-  // The session cancels what it runs; a COPY that waits for its client has to be told by us.
-  is_canceled_ = true;
-  AskToEnd(reason);
-}
-
-Status PgConnection::EndReason() {
-  const std::lock_guard lock(end_mutex_);
-  return end_reason_;
-}
-
-Status PgConnection::ToldOutcome(Status status) {
-  const bool is_stopped =
-      status.Is(ErrorCode::kQueryCanceled) || status.Is(ErrorCode::kAdminShutdown);
-  return is_ending_ && is_stopped ? EndReason() : std::move(status);
-}
-
-// Functions of users may raise these errors too: then the session goes on.
-bool PgConnection::IsLast(const Status& status) const {
-  return is_ending_ &&
-         (status.Is(ErrorCode::kAdminShutdown) || status.Is(ErrorCode::kTransactionTimeout));
-}
-
 Connection::Next PgConnection::Serve(Reason reason, sys::WakeEvent& wake) {
   wake_ = &wake;
   channel_.stream().SetWakeEvent(wake_);
   Next next = Close();
-  if (session_ == nullptr) {
+  if (session() == nullptr) {
     if (reason == Reason::kReadable) {
       auto started = StartUp();
       if (!started.ok()) {
@@ -121,14 +73,14 @@ Connection::Next PgConnection::Serve(Reason reason, sys::WakeEvent& wake) {
 }
 
 bool PgConnection::IsIdle() const {
-  return !in_extended_ && session_->transaction_status() == compute::TransactionStatus::kIdle;
+  return !in_extended_ && session()->transaction_status() == compute::TransactionStatus::kIdle;
 }
 
 Connection::Next PgConnection::ServeMessages(Reason reason) {
   int64_t linger_until_us = NowUs() + server_.options().linger_us;
   bool is_timeout = reason == Reason::kTimeout;
   while (true) {
-    if (is_ending_) {
+    if (is_ending()) {
       SendFatal(EndReason());
       return Close();
     }
@@ -136,10 +88,10 @@ Connection::Next PgConnection::ServeMessages(Reason reason) {
     if (!channel_.HasMessage()) {
       if (IsIdle()) SendNotifications();
       if (!in_extended_ && !channel_.Flush().ok()) return Close();
-      if (const auto limit = in_extended_ ? std::nullopt : session_->idle_limit()) {
+      if (const auto limit = in_extended_ ? std::nullopt : session()->idle_limit()) {
         idle_until_us = idle_since_us_ + limit->microseconds;
         if (NowUs() >= idle_until_us) {
-          session_->LogError(limit->error, "");
+          session()->LogError(limit->error, "");
           SendFatal(limit->error);
           return Close();
         }
@@ -206,11 +158,11 @@ bool PgConnection::Dispatch(char type, std::string_view body) {
 }
 
 PgSink PgConnection::MakeSink(std::span<const int16_t> formats) {
-  return PgSink(channel_, *session_,
+  return PgSink(channel_, *session(),
                 {.formats = formats,
                  .charset = charset_,
                  .on_complete = [this] { NoteChanges(); },
-                 .is_canceled = &is_canceled_,
+                 .is_canceled = &is_canceled(),
                  .wake = wake_});
 }
 
@@ -228,12 +180,12 @@ bool PgConnection::SimpleQuery(std::string_view body) {
     unnamed_portal_.reset();
     PgSink sink = MakeSink({});
     changes_are_noted_ = false;
-    status = ToldOutcome(session_->ExecuteSimple(*sql, sink));
+    status = ToldOutcome(session()->ExecuteSimple(*sql, sink));
     is_broken_ = sink.is_broken();
     // An error takes settings back.
     changes_are_noted_ = changes_are_noted_ && status.ok();
   } else {
-    session_->AbortStatement();
+    session()->AbortStatement();
   }
   server_.metrics().statements.Add();
   server_.metrics().statement_seconds.ObserveMicros(NowUs() - start_us);
@@ -258,7 +210,7 @@ bool PgConnection::Sync() {
   in_extended_ = false;
   PgSink sink = MakeSink({});
   // What the messages before it did is committed now, which may take long and be cut short.
-  const Status status = ToldOutcome(session_->EndMessage(sink));
+  const Status status = ToldOutcome(session()->EndMessage(sink));
   if (sink.is_broken()) return false;
   if (IsLast(status)) {
     SendFatal(status);
@@ -271,7 +223,7 @@ bool PgConnection::Sync() {
 }
 
 void PgConnection::NoteChanges() {
-  for (auto& [name, value] : session_->TakeParameterChanges()) {
+  for (auto& [name, value] : session()->TakeParameterChanges()) {
     if (name == "client_encoding") SetCharset(value);
     changes_[name] = std::move(value);
   }
@@ -291,14 +243,14 @@ void PgConnection::Ready() {
     AppendParameterStatus(name, EncodedLossy(value), &out);
   }
   changes_.clear();
-  const compute::TransactionStatus status = session_->transaction_status();
+  const compute::TransactionStatus status = session()->transaction_status();
   if (status == compute::TransactionStatus::kIdle) {
     SendNotifications();
     // Portals end with their transaction.
     unnamed_formats_.clear();
     portal_formats_.clear();
   }
-  if (const sys::KeepaliveOptions& wanted = session_->keepalive(); wanted != keepalive_) {
+  if (const sys::KeepaliveOptions& wanted = session()->keepalive(); wanted != keepalive_) {
     keepalive_ = wanted;
     socket().SetKeepalive(keepalive_);
   }
@@ -307,7 +259,7 @@ void PgConnection::Ready() {
 }
 
 void PgConnection::SendNotifications() {
-  for (auto& notification : session_->TakeNotifications()) {
+  for (auto& notification : session()->TakeNotifications()) {
     notification.channel = EncodedLossy(notification.channel);
     notification.payload = EncodedLossy(notification.payload);
     AppendNotification(notification, &channel_.out());
@@ -325,7 +277,7 @@ void PgConnection::SendError(const Status& status) {
   AppendError("ERROR", info, &channel_.out());
   if (status.Is(ErrorCode::kInternal) || status.Is(ErrorCode::kDataCorrupted)) {
     sys::Log(sys::LogLevel::kError, "statement failed with an internal error",
-             {{"pid", session_->process_id()}, {"error", status.ToString()}});
+             {{"pid", session()->process_id()}, {"error", status.ToString()}});
   }
 }
 

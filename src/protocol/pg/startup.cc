@@ -56,7 +56,7 @@ Result<Channel::Incoming> PgConnection::ReadOrEnd(
         return Error(ErrorCode::kConnectionFailure).Message("login timed out");
       case Channel::Outcome::kWoken:
         wake_->Clear();
-        if (is_ending_) return EndReason();
+        if (is_ending()) return EndReason();
         break;
     }
   }
@@ -66,7 +66,7 @@ Result<bool> PgConnection::AcceptTls() {
   HELIOS_TRY(auto stream,
              server_.options().tls->Accept(channel_.stream().fd(), login_deadline_us_));
   stream->SetWakeEvent(wake_);
-  stream->SetGiveUpFlag(&is_canceled_);
+  stream->SetGiveUpFlag(&is_canceled());
   channel_.ReplaceStream(std::move(stream));
   return true;
 }
@@ -214,35 +214,26 @@ Status PgConnection::Authenticate(const std::string& user) {
   return Status::Ok();
 }
 
-Status PgConnection::OpenSession(const compute::SessionOptions& options) {
-  // Whoever has canceled all statements meant those of other sessions.
-  is_canceled_ = false;
-  auto session = server_.engine().OpenSession(options, *this);
-  if (!session.ok()) {
+Status PgConnection::BeginSession(const compute::SessionOptions& options) {
+  if (const Status opened = OpenSession(server_.engine(), options); !opened.ok()) {
     sys::Log(sys::LogLevel::kWarning, "connection refused",
              {{"user", options.user},
               {"database", options.database},
               {"client", peer_.ToString()},
-              {"reason", session.status().info().message}});
-    return std::move(session).status();
-  }
-  session_ = std::move(session).value();
-  {
-    const std::lock_guard lock(end_mutex_);
-    cancelable_ = session_.get();
+              {"reason", opened.info().message}});
+    return opened;
   }
   server_.metrics().connections.Add(1);
   server_.metrics().connections_total.Add();
   std::string& out = channel_.out();
-  for (const auto& [name, value] : server_.engine().ReportedSettings(*session_)) {
+  for (const auto& [name, value] : server_.engine().ReportedSettings(*session())) {
     if (name == "client_encoding") SetCharset(value);
     AppendParameterStatus(name, value, &out);
   }
-  (void)session_->TakeParameterChanges();  // They are in the list above.
-  AppendBackendKeyData(session_->process_id(), server_.engine().SecretKey(*session_), &out);
-  is_started_ = true;
+  (void)session()->TakeParameterChanges();  // They are in the list above.
+  AppendBackendKeyData(session()->process_id(), server_.engine().SecretKey(*session()), &out);
   sys::Log(sys::LogLevel::kDebug, "session opened",
-           {{"pid", session_->process_id()},
+           {{"pid", session()->process_id()},
             {"user", options.user},
             {"database", options.database},
             {"client", peer_.ToString()},
@@ -266,7 +257,7 @@ Result<bool> PgConnection::StartUp() {
     return Error(ErrorCode::kTooManyConnections).Message("sorry, too many clients already");
   }
   HELIOS_TRY(Authenticate(options.user));
-  HELIOS_TRY(OpenSession(options));
+  HELIOS_TRY(BeginSession(options));
   ticket_.Release();
   Ready();
   return true;

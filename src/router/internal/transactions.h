@@ -9,6 +9,7 @@
 
 #include "base/ids.h"
 #include "hidb/groups.h"
+#include "router/internal/divided_writes.h"
 #include "sys/mutex.h"
 
 namespace helios::router {
@@ -25,6 +26,7 @@ struct Transaction {
   bool is_unknown = false;
   // Which data group has its staged writes of a timestamp. The others lie in group 0.
   std::map<Timestamp, hidb::GroupId> staged;
+  WriteCounts staged_counts;
   // Places in the order of its locks, which LockMark has given out: of group 0, then of `joined`.
   std::vector<std::vector<uint64_t>> marks;
 

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <memory>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -55,6 +56,15 @@ class LossyService final : public hidb::StorageService, public hidb::GroupTransa
   Result<std::vector<hidb::RowLockOutcome>> LockRows(const hidb::RowLockRequest& request) override {
     return service_.LockRows(request);
   }
+  Status LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest& read,
+                    hidb::LockedRows* out) override {
+    return service_.LockAndGet(lock, read, out);
+  }
+  Result<hidb::TakenKeys> ClaimKeys(hidb::RowLockRequest lock,
+                                    std::span<const hidb::KeyClaim> claims,
+                                    const hidb::ReadView& view) override {
+    return service_.ClaimKeys(std::move(lock), claims, view);
+  }
   Status LockTable(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
                    const hidb::LockOptions& options) override {
     return service_.LockTable(txn, object, mode, options);
@@ -73,7 +83,7 @@ class LossyService final : public hidb::StorageService, public hidb::GroupTransa
                          const hidb::VectorIndexBuild& build) override {
     return service_.OpenVectorIndex(index, build);
   }
-  Status CheckVectorMemory(const hidb::VectorIndexOptions& index, uint64_t count) override {
+  Status CheckVectorMemory(const hidb::IndexLayout& index, uint64_t count) override {
     return service_.CheckVectorMemory(index, count);
   }
   uint64_t LockMark(TxnId txn) override { return service_.LockMark(txn); }
@@ -112,6 +122,9 @@ class LossyService final : public hidb::StorageService, public hidb::GroupTransa
 
   Result<hidb::TimestampBlock> DrawTimestamps(uint64_t count) override {
     return service_.across_groups().DrawTimestamps(count);
+  }
+  Result<std::string> RegisterData(const hidb::DataName& data) override {
+    return service_.across_groups().RegisterData(data);
   }
   Status Join(TxnId txn, uint64_t owner) override {
     return Answer(service_.across_groups().Join(txn, owner));

@@ -1,7 +1,11 @@
 #include "session/access/password.h"
 
+#include <charconv>
+
+#include "base/ascii.h"
 #include "expr/saslprep.h"
 #include "sys/crypto.h"
+#include "sys/named_crypto.h"
 #include "sys/randomness.h"
 
 namespace helios::compute {
@@ -9,25 +13,49 @@ namespace helios::compute {
 namespace {
 
 constexpr std::string_view kPrefix = "SCRAM-SHA-256$";
+constexpr std::string_view kNativePrefix = " *";
+constexpr size_t kNativeKeyBytes = 20;
 constexpr uint32_t kIterations = 4096;
 constexpr size_t kSaltBytes = 16;
 constexpr uint32_t kIterationsMax = 10'000'000;
 
+// Empty when the text is no such number.
+std::string HexDecode(std::string_view text) {
+  std::string bytes;
+  for (size_t i = 0; i + 1 < text.size(); i += 2) {
+    uint8_t byte = 0;
+    const char* const end = text.data() + i + 2;
+    if (std::from_chars(text.data() + i, end, byte, 16).ptr != end) return {};
+    bytes.push_back(static_cast<char>(byte));
+  }
+  return text.size() % 2 == 0 ? bytes : std::string();
+}
+
 }  // namespace
 
-std::string MakeScramVerifier(std::string_view password) {
+std::string MakeScramVerifier(std::string_view password, bool with_native_key) {
   const std::string salt = sys::SecureRandomBytes(kSaltBytes);
   const std::string salted = sys::Pbkdf2Sha256(expr::PreparePassword(password), salt, kIterations);
   const std::string client_key = sys::HmacSha256(salted, "Client Key");
   const std::string stored_key = sys::Sha256(client_key);
   const std::string server_key = sys::HmacSha256(salted, "Server Key");
-  return std::string(kPrefix) + std::to_string(kIterations) + ":" + sys::Base64Encode(salt) + "$" +
-         sys::Base64Encode(stored_key) + ":" + sys::Base64Encode(server_key);
+  std::string verifier = std::string(kPrefix) + std::to_string(kIterations) + ":" +
+                         sys::Base64Encode(salt) + "$" + sys::Base64Encode(stored_key) + ":" +
+                         sys::Base64Encode(server_key);
+  if (!with_native_key) return verifier;
+  const std::string native_key = *sys::Digest("sha1", *sys::Digest("sha1", password));
+  return verifier.append(kNativePrefix).append(AsciiUpper(sys::HexEncode(native_key)));
 }
 
 std::optional<ScramVerifier> ParseScramVerifier(std::string_view text) {
   if (!text.starts_with(kPrefix)) return std::nullopt;
   text.remove_prefix(kPrefix.size());
+  std::string native_key;
+  if (const size_t native = text.find(kNativePrefix); native != std::string_view::npos) {
+    native_key = HexDecode(text.substr(native + kNativePrefix.size()));
+    if (native_key.size() != kNativeKeyBytes) return std::nullopt;
+    text = text.substr(0, native);
+  }
   const size_t first_colon = text.find(':');
   const size_t dollar = text.find('$');
   const size_t second_colon = text.find(':', dollar == std::string_view::npos ? 0 : dollar);
@@ -54,6 +82,7 @@ std::optional<ScramVerifier> ParseScramVerifier(std::string_view text) {
   verifier.salt = *salt;
   verifier.stored_key = *stored;
   verifier.server_key = *server;
+  verifier.native_key = std::move(native_key);
   return verifier;
 }
 

@@ -10,7 +10,8 @@ namespace helios::compute {
 
 // The stored form of a password: "SCRAM-SHA-256$4096:salt$stored:server", as PostgreSQL writes it
 // (RFC 5803), with a fresh random salt. The password goes through SASLprep first, as clients do it.
-std::string MakeScramVerifier(std::string_view password);
+// `with_native_key`: with " *" and 40 digits behind it, as MySQL shows ScramVerifier::native_key.
+std::string MakeScramVerifier(std::string_view password, bool with_native_key = false);
 // The parts of a stored form; none when it is no such text.
 std::optional<ScramVerifier> ParseScramVerifier(std::string_view text);
 

@@ -482,6 +482,8 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   } else {
     HELIOS_TRY(TakeSnapshotOfCatalog(state_));
     HELIOS_TRY(context.snapshot, txn.TakeSnapshot());
+    context.may_read_newer = txn.isolation == Isolation::kReadCommitted;
+    context.has_locked_rows = txn.has_locked_rows();
     context.command = txn.NextCommand();
   }
   context.newest_command = txn.newest_command();

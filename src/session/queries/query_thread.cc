@@ -37,6 +37,8 @@ double RowsReadBelow(const Node& node, hidb::StorageService& storage, Reading re
       const sql::plan::FileScanNode* const file = sql::plan::AsFileScan(node);
       return file == nullptr || reading == Reading::kAsAskedFor ? 0 : file->file->row_count();
     }
+    case NodeKind::kGather:  // Other servers read them.
+      return 0;
     case NodeKind::kLimit:
       reading = Reading::kAsAskedFor;
       break;

@@ -132,6 +132,8 @@ constexpr SettingDefinition kSettings[] = {
     {"max_stack_depth", kInteger, "2048", kKilobytes, kSuperuser, false, 100, kInt32Max},
     {"max_worker_processes", kInteger, "8", kNone, kServer},
     {"min_parallel_table_scan_size", kInteger, "1024", kBlocks, kUser, false, 0, kInt32Max},
+    {"mysql_native_passwords", kBool, "off", kNone, kSuperuser, false, 0, 0, "",
+     "Keeps of new passwords what older clients of MySQL need, which is easier to guess from."},
     {"parallel_leader_participation", kBool, "on"},
     {"parallel_rows_min", kInteger, "50000", kNone, kUser, false, 0, kInt32Max, "",
      "Scans of fewer estimated rows stay on one thread."},

@@ -53,6 +53,7 @@ class Transaction {
   // For statements that lock rows: begins the storage transaction, and from here on snapshots of
   // READ COMMITTED show all that has released its locks.
   void BeginLocking();
+  bool has_locked_rows() const { return locks_rows_; }
   // Whether others may wait for its end: it has locked rows, written, or changed the catalog.
   bool MayHoldUpOthers() const { return locks_rows_ || catalog != nullptr || !writes_.empty(); }
   // What is known of its locks on tables, so that its statements need not ask storage again and

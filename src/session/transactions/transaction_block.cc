@@ -64,7 +64,19 @@ bool TransactionBlock::IsAlone() const {
 }
 
 bool TransactionBlock::EndsWithStatement() const {
-  return is_implicit() && state_.policy().implicit_end == SessionPolicy::ImplicitEnd::kStatement;
+  if (kind_ != Kind::kOpen) {
+    return is_implicit() && state_.policy().implicit_end == SessionPolicy::ImplicitEnd::kStatement;
+  }
+  // SET and the like open nothing: the next transaction begins as they say.
+  const Transaction& txn = state_.txn();
+  return only_sets_ && !txn.has_id() && txn.catalog == nullptr && txn.savepoints.empty();
+}
+
+void TransactionBlock::NoteStatement(sql::ast::StatementKind kind) {
+  using sql::ast::StatementKind;
+  has_statements_ = true;
+  // Dialects that have functions behind their SET perform it.
+  only_sets_ &= kind == StatementKind::kSet || kind == StatementKind::kPerform;
 }
 
 void TransactionBlock::EnsureTransaction() {
@@ -86,6 +98,7 @@ void TransactionBlock::Start(int64_t now_us) {
     kind_ = stays ? Kind::kOpen : Kind::kImplicit;
   }
   has_statements_ = false;
+  only_sets_ = true;
   const int64_t limit_ms = run.transaction_timeout_ms;
   if (limit_ms <= 0) return;
   state_.txn().deadline.emplace(state_.core().deadlines, limit_ms * 1000, [&state = state_] {
@@ -96,7 +109,11 @@ void TransactionBlock::Start(int64_t now_us) {
 
 // --- modes
 
-Status TransactionBlock::Begin(const sql::ast::TransactionModes& modes) {
+Status TransactionBlock::Begin(sql::ast::TransactionModes modes) {
+  // What was set for this transaction alone.
+  const sql::ast::TransactionModes next = std::exchange(next_modes_, {});
+  if (modes.isolation == sql::ast::IsolationLevel::kUnspecified) modes.isolation = next.isolation;
+  if (modes.read_only == sql::ast::Choice::kUnspecified) modes.read_only = next.read_only;
   if (kind_ == Kind::kExplicit) {
     state_.SendNotice(Notice::Severity::kWarning, "25001",
                       "there is already a transaction in progress");

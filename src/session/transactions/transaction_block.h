@@ -42,10 +42,10 @@ class TransactionBlock {
   bool IsAlone() const;
   // Whether a client's statement needs a sub-transaction, so that an error undoes it alone.
   bool UndoesStatements() const { return UndoesOneStatement() && !IsAlone(); }
-  // Whether the implicit transaction ends with the statement that has just been completed.
+  // Whether the transaction ends with the statement that has just been completed, unasked.
   bool EndsWithStatement() const;
   // A client's statement has come through.
-  void NoteStatement() { has_statements_ = true; }
+  void NoteStatement(sql::ast::StatementKind kind);
 
   // Begins an implicit transaction unless there is one already.
   void EnsureTransaction();
@@ -57,7 +57,9 @@ class TransactionBlock {
   void FailStatement();
 
   // --- statements
-  Status Begin(const sql::ast::TransactionModes& modes);
+  Status Begin(sql::ast::TransactionModes modes);
+  // Of the next transaction that BEGIN begins, where it says nothing else.
+  sql::ast::TransactionModes& next_modes() { return next_modes_; }
   // COMMIT and ROLLBACK. `chain`: the next transaction begins at once with the same modes.
   Status End(bool commit, bool chain);
   // The same where a procedure says so, outside of a block: the next transaction begins at once.
@@ -109,7 +111,9 @@ class TransactionBlock {
   QueryRunner& runner_;
   Portals& portals_;
   Kind kind_ = Kind::kNone;
+  sql::ast::TransactionModes next_modes_;
   bool has_statements_ = false;  // The transaction has more than the running statement.
+  bool only_sets_ = true;        // None of them was anything but a SET.
 };
 
 }  // namespace helios::compute

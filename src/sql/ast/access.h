@@ -14,8 +14,9 @@ struct CreateRoleStatement : StatementOf<StatementKind::kCreateRole> {
   RoleForm form = RoleForm::kRole;
   std::string name;
   std::vector<Option> options;
+  bool if_not_exists = false;  // Of other dialects.
 
-  HELIOS_AST_FIELDS(CreateRoleStatement, form, name, options)
+  HELIOS_AST_FIELDS(CreateRoleStatement, form, name, options, if_not_exists)
 };
 
 // ALTER ROLE with options, and ALTER GROUP ... ADD|DROP USER ("rolemembers", add says which).

@@ -57,10 +57,12 @@ struct IndexElement {
                     nulls, index_column_name)
 };
 
-enum class ConflictAction : uint8_t { kNothing, kUpdate };
+// kReplace: rows in the way are deleted, as REPLACE of MySQL does.
+enum class ConflictAction : uint8_t { kNothing, kUpdate, kReplace };
 
 struct OnConflict {
   ConflictAction action = ConflictAction::kNothing;
+  bool any_key = false;  // kUpdate: whichever key is in the way (ON DUPLICATE KEY UPDATE).
   std::vector<IndexElement> elements;  // ON CONFLICT (...), with `elements_where`.
   ExprPtr elements_where;
   std::string constraint;  // ON CONFLICT ON CONSTRAINT name
@@ -69,7 +71,8 @@ struct OnConflict {
   int location = -1;
   int target_location = -1;  // Of the parenthesis or of ON CONSTRAINT.
 
-  HELIOS_AST_FIELDS(OnConflict, action, elements, elements_where, constraint, assignments, where)
+  HELIOS_AST_FIELDS(OnConflict, action, any_key, elements, elements_where, constraint, assignments,
+                    where)
 };
 
 enum class Overriding : uint8_t { kNone, kUser, kSystem };
@@ -88,6 +91,14 @@ struct InsertStatement : StatementOf<StatementKind::kInsert> {
                     on_conflict, returning)
 };
 
+// Of the rows that meet WHERE, those that UPDATE and DELETE change: the first so many of an order.
+struct ChosenRows {
+  std::vector<SortItem> order_by;
+  ExprPtr limit;  // Null: all.
+
+  HELIOS_AST_FIELDS(ChosenRows, order_by, limit)
+};
+
 struct UpdateStatement : StatementOf<StatementKind::kUpdate> {
   std::unique_ptr<WithClause> with;
   RelationName relation;
@@ -95,9 +106,11 @@ struct UpdateStatement : StatementOf<StatementKind::kUpdate> {
   std::vector<Assignment> assignments;
   std::vector<FromPtr> from;
   ExprPtr where;
+  ChosenRows chosen;
   std::vector<TargetItem> returning;
 
-  HELIOS_AST_FIELDS(UpdateStatement, with, relation, alias, assignments, from, where, returning)
+  HELIOS_AST_FIELDS(UpdateStatement, with, relation, alias, assignments, from, where, chosen,
+                    returning)
 };
 
 struct DeleteStatement : StatementOf<StatementKind::kDelete> {
@@ -106,9 +119,10 @@ struct DeleteStatement : StatementOf<StatementKind::kDelete> {
   std::unique_ptr<Alias> alias;
   std::vector<FromPtr> using_items;
   ExprPtr where;
+  ChosenRows chosen;
   std::vector<TargetItem> returning;
 
-  HELIOS_AST_FIELDS(DeleteStatement, with, relation, alias, using_items, where, returning)
+  HELIOS_AST_FIELDS(DeleteStatement, with, relation, alias, using_items, where, chosen, returning)
 };
 
 enum class MergeAction : uint8_t { kNothing, kInsert, kUpdate, kDelete };

@@ -63,9 +63,11 @@ struct CreateTypeStatement : StatementOf<StatementKind::kCreateType> {
   std::vector<ColumnDefinition> columns;  // kComposite
   std::vector<Option> options;            // kRange, kBase
   std::vector<TypeName> values;           // kRange: what each option names, a type or not.
+  bool if_not_exists = false;             // kEnum; of other dialects.
   int location = -1;
 
-  HELIOS_AST_FIELDS(CreateTypeStatement, form, name, labels, columns, options, values)
+  HELIOS_AST_FIELDS(CreateTypeStatement, form, name, labels, columns, options, values,
+                    if_not_exists)
 };
 
 // ADD VALUE (old_label empty) or RENAME VALUE.

@@ -56,10 +56,13 @@ struct FromTable : FromOf<FromKind::kTable> {
 
 struct FromSubquery : FromOf<FromKind::kSubquery> {
   bool lateral = false;
+  // The parser of a dialect has put a query over the catalog here. It has the rights and the rules
+  // of a system view. No text of a client may be in it but as a literal.
+  bool of_server = false;
   StatementPtr query;  // A SelectStatement.
   std::unique_ptr<Alias> alias;
 
-  HELIOS_AST_FIELDS(FromSubquery, lateral, query, alias)
+  HELIOS_AST_FIELDS(FromSubquery, lateral, of_server, query, alias)
 };
 
 // One column of `AS (name type COLLATE c, ...)`.

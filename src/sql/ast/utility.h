@@ -41,8 +41,10 @@ struct TransactionStatement : StatementOf<StatementKind::kTransaction> {
   TransactionModes modes;  // kBegin, kStart
   std::string name;        // A savepoint, or the identifier of a prepared transaction.
   bool chain = false;      // COMMIT AND CHAIN, ROLLBACK AND CHAIN
+  // kBegin, kStart: a transaction that is open is committed first. Else it goes on.
+  bool commits_open = false;
 
-  HELIOS_AST_FIELDS(TransactionStatement, transaction, modes, name, chain)
+  HELIOS_AST_FIELDS(TransactionStatement, transaction, modes, name, chain, commits_open)
 };
 
 enum class SetKind : uint8_t {
@@ -66,6 +68,29 @@ struct SetStatement : StatementOf<StatementKind::kSet> {
   std::string snapshot;
 
   HELIOS_AST_FIELDS(SetStatement, set, name, args, local, modes, snapshot)
+};
+
+// Runs a query for what its functions do, and gives no rows: SET and DO of dialects whose values
+// are expressions.
+struct PerformStatement : StatementOf<StatementKind::kPerform> {
+  StatementPtr query;
+
+  HELIOS_AST_FIELDS(PerformStatement, query)
+};
+
+// Several statements that a client has sent as one: MySQL's CREATE TABLE makes indexes too.
+struct SeriesStatement : StatementOf<StatementKind::kSeries> {
+  std::vector<StatementPtr> parts;
+  // Of the part that the client has meant, which names the series and has its result.
+  size_t main = 0;
+  // The transaction that is open is committed first, and what the parts have done behind them.
+  bool commits = false;
+  // Parts behind the main one only run if it has changed the catalog: CREATE TABLE IF NOT EXISTS.
+  bool may_end_early = false;
+
+  const Statement& MainPart() const { return *parts[main]; }
+
+  HELIOS_AST_FIELDS(SeriesStatement, parts, main, commits, may_end_early)
 };
 
 // ALTER ROLE|DATABASE ... SET|RESET; ALTER ROLE ALL has neither role nor database.

@@ -74,6 +74,7 @@ void Printer::PutConflict(const OnConflict& conflict) {
     PutName(conflict.constraint);
   }
   if (conflict.action == ConflictAction::kNothing) return Put(" DO NOTHING");
+  if (conflict.action == ConflictAction::kReplace) return Put(" DO REPLACE");
   Put(" DO UPDATE SET ");
   PutAssignments(conflict.assignments);
   if (conflict.where == nullptr) return;
@@ -121,6 +122,17 @@ void Printer::PutInsert(const InsertStatement& insert) {
   PutReturning(insert.returning);
 }
 
+// Of other dialects: PostgreSQL has no words for it.
+void Printer::PutChosen(const ChosenRows& chosen) {
+  if (!chosen.order_by.empty()) {
+    Put(" ORDER BY ");
+    Separated(chosen.order_by, [this](const SortItem& item) { PutSort(item); });
+  }
+  if (chosen.limit == nullptr) return;
+  Put(" LIMIT ");
+  Print(*chosen.limit);
+}
+
 void Printer::PutUpdate(const UpdateStatement& update) {
   if (update.with != nullptr) PutWith(*update.with);
   Put("UPDATE ");
@@ -133,6 +145,7 @@ void Printer::PutUpdate(const UpdateStatement& update) {
     Put(" WHERE ");
     Print(*update.where);
   }
+  PutChosen(update.chosen);
   PutReturning(update.returning);
 }
 
@@ -146,6 +159,7 @@ void Printer::PutDelete(const DeleteStatement& statement) {
     Put(" WHERE ");
     Print(*statement.where);
   }
+  PutChosen(statement.chosen);
   PutReturning(statement.returning);
 }
 

@@ -111,6 +111,7 @@ class Printer {
   void PutMerge(const ast::MergeStatement& merge);
   void PutCreateIndex(const ast::CreateIndexStatement& create);
   void PutConflict(const ast::OnConflict& conflict);
+  void PutChosen(const ast::ChosenRows& chosen);
   void PutAssignments(const std::vector<ast::Assignment>& assignments);
   void PutTarget(const ast::AssignmentTarget& target);
   void PutReturning(const std::vector<ast::TargetItem>& returning);

@@ -39,4 +39,8 @@ void FindDeterminedGroups(plan::Plan& plan);
 // Recognises point statements (Plan::point) in a finished plan.
 void FindPointStatement(plan::Plan& plan);
 
+// The last: puts parts of other plans that can run in a data group below nodes that gather their
+// rows (plan::GatherNode).
+void GatherFromGroups(PassContext& context);
+
 }  // namespace helios::sql::optimizer

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "sql/plan/internal/describe.h"
 
@@ -55,8 +56,16 @@ NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
   while (below->kind == NodeKind::kProject || below->kind == NodeKind::kFilter) {
     below = below->children[0].get();
   }
+  if (below->kind == NodeKind::kGather) {
+    if (below != &node) actuals.groups = options.actual(*below).groups;
+    // Of several groups the scan below knows.
+    while (below->kind != NodeKind::kScan) below = below->children[0].get();
+    if (actuals.groups.empty()) actuals.groups = options.actual(*below).groups;
+    return actuals;
+  }
   if (below == &node || below->kind != NodeKind::kScan) return actuals;
   const NodeActuals scan = options.actual(*below);
+  actuals.groups = scan.groups;
   actuals.memory_bytes = scan.memory_bytes;
   actuals.search = scan.search;
   actuals.passing_share = scan.passing_share;
@@ -109,7 +118,7 @@ class TextWriter {
                       ShownRows(*words.counted), WidthOf(*words.counted));
     }
     NodeActuals actual;
-    if (IsAnalyze(options_)) {
+    if (IsAnalyze(options_) && !runs_elsewhere_) {
       actual = MeasuredAt(*words.measured, options_);
       line += Actual(actual);
     }
@@ -138,9 +147,12 @@ class TextWriter {
     if (actual.memory_bytes > 0) {
       lines_.push_back(pad + fmt::format("Memory: {}kB", (actual.memory_bytes + 1023) / 1024));
     }
+    for (const GroupActuals& group : actual.groups) lines_.push_back(pad + Actual(group));
     for (uint32_t subplan : words.subplans) {
       Write(*plan_.subplans[subplan], below, fmt::format("SubPlan {}", subplan + 1));
     }
+    const bool is_gather = words.type == "Gather";
+    const bool runs_elsewhere = std::exchange(runs_elsewhere_, runs_elsewhere_ || is_gather);
     const bool with = node.kind == NodeKind::kWithCte;
     for (size_t i = words.children.size(); i-- > 0 && with;) {
       if (i > 0) Write(*words.children[i], below, fmt::format("CTE {}", CteName(node, i - 1)));
@@ -149,6 +161,7 @@ class TextWriter {
       if (with && i > 0) continue;
       Write(*words.children[i], below, "");
     }
+    runs_elsewhere_ = runs_elsewhere;
   }
 
   std::string CteName(const Node& node, size_t index) const {
@@ -167,10 +180,18 @@ class TextWriter {
                        shown.total_ms, shown.rows, actual.loops);
   }
 
+  // In the style of PostgreSQL's lines for workers.
+  std::string Actual(const GroupActuals& group) const {
+    const std::string time =
+        options_.timing ? fmt::format("time={:.3f} ", Milliseconds(group.total_us)) : "";
+    return fmt::format("{}:  actual {}rows={} bytes={}", group.name, time, group.rows, group.bytes);
+  }
+
   const Plan& plan_;
   const ExplainOptions& options_;
   const ShownColumns columns_;
   std::vector<std::string> lines_;
+  bool runs_elsewhere_ = false;  // Below a node that gathers: nothing was measured here.
 };
 
 std::string Quote(const std::string& text) {
@@ -212,9 +233,10 @@ class JsonWriter {
       add("Plan Rows", fmt::format("{:.0f}", ShownRows(*words.counted)));
       add("Plan Width", std::to_string(WidthOf(*words.counted)));
     }
-    if (IsAnalyze(options_)) AddActuals(*words.measured, add);
+    if (IsAnalyze(options_) && !runs_elsewhere_) AddActuals(*words.measured, add);
     for (const auto& [name, values] : words.properties) {
-      const bool list = name.ends_with("Key") || name == "Output" || name.ends_with("Indexes");
+      const bool list = name.ends_with("Key") || name == "Output" || name.ends_with("Indexes") ||
+                        name == "Data Groups";
       if (!list) {
         add(name, Quote(Join(values)));
         continue;
@@ -228,9 +250,12 @@ class JsonWriter {
       plans.push_back(Write(*plan_.subplans[subplan], indent + 4, "SubPlan",
                             fmt::format("SubPlan {}", subplan + 1)));
     }
+    const bool is_gather = words.type == "Gather";
+    const bool runs_elsewhere = std::exchange(runs_elsewhere_, runs_elsewhere_ || is_gather);
     for (size_t i = 0; i < words.children.size(); ++i) {
       plans.push_back(Write(*words.children[i], indent + 4, i == 0 ? "Outer" : "Inner", ""));
     }
+    runs_elsewhere_ = runs_elsewhere;
     const std::string pad(static_cast<size_t>(indent) + 2, ' ');
     if (!plans.empty()) {
       std::string text = "[";
@@ -275,13 +300,32 @@ class JsonWriter {
     if (actual.spilled_bytes > 0) {
       add("Disk Used", std::to_string((actual.spilled_bytes + 1023) / 1024));
     }
+    if (!actual.groups.empty()) add("Groups", TextOf(actual.groups));
+  }
+
+  std::string TextOf(const std::vector<GroupActuals>& groups) const {
+    std::string items;
+    for (const GroupActuals& group : groups) {
+      const std::string time = options_.timing ? fmt::format("\"Actual Total Time\": {:.3f}, ",
+                                                             Milliseconds(group.total_us))
+                                               : "";
+      items +=
+          fmt::format("{}{{\"Data Group\": {}, {}\"Actual Rows\": {}, \"Bytes\": {}}}",
+                      items.empty() ? "" : ", ", Quote(group.name), time, group.rows, group.bytes);
+    }
+    return "[" + items + "]";
   }
 
   const Plan& plan_;
   const ExplainOptions& options_;
   const ShownColumns columns_;
+  bool runs_elsewhere_ = false;  // Below a node that gathers: nothing was measured here.
 };
 }  // namespace
+
+std::string GroupName(uint32_t group) {
+  return group == 0 ? "pg_default" : fmt::format("g{}", group);
+}
 
 std::string Explain(const Plan& plan, const ExplainOptions& options) {
   if (!options.json) return TextWriter(plan, options).Run();

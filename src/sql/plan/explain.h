@@ -4,10 +4,22 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "sql/plan/plan.h"
 
 namespace helios::sql::plan {
+
+// What statements call a group of servers by its hidb::GroupId.
+std::string GroupName(uint32_t group);
+
+// What one group has sent, over all loops.
+struct GroupActuals {
+  std::string name;  // "g1"
+  uint64_t rows = 0;
+  uint64_t bytes = 0;
+  int64_t total_us = 0;  // That the calls there took.
+};
 
 // What ANALYZE measured at one node, over all loops.
 struct NodeActuals {
@@ -26,6 +38,7 @@ struct NodeActuals {
   std::string search;
   double passing_share = 1;
   uint64_t distance_count = 0;
+  std::vector<GroupActuals> groups;
 };
 
 struct ExplainOptions {

@@ -72,6 +72,12 @@ struct AggregateNode : Node {
   std::vector<uint32_t> determined_groups;
   // GROUPING(...) outputs: for each, the indexes of its arguments in `groups`.
   std::vector<std::vector<uint32_t>> grouping_calls;
+  // Where the rows lie in several data groups, each has a partial aggregate, and a final one merges
+  // what these give.
+  enum class Phase : uint8_t { kWhole, kPartial, kFinal };
+  Phase phase = Phase::kWhole;
+  // Of a final one, for EXPLAIN: the calls of the statement, over the input of the partial one.
+  std::vector<Call> shown_calls;
 };
 
 enum class JoinType : uint8_t {
@@ -197,6 +203,13 @@ struct WindowNode : Node {
   std::vector<expr::ExprPtr> partition_by;
   std::vector<SortKey> order_by;
   std::vector<Call> calls;
+};
+
+// The child runs where the rows of its table lie, in a data group, and only its rows travel. It is
+// a scan below filters, projections, aggregates, sorts and limits.
+struct GatherNode : Node {
+  GatherNode() : Node(NodeKind::kGather) {}
+  std::vector<uint32_t> groups;  // hidb::GroupId of each, ascending.
 };
 
 // Child 0 is the statement, further children are CTE bodies, by index `first_cte` onwards: a body

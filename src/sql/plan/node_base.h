@@ -31,6 +31,7 @@ enum class NodeKind : uint8_t {
   kRecursiveUnion,
   kWorkTable,
   kLockRows,
+  kGather,
   kInsert,
   kUpdate,
   kDelete,

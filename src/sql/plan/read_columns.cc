@@ -26,6 +26,7 @@ std::vector<bool> ColumnsReadByWrites(const WriteTarget& target) {
     for (uint32_t position : positions) columns[position] = true;
   };
   add(target.layout->key_columns);
+  add(target.layout->shard_columns);
   for (const CheckTarget& check : target.checks) AddColumnsOf(*check.expression, &columns);
   for (const IndexTarget& index : target.indexes) AddColumnsOf(index, &columns);
   for (const ReferenceTarget& reference : target.references) add(reference.columns);

@@ -15,6 +15,9 @@
 namespace helios::catalog {
 struct SystemTable;
 }
+namespace helios::hidb {
+struct ScanRequest;
+}
 
 namespace helios::sql::plan {
 
@@ -70,6 +73,9 @@ struct ScanNode : Node {
   // By an inverted index, in the order of row keys; the filter looks at each row again.
   std::shared_ptr<const EntrySearch> entries;
   double bound_selectivity = 1;  // The part of the table within the bounds, as estimated.
+  // Of a sharded table: what its shard key equals, column by column, where conditions say so. Then
+  // one group has all rows that are wanted. Expressions without columns. Empty: not known.
+  std::vector<expr::ExprPtr> shard_key;
   // A hash join above drops the rows that have none of its right side's keys. It knows those keys
   // before the scan opens: the scan leaves the rows out, or looks up the others alone.
   struct JoinKeys {
@@ -91,6 +97,9 @@ struct ScanNode : Node {
     bool expects_lookup = false;  // For EXPLAIN: as estimated, there are fewer.
   };
   std::vector<JoinKeys> join_keys;
+  // Of a plan that carries out the steps of a scan for a plan elsewhere: what storage is asked for.
+  // It says all that the fields above say. Null in all other plans.
+  std::shared_ptr<const hidb::ScanRequest> given;
 };
 
 // Rows that compute makes itself: pg_catalog, information_schema tables.

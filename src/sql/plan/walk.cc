@@ -103,6 +103,7 @@ class ExprLister {
       case NodeKind::kRecursiveUnion:
       case NodeKind::kWorkTable:
       case NodeKind::kLockRows:
+      case NodeKind::kGather:
         return;
     }
   }
@@ -155,6 +156,7 @@ class ExprLister {
       One(scan.nearest->distance_max);
     }
     Bounds(scan.bounds);
+    All(scan.shard_key);
   }
   void Bounds(auto& bounds) const {
     for (auto& bound : bounds) {

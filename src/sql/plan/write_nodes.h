@@ -119,10 +119,11 @@ struct InsertNode : Node {
   InsertNode() : Node(NodeKind::kInsert) {}
   const WriteTarget* target = nullptr;  // Owned by Plan::write_targets.
   // Child 0 gives the rows: one column for each layout column, defaults filled in.
-  enum class OnConflict : uint8_t { kError, kNothing, kUpdate };
+  // kReplace: rows in the way are deleted.
+  enum class OnConflict : uint8_t { kError, kNothing, kUpdate, kReplace };
   OnConflict on_conflict = OnConflict::kError;
-  // The arbiter: -1 the primary key, else an index of `target`; absent: any unique one (DO
-  // NOTHING).
+  // The arbiter: -1 the primary key, else an index of `target`; absent: any unique one. kUpdate
+  // then takes rows one after the other, and may change one several times.
   std::optional<int32_t> arbiter;
   // DO UPDATE SET: assignments and WHERE over the existing row's columns, then the proposed row's
   // (EXCLUDED).

@@ -4,6 +4,7 @@
 #include "sql/name_rights.h"
 #include "sql/planner.h"
 #include "sql/resolve/database_names.h"
+#include "types/integer_range.h"
 #include "types/io.h"
 
 namespace helios::sql {
@@ -104,6 +105,10 @@ Result<SqlType> ResolveGrantedTypeName(const ast::TypeName& type, const PlannerC
   if (type.names.size() == 3 && IsOtherDatabase(*context.snapshot, type.names[0])) {
     return at(OtherDatabase(fmt::format("{}.{}.{}", type.names[0], type.names[1], type.names[2])));
   }
+  // Of MySQL's dialect, which has no schema for them.
+  const bool may_have_range = type.names.size() == 2 && type.names[0] == "mysql";
+  const IntegerRange* const range = may_have_range ? FindIntegerRange(type.names[1]) : nullptr;
+  if (range != nullptr && type.array_bounds.empty()) return range->type;
   auto base = FindBaseType(type, context);
   if (!base.ok()) return at(std::move(base).status());
   SqlType result{*base, -1};

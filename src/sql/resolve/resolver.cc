@@ -275,8 +275,10 @@ Result<Callable> Resolver::FindFunction(const FunctionQuery& query) const {
   }
   std::vector<std::span<const Oid>> declared(declared_lists.begin(), declared_lists.end());
   const std::vector<size_t> best = Select(actual, declared);
-  if (best.size() == 1) return std::move(candidates[best[0]].callable);
   if (best.empty()) return NotFound(query);
+  if (best.size() == 1 || types_->rules().TakesFirstFunction()) {
+    return std::move(candidates[best[0]].callable);
+  }
   return Error(ErrorCode::kAmbiguousFunction)
       .Message("function {} is not unique", Signature(query.written_name, query.arguments))
       .Hint(

@@ -33,6 +33,13 @@ struct OperatorQuery {
   std::span<const expr::Operator> users = {};
 };
 
+// What a value does that INSERT gives for an identity column.
+enum class IdentityRule : uint8_t {
+  kPlain,          // The column's numbers go on as if it were not there.
+  kMoves,          // They go on behind it. NULL and 0 take the next one.
+  kMovesFromZero,  // The same, but 0 is a value like others.
+};
+
 // The binder asks for each part of a statement. A plan that is kept asks nothing.
 //
 // Thread safety: any thread. Lifetime: for ever, since sessions and prepared statements point here.
@@ -59,10 +66,19 @@ class Rules {
   // How values of one type become those of another, and where that happens unasked. Null: by their
   // text, by the user's casts, or not at all. The result lives forever.
   virtual const expr::Cast* FindCast(Oid source, Oid target) const;
+  // Before an operator is looked for. Operands may become other expressions: a text that meets a
+  // number is one to MySQL. `left` null: a prefix operator.
+  virtual Status AdaptOperands(TypeRules& /*types*/, std::string_view /*name*/,
+                               expr::ExprPtr* /*left*/, expr::ExprPtr* /*right*/) const {
+    return Status::Ok();
+  }
   // The operator that fits the operands; 42883. Where the meaning is PostgreSQL's it must be
   // PostgreSQL's own operator: the optimizer knows = and < by their names.
   virtual Result<const expr::Operator*> FindOperator(const Resolver& resolver,
                                                      const OperatorQuery& query) const;
+  // Whether a call means the first of several functions that fit equally well, as they are listed.
+  // Else it is ambiguous.
+  virtual bool TakesFirstFunction() const { return false; }
   // The type of CASE, UNION, VALUES and the like, which `construct` names: 42804 when there is
   // none, or kInvalidOid if `construct` is empty. `locations` may be shorter than `types`.
   virtual Result<Oid> CommonType(const TypeRules& types, std::span<const SqlType> all,
@@ -73,6 +89,7 @@ class Rules {
   // The value as INSERT and UPDATE put it into a column of this type; 42804.
   virtual Result<expr::ExprPtr> Assign(TypeRules& types, expr::ExprPtr value, SqlType type,
                                        std::string_view column, int location) const;
+  virtual IdentityRule identity_rule() const { return IdentityRule::kPlain; }
 
   // --- queries
 

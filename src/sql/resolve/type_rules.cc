@@ -108,7 +108,8 @@ TypeRules::Path TypeRules::FindPath(Oid source, Oid target, CastContext context,
     if (!allows(found->context)) return Path::kNone;
     *cast = found;
     if (found->method == expr::CastMethod::kFunction) return Path::kFunction;
-    return found->method == expr::CastMethod::kBinary ? Path::kRelabel : Path::kText;
+    if (found->method == expr::CastMethod::kBinary) return Path::kRelabel;
+    return IsEnum(source) || IsEnum(target) ? Path::kEnum : Path::kText;
   }
   if (const catalog::Cast* made = catalog::FindCast(lookup_->snapshot(), source, target)) {
     if (!allows(static_cast<CastContext>(made->context))) return Path::kNone;

@@ -68,8 +68,9 @@ std::string RegisteredName(const ast::NameList& name, const catalog::CatalogType
       HasExtensionAggregate(name[name.size() - 2], name.back(), lookup)) {
     return name.back();
   }
-  if (name[name.size() - 2] != "information_schema") return "";  // Nothing else is built in.
-  return "information_schema." + name.back();
+  // Nothing else is built in than what the information schema has, and dialects under their names.
+  const std::string& schema = name[name.size() - 2];
+  return schema == "information_schema" || schema == "mysql" ? schema + "." + name.back() : "";
 }
 
 void NameByExtension(const catalog::CatalogTypeLookup& lookup, ast::FunctionCall* call) {

@@ -6,7 +6,7 @@
 #include <charconv>
 #include <utility>
 
-#include "base/ascii.h"
+#include "sql/internal/name_scanner.h"
 #include "sql/plan/walk.h"
 #include "types/codec/key_codec.h"
 #include "types/io.h"
@@ -20,55 +20,6 @@ Status Malformed(std::string_view text) {
       .Message("invalid value for option \"sort_key\": {}", text)
       .Hint("Name columns as in ORDER BY, for example 'region, day DESC'.");
 }
-
-// Splits the text into names, words and commas.
-class Scanner {
- public:
-  explicit Scanner(std::string_view text) : text_(text) {}
-
-  bool AtEnd() {
-    SkipSpaces();
-    return at_ == text_.size();
-  }
-  bool TakeComma() {
-    if (AtEnd() || text_[at_] != ',') return false;
-    ++at_;
-    return true;
-  }
-  // A name, folded unless it is quoted. Empty: there is none.
-  std::string TakeName() {
-    if (AtEnd()) return "";
-    if (text_[at_] != '"') return AsciiLower(TakeBare());
-    std::string name;
-    while (++at_ < text_.size()) {
-      if (text_[at_] == '"' && (++at_ == text_.size() || text_[at_] != '"')) return name;
-      name += text_[at_];
-    }
-    return "";  // The quote stays open.
-  }
-  bool TakeWord(std::string_view word) {
-    SkipSpaces();
-    const size_t begin = at_;
-    if (EqualsIgnoringCase(TakeBare(), word)) return true;
-    at_ = begin;
-    return false;
-  }
-
- private:
-  void SkipSpaces() {
-    while (at_ < text_.size() && IsSpace(text_[at_])) ++at_;
-  }
-  std::string_view TakeBare() {
-    const size_t begin = at_;
-    while (at_ < text_.size() && !IsSpace(text_[at_]) && text_[at_] != ',' && text_[at_] != '"') {
-      ++at_;
-    }
-    return text_.substr(begin, at_ - begin);
-  }
-
-  const std::string_view text_;
-  size_t at_ = 0;
-};
 
 Status CheckOrder(const catalog::Column& column, const TypeLookup& types) {
   const Oid base = plan::WithoutDomains(column.type, types).oid;
@@ -90,7 +41,7 @@ std::string StoredPart(const hidb::SortKeyPart& part) {
 
 Result<std::string> ReadSortKey(std::string_view text, const catalog::Table& table,
                                 const TypeLookup& types) {
-  Scanner scanner(text);
+  NameScanner scanner(text);
   std::vector<int16_t> columns;
   std::string stored;
   do {

@@ -444,12 +444,32 @@ Result<ExprPtr> ColumnEqualsSlot(uint32_t column, SqlType column_type, uint32_t 
   return MakeOperator(binding, "=", std::move(left), std::move(right), -1);
 }
 
+namespace {
+ExprPtr SequenceOf(const catalog::Column& column) {
+  return std::make_unique<expr::ConstantExpr>(
+      Value::Fixed<uint32_t>({type_oid::kRegclass, -1}, column.sequence));
+}
+}  // namespace
+
+Result<ExprPtr> TakenValueOf(const catalog::Column& column, ExprPtr value, IdentityRule rule,
+                             PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  const int location = value->location;
+  HELIOS_TRY(value, binding.types().Cast(std::move(value), {t::kInt8, -1}, location));
+  auto taken = std::make_unique<expr::FunctionExpr>(expr::TakeIdentityValue(), SqlType{t::kInt8});
+  taken->children.push_back(SequenceOf(column));
+  taken->children.push_back(std::move(value));
+  taken->children.push_back(
+      std::make_unique<expr::ConstantExpr>(Value::Bool(rule == IdentityRule::kMovesFromZero)));
+  return binding.types().Cast(std::move(taken), column.type, location);
+}
+
 Result<ExprPtr> NextValueOf(const catalog::Column& column, PlannerContext& context) {
   plan::Plan scratch;
   BindContext binding(context, &scratch);
   std::vector<ExprPtr> arguments;
-  Value sequence = Value::Fixed<uint32_t>({type_oid::kRegclass, -1}, column.sequence);
-  arguments.push_back(std::make_unique<expr::ConstantExpr>(std::move(sequence)));
+  arguments.push_back(SequenceOf(column));
   auto value = std::make_unique<expr::FunctionExpr>(expr::NextIdentityValue(), SqlType{t::kInt8});
   value->children = std::move(arguments);
   return binding.types().Cast(std::move(value), column.type, -1);

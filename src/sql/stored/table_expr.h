@@ -39,6 +39,9 @@ Result<expr::ExprPtr> ColumnEqualsSlot(uint32_t column, SqlType column_type, uin
                                        SqlType slot_type, PlannerContext& context);
 // nextval of an identity column's sequence, of the column's type.
 Result<expr::ExprPtr> NextValueOf(const catalog::Column& column, PlannerContext& context);
+// The same for a value that a statement gives, under another rule than kPlain.
+Result<expr::ExprPtr> TakenValueOf(const catalog::Column& column, expr::ExprPtr value,
+                                   IdentityRule rule, PlannerContext& context);
 // A fresh parameter slot behind the statement's own.
 uint32_t NewSlot(plan::Plan& plan, SqlType type);
 

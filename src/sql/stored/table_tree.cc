@@ -77,6 +77,8 @@ std::shared_ptr<const hidb::TableLayout> BuildTreeLayout(const catalog::Table& t
   auto layout = std::make_shared<hidb::TableLayout>(*BuildTableLayout(table, context));
   layout->space = 0;
   layout->key_columns.clear();
+  layout->shards.reset();
+  layout->shard_columns.clear();
   auto id = static_cast<uint16_t>(table.columns.size());
   for (const catalog::Column* column : tree.extra) {
     hidb::ColumnLayout& item = layout->columns.emplace_back();

@@ -15,6 +15,7 @@
 #include "sql/stored/partition_targets.h"
 #include "sql/stored/partitioned_parent.h"
 #include "sql/stored/partitions.h"
+#include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "sql/stored/stored_expressions.h"
 #include "sql/stored/table_expr.h"
@@ -530,6 +531,11 @@ std::shared_ptr<const hidb::TableLayout> BuildTableLayout(const catalog::Table& 
   for (int16_t number : table.primary_key) {
     layout->key_columns.push_back(PositionOfColumn(table, number));
     layout->columns[layout->key_columns.back()].outside_above = hidb::kNeverOutside;
+  }
+  layout->shards = MakeShardMap(table, *context.lookup);
+  if (layout->shards == nullptr) return layout;
+  for (const int16_t number : ShardKeyOf(table)) {
+    layout->shard_columns.push_back(PositionOfColumn(table, number));
   }
   return layout;
 }

@@ -7,6 +7,7 @@
 
 #include "base/check.h"
 #include "base/codec.h"
+#include "hidb/outside_values.h"
 #include "storage/internal/local_keys.h"
 
 namespace helios::storage {
@@ -78,10 +79,26 @@ Status AcrossGroups::KeepBound(Timestamp bound) {
   return Status::Ok();
 }
 
+// --- the data of other groups
+
+Result<std::string> AcrossGroups::RegisterData(const hidb::DataName& data) {
+  HELIOS_TRY(CheckLeads());
+  if (is_data_group()) return Misplaced("know the data of others");
+  const std::string key = LocalKey(kDataNamePrefix, data.group);
+  const sys::MutexLock lock(names_mutex_);
+  kv::PinnedValue value;
+  HELIOS_TRY(const bool is_known, environment_.store.Get(kv::Family::kLocal, key, &value));
+  if (is_known && value.view() != data.lost) return std::string(value.view());
+  const std::unique_ptr<kv::WriteBatch> batch = environment_.log.NewBatch();
+  batch->Put(kv::Family::kLocal, key, data.name);
+  HELIOS_TRY(environment_.log.Append(batch.get(), {.sync = true}));
+  return data.name;
+}
+
 // --- readers
 
 Result<std::unique_ptr<hidb::SnapshotLease>> AcrossGroups::BeginRead(
-    std::span<const ReadArea> areas, hidb::ReadView* view) {
+    std::span<const ReadArea> areas, hidb::ReadView* view, hidb::SnapshotHorizon newer) {
   txn::TimestampOracle& oracle = environment_.oracle;
   std::unique_ptr<hidb::SnapshotLease> lease;
   const bool is_newest = view->timestamp == kTimestampMax;
@@ -94,8 +111,7 @@ Result<std::unique_ptr<hidb::SnapshotLease>> AcrossGroups::BeginRead(
   if (is_newest || (view->takes_newer && view->timestamp > oracle.visible())) {
     // What was acknowledged before has to be in the new snapshot.
     HELIOS_TRY(FinishBranches(areas, 0));
-    lease = environment_.acquire(is_newest ? hidb::SnapshotHorizon::kStored
-                                           : hidb::SnapshotHorizon::kDurable);
+    lease = environment_.acquire(is_newest ? hidb::SnapshotHorizon::kStored : newer);
     view->timestamp = lease->timestamp();
   } else if (!oracle.AwaitComplete(view->timestamp)) {
     return LogIsLost();
@@ -112,6 +128,18 @@ Status AcrossGroups::FinishBranches(std::span<const ReadArea> areas, Timestamp r
     HELIOS_TRY(Finish(branch, reader));
   }
   return Status::Ok();
+}
+
+Status AcrossGroups::AwaitWrites(hidb::SpaceId space, Timestamp timestamp) {
+  if (!environment_.is_follower) {
+    const ReadArea all{.space = space & ~hidb::kOutsideBit};
+    return FinishBranches({&all, 1}, timestamp);
+  }
+  // The leader had prepared the branch before it wrote of a timestamp above the decision.
+  HELIOS_TRY(const bool has_branches, environment_.prepared.HasStoredBranches());
+  if (!has_branches) return Status::Ok();
+  return Error(ErrorCode::kObjectNotInPrerequisiteState)
+      .Message("a transaction over several groups has not ended here");
 }
 
 Status AcrossGroups::Finish(const PreparedRegistry::Branch& branch, Timestamp reader) {

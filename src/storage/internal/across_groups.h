@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "hidb/groups.h"
@@ -54,16 +55,22 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Status RollBack(TxnId txn);
 
   // Returns when everything is there that the view must show in the areas. If it asks for the
-  // newest state, it gets a timestamp, and the lease keeps that alive. Otherwise there is none.
-  Result<std::unique_ptr<hidb::SnapshotLease>> BeginRead(std::span<const ReadArea> areas,
-                                                         hidb::ReadView* view);
+  // newest state, or takes a newer one, it gets a timestamp, and the lease keeps that alive.
+  // Otherwise there is none. `newer`: what a newer state may show.
+  Result<std::unique_ptr<hidb::SnapshotLease>> BeginRead(
+      std::span<const ReadArea> areas, hidb::ReadView* view,
+      hidb::SnapshotHorizon newer = hidb::SnapshotHorizon::kDurable);
   // Ends the branches that write to the areas, if they are decided. Those that are not will be
   // committed above `reader`.
   Status FinishBranches(std::span<const ReadArea> areas, Timestamp reader);
+  // Returns when no branch will write to the space at or below `timestamp` any more. For whoever
+  // changes there what all readers see alike. Requires: readers may be at `timestamp`.
+  Status AwaitWrites(hidb::SpaceId space, Timestamp timestamp);
   // Ends what others have left, and forgets decisions that nobody needs. One thread calls it.
   void RunMaintenance();
 
   Result<hidb::TimestampBlock> DrawTimestamps(uint64_t count) override;
+  Result<std::string> RegisterData(const hidb::DataName& data) override;
   Status Join(TxnId txn, uint64_t owner) override;
   Status EndBefore(TxnId first) override;
   void FailWait(TxnId txn) override { environment_.locks.FailWait(txn); }
@@ -86,6 +93,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
   // Up to here the bound of timestamps is durable. Only rises, under the mutex.
   std::atomic<Timestamp> durable_bound_{0};
   sys::Mutex bound_mutex_;  // Held by the one who syncs for all.
+  sys::Mutex names_mutex_;  // Held by the one who registers data.
 };
 
 }  // namespace helios::storage

@@ -9,8 +9,10 @@ namespace helios::storage {
 BranchKeys::BranchKeys(const hidb::WriteSet& writes) : has_staged_(writes.has_staged()) {
   writes.ForEach(
       [this](hidb::SpaceId space, std::string_view key, const std::optional<std::string>&) {
-        // Whoever reads a value outside its row has read the row.
-        if (!hidb::IsOutsideSpace(space)) keys_[space].emplace_back(key);
+        // Whoever reads a value outside its row has read the row. Posting lists come without other
+        // entries, and whoever looks for them reads their whole space.
+        std::vector<std::string>& keys = keys_[space & ~hidb::kOutsideBit];
+        if (!hidb::IsOutsideSpace(space)) keys.emplace_back(key);
       });
 }
 

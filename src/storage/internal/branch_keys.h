@@ -27,7 +27,8 @@ class BranchKeys {
   bool Touches(const ReadArea& area) const;
 
  private:
-  std::map<hidb::SpaceId, std::vector<std::string>> keys_;  // Each list ascends.
+  // Each list ascends. It is empty where nothing but posting lists is written.
+  std::map<hidb::SpaceId, std::vector<std::string>> keys_;
   bool has_staged_;  // Where staged writes lie is not known here: they may be anywhere.
 };
 

@@ -310,13 +310,20 @@ Status GarbageCollector::Run(const std::function<bool()>& stop) {
   return Status::Ok();
 }
 
+Result<Timestamp> GarbageCollector::AwaitWatermark(hidb::SpaceId space) const {
+  const Timestamp watermark = watermark_();
+  if (await_writes_) HELIOS_TRY(await_writes_(space, watermark));
+  return watermark;
+}
+
 Status GarbageCollector::MoveEntries(hidb::SpaceId index, const std::function<bool()>& stop) {
-  const sys::MutexLock lock(collect_mutex_);
   {
     const sys::MutexLock move_lock(move_mutex_);
     moved_index_ = index;
   }
-  PostingMerger merger(*store_, index, watermark_());
+  HELIOS_TRY(const Timestamp watermark, AwaitWatermark(index));
+  const sys::MutexLock lock(collect_mutex_);
+  PostingMerger merger(*store_, index, watermark);
   for (bool more = true; more && !stop();) {
     const sys::MutexLock move_lock(move_mutex_);
     if (moved_index_ != index) return Status::Ok();
@@ -353,8 +360,9 @@ void GarbageCollector::FreeSpace(const std::function<bool()>& stop) {
 
 Status GarbageCollector::CollectSpace(hidb::SpaceId space, const std::function<bool()>& stop) {
   HELIOS_CHECK(store_ != nullptr);
+  // Without the mutex: whoever ends a branch may need it.
+  HELIOS_TRY(const Timestamp watermark, AwaitWatermark(space));
   const sys::MutexLock lock(collect_mutex_);
-  const Timestamp watermark = watermark_();
   // Afterwards: it has to know the deletions below the watermark.
   if (before_removal_) HELIOS_TRY(before_removal_(space));
   const kv::Family family = FamilyOf(space);

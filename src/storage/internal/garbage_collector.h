@@ -68,6 +68,12 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
   void SetBeforeRemoval(std::function<Status(hidb::SpaceId)> before_removal) {
     before_removal_ = std::move(before_removal);
   }
+  // Called before a space is collected, or its entries are moved. It returns when nobody will write
+  // there at or below the timestamp any more, and an error leaves the space as it is. Before the
+  // first collection.
+  void SetAwaitWrites(std::function<Status(hidb::SpaceId, Timestamp)> await_writes) {
+    await_writes_ = std::move(await_writes);
+  }
 
   // Filters that compactions have begun with keep the collector alive.
   kv::CompactionFilterFactory FilterFactory();
@@ -111,6 +117,8 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
     bool IsDue() const { return read_count >= kEntriesMin + 4 * left_count; }
     static constexpr uint64_t kEntriesMin = 10'000;
   };
+  // The watermark, once all that lies below it in the space is there.
+  Result<Timestamp> AwaitWatermark(hidb::SpaceId space) const;
   Status MoveEntries(hidb::SpaceId index, const std::function<bool()>& stop);
   void StopMoving(hidb::SpaceId index);
   // All that is to be swept, ascending.
@@ -128,6 +136,7 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
   CommitLog* log_ = nullptr;
   Gaps* gaps_ = nullptr;
   std::function<Status(hidb::SpaceId)> before_removal_;
+  std::function<Status(hidb::SpaceId, Timestamp)> await_writes_;  // Empty: they come in order.
   mutable sys::Mutex mutex_;
   std::function<uint64_t(hidb::SpaceId)> row_count_ HELIOS_GUARDED_BY(mutex_);
   std::map<hidb::SpaceId, Dead> dead_ HELIOS_GUARDED_BY(mutex_);

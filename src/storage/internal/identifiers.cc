@@ -180,11 +180,17 @@ Result<int64_t> Sequences::Next(hidb::SpaceId id, const hidb::SequenceOptions& o
 }
 
 Status Sequences::Set(hidb::SpaceId id, const hidb::SequenceState& state) {
+  // One that has never been stored begins no later than here: whoever asks has looked.
+  if (state.only_forward) HELIOS_TRY(Load(id, {.start = state.last_value}).status());
   const std::shared_ptr<Sequence> sequence = Find(id);
   const sys::MutexLock lock(sequence->mutex);
+  const hidb::SequenceState& now = sequence->state;
+  if (state.only_forward && now.is_called && now.last_value >= state.last_value) {
+    return Status::Ok();
+  }
   HELIOS_TRY(Store(id, state));
   sequence->loaded = true;
-  sequence->state = state;
+  sequence->state = {.last_value = state.last_value, .is_called = state.is_called};
   sequence->ahead = 0;
   return Status::Ok();
 }

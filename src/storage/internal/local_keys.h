@@ -25,6 +25,7 @@ inline constexpr std::string_view kOutcomePrefix = "y";   // y<transaction>: how
 inline constexpr std::string_view kPreparedPrefix = "g";  // g<transaction>: it is prepared.
 inline constexpr std::string_view kDecisionPrefix = "w";  // w<transaction>: it was committed.
 inline constexpr std::string_view kGuestBoundKey = "u";   // Transactions below may not join.
+inline constexpr std::string_view kDataNamePrefix = "b";  // b<group>: the name of its data.
 inline constexpr std::string_view kLatePrefix = "m";      // m<staged timestamp>: its commit.
 inline constexpr std::string_view kCompleteKey = "z";  // All commits up to here have been applied.
 

@@ -18,6 +18,7 @@ MergeCursor::MergeCursor(kv::KvStore& store, hidb::SpaceId space, const ReadPoin
     : space_(space),
       writes_(read_point.buffered(space)),
       before_command_(view.before_command),
+      part_(view.part),
       ranges_(std::move(ranges)),
       reverse_(reverse),
       stored_(store, space, read_point, Covering(ranges_), reverse, gaps) {}
@@ -39,8 +40,8 @@ bool MergeCursor::StartRange() {
 }
 
 void MergeCursor::FetchOwn() {
-  own_ =
-      writes_->Range(space_, own_rest_.begin, own_rest_.end, reverse_, kOwnBatch, before_command_);
+  own_ = writes_->Range(space_, own_rest_.begin, own_rest_.end, reverse_, kOwnBatch,
+                        before_command_, part_);
   own_index_ = 0;
   own_complete_ = own_.size() < kOwnBatch;
   if (own_.empty()) return;

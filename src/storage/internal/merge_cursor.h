@@ -47,6 +47,7 @@ class MergeCursor {
   const hidb::SpaceId space_;
   const hidb::WriteSet::Buffer* const writes_;  // Null: none in this space.
   const hidb::CommandId before_command_;
+  const hidb::GroupPart part_;  // Of `writes_`.
   const std::vector<hidb::KeyRange> ranges_;
   const bool reverse_;
   VersionCursor stored_;

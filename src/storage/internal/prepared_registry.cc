@@ -90,6 +90,16 @@ Result<std::vector<hidb::PreparedTransaction>> PreparedRegistry::ListStored() co
   return listed;
 }
 
+Result<bool> PreparedRegistry::HasStoredBranches() const {
+  bool has_branches = false;
+  HELIOS_TRY(ForEachStored(environment_.store, [&](TxnId, std::string_view bytes) -> Status {
+    HELIOS_TRY(const PreparedRecord record, DecodePreparedName(bytes));
+    has_branches |= record.branch.has_value();
+    return Status::Ok();
+  }));
+  return has_branches;
+}
+
 Result<std::vector<hidb::PreparedTransaction>> PreparedRegistry::List() {
   if (environment_.is_follower) return ListStored();
   std::vector<hidb::PreparedTransaction> listed;

@@ -87,6 +87,8 @@ class PreparedRegistry final : public hidb::PreparedTransactions {
   std::vector<Branch> ListBranches(int64_t prepared_us) const;
   // The largest id if there is no branch.
   TxnId OldestBranch() const;
+  // Whether the store has any. For a follower, who does not know them otherwise.
+  Result<bool> HasStoredBranches() const;
 
  private:
   enum class State : uint8_t { kPreparing, kPrepared, kEnding };

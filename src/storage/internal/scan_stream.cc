@@ -60,8 +60,10 @@ class Scan : public hidb::ScanStream {
                      : OutsideReader::Order::kScan),
         stubs_(environment.store, environment.segments, request_.table->space,
                {.columns = &decoder_.columns(), .memory = MemoryOf(request_)}),
-        needs_rows_(!request_.columns.empty() || request_.with_row_key ||
-                    request_.filter != nullptr) {
+        needs_rows_(!request_.columns.empty() || WantsRowKeys(request_) ||
+                    request_.filter != nullptr),
+        orders_by_row_key_(request_.with_order_key &&
+                           (request_.index == nullptr || request_.entries != nullptr)) {
     HELIOS_CHECK(!request_.with_version || (!request_.reverse && request_.view.writes == nullptr));
     if (request_.entries == nullptr && !looks_up) {
       cursor_.emplace(environment.store, scanned_space_, read_point_, request_.view,
@@ -114,6 +116,9 @@ class Scan : public hidb::ScanStream {
   void StartChunk(size_t rows_max, Chunk* out) {
     *out = MakeOutput(*request_.table, request_.columns, request_.with_row_key, rows_max);
     if (request_.with_version) out->AddColumn(Vector(SqlType{type_oid::kInt8}));
+    if (request_.with_order_key) {
+      out->AddColumn(Vector({type_oid::kBytea}, PhysicalType::kVarlen, rows_max));
+    }
     columns_.clear();
     for (size_t index = 0; index < request_.columns.size(); ++index) {
       columns_.push_back(&out->column(index));
@@ -125,14 +130,14 @@ class Scan : public hidb::ScanStream {
       HELIOS_TRY(decoder_.Decode(value, columns_, row));
       if (!decoder_.outside().empty()) outside_.Note(row_key, row, decoder_.outside());
     }
-    if (request_.with_row_key) out->column(request_.columns.size()).SetString(row, row_key);
+    EmitKeys(row_key, out, row);
     return Status::Ok();
   }
 
   // The same where the key has all of the columns.
   Status EmitKey(KeyRowDecoder& keys, std::string_view row_key, Chunk* out, size_t row) {
     HELIOS_TRY(keys.Decode(row_key, columns_, row));
-    if (request_.with_row_key) out->column(request_.columns.size()).SetString(row, row_key);
+    EmitKeys(row_key, out, row);
     return Status::Ok();
   }
 
@@ -150,9 +155,14 @@ class Scan : public hidb::ScanStream {
   RowDecoder decoder_;
   OutsideReader outside_;
   StubReader stubs_;
-  const bool needs_rows_;  // False: only their number counts.
+  const bool needs_rows_;         // False: only their number counts.
+  const bool orders_by_row_key_;  // And gives the order keys.
 
  private:
+  void EmitKeys(std::string_view row_key, Chunk* out, size_t row) const {
+    if (request_.with_row_key) out->column(request_.columns.size()).SetString(row, row_key);
+    if (orders_by_row_key_) out->columns().back().SetString(row, row_key);
+  }
   size_t NextBatchRows() {
     size_t rows = std::min(batch_rows_, fitting_rows_);
     batch_rows_ = std::min(batch_rows_ * 4, kVectorRowsMax);
@@ -221,7 +231,7 @@ class RowScan final : public Scan {
       if (shapes_ != nullptr) HELIOS_TRY(shapes_->Add(value));
       if (needs_rows_) HELIOS_TRY(Emit(cursor_->key(), value, out, row));
       if (request_.with_version) {
-        Vector& versions = out->column(out->column_count() - 1);
+        Vector& versions = out->column(request_.columns.size() + (request_.with_row_key ? 1 : 0));
         versions.Data<int64_t>()[row] = static_cast<int64_t>(cursor_->version());
       }
     }
@@ -282,6 +292,8 @@ class LookupScan : public Scan {
  protected:
   // The key of the next row; nothing at the end. Empty where only the number of rows counts.
   virtual Result<std::optional<std::string_view>> NextRowKey() = 0;
+  // Of the entry that has led to this row, where rows come in the order of entries.
+  virtual std::string_view EntryKey() const { return {}; }
   // Whether the row is visible; `value` is valid until the next call.
   virtual Result<bool> FindRow(std::string_view row_key, std::string_view* value) {
     return rows_.Find(row_key, value);
@@ -299,6 +311,9 @@ class LookupScan : public Scan {
         break;
       }
       if (!needs_rows_) continue;
+      if (request_.with_order_key && !orders_by_row_key_) {
+        out->columns().back().SetString(count, EntryKey());
+      }
       if (needs_values_) {
         row_keys_.emplace_back(*row_key, count);
       } else if (keys_.has_all()) {
@@ -361,6 +376,7 @@ class IndexScan final : public LookupScan {
     if (parts_bytes > cursor_->key().size()) return MissingRow();
     return std::optional<std::string_view>(cursor_->key().substr(parts_bytes));
   }
+  std::string_view EntryKey() const override { return cursor_->key(); }
 };
 
 // By an inverted index.
@@ -470,6 +486,11 @@ Chunk MakeOutput(const hidb::TableLayout& table, const std::vector<uint32_t>& co
   if (with_row_key)
     chunk.AddColumn(Vector({type_oid::kBytea}, PhysicalType::kVarlen, row_count_max));
   return chunk;
+}
+
+void RepeatRowKeys(const hidb::ScanRequest& request, Chunk* rows) {
+  if (!request.with_row_key || !request.with_order_key || rows->row_count() == 0) return;
+  rows->AddColumn(Vector(rows->columns().back()));
 }
 
 std::unique_ptr<hidb::ScanStream> MakeScanStream(const ScanEnvironment& environment,

@@ -47,6 +47,14 @@ MemoryTracker* MemoryOf(const hidb::ScanRequest& request);
 Chunk MakeOutput(const hidb::TableLayout& table, const std::vector<uint32_t>& columns,
                  bool with_row_key, size_t row_count_max);
 
+// Whether rows come with their keys. Where they come in the order of these, the request may ask for
+// them twice: as the row key and as the order key.
+inline bool WantsRowKeys(const hidb::ScanRequest& request) {
+  return request.with_row_key || request.with_order_key;
+}
+// Repeats the row keys, the last column of `*rows`, if the request asks for them twice.
+void RepeatRowKeys(const hidb::ScanRequest& request, Chunk* rows);
+
 // `shapes` (may be null) learns which columns the rows have. Requires then: rows by row key.
 std::unique_ptr<hidb::ScanStream> MakeScanStream(const ScanEnvironment& environment,
                                                  hidb::ScanRequest request,

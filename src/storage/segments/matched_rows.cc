@@ -57,6 +57,7 @@ hidb::ScanRequest MatchedRows::Search() const {
   search.unread_columns.clear();
   // Its filters look at columns that are not read yet.
   search.work = nullptr;
+  search.with_order_key = false;
   std::vector<std::optional<uint32_t>> places(request_.columns.size());
   search.filter = expr::Rewrite(request_.filter->Clone(), [&](expr::ExprPtr part) {
     if (part->kind != expr::ExprKind::kColumn) return part;
@@ -111,6 +112,7 @@ Status MatchedRows::Next(Chunk* out) {
   out->SetRowCount(row);
   HELIOS_TRY(outside_.Read({}, nullptr, out));
   if (request_.work != nullptr) hidb::DropRows(*request_.work, out);
+  RepeatRowKeys(request_, out);
   return Status::Ok();
 }
 

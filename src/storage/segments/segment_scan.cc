@@ -182,7 +182,7 @@ class SegmentPart {
   // Rows of the segment up to `end` and changed ones between them, as many as fit a chunk.
   Status Merge(uint32_t end, Chunk* out) {
     const hidb::TableLayout& table = *request_.table;
-    *out = MakeOutput(table, request_.columns, request_.with_row_key, kVectorRowsMax);
+    *out = MakeOutput(table, request_.columns, WantsRowKeys(request_), kVectorRowsMax);
     if (rows_ == nullptr) {
       rows_ = std::make_unique<RowReader>(
           RowReader::Sources{environment_.store, environment_.row_cache, nullptr,
@@ -194,7 +194,7 @@ class SegmentPart {
     }
     std::vector<Vector*> targets;
     for (size_t i = 0; i < request_.columns.size(); ++i) targets.push_back(&out->column(i));
-    Vector* const keys = request_.with_row_key ? &out->columns().back() : nullptr;
+    Vector* const keys = WantsRowKeys(request_) ? &out->columns().back() : nullptr;
     const Rows rows{.is_plain = true, .first_row = row_, .row_count = end - row_};
     std::vector<Vector> unchanged(request_.columns.size());
     for (size_t i = 0; rows.row_count > 0 && i < unchanged.size(); ++i) {
@@ -337,7 +337,7 @@ class SegmentScan final : public hidb::ScanStream {
       if (buffer == nullptr || has_many_own) break;
       for (hidb::WriteSet::Write& own :
            buffer->Range(request_.table->space, range.begin, range.end, /*reverse=*/false,
-                         kOwnKeysMax + 1, request_.view.before_command)) {
+                         kOwnKeysMax + 1, request_.view.before_command, request_.view.part)) {
         own_keys_.push_back(std::move(own.key));
       }
       has_many_own = own_keys_.size() > kOwnKeysMax;
@@ -430,6 +430,7 @@ class SegmentScan final : public hidb::ScanStream {
     if (!rows.is_plain) {
       if (selection != nullptr) out->Slice(std::move(selection));
       if (request_.work != nullptr) hidb::DropRows(*request_.work, out);
+      RepeatRowKeys(request_, out);
       return Status::Ok();
     }
     const size_t passed_count = selection != nullptr ? selection->size() : row_count;
@@ -442,12 +443,13 @@ class SegmentScan final : public hidb::ScanStream {
       }
       Finish(i, passed_count, &column);
     }
-    if (request_.with_row_key) {
+    if (WantsRowKeys(request_)) {
       Vector keys;
       HELIOS_TRY(part_->ReadKeys(rows, selection.get(), &keys));
       out->AddColumn(std::move(keys));
     }
     out->SetRowCount(passed_count);
+    RepeatRowKeys(request_, out);
     return Status::Ok();
   }
 

@@ -142,6 +142,7 @@ class SegmentsTest : public testing::Test {
       request.ranges = {range};
       request.view = view;
       if (with_filter) request.filter = Filter(with_note ? 1 : 0);
+      request.with_order_key = with_note;
       const std::vector<std::string> expected = Read(request, /*from_rows=*/true);
       ASSERT_EQ(Read(request, /*from_rows=*/false), expected);
       if (!with_filter) continue;

@@ -1,12 +1,14 @@
 #include "storage/vectors/nearest_scan.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <optional>
 #include <unordered_set>
 
 #include "ann/distance/distance.h"
 #include "base/canceled.h"
+#include "base/codec.h"
 #include "storage/internal/read_point.h"
 #include "storage/internal/row_reader.h"
 
@@ -23,6 +25,15 @@ struct Candidate {
 };
 bool IsFarther(const Candidate& left, const Candidate& right) {
   return left.distance > right.distance;
+}
+
+// A distance as bytes that sort from near to far (docs/formats/fragments.md).
+std::string OrderKey(float distance) {
+  constexpr uint32_t kSign = 1u << 31;
+  const auto bits = std::bit_cast<uint32_t>(distance);
+  std::string key;
+  AppendBigEndian<uint32_t>(&key, (bits & kSign) != 0 ? ~bits : bits | kSign);
+  return key;
 }
 
 // The keys of the rows that the read point sees, from near to far.
@@ -111,8 +122,8 @@ class Candidates {
     const hidb::SpaceId space = request_.table->space;
     const hidb::WriteSet::Buffer* const buffer = read_point_.buffered(space);
     if (buffer == nullptr) return;
-    const std::vector<hidb::WriteSet::Write> writes =
-        buffer->Range(space, "", "", false, kOwnRowsMax, request_.view.before_command);
+    const std::vector<hidb::WriteSet::Write> writes = buffer->Range(
+        space, "", "", false, kOwnRowsMax, request_.view.before_command, request_.view.part);
     if (writes.size() == kOwnRowsMax) return passing_.reset();
     for (const hidb::WriteSet::Write& write : writes) {
       const uint32_t ordinal = index_.Find(write.key);
@@ -129,8 +140,8 @@ class Candidates {
     const ann::DistanceTo distance(index_.options().metric, query_.ref());
     std::string from;
     while (true) {
-      const std::vector<hidb::WriteSet::Write> writes =
-          buffer->Range(space, from, "", false, kOwnBatch, request_.view.before_command);
+      const std::vector<hidb::WriteSet::Write> writes = buffer->Range(
+          space, from, "", false, kOwnBatch, request_.view.before_command, request_.view.part);
       for (const hidb::WriteSet::Write& write : writes) {
         own_.insert(write.key);
         if (!write.value.has_value()) continue;
@@ -227,18 +238,29 @@ class NearestScan final : public hidb::ScanStream {
     request.view = request_.view;
     const size_t end = std::min(found_.size(), next_ + wanted_);
     wanted_ = std::min(wanted_ * 2, kVectorRowsMax);
+    const size_t first = next_;
     for (; next_ < end; ++next_) request.row_keys.push_back(std::move(found_[next_].key));
     std::vector<bool> has_row;
     HELIOS_TRY(fetch_rows_(request, out, &has_row));
-    if (!request_.with_row_key) return Status::Ok();
-    const size_t row_count = out->row_count();
+    if (request_.with_row_key) {
+      AddKeys(
+          has_row, [&](size_t index) { return std::string_view(request.row_keys[index]); }, out);
+    }
+    if (request_.with_order_key) {
+      AddKeys(
+          has_row, [&](size_t index) { return OrderKey(found_[first + index].distance); }, out);
+    }
+    return Status::Ok();
+  }
+
+  // Adds a column with the keys of the rows that were found.
+  template <typename KeyOf>
+  static void AddKeys(const std::vector<bool>& has_row, KeyOf key_of, Chunk* out) {
     Vector keys(SqlType{type_oid::kBytea});
-    for (size_t index = 0, row = 0; index < request.row_keys.size(); ++index) {
-      if (has_row[index]) keys.SetString(row++, request.row_keys[index]);
+    for (size_t index = 0, row = 0; index < has_row.size(); ++index) {
+      if (has_row[index]) keys.SetString(row++, key_of(index));
     }
     out->AddColumn(std::move(keys));
-    out->SetRowCount(row_count);
-    return Status::Ok();
   }
 
   Status Filter(Chunk* out) {

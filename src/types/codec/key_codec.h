@@ -42,6 +42,10 @@ Status AppendKey(const KeyColumn& column, const Value& value, std::string* key);
 // kDataCorrupted on malformed bytes.
 Status DecodeKey(const KeyColumn& column, std::string_view* key, Vector* out, size_t row);
 
+// How many bytes the value at the front of `key` takes. Of numbers, times and texts it is found
+// without decoding them. Malformed bytes count whole.
+size_t KeyColumnBytes(const KeyColumn& column, std::string_view key);
+
 // The smallest key that is greater than every key that starts with `prefix`; empty when there is
 // none (all bytes 0xff): the end of a prefix scan.
 std::string KeyPrefixEnd(std::string_view prefix);

@@ -29,6 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     std::string_view rest = keys[row];
     HELIOS_CHECK(DecodeKey(column, &rest, &again, 0).ok());
     HELIOS_CHECK(rest.empty());
+    HELIOS_CHECK(KeyColumnBytes(column, keys[row]) == keys[row].size());
     HELIOS_CHECK(CompareRowsForSort(values, row, again, 0, column.order) == 0);
   }
   // Any bytes mix fields of different types, which the rows of one table never do.

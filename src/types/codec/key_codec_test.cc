@@ -159,6 +159,7 @@ TEST(KeyCodecTest, DecodingGivesAnEqualValue) {
         std::string_view rest = key;
         ASSERT_TRUE(DecodeKey(column, &rest, &out, 0).ok()) << sample.texts[i];
         EXPECT_EQ(rest, "tail");
+        EXPECT_EQ(KeyColumnBytes(column, key), key.size() - rest.size()) << sample.texts[i];
         EXPECT_EQ(CompareRows(vector, i, out, 0), 0) << sample.texts[i];
         if (KeyKeepsValue(sample.type)) {
           EXPECT_TRUE(Value::FromVector(vector, i).SameAs(Value::FromVector(out, 0)))
@@ -251,6 +252,7 @@ TEST(KeyCodecTest, CompositesSortByTheirFields) {
     std::string_view rest = key;
     ASSERT_TRUE(DecodeKey(column, &rest, &out, 0).ok());
     EXPECT_TRUE(rest.empty());
+    EXPECT_EQ(KeyColumnBytes(column, key + "tail"), key.size());
     EXPECT_EQ(out.View(0), records[i]);
     for (size_t length = 0; length < key.size(); ++length) {
       std::string_view cut = std::string_view(key).substr(0, length);
@@ -291,6 +293,7 @@ TEST(KeyCodecTest, NullsStandWhereAsked) {
       ASSERT_TRUE(AppendKey(column, vector, 0, &value).ok());
       ASSERT_TRUE(AppendKey(column, vector, 1, &null).ok());
       EXPECT_EQ(null < value, nulls_first);
+      EXPECT_EQ(KeyColumnBytes(column, null + value), null.size());
       std::string_view rest = null;
       Vector out{SqlType{type_oid::kInt4}};
       ASSERT_TRUE(DecodeKey(column, &rest, &out, 0).ok());

@@ -1,6 +1,7 @@
 // helios_backup(directory, keep): a copy of all data while they are in use.
 
 #include "catalog/objects.h"
+#include "catalog/shards.h"
 #include "compute/statements/handlers.h"
 #include "dialect/pg/functions/session_call.h"
 #include "session/known_tablespaces.h"
@@ -15,14 +16,18 @@ Status RequireAllHere(SessionCall& call) {
   for (const auto& [database, snapshot] : catalogs->databases) {
     for (const auto& [oid, object] : snapshot->objects()) {
       if (object->kind() != catalog::ObjectKind::kTable) continue;
-      const uint32_t group = static_cast<const catalog::Table&>(*object).group;
-      if (group == 0) continue;
+      const auto& table = static_cast<const catalog::Table&>(*object);
+      if (!catalog::LiesElsewhere(table)) continue;
+      const std::string place =
+          table.shard_groups.empty()
+              ? fmt::format("lies in tablespace \"{}\"",
+                            TablespaceOf(call.state.core().options, table.group).name)
+              : "has shards in data groups";
       return Error(ErrorCode::kFeatureNotSupported)
           .Message(
               "backups are not supported while tables lie outside of tablespace \"pg_default\"")
-          .Detail("Table \"{}\" of database \"{}\" lies in tablespace \"{}\".", object->name,
-                  snapshot->FindDatabase(database)->name,
-                  TablespaceOf(call.state.core().options, group).name);
+          .Detail("Table \"{}\" of database \"{}\" {}.", object->name,
+                  snapshot->FindDatabase(database)->name, place);
     }
   }
   return Status::Ok();

@@ -83,6 +83,25 @@ Status NextIdentityValue(SessionCall& call) {
       .Message("could not open relation with OID {}", call.AsOid(0));
 }
 
+// The second argument has been given for the column: numbers go on behind it. Those of other
+// sessions may be further on.
+Status FollowIdentityValue(SessionCall& call) {
+  const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
+  const auto value = call.As<int64_t>(1);
+  if (sequence != nullptr && sequence->increment > 0) {
+    HELIOS_TRY(const hidb::SequenceState state,
+               call.state.storage().ReadSequence(sequence->storage_id, OptionsOf(*sequence)));
+    const bool is_ahead =
+        value < state.last_value || (state.is_called && value == state.last_value);
+    if (!is_ahead) {
+      if (call.state.has_txn()) call.state.txn().id();  // As in Advance.
+      const hidb::SequenceState next{.last_value = value, .is_called = true, .only_forward = true};
+      HELIOS_TRY(call.state.storage().SetSequence(sequence->storage_id, next));
+    }
+  }
+  return call.ReturnInt8(value);
+}
+
 Status CurrVal(SessionCall& call) {
   HELIOS_TRY(const catalog::Sequence* sequence,
              FindByOid(call, call.AsOid(0), Mask(Privilege::kUsage) | Mask(Privilege::kSelect)));
@@ -145,6 +164,7 @@ Status SequenceLastValue(SessionCall& call) {
 void AddSequenceFunctions(SessionFunctionTable* table) {
   table->insert({{"nextval", NextVal},
                  {"next_identity_value", NextIdentityValue},
+                 {"follow_identity_value", FollowIdentityValue},
                  {"currval", CurrVal},
                  {"lastval", LastVal},
                  {"setval", SetVal},

@@ -11,6 +11,7 @@
 #include "session/known_tablespaces.h"
 #include "sql/stored/collation_keys.h"
 #include "sql/stored/partitions.h"
+#include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 
 namespace helios::compute {
@@ -48,6 +49,7 @@ struct ClassRow {
   const catalog::Object* object = nullptr;
   const std::map<std::string, std::string>* options = nullptr;
   std::string sort_key;  // How users write that option.
+  std::string shard_key;
 };
 
 void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowBuilder& rows) {
@@ -82,9 +84,12 @@ void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowB
   std::vector<std::string> options;
   if (row.options != nullptr) {
     for (const auto& [name, value] : *row.options) {
-      const std::string& shown = name == sql::kSortKeyOption ? row.sort_key : value;
-      const bool is_hidden = name == sql::kOrderVersionsOption || name == kClusteredOption ||
-                             (name == sql::kSortKeyOption && row.sort_key.empty());
+      const std::string& shown = name == sql::kSortKeyOption    ? row.sort_key
+                                 : name == sql::kShardKeyOption ? row.shard_key
+                                                                : value;
+      // A list is empty when its columns are gone.
+      const bool is_hidden =
+          name == sql::kOrderVersionsOption || name == kClusteredOption || shown.empty();
       if (!is_hidden) options.push_back(name + "=" + shown);
     }
   }
@@ -232,6 +237,7 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
   }
   row->options = &table.options;
   row->sort_key = sql::ShowSortKey(table);
+  row->shard_key = sql::ShowShardKey(table);
   row->populated = row->kind != 'm' || table.storage_id != 0;
   row->has_row_security = table.has_row_security;
   row->forces_row_security = table.forces_row_security;

@@ -1,7 +1,8 @@
-// helios_segments and helios_table_storage: how tables lie, by rows and by column.
+// helios_segments, helios_table_storage and helios_shards: how tables lie, and where.
 
 #include "dialect/pg/system_catalog/system_catalog.h"
 #include "session/access/privileges.h"
+#include "session/known_tablespaces.h"
 
 namespace helios::compute {
 namespace {
@@ -109,6 +110,37 @@ Status FillTableStorage(SessionCatalog& catalog, SystemRowBuilder& rows) {
           rows.Set("ratio", RatioOf(plain_bytes, encoded_bytes));
         }
         rows.End();
+      });
+  return Status::Ok();
+}
+
+Status FillShards(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  ForEachReadableTable(
+      catalog, rows,
+      [&](const catalog::Snapshot&, const catalog::Table& table, const std::string& schema) {
+        std::vector<hidb::GroupStatistics> sizes;
+        if (rows.Reads("group_rows") || rows.Reads("group_bytes")) {
+          sizes = catalog.state().storage().StatisticsByGroup(table.storage_id);
+        }
+        // A table that is not spread is one shard.
+        std::vector<uint32_t> groups = table.shard_groups;
+        if (groups.empty()) groups.push_back(table.group);
+        for (size_t shard = 0; shard < groups.size(); ++shard) {
+          rows.Set("relid", table.oid);
+          rows.Set("schemaname", schema);
+          rows.Set("relname", table.name);
+          rows.Set("shard", static_cast<int32_t>(shard));
+          rows.Set("tablespace", TablespaceOf(catalog.state().core().options, groups[shard]).name);
+          const auto size = std::ranges::find(sizes, groups[shard], &hidb::GroupStatistics::group);
+          if (size == sizes.end()) {
+            rows.SetNull("group_rows");
+            rows.SetNull("group_bytes");
+          } else {
+            rows.Set("group_rows", size->statistics.row_count);
+            rows.Set("group_bytes", size->statistics.total_bytes);
+          }
+          rows.End();
+        }
       });
   return Status::Ok();
 }

@@ -32,6 +32,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_sequence_state", FillSequenceState},
       {"helios_segments", FillSegments},
       {"helios_table_storage", FillTableStorage},
+      {"helios_shards", FillShards},
       {"pg_depend", FillPgDepend},
       {"pg_description", FillPgDescription},
       {"pg_rewrite", FillPgRewrite},

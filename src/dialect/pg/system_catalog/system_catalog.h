@@ -123,6 +123,7 @@ Status FillPgStatioIndexes(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatioSequences(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillSegments(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillTableStorage(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillShards(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatDatabase(SessionCatalog& catalog, SystemRowBuilder& rows);
 
 }  // namespace helios::compute

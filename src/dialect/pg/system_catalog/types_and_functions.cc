@@ -493,6 +493,7 @@ Status FillPgProc(SessionCatalog& catalog, SystemRowBuilder& rows) {
             rows);
   }
   for (const expr::AggregateFunction* function : expr::AllAggregates()) {
+    if (function->name.find('.') != std::string_view::npos) continue;  // Of another dialect.
     const std::optional<Oid> schema = SchemaOf(catalog, function->extension);
     if (!schema.has_value()) continue;
     AddProc(catalog,
@@ -566,7 +567,8 @@ Status FillPgCast(SessionCatalog& catalog, SystemRowBuilder& rows) {
 
 Status FillPgAggregate(SessionCatalog& catalog, SystemRowBuilder& rows) {
   for (const expr::AggregateFunction* function : expr::AllAggregates()) {
-    if (!SchemaOf(catalog, function->extension).has_value()) continue;
+    const bool is_of_dialect = function->name.find('.') != std::string_view::npos;
+    if (is_of_dialect || !SchemaOf(catalog, function->extension).has_value()) continue;
     rows.Set("aggfnoid", function->oid);
     rows.Set("aggkind", function->is_ordered_set ? 'o' : 'n');
     rows.Set("aggfinalmodify", 'r');

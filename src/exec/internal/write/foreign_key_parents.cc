@@ -195,6 +195,8 @@ Status ForeignKeys::NoteWaiting(const plan::WriteTarget& target, size_t index, c
 Result<bool> ForeignKeys::MovesOwnRow(const plan::WriteTarget& target, const Chunk& rows,
                                       const Chunk& old_rows, size_t row) const {
   const std::vector<uint32_t>& columns = target.layout->key_columns;
+  // A row id may change with the shard key. A check too many does no harm.
+  if (columns.empty()) return !HaveSame(target.layout->shard_columns, rows, old_rows, row);
   if (HaveSame(columns, rows, old_rows, row)) return false;
   const std::vector<KeyColumn> parts = KeyColumnsOf(*target.layout);
   std::string key;

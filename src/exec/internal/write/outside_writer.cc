@@ -151,9 +151,11 @@ Status OutsideWriter::Write(const Column& column, const std::string& key,
                             const std::string_view* value) {
   const hidb::SpaceId space = hidb::OutsideSpace(layout_->space);
   const std::string outside_key = hidb::OutsideKey(column.id, key);
+  const hidb::Slot slot = hidb::SlotOfRow(layout_->shards, key);
+  const hidb::CommandId command = query_.context.write_command();
   hidb::WriteSet& writes = *query_.context.writes;
-  return value != nullptr ? writes.Put(space, outside_key, *value, query_.context.write_command())
-                          : writes.Delete(space, outside_key, query_.context.write_command());
+  return value != nullptr ? writes.Put(space, outside_key, *value, command, slot)
+                          : writes.Delete(space, outside_key, command, slot);
 }
 
 Status OutsideWriter::Put(const Chunk& rows, size_t row, const std::string& key) {

@@ -1,5 +1,8 @@
 #include "exec/internal/write/parent_lookup.h"
 
+#include <numeric>
+#include <optional>
+
 #include "exec/internal/scan.h"
 #include "hidb/storage_service.h"
 
@@ -106,53 +109,83 @@ Result<bool> ParentLookup::Lock(Holder& holder, const std::string& row_key) {
   return true;
 }
 
-// The index names the row; it may change until the row is locked, so look again after that.
-Result<bool> ParentLookup::ExistsByIndex(Holder& holder, const std::string& key) {
-  const hidb::KeyRange range{key, KeyPrefixEnd(key)};
-  std::string locked;
-  while (true) {
-    HELIOS_TRY(query_.CheckCanceled());
-    std::string entry;
-    HELIOS_TRY(const bool found, query_.context.storage->Exists(holder.index->space, range,
-                                                                query_.NewestView(), &entry));
-    if (!found) return false;
-    std::string row_key = entry.substr(key.size());
-    if (row_key == locked) return true;
-    HELIOS_TRY(const bool present, Lock(holder, row_key));
-    if (!present) return false;
-    locked = std::move(row_key);
+// Which of the parents' rows are there, and locked since.
+Status ParentLookup::LockAll(Holder& holder, std::span<const std::string> row_keys,
+                             std::vector<bool>* present) {
+  HELIOS_TRY(const auto outcomes, holder.locker.LockStored(holder.layout->space, row_keys,
+                                                           {.mode = hidb::RowLockMode::kKeyShare,
+                                                            .wait = hidb::LockWait::kSkipLocked}));
+  present->assign(row_keys.size(), true);
+  for (size_t i = 0; i < row_keys.size(); ++i) {
+    if (!outcomes[i].skipped) continue;
+    HELIOS_TRY(const bool is_there, Lock(holder, row_keys[i]));
+    (*present)[i] = is_there;
   }
+  return Status::Ok();
+}
+
+// The index names the rows. They may change until they are locked, so it is asked again after that.
+Status ParentLookup::FindByIndex(Holder& holder, std::span<const std::string> keys,
+                                 std::vector<bool>* found) {
+  found->assign(keys.size(), false);
+  std::vector<std::string> locked(keys.size());  // The row that was locked last, by key.
+  std::vector<size_t> open(keys.size());         // Keys whose rows may not be the right ones.
+  std::iota(open.begin(), open.end(), size_t{0});
+  while (!open.empty()) {
+    HELIOS_TRY(query_.CheckCanceled());
+    std::vector<hidb::KeySearch> searches;
+    searches.reserve(open.size());
+    for (const size_t key : open) {
+      searches.push_back({holder.index->space, {keys[key], KeyPrefixEnd(keys[key])}});
+    }
+    HELIOS_TRY(const std::vector<std::optional<std::string>> entries,
+               query_.context.storage->FindFirst(searches, query_.NewestView()));
+    std::vector<size_t> changed;
+    std::vector<std::string> rows;
+    for (size_t i = 0; i < open.size(); ++i) {
+      if (!entries[i].has_value()) continue;
+      const size_t key = open[i];
+      std::string row = entries[i]->substr(keys[key].size());
+      if (row == locked[key]) {
+        (*found)[key] = true;
+        continue;
+      }
+      changed.push_back(key);
+      rows.push_back(std::move(row));
+    }
+    open.clear();
+    if (changed.empty()) break;
+    std::vector<bool> present;
+    HELIOS_TRY(LockAll(holder, rows, &present));
+    for (size_t i = 0; i < changed.size(); ++i) {
+      if (!present[i]) continue;
+      locked[changed[i]] = std::move(rows[i]);
+      open.push_back(changed[i]);
+    }
+  }
+  return Status::Ok();
 }
 
 Status ParentLookup::FindIn(Holder& holder, std::span<const std::string> keys,
                             std::vector<bool>* found) {
-  if (holder.index != nullptr) {
-    found->clear();
-    for (const std::string& key : keys) {
-      HELIOS_TRY(const bool exists, ExistsByIndex(holder, key));
-      found->push_back(exists);
-    }
-    return Status::Ok();
-  }
-  HELIOS_TRY(const auto outcomes, holder.locker.LockStored(holder.layout->space, keys,
-                                                           {.mode = hidb::RowLockMode::kKeyShare,
-                                                            .wait = hidb::LockWait::kSkipLocked}));
-  // A key that cannot be had stays unlocked if no committed row has it: the lookup below must then
-  // not find what is committed in between.
-  std::vector<bool> missing(keys.size(), false);
-  for (size_t i = 0; i < keys.size(); ++i) {
-    if (!outcomes[i].skipped) continue;
-    HELIOS_TRY(const bool present, Lock(holder, keys[i]));
-    missing[i] = !present;
-  }
+  if (holder.index != nullptr) return FindByIndex(holder, keys, found);
   hidb::GetRequest request;
   request.table = holder.layout;
   request.row_keys.assign(keys.begin(), keys.end());
   request.view = query_.NewestView();
-  Chunk rows;
-  HELIOS_TRY(query_.context.storage->Get(request, &rows, found));
-  for (size_t i = 0; i < missing.size(); ++i) {
-    if (missing[i]) (*found)[i] = false;
+  RowLocker::Options options{.mode = hidb::RowLockMode::kKeyShare,
+                             .wait = hidb::LockWait::kSkipLocked};
+  hidb::LockedRows locked;
+  HELIOS_TRY(holder.locker.LockAndGet(request, options, &locked));
+  *found = std::move(locked.found);
+  options.wait = hidb::LockWait::kWait;
+  for (size_t i = 0; i < keys.size(); ++i) {
+    // What nobody has committed yet is not waited for.
+    if (!locked.outcomes[i].skipped || !(*found)[i]) continue;
+    request.row_keys = {keys[i]};
+    hidb::LockedRows waited;
+    HELIOS_TRY(holder.locker.LockAndGet(request, options, &waited));
+    (*found)[i] = waited.found[0];
   }
   return Status::Ok();
 }

@@ -35,7 +35,8 @@ class ParentLookup {
   };
 
   Status FindIn(Holder& holder, std::span<const std::string> keys, std::vector<bool>* found);
-  Result<bool> ExistsByIndex(Holder& holder, const std::string& key);
+  Status FindByIndex(Holder& holder, std::span<const std::string> keys, std::vector<bool>* found);
+  Status LockAll(Holder& holder, std::span<const std::string> row_keys, std::vector<bool>* present);
   Result<bool> Lock(Holder& holder, const std::string& row_key);
   Result<Holder*> HolderOf(uint32_t leaf);
   // The leaf of each key; kNone: no partition takes it.

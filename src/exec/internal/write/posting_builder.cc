@@ -1,6 +1,7 @@
 #include "exec/internal/write/posting_builder.h"
 
 #include <algorithm>
+#include <map>
 
 #include "base/hash.h"
 #include "exec/internal/write/merged_parts.h"
@@ -143,8 +144,69 @@ Result<std::span<const PostingBuilder::Entry>> PostingBuilder::Next() {
   return std::span<const Entry>(batch_);
 }
 
-Status WritePostings(std::span<PostingBuilder* const> parts,
-                     const std::function<Status(const PostingBuilder::Entry&)>& write) {
+namespace {
+
+// Makes new lists of those that come, by word and rows: each with the rows of one group.
+class DividedPostings {
+ public:
+  DividedPostings(const hidb::ShardMap& shards, const WriteList& write)
+      : shards_(shards), write_(write) {}
+
+  Status Add(const PostingBuilder::Entry& entry) {
+    const std::string_view word = hidb::WordOfPostings(entry.key, entry.value);
+    HELIOS_CHECK(!word.empty());
+    if (word != word_) {
+      HELIOS_TRY(Finish());
+      word_ = word;
+    }
+    hidb::PostingReader rows;
+    HELIOS_CHECK(rows.Open(entry.value));
+    while (rows.Next()) {
+      const hidb::Slot slot = shards_.SlotOfRow(rows.row_key());
+      List& list = lists_[shards_.GroupOfSlot(slot)];
+      if (list.rows.is_full()) HELIOS_TRY(Write(&list));
+      list.rows.Add(rows.row_key());
+      list.slot = slot;
+    }
+    return Status::Ok();
+  }
+  // Writes what is left of the word.
+  Status Finish() {
+    for (auto& [group, list] : lists_) {
+      if (!list.rows.empty()) HELIOS_TRY(Write(&list));
+    }
+    return Status::Ok();
+  }
+
+ private:
+  struct List {
+    hidb::PostingWriter rows;
+    hidb::Slot slot = 0;
+  };
+  Status Write(List* list) {
+    list->rows.MakeEntry(word_, &key_, &value_);
+    list->rows.Clear();
+    return write_({key_, value_}, list->slot);
+  }
+
+  const hidb::ShardMap& shards_;
+  const WriteList& write_;
+  std::string word_;
+  std::map<uint32_t, List> lists_;  // By group.
+  std::string key_;
+  std::string value_;
+};
+
+}  // namespace
+
+Status WritePostings(std::span<PostingBuilder* const> parts, const hidb::ShardMap* shards,
+                     const WriteList& write) {
+  if (shards != nullptr) {
+    DividedPostings lists(*shards, write);
+    HELIOS_TRY(
+        ForEachMerged(parts, [&](const PostingBuilder::Entry& entry) { return lists.Add(entry); }));
+    return lists.Finish();
+  }
   // The list before, which may take in the next one.
   std::string key;
   std::string value;
@@ -156,13 +218,13 @@ Status WritePostings(std::span<PostingBuilder* const> parts,
           hidb::JoinPostings(word, entry.value, &key, &value)) {
         return Status::Ok();
       }
-      HELIOS_TRY(write({key, value}));
+      HELIOS_TRY(write({key, value}, /*slot=*/0));
     }
     key.assign(entry.key);
     value.assign(entry.value);
     return Status::Ok();
   }));
-  return key.empty() ? Status::Ok() : write({key, value});
+  return key.empty() ? Status::Ok() : write({key, value}, /*slot=*/0);
 }
 
 }  // namespace helios::exec

@@ -10,6 +10,7 @@
 #include "exec/internal/sorter.h"
 #include "exec/internal/write/index_encoder.h"
 #include "hidb/posting_list.h"
+#include "hidb/shards.h"
 
 namespace helios::exec {
 
@@ -73,9 +74,13 @@ class PostingBuilder {
   std::vector<Entry> batch_;  // Of `given_`.
 };
 
-// Gives the lists of all parts of a table to `write`, by word and rows. The parts are in the order
-// of their rows. Short lists of a word that follow each other become one.
-Status WritePostings(std::span<PostingBuilder* const> parts,
-                     const std::function<Status(const PostingBuilder::Entry&)>& write);
+// Takes a list, with the slot of one of its rows.
+using WriteList = std::function<Status(const PostingBuilder::Entry& list, hidb::Slot slot)>;
+
+// Gives the lists of all parts of a table to `write`, by word. The parts are in the order of their
+// rows. Short lists of a word that follow each other become one. With `shards`, which may be null,
+// each list has rows of one group alone.
+Status WritePostings(std::span<PostingBuilder* const> parts, const hidb::ShardMap* shards,
+                     const WriteList& write);
 
 }  // namespace helios::exec

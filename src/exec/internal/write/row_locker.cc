@@ -1,10 +1,19 @@
 #include "exec/internal/write/row_locker.h"
 
 #include <algorithm>
-
-#include "hidb/storage_service.h"
+#include <utility>
 
 namespace helios::exec {
+namespace {
+
+// Whoever locks rows holds RowShare on their table: kExclusive keeps them away too. Those who only
+// share keys need not care for other lockers, but for writers.
+hidb::TableLockMode TableModeFor(hidb::RowLockMode mode) {
+  return mode == hidb::RowLockMode::kKeyShare ? hidb::TableLockMode::kShare
+                                              : hidb::TableLockMode::kExclusive;
+}
+
+}  // namespace
 
 hidb::RowLockRequest RowLocker::Request(hidb::SpaceId space,
                                         std::span<const std::string> keys) const {
@@ -55,26 +64,61 @@ Status RowLocker::LockNew(hidb::SpaceId space, std::span<const std::string> keys
   return is_covered ? Status::Ok() : status;
 }
 
-Result<std::vector<hidb::RowLockOutcome>> RowLocker::LockStored(hidb::SpaceId space,
-                                                                std::span<const std::string> keys,
-                                                                const Options& options) {
-  if (keys.empty()) return std::vector<hidb::RowLockOutcome>();
+Result<hidb::TakenKeys> RowLocker::Claim(std::span<const hidb::KeyClaim> claims,
+                                         const hidb::ReadView& view) {
+  size_t key_count = 0;
+  for (const hidb::KeyClaim& claim : claims) key_count += claim.keys.size();
+  constexpr auto kTableMode = hidb::TableLockMode::kShareRowExclusive;
+  HELIOS_TRY(bool is_covered, Escalate(key_count, kTableMode));
+  const auto claim = [&] {
+    hidb::RowLockRequest request = Request(/*space=*/0, /*keys=*/{});
+    request.snapshot = kTimestampMax;
+    request.is_covered = is_covered;
+    return query_.context.storage->ClaimKeys(std::move(request), claims, view);
+  };
+  Result<hidb::TakenKeys> taken = claim();
+  if (is_covered || !taken.status().Is(ErrorCode::kOutOfMemory)) return taken;
+  HELIOS_TRY(is_covered, LockTable(kTableMode));
+  return is_covered ? claim() : std::move(taken);
+}
+
+Result<hidb::RowLockRequest> RowLocker::StoredRequest(hidb::SpaceId space,
+                                                      std::span<const std::string> keys,
+                                                      const Options& options) {
   hidb::RowLockRequest request = Request(space, keys);
   request.mode = options.mode;
   request.options.wait = options.wait;
   request.snapshot = options.snapshot;
-  // Whoever locks rows holds RowShare on their table: kExclusive keeps them away too. Those who
-  // only share keys need not care for other lockers, but for writers.
-  const bool is_shared = options.mode == hidb::RowLockMode::kKeyShare;
-  const auto table_mode = is_shared ? hidb::TableLockMode::kShare : hidb::TableLockMode::kExclusive;
   if (options.may_lock_table) {
-    HELIOS_TRY(request.is_covered, Escalate(keys.size(), table_mode));
+    HELIOS_TRY(request.is_covered, Escalate(keys.size(), TableModeFor(options.mode)));
   }
+  return request;
+}
+
+Result<bool> RowLocker::MayRepeat(const Status& ended, const Options& options,
+                                  hidb::RowLockRequest* request) {
+  if (!ended.Is(ErrorCode::kOutOfMemory) || !options.may_lock_table) return false;
+  HELIOS_TRY(request->is_covered, LockTable(TableModeFor(options.mode)));
+  return request->is_covered;
+}
+
+Result<std::vector<hidb::RowLockOutcome>> RowLocker::LockStored(hidb::SpaceId space,
+                                                                std::span<const std::string> keys,
+                                                                const Options& options) {
+  if (keys.empty()) return std::vector<hidb::RowLockOutcome>();
+  HELIOS_TRY(hidb::RowLockRequest request, StoredRequest(space, keys, options));
   auto outcomes = query_.context.storage->LockRows(request);
-  if (!outcomes.status().Is(ErrorCode::kOutOfMemory) || !options.may_lock_table) return outcomes;
-  HELIOS_TRY(request.is_covered, LockTable(table_mode));
-  if (!request.is_covered) return outcomes;
-  return query_.context.storage->LockRows(request);
+  HELIOS_TRY(const bool again, MayRepeat(outcomes.status(), options, &request));
+  return again ? query_.context.storage->LockRows(request) : std::move(outcomes);
+}
+
+Status RowLocker::LockAndGet(const hidb::GetRequest& read, const Options& options,
+                             hidb::LockedRows* out) {
+  HELIOS_TRY(hidb::RowLockRequest request,
+             StoredRequest(read.table->space, read.row_keys, options));
+  Status status = query_.context.storage->LockAndGet(request, read, out);
+  HELIOS_TRY(const bool again, MayRepeat(status, options, &request));
+  return again ? query_.context.storage->LockAndGet(request, read, out) : std::move(status);
 }
 
 }  // namespace helios::exec

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "exec/internal/operator.h"
+#include "hidb/storage_service.h"
 
 namespace helios::exec {
 
@@ -30,6 +31,9 @@ class RowLocker {
   // Keys that the statement adds: of rows, or in `space`, of a unique index's entries. Against
   // other writers; whoever only locks rows that are there is not in the way.
   Status LockNew(hidb::SpaceId space, std::span<const std::string> keys);
+  // The same for keys of which storage says whether they are free
+  // (hidb::StorageService::ClaimKeys).
+  Result<hidb::TakenKeys> Claim(std::span<const hidb::KeyClaim> claims, const hidb::ReadView& view);
   struct Options {
     hidb::RowLockMode mode = hidb::RowLockMode::kUpdate;
     hidb::LockWait wait = hidb::LockWait::kWait;
@@ -40,6 +44,8 @@ class RowLocker {
   Result<std::vector<hidb::RowLockOutcome>> LockStored(hidb::SpaceId space,
                                                        std::span<const std::string> keys,
                                                        const Options& options);
+  // The same for the rows that `read` names, which it reads too (hidb::StorageService::LockAndGet).
+  Status LockAndGet(const hidb::GetRequest& read, const Options& options, hidb::LockedRows* out);
 
  private:
   // Whether the table is ours in `mode`, or has become so for `key_count` more keys.
@@ -47,6 +53,11 @@ class RowLocker {
   // False: somebody is in the way.
   Result<bool> LockTable(hidb::TableLockMode mode);
   hidb::RowLockRequest Request(hidb::SpaceId space, std::span<const std::string> keys) const;
+  Result<hidb::RowLockRequest> StoredRequest(hidb::SpaceId space, std::span<const std::string> keys,
+                                             const Options& options);
+  // After a request that ended so: whether it can be made again, since the table is ours now.
+  Result<bool> MayRepeat(const Status& ended, const Options& options,
+                         hidb::RowLockRequest* request);
 
   QueryState& query_;
   const Oid table_;

@@ -8,7 +8,9 @@
 #include "exec/internal/scan.h"
 #include "exec/internal/write/exclusion.h"
 #include "exec/internal/write/foreign_keys.h"
+#include "exec/internal/write/new_keys.h"
 #include "exec/internal/write/policy_checks.h"
+#include "exec/internal/write/rivals.h"
 #include "hidb/storage_service.h"
 #include "sql/plan/plan.h"
 
@@ -132,24 +134,6 @@ Status TableWriter::CheckConstraints(const Chunk& rows, const Assignments* set) 
   return Status::Ok();
 }
 
-Status TableWriter::MakeRowKeys(const Chunk& rows, std::vector<std::string>* keys) {
-  const size_t count = rows.row_count();
-  keys->assign(count, std::string());
-  if (key_columns_.empty()) {
-    HELIOS_TRY(uint64_t first,
-               query_.context.storage->AllocateRowIds(target_.layout->space, count));
-    for (size_t row = 0; row < count; ++row) AppendBigEndian<uint64_t>(&(*keys)[row], first + row);
-    return Status::Ok();
-  }
-  for (size_t i = 0; i < key_columns_.size(); ++i) {
-    const Vector& column = rows.column(target_.layout->key_columns[i]);
-    for (size_t row = 0; row < count; ++row) {
-      HELIOS_TRY(AppendKey(key_columns_[i], column, row, &(*keys)[row]));
-    }
-  }
-  return Status::Ok();
-}
-
 Status TableWriter::FetchNewest(std::vector<std::string>* keys, Chunk* rows,
                                 const std::vector<uint32_t>& unread) {
   hidb::GetRequest request;
@@ -169,89 +153,12 @@ Status TableWriter::FetchNewest(std::vector<std::string>* keys, Chunk* rows,
   return Status::Ok();
 }
 
-// Whether anything lies between the smallest and the largest of several keys. Loads mostly come in
-// key order behind what is there: one look spares one for each row.
-Result<bool> TableWriter::MayExist(hidb::SpaceId space, const std::vector<std::string>& keys) {
-  if (keys.size() < 4) return true;
-  const auto [low, high] = std::minmax_element(keys.begin(), keys.end());
-  return query_.context.storage->Exists(space, {*low, KeyPrefixEnd(*high)}, query_.NewestView(),
-                                        nullptr);
-}
-
-Status TableWriter::CheckPrimaryKeys(const Chunk& rows, const std::vector<std::string>& keys) {
-  if (key_columns_.empty()) return Status::Ok();
-  HELIOS_TRY(locker_.LockNew(target_.layout->space, keys));
-  std::vector<bool> found(keys.size(), false);
-  HELIOS_TRY(bool possible, MayExist(target_.layout->space, keys));
-  if (possible) {
-    hidb::GetRequest request;
-    request.table = target_.layout;
-    request.row_keys = keys;
-    request.view = query_.NewestView();
-    Chunk existing;
-    HELIOS_TRY(query_.context.storage->Get(request, &existing, &found));
-  }
-  // Keys that ascend strictly do not repeat.
-  bool ascending = true;
-  for (size_t row = 1; ascending && row < keys.size(); ++row) {
-    ascending = keys[row - 1] < keys[row];
-  }
-  std::unordered_set<std::string_view> seen;
-  for (size_t row = 0; row < keys.size(); ++row) {
-    if (found[row] || (!ascending && !seen.insert(keys[row]).second)) {
-      return PrimaryKeyViolation(query_, target_, rows, row);
-    }
-  }
-  return Status::Ok();
-}
-
-Status TableWriter::CheckUniqueRow(IndexEncoder& index, const IndexEncoder::Entries& entries,
-                                   size_t row, const std::string& own_key) {
-  if (index.target().deferrable) {
-    return query_.NoteUnique(target_, index.target(), entries.values, row);
-  }
-  const std::string& parts = entries.parts[row];
-  hidb::KeyRange range{parts, KeyPrefixEnd(parts)};
-  std::string holder;
-  HELIOS_TRY(bool taken, query_.context.storage->Exists(index.target().layout->space, range,
-                                                        query_.NewestView(), &holder));
-  if (taken && std::string_view(holder).substr(parts.size()) == own_key) {
-    // Our own entry; there may be another behind it.
-    range.begin = KeyPrefixEnd(holder);
-    HELIOS_TRY(taken, query_.context.storage->Exists(index.target().layout->space, range,
-                                                     query_.NewestView(), nullptr));
-  }
-  if (!taken) return Status::Ok();
-  return UniqueViolation(query_, target_, index.target(), entries.values, row);
-}
-
-// New rows: against everything stored and against each other.
-Status TableWriter::CheckUnique(IndexEncoder& index, const IndexEncoder::Entries& entries,
-                                const std::vector<std::string>& row_keys) {
-  std::vector<std::string> locks;
-  for (size_t row = 0; row < row_keys.size(); ++row) {
-    if (index.IsExclusive(entries, row)) locks.push_back(entries.parts[row]);
-  }
-  HELIOS_TRY(locker_.LockNew(index.target().layout->space, locks));
-  std::unordered_set<std::string_view> seen;
-  const bool deferrable = index.target().deferrable;
-  HELIOS_TRY(bool possible, MayExist(index.target().layout->space, locks));
-  for (size_t row = 0; row < row_keys.size(); ++row) {
-    if (!index.IsExclusive(entries, row)) continue;
-    if (possible || deferrable) HELIOS_TRY(CheckUniqueRow(index, entries, row, row_keys[row]));
-    if (!deferrable && !seen.insert(entries.parts[row]).second) {
-      return UniqueViolation(query_, target_, index.target(), entries.values, row);
-    }
-  }
-  return Status::Ok();
-}
-
 Status TableWriter::PutRow(const Chunk& rows, size_t row, const std::string& key) {
   encoded_.clear();
   HELIOS_TRY(outside_.Put(rows, row, key));
   encoder_.Encode(rows, row, &encoded_);
   return query_.context.writes->Put(target_.layout->space, key, encoded_,
-                                    query_.context.write_command());
+                                    query_.context.write_command(), SlotOf(key));
 }
 
 Status TableWriter::PutEntry(const IndexEncoder& index, const std::string& parts,
@@ -259,7 +166,7 @@ Status TableWriter::PutEntry(const IndexEncoder& index, const std::string& parts
   std::string value;
   index.MakeEntry(parts, key, &entry_, &value);
   return query_.context.writes->Put(index.target().layout->space, entry_, value,
-                                    query_.context.write_command());
+                                    query_.context.write_command(), SlotOf(key));
 }
 
 Status TableWriter::DeleteEntry(const IndexEncoder& index, const std::string& parts,
@@ -267,7 +174,7 @@ Status TableWriter::DeleteEntry(const IndexEncoder& index, const std::string& pa
   std::string value;
   index.MakeEntry(parts, key, &entry_, &value);
   return query_.context.writes->Delete(index.target().layout->space, entry_,
-                                       query_.context.write_command());
+                                       query_.context.write_command(), SlotOf(key));
 }
 
 Status TableWriter::PutEntries(const IndexEncoder& index, const IndexEncoder::Entries& entries,
@@ -327,15 +234,23 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
   if (load_ != nullptr) {
     HELIOS_TRY(way, load_->Choose(rows, keys));
   }
-  if (way != RowLoad::Way::kLoad) HELIOS_TRY(CheckPrimaryKeys(rows, keys));
-  IndexEncoder::Entries entries;
-  for (const auto& index : indexes_) {
-    HELIOS_TRY(index->Encode(rows, &entries));
-    if (index->target().layout->unique) HELIOS_TRY(CheckUnique(*index, entries, keys));
-    HELIOS_TRY(LockExclusion(&locker_, *index, entries, [](size_t) { return true; }));
-    if (!keys.empty()) HELIOS_TRY(CheckExclusion(query_, target_, index->target(), entries, 0));
+  NewKeys new_keys(query_, target_, rows);
+  if (way != RowLoad::Way::kLoad && !key_columns_.empty()) new_keys.AddRowKeys(keys);
+  std::vector<IndexEncoder::Entries> entries(indexes_.size());
+  Status encoded;
+  for (size_t i = 0; encoded.ok() && i < indexes_.size(); ++i) {
+    encoded = indexes_[i]->Encode(rows, &entries[i]);
+    if (encoded.ok()) encoded = new_keys.AddEntries(*indexes_[i], entries[i]);
+  }
+  // What is wrong with an index counts only if all keys before it are free.
+  HELIOS_TRY(new_keys.Claim(locker_));
+  HELIOS_TRY(std::move(encoded));
+  for (size_t i = 0; i < indexes_.size(); ++i) {
+    const IndexEncoder& index = *indexes_[i];
+    HELIOS_TRY(LockExclusion(&locker_, index, entries[i], [](size_t) { return true; }));
+    if (!keys.empty()) HELIOS_TRY(CheckExclusion(query_, target_, index.target(), entries[i], 0));
     for (size_t row = 0; row < keys.size(); ++row) {
-      if (entries.Has(row)) HELIOS_TRY(PutEntries(*index, entries, row, keys[row]));
+      if (entries[i].Has(row)) HELIOS_TRY(PutEntries(index, entries[i], row, keys[row]));
     }
   }
   HELIOS_TRY(way == RowLoad::Way::kWriteSet ? PutRows(rows, keys) : load_->Add(rows, keys));
@@ -349,33 +264,38 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
 
 // Of rows whose keys are locked already. New keys, so that nobody else takes them; old ones, so
 // that whoever wants them waits to see whether they are given up.
-Status TableWriter::LockParts(const IndexEncoder& index, const IndexEncoder::Entries& entries,
-                              const std::function<bool(size_t)>& is_wanted) {
-  if (!index.target().layout->unique) {
-    return LockExclusion(&locker_, index, entries, is_wanted);
-  }
-  std::vector<std::string> locks;
+void TableWriter::AddParts(const IndexEncoder& index, const IndexEncoder::Entries& entries,
+                           const std::function<bool(size_t)>& is_wanted, KeyLocks* locks) {
+  if (!index.target().layout->unique) return;
+  std::vector<std::string> keys;
   for (size_t row = 0; row < entries.parts.size(); ++row) {
-    if (is_wanted(row) && index.IsExclusive(entries, row)) locks.push_back(entries.parts[row]);
+    if (is_wanted(row) && index.IsExclusive(entries, row)) keys.push_back(entries.parts[row]);
   }
-  return locker_.LockNew(index.target().layout->space, locks);
+  locks->Add(index.target().layout->space, std::move(keys));
 }
 
 Status TableWriter::TakeAway(const Chunk& old_rows, const std::vector<std::string>& keys,
                              const StoredColumns& stored) {
-  IndexEncoder::Entries entries;
-  for (const auto& index : indexes_) {
-    HELIOS_TRY(index->Encode(old_rows, &entries));
-    HELIOS_TRY(LockParts(*index, entries, [](size_t) { return true; }));
+  std::vector<IndexEncoder::Entries> entries(indexes_.size());
+  const auto all = [](size_t) { return true; };
+  KeyLocks locks;
+  for (size_t i = 0; i < indexes_.size(); ++i) {
+    HELIOS_TRY(indexes_[i]->Encode(old_rows, &entries[i]));
+    AddParts(*indexes_[i], entries[i], all, &locks);
+  }
+  HELIOS_TRY(locks.Take(locker_));
+  for (size_t i = 0; i < indexes_.size(); ++i) {
+    HELIOS_TRY(LockExclusion(&locker_, *indexes_[i], entries[i], all));
     for (size_t row = 0; row < keys.size(); ++row) {
-      if (entries.Has(row)) HELIOS_TRY(DeleteEntries(*index, entries, row, keys[row]));
+      if (!entries[i].Has(row)) continue;
+      HELIOS_TRY(DeleteEntries(*indexes_[i], entries[i], row, keys[row]));
     }
   }
   outside_.BeginDelete(old_rows, stored);
   for (size_t row = 0; row < keys.size(); ++row) {
     HELIOS_TRY(outside_.Delete(row, keys[row]));
     HELIOS_TRY(query_.context.writes->Delete(target_.layout->space, keys[row],
-                                             query_.context.write_command()));
+                                             query_.context.write_command(), SlotOf(keys[row])));
   }
   query_.context.writes->AddRowCount(target_.layout->space, -static_cast<int64_t>(keys.size()),
                                      query_.context.write_command());
@@ -410,10 +330,21 @@ Status TableWriter::LockAgainstReferences(const std::vector<std::string>& old_ke
 // What an update does to the entries of one index.
 struct TableWriter::EntryChange {
   IndexEncoder& index;
-  IndexEncoder::Entries before, after;
+  IndexEncoder::Entries before = {}, after = {};
+  size_t rivals = 0;  // What Rivals names the new values by.
 
   bool Moves(size_t row) const {
     return before.Has(row) != after.Has(row) || before.parts[row] != after.parts[row];
+  }
+  // Whether the row gets a value that no other row may have.
+  bool WantsValue(size_t row) const { return Moves(row) && index.IsExclusive(after, row); }
+  void AddTo(Rivals* all) {
+    if (index.target().deferrable || !index.target().layout->unique) return;
+    std::vector<std::string> wanted(after.parts.size());
+    for (size_t row = 0; row < wanted.size(); ++row) {
+      if (WantsValue(row)) wanted[row] = after.parts[row];
+    }
+    rivals = all->Add(index.target().layout->space, std::move(wanted));
   }
 };
 
@@ -424,14 +355,14 @@ Result<std::vector<TableWriter::EntryChange>> TableWriter::ChangesOf(const Chunk
   std::vector<EntryChange> changes;
   for (const auto& index : indexes_) {
     if (!keys_change && index->GivesSame(old_rows, new_rows)) continue;
-    EntryChange& change = changes.emplace_back(EntryChange{*index, {}, {}});
+    EntryChange& change = changes.emplace_back(EntryChange{*index});
     HELIOS_TRY(index->Encode(old_rows, &change.before));
     HELIOS_TRY(index->Encode(new_rows, &change.after));
   }
   return changes;
 }
 
-Status TableWriter::ExchangeEntries(const EntryChange& change, size_t row,
+Status TableWriter::ExchangeEntries(const EntryChange& change, const Rivals& rivals, size_t row,
                                     const std::string& old_key, const std::string& new_key) {
   const IndexEncoder& index = change.index;
   const bool moves = new_key != old_key;
@@ -444,8 +375,12 @@ Status TableWriter::ExchangeEntries(const EntryChange& change, size_t row,
   if (same_parts && !moves) return Status::Ok();
   if (had) HELIOS_TRY(DeleteEntries(index, change.before, row, old_key));
   if (!has) return Status::Ok();
-  if (!same_parts && index.IsExclusive(change.after, row)) {
-    HELIOS_TRY(CheckUniqueRow(change.index, change.after, row, new_key));
+  if (change.WantsValue(row)) {
+    if (index.target().deferrable) {
+      HELIOS_TRY(query_.NoteUnique(target_, index.target(), change.after.values, row));
+    } else if (rivals.IsTaken(change.rivals, row, change.after.parts[row] + new_key)) {
+      return UniqueViolation(query_, target_, index.target(), change.after.values, row);
+    }
   }
   if (!same_parts) {
     HELIOS_TRY(CheckExclusion(query_, target_, index.target(), change.after, row));
@@ -457,32 +392,46 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
                            const Chunk& new_rows, const StoredColumns& stored) {
   const size_t count = old_keys.size();
   std::vector<std::string> new_keys = old_keys;
-  bool keys_change = false;
-  const auto is_kept = [&](uint32_t column) {
-    return HaveSameValues(old_rows.column(column), new_rows.column(column), count);
-  };
-  if (!std::ranges::all_of(target_.layout->key_columns, is_kept)) {
-    HELIOS_TRY(MakeRowKeys(new_rows, &new_keys));
-    keys_change = new_keys != old_keys;
-  }
-  HELIOS_TRY(const std::vector<EntryChange> changes, ChangesOf(old_rows, new_rows, keys_change));
+  HELIOS_TRY(const bool keys_change, ChangeRowKeys(old_rows, new_rows, &new_keys));
+  HELIOS_TRY(std::vector<EntryChange> changes, ChangesOf(old_rows, new_rows, keys_change));
   HELIOS_TRY(LockAgainstReferences(old_keys, [&](size_t row) {
     return new_keys[row] != old_keys[row] ||
            std::ranges::any_of(changes, [row](const EntryChange& change) {
              return change.index.target().layout->unique && change.Moves(row);
            });
   }));
-  if (keys_change) {
-    std::vector<std::string> locks;
+  KeyLocks locks;
+  Rivals rivals(query_);
+  size_t row_key_rivals = 0;
+  // Nobody else can have a new row id.
+  const bool may_be_taken = keys_change && !key_columns_.empty();
+  if (may_be_taken) {
+    std::vector<std::string> changed;
+    std::vector<std::string> wanted(count);
     for (size_t row = 0; row < count; ++row) {
-      if (new_keys[row] != old_keys[row]) locks.push_back(new_keys[row]);
+      if (new_keys[row] == old_keys[row]) continue;
+      changed.push_back(new_keys[row]);
+      wanted[row] = new_keys[row];
     }
-    HELIOS_TRY(locker_.LockNew(target_.layout->space, locks));
+    locks.Add(target_.layout->space, std::move(changed));
+    row_key_rivals = rivals.Add(target_.layout->space, std::move(wanted));
   }
+  // Whoever wants a value may look for it in one group after the other.
+  const auto changes_group = [&](size_t row) {
+    return SlotOf(old_keys[row]) != SlotOf(new_keys[row]);
+  };
+  for (EntryChange& change : changes) {
+    const auto is_moved = [&](size_t row) { return change.Moves(row) || changes_group(row); };
+    AddParts(change.index, change.before, is_moved, &locks);
+    AddParts(change.index, change.after, is_moved, &locks);
+    change.AddTo(&rivals);
+  }
+  HELIOS_TRY(locks.Take(locker_));
+  HELIOS_TRY(rivals.Find());
   for (const EntryChange& change : changes) {
     const auto is_moved = [&change](size_t row) { return change.Moves(row); };
-    HELIOS_TRY(LockParts(change.index, change.before, is_moved));
-    HELIOS_TRY(LockParts(change.index, change.after, is_moved));
+    HELIOS_TRY(LockExclusion(&locker_, change.index, change.before, is_moved));
+    HELIOS_TRY(LockExclusion(&locker_, change.index, change.after, is_moved));
   }
   HELIOS_TRY(outside_.BeginUpdate(old_rows, old_keys, new_rows, stored));
   // Row by row, as PostgreSQL: a row may take the key that the row before it gave up.
@@ -490,14 +439,14 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
     if (new_keys[row] != old_keys[row]) {
       HELIOS_TRY(outside_.Delete(row, old_keys[row]));
       HELIOS_TRY(query_.context.writes->Delete(target_.layout->space, old_keys[row],
-                                               query_.context.write_command()));
-      const hidb::KeyRange range{new_keys[row], KeyPrefixEnd(new_keys[row])};
-      HELIOS_TRY(bool taken, query_.context.storage->Exists(target_.layout->space, range,
-                                                            query_.NewestView(), nullptr));
-      if (taken) return PrimaryKeyViolation(query_, target_, new_rows, row);
+                                               query_.context.write_command(),
+                                               SlotOf(old_keys[row])));
+      if (may_be_taken && rivals.IsTaken(row_key_rivals, row)) {
+        return PrimaryKeyViolation(query_, target_, new_rows, row);
+      }
     }
     for (const EntryChange& change : changes) {
-      HELIOS_TRY(ExchangeEntries(change, row, old_keys[row], new_keys[row]));
+      HELIOS_TRY(ExchangeEntries(change, rivals, row, old_keys[row], new_keys[row]));
     }
     HELIOS_TRY(PutRow(new_rows, row, new_keys[row]));
   }
@@ -507,88 +456,6 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
   HELIOS_TRY(query_.NoteNewRows(target_, new_rows, &old_rows, new_keys));
   SetUpdatedKeys(std::move(new_keys));
   return query_.NoteOldRows(target_, old_rows, &new_rows);
-}
-
-// Locks what it sees and looks again, until it sees nothing else: whoever is waited for may give a
-// key up, and others may take it. Rows are locked before free keys, as whoever changes a row does:
-// waiting for a row with its keys in hand would be a deadlock with a transaction that has the row
-// and comes back to them.
-Status TableWriter::FindHolders(int32_t arbiter, const Chunk& rows,
-                                std::optional<hidb::RowLockMode> lock_mode,
-                                std::vector<std::string>* holders,
-                                std::vector<std::string>* constraint_keys) {
-  HELIOS_TRY(EncodeConstraint(arbiter, rows, constraint_keys));
-  const hidb::SpaceId space = arbiter < 0
-                                  ? target_.layout->space
-                                  : target_.indexes[static_cast<size_t>(arbiter)].layout->space;
-  std::unordered_set<std::string> known_holders, known_keys;
-  while (true) {
-    HELIOS_TRY(LookUpHolders(arbiter, *constraint_keys, holders));
-    std::vector<std::string> new_holders, taken_keys, free_keys;
-    for (size_t row = 0; row < holders->size(); ++row) {
-      const std::string& key = (*constraint_keys)[row];
-      const std::string& holder = (*holders)[row];
-      if (key.empty()) continue;
-      if (holder.empty()) {
-        if (known_keys.insert(key).second) free_keys.push_back(key);
-      } else if (known_holders.insert(holder).second) {
-        new_holders.push_back(holder);
-        taken_keys.push_back(key);
-      }
-    }
-    if (new_holders.empty() && free_keys.empty()) return Status::Ok();
-    if (lock_mode) {
-      HELIOS_TRY(
-          locker_.LockStored(target_.layout->space, new_holders, {.mode = *lock_mode}).status());
-    } else {
-      HELIOS_TRY(AwaitKeys(space, taken_keys));
-    }
-    HELIOS_TRY(locker_.LockNew(space, free_keys));
-  }
-}
-
-// What the constraint looks at, encoded; empty where rows do not exclude each other.
-Status TableWriter::EncodeConstraint(int32_t arbiter, const Chunk& rows,
-                                     std::vector<std::string>* keys) {
-  keys->assign(rows.row_count(), std::string());
-  if (arbiter < 0) return key_columns_.empty() ? Status::Ok() : MakeRowKeys(rows, keys);
-  IndexEncoder& index = *indexes_[static_cast<size_t>(arbiter)];
-  IndexEncoder::Entries entries;
-  HELIOS_TRY(index.Encode(rows, &entries));
-  for (size_t row = 0; row < rows.row_count(); ++row) {
-    if (index.IsExclusive(entries, row)) (*keys)[row] = std::move(entries.parts[row]);
-  }
-  return Status::Ok();
-}
-
-// `holders`: the keys of the rows that have these constraint keys now; empty where there is none.
-Status TableWriter::LookUpHolders(int32_t arbiter, const std::vector<std::string>& keys,
-                                  std::vector<std::string>* holders) {
-  holders->assign(keys.size(), std::string());
-  if (arbiter < 0) {
-    if (key_columns_.empty()) return Status::Ok();
-    hidb::GetRequest request;
-    request.table = target_.layout;
-    request.row_keys = keys;
-    request.view = query_.NewestView();
-    Chunk existing;
-    std::vector<bool> found;
-    HELIOS_TRY(query_.context.storage->Get(request, &existing, &found));
-    for (size_t row = 0; row < keys.size(); ++row) {
-      if (found[row]) (*holders)[row] = keys[row];
-    }
-    return Status::Ok();
-  }
-  const hidb::SpaceId space = target_.indexes[static_cast<size_t>(arbiter)].layout->space;
-  for (size_t row = 0; row < keys.size(); ++row) {
-    if (keys[row].empty()) continue;
-    std::string entry;
-    HELIOS_TRY(const bool taken,
-               query_.context.storage->Exists(space, {keys[row], KeyPrefixEnd(keys[row])},
-                                              query_.NewestView(), &entry));
-    if (taken) (*holders)[row] = entry.substr(keys[row].size());
-  }
-  return Status::Ok();
 }
 
 }  // namespace helios::exec

@@ -21,16 +21,18 @@
 namespace helios::exec {
 
 class ForeignKeys;
+class KeyLocks;
 class PolicyChecks;
+class Rivals;
 
 // Writes rows of one table into the transaction's write set. It computes generated columns, checks
 // NOT NULL, CHECK and unique keys, and maintains index entries. Foreign keys are noted, and checked
 // at the end of the statement (ForeignKeys).
 //
-// Uniqueness: the writer locks the key first. It then looks at the newest committed state, and at
-// every write of this transaction. So two transactions never both believe that a key is free. A
-// writer that gives up a key locks it as well: whoever wants it then waits to see whether it
-// becomes free. Locks on a row come before those on its keys.
+// Uniqueness: the writer locks the key first (new_keys.h). It then looks at the newest committed
+// state, and at every write of this transaction. A writer that gives up a key locks it as well:
+// whoever wants it then waits to see whether it becomes free. Locks on a row come before those on
+// its keys.
 //
 // Thread safety: none.
 class TableWriter {
@@ -142,20 +144,21 @@ class TableWriter {
   Status Complete(Chunk* rows, const Assignments* set, PolicyChecks* policies);
   Status CheckNotNull(const Chunk& rows, const Assignments* set);
   Status CheckConstraints(const Chunk& rows, const Assignments* set);
-  Result<bool> MayExist(hidb::SpaceId space, const std::vector<std::string>& keys);
-  Status CheckPrimaryKeys(const Chunk& rows, const std::vector<std::string>& keys);
-  Status CheckUnique(IndexEncoder& index, const IndexEncoder::Entries& entries,
-                     const std::vector<std::string>& row_keys);
-  Status CheckUniqueRow(IndexEncoder& index, const IndexEncoder::Entries& entries, size_t row,
-                        const std::string& own_key);
+  Result<uint64_t> MakeRowId(const Chunk& rows, size_t row, uint64_t count);
+  Result<hidb::Slot> SlotOfValues(const Chunk& rows, size_t row);
+  Result<bool> ChangeRowKeys(const Chunk& old_rows, const Chunk& new_rows,
+                             std::vector<std::string>* keys);
   Status LockAgainstReferences(const std::vector<std::string>& old_keys,
                                const std::function<bool(size_t)>& is_moved);
-  Status LockParts(const IndexEncoder& index, const IndexEncoder::Entries& entries,
-                   const std::function<bool(size_t)>& is_wanted);
+  static void AddParts(const IndexEncoder& index, const IndexEncoder::Entries& entries,
+                       const std::function<bool(size_t)>& is_wanted, KeyLocks* locks);
   Status EncodeConstraint(int32_t arbiter, const Chunk& rows, std::vector<std::string>* keys);
   Status LookUpHolders(int32_t arbiter, const std::vector<std::string>& keys,
                        std::vector<std::string>* holders);
   Status AwaitKeys(hidb::SpaceId space, const std::vector<std::string>& keys);
+  hidb::Slot SlotOf(const std::string& row_key) const {
+    return hidb::SlotOfRow(target_.layout->shards, row_key);
+  }
   Status PutRow(const Chunk& rows, size_t row, const std::string& key);
   // All of Delete but what foreign keys want.
   Status TakeAway(const Chunk& old_rows, const std::vector<std::string>& keys,
@@ -174,8 +177,8 @@ class TableWriter {
   struct EntryChange;
   Result<std::vector<EntryChange>> ChangesOf(const Chunk& old_rows, const Chunk& new_rows,
                                              bool keys_change);
-  Status ExchangeEntries(const EntryChange& change, size_t row, const std::string& old_key,
-                         const std::string& new_key);
+  Status ExchangeEntries(const EntryChange& change, const Rivals& rivals, size_t row,
+                         const std::string& old_key, const std::string& new_key);
 
   QueryState& query_;
   const plan::WriteTarget& target_;

@@ -135,6 +135,7 @@ Result<Value> RowTriggers::AskOfRow(uint8_t bits, Value old_row, Value new_row) 
       if (passed.empty()) continue;
     }
     TriggerCall call{target_, known.target->trigger, event, std::move(old_row), std::move(new_row)};
+    if (event == Trigger::kUpdate) call.set = &set_;
     HELIOS_TRY(Value answer, Fire(query_, call));
     if (answer.is_null()) return answer;
     old_row = std::move(call.old_row);

@@ -6,6 +6,7 @@
 #include "exec/internal/operators.h"
 #include "exec/internal/write/exclusion.h"
 #include "exec/internal/write/instead_of.h"
+#include "exec/internal/write/obstacles.h"
 #include "exec/internal/write/writer.h"
 #include "hidb/storage_service.h"
 #include "sql/plan/partition_scan_node.h"
@@ -25,11 +26,15 @@ class Insert : public Writer {
     for (const auto& [column, expression] : node.set) set_.emplace_back(*expression, query.eval);
     if (node.set_where != nullptr) where_.emplace(*node.set_where, query.eval);
     if (node.check_option != nullptr) check_option_.emplace(*node.check_option, query.eval);
-    moves_arbiter_ = MovesArbiter();
+    if (node.on_conflict != plan::InsertNode::OnConflict::kError) {
+      obstacles_.emplace(*node.target);
+      moves_arbiter_ = MovesArbiter();
+    }
     // Whether a row is dropped depends on those in front.
     evaluates_single_rows_ =
         node.on_conflict == plan::InsertNode::OnConflict::kNothing && HasExclusion(*node.target);
-    if (node.on_conflict == plan::InsertNode::OnConflict::kUpdate) {
+    if (node.on_conflict == plan::InsertNode::OnConflict::kUpdate ||
+        node.on_conflict == plan::InsertNode::OnConflict::kReplace) {
       writer_.KeepInPartitions();
       // Of a chunk new rows come first, the triggers of its rows in their order.
       evaluates_single_rows_ = HasAfterRowTriggers(*node.target);
@@ -43,6 +48,9 @@ class Insert : public Writer {
  protected:
   Status BeginTriggers() override {
     HELIOS_TRY(BeginTrigger(catalog::Trigger::kInsert));
+    if (insert_.on_conflict == plan::InsertNode::OnConflict::kReplace) {
+      return BeginTrigger(catalog::Trigger::kDelete);
+    }
     const bool updates = insert_.on_conflict == plan::InsertNode::OnConflict::kUpdate;
     return updates ? BeginTrigger(catalog::Trigger::kUpdate, insert_.set) : Status::Ok();
   }
@@ -58,7 +66,10 @@ class Insert : public Writer {
         HELIOS_TRY(DropConflicting(&rows));
         break;
       case plan::InsertNode::OnConflict::kUpdate:
-        return InsertOrUpdate(rows, written);
+        return insert_.arbiter.has_value() ? InsertOrUpdate(rows, written)
+                                           : WriteInRuns(rows, written);
+      case plan::InsertNode::OnConflict::kReplace:
+        return WriteInRuns(rows, written);
     }
     *written = rows;
     if (rows.row_count() == 0) return Status::Ok();
@@ -107,15 +118,8 @@ class Insert : public Writer {
   Status DropConflicting(Chunk* rows) {
     const size_t count = rows->row_count();
     const uint64_t lock_mark = query_.context.storage->LockMark(query_.context.txn);
-    std::vector<int32_t> arbiters;
-    if (insert_.arbiter) {
-      arbiters.push_back(*insert_.arbiter);
-    } else {
-      arbiters.push_back(-1);
-      for (size_t i = 0; i < insert_.target->indexes.size(); ++i) {
-        if (insert_.target->indexes[i].layout->unique) arbiters.push_back(static_cast<int32_t>(i));
-      }
-    }
+    std::vector<int32_t> arbiters = obstacles_->constraints();
+    if (insert_.arbiter) arbiters = {*insert_.arbiter};
     std::vector<bool> drop(count, false);
     std::vector<std::vector<std::string>> keys(arbiters.size());
     for (size_t i = 0; i < arbiters.size(); ++i) {
@@ -145,21 +149,84 @@ class Insert : public Writer {
 
   // Whether an update may change what decides who is in the way.
   bool MovesArbiter() const {
+    if (insert_.arbiter.has_value()) return IsMoved(*insert_.arbiter);
+    return std::ranges::any_of(obstacles_->constraints(),
+                               [this](int32_t constraint) { return IsMoved(constraint); });
+  }
+  bool IsMoved(int32_t constraint) const {
     const auto is_set = [this](int32_t column) {
       return std::any_of(insert_.set.begin(), insert_.set.end(), [column](const auto& set) {
         return static_cast<int32_t>(set.first) == column;
       });
     };
-    if (insert_.arbiter.value_or(-1) < 0) {
+    if (constraint < 0) {
       const std::vector<uint32_t>& keys = insert_.target->layout->key_columns;
       return std::any_of(keys.begin(), keys.end(),
                          [&](uint32_t key) { return is_set(static_cast<int32_t>(key)); });
     }
-    const auto& parts =
-        insert_.target->indexes[static_cast<size_t>(*insert_.arbiter)].layout->parts;
+    const auto& parts = insert_.target->indexes[static_cast<size_t>(constraint)].layout->parts;
     return std::any_of(parts.begin(), parts.end(), [&](const hidb::IndexPart& part) {
       return part.column < 0 || is_set(part.column);
     });
+  }
+
+  // Any unique constraint may be in the way. Rows that have to do with what becomes of one before
+  // them wait for the next run, so that all see each other as if they came one by one.
+  Status WriteInRuns(const Chunk& rows, Chunk* written) {
+    const bool replaces = insert_.on_conflict == plan::InsertNode::OnConflict::kReplace;
+    *written = Chunk();
+    size_t tried_max = moves_arbiter_ ? 1 : rows.row_count();
+    for (size_t begin = 0; begin < rows.row_count();) {
+      const Chunk rest = SliceRows(rows, begin, std::min(tried_max, rows.row_count() - begin));
+      HELIOS_TRY(obstacles_->Find(
+          writer_, rest, replaces ? hidb::RowLockMode::kUpdate : hidb::RowLockMode::kNoKeyUpdate));
+      const size_t count = obstacles_->CountApart();
+      if (!moves_arbiter_) tried_max = 2 * count;  // Many rows may repeat a few keys.
+      const Chunk run = SliceRows(rest, 0, count);
+      Chunk changed;
+      HELIOS_TRY(replaces ? Replace(run, &changed) : UpdateFirst(run, &changed));
+      begin += count;
+      if (changed.row_count() == 0) continue;
+      if (written->row_count() == 0) {
+        *written = CopyChunk(changed);
+      } else {
+        AppendRows(changed, 0, kVectorRowsMax, written);
+      }
+    }
+    return Status::Ok();
+  }
+
+  // Updates the row that the first constraint finds in the way. It counts as two, unless it stays
+  // as it was.
+  Status UpdateFirst(const Chunk& rows, Chunk* written) {
+    const std::vector<std::string> holders = obstacles_->FirstOf(rows.row_count());
+    const uint64_t* const unchanged = query_.context.unchanged_rows;
+    const uint64_t unchanged_before = unchanged == nullptr ? 0 : *unchanged;
+    HELIOS_TRY(WriteDistinct(rows, holders, written));
+    if (query_.counted_write != &node_) return Status::Ok();
+    const auto free_count = static_cast<uint64_t>(std::ranges::count(holders, ""));
+    query_.affected_rows += holders.size() - free_count;
+    if (unchanged != nullptr) query_.affected_rows -= *unchanged - unchanged_before;
+    return Status::Ok();
+  }
+
+  // Deletes what is in the way and inserts the rows. Each of both counts as affected.
+  Status Replace(const Chunk& rows, Chunk* written) {
+    std::vector<std::string> keys = obstacles_->AllOf(rows.row_count());
+    if (!keys.empty()) {
+      HELIOS_TRY(RefuseUnseen(keys));
+      HELIOS_TRY(writer_.LockNewest(keys, hidb::RowLockMode::kUpdate));
+      Chunk existing;
+      HELIOS_TRY(writer_.FetchNewest(&keys, &existing));
+      HELIOS_TRY(writer_.BeforeDelete(&existing, &keys));
+      if (!keys.empty()) HELIOS_TRY(writer_.Delete(existing, keys));
+      if (query_.counted_write == &node_) query_.affected_rows += keys.size();
+    }
+    *written = rows;
+    std::vector<std::string> row_keys;
+    HELIOS_TRY(Add(rows, &row_keys));
+    AddSystemColumns(row_keys, 0, written);
+    return Status::Ok();
   }
 
   // Proposed rows with the same key come one after the other: the later one meets what became of
@@ -218,7 +285,7 @@ class Insert : public Writer {
         fresh->push_back(static_cast<SelectionIndex>(row));
         continue;
       }
-      if (changed_rows().Contains(holders[row])) {
+      if (insert_.arbiter.has_value() && changed_rows().Contains(holders[row])) {
         return Error(ErrorCode::kCardinalityViolation)
             .Message("ON CONFLICT DO UPDATE command cannot affect row a second time")
             .Hint(
@@ -325,7 +392,8 @@ class Insert : public Writer {
   }
 
   const plan::InsertNode& insert_;
-  const StoredColumns stored_;  // Of rows that are updated instead.
+  std::optional<Obstacles> obstacles_;  // None: a row in the way is an error.
+  const StoredColumns stored_;          // Of rows that are updated instead.
   PolicyChecks added_policies_, existing_policies_, changed_policies_;
   std::vector<Expression> set_;
   std::optional<expr::Evaluator> where_;

@@ -4,13 +4,12 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
-#include "protocol/common/connection.h"
 #include "protocol/common/listener.h"
+#include "protocol/common/session_connection.h"
 #include "protocol/pg/channel.h"
 #include "protocol/pg/messages.h"
 #include "protocol/pg/server.h"
@@ -21,21 +20,17 @@ namespace helios::protocol::pg {
 
 // One client of PostgreSQL's protocol: start-up and authentication (startup.cc), then messages
 // (pg_connection.cc, extended_query.cc) until it leaves or is sent away.
-class PgConnection final : public Connection, public compute::SessionObserver {
+class PgConnection final : public SessionConnection {
  public:
   PgConnection(Server& server, sys::ListeningSocket::Accepted accepted, Admission::Ticket ticket,
                int64_t login_deadline_us);
   ~PgConnection() override;
 
   Next Serve(Reason reason, sys::WakeEvent& wake) override;
-  void AskToEnd(const Status& reason) override;
-  void CancelStatement() override;
-
   void OnNotification() override {
     has_been_notified_ = true;
     Wake();
   }
-  void OnTerminate(Status reason) override;
 
  private:
   // --- start-up: an error is sent as FATAL. A false result: closed without a word.
@@ -47,7 +42,7 @@ class PgConnection final : public Connection, public compute::SessionObserver {
   Status Authenticate(const std::string& user);
   Status AuthenticateScram(const std::string& user);
   Result<std::string> ReadSasl();
-  Status OpenSession(const compute::SessionOptions& options);
+  Status BeginSession(const compute::SessionOptions& options);
 
   // --- messages
   Next ServeMessages(Reason reason);
@@ -103,13 +98,6 @@ class PgConnection final : public Connection, public compute::SessionObserver {
   void SendError(const Status& status);
   // The last words.
   void SendFatal(const Status& status);
-  // Why the connection has to end, once it was asked to.
-  Status EndReason();
-  // What the client is told of a statement: one that was canceled because the connection is to end
-  // has that for its error.
-  Status ToldOutcome(Status status);
-  // Whether the session has ended with this error, and nothing comes behind it.
-  bool IsLast(const Status& status) const;
   PgSink MakeSink(std::span<const int16_t> formats);
   // Whether a client outside a transaction is between two requests.
   bool IsIdle() const;
@@ -122,7 +110,6 @@ class PgConnection final : public Connection, public compute::SessionObserver {
   sys::KeepaliveOptions keepalive_;  // As the socket has it.
   Channel channel_;
   sys::WakeEvent* wake_ = nullptr;
-  std::unique_ptr<compute::Session> session_;
   // Without a name, which SQL does not see. They go before the session.
   compute::PreparedPtr unnamed_statement_;
   compute::PortalPtr unnamed_portal_;
@@ -144,15 +131,8 @@ class PgConnection final : public Connection, public compute::SessionObserver {
   std::unordered_map<std::string, std::vector<int16_t>> portal_formats_;
   std::unordered_map<Oid, CalledFunction> functions_;  // Built-in ones that were called.
 
-  std::atomic<bool> is_ending_{false};
   // Somebody who listens hears at once what comes; the first time, soon.
   std::atomic<bool> has_been_notified_{false};
-  std::atomic<bool> is_canceled_{false};  // Ending, and what runs is not to be finished.
-  // Set once there is a session: an end before that is abrupt.
-  std::atomic<bool> is_started_{false};
-  std::mutex end_mutex_;
-  Status end_reason_;
-  compute::Session* cancelable_ = nullptr;  // session_, as other threads may see it.
 };
 
 }  // namespace helios::protocol::pg

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/pg/internal/fake_engine.h"
 #include "protocol/pg/server.h"
+#include "protocol/testing/fake_engine.h"
 
 namespace helios::protocol::pg {
 

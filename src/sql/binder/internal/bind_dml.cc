@@ -5,7 +5,9 @@
 #include "expr/internal_functions.h"
 #include "sql/binder/internal/barrier.h"
 #include "sql/binder/internal/binder.h"
+#include "sql/binder/internal/calls.h"
 #include "sql/binder/internal/child_tables.h"
+#include "sql/binder/internal/clause.h"
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/name_binder.h"
@@ -147,6 +149,30 @@ Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::Relation
   return node;
 }
 
+Result<NodePtr> DmlBinder::Choose(const ast::ChosenRows& chosen, QueryScope& scope, NodePtr node) {
+  if (chosen.limit == nullptr) return node;  // All rows, whatever their order.
+  if (!chosen.order_by.empty()) {
+    auto sort = std::make_unique<plan::SortNode>();
+    sort->ids = node->ids;
+    scope.clause = Clause::kOrderBy;
+    for (const ast::SortItem& item : chosen.order_by) {
+      HELIOS_TRY(ExprPtr key, BindExpr(context_, *item.expr, scope));
+      HELIOS_TRY(plan::SortKey bound, MakeSortKey(types_, std::move(key), item));
+      sort->keys.push_back(std::move(bound));
+    }
+    sort->children.push_back(std::move(node));
+    node = std::move(sort);
+  }
+  auto first = std::make_unique<plan::LimitNode>();
+  first->ids = node->ids;
+  scope.clause = Clause::kLimit;
+  HELIOS_TRY(first->limit, BindExpr(context_, *chosen.limit, scope));
+  HELIOS_TRY(first->limit, types_.CoerceInt8(std::move(first->limit), "LIMIT"));
+  HELIOS_TRY(CheckNoVariables(context_, *first->limit, scope, "LIMIT", chosen.limit->location));
+  first->children.push_back(std::move(node));
+  return NodePtr(std::move(first));
+}
+
 Status DmlBinder::BindCurrentOf(const ast::CurrentOf& current, const Target& target,
                                 NodePtr* node) {
   if (target.table->table_kind == catalog::TableKind::kView || !target.views.empty()) {
@@ -208,6 +234,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   HELIOS_TRY(const Target target, targets_.Open(update.relation, WriteVerb::kUpdate));
   HELIOS_TRY(NodePtr child, BindMatched(target, update.relation, update.alias.get(), update.from,
                                         update.where.get(), scope));
+  HELIOS_TRY(child, Choose(update.chosen, scope, std::move(child)));
   auto node = std::make_unique<plan::UpdateNode>();
   node->target = target.write;
   SetListBinder list(context_, targets_, target, scan_ids_, scope);
@@ -251,6 +278,7 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   }
   HELIOS_TRY(NodePtr child, BindMatched(target, statement.relation, statement.alias.get(),
                                         statement.using_items, statement.where.get(), scope));
+  HELIOS_TRY(child, Choose(statement.chosen, scope, std::move(child)));
   auto node = std::make_unique<plan::DeleteNode>();
   node->target = target.write;
   NoteReadsIn(*child);

@@ -442,7 +442,11 @@ Result<NodePtr> FromBinder::BindSubquery(const ast::FromSubquery& item) {
     std::vector<ScopeRelation*> visible;
     if (item.lateral) visible = scope_.relations;
     const Temporarily relations(scope_.relations, std::move(visible));
-    return BindQuery(context_, ast::As<ast::SelectStatement>(*item.query), &scope_, scope_.ctes);
+    const auto& select = ast::As<ast::SelectStatement>(*item.query);
+    if (!item.of_server) return BindQuery(context_, select, &scope_, scope_.ctes);
+    catalog::Table view;
+    view.owner = catalog::kBootstrapRole;
+    return context_.InView(view, [&] { return BindQuery(context_, select, nullptr, nullptr); });
   }();
   if (!query.ok()) return std::move(query).status();
   NodePtr node = CopyRepeated(&query.value());

@@ -66,11 +66,18 @@ std::vector<uint32_t> DmlBinder::NewRowIds(const Target& target) {
 
 Status DmlBinder::BindConflict(const ast::OnConflict& conflict, const Target& target,
                                QueryScope& scope, plan::InsertNode* node) {
+  using OnConflict = plan::InsertNode::OnConflict;
   const bool update = conflict.action == ast::ConflictAction::kUpdate;
-  node->on_conflict =
-      update ? plan::InsertNode::OnConflict::kUpdate : plan::InsertNode::OnConflict::kNothing;
+  const bool replace = conflict.action == ast::ConflictAction::kReplace;
+  node->on_conflict = update    ? OnConflict::kUpdate
+                      : replace ? OnConflict::kReplace
+                                : OnConflict::kNothing;
   if (conflict.elements.empty() && conflict.constraint.empty()) {
-    if (!update) return CheckAllArbiters(target);
+    if (replace) NeedDeletes(target);
+    if (!update || conflict.any_key) {
+      HELIOS_TRY(CheckAllArbiters(target));
+      return update ? BindConflictUpdate(conflict, target, scope, node) : Status::Ok();
+    }
     return Error(ErrorCode::kSyntaxError)
         .Message("ON CONFLICT DO UPDATE requires inference specification or constraint name")
         .Hint("For example, ON CONFLICT (column_name).")
@@ -82,6 +89,14 @@ Status DmlBinder::BindConflict(const ast::OnConflict& conflict, const Target& ta
     targets_.NeedColumn(target, catalog::Privilege::kSelect, position);
   }
   return update ? BindConflictUpdate(conflict, target, scope, node) : Status::Ok();
+}
+
+void DmlBinder::NeedDeletes(const Target& target) {
+  if (target.views.empty()) {
+    context_.needs().AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
+  }
+  LockChildren(*target.write, nullptr, &context_.needs());
+  NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
 }
 
 Status DmlBinder::BindConflictUpdate(const ast::OnConflict& conflict, const Target& target,

@@ -40,6 +40,7 @@ Result<ExprPtr> MakeOperator(BindContext& context, const std::string& op, ExprPt
   }
   TypeRules& types = context.types();
   const Resolver& resolver = context.resolver();
+  HELIOS_TRY(types.rules().AdaptOperands(types, op, left == nullptr ? nullptr : &left, &right));
   const Oid left_type = left == nullptr ? kInvalidOid : left->type.oid;
   HELIOS_TRY(const expr::Operator* found,
              resolver.FindOperator(op, left_type, right->type.oid, location));

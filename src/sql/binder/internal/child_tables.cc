@@ -18,6 +18,8 @@ void ReadChildTables(BindContext& context, const catalog::Table& table,
   auto layout = std::make_shared<hidb::TableLayout>(*relation->scan->layout);
   layout->space = 0;
   layout->key_columns.clear();
+  layout->shards.reset();
+  layout->shard_columns.clear();
   relation->scan->layout = std::move(layout);
   relation->has_child_tables = true;
 }

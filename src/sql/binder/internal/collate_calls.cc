@@ -268,13 +268,24 @@ Status CollationPass::ApplyToPattern(expr::FunctionExpr& call,
       types_.Category(types_.BaseType(call.children[0]->type.oid)) != TypeCategory::kString) {
     return Status::Ok();
   }
+  const bool are_texts = std::ranges::all_of(
+      call.children, [](const ExprPtr& child) { return child->type.oid == t::kText; });
+  if (expr::HasFold(collation->locale)) {
+    // Other searches look for the very letters, as MySQL's REPLACE does.
+    if (!search.ends_with("LIKE")) return Status::Ok();
+    for (ExprPtr& child : call.children) {
+      const int location = child->location;
+      HELIOS_TRY(child, types_.Cast(std::move(child), {t::kText, -1}, location));
+      child = WithLocale(CollationFunction::kFold, std::move(child), collation->locale);
+    }
+    if (!are_texts) call.function = TextOperator(call.operator_name).function;
+    return Status::Ok();
+  }
   if (!collation->deterministic) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("nondeterministic collations are not supported for {}", search);
   }
   // Without regard to case means: in the small letters of the locale.
-  const bool are_texts = std::ranges::all_of(
-      call.children, [](const ExprPtr& child) { return child->type.oid == t::kText; });
   if (search != "ILIKE" || !are_texts) return Status::Ok();
   for (ExprPtr& child : call.children) {
     child = WithLocale(CollationFunction::kLower, std::move(child), collation->locale);

@@ -66,6 +66,8 @@ Status CollationPass::VisitDistinctCall(const Collated& inputs, plan::AggregateN
   if (collation == nullptr || IsExtreme(call->function)) return Status::Ok();
   if (!collation->deterministic) {
     if (call->function->name != "count" || call->function->oid >= kFirstUserOid) {
+      // Texts with other letters stay apart in a list of MySQL's, as in its binary collations.
+      if (expr::HasFold(collation->locale)) return Status::Ok();
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("{}(DISTINCT ...) is not supported under the nondeterministic collation \"{}\"",
                    call->function->name, collation->name);

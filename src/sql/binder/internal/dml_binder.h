@@ -41,6 +41,8 @@ class DmlBinder {
   Result<NodePtr> BindMatched(const Target& target, const ast::RelationName& name,
                               const ast::Alias* alias, const std::vector<ast::FromPtr>& from,
                               const ast::Expr* where, QueryScope& scope);
+  // The first so many of the rows that `node` gives.
+  Result<NodePtr> Choose(const ast::ChosenRows& chosen, QueryScope& scope, NodePtr node);
   // `node`: the rows of the target so far.
   Status BindCurrentOf(const ast::CurrentOf& current, const Target& target, NodePtr* node);
   // Scans the target into scan_ids_ and the members behind it.
@@ -71,6 +73,8 @@ class DmlBinder {
   // --- bind_insert.cc
   // `given`: how many of the columns get a value.
   void NeedInserts(const Target& target, const std::vector<uint32_t>& columns, size_t given);
+  // REPLACE may take rows away.
+  void NeedDeletes(const Target& target);
   std::vector<uint32_t> NewRowIds(const Target& target);
   Status BindConflict(const ast::OnConflict& conflict, const Target& target, QueryScope& scope,
                       plan::InsertNode* node);

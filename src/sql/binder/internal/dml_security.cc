@@ -58,6 +58,11 @@ Status DmlBinder::Secure(const Target& target, plan::InsertNode* node) {
   };
   HELIOS_TRY(add(Command::kInsert, Part::kCheck, false));
   if (reads_target_) HELIOS_TRY(add(Command::kSelect, Part::kUsing, false));
+  if (node->on_conflict == plan::InsertNode::OnConflict::kReplace) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("REPLACE is not supported on table \"{}\", which has policies for rows",
+                 target.table->name);
+  }
   if (node->on_conflict != plan::InsertNode::OnConflict::kUpdate) return Status::Ok();
   HELIOS_TRY(add(Command::kUpdate, Part::kUsing, true));
   if (reads_target_) HELIOS_TRY(add(Command::kSelect, Part::kUsing, true));

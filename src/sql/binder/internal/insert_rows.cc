@@ -4,6 +4,7 @@
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/part_assigner.h"
 #include "sql/binder/internal/target_list.h"
+#include "sql/stored/table_expr.h"
 
 namespace helios::sql::binder {
 
@@ -56,6 +57,10 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
   if (names_.empty() || names_[i].steps.empty()) {
     const int location = value->location;
     HELIOS_TRY(*slot, types.CoerceAssignment(std::move(value), column.type, column.name, location));
+    if (column.identity == catalog::Identity::kNone) return Status::Ok();
+    const IdentityRule rule = context_.rules().identity_rule();
+    if (rule == IdentityRule::kPlain) return Status::Ok();
+    HELIOS_TRY(*slot, TakenValueOf(column, std::move(*slot), rule, context_.planner()));
     return Status::Ok();
   }
   if (*slot == nullptr) {

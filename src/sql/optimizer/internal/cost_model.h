@@ -109,6 +109,10 @@ inline constexpr double kBuildSideRatio = 2;
 // has to put all of them into a hash table.
 inline constexpr double kCrossCost = 10.0;
 
+// --- tables in several data groups
+// With more groups of GROUP BY than this part of the rows, all rows travel instead.
+inline constexpr double kGroupPartMax = 0.5;
+
 // --- costs that EXPLAIN shows, in its own unit
 inline constexpr double kShownRowCost = 0.01;
 inline constexpr double kShownReadCost = 0.02;

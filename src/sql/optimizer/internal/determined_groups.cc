@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "sql/optimizer/internal/column_origin.h"
 #include "sql/optimizer/optimizer.h"
 #include "sql/plan/node.h"
 #include "sql/plan/source_nodes.h"
@@ -22,39 +23,7 @@ using expr::ExprKind;
 using plan::JoinType;
 using plan::NodeKind;
 
-// A column of a table as one scan reads it: the scan, and the position in its layout.
-using Origin = std::pair<const plan::ScanNode*, uint32_t>;
-
-std::optional<Origin> OriginOf(const plan::Node& node, uint32_t position) {
-  switch (node.kind) {
-    case NodeKind::kScan: {
-      const auto& scan = static_cast<const plan::ScanNode&>(node);
-      if (position >= scan.columns.size()) return std::nullopt;
-      return Origin(&scan, scan.columns[position]);
-    }
-    case NodeKind::kFilter:
-      return OriginOf(*node.children[0], position);
-    case NodeKind::kProject: {
-      const auto& expressions = static_cast<const plan::ProjectNode&>(node).expressions;
-      if (position >= expressions.size() || expressions[position]->kind != ExprKind::kColumn) {
-        return std::nullopt;
-      }
-      return OriginOf(*node.children[0], As<expr::ColumnExpr>(*expressions[position]).index);
-    }
-    case NodeKind::kJoin: {
-      const JoinType type = static_cast<const plan::JoinNode&>(node).join_type;
-      if (type == JoinType::kRightSemi || type == JoinType::kRightAnti) {
-        return OriginOf(*node.children[1], position);
-      }
-      const auto left_width = static_cast<uint32_t>(node.children[0]->types.size());
-      if (position < left_width) return OriginOf(*node.children[0], position);
-      if (type == JoinType::kMark) return std::nullopt;
-      return OriginOf(*node.children[1], position - left_width);
-    }
-    default:
-      return std::nullopt;
-  }
-}
+using Origin = ColumnOrigin;
 
 // What the rows of a node tell about each other's columns.
 class Dependencies {

@@ -81,8 +81,9 @@ void ConditionFinder::AddAbove(uint32_t column, const expr::Expr& path) {
 }
 
 bool AccessPaths::LooksUpPaths(const plan::ScanNode& scan, const std::vector<ExprPtr>& conjuncts) {
-  const double rows = estimator_.TableRows(scan);
-  if (kIndexLookupCost + rows * kSearchSelectivity * kIndexFetchCost > rows) return false;
+  const double found_rows = estimator_.TableRows(scan) * kSearchSelectivity;
+  // Where few rows pass the scan's own filter, it is cheaper to compare each with all of them.
+  if (kIndexLookupCost + found_rows * kIndexFetchCost > scan.estimated_rows) return false;
   bool is_found = false;
   for (const ExprPtr& conjunct : conjuncts) {
     if (conjunct->kind != ExprKind::kFunction) continue;

@@ -59,7 +59,10 @@ class UnreadMarker {
   // Whether a row's key or partition may change: then all that it has outside moves with it.
   static bool MovesRows(const plan::WriteTarget& target, const Assignments& set) {
     if (target.partitions != nullptr) return true;
-    const std::vector<uint32_t>& keys = target.layout->key_columns;
+    // A row id may change with the shard key.
+    const std::vector<uint32_t>& keys = target.layout->key_columns.empty()
+                                            ? target.layout->shard_columns
+                                            : target.layout->key_columns;
     const auto is_key = [&](const auto& assignment) {
       return std::find(keys.begin(), keys.end(), assignment.first) != keys.end();
     };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sql/plan/entry_search.h"
+#include "sql/plan/explain.h"
 #include "sql/plan/file_scan_node.h"
 #include "sql/plan/walk.h"
 #include "sql/plan/write_nodes.h"
@@ -45,6 +46,28 @@ const char* JoinWord(JoinType type) {
   return "";
 }
 
+// A column of the scan's table by its position in the layout; empty: its name is not known.
+std::string LayoutColumn(const ShownColumns& columns, const ScanNode& scan, uint32_t position) {
+  if (position < scan.column_names.size()) {
+    return columns.ScanColumn(scan, scan.column_names[position]);
+  }
+  for (size_t i = 0; i < scan.columns.size(); ++i) {
+    if (scan.columns[i] == position) return columns.ScanColumn(scan, scan.names[i]);
+  }
+  return "";
+}
+
+// "((a = 1) AND (b = 2))" of what a scan's shard key equals.
+std::string ShardKeyText(const ShownColumns& columns, const ScanNode& scan) {
+  std::string text;
+  for (size_t i = 0; i < scan.shard_key.size(); ++i) {
+    const std::string name = LayoutColumn(columns, scan, scan.layout->shard_columns[i]);
+    text += fmt::format("{}({} = {})", text.empty() ? "" : " AND ", name.empty() ? "key" : name,
+                        columns.Text(scan, *scan.shard_key[i]));
+  }
+  return scan.shard_key.size() > 1 ? "(" + text + ")" : text;
+}
+
 // "(a = 1) AND (b > 2)" of the key parts that a scan is bound by.
 std::string BoundText(const ShownColumns& columns, const ScanNode& scan,
                       const ScanNode::Bound& bound) {
@@ -56,16 +79,9 @@ std::string BoundText(const ShownColumns& columns, const ScanNode& scan,
     } else if (part < scan.layout->key_columns.size()) {
       column = static_cast<int32_t>(scan.layout->key_columns[part]);
     }
-    const size_t position = static_cast<size_t>(column);
-    if (column >= 0 && position < scan.column_names.size()) {
-      return columns.ScanColumn(scan, scan.column_names[position]);
-    }
-    for (size_t i = 0; i < scan.columns.size() && column >= 0; ++i) {
-      if (scan.columns[i] == static_cast<uint32_t>(column)) {
-        return columns.ScanColumn(scan, scan.names[i]);
-      }
-    }
-    return "key" + std::to_string(part + 1);
+    std::string name;
+    if (column >= 0) name = LayoutColumn(columns, scan, static_cast<uint32_t>(column));
+    return name.empty() ? "key" + std::to_string(part + 1) : name;
   };
   if (bound.row_key != nullptr) return text_of(bound.row_key);
   std::vector<std::string> parts;
@@ -152,6 +168,9 @@ void DescribeScan(const ShownColumns& columns, const ScanNode& scan, NodeDescrip
   for (const ScanNode::JoinKeys& keys : scan.join_keys) {
     if (keys.expects_lookup) out->properties.push_back({"Join Lookup", {keys.index_name}});
   }
+  if (!scan.shard_key.empty()) {
+    out->properties.push_back({"Shard Cond", {ShardKeyText(columns, scan)}});
+  }
   if (scan.filter != nullptr) {
     out->properties.push_back({"Filter", {columns.Text(scan, *scan.filter)}});
   }
@@ -186,6 +205,12 @@ void DescribeAggregate(const ShownColumns& columns, const AggregateNode& aggrega
   out->type = "Aggregate";
   out->label = hashed ? (aggregate.grouping_sets.size() > 1 ? "MixedAggregate" : "HashAggregate")
                       : "Aggregate";
+  if (aggregate.phase != AggregateNode::Phase::kWhole) {
+    const bool is_partial = aggregate.phase == AggregateNode::Phase::kPartial;
+    const std::string mode = is_partial ? "Partial" : "Finalize";
+    out->label = mode + " " + out->label;
+    out->facts.push_back({"Partial Mode", mode});
+  }
   std::vector<std::string> groups;
   for (const expr::ExprPtr& group : aggregate.groups) {
     groups.push_back(columns.Text(aggregate, *group));
@@ -225,8 +250,11 @@ void DescribeWrite(const ShownColumns& columns, const Node& node, NodeDescriptio
     target = insert.target;
     operation = "Insert";
     if (insert.on_conflict != InsertNode::OnConflict::kError) {
-      const bool update = insert.on_conflict == InsertNode::OnConflict::kUpdate;
-      out->properties.push_back({"Conflict Resolution", {update ? "UPDATE" : "NOTHING"}});
+      const char* const resolution =
+          insert.on_conflict == InsertNode::OnConflict::kUpdate    ? "UPDATE"
+          : insert.on_conflict == InsertNode::OnConflict::kReplace ? "REPLACE"
+                                                                   : "NOTHING";
+      out->properties.push_back({"Conflict Resolution", {resolution}});
       if (insert.arbiter.has_value()) {
         out->properties.push_back(
             {"Conflict Arbiter Indexes",
@@ -275,6 +303,13 @@ void DescribeSet(const SetOperationNode& node, NodeDescription* out) {
       break;
   }
   out->label = out->type;
+}
+
+void DescribeGather(const GatherNode& gather, NodeDescription* out) {
+  out->type = out->label = "Gather";
+  std::vector<std::string> names;
+  for (const uint32_t group : gather.groups) names.push_back(GroupName(group));
+  out->properties.push_back({names.size() == 1 ? "Data Group" : "Data Groups", std::move(names)});
 }
 
 // NOLINTNEXTLINE(readability-function-size)
@@ -348,6 +383,8 @@ void DescribeNode(const ShownColumns& columns, const Node& node, NodeDescription
       return;
     case NodeKind::kLockRows:
       return plain("LockRows");
+    case NodeKind::kGather:
+      return DescribeGather(static_cast<const GatherNode&>(node), out);
     case NodeKind::kInsert:
     case NodeKind::kUpdate:
     case NodeKind::kDelete:

@@ -31,6 +31,13 @@ bool IsFolded(const Node& node) {
   return node.kind == NodeKind::kProject || node.kind == NodeKind::kFilter;
 }
 
+// The partial aggregate whose results a final one merges.
+const Node& PartialBelow(const AggregateNode& node) {
+  const Node* below = node.children[0].get();
+  while (below->kind != NodeKind::kAggregate) below = below->children[0].get();
+  return *below;
+}
+
 std::string NameOf(const Node& node, size_t output) {
   return output < node.names.size() ? QuoteIdentifier(node.names[output]) : "?";
 }
@@ -201,8 +208,13 @@ ShownColumns::Columns ShownColumns::AggregateColumns(const AggregateNode& node) 
   for (const expr::ExprPtr& group : node.groups) {
     columns.push_back(Computed(inputs, *group, NameOf(node, columns.size())));
   }
-  for (const AggregateNode::Call& call : node.calls) {
-    Column column{AggregateText(inputs, call, true), AggregateText(inputs, call, false), true};
+  const bool is_final = node.phase == AggregateNode::Phase::kFinal;
+  const std::string prefix = node.phase == AggregateNode::Phase::kPartial ? "PARTIAL " : "";
+  const Columns merged = is_final ? InputsOf(PartialBelow(node)) : Columns();
+  for (const AggregateNode::Call& call : is_final ? node.shown_calls : node.calls) {
+    const Columns& arguments = is_final ? merged : inputs;
+    Column column{prefix + AggregateText(arguments, call, true),
+                  prefix + AggregateText(arguments, call, false), true};
     if (column.full.size() > kTextBytesMax) column.full = column.bare = call.function->name;
     columns.push_back(std::move(column));
   }

@@ -1,0 +1,15 @@
+#include "catalog/shards.h"
+
+#include <algorithm>
+
+namespace helios::catalog {
+
+std::optional<uint32_t> OnlyGroupOf(const Table& table) {
+  if (table.shard_groups.empty()) return table.group;
+  const uint32_t first = table.shard_groups.front();
+  const bool is_alone =
+      std::ranges::all_of(table.shard_groups, [first](uint32_t group) { return group == first; });
+  return is_alone ? std::optional(first) : std::nullopt;
+}
+
+}  // namespace helios::catalog

@@ -1,0 +1,42 @@
+// Several statements that a client has sent as one.
+
+#include "compute/session_impl.h"
+#include "compute/statements/handlers.h"
+#include "compute/statements/statement_facts.h"
+#include "sql/ast/util.h"
+
+namespace helios::compute {
+
+namespace {
+
+Status CommitOpen(SessionImpl& session) {
+  if (session.block().status() != TransactionStatus::kInTransaction) return Status::Ok();
+  return session.block().End(/*commit=*/true, /*chain=*/false);
+}
+
+}  // namespace
+
+Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
+                 UtilityResult* result) {
+  if (statement.commits) {
+    HELIOS_TRY(CommitOpen(session));
+    session.block().EnsureTransaction();
+    HELIOS_TRY(session.catalog().Rebase());
+  }
+  for (size_t i = 0; i < statement.parts.size(); ++i) {
+    const std::shared_ptr<const catalog::Snapshot> before = session.catalog().Current();
+    const ast::StatementPtr& part = statement.parts[i];
+    Portal portal;
+    portal.prepared = std::make_shared<PreparedStatement>();
+    portal.prepared->statement = ast::Clone(*part);
+    portal.prepared->rules = &session.state().rules();
+    HELIOS_TRY(session.StartPortal(portal, sink));
+    const StatementFacts facts = FactsOf(*part, portal, 0);
+    if (i != statement.main) continue;
+    result->facts = facts;
+    if (statement.may_end_early && session.catalog().Current() == before) break;
+  }
+  return statement.commits ? CommitOpen(session) : Status::Ok();
+}
+
+}  // namespace helios::compute

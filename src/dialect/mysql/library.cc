@@ -1,0 +1,262 @@
+#include "dialect/mysql/library.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "base/ascii.h"
+#include "base/bounded_work.h"
+#include "base/hash.h"
+#include "catalog/objects.h"
+#include "compute/session_impl.h"
+#include "dialect/mysql/column_type.h"
+#include "dialect/mysql/variables.h"
+#include "session/settings/session_settings.h"
+#include "types/io.h"
+#include "types/text.h"
+
+namespace helios::compute {
+
+namespace {
+
+constexpr std::string_view kSchema = "mysql.";
+
+// One evaluation for one row.
+struct Call {
+  SessionImpl& session;
+  std::span<const Vector* const> arguments;
+  size_t row;
+  Vector& out;
+  size_t out_row;
+
+  std::string Text(size_t index) const { return std::string(arguments[index]->View(row)); }
+  Status Return(std::string_view text) const {
+    out.SetString(out_row, text);
+    return Status::Ok();
+  }
+  Status Return(int64_t number) const {
+    out.Set<int64_t>(out_row, number);
+    return Status::Ok();
+  }
+  Status ReturnNull() const {
+    out.SetNull(out_row);
+    return Status::Ok();
+  }
+};
+
+// --- variables
+
+Status SystemText(const Call& call) {
+  HELIOS_TRY(const std::optional<std::string> value,
+             GetSystemVariable(call.session, call.Text(0), call.Text(1)));
+  return value.has_value() ? call.Return(*value) : call.ReturnNull();
+}
+
+Status SystemNumber(const Call& call) {
+  HELIOS_TRY(const std::optional<std::string> value,
+             GetSystemVariable(call.session, call.Text(0), call.Text(1)));
+  if (!value.has_value()) return call.ReturnNull();
+  if (*value == "ON" || *value == "OFF") return call.Return(int64_t{*value == "ON"});
+  int64_t number = 0;
+  std::from_chars(value->data(), value->data() + value->size(), number);
+  return call.Return(number);
+}
+
+Status SystemReal(const Call& call) {
+  HELIOS_TRY(const std::optional<std::string> value,
+             GetSystemVariable(call.session, call.Text(0), call.Text(1)));
+  double number = 0;
+  if (value.has_value()) std::from_chars(value->data(), value->data() + value->size(), number);
+  call.out.Set<double>(call.out_row, number);
+  return Status::Ok();
+}
+
+Status SetSystem(const Call& call) {
+  std::optional<std::string> value;
+  if (!call.arguments[1]->IsNull(call.row)) value = call.Text(1);
+  HELIOS_TRY(SetSystemVariable(call.session, call.Text(0), value, call.Text(2)));
+  return call.ReturnNull();
+}
+
+Status ResetSystem(const Call& call) {
+  HELIOS_TRY(ResetSystemVariable(call.session, call.Text(0), call.Text(1)));
+  return call.ReturnNull();
+}
+
+Status GetUser(const Call& call) {
+  const std::optional<std::string> value = VariablesOf(call.session).FindUser(call.Text(0));
+  return value.has_value() ? call.Return(*value) : call.ReturnNull();
+}
+
+// The value is the result, too.
+Status SetUser(const Call& call) {
+  const Vector& value = *call.arguments[1];
+  std::optional<std::string> text;
+  if (value.IsNull(call.row)) {
+    call.out.SetNull(call.out_row);
+  } else {
+    call.out.CopyFrom(call.out_row, value, call.row);
+    text.emplace();
+    if (value.type().oid == type_oid::kBool) {
+      *text = value.At<uint8_t>(call.row) != 0 ? "1" : "0";
+    } else {
+      HELIOS_TRY(FormatText(value, call.row, call.session.text_format(), &*text));
+    }
+  }
+  return VariablesOf(call.session).SetUser(call.Text(0), std::move(text));
+}
+
+// --- databases
+
+Status UseDatabase(const Call& call) {
+  SessionCatalog& catalog = call.session.catalog();
+  const std::string name = call.Text(0);
+  if (catalog.Lookup().SchemaNamed(name) == nullptr) {
+    return Error(ErrorCode::kInvalidCatalogName).Message("Unknown database '{}'", name);
+  }
+  const LastingChange lasting(call.session);
+  HELIOS_TRY(SetSetting(catalog, "search_path", QuoteIdentifier(name), /*local=*/false));
+  return call.ReturnNull();
+}
+
+// --- what the last statements have done
+
+Status LastInsertId(const Call& call) {
+  return call.Return(VariablesOf(call.session).last_insert_id());
+}
+// LAST_INSERT_ID(5) is 5, and the next call without an argument gives it again.
+Status SetLastInsertId(const Call& call) {
+  const int64_t id = call.arguments[0]->At<int64_t>(call.row);
+  VariablesOf(call.session).set_last_insert_id(id);
+  return call.Return(id);
+}
+Status RowCount(const Call& call) {
+  const StatementFacts& facts = call.session.state().last_facts();
+  const bool has_rows = facts.affected_rows.has_value();
+  if (has_rows) {
+    return call.Return(static_cast<int64_t>(*facts.affected_rows - facts.unchanged_rows));
+  }
+  return call.Return(facts.kind == sql::ast::StatementKind::kSelect ? int64_t{-1} : int64_t{0});
+}
+Status FoundRows(const Call& call) { return call.Return(VariablesOf(call.session).found_rows()); }
+// The second argument is the limit of a query that would give as many rows as the first one says.
+Status LimitFound(const Call& call) {
+  VariablesOf(call.session).set_found_rows(call.arguments[0]->At<int64_t>(call.row));
+  if (call.arguments[1]->IsNull(call.row)) return call.ReturnNull();
+  return call.Return(call.arguments[1]->At<int64_t>(call.row));
+}
+
+// --- statements
+
+// PREPARE name FROM text. A name that is taken gets the new statement.
+Status PrepareStatement(const Call& call) {
+  SessionImpl& session = call.session;
+  if (call.arguments[1]->IsNull(call.row)) {
+    return Error(ErrorCode::kSyntaxError).Message("the text of a prepared statement is NULL");
+  }
+  const std::string name = call.Text(0);
+  std::string text = call.Text(1);
+  HELIOS_TRY(sql::ast::StatementPtr statement,
+             session.state().dialect().ReadOnlyStatement(text, session.state().modes()));
+  HELIOS_TRY(std::shared_ptr<PreparedStatement> prepared,
+             session.MakePrepared(std::move(text), std::move(statement), {}));
+  session.ForgetStatement(name);
+  HELIOS_TRY(session.AddName(name, std::move(prepared), /*from_sql=*/true));
+  return call.ReturnNull();
+}
+
+Status Warn(const Call& call) {
+  call.session.state().SendNotice(Notice::Severity::kWarning, "01000", call.Text(0));
+  return call.ReturnNull();
+}
+
+// --- locks that applications give a meaning to
+
+AdvisoryLocks::Key LockKey(const Call& call) {
+  // Names that differ by their case are one, as in MySQL.
+  return {call.session.state().database_oid(), /*is_pair=*/false,
+          HashBytes("mysql." + AsciiLower(call.Text(0)))};
+}
+
+// 1: the session has the lock. 0: another one has kept it for so many seconds. A negative number
+// waits for ever.
+Status GetLock(const Call& call) {
+  SessionState& state = call.session.state();
+  const double seconds = call.arguments[1]->At<double>(call.row);
+  constexpr double kSecondsMax = 1e9;
+  AdvisoryLocks::Request request;
+  request.key = LockKey(call);
+  request.wait = seconds != 0;
+  if (seconds > 0) {
+    request.timeout_us =
+        std::max(int64_t{1}, static_cast<int64_t>(std::min(seconds, kSecondsMax) * 1e6));
+  }
+  request.canceled = &state.canceled();
+  request.is_in_circle = [&state] {
+    return IsInCircle(ReadWaits(state.core()), state.process_id());
+  };
+  Result<bool> locked = state.core().advisory_locks.Lock(state.process_id(), request);
+  if (locked.status().Is(ErrorCode::kLockNotAvailable)) return call.Return(int64_t{0});
+  HELIOS_TRY(const bool has_lock, std::move(locked));
+  return call.Return(int64_t{has_lock ? 1 : 0});
+}
+
+Status ReleaseLock(const Call& call) {
+  SessionState& state = call.session.state();
+  const bool had_one =
+      state.core().advisory_locks.Unlock(state.process_id(), LockKey(call), /*shared=*/false);
+  return had_one ? call.Return(int64_t{1}) : call.ReturnNull();
+}
+
+// --- the catalog
+
+Status ShowColumnType(const Call& call) {
+  const SqlType type{
+      call.arguments[0]->At<Oid>(call.row),
+      call.arguments[1]->IsNull(call.row) ? -1 : call.arguments[1]->At<int32_t>(call.row)};
+  return call.Return(ColumnTypeOf(type, call.session.catalog().Lookup()));
+}
+
+struct Function {
+  std::string_view name;
+  Status (*call)(const Call& call);
+};
+constexpr Function kFunctions[] = {
+    {"column_type", ShowColumnType},
+    {"found_rows", FoundRows},
+    {"get_lock", GetLock},
+    {"last_insert_id", LastInsertId},
+    {"limit_found", LimitFound},
+    {"prepare_statement", PrepareStatement},
+    {"release_lock", ReleaseLock},
+    {"reset_system_variable", ResetSystem},
+    {"row_count", RowCount},
+    {"set_last_insert_id", SetLastInsertId},
+    {"set_system_variable", SetSystem},
+    {"set_user_variable", SetUser},
+    {"system_number", SystemNumber},
+    {"system_real", SystemReal},
+    {"system_text", SystemText},
+    {"use_database", UseDatabase},
+    {"user_variable", GetUser},
+    {"warn", Warn},
+};
+static_assert(std::ranges::is_sorted(kFunctions, {}, &Function::name));
+
+}  // namespace
+
+Status MySqlLibrary::Call(SessionImpl& session, std::string_view function,
+                          std::span<const Vector* const> arguments, size_t row, Vector* out,
+                          size_t out_row) const {
+  if (!function.starts_with(kSchema)) {
+    return others_.Call(session, function, arguments, row, out, out_row);
+  }
+  function.remove_prefix(kSchema.size());
+  const auto* const found = std::ranges::lower_bound(kFunctions, function, {}, &Function::name);
+  if (found == std::end(kFunctions) || found->name != function) {
+    return Error(ErrorCode::kFeatureNotSupported).Message("function {} is not supported", function);
+  }
+  const UnboundedScope scope;  // Sessions cannot be left half-way.
+  return found->call({session, arguments, row, *out, out_row});
+}
+
+}  // namespace helios::compute

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstddef>
+#include <memory>
+
+#include "hidb/scan.h"
+#include "hidb/scan_steps.h"
+
+namespace helios::exec {
+
+class SpillArea;
+class WorkerPool;
+
+// Carries out the steps of scans with the operators that run plans.
+//
+// Thread safety: all calls, from any thread. Lifetime: its streams need only what the options name.
+class StepExecutor final : public hidb::StepRunner {
+ public:
+  struct Options {
+    WorkerPool* workers = nullptr;  // Null: one thread.
+    SpillArea* spill = nullptr;     // Null: over the limit is 53200.
+    size_t operator_memory_bytes = size_t{256} << 20;
+  };
+  explicit StepExecutor(Options options) : options_(options) {}
+
+  Result<std::unique_ptr<hidb::ScanStream>> Run(hidb::StorageService& storage,
+                                                hidb::ScanRequest request) override;
+
+ private:
+  const Options options_;
+};
+
+}  // namespace helios::exec

@@ -1,0 +1,27 @@
+// The columns that a scan gives.
+#pragma once
+
+#include <vector>
+
+#include "hidb/scan.h"
+#include "hidb/scan_steps.h"
+#include "types/type.h"
+
+namespace helios::hidb {
+
+// A type together with how its values lie.
+struct TypeForm {
+  SqlType type;
+  PhysicalType physical = PhysicalType::kVarlen;
+};
+
+// Those that its filter and its first step look at, in their order: the columns of the request,
+// then the row key, the version and the order key if they are asked for. Requires: the request's
+// positions are those of its table.
+std::vector<TypeForm> ColumnsOf(const ScanRequest& request);
+// Those behind a step, whose input has the columns `input`.
+std::vector<TypeForm> ColumnsBehind(const ScanStep& step, std::vector<TypeForm> input);
+// Those of the stream: behind all steps.
+std::vector<TypeForm> OutputOf(const ScanRequest& request);
+
+}  // namespace helios::hidb

@@ -1,0 +1,1 @@
+helios_module(NAME protocol/testing DEPS base sys types)

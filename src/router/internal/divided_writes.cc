@@ -1,0 +1,116 @@
+#include "router/internal/divided_writes.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "hidb/outside_values.h"
+
+namespace helios::router {
+namespace {
+
+// Says in which groups the writes of one transaction lie. It looks at the map once for each space.
+class Places {
+ public:
+  explicit Places(const SpaceMap& spaces) : spaces_(spaces) {}
+
+  hidb::GroupId Find(hidb::SpaceId space, hidb::Slot slot) {
+    if (home_ == nullptr || space != space_) {
+      const auto [found, is_new] = homes_.try_emplace(space);
+      if (is_new) found->second = spaces_.Locate(space);
+      home_ = &found->second;
+      space_ = space;
+    }
+    return home_->shards == nullptr ? home_->group : home_->shards->shards->GroupOfSlot(slot);
+  }
+
+ private:
+  const SpaceMap& spaces_;
+  std::map<hidb::SpaceId, SpaceMap::Home> homes_;
+  hidb::SpaceId space_ = 0;
+  const SpaceMap::Home* home_ = nullptr;  // Of `space_`.
+};
+
+Status AddWrite(hidb::SpaceId space, std::string_view key, const std::optional<std::string>& value,
+                hidb::CommandId command, hidb::WriteSet& to) {
+  return value.has_value() ? to.Put(space, key, *value, command) : to.Delete(space, key, command);
+}
+
+// Each group gets a part of the change that is as large as its part of the writes. The parts add up
+// to the whole.
+void ShareRowCount(hidb::SpaceId table, int64_t delta, std::map<hidb::GroupId, uint64_t> counts,
+                   hidb::CommandId command, WriteParts* parts) {
+  // A savepoint may have taken back all that was staged in a group.
+  std::erase_if(counts, [parts](const auto& entry) { return !parts->contains(entry.first); });
+  uint64_t count_left = 0;
+  for (const auto& [group, count] : counts) count_left += count;
+  for (const auto& [group, count] : counts) {
+    const auto part = static_cast<int64_t>(static_cast<__int128>(delta) * count / count_left);
+    parts->at(group)->AddRowCount(table, part, command);
+    delta -= part;
+    count_left -= count;
+  }
+}
+
+}  // namespace
+
+std::set<hidb::GroupId> WrittenGroups(const hidb::WriteSet& writes, const SpaceMap& spaces,
+                                      WriteCounts* counts) {
+  std::set<hidb::GroupId> groups;
+  for (const hidb::SpaceId space : writes.Spaces()) {
+    const SpaceMap::Home home = spaces.Locate(space);
+    if (home.shards == nullptr) {
+      groups.insert(home.group);
+      continue;
+    }
+    const std::vector<hidb::GroupId>& group_of_shard = home.shards->shards->groups;
+    std::vector<uint64_t> by_shard(group_of_shard.size(), 0);
+    writes.ForEachSlot(space, [&by_shard](hidb::Slot slot) {
+      ++by_shard[hidb::ShardOfSlot(slot, static_cast<uint32_t>(by_shard.size()))];
+    });
+    const bool are_rows = home.shards->has_rows && !hidb::IsOutsideSpace(space);
+    for (size_t shard = 0; shard < by_shard.size(); ++shard) {
+      if (by_shard[shard] == 0) continue;
+      groups.insert(group_of_shard[shard]);
+      if (are_rows) (*counts)[space][group_of_shard[shard]] += by_shard[shard];
+    }
+  }
+  return groups;
+}
+
+Status DivideFinal(const hidb::WriteSet& writes, const SpaceMap& spaces, const WriteCounts& counts,
+                   WriteParts* parts) {
+  constexpr hidb::CommandId kOnlyCommand = 1;
+  Places places(spaces);
+  Status status;
+  writes.ForEachWithSlot([&](hidb::SpaceId space, hidb::Slot slot, std::string_view key,
+                             const std::optional<std::string>& value) {
+    if (!status.ok()) return;
+    status = AddWrite(space, key, value, kOnlyCommand, *parts->at(places.Find(space, slot)));
+  });
+  HELIOS_TRY(std::move(status));
+  for (const auto& [table, delta] : writes.RowCountDeltas()) {
+    if (const auto shared = counts.find(table); shared != counts.end()) {
+      ShareRowCount(table, delta, shared->second, kOnlyCommand, parts);
+    } else if (const auto part = parts->find(places.Find(table, 0)); part != parts->end()) {
+      part->second->AddRowCount(table, delta, kOnlyCommand);
+    }
+  }
+  return Status::Ok();
+}
+
+Status DivideBuffered(const hidb::WriteSet& writes, const SpaceMap& spaces, WriteParts* parts) {
+  Places places(spaces);
+  Status status;
+  for (const hidb::WriteSet::CommandWrites& command : writes.ByCommand()) {
+    command.ForEachWithSlot([&](hidb::SpaceId space, hidb::Slot slot, std::string_view key,
+                                const std::optional<std::string>& value) {
+      if (!status.ok()) return;
+      status = AddWrite(space, key, value, command.command(), *parts->at(places.Find(space, slot)));
+    });
+  }
+  return status;
+}
+
+}  // namespace helios::router

@@ -1,0 +1,123 @@
+#include "server/client_ports.h"
+
+#include "sys/files.h"
+#include "sys/log.h"
+#include "sys/machine.h"
+
+namespace helios::server {
+
+Result<std::vector<sys::ListeningSocket>> OpenPort(const ServerConfig& config, PortSetting setting,
+                                                   std::string_view option, std::string* host) {
+  std::vector<sys::ListeningSocket> sockets;
+  if (!setting.is_open) return sockets;
+  std::vector<Status> failures;
+  for (const std::string& address : config.listen) {
+    const uint16_t port = sockets.empty() ? setting.port : sockets.front().port();
+    auto opened = sys::ListenTcp(address, port);
+    if (!opened.ok()) {
+      failures.push_back(std::move(opened).status());
+      continue;
+    }
+    if (sockets.empty()) *host = address;
+    for (auto& socket : *opened) sockets.push_back(std::move(socket));
+  }
+  if (sockets.empty() && !failures.empty()) {
+    std::string& hint = failures[0].mutable_info().hint;
+    if (!hint.empty()) hint += fmt::format(" The options are {} and --listen.", option);
+    return failures[0];
+  }
+  for (const Status& failure : failures) {
+    sys::Log(sys::LogLevel::kWarning, "an address is not served, the others are",
+             {{"reason", failure.info().message}, {"option", option}});
+  }
+  return sockets;
+}
+
+std::string UrlHost(const std::string& address) {
+  if (address == "0.0.0.0" || address == "::") return sys::HostName();
+  return address.find(':') == std::string::npos ? address : "[" + address + "]";
+}
+
+Status ClientPorts::OpenUnixSocket(const ServerConfig& config, std::string_view name,
+                                   std::vector<sys::ListeningSocket>* sockets) {
+  if (config.socket_dir.empty() || sockets->empty()) return Status::Ok();
+  const std::string path =
+      fmt::format("{}/.s.{}.{}", config.socket_dir, name, sockets->front().port());
+  HELIOS_TRY(auto local, sys::ListenUnix(path, config.socket_permissions));
+  sockets->push_back(std::move(local));
+  socket_paths_.push_back(path);
+  return Status::Ok();
+}
+
+Status ClientPorts::Open(const ServerConfig& config) {
+  HELIOS_TRY(pg_sockets_, OpenPort(config, config.pg, "--pg-port", &pg_host_));
+  HELIOS_TRY(mysql_sockets_, OpenPort(config, config.mysql, "--mysql-port", &mysql_host_));
+  if (!pg_sockets_.empty()) pg_port_ = pg_sockets_.front().port();
+  if (!mysql_sockets_.empty()) mysql_port_ = mysql_sockets_.front().port();
+  HELIOS_TRY(OpenUnixSocket(config, "PGSQL", &pg_sockets_));
+  return OpenUnixSocket(config, "MYSQL", &mysql_sockets_);
+}
+
+void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
+  const bool trusts = config.auth == AuthSetting::kTrust;
+  const bool requires_tls = config.tls == TlsSetting::kRequired;
+  const auto check_ready = [&engines = services.engines] { return engines.status(); };
+  if (!pg_sockets_.empty()) {
+    protocol::pg::ServerOptions options;
+    options.auth = trusts ? protocol::pg::AuthMethod::kTrust : protocol::pg::AuthMethod::kScram;
+    options.tls = services.tls;
+    options.require_tls = requires_tls;
+    options.connection_count_max = config.connection_count_max;
+    options.login_timeout_us = config.login_timeout_us;
+    options.check_ready = check_ready;
+    pg_ = std::make_unique<protocol::pg::Server>(services.engines, services.runner, options);
+    pg_->Listen(services.reactor, std::move(pg_sockets_));
+  }
+  if (!mysql_sockets_.empty()) {
+    protocol::mysql::ServerOptions options;
+    options.auth =
+        trusts ? protocol::mysql::AuthMethod::kTrust : protocol::mysql::AuthMethod::kPassword;
+    options.tls = services.tls;
+    options.require_tls = requires_tls;
+    options.takes_local_files = config.mysql_local_infile;
+    options.login_timeout_us = config.login_timeout_us;
+    options.check_ready = check_ready;
+    mysql_ = std::make_unique<protocol::mysql::Server>(services.engines, services.runner, options);
+    mysql_->Listen(services.reactor, std::move(mysql_sockets_));
+  }
+}
+
+void ClientPorts::StopListening() {
+  // While the sockets are ours: later the names may be another server's.
+  for (const std::string& path : socket_paths_) (void)sys::RemoveFile(path).ok();
+  socket_paths_.clear();
+  if (pg_ != nullptr) pg_->StopListening();
+  if (mysql_ != nullptr) mysql_->StopListening();
+}
+
+std::string ClientPorts::Numbers() const {
+  std::string numbers;
+  if (pg_port_ != 0) numbers += fmt::format("\"pg\": {}", pg_port_);
+  if (mysql_port_ != 0) {
+    numbers += fmt::format("{}\"mysql\": {}", numbers.empty() ? "" : ", ", mysql_port_);
+  }
+  return numbers;
+}
+
+std::string ClientPorts::Examples() const {
+  const auto host_of = [](const std::string& address) {
+    return address == "*" ? "127.0.0.1" : UrlHost(address);
+  };
+  std::string examples;
+  if (pg_port_ != 0) {
+    examples +=
+        fmt::format("  psql \"postgresql://helios@{}:{}/helios\"\n", host_of(pg_host_), pg_port_);
+  }
+  if (mysql_port_ != 0) {
+    examples +=
+        fmt::format("  mysql -h {} -P {} -u helios -p\n", host_of(mysql_host_), mysql_port_);
+  }
+  return examples;
+}
+
+}  // namespace helios::server

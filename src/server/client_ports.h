@@ -1,0 +1,67 @@
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/status.h"
+#include "protocol/common/connection.h"
+#include "protocol/mysql/server.h"
+#include "protocol/pg/server.h"
+#include "server/config.h"
+#include "server/engine_switch.h"
+#include "sys/net.h"
+#include "sys/reactor.h"
+#include "sys/tls.h"
+
+namespace helios::server {
+
+// The sockets of one protocol, on every configured address that can be opened; all have the same
+// port. An address may come later than the server, and should not keep clients from the others.
+// `host` becomes the first address.
+Result<std::vector<sys::ListeningSocket>> OpenPort(const ServerConfig& config, PortSetting setting,
+                                                   std::string_view option, std::string* host);
+// An address as clients on other machines write it.
+std::string UrlHost(const std::string& address);
+
+// Where clients get sessions: a port for each protocol of a database.
+//
+// Thread safety: none, but port numbers may be read from any thread once Listen is done.
+class ClientPorts {
+ public:
+  // Takes the ports, at which nobody is served yet: one that is taken should not cost a recovery.
+  Status Open(const ServerConfig& config);
+  // The port that was got; 0: the protocol is closed.
+  uint16_t pg_port() const { return pg_port_; }
+
+  // What all protocols share. It outlives this object.
+  struct Services {
+    EngineSwitch& engines;
+    protocol::ConnectionRunner& runner;
+    sys::Reactor& reactor;
+    const sys::TlsContext* tls;  // Null: no encryption.
+  };
+  void Listen(const ServerConfig& config, const Services& services);
+  // Accepts nobody any more, and removes the files of Unix sockets.
+  void StopListening();
+
+  // "\"pg\": 5432, \"mysql\": 3306", for the ready file.
+  std::string Numbers() const;
+  // How to connect, for a person at a terminal.
+  std::string Examples() const;
+
+ private:
+  // Beside the TCP ports of a protocol, if the configuration wants some.
+  Status OpenUnixSocket(const ServerConfig& config, std::string_view name,
+                        std::vector<sys::ListeningSocket>* sockets);
+
+  std::vector<sys::ListeningSocket> pg_sockets_, mysql_sockets_;  // Until Listen.
+  uint16_t pg_port_ = 0, mysql_port_ = 0;
+  std::string pg_host_, mysql_host_;       // The first addresses that are served.
+  std::vector<std::string> socket_paths_;  // Of Unix sockets, once they are ours.
+  std::unique_ptr<protocol::pg::Server> pg_;
+  std::unique_ptr<protocol::mysql::Server> mysql_;
+};
+
+}  // namespace helios::server

@@ -1,0 +1,111 @@
+// What a dialect is to the shared parser: tables of words, and functions for what it has alone.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+
+#include "sql/ast/dml.h"
+#include "sql/dialect/core/lexer.h"
+
+namespace helios::sql::dialect {
+
+class Parser;
+
+// How strongly words bind their operands; more binds more strongly. Dialects may use what lies
+// between.
+namespace power {
+inline constexpr uint8_t kAny = 0, kOr = 10, kAnd = 20, kNot = 30, kComparison = 40,
+                         kPredicate = 50,  // LIKE, IN, BETWEEN
+    kTerm = 60,                            // What BETWEEN and LIKE compare.
+    kSum = 70, kProduct = 80, kSign = 100, kOperand = 120;
+}  // namespace power
+
+// An operator between two operands, or behind one. `read` is called behind the operator's word, and
+// reads what follows it.
+struct Infix {
+  using Read = ast::ExprPtr (*)(Parser& parser, ast::ExprPtr left, const Infix& infix,
+                                int location);
+  Word word = Word::kNoWord;
+  uint8_t power = 0;
+  Read read = nullptr;
+  std::string_view name = {};    // Of the operator or function in the tree.
+  std::string_view schema = {};  // Of one that means something else than PostgreSQL's.
+  Word next = Word::kNoWord;     // Without this word behind it, it is no operator.
+};
+
+// An expression that begins with a word of the grammar. `read` is called at the word. `power`:
+// where the expression may stand: an operand of something that binds more strongly is none.
+struct Prefix {
+  using Read = ast::ExprPtr (*)(Parser& parser, const Prefix& prefix);
+  Word word = Word::kNoWord;
+  uint8_t power = power::kOperand;
+  Read read = nullptr;
+  std::string_view name = {};
+  std::string_view schema = {};
+  bool needs_parenthesis = false;  // Without one the word is a name, or nothing.
+};
+
+// A statement that begins with the word, at which `read` is called.
+struct StatementRule {
+  using Read = ast::StatementPtr (*)(Parser& parser);
+  Word word = Word::kNoWord;
+  Read read = nullptr;
+};
+
+// What the dialect alone has, where others have nothing. Each function may be null.
+struct Hooks {
+  // Behind SELECT: DISTINCT, TOP and the like. False: there is no more of them.
+  bool (*read_select_option)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // INTO behind the select list.
+  void (*read_into)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // Behind the clauses of a query: LIMIT, FOR UPDATE.
+  void (*read_query_end)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // Behind a table's name and alias: hints. True: one was there, and an alias may follow.
+  bool (*read_table_option)(Parser& parser, ast::FromTable* table) = nullptr;
+  // What FROM holds beside tables, sub-selects and functions; null: none of that is here.
+  ast::FromPtr (*read_from_item)(Parser& parser) = nullptr;
+  // The call of a function, behind its name and the parenthesis.
+  ast::ExprPtr (*read_call)(Parser& parser, ast::NameList name, int location) = nullptr;
+  // A literal with a word before it: DATE '2024-01-31'. Null: the word is a name.
+  ast::ExprPtr (*read_literal)(Parser& parser) = nullptr;
+  // A `?`, @a, @@a, x'1F', or what else the lexer finds.
+  ast::ExprPtr (*read_special)(Parser& parser) = nullptr;
+  // What an item of a select list without an alias is called; `text`: as it is written. Empty:
+  // what PostgreSQL calls it.
+  std::string (*name_target)(const ast::Expr& expr, std::string_view text) = nullptr;
+  // Says where the text makes no sense any more.
+  std::string (*explain_syntax_error)(std::string_view text, size_t byte_offset) = nullptr;
+  // ORDER BY puts NULLs before all values.
+  bool nulls_are_smallest = false;
+};
+
+struct Syntax {
+  struct Tables {
+    std::span<const Word> signs;
+    std::span<const Word> reserved;
+    std::span<const Infix> infixes;
+    std::span<const Prefix> prefixes;
+    std::span<const StatementRule> statements;
+  };
+  Syntax(const Tables& tables, const Hooks& hooks);
+  Syntax(const Syntax&) = delete;
+
+  // The roles of a word. Null: it has none.
+  struct Role {
+    const Infix* infix = nullptr;
+    const Prefix* prefix = nullptr;
+    StatementRule::Read statement = nullptr;
+    bool is_reserved = false;
+  };
+  const Role& RoleOf(Word word) const { return roles_[static_cast<size_t>(word)]; }
+  const Lexer::Signs& signs() const { return signs_; }
+
+  const Hooks hooks;
+
+ private:
+  std::array<Role, kWordCount> roles_ = {};
+  Lexer::Signs signs_ = {};
+};
+
+}  // namespace helios::sql::dialect

@@ -1,0 +1,157 @@
+// Clauses of SELECT that are MySQL's own.
+#include "sql/ast/util.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/dialect/mysql/readers.h"
+
+namespace helios::sql::mysql {
+
+bool ReadSelectOption(Parser& parser, ast::SelectStatement* select) {
+  if (parser.Take(Word::kDistinct) || parser.Take(Word::kDistinctrow)) {
+    select->distinct = true;
+    return true;
+  }
+  if (parser.Take(Word::kSqlCalcFoundRows)) {
+    select->limit = dialect::MakeNull(parser.location());  // ReadQueryEnd sees it. It is no limit.
+    return true;
+  }
+  // The others say how to run the query, and not what it gives.
+  return parser.Take(Word::kAll) || parser.Take(Word::kStraightJoin) ||
+         parser.Take(Word::kHighPriority) || parser.Take(Word::kSqlSmallResult) ||
+         parser.Take(Word::kSqlBigResult) || parser.Take(Word::kSqlBufferResult) ||
+         parser.Take(Word::kSqlNoCache);
+}
+
+void ReadInto(Parser& parser, ast::SelectStatement*) { parser.Refuse("SELECT ... INTO"); }
+
+namespace {
+
+// A number or a parameter.
+ast::ExprPtr ReadLimitNumber(Parser& parser) {
+  if (!parser.Is(TokenKind::kInteger) && !parser.Is(TokenKind::kParameter) && !parser.IsName()) {
+    parser.Fail();
+  }
+  return dialect::ReadExpr(parser, dialect::power::kOperand);
+}
+
+bool ReadLocking(Parser& parser, ast::SelectStatement* select) {
+  ast::LockingClause lock;
+  if (parser.Take(Word::kLock, Word::kIn)) {
+    parser.Expect(Word::kShare, Word::kMode);
+    lock.strength = ast::LockStrength::kShare;
+    select->locking.push_back(std::move(lock));
+    return true;
+  }
+  if (!parser.Take(Word::kFor)) return false;
+  if (parser.Take(Word::kShare)) {
+    lock.strength = ast::LockStrength::kShare;
+  } else {
+    parser.Expect(Word::kUpdate);
+  }
+  if (parser.Take(Word::kOf)) {
+    dialect::ReadList(parser, [&] { lock.tables.push_back(parser.ReadRelation()); });
+  }
+  if (parser.Take(Word::kNowait)) {
+    lock.wait = ast::LockWait::kNoWait;
+  } else if (parser.Take(Word::kSkip)) {
+    parser.Expect(Word::kLocked);
+    lock.wait = ast::LockWait::kSkipLocked;
+  }
+  select->locking.push_back(std::move(lock));
+  return true;
+}
+
+}  // namespace
+
+void ReadLimit(Parser& parser, ast::ExprPtr* limit, ast::ExprPtr* offset) {
+  if (!parser.Take(Word::kLimit)) return;
+  *limit = ReadLimitNumber(parser);
+  if (offset == nullptr) return;
+  if (parser.Take(Word::kComma)) {
+    *offset = std::move(*limit);
+    *limit = ReadLimitNumber(parser);
+  } else if (parser.Take(Word::kOffset)) {
+    *offset = ReadLimitNumber(parser);
+  }
+}
+
+namespace {
+
+// SQL_CALC_FOUND_ROWS: FOUND_ROWS() is to tell how many rows there would be without the limit.
+void CountFoundRows(ast::SelectStatement* select) {
+  const int location = select->limit->location;
+  ast::ExprPtr limit = std::move(select->limit);
+  ast::StatementPtr all = ast::Clone(*select);
+  auto& rows = ast::As<ast::SelectStatement>(*all);
+  rows.order_by.clear();
+  rows.offset = nullptr;
+  auto table = Make<ast::FromSubquery>(location);
+  table->query = std::move(all);
+  table->alias = std::make_unique<ast::Alias>();
+  table->alias->name = "(rows)";
+  auto count = Make<ast::SelectStatement>(location);
+  auto call = Make<ast::FunctionCall>(location);
+  call->name = {"pg_catalog", "count"};
+  call->star = true;
+  count->targets.emplace_back().expr = std::move(call);
+  count->from.push_back(std::move(table));
+  auto found = Make<ast::Subquery>(location);
+  found->query = std::move(count);
+  select->limit = dialect::MakeCall({kSchema, "limit_found"}, location,
+                                    ast::ExprPtr(std::move(found)), std::move(limit));
+}
+
+}  // namespace
+
+void ReadQueryEnd(Parser& parser, ast::SelectStatement* select) {
+  const bool counts_all = select->limit != nullptr;
+  select->limit = nullptr;
+  ReadLimit(parser, &select->limit, &select->offset);
+  if (counts_all && select->limit != nullptr) CountFoundRows(select);
+  if (parser.Is(Word::kInto)) ReadInto(parser, select);
+  while (ReadLocking(parser, select)) {
+  }
+  if (parser.Is(Word::kInto)) ReadInto(parser, select);
+}
+
+// USE INDEX (a) FOR JOIN: the optimizer of HeliosDB takes no hints, and results are the same.
+bool ReadTableOption(Parser& parser, ast::FromTable*) {
+  if (parser.Is(Word::kPartition)) {
+    parser.Refuse("PARTITION behind a table");
+    return false;
+  }
+  const bool is_hint = parser.Is(Word::kUse) || parser.Is(Word::kForce) || parser.Is(Word::kIgnore);
+  if (!is_hint || (!parser.IsAhead(Word::kIndex) && !parser.IsAhead(Word::kKey))) return false;
+  parser.Advance();
+  parser.Advance();
+  if (parser.Take(Word::kFor) && !parser.Take(Word::kJoin)) {
+    if (!parser.Take(Word::kOrder)) parser.Expect(Word::kGroup);
+    parser.Expect(Word::kBy);
+  }
+  parser.Expect(Word::kLeftParen);
+  if (!parser.Is(Word::kRightParen)) {
+    dialect::ReadList(parser, [&] {
+      if (!parser.Take(Word::kPrimary)) parser.ReadName();
+    });
+  }
+  parser.Expect(Word::kRightParen);
+  return true;
+}
+
+// Columns keep their names, texts are called by what they hold, and all else by how it is written.
+std::string NameTarget(const ast::Expr& expr, std::string_view text) {
+  constexpr size_t kNameBytesMax = 256;
+  if (expr.kind == ast::ExprKind::kColumnRef) return "";
+  const auto* const constant = ast::TryAs<ast::Constant>(&expr);
+  if (constant != nullptr && constant->constant_kind == ast::ConstantKind::kString &&
+      !constant->text.empty()) {
+    text = constant->text;
+  }
+  if (text.size() > kNameBytesMax) {
+    size_t end = kNameBytesMax;
+    while (end > 0 && (text[end] & 0xc0) == 0x80) --end;
+    text = text.substr(0, end);
+  }
+  return std::string(text);
+}
+
+}  // namespace helios::sql::mysql

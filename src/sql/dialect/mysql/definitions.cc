@@ -1,0 +1,69 @@
+#include "sql/dialect/mysql/definitions.h"
+
+#include "sql/deparse/deparse.h"
+#include "sql/parser/parser.h"
+
+namespace helios::sql::mysql {
+
+void AppendScript(Parser& parser, const std::string& script,
+                  std::vector<ast::StatementPtr>* statements) {
+  auto parsed = Parse(script);
+  // Names may hold what PostgreSQL's do not.
+  if (!parsed.ok()) return parser.Fail(std::move(parsed).status());
+  for (RawStatement& raw : *parsed) statements->push_back(std::move(raw.statement));
+}
+
+void Definition::Warn(const std::string& text) {
+  const int location = table_.location;
+  after_.push_back(MakePerform(
+      dialect::MakeCall({kSchema, "warn"}, location, dialect::MakeText(text, location))));
+}
+
+ast::StatementPtr Definition::Take(ast::StatementPtr statement, bool may_end_early) {
+  std::vector<ast::StatementPtr> statements;
+  statements.push_back(std::move(statement));
+  ast::StatementPtr series = Take(std::move(statements));
+  ast::As<ast::SeriesStatement>(*series).may_end_early = may_end_early;
+  return series;
+}
+
+ast::StatementPtr Definition::Take(std::vector<ast::StatementPtr> statements) {
+  auto series = Make<ast::SeriesStatement>(table_.location);
+  series->commits = !is_temporary;
+  series->main = before_.size();
+  series->parts = std::move(before_);
+  for (std::vector<ast::StatementPtr>* parts : {&statements, &after_}) {
+    for (ast::StatementPtr& part : *parts) series->parts.push_back(std::move(part));
+  }
+  return series;
+}
+
+void Definition::MoveAfter(std::vector<ast::StatementPtr>* parts) {
+  for (ast::StatementPtr& part : after_) parts->push_back(std::move(part));
+  after_.clear();
+}
+
+std::string Definition::NameKey(const std::string& column) {
+  const int count = ++named_keys_[column];
+  return count == 1 ? column : fmt::format("{}_{}", column, count);
+}
+
+std::string Definition::QuotedTable() const {
+  ast::NameList names;
+  if (!table_.schema.empty()) names.push_back(table_.schema);
+  names.push_back(table_.name);
+  return QuoteQualifiedName(names);
+}
+
+ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::string text,
+                              int location) {
+  auto comment = Make<ast::CommentStatement>(location);
+  comment->object_type = type;
+  comment->object.names = std::move(names);
+  comment->object.location = location;
+  comment->is_null = text.empty();
+  comment->text = std::move(text);
+  return comment;
+}
+
+}  // namespace helios::sql::mysql

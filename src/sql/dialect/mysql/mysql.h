@@ -1,0 +1,17 @@
+#pragma once
+
+#include "sql/dialect.h"
+
+namespace helios::sql {
+
+// MySQL 8's dialect. Its modes are those of sql_mode (mysql/modes.h). Statements of a text are read
+// one after the other, so that those before an error run.
+const Dialect& MySql();
+
+namespace mysql {
+// What clients are told, and the number by which texts ask for it: /*!80036 … */.
+inline constexpr std::string_view kServerVersion = "8.0.36-HeliosDB";
+inline constexpr int kServerVersionNumber = 80036;
+}  // namespace mysql
+
+}  // namespace helios::sql

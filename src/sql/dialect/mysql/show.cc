@@ -1,0 +1,301 @@
+// SHOW and DESCRIBE are queries over views of the catalog, and so are the tables of
+// information_schema.
+#include "base/ascii.h"
+#include "sql/ast/maintenance.h"
+#include "sql/ast/util.h"
+#include "sql/deparse/deparse.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/dialect/core/text_source.h"
+#include "sql/dialect/mysql/readers.h"
+#include "sql/dialect/mysql/schema_queries.h"
+#include "sql/dialect/mysql/show_queries.h"
+#include "sql/dialect/mysql/users.h"
+#include "sql/dialect/mysql/variables.h"
+#include "sql/parser/parser.h"
+#include "types/text.h"
+
+namespace helios::sql::mysql {
+
+namespace {
+
+// What may follow the words.
+enum class Place : uint8_t { kNone, kSchema, kTable };
+
+struct Shown {
+  Word first, second;       // The second may be kNoWord.
+  std::string_view name;    // Of the query.
+  std::string_view column;  // That LIKE is about.
+  Place place = Place::kNone;
+};
+constexpr Word kNone = Word::kNoWord;
+constexpr Shown kShown[] = {
+    {Word::kDatabases, kNone, "databases", "Database"},
+    {Word::kSchemas, kNone, "databases", "Database"},
+    {Word::kTables, kNone, "tables", "Tables_in_", Place::kSchema},
+    {Word::kTable, Word::kStatus, "table status", "Name", Place::kSchema},
+    {Word::kOpen, Word::kTables, "open tables", "Table", Place::kSchema},
+    {Word::kTriggers, kNone, "triggers", "Table", Place::kSchema},
+    {Word::kEvents, kNone, "events", "Name", Place::kSchema},
+    {Word::kColumns, kNone, "columns", "Field", Place::kTable},
+    {Word::kFields, kNone, "columns", "Field", Place::kTable},
+    {Word::kIndex, kNone, "indexes", "Key_name", Place::kTable},
+    {Word::kIndexes, kNone, "indexes", "Key_name", Place::kTable},
+    {Word::kKeys, kNone, "indexes", "Key_name", Place::kTable},
+    {Word::kVariables, kNone, "variables", "Variable_name"},
+    {Word::kStatus, kNone, "status", "Variable_name"},
+    {Word::kEngines, kNone, "engines", "Engine"},
+    {Word::kPlugins, kNone, "plugins", "Name"},
+    {Word::kCharset, kNone, "character set", "Charset"},
+    {Word::kCharacter, Word::kSet, "character set", "Charset"},
+    {Word::kCollation, kNone, "collation", "Collation"},
+    {Word::kProcesslist, kNone, "processlist", "Info"},
+    {Word::kProcedure, Word::kStatus, "routines", "Name"},
+    {Word::kFunction, Word::kStatus, "routines", "Name"},
+};
+
+ast::ExprPtr MakeColumn(std::string name, int location) {
+  auto column = Make<ast::ColumnRef>(location);
+  column->names = {std::move(name)};
+  return column;
+}
+
+// The query of the server's own text as a table.
+std::unique_ptr<ast::FromSubquery> MakeTable(Parser& parser, const std::string& sql,
+                                             std::string alias, int location) {
+  auto table = Make<ast::FromSubquery>(location);
+  table->of_server = true;
+  table->alias = std::make_unique<ast::Alias>();
+  table->alias->name = std::move(alias);
+  table->query = Make<ast::SelectStatement>(location);
+  auto parsed = Parse(sql);
+  if (parsed.ok() && parsed->size() == 1) {
+    table->query = std::move(parsed->front().statement);
+  } else if (!parsed.ok()) {
+    parser.Fail(std::move(parsed).status());
+  }
+  return table;
+}
+
+ast::StatementPtr MakeQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
+                            int location) {
+  auto select = Make<ast::SelectStatement>(location);
+  auto star = Make<ast::ColumnRef>(location);
+  star->star = true;
+  select->targets.emplace_back().expr = std::move(star);
+  select->from.push_back(MakeTable(parser, sql, "shown", location));
+  select->where = std::move(where);
+  return select;
+}
+
+// The name and schema of a table, which has to be there.
+std::string PlaceOf(std::string_view table) {
+  return fmt::format(
+      "(SELECT n.nspname, c.relname FROM pg_catalog.pg_class AS c"
+      " JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace"
+      " WHERE c.oid = {}::pg_catalog.regclass)",
+      QuoteLiteral(table));
+}
+
+std::string QuoteRelation(const ast::RelationName& relation) {
+  ast::NameList names = {relation.name};
+  if (!relation.schema.empty()) names.insert(names.begin(), relation.schema);
+  return QuoteQualifiedName(names);
+}
+
+bool TakeFrom(Parser& parser) { return parser.Take(Word::kFrom) || parser.Take(Word::kIn); }
+
+// Names what the statement is about. Returns the database that it names.
+std::string ReadPlace(Parser& parser, Place place, ShowValues* values) {
+  std::string schema;
+  if (place == Place::kTable) {
+    if (!TakeFrom(parser)) parser.Fail();
+    ast::RelationName table = parser.ReadRelation();
+    if (TakeFrom(parser)) table.schema = parser.ReadName();
+    (*values)["table"] = PlaceOf(QuoteRelation(table));
+  } else if (place == Place::kSchema) {
+    if (TakeFrom(parser)) schema = parser.ReadName();
+    (*values)["schema"] = schema.empty() ? "pg_catalog.current_schema()"
+                                         : fmt::format(
+                                               "(SELECT nspname FROM pg_catalog.pg_namespace"
+                                               " WHERE oid = {}::pg_catalog.regnamespace)",
+                                               QuoteLiteral(QuoteIdentifier(schema)));
+  }
+  return schema;
+}
+
+// LIKE 'a%', or WHERE with the names of the result's columns.
+ast::ExprPtr ReadFilter(Parser& parser, std::string column) {
+  const int location = parser.location();
+  if (parser.Take(Word::kWhere)) return dialect::ReadExpr(parser);
+  if (!parser.Take(Word::kLike)) return nullptr;
+  auto like = Make<ast::Like>(location);
+  like->like_kind = ast::LikeKind::kILike;
+  like->operand = MakeColumn(std::move(column), location);
+  like->pattern = dialect::MakeText(parser.ReadText(), location);
+  return like;
+}
+
+// The database's name is part of a column's in SHOW TABLES. Where the statement does not say it,
+// the condition may.
+std::string FindTablesColumn(const ast::Expr* filter, const std::string& schema) {
+  constexpr std::string_view kPrefix = "Tables_in_";
+  std::string name = std::string(kPrefix) + schema;
+  if (filter == nullptr || !schema.empty()) return name;
+  ast::WalkExprs(*filter, [&](const ast::Expr& expr) {
+    const auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
+    if (column == nullptr || !column->names.back().starts_with(kPrefix)) {
+      return ast::WalkStep::kDescend;
+    }
+    name = column->names.back();
+    return ast::WalkStep::kStop;
+  });
+  return name;
+}
+
+std::string ListVariables() {
+  std::string list;
+  for (const SystemVariable& variable : SystemVariables()) {
+    if (!list.empty()) list += ", ";
+    list += fmt::format("('{}')", variable.name);
+  }
+  return list;
+}
+
+// SHOW CREATE TABLE and others.
+ast::StatementPtr ReadShowCreate(Parser& parser, int location) {
+  ShowValues values;
+  const char* name = "create table";
+  if (parser.Take(Word::kDatabase) || parser.Take(Word::kSchema)) {
+    name = "create database";
+    if (parser.Take(Word::kIf)) parser.Expect(Word::kNot, Word::kExists);
+    values["schema"] = QuoteLiteral(QuoteIdentifier(parser.ReadName()));
+  } else if (parser.Is(Word::kTable) || parser.Is(Word::kView)) {
+    if (parser.Is(Word::kView)) name = "create view";
+    parser.Advance();
+    const std::string table = QuoteRelation(parser.ReadRelation());
+    values["name"] = QuoteLiteral(table);
+    values["table"] = PlaceOf(table);
+  } else {
+    parser.Refuse("SHOW CREATE of this kind");
+    return Make<ast::SelectStatement>(location);
+  }
+  return MakeQuery(parser, ShowQuery(name, values), nullptr, location);
+}
+
+ast::StatementPtr ReadShowGrants(Parser& parser, int location) {
+  ShowValues values;
+  values["user"] = "current_user";
+  if (parser.Take(Word::kFor)) {
+    if (parser.Take(Word::kCurrentUser)) {
+      if (parser.Take(Word::kLeftParen)) parser.Expect(Word::kRightParen);
+    } else {
+      values["user"] = QuoteLiteral(ReadUser(parser));
+    }
+  }
+  return MakeQuery(parser, ShowQuery("grants", values), nullptr, location);
+}
+
+bool ReadsPlan(Parser& parser) {
+  return parser.Is(Word::kAnalyze) || parser.Is(Word::kFormat) || parser.Is(Word::kInsert) ||
+         parser.Is(Word::kUpdate) || parser.Is(Word::kDelete) || parser.Is(Word::kReplace) ||
+         parser.Is(Word::kLeftParen) || dialect::BeginsQuery(parser);
+}
+
+ast::Option MakeSwitch(const char* name) {
+  ast::Option option;
+  option.name = name;
+  option.value_kind = ast::OptionValueKind::kNone;
+  return option;
+}
+
+// The plan as text, as MySQL gives it with FORMAT = TREE.
+ast::StatementPtr ReadExplain(Parser& parser, int location) {
+  auto explain = Make<ast::ExplainStatement>(location);
+  if (parser.Take(Word::kAnalyze)) explain->options.push_back(MakeSwitch("analyze"));
+  if (parser.Take(Word::kFormat)) {
+    parser.Expect(Word::kEquals);
+    const int format_location = parser.location();
+    const std::string format = parser.ReadText();
+    if (EqualsIgnoringCase(format, "json")) parser.Refuse("FORMAT = JSON", format_location);
+  }
+  explain->query = dialect::ReadStatement(parser);
+  return explain;
+}
+
+}  // namespace
+
+ast::StatementPtr ReadShow(Parser& parser) {
+  const int location = parser.location();
+  parser.Expect(Word::kShow);
+  if (parser.Take(Word::kCreate)) return ReadShowCreate(parser, location);
+  if (parser.Take(Word::kGrants)) return ReadShowGrants(parser, location);
+  parser.Take(Word::kExtended);
+  const bool is_full = parser.Take(Word::kFull);
+  const bool is_global = parser.Take(Word::kGlobal);
+  if (!is_global && !parser.Take(Word::kSession)) parser.Take(Word::kLocal);
+  parser.Take(Word::kStorage);
+  const auto* const shown = std::ranges::find_if(kShown, [&](const Shown& one) {
+    return parser.Is(one.first) && (one.second == kNone || parser.IsAhead(one.second));
+  });
+  if (shown == std::end(kShown)) {
+    parser.IsName() ? parser.Refuse("this SHOW") : parser.Fail();
+    return Make<ast::SelectStatement>(location);
+  }
+  ShowValues values;
+  values["scope"] = is_global ? "'global'" : "'session'";
+  values["routine"] = parser.Is(Word::kProcedure) ? "'PROCEDURE'" : "'FUNCTION'";
+  if (shown->first == Word::kVariables) values["variables"] = ListVariables();
+  parser.Advance();
+  if (shown->second != kNone) parser.Advance();
+  const std::string schema = ReadPlace(parser, shown->place, &values);
+  const bool is_of_tables = shown->first == Word::kTables;
+  const std::string tables_column = FindTablesColumn(nullptr, schema);
+  ast::ExprPtr where =
+      ReadFilter(parser, is_of_tables ? tables_column : std::string(shown->column));
+  if (is_of_tables) {
+    values["tables_in"] = QuoteIdentifier(FindTablesColumn(where.get(), schema));
+  }
+  const bool has_full = is_full && (is_of_tables || shown->name == "columns");
+  const std::string name = has_full ? "full " + std::string(shown->name) : std::string(shown->name);
+  return MakeQuery(parser, ShowQuery(name, values), std::move(where), location);
+}
+
+// DESCRIBE t, DESCRIBE t 'a%', and EXPLAIN in all its spellings.
+ast::StatementPtr ReadDescribe(Parser& parser) {
+  const int location = parser.location();
+  parser.Advance();
+  if (ReadsPlan(parser)) return ReadExplain(parser, location);
+  ShowValues values;
+  values["table"] = PlaceOf(QuoteRelation(parser.ReadRelation()));
+  ast::ExprPtr where;
+  if (parser.IsName() || parser.Is(TokenKind::kText)) {
+    auto like = Make<ast::Like>(parser.location());
+    like->like_kind = ast::LikeKind::kILike;
+    like->operand = MakeColumn("Field", location);
+    like->pattern = dialect::MakeText(parser.ReadText(), location);
+    where = std::move(like);
+  }
+  return MakeQuery(parser, ShowQuery("columns", values), std::move(where), location);
+}
+
+ast::FromPtr ReadFromItem(Parser& parser) {
+  const std::string_view schema =
+      parser.Is(TokenKind::kName) ? std::string_view(parser.token().value) : parser.token().text;
+  if (!EqualsIgnoringCase(schema, "information_schema") || !parser.IsAhead(Word::kDot)) {
+    return nullptr;
+  }
+  const int location = parser.location();
+  parser.Advance();
+  parser.Advance();
+  std::string name = parser.ReadName();
+  const std::string_view query = FindSchemaTable(name);
+  if (query.empty()) {
+    parser.Fail(Error(ErrorCode::kUndefinedTable)
+                    .Message("Unknown table '{}' in information_schema", AsciiUpper(name)));
+  }
+  if (std::unique_ptr<ast::Alias> alias = dialect::ReadOptionalAlias(parser)) name = alias->name;
+  if (parser.has_failed()) return Make<ast::FromTable>(location);
+  return MakeTable(parser, std::string(query), std::move(name), location);
+}
+
+}  // namespace helios::sql::mysql

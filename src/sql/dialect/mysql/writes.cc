@@ -1,0 +1,333 @@
+// INSERT, REPLACE, UPDATE and DELETE.
+#include "base/ascii.h"
+#include "sql/ast/util.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/dialect/mysql/joined_writes.h"
+#include "sql/dialect/mysql/readers.h"
+
+namespace helios::sql::mysql {
+
+using dialect::ReadExpr;
+using dialect::ReadList;
+
+namespace {
+
+// An expression, or DEFAULT.
+ast::ExprPtr ReadValue(Parser& parser) {
+  if (parser.Is(Word::kDefault) && !parser.IsAhead(Word::kLeftParen)) {
+    return dialect::ReadDefault(parser, Prefix());
+  }
+  return ReadExpr(parser);
+}
+
+// `a`, `t.a` or `s.t.a`.
+struct AssignedColumn {
+  ast::NameList table;
+  ast::AssignmentTarget target;
+  ast::ExprPtr value;
+};
+
+AssignedColumn ReadAssignedColumn(Parser& parser) {
+  AssignedColumn column;
+  column.target.location = parser.location();
+  column.table = parser.ReadNames();
+  column.target.name = std::move(column.table.back());
+  column.table.pop_back();
+  if (!parser.Take(Word::kAssign)) parser.Expect(Word::kEquals);
+  column.value = ReadValue(parser);
+  return column;
+}
+
+ast::Assignment MakeAssignment(ast::AssignmentTarget target, ast::ExprPtr value) {
+  ast::Assignment assignment;
+  assignment.targets.push_back(std::move(target));
+  assignment.value = std::move(value);
+  return assignment;
+}
+
+// Assignments happen from left to right, and later ones see the columns as the earlier ones have
+// left them. In the tree all see the old row, so the earlier expressions take the columns' places.
+class AssignmentList {
+ public:
+  void Add(AssignedColumn column) {
+    if (!done_.empty()) {
+      ast::ReplaceExprs(column.value, [this](ast::Expr& expr) { return NewValueOf(expr); });
+      if (ast::ExprPtr value = NewValueOf(*column.value)) column.value = std::move(value);
+    }
+    done_.push_back(MakeAssignment(std::move(column.target), std::move(column.value)));
+  }
+  std::vector<ast::Assignment> Take() { return std::move(done_); }
+
+ private:
+  // Null: the expression is no column that has been assigned.
+  ast::ExprPtr NewValueOf(const ast::Expr& expr) const {
+    const auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
+    if (column == nullptr || column->star || column->names.size() > 2) return nullptr;
+    if (column->names.size() == 2 && column->names[0] == "excluded") return nullptr;
+    for (auto assignment = done_.rbegin(); assignment != done_.rend(); ++assignment) {
+      if (!EqualsIgnoringCase(assignment->targets[0].name, column->names.back())) continue;
+      // DEFAULT is no value that an expression could have.
+      if (assignment->value->kind == ast::ExprKind::kDefault) return nullptr;
+      return ast::Clone(*assignment->value);
+    }
+    return nullptr;
+  }
+
+  std::vector<ast::Assignment> done_;
+};
+
+// `tables`: those that the columns are qualified with; null: nobody asks.
+std::vector<ast::Assignment> ReadAssignments(Parser& parser, ast::NameList* tables = nullptr) {
+  AssignmentList list;
+  ReadList(parser, [&] {
+    AssignedColumn column = ReadAssignedColumn(parser);
+    if (tables != nullptr) tables->push_back(column.table.empty() ? "" : column.table.back());
+    list.Add(std::move(column));
+  });
+  return list.Take();
+}
+
+// --- INSERT
+
+std::unique_ptr<ast::SelectStatement> ReadRows(Parser& parser) {
+  auto rows = Make<ast::SelectStatement>(parser.location());
+  if (!parser.Take(Word::kValues)) parser.Expect(Word::kValue);
+  ReadList(parser, [&] {
+    ast::ExprList& row = rows->values.emplace_back();
+    parser.Take(Word::kRow);
+    parser.Expect(Word::kLeftParen);
+    if (!parser.Is(Word::kRightParen)) ReadList(parser, [&] { row.push_back(ReadValue(parser)); });
+    parser.Expect(Word::kRightParen);
+  });
+  // VALUES (), (): each column has its default.
+  if (rows->values.size() == 1 && rows->values[0].empty()) return nullptr;
+  return rows;
+}
+
+void ReadInsertSource(Parser& parser, ast::InsertStatement* insert) {
+  if (parser.Take(Word::kLeftParen)) {
+    if (dialect::BeginsQuery(parser)) {
+      insert->source = dialect::ReadQuery(parser);
+      parser.Expect(Word::kRightParen);
+      return;
+    }
+    if (!parser.Is(Word::kRightParen)) {
+      ReadList(parser, [&] {
+        ast::AssignmentTarget& column = insert->columns.emplace_back();
+        column.location = parser.location();
+        column.name = parser.ReadNames().back();
+      });
+    }
+    parser.Expect(Word::kRightParen);
+  }
+  if (parser.Take(Word::kSet)) {
+    insert->source = Make<ast::SelectStatement>(parser.location());
+    ast::ExprList& row = insert->source->values.emplace_back();
+    ReadList(parser, [&] {
+      AssignedColumn column = ReadAssignedColumn(parser);
+      insert->columns.push_back(std::move(column.target));
+      row.push_back(std::move(column.value));
+    });
+  } else if ((parser.Is(Word::kValues) && !parser.IsAhead(Word::kRow)) || parser.Is(Word::kValue)) {
+    insert->source = ReadRows(parser);
+  } else {
+    insert->source = dialect::ReadQuery(parser);
+  }
+}
+
+// INSERT … AS fresh: what the new row would have had is called `excluded` in the tree. Columns
+// without a table are those of the row that is there.
+void NameRows(const std::string& alias, const std::string& table, ast::OnConflict* conflict) {
+  for (ast::Assignment& assignment : conflict->assignments) {
+    ast::WalkExprs(*assignment.value, [&](ast::Expr& expr) {
+      if (expr.kind == ast::ExprKind::kSubquery) return ast::WalkStep::kSkip;
+      auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
+      if (column == nullptr) return ast::WalkStep::kDescend;
+      if (column->names.size() == 1) column->names.insert(column->names.begin(), table);
+      if (!alias.empty() && column->names[0] == alias) column->names[0] = "excluded";
+      return ast::WalkStep::kDescend;
+    });
+  }
+}
+
+void ReadDuplicateKey(Parser& parser, const std::string& alias, ast::InsertStatement* insert) {
+  const int location = parser.location();
+  if (!parser.Take(Word::kOn)) return;
+  parser.Expect(Word::kDuplicate);
+  parser.Expect(Word::kKey, Word::kUpdate);
+  auto conflict = std::make_unique<ast::OnConflict>();
+  conflict->location = location;
+  conflict->action = ast::ConflictAction::kUpdate;
+  conflict->any_key = true;
+  conflict->assignments = ReadAssignments(parser);
+  NameRows(alias, insert->relation.name, conflict.get());
+  insert->on_conflict = std::move(conflict);
+}
+
+void SkipPriority(Parser& parser) {
+  if (!parser.Take(Word::kLowPriority) && !parser.Take(Word::kDelayed)) {
+    parser.Take(Word::kHighPriority);
+  }
+}
+
+void RefusePartitions(Parser& parser) {
+  if (parser.Is(Word::kPartition)) parser.Refuse("PARTITION behind a table");
+}
+
+}  // namespace
+
+ast::StatementPtr ReadInsert(Parser& parser) {
+  auto insert = Make<ast::InsertStatement>(parser.location());
+  parser.Expect(Word::kInsert);
+  SkipPriority(parser);
+  const bool is_ignore = parser.Take(Word::kIgnore);
+  parser.Take(Word::kInto);
+  insert->relation = parser.ReadRelation();
+  RefusePartitions(parser);
+  ReadInsertSource(parser, insert.get());
+  std::string alias;
+  if (parser.Take(Word::kAs)) alias = parser.ReadName();
+  if (!alias.empty() && parser.Is(Word::kLeftParen)) parser.Refuse("names of columns behind AS");
+  ReadDuplicateKey(parser, alias, insert.get());
+  if (is_ignore && insert->on_conflict == nullptr) {
+    insert->on_conflict = std::make_unique<ast::OnConflict>();
+  }
+  return insert;
+}
+
+ast::StatementPtr ReadReplace(Parser& parser) {
+  auto insert = Make<ast::InsertStatement>(parser.location());
+  parser.Expect(Word::kReplace);
+  SkipPriority(parser);
+  parser.Take(Word::kInto);
+  insert->relation = parser.ReadRelation();
+  RefusePartitions(parser);
+  ReadInsertSource(parser, insert.get());
+  insert->on_conflict = std::make_unique<ast::OnConflict>();
+  insert->on_conflict->action = ast::ConflictAction::kReplace;
+  return insert;
+}
+
+// --- UPDATE and DELETE
+
+namespace {
+
+ast::ChosenRows ReadChosen(Parser& parser) {
+  ast::ChosenRows chosen;
+  chosen.order_by = dialect::ReadOptionalOrderBy(parser);
+  ReadLimit(parser, &chosen.limit, nullptr);
+  return chosen;
+}
+
+}  // namespace
+
+ast::StatementPtr ReadUpdate(Parser& parser) {
+  auto update = Make<ast::UpdateStatement>(parser.location());
+  parser.Expect(Word::kUpdate);
+  SkipPriority(parser);
+  if (parser.Is(Word::kIgnore)) parser.Refuse("UPDATE IGNORE");
+  const int location = parser.location();
+  std::vector<ast::FromPtr> from = dialect::ReadFromList(parser);
+  parser.Expect(Word::kSet);
+  const int set_location = parser.location();
+  ast::NameList tables;
+  update->assignments = ReadAssignments(parser, &tables);
+  if (parser.Take(Word::kWhere)) update->where = ReadExpr(parser);
+  if (parser.has_failed()) return update;
+  if (!IsOneTable(from)) {
+    // Which table has a column is not known here.
+    if (tables.front().empty()) parser.Refuse("a column without its table here", set_location);
+    if (std::ranges::count(tables, tables.front()) != std::ssize(tables)) {
+      parser.Refuse("a change of several tables at once", set_location);
+    }
+    UpdateJoined(parser, std::move(from), tables.front(), location, update.get());
+    return update;
+  }
+  auto& table = ast::As<ast::FromTable>(*from[0]);
+  update->relation = std::move(table.relation);
+  update->alias = std::move(table.alias);
+  update->chosen = ReadChosen(parser);
+  return update;
+}
+
+namespace {
+
+// a, s.b, c.*
+ast::NameList ReadDeletedTables(Parser& parser) {
+  ast::NameList tables;
+  ReadList(parser, [&] {
+    std::string name = parser.ReadName();
+    while (parser.Take(Word::kDot)) {
+      if (!parser.Take(Word::kStar)) name = parser.ReadName();
+    }
+    tables.push_back(std::move(name));
+  });
+  return tables;
+}
+
+}  // namespace
+
+// DELETE FROM t, DELETE a, b FROM a JOIN b, and DELETE FROM a, b USING a JOIN b.
+ast::StatementPtr ReadDelete(Parser& parser) {
+  const int location = parser.location();
+  parser.Expect(Word::kDelete);
+  parser.Take(Word::kLowPriority);
+  parser.Take(Word::kQuick);
+  if (parser.Is(Word::kIgnore)) parser.Refuse("DELETE IGNORE");
+  const int tables_location = parser.location();
+  ast::NameList tables;
+  if (!parser.Is(Word::kFrom)) tables = ReadDeletedTables(parser);
+  parser.Expect(Word::kFrom);
+  std::vector<ast::FromPtr> from = dialect::ReadFromList(parser);
+  if (parser.Take(Word::kUsing)) {
+    for (const ast::FromPtr& item : from) {
+      const auto* const table = ast::TryAs<ast::FromTable>(item.get());
+      if (table == nullptr || !tables.empty()) parser.FailBefore();
+      if (table != nullptr) tables.push_back(table->relation.name);
+    }
+    from = dialect::ReadFromList(parser);
+  }
+  ast::ExprPtr where;
+  if (parser.Take(Word::kWhere)) where = ReadExpr(parser);
+  if (parser.has_failed()) return Make<ast::DeleteStatement>(location);
+  const bool is_plain = IsOneTable(from) && tables.size() <= 1;
+  if (!tables.empty() && !is_plain) {
+    return DeleteJoined(parser, std::move(from), std::move(where), tables, tables_location);
+  }
+  auto statement = Make<ast::DeleteStatement>(location);
+  if (!IsOneTable(from)) {
+    parser.FailBefore();
+    return statement;
+  }
+  auto& table = ast::As<ast::FromTable>(*from[0]);
+  statement->relation = std::move(table.relation);
+  statement->alias = std::move(table.alias);
+  statement->where = std::move(where);
+  statement->chosen = ReadChosen(parser);
+  return statement;
+}
+
+ast::StatementPtr ReadWithStatement(Parser& parser) {
+  std::unique_ptr<ast::WithClause> with = dialect::ReadWith(parser);
+  if (parser.Is(Word::kUpdate)) {
+    ast::StatementPtr update = ReadUpdate(parser);
+    ast::As<ast::UpdateStatement>(*update).with = std::move(with);
+    return update;
+  }
+  if (parser.Is(Word::kDelete)) {
+    ast::StatementPtr statement = ReadDelete(parser);
+    std::unique_ptr<ast::WithClause>& own = ast::As<ast::DeleteStatement>(*statement).with;
+    if (own != nullptr) {  // What DeleteJoined has made looks at the user's.
+      for (ast::CommonTable& table : own->tables) with->tables.push_back(std::move(table));
+    }
+    own = std::move(with);
+    return statement;
+  }
+  ast::StatementPtr query = dialect::ReadQueryStatement(parser);
+  auto& select = ast::As<ast::SelectStatement>(*query);
+  if (select.with != nullptr) parser.Fail();
+  select.with = std::move(with);
+  return query;
+}
+
+}  // namespace helios::sql::mysql
