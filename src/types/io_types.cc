@@ -1,6 +1,7 @@
 // Types by name: format_type, typmods in and out, casts to a typmod, the reg types and money.
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 
 #include "types/array.h"
@@ -11,6 +12,7 @@
 #include "types/internal/sink.h"
 #include "types/io.h"
 #include "types/numeric/numeric.h"
+#include "types/sized_types.h"
 #include "types/text.h"
 
 namespace helios {
@@ -122,6 +124,42 @@ Status ApplyArrayTypmod(SqlType target, Oid element, bool is_explicit, Vector* v
     lower_bounds.push_back(array.lower_bound(i));
   }
   vector->SetString(row, builder.Finish(dimensions, lower_bounds));
+  return Status::Ok();
+}
+
+Status ApplyByteBound(SqlType target, Vector* vector, size_t row) {
+  const std::optional<ByteBound> bound = ByteBoundOf(target);
+  if (!bound.has_value()) return Status::Ok();
+  const std::string_view bytes = vector->View(row);
+  const auto bytes_max = static_cast<size_t>(bound->bytes_max);
+  if (bytes.size() > bytes_max) {
+    return Error(ErrorCode::kStringTooLong).Message("value too long for type {}", bound->name);
+  }
+  if (bound->is_padded && bytes.size() < bytes_max) {
+    vector->SetString(row, std::string(bytes).append(bytes_max - bytes.size(), '\0'));
+  }
+  return Status::Ok();
+}
+
+Status ApplyNumericTypmod(SqlType target, Vector* vector, size_t row) {
+  const StringRef value = vector->At<StringRef>(row);
+  SmallNumeric small;
+  if (DecodeSmallNumeric(value, &small) && small.scale == NumericTypmodScale(target.typmod) &&
+      (small.coefficient >= 0 || target != kUnsigned64) &&
+      std::abs(static_cast<double>(small.coefficient)) <
+          std::pow(10.0, std::min(NumericTypmodPrecision(target.typmod), 15))) {
+    return Status::Ok();
+  }
+  HELIOS_TRY(const Numeric rounded, Numeric::Decode(value.view()).ApplyTypmod(target.typmod));
+  if (target == kUnsigned64) {
+    const std::string digits = rounded.ToString();
+    uint64_t number = 0;
+    if (std::from_chars(digits.data(), digits.data() + digits.size(), number).ec != std::errc()) {
+      return Error(ErrorCode::kNumericOutOfRange)
+          .Message("value {} is out of range for type bigint unsigned", digits);
+    }
+  }
+  vector->SetString(row, rounded.Encode());
   return Status::Ok();
 }
 
@@ -254,6 +292,9 @@ bool HasTypmodCoercion(SqlType target) {
     case type_oid::kInt4:
     case type_oid::kInt8:
       return RangeOf(target) != nullptr;
+    case type_oid::kText:
+    case type_oid::kBytea:
+      return ByteBoundOf(target).has_value();
     case type_oid::kVarchar:
     case type_oid::kBpchar:
     case type_oid::kBit:
@@ -299,18 +340,11 @@ Status ApplyTypmod(SqlType target, bool is_explicit, Vector* vector, size_t row)
       }
       return Status::Ok();
     }
-    case type_oid::kNumeric: {
-      const StringRef value = vector->At<StringRef>(row);
-      SmallNumeric small;
-      if (DecodeSmallNumeric(value, &small) && small.scale == NumericTypmodScale(target.typmod) &&
-          std::abs(static_cast<double>(small.coefficient)) <
-              std::pow(10.0, std::min(NumericTypmodPrecision(target.typmod), 15))) {
-        return Status::Ok();
-      }
-      HELIOS_TRY(const Numeric rounded, Numeric::Decode(value.view()).ApplyTypmod(target.typmod));
-      vector->SetString(row, rounded.Encode());
-      return Status::Ok();
-    }
+    case type_oid::kText:
+    case type_oid::kBytea:
+      return ApplyByteBound(target, vector, row);
+    case type_oid::kNumeric:
+      return ApplyNumericTypmod(target, vector, row);
     case type_oid::kBit:
     case type_oid::kVarbit: {
       HELIOS_TRY(const std::string bits,
