@@ -5,6 +5,7 @@
 #include "expr/function_registry.h"
 #include "sql/plan/walk.h"
 #include "types/codec/key_codec.h"
+#include "types/numeric/numeric.h"
 
 namespace helios::sql::optimizer {
 
@@ -84,6 +85,30 @@ ExprPtr ValueFor(const expr::Expr& value, SqlType type, PhysicalType physical) {
   cast->children.push_back(value.Clone());
   return cast;
 }
+
+// The bigint that the expression makes a numeric of; null: it is something else.
+const expr::Expr* WidenedBigint(const expr::Expr& expr) {
+  const bool is_one = expr.kind == ExprKind::kCast && expr.type == SqlType{t::kNumeric} &&
+                      expr.children[0]->type.oid == t::kInt8;
+  return is_one ? expr.children[0].get() : nullptr;
+}
+
+// The only bigint that may be equal to the numeric.
+ExprPtr NearestBigint(const expr::Expr& value) {
+  ExprPtr bounded = value.Clone();
+  for (const int64_t bound : {INT64_MIN, INT64_MAX}) {
+    auto choice = std::make_unique<expr::MinMaxExpr>(SqlType{t::kNumeric}, /*greatest=*/bound < 0);
+    choice->children.push_back(std::move(bounded));
+    choice->children.push_back(std::make_unique<expr::ConstantExpr>(
+        Value::Bytes({t::kNumeric}, Numeric::FromInt64(bound).Encode())));
+    bounded = std::move(choice);
+  }
+  auto cast =
+      std::make_unique<expr::CastExpr>(SqlType{t::kInt8}, expr::CastExpr::Method::kFunction, false);
+  cast->function = expr::FindCast(t::kNumeric, t::kInt8)->function;
+  cast->children.push_back(std::move(bounded));
+  return cast;
+}
 }  // namespace
 
 bool IsSameForRows(const plan::ScanNode& scan, const expr::Expr& value, const plan::Plan& plan) {
@@ -144,6 +169,12 @@ void ConditionFinder::AddComparison(const expr::Expr& conjunct) {
       // char(n) compares without trailing blanks only as char(n).
       if (layout.type.oid == t::kBpchar && part.type.oid != t::kBpchar) continue;
       condition.value = ValueFor(value, layout.type, layout.physical);
+    } else if (const expr::Expr* const whole = WidenedBigint(part);
+               whole != nullptr && op == "=" && ColumnOf(*whole).has_value()) {
+      // MySQL's BIGINT UNSIGNED is a numeric, but a bigint where it counts rows.
+      condition.column = *ColumnOf(*whole);
+      condition.value = NearestBigint(value);
+      condition.exact = false;
     } else {
       condition.part = &part;
       condition.value = ValueFor(value, part.type, part.physical);
