@@ -13,6 +13,7 @@
 #include "session/settings/stored_settings.h"
 #include "session/statement_log.h"
 #include "sys/log.h"
+#include "sys/net.h"
 
 namespace helios::compute {
 
@@ -31,6 +32,17 @@ Result<const catalog::Role*> FindUser(const catalog::Snapshot& snapshot, const s
 
 Status NoDatabase(const std::string& name) {
   return Error(ErrorCode::kInvalidCatalogName).Message("database \"{}\" does not exist", name);
+}
+
+// MySQL's 'app'@'localhost' is kept out of every port from other machines.
+Status CheckHost(const catalog::Role& user, const std::string& host) {
+  const auto wanted = user.settings.find("mysql.host");
+  const bool is_local = host.empty() || sys::IsLoopbackHost(host);
+  if (is_local || wanted == user.settings.end() || wanted->second != "localhost") {
+    return Status::Ok();
+  }
+  return Error(ErrorCode::kInvalidAuthorization)
+      .Message("role \"{}\" may only log in from the server's own machine", user.name);
 }
 
 // Whether the role may connect to the database now. Superusers always may, where anybody may.
@@ -114,6 +126,7 @@ Status SessionImpl::Open() {
   HELIOS_TRY(const std::shared_ptr<const catalog::Snapshot> snapshot, EnterDatabase());
   HELIOS_TRY(const catalog::Role* user, FindUser(*snapshot, options.user));
   const catalog::Database* database = snapshot->FindDatabase(state_.database_oid());
+  HELIOS_TRY(CheckHost(*user, options.client_host));
   HELIOS_TRY(CheckAccess(core, *snapshot, *user, *database));
   Settings& settings = state_.settings();
   settings.FollowServer(*core.options.settings);

@@ -81,6 +81,7 @@ class SessionImpl : public Session,
 
   // --- exec::TriggerRunner
   bool Fires(const catalog::Trigger& trigger) const override;
+  bool SkipsForeignKeys(Oid table) override { return catalog_.SkipsForeignKeys(table); }
   Result<Value> Fire(const exec::TriggerCall& call) override;
   Result<std::unique_ptr<exec::LentRights>> ActAsOwner(Oid table, uint8_t event) override;
 

@@ -111,14 +111,6 @@ void DescribeParameters(const sql::plan::Plan& plan, PreparedStatement* prepared
   }
 }
 
-void AddEffects(SessionState& state, StatementFacts* facts) {
-  const SessionState::Effects& effects = state.effects();
-  facts->unchanged_rows = effects.unchanged_rows;
-  facts->generated_id = effects.generated_id;
-  facts->warning_count = effects.warning_count;
-  state.NoteFacts(*facts);
-}
-
 }  // namespace
 
 // --- messages
@@ -209,7 +201,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
     return Status::Ok();
   };
   Status status = state_.cancellation().Explain(run());
-  if (!status.ok()) block_.FailStatement();
+  if (!status.ok()) block_.FailStatement(status);
   // Also after an error that has undone its statement alone.
   if (block_.is_implicit()) {
     Status committed = block_.Commit();
@@ -225,8 +217,10 @@ Status SessionImpl::RunUndoable(const sql::ast::Statement& statement, const Run&
   // These change the transaction itself, not what a sub-transaction of it may do.
   const bool is_about_transaction = statement.kind == sql::ast::StatementKind::kTransaction ||
                                     statement.kind == sql::ast::StatementKind::kSet;
+  // Each statement of the procedure is undone by itself.
+  const bool is_call = statement.kind == sql::ast::StatementKind::kCall;
   Status status;
-  if (block_.UndoesStatements() && !is_about_transaction) {
+  if (block_.UndoesStatements() && !is_about_transaction && !is_call) {
     SubTransaction part(state_, portals_);
     status = run();
     // EXECUTE may have run a COMMIT.
@@ -264,7 +258,7 @@ Status SessionImpl::RunSimpleStatement(Portal portal, bool last, ResultSink& sin
   }));
   // As PostgreSQL, a single statement is committed before the client hears that it is done.
   if (block_.EndsWithStatement() || (last && block_.is_implicit())) HELIOS_TRY(block_.Commit());
-  AddEffects(state_, &facts);
+  state_.FinishFacts(&facts);
   facts.more_follow = !last;
   return sink.OnComplete(facts);
 }
@@ -354,7 +348,7 @@ Status SessionImpl::Bind(const PreparedPtr& handle, std::vector<Value> parameter
     // The catalog may have moved on: what Describe and the result formats rest on must still hold.
     HELIOS_TRY(EnsureCurrent(prepared->statement.get()));
     if (prepared->statement != nullptr && IsPlannable(*prepared->statement)) {
-      HELIOS_TRY(runner_.EnsurePlan(*prepared));
+      HELIOS_TRY(runner_.EnsurePlan(*prepared, state_.policy().results_may_change));
     }
     Portal bound;
     bound.prepared = prepared;
@@ -431,14 +425,14 @@ Result<ExecuteOutcome> SessionImpl::Execute(PortalHandle& handle, int64_t max_ro
     if (!is_complete) return ExecuteOutcome::kSuspended;
     // Closes the portal.
     if (block_.EndsWithStatement()) HELIOS_TRY(block_.Commit());
-    AddEffects(state_, &facts);
+    state_.FinishFacts(&facts);
     HELIOS_TRY(sink.OnComplete(facts));
     return ExecuteOutcome::kComplete;
   };
   Result<ExecuteOutcome> outcome = run();
   if (!outcome.ok()) {
     outcome = state_.cancellation().Explain(std::move(outcome).status());
-    block_.FailStatement();
+    block_.FailStatement(outcome.status());
   }
   log.End(outcome.ok() ? Status::Ok() : outcome.status());
   state_.EndStatement(block_.status());

@@ -17,7 +17,9 @@
 #include "sql/deparse/deparse.h"
 #include "sql/parser/parser.h"
 #include "sql/routines.h"
+#include "sql/stored/column_order.h"
 #include "sql/stored/named_columns.h"
+#include "sql/stored/view_rules.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -274,7 +276,7 @@ Result<std::vector<const catalog::Object*>> TableAlteration::ReadersOf(
     const catalog::Column& column) const {
   std::vector<const catalog::Object*> readers;
   if (before_.FindColumn(column.number) == nullptr) return readers;  // Added by this statement.
-  const sql::PlannerContext context = runner_.catalog().MakePlannerContext();
+  sql::PlannerContext context = runner_.catalog().MakePlannerContext();
   for (const catalog::Object* object : editor_.current().UsersOf(table_->oid)) {
     const catalog::Table* view = editor_.current().FindTable(object->oid);
     const catalog::Routine* routine = editor_.current().FindRoutine(object->oid);
@@ -284,6 +286,8 @@ Result<std::vector<const catalog::Object*>> TableAlteration::ReadersOf(
     const std::vector<Oid>& used = view != nullptr ? view->depends_on : routine->depends_on;
     if (std::ranges::count(used, table_->oid) == 0) continue;
     const std::string& queries = view != nullptr ? view->view_sql : routine->analyzed_body;
+    context.view_rules =
+        view != nullptr ? &sql::RulesOfView(*view) : &sql::binder::PostgreSqlRules();
     const Result<bool> reads = Read(queries, routine, table_->oid, column, context);
     // Functions of earlier releases may name columns that have gone, or have another name now.
     if (!reads.ok() && routine != nullptr) continue;
@@ -363,6 +367,17 @@ Status TableAlteration::DropExpression(const ast::AlterCommand& command) {
   }
   column->generated = false;
   column->default_sql.clear();
+  return Status::Ok();
+}
+
+Status TableAlteration::MoveColumn(const ast::AlterCommand& command) {
+  HELIOS_TRY(const catalog::Column* const column, Column(command.name));
+  int16_t after = 0;
+  if (!command.word.empty()) {
+    HELIOS_TRY(const catalog::Column* const other, Column(command.word));
+    after = other->number;
+  }
+  if (after != column->number) sql::MoveColumn(column->number, after, table_.get());
   return Status::Ok();
 }
 

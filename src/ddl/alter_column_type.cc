@@ -183,12 +183,16 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   HELIOS_TRY(ConvertDefault(type, column));
   if (ChangesValues(runner_.catalog(), *column, type, command)) rewrite_reason_ |= kRewriteForType;
   column->type = type;
+  const catalog::Column before = *column;
   column->collation = collation;
   column->storage = 0;
   column->statistics.reset();
   column->missing_text.reset();
   HELIOS_TRY(ChangeKeyTypes(*column));
-  HELIOS_TRY(CheckChangedCollation(editor_.current(), *table_, *column));
+  if (before.collation != collation || column->type.oid >= kFirstUserOid) {
+    HELIOS_TRY(CheckChangedCollation(editor_.current(), *table_, before));
+    HELIOS_TRY(CheckChangedCollation(editor_.current(), *table_, *column));
+  }
   new_values_[column->number] = std::move(value);
   rewrite_ = true;
   return Status::Ok();

@@ -117,6 +117,8 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return Status::Ok();
     case AlterAction::kSetStorage:
       return SetStorage(command);
+    case AlterAction::kMoveColumn:
+      return MoveColumn(command);
     case AlterAction::kInherit:
     case AlterAction::kNoInherit:
       return ChangeParents(runner_.catalog(), command, table_.get());

@@ -214,7 +214,8 @@ Status CheckReferenceCollation(const catalog::Snapshot& snapshot, const catalog:
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("foreign keys under nondeterministic collation \"{}\" are not supported",
                collation->name)
-      .Detail("Column \"{}\" has it.", column.name);
+      .Detail("Column \"{}\" has it.", column.name)
+      .Hint("Both columns need that collation, and the referenced table no partitions.");
 }
 
 Status CheckChangedCollation(const catalog::Snapshot& snapshot, const catalog::Table& table,

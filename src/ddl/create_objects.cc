@@ -20,6 +20,7 @@
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
 #include "sql/stored/result_collations.h"
+#include "sql/stored/view_rules.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -280,6 +281,10 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   HELIOS_TRY(catalog.LockName(schema, statement.relation.name));
   const std::shared_ptr<const catalog::Snapshot> seen = catalog.Current();
   sql::PlannerContext context = catalog.MakePlannerContext();
+  catalog::Table with_options;
+  with_options.table_kind = catalog::TableKind::kView;
+  HELIOS_TRY(SetOptions(statement.options, &with_options));
+  context.view_rules = &sql::RulesOfView(with_options);
   HELIOS_TRY(sql::ViewDefinition definition,
              sql::AnalyzeView(*statement.query, statement.columns, context));
   HELIOS_TRY(LockRead(catalog, *seen, definition.depends_on));
@@ -335,8 +340,7 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   }
   view->view_sql = std::move(definition.sql);
   view->depends_on = std::move(definition.depends_on);
-  view->options.clear();
-  HELIOS_TRY(SetOptions(statement.options, view.get()));
+  view->options = std::move(with_options.options);
   if (statement.check != ast::ViewCheck::kNone) {
     view->options["check_option"] =
         statement.check == ast::ViewCheck::kLocal ? "local" : "cascaded";

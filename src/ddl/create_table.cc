@@ -75,7 +75,7 @@ Result<std::shared_ptr<catalog::Table>> BeginTable(SessionCatalog& catalog,
   table->storage_id = table->oid;
   table->name = statement.relation.name;
   table->schema = schema;
-  HELIOS_TRY(table->owner, OwnerOfNew(catalog));
+  HELIOS_TRY(table->owner, OwnerOfNewIn(catalog, schema));
   HELIOS_TRY(SetOnCommit(statement.on_commit, table.get()));
   HELIOS_TRY(SetOptions(statement.options, table.get()));
   ApplyDefaultPrivileges(catalog, table.get());

@@ -126,7 +126,7 @@ Result<std::shared_ptr<catalog::UserType>> NewUserType(SessionCatalog& catalog,
   type->type_kind = kind;
   type->name = names.back();
   type->schema = schema;
-  HELIOS_TRY(type->owner, OwnerOfNew(catalog));
+  HELIOS_TRY(type->owner, OwnerOfNewIn(catalog, schema));
   ApplyDefaultPrivileges(catalog, type.get());
   return type;
 }

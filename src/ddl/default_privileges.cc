@@ -136,13 +136,20 @@ void ApplyDefaultPrivileges(SessionCatalog& catalog, catalog::Object* object) {
   const Acl* everywhere = database == nullptr
                               ? nullptr
                               : FindDefaults(database->default_privileges, object->owner, letter);
-  const Acl* here =
-      schema == nullptr ? nullptr : FindDefaults(schema->default_privileges, object->owner, letter);
-  if (everywhere == nullptr && here == nullptr) return;
+  // Where a schema is MySQL's database, what its owners grant goes for all that anybody makes.
+  const bool is_shared = catalog.state().policy().schemas_own_tables;
+  std::vector<const Acl*> here;
+  for (size_t i = 0; schema != nullptr && i < schema->default_privileges.size(); ++i) {
+    const catalog::DefaultPrivileges& entry = schema->default_privileges[i];
+    const bool applies =
+        entry.role == object->owner || (is_shared && IsOwner(*snapshot, entry.role, *schema));
+    if (applies && entry.object_type == letter) here.push_back(&entry.acl);
+  }
+  if (everywhere == nullptr && here.empty()) return;
   Acl acl = everywhere == nullptr ? DefaultAcl(object->kind(), object->owner) : *everywhere;
-  if (here != nullptr) {
-    for (const AclEntry& added : *here) {
-      AclEntry& entry = EntryOf(acl, added.grantee, added.grantor);
+  for (const Acl* const more : here) {
+    for (const AclEntry& added : *more) {
+      AclEntry& entry = EntryOf(acl, added.grantee, object->owner);
       entry.privileges |= added.privileges;
       entry.grantable |= added.grantable;
     }

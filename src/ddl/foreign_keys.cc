@@ -133,8 +133,13 @@ Status TableBuilder::CheckKeyTypes(const catalog::Table& parent,
   for (size_t part = 0; part < key.columns.size(); ++part) {
     const catalog::Column* child_column = table_->FindColumn(key.columns[part]);
     const catalog::Column* parent_column = parent.FindColumn(key.referenced_columns[part]);
-    HELIOS_TRY(CheckReferenceCollation(editor_.current(), *child_column));
-    HELIOS_TRY(CheckReferenceCollation(editor_.current(), *parent_column));
+    const catalog::Snapshot& snapshot = editor_.current();
+    const bool is_one_collation = catalog::CollationOf(snapshot, *child_column) ==
+                                  catalog::CollationOf(snapshot, *parent_column);
+    if (!is_one_collation || parent.table_kind == catalog::TableKind::kPartitioned) {
+      HELIOS_TRY(CheckReferenceCollation(snapshot, *child_column));
+      HELIOS_TRY(CheckReferenceCollation(snapshot, *parent_column));
+    }
     if (Comparable(BaseTypeOf(catalog_, child_column->type.oid),
                    BaseTypeOf(catalog_, parent_column->type.oid))) {
       continue;

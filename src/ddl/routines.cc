@@ -10,6 +10,7 @@
 #include "ddl/ddl_editor.h"
 #include "ddl/handlers.h"
 #include "session/access/name_resolution.h"
+#include "session/access/privileges.h"
 #include "session/access/routine_names.h"
 #include "session/access/schema_usage.h"
 #include "session/session_parts.h"
@@ -307,7 +308,7 @@ class Definition {
 
   Status CheckLanguage() const {
     const std::string& language = routine_.language;
-    if (language == "sql" || language == "plpgsql") return Status::Ok();
+    if (language == "sql" || language == "plpgsql" || language == "mysql") return Status::Ok();
     if (language == "internal" || language == "c") {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("functions in language \"{}\" are not supported", language);
@@ -439,6 +440,15 @@ Result<Oid> SaveRoutine(SessionCatalog& catalog, std::shared_ptr<Routine> routin
     HELIOS_TRY(routine->oid, catalog.NewOid());
     HELIOS_TRY(routine->owner, OwnerOfNew(catalog));
     ApplyDefaultPrivileges(catalog, routine.get());
+    // Most of MySQL's run with their owner's rights, and nobody may call them unasked.
+    if (routine->language == "mysql") {
+      // Whoever may call the function of a trigger may give it to another table.
+      const bool is_trigger = routine->result.oid == type_oid::kTrigger;
+      if (is_trigger || !routine->acl.has_value())
+        routine->acl = DefaultAcl(routine->kind(), routine->owner);
+      std::erase_if(*routine->acl,
+                    [](const catalog::AclEntry& entry) { return entry.grantee == kInvalidOid; });
+    }
   }
   const Oid oid = routine->oid;
   editor.Put(std::move(routine));
@@ -456,6 +466,12 @@ Status RunCreateFunction(SessionParts& session, const ast::CreateFunctionStateme
   routine->routine_kind =
       statement.procedure ? Routine::RoutineKind::kProcedure : Routine::RoutineKind::kFunction;
   HELIOS_TRY(Definition(session, routine.get()).Read(statement));
+  // MySQL's routines are not overloaded.
+  if (routine->language == "mysql" && !statement.or_replace) {
+    for (const Routine* other : catalog.Current()->FindRoutines(schema, routine->name)) {
+      if (other->routine_kind == routine->routine_kind) return NameTaken(*routine);
+    }
+  }
   routine->UpdateSignature();
   HELIOS_TRY(const Oid oid, SaveRoutine(catalog, std::move(routine), statement.or_replace));
   // A body may call its own function, so that it is looked at when that is there.

@@ -103,6 +103,16 @@ Status RenameSchema(SessionCatalog& catalog, const ast::RenameStatement& stateme
   return Status::Ok();
 }
 
+// The role that stands for all rights on the schema, if the current one is a member of it.
+Oid GrantedOwner(SessionCatalog& catalog, const std::string& schema) {
+  if (!catalog.state().policy().schemas_own_tables) return kInvalidOid;
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const catalog::Role* const role = snapshot->FindRole(schema + ".*");
+  const bool is_member = role != nullptr && (catalog.state().IsSuperuser() ||
+                                             IsMemberOf(*snapshot, catalog.role(), role->oid));
+  return is_member ? role->oid : kInvalidOid;
+}
+
 }  // namespace
 
 constinit const KindActions kSchemaActions = {
@@ -130,9 +140,11 @@ Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& 
           .Message("must be member of role \"{}\"", role->name);
     }
   }
+  const Oid granted = owner == kInvalidOid ? GrantedOwner(session.catalog(), name) : kInvalidOid;
+  if (granted != kInvalidOid) owner = granted;
   const catalog::Database* database =
       session.catalog().Current()->FindDatabase(session.state().database_oid());
-  if (database != nullptr &&
+  if (database != nullptr && granted == kInvalidOid &&
       !HasPrivilege(*session.catalog().Current(), session.state().role(), *database,
                     static_cast<catalog::PrivilegeMask>(catalog::Privilege::kCreate))) {
     return PermissionDenied(*database);

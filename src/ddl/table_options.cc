@@ -10,6 +10,7 @@
 #include "ddl/shards.h"
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
+#include "sql/stored/view_rules.h"
 #include "types/io.h"
 
 namespace helios::compute {
@@ -22,6 +23,7 @@ Status CheckViewOption(const std::string& name, const std::string& value) {
     return Error(ErrorCode::kInvalidParameterValue)
         .Message("invalid value for boolean option \"{}\": {}", name, value);
   }
+  if (name == sql::kMySqlQueryOption) return Status::Ok();
   if (name != "check_option") {
     return Error(ErrorCode::kInvalidParameterValue).Message("unrecognized parameter \"{}\"", name);
   }

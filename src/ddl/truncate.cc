@@ -81,7 +81,7 @@ Status AddReferencing(SessionCatalog& catalog, bool cascade, Tables* tables) {
     const catalog::Table& table = *snapshot->FindTable((*tables)[i]);
     for (const Oid oid : ReferencingTables(*snapshot, table)) {
       const catalog::Table* const child = snapshot->FindTable(oid);
-      if (child == nullptr || Has(*tables, oid)) continue;
+      if (child == nullptr || Has(*tables, oid) || catalog.SkipsForeignKeys(oid)) continue;
       if (!cascade) {
         return Error(ErrorCode::kFeatureNotSupported)
             .Message("cannot truncate a table referenced in a foreign key constraint")

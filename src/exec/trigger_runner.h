@@ -40,6 +40,8 @@ class TriggerRunner {
   virtual ~TriggerRunner() = default;
   // Whether triggers that are enabled so fire in this session.
   virtual bool Fires(const catalog::Trigger& trigger) const = 0;
+  // Whether the session has switched off the foreign keys that this table has.
+  virtual bool SkipsForeignKeys(Oid /*table*/) { return false; }
   // The row that the function wants to go on with, a record as those above; NULL: none.
   virtual Result<Value> Fire(const TriggerCall& call) = 0;
   // What a foreign key does to a table is done as its owner. 42501 when the owner has lost the

@@ -1,1 +1,1 @@
-helios_module(NAME pl DEPS base types expr)
+helios_module(NAME pl DEPS base types expr sql)

@@ -100,6 +100,8 @@ class Rows {
   virtual Result<const Chunk*> Next(size_t row_count_max) = 0;
   // Rows that the statement inserted, updated, deleted, merged or copied.
   virtual int64_t affected_row_count() const = 0;
+  // Reads the rest now, so that the rows outlive their transaction.
+  virtual Status Keep() { return Status::Ok(); }
 };
 
 struct CursorOptions {
@@ -182,6 +184,15 @@ class Host {
   // Returns how many rows were passed.
   virtual Result<int64_t> MoveCursor(std::string_view name, CursorStep step) = 0;
   virtual Status CloseCursor(std::string_view name) = 0;
+
+  // --- for MySQL's programs. Hosts without them refuse (0A000).
+
+  // Runs a statement, and lets `read` take its rows; null: they go to the client. In a procedure it
+  // ends its transaction where the client's would. `is_watched`: a handler may go on after its
+  // error, so that what it has done must be undone. kStalePlan as of Start.
+  virtual Status RunCommand(Query& query, std::span<const Value> values, bool is_watched,
+                            const std::function<Status(Rows&)>& read);
+  virtual Status SetUserVariable(const std::string& name, Value value);
 
   // The routines that run in this session; a member of the host.
   virtual CallStack& call_stack() = 0;

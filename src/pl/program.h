@@ -11,6 +11,10 @@
 #include "base/status.h"
 #include "types/type.h"
 
+namespace helios::sql::mysql {
+struct Program;
+}
+
 namespace helios::pl {
 
 enum class ArgumentMode : uint8_t { kIn, kOut, kInOut, kVariadic, kTable };
@@ -83,5 +87,10 @@ class Program {
 // 42804 and others as PostgreSQL has them, 0A000 for what is not supported, 54001 for blocks that
 // are nested too deeply. Names of types, tables and columns are not looked up.
 Result<std::shared_ptr<const Program>> Parse(std::string_view body, const Signature& signature);
+
+// The same from a stored program of MySQL. Its SQL is MySQL's too. 42P13 if its parameters are not
+// those of the signature.
+Result<std::shared_ptr<const Program>> FromMySql(const sql::mysql::Program& program,
+                                                 const Signature& signature);
 
 }  // namespace helios::pl

@@ -51,7 +51,16 @@ Status ClientPorts::OpenUnixSocket(const ServerConfig& config, std::string_view 
 
 Status ClientPorts::Open(const ServerConfig& config) {
   HELIOS_TRY(pg_sockets_, OpenPort(config, config.pg, "--pg-port", &pg_host_));
-  HELIOS_TRY(mysql_sockets_, OpenPort(config, config.mysql, "--mysql-port", &mysql_host_));
+  auto mysql = OpenPort(config, config.mysql, "--mysql-port", &mysql_host_);
+  if (mysql.ok()) {
+    mysql_sockets_ = std::move(*mysql);
+  } else if (config.given.contains("ports.mysql")) {
+    return std::move(mysql).status();
+  } else {
+    // Often MySQL itself has it.
+    sys::Log(sys::LogLevel::kWarning, "MySQL's clients are not served",
+             {{"reason", mysql.status().info().message}, {"option", "--mysql-port"}});
+  }
   if (!pg_sockets_.empty()) pg_port_ = pg_sockets_.front().port();
   if (!mysql_sockets_.empty()) mysql_port_ = mysql_sockets_.front().port();
   HELIOS_TRY(OpenUnixSocket(config, "PGSQL", &pg_sockets_));

@@ -47,6 +47,8 @@ Result<PortSetting> ParsePort(std::string_view text, uint16_t usual = 0) {
   return PortSetting{true, static_cast<uint16_t>(*number)};
 }
 
+constexpr uint16_t kMySqlPort = 3306;
+
 // A port of a protocol that this version does not speak.
 Status RefusePort(std::string_view text, std::string_view protocol) {
   if (text == "off") return Status::Ok();
@@ -162,10 +164,10 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          return Status::Ok();
        }},
       {"ports.mysql", "--mysql-port", "PORT",
-       "MySQL protocol: on for 3306, 0 for any free port (default off)",
+       "MySQL protocol: 0 for any free port, off for none (default 3306 beside the default "
+       "--pg-port, else off)",
        [](Text text, ServerConfig* c) {
-         constexpr uint16_t kUsual = 3306;
-         HELIOS_TRY(c->mysql, ParsePort(text, kUsual));
+         HELIOS_TRY(c->mysql, ParsePort(text, kMySqlPort));
          return Status::Ok();
        }},
       {"ports.sqlserver", "--sqlserver-port", "PORT", "SQL Server protocol: only off",
@@ -498,6 +500,11 @@ Status FinishConfig(ServerConfig* config) {
   }
   if (config->thread_count == 0) config->thread_count = sys::ProcessorCount();
   HELIOS_TRY(CheckCluster(config));
+  // Who has moved or closed PostgreSQL's port has plans of their own for the machine's ports.
+  if (!config->given.contains("ports.mysql") && config->pg.is_open &&
+      config->pg.port == ServerConfig().pg.port) {
+    config->mysql = {true, kMySqlPort};
+  }
   const bool has_port = config->pg.is_open || config->mysql.is_open || config->http.is_open;
   if (!has_port && !config->only_stores) {
     return Invalid().Message("every port is off: nobody could connect");

@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "hidb/storage_service.h"
 #include "hidb/write_set.h"
+#include "sql/dialect.h"
 #include "sql/plan/plan.h"
 
 namespace helios::compute {
@@ -29,6 +30,13 @@ struct RoutineFrame {
   bool is_read_only = false;
   // Whether COMMIT and ROLLBACK go: procedures and DO that clients call outside of a block.
   bool may_end_transaction = false;
+  // A procedure whose statements are like those of a client: each ends its transaction where the
+  // client's would, and may begin one.
+  bool acts_as_client = false;
+  // Of its text. Null: PostgreSQL's.
+  const sql::Dialect* dialect = nullptr;
+  sql::Modes modes = {};
+  Oid caller_role = kInvalidOid;    // Where `acts_as_client`: the current one before the call.
   MemoryTracker* memory = nullptr;  // Of the caller: what runs inside counts there too.
   const RoutineFrame* outer = nullptr;
 };

@@ -53,7 +53,10 @@ struct StatementFacts {
   uint64_t unchanged_rows = 0;
   // The first number that the statement took from the sequence of an identity or serial column.
   std::optional<int64_t> generated_id;
+  // What the statement itself has given for such a column, or said to be its number.
+  std::optional<int64_t> given_id;
   uint32_t warning_count = 0;
+  bool is_of_outputs = false;  // The result came by ResultSink::OnOutputFields.
   // The text has another statement behind this one, with a result or an error of its own.
   bool more_follow = false;
 };
@@ -78,6 +81,10 @@ class ResultSink {
   // Before the first rows, once a statement that returns rows (only in simple queries; portals are
   // described by Session::DescribePortal).
   virtual Status OnFields(std::span<const FieldDescription> fields) = 0;
+  // The same for the one row with the output arguments of a procedure that gives results too.
+  virtual Status OnOutputFields(std::span<const FieldDescription> fields) {
+    return OnFields(fields);
+  }
   virtual Status OnRows(const Chunk& rows) = 0;
   virtual Status OnComplete(const StatementFacts& facts) = 0;
   virtual Status OnEmptyQuery() = 0;

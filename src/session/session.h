@@ -11,6 +11,7 @@
 
 #include "base/ids.h"
 #include "base/status.h"
+#include "session/policy.h"
 #include "session/result.h"
 #include "sys/net.h"
 #include "types/text_format.h"
@@ -65,28 +66,6 @@ enum class ExecuteOutcome : uint8_t {
 };
 
 enum class TransactionStatus : char { kIdle = 'I', kInTransaction = 'T', kFailed = 'E' };
-
-// What a dialect decides of its sessions beside the language. The defaults are PostgreSQL's.
-struct SessionPolicy {
-  // When a transaction ends that no BEGIN has begun.
-  enum class ImplicitEnd : uint8_t {
-    kMessage,    // With the client's message: all statements of a text are one.
-    kStatement,  // With each statement (MySQL, SQL Server).
-    kCommit,     // Only COMMIT and ROLLBACK end it (Oracle, DB2).
-  };
-  ImplicitEnd implicit_end = ImplicitEnd::kMessage;
-  // How much an error undoes.
-  enum class ErrorScope : uint8_t {
-    kTransaction,  // All of it. After a BEGIN, only ROLLBACK goes then.
-    kStatement,    // What the statement has done. The transaction goes on.
-  };
-  ErrorScope error_scope = ErrorScope::kTransaction;
-  // For StatementFacts::unchanged_rows. An UPDATE then compares each row with what it was.
-  bool counts_unchanged_rows = false;
-  // Whether ExecuteSimple takes a text of several statements. Otherwise nothing of it runs (42601).
-  bool takes_several_statements = true;
-  uint64_t dialect_modes = 0;  // sql::Modes::bits
-};
 
 // One client's conversation with the database: its settings, its transaction, and the statements
 // that it runs. Protocols own the wire; a session knows no wire.

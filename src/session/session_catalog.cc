@@ -159,9 +159,8 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   context.snapshot = Current();
   if (state_.has_txn()) {
     const Transaction& txn = state_.txn();
-    if (txn.isolation != Isolation::kReadCommitted && txn.has_snapshot()) {
-      context.snapshot =
-          state_.core().catalog.WithoutLaterIndexes(context.snapshot, txn.snapshot_timestamp());
+    if (const std::optional<Timestamp> kept = txn.kept_timestamp()) {
+      context.snapshot = state_.core().catalog.WithoutLaterIndexes(context.snapshot, *kept);
       if (txn.catalog != nullptr) {
         context.snapshot = WithoutNewIndexes(*txn.base_catalog, context.snapshot);
       }
@@ -170,6 +169,9 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   const Settings& settings = state_.settings();
   context.role = role();
   context.format = &settings.text_format();
+  context.user_variable_type = [&variables = state_.user_variables()](std::string_view name) {
+    return variables.TypeOf(name);
+  };
   context.row_count = [&storage = state_.storage()](hidb::SpaceId space) {
     return storage.EstimateRows(space);
   };
@@ -179,6 +181,13 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   context.settings.enable_optimizer = settings.Bool("enable_optimizer");
   context.settings.join_collapse_limit = static_cast<int>(settings.Integer("join_collapse_limit"));
   return context;
+}
+
+bool SessionCatalog::SkipsForeignKeys(Oid oid) {
+  if (state_.checks_foreign_keys()) return false;
+  const catalog::Snapshot& snapshot = Glance();
+  const catalog::Table* const table = snapshot.FindTable(oid);
+  return table != nullptr && IsOwner(snapshot, role(), *table);
 }
 
 Status SessionCatalog::CheckPrivileges(const std::vector<sql::plan::PrivilegeNeed>& needs) {

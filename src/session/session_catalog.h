@@ -51,6 +51,8 @@ class SessionCatalog {
   std::vector<Oid> SearchPath();
   // What planning a statement takes.
   sql::PlannerContext MakePlannerContext();
+  // Whether the session has switched off the foreign keys that this table has.
+  bool SkipsForeignKeys(Oid table);
   // 42501 unless the current role, or the one that a need names, has all these privileges.
   Status CheckPrivileges(const std::vector<sql::plan::PrivilegeNeed>& needs);
 

@@ -51,7 +51,20 @@ void SessionState::set_database(Oid database) {
 }
 
 const sql::binder::Rules& SessionState::rules() const {
-  return frames_.routine() == nullptr ? dialect().rules(modes_) : sql::binder::PostgreSqlRules();
+  const RoutineFrame* const routine = frames_.routine();
+  if (routine == nullptr) return dialect().rules(modes_);
+  return routine->dialect == nullptr ? sql::binder::PostgreSqlRules()
+                                     : routine->dialect->rules(routine->modes);
+}
+
+void SessionState::FinishFacts(StatementFacts* facts) {
+  facts->unchanged_rows = effects_.unchanged_rows;
+  facts->generated_id = effects_.generated_id;
+  facts->given_id = effects_.given_id;
+  facts->warning_count = effects_.warning_count;
+  last_facts_ = *facts;
+  ++facts_count_;
+  if (facts->generated_id.has_value()) last_generated_id_ = *facts->generated_id;
 }
 
 void SessionState::set_identity(int32_t process_id, uint32_t secret_key) {

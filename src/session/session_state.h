@@ -19,6 +19,7 @@
 #include "session/session.h"
 #include "session/settings/settings.h"
 #include "session/transactions/transaction.h"
+#include "session/user_variables.h"
 #include "sql/dialect.h"
 #include "sys/mutex.h"
 
@@ -63,11 +64,16 @@ class SessionState {
   // Who reads the client's text, and how. Whoever keeps something by its text has the modes in the
   // key.
   const sql::Dialect& dialect() const { return dialect_; }
-  sql::Modes modes() const { return modes_; }
+  sql::Modes modes() const {
+    const RoutineFrame* const routine = frames_.routine();
+    return routine == nullptr || routine->dialect == nullptr ? modes_ : routine->modes;
+  }
   void set_modes(sql::Modes modes) { modes_ = modes; }
-  // What the text means that is being run: the client's own, or that of a routine, which is
-  // PostgreSQL's.
+  // What the text means that is being run: the client's own, or that of a routine.
   const sql::binder::Rules& rules() const;
+  UserVariables& user_variables() { return user_variables_; }
+  // Off: the foreign keys of tables that the current role owns are not looked after.
+  bool& checks_foreign_keys() { return checks_foreign_keys_; }
   // Null until the dialect needs it.
   std::unique_ptr<DialectData>& dialect_data() { return dialect_data_; }
   // Counts what the session holds.
@@ -120,17 +126,19 @@ class SessionState {
   // What happens while it runs and its client may be told of (StatementFacts).
   struct Effects {
     uint64_t unchanged_rows = 0;
-    std::optional<int64_t> generated_id;
+    std::optional<int64_t> generated_id, given_id;
     uint32_t warning_count = 0;
   };
   Effects& effects() { return effects_; }
+  // Whether what runs now has effects of its own. What PostgreSQL's routines do on the way is not
+  // what the client's statement does.
+  bool notes_effects() const {
+    return frames_.routine() == nullptr || frames_.routine()->dialect != nullptr;
+  }
+  // Adds the effects to the facts of a statement that has come through, and keeps these.
+  void FinishFacts(StatementFacts* facts);
   // Of the client's last statement that came through.
   const StatementFacts& last_facts() const { return last_facts_; }
-  void NoteFacts(const StatementFacts& facts) {
-    last_facts_ = facts;
-    ++facts_count_;
-    if (facts.generated_id.has_value()) last_generated_id_ = *facts.generated_id;
-  }
   uint64_t facts_count() const { return facts_count_; }  // Of all such statements.
   // The first number that a statement took from an identity column, of the last one that did.
   int64_t& last_generated_id() { return last_generated_id_; }
@@ -183,6 +191,8 @@ class SessionState {
   sql::Modes modes_;
   MemoryTracker memory_;
   Inbox inbox_{&memory_};
+  UserVariables user_variables_{&memory_};
+  bool checks_foreign_keys_ = true;
   std::atomic<uint64_t> random_state_;
   Oid database_oid_ = kInvalidOid;
   std::shared_ptr<DatabaseCounts> counts_;  // Shared with the other sessions of the database.

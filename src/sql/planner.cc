@@ -45,7 +45,9 @@ Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statemen
                                                   PlannerContext& context) {
   auto plan = std::make_unique<plan::Plan>();
   binder::BindContext binding(context, plan.get(), *context.rules);
-  HELIOS_TRY(binder::BindStatement(binding, InnerStatement(statement)));
+  const ast::Statement& inner = InnerStatement(statement);
+  HELIOS_TRY(const ast::StatementPtr rewritten, context.rules->Rewrite(inner, context));
+  HELIOS_TRY(binder::BindStatement(binding, rewritten == nullptr ? inner : *rewritten));
   binder::NoteCastFunctions(binding);
   plan->shows_open_transactions = context.shows_open_transactions;
   plan->calls_routines = context.calls_routines;

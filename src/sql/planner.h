@@ -43,6 +43,10 @@ struct PlannerContext {
   // What a client's statement means: those of its dialect. What is not the statement's own text,
   // and all that is going to be stored, is bound under PostgreSQL's. Never null; not owned.
   const binder::Rules* rules = &binder::PostgreSqlRules();
+  // Those of the view whose query is analysed (sql/stored/view_rules.h). Never null; not owned.
+  const binder::Rules* view_rules = &binder::PostgreSqlRules();
+  // The type that a variable of the session has now. May be empty: all are texts.
+  std::function<Oid(std::string_view name)> user_variable_type;
   // Types given for $1, $2, ...; kInvalidOid or unknown: to be inferred.
   std::vector<Oid> parameter_types;
   // DECLARE CURSOR: rows of the result bring the keys of the table rows that they come from, for

@@ -1,9 +1,12 @@
 // CALL and DO.
 
+#include "compute/routines/pl_host.h"
 #include "compute/routines/routine_runner.h"
 #include "compute/session_impl.h"
 #include "compute/statements/handlers.h"
 #include "session/queries/fields.h"
+#include "sql/dialect/mysql/errors.h"
+#include "sql/dialect/mysql/program.h"
 #include "types/record.h"
 
 namespace helios::compute {
@@ -17,7 +20,8 @@ Result<StatementDescription> DescribeCall(SessionImpl& session, const ast::CallS
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
   StatementDescription description;
   description.parameter_types = std::move(call.parameter_types);
-  if (call.procedure->fields.empty()) return description;
+  // MySQL's clients hear of each result when it comes.
+  if (call.procedure->fields.empty() || context.rules->AssignsArguments()) return description;
   description.fields.emplace();
   for (const auto& [name, type] : call.procedure->fields) {
     description.fields->push_back(MakeField(name, type, &session.catalog().Lookup()));
@@ -25,8 +29,67 @@ Result<StatementDescription> DescribeCall(SessionImpl& session, const ast::CallS
   return description;
 }
 
+namespace {
+
+// What is written for each output argument.
+std::vector<const ast::Expr*> WrittenOutputs(const sql::ProcedureCall& call) {
+  std::vector<const ast::Expr*> written;
+  const std::vector<catalog::RoutineArgument>& arguments = call.procedure->routine().arguments;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    if (arguments[i].is_output()) written.push_back(call.written[i]);
+  }
+  return written;
+}
+
+// MySQL's clients need a place for each.
+Status CheckOutputs(const sql::ProcedureCall& call) {
+  for (const ast::Expr* const written : WrittenOutputs(call)) {
+    const bool is_place = written != nullptr && (written->kind == ast::ExprKind::kParameter ||
+                                                 written->kind == ast::ExprKind::kColumnRef ||
+                                                 sql::mysql::UserVariableOf(*written) != nullptr);
+    if (is_place) continue;
+    return sql::mysql::Signaled(
+        "42000", 1414,
+        fmt::format("OUT or INOUT argument for routine {} is not a variable or NEW pseudo-variable "
+                    "in BEFORE trigger",
+                    call.procedure->routine().name));
+  }
+  return Status::Ok();
+}
+
+// Gives the session's variables their outputs, and makes a row of the others.
+Result<Chunk> TakeOutputs(SessionImpl& session, const sql::ProcedureCall& call,
+                          const Value& outputs, std::vector<FieldDescription>* fields) {
+  Chunk row;
+  const RecordReader record(outputs.is_null() ? std::string_view() : outputs.bytes());
+  const std::vector<const ast::Expr*> written = WrittenOutputs(call);
+  for (size_t i = 0; i < call.procedure->fields.size(); ++i) {
+    const auto& [name, type] = call.procedure->fields[i];
+    FieldDescription field = MakeField(name, type, &session.catalog().Lookup());
+    Vector column(type, field.physical);
+    if (i < record.field_count()) {
+      HELIOS_TRY(record.Load(i, &column, 0));
+    } else {
+      column.SetNull(0);
+    }
+    const std::string* const variable =
+        written[i] == nullptr ? nullptr : sql::mysql::UserVariableOf(*written[i]);
+    if (variable != nullptr) {
+      HELIOS_TRY(
+          session.routines().pl_host().SetUserVariable(*variable, Value::FromVector(column, 0)));
+      continue;
+    }
+    fields->push_back(std::move(field));
+    row.AddColumn(std::move(column));
+  }
+  row.SetRowCount(1);
+  return row;
+}
+
+}  // namespace
+
 Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const Portal& portal,
-               UtilityResult* result) {
+               ResultSink& sink, UtilityResult* result) {
   sql::PlannerContext context = session.catalog().MakePlannerContext();
   const PreparedStatement& prepared = *portal.prepared;
   context.rules = prepared.rules;
@@ -36,23 +99,31 @@ Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const 
   HELIOS_TRY(const sql::ProcedureCall call,
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
   HELIOS_TRY(session.catalog().CheckPrivileges(call.privileges));
-  HELIOS_TRY(const Value outputs, session.routines().CallProcedure(call, portal.parameters));
-  if (call.procedure->fields.empty()) return Status::Ok();
-  result->fields.emplace();
-  Chunk row;
-  const RecordReader record(outputs.is_null() ? std::string_view() : outputs.bytes());
-  for (const auto& [name, type] : call.procedure->fields) {
-    result->fields->push_back(MakeField(name, type, &session.catalog().Lookup()));
-    Vector column(type, result->fields->back().physical);
-    const size_t index = row.column_count();
-    if (index < record.field_count()) {
-      HELIOS_TRY(record.Load(index, &column, 0));
-    } else {
-      column.SetNull(0);
-    }
-    row.AddColumn(std::move(column));
+  const bool is_of_mysql = prepared.rules->AssignsArguments();
+  if (is_of_mysql) HELIOS_TRY(CheckOutputs(call));
+
+  SessionState& state = session.state();
+  PlHost& host = session.routines().pl_host();
+  const uint64_t facts_count = state.facts_count();
+  ResultSink* const outer = host.SetClient(&sink);
+  Result<Value> outputs = session.routines().CallProcedure(call, portal.parameters);
+  host.SetClient(outer);
+  HELIOS_TRY(outputs.status());
+  if (is_of_mysql && state.facts_count() != facts_count) {
+    result->facts.affected_rows = state.last_facts().affected_rows;
+    state.effects().unchanged_rows = state.last_facts().unchanged_rows;
   }
-  row.SetRowCount(1);
+  if (call.procedure->fields.empty()) return Status::Ok();
+
+  std::vector<FieldDescription> fields;
+  HELIOS_TRY(Chunk row, TakeOutputs(session, call, *outputs, &fields));
+  if (fields.empty()) return Status::Ok();
+  if (is_of_mysql && state.frames().routine() == nullptr) {
+    HELIOS_TRY(sink.OnOutputFields(fields));
+    HELIOS_TRY(sink.OnRows(row));
+    return sink.OnComplete({.returned_rows = 1, .is_of_outputs = true, .more_follow = true});
+  }
+  result->fields = std::move(fields);
   std::vector<Chunk> rows;
   rows.push_back(std::move(row));
   result->rows = std::make_unique<ChunkListSource>(std::move(rows));

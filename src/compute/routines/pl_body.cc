@@ -13,6 +13,8 @@
 #include "compute/statements/handlers.h"
 #include "pl/program.h"
 #include "pl/routine.h"
+#include "sql/dialect/mysql/mysql.h"
+#include "sql/dialect/mysql/program.h"
 #include "sql/plan/write_nodes.h"
 #include "types/record.h"
 #include "types/record_field.h"
@@ -283,7 +285,23 @@ class PlBody : public RoutineBody {
 
 }  // namespace
 
+static Result<std::unique_ptr<RoutineBody>> MakeMySqlBody(SessionImpl& session,
+                                                          RoutineShape shape) {
+  const catalog::Routine& routine = shape.routine();
+  HELIOS_TRY(const sql::mysql::Program written,
+             sql::mysql::ReadProgram(routine.body, sql::mysql::KindOf(routine)));
+  HELIOS_TRY(std::shared_ptr<const pl::Program> program,
+             pl::FromMySql(written, SignatureOf(session, shape)));
+  auto body = std::make_unique<PlBody>(session, std::move(shape), std::move(program));
+  body->dialect = &sql::MySql();
+  body->modes = written.modes;
+  return body;
+}
+
 Result<std::unique_ptr<RoutineBody>> MakePlBody(SessionImpl& session, RoutineShape shape) {
+  if (shape.routine().language == sql::mysql::kProgramLanguage) {
+    return MakeMySqlBody(session, std::move(shape));
+  }
   HELIOS_TRY(std::shared_ptr<const pl::Program> program,
              pl::Parse(shape.routine().body, SignatureOf(session, shape)));
   return std::make_unique<PlBody>(session, std::move(shape), std::move(program));
@@ -310,6 +328,9 @@ Status CheckArguments(const catalog::Routine& routine) {
 
 Status CheckPlBody(SessionImpl& session, const RoutineShape& shape) {
   HELIOS_TRY(CheckArguments(shape.routine()));
+  if (shape.routine().language == sql::mysql::kProgramLanguage) {
+    return MakeMySqlBody(session, shape).status();
+  }
   HELIOS_TRY(std::shared_ptr<const pl::Program> program,
              pl::Parse(shape.routine().body, SignatureOf(session, shape)));
   for (const pl::QueryText& query : program->queries()) HELIOS_TRY(PlQuery::CheckSyntax(query));

@@ -111,6 +111,7 @@ const TextFormat& PlHost::text_format() {
 
 Result<std::unique_ptr<PlHost::Conversion>> PlHost::MakeConversion(SqlType from, SqlType to) {
   sql::PlannerContext context = session_.catalog().MakePlannerContext();
+  context.rules = &session_.state().rules();
   HELIOS_TRY(expr::ExprPtr cast, sql::BindAssignmentCast(from, to, context));
   return std::make_unique<Conversion>(std::move(cast), session_.runner().MakeEvalContext());
 }
@@ -127,7 +128,10 @@ Status PlHost::Cast(SqlType type, Value* value) {
   }
   const TypeLookup* lookup = &session_.catalog().Lookup();
   const uint64_t generation = session_.state().settings().generation();
-  if (lookup != conversions_lookup_.get() || generation != conversions_generation_) {
+  const sql::binder::Rules* const rules = &session_.state().rules();
+  if (lookup != conversions_lookup_.get() || generation != conversions_generation_ ||
+      rules != conversions_rules_) {
+    conversions_rules_ = rules;
     conversions_.clear();
     conversions_lookup_ = session_.catalog().ShareLookup();
     conversions_generation_ = generation;
@@ -153,7 +157,8 @@ Status PlHost::Cast(SqlType type, Value* value) {
   HELIOS_TRY(conversion->evaluator.Evaluate(row, &result));
   *value = Value::FromVector(result, 0);
   value->SetType(type);
-  if (lookup == conversions_lookup_.get() && generation == conversions_generation_) {
+  if (lookup == conversions_lookup_.get() && generation == conversions_generation_ &&
+      rules == conversions_rules_) {
     conversions_[key] = std::move(conversion);
   }
   return Status::Ok();

@@ -53,6 +53,12 @@ class PlHost : public pl::Host {
   Result<int64_t> MoveCursor(std::string_view name, pl::CursorStep step) override;
   Status CloseCursor(std::string_view name) override;
 
+  // pl_commands.cc
+  Status RunCommand(pl::Query& query, std::span<const Value> values, bool is_watched,
+                    const std::function<Status(pl::Rows&)>& read) override;
+  Status SetUserVariable(const std::string& name, Value value) override;
+  // Where the rows of a procedure's queries go; null: nowhere. Returns where they went before.
+  ResultSink* SetClient(ResultSink* client) { return std::exchange(client_, client); }
   pl::CallStack& call_stack() override { return call_stack_; }
 
   // Objects of the catalog that declared types depend on, with what they were when a routine was
@@ -74,6 +80,8 @@ class PlHost : public pl::Host {
   };
   using TypePair = std::pair<std::pair<Oid, int32_t>, std::pair<Oid, int32_t>>;
 
+  // Runs the statement to its end, and notes what it has done.
+  Status RunPortal(Portal portal, const std::function<Status(pl::Rows&)>& read);
   Status NoteUse(SqlType type);
   Result<std::unique_ptr<Conversion>> MakeConversion(SqlType from, SqlType to);
   Result<std::unique_ptr<pl::Rows>> RunFetch(std::string_view name, pl::CursorStep step, bool move,
@@ -82,12 +90,14 @@ class PlHost : public pl::Host {
   SessionImpl& session_;
   pl::CallStack call_stack_;
   UsedObjects* used_ = nullptr;
+  ResultSink* client_ = nullptr;
   std::vector<PlRows*> open_rows_;  // That a COMMIT must keep.
   int64_t cursor_count_ = 0;
   // Names and settings under which the conversions were made. Shared, since they may point to it
   // when the session has let go of it.
   std::shared_ptr<const TypeLookup> conversions_lookup_;
   uint64_t conversions_generation_ = 0;
+  const sql::binder::Rules* conversions_rules_ = nullptr;
   std::map<TypePair, std::unique_ptr<Conversion>> conversions_;
 };
 

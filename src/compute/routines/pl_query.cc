@@ -9,6 +9,7 @@
 #include "compute/statements/cursor.h"
 #include "session/statement_names.h"
 #include "sql/ast/util.h"
+#include "sql/dialect/mysql/program.h"
 #include "sql/parser/parser.h"
 #include "sql/plan/node.h"
 #include "sql/plan/source_nodes.h"
@@ -97,7 +98,8 @@ Status ParseAssignment(const std::string& text, PlQuery::Parsed* parsed) {
   return Status::Ok();
 }
 
-Status ParsePiece(const pl::QueryText& text, PlQuery::Parsed* parsed) {
+// `routine`: the one that the text is of; null: it is PostgreSQL's.
+Status ParsePiece(const pl::QueryText& text, const RoutineFrame* routine, PlQuery::Parsed* parsed) {
   switch (text.kind) {
     case pl::QueryKind::kExpression:
       parsed->text = std::string(kSelect) + text.text;
@@ -109,6 +111,11 @@ Status ParsePiece(const pl::QueryText& text, PlQuery::Parsed* parsed) {
     case pl::QueryKind::kStatement:
       parsed->text = text.text;
       break;
+  }
+  if (routine != nullptr && routine->dialect != nullptr) {
+    HELIOS_TRY(parsed->statement,
+               routine->dialect->ReadOnlyStatement(parsed->text, routine->modes));
+    if (parsed->statement != nullptr) return Status::Ok();
   }
   HELIOS_TRY(std::vector<sql::RawStatement> statements, sql::Parse(parsed->text));
   if (statements.size() != 1) {
@@ -166,13 +173,19 @@ Result<std::unique_ptr<PlQuery>> PlQuery::Make(SessionImpl& session, const pl::Q
 
 Status PlQuery::CheckSyntax(const pl::QueryText& text) {
   Parsed parsed;
-  Status status = ParsePiece(text, &parsed);
+  Status status = ParsePiece(text, nullptr, &parsed);
   return Placed(std::move(status), parsed.prefix_length);
 }
 
 Status PlQuery::Parse(const pl::QueryText& text) {
-  HELIOS_TRY(ParsePiece(text, &parsed_));
+  HELIOS_TRY(ParsePiece(text, session_.state().frames().routine(), &parsed_));
   prepared_ = std::make_shared<PreparedStatement>();
+  prepared_->rules = &session_.state().rules();
+  // The routine itself gives the row to the variables.
+  if (auto* const perform = ast::TryAs<ast::PerformStatement>(parsed_.statement.get())) {
+    parsed_.statement = std::exchange(perform->query, nullptr);
+    prepared_->drops_rows = true;
+  }
   prepared_->text = std::move(parsed_.text);
   command = CommandOf(*parsed_.statement);
   return Status::Ok();
@@ -278,6 +291,7 @@ Status PlQuery::TakeOutputs(const pl::Scope& scope) {
   sql::PlannerContext context = session_.catalog().MakePlannerContext();
   context.parameter_types = prepared_->declared_types;
   context.variables = prepared_->variables.get();
+  context.rules = prepared_->rules;
   HELIOS_TRY(const sql::ProcedureCall call,
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
   const catalog::Routine& routine = call.procedure->routine();
@@ -285,6 +299,7 @@ Status PlQuery::TakeOutputs(const pl::Scope& scope) {
     if (!routine.arguments[i].is_output()) continue;
     const ast::Expr* written = call.written[i];
     if (const auto* named = ast::TryAs<ast::NamedArgument>(written)) written = named->value.get();
+    if (written != nullptr && sql::mysql::UserVariableOf(*written) != nullptr) continue;
     const auto* column = ast::TryAs<ast::ColumnRef>(written);
     std::optional<pl::Reference> found;
     if (column != nullptr) {
@@ -310,6 +325,7 @@ PlQuery::Basis PlQuery::FindBasis() {
           .own = state.has_txn() ? state.txn().catalog.get() : nullptr,
           .lookup = state.settings().text_format().lookup,
           .settings_generation = state.settings().generation(),
+          .variables_generation = state.user_variables().generation(),
           .role = state.role()};
 }
 

@@ -77,6 +77,7 @@ class PlQuery : public pl::Query {
     const catalog::Snapshot* own = nullptr;  // The transaction's, while it has one.
     const TypeLookup* lookup = nullptr;      // Of text forms.
     uint64_t settings_generation = 0;
+    uint64_t variables_generation = 0;
     Oid role = kInvalidOid;
     bool operator==(const Basis&) const = default;
   };

@@ -24,7 +24,7 @@ class PlRows : public pl::Rows {
   int64_t affected_row_count() const override;
 
   // Reads what is left, so that the rows outlive their transaction.
-  Status Keep();
+  Status Keep() override;
 
  private:
   PlHost& host_;

@@ -10,6 +10,7 @@
 #include "exec/trigger_runner.h"
 #include "session/queries/portal.h"
 #include "session/settings/routine_settings.h"
+#include "sql/dialect.h"
 #include "sql/routines.h"
 #include "types/value.h"
 
@@ -45,6 +46,10 @@ class RoutineBody {
   virtual Result<Value> Fire(const exec::TriggerCall& call) = 0;
 
   SettingsInside settings;  // Of the last call.
+  // Of its text; null: PostgreSQL's.
+  const sql::Dialect* dialect = nullptr;
+  sql::Modes modes;
+  SettingsInside in_own_schema;  // The same as `settings`, for a program of another dialect.
 };
 
 // In SQL. 42601 for a body that cannot be parsed.
@@ -52,7 +57,7 @@ Result<std::unique_ptr<RoutineBody>> MakeSqlBody(SessionImpl& session, RoutineSh
 // What CREATE FUNCTION checks of it: names, types and the result. 42P13 and others.
 Status CheckSqlBody(SessionImpl& session, const RoutineShape& shape);
 
-// The same in PL/pgSQL.
+// The same in PL/pgSQL, and of MySQL's stored programs.
 Result<std::unique_ptr<RoutineBody>> MakePlBody(SessionImpl& session, RoutineShape shape);
 Status CheckPlBody(SessionImpl& session, const RoutineShape& shape);
 // Runs the body of DO.

@@ -8,10 +8,12 @@
 #include "base/stack.h"
 #include "catalog/event_trigger.h"
 #include "compute/routines/pl_host.h"
+#include "compute/routines/program_scope.h"
 #include "compute/session_impl.h"
 #include "ddl/built_in_triggers.h"
 #include "session/acting_as.h"
 #include "session/settings/routine_settings.h"
+#include "session/transactions/savepoints.h"
 
 namespace helios::compute {
 
@@ -112,7 +114,12 @@ Status RoutineRunner::Within(const catalog::Routine& routine, RoutineBody& body,
                              const std::function<Status()>& run) {
   HELIOS_TRY(CheckStack());
   frame.is_read_only = routine.volatility != 'v';
+  frame.dialect = body.dialect;
+  frame.modes = body.modes;
+  frame.caller_role = session_.state().role();
   const Frames::RoutineScope running(session_.state().frames(), frame);
+  std::optional<ProgramScope> program;
+  if (body.dialect != nullptr) program.emplace(session_.catalog(), routine, &body.in_own_schema);
   std::optional<ActingAs> owner;
   if (routine.security_definer) {
     owner.emplace(session_.state(), routine.owner, ActingAs::Kind::kDefiner);
@@ -301,12 +308,24 @@ Result<Value> RoutineRunner::CallProcedure(const sql::ProcedureCall& call,
   shape.collation = call.collation;
   HELIOS_TRY(const std::shared_ptr<RoutineBody> body, BodyOf(std::move(shape)));
   Value outputs = Value::Null(result);
-  // What it has changed for itself would outlive the transaction.
-  const bool may_end = MayEndTransaction() && !routine.security_definer && routine.settings.empty();
-  HELIOS_TRY(Within(routine, *body, {.may_end_transaction = may_end}, [&]() -> Status {
+  const auto run = [&]() -> Status {
     HELIOS_TRY(outputs, body->Call(values));
     return Status::Ok();
-  }));
+  };
+  SessionState& state = session_.state();
+  const RoutineFrame* const caller = state.frames().routine();
+  const bool acts_as_client = body->dialect == &state.dialect() && routine.settings.empty() &&
+                              state.frames().statement() == nullptr &&
+                              (caller == nullptr || caller->acts_as_client);
+  // What it has changed for itself would outlive the transaction.
+  const bool may_end = MayEndTransaction() && !routine.security_definer && routine.settings.empty();
+  const RoutineFrame frame{.may_end_transaction = may_end, .acts_as_client = acts_as_client};
+  if (acts_as_client || !session_.block().UndoesStatements()) {
+    HELIOS_TRY(Within(routine, *body, frame, std::ref(run)));
+    return outputs;
+  }
+  // Nobody else undoes a CALL.
+  HELIOS_TRY(pl_host_->Within([&] { return Within(routine, *body, frame, std::ref(run)); }));
   return outputs;
 }
 

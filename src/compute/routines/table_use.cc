@@ -117,6 +117,7 @@ class Search {
   bool Finds(const catalog::Routine& routine) {
     if (!seen_.insert(routine.oid).second) return false;  // Somebody looks at it already.
     const bool is_sql = routine.language == "sql";
+    if (routine.language == "mysql") return true;
     if (!is_sql && routine.language != "plpgsql") return false;
     const std::string& body = routine.analyzed_body.empty() ? routine.body : routine.analyzed_body;
     return FindsStatement(body, is_sql) || FindsRoutine(body) || FindsOperator(body);

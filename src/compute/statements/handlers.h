@@ -43,8 +43,6 @@ Status RunVacuum(SessionImpl& session, const ast::VacuumStatement& statement,
 // --- queries inside other statements (query.cc)
 Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
                   const Portal& portal, UtilityResult* result);
-Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement,
-                  const Portal& portal);
 Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
                  UtilityResult* result);
 Status RunExecute(SessionImpl& session, const ast::ExecuteStatement& statement, ResultSink& sink,
@@ -59,6 +57,14 @@ Result<std::vector<Value>> EvaluateArguments(QueryRunner& runner,
                                              const ast::ExecuteStatement& statement,
                                              const PreparedStatement& prepared);
 
+// --- variables of the session (user_variables.cc)
+
+Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement, const Portal& portal,
+                  UtilityResult* result);
+// EXECUTE … USING: gives the portal the variables' values, and a statement for their types.
+Status BindUserVariables(SessionImpl& session, const ast::ExecuteStatement& statement,
+                         Portal* portal);
+
 // --- cursors (cursor.cc)
 Status RunDeclareCursor(SessionImpl& session, const ast::DeclareCursorStatement& statement,
                         const Portal& portal);
@@ -71,7 +77,7 @@ Status RunCopy(QueryRunner& runner, const ast::CopyStatement& statement, ResultS
 
 // --- functions and procedures (routines/)
 Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const Portal& portal,
-               UtilityResult* result);
+               ResultSink& sink, UtilityResult* result);
 Status RunDo(SessionImpl& session, const ast::DoStatement& statement);
 // What clients are told of a CALL before it runs. `declared`: the types of its parameters.
 Result<StatementDescription> DescribeCall(SessionImpl& session, const ast::CallStatement& statement,

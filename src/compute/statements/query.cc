@@ -258,14 +258,6 @@ Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
   return Status::Ok();
 }
 
-Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement,
-                  const Portal& portal) {
-  const std::vector<Oid>& types = portal.prepared->description.parameter_types;
-  HELIOS_TRY(const PlanPtr plan, runner.PlanLocked(*statement.query, types));
-  HELIOS_TRY(runner.CheckReadOnly(*statement.query, *plan));
-  return runner.Measure(plan, portal.parameters).status();
-}
-
 Result<std::vector<Value>> EvaluateArguments(QueryRunner& runner,
                                              const ast::ExecuteStatement& statement,
                                              const PreparedStatement& prepared) {
@@ -290,7 +282,11 @@ Status RunExecute(SessionImpl& session, const ast::ExecuteStatement& statement, 
   if (prepared->statement == nullptr) return Status::Ok();  // An empty text does nothing.
   Portal portal;
   portal.prepared = prepared;
-  HELIOS_TRY(portal.parameters, EvaluateArguments(session.runner(), statement, *prepared));
+  if (session.state().policy().results_may_change) {
+    HELIOS_TRY(BindUserVariables(session, statement, &portal));
+  } else {
+    HELIOS_TRY(portal.parameters, EvaluateArguments(session.runner(), statement, *prepared));
+  }
   HELIOS_TRY(session.StartPortal(portal, sink));
   result->fields = portal.fields;
   if (portal.rows == nullptr) {
@@ -364,7 +360,7 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
   HELIOS_TRY(table->oid, catalog.NewOid());
   table->storage_id = table->oid;
   table->name = wanted.name.name;
-  HELIOS_TRY(table->owner, OwnerOfNew(catalog));
+  HELIOS_TRY(table->owner, OwnerOfNewIn(catalog, table->schema));
   ApplyDefaultPrivileges(catalog, table);
   if (wanted.on_commit == ast::OnCommit::kDeleteRows) {
     table->on_commit = catalog::Table::OnCommit::kDelete;

@@ -14,6 +14,18 @@ Status CommitOpen(SessionImpl& session) {
   return session.block().End(/*commit=*/true, /*chain=*/false);
 }
 
+// The rows outlive the part's plan and its transaction.
+Status TakeRows(Portal& portal, UtilityResult* result) {
+  std::vector<Chunk> chunks;
+  do {
+    HELIOS_TRY(portal.rows->Next(&chunks.emplace_back()));
+  } while (chunks.back().row_count() > 0);
+  chunks.pop_back();
+  result->fields = portal.fields;
+  result->rows = std::make_unique<ChunkListSource>(std::move(chunks));
+  return Status::Ok();
+}
+
 }  // namespace
 
 Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
@@ -30,10 +42,19 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, Re
     portal.prepared = std::make_shared<PreparedStatement>();
     portal.prepared->statement = ast::Clone(*part);
     portal.prepared->rules = &session.state().rules();
-    HELIOS_TRY(session.StartPortal(portal, sink));
+    Status status = session.StartPortal(portal, sink);
+    const bool is_duplicate =
+        status.Is(ErrorCode::kDuplicateFunction) || status.Is(ErrorCode::kDuplicateObject);
+    if (is_duplicate && statement.skips_duplicate) {
+      session.state().SendNotice(Notice::Severity::kNotice, "42710",
+                                 status.info().message + ", skipping");
+      break;
+    }
+    HELIOS_TRY(std::move(status));
     const StatementFacts facts = FactsOf(*part, portal, 0);
     if (i != statement.main) continue;
     result->facts = facts;
+    if (portal.rows != nullptr && portal.fields.has_value()) HELIOS_TRY(TakeRows(portal, result));
     if (statement.may_end_early && session.catalog().Current() == before) break;
   }
   return statement.commits ? CommitOpen(session) : Status::Ok();

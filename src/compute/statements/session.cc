@@ -84,7 +84,9 @@ Status RunTransaction(SessionImpl& session, const ast::TransactionStatement& sta
       if (statement.commits_open && block.status() == TransactionStatus::kInTransaction) {
         HELIOS_TRY(block.End(/*commit=*/true, /*chain=*/false));
       }
-      return block.Begin(statement.modes);
+      HELIOS_TRY(block.Begin(statement.modes));
+      if (!statement.takes_snapshot) return Status::Ok();
+      return session.state().txn().TakeReadSnapshot().status();
     case ast::TransactionKind::kCommit:
       // COMMIT of a failed transaction rolls back and says so.
       if (!block.has_failed()) return block.End(true, statement.chain);

@@ -146,6 +146,12 @@ Status CheckInBounds(const ast::Statement& statement, const SessionState& state)
 // What a routine may not run: its own statement, and the transaction around it, must go on. One
 // that is not volatile runs queries alone.
 Status CheckInRoutine(const ast::Statement& statement, const RoutineFrame& routine) {
+  if (routine.acts_as_client) return Status::Ok();
+  const auto* const series = ast::TryAs<ast::SeriesStatement>(&statement);
+  if (series != nullptr && series->commits) {
+    return Error(ErrorCode::kInvalidTransactionTermination)
+        .Message("Explicit or implicit commit is not allowed in stored function or trigger.");
+  }
   if (statement.kind == StatementKind::kTransaction) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("{} is not allowed in a function", StatementName(statement));
@@ -213,7 +219,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       break;
       HELIOS_RUN(*this, Transaction, &result)
       HELIOS_RUN(*this, Set, &result)
-      HELIOS_RUN(runner_, Perform, portal)
+      HELIOS_RUN(runner_, Perform, portal, &result)
       HELIOS_RUN(*this, Series, sink, &result)
       HELIOS_RUN(*this, Show, &result)
       HELIOS_RUN(*this, Prepare, text)
@@ -276,7 +282,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, CreateEventTrigger)
       HELIOS_RUN(catalog_, CreateOperator)
       HELIOS_RUN(catalog_, CreateAggregate)
-      HELIOS_RUN(*this, Call, portal, &result)
+      HELIOS_RUN(*this, Call, portal, sink, &result)
       HELIOS_RUN(*this, Do)
 #undef HELIOS_RUN
     case StatementKind::kCheckpoint:

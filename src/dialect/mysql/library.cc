@@ -8,9 +8,12 @@
 #include "base/hash.h"
 #include "catalog/objects.h"
 #include "compute/session_impl.h"
-#include "dialect/mysql/column_type.h"
+#include "dialect/mysql/catalog_facts.h"
 #include "dialect/mysql/variables.h"
 #include "session/settings/session_settings.h"
+#include "sql/dialect/mysql/fit.h"
+#include "sql/dialect/mysql/shown_expression.h"
+#include "sql/dialect/mysql/text_search.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -83,26 +86,21 @@ Status ResetSystem(const Call& call) {
 }
 
 Status GetUser(const Call& call) {
-  const std::optional<std::string> value = VariablesOf(call.session).FindUser(call.Text(0));
-  return value.has_value() ? call.Return(*value) : call.ReturnNull();
+  const Value value = call.session.state().user_variables().Get(call.Text(0));
+  if (value.is_null()) return call.ReturnNull();
+  if (value.type().oid == type_oid::kBytea && call.out.type().oid == type_oid::kBytea) {
+    return call.Return(value.bytes());
+  }
+  HELIOS_TRY(const std::string text, FormatTextValue(value, call.session.text_format()));
+  return call.Return(text);
 }
 
 // The value is the result, too.
 Status SetUser(const Call& call) {
   const Vector& value = *call.arguments[1];
-  std::optional<std::string> text;
-  if (value.IsNull(call.row)) {
-    call.out.SetNull(call.out_row);
-  } else {
-    call.out.CopyFrom(call.out_row, value, call.row);
-    text.emplace();
-    if (value.type().oid == type_oid::kBool) {
-      *text = value.At<uint8_t>(call.row) != 0 ? "1" : "0";
-    } else {
-      HELIOS_TRY(FormatText(value, call.row, call.session.text_format(), &*text));
-    }
-  }
-  return VariablesOf(call.session).SetUser(call.Text(0), std::move(text));
+  call.out.CopyFrom(call.out_row, value, call.row);
+  return call.session.state().user_variables().Set(call.Text(0), Value::FromVector(value, call.row),
+                                                   call.session.text_format());
 }
 
 // --- databases
@@ -128,6 +126,13 @@ Status SetLastInsertId(const Call& call) {
   const int64_t id = call.arguments[0]->At<int64_t>(call.row);
   VariablesOf(call.session).set_last_insert_id(id);
   return call.Return(id);
+}
+// The row that an INSERT has met in place of its own. Always true.
+Status NoteDuplicate(const Call& call) {
+  call.session.state().effects().generated_id.reset();
+  call.session.state().effects().given_id = call.arguments[0]->At<int64_t>(call.row);
+  call.out.Set<uint8_t>(call.out_row, 1);
+  return Status::Ok();
 }
 Status RowCount(const Call& call) {
   const StatementFacts& facts = call.session.state().last_facts();
@@ -169,12 +174,45 @@ Status Warn(const Call& call) {
   return call.ReturnNull();
 }
 
+// --- values
+
+// The value, the type and its modifier, the column's name, and sql::mysql::Fitting.
+Status Fit(const Call& call) {
+  const auto flag = [&call](size_t index) {
+    return call.arguments[index]->At<uint8_t>(call.row) != 0;
+  };
+  const SqlType type{call.arguments[1]->At<Oid>(call.row),
+                     call.arguments[2]->At<int32_t>(call.row)};
+  HELIOS_TRY(
+      const sql::mysql::Fitted fitted,
+      sql::mysql::FitText(call.arguments[0]->View(call.row), type, call.Text(3), {flag(4), flag(5)},
+                          call.session.catalog().Lookup(), call.session.text_format()));
+  if (!fitted.warning.ok()) {
+    call.session.state().SendNotice({Notice::Severity::kWarning, "01000", fitted.warning.info()});
+  }
+  if (call.out.type().oid == type_oid::kText) HELIOS_TRY(ValidateUtf8(fitted.text));
+  return call.Return(fitted.text);
+}
+
+Status SearchQuery(const Call& call) {
+  return call.Return(
+      sql::mysql::SearchQueryOf(call.Text(0), call.arguments[1]->At<int32_t>(call.row) != 0));
+}
+
 // --- locks that applications give a meaning to
 
 AdvisoryLocks::Key LockKey(const Call& call) {
   // Names that differ by their case are one, as in MySQL.
   return {call.session.state().database_oid(), /*is_pair=*/false,
           HashBytes("mysql." + AsciiLower(call.Text(0)))};
+}
+
+Result<bool> Lock(SessionState& state, AdvisoryLocks::Request request) {
+  request.canceled = &state.canceled();
+  request.is_in_circle = [&state] {
+    return IsInCircle(ReadWaits(state.core()), state.process_id());
+  };
+  return state.core().advisory_locks.Lock(state.process_id(), request);
 }
 
 // 1: the session has the lock. 0: another one has kept it for so many seconds. A negative number
@@ -190,11 +228,7 @@ Status GetLock(const Call& call) {
     request.timeout_us =
         std::max(int64_t{1}, static_cast<int64_t>(std::min(seconds, kSecondsMax) * 1e6));
   }
-  request.canceled = &state.canceled();
-  request.is_in_circle = [&state] {
-    return IsInCircle(ReadWaits(state.core()), state.process_id());
-  };
-  Result<bool> locked = state.core().advisory_locks.Lock(state.process_id(), request);
+  Result<bool> locked = Lock(state, std::move(request));
   if (locked.status().Is(ErrorCode::kLockNotAvailable)) return call.Return(int64_t{0});
   HELIOS_TRY(const bool has_lock, std::move(locked));
   return call.Return(int64_t{has_lock ? 1 : 0});
@@ -207,13 +241,42 @@ Status ReleaseLock(const Call& call) {
   return had_one ? call.Return(int64_t{1}) : call.ReturnNull();
 }
 
+// The table, and whether it is for writing.
+Status LockTable(const Call& call) {
+  SessionState& state = call.session.state();
+  const Oid table = call.arguments[0]->At<Oid>(call.row);
+  HELIOS_TRY(
+      call.session.catalog().CheckPrivileges({{table, catalog::Privilege::kSelect, state.role()}}));
+  AdvisoryLocks::Request request;
+  request.key = {state.database_oid(), /*is_pair=*/false,
+                 HashBytes(fmt::format("table {}", table))};
+  request.shared = call.arguments[1]->At<int32_t>(call.row) == 0;
+  request.wait = true;
+  HELIOS_TRY(Lock(state, request).status());
+  VariablesOf(call.session).table_locks().emplace_back(request.key, request.shared);
+  return call.ReturnNull();
+}
+
+Status UnlockTables(const Call& call) {
+  SessionState& state = call.session.state();
+  for (const auto& [key, is_shared] : std::exchange(VariablesOf(call.session).table_locks(), {})) {
+    state.core().advisory_locks.Unlock(state.process_id(), key, is_shared);
+  }
+  return call.ReturnNull();
+}
+
 // --- the catalog
 
-Status ShowColumnType(const Call& call) {
-  const SqlType type{
-      call.arguments[0]->At<Oid>(call.row),
-      call.arguments[1]->IsNull(call.row) ? -1 : call.arguments[1]->At<int32_t>(call.row)};
-  return call.Return(ColumnTypeOf(type, call.session.catalog().Lookup()));
+template <Result<Fact> (*kFind)(SessionImpl&, Oid, int32_t, std::string_view)>
+Status TellFact(const Call& call) {
+  const int32_t place = call.arguments.size() == 2 ? 0 : call.arguments[1]->At<int32_t>(call.row);
+  HELIOS_TRY(const Fact fact, kFind(call.session, call.arguments[0]->At<Oid>(call.row), place,
+                                    call.arguments.back()->View(call.row)));
+  return fact.has_value() ? call.Return(*fact) : call.ReturnNull();
+}
+
+Status ShowExpression(const Call& call) {
+  return call.Return(sql::mysql::ShowExpression(call.Text(0)));
 }
 
 struct Function {
@@ -221,22 +284,32 @@ struct Function {
   Status (*call)(const Call& call);
 };
 constexpr Function kFunctions[] = {
-    {"column_type", ShowColumnType},
+    {"column_fact", TellFact<ColumnFact>},
+    {"fit", Fit},
     {"found_rows", FoundRows},
     {"get_lock", GetLock},
+    {"key_fact", TellFact<KeyFact>},
     {"last_insert_id", LastInsertId},
     {"limit_found", LimitFound},
+    {"lock_table", LockTable},
+    {"note_duplicate", NoteDuplicate},
     {"prepare_statement", PrepareStatement},
     {"release_lock", ReleaseLock},
     {"reset_system_variable", ResetSystem},
+    {"routine_fact", TellFact<RoutineFact>},
     {"row_count", RowCount},
+    {"search_query", SearchQuery},
     {"set_last_insert_id", SetLastInsertId},
     {"set_system_variable", SetSystem},
     {"set_user_variable", SetUser},
+    {"show_expression", ShowExpression},
     {"system_number", SystemNumber},
     {"system_real", SystemReal},
     {"system_text", SystemText},
+    {"table_fact", TellFact<TableFact>},
+    {"unlock_tables", UnlockTables},
     {"use_database", UseDatabase},
+    {"user_bytes", GetUser},
     {"user_variable", GetUser},
     {"warn", Warn},
 };

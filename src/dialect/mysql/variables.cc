@@ -19,8 +19,6 @@ namespace mysql = sql::mysql;
 
 namespace {
 
-constexpr size_t kVariableBytes = 64;  // What one takes beside its letters.
-
 Error WrongValue(std::string_view name, std::string_view value) {
   return Error(ErrorCode::kInvalidParameterValue)
       .Message("Variable '{}' can't be set to the value of '{}'", name, value);
@@ -29,27 +27,6 @@ Error WrongValue(std::string_view name, std::string_view value) {
 }  // namespace
 
 // --- what the session keeps
-
-std::optional<std::string> MySqlVariables::FindUser(std::string_view name) const {
-  const auto found = user_.find(name);
-  if (found == user_.end()) return std::nullopt;
-  return found->second;
-}
-
-Status MySqlVariables::SetUser(std::string name, std::optional<std::string> value) {
-  const auto old = user_.find(name);
-  const size_t old_bytes =
-      old == user_.end() ? 0 : kVariableBytes + name.size() + old->second.size();
-  const size_t new_bytes =
-      value.has_value() ? kVariableBytes + name.size() + value->size() : size_t{0};
-  HELIOS_TRY(memory_.Resize(memory_.bytes() - old_bytes + new_bytes));
-  if (value.has_value()) {
-    user_.insert_or_assign(std::move(name), std::move(*value));
-  } else if (old != user_.end()) {
-    user_.erase(old);
-  }
-  return Status::Ok();
-}
 
 int64_t MySqlVariables::found_rows() const {
   return found_rows_statement_ == state_.facts_count()
@@ -62,7 +39,11 @@ void MySqlVariables::set_found_rows(int64_t count) {
 }
 
 int64_t MySqlVariables::last_insert_id() const { return state_.last_generated_id(); }
-void MySqlVariables::set_last_insert_id(int64_t id) { state_.last_generated_id() = id; }
+void MySqlVariables::set_last_insert_id(int64_t id) {
+  state_.last_generated_id() = id;
+  state_.effects().given_id = id;
+  state_.effects().generated_id.reset();
+}
 
 MySqlVariables& VariablesOf(SessionImpl& session) {
   std::unique_ptr<DialectData>& data = session.state().dialect_data();
@@ -260,10 +241,8 @@ Status SetOther(SessionImpl& session, const mysql::SystemVariable& variable,
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("variable '{}' can only be '{}'", variable.name, variable.value);
   }
-  if (variable.name == "foreign_key_checks" && canonical == "OFF") {
-    session.state().SendNotice(Notice::Severity::kWarning, "01000",
-                               "foreign keys that exist are still checked");
-  }
+  if (variable.name == "foreign_key_checks")
+    session.state().checks_foreign_keys() = canonical == "ON";
   return Keep(session, variable.name, canonical);
 }
 

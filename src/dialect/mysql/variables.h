@@ -5,12 +5,11 @@
 // A transaction that is rolled back leaves them as they are, and the current database too.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "base/memory.h"
+#include "session/locks/advisory_locks.h"
 #include "session/session_state.h"
 
 namespace helios::compute {
@@ -22,12 +21,10 @@ class SessionImpl;
 // Thread safety: none; the session's thread.
 class MySqlVariables final : public DialectData {
  public:
-  explicit MySqlVariables(SessionState& state) : state_(state), memory_(&state.memory()) {}
+  explicit MySqlVariables(SessionState& state) : state_(state) {}
 
-  // @name. Nothing: it is NULL.
-  std::optional<std::string> FindUser(std::string_view name) const;
-  // 53200 when there is no room.
-  Status SetUser(std::string name, std::optional<std::string> value);
+  // What LOCK TABLES holds: the key, and whether it is shared.
+  std::vector<std::pair<AdvisoryLocks::Key, bool>>& table_locks() { return table_locks_; }
   // FOUND_ROWS(): how many rows the last query has given, or would have without its limit.
   int64_t found_rows() const;
   // Of the statement under way.
@@ -38,8 +35,7 @@ class MySqlVariables final : public DialectData {
 
  private:
   SessionState& state_;
-  MemoryReservation memory_;  // Of the users' variables.
-  std::map<std::string, std::string, std::less<>> user_;
+  std::vector<std::pair<AdvisoryLocks::Key, bool>> table_locks_;
   int64_t found_rows_ = 0;
   uint64_t found_rows_statement_ = 0;  // Which one counted them; 0: none has.
 };

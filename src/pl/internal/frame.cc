@@ -62,8 +62,9 @@ std::string_view NameOf(const Statement& statement) {
       return "CLOSE";
     case StatementKind::kEndTransaction:
       return As<EndTransaction>(statement).commit ? "COMMIT" : "ROLLBACK";
+    default:
+      return "";  // Of MySQL's programs, which have no such lines.
   }
-  return "";
 }
 
 }  // namespace
@@ -93,6 +94,7 @@ Frame::Frame(RoutineState& routine, const Call& call)
 }
 
 Frame::~Frame() {
+  cursors_.clear();  // They count as running queries of the routine.
   host_.call_stack().top_ = caller_;
   routine_.ReturnSlots(std::move(slots_));
   routine_.EndCall();
@@ -100,6 +102,7 @@ Frame::~Frame() {
 
 std::string Frame::Where() const {
   const Signature& signature = tree_.signature;
+  if (tree_.is_of_mysql) return "stored program " + signature.description;
   std::string line = "PL/pgSQL function ";
   line += signature.kind == RoutineKind::kBlock ? "inline_code_block" : signature.description;
   if (phase_ != nullptr) {

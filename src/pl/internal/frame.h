@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -12,6 +13,7 @@
 
 #include "base/status.h"
 #include "pl/host.h"
+#include "pl/internal/mysql_statements.h"
 #include "pl/internal/routine_state.h"
 #include "pl/internal/running.h"
 #include "pl/internal/statements.h"
@@ -146,7 +148,7 @@ class Frame {
   // Gives the first row to the target. Returns whether there was one.
   Result<bool> TakeRow(Running& running, const RowTarget& target, const RowRule& rule);
   // Gives the output arguments of a CALL to their variables.
-  Status TakeOutputs(Running& running);
+  Status TakeOutputs(const Query& query, Rows& rows);
   Status LoopOver(Running& running, LabelId id, const RowTarget& target, const StatementList& body);
   // `parameters: a = '1', $2 = NULL`, if the routine wants it.
   Result<std::string> ShowParameters(std::span<const std::pair<std::string, Value>> parameters);
@@ -170,6 +172,16 @@ class Frame {
   Result<std::string> FormatMessage(const Raise& statement);
   Status ApplyOptions(const Raise& statement, std::string* sqlstate, ErrorInfo* info);
   std::string DiagnosticsText(DiagnosticsItem item) const;
+
+  // --- run_mysql.cc
+  Status Run(const HandledBlock& statement);
+  // Lets a declared handler have the condition. `is_error` false: without one it is a warning.
+  Status Handle(Status condition, bool is_error = true);
+  Status Run(const Command& statement);
+  Status TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row);
+  Status Run(const CursorCommand& statement);
+  Status Run(const Signal& statement);
+  Status Run(const ReadCondition& statement);
 
   // --- run_return.cc
   Status Run(const Return& statement);
@@ -208,6 +220,9 @@ class Frame {
   const ErrorInfo* handled_ = nullptr;  // The error of the innermost handler that runs.
   bool has_context_ = false;            // The error on its way was raised again, with its CONTEXT.
 
+  std::vector<const HandledBlock*> scopes_;  // Whose handlers are in force, the innermost last.
+  bool is_unhandled_ = false;                // The error on its way has passed all of them.
+  std::map<VariableId, Running> cursors_;    // Of a program of MySQL: those that are open.
   bool has_returned_ = false;
   Value result_;
   RowShapePtr returned_shape_;  // Of result_, if it was a variable of type record.
@@ -216,6 +231,11 @@ class Frame {
   size_t rows_bytes_ = 0;
 };
 
+// What no handler may keep from the statement around the routine: it is to run again, or the
+// session is to end.
+bool PassesHandlers(ErrorCode code);
+// The place of a field; the number of fields if there is none.
+size_t FindField(const Tree& tree, const RowShape& shape, std::string_view name);
 // Appends a line to a CONTEXT.
 void AppendContextLine(std::string_view line, std::string* context);
 // 55000 for a variable of type record that has no fields yet.

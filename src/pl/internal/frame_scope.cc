@@ -2,11 +2,27 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "pl/internal/names.h"
 
 namespace helios::pl {
 
+size_t FindField(const Tree& tree, const RowShape& shape, std::string_view name) {
+  auto at = std::ranges::find(shape.names, name);
+  if (at == shape.names.end() && tree.is_of_mysql) {
+    at = std::ranges::find_if(
+        shape.names, [name](const std::string& field) { return EqualsIgnoringCase(field, name); });
+  }
+  return static_cast<size_t>(at - shape.names.begin());
+}
+
 Result<std::optional<Reference>> FrameScope::Find(std::span<const std::string> names) const {
+  std::vector<std::string> lower;
+  if (frame_.tree_.is_of_mysql) {
+    lower.assign(names.begin(), names.end());
+    lower[0] = AsciiLower(lower[0]);
+    names = lower;
+  }
   const auto found = FindName(frame_.tree_, names_, names, [this](VariableId variable) {
     return frame_.routine_.type(variable).is_record;
   });
@@ -19,12 +35,12 @@ Result<std::optional<Reference>> FrameScope::Find(std::span<const std::string> n
     return NotAssigned(record);
   }
   const std::string& field = names[found->second];
-  const auto at = std::ranges::find(reference.shape->names, field);
-  if (at == reference.shape->names.end()) {
+  const size_t at = FindField(frame_.tree_, *reference.shape, field);
+  if (at == reference.shape->names.size()) {
     return Error(ErrorCode::kUndefinedColumn)
         .Message("record \"{}\" has no field \"{}\"", record, field);
   }
-  reference.field = static_cast<uint32_t>(at - reference.shape->names.begin());
+  reference.field = static_cast<uint32_t>(at);
   ++reference.name_count;
   return std::optional(std::move(reference));
 }

@@ -220,12 +220,12 @@ Status Frame::SetField(const Place& place, Value* value) {
   if (shape == nullptr) {
     return NotAssigned(name);
   }
-  const auto found = std::ranges::find(shape->names, place.field);
-  if (found == shape->names.end()) {
+  const size_t index = FindField(tree_, *shape, place.field);
+  if (index == shape->names.size()) {
     return Error(ErrorCode::kUndefinedColumn)
         .Message("record \"{}\" has no field \"{}\"", name, place.field);
   }
-  const auto index = static_cast<size_t>(found - shape->names.begin());
+
   HELIOS_TRY(Convert(shape->types[index], value));
   Value& record = values_[place.variable];
   if (record.is_null()) {
@@ -241,6 +241,7 @@ Status Frame::SetField(const Place& place, Value* value) {
 }
 
 Status Frame::SetPlace(const Place& place, Value* value) {
+  if (place.variable == kNone) return host_.SetUserVariable(place.field, std::move(*value));
   return place.field.empty() ? SetVariable(place.variable, value) : SetField(place, value);
 }
 

@@ -13,14 +13,13 @@
 #include "types/type_lookup.h"
 
 namespace helios::pl {
-namespace {
 
-// What no handler may keep from the statement around the routine: it is to run again, or the
-// session is to end.
 bool PassesHandlers(ErrorCode code) {
   return code == ErrorCode::kWriteConflict || code == ErrorCode::kAdminShutdown ||
          code == ErrorCode::kCrashShutdown || code == ErrorCode::kIdleSessionTimeout;
 }
+
+namespace {
 
 // OTHERS leaves out cancellation and failed assertions.
 bool Catches(const Condition& condition, std::string_view sqlstate) {
@@ -35,7 +34,9 @@ Status Frame::RunAll(const StatementList& list) {
   const Statement* const outer = current_;
   for (const auto& statement : list) {
     current_ = statement.get();
-    HELIOS_TRY(RunOne(*statement));
+    if (Status status = RunOne(*statement); !status.ok()) [[unlikely]] {
+      HELIOS_TRY(Handle(std::move(status)));
+    }
     if (flow_ != Flow::kNext) break;
   }
   current_ = outer;
@@ -94,12 +95,26 @@ Status Frame::RunOne(const Statement& statement) {
       return Run(As<Close>(statement));
     case StatementKind::kEndTransaction:
       return Run(As<EndTransaction>(statement));
+    case StatementKind::kHandledBlock:
+      return Run(As<HandledBlock>(statement));
+    case StatementKind::kCommand:
+      return Run(As<Command>(statement));
+    case StatementKind::kCursorCommand:
+      return Run(As<CursorCommand>(statement));
+    case StatementKind::kSignal:
+      return Run(As<Signal>(statement));
+    case StatementKind::kReadCondition:
+      return Run(As<ReadCondition>(statement));
   }
   return Status::Ok();
 }
 
 Status Frame::Run(const Assign& statement) {
   const VariableId variable = statement.place.variable;
+  if (variable == kNone) {
+    HELIOS_TRY(Evaluate(statement.value, &scratch_));
+    return SetPlace(statement.place, &scratch_);
+  }
   const VariableType& type = routine_.type(variable);
   const Value& old = values_[variable];
   const bool may_grow = statement.place.field.empty() && !old.is_null() &&

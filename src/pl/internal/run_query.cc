@@ -153,12 +153,12 @@ Result<std::string> Frame::ShowParameters(
   return shown;
 }
 
-Status Frame::TakeOutputs(Running& running) {
-  HELIOS_TRY(const Chunk* const chunk, Next(running, 1));
+Status Frame::TakeOutputs(const Query& query, Rows& rows) {
+  HELIOS_TRY(const Chunk* const chunk, rows.Next(1));
   if (chunk == nullptr) return Status::Ok();
   std::vector<Value> row;
   CopyRow(*chunk, 0, &row);
-  const std::vector<Reference>& outputs = running.query->outputs;
+  const std::vector<Reference>& outputs = query.outputs;
   for (size_t i = 0; i < std::min(outputs.size(), row.size()); ++i) {
     const VariableDeclaration& variable = tree_.variables[outputs[i].slot];
     if (variable.is_constant) {
@@ -191,7 +191,7 @@ Status Frame::Run(const Sql& statement) {
     HELIOS_TRY(row_count_, TakeRow(running, statement.target, rule));
   } else {
     if (statement.kind == StatementKind::kCall) {
-      HELIOS_TRY(TakeOutputs(running));
+      HELIOS_TRY(TakeOutputs(*running.query, *running.rows));
     } else if (statement.kind == StatementKind::kSql && running.rows->shape() != nullptr) {
       return Error(ErrorCode::kSyntaxError)
           .Message("query has no destination for result data")

@@ -47,6 +47,10 @@ std::vector<Value> Frame::Outputs() const {
 Status Frame::Run(const Return& statement) {
   if (statement.value.exists()) {
     HELIOS_TRY(Evaluate(statement.value, &result_));
+    if (statement.through != kNone) {
+      HELIOS_TRY(SetVariable(statement.through, &result_));
+      result_ = values_[statement.through];
+    }
     const VariableId variable = statement.value.variable;
     returned_shape_ = variable == kNone ? nullptr : shapes_[variable];
   }
@@ -75,6 +79,7 @@ Result<Value> Frame::Finish() {
   phase_ = "while casting return value to function's return type";
   if (is_trigger) {
     const Value& row = call_.new_row.is_null() ? call_.old_row : call_.new_row;
+    if (tree_.is_of_mysql && call_.new_row.is_null()) return row;
     return FinishRecord(row.type(), call_.event == nullptr ? nullptr : call_.event->shape,
                         "returned row structure does not match the structure of the triggering "
                         "table");

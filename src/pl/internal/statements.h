@@ -115,6 +115,7 @@ struct Exit : StatementOf<StatementKind::kExit> {
 };
 
 struct Return : StatementOf<StatementKind::kReturn> {
+  VariableId through = kNone;  // A variable that takes the value first, and gives it its type.
   Expression value;
 };
 

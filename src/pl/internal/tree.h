@@ -60,9 +60,9 @@ struct VariableDeclaration {
 
 // What takes a value.
 struct Place {
-  VariableId variable = kNone;
-  std::string field;  // Empty: the whole variable.
-  int location = 0;   // Characters from 0.
+  VariableId variable = kNone;  // kNone: the session's variable that `field` names.
+  std::string field;            // Empty: the whole variable.
+  int location = 0;             // Characters from 0.
 };
 
 // What takes a row: one place for the whole row or its first column, or one for each column.
@@ -98,6 +98,12 @@ enum class StatementKind : uint8_t {
   kFetch,
   kClose,
   kEndTransaction,
+  // Of MySQL's programs.
+  kHandledBlock,
+  kCommand,
+  kCursorCommand,
+  kSignal,
+  kReadCondition,
 };
 
 struct Statement {
@@ -131,6 +137,7 @@ struct Tree {
 
   NameConflict conflict = NameConflict::kError;
   bool prints_strict_parameters = false;
+  bool is_of_mysql = false;  // Names mean the same in any case.
 
   VariableId found = kNone;
   std::vector<VariableId> inputs;   // Of the signature's input arguments, in order.

@@ -48,8 +48,8 @@ void MySqlConnection::SendOk() {
 }
 
 void MySqlConnection::SendError(const Status& status, std::string_view text, MySqlSink* sink) {
-  const WireError error =
-      Describe(status.info(), {.statement = text, .database = database_, .account = Account()});
+  const WireError error = sql::mysql::DescribeError(
+      status.info(), {.statement = text, .database = database_, .account = Account()});
   if (sink != nullptr) {
     sink->NoteError(error);
   } else {
@@ -91,7 +91,7 @@ void MySqlConnection::Refuse(const Status& reason) {
             {"protocol", "mysql"},
             {"reason", reason.info().message}});
   if (is_denied_) {
-    SendWireError(AccessDenied(Account(), has_password_));
+    SendWireError(sql::mysql::AccessDenied(Account(), has_password_));
   } else {
     SendError(reason);
   }
@@ -117,6 +117,9 @@ compute::SessionPolicy MySqlConnection::MakePolicy() const {
           .error_scope = Policy::ErrorScope::kStatement,
           .counts_unchanged_rows = true,
           .takes_several_statements = takes_several_statements_,
+          .writes_see_newest = true,
+          .schemas_own_tables = true,
+          .results_may_change = true,
           .dialect_modes = mode_bits_};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "types/integer_range.h"
+#include "types/sized_types.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -48,6 +49,8 @@ constexpr Shape ShapeOf(Way way) {
       return {WireType::kLongLong, 20, kNumber, 0};
     case Way::kUnsigned32:
       return {WireType::kLong, 10, kNumber | kUnsigned, 0};
+    case Way::kUnsigned64:
+      return {WireType::kLongLong, 20, kNumber | kUnsigned, 0};
     case Way::kFloat:
       return {WireType::kFloat, 12, kNumber, kNotFixed};
     case Way::kDouble:
@@ -148,6 +151,9 @@ void ShapeText(const compute::FieldDescription& field, const WireCharset& charse
       column->type = static_cast<uint8_t>(WireType::kBlob);
       column->flags |= kBlobFlag;
       column->length = kLongTextBytes;
+      if (const std::optional<ByteBound> bound = ByteBoundOf(field.type)) {
+        column->length = bytes(bound->bytes_max);
+      }
       return;
     default:
       // Of types that users made, only enums lie in memory as numbers.
@@ -156,6 +162,15 @@ void ShapeText(const compute::FieldDescription& field, const WireCharset& charse
       column->flags |= kEnumFlag;
       return;
   }
+}
+
+void ShapeBytes(SqlType type, ColumnDefinition* column) {
+  const std::optional<ByteBound> bound = ByteBoundOf(type);
+  if (!bound.has_value()) return;
+  column->length = static_cast<uint32_t>(bound->bytes_max);
+  if (!bound->has_length) return;
+  column->type = static_cast<uint8_t>(bound->is_padded ? WireType::kString : WireType::kVarString);
+  column->flags &= ~kBlobFlag;
 }
 
 void ShapeDecimal(int32_t typmod, ColumnDefinition* column) {
@@ -193,7 +208,7 @@ ColumnFormat FormatOf(const compute::FieldDescription& field) {
     case type_oid::kFloat8:
       return {Way::kDouble};
     case type_oid::kNumeric:
-      return {Way::kDecimal};
+      return {field.type == kUnsigned64 ? Way::kUnsigned64 : Way::kDecimal};
     case type_oid::kBytea:
       return {Way::kBytes};
     case type_oid::kText:
@@ -213,7 +228,9 @@ ColumnFormat FormatOf(const compute::FieldDescription& field) {
     case type_oid::kTime:
       return {Way::kTime, digits};
     case type_oid::kInterval:
-      return {Way::kInterval, ColumnFormat::kAsNeeded};
+      return {Way::kInterval, typmod >= 0 && (typmod & 0xffff) <= kSecondDigitsMax
+                                  ? static_cast<uint8_t>(typmod & 0xffff)
+                                  : ColumnFormat::kAsNeeded};
     case type_oid::kBit:
       return {Way::kBits};
     default:
@@ -250,10 +267,12 @@ ColumnDefinition DefineColumn(const compute::FieldDescription& field,
     column.flags = range->flags | kBinary;
   }
   if (format.way == Way::kDecimal) ShapeDecimal(field.type.typmod, &column);
+  if (format.way == Way::kBytes) ShapeBytes(field.type, &column);
   if (format.way == Way::kBits && field.type.typmod > 0) {
     column.length = static_cast<uint32_t>(field.type.typmod);
   }
   if (!origin.has_value()) return column;
+  if ((column.flags & kNumber) != 0) column.flags &= ~kBinary;
   column.schema = origin->schema;
   column.table = column.original_table = origin->table;
   column.original_name = origin->column;

@@ -48,6 +48,7 @@ enum class Way : uint8_t {
   kInt32,
   kInt64,
   kUnsigned32,
+  kUnsigned64,  // A numeric in memory.
   kFloat,
   kDouble,
   kDecimal,

@@ -3,6 +3,7 @@
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/internal/silent_sink.h"
 #include "protocol/mysql/payload.h"
+#include "sql/dialect/mysql/modes.h"
 #include "types/text.h"
 
 namespace helios::protocol::mysql {
@@ -201,8 +202,12 @@ bool MySqlConnection::Dispatch(std::string_view payload) {
 Result<std::string_view> MySqlConnection::ToUtf8(std::string_view text,
                                                  std::string* decoded) const {
   if (charset_.encoding == nullptr) {
-    HELIOS_TRY(ValidateUtf8(text));
-    return text;
+    if (ValidateUtf8(text).ok() && text.find("\\0") == std::string_view::npos) return text;
+    const bool has_backslashes =
+        !sql::mysql::Has({mode_bits_}, sql::mysql::Mode::kNoBackslashEscapes);
+    *decoded = sql::mysql::WithHexLiterals(text, has_backslashes);
+    HELIOS_TRY(ValidateUtf8(*decoded));
+    return std::string_view(*decoded);
   }
   decoded->clear();
   HELIOS_TRY(charset_.encoding->Decode(text, decoded));

@@ -199,6 +199,7 @@ compute::SessionOptions MySqlConnection::MakeSessionOptions(const Login& login) 
                                   .dialect = &sql::MySql(),
                                   .settings = {{"application_name", ProgramOf(login.attributes)},
                                                {"client_encoding", std::string(charset.encoding)},
+                                               {"default_transaction_isolation", "repeatable read"},
                                                // None, until the client has chosen a database.
                                                {"search_path", "\"\""}},
                                   .policy = MakePolicy(),

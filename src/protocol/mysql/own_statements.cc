@@ -2,10 +2,12 @@
 
 #include <charconv>
 
-#include "protocol/mysql/statement_text.h"
+#include "sql/dialect/mysql/statement_text.h"
 
 namespace helios::protocol::mysql {
 namespace {
+
+using sql::mysql::TokenReader;
 
 // Longer texts are not looked at.
 constexpr size_t kOwnBytesMax = 200;

@@ -140,6 +140,7 @@ bool MySqlConnection::Execute(std::string_view payload) {
       HELIOS_TRY(const bool is_open, OpenCursor(statement, *prepared, values, sink));
       if (is_open) return Status::Ok();
     }
+    sink.set_row_kind(RowKind::kBinary);
     compute::PortalPtr portal;
     HELIOS_TRY(session()->Bind(prepared, std::move(values), &portal));
     // A copy, since the portal goes with its transaction.

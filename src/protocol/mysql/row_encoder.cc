@@ -63,6 +63,7 @@ Status RowEncoder::MakeText(const Vector& values, size_t row, Way way, const Tex
       value_ = PackBitString(values.View(row));
       return Status::Ok();
     case Way::kDecimal:
+    case Way::kUnsigned64:
       return FormatText(values, row, format, &value_);
     case Way::kPadded:
       HELIOS_TRY(FormatText(values, row, format, &value_));
@@ -155,6 +156,13 @@ Status RowEncoder::AppendInBinary(const Vector& values, size_t row, const Column
     case Way::kUnsigned32:
       AppendLittleEndian(out, values.At<uint32_t>(row));
       return Status::Ok();
+    case Way::kUnsigned64: {
+      HELIOS_TRY(MakeText(values, row, column.way, format));
+      uint64_t number = 0;
+      std::from_chars(value_.data(), value_.data() + value_.size(), number);
+      AppendLittleEndian(out, number);
+      return Status::Ok();
+    }
     case Way::kFloat:
       AppendLittleEndian(out, std::bit_cast<uint32_t>(values.At<float>(row)));
       return Status::Ok();

@@ -11,6 +11,7 @@ namespace {
 using sql::ast::StatementKind;
 
 constexpr char kLocalFileByte = '\xfb';
+constexpr uint16_t kStatusOutParameters = 0x1000;
 constexpr size_t kConditionsMax = 1024;  // MySQL's max_error_count.
 constexpr size_t kFilePieceBytes = size_t{128} << 10;
 
@@ -120,11 +121,21 @@ Status MySqlSink::SendCursor(const std::vector<compute::FieldDescription>& field
   return Check(channel_.FlushIfLarge());
 }
 
+Status MySqlSink::OnOutputFields(std::span<const compute::FieldDescription> fields) {
+  BeginStatement();
+  SendHead(fields);
+  if ((options_.capabilities & kDeprecateEof) == 0) {
+    SendRowsEnd({}, kStatusOutParameters | kStatusMoreResults);
+  }
+  rows_ = std::make_unique<RowEncoder>(row_kind_, fields);
+  return Status::Ok();
+}
+
 Status MySqlSink::OnFields(std::span<const compute::FieldDescription> fields) {
   BeginStatement();
   SendHead(fields);
   EndFields();
-  rows_ = std::make_unique<RowEncoder>(RowKind::kText, fields);
+  rows_ = std::make_unique<RowEncoder>(row_kind_, fields);
   return Status::Ok();
 }
 
@@ -145,7 +156,7 @@ Status MySqlSink::OnComplete(const compute::StatementFacts& facts) {
     end_ = {std::move(changes), facts};
     return Status::Ok();
   }
-  SendEnd(changes, facts, kStatusMoreResults);
+  SendEnd(changes, facts, kStatusMoreResults | (facts.is_of_outputs ? kStatusOutParameters : 0));
   return Check(channel_.FlushIfLarge());
 }
 
@@ -172,7 +183,7 @@ void MySqlSink::SendEnd(std::string_view changes, const compute::StatementFacts&
   std::string payload;
   AppendOk(
       {.affected_rows = facts.affected_rows.value_or(0) - (counts_found ? 0 : facts.unchanged_rows),
-       .insert_id = static_cast<uint64_t>(facts.generated_id.value_or(0)),
+       .insert_id = static_cast<uint64_t>(facts.generated_id.value_or(facts.given_id.value_or(0))),
        .status = static_cast<uint16_t>(options_.status() | flags),
        .warning_count = warning_count,
        .info = info,
@@ -190,7 +201,14 @@ Status MySqlSink::OnNotice(const compute::Notice& notice) {
   // Less is for whoever debugs the server.
   if (notice.severity < compute::Notice::Severity::kNotice) return Status::Ok();
   if (options_.conditions.size() >= kConditionsMax) return Status::Ok();
-  WireError error = DescribeNotice(notice.info);
+  WireError error = sql::mysql::DescribeNotice(notice.info);
+  // What PostgreSQL says in passing, and MySQL does not.
+  const std::string& message = notice.info.message;
+  const bool is_of_script =
+      message.ends_with(", skipping") && (error.number == 1105 || message.starts_with("trigger "));
+  if (notice.sqlstate == "25P01" || message.starts_with("drop cascades to") || is_of_script) {
+    return Status::Ok();
+  }
   options_.conditions.push_back(
       {notice.severity == compute::Notice::Severity::kWarning ? "Warning" : "Note", error.number,
        std::move(error.message)});

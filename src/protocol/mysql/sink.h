@@ -11,13 +11,15 @@
 
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/columns.h"
-#include "protocol/mysql/errors.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/row_encoder.h"
 #include "session/session.h"
+#include "sql/dialect/mysql/errors.h"
 #include "types/charset.h"
 
 namespace helios::protocol::mysql {
+
+using sql::mysql::WireError;
 
 // What SHOW WARNINGS has of the last statement.
 struct Condition {
@@ -64,7 +66,9 @@ class MySqlSink final : public compute::ResultSink {
   // The rows to come have these fields, which outlive them. They are told with the first rows, or
   // at the end: until then an error comes alone.
   void ExpectRows(RowKind kind, const std::vector<compute::FieldDescription>& fields);
-  // The same for rows of a cursor, whose fields the client knows.
+  // Results that come unannounced, as those of a procedure, have rows of this kind.
+  void set_row_kind(RowKind kind) { row_kind_ = kind; }
+  // The same as ExpectRows for rows of a cursor, whose fields the client knows.
   void ContinueRows(const std::vector<compute::FieldDescription>& fields);
   // Tells the fields, and that a cursor has the rows.
   Status SendCursor(const std::vector<compute::FieldDescription>& fields);
@@ -73,6 +77,7 @@ class MySqlSink final : public compute::ResultSink {
   void Finish(uint16_t flags = 0);
 
   Status OnFields(std::span<const compute::FieldDescription> fields) override;
+  Status OnOutputFields(std::span<const compute::FieldDescription> fields) override;
   Status OnRows(const Chunk& rows) override;
   Status OnComplete(const compute::StatementFacts& facts) override;
   Status OnEmptyQuery() override;
@@ -110,6 +115,7 @@ class MySqlSink final : public compute::ResultSink {
   std::unique_ptr<RowEncoder> rows_;
   const std::vector<compute::FieldDescription>* expected_ = nullptr;  // Not told yet.
   RowKind expected_kind_ = RowKind::kText;
+  RowKind row_kind_ = RowKind::kText;
   bool is_new_ = true;  // The next event is the first one of a statement.
   struct End {
     std::string changes;

@@ -2,6 +2,7 @@
 #include <optional>
 
 #include "protocol/pg/messages.h"
+#include "types/sized_types.h"
 
 namespace helios::protocol::pg {
 namespace {
@@ -159,7 +160,7 @@ Status AppendRowDescription(std::span<const compute::FieldDescription> fields,
     AppendBigEndian(out, field.column_number);
     AppendBigEndian(out, field.type.oid);
     AppendBigEndian(out, TypeLength(field));
-    AppendBigEndian(out, field.type.typmod);
+    AppendBigEndian(out, PostgreSqlTypmod(field.type));
     const int16_t format = formats.empty() ? int16_t{0} : formats[formats.size() == 1 ? 0 : i];
     AppendBigEndian(out, format);
   }

@@ -230,6 +230,15 @@ Result<Oid> OwnerOfNew(SessionCatalog& catalog) {
       .Message("role {} was concurrently dropped", catalog.role());
 }
 
+Result<Oid> OwnerOfNewIn(SessionCatalog& catalog, Oid schema_oid) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const catalog::Schema* const schema = snapshot->FindSchema(schema_oid);
+  const bool is_of_schema = catalog.state().policy().schemas_own_tables && schema != nullptr &&
+                            schema->owner >= kFirstUserOid &&
+                            IsOwner(*snapshot, catalog.role(), *schema);
+  return is_of_schema ? schema->owner : OwnerOfNew(catalog);
+}
+
 Status RequireOwner(SessionCatalog& catalog, const catalog::Object& object) {
   if (IsOwner(*catalog.Current(), catalog.role(), object)) return Status::Ok();
   return MustBeOwner(object);

@@ -49,6 +49,8 @@ Result<const catalog::UserType*> FindTypeByNames(SessionCatalog& catalog,
 
 // The current role, to own what is made. 42704 when it was dropped.
 Result<Oid> OwnerOfNew(SessionCatalog& catalog);
+// The same for a table or type in this schema: SessionPolicy::schemas_own_tables.
+Result<Oid> OwnerOfNewIn(SessionCatalog& catalog, Oid schema);
 // 42501 unless the current role owns the object.
 Status RequireOwner(SessionCatalog& catalog, const catalog::Object& object);
 

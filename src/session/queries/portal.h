@@ -113,6 +113,7 @@ struct PreparedStatement final : PreparedHandle {
   sql::Variable assigned_variable;
   MemoryReservation memory{nullptr};  // For the whole, roughly, plan included.
   bool is_cursor = false;             // The query of DECLARE CURSOR.
+  bool drops_rows = false;            // That of a PerformStatement in a routine.
   bool described = false;  // The client knows `description`: a later plan must not change it.
   bool is_known = false;   // Of KnownStatements, which makes it anew when its plan is out of date.
 
@@ -120,6 +121,7 @@ struct PreparedStatement final : PreparedHandle {
   std::shared_ptr<const sql::plan::Plan> plan;
   std::shared_ptr<const catalog::Snapshot> plan_snapshot;
   uint64_t plan_settings_generation = 0;
+  uint64_t plan_variables_generation = 0;
   Oid plan_role = kInvalidOid;
   bool is_allowed = false;  // That role has the plan's privileges in that catalog.
   PlanUsage usage;          // Of the plan.

@@ -12,6 +12,7 @@
 #include "session/access/schema_usage.h"
 #include "session/queries/fields.h"
 #include "session/queries/query_thread.h"
+#include "session/queries/read_snapshot.h"
 #include "session/snapshot_catalog.h"
 #include "session/statement_names.h"
 #include "session/transactions/savepoints.h"
@@ -149,11 +150,12 @@ Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& qu
 bool QueryRunner::IsCurrent(const PreparedStatement& prepared) {
   return prepared.plan != nullptr && prepared.plan_snapshot.get() == &catalog_.Glance() &&
          prepared.plan_settings_generation == state_.settings().generation() &&
+         prepared.plan_variables_generation == state_.user_variables().generation() &&
          prepared.plan_role == state_.role() &&
          (prepared.plan->point.has_value() || FilesAreCurrent(*prepared.plan));
 }
 
-Status QueryRunner::EnsurePlan(PreparedStatement& prepared) {
+Status QueryRunner::EnsurePlan(PreparedStatement& prepared, bool may_change_result) {
   if (IsCurrent(prepared)) {
     catalog_.Lookup();
     return Status::Ok();
@@ -176,7 +178,9 @@ Status QueryRunner::EnsurePlan(PreparedStatement& prepared) {
   if (prepared.described) {
     std::optional<std::vector<FieldDescription>> fields;
     if (plan->returns_rows) fields = FieldsOf(*plan, &catalog_.Lookup());
-    if (!SameFields(fields, prepared.description.fields)) {
+    if (may_change_result) {
+      prepared.description.fields = std::move(fields);
+    } else if (!SameFields(fields, prepared.description.fields)) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("cached plan must not change result type");
     }
@@ -185,6 +189,7 @@ Status QueryRunner::EnsurePlan(PreparedStatement& prepared) {
   prepared.plan = std::move(plan);
   prepared.plan_snapshot = snapshot;
   prepared.plan_settings_generation = generation;
+  prepared.plan_variables_generation = state_.user_variables().generation();
   prepared.plan_role = state_.role();
   prepared.is_allowed = false;
   return Status::Ok();
@@ -277,10 +282,12 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(const PlanPtr& plan,
                                                       exec::KeptRun* kept_run) {
   if (!MeetsWriters(*plan)) {
     // Used where it is: a point statement would feel another move of it.
-    Result<exec::ExecutionContext> context = MakeExecutionContext(parameters);
+    HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> read, FindReadSnapshot(state_, *plan));
+    Result<exec::ExecutionContext> context = MakeExecutionContext(parameters, read.get());
     if (!context.ok()) return std::move(context).status();
     context->kept_run = kept_run;
     StatementFrame frame = FrameOf(plan, *context);
+    if (read != nullptr && read->timestamp() == context->snapshot) frame.lease = std::move(read);
     std::unique_ptr<exec::Execution> execution;
     {
       const Frames::StatementScope running(state_.frames(), frame);
@@ -323,8 +330,9 @@ Result<uint64_t> QueryRunner::RunStatement(const sql::ast::Statement& statement)
 }
 
 void QueryRunner::ForgetEffects() {
-  if (state_.frames().routine() != nullptr) return;
+  if (!state_.notes_effects()) return;
   state_.effects().unchanged_rows = 0;
+  state_.effects().given_id.reset();
   state_.effects().generated_id.reset();
 }
 
@@ -399,6 +407,7 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
     }
     HELIOS_TRY(thread.Next(*run.execution, &run.rows));
   }
+  if (plan->writes) NoteWrittenTables(state_.txn(), *plan);
   if (own_checks.has_value()) HELIOS_TRY(EndOwnChecks(*plan, *own_checks));
   return run;
 }
@@ -469,6 +478,11 @@ expr::EvalContext QueryRunner::MakeEvalContext() {
 }
 
 Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Value> parameters) {
+  return MakeExecutionContext(std::move(parameters), nullptr);
+}
+
+Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Value> parameters,
+                                                                 const hidb::SnapshotLease* read) {
   EngineCore& core = state_.core();
   Transaction& txn = state_.txn();
   exec::ExecutionContext context;
@@ -479,6 +493,10 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   if (const StatementFrame* reads_as = ReadsAs(state_.frames())) {
     context.snapshot = reads_as->lease->timestamp();
     context.command = reads_as->reads_before;
+  } else if (read != nullptr) {
+    context.snapshot = read->timestamp();
+    context.has_locked_rows = txn.has_locked_rows();
+    context.command = txn.NextCommand();
   } else {
     HELIOS_TRY(TakeSnapshotOfCatalog(state_));
     HELIOS_TRY(context.snapshot, txn.TakeSnapshot());
@@ -490,8 +508,7 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   context.repeatable_read = txn.isolation != Isolation::kReadCommitted;
   context.parameters = std::move(parameters);
   context.settings = MakeEvalContext();
-  // What functions change on the way is not what the client's statement does.
-  if (state_.policy().counts_unchanged_rows && state_.frames().routine() == nullptr) {
+  if (state_.policy().counts_unchanged_rows && state_.notes_effects()) {
     context.unchanged_rows = &state_.effects().unchanged_rows;
   }
   context.memory = &memory();

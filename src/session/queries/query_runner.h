@@ -56,7 +56,8 @@ class QueryRunner {
   bool IsCurrent(const PreparedStatement& prepared);
   // Makes `prepared.plan` current. 0A000 when the result would change, kStalePlan for a known
   // statement, whose constants were read for the plan that it had.
-  Status EnsurePlan(PreparedStatement& prepared);
+  // `may_change_result`: the description follows the plan.
+  Status EnsurePlan(PreparedStatement& prepared, bool may_change_result = false);
   // A plan with its locks taken and privileges checked; `make` is called again when DDL came in
   // between. `prepared` (may be null): the statement whose current plan `make` gives.
   Result<PlanPtr> PlanLocked(const std::function<Result<PlanPtr>()>& make,
@@ -113,6 +114,9 @@ class QueryRunner {
   // The same for a plan that calls routines: what they have done is taken back too.
   Result<Finished> RunRoutinesToEnd(const PlanPtr& plan, const std::vector<Value>& parameters,
                                     Options options);
+  // `read`: the snapshot for it, if that is not the one that statements take now.
+  Result<exec::ExecutionContext> MakeExecutionContext(std::vector<Value> parameters,
+                                                      const hidb::SnapshotLease* read);
   // Before a client's statement runs again.
   void ForgetEffects();
   // What the plan has left in a list of its own is refused (42501) or checked now.

@@ -67,6 +67,19 @@ Result<Timestamp> Transaction::TakeSnapshot() {
   return lease_->timestamp();
 }
 
+Result<std::shared_ptr<hidb::SnapshotLease>> Transaction::TakeReadSnapshot() {
+  if (read_lease_ != nullptr) return read_lease_;
+  HELIOS_TRY(TakeSnapshot().status());
+  if (keeps_read_snapshot) read_lease_ = lease_;
+  return lease_;
+}
+
+std::optional<Timestamp> Transaction::kept_timestamp() const {
+  if (read_lease_ != nullptr) return read_lease_->timestamp();
+  if (isolation == Isolation::kReadCommitted || lease_ == nullptr) return std::nullopt;
+  return lease_->timestamp();
+}
+
 void Transaction::AddSavepoint(std::string name, size_t settings_mark, size_t advisory_lock_mark) {
   savepoints.push_back({.name = std::move(name),
                         .role_change = role_change,

@@ -72,6 +72,16 @@ class Transaction {
   // The snapshot for the next statement: in READ COMMITTED a new one if anybody has committed since
   // the last, else the transaction's own.
   Result<Timestamp> TakeSnapshot();
+  // SessionPolicy::writes_see_newest: the level is READ COMMITTED, but queries share one snapshot.
+  bool keeps_read_snapshot = false;
+  bool is_block = false;  // It lasts beyond its first statement.
+  // That one, which is taken when first asked for. Without such a level: TakeSnapshot's.
+  Result<std::shared_ptr<hidb::SnapshotLease>> TakeReadSnapshot();
+  // Of the snapshot that later statements will read too; nothing: there is none.
+  std::optional<Timestamp> kept_timestamp() const;
+  // Tables that were written on a later snapshot than that of the queries. Their indexes have the
+  // entries of one moment in that snapshot, and the changes of another in the writes.
+  std::vector<Oid> tables_written_later;
   // Reads from now on what another transaction reads. Requires: REPEATABLE READ or above, and no
   // snapshot yet.
   void AdoptSnapshot(std::shared_ptr<hidb::SnapshotLease> lease) {
@@ -179,7 +189,8 @@ class Transaction {
   hidb::WriteSet writes_;
   hidb::ReadSet reads_;
   hidb::CommandId command_ = 0;
-  std::shared_ptr<hidb::SnapshotLease> lease_;  // Shared with open cursors.
+  std::shared_ptr<hidb::SnapshotLease> lease_;       // Shared with open cursors.
+  std::shared_ptr<hidb::SnapshotLease> read_lease_;  // Likewise.
   bool locks_rows_ = false;
   bool finished_ = false;
   // Those of the first tables. With many, a search here would take longer than asking.

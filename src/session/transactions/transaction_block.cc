@@ -29,6 +29,33 @@ bool MustHoldCursors(const Portals& portals) {
   });
 }
 
+void SetIsolation(const SessionPolicy& policy, Isolation wanted, Transaction* txn) {
+  txn->keeps_read_snapshot = policy.writes_see_newest && wanted == Isolation::kRepeatableRead;
+  txn->isolation = txn->keeps_read_snapshot ? Isolation::kReadCommitted : wanted;
+}
+
+// A procedure with its owner's rights may end the client's transaction. What waits for the commit
+// runs with the client's rights then, and savepoints keep these.
+class AsClient {
+ public:
+  explicit AsClient(SessionState& state) : state_(state), roles_(state.roles()) {
+    const RoutineFrame* routine = state.frames().routine();
+    if (routine == nullptr || !routine->acts_as_client) return;
+    while (routine->outer != nullptr) routine = routine->outer;
+    state.RestoreRoles({roles_.first, routine->caller_role});
+    is_inside_ = true;
+  }
+  ~AsClient() {
+    if (is_inside_) state_.RestoreRoles(roles_);
+  }
+  AsClient(const AsClient&) = delete;
+
+ private:
+  SessionState& state_;
+  const Transaction::Roles roles_;
+  bool is_inside_ = false;
+};
+
 }  // namespace
 
 TransactionStatus TransactionBlock::status() const {
@@ -91,12 +118,14 @@ void TransactionBlock::Start(int64_t now_us) {
   state_.set_txn(std::make_unique<Transaction>(
       state_.storage(), state_.lock_owner(), &state_.memory(), IsolationOf(run.default_isolation),
       run.default_read_only || state_.storage().is_follower(), now_us));
+  SetIsolation(state_.policy(), state_.txn().isolation, &state_.txn());
   settings.in_transaction = true;
   settings.mutable_text_format().now_us = now_us;
   if (kind_ == Kind::kNone) {
     const bool stays = state_.policy().implicit_end == SessionPolicy::ImplicitEnd::kCommit;
     kind_ = stays ? Kind::kOpen : Kind::kImplicit;
   }
+  state_.txn().is_block = is_explicit();
   has_statements_ = false;
   only_sets_ = true;
   const int64_t limit_ms = run.transaction_timeout_ms;
@@ -121,6 +150,7 @@ Status TransactionBlock::Begin(sql::ast::TransactionModes modes) {
   }
   EnsureTransaction();
   kind_ = Kind::kExplicit;
+  state_.txn().is_block = true;
   Settings& settings = state_.settings();
   if (!settings.run().modes_are_default) {
     for (const char* mode :
@@ -169,10 +199,11 @@ Status TransactionBlock::ApplyIsolation(sql::ast::IsolationLevel level) {
   Transaction& txn = state_.txn();
   const std::string_view name = IsolationName(level);
   const Isolation wanted = IsolationOf(name);
-  if (wanted != txn.isolation && txn.ran_query) {
+  const Isolation present = txn.keeps_read_snapshot ? Isolation::kRepeatableRead : txn.isolation;
+  if (wanted != present && txn.ran_query) {
     return TooLate("SET TRANSACTION ISOLATION LEVEL must be called before any query");
   }
-  if (wanted != txn.isolation && !txn.savepoints.empty()) {
+  if (wanted != present && !txn.savepoints.empty()) {
     return TooLate("SET TRANSACTION ISOLATION LEVEL must not be called in a subtransaction");
   }
   // Its snapshots may show what no order of the leader's transactions explains.
@@ -181,7 +212,7 @@ Status TransactionBlock::ApplyIsolation(sql::ast::IsolationLevel level) {
         .Message("cannot use serializable mode in a hot standby")
         .Hint("You can use REPEATABLE READ instead.");
   }
-  txn.isolation = wanted;
+  SetIsolation(state_.policy(), wanted, &txn);
   state_.settings().SetInternal("transaction_isolation", std::string(name), true);
   return Status::Ok();
 }
@@ -266,6 +297,7 @@ Status TransactionBlock::Commit() {
     kind_ = Kind::kNone;
     return Status::Ok();
   }
+  const AsClient client(state_);
   std::optional<NotificationOrder::Commit> order;
   const Result<Timestamp> committed = CommitWrites(&order);
   if (!committed.ok()) {
@@ -378,6 +410,7 @@ Status TransactionBlock::EndTemporaryTables() {
 }
 
 void TransactionBlock::Rollback() {
+  const AsClient client(state_);
   // Executions hold the transaction's writes and snapshot: they go first.
   portals_.CloseAtRollback();
   if (state_.has_txn() && state_.txn().role_change.has_value()) {
@@ -394,6 +427,13 @@ void TransactionBlock::Finish() {
   state_.core().advisory_locks.ReleaseTransactionTo(state_.process_id(), 0);
   kind_ = Kind::kNone;
   state_.settings().in_transaction = false;
+}
+
+void TransactionBlock::FailStatement(const Status& error) {
+  const bool must_begin_again =
+      error.Is(ErrorCode::kDeadlockDetected) || error.Is(ErrorCode::kSerializationFailure);
+  if (must_begin_again && UndoesOneStatement() && state_.has_txn()) return Rollback();
+  FailStatement();
 }
 
 void TransactionBlock::FailStatement() {
@@ -416,6 +456,7 @@ void TransactionBlock::FailStatement() {
 // --- savepoints
 
 void TransactionBlock::AddSavepoint(std::string name) {
+  const AsClient client(state_);
   compute::AddSavepoint(state_, std::move(name));
 }
 
@@ -433,6 +474,7 @@ Status TransactionBlock::ReleaseSavepoint(const std::string& name) {
 
 Status TransactionBlock::RollbackToSavepoint(const std::string& name) {
   HELIOS_TRY(const size_t index, FindSavepoint(name));
+  const AsClient client(state_);
   compute::RollbackToSavepoint(state_, portals_, index, /*keeps_locks=*/false);
   kind_ = Kind::kExplicit;
   return Status::Ok();

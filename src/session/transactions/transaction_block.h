@@ -55,6 +55,9 @@ class TransactionBlock {
   // After an error: an implicit transaction is rolled back, a block fails. Where an error undoes
   // its statement alone, that has been done, and what was there before it stays.
   void FailStatement();
+  // The same, but where an error undoes its statement alone, a deadlock and a conflict with another
+  // transaction roll back all of it: clients are told to begin again.
+  void FailStatement(const Status& error);
 
   // --- statements
   Status Begin(sql::ast::TransactionModes modes);

@@ -51,6 +51,7 @@ enum class AlterAction : uint8_t {
   kNoForceRowSecurity,
   kAttachPartition,
   kDetachPartition,
+  kMoveColumn,  // Behind the column `word`, or to the front: sql/stored/column_order.h.
 };
 
 enum class DropBehavior : uint8_t { kRestrict, kCascade };

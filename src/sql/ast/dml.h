@@ -86,9 +86,10 @@ struct InsertStatement : StatementOf<StatementKind::kInsert> {
   std::unique_ptr<SelectStatement> source;  // Null: DEFAULT VALUES.
   std::unique_ptr<OnConflict> on_conflict;
   std::vector<TargetItem> returning;
+  bool is_lenient = false;  // Values are made to fit their columns: Rules::Lenient.
 
   HELIOS_AST_FIELDS(InsertStatement, with, relation, alias, columns, overriding, source,
-                    on_conflict, returning)
+                    on_conflict, returning, is_lenient)
 };
 
 // Of the rows that meet WHERE, those that UPDATE and DELETE change: the first so many of an order.
@@ -108,9 +109,13 @@ struct UpdateStatement : StatementOf<StatementKind::kUpdate> {
   ExprPtr where;
   ChosenRows chosen;
   std::vector<TargetItem> returning;
+  bool is_lenient = false;  // As of InsertStatement.
+  // Not empty: `from` has the tables that change too, and `relation` is none. For each assignment
+  // its table, or an empty name. Rules::Rewrite makes a plain statement of it.
+  NameList assigned_tables;
 
   HELIOS_AST_FIELDS(UpdateStatement, with, relation, alias, assignments, from, where, chosen,
-                    returning)
+                    returning, is_lenient, assigned_tables)
 };
 
 struct DeleteStatement : StatementOf<StatementKind::kDelete> {

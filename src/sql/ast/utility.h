@@ -43,8 +43,10 @@ struct TransactionStatement : StatementOf<StatementKind::kTransaction> {
   bool chain = false;      // COMMIT AND CHAIN, ROLLBACK AND CHAIN
   // kBegin, kStart: a transaction that is open is committed first. Else it goes on.
   bool commits_open = false;
+  bool takes_snapshot = false;  // kStart: at once, and not with the first query.
 
-  HELIOS_AST_FIELDS(TransactionStatement, transaction, modes, name, chain, commits_open)
+  HELIOS_AST_FIELDS(TransactionStatement, transaction, modes, name, chain, commits_open,
+                    takes_snapshot)
 };
 
 enum class SetKind : uint8_t {
@@ -74,8 +76,11 @@ struct SetStatement : StatementOf<StatementKind::kSet> {
 // are expressions.
 struct PerformStatement : StatementOf<StatementKind::kPerform> {
   StatementPtr query;
+  // The variables that take the query's one row, if any: "@total" is one of the session, and
+  // "total" one of the routine.
+  NameList into;
 
-  HELIOS_AST_FIELDS(PerformStatement, query)
+  HELIOS_AST_FIELDS(PerformStatement, query, into)
 };
 
 // Several statements that a client has sent as one: MySQL's CREATE TABLE makes indexes too.
@@ -87,10 +92,12 @@ struct SeriesStatement : StatementOf<StatementKind::kSeries> {
   bool commits = false;
   // Parts behind the main one only run if it has changed the catalog: CREATE TABLE IF NOT EXISTS.
   bool may_end_early = false;
+  // A part that finds its object there already ends the series with a notice.
+  bool skips_duplicate = false;
 
   const Statement& MainPart() const { return *parts[main]; }
 
-  HELIOS_AST_FIELDS(SeriesStatement, parts, main, commits, may_end_early)
+  HELIOS_AST_FIELDS(SeriesStatement, parts, main, commits, may_end_early, skips_duplicate)
 };
 
 // ALTER ROLE|DATABASE ... SET|RESET; ALTER ROLE ALL has neither role nor database.

@@ -43,6 +43,7 @@ struct ReferenceTarget {
   // Order of `columns` matches the parent key's parts in this order.
   std::vector<uint32_t> parent_columns;  // Positions in the parent's layout, for messages.
   std::vector<expr::ExprPtr> casts;      // Column -> the parent key part's type; null: the same.
+  bool has_collation_keys = false;       // Some casts give keys of a collation, which nobody reads.
   bool match_full = false;
   bool deferrable = false;
   bool initially_deferred = false;
@@ -53,6 +54,7 @@ struct WriteTarget;
 // A foreign key of another table (or this one) that points here: what happens to the children when
 // a row goes or its key changes.
 struct ReferencedByTarget {
+  bool has_collation_keys = false;  // Texts may be equal although their bytes differ.
   std::string name;
   std::vector<uint32_t> key_columns;  // Positions in this table's layout.
   Oid child = kInvalidOid;

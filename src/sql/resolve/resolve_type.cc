@@ -6,6 +6,7 @@
 #include "sql/resolve/database_names.h"
 #include "types/integer_range.h"
 #include "types/io.h"
+#include "types/sized_types.h"
 
 namespace helios::sql {
 
@@ -109,6 +110,11 @@ Result<SqlType> ResolveGrantedTypeName(const ast::TypeName& type, const PlannerC
   const bool may_have_range = type.names.size() == 2 && type.names[0] == "mysql";
   const IntegerRange* const range = may_have_range ? FindIntegerRange(type.names[1]) : nullptr;
   if (range != nullptr && type.array_bounds.empty()) return range->type;
+  if (may_have_range && type.array_bounds.empty()) {
+    HELIOS_TRY(const std::vector<int64_t> lengths, Modifiers(type));
+    const auto sized = FindSizedType(type.names[1], lengths.empty() ? -1 : lengths[0]);
+    if (sized.has_value()) return *sized;
+  }
   auto base = FindBaseType(type, context);
   if (!base.ok()) return at(std::move(base).status());
   SqlType result{*base, -1};

@@ -104,6 +104,20 @@ Result<ExprPtr> Rules::Assign(TypeRules& types, ExprPtr value, SqlType type,
   return result;
 }
 
+Result<ExprPtr> Rules::MissingValue(TypeRules&, const catalog::Column&) const { return ExprPtr(); }
+
+Result<ExprPtr> Rules::ReplaceNull(TypeRules&, ExprPtr value, const catalog::Column&) const {
+  return value;
+}
+
+Result<ExprPtr> Rules::FinishCall(TypeRules&, const PlannerContext&, ExprPtr call) const {
+  return call;
+}
+
+Result<ast::StatementPtr> Rules::Rewrite(const ast::Statement&, const PlannerContext&) const {
+  return ast::StatementPtr();
+}
+
 const Rules& PostgreSqlRules() {
   static const Rules rules;
   return rules;

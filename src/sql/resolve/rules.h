@@ -11,6 +11,14 @@
 #include "expr/function_registry.h"
 #include "sql/ast/expr.h"
 
+namespace helios::catalog {
+struct Column;
+}
+
+namespace helios::sql {
+struct PlannerContext;
+}
+
 namespace helios::sql::binder {
 
 class Resolver;
@@ -90,6 +98,30 @@ class Rules {
   virtual Result<expr::ExprPtr> Assign(TypeRules& types, expr::ExprPtr value, SqlType type,
                                        std::string_view column, int location) const;
   virtual IdentityRule identity_rule() const { return IdentityRule::kPlain; }
+  // Those under which a statement goes on where values do not fit their columns: INSERT IGNORE.
+  virtual const Rules& Lenient() const { return *this; }
+  // What a column gets that is NOT NULL and has no default, if INSERT gives it nothing. Null: NULL.
+  virtual Result<expr::ExprPtr> MissingValue(TypeRules& types, const catalog::Column& column) const;
+  // The assigned value of a column that is NOT NULL, in a statement that may write several rows.
+  virtual Result<expr::ExprPtr> ReplaceNull(TypeRules& types, expr::ExprPtr value,
+                                            const catalog::Column& column) const;
+
+  // --- calls
+
+  // Whether a user's routine that is alone under its name takes arguments as columns take values.
+  virtual bool AssignsArguments() const { return false; }
+  // A call that has been bound, with a type that only the session knows.
+  virtual Result<expr::ExprPtr> FinishCall(TypeRules& types, const PlannerContext& context,
+                                           expr::ExprPtr call) const;
+
+  // --- statements
+
+  // The statement as the binder knows it, where the parser would have needed the catalog for that.
+  // Null: it stays.
+  virtual Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
+                                            const PlannerContext& context) const;
+  // Whether columns stand in the order of sql/stored/column_order.h, not in that of their numbers.
+  virtual bool FollowsColumnOrder() const { return false; }
 
   // --- queries
 
@@ -97,6 +129,7 @@ class Rules {
   // the values of one row of the group.
   virtual bool AllowsUngroupedColumns() const { return false; }
   // Whether a name in HAVING means an item of the select list first, unless GROUP BY has the name.
+  // Without groups and aggregates it filters rows then.
   virtual bool HavingSeesAliases() const { return false; }
 
  protected:

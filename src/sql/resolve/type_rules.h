@@ -66,7 +66,9 @@ class TypeRules {
 
   // Those of what is being bound. Text of the catalog keeps PostgreSQL's: a view means the same to
   // all dialects.
-  const Rules& rules() const { return names_are_granted_ ? PostgreSqlRules() : rules_; }
+  const Rules& rules() const { return names_are_granted_ ? *stored_rules_ : rules_; }
+  // Those of the catalog's text. Only a view may have others than PostgreSQL's. Never null.
+  const Rules*& stored_rules() { return stored_rules_; }
 
   // Binds what a domain asks of its values. Without it casts to domains check nothing.
   void set_domain_binder(std::function<Result<DomainConditions>(const catalog::UserType&)> binder) {
@@ -168,6 +170,7 @@ class TypeRules {
   const TextFormat* format_;
   ParameterTypes* parameters_;
   const Rules& rules_;
+  const Rules* stored_rules_ = &PostgreSqlRules();
   ShownCasts* shown_casts_ = nullptr;
   SessionLiterals* session_literals_ = nullptr;
   bool names_are_granted_ = false;

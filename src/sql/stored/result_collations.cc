@@ -27,7 +27,7 @@ Result<std::vector<Oid>> ResultCollations(const ast::Statement& query, bool is_v
   plan::Plan plan;
   // As for the text of a view, policies do not matter.
   const binder::Temporarily role(context.role, Oid{catalog::kBootstrapRole});
-  const binder::Rules& rules = is_view ? binder::PostgreSqlRules() : *context.rules;
+  const binder::Rules& rules = is_view ? *context.view_rules : *context.rules;
   binder::BindContext binding(context, &plan, rules);
   HELIOS_TRY(binder::BindBeforeCollations(binding, query));
   if (!binding.has_collate()) return collations;

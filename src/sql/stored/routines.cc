@@ -199,9 +199,13 @@ const RoutineFunction* RoutineOf(const expr::Expr& expr) {
 
 Result<expr::ExprPtr> BindAssignmentCast(SqlType from, SqlType to, PlannerContext& context) {
   plan::Plan scratch;
-  binder::BindContext binding(context, &scratch);
+  binder::BindContext binding(context, &scratch, *context.rules);
   binder::TypeRules& types = binding.types();
   const auto column = [&] { return types.Typed(std::make_unique<expr::ColumnExpr>(0, from)); };
+  if (context.rules->AssignsArguments()) {
+    Result<expr::ExprPtr> assigned = types.CoerceAssignment(column(), to, "", -1);
+    if (assigned.ok()) return binder::Guard(binding, std::move(*assigned));
+  }
   HELIOS_TRY(expr::ExprPtr cast, types.TryCoerce(column(), to, expr::CastContext::kAssignment, -1));
   if (cast != nullptr) return binder::Guard(binding, std::move(cast));
   HELIOS_TRY(cast, types.Cast(column(), {type_oid::kText, -1}, -1));

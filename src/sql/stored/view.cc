@@ -158,7 +158,8 @@ void QualifyNames(ast::Statement& original, ast::Statement& copy, const Recorded
 Result<std::set<ColumnName>> FindNamedColumns(const ast::Statement& query,
                                               PlannerContext& context) {
   plan::Plan plan;
-  binder::BindContext binding(context, &plan);
+  binder::BindContext binding(context, &plan, *context.view_rules);
+  binding.types().stored_rules() = context.view_rules;
   binding.RecordNames();
   HELIOS_TRY(binder::BindStatement(binding, query));
   return binding.recorded().named_columns;
@@ -179,7 +180,8 @@ Result<ViewDefinition> AnalyzeView(const ast::Statement& query,
   plan::Plan plan;
   // Policies are for those who read the view: its text and columns do not depend on them.
   const binder::Temporarily role(context.role, Oid{catalog::kBootstrapRole});
-  binder::BindContext binding(context, &plan);
+  binder::BindContext binding(context, &plan, *context.view_rules);
+  binding.types().stored_rules() = context.view_rules;
   binding.RecordNames();
   HELIOS_TRY(binder::BindStatement(binding, *original));
   if (HasTurnedNames(binding.recorded())) {

@@ -1,4 +1,4 @@
-// Layouts and write targets: a catalog table as storage and writers see it.
+// Write targets: a table of the catalog as writers see it.
 #include <algorithm>
 #include <map>
 
@@ -6,12 +6,12 @@
 #include "catalog/key_triggers.h"
 #include "catalog/partition_tree.h"
 #include "catalog/vector_opclasses.h"
-#include "hidb/outside_values.h"
 #include "sql/inverted_index.h"
 #include "sql/plan/exclusion.h"
 #include "sql/plan/walk.h"
 #include "sql/planner.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/layouts.h"
 #include "sql/stored/partition_targets.h"
 #include "sql/stored/partitioned_parent.h"
 #include "sql/stored/partitions.h"
@@ -26,17 +26,6 @@ namespace helios::sql {
 
 namespace {
 using binder::SharedExpr;
-
-// Positions of live columns by attnum.
-uint32_t PositionOfColumn(const catalog::Table& table, int16_t number) {
-  uint32_t position = 0;
-  for (const catalog::Column& column : table.columns) {
-    if (column.dropped) continue;
-    if (column.number == number) return position;
-    ++position;
-  }
-  return ~uint32_t{0};
-}
 
 std::vector<TableColumn> ColumnsOf(const catalog::Table& table) {
   std::vector<TableColumn> columns;
@@ -247,6 +236,14 @@ Status TargetBuilder::AddIndexes(const catalog::Table& table, plan::WriteTarget*
   return Status::Ok();
 }
 
+// The column's collation if that holds texts with different bytes to be equal, else null.
+const catalog::Collation* LooseCollation(const catalog::Table& table, int16_t number,
+                                         const PlannerContext& context) {
+  const catalog::Collation* const collation = catalog::FindCollation(
+      *context.snapshot, catalog::CollationOf(*context.snapshot, *table.FindColumn(number)));
+  return collation == nullptr || collation->deterministic ? nullptr : collation;
+}
+
 Status TargetBuilder::AddReference(const catalog::Table& table,
                                    const catalog::Constraint& constraint,
                                    plan::WriteTarget* target) {
@@ -287,6 +284,11 @@ Status TargetBuilder::AddReference(const catalog::Table& table,
     expr::ExprPtr cast;
     if (from.type.oid != to.type.oid) {
       HELIOS_TRY(cast, binder::CastColumn(child, from.type, {to.type.oid, -1}, context_));
+    }
+    if (const catalog::Collation* collation = LooseCollation(*parent, number, context_)) {
+      if (cast == nullptr) cast = std::make_unique<expr::ColumnExpr>(child, from.type);
+      cast = MakeCollationKey(std::move(cast), *collation);
+      item.has_collation_keys = true;
     }
     item.casts.push_back(std::move(cast));
   }
@@ -342,6 +344,7 @@ Result<plan::ReferencedByTarget> TargetBuilder::MakeReferencedBy(
     const int16_t key =
         catalog::ColumnInPartition(referenced, constraint.referenced_columns[i], table);
     item.key_columns.push_back(PositionOfColumn(table, key));
+    item.has_collation_keys |= LooseCollation(table, key, context_) != nullptr;
   }
   HELIOS_TRY(item.find_children,
              MakeChildScan(child, item.child_columns, table, item.key_columns, &item.slots));
@@ -408,6 +411,11 @@ Result<plan::NodePtr> TargetBuilder::MakeChildScan(const catalog::Table& child,
     const uint32_t slot = (*slots)[i];
     HELIOS_TRY(expr::ExprPtr filter,
                binder::ColumnEqualsSlot(child_columns[i], to.type, slot, from.type, context_));
+    if (const auto* collation = LooseCollation(parent, static_cast<int16_t>(from.id), context_)) {
+      for (expr::ExprPtr& side : filter->children) {
+        side = MakeCollationKey(std::move(side), *collation);
+      }
+    }
     filters.push_back(std::move(filter));
     auto value = std::make_unique<expr::ParameterExpr>(slot, from.type);
     value->physical = from.physical;
@@ -427,6 +435,10 @@ Result<plan::NodePtr> TargetBuilder::MakeChildScan(const catalog::Table& child,
       if (parts[i] < 0 || found == child_columns.end()) break;
       const expr::ExprPtr& value = values[static_cast<size_t>(found - child_columns.begin())];
       if (value == nullptr) break;
+      // An index under another collation does not know all texts that are equal to the key.
+      const auto number = static_cast<int16_t>(scan->layout->columns[*found].id);
+      const catalog::Collation* const loose = LooseCollation(child, number, context_);
+      if (loose != nullptr && loose != collations[i]) break;
       equal.push_back(collations[i] == nullptr ? value->Clone()
                                                : MakeCollationKey(value->Clone(), *collations[i]));
     }
@@ -487,99 +499,7 @@ Result<plan::NodePtr> TargetBuilder::MakePartitionedChildScan(
   return JoinPartitions(child, leaves, std::move(scans), *ScanOf(child, context_));
 }
 
-// The line that a column's storage draws, its own or its type's.
-uint32_t OutsideAbove(const catalog::Column& column) {
-  const TypeInfo* const type = FindType(column.type.oid);
-  switch (column.storage != 0 || type == nullptr ? column.storage : type->storage) {
-    case 'p':
-      return hidb::kNeverOutside;
-    case 'm':
-      return hidb::kMainOutsideBytesMin;
-    default:
-      return hidb::kOutsideBytesMin;
-  }
-}
 }  // namespace
-
-std::shared_ptr<const hidb::TableLayout> BuildTableLayout(const catalog::Table& table,
-                                                          const PlannerContext& context) {
-  // As FormatTextValue wrote it, whatever the session's settings are.
-  TextFormat stored;
-  stored.lookup = context.lookup;
-  auto layout = std::make_shared<hidb::TableLayout>();
-  layout->space = table.storage_id;
-  const auto format = table.options.find("storage_format");
-  layout->has_segments = format == table.options.end() || format->second != "ROW";
-  layout->keeps_rows = format == table.options.end() || format->second != "HCC";
-  if (const auto mode = table.options.find("compression_mode"); mode != table.options.end()) {
-    layout->compression = FindCompressionMode(mode->second).value_or(CompressionMode::kQueryLow);
-  }
-  layout->sort_key = SortKeyOf(table);
-  for (const catalog::Column& column : table.columns) {
-    if (column.dropped) continue;
-    hidb::ColumnLayout item;
-    item.id = static_cast<uint16_t>(column.number);
-    item.type = plan::WithoutDomains(column.type, *context.lookup);
-    item.physical = PhysicalTypeOf(column.type.oid, context.lookup);
-    if (item.physical == PhysicalType::kVarlen) item.outside_above = OutsideAbove(column);
-    if (column.missing_text.has_value()) {
-      auto value = ParseTextValue(column.type, *column.missing_text, stored);
-      if (value.ok()) item.missing = std::move(value).value();
-    }
-    layout->columns.push_back(std::move(item));
-  }
-  for (int16_t number : table.primary_key) {
-    layout->key_columns.push_back(PositionOfColumn(table, number));
-    layout->columns[layout->key_columns.back()].outside_above = hidb::kNeverOutside;
-  }
-  layout->shards = MakeShardMap(table, *context.lookup);
-  if (layout->shards == nullptr) return layout;
-  for (const int16_t number : ShardKeyOf(table)) {
-    layout->shard_columns.push_back(PositionOfColumn(table, number));
-  }
-  return layout;
-}
-
-std::shared_ptr<const hidb::IndexLayout> BuildIndexLayout(const catalog::Index& index,
-                                                          const catalog::Table& table,
-                                                          const PlannerContext& context) {
-  auto layout = std::make_shared<hidb::IndexLayout>();
-  layout->space = index.storage_id;
-  layout->unique = index.unique;
-  layout->nulls_distinct = index.nulls_distinct;
-  const catalog::IndexMethod& method = catalog::MethodOf(index);
-  layout->inverted = method.kind == catalog::IndexKind::kInverted;
-  for (const catalog::IndexKey& key : index.keys) {
-    hidb::IndexPart part;
-    part.type = key.type;
-    if (key.column != 0) {
-      if (const catalog::Column* column = table.FindColumn(key.column)) part.type = column->type;
-      part.column = static_cast<int32_t>(PositionOfColumn(table, key.column));
-    }
-    if (KeyCollation(*context.snapshot, table, index, key) != nullptr) {
-      part.type = {type_oid::kText};
-      part.column = -1;
-    }
-    part.type = plan::WithoutDomains(part.type, *context.lookup);
-    part.physical = PhysicalTypeOf(part.type.oid, context.lookup);
-    part.descending = key.descending;
-    part.nulls_first = key.nulls_first;
-    if (layout->inverted) {
-      const EntryOpclass* const opclass =
-          FindEntryOpclass(key.opclass, part.type.oid, context.lookup);
-      HELIOS_CHECK(opclass != nullptr);  // It was made with this one.
-      part.entry_class = opclass->entry_class;
-    }
-    layout->parts.push_back(part);
-  }
-  if (method.is_vector()) {
-    // It was made with these options.
-    auto options = VectorOptionsOf(index, layout->parts[0].type, context.lookup);
-    HELIOS_CHECK(options.ok());
-    layout->vector = std::move(options).value();
-  }
-  return layout;
-}
 
 Result<const plan::WriteTarget*> BuildWriteTarget(const catalog::Table& table, plan::Plan& plan,
                                                   PlannerContext& context) {

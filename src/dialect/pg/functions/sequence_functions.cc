@@ -62,7 +62,7 @@ Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
   call.session.sequences().values[sequence->storage_id] = value;
   call.session.sequences().last = sequence->storage_id;
   std::optional<int64_t>& generated = call.state.effects().generated_id;
-  if (sequence->owned_by_table != kInvalidOid && call.state.frames().routine() == nullptr &&
+  if (sequence->owned_by_table != kInvalidOid && call.state.notes_effects() &&
       !generated.has_value()) {
     generated = value;
   }
@@ -88,6 +88,7 @@ Status NextIdentityValue(SessionCall& call) {
 Status FollowIdentityValue(SessionCall& call) {
   const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
   const auto value = call.As<int64_t>(1);
+  if (call.state.notes_effects()) call.state.effects().given_id = value;
   if (sequence != nullptr && sequence->increment > 0) {
     HELIOS_TRY(const hidb::SequenceState state,
                call.state.storage().ReadSequence(sequence->storage_id, OptionsOf(*sequence)));

@@ -10,9 +10,11 @@
 #include "session/access/privileges.h"
 #include "session/known_tablespaces.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/column_order.h"
 #include "sql/stored/partitions.h"
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
+#include "types/sized_types.h"
 
 namespace helios::compute {
 
@@ -88,8 +90,8 @@ void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowB
                                  : name == sql::kShardKeyOption ? row.shard_key
                                                                 : value;
       // A list is empty when its columns are gone.
-      const bool is_hidden =
-          name == sql::kOrderVersionsOption || name == kClusteredOption || shown.empty();
+      const bool is_hidden = name == sql::kOrderVersionsOption || name == kClusteredOption ||
+                             name == sql::kColumnOrderOption || shown.empty();
       if (!is_hidden) options.push_back(name + "=" + shown);
     }
   }
@@ -145,7 +147,7 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attnum", row.number);
   rows.Set("attndims", is_array ? 1 : 0);
   rows.Set("attcacheoff", -1);
-  rows.Set("atttypmod", row.type.typmod);
+  rows.Set("atttypmod", PostgreSqlTypmod(row.type));
   rows.Set("attbyval", by_value);
   rows.Set("attalign", align);
   rows.Set("attstorage", storage);

@@ -52,6 +52,7 @@ bool ForeignKeys::IsBatchable(const Action& action) {
       !static_cast<const plan::ScanNode&>(*reference.find_children).bounds.empty()) {
     return false;
   }
+  if (reference.has_collation_keys) return false;
   // Every key has a new value of its own.
   if (!action.new_key.empty() && reference.on_update == ForeignKeyAction::kCascade) return false;
   for (size_t i = 0; i < reference.child_columns.size(); ++i) {

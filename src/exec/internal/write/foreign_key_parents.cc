@@ -94,6 +94,8 @@ struct ForeignKeys::ParentKeys {
   ParentLookup parents;
   std::vector<std::optional<Expression>> casts;
   std::unordered_set<std::string> pending;
+  // For errors: the values of pending keys that cannot be read back.
+  std::unordered_map<std::string, std::string> shown;
 };
 
 ForeignKeys::ForeignKeys(QueryState& query) : query_(query), are_on_(AreOn(query)) {}
@@ -123,7 +125,9 @@ bool ForeignKeys::IsDeferred(const std::string& name, bool deferrable,
 
 Status ForeignKeys::NoteNewRows(const plan::WriteTarget& target, const Chunk& rows,
                                 const Chunk* old_rows, const std::vector<std::string>& row_keys) {
-  if (!are_on_) return Status::Ok();
+  if (!are_on_ || target.references.empty()) return Status::Ok();
+  TriggerRunner* const runner = query_.context.triggers;
+  if (runner != nullptr && runner->SkipsForeignKeys(target.table)) return Status::Ok();
   for (size_t r = 0; r < target.references.size(); ++r) {
     const plan::ReferenceTarget& reference = target.references[r];
     if (IsDeferred(reference.name, reference.deferrable, reference.initially_deferred)) {
@@ -156,6 +160,9 @@ Status ForeignKeys::NotePending(const plan::WriteTarget& target, size_t index, c
     std::string key;
     for (size_t i = 0; i < parts.size(); ++i) {
       HELIOS_TRY(AppendKey(parts[i], values.column(i), row, &key));
+    }
+    if (reference.has_collation_keys && !keys.shown.contains(key)) {
+      keys.shown[key] = DescribeValues(rows, reference.columns, row, query_.eval.text_format);
     }
     keys.pending.insert(std::move(key));
   }
@@ -214,6 +221,9 @@ Result<bool> ForeignKeys::MovesOwnRow(const plan::WriteTarget& target, const Chu
 // The error for a key without a parent.
 Status ForeignKeys::NoParent(const ParentKeys& keys, std::string_view key) {
   const plan::ReferenceTarget& reference = keys.target.references[keys.index];
+  if (reference.has_collation_keys) {
+    return NoParentOf(query_, keys.target, reference, keys.shown.at(std::string(key)));
+  }
   std::vector<Value> values;
   for (const KeyColumn& part : keys.parents.parts()) {
     Vector value(part.type, part.physical);
@@ -238,6 +248,7 @@ Status ForeignKeys::CheckPending(bool final) {
       for (size_t i = 0; i < batch.size(); ++i) {
         if (found[i]) {
           keys->pending.erase(batch[i]);
+          keys->shown.erase(batch[i]);
         } else if (final) {
           return NoParent(*keys, batch[i]);
         }

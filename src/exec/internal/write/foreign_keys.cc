@@ -61,6 +61,8 @@ Status ForeignKeys::NoteKeys(const plan::WriteTarget& target, size_t r, const Ch
                              const Chunk* new_rows) {
   if (!are_on_) return Status::Ok();
   const plan::ReferencedByTarget& reference = target.referenced_by[r];
+  TriggerRunner* const runner = query_.context.triggers;
+  if (runner != nullptr && runner->SkipsForeignKeys(reference.child)) return Status::Ok();
   for (size_t row = 0; row < old_rows.row_count(); ++row) {
     const bool has_null = std::ranges::any_of(reference.key_columns, [&](uint32_t column) {
       return old_rows.column(column).IsNull(row);

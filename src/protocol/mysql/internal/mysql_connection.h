@@ -11,12 +11,12 @@
 #include "protocol/common/listener.h"
 #include "protocol/common/session_connection.h"
 #include "protocol/mysql/channel.h"
-#include "protocol/mysql/errors.h"
 #include "protocol/mysql/internal/prepared.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/own_statements.h"
 #include "protocol/mysql/server.h"
 #include "protocol/mysql/sink.h"
+#include "sql/dialect/mysql/errors.h"
 
 namespace helios::protocol::mysql {
 

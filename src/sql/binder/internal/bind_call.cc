@@ -41,6 +41,25 @@ bool IsOfServer(std::string_view name) {
   return !expr::ScalarFunctionsNamed(name).empty() || !expr::TableFunctionsNamed(name).empty() ||
          !expr::AggregatesNamed(name).empty() || !expr::WindowFunctionsNamed(name).empty();
 }
+// Converts the arguments to the types of the routine's, if there are as many.
+Status AssignArguments(TypeRules& types, const catalog::Routine& routine,
+                       std::vector<ExprPtr>* values, std::vector<CallArgument>* listed) {
+  if (routine.arguments.size() != values->size()) return Status::Ok();
+  for (size_t i = 0; i < values->size(); ++i) {
+    const catalog::RoutineArgument& argument = routine.arguments[i];
+    const TypeInfo* const info = FindType(argument.type.oid);
+    if (info != nullptr && info->is_pseudo) continue;
+    ExprPtr& value = (*values)[i];
+    // What stands for an output has a value of no meaning.
+    if (!argument.is_input() && value->kind != ExprKind::kParameter) {
+      value = std::make_unique<expr::ConstantExpr>(Value::Null({t::kUnknown}));
+    }
+    HELIOS_TRY(value, types.CoerceAssignment(std::move(value), argument.type, argument.name, -1));
+    (*listed)[i].type = value->type.oid;
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 std::vector<RoutinePtr> CallBinder::RoutinesMeant(BindContext& context,
@@ -191,6 +210,9 @@ Result<ResolvedCall> CallBinder::Resolve() {
   ResolvedCall resolved;
   std::vector<CallArgument> arguments;
   HELIOS_TRY(BindArguments(&resolved, &arguments));
+  if (routines_.size() == 1 && context_.rules().AssignsArguments()) {
+    HELIOS_TRY(AssignArguments(types_, routines_[0]->routine(), &resolved.arguments, &arguments));
+  }
   std::string written;
   for (const std::string& part : call_.name) written += (written.empty() ? "" : ".") + part;
   if (call_.sql_syntax) written = "pg_catalog." + call_.name.back();

@@ -14,6 +14,7 @@
 #include "sql/planner.h"
 #include "sql/resolve/resolver.h"
 #include "sql/resolve/type_rules.h"
+#include "sql/stored/view_rules.h"
 
 namespace helios::sql::binder {
 
@@ -61,17 +62,21 @@ class BindContext {
 
   // Those of what is being bound: of the statement's dialect, in text of the catalog PostgreSQL's.
   const Rules& rules() const { return types_.rules(); }
+  // Those by which the statement's values go into columns.
+  const Rules& assignment_rules() const { return is_lenient_ ? rules().Lenient() : rules(); }
+  void set_is_lenient(bool is_lenient) { is_lenient_ = is_lenient; }
   bool SameName(NameKind kind, std::string_view written, std::string_view stored) const {
     return rules().SameName(kind, written, stored);
   }
 
-  // Runs `bind` as for the query of a view: with the rights of who made it, under PostgreSQL's
+  // Runs `bind` as for the query of a view: with the rights of who made it, under the view's own
   // rules (TypeRules::rules), and without notes.
   template <typename Function>
   auto InView(const catalog::Table& view, const Function& bind) {
     const Temporarily depth(needs_.view_depth(), needs_.view_depth() + 1);
     const Temporarily role(needs_.role(), catalog::ReadsAs(view));
     const Temporarily granted(types_.names_are_granted(), true);
+    const Temporarily rules(types_.stored_rules(), &RulesOfView(view));
     const Temporarily notes(notes_, static_cast<RecordedNames*>(nullptr));
     const Temporarily casts(types_.shown_casts(), static_cast<ShownCasts*>(nullptr));
     const Temporarily literals(types_.session_literals(), static_cast<SessionLiterals*>(nullptr));
@@ -88,6 +93,7 @@ class BindContext {
  private:
   PlannerContext& planner_;
   plan::Plan& plan_;
+  bool is_lenient_ = false;
   ParameterTypes parameters_;
   TypeRules types_;
   Resolver resolver_;

@@ -229,6 +229,7 @@ NodePtr DmlBinder::ShapeForWrite(NodePtr node, const plan::Node& writer) {
 }
 
 Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
+  context_.set_is_lenient(update.is_lenient);
   HELIOS_TRY(with_.Bind(update.with.get()));
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(update.relation, WriteVerb::kUpdate));

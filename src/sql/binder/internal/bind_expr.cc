@@ -10,6 +10,12 @@
 
 namespace helios::sql::binder {
 
+static Result<ExprPtr> BindCall(BindContext& context, const ast::FunctionCall& call,
+                                QueryScope& scope) {
+  HELIOS_TRY(ExprPtr bound, CallBinder(context, call, scope).Bind());
+  return context.rules().FinishCall(context.types(), context.planner(), std::move(bound));
+}
+
 namespace {
 namespace t = type_oid;
 using expr::As;
@@ -51,7 +57,7 @@ Result<ExprPtr> ExprBinder::Bind(const ast::Expr& expr) {
     case ast::ExprKind::kBoolean:
       return BindBooleanExpr(ast::As<ast::Boolean>(expr));
     case ast::ExprKind::kFunctionCall:
-      return CallBinder(context_, ast::As<ast::FunctionCall>(expr), scope_).Bind();
+      return BindCall(context_, ast::As<ast::FunctionCall>(expr), scope_);
     case ast::ExprKind::kNamedArgument:
       return Bind(*ast::As<ast::NamedArgument>(expr).value);
     case ast::ExprKind::kCase:

@@ -15,6 +15,7 @@
 #include "sql/parser/parser.h"
 #include "sql/plan/walk.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/column_order.h"
 
 namespace helios::sql::binder {
 
@@ -200,6 +201,18 @@ Result<NodePtr> FromBinder::Bind(const ast::FromItem& item) {
   __builtin_unreachable();
 }
 
+static void FollowColumnOrder(ScopeRelation* relation) {
+  const catalog::Table* const table = relation->catalog_table;
+  if (table == nullptr || !table->options.contains(kColumnOrderOption)) return;
+  const std::vector<ScopeColumn> columns = relation->columns;
+  const std::vector<int16_t> numbers = relation->column_numbers;
+  size_t place = 0;
+  for (const uint32_t position : ColumnOrderOf(*table)) {
+    relation->columns[place] = columns[position];
+    relation->column_numbers[place++] = numbers[position];
+  }
+}
+
 Result<NodePtr> FromBinder::BindTable(const ast::FromTable& item) {
   if (CteEntry* cte = FindCte(context_, item.relation, scope_.ctes)) {
     if (item.sample != nullptr) return SampleOfWrongObject(*item.sample);
@@ -223,6 +236,7 @@ Result<NodePtr> FromBinder::BindTable(const ast::FromTable& item) {
     HELIOS_TRY(node, BindSystemTable(*found.system, relation));
   } else {
     HELIOS_TRY(node, BindObject(*found.object, item.relation, relation));
+    if (context_.rules().FollowsColumnOrder()) FollowColumnOrder(relation);
   }
   HELIOS_TRY(ApplyAlias(item.alias.get(), relation, item.location));
   if (relation->scan != nullptr) relation->scan->alias = relation->alias;

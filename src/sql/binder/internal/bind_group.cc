@@ -238,6 +238,13 @@ Status SelectBinder::BindDistinct() {
   if (select_.distinct_on.empty()) {
     for (const auto& [index, key] : order_by_) {
       if (!targets_[index].junk) continue;
+      if (types_.rules().AllowsUngroupedColumns()) {
+        // Any one of the equal rows gives its values to ORDER BY.
+        for (size_t i = 0; i < targets_.size(); ++i) {
+          if (!targets_[i].junk) distinct_on_.push_back(i);
+        }
+        break;
+      }
       return Error(ErrorCode::kInvalidColumnReference)
           .Message("for SELECT DISTINCT, ORDER BY expressions must appear in select list")
           .Position(PositionOf(targets_[index].location));

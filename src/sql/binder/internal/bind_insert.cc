@@ -107,6 +107,7 @@ Status DmlBinder::BindConflictUpdate(const ast::OnConflict& conflict, const Targ
   inner.relations = scope.relations;
   ScopeRelation* excluded = context_.NewRelation();
   excluded->alias = "excluded";
+  excluded->columns_visible = !conflict.any_key;
   // Whoever reads a column of the proposed row may read that of the table or view: triggers and
   // defaults have filled it.
   const ViewLevel* view = target.views.empty() ? nullptr : &target.views[0];
@@ -162,6 +163,7 @@ Status DmlBinder::BindInsertReturning(const std::vector<ast::TargetItem>& items,
 
 Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   HELIOS_TRY(with_.Bind(insert.with.get()));
+  context_.set_is_lenient(insert.is_lenient);
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(insert.relation, WriteVerb::kInsert));
   InsertRows rows(context_, targets_, target, insert.columns, insert.overriding);
@@ -171,6 +173,8 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   auto node = std::make_unique<plan::InsertNode>();
   node->target = target.write;
   NodePtr source;
+  rows.set_replaces_nulls(insert.is_lenient ||
+                          (insert.source != nullptr && insert.source->values.size() != 1));
   if (insert.source == nullptr) {
     HELIOS_TRY(source, rows.BindValues({}, scope));
   } else if (IsPlainValues(*insert.source)) {

@@ -76,6 +76,8 @@ Result<BoundQuery> SelectBinder::BindPlainSelect() {
   if (IsGrouped()) {
     BuildGroupedSets(&node);
     HELIOS_TRY(BuildAggregate(&node));
+  } else if (having_ != nullptr) {
+    node = plan::MakeFilter(std::move(node), std::move(having_));
   }
   BuildWindows(&node);
   BuildSets(context_, scope_, &node);
@@ -84,6 +86,8 @@ Result<BoundQuery> SelectBinder::BindPlainSelect() {
   if (!select_.distinct_on.empty()) {
     node = MakeDistinctOn(std::move(node), std::move(keys));
     keys.clear();  // The order is there already.
+  } else if (!distinct_on_.empty()) {
+    node = MakeDistinctOn(std::move(node), {});
   } else if (select_.distinct) {
     HELIOS_TRY(node, MakeDistinct(std::move(node)));
   }
@@ -122,7 +126,8 @@ Status SelectBinder::BindClauses() {
 }
 
 bool SelectBinder::IsGrouped() const {
-  return !select_.group_by.empty() || !scope_.aggregates.empty() || select_.having != nullptr ||
+  const bool having_groups = select_.having != nullptr && !types_.rules().HavingSeesAliases();
+  return !select_.group_by.empty() || !scope_.aggregates.empty() || having_groups ||
          !scope_.groupings.empty();
 }
 

@@ -5,6 +5,7 @@
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/opened_view.h"
 #include "sql/plan/write_nodes.h"
+#include "sql/stored/column_order.h"
 #include "sql/transition_tables.h"
 
 namespace helios::sql::binder {
@@ -81,6 +82,10 @@ Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb)
     context_.needs().AddPrivilege(target.table->oid, PrivilegeOf(verb));
   } else {
     target.SeeTable(context_.snapshot(), !name.only && verb != WriteVerb::kInsert);
+    if (verb == WriteVerb::kInsert && context_.rules().FollowsColumnOrder() &&
+        target.table->options.contains(kColumnOrderOption)) {
+      target.order = ColumnOrderOf(*target.table);
+    }
   }
   context_.needs().AddLock(target.table->oid, target.table->name,
                            hidb::TableLockMode::kRowExclusive);

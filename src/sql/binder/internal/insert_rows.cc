@@ -56,8 +56,13 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
   const catalog::Column& column = *target_.columns[columns_[i]];
   if (names_.empty() || names_[i].steps.empty()) {
     const int location = value->location;
-    HELIOS_TRY(*slot, types.CoerceAssignment(std::move(value), column.type, column.name, location));
-    if (column.identity == catalog::Identity::kNone) return Status::Ok();
+    const Rules& rules = context_.assignment_rules();
+    HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
+    if (column.identity == catalog::Identity::kNone) {
+      if (!column.not_null || !replaces_nulls_) return Status::Ok();
+      HELIOS_TRY(*slot, rules.ReplaceNull(types, std::move(*slot), column));
+      return Status::Ok();
+    }
     const IdentityRule rule = context_.rules().identity_rule();
     if (rule == IdentityRule::kPlain) return Status::Ok();
     HELIOS_TRY(*slot, TakenValueOf(column, std::move(*slot), rule, context_.planner()));
@@ -76,6 +81,17 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
 Status InsertRows::FillDefaults(std::vector<ExprPtr>* row) {
   for (uint32_t i = 0; i < row->size(); ++i) {
     if ((*row)[i] != nullptr) continue;
+    const catalog::Column& column = *target_.columns[i];
+    // A trigger may still give it a value, and a view a default.
+    const bool is_missing = column.not_null && column.default_sql.empty() &&
+                            column.identity == catalog::Identity::kNone && target_.views.empty() &&
+                            std::ranges::none_of(target_.table->triggers, [](const auto& trigger) {
+                              return trigger.Is(catalog::Trigger::kInsert);
+                            });
+    if (is_missing) {
+      HELIOS_TRY((*row)[i], context_.assignment_rules().MissingValue(context_.types(), column));
+      if ((*row)[i] != nullptr) continue;
+    }
     HELIOS_TRY((*row)[i], targets_.DefaultOf(target_, i));
   }
   return Status::Ok();
@@ -111,6 +127,11 @@ Status InsertRows::CheckWidth(const GivenRow& row) const {
     return Error(ErrorCode::kSyntaxError)
         .Message("INSERT has more expressions than target columns")
         .Position(PositionOf(row[columns_.size()].written->location));
+  }
+  const bool wants_all = context_.rules().FollowsColumnOrder() && !row.empty();
+  if (names_.empty() && wants_all && row.size() < columns_.size()) {
+    return Error(ErrorCode::kSyntaxError)
+        .Message("INSERT has more target columns than expressions");
   }
   if (!names_.empty() && row.size() < columns_.size()) {
     return Error(ErrorCode::kSyntaxError)

@@ -33,7 +33,12 @@ class InsertRows {
   // How many values each row of VALUES gives.
   size_t width() const { return width_; }
 
+  // Whether Rules::ReplaceNull is asked.
+  void set_replaces_nulls(bool replaces) { replaces_nulls_ = replaces; }
+
  private:
+  bool replaces_nulls_ = false;
+
   // A value as it is written; `bound` is null unless `t.*` has given it.
   struct GivenValue {
     const ast::Expr* written;

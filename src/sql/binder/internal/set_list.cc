@@ -55,8 +55,12 @@ Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assi
   }
   whole_columns_.insert(position);
   const int location = value->location;
-  HELIOS_TRY(value, context_.types().CoerceAssignment(std::move(value), column.type, column.name,
-                                                      location));
+  const Rules& rules = context_.assignment_rules();
+  TypeRules& types = context_.types();
+  HELIOS_TRY(value, rules.Assign(types, std::move(value), column.type, column.name, location));
+  if (column.not_null) {
+    HELIOS_TRY(value, rules.ReplaceNull(types, std::move(value), column));
+  }
   if (!column.generated) set->emplace_back(position, std::move(value));
   return Status::Ok();
 }

@@ -20,6 +20,7 @@ struct Lexis {
   bool dashes_need_blank = false;  // `a--1` subtracts a negative number.
   // Servers from some version on read what such comments hold: /*!50100 … */. 0: none does.
   int version = 0;
+  uint64_t modes = 0;  // That all this comes of. Stored programs keep them.
 };
 
 enum class TokenKind : uint8_t {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/ascii.h"
 #include "base/stack.h"
 #include "sql/dialect/core/syntax.h"
 
@@ -41,6 +42,20 @@ bool Parser::Take(Word first, Word second) {
   Advance();
   Advance();
   return true;
+}
+
+bool Parser::Is(std::string_view word) const {
+  return Is(TokenKind::kWord) && EqualsIgnoringCase(token_.text, word);
+}
+
+bool Parser::Take(std::string_view word) {
+  if (!Is(word)) return false;
+  Advance();
+  return true;
+}
+
+void Parser::Expect(std::string_view word) {
+  if (!Take(word)) Fail();
 }
 
 void Parser::Expect(Word word) {

@@ -42,6 +42,10 @@ class Parser {
   bool AtEnd() const { return token_.kind == TokenKind::kEnd; }
   bool Is(Word word) const { return token_.word == word; }
   bool Is(TokenKind kind) const { return token_.kind == kind; }
+  // For words that are too rare for words.def. `word` in lower case.
+  bool Is(std::string_view word) const;
+  bool Take(std::string_view word);
+  void Expect(std::string_view word);
   bool IsAhead(Word word) { return Ahead().word == word; }
   // Goes on if the word is there.
   bool Take(Word word) {
@@ -71,6 +75,9 @@ class Parser {
   // Of a `?`, counted from 1.
   int NextParameter() { return ++parameter_count_; }
   void ForgetParameters() { parameter_count_ = 0; }
+
+  // The variables behind INTO, from where they are read until their statement takes them.
+  ast::NameList& into() { return into_; }
 
   // --- errors
   // The text makes no sense from here on.
@@ -117,6 +124,7 @@ class Parser {
   int parameter_count_ = 0;
   int depth_ = 0;   // Levels that are open.
   int height_ = 0;  // Of what the innermost one has read.
+  ast::NameList into_;
   Status error_;
 };
 

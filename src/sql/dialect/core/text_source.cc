@@ -39,6 +39,7 @@ class TextSource final : public StatementSource {
     parser_.ForgetParameters();
     read.statement = ReadStatement(parser_);
     if (!parser_.AtEnd() && !parser_.Is(Word::kSemicolon)) parser_.Fail();
+    if (!parser_.into().empty()) parser_.Refuse("INTO in this place", read.location);
     HELIOS_TRY(parser_.error());
     read.text = parser_.TextSince(begin);
     read.statement->location = read.location;

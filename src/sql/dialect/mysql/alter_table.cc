@@ -45,34 +45,51 @@ struct Alter {
   Changes& changes;
 };
 
-void AddConstraints(std::vector<ast::Constraint> constraints, Changes* changes) {
+void AddConstraints(std::vector<ast::Constraint> constraints, const Alter& alter) {
+  AddForeignKeys(&constraints, &alter.definition);
   for (ast::Constraint& constraint : constraints) {
-    changes->Add(AlterAction::kAddConstraint).constraint =
-        std::make_unique<ast::Constraint>(std::move(constraint));
+    if (constraint.constraint == ast::ConstraintKind::kPrimaryKey) {
+      alter.changes.Run(AddPrimaryKeyScript(alter.definition.QuotedTable(), constraint));
+    } else {
+      alter.changes.Add(AlterAction::kAddConstraint).constraint =
+          std::make_unique<ast::Constraint>(std::move(constraint));
+    }
   }
 }
 
-// New columns stand behind all others: rows and statements without names count on their order.
-void ReadPlace(Parser& parser) {
-  if (parser.Is(Word::kFirst) || parser.Is(Word::kAfter)) parser.Refuse("a place for the column");
+// FIRST, AFTER other
+void ReadPlace(const Alter& alter, const std::string& column) {
+  const bool is_first = alter.parser.Take(Word::kFirst);
+  if (!is_first && !alter.parser.Take(Word::kAfter)) return;
+  alter.changes.Begin();
+  alter.changes.Add(AlterAction::kMoveColumn, column).word =
+      is_first ? "" : alter.parser.ReadName();
 }
 
 void AddColumn(const Alter& alter) {
   ColumnRead read = ReadColumn(alter.parser, &alter.definition);
-  ReadPlace(alter.parser);
+  const std::string name = read.column.name;
   std::vector<ast::Constraint> constraints = std::move(read.constraints);
+  const bool fills_rows = read.is_not_null && read.default_value == nullptr && !read.counts &&
+                          read.column.constraints.empty() &&
+                          read.column.type->names.back() != "vector";
+  if (fills_rows) read.default_value = dialect::MakeText(read.implicit_default, -1);
   ast::AlterCommand& command = alter.changes.Add(AlterAction::kAddColumn);
   command.column =
       std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
-  AddConstraints(std::move(constraints), &alter.changes);
+  if (fills_rows) {
+    alter.changes.Begin();
+    alter.changes.Add(AlterAction::kDropDefault, name);
+  }
+  ReadPlace(alter, name);
+  AddConstraints(std::move(constraints), alter);
 }
 
 void AddPart(const Alter& alter) {
   Parser& parser = alter.parser;
   std::vector<ast::Constraint> constraints;
   if (ReadKey(parser, &constraints, &alter.definition)) {
-    IndexForeignKeys(constraints, &alter.definition);
-    AddConstraints(std::move(constraints), &alter.changes);
+    AddConstraints(std::move(constraints), alter);
     return;
   }
   if (parser.Is(Word::kPartition)) parser.Refuse("ADD PARTITION");
@@ -101,14 +118,36 @@ void DropPart(const Alter& alter) {
     parser.Refuse("DROP PARTITION");
   } else {
     parser.Take(Word::kColumn);
-    alter.changes.Add(AlterAction::kDropColumn, parser.ReadName());
+    const std::string column = parser.ReadName();
+    alter.changes.Run(ForgetColumnScript(table, column));
+    alter.changes.Add(AlterAction::kDropColumn, column);
   }
+}
+
+// The values of the column as those of its new type. The length is left to the assignment, which
+// refuses what a cast would cut.
+ast::ExprPtr MakeConverted(const ast::ColumnDefinition& column) {
+  auto value = Make<ast::ColumnRef>(column.location);
+  value->names = {column.name};
+  const ast::TypeName& type = *column.type;
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  if (name.ends_with("text") || name == "varchar" || name == "bpchar") return value;
+  if (name.ends_with("binary") || name.ends_with("blob")) {
+    return dialect::MakeCast(std::move(value), "bytea", column.location);
+  }
+  auto cast = Make<ast::Cast>(column.location);
+  cast->operand = std::move(value);
+  if (name.starts_with("enum(")) {
+    cast->operand = dialect::MakeCast(std::move(cast->operand), "text", column.location);
+  }
+  cast->type = ast::Clone(type);
+  return cast;
 }
 
 // MODIFY and CHANGE say all of the column anew.
 void ChangeColumn(const Alter& alter) {
   ColumnRead read = ReadColumn(alter.parser, &alter.definition);
-  ReadPlace(alter.parser);
+  if (alter.parser.has_failed()) return;
   const std::string name = read.column.name;
   const int location = read.column.location;
   if (!read.column.constraints.empty()) alter.parser.Refuse("a change to GENERATED", location);
@@ -116,25 +155,26 @@ void ChangeColumn(const Alter& alter) {
   ast::ExprPtr default_value = std::move(read.default_value);
   std::vector<ast::Constraint> constraints = std::move(read.constraints);
   Changes& changes = alter.changes;
+  changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), name));
   changes.Add(AlterAction::kDropIdentity, name).if_exists = true;
   changes.Begin();
   changes.Add(AlterAction::kDropDefault, name);
   ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
-  auto column = Make<ast::ColumnRef>(location);
-  column->names = {name};
-  auto cast = Make<ast::Cast>(location);
-  cast->operand = std::move(column);
-  cast->type = ast::Clone(*read.column.type);
-  type.expr = std::move(cast);
+  type.expr = MakeConverted(read.column);
   type.column =
       std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
   type.column->constraints.clear();
   changes.Begin();
-  changes.Add(is_not_null || counts ? AlterAction::kSetNotNull : AlterAction::kDropNotNull, name);
+  if (is_not_null || counts) {
+    changes.Add(AlterAction::kSetNotNull, name);
+  } else {
+    changes.Run(AllowNullScript(alter.definition.QuotedTable(), name));
+  }
   if (default_value != nullptr) {
     changes.Add(AlterAction::kSetDefault, name).expr = std::move(default_value);
   }
-  AddConstraints(std::move(constraints), &changes);
+  ReadPlace(alter, name);
+  AddConstraints(std::move(constraints), alter);
   if (!counts) return;
   changes.Begin();
   auto identity = std::make_unique<ast::Constraint>();
@@ -161,6 +201,7 @@ void ChangePart(const Alter& alter) {
                                  ? std::string_view(alter.parser.token().value)
                                  : alter.parser.token().text);
   if (old_name != new_name) {
+    alter.changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), old_name));
     alter.changes.Add(MakeRename(alter.definition.table(), old_name, new_name));
   }
   ChangeColumn(alter);
@@ -271,6 +312,7 @@ ast::StatementPtr ReadAlterTable(Parser& parser) {
   if (!parser.AtEnd() && !parser.Is(Word::kSemicolon)) {
     dialect::ReadList(parser, [&] { ReadChangeOfTable(alter, &new_name); });
   }
+  definition.FinishKeys();
   if (definition.next_number > 0) {
     definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
   }

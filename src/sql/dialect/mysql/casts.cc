@@ -17,7 +17,7 @@ namespace {
 namespace t = type_oid;
 using binder::TypeRules;
 using expr::CastContext;
-using expr::CastExpr;
+
 using expr::CastMethod;
 using expr::ExprPtr;
 
@@ -269,76 +269,6 @@ Status AdaptConstant(TypeRules& types, const expr::Expr& other, ExprPtr* expr) {
     *expr = MakeConstant(std::move(json), location);
   }
   return Status::Ok();
-}
-
-namespace {
-
-// By the input function of the type, which refuses what it cannot read.
-ExprPtr ReadText(ExprPtr text, SqlType type) {
-  auto cast = std::make_unique<CastExpr>(type, CastExpr::Method::kText, /*is_explicit=*/false);
-  cast->location = text->location;
-  cast->children.push_back(std::move(text));
-  return cast;
-}
-
-Result<ExprPtr> StoreText(TypeRules& types, ExprPtr value, Oid type, bool is_strict) {
-  const int location = value->location;
-  const Value* const constant = ConstantOf(*value);
-  if (constant != nullptr && IsDay(type)) {
-    auto day = DayOf(types, constant->bytes(), type);
-    if (day.ok()) return MakeConstant(std::move(*day), location);
-    return binder::AtLocation(std::move(day).status(), location);
-  }
-  if (const auto label =
-          constant == nullptr ? std::nullopt : FindLabel(types, type, constant->bytes())) {
-    value = MakeConstant(Value::Text(*label), location);
-  }
-  switch (type) {
-    case t::kInt2:
-    case t::kInt4:
-    case t::kInt8:
-      if (is_strict) return ReadText(std::move(value), {t::kNumeric});  // 1.5 is 2.
-      return types.Cast(std::move(value), {t::kNumeric, -1}, location);
-    case t::kNumeric:
-    case t::kFloat4:
-    case t::kFloat8:
-      if (is_strict) return ReadText(std::move(value), {type});
-      return types.Cast(std::move(value), {t::kNumeric, -1}, location);
-    case t::kBytea:
-      return types.CoerceArgument(std::move(value), type);
-    case t::kBool:
-    case t::kDate:
-    case t::kTime:
-    case t::kTimestamp:
-    case t::kTimestamptz:
-    case t::kInterval:
-      return ReadText(std::move(value), {type});
-    default:
-      return types.Cast(std::move(value), {type, -1}, location);
-  }
-}
-
-}  // namespace
-
-Result<ExprPtr> Store(TypeRules& types, ExprPtr value, SqlType column_type, bool is_strict) {
-  const Oid source = types.BaseType(value->type.oid);
-  const Oid type = types.BaseType(column_type.oid);
-  if (source == type || source == t::kUnknown || IsText(type)) return value;
-  if (IsText(source)) return StoreText(types, std::move(value), type, is_strict);
-  const int location = value->location;
-  const Oid number = NumberTypeOf(source);
-  if (IsNumber(source) || source == t::kInt2 || source == t::kInt4 || source == t::kFloat4) {
-    if (type == t::kBool) return types.rules().Condition(types, std::move(value), "assignment");
-    if (IsDay(type) || IsClock(type)) {
-      HELIOS_TRY(value, types.CoerceArgument(std::move(value), t::kText));  // 20240131
-      return ReadText(std::move(value), {type});
-    }
-  }
-  const bool becomes_number = IsNumber(NumberTypeOf(type)) && !IsDay(type) && !IsClock(type);
-  if (IsNumber(number) && becomes_number && (source == t::kBool || source == t::kBytea)) {
-    return types.Cast(std::move(value), {number, -1}, location);
-  }
-  return value;
 }
 
 }  // namespace helios::sql::mysql

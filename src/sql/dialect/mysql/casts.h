@@ -19,9 +19,4 @@ Oid ComparedAs(Oid left, Oid right);
 // is no date.
 Status AdaptConstant(binder::TypeRules& types, const expr::Expr& other, expr::ExprPtr* expr);
 
-// The value as INSERT and UPDATE put it into a column of the type. PostgreSQL's assignment follows.
-// `is_strict`: what is no number is an error, not 0.
-Result<expr::ExprPtr> Store(binder::TypeRules& types, expr::ExprPtr value, SqlType type,
-                            bool is_strict);
-
 }  // namespace helios::sql::mysql

@@ -1,4 +1,5 @@
 // Clauses of SELECT that are MySQL's own.
+#include "base/ascii.h"
 #include "sql/ast/util.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/readers.h"
@@ -21,7 +22,31 @@ bool ReadSelectOption(Parser& parser, ast::SelectStatement* select) {
          parser.Take(Word::kSqlNoCache);
 }
 
-void ReadInto(Parser& parser, ast::SelectStatement*) { parser.Refuse("SELECT ... INTO"); }
+std::string ReadIntoVariable(Parser& parser) {
+  if (!parser.Is(TokenKind::kVariable)) return AsciiLower(parser.ReadName());
+  std::string name = "@" + AsciiLower(parser.token().value);
+  parser.Advance();
+  return name;
+}
+
+void ReadInto(Parser& parser, ast::SelectStatement*) {
+  if (!parser.into().empty()) parser.Fail();
+  parser.Expect(Word::kInto);
+  if (parser.Is("outfile") || parser.Is("dumpfile")) parser.Refuse("SELECT ... INTO a file");
+  dialect::ReadList(parser, [&] { parser.into().push_back(ReadIntoVariable(parser)); });
+}
+
+ast::StatementPtr FinishQuery(Parser& parser, ast::StatementPtr query) {
+  if (parser.into().empty()) return query;
+  auto perform = Make<ast::PerformStatement>(query->location);
+  perform->query = std::move(query);
+  perform->into = std::exchange(parser.into(), {});
+  return perform;
+}
+
+ast::StatementPtr ReadSelect(Parser& parser) {
+  return FinishQuery(parser, dialect::ReadQueryStatement(parser));
+}
 
 namespace {
 

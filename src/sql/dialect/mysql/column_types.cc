@@ -2,6 +2,8 @@
 #include "base/hash.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/mysql/definitions.h"
+#include "sql/dialect/mysql/fit.h"
+#include "sql/dialect/mysql/scripts.h"
 #include "sql/parser/parser.h"
 #include "types/text.h"
 
@@ -34,13 +36,14 @@ ast::TypeName TypeWith(const char* name, int location, const std::vector<int>& m
 }
 
 // UNSIGNED and ZEROFILL, which makes a number unsigned too.
-bool ReadUnsigned(Parser& parser) {
+bool ReadUnsigned(Parser& parser, Definition* definition) {
   bool is_unsigned = false;
   while (true) {
     if (parser.Take(Word::kUnsigned)) {
       is_unsigned = true;
-    } else if (parser.Is(Word::kZerofill)) {
-      parser.Refuse("ZEROFILL");
+    } else if (parser.Take(Word::kZerofill)) {
+      is_unsigned = true;
+      definition->Warn("ZEROFILL makes a column unsigned, and adds no zeros");
     } else if (!parser.Take(Word::kSigned)) {
       return is_unsigned;
     }
@@ -64,8 +67,8 @@ std::vector<std::string> ReadLabels(Parser& parser) {
 }
 
 // Equal lists of labels are one type, which is called what MySQL would write: enum('a','b').
-std::string EnumName(const std::vector<std::string>& labels) {
-  std::string name = "enum(";
+std::string TypeNameOf(std::string_view prefix, const std::vector<std::string>& labels) {
+  std::string name(prefix);
   for (const std::string& label : labels) {
     if (name.back() != '(') name += ',';
     name += QuoteLiteral(label);
@@ -76,28 +79,29 @@ std::string EnumName(const std::vector<std::string>& labels) {
   return std::string(TruncateName(name.substr(0, kNameBytesMax - hash.size()))) + hash;
 }
 
-ast::TypeName MakeEnum(Parser& parser, int location, Definition* definition) {
-  auto create = Make<ast::CreateTypeStatement>(location);
-  create->labels = ReadLabels(parser);
-  create->if_not_exists = true;
+ast::TypeName TypeBeside(const ast::RelationName& table, std::string name, int location) {
   ast::TypeName type;
   type.location = location;
-  if (!definition->table().schema.empty()) type.names.push_back(definition->table().schema);
-  type.names.push_back(EnumName(create->labels));
-  create->name = type.names;
-  definition->AddBefore(std::move(create));
+  if (!table.schema.empty()) type.names.push_back(table.schema);
+  type.names.push_back(std::move(name));
   return type;
 }
 
-// SET('a','b') is a text that has some of the members.
-ast::ExprPtr MemberCheck(const std::string& column, const std::vector<std::string>& members) {
-  std::string list;
-  for (const std::string& member : members) {
-    if (!list.empty()) list += ", ";
-    list += QuoteLiteral(member);
-  }
-  return Condition(
-      fmt::format("string_to_array({}, ',') <@ ARRAY[{}]::text[]", QuoteIdentifier(column), list));
+void ReadEnum(Parser& parser, int location, Definition* definition, ColumnType* type) {
+  auto create = Make<ast::CreateTypeStatement>(location);
+  create->labels = ReadLabels(parser);
+  create->if_not_exists = true;
+  type->type = TypeBeside(definition->table(), TypeNameOf("enum(", create->labels), location);
+  if (!create->labels.empty()) type->implicit_default = create->labels[0];
+  create->name = type->type.names;
+  definition->AddBefore(std::move(create));
+}
+
+void ReadSet(Parser& parser, int location, Definition* definition, ColumnType* type) {
+  const std::vector<std::string> members = ReadLabels(parser);
+  type->type = TypeBeside(definition->table(), TypeNameOf(kSetPrefix, members), location);
+  type->is_text = true;
+  definition->AddBefore(CreateSetScript(QuoteQualifiedName(type->type.names), members));
 }
 
 struct IntegerWord {
@@ -116,8 +120,8 @@ constexpr IntegerWord kIntegers[] = {
     {Word::kInt, "int4", nullptr, "int_unsigned"},
     {Word::kInteger, "int4", nullptr, "int_unsigned"},
     {Word::kInt4, "int4", nullptr, "int_unsigned"},
-    {Word::kBigint, "int8", nullptr, "bigint_unsigned"},
-    {Word::kInt8, "int8", nullptr, "bigint_unsigned"},
+    {Word::kBigint, "int8", nullptr, "unsigned64"},
+    {Word::kInt8, "int8", nullptr, "unsigned64"},
 };
 
 ast::TypeName TypeWithRange(const char* name, int location) {
@@ -127,14 +131,14 @@ ast::TypeName TypeWithRange(const char* name, int location) {
   return type;
 }
 
-bool ReadInteger(Parser& parser, ColumnType* type) {
+bool ReadInteger(Parser& parser, Definition* definition, ColumnType* type) {
   const int location = parser.location();
   const auto* const integer = std::ranges::find(kIntegers, parser.token().word, &IntegerWord::word);
   if (integer == std::end(kIntegers)) return false;
   parser.Advance();
   const std::vector<int> width = ReadModifiers(parser);
   const bool is_bool = integer->word == Word::kTinyint && width == std::vector<int>{1};
-  const bool is_unsigned = ReadUnsigned(parser);
+  const bool is_unsigned = ReadUnsigned(parser, definition);
   type->is_number = true;
   type->type = is_unsigned                ? TypeWithRange(integer->without_minus, location)
                : is_bool                  ? TypeWithRange("bool", location)
@@ -143,7 +147,8 @@ bool ReadInteger(Parser& parser, ColumnType* type) {
   return true;
 }
 
-bool ReadOtherNumber(Parser& parser, const std::string& column, ColumnType* type) {
+bool ReadOtherNumber(Parser& parser, const std::string& column, Definition* definition,
+                     ColumnType* type) {
   const int location = parser.location();
   type->is_number = true;
   if (parser.Take(Word::kBool) || parser.Take(Word::kBoolean)) {
@@ -179,7 +184,7 @@ bool ReadOtherNumber(Parser& parser, const std::string& column, ColumnType* type
     type->is_number = false;
     return false;
   }
-  if (ReadUnsigned(parser)) type->check = Condition(QuoteIdentifier(column) + " >= 0");
+  if (ReadUnsigned(parser, definition)) type->check = Condition(QuoteIdentifier(column) + " >= 0");
   return true;
 }
 
@@ -192,10 +197,22 @@ void ReadCharacterSet(Parser& parser, ColumnType* type) {
     } else if (parser.Take(Word::kCollate)) {
       const bool is_binary = parser.Take(Word::kBinary);
       type->collation = CollationOf(is_binary ? "binary" : parser.ReadText());
-    } else if (!parser.Take(Word::kBinary)) {
+    } else if (parser.Take(Word::kBinary)) {
+      type->collation = CollationOf("utf8mb4_bin");
+    } else {
       return;
     }
   }
+}
+
+// TINYTEXT, TEXT and MEDIUMTEXT, or the like for `kind` "blob". TEXT(n) is one that holds n bytes.
+ast::TypeName ReadSized(Parser& parser, std::string_view kind) {
+  const int location = parser.location();
+  std::string name = AsciiLower(parser.token().text);
+  parser.Advance();
+  const std::vector<int> length = ReadModifiers(parser);
+  if (!length.empty() && length[0] > UINT16_MAX) name = fmt::format("medium{}", kind);
+  return TypeWithRange(name.c_str(), location);
 }
 
 bool ReadTextType(Parser& parser, ColumnType* type) {
@@ -214,10 +231,13 @@ bool ReadTextType(Parser& parser, ColumnType* type) {
     const std::vector<int> length = ReadModifiers(parser);
     if (length.size() != 1) parser.Fail();
     type->type = TypeWith("varchar", location, length);
-  } else if (parser.Take(Word::kText) || parser.Take(Word::kTinytext) ||
-             parser.Take(Word::kMediumtext) || parser.Take(Word::kLongtext) ||
-             parser.Take(Word::kLong)) {
-    ReadModifiers(parser);
+  } else if (parser.Is(Word::kText) || parser.Is(Word::kTinytext) || parser.Is(Word::kMediumtext)) {
+    type->type = ReadSized(parser, "text");
+  } else if (parser.Take(Word::kLong)) {
+    type->is_text = !parser.Take(Word::kVarbinary) && !parser.Take("byte");
+    parser.Take(Word::kVarchar);
+    type->type = TypeWithRange(type->is_text ? "mediumtext" : "mediumblob", location);
+  } else if (parser.Take(Word::kLongtext)) {
     type->type = MakeType("text", location);
   } else {
     type->is_text = false;
@@ -227,21 +247,20 @@ bool ReadTextType(Parser& parser, ColumnType* type) {
   return true;
 }
 
-bool ReadBytesType(Parser& parser, const std::string& column, ColumnType* type) {
+bool ReadBytesType(Parser& parser, ColumnType* type) {
   const int location = parser.location();
   const bool is_fixed = parser.Is(Word::kBinary);
   if (parser.Take(Word::kBinary) || parser.Take(Word::kVarbinary)) {
-    std::vector<int> length = ReadModifiers(parser);
-    if (length.empty()) length = {1};
-    type->check = Condition(fmt::format("octet_length({}) {} {}", QuoteIdentifier(column),
-                                        is_fixed ? "=" : "<=", length[0]));
-  } else if (parser.Take(Word::kBlob) || parser.Take(Word::kTinyblob) ||
-             parser.Take(Word::kMediumblob) || parser.Take(Word::kLongblob)) {
-    ReadModifiers(parser);
+    const std::vector<int> length = ReadModifiers(parser);
+    type->type = TypeWithRange(is_fixed ? "binary" : "varbinary", location);
+    type->type.modifiers.push_back(dialect::MakeInteger(length.empty() ? 1 : length[0], location));
+  } else if (parser.Is(Word::kBlob) || parser.Is(Word::kTinyblob) || parser.Is(Word::kMediumblob)) {
+    type->type = ReadSized(parser, "blob");
+  } else if (parser.Take(Word::kLongblob)) {
+    type->type = MakeType("bytea", location);
   } else {
     return false;
   }
-  type->type = MakeType("bytea", location);
   return true;
 }
 
@@ -250,7 +269,7 @@ bool ReadDayType(Parser& parser, ColumnType* type) {
   const char* name = parser.Is(Word::kDate)        ? "date"
                      : parser.Is(Word::kDatetime)  ? "timestamp"
                      : parser.Is(Word::kTimestamp) ? "timestamptz"
-                     : parser.Is(Word::kTime)      ? "time"
+                     : parser.Is(Word::kTime)      ? "interval"  // Of up to 838 hours.
                                                    : nullptr;
   if (name == nullptr) return false;
   type->is_day = !parser.Is(Word::kTime);
@@ -258,6 +277,9 @@ bool ReadDayType(Parser& parser, ColumnType* type) {
   parser.Advance();
   std::vector<int> digits = ReadModifiers(parser);
   if (digits.empty()) digits = {0};
+  constexpr int kAllFields = 0x7fff;
+  if (!type->is_day) digits.insert(digits.begin(), kAllFields);
+  type->implicit_default = type->is_day ? "-infinity" : "0";
   type->type = has_clock ? TypeWith(name, location, digits) : MakeType(name, location);
   return true;
 }
@@ -267,26 +289,27 @@ bool ReadDayType(Parser& parser, ColumnType* type) {
 ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition* definition) {
   ColumnType type;
   const int location = parser.location();
-  if (ReadInteger(parser, &type) || ReadOtherNumber(parser, column, &type) ||
-      ReadTextType(parser, &type) || ReadBytesType(parser, column, &type) ||
-      ReadDayType(parser, &type)) {
+  if (ReadInteger(parser, definition, &type) ||
+      ReadOtherNumber(parser, column, definition, &type) || ReadTextType(parser, &type) ||
+      ReadBytesType(parser, &type) || ReadDayType(parser, &type)) {
+    if (type.is_number) type.implicit_default = "0";
     return type;
   }
   if (parser.Take(Word::kEnum)) {
-    type.type = MakeEnum(parser, location, definition);
+    ReadEnum(parser, location, definition, &type);
     ReadCharacterSet(parser, &type);
     type.collation.clear();  // Its values are no texts.
   } else if (parser.Take(Word::kSet)) {
-    type.check = MemberCheck(column, ReadLabels(parser));
-    type.type = MakeType("text", location);
-    type.is_text = true;
+    ReadSet(parser, location, definition, &type);
     ReadCharacterSet(parser, &type);
   } else if (parser.Take(Word::kJson)) {
     type.type = MakeType("jsonb", location);
+    type.implicit_default = "null";
   } else if (parser.Take(Word::kBit)) {
     std::vector<int> length = ReadModifiers(parser);
     if (length.empty()) length = {1};
     type.type = TypeWith("bit", location, length);
+    type.implicit_default = std::string(std::min(length[0], 64), '0');
   } else if (parser.Is(Word::kGeometry) || parser.Is(Word::kPoint) || parser.Is(Word::kPolygon) ||
              parser.Is(Word::kLinestring)) {
     parser.Refuse("a spatial type");

@@ -1,5 +1,6 @@
 // Columns of CREATE TABLE and ALTER TABLE.
 #include "base/ascii.h"
+#include "sql/ast/util.h"
 #include "sql/dialect/mysql/definitions.h"
 
 namespace helios::sql::mysql {
@@ -31,8 +32,26 @@ bool TakeNow(Parser& parser, ast::ExprPtr* now) {
 // MySQL's dates without a day come before all others.
 void AdaptDay(ast::ExprPtr* value) {
   auto* const constant = ast::TryAs<ast::Constant>(value->get());
-  if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kString) return;
-  if (constant->text.starts_with("0000-00-00")) constant->text = "-infinity";
+  if (constant == nullptr) return;
+  const bool is_zero = constant->constant_kind == ast::ConstantKind::kInteger
+                           ? constant->int_value == 0
+                           : constant->text.starts_with("0000-00-00");
+  if (is_zero) *value = dialect::MakeText("-infinity", constant->location);
+}
+
+// b'101' and 5 for BIT(3), and 0x41 for a number or a text.
+void AdaptBytes(const ColumnType& type, const ast::TypeName& name, ast::ExprPtr* value) {
+  const int location = (*value)->location;
+  const auto* const cast = ast::TryAs<ast::Cast>(value->get());
+  const bool is_of_bits = !name.names.empty() && name.names.back() == "bit";
+  if (cast != nullptr && cast->type.names.back() == "bytea" && (is_of_bits || type.is_number)) {
+    *value = dialect::MakeCall({kSchema, "int8_of"}, location, std::move(*value));
+  }
+  if (!is_of_bits) return;
+  auto bits = Make<ast::Cast>(location);
+  bits->operand = std::move(*value);
+  bits->type = ast::Clone(name);
+  *value = std::move(bits);
 }
 
 void ReadDefault(Parser& parser, const ColumnType& type, ColumnRead* read) {
@@ -42,7 +61,13 @@ void ReadDefault(Parser& parser, const ColumnType& type, ColumnRead* read) {
                             ? dialect::ReadMinus(parser, {Word::kMinus, dialect::power::kOperand})
                             : dialect::ReadExpr(parser, dialect::power::kOperand);
   WriteOutValue(*read->default_value);
+  const auto* const constant = ast::TryAs<ast::Constant>(read->default_value.get());
+  if (constant != nullptr && constant->constant_kind == ast::ConstantKind::kNull) {
+    read->default_value = nullptr;
+    return;
+  }
   if (type.is_day) AdaptDay(&read->default_value);
+  AdaptBytes(type, *read->column.type, &read->default_value);
 }
 
 // Set whenever the row changes, unless the statement gives a value.
@@ -88,7 +113,7 @@ void AddKey(const std::string& column, bool is_primary, int location, Definition
             ColumnRead* read) {
   ast::Constraint key = MakeConstraint(
       is_primary ? ast::ConstraintKind::kPrimaryKey : ast::ConstraintKind::kUnique, location);
-  key.name = IndexNameOf(definition->table(), is_primary ? "PRIMARY" : std::string_view(column));
+  key.name = IndexNameOf(definition->table(), is_primary ? "PRIMARY" : definition->NameKey(column));
   key.columns = {column};
   read->constraints.push_back(std::move(key));
 }
@@ -169,6 +194,11 @@ ColumnRead ReadColumn(Parser& parser, Definition* definition) {
     AddKey(read.column.name, /*is_primary=*/false, read.column.location, definition, &read);
   }
   while (ReadAttribute(parser, type, definition, &read)) {
+  }
+  read.implicit_default = std::move(type.implicit_default);
+  // Sequences count in 63 bits.
+  if (read.counts && read.column.type->names == ast::NameList{kSchema, "unsigned64"}) {
+    read.column.type->names.back() = "bigint_unsigned";
   }
   return read;
 }

@@ -1,10 +1,7 @@
 #include <algorithm>
 
-#include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/definitions.h"
-#include "sql/dialect/mysql/scripts.h"
-#include "types/text.h"
 
 namespace helios::sql::mysql {
 
@@ -75,20 +72,6 @@ void AdaptPrimaryKey(ast::CreateTableStatement* create) {
   }
 }
 
-// Foreign keys come last: the tables that they point to may not be there yet.
-void AddForeignKeys(ast::CreateTableStatement* create, Definition* definition) {
-  IndexForeignKeys(create->constraints, definition);
-  for (const ast::Constraint& key : create->constraints) {
-    if (key.constraint != ast::ConstraintKind::kForeignKey) continue;
-    const std::string name =
-        key.name.empty() ? "" : fmt::format("CONSTRAINT {} ", QuoteIdentifier(key.name));
-    definition->AddAfter(AddForeignKeyScript(definition->QuotedTable(), name + Deparse(key)));
-  }
-  std::erase_if(create->constraints, [](const ast::Constraint& constraint) {
-    return constraint.constraint == ast::ConstraintKind::kForeignKey;
-  });
-}
-
 }  // namespace
 
 ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
@@ -122,7 +105,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
     create->columns.push_back(FinishColumn(std::move(read), definition));
   }
   AdaptPrimaryKey(create.get());
-  AddForeignKeys(create.get(), &definition);
+  AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);
 }
 

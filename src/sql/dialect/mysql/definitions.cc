@@ -1,6 +1,7 @@
 #include "sql/dialect/mysql/definitions.h"
 
 #include "sql/deparse/deparse.h"
+#include "sql/dialect/mysql/scripts.h"
 #include "sql/parser/parser.h"
 
 namespace helios::sql::mysql {
@@ -38,12 +39,22 @@ ast::StatementPtr Definition::Take(std::vector<ast::StatementPtr> statements) {
   return series;
 }
 
+void Definition::FinishKeys() {
+  for (ast::StatementPtr& part : std::exchange(last_, {})) after_.push_back(std::move(part));
+}
+
 void Definition::MoveAfter(std::vector<ast::StatementPtr>* parts) {
   for (ast::StatementPtr& part : after_) parts->push_back(std::move(part));
   after_.clear();
 }
 
 std::string Definition::NameKey(const std::string& column) {
+  if (is_alter) {
+    // Only the catalog knows which names are free.
+    std::string interim = fmt::format("(new {})", last_.size());
+    AppendScript(parser_, NameKeyScript(QuotedTable(), interim, column), &last_);
+    return interim;
+  }
   const int count = ++named_keys_[column];
   return count == 1 ? column : fmt::format("{}_{}", column, count);
 }

@@ -23,6 +23,7 @@ class Definition {
   const ast::RelationName& table() const { return table_; }
   // In front of the statement itself: types.
   void AddBefore(ast::StatementPtr part) { before_.push_back(std::move(part)); }
+  void AddBefore(const std::string& script) { AppendScript(parser_, script, &before_); }
   void AddAfter(ast::StatementPtr part) { after_.push_back(std::move(part)); }
   const std::vector<ast::StatementPtr>& after() const { return after_; }
   void AddAfter(const std::string& script) { AppendScript(parser_, script, &after_); }
@@ -45,11 +46,13 @@ class Definition {
   ast::NameList collation;
   // Of a key that the statement does not name: after its first column, as MySQL does.
   std::string NameKey(const std::string& column);
+  // Of ALTER TABLE, behind its last change: such keys get their names.
+  void FinishKeys();
 
  private:
   Parser& parser_;
   const ast::RelationName table_;
-  std::vector<ast::StatementPtr> before_, after_;
+  std::vector<ast::StatementPtr> before_, after_, last_;
   std::map<std::string, int> named_keys_;  // How many have the name of the column.
 };
 
@@ -61,6 +64,8 @@ struct ColumnType {
   bool is_text = false;  // It has a collation.
   bool is_number = false;
   bool is_day = false;
+  // What rows get that are there when a NOT NULL column comes without a default.
+  std::string implicit_default;
   bool is_serial = false;  // SERIAL: NOT NULL AUTO_INCREMENT UNIQUE
 };
 ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition* definition);
@@ -73,6 +78,7 @@ struct ColumnRead {
   bool is_not_null = false;
   bool counts = false;  // AUTO_INCREMENT
   ast::ExprPtr default_value;
+  std::string implicit_default;  // As of ColumnType.
 };
 // The name and all that follows it, up to the comma.
 ColumnRead ReadColumn(Parser& parser, Definition* definition);
@@ -82,13 +88,13 @@ ast::ColumnDefinition FinishColumn(ColumnRead read, const Definition& definition
 // --- what goes into the catalog (written_out.cc)
 void WriteOutValue(ast::Expr& expr);
 void WriteOutCondition(ast::ExprPtr& expr);
-void WriteOutQuery(ast::StatementPtr& query);
 
 // --- keys (keys.cc)
 // A key or constraint of a table. False: none is here.
 bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definition* definition);
-// As MySQL does: a foreign key has an index over its own columns.
-void IndexForeignKeys(const std::vector<ast::Constraint>& constraints, Definition* definition);
+// Takes the foreign keys out. They come last, with their indexes: the tables that they point to may
+// not be there yet.
+void AddForeignKeys(std::vector<ast::Constraint>* constraints, Definition* definition);
 // CREATE INDEX, behind CREATE.
 ast::StatementPtr ReadCreateIndex(Parser& parser);
 void ReadReferences(Parser& parser, ast::Constraint* key);

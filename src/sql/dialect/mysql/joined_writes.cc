@@ -1,12 +1,14 @@
 #include "sql/dialect/mysql/joined_writes.h"
 
+#include "base/ascii.h"
+#include "catalog/objects.h"
 #include "sql/ast/util.h"
 
 namespace helios::sql::mysql {
 
 namespace {
 
-constexpr char kChanges[] = "(changes)", kRow[] = "(row)";
+constexpr char kChanges[] = "(changes)";
 
 const std::string& NameOf(const ast::FromTable& table) {
   return table.alias == nullptr ? table.relation.name : table.alias->name;
@@ -35,15 +37,65 @@ ast::FromPtr* FindTable(std::vector<ast::FromPtr>& from, std::string_view name) 
   return nullptr;
 }
 
-const ast::FromTable* RequireTable(Parser& parser, std::vector<ast::FromPtr>& from,
-                                   const std::string& name, int location) {
-  const ast::FromPtr* const found = FindTable(from, name);
-  if (found != nullptr) return &ast::As<ast::FromTable>(**found);
-  parser.Fail(Error(ErrorCode::kUndefinedTable)
-                  .Message("Unknown table '{}' in MULTI DELETE or UPDATE", name)
-                  .Position(location + 1)
-                  .ToStatus());
-  return nullptr;
+Status UnknownTable(const std::string& name, int location) {
+  return Error(ErrorCode::kUndefinedTable)
+      .Message("Unknown table '{}' in MULTI DELETE or UPDATE", name)
+      .Position(location + 1);
+}
+
+ast::FromPtr MakeChanges(int location) {
+  auto changes = Make<ast::FromTable>(location);
+  changes->relation.name = kChanges;
+  return changes;
+}
+
+void AddCommonTable(std::string name, ast::StatementPtr query,
+                    std::unique_ptr<ast::WithClause>* with) {
+  if (*with == nullptr) *with = std::make_unique<ast::WithClause>();
+  ast::CommonTable& table = (*with)->tables.emplace_back();
+  table.name = std::move(name);
+  table.query = std::move(query);
+  table.materialize = ast::CteMaterialize::kAlways;
+}
+
+// Adds the names of the item's tables that have the column.
+void FindOwners(const ast::FromItem& item, const std::string& column,
+                const catalog::CatalogTypeLookup& lookup, ast::NameList* owners) {
+  if (const auto* const join = ast::TryAs<ast::FromJoin>(&item)) {
+    FindOwners(*join->left, column, lookup, owners);
+    FindOwners(*join->right, column, lookup, owners);
+  }
+  const auto* const from = ast::TryAs<ast::FromTable>(&item);
+  if (from == nullptr) return;
+  const catalog::Table* const table = TableNamed(from->relation, lookup);
+  if (table == nullptr) return;
+  const bool has_it = std::ranges::any_of(table->columns, [&](const catalog::Column& own) {
+    return !own.dropped && EqualsIgnoringCase(own.name, column);
+  });
+  if (has_it) owners->push_back(NameOf(*from));
+}
+
+// Gives each assignment its table.
+Status NameTables(const catalog::CatalogTypeLookup& lookup, ast::UpdateStatement* update) {
+  for (size_t i = 0; i < update->assignments.size(); ++i) {
+    std::string& table = update->assigned_tables[i];
+    const ast::AssignmentTarget& column = update->assignments[i].targets[0];
+    if (table.empty()) {
+      ast::NameList owners;
+      for (const ast::FromPtr& item : update->from) FindOwners(*item, column.name, lookup, &owners);
+      if (owners.size() > 1) {
+        return Error(ErrorCode::kAmbiguousColumn)
+            .Message("column reference \"{}\" is ambiguous", column.name);
+      }
+      if (owners.empty()) {
+        return Error(ErrorCode::kUndefinedColumn)
+            .Message("column \"{}\" does not exist", column.name);
+      }
+      table = owners[0];
+    }
+    if (FindTable(update->from, table) == nullptr) return UnknownTable(table, column.location);
+  }
+  return Status::Ok();
 }
 
 // Whether the join is the same as its tables in a list with all conditions in WHERE.
@@ -73,62 +125,95 @@ void Flatten(ast::FromPtr item, std::vector<ast::FromPtr>* tables, int location,
   Flatten(std::move(join->right), tables, location, where);
 }
 
-// The join gives each row's key and new values, and the table is joined with that.
-void UpdateFromChanges(std::vector<ast::FromPtr> from, const std::string& table, int location,
-                       ast::UpdateStatement* update) {
+std::unique_ptr<ast::UpdateStatement> MakeUpdate(ast::UpdateStatement& joined,
+                                                 const std::string& table) {
+  auto update = Make<ast::UpdateStatement>(joined.location);
+  update->relation = ast::As<ast::FromTable>(**FindTable(joined.from, table)).relation;
+  update->alias = std::make_unique<ast::Alias>();
+  update->alias->name = table;
+  update->is_lenient = joined.is_lenient;
+  return update;
+}
+
+// One table changes, and the others stand in FROM.
+ast::StatementPtr UpdateFromList(ast::UpdateStatement& joined) {
+  const std::string& table = joined.assigned_tables[0];
+  std::unique_ptr<ast::UpdateStatement> update = MakeUpdate(joined, table);
+  for (ast::FromPtr& item : joined.from) {
+    Flatten(std::move(item), &update->from, joined.location, &update->where);
+  }
+  AddCondition(std::move(joined.where), joined.location, &update->where);
+  std::erase_if(update->from, [&](const ast::FromPtr& item) {
+    const auto* const other = ast::TryAs<ast::FromTable>(item.get());
+    return other != nullptr && NameOf(*other) == table;
+  });
+  update->assignments = std::move(joined.assignments);
+  update->with = std::move(joined.with);
+  return update;
+}
+
+// The join gives the keys of the rows and their new values, and each table is joined with that.
+ast::StatementPtr UpdateFromChanges(ast::UpdateStatement& joined) {
+  const int location = joined.location;
   auto select = Make<ast::SelectStatement>(location);
-  const auto add = [&](ast::ExprPtr value, std::string name) {
+  const auto carry = [&](ast::ExprPtr value) {
     ast::TargetItem& item = select->targets.emplace_back();
     item.expr = std::move(value);
-    item.name = std::move(name);
+    item.name = fmt::format("({})", select->targets.size());
+    return MakeColumn(kChanges, item.name, location);
   };
-  add(MakeColumn(table, "ctid", location), kRow);
-  for (ast::Assignment& assignment : update->assignments) {
-    if (assignment.value->kind == ast::ExprKind::kDefault) continue;
-    std::string name = fmt::format("({})", select->targets.size());
-    ast::ExprPtr changed = MakeColumn(kChanges, name, assignment.value->location);
-    add(std::exchange(assignment.value, std::move(changed)), std::move(name));
+  std::map<std::string, std::unique_ptr<ast::UpdateStatement>> updates;
+  for (size_t i = 0; i < joined.assignments.size(); ++i) {
+    const std::string& table = joined.assigned_tables[i];
+    std::unique_ptr<ast::UpdateStatement>& update = updates[table];
+    if (update == nullptr) {
+      update = MakeUpdate(joined, table);
+      update->from.push_back(MakeChanges(location));
+      update->where = dialect::MakeOperator({"="}, MakeColumn(table, "ctid", location),
+                                            carry(MakeColumn(table, "ctid", location)), location);
+    }
+    ast::ExprPtr& value = update->assignments.emplace_back(std::move(joined.assignments[i])).value;
+    if (value->kind != ast::ExprKind::kDefault && value->kind != ast::ExprKind::kConstant) {
+      value = carry(std::move(value));
+    }
   }
-  select->from = std::move(from);
-  select->where = std::move(update->where);
-  auto changes = Make<ast::FromSubquery>(location);
-  changes->query = std::move(select);
-  changes->alias = std::make_unique<ast::Alias>();
-  changes->alias->name = kChanges;
-  update->from.push_back(std::move(changes));
-  update->where = dialect::MakeOperator({"="}, MakeColumn(table, "ctid", location),
-                                        MakeColumn(kChanges, kRow, location), location);
+  select->from = std::move(joined.from);
+  select->where = std::move(joined.where);
+  std::unique_ptr<ast::UpdateStatement> first =
+      std::move(updates.extract(joined.assigned_tables[0]).mapped());
+  first->with = std::move(joined.with);
+  AddCommonTable(kChanges, std::move(select), &first->with);
+  for (auto& [table, update] : updates) {
+    AddCommonTable(fmt::format("(update {})", table), std::move(update), &first->with);
+  }
+  return first;
 }
 
 }  // namespace
+
+const catalog::Table* TableNamed(const ast::RelationName& name,
+                                 const catalog::CatalogTypeLookup& lookup) {
+  const catalog::Schema* const schema = lookup.SchemaNamed(name.schema);
+  const catalog::Object* const object =
+      schema == nullptr ? lookup.FindRelation(name.name)
+                        : lookup.snapshot().FindRelation(schema->oid, name.name);
+  return object == nullptr ? nullptr : lookup.snapshot().FindTable(object->oid);
+}
 
 bool IsOneTable(const std::vector<ast::FromPtr>& from) {
   return from.size() == 1 && from[0]->kind == ast::FromKind::kTable;
 }
 
-void UpdateJoined(Parser& parser, std::vector<ast::FromPtr> from, const std::string& table,
-                  int location, ast::UpdateStatement* update) {
-  const ast::FromTable* const target = RequireTable(parser, from, table, location);
-  if (target == nullptr) return;
-  update->relation = target->relation;
-  update->alias = std::make_unique<ast::Alias>();
-  update->alias->name = table;
+Result<ast::StatementPtr> UpdateJoined(const ast::UpdateStatement& joined,
+                                       const catalog::CatalogTypeLookup& lookup) {
+  const ast::StatementPtr copy = ast::Clone(joined);
+  auto& update = ast::As<ast::UpdateStatement>(*copy);
+  HELIOS_TRY(NameTables(lookup, &update));
+  const ast::NameList& tables = update.assigned_tables;
   const bool is_plain =
-      std::ranges::all_of(from, [](const ast::FromPtr& item) { return IsPlain(*item); });
-  if (!is_plain) {
-    UpdateFromChanges(std::move(from), table, location, update);
-    return;
-  }
-  std::vector<ast::FromPtr> tables;
-  ast::ExprPtr where;
-  for (ast::FromPtr& item : from) Flatten(std::move(item), &tables, location, &where);
-  AddCondition(std::move(update->where), location, &where);
-  std::erase_if(tables, [&](const ast::FromPtr& item) {
-    const auto* const other = ast::TryAs<ast::FromTable>(item.get());
-    return other != nullptr && NameOf(*other) == table;
-  });
-  update->where = std::move(where);
-  update->from = std::move(tables);
+      std::ranges::count(tables, tables[0]) == std::ssize(tables) &&
+      std::ranges::all_of(update.from, [](const ast::FromPtr& item) { return IsPlain(*item); });
+  return is_plain ? UpdateFromList(update) : UpdateFromChanges(update);
 }
 
 ast::StatementPtr DeleteJoined(Parser& parser, std::vector<ast::FromPtr> from, ast::ExprPtr where,
@@ -137,41 +222,36 @@ ast::StatementPtr DeleteJoined(Parser& parser, std::vector<ast::FromPtr> from, a
   auto chosen = Make<ast::SelectStatement>(location);
   std::vector<std::unique_ptr<ast::DeleteStatement>> deletes;
   for (const std::string& name : tables) {
-    const ast::FromTable* const table = RequireTable(parser, from, name, location);
-    if (table == nullptr) return Make<ast::DeleteStatement>(location);
+    const ast::FromPtr* const table = FindTable(from, name);
+    if (table == nullptr) {
+      parser.Fail(UnknownTable(name, location));
+      return Make<ast::DeleteStatement>(location);
+    }
     ast::TargetItem& key = chosen->targets.emplace_back();
     key.expr = MakeColumn(name, "ctid", location);
     key.name = fmt::format("({})", chosen->targets.size());
     auto rows = Make<ast::SelectStatement>(location);
     rows->targets.emplace_back().expr = MakeColumn(kChanges, key.name, location);
-    auto changes = Make<ast::FromTable>(location);
-    changes->relation.name = kChanges;
-    rows->from.push_back(std::move(changes));
+    rows->from.push_back(MakeChanges(location));
     auto is_chosen = Make<ast::Subquery>(location);
     is_chosen->subquery_kind = ast::SubqueryKind::kAny;
     is_chosen->left = MakeColumn(name, "ctid", location);
     is_chosen->query = std::move(rows);
     std::unique_ptr<ast::DeleteStatement>& part =
         deletes.emplace_back(Make<ast::DeleteStatement>(location));
-    part->relation = table->relation;
+    part->relation = ast::As<ast::FromTable>(**table).relation;
     part->alias = std::make_unique<ast::Alias>();
     part->alias->name = name;
     part->where = std::move(is_chosen);
   }
   chosen->from = std::move(from);
   chosen->where = std::move(where);
-  auto with = std::make_unique<ast::WithClause>();
-  const auto add = [&](std::string name, ast::StatementPtr query) {
-    ast::CommonTable& table = with->tables.emplace_back();
-    table.name = std::move(name);
-    table.query = std::move(query);
-    table.materialize = ast::CteMaterialize::kAlways;
-  };
-  add(kChanges, std::move(chosen));
+  std::unique_ptr<ast::WithClause> with;
+  AddCommonTable(kChanges, std::move(chosen), &with);
   std::unique_ptr<ast::DeleteStatement> last = std::move(deletes.back());
   deletes.pop_back();
   for (size_t i = 0; i < deletes.size(); ++i) {
-    add(fmt::format("(delete {})", i), std::move(deletes[i]));
+    AddCommonTable(fmt::format("(delete {})", i), std::move(deletes[i]), &with);
   }
   last->with = std::move(with);
   return last;

@@ -1,6 +1,7 @@
 // UPDATE and DELETE over joins.
 #pragma once
 
+#include "catalog/type_lookup.h"
 #include "sql/dialect/mysql/readers.h"
 
 namespace helios::sql::mysql {
@@ -8,10 +9,14 @@ namespace helios::sql::mysql {
 // Whether the list is one plain table.
 bool IsOneTable(const std::vector<ast::FromPtr>& from);
 
-// Rows of one table change, with values of the others. `table`: which one, as the assignments name
-// it. `update` has the assignments and WHERE already.
-void UpdateJoined(Parser& parser, std::vector<ast::FromPtr> from, const std::string& table,
-                  int location, ast::UpdateStatement* update);
+// Null: there is none.
+const catalog::Table* TableNamed(const ast::RelationName& name,
+                                 const catalog::CatalogTypeLookup& lookup);
+
+// The statement in PostgreSQL's form, which has one table to change. Requires: `joined` has
+// assigned_tables.
+Result<ast::StatementPtr> UpdateJoined(const ast::UpdateStatement& joined,
+                                       const catalog::CatalogTypeLookup& lookup);
 
 // The rows of the tables that have a part in the join. `tables`: as FROM names them.
 ast::StatementPtr DeleteJoined(Parser& parser, std::vector<ast::FromPtr> from, ast::ExprPtr where,

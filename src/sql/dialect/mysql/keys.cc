@@ -4,6 +4,9 @@
 
 #include "base/hash.h"
 #include "sql/dialect/mysql/definitions.h"
+#include "sql/dialect/mysql/scripts.h"
+#include "sql/dialect/mysql/shown_table.h"
+#include "sql/dialect/mysql/text_search.h"
 #include "types/text.h"
 
 namespace helios::sql::mysql {
@@ -73,7 +76,7 @@ void ReadKeyOptions(Parser& parser) {
     } else if (parser.Take(Word::kComment)) {
       parser.ReadText();
     } else if (parser.Take(Word::kWith, Word::kParser)) {
-      parser.ReadName();
+      parser.Refuse("WITH PARSER");
     } else if (!parser.Take(Word::kVisible)) {
       // An index that no query may use would only cost.
       if (parser.Is(Word::kInvisible)) parser.Refuse("INVISIBLE");
@@ -89,6 +92,14 @@ ast::StatementPtr MakeIndex(const ast::RelationName& table, const std::string& k
   index->relation = table;
   index->unique = is_unique;
   index->access_method = "btree";
+  if (std::ranges::any_of(parts, &KeyPart::length)) {
+    std::string lengths;
+    for (const KeyPart& part : parts)
+      lengths += (lengths.empty() ? "" : " ") + std::to_string(part.length);
+    index->options.push_back({.name = kPrefixLengthsOption,
+                              .value_kind = ast::OptionValueKind::kString,
+                              .text = std::move(lengths)});
+  }
   for (KeyPart& part : parts) {
     // Only a unique key has to know where the prefix ends. Others serve more queries in full.
     if (is_unique && part.length > 0) {
@@ -96,12 +107,29 @@ ast::StatementPtr MakeIndex(const ast::RelationName& table, const std::string& k
       column->names = {std::move(part.element.column)};
       part.element.column.clear();
       part.element.expr = dialect::MakeCall(
-          {"pg_catalog", "left"}, table.location, ast::ExprPtr(std::move(column)),
+          {"pg_catalog", "substr"}, table.location, ast::ExprPtr(std::move(column)),
+          dialect::MakeInteger(1, table.location),
           dialect::MakeInteger(static_cast<int32_t>(part.length), table.location));
     }
     index->elements.push_back(std::move(part.element));
   }
   return index;
+}
+
+ast::StatementPtr MakeSearchIndex(const ast::RelationName& table, const std::string& key,
+                                  const std::vector<KeyPart>& parts) {
+  ast::ExprList columns;
+  for (const KeyPart& part : parts) {
+    auto column = Make<ast::ColumnRef>(table.location);
+    column->names = {part.element.column};
+    columns.push_back(std::move(column));
+  }
+  ast::StatementPtr statement = MakeIndex(table, key, /*is_unique=*/false, {});
+  if (columns.empty()) return statement;  // The parser has failed.
+  auto& index = ast::As<ast::CreateIndexStatement>(*statement);
+  index.access_method = "gin";
+  index.elements.emplace_back().expr = MakeSearchedWords(std::move(columns), table.location);
+  return statement;
 }
 
 void ReadPrimaryKey(Parser& parser, int location, std::vector<ast::Constraint>* constraints,
@@ -196,6 +224,11 @@ void ReadCheck(Parser& parser, std::string name, int location,
 std::string IndexNameOf(const ast::RelationName& table, std::string_view key) {
   std::string name = fmt::format("{}.{}", table.name, key);
   if (name.size() <= kNameBytesMax) return name;
+  // Clients see the key's own name, so the table's gives way.
+  if (key.size() < kNameBytesMax - 1) {
+    const std::string hash = fmt::format("{:016x}", HashBytes(table.name));
+    return fmt::format("{}.{}", hash.substr(0, kNameBytesMax - 1 - key.size()), key);
+  }
   const std::string hash = fmt::format("~{:08x}", static_cast<uint32_t>(HashBytes(name)));
   return std::string(TruncateName(name)).substr(0, kNameBytesMax - hash.size()) + hash;
 }
@@ -221,7 +254,9 @@ void ReadReferences(Parser& parser, ast::Constraint* key) {
   }
 }
 
-void IndexForeignKeys(const std::vector<ast::Constraint>& constraints, Definition* definition) {
+// As MySQL does: a foreign key has an index over its own columns.
+static void IndexForeignKeys(const std::vector<ast::Constraint>& constraints,
+                             Definition* definition) {
   for (const ast::Constraint& key : constraints) {
     if (key.constraint != ast::ConstraintKind::kForeignKey) continue;
     const bool is_key = std::ranges::any_of(constraints, [&](const ast::Constraint& other) {
@@ -241,10 +276,26 @@ void IndexForeignKeys(const std::vector<ast::Constraint>& constraints, Definitio
       parts.back().element.nulls = ast::NullsOrder::kFirst;
     }
     const std::string name = key.name.empty() ? definition->NameKey(key.columns[0]) : key.name;
+    if (definition->is_alter) {
+      definition->AddAfter(IndexColumnsScript(definition->QuotedTable(),
+                                              IndexNameOf(definition->table(), name), key.columns));
+      continue;
+    }
     ast::StatementPtr index = MakeIndex(definition->table(), name, false, std::move(parts));
     ast::As<ast::CreateIndexStatement>(*index).if_not_exists = true;
     definition->AddAfter(std::move(index));
   }
+}
+
+void AddForeignKeys(std::vector<ast::Constraint>* constraints, Definition* definition) {
+  IndexForeignKeys(*constraints, definition);
+  for (const ast::Constraint& key : *constraints) {
+    if (key.constraint != ast::ConstraintKind::kForeignKey) continue;
+    definition->AddAfter(AddForeignKeyScript(definition->QuotedTable(), key));
+  }
+  std::erase_if(*constraints, [](const ast::Constraint& constraint) {
+    return constraint.constraint == ast::ConstraintKind::kForeignKey;
+  });
 }
 
 bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definition* definition) {
@@ -269,10 +320,11 @@ bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definiti
     ReadIndex(parser, "", /*is_unique=*/false, location, constraints, definition);
   } else if (parser.Take(Word::kFulltext)) {
     if (!parser.Take(Word::kKey)) parser.Take(Word::kIndex);
-    if (parser.IsName()) parser.ReadName();
-    ReadParts(parser);
+    if (parser.IsName()) name = parser.ReadName();
+    const std::vector<KeyPart> parts = ReadParts(parser);
     ReadKeyOptions(parser);
-    definition->Warn("FULLTEXT keys are not made: MATCH ... AGAINST is not supported");
+    if (name.empty()) name = definition->NameKey(FirstColumn(parts));
+    definition->AddAfter(MakeSearchIndex(definition->table(), name, parts));
   } else if (parser.Is(Word::kSpatial)) {
     parser.Refuse("SPATIAL");
   } else {
@@ -284,10 +336,9 @@ bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definiti
 // CREATE [UNIQUE] INDEX a USING BTREE ON t (b, c(10))
 ast::StatementPtr ReadCreateIndex(Parser& parser) {
   const int location = parser.location();
-  if (parser.Is(Word::kFulltext) || parser.Is(Word::kSpatial)) {
-    parser.Refuse(parser.Is(Word::kFulltext) ? "FULLTEXT" : "SPATIAL");
-  }
-  const bool is_unique = parser.Take(Word::kUnique);
+  if (parser.Is(Word::kSpatial)) parser.Refuse("SPATIAL");
+  const bool is_of_words = parser.Take(Word::kFulltext);
+  const bool is_unique = !is_of_words && parser.Take(Word::kUnique);
   parser.Expect(Word::kIndex);
   const std::string name = parser.ReadName();
   TakeMethod(parser);
@@ -296,7 +347,9 @@ ast::StatementPtr ReadCreateIndex(Parser& parser) {
   std::vector<KeyPart> parts = ReadParts(parser);
   ReadKeyOptions(parser);
   SkipAlgorithm(parser);
-  ast::StatementPtr index = MakeIndex(definition.table(), name, is_unique, std::move(parts));
+  ast::StatementPtr index = is_of_words
+                                ? MakeSearchIndex(definition.table(), name, parts)
+                                : MakeIndex(definition.table(), name, is_unique, std::move(parts));
   index->location = location;
   return definition.Take(std::move(index));
 }

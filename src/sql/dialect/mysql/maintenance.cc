@@ -2,7 +2,10 @@
 #include "sql/ast/maintenance.h"
 
 #include "base/ascii.h"
+#include "sql/deparse/deparse.h"
+#include "sql/dialect/mysql/definitions.h"
 #include "sql/dialect/mysql/readers.h"
+#include "sql/dialect/mysql/scripts.h"
 
 namespace helios::sql::mysql {
 
@@ -129,22 +132,46 @@ ast::StatementPtr ReadCallStatement(Parser& parser) {
   return statement;
 }
 
-// ANALYZE TABLE t: the optimizer learns what is in it.
+// ANALYZE and OPTIMIZE tell the optimizer what is in the tables. CHECK and REPAIR read all rows,
+// which verifies their checksums. Each table gets a line in the result.
 ast::StatementPtr ReadAnalyze(Parser& parser) {
-  auto analyze = Make<ast::VacuumStatement>(parser.location());
-  analyze->analyze_only = true;
-  parser.Expect(Word::kAnalyze);
+  const int location = parser.location();
+  const std::string operation = AsciiLower(parser.token().text);
+  const bool analyzes = parser.Is(Word::kAnalyze) || parser.Is(Word::kOptimize);
+  parser.Advance();
   if (!parser.Take(Word::kLocal)) parser.Take(Word::kNoWriteToBinlog);
   if (!parser.Take(Word::kTable)) parser.Expect(Word::kTables);
-  dialect::ReadList(parser,
-                    [&] { analyze->targets.emplace_back().relation = parser.ReadRelation(); });
-  return analyze;
+  auto series = Make<ast::SeriesStatement>(location);
+  series->commits = true;
+  std::string lines;
+  dialect::ReadList(parser, [&] {
+    const Definition definition(parser, parser.ReadRelation());
+    const ast::RelationName& name = definition.table();
+    const std::string table = definition.QuotedTable();
+    AppendScript(parser,
+                 analyzes
+                     ? "ANALYZE " + table
+                     : Block("", fmt::format("PERFORM max(length(t::text)) FROM {} AS t;", table)),
+                 &series->parts);
+    lines += fmt::format("{}({} || '.' || {})", lines.empty() ? "" : ", ",
+                         name.schema.empty() ? "current_schema()" : QuoteLiteral(name.schema),
+                         QuoteLiteral(name.name));
+  });
+  series->main = series->parts.size();
+  series->parts.push_back(MakeServerQuery(
+      parser,
+      fmt::format(R"(SELECT *, '{}' AS "Op", 'status' AS "Msg_type", 'OK' AS "Msg_text")"
+                  R"( FROM (VALUES {}) AS tables("Table"))",
+                  operation, lines),
+      nullptr, location));
+  return series;
 }
 
 // FLUSH PRIVILEGES and TABLES: nothing is kept that they could refresh.
 ast::StatementPtr ReadFlush(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kFlush);
+  if (!parser.Take(Word::kLocal)) parser.Take(Word::kNoWriteToBinlog);
   if (!parser.Take(Word::kPrivileges) && !parser.Take(Word::kTables)) {
     parser.Refuse("this FLUSH");
   }
@@ -152,30 +179,43 @@ ast::StatementPtr ReadFlush(Parser& parser) {
   return MakePerform(dialect::MakeNull(location));
 }
 
-// Dumps lock the tables that they fill. Here a statement locks what it needs.
+// Sessions that lock a table wait for each other, in the order of the names.
 ast::StatementPtr ReadLock(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kLock);
   if (!parser.Take(Word::kTables)) parser.Expect(Word::kTable);
+  std::map<std::string, bool> writes;
   dialect::ReadList(parser, [&] {
-    parser.ReadRelation();
+    bool& is_written = writes[Definition(parser, parser.ReadRelation()).QuotedTable()];
     if (parser.Take(Word::kAs) || parser.IsName()) parser.ReadName();
     if (parser.Take(Word::kRead)) {
       parser.Take(Word::kLocal);
     } else {
       parser.Take(Word::kLowPriority);
       parser.Expect(Word::kWrite);
+      is_written = true;
     }
   });
-  return MakePerform(MakeCall({kSchema, "warn"}, location,
-                              MakeText("LOCK TABLES keeps no other session out", location)));
+  auto series = Make<ast::SeriesStatement>(location);
+  series->commits = true;
+  series->parts.push_back(MakePerform(MakeCall({kSchema, "unlock_tables"}, location)));
+  for (const auto& [table, is_written] : writes) {
+    series->parts.push_back(
+        MakePerform(MakeCall({kSchema, "lock_table"}, location,
+                             dialect::MakeCast(MakeText(table, location), "regclass", location),
+                             dialect::MakeInteger(is_written ? 1 : 0, location))));
+  }
+  series->parts.push_back(MakePerform(
+      MakeCall({kSchema, "warn"}, location,
+               MakeText("LOCK TABLES keeps only those sessions out that lock too", location))));
+  return series;
 }
 
 ast::StatementPtr ReadUnlock(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kUnlock);
   if (!parser.Take(Word::kTables)) parser.Expect(Word::kTable);
-  return MakePerform(dialect::MakeNull(location));
+  return MakePerform(MakeCall({kSchema, "unlock_tables"}, location));
 }
 
 }  // namespace helios::sql::mysql

@@ -77,7 +77,8 @@ Result<Modes> ReadModes(std::string_view text) {
     const size_t comma = std::min(text.find(','), text.size());
     const std::string_view name = text.substr(0, comma);
     text.remove_prefix(std::min(comma + 1, text.size()));
-    if (name.empty()) continue;
+    // Dumps of older servers name that one. GRANT makes no users here.
+    if (name.empty() || name == "NO_AUTO_CREATE_USER") continue;
     const auto* const found = std::ranges::find_if(
         kModes, [&](const NamedMode& mode) { return EqualsIgnoringCase(mode.name, name); });
     if (found == std::end(kModes)) return UnknownMode(name);

@@ -4,8 +4,10 @@
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/definitions.h"
+#include "sql/dialect/mysql/routines.h"
 #include "sql/dialect/mysql/scripts.h"
 #include "sql/dialect/mysql/users.h"
+#include "sql/stored/view_rules.h"
 
 namespace helios::sql::mysql {
 
@@ -65,15 +67,15 @@ ast::StatementPtr ReadCreateDatabase(Parser& parser, int location) {
 
 // --- views
 
-// ALGORITHM = MERGE DEFINER = CURRENT_USER SQL SECURITY INVOKER
-void ReadViewOptions(Parser& parser, ast::CreateViewStatement* view) {
-  if (parser.Take(Word::kAlgorithm)) {
-    parser.Expect(Word::kEquals);
-    if (!parser.Take(Word::kUndefined) && !parser.Take(Word::kMerge)) {
-      parser.Expect(Word::kTemptable);
-    }
-  }
-  TakeDefiner(parser);
+// ALGORITHM = MERGE: the optimizer decides that.
+void SkipViewAlgorithm(Parser& parser) {
+  if (!parser.Take(Word::kAlgorithm)) return;
+  parser.Expect(Word::kEquals);
+  if (!parser.Take(Word::kUndefined) && !parser.Take(Word::kMerge)) parser.Expect(Word::kTemptable);
+}
+
+// SQL SECURITY INVOKER
+void ReadViewSecurity(Parser& parser, ast::CreateViewStatement* view) {
   if (!parser.Take(Word::kSql)) return;
   parser.Expect(Word::kSecurity);
   if (parser.Take(Word::kInvoker)) {
@@ -91,8 +93,11 @@ void ReadViewQuery(Parser& parser, ast::CreateViewStatement* view) {
   view->relation = parser.ReadRelation();
   view->columns = parser.ReadOptionalNameList();
   parser.Expect(Word::kAs);
+  const size_t begin = parser.token().begin;
   view->query = dialect::ReadQueryStatement(parser);
-  WriteOutQuery(view->query);
+  view->options.push_back({.name = kMySqlQueryOption,
+                           .value_kind = ast::OptionValueKind::kString,
+                           .text = std::string(parser.TextSince(begin))});
   if (!parser.Take(Word::kWith)) return;
   view->check = ast::ViewCheck::kCascaded;
   if (parser.Take(Word::kLocal)) {
@@ -103,24 +108,32 @@ void ReadViewQuery(Parser& parser, ast::CreateViewStatement* view) {
   parser.Expect(Word::kCheck, Word::kOption);
 }
 
-ast::StatementPtr ReadView(Parser& parser, bool or_replace, int location) {
+ast::StatementPtr ReadView(Parser& parser, const std::string& definer, bool or_replace,
+                           int location) {
   auto view = Make<ast::CreateViewStatement>(location);
   view->or_replace = or_replace;
-  ReadViewOptions(parser, view.get());
+  ReadViewSecurity(parser, view.get());
   parser.Expect(Word::kView);
   ReadViewQuery(parser, view.get());
-  return Commit(std::move(view));
-}
-
-bool BeginsView(Parser& parser) {
-  return parser.Is(Word::kView) || parser.Is(Word::kAlgorithm) || parser.Is(Word::kDefiner) ||
-         parser.Is(Word::kSql);
-}
-
-void RefuseRoutine(Parser& parser) {
-  for (const Word word : {Word::kProcedure, Word::kFunction, Word::kTrigger, Word::kEvent}) {
-    if (parser.Is(word)) parser.Refuse(AsciiUpper(TextOf(word)));
+  Definition definition(parser, view->relation);
+  if (or_replace) definition.AddBefore(MakeRoomForViewScript(definition.QuotedTable()));
+  if (!definer.empty()) {
+    definition.AddAfter(SetDefinerScript("VIEW", definition.QuotedTable(), definer));
   }
+  return definition.Take(std::move(view));
+}
+
+// What may have a definer: a view or a stored program.
+ast::StatementPtr ReadDefined(Parser& parser, bool or_replace, int location) {
+  SkipViewAlgorithm(parser);
+  const std::string definer = ReadDefiner(parser);
+  if (BeginsRoutine(parser) && !or_replace) return ReadCreateRoutine(parser, definer, location);
+  return ReadView(parser, definer, or_replace, location);
+}
+
+bool BeginsDefined(Parser& parser) {
+  return parser.Is(Word::kView) || parser.Is(Word::kAlgorithm) || parser.Is(Word::kDefiner) ||
+         parser.Is(Word::kSql) || BeginsRoutine(parser);
 }
 
 ast::StatementPtr Fail(Parser& parser) {
@@ -144,15 +157,15 @@ ast::StatementPtr ReadDropOf(Parser& parser, ast::ObjectType type, int location)
   return drop;
 }
 
-ast::StatementPtr ReadDropTables(Parser& parser, int location) {
-  ast::StatementPtr drop = ReadDropOf(parser, ast::ObjectType::kTable, location);
+ast::StatementPtr ReadDropTables(Parser& parser, ast::ObjectType type, int location) {
+  ast::StatementPtr drop = ReadDropOf(parser, type, location);
   std::vector<std::string> tables;
   for (const ast::ObjectName& table : ast::As<ast::DropStatement>(*drop).objects) {
     tables.push_back(QuoteQualifiedName(table.names));
   }
   auto series = Make<ast::SeriesStatement>(location);
   series->commits = true;
-  AppendScript(parser, KeepForeignKeysScript(tables), &series->parts);
+  AppendScript(parser, KeepDependentsScript(tables), &series->parts);
   series->main = series->parts.size();
   series->parts.push_back(std::move(drop));
   return series;
@@ -185,7 +198,7 @@ ast::StatementPtr ReadCreate(Parser& parser) {
   parser.Expect(Word::kCreate);
   const bool or_replace = parser.Take(Word::kOr);
   if (or_replace) parser.Expect(Word::kReplace);
-  if (BeginsView(parser)) return ReadView(parser, or_replace, location);
+  if (BeginsDefined(parser)) return ReadDefined(parser, or_replace, location);
   if (or_replace) return Fail(parser);
   const bool is_temporary = parser.Take(Word::kTemporary);
   if (parser.Take(Word::kTable)) return ReadCreateTable(parser, is_temporary);
@@ -196,7 +209,6 @@ ast::StatementPtr ReadCreate(Parser& parser) {
     return ReadCreateIndex(parser);
   }
   if (parser.Is(Word::kUser) || parser.Is(Word::kRole)) return ReadCreateUser(parser);
-  RefuseRoutine(parser);
   return Fail(parser);
 }
 
@@ -204,11 +216,14 @@ ast::StatementPtr ReadAlter(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kAlter);
   if (parser.Take(Word::kTable)) return ReadAlterTable(parser);
-  if (BeginsView(parser)) return ReadView(parser, /*or_replace=*/true, location);
+  if (BeginsRoutine(parser)) parser.Refuse("ALTER of a stored program");
+  if (BeginsDefined(parser)) return ReadDefined(parser, /*or_replace=*/true, location);
   if (parser.Is(Word::kUser)) return ReadAlterUser(parser);
-  if (parser.Is(Word::kDatabase) || parser.Is(Word::kSchema)) parser.Refuse("ALTER DATABASE");
-  RefuseRoutine(parser);
-  return Fail(parser);
+  if (!TakeDatabase(parser)) return Fail(parser);
+  // It can only say what holds for all databases. Dumps do, around their routines.
+  if (parser.IsName() && !parser.Is(Word::kCharset)) parser.ReadName();
+  ReadDatabaseOptions(parser);
+  return Commit(MakePerform(dialect::MakeNull(location)));
 }
 
 ast::StatementPtr ReadDrop(Parser& parser) {
@@ -219,16 +234,14 @@ ast::StatementPtr ReadDrop(Parser& parser) {
     return ReadDropOf(parser, ast::ObjectType::kTable, location);
   }
   if (parser.Take(Word::kTable) || parser.Take(Word::kTables)) {
-    return ReadDropTables(parser, location);
+    return ReadDropTables(parser, ast::ObjectType::kTable, location);
   }
-  if (parser.Take(Word::kView)) {
-    return Commit(ReadDropOf(parser, ast::ObjectType::kView, location));
-  }
+  if (parser.Take(Word::kView)) return ReadDropTables(parser, ast::ObjectType::kView, location);
   if (TakeDatabase(parser)) return ReadDropDatabase(parser, location);
   if (parser.Take(Word::kIndex)) return ReadDropIndex(parser);
   if (parser.Is(Word::kUser) || parser.Is(Word::kRole)) return ReadDropUser(parser);
   if (parser.Is(Word::kPrepare)) return ReadDeallocate(parser);
-  RefuseRoutine(parser);
+  if (BeginsRoutine(parser)) return ReadDropRoutine(parser, location);
   return Fail(parser);
 }
 

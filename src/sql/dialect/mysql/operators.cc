@@ -176,9 +176,4 @@ ast::ExprPtr ReadBinary(Parser& parser, const Prefix& prefix) {
   return collate;
 }
 
-ast::ExprPtr ReadMatch(Parser& parser, const Prefix&) {
-  parser.Refuse("MATCH ... AGAINST");
-  return dialect::MakeNull(parser.location());
-}
-
 }  // namespace helios::sql::mysql

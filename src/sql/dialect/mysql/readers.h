@@ -86,6 +86,11 @@ inline constexpr char kDefaultCollation[] = "utf8mb4_0900_ai_ci";
 // --- clauses of queries (clauses.cc)
 bool ReadSelectOption(Parser& parser, ast::SelectStatement* select);
 void ReadInto(Parser& parser, ast::SelectStatement* select);
+// "@total" for one of the session, "total" for one of a program.
+std::string ReadIntoVariable(Parser& parser);
+// The query, or with INTO a statement that gives its row to the variables.
+ast::StatementPtr FinishQuery(Parser& parser, ast::StatementPtr query);
+ast::StatementPtr ReadSelect(Parser& parser);
 void ReadQueryEnd(Parser& parser, ast::SelectStatement* select);
 // LIMIT, if it is there. `offset` null: none may be given.
 void ReadLimit(Parser& parser, ast::ExprPtr* limit, ast::ExprPtr* offset);
@@ -99,6 +104,8 @@ ast::StatementPtr ReadUpdate(Parser& parser);
 ast::StatementPtr ReadDelete(Parser& parser);
 ast::StatementPtr ReadWithStatement(Parser& parser);
 ast::StatementPtr ReadSet(Parser& parser);
+// Passes one item of SET.
+void SkipSetting(Parser& parser);
 ast::StatementPtr ReadUse(Parser& parser);
 ast::StatementPtr ReadDo(Parser& parser);
 // Runs the call for what it does.
@@ -119,12 +126,16 @@ ast::StatementPtr ReadKill(Parser& parser);
 // --- what the catalog has (show.cc)
 ast::StatementPtr ReadShow(Parser& parser);
 ast::StatementPtr ReadDescribe(Parser& parser);
+// The rows of a query of the server's own, in PostgreSQL's dialect. `where` may be null.
+ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
+                                  int location);
 // A table of information_schema; null: something else stands here.
 ast::FromPtr ReadFromItem(Parser& parser);
 
 // --- the care of tables (maintenance.cc)
 ast::StatementPtr ReadLoad(Parser& parser);
 ast::StatementPtr ReadCallStatement(Parser& parser);
+// And OPTIMIZE, CHECK and REPAIR.
 ast::StatementPtr ReadAnalyze(Parser& parser);
 ast::StatementPtr ReadFlush(Parser& parser);
 ast::StatementPtr ReadLock(Parser& parser);

@@ -7,8 +7,16 @@
 #include "sql/dialect/mysql/rules.h"
 
 #include "base/ascii.h"
+#include "sql/ast/util.h"
+#include "sql/dialect/mysql/bound.h"
 #include "sql/dialect/mysql/casts.h"
+#include "sql/dialect/mysql/errors.h"
+#include "sql/dialect/mysql/joined_writes.h"
 #include "sql/dialect/mysql/modes.h"
+#include "sql/dialect/mysql/show_queries.h"
+#include "sql/dialect/mysql/store.h"
+#include "sql/dialect/mysql/text_search.h"
+#include "sql/planner.h"
 #include "sql/resolve/resolver.h"
 #include "sql/resolve/type_rules.h"
 
@@ -35,13 +43,34 @@ bool IsOfBits(std::string_view op) {
   return std::ranges::find(kNames, op) != std::end(kNames);
 }
 
+// ON DUPLICATE KEY UPDATE of one row tells the client the number of the row that is there. Null:
+// the statement is another one, or the table has no numbers.
+ast::StatementPtr TellDuplicate(const ast::InsertStatement& insert,
+                                const catalog::CatalogTypeLookup& lookup) {
+  if (insert.on_conflict == nullptr || !insert.on_conflict->any_key || insert.source == nullptr ||
+      insert.source->values.size() != 1) {
+    return nullptr;
+  }
+  const catalog::Table* const table = TableNamed(insert.relation, lookup);
+  if (table == nullptr) return nullptr;
+  const auto counted = std::ranges::find_if(table->columns, [](const catalog::Column& column) {
+    return !column.dropped && column.identity != catalog::Identity::kNone;
+  });
+  if (counted == table->columns.end()) return nullptr;
+  auto number = Make<ast::ColumnRef>(-1);
+  number->names = {counted->name};
+  ast::StatementPtr told = ast::Clone(insert);
+  ast::As<ast::InsertStatement>(*told).on_conflict->where =
+      dialect::MakeCall({kSchema, "note_duplicate"}, -1, ast::ExprPtr(std::move(number)));
+  return told;
+}
+
 class MySqlRules final : public binder::Rules {
  public:
-  MySqlRules(bool is_strict, bool groups_are_loose, bool zero_is_number)
+  explicit MySqlRules(Modes modes)
       : Rules(WithVariants()),
-        is_strict_(is_strict),
-        groups_are_loose_(groups_are_loose),
-        zero_is_number_(zero_is_number) {}
+        modes_(modes),
+        fitting_{IsStrict(modes), !Has(modes, Mode::kNoZeroDate)} {}
 
   Oid LiteralType(const ast::Constant& literal) const override {
     if (literal.constant_kind == ast::ConstantKind::kString) return t::kText;
@@ -107,6 +136,7 @@ class MySqlRules final : public binder::Rules {
 
   Result<ExprPtr> Condition(TypeRules& types, ExprPtr value,
                             std::string_view construct) const override {
+    if (IsMatch(*value)) return std::move(value->children[0]);
     const Oid source = types.BaseType(value->type.oid);
     const Oid number = NumberTypeOf(source);
     if (source == t::kBool || source == t::kUnknown || !IsNumber(number)) {
@@ -129,15 +159,79 @@ class MySqlRules final : public binder::Rules {
 
   Result<ExprPtr> Assign(TypeRules& types, ExprPtr value, SqlType type, std::string_view column,
                          int location) const override {
-    HELIOS_TRY(value, Store(types, std::move(value), type, is_strict_));
+    HELIOS_TRY(value, Store(types, std::move(value), type, column, fitting_));
     return Rules::Assign(types, std::move(value), type, column, location);
   }
 
-  binder::IdentityRule identity_rule() const override {
-    return zero_is_number_ ? binder::IdentityRule::kMovesFromZero : binder::IdentityRule::kMoves;
+  const Rules& Lenient() const override {
+    return RulesOf({modes_.bits & ~static_cast<uint64_t>(Mode::kStrictTransTables)});
   }
+
+  Result<ExprPtr> MissingValue(TypeRules& types, const catalog::Column& column) const override {
+    if (!fitting_.is_strict || types.IsEnum(column.type.oid)) {
+      return MakeImplicitDefault(types, column);
+    }
+    return Signaled("HY000", 1364,
+                    fmt::format("Field '{}' doesn't have a default value", column.name));
+  }
+
+  Result<ExprPtr> ReplaceNull(TypeRules& types, ExprPtr value,
+                              const catalog::Column& column) const override {
+    if (fitting_.is_strict) return value;
+    const auto* const constant = BoundAs<expr::ConstantExpr>(value.get());
+    if (constant != nullptr && !constant->value.is_null()) return value;
+    Result<ExprPtr> other = MakeImplicitDefault(types, column);
+    if (!other.ok()) return value;  // A vector has none.
+    auto either = std::make_unique<expr::CoalesceExpr>(value->type);
+    either->children.push_back(std::move(value));
+    either->children.push_back(std::move(*other));
+    return types.Typed(std::move(either));
+  }
+
+  // @name has the type of its value. The function gives its text, or its bytes.
+  Result<ExprPtr> FinishCall(TypeRules& types, const PlannerContext& context,
+                             ExprPtr call) const override {
+    const auto* const function = BoundAs<expr::FunctionExpr>(call.get());
+    if (function == nullptr || function->function->name != "mysql.user_variable" ||
+        !context.user_variable_type) {
+      return call;
+    }
+    const auto* const name = BoundAs<expr::ConstantExpr>(call->children[0].get());
+    const Oid type = name == nullptr || name->value.is_null()
+                         ? Oid{t::kText}
+                         : context.user_variable_type(name->value.bytes());
+    if (type == t::kText) return call;
+    if (type == t::kBytea) {
+      const Oid arguments[] = {t::kText};
+      expr::As<expr::FunctionExpr>(*call).function =
+          expr::FindFunction("mysql.user_bytes", arguments);
+      call->type = {type};
+      return call;
+    }
+    return types.Cast(std::move(call), {type}, -1);
+  }
+
+  Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
+                                    const PlannerContext& context) const override {
+    if (const auto* const insert = ast::TryAs<ast::InsertStatement>(&statement)) {
+      return TellDuplicate(*insert, *context.lookup);
+    }
+    if (const auto* const select = ast::TryAs<ast::SelectStatement>(&statement)) {
+      return ShowViewInstead(*select, *context.lookup);
+    }
+    const auto* const update = ast::TryAs<ast::UpdateStatement>(&statement);
+    if (update == nullptr || update->assigned_tables.empty()) return ast::StatementPtr();
+    return UpdateJoined(*update, *context.lookup);
+  }
+
+  binder::IdentityRule identity_rule() const override {
+    return Has(modes_, Mode::kNoAutoValueOnZero) ? binder::IdentityRule::kMovesFromZero
+                                                 : binder::IdentityRule::kMoves;
+  }
+  bool AssignsArguments() const override { return true; }
+  bool FollowsColumnOrder() const override { return true; }
   bool TakesFirstFunction() const override { return true; }
-  bool AllowsUngroupedColumns() const override { return groups_are_loose_; }
+  bool AllowsUngroupedColumns() const override { return !Has(modes_, Mode::kOnlyFullGroupBy); }
   bool HavingSeesAliases() const override { return true; }
 
  private:
@@ -148,19 +242,33 @@ class MySqlRules final : public binder::Rules {
     return has_variants && EqualsIgnoringCase(written, stored);
   }
 
-  const bool is_strict_;
-  const bool groups_are_loose_;
-  const bool zero_is_number_;
+  const Modes modes_;
+  const Fitting fitting_;
 };
+
+// The modes that rules depend on. Each has a bit in the number of a variant.
+constexpr Mode kOfRules[] = {Mode::kStrictTransTables, Mode::kOnlyFullGroupBy,
+                             Mode::kNoAutoValueOnZero, Mode::kNoZeroDate};
 
 }  // namespace
 
 const binder::Rules& RulesOf(Modes modes) {
-  static const MySqlRules rules[] = {
-      {false, false, false}, {true, false, false}, {false, true, false}, {true, true, false},
-      {false, false, true},  {true, false, true},  {false, true, true},  {true, true, true}};
-  return rules[(IsStrict(modes) ? 1 : 0) + (Has(modes, Mode::kOnlyFullGroupBy) ? 0 : 2) +
-               (Has(modes, Mode::kNoAutoValueOnZero) ? 4 : 0)];
+  static const auto variants = [] {
+    std::array<std::unique_ptr<const MySqlRules>, 1 << std::size(kOfRules)> all;
+    for (size_t number = 0; number < all.size(); ++number) {
+      Modes own;
+      for (size_t i = 0; i < std::size(kOfRules); ++i) {
+        if ((number >> i & 1) != 0) own.bits |= static_cast<uint64_t>(kOfRules[i]);
+      }
+      all[number] = std::make_unique<MySqlRules>(own);
+    }
+    return all;
+  }();
+  size_t number = IsStrict(modes) ? 1 : 0;
+  for (size_t i = 1; i < std::size(kOfRules); ++i) {
+    if (Has(modes, kOfRules[i])) number |= size_t{1} << i;
+  }
+  return *variants[number];
 }
 
 }  // namespace helios::sql::mysql

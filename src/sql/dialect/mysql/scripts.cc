@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sql/deparse/deparse.h"
+#include "types/text.h"
 
 namespace helios::sql::mysql {
 
@@ -20,8 +21,18 @@ constexpr std::string_view kFindIndex =
     " AND (c.relname = {1} OR substr(c.relname, strpos(c.relname, '.') + 1) = {1})"
     " ORDER BY c.relname = {1} DESC LIMIT 1";
 
-std::string Block(std::string_view variables, std::string_view body) {
-  return "DO " + QuoteLiteral(fmt::format("DECLARE {} BEGIN {} END", variables, body));
+// "a, b", each written by `quote`.
+std::string ListOf(const ast::NameList& names, std::string (*quote)(std::string_view)) {
+  std::string list;
+  for (const std::string& name : names) list += (list.empty() ? "" : ", ") + quote(name);
+  return list;
+}
+
+// The rows of pg_attribute for the columns.
+std::string ColumnsOf(std::string_view table, const ast::NameList& columns) {
+  return fmt::format(
+      "pg_catalog.pg_attribute WHERE attrelid = {}::pg_catalog.regclass AND attname IN ({})",
+      QuoteLiteral(table), ListOf(columns, QuoteLiteral));
 }
 
 std::string FindIndex(std::string_view table, std::string_view key, std::string_view message) {
@@ -40,6 +51,10 @@ std::string CannotDrop(std::string_view name) {
 
 }  // namespace
 
+std::string Block(std::string_view variables, std::string_view body) {
+  return "DO " + QuoteLiteral(fmt::format("DECLARE {} BEGIN {} END", variables, body));
+}
+
 std::string DropKeyScript(std::string_view table, std::string_view key) {
   const std::string drop = fmt::format(
       " IF found.of_constraint IS NOT NULL THEN"
@@ -47,6 +62,67 @@ std::string DropKeyScript(std::string_view table, std::string_view key) {
       " ELSE EXECUTE format('DROP INDEX %I.%I', found.schema, found.name); END IF;",
       QuoteLiteral(table));
   return Block(kFound, FindIndex(table, key, CannotDrop(key)) + drop);
+}
+
+std::string AddPrimaryKeyScript(std::string_view table, const ast::Constraint& key) {
+  const std::string add =
+      fmt::format("ALTER TABLE {} ADD CONSTRAINT {}", table, QuoteIdentifier(key.name));
+  const std::string columns = ListOf(key.columns, QuoteIdentifier);
+  std::string unique = fmt::format("{} UNIQUE ({})", add, columns);
+  for (const std::string& column : key.columns) {
+    unique += fmt::format(", ALTER {} SET NOT NULL", QuoteIdentifier(column));
+  }
+  return Block("", fmt::format("IF EXISTS (SELECT FROM {} AND attcollation IN (SELECT oid FROM"
+                               " pg_catalog.pg_collation WHERE NOT collisdeterministic))"
+                               " THEN {}; ELSE {} PRIMARY KEY ({}); END IF;",
+                               ColumnsOf(table, key.columns), unique, add, columns));
+}
+
+std::string IndexColumnsScript(std::string_view table, std::string_view index,
+                               const ast::NameList& columns) {
+  std::string begins;
+  for (size_t i = 0; i < columns.size(); ++i) {
+    begins +=
+        fmt::format(" AND indkey[{}] = (SELECT attnum FROM {})", i, ColumnsOf(table, {columns[i]}));
+  }
+  return Block("", fmt::format("IF NOT EXISTS (SELECT FROM pg_catalog.pg_index"
+                               " WHERE indrelid = {}::pg_catalog.regclass{}) THEN"
+                               " CREATE INDEX IF NOT EXISTS {} ON {} ({}); END IF;",
+                               QuoteLiteral(table), begins, QuoteIdentifier(index), table,
+                               ListOf(columns, QuoteIdentifier)));
+}
+
+std::string ForgetColumnScript(std::string_view table, std::string_view column) {
+  return Block("", fmt::format("DROP TRIGGER IF EXISTS {1} ON {0};"
+                               " COMMENT ON COLUMN {0}.{2} IS NULL;"
+                               " EXCEPTION WHEN undefined_column THEN NULL;",
+                               table, QuoteIdentifier(fmt::format("{}.on_update", column)),
+                               QuoteIdentifier(column)));
+}
+
+std::string AllowNullScript(std::string_view table, std::string_view column) {
+  return Block("", fmt::format("IF NOT EXISTS (SELECT FROM pg_catalog.pg_constraint"
+                               " WHERE conrelid = {}::pg_catalog.regclass"
+                               " AND (contype = 'p' OR conname LIKE '%.PRIMARY')"
+                               " AND (SELECT attnum FROM {}) = ANY (conkey)) THEN"
+                               " ALTER TABLE {} ALTER {} DROP NOT NULL; END IF;",
+                               QuoteLiteral(table), ColumnsOf(table, {std::string(column)}), table,
+                               QuoteIdentifier(column)));
+}
+
+std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members) {
+  return Block("", fmt::format("CREATE DOMAIN {} AS text CHECK (string_to_array(VALUE COLLATE"
+                               " \"C\", ',') <@ ARRAY[{}]::text[]);"
+                               " EXCEPTION WHEN duplicate_object THEN NULL;",
+                               type, ListOf(members, QuoteLiteral)));
+}
+
+std::string MakeRoomForViewScript(std::string_view view) {
+  return Block("", fmt::format("IF EXISTS (SELECT FROM pg_catalog.pg_class"
+                               " WHERE oid = to_regclass({}) AND relkind = 'v' AND relacl IS NULL)"
+                               " THEN DROP VIEW {}; END IF;"
+                               " EXCEPTION WHEN dependent_objects_still_exist THEN NULL;",
+                               QuoteLiteral(view), view));
 }
 
 std::string DropPrimaryKeyScript(std::string_view table) {
@@ -85,6 +161,19 @@ std::string RenameKeyScript(std::string_view table, std::string_view key,
   return Block(kFound, FindIndex(table, key, message) + rename);
 }
 
+std::string NameKeyScript(std::string_view table, std::string_view key, std::string_view name) {
+  return Block(
+      "found record; stem text; taken int := 1;",
+      fmt::format("FOR found IN {} LOOP"
+                  " stem := left(substr(found.name, 1, strpos(found.name, '.')) || {}, 59);"
+                  " WHILE to_regclass(format('%I.%I', found.schema, stem ||"
+                  " coalesce('_' || nullif(taken, 1), ''))) IS NOT NULL LOOP taken := taken + 1;"
+                  " END LOOP; EXECUTE format('ALTER INDEX %I.%I RENAME TO %I', found.schema,"
+                  " found.name, stem || coalesce('_' || nullif(taken, 1), '')); END LOOP;",
+                  fmt::format(kFindIndex, QuoteLiteral(table), QuoteLiteral(key)),
+                  QuoteLiteral(name)));
+}
+
 std::string RenameKeysScript(std::string_view table, std::string_view new_name) {
   return Block("found record;",
                fmt::format("FOR found IN SELECT n.nspname AS schema, c.relname AS name"
@@ -92,7 +181,8 @@ std::string RenameKeysScript(std::string_view table, std::string_view new_name) 
                            " JOIN pg_catalog.pg_class AS c ON c.oid = i.indexrelid"
                            " JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace"
                            " WHERE i.indrelid = {0}::pg_catalog.regclass"
-                           " AND strpos(c.relname, '.') > 0 LOOP"
+                           " AND strpos(c.relname, '.') > 0 AND octet_length({1} ||"
+                           " substr(c.relname, strpos(c.relname, '.'))) < 64 LOOP"
                            " EXECUTE format('ALTER INDEX %I.%I RENAME TO %I', found.schema,"
                            " found.name, {1} || substr(found.name, strpos(found.name, '.')));"
                            " END LOOP;",
@@ -117,7 +207,7 @@ constexpr std::string_view kChecksAreOff =
     "coalesce(current_setting('mysql.foreign_key_checks', true), '') = 'OFF'";
 // The statements that wait, with kEnd behind each.
 constexpr std::string_view kLater = "coalesce(current_setting('mysql.later_keys', true), '')";
-constexpr std::string_view kEnd = "E';\\n'";
+constexpr std::string_view kEnd = "E'\\x1e'";
 
 // With the current database: USE may have named another one by then.
 std::string KeepForLater(std::string_view statement) {
@@ -129,11 +219,38 @@ std::string KeepForLater(std::string_view statement) {
 
 }  // namespace
 
-std::string AddForeignKeyScript(std::string_view table, std::string_view key) {
-  return Block(fmt::format("change text := {};",
-                           QuoteLiteral(fmt::format("ALTER TABLE {} ADD {}", table, key))),
-               fmt::format("IF {} THEN {} ELSE EXECUTE change; END IF;", kChecksAreOff,
-                           KeepForLater("change")));
+std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& key) {
+  const std::string own = QuoteLiteral(table) + "::pg_catalog.regclass";
+  const std::string name =
+      !key.name.empty()
+          ? QuoteLiteral(key.name)
+          : fmt::format(
+                "(SELECT left(relname, 54) FROM pg_catalog.pg_class WHERE oid = {0}) || '_ibfk_' ||"
+                " (SELECT coalesce(max(substring(conname FROM '_ibfk_([0-9]{{1,4}})$')::int), 0) +"
+                " cardinality(string_to_array({1}, 'ALTER TABLE ' || {2} || ' ADD '))"
+                " FROM pg_catalog.pg_constraint WHERE conrelid = {0})",
+                own, fmt::format("' ' || {}", kLater), QuoteLiteral(table));
+  ast::NameList parent = {key.referenced.name};
+  if (!key.referenced.schema.empty()) parent.insert(parent.begin(), key.referenced.schema);
+  // BIGINT UNSIGNED is a numeric, but a bigint where it counts: the key has to be like its parent.
+  const std::string narrow = fmt::format(
+      "FOR wide IN SELECT attname FROM {} AND atttypid = 1700"
+      " AND mysql.column_fact(attrelid, attnum, 'type') = 'bigint unsigned'"
+      " AND NOT EXISTS (SELECT FROM pg_catalog.pg_attribute WHERE attrelid = to_regclass({})"
+      " AND attname IN ({}) AND atttypid = 1700) LOOP"
+      " EXECUTE format('ALTER TABLE %s ALTER %I TYPE mysql.bigint_unsigned', {}, wide); END LOOP;",
+      ColumnsOf(table, key.columns), QuoteLiteral(QuoteQualifiedName(parent)),
+      key.referenced_columns.empty() ? "''" : ListOf(key.referenced_columns, QuoteLiteral),
+      QuoteLiteral(table));
+  return Block(
+      fmt::format("wide text; change text := format('ALTER TABLE %s ADD CONSTRAINT %I %s', {}, {},"
+                  " {});",
+                  QuoteLiteral(table), name, QuoteLiteral(Deparse(key))),
+      fmt::format("{} IF NOT {} THEN EXECUTE change; RETURN; END IF;"
+                  " change := change || ' NOT VALID'; BEGIN EXECUTE change;"
+                  " EXCEPTION WHEN undefined_table OR invalid_foreign_key OR undefined_column"
+                  " OR invalid_schema_name THEN {} END;",
+                  narrow, kChecksAreOff, KeepForLater("change")));
 }
 
 std::string MakeLaterKeysScript() {
@@ -141,35 +258,55 @@ std::string MakeLaterKeysScript() {
                fmt::format("IF NOT {0} AND {1} <> '' THEN"
                            " FOREACH change IN ARRAY string_to_array({1}, {2}) LOOP"
                            " BEGIN IF change <> '' THEN EXECUTE change; END IF;"
-                           " EXCEPTION WHEN duplicate_object OR undefined_table THEN NULL;"
+                           " EXCEPTION WHEN duplicate_object OR duplicate_table OR undefined_table"
+                           " THEN NULL;"
                            " WHEN OTHERS THEN RAISE WARNING '%: %', change, SQLERRM; END;"
                            " END LOOP; PERFORM set_config('mysql.later_keys', '', false),"
                            " set_config('search_path', path, true); END IF;",
                            kChecksAreOff, kLater, kEnd));
 }
 
-std::string KeepForeignKeysScript(const std::vector<std::string>& tables) {
+std::string KeepDependentsScript(const std::vector<std::string>& tables) {
   std::string dropped;
   for (const std::string& table : tables) {
     if (!dropped.empty()) dropped += ", ";
     dropped += fmt::format("to_regclass({})::oid", QuoteLiteral(table));
   }
-  return Block(
-      "key record;",
-      fmt::format("IF {0} THEN FOR key IN SELECT 'ALTER TABLE ' || conrelid::regclass AS of_table,"
-                  " quote_ident(conname) AS name, pg_get_constraintdef(oid) AS definition"
-                  " FROM pg_catalog.pg_constraint WHERE contype = 'f'"
-                  " AND confrelid IN ({1}) AND conrelid NOT IN (SELECT oid FROM pg_catalog.pg_class"
-                  " WHERE oid IN ({1})) LOOP {2}"
-                  " EXECUTE key.of_table || ' DROP CONSTRAINT ' || key.name; END LOOP; END IF;",
-                  kChecksAreOff, dropped,
-                  KeepForLater("key.of_table || ' ADD CONSTRAINT ' || key.name || ' ' ||"
-                               " key.definition")));
+  const std::string keys = fmt::format(
+      "FOR found IN SELECT 'ALTER TABLE ' || conrelid::regclass AS of_table,"
+      " quote_ident(conname) AS name, replace(pg_get_constraintdef(oid), ' NOT VALID', '') AS text"
+      " FROM pg_catalog.pg_constraint WHERE contype = 'f' AND confrelid IN ({0})"
+      " AND conrelid NOT IN (SELECT oid FROM pg_catalog.pg_class WHERE oid IN ({0})) LOOP {1}"
+      " EXECUTE found.of_table || ' DROP CONSTRAINT ' || found.name; END LOOP;",
+      dropped,
+      KeepForLater("found.of_table || ' ADD CONSTRAINT ' || found.name || ' ' || found.text ||"
+                   " ' NOT VALID'"));
+  // Each is made again behind those that it reads, and for the one who owns it.
+  const std::string views = fmt::format(
+      "FOR found IN WITH RECURSIVE needing(oid, depth) AS ("
+      " SELECT oid, 0 FROM pg_catalog.pg_class WHERE oid IN ({0}) UNION"
+      " SELECT r.ev_class, depth + 1 FROM needing JOIN pg_catalog.pg_depend AS d"
+      " ON d.refobjid = needing.oid AND d.classid = 'pg_catalog.pg_rewrite'::regclass"
+      " JOIN pg_catalog.pg_rewrite AS r ON r.oid = d.objid AND r.ev_class <> needing.oid)"
+      " SELECT c.oid::regclass::text AS name, pg_get_viewdef(c.oid) AS text,"
+      " quote_ident(pg_get_userbyid(relowner)) AS owner, (SELECT ' WITH (' || string_agg("
+      "format('%I = %L', option_name, option_value), ', ') || ')'"
+      " FROM pg_options_to_table(reloptions)) AS options"
+      " FROM (SELECT oid, min(depth) AS least, max(depth) AS depth FROM needing GROUP BY oid) AS n"
+      " JOIN pg_catalog.pg_class AS c ON c.oid = n.oid WHERE n.least > 0 AND relkind = 'v'"
+      " ORDER BY depth LOOP {1} views := concat_ws(', ', views, found.name); END LOOP;"
+      " IF views IS NOT NULL THEN EXECUTE 'DROP VIEW ' || views || ' CASCADE'; END IF;",
+      dropped,
+      KeepForLater("format('CREATE VIEW %s%s AS %s; ALTER VIEW %1$s OWNER TO %4$s', found.name,"
+                   " found.options, found.text, found.owner)"));
+  return Block("found record; views text;",
+               fmt::format("IF {} THEN {} {} END IF;", kChecksAreOff, keys, views));
 }
 
 std::string SetCollationScript(std::string_view table, std::string_view collation) {
   return Block("found record;",
-               fmt::format("FOR found IN SELECT attname AS name, format_type(atttypid, atttypmod)"
+               fmt::format("FOR found IN SELECT attname AS name,"
+                           " mysql.column_fact(attrelid, attnum, 'own type')"
                            " AS type FROM pg_catalog.pg_attribute"
                            " WHERE attrelid = {0}::pg_catalog.regclass AND attnum > 0"
                            " AND NOT attisdropped AND attcollation <> 0 LOOP"

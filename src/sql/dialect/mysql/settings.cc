@@ -169,7 +169,29 @@ std::string_view ReadScope(Parser& parser) {
   return "";
 }
 
+void ReadItem(Parser& parser, SetList* list) {
+  const int location = parser.location();
+  if (ReadVariableWithSign(parser, location, list)) return;
+  const std::string_view scope = ReadScope(parser);
+  if (parser.Take(Word::kTransaction)) {
+    ReadTransactionModes(parser, scope.empty() ? "next" : scope, location, list);
+  } else if (scope.empty() && parser.Take(Word::kNames)) {
+    ReadNames(parser, location, list);
+  } else if (scope.empty() &&
+             (parser.Take(Word::kCharset) || parser.Take(Word::kCharacter, Word::kSet))) {
+    ReadCharacterSet(parser, location, list);
+  } else {
+    const std::string name = parser.ReadNames().back();
+    ReadSystemSetting(parser, name, scope.empty() ? "session" : scope, location, list);
+  }
+}
+
 }  // namespace
+
+void SkipSetting(Parser& parser) {
+  SetList list(parser.location());
+  ReadItem(parser, &list);
+}
 
 ast::StatementPtr ReadSet(Parser& parser) {
   SetList list(parser.location());
@@ -177,22 +199,7 @@ ast::StatementPtr ReadSet(Parser& parser) {
   if (parser.Is(Word::kPassword) || parser.Is(Word::kRole) || parser.IsAhead(Word::kRole)) {
     parser.Refuse("SET of passwords and roles");
   }
-  dialect::ReadList(parser, [&] {
-    const int location = parser.location();
-    if (ReadVariableWithSign(parser, location, &list)) return;
-    const std::string_view scope = ReadScope(parser);
-    if (parser.Take(Word::kTransaction)) {
-      ReadTransactionModes(parser, scope.empty() ? "next" : scope, location, &list);
-    } else if (scope.empty() && parser.Take(Word::kNames)) {
-      ReadNames(parser, location, &list);
-    } else if (scope.empty() &&
-               (parser.Take(Word::kCharset) || parser.Take(Word::kCharacter, Word::kSet))) {
-      ReadCharacterSet(parser, location, &list);
-    } else {
-      const std::string name = parser.ReadNames().back();
-      ReadSystemSetting(parser, name, scope.empty() ? "session" : scope, location, &list);
-    }
-  });
+  dialect::ReadList(parser, [&] { ReadItem(parser, &list); });
   if (list.after().empty()) return list.Take();
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->parts.push_back(list.Take());

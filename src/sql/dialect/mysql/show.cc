@@ -1,12 +1,16 @@
 // SHOW and DESCRIBE are queries over views of the catalog, and so are the tables of
 // information_schema.
 #include "base/ascii.h"
+#include "catalog/objects.h"
+#include "catalog/type_lookup.h"
 #include "sql/ast/maintenance.h"
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/core/text_source.h"
+#include "sql/dialect/mysql/program.h"
 #include "sql/dialect/mysql/readers.h"
+#include "sql/dialect/mysql/routines.h"
 #include "sql/dialect/mysql/schema_queries.h"
 #include "sql/dialect/mysql/show_queries.h"
 #include "sql/dialect/mysql/users.h"
@@ -17,6 +21,9 @@
 namespace helios::sql::mysql {
 
 namespace {
+
+// SHOW CREATE TABLE calls its query so, with the table's name behind it.
+constexpr char kShownTable[] = "(create table) ";
 
 // What may follow the words.
 enum class Place : uint8_t { kNone, kSchema, kTable };
@@ -45,6 +52,7 @@ constexpr Shown kShown[] = {
     {Word::kStatus, kNone, "status", "Variable_name"},
     {Word::kEngines, kNone, "engines", "Engine"},
     {Word::kPlugins, kNone, "plugins", "Name"},
+    {Word::kPrivileges, kNone, "privileges", "Privilege"},
     {Word::kCharset, kNone, "character set", "Charset"},
     {Word::kCharacter, Word::kSet, "character set", "Charset"},
     {Word::kCollation, kNone, "collation", "Collation"},
@@ -76,24 +84,9 @@ std::unique_ptr<ast::FromSubquery> MakeTable(Parser& parser, const std::string& 
   return table;
 }
 
-ast::StatementPtr MakeQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
-                            int location) {
-  auto select = Make<ast::SelectStatement>(location);
-  auto star = Make<ast::ColumnRef>(location);
-  star->star = true;
-  select->targets.emplace_back().expr = std::move(star);
-  select->from.push_back(MakeTable(parser, sql, "shown", location));
-  select->where = std::move(where);
-  return select;
-}
-
-// The name and schema of a table, which has to be there.
-std::string PlaceOf(std::string_view table) {
-  return fmt::format(
-      "(SELECT n.nspname, c.relname FROM pg_catalog.pg_class AS c"
-      " JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace"
-      " WHERE c.oid = {}::pg_catalog.regclass)",
-      QuoteLiteral(table));
+// Of a table, which has to be there.
+std::string OidOf(std::string_view table) {
+  return QuoteLiteral(table) + "::pg_catalog.regclass::oid";
 }
 
 std::string QuoteRelation(const ast::RelationName& relation) {
@@ -111,7 +104,7 @@ std::string ReadPlace(Parser& parser, Place place, ShowValues* values) {
     if (!TakeFrom(parser)) parser.Fail();
     ast::RelationName table = parser.ReadRelation();
     if (TakeFrom(parser)) table.schema = parser.ReadName();
-    (*values)["table"] = PlaceOf(QuoteRelation(table));
+    (*values)["table"] = OidOf(QuoteRelation(table));
   } else if (place == Place::kSchema) {
     if (TakeFrom(parser)) schema = parser.ReadName();
     (*values)["schema"] = schema.empty() ? "pg_catalog.current_schema()"
@@ -161,10 +154,29 @@ std::string ListVariables() {
   return list;
 }
 
+// Behind SHOW CREATE. Returns the name of the query.
+const char* ReadShownRoutine(Parser& parser, ShowValues* values) {
+  const Word word = parser.token().word;
+  std::string kind(TextOf(word));
+  kind[0] = AsciiUpper(kind)[0];
+  parser.Advance();
+  ast::NameList name = parser.ReadNames();
+  (*values)["name"] = QuoteLiteral(name.back());
+  (*values)["kind"] = QuoteIdentifier(kind);
+  (*values)["create"] = QuoteIdentifier("Create " + kind);
+  (*values)["zone"] = word == Word::kEvent ? " 'SYSTEM' AS time_zone," : "";
+  if (word == Word::kTrigger || word == Word::kEvent) {
+    name.back() += word == Word::kTrigger ? kTriggerSuffix : kEventSuffix;
+  }
+  (*values)["routine"] = QuoteLiteral(QuoteQualifiedName(name)) + "::pg_catalog.regproc::oid";
+  return word == Word::kTrigger ? "create trigger" : "create routine";
+}
+
 // SHOW CREATE TABLE and others.
 ast::StatementPtr ReadShowCreate(Parser& parser, int location) {
   ShowValues values;
   const char* name = "create table";
+  ast::RelationName relation;
   if (parser.Take(Word::kDatabase) || parser.Take(Word::kSchema)) {
     name = "create database";
     if (parser.Take(Word::kIf)) parser.Expect(Word::kNot, Word::kExists);
@@ -172,14 +184,20 @@ ast::StatementPtr ReadShowCreate(Parser& parser, int location) {
   } else if (parser.Is(Word::kTable) || parser.Is(Word::kView)) {
     if (parser.Is(Word::kView)) name = "create view";
     parser.Advance();
-    const std::string table = QuoteRelation(parser.ReadRelation());
-    values["name"] = QuoteLiteral(table);
-    values["table"] = PlaceOf(table);
+    relation = parser.ReadRelation();
+    values["table"] = OidOf(QuoteRelation(relation));
+  } else if (BeginsRoutine(parser)) {
+    name = ReadShownRoutine(parser, &values);
   } else {
     parser.Refuse("SHOW CREATE of this kind");
     return Make<ast::SelectStatement>(location);
   }
-  return MakeQuery(parser, ShowQuery(name, values), nullptr, location);
+  ast::StatementPtr query = MakeServerQuery(parser, ShowQuery(name, values), nullptr, location);
+  if (std::string_view(name) == "create table") {
+    auto& from = ast::As<ast::FromSubquery>(*ast::As<ast::SelectStatement>(*query).from[0]);
+    from.alias->name = kShownTable + QuoteRelation(relation);
+  }
+  return query;
 }
 
 ast::StatementPtr ReadShowGrants(Parser& parser, int location) {
@@ -192,7 +210,7 @@ ast::StatementPtr ReadShowGrants(Parser& parser, int location) {
       values["user"] = QuoteLiteral(ReadUser(parser));
     }
   }
-  return MakeQuery(parser, ShowQuery("grants", values), nullptr, location);
+  return MakeServerQuery(parser, ShowQuery("grants", values), nullptr, location);
 }
 
 bool ReadsPlan(Parser& parser) {
@@ -223,6 +241,36 @@ ast::StatementPtr ReadExplain(Parser& parser, int location) {
 }
 
 }  // namespace
+
+ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
+                                  int location) {
+  auto select = Make<ast::SelectStatement>(location);
+  auto star = Make<ast::ColumnRef>(location);
+  star->star = true;
+  select->targets.emplace_back().expr = std::move(star);
+  select->from.push_back(MakeTable(parser, sql, "shown", location));
+  select->where = std::move(where);
+  return select;
+}
+
+Result<ast::StatementPtr> ShowViewInstead(const ast::SelectStatement& select,
+                                          const catalog::CatalogTypeLookup& lookup) {
+  const auto* const from =
+      select.from.size() == 1 ? ast::TryAs<ast::FromSubquery>(select.from[0].get()) : nullptr;
+  if (from == nullptr || !from->of_server || !from->alias->name.starts_with(kShownTable)) {
+    return ast::StatementPtr();
+  }
+  const std::string name = from->alias->name.substr(std::size(kShownTable) - 1);
+  HELIOS_TRY(const Oid oid, lookup.ResolveName(type_oid::kRegclass, name));
+  const catalog::Table* const table = lookup.snapshot().FindTable(oid);
+  if (table == nullptr || table->table_kind != catalog::TableKind::kView)
+    return ast::StatementPtr();
+  HELIOS_TRY(auto parsed, Parse(ShowQuery("create view", {{"table", OidOf(name)}})));
+  ast::StatementPtr copy = ast::Clone(select);
+  ast::As<ast::FromSubquery>(*ast::As<ast::SelectStatement>(*copy).from[0]).query =
+      std::move(parsed.front().statement);
+  return copy;
+}
 
 ast::StatementPtr ReadShow(Parser& parser) {
   const int location = parser.location();
@@ -257,7 +305,7 @@ ast::StatementPtr ReadShow(Parser& parser) {
   }
   const bool has_full = is_full && (is_of_tables || shown->name == "columns");
   const std::string name = has_full ? "full " + std::string(shown->name) : std::string(shown->name);
-  return MakeQuery(parser, ShowQuery(name, values), std::move(where), location);
+  return MakeServerQuery(parser, ShowQuery(name, values), std::move(where), location);
 }
 
 // DESCRIBE t, DESCRIBE t 'a%', and EXPLAIN in all its spellings.
@@ -266,7 +314,7 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
   parser.Advance();
   if (ReadsPlan(parser)) return ReadExplain(parser, location);
   ShowValues values;
-  values["table"] = PlaceOf(QuoteRelation(parser.ReadRelation()));
+  values["table"] = OidOf(QuoteRelation(parser.ReadRelation()));
   ast::ExprPtr where;
   if (parser.IsName() || parser.Is(TokenKind::kText)) {
     auto like = Make<ast::Like>(parser.location());
@@ -275,23 +323,26 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
     like->pattern = dialect::MakeText(parser.ReadText(), location);
     where = std::move(like);
   }
-  return MakeQuery(parser, ShowQuery("columns", values), std::move(where), location);
+  return MakeServerQuery(parser, ShowQuery("columns", values), std::move(where), location);
 }
 
 ast::FromPtr ReadFromItem(Parser& parser) {
   const std::string_view schema =
       parser.Is(TokenKind::kName) ? std::string_view(parser.token().value) : parser.token().text;
-  if (!EqualsIgnoringCase(schema, "information_schema") || !parser.IsAhead(Word::kDot)) {
+  const bool is_of_users = schema == kSchema;
+  if ((!is_of_users && !EqualsIgnoringCase(schema, "information_schema")) ||
+      !parser.IsAhead(Word::kDot)) {
     return nullptr;
   }
   const int location = parser.location();
   parser.Advance();
   parser.Advance();
   std::string name = parser.ReadName();
-  const std::string_view query = FindSchemaTable(name);
+  const std::string_view query = FindSchemaTable(is_of_users ? "mysql." + name : name);
   if (query.empty()) {
     parser.Fail(Error(ErrorCode::kUndefinedTable)
-                    .Message("Unknown table '{}' in information_schema", AsciiUpper(name)));
+                    .Message("Unknown table '{}' in {}", AsciiUpper(name),
+                             is_of_users ? kSchema : "information_schema"));
   }
   if (std::unique_ptr<ast::Alias> alias = dialect::ReadOptionalAlias(parser)) name = alias->name;
   if (parser.has_failed()) return Make<ast::FromTable>(location);

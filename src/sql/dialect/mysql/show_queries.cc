@@ -13,58 +13,8 @@ namespace helios::sql::mysql {
 namespace {
 
 constexpr std::string_view kCreateTable = R"sql(
-SELECT c.relname AS "Table", 'CREATE TABLE `' || c.relname || E'` (\n' ||
-  (SELECT string_agg(line, E',\n' ORDER BY rank, place, line) FROM (
-    SELECT 1 AS rank, "ORDINAL_POSITION" AS place, '  `' || "COLUMN_NAME" || '` ' || "COLUMN_TYPE" ||
-      CASE WHEN "COLLATION_NAME" <> 'utf8mb4_0900_ai_ci' THEN ' COLLATE ' || "COLLATION_NAME"
-        ELSE '' END ||
-      CASE WHEN "GENERATION_EXPRESSION" <> ''
-        THEN ' GENERATED ALWAYS AS (' || "GENERATION_EXPRESSION" || ') STORED' ELSE '' END ||
-      CASE WHEN "IS_NULLABLE" = 'NO' THEN ' NOT NULL' WHEN "DATA_TYPE" = 'timestamp' THEN ' NULL'
-        ELSE '' END ||
-      CASE WHEN "EXTRA" LIKE 'DEFAULT_GENERATED%' AND "COLUMN_DEFAULT" LIKE 'CURRENT_TIMESTAMP%'
-        THEN ' DEFAULT ' || "COLUMN_DEFAULT"
-        WHEN "EXTRA" LIKE 'DEFAULT_GENERATED%' THEN ' DEFAULT (' || "COLUMN_DEFAULT" || ')'
-        WHEN "COLUMN_DEFAULT" IS NOT NULL
-          THEN ' DEFAULT ''' || replace("COLUMN_DEFAULT", '''', '''''') || ''''
-        WHEN "IS_NULLABLE" = 'YES' AND "GENERATION_EXPRESSION" = '' AND "DATA_TYPE" NOT IN
-          ('text', 'blob', 'json') THEN ' DEFAULT NULL' ELSE '' END ||
-      CASE WHEN "EXTRA" LIKE '%on update%' THEN ' ON UPDATE CURRENT_TIMESTAMP' ELSE '' END ||
-      CASE WHEN "EXTRA" = 'auto_increment' THEN ' AUTO_INCREMENT' ELSE '' END ||
-      CASE WHEN "COLUMN_COMMENT" <> ''
-        THEN ' COMMENT ''' || replace("COLUMN_COMMENT", '''', '''''') || '''' ELSE '' END AS line
-    FROM ({columns}) AS columns WHERE "TABLE_SCHEMA" = n.nspname AND "TABLE_NAME" = c.relname
-    UNION ALL
-    SELECT CASE WHEN "INDEX_NAME" = 'PRIMARY' THEN 2 WHEN "NON_UNIQUE" = 0 THEN 3 ELSE 4 END, 0,
-      CASE WHEN "INDEX_NAME" = 'PRIMARY' THEN '  PRIMARY KEY (' ELSE
-        CASE WHEN "NON_UNIQUE" = 0 THEN '  UNIQUE KEY `' ELSE '  KEY `' END || "INDEX_NAME" ||
-          '` (' END ||
-      string_agg(coalesce('`' || "COLUMN_NAME" || '`', '(' || "EXPRESSION" || ')') ||
-        coalesce('(' || "SUB_PART" || ')', '') ||
-        CASE WHEN "COLLATION" = 'D' THEN ' DESC' ELSE '' END, ',' ORDER BY "SEQ_IN_INDEX") || ')'
-    FROM ({statistics}) AS keys WHERE "TABLE_SCHEMA" = n.nspname AND "TABLE_NAME" = c.relname
-    GROUP BY "INDEX_NAME", "NON_UNIQUE"
-    UNION ALL
-    SELECT 5, 0, '  CONSTRAINT `' || "CONSTRAINT_NAME" || '` FOREIGN KEY (' ||
-      string_agg('`' || "COLUMN_NAME" || '`', ',' ORDER BY "ORDINAL_POSITION") || ') REFERENCES ' ||
-      CASE WHEN "REFERENCED_TABLE_SCHEMA" <> n.nspname
-        THEN '`' || "REFERENCED_TABLE_SCHEMA" || '`.' ELSE '' END ||
-      '`' || "REFERENCED_TABLE_NAME" || '` (' ||
-      string_agg('`' || "REFERENCED_COLUMN_NAME" || '`', ',' ORDER BY "ORDINAL_POSITION") || ')' ||
-      coalesce(substring((SELECT pg_get_constraintdef(oid) FROM pg_catalog.pg_constraint
-        WHERE conrelid = c.oid AND conname = "CONSTRAINT_NAME") FROM ' ON [A-Z ]+$'), '')
-    FROM ({key_column_usage}) AS parents WHERE "TABLE_SCHEMA" = n.nspname
-      AND "TABLE_NAME" = c.relname AND "REFERENCED_TABLE_NAME" IS NOT NULL
-    GROUP BY "CONSTRAINT_NAME", "REFERENCED_TABLE_SCHEMA", "REFERENCED_TABLE_NAME"
-    UNION ALL
-    SELECT 6, 0, '  CONSTRAINT `' || conname || '` CHECK (' || pg_get_expr(conbin, conrelid) || ')'
-    FROM pg_catalog.pg_constraint WHERE conrelid = c.oid AND contype = 'c') AS lines) ||
-  E'\n) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_0900_ai_ci' ||
-  CASE WHEN obj_description(c.oid, 'pg_class') <> ''
-    THEN ' COMMENT=''' || replace(obj_description(c.oid, 'pg_class'), '''', '''''') || ''''
-    ELSE '' END AS "Create Table"
-FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
-WHERE c.oid = {name}::pg_catalog.regclass)sql";
+SELECT mysql.table_fact({table}, 'name') AS "Table",
+  mysql.table_fact({table}, 'create') AS "Create Table")sql";
 
 constexpr std::string_view kGrants = R"sql(
 SELECT line AS "Grants" FROM (
@@ -80,7 +30,12 @@ SELECT line AS "Grants" FROM (
   CROSS JOIN LATERAL aclexplode(c.relacl) AS g
   JOIN pg_catalog.pg_roles AS r ON r.oid = g.grantee
   WHERE r.rolname = {user} AND c.relkind IN ('r', 'p', 'v') AND NOT r.rolsuper
-  GROUP BY n.nspname, c.relname, r.rolname) AS lines ORDER BY rank, place)sql";
+  GROUP BY n.nspname, c.relname, r.rolname
+  UNION ALL
+  SELECT 1, rolname, 'GRANT ALL PRIVILEGES ON `' || left(rolname, -2) || '`.* TO `' || {user} ||
+    '`@`%`'
+  FROM pg_catalog.pg_roles JOIN pg_catalog.pg_auth_members ON roleid = pg_roles.oid
+  WHERE rolname LIKE '%.*' AND pg_get_userbyid(member) = {user}) AS lines ORDER BY rank, place)sql";
 
 constexpr std::string_view kDatabases = R"sql(
 SELECT "SCHEMA_NAME" AS "Database" FROM {schemata} AS s ORDER BY 1)sql";
@@ -94,24 +49,41 @@ SELECT "TABLE_NAME" AS {tables_in}, "TABLE_TYPE" AS "Table_type" FROM {tables} A
 WHERE "TABLE_SCHEMA" = {schema} ORDER BY 1)sql";
 
 constexpr std::string_view kColumns = R"sql(
-SELECT "COLUMN_NAME" AS "Field", "COLUMN_TYPE" AS "Type", "IS_NULLABLE" AS "Null",
-  "COLUMN_KEY" AS "Key", "COLUMN_DEFAULT" AS "Default", "EXTRA" AS "Extra"
-FROM {columns} AS c WHERE ("TABLE_SCHEMA", "TABLE_NAME") = {table} ORDER BY "ORDINAL_POSITION")sql";
+SELECT mysql.column_fact({table}, number, 'name') AS "Field",
+  mysql.column_fact({table}, number, 'type') AS "Type",
+  mysql.column_fact({table}, number, 'nullable') AS "Null",
+  mysql.column_fact({table}, number, 'key') AS "Key",
+  mysql.column_fact({table}, number, 'default') AS "Default",
+  mysql.column_fact({table}, number, 'extra') AS "Extra"
+FROM unnest(mysql.table_fact({table}, 'columns')::int4[]) AS number)sql";
 
 constexpr std::string_view kFullColumns = R"sql(
-SELECT "COLUMN_NAME" AS "Field", "COLUMN_TYPE" AS "Type", "COLLATION_NAME" AS "Collation",
-  "IS_NULLABLE" AS "Null", "COLUMN_KEY" AS "Key", "COLUMN_DEFAULT" AS "Default",
-  "EXTRA" AS "Extra", "PRIVILEGES" AS "Privileges", "COLUMN_COMMENT" AS "Comment"
-FROM {columns} AS c WHERE ("TABLE_SCHEMA", "TABLE_NAME") = {table} ORDER BY "ORDINAL_POSITION")sql";
+SELECT mysql.column_fact({table}, number, 'name') AS "Field",
+  mysql.column_fact({table}, number, 'type') AS "Type",
+  mysql.column_fact({table}, number, 'collation') AS "Collation",
+  mysql.column_fact({table}, number, 'nullable') AS "Null",
+  mysql.column_fact({table}, number, 'key') AS "Key",
+  mysql.column_fact({table}, number, 'default') AS "Default",
+  mysql.column_fact({table}, number, 'extra') AS "Extra",
+  'select,insert,update,references' AS "Privileges",
+  mysql.column_fact({table}, number, 'comment') AS "Comment"
+FROM unnest(mysql.table_fact({table}, 'columns')::int4[]) AS number)sql";
 
 constexpr std::string_view kIndexes = R"sql(
-SELECT "TABLE_NAME" AS "Table", "NON_UNIQUE" AS "Non_unique", "INDEX_NAME" AS "Key_name",
-  "SEQ_IN_INDEX" AS "Seq_in_index", "COLUMN_NAME" AS "Column_name", "COLLATION" AS "Collation",
-  "CARDINALITY" AS "Cardinality", "SUB_PART" AS "Sub_part", "PACKED" AS "Packed",
-  "NULLABLE" AS "Null", "INDEX_TYPE" AS "Index_type", "COMMENT" AS "Comment",
-  "INDEX_COMMENT" AS "Index_comment", "IS_VISIBLE" AS "Visible", "EXPRESSION" AS "Expression"
-FROM {statistics} AS s WHERE ("TABLE_SCHEMA", "TABLE_NAME") = {table}
-ORDER BY "INDEX_NAME" <> 'PRIMARY', "NON_UNIQUE", "INDEX_NAME", "SEQ_IN_INDEX")sql";
+SELECT mysql.table_fact({table}, 'name') AS "Table",
+  mysql.key_fact({table}, place, 'repeats')::int4 AS "Non_unique",
+  mysql.key_fact({table}, place, 'name') AS "Key_name",
+  mysql.key_fact({table}, place, 'place')::int4 AS "Seq_in_index",
+  mysql.key_fact({table}, place, 'column') AS "Column_name",
+  mysql.key_fact({table}, place, 'order') AS "Collation",
+  0::int8 AS "Cardinality",
+  mysql.key_fact({table}, place, 'length')::int8 AS "Sub_part",
+  NULL::text AS "Packed",
+  mysql.key_fact({table}, place, 'nullable') AS "Null",
+  mysql.key_fact({table}, place, 'kind') AS "Index_type",
+  '' AS "Comment", '' AS "Index_comment", 'YES' AS "Visible",
+  mysql.key_fact({table}, place, 'expression') AS "Expression"
+FROM generate_series(1, mysql.table_fact({table}, 'key parts')::int4) AS place)sql";
 
 constexpr std::string_view kTableStatus = R"sql(
 SELECT "TABLE_NAME" AS "Name", "ENGINE" AS "Engine", "VERSION" AS "Version",
@@ -125,13 +97,16 @@ FROM {tables} AS t WHERE "TABLE_SCHEMA" = {schema} ORDER BY 1)sql";
 
 constexpr std::string_view kTriggers = R"sql(
 SELECT "TRIGGER_NAME" AS "Trigger", "EVENT_MANIPULATION" AS "Event",
-  "EVENT_OBJECT_TABLE" AS "Table", "ACTION_STATEMENT" AS "Statement",
-  "ACTION_TIMING" AS "Timing", NULL::timestamp AS "Created"
-FROM {triggers} AS t WHERE "TRIGGER_SCHEMA" = {schema} ORDER BY 1)sql";
+  "EVENT_OBJECT_TABLE" AS "Table", "ACTION_STATEMENT" AS "Statement", "ACTION_TIMING" AS "Timing",
+  "CREATED" AS "Created", "SQL_MODE" AS "sql_mode", "DEFINER" AS "Definer",
+  'utf8mb4' AS "character_set_client", 'utf8mb4_0900_ai_ci' AS "collation_connection",
+  'utf8mb4_0900_ai_ci' AS "Database Collation"
+FROM {triggers} AS t WHERE "TRIGGER_SCHEMA" = {schema} ORDER BY 3, 2, 5, "ACTION_ORDER")sql";
 
 constexpr std::string_view kEvents = R"sql(
-SELECT NULL::text AS "Db", NULL::text AS "Name", NULL::text AS "Definer",
-  NULL::text AS "Time zone", NULL::text AS "Type", NULL::text AS "Status" WHERE false)sql";
+SELECT "EVENT_SCHEMA" AS "Db", "EVENT_NAME" AS "Name", "DEFINER" AS "Definer",
+  "TIME_ZONE" AS "Time zone", "EVENT_TYPE" AS "Type", "STATUS" AS "Status"
+FROM {events} AS e WHERE "EVENT_SCHEMA" = {schema} ORDER BY 2)sql";
 
 constexpr std::string_view kOpenTables = R"sql(
 SELECT NULL::text AS "Database", NULL::text AS "Table", 0 AS "In_use", 0 AS "Name_locked"
@@ -157,8 +132,15 @@ SELECT "ENGINE" AS "Engine", "SUPPORT" AS "Support", "COMMENT" AS "Comment",
   "TRANSACTIONS" AS "Transactions", "XA", "SAVEPOINTS" AS "Savepoints" FROM {engines} AS e)sql";
 
 constexpr std::string_view kPlugins = R"sql(
-SELECT NULL::text AS "Name", NULL::text AS "Status", NULL::text AS "Type", NULL::text AS "Library",
-  NULL::text AS "License" WHERE false)sql";
+SELECT name AS "Name", 'ACTIVE' AS "Status", 'AUTHENTICATION' AS "Type", NULL::text AS "Library",
+  NULL::text AS "License"
+FROM unnest(ARRAY['caching_sha2_password', 'mysql_native_password']) AS name)sql";
+
+constexpr std::string_view kPrivileges = R"sql(
+SELECT name AS "Privilege", 'Tables' AS "Context", '' AS "Comment"
+FROM unnest(ARRAY['Delete', 'Insert', 'References', 'Select', 'Trigger', 'Update']) AS name
+UNION ALL VALUES ('Create', 'Databases', ''), ('Execute', 'Functions,Procedures', ''),
+  ('Process', 'Server Admin', ''))sql";
 
 constexpr std::string_view kCharacterSets = R"sql(
 SELECT "CHARACTER_SET_NAME" AS "Charset", "DESCRIPTION" AS "Description",
@@ -177,19 +159,38 @@ SELECT "ID" AS "Id", "USER" AS "User", "HOST" AS "Host", "DB" AS "db", "COMMAND"
 constexpr std::string_view kRoutines = R"sql(
 SELECT "ROUTINE_SCHEMA" AS "Db", "ROUTINE_NAME" AS "Name", "ROUTINE_TYPE" AS "Type",
   "DEFINER" AS "Definer", NULL::timestamp AS "Modified", NULL::timestamp AS "Created",
-  "SECURITY_TYPE" AS "Security_type", "ROUTINE_COMMENT" AS "Comment"
+  "SECURITY_TYPE" AS "Security_type", "ROUTINE_COMMENT" AS "Comment",
+  'utf8mb4' AS "character_set_client", 'utf8mb4_0900_ai_ci' AS "collation_connection",
+  'utf8mb4_0900_ai_ci' AS "Database Collation"
 FROM {routines} AS r WHERE "ROUTINE_TYPE" = {routine} ORDER BY 1, 2)sql";
 
 constexpr std::string_view kCreateView = R"sql(
-SELECT "TABLE_NAME" AS "View", 'CREATE VIEW `' || "TABLE_NAME" || '` AS ' || "VIEW_DEFINITION"
-    AS "Create View", "CHARACTER_SET_CLIENT" AS "character_set_client",
-  "COLLATION_CONNECTION" AS "collation_connection"
-FROM {views} AS v WHERE ("TABLE_SCHEMA", "TABLE_NAME") = {table})sql";
+SELECT mysql.table_fact({table}, 'name') AS "View",
+  mysql.table_fact({table}, 'create') AS "Create View", 'utf8mb4' AS "character_set_client",
+  'utf8mb4_0900_ai_ci' AS "collation_connection")sql";
 
 constexpr std::string_view kCreateDatabase = R"sql(
 SELECT nspname AS "Database", 'CREATE DATABASE `' || nspname ||
   '` /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci */' AS "Create Database"
 FROM pg_catalog.pg_namespace WHERE oid = {schema}::pg_catalog.regnamespace)sql";
+
+constexpr std::string_view kCreateRoutine = R"sql(
+SELECT {name} AS {kind}, mysql.routine_fact({routine}, 0, 'modes') AS "sql_mode",{zone}
+  mysql.routine_fact({routine}, 0, 'create') AS {create},
+  'utf8mb4' AS "character_set_client", 'utf8mb4_0900_ai_ci' AS "collation_connection",
+  'utf8mb4_0900_ai_ci' AS "Database Collation")sql";
+
+constexpr std::string_view kCreateTrigger = R"sql(
+SELECT {name} AS "Trigger", mysql.routine_fact(tgfoid, 0, 'modes') AS "sql_mode",
+  format('CREATE %s TRIGGER `%s` %s %s ON `%s` FOR EACH ROW %s',
+    mysql.routine_fact(tgfoid, 0, 'definer'), replace({name}, '`', '``'),
+    CASE WHEN tgtype & 2 = 2 THEN 'BEFORE' ELSE 'AFTER' END,
+    CASE WHEN tgtype & 4 = 4 THEN 'INSERT' WHEN tgtype & 8 = 8 THEN 'DELETE' ELSE 'UPDATE' END,
+    replace(mysql.table_fact(tgrelid, 'name'), '`', '``'), mysql.routine_fact(tgfoid, 0, 'body'))
+    AS "SQL Original Statement",
+  'utf8mb4' AS "character_set_client", 'utf8mb4_0900_ai_ci' AS "collation_connection",
+  'utf8mb4_0900_ai_ci' AS "Database Collation", NULL::timestamp AS "Created"
+FROM pg_catalog.pg_trigger WHERE tgfoid = {routine})sql";
 
 struct ShowText {
   std::string_view name, text;
@@ -199,7 +200,9 @@ constexpr ShowText kTexts[] = {
     {"collation", kCollations},
     {"columns", kColumns},
     {"create database", kCreateDatabase},
+    {"create routine", kCreateRoutine},
     {"create table", kCreateTable},
+    {"create trigger", kCreateTrigger},
     {"create view", kCreateView},
     {"databases", kDatabases},
     {"engines", kEngines},
@@ -210,6 +213,7 @@ constexpr ShowText kTexts[] = {
     {"indexes", kIndexes},
     {"open tables", kOpenTables},
     {"plugins", kPlugins},
+    {"privileges", kPrivileges},
     {"processlist", kProcesslist},
     {"routines", kRoutines},
     {"status", kStatus},

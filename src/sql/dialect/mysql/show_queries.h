@@ -4,6 +4,9 @@
 #include <string>
 #include <string_view>
 
+#include "catalog/type_lookup.h"
+#include "sql/ast/ast.h"
+
 namespace helios::sql::mysql {
 
 // What stands for the names in braces, as text of SQL.
@@ -13,5 +16,9 @@ using ShowValues = std::map<std::string, std::string, std::less<>>;
 // ast::FromSubquery::of_server. Requires: there is such a query, and values for all its names that
 // are no tables of schema_queries.h.
 std::string ShowQuery(std::string_view name, const ShowValues& values);
+
+// SHOW CREATE TABLE of a view has the columns of SHOW CREATE VIEW. Null: it is another query.
+Result<ast::StatementPtr> ShowViewInstead(const ast::SelectStatement& select,
+                                          const catalog::CatalogTypeLookup& lookup);
 
 }  // namespace helios::sql::mysql

@@ -31,7 +31,7 @@ constexpr Word kSigns[] = {
     Word::kShiftLeft,     Word::kShiftRight,
     Word::kArrow,         Word::kLongArrow,
     Word::kLeftBrace,     Word::kRightBrace,
-    Word::kAtSign,
+    Word::kAtSign,        Word::kColon,
 };
 
 constexpr Word kReserved[] = {
@@ -123,6 +123,7 @@ constexpr Word kFunctionWords[] = {
 };
 
 constexpr StatementRule kStatements[] = {
+    {Word::kSelect, ReadSelect},
     {Word::kWith, ReadWithStatement},
     {Word::kInsert, ReadInsert},
     {Word::kReplace, ReadReplace},
@@ -153,6 +154,9 @@ constexpr StatementRule kStatements[] = {
     {Word::kLoad, ReadLoad},
     {Word::kCall, ReadCallStatement},
     {Word::kAnalyze, ReadAnalyze},
+    {Word::kOptimize, ReadAnalyze},
+    {Word::kCheck, ReadAnalyze},
+    {Word::kRepair, ReadAnalyze},
     {Word::kFlush, ReadFlush},
     {Word::kLock, ReadLock},
     {Word::kUnlock, ReadUnlock},
@@ -215,7 +219,8 @@ dialect::Lexis LexisOf(Modes modes) {
           .has_backslashes = !Has(modes, Mode::kNoBackslashEscapes),
           .has_hash_comments = true,
           .dashes_need_blank = true,
-          .version = kServerVersionNumber};
+          .version = kServerVersionNumber,
+          .modes = modes.bits};
 }
 
 std::string ExplainSyntaxError(std::string_view text, size_t byte_offset) {

@@ -42,7 +42,7 @@ ast::StatementPtr ReadStart(Parser& parser) {
   if (parser.AtEnd() || parser.Is(Word::kSemicolon)) return statement;
   dialect::ReadList(parser, [&] {
     if (parser.Take(Word::kWith)) {
-      // Its first query takes the snapshot. Only REPEATABLE READ keeps it.
+      statement->takes_snapshot = true;
       parser.Expect(Word::kConsistent, Word::kSnapshot);
       return;
     }

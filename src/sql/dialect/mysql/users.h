@@ -5,11 +5,11 @@
 
 namespace helios::sql::mysql {
 
-// 'app'@'%'. Requires a host that means all: who may come from where is said in the server's
-// configuration.
-std::string ReadUser(Parser& parser);
-// DEFINER = 'app'@'%', if it is there. Objects belong to who makes them.
-void TakeDefiner(Parser& parser);
+// 'app'@'%' or 'app'@'localhost'. Other hosts are refused: the server's configuration says who may
+// come from where. `is_local` may be null.
+std::string ReadUser(Parser& parser, bool* is_local = nullptr);
+// DEFINER = 'app'@'%'. Empty: it is not there, or names the current user.
+std::string ReadDefiner(Parser& parser);
 
 // Behind CREATE, ALTER and DROP: at USER or ROLE.
 ast::StatementPtr ReadCreateUser(Parser& parser);

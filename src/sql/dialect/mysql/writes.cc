@@ -76,14 +76,9 @@ class AssignmentList {
   std::vector<ast::Assignment> done_;
 };
 
-// `tables`: those that the columns are qualified with; null: nobody asks.
-std::vector<ast::Assignment> ReadAssignments(Parser& parser, ast::NameList* tables = nullptr) {
+std::vector<ast::Assignment> ReadAssignments(Parser& parser) {
   AssignmentList list;
-  ReadList(parser, [&] {
-    AssignedColumn column = ReadAssignedColumn(parser);
-    if (tables != nullptr) tables->push_back(column.table.empty() ? "" : column.table.back());
-    list.Add(std::move(column));
-  });
+  ReadList(parser, [&] { list.Add(ReadAssignedColumn(parser)); });
   return list.Take();
 }
 
@@ -135,16 +130,14 @@ void ReadInsertSource(Parser& parser, ast::InsertStatement* insert) {
   }
 }
 
-// INSERT … AS fresh: what the new row would have had is called `excluded` in the tree. Columns
-// without a table are those of the row that is there.
-void NameRows(const std::string& alias, const std::string& table, ast::OnConflict* conflict) {
+// INSERT … AS fresh: what the new row would have had is called `excluded` in the tree.
+void NameNewRow(const std::string& alias, ast::OnConflict* conflict) {
   for (ast::Assignment& assignment : conflict->assignments) {
     ast::WalkExprs(*assignment.value, [&](ast::Expr& expr) {
-      if (expr.kind == ast::ExprKind::kSubquery) return ast::WalkStep::kSkip;
       auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
-      if (column == nullptr) return ast::WalkStep::kDescend;
-      if (column->names.size() == 1) column->names.insert(column->names.begin(), table);
-      if (!alias.empty() && column->names[0] == alias) column->names[0] = "excluded";
+      if (column != nullptr && column->names.size() == 2 && column->names[0] == alias) {
+        column->names[0] = "excluded";
+      }
       return ast::WalkStep::kDescend;
     });
   }
@@ -160,7 +153,7 @@ void ReadDuplicateKey(Parser& parser, const std::string& alias, ast::InsertState
   conflict->action = ast::ConflictAction::kUpdate;
   conflict->any_key = true;
   conflict->assignments = ReadAssignments(parser);
-  NameRows(alias, insert->relation.name, conflict.get());
+  NameNewRow(alias, conflict.get());
   insert->on_conflict = std::move(conflict);
 }
 
@@ -180,7 +173,7 @@ ast::StatementPtr ReadInsert(Parser& parser) {
   auto insert = Make<ast::InsertStatement>(parser.location());
   parser.Expect(Word::kInsert);
   SkipPriority(parser);
-  const bool is_ignore = parser.Take(Word::kIgnore);
+  insert->is_lenient = parser.Take(Word::kIgnore);
   parser.Take(Word::kInto);
   insert->relation = parser.ReadRelation();
   RefusePartitions(parser);
@@ -189,7 +182,7 @@ ast::StatementPtr ReadInsert(Parser& parser) {
   if (parser.Take(Word::kAs)) alias = parser.ReadName();
   if (!alias.empty() && parser.Is(Word::kLeftParen)) parser.Refuse("names of columns behind AS");
   ReadDuplicateKey(parser, alias, insert.get());
-  if (is_ignore && insert->on_conflict == nullptr) {
+  if (insert->is_lenient && insert->on_conflict == nullptr) {
     insert->on_conflict = std::make_unique<ast::OnConflict>();
   }
   return insert;
@@ -225,22 +218,22 @@ ast::StatementPtr ReadUpdate(Parser& parser) {
   auto update = Make<ast::UpdateStatement>(parser.location());
   parser.Expect(Word::kUpdate);
   SkipPriority(parser);
-  if (parser.Is(Word::kIgnore)) parser.Refuse("UPDATE IGNORE");
-  const int location = parser.location();
+  update->is_lenient = parser.Take(Word::kIgnore);
   std::vector<ast::FromPtr> from = dialect::ReadFromList(parser);
   parser.Expect(Word::kSet);
-  const int set_location = parser.location();
-  ast::NameList tables;
-  update->assignments = ReadAssignments(parser, &tables);
+  if (IsOneTable(from)) {
+    update->assignments = ReadAssignments(parser);
+  } else {
+    ReadList(parser, [&] {
+      AssignedColumn column = ReadAssignedColumn(parser);
+      update->assigned_tables.push_back(column.table.empty() ? "" : column.table.back());
+      update->assignments.push_back(
+          MakeAssignment(std::move(column.target), std::move(column.value)));
+    });
+  }
   if (parser.Take(Word::kWhere)) update->where = ReadExpr(parser);
-  if (parser.has_failed()) return update;
   if (!IsOneTable(from)) {
-    // Which table has a column is not known here.
-    if (tables.front().empty()) parser.Refuse("a column without its table here", set_location);
-    if (std::ranges::count(tables, tables.front()) != std::ssize(tables)) {
-      parser.Refuse("a change of several tables at once", set_location);
-    }
-    UpdateJoined(parser, std::move(from), tables.front(), location, update.get());
+    update->from = std::move(from);
     return update;
   }
   auto& table = ast::As<ast::FromTable>(*from[0]);
@@ -327,7 +320,7 @@ ast::StatementPtr ReadWithStatement(Parser& parser) {
   auto& select = ast::As<ast::SelectStatement>(*query);
   if (select.with != nullptr) parser.Fail();
   select.with = std::move(with);
-  return query;
+  return FinishQuery(parser, std::move(query));
 }
 
 }  // namespace helios::sql::mysql

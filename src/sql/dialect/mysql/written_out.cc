@@ -1,4 +1,4 @@
-// Defaults, conditions and views as PostgreSQL has to read them: a number is no condition there,
+// Defaults and conditions as PostgreSQL has to read them: a number is no condition there,
 // and TRUE is no number.
 #include <algorithm>
 #include <unordered_set>
@@ -53,12 +53,6 @@ bool IsCondition(const ast::Expr& expr) {
 
 class Writer {
  public:
-  void WriteQuery(ast::StatementPtr& statement) {
-    if (auto* const select = ast::TryAs<ast::SelectStatement>(statement.get())) {
-      WriteClauses(*select);
-      ast::WalkExprs(*select, [this](ast::Expr& expr) { return Visit(expr); });
-    }
-  }
   void WriteCondition(ast::ExprPtr& expr) {
     MakeCondition(expr);
     ast::WalkExprs(*expr, [this](ast::Expr& part) { return Visit(part); });
@@ -84,30 +78,6 @@ class Writer {
         dialect::MakeOperator({"<>"}, std::move(expr), dialect::MakeInteger(0, location), location);
   }
 
-  void WriteClauses(ast::SelectStatement& select) {
-    MakeCondition(select.where);
-    MakeCondition(select.having);
-    for (ast::FromPtr& item : select.from) WriteFrom(*item);
-    if (select.left != nullptr) WriteClauses(*select.left);
-    if (select.right != nullptr) WriteClauses(*select.right);
-    if (select.with == nullptr) return;
-    for (ast::CommonTable& table : select.with->tables) WriteClausesOf(table.query);
-  }
-  void WriteClausesOf(ast::StatementPtr& statement) {
-    if (auto* const select = ast::TryAs<ast::SelectStatement>(statement.get())) {
-      WriteClauses(*select);
-    }
-  }
-  void WriteFrom(ast::FromItem& item) {
-    if (auto* const join = ast::TryAs<ast::FromJoin>(&item)) {
-      MakeCondition(join->on);
-      WriteFrom(*join->left);
-      WriteFrom(*join->right);
-    } else if (auto* const query = ast::TryAs<ast::FromSubquery>(&item)) {
-      WriteClausesOf(query->query);
-    }
-  }
-
   // Parents come first, so a constant is known as a condition before it is seen.
   ast::WalkStep Visit(ast::Expr& expr) {
     if (auto* const constant = ast::TryAs<ast::Constant>(&expr)) {
@@ -122,10 +92,6 @@ class Writer {
       for (ast::CaseWhen& when : choice->whens) {
         if (choice->operand == nullptr) MakeCondition(when.condition);
       }
-    } else if (auto* const query = ast::TryAs<ast::Subquery>(&expr)) {
-      WriteClausesOf(query->query);
-    } else if (auto* const call = ast::TryAs<ast::FunctionCall>(&expr)) {
-      MakeCondition(call->filter);
     }
     return ast::WalkStep::kDescend;
   }
@@ -137,6 +103,5 @@ class Writer {
 
 void WriteOutValue(ast::Expr& expr) { Writer().WriteValue(expr); }
 void WriteOutCondition(ast::ExprPtr& expr) { Writer().WriteCondition(expr); }
-void WriteOutQuery(ast::StatementPtr& query) { Writer().WriteQuery(query); }
 
 }  // namespace helios::sql::mysql

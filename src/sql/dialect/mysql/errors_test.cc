@@ -1,10 +1,10 @@
-#include "protocol/mysql/errors.h"
+#include "sql/dialect/mysql/errors.h"
 
 #include <gtest/gtest.h>
 
-#include "protocol/mysql/statement_text.h"
+#include "sql/dialect/mysql/statement_text.h"
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 namespace {
 
 constexpr ErrorContext kShop{.statement = "select nothing from t where a = 1 order by x",
@@ -13,7 +13,7 @@ constexpr ErrorContext kShop{.statement = "select nothing from t where a = 1 ord
 
 // "1146 42S02 Table 'shop.t' doesn't exist"
 std::string Heard(Status status, const ErrorContext& context = kShop) {
-  const WireError error = Describe(status.info(), context);
+  const WireError error = DescribeError(status.info(), context);
   return fmt::format("{} {} {}", error.number, error.sqlstate, error.message);
 }
 
@@ -128,4 +128,4 @@ TEST(StatementText, QuotedPiecesAndCommentsAreNoWords) {
 }
 
 }  // namespace
-}  // namespace helios::protocol::mysql
+}  // namespace helios::sql::mysql

@@ -6,7 +6,7 @@
 
 #include "base/status.h"
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 
 // An error as MySQL's clients know it.
 struct WireError {
@@ -23,12 +23,15 @@ struct ErrorContext {
 };
 
 // In MySQL's words where clients read them, otherwise in ours (error_numbers.def, error_words.def).
-WireError Describe(const ErrorInfo& error, const ErrorContext& context);
+WireError DescribeError(const ErrorInfo& error, const ErrorContext& context);
 
 // What a notice would be among MySQL's warnings. 1105: nothing that it knows.
 WireError DescribeNotice(const ErrorInfo& notice);
 
+// A condition that a stored program raises, with its number for MySQL's clients.
+Status Signaled(std::string_view sqlstate, uint16_t number, std::string_view message);
+
 // 1045. The client hears whether it has sent a password.
 WireError AccessDenied(std::string_view account, bool has_password);
 
-}  // namespace helios::protocol::mysql
+}  // namespace helios::sql::mysql

@@ -4,7 +4,7 @@
 #include <string_view>
 
 // What the protocol itself reads in a statement. Positions count characters from 1; 0: not known.
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 
 // The words and signs of a text, one after the other. Comments count as nothing.
 class TokenReader {
@@ -29,6 +29,9 @@ class TokenReader {
   size_t begin_ = 0;
 };
 
+// Clients send blobs as bytes in quotes. The text with X'…' for each literal that is no UTF-8.
+std::string WithHexLiterals(std::string_view text, bool has_backslashes);
+
 // The first word in capitals, behind blanks and comments.
 std::string FirstWord(std::string_view text);
 // "field list", "where clause" and the like: where the position is.
@@ -36,4 +39,4 @@ std::string_view ClauseAt(std::string_view text, int position);
 // "'FROM t' at line 2": what stands at the position, up to 80 bytes of it.
 std::string NearText(std::string_view text, int position);
 
-}  // namespace helios::protocol::mysql
+}  // namespace helios::sql::mysql

@@ -1,4 +1,4 @@
-#include "protocol/mysql/statement_text.h"
+#include "sql/dialect/mysql/statement_text.h"
 
 #include <fmt/core.h>
 
@@ -6,8 +6,9 @@
 #include <vector>
 
 #include "base/ascii.h"
+#include "types/text.h"
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 namespace {
 
 constexpr size_t kNearBytesMax = 80;
@@ -88,6 +89,51 @@ bool TokenReader::AtEnd() {
   return is_end;
 }
 
+// Reads the literal that begins at `at`, and returns where it ends.
+static size_t ReadQuoted(std::string_view text, size_t at, bool has_backslashes,
+                         std::string* bytes) {
+  using namespace std::string_view_literals;
+  constexpr std::string_view kLetters = "0bnrtZ", kMeant = "\0\b\n\r\t\x1a"sv;
+  const char quote = text[at];
+  for (++at; at < text.size(); ++at) {
+    const bool has_next = at + 1 < text.size();
+    if (text[at] == quote && (!has_next || text[at + 1] != quote)) return at + 1;
+    if (text[at] == '\\' && has_backslashes && has_next) {
+      const char next = text[++at];
+      if (next == '%' || next == '_') *bytes += '\\';
+      const size_t known = kLetters.find(next);
+      *bytes += known == kLetters.npos ? next : kMeant[known];
+    } else {
+      *bytes += text[at];
+      if (text[at] == quote) ++at;
+    }
+  }
+  bytes->clear();  // The parser says that it has no end.
+  return at;
+}
+
+std::string WithHexLiterals(std::string_view text, bool has_backslashes) {
+  std::string result;
+  while (true) {
+    TokenReader reader(text);
+    bool is_found = false;
+    while (!is_found && reader.Next())
+      is_found = reader.token()[0] == '\'' || reader.token()[0] == '"';
+    if (!is_found) return result.append(text);
+    std::string bytes;
+    const size_t end = ReadQuoted(text, reader.begin(), has_backslashes, &bytes);
+    if (ValidateUtf8(bytes).ok()) {
+      result += text.substr(0, end);
+    } else {
+      result.append(text.substr(0, reader.begin())).append(" X'");
+      constexpr std::string_view kDigits = "0123456789abcdef";
+      for (const uint8_t byte : bytes) result.append({kDigits[byte >> 4], kDigits[byte & 15]});
+      result += '\'';
+    }
+    text.remove_prefix(end);
+  }
+}
+
 std::string FirstWord(std::string_view text) {
   TokenReader reader(text);
   while (reader.Next()) {
@@ -123,4 +169,4 @@ std::string NearText(std::string_view text, int position) {
   return fmt::format("'{}' at line {}", text.substr(begin, end - begin), line);
 }
 
-}  // namespace helios::protocol::mysql
+}  // namespace helios::sql::mysql

@@ -1,14 +1,17 @@
-#include "protocol/mysql/errors.h"
+#include "sql/dialect/mysql/errors.h"
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <optional>
 #include <span>
 
 #include "base/ascii.h"
-#include "protocol/mysql/statement_text.h"
+#include "base/sqlstate.h"
+#include "sql/dialect/mysql/program.h"
+#include "sql/dialect/mysql/statement_text.h"
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 namespace {
 
 struct Number {
@@ -18,7 +21,7 @@ struct Number {
 };
 constexpr Number kNumbers[] = {
 #define HELIOS_MYSQL_ERROR(code, number, sqlstate) {ErrorCode::code, number, sqlstate},
-#include "protocol/mysql/error_numbers.def"
+#include "sql/dialect/mysql/error_numbers.def"
 #undef HELIOS_MYSQL_ERROR
 };
 
@@ -44,7 +47,7 @@ struct Words {
 constexpr Words kWords[] = {
 #define HELIOS_MYSQL_WORDS(code, message, number, sqlstate, words) \
   {ErrorCode::code, message, number, sqlstate, words},
-#include "protocol/mysql/error_words.def"
+#include "sql/dialect/mysql/error_words.def"
 #undef HELIOS_MYSQL_WORDS
 };
 
@@ -180,7 +183,26 @@ void DescribeForeignKey(const ErrorInfo& error, const ErrorContext& context, Wir
 
 }  // namespace
 
-WireError Describe(const ErrorInfo& error, const ErrorContext& context) {
+constexpr std::string_view kNumberDetail = "MYSQL_ERRNO is ";
+
+Status Signaled(std::string_view sqlstate, uint16_t number, std::string_view message) {
+  HELIOS_TRY(const ErrorCode code, ErrorCodeOf(sqlstate));
+  return Error(code).Message("{}", message).Detail("{}{}.", kNumberDetail, number);
+}
+
+// Of Signaled; 0: it has none.
+static uint16_t SignaledNumber(const ErrorInfo& error) {
+  uint16_t number = 0;
+  if (!error.detail.starts_with(kNumberDetail)) return number;
+  const char* const begin = error.detail.data();
+  std::from_chars(begin + kNumberDetail.size(), begin + error.detail.size(), number);
+  return number;
+}
+
+WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
+  if (const uint16_t number = SignaledNumber(error); number != 0) {
+    return {number, SqlState(error.code), error.message};
+  }
   // Codes that functions of users make up have no row.
   const Number* const row = FindNumber(error.code);
   WireError wire{.number = row == nullptr ? uint16_t{1644} : row->number,
@@ -213,6 +235,10 @@ WireError Describe(const ErrorInfo& error, const ErrorContext& context) {
 }
 
 WireError DescribeNotice(const ErrorInfo& notice) {
+  if (const uint16_t number = SignaledNumber(notice); number != 0) {
+    return {number, "01000", notice.message};
+  }
+  if (notice.message == kNoData) return {1329, "02000", notice.message};
   // IF EXISTS and IF NOT EXISTS turn errors into notices.
   constexpr std::string_view kSkipping = ", skipping";
   ErrorInfo error;
@@ -225,6 +251,7 @@ WireError DescribeNotice(const ErrorInfo& notice) {
       return {words.number, words.sqlstate, FillIn(words.words, *texts, error, {})};
     }
   }
+  if (notice.message == "Trigger does not exist") return {1360, "HY000", notice.message};
   return {1105, "HY000", notice.message};
 }
 
@@ -235,4 +262,4 @@ WireError AccessDenied(std::string_view account, bool has_password) {
                                  has_password ? "YES" : "NO")};
 }
 
-}  // namespace helios::protocol::mysql
+}  // namespace helios::sql::mysql

@@ -1,0 +1,18 @@
+// A view that MySQL's clients have made is stored as PostgreSQL's text, like all others. But it
+// keeps MySQL's meaning for every reader, and its first text for SHOW CREATE VIEW.
+#pragma once
+
+#include <string>
+
+#include "catalog/objects.h"
+#include "sql/resolve/rules.h"
+
+namespace helios::sql {
+
+// Among the options of such a view: its query as it was written.
+inline constexpr char kMySqlQueryOption[] = "mysql_query";
+
+// Under which the view's stored text is bound. They live for ever.
+const binder::Rules& RulesOfView(const catalog::Table& view);
+
+}  // namespace helios::sql
