@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Names pgjdbc, Connector/J, Liquibase and Hibernate for scripts/bootstrap, which copies their jars to build/jdbc. -->
+<!-- Names the JDBC drivers, Liquibase and Hibernate for scripts/bootstrap, which copies their jars to build/jdbc. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>heliosdb</groupId>
@@ -23,6 +23,11 @@
           <artifactId>protobuf-java</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>3.5.3</version>
     </dependency>
     <dependency>
       <groupId>org.liquibase</groupId>
