@@ -2,6 +2,7 @@
 
     pytest test/protocol                   against HeliosDB
     pytest test/protocol --target pg       validates the tests against PostgreSQL 15
+    pytest test/protocol --target mariadb  validates those of MySQL's clients against MariaDB 10.11
     pytest test/protocol --checklist       prints which checklist items passed
 """
 
@@ -11,16 +12,18 @@ from collections.abc import Iterator
 
 import pytest
 from harness.helios import HeliosServer
+from harness.mariadb import MariaDbServer
 from harness.postgres import PostgresServer
 from harness.target import ConnInfo, Server, make_server
 from harness.wire import Connection
+from mysql_database import Database, new_database
 from vector_space import Space
 
 _schema_numbers = itertools.count(1)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--target", choices=("helios", "pg"), default="helios")
+    parser.addoption("--target", choices=("helios", "pg", "mariadb"), default="helios")
     parser.addoption("--checklist", action="store_true", help="print the checklist at the end")
 
 
@@ -30,6 +33,8 @@ def target(request: pytest.FixtureRequest) -> str:
 
 
 def _make(target: str, auth: str) -> Server:
+    if target == "mariadb":
+        pytest.skip("MariaDB does not speak PostgreSQL's protocol")
     if target == "pg":
         return PostgresServer(auth=auth, tls=True)
     return HeliosServer(auth=auth)
@@ -73,8 +78,8 @@ INSERT INTO shop.kinds VALUES (true, -2, 9223372036854775807, 0.5, 1e20, '2024-0
 @pytest.fixture(scope="session")
 def mysql(target: str) -> Iterator[HeliosServer]:
     """Speaks MySQL's protocol too, trusts everyone, and has the database shop."""
-    if target == "pg":
-        pytest.skip("PostgreSQL does not speak it")
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks both protocols")
     server = HeliosServer(options=["--mysql-port", "0", "--mysql-local-infile", "on"])
     try:
         server.start()
@@ -83,6 +88,36 @@ def mysql(target: str) -> Iterator[HeliosServer]:
         yield server
     finally:
         server.close()
+
+
+@pytest.fixture(scope="session")
+def mariadb() -> Iterator[MariaDbServer]:
+    server = MariaDbServer()
+    try:
+        server.start()
+        yield server
+    finally:
+        server.close()
+
+
+@pytest.fixture(scope="session")
+def mysql_port(request: pytest.FixtureRequest, target: str) -> int:
+    """Where the target speaks MySQL's protocol."""
+    return request.getfixturevalue("mariadb" if target == "mariadb" else "mysql").mysql_port
+
+
+@pytest.fixture
+def db(mysql_port: int) -> Iterator[Database]:
+    """An empty database for MySQL's clients, dropped at the end."""
+    with new_database(mysql_port) as database:
+        yield database
+
+
+@pytest.fixture(scope="module")
+def module_db(mysql_port: int) -> Iterator[Database]:
+    """The same for all tests of a file."""
+    with new_database(mysql_port) as database:
+        yield database
 
 
 @pytest.fixture(scope="session")

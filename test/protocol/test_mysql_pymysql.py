@@ -149,8 +149,8 @@ def test_a_statement_can_be_killed(mysql: HeliosServer, shop: pymysql.Connection
 
 @pytest.fixture(scope="module")
 def guarded(target: str) -> Iterator[HeliosServer]:
-    if target == "pg":
-        pytest.skip("PostgreSQL does not speak it")
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks both protocols")
     server = HeliosServer(auth="scram", options=["--mysql-port", "0"])
     try:
         server.start()
