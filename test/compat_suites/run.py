@@ -5,9 +5,9 @@
 
 The source distributions are fetched once into .cache/ at the version that test/requirements.txt
 pins; pgx lies in Go's module cache at the version of test/protocol/go/go.mod. That of psycopg has
-no tests: its suite runs from a checkout that --source names. `exclusions/<suite>.txt` lists the tests that cannot pass and why; such a test runs all the
-same, and counts as skipped while it fails. One whose reason begins with "not run:" would spoil
-others and is left out.
+no tests: its suite runs from a checkout that --source names. `exclusions/<suite>.txt` lists the
+tests that cannot pass and why; such a test runs all the same, and counts as skipped while it fails.
+One whose reason begins with "not run:" would spoil others and is left out.
 """
 
 import argparse
@@ -18,16 +18,15 @@ import re
 import subprocess
 import sys
 import tarfile
-import xml.etree.ElementTree as ElementTree
+import xml.etree.ElementTree as ET
 from collections.abc import Callable
 from pathlib import Path
 
+from go_suite import find_source, run_go
 from harness.helios import HeliosServer
 from harness.paths import ROOT, TEST
 from harness.postgres import PostgresServer
 from harness.target import Server
-
-from go_suite import find_source, run_go
 from outcomes import Outcome
 
 HERE = TEST / "compat_suites"
@@ -131,7 +130,9 @@ def main() -> int:
     suite = SUITES[arguments.suite]
     if suite.needs_checkout and arguments.source is None:
         parser.error(f"the source distribution of {suite.package} has no tests: name a checkout with --source")
-    source = arguments.source or (find_source(suite.package) if suite.is_go else fetch(suite))
+    source = arguments.source or (
+        find_source(suite.package) if suite.is_go else fetch(suite.package, suite.folders, suite.pinned_as)
+    )
     server = PostgresServer() if arguments.target == "pg" else HeliosServer()
     try:
         server.start()
@@ -158,11 +159,10 @@ def main() -> int:
     return report(outcomes, exclusions, arguments.target)
 
 
-def fetch(suite: Suite) -> Path:
+def fetch(package: str, folders: tuple[str, ...], pinned_as: str = "") -> Path:
     """The unpacked source distribution of the pinned version."""
-    package = suite.package
-    pins = (TEST / "requirements.txt").read_text()
-    pin = re.search(rf"^{suite.pinned_as or package}==(\S+)$", pins, re.MULTILINE)
+    pins = (TEST / "requirements.txt").read_text() + (TEST / "protocol" / "requirements.txt").read_text()
+    pin = re.search(rf"^{pinned_as or package}==(\S+)$", pins, re.MULTILINE)
     if pin is None:
         raise LookupError(f"{package} is not pinned")
     folder = CACHE / f"{package.lower()}-{pin[1]}"
@@ -171,12 +171,14 @@ def fetch(suite: Suite) -> Path:
     CACHE.mkdir(parents=True, exist_ok=True)
     print(f"fetching the source of {package} {pin[1]}", flush=True)
     subprocess.run(
-        [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--dest", str(CACHE)]
-        + ["--no-binary", package, f"{package}=={pin[1]}"],
+        [
+            *(sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "--dest", str(CACHE)),
+            *("--no-binary", package, f"{package}=={pin[1]}"),
+        ],
         check=True,
     )
     with tarfile.open(f"{folder}.tar.gz") as archive:
-        wanted = tuple(f"{folder.name}/{name}/" for name in suite.folders)
+        wanted = tuple(f"{folder.name}/{name}/" for name in folders)
         members = [m for m in archive if not wanted or m.name.startswith(wanted)]
         archive.extractall(CACHE, members, filter="data")
     return folder
@@ -205,10 +207,10 @@ def run_pytest(
         )
     if not result.exists():
         raise RuntimeError(f"the suite did not run:\n{log_path.read_text()[-3000:]}")
-    return [read_case(case) for case in ElementTree.parse(result).iter("testcase")]
+    return [read_case(case) for case in ET.parse(result).iter("testcase")]
 
 
-def read_case(case: ElementTree.Element) -> Outcome:
+def read_case(case: ET.Element) -> Outcome:
     test = f"{case.get('classname')}.{case.get('name')}"
     for tag in ("failure", "error"):
         found = case.find(tag)
