@@ -4,7 +4,7 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-search clean
+        bench-compression bench-search bench-mysql clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -72,6 +72,11 @@ bench-pg: ## Print HeliosDB's speed as ratios to PostgreSQL 15
 	@scripts/bootstrap test
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/pg/run.py $(ARGS)
+
+bench-mysql: ## Print the rates of sysbench as ratios to MariaDB 10.11
+	@scripts/bootstrap test
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/mysql/run.py $(ARGS)
 
 bench-search: ## Print the speed of searches in documents beside PostgreSQL 15
 	@scripts/bootstrap test
