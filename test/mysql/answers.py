@@ -4,12 +4,12 @@ import contextlib
 import dataclasses
 import re
 from collections.abc import Iterator
-from typing import Any
 
 import pymysql
 from harness import mariadb
 from harness.helios import USER, HeliosServer
 from pymysql.constants import FIELD_TYPE
+from pymysql.protocol import FieldDescriptorPacket, MysqlPacket
 
 ANSWER_SECONDS_MAX = 60
 ROWS_SHOWN_MAX = 12
@@ -88,13 +88,19 @@ class _Connection(pymysql.connections.Connection):
 
     sqlstate = ""
 
-    def _read_packet(self, packet_type: Any = pymysql.protocol.MysqlPacket) -> Any:
-        def noting(data: bytes, encoding: str) -> Any:
+    def _read_packet(self, packet_type: type[MysqlPacket] = MysqlPacket) -> MysqlPacket:
+        def noting(data: bytes, encoding: str) -> MysqlPacket:
             if data[:1] == b"\xff" and data[3:4] == b"#":
                 self.sqlstate = data[4:9].decode()
             return packet_type(data, encoding)
 
-        return super()._read_packet(noting)  # type: ignore[misc]
+        return super()._read_packet(noting)
+
+
+class _Cursor(pymysql.cursors.Cursor):
+    def fields(self) -> list[FieldDescriptorPacket]:
+        """Unlike `description`, they tell texts from bytes."""
+        return self._result.fields
 
 
 @dataclasses.dataclass(frozen=True)
@@ -155,7 +161,7 @@ class Session:
             raise RuntimeError(f"{sql}: {answer}")
 
     def _read(self, sql: str, is_ordered: bool) -> Answer:
-        cursor: Any = self._connection.cursor()
+        cursor = _Cursor(self._connection)
         cursor.execute(sql)
         if COUNTS_ROWS.match(sql) and cursor.description is None:
             return Answer(affected_rows=cursor.rowcount, insert_id=cursor.lastrowid)
@@ -187,12 +193,12 @@ def helios() -> Iterator[Target]:
         server.close()
 
 
-def _read_table(cursor: Any, is_ordered: bool) -> Table:
+def _read_table(cursor: _Cursor, is_ordered: bool) -> Table:
     rows = list(cursor.fetchall())
     if not is_ordered:
         rows.sort(key=lambda row: [(value is not None, value or b"") for value in row])
     names, classes = [], []
-    for index, field in enumerate(cursor._result.fields):
+    for index, field in enumerate(cursor.fields()):
         name = field.name
         for mysql_name, own_name in MARIADB_COLLATIONS.items():
             name = name.replace(own_name, mysql_name)
