@@ -72,6 +72,13 @@ class Answer:
             return " / ".join(" ".join(table.rows_text()) or "empty" for table in self.tables)
         return f"ok {self.affected_rows}" + (f" id {self.insert_id}" if self.insert_id else "")
 
+    def apart_from(self, other: "Answer") -> "Answer":
+        """Without the rows that the other one has too, unless they differ by their order alone."""
+        if len(self.tables) != 1 or len(other.tables) != 1:
+            return self
+        own = tuple(row for row in self.tables[0].rows if row not in other.tables[0].rows)
+        return Answer(tables=(dataclasses.replace(self.tables[0], rows=own),)) if own else self
+
     def __str__(self) -> str:
         if not self.tables:
             return f"{self.brief()} {self.message}".rstrip()
@@ -116,9 +123,9 @@ class Session:
         self._target = target
         self._database = database
         self._connect()
-        self._require(f"DROP DATABASE IF EXISTS {database}")
-        self._require(f"CREATE DATABASE {database} COLLATE utf8mb4_0900_ai_ci")
-        self._require(f"USE {database}")
+        self.require(f"DROP DATABASE IF EXISTS {database}")
+        self.require(f"CREATE DATABASE {database} COLLATE utf8mb4_0900_ai_ci")
+        self.require(f"USE {database}")
 
     def ask(self, sql: str, *, is_ordered: bool = False) -> Answer:
         """Rows are sorted unless `is_ordered`."""
@@ -132,9 +139,14 @@ class Session:
             if not isinstance(number, int) or number == 0 or number in CLIENT_ERRORS:
                 # One lost connection must not hide what the other statements would show.
                 self._connect()
-                self._require(f"USE {self._database}")
+                self.require(f"USE {self._database}")
                 return Answer((0, f"lost {self._target.port}"), str(error))
             return Answer((number, self._connection.sqlstate), str(error.args[-1]))
+
+    def require(self, sql: str) -> None:
+        answer = self.ask(sql)
+        if answer.error is not None:
+            raise RuntimeError(f"{sql}: {answer}")
 
     def close(self) -> None:
         self.ask("ROLLBACK")
@@ -153,12 +165,7 @@ class Session:
             read_timeout=ANSWER_SECONDS_MAX,
         )
         if self._target.is_mariadb:
-            self._require("SET NAMES utf8mb4 COLLATE utf8mb4_0900_ai_ci")
-
-    def _require(self, sql: str) -> None:
-        answer = self.ask(sql)
-        if answer.error is not None:
-            raise RuntimeError(f"{sql}: {answer}")
+            self.require("SET NAMES utf8mb4 COLLATE utf8mb4_0900_ai_ci")
 
     def _read(self, sql: str, is_ordered: bool) -> Answer:
         cursor = _Cursor(self._connection)

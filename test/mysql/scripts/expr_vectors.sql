@@ -1,0 +1,25 @@
+-- The functions of MySQL 9's vectors, which MariaDB 10.11 has not.
+-- mysql: ([1.05000e+00,-1.78000e+01,3.20000e+01])
+SELECT VECTOR_TO_STRING(STRING_TO_VECTOR('[1.05, -17.8, 32]'));
+-- mysql: ([0.00000e+00])
+SELECT FROM_VECTOR(TO_VECTOR('[0]'));
+-- mysql: (3)
+SELECT VECTOR_DIM(TO_VECTOR('[1, 2, 3]'));
+-- mysql: (0000803F00000040)
+SELECT HEX(STRING_TO_VECTOR('[1, 2]'));
+-- mysql: ([1.00000e+00,2.00000e+00])
+SELECT VECTOR_TO_STRING(0x0000803F00000040);
+-- mysql: (12)
+SELECT LENGTH(TO_VECTOR('[1, 2, 3]'));
+-- mysql: (NULL)
+SELECT VECTOR_DIM(NULL);
+-- mysql: error 6138 HY000
+SELECT TO_VECTOR('1, 2');
+-- mysql: (5)
+SELECT DISTANCE(TO_VECTOR('[0, 0]'), TO_VECTOR('[3, 4]'), 'EUCLIDEAN');
+-- mysql: (1)
+SELECT DISTANCE(TO_VECTOR('[1, 0]'), TO_VECTOR('[0, 1]'), 'COSINE');
+-- mysql: (11)
+SELECT DISTANCE(TO_VECTOR('[1, 2]'), TO_VECTOR('[3, 4]'), 'DOT');
+-- mysql: (NULL)
+SELECT DISTANCE(NULL, TO_VECTOR('[1]'), 'DOT');
