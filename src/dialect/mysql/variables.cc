@@ -170,7 +170,7 @@ bool IsFixed(std::string_view name) {
       "lc_time_names",
       "sql_auto_is_null",
       "sql_safe_updates",
-      "sql_select_limit",
+
       "timestamp",
   };
   return std::ranges::binary_search(kNames, name);

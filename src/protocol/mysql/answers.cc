@@ -172,6 +172,8 @@ void MySqlConnection::FollowSettings() {
     database_ = std::move(database);
     AppendSessionChange(SessionChange::kSchema, "", database_, &changes_);
   }
+  const std::string limit = session()->GetSetting("mysql.sql_select_limit");
+  select_limit_ = limit.empty() ? UINT64_MAX : std::strtoull(limit.c_str(), nullptr, 10);
   // The dialect has told the session already; this is for the flags in our answers.
   const bool is_autocommit = !IsOff(session()->GetSetting("mysql.autocommit"));
   if (is_autocommit != is_autocommit_) {

@@ -5,6 +5,7 @@
 #include "protocol/mysql/payload.h"
 #include "sql/dialect/mysql/modes.h"
 #include "types/text.h"
+#include "base/ascii.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -214,7 +215,21 @@ Result<std::string_view> MySqlConnection::ToUtf8(std::string_view text,
   return std::string_view(*decoded);
 }
 
+// sql_select_limit is about queries without a LIMIT of their own.
+static bool IsUnlimitedQuery(std::string_view text) {
+  const std::string first = sql::mysql::FirstWord(text);
+  if (first != "SELECT" && first != "WITH") return false;
+  sql::mysql::TokenReader reader(text);
+  int depth = 0;
+  while (reader.Next()) {
+    depth += (reader.token() == "(" ? 1 : 0) - (reader.token() == ")" ? 1 : 0);
+    if (depth == 0 && EqualsIgnoringCase(reader.token(), "limit")) return false;
+  }
+  return true;
+}
+
 MySqlSink MySqlConnection::MakeSink(std::string_view text) {
+  const bool is_limited = select_limit_ != UINT64_MAX && IsUnlimitedQuery(text);
   return MySqlSink(channel_, *session(),
                    {.capabilities = capabilities_,
                     .charset = charset_,
@@ -224,7 +239,8 @@ MySqlSink MySqlConnection::MakeSink(std::string_view text) {
                     .text = text,
                     .database = database_,
                     .is_canceled = &is_canceled(),
-                    .wake = wake_});
+                    .wake = wake_,
+                    .rows_max = is_limited ? select_limit_ : UINT64_MAX});
 }
 
 bool MySqlConnection::Query(std::string_view text) {

@@ -220,7 +220,7 @@ Status RowEncoder::AppendRow(const Chunk& rows, size_t row, const TextFormat& fo
 
 Status RowEncoder::Send(const Chunk& rows, const TextFormat& format, const Charset* charset,
                         Channel& channel) {
-  for (size_t row = 0; row < rows.row_count(); ++row) {
+  for (size_t row = 0; row < rows.row_count() && rows_left_ > 0; ++row, --rows_left_) {
     const size_t packet = channel.BeginPacket();
     const Status status = AppendRow(rows, row, format, charset, &channel.out());
     if (!status.ok()) {

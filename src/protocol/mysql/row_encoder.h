@@ -28,6 +28,8 @@ class RowEncoder {
   // Appends a packet for each row, and sends them whenever much is waiting. Texts are in `charset`
   // (null: UTF-8), with question marks for what it lacks, as MySQL has it. An error leaves no half
   // of a packet behind.
+  // Send passes over the rows behind so many.
+  void Limit(uint64_t row_count) { rows_left_ = row_count; }
   Status Send(const Chunk& rows, const TextFormat& format, const Charset* charset,
               Channel& channel);
   // Appends the payload of one row.
@@ -35,6 +37,8 @@ class RowEncoder {
                    std::string* out);
 
  private:
+  uint64_t rows_left_ = UINT64_MAX;
+
   Status AppendAsText(const Vector& values, size_t row, const ColumnFormat& column,
                       const TextFormat& format, std::string* out);
   Status AppendInBinary(const Vector& values, size_t row, const ColumnFormat& column,

@@ -112,6 +112,7 @@ void MySqlSink::SendExpected() {
   SendHead(*expected_);
   EndFields();
   rows_ = std::make_unique<RowEncoder>(expected_kind_, *expected_);
+  rows_->Limit(options_.rows_max);
   expected_ = nullptr;
 }
 
@@ -136,6 +137,7 @@ Status MySqlSink::OnFields(std::span<const compute::FieldDescription> fields) {
   SendHead(fields);
   EndFields();
   rows_ = std::make_unique<RowEncoder>(row_kind_, fields);
+  rows_->Limit(options_.rows_max);
   return Status::Ok();
 }
 

@@ -52,6 +52,7 @@ class MySqlSink final : public compute::ResultSink {
     // Whether the statement is to end, while it waits for its client.
     const std::atomic<bool>* is_canceled = nullptr;
     sys::WakeEvent* wake = nullptr;
+    uint64_t rows_max = UINT64_MAX;  // Of each result: sql_select_limit.
   };
   MySqlSink(Channel& channel, compute::Session& session, Options options)
       : channel_(channel), session_(session), options_(std::move(options)) {}

@@ -137,6 +137,7 @@ class MySqlConnection final : public SessionConnection {
   std::string database_;  // Where names without one are looked for; empty: nowhere.
   bool is_autocommit_ = true;
   uint64_t mode_bits_ = 0;  // Of sql_mode.
+  uint64_t select_limit_ = UINT64_MAX;
   bool takes_several_statements_ = false;
   bool must_commit_ = false;  // An open transaction, now that autocommit is on.
   std::string changes_;       // That the client has not been told: Ok::changes.

@@ -208,10 +208,11 @@ Result<NodePtr> InsertRows::BindSelect(const ast::SelectStatement& source, CteSc
         .Message("INSERT has more expressions than target columns")
         .Position(PositionOf(location_of(columns_.size())));
   }
-  if (!names_.empty() && query.columns.size() < columns_.size()) {
+  if ((!names_.empty() || context_.rules().FollowsColumnOrder()) &&
+      query.columns.size() < columns_.size()) {
     return Error(ErrorCode::kSyntaxError)
         .Message("INSERT has more target columns than expressions")
-        .Position(PositionOf(names_[query.columns.size()].location));
+        .Position(PositionOf(names_.empty() ? -1 : names_[query.columns.size()].location));
   }
   std::vector<ExprPtr> out(target_.columns.size());
   for (size_t i = 0; i < query.columns.size(); ++i) {

@@ -3,6 +3,8 @@
 #include "sql/ast/util.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/readers.h"
+#include "expr/function_registry.h"
+#include "sql/dialect/mysql/joined_writes.h"
 
 namespace helios::sql::mysql {
 
@@ -125,6 +127,36 @@ void CountFoundRows(ast::SelectStatement* select) {
                                     ast::ExprPtr(std::move(found)), std::move(limit));
 }
 
+bool HasAggregate(const ast::SelectStatement& select) {
+  bool has_one = false;
+  for (const ast::TargetItem& target : select.targets) {
+    ast::WalkExprs(*target.expr, [&has_one](const ast::Expr& part) {
+      const auto* const call = ast::TryAs<ast::FunctionCall>(&part);
+      has_one |= call != nullptr && !expr::AggregatesNamed(AsciiLower(call->name.back())).empty();
+      return part.kind == ast::ExprKind::kSubquery ? ast::WalkStep::kSkip : ast::WalkStep::kDescend;
+    });
+  }
+  return has_one;
+}
+
+// SELECT max(n) FROM t WHERE … FOR UPDATE locks the rows that go into the groups.
+void LockBelowGroups(ast::SelectStatement* select) {
+  if (select->locking.empty() || !IsOneTable(select->from)) return;
+  if (select->group_by.empty() && !select->distinct && !HasAggregate(*select)) return;
+  auto table = Make<ast::FromSubquery>(select->location);
+  table->alias = std::make_unique<ast::Alias>();
+  table->alias->name = NameOf(ast::As<ast::FromTable>(*select->from[0]));
+  auto star = Make<ast::ColumnRef>(select->location);
+  star->star = true;
+  auto rows = Make<ast::SelectStatement>(select->location);
+  rows->targets.emplace_back().expr = std::move(star);
+  rows->from = std::exchange(select->from, {});
+  rows->where = std::move(select->where);
+  rows->locking = std::exchange(select->locking, {});
+  table->query = std::move(rows);
+  select->from.push_back(std::move(table));
+}
+
 }  // namespace
 
 void ReadQueryEnd(Parser& parser, ast::SelectStatement* select) {
@@ -135,6 +167,7 @@ void ReadQueryEnd(Parser& parser, ast::SelectStatement* select) {
   if (parser.Is(Word::kInto)) ReadInto(parser, select);
   while (ReadLocking(parser, select)) {
   }
+  if (!parser.has_failed()) LockBelowGroups(select);
   if (parser.Is(Word::kInto)) ReadInto(parser, select);
 }
 

@@ -218,15 +218,7 @@ ast::ColumnDefinition FinishColumn(ColumnRead read, const Definition& definition
     read.column.constraints.push_back(std::move(value));
   }
   if (read.counts) {
-    ast::Constraint identity = MakeConstraint(ast::ConstraintKind::kIdentity, location);
-    if (definition.next_number > 0) {
-      ast::Option& start = identity.options.emplace_back();
-      start.name = "start";
-      start.value_kind = ast::OptionValueKind::kInteger;
-      start.integer = definition.next_number;
-      start.text = std::to_string(start.integer);
-    }
-    read.column.constraints.push_back(std::move(identity));
+    read.column.constraints.push_back(MakeConstraint(ast::ConstraintKind::kIdentity, location));
   }
   return std::move(read.column);
 }

@@ -1,7 +1,11 @@
 #include <algorithm>
+#include <set>
 
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/definitions.h"
+#include "base/ascii.h"
+#include "sql/dialect/mysql/errors.h"
+#include "sql/dialect/mysql/scripts.h"
 
 namespace helios::sql::mysql {
 
@@ -47,6 +51,29 @@ void ReadElements(Parser& parser, std::vector<ColumnRead>* columns,
       constraints->push_back(std::move(constraint));
     }
   });
+}
+
+// What PostgreSQL would take, and MySQL does not.
+void CheckColumns(Parser& parser, const std::vector<ColumnRead>& columns) {
+  std::set<std::string> names;
+  for (const ColumnRead& read : columns) {
+    if (names.insert(AsciiLower(read.column.name)).second) continue;
+    parser.Fail(Signaled("42S21", 1060, fmt::format("Duplicate column name '{}'", read.column.name)));
+  }
+  if (std::ranges::count(columns, true, &ColumnRead::counts) > 1) {
+    parser.Fail(Signaled("42000", 1075, "Incorrect table definition; there can be only one auto column"));
+  }
+}
+
+// Keys may name a column in another case.
+void SpellKeys(ast::CreateTableStatement* create) {
+  for (ast::Constraint& key : create->constraints) {
+    for (std::string& name : key.columns) {
+      for (const ast::ColumnDefinition& column : create->columns) {
+        if (EqualsIgnoringCase(column.name, name)) name = column.name;
+      }
+    }
+  }
 }
 
 // Rows are found by their primary key, whose texts must differ where their letters do. A key over
@@ -101,9 +128,14 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
     return ReadSource(parser, &definition, if_not_exists);
   }
   if (columns.empty()) parser.Fail();
+  CheckColumns(parser, columns);
+  if (definition.next_number > 1) {
+    definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
+  }
   for (ColumnRead& read : columns) {
     create->columns.push_back(FinishColumn(std::move(read), definition));
   }
+  SpellKeys(create.get());
   AdaptPrimaryKey(create.get());
   AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);

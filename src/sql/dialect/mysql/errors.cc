@@ -215,7 +215,7 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
     wire.number = words.number;
     wire.sqlstate = words.sqlstate;
     if (!words.words.empty()) wire.message = FillIn(words.words, *texts, error, context);
-    if (wire.number == kNoSuchTable && context.database.empty() &&
+    if (wire.number == kNoSuchTable && context.database.empty() && !context.account.empty() &&
         texts->front().find('.') == std::string_view::npos) {
       return {.number = 1046, .sqlstate = "3D000", .message = "No database selected"};
     }

@@ -165,7 +165,7 @@ Result<Fitted> Fitter::Day(const TextFormat& format) const {
     return Fitted{std::move(text), {}};
   }
   // With its zone, as in 2024-01-31T10:00:00+02:00.
-  const bool has_zone = text_.size() > 19 && text_.find_first_of("+-Z", 19) != text_.npos;
+  const bool has_zone = text_.size() > 19 && text_.find_first_of("+-", 19) != text_.npos;
   if (has_zone && ParseTextValue({t::kTimestamptz}, text_, format).ok()) {
     return Fitted{std::string(text_), {}};
   }

@@ -10,9 +10,6 @@ namespace {
 
 constexpr char kChanges[] = "(changes)";
 
-const std::string& NameOf(const ast::FromTable& table) {
-  return table.alias == nullptr ? table.relation.name : table.alias->name;
-}
 
 ast::ExprPtr MakeColumn(std::string table, std::string column, int location) {
   auto ref = Make<ast::ColumnRef>(location);
@@ -198,6 +195,10 @@ const catalog::Table* TableNamed(const ast::RelationName& name,
       schema == nullptr ? lookup.FindRelation(name.name)
                         : lookup.snapshot().FindRelation(schema->oid, name.name);
   return object == nullptr ? nullptr : lookup.snapshot().FindTable(object->oid);
+}
+
+const std::string& NameOf(const ast::FromTable& table) {
+  return table.alias == nullptr ? table.relation.name : table.alias->name;
 }
 
 bool IsOneTable(const std::vector<ast::FromPtr>& from) {

@@ -6,6 +6,8 @@
 
 namespace helios::sql::mysql {
 
+// Its alias, if it has one.
+const std::string& NameOf(const ast::FromTable& table);
 // Whether the list is one plain table.
 bool IsOneTable(const std::vector<ast::FromPtr>& from);
 

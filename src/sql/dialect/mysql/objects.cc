@@ -231,7 +231,11 @@ ast::StatementPtr ReadDrop(Parser& parser) {
   parser.Expect(Word::kDrop);
   if (parser.Take(Word::kTemporary)) {
     parser.Expect(Word::kTable);
-    return ReadDropOf(parser, ast::ObjectType::kTable, location);
+    ast::StatementPtr drop = ReadDropOf(parser, ast::ObjectType::kTable, location);
+    for (ast::ObjectName& table : ast::As<ast::DropStatement>(*drop).objects) {
+      table.names = {"pg_temp", table.names.back()};
+    }
+    return drop;
   }
   if (parser.Take(Word::kTable) || parser.Take(Word::kTables)) {
     return ReadDropTables(parser, ast::ObjectType::kTable, location);

@@ -141,6 +141,11 @@ bool ReadVariableWithSign(Parser& parser, int location, SetList* list) {
     parser.Advance();
     ReadEquals(parser);
     ast::ExprPtr value = ReadExpr(parser);
+    const auto* const constant = ast::TryAs<ast::Constant>(value.get());
+    if (value->kind == ast::ExprKind::kParameter ||
+        (constant != nullptr && constant->constant_kind == ast::ConstantKind::kNull)) {
+      value = dialect::MakeCast(std::move(value), "text", location);
+    }
     list->Add(MakeCall({kSchema, "set_user_variable"}, location, MakeText(name, location),
                        std::move(value)));
     return true;

@@ -58,6 +58,7 @@ bool Storer::NeedsFitting(const expr::Expr& value, Oid source) const {
   if (value.type == type_ && value.kind != expr::ExprKind::kConstant) return false;
   const TypeCategory from = types_.Category(source);
   const bool is_text = from == TypeCategory::kString;
+  if (base_ == t::kInterval && (source == t::kTimestamp || source == t::kTimestamptz)) return true;
   if (IsOfTime()) return is_text || from == TypeCategory::kNumeric;
   if (HasLabels()) return true;
   const auto* const constant = BoundAs<expr::ConstantExpr>(&value);
@@ -124,13 +125,23 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   if (constant != nullptr && constant->value.is_null()) {
     return MakeConstant(Value::Null({t::kUnknown}));
   }
-  if (source == t::kUnknown) return value;
+  if (source == t::kUnknown) {
+    // A parameter is read as the column's type where that gives what MySQL would.
+    const bool may_be_cut = !fitting_.is_strict && (category_ == TypeCategory::kNumeric || type_.typmod >= 0);
+    if (!IsOfTime() && !HasLabels() && (!may_be_cut || base_ == t::kBit)) return value;
+    HELIOS_TRY(value, types_.CoerceArgument(std::move(value), base_ == t::kBytea ? base_ : Oid{t::kText}));
+    return Store(std::move(value));
+  }
   const bool is_number = types_.Category(source) == TypeCategory::kNumeric;
   if (base_ == t::kBool && is_number) {
     return types_.rules().Condition(types_, std::move(value), "assignment");
   }
   const bool wants_number = category_ == TypeCategory::kNumeric || base_ == t::kBit;
-  if (wants_number && (source == t::kBool || source == t::kBytea)) {
+  if (base_ == t::kBit && types_.Category(source) == TypeCategory::kString) {
+    HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kBytea));
+    return Store(std::move(value));
+  }
+  if (wants_number && (source == t::kBool || source == t::kBytea || source == t::kDate)) {
     HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
     return Store(std::move(value));
   }

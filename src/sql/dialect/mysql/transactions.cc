@@ -1,4 +1,5 @@
 #include "sql/dialect/mysql/readers.h"
+#include "base/ascii.h"
 
 namespace helios::sql::mysql {
 
@@ -67,7 +68,7 @@ ast::StatementPtr ReadRollback(Parser& parser) {
   if (parser.Take(Word::kTo)) {
     parser.Take(Word::kSavepoint);
     statement->transaction = ast::TransactionKind::kRollbackTo;
-    statement->name = parser.ReadName();
+    statement->name = AsciiLower(parser.ReadName());
     return statement;
   }
   ReadCompletion(parser, statement.get());
@@ -76,14 +77,14 @@ ast::StatementPtr ReadRollback(Parser& parser) {
 
 ast::StatementPtr ReadSavepoint(Parser& parser) {
   TransactionPtr statement = MakeTransaction(parser, ast::TransactionKind::kSavepoint);
-  statement->name = parser.ReadName();
+  statement->name = AsciiLower(parser.ReadName());
   return statement;
 }
 
 ast::StatementPtr ReadRelease(Parser& parser) {
   TransactionPtr statement = MakeTransaction(parser, ast::TransactionKind::kRelease);
   parser.Expect(Word::kSavepoint);
-  statement->name = parser.ReadName();
+  statement->name = AsciiLower(parser.ReadName());
   return statement;
 }
 

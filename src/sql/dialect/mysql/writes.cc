@@ -54,6 +54,9 @@ class AssignmentList {
       ast::ReplaceExprs(column.value, [this](ast::Expr& expr) { return NewValueOf(expr); });
       if (ast::ExprPtr value = NewValueOf(*column.value)) column.value = std::move(value);
     }
+    std::erase_if(done_, [&column](const ast::Assignment& earlier) {
+      return EqualsIgnoringCase(earlier.targets[0].name, column.target.name);
+    });
     done_.push_back(MakeAssignment(std::move(column.target), std::move(column.value)));
   }
   std::vector<ast::Assignment> Take() { return std::move(done_); }
@@ -130,12 +133,31 @@ void ReadInsertSource(Parser& parser, ast::InsertStatement* insert) {
   }
 }
 
-// INSERT … AS fresh: what the new row would have had is called `excluded` in the tree.
-void NameNewRow(const std::string& alias, ast::OnConflict* conflict) {
+// The column of the new row that a name of the source stands for; null: it is none.
+const std::string* FindNewColumn(const ast::NameList& name, const ast::Alias& alias,
+                                 const ast::InsertStatement& insert) {
+  for (size_t i = 0; i < insert.columns.size() && insert.source != nullptr; ++i) {
+    if (i < alias.columns.size() && EqualsIgnoringCase(alias.columns[i], name.back())) {
+      return &insert.columns[i].name;
+    }
+    if (i >= insert.source->targets.size() || name[0] == insert.relation.name) continue;
+    const auto* const given = ast::TryAs<ast::ColumnRef>(insert.source->targets[i].expr.get());
+    if (given != nullptr && name.size() == 2 && given->names == name) return &insert.columns[i].name;
+  }
+  return nullptr;
+}
+
+// What the new row would have had is called `excluded` in the tree: AS fresh, and what the query
+// behind INSERT gives.
+void NameNewRow(const ast::Alias& alias, const ast::InsertStatement& insert,
+                ast::OnConflict* conflict) {
   for (ast::Assignment& assignment : conflict->assignments) {
     ast::WalkExprs(*assignment.value, [&](ast::Expr& expr) {
       auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
-      if (column != nullptr && column->names.size() == 2 && column->names[0] == alias) {
+      if (column == nullptr || column->star) return ast::WalkStep::kDescend;
+      if (const std::string* const name = FindNewColumn(column->names, alias, insert)) {
+        column->names = {"excluded", *name};
+      } else if (column->names.size() == 2 && column->names[0] == alias.name) {
         column->names[0] = "excluded";
       }
       return ast::WalkStep::kDescend;
@@ -143,7 +165,7 @@ void NameNewRow(const std::string& alias, ast::OnConflict* conflict) {
   }
 }
 
-void ReadDuplicateKey(Parser& parser, const std::string& alias, ast::InsertStatement* insert) {
+void ReadDuplicateKey(Parser& parser, const ast::Alias& alias, ast::InsertStatement* insert) {
   const int location = parser.location();
   if (!parser.Take(Word::kOn)) return;
   parser.Expect(Word::kDuplicate);
@@ -153,7 +175,7 @@ void ReadDuplicateKey(Parser& parser, const std::string& alias, ast::InsertState
   conflict->action = ast::ConflictAction::kUpdate;
   conflict->any_key = true;
   conflict->assignments = ReadAssignments(parser);
-  NameNewRow(alias, conflict.get());
+  NameNewRow(alias, *insert, conflict.get());
   insert->on_conflict = std::move(conflict);
 }
 
@@ -178,9 +200,11 @@ ast::StatementPtr ReadInsert(Parser& parser) {
   insert->relation = parser.ReadRelation();
   RefusePartitions(parser);
   ReadInsertSource(parser, insert.get());
-  std::string alias;
-  if (parser.Take(Word::kAs)) alias = parser.ReadName();
-  if (!alias.empty() && parser.Is(Word::kLeftParen)) parser.Refuse("names of columns behind AS");
+  ast::Alias alias;
+  if (parser.Take(Word::kAs)) {
+    alias.name = parser.ReadName();
+    alias.columns = parser.ReadOptionalNameList();
+  }
   ReadDuplicateKey(parser, alias, insert.get());
   if (insert->is_lenient && insert->on_conflict == nullptr) {
     insert->on_conflict = std::make_unique<ast::OnConflict>();
@@ -273,9 +297,10 @@ ast::StatementPtr ReadDelete(Parser& parser) {
   parser.Expect(Word::kFrom);
   std::vector<ast::FromPtr> from = dialect::ReadFromList(parser);
   if (parser.Take(Word::kUsing)) {
+    if (!tables.empty()) parser.FailBefore();
     for (const ast::FromPtr& item : from) {
       const auto* const table = ast::TryAs<ast::FromTable>(item.get());
-      if (table == nullptr || !tables.empty()) parser.FailBefore();
+      if (table == nullptr) parser.FailBefore();
       if (table != nullptr) tables.push_back(table->relation.name);
     }
     from = dialect::ReadFromList(parser);
@@ -283,7 +308,8 @@ ast::StatementPtr ReadDelete(Parser& parser) {
   ast::ExprPtr where;
   if (parser.Take(Word::kWhere)) where = ReadExpr(parser);
   if (parser.has_failed()) return Make<ast::DeleteStatement>(location);
-  const bool is_plain = IsOneTable(from) && tables.size() <= 1;
+  const bool is_plain = IsOneTable(from) && tables.size() == 1 &&
+                        tables[0] == NameOf(ast::As<ast::FromTable>(*from[0]));
   if (!tables.empty() && !is_plain) {
     return DeleteJoined(parser, std::move(from), std::move(where), tables, tables_location);
   }
