@@ -20,12 +20,12 @@ constexpr uint32_t kGroupsMax = 16;
 constexpr uint32_t kShardsMax = 64;
 constexpr std::chrono::seconds kMaintenanceInterval(1);
 
-// Nothing: it is no number from 2 to `max`.
-std::optional<uint32_t> ParseCount(std::string_view digits, uint32_t max) {
+// Nothing: it is no number from `min` to `max`.
+std::optional<uint32_t> ParseCount(std::string_view digits, uint32_t min, uint32_t max) {
   uint32_t count = 0;
   const char* const end = digits.data() + digits.size();
   const bool is_whole = std::from_chars(digits.data(), end, count).ptr == end;
-  return is_whole && count > 1 && count <= max ? std::optional(count) : std::nullopt;
+  return is_whole && count >= min && count <= max ? std::optional(count) : std::nullopt;
 }
 
 Status BadWish(std::string_view variable, std::string_view wish, std::string_view allowed) {
@@ -44,12 +44,13 @@ Result<std::unique_ptr<LocalGroups>> LocalGroups::Make(std::string_view wish,
                                                        std::string_view shards) {
   Wish numbers;
   if (!shards.empty()) {
-    const std::optional<uint32_t> shard_count = ParseCount(shards, kShardsMax);
-    if (!shard_count.has_value())
-      return BadWish("HELIOSDB_SHARDS", shards, "a number from 2 to 64");
+    const std::optional<uint32_t> shard_count = ParseCount(shards, 1, kShardsMax);
+    if (!shard_count.has_value()) {
+      return BadWish("HELIOSDB_SHARDS", shards, "a number from 1 to 64");
+    }
     numbers.shard_count = *shard_count;
   }
-  if (const std::optional<uint32_t> group_count = ParseCount(wish, kGroupsMax)) {
+  if (const std::optional<uint32_t> group_count = ParseCount(wish, 2, kGroupsMax)) {
     numbers.group_count = numbers.round = *group_count;
     return std::unique_ptr<LocalGroups>(new LocalGroups({}, numbers));
   }
