@@ -38,8 +38,8 @@ Result<std::unique_ptr<Exchange>> LocalCarrier::Send(std::string request) {
 }
 
 Result<std::unique_ptr<StorageService>> StorageThroughBytes(StorageService& storage,
-                                                            MemoryTracker* memory) {
-  const GroupName name{.cluster = "local", .group = 0};
+                                                            MemoryTracker* memory, uint32_t group) {
+  const GroupName name{.cluster = "local", .group = group};
   StorageHost host(storage, {.name = name, .term = storage.Replication().term, .memory = memory});
   HELIOS_TRY(
       std::unique_ptr<RemoteStorage> remote,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 
@@ -33,7 +34,9 @@ inline bool RunNothingBeside(const std::function<void()>& /*task*/) { return fal
 // which rows arrive change from chunk to chunk: all operators must take them.
 //
 // Lifetime: `storage` and `memory` outlive the result. `memory` counts what calls take meanwhile.
+// `group`: that of the storage. A data group serves reads at snapshots that it has not given.
 Result<std::unique_ptr<StorageService>> StorageThroughBytes(StorageService& storage,
-                                                            MemoryTracker* memory);
+                                                            MemoryTracker* memory,
+                                                            uint32_t group = 0);
 
 }  // namespace helios::hidb

@@ -92,7 +92,8 @@ Status LocalGroups::Open(storage::Node& first, storage::NodeOptions options, boo
     HELIOS_TRY(nodes_.emplace_back(), storage::OpenNode(options));
     hidb::StorageService* service = nodes_.back().get();
     if (through_bytes) {
-      HELIOS_TRY(messages_.emplace_back(), hidb::StorageThroughBytes(*service, &message_memory_));
+      HELIOS_TRY(messages_.emplace_back(),
+                 hidb::StorageThroughBytes(*service, &message_memory_, group));
       service = messages_.back().get();
     }
     const sys::MutexLock lock(mutex_);
