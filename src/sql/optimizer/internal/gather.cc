@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "catalog/shards.h"
 #include "expr/any_thread.h"
 #include "hidb/shards.h"
 #include "sql/optimizer/internal/column_origin.h"
@@ -290,7 +291,8 @@ class Gatherer {
     if (scan.layout->shards != nullptr) {
       groups = scan.layout->shards->Groups();
     } else if (const catalog::Table* const table = snapshot_.FindTable(scan.table)) {
-      groups.push_back(table->group);
+      // Also of a sharded table whose shards all lie in one group.
+      groups.push_back(catalog::OnlyGroupOf(*table).value_or(0));
     }
     if (groups == std::vector<uint32_t>{0}) groups.clear();
     return groups;
