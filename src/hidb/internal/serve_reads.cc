@@ -41,10 +41,12 @@ Status ServeScan(ServedCall& call) {
              DecodeFragment(call.request.scan(), call.memory, call.canceled.get()));
   HELIOS_TRY(call.held.CheckView(fragment->request().view.timestamp));
   const uint64_t number = call.request.number();
+  // All rows of steps are wanted, and an aggregate gives even few of them in many chunks.
+  const size_t part_size = fragment->request().steps != nullptr ? kPartSizeMax : kFirstPartSize;
   PeerHoldings::OpenScan& scan =
       call.held.AddScan(number, {.canceled = call.canceled,
                                  .answer = FragmentAnswer::Open(call.storage, std::move(fragment)),
-                                 .part_size = kFirstPartSize});
+                                 .part_size = part_size});
   ServePart(call, scan);
   call.held.LeaveScan(number);
   return Status::Ok();
