@@ -18,6 +18,8 @@ class PieceSize {
     const size_t fitting = byte_count == 0 ? kVectorRowsMax : kPieceBytes * row_count / byte_count;
     rows_ = std::clamp<size_t>(fitting, 1, std::min(rows_ * kGrowth, kVectorRowsMax));
   }
+  // Before rows of which it is known that they are small: they need no pieces.
+  void TakeAtLeast(size_t row_count) { rows_ = std::max(rows_, row_count); }
   // After `row_count` rows have turned out too large. Requires: row_count > 1.
   void Halve(size_t row_count) { rows_ = row_count / 2; }
 

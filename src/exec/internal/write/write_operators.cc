@@ -42,6 +42,8 @@ class Insert : public Writer {
     // A client may read a part of what RETURNING gives and go on with something else.
     if (node.on_conflict == plan::InsertNode::OnConflict::kError && !node.has_returning) {
       writer_.BeginInsert(/*keeps_rows=*/false);
+      writes_as_given_ = node.target->generated.empty() && node.target->triggers.empty() &&
+                         node.target->partitions == nullptr;
     }
   }
 

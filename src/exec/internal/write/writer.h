@@ -9,6 +9,7 @@
 #include "exec/internal/operators.h"
 #include "exec/internal/pieces.h"
 #include "exec/internal/write/policy_checks.h"
+#include "exec/internal/write/short_rows.h"
 #include "exec/internal/write/single_rows.h"
 #include "exec/internal/write/table_writer.h"
 #include "exec/internal/write/unchanged_rows.h"
@@ -37,6 +38,7 @@ class Writer : public UnaryOperator {
     changed_rows_.Clear();
     rows_ = Chunk();
     next_ = 0;
+    short_rows_ = ShortRows();
     if (!writer_.target().triggers.empty()) HELIOS_TRY(BeginTriggers());
     return child_->Open();
   }
@@ -45,7 +47,7 @@ class Writer : public UnaryOperator {
     while (true) {
       *out = Chunk();
       if (next_ == rows_.row_count()) {
-        HELIOS_TRY(child_->Next(&rows_));
+        HELIOS_TRY(NextRows());
         next_ = 0;
         if (rows_.row_count() == 0) return writer_.EndInsert();
       }
@@ -118,12 +120,24 @@ class Writer : public UnaryOperator {
 
   // Whether what this operator itself does with a row depends on those in front.
   bool evaluates_single_rows_ = false;
+  // Whether the child's rows are written as they are, so that their size is known beforehand.
+  bool writes_as_given_ = false;
   const std::unique_ptr<TableWriter> owned_writer_;
   TableWriter& writer_;
   Expressions returning_;
   const bool has_returning_;
 
  private:
+  Status NextRows() {
+    if (!writes_as_given_) return child_->Next(&rows_);
+    const auto may_join = [this] { return !WritesSingleRows(); };
+    HELIOS_TRY(short_rows_.Next(*child_, query_.vector_rows, may_join, &rows_));
+    if (rows_.row_count() > size_.rows() && ShortRows::AreShort(rows_)) {
+      size_.TakeAtLeast(rows_.row_count());
+    }
+    return Status::Ok();
+  }
+
   bool WritesSingleRows() {
     if (!writes_single_rows_.has_value()) {
       writes_single_rows_ =
@@ -137,6 +151,7 @@ class Writer : public UnaryOperator {
   Chunk rows_;  // The child's; from `next_` on not written yet.
   size_t next_ = 0;
   PieceSize size_;
+  ShortRows short_rows_;
 };
 
 }  // namespace helios::exec
