@@ -90,6 +90,19 @@ TEST_F(RemoteCallsTest, AStatementOfOneCallReadsTheNewestState) {
   EXPECT_GT(nodes_[1]->shown(), shown);
 }
 
+TEST_F(RemoteCallsTest, AnAggregateTakesOneCall) {
+  Run("insert into t select i, i % 100 from generate_series(11, 10000) i");
+  const std::string sql = "select v, count(*) from t group by v";
+  EXPECT_EQ(CallsOf(sql, sql), "1: scan");
+}
+
+TEST_F(RemoteCallsTest, AnAggregateRunsInTheGroupThatHasAllShards) {
+  Run("create table spread (id int primary key) with (shards = 4)");
+  Run("insert into spread select * from generate_series(1, 10000)");
+  const std::string sql = "select sum(id) from spread";
+  EXPECT_EQ(CallsOf(sql, sql), "1: scan");
+}
+
 TEST_F(RemoteCallsTest, WritesByKeyTakeTwo) {
   EXPECT_EQ(CallsOf("update t set v = 0 where id = 1", "update t set v = 0 where id = 2"),
             "2: lock_and_get decide");
@@ -104,7 +117,7 @@ TEST_F(RemoteCallsTest, RowsAreLockedAsTheyAreRead) {
       "1: lock_and_get");
 }
 
-TEST_F(RemoteCallsTest, InsertsTakeTwoAndManyRowsFour) {
+TEST_F(RemoteCallsTest, InsertsOfShortRowsTakeTwo) {
   EXPECT_EQ(CallsOf("insert into t values (11, 11)", "insert into t values (12, 12)"),
             "2: claim_keys decide");
   Run("create unique index on t (v)");
@@ -112,6 +125,23 @@ TEST_F(RemoteCallsTest, InsertsTakeTwoAndManyRowsFour) {
             "2: claim_keys decide");
   EXPECT_EQ(CallsOf("insert into t select i, i from generate_series(1001, 2000) i",
                     "insert into t select i, i from generate_series(2001, 3000) i"),
+            "2: claim_keys decide");
+}
+
+// A projection that makes strings begins with small chunks.
+TEST_F(RemoteCallsTest, SmallChunksOfShortRowsAreJoined) {
+  Run("create table named (id int primary key, name text unique) tablespace g1");
+  EXPECT_EQ(CallsOf("insert into named values (0, '')",
+                    "insert into named select i, 'name ' || i from generate_series(1, 1000) i"),
+            "2: claim_keys decide");
+  EXPECT_EQ(client_->Sql("select count(*) from named where name = 'name ' || id"), Rows{"1000"});
+}
+
+// They are written piece by piece, which bounds the memory that a piece takes.
+TEST_F(RemoteCallsTest, InsertsOfLongRowsTakeMore) {
+  Run("create table wide (id int primary key, v text) tablespace g1");
+  EXPECT_EQ(CallsOf("insert into wide values (0, '')",
+                    "insert into wide select i, repeat('x', 500) from generate_series(1, 1000) i"),
             "4: claim_keys claim_keys claim_keys decide");
 }
 
