@@ -1,5 +1,6 @@
 """What of two servers' answers must be equal."""
 
+from harness.groups import HAS_SHARDS
 from harness.wire import Result
 
 # Types without a fixed OID have theirs from here on, and these differ between servers.
@@ -23,7 +24,10 @@ def outcome(result: Result, *, is_ordered: bool, texts: str = "") -> tuple[objec
     if not is_ordered:
         # An empty string and NULL must not meet in one comparison.
         rows.sort(key=lambda row: [(value is not None, value or b"") for value in row])
-    return ("ok", columns, rows, result.tag, b"".join(result.copy_data))
+    copied = b"".join(result.copy_data)
+    if HAS_SHARDS and not is_ordered:
+        copied = b"\n".join(sorted(copied.split(b"\n")))
+    return ("ok", columns, rows, result.tag, copied)
 
 
 def describe(result: Result) -> str:

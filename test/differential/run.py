@@ -22,7 +22,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from compare import describe, outcome
-from harness.groups import is_refusal
+from harness.groups import HAS_SHARDS, is_refusal
 from harness.paths import pgvector_runs
 from harness.script import split_script
 from harness.target import ConnInfo, Server, add_target_option, running
@@ -31,6 +31,7 @@ from sessions import Cast, read_steps
 
 HERE = Path(__file__).resolve().parent
 KNOWN_DIFFERENCES = HERE / "known_differences.txt"
+KNOWN_WITH_SHARDS = HERE / "known_with_shards.txt"
 
 # A server that answers nothing right should not bury the reader.
 DIFFERENCES_SHOWN_MAX = 1000
@@ -130,7 +131,9 @@ def start_servers(
     reference = stack.enter_context(run_server(kind)).info
     target = arguments.target if arguments.target == "helios" else kind
     ours = stack.enter_context(run_server(target)).info
-    known = read_known_differences()
+    known = read_known_differences(KNOWN_DIFFERENCES)
+    if HAS_SHARDS:
+        known |= read_known_differences(KNOWN_WITH_SHARDS)
     if not with_vectors:
         return Options(ours, reference, arguments.messages, known)
     create_extension(reference)
@@ -144,15 +147,15 @@ def create_extension(info: ConnInfo) -> str:
     return ", public"
 
 
-def read_known_differences() -> frozenset[tuple[str, str]]:
+def read_known_differences(path: Path) -> frozenset[tuple[str, str]]:
     """Pairs of file name and statement; each line is `file | statement | reason`."""
     known = set()
-    for line in KNOWN_DIFFERENCES.read_text().splitlines():
+    for line in path.read_text().splitlines():
         if line.strip() and not line.startswith("#"):
             name, _, rest = line.partition(" | ")
             statement, _, reason = rest.rpartition(" | ")
             if not reason.strip() or not statement:
-                raise ValueError(f"{KNOWN_DIFFERENCES}: no reason in {line!r}")
+                raise ValueError(f"{path}: no reason in {line!r}")
             known.add((name.strip(), statement.strip()))
     return frozenset(known)
 
@@ -226,7 +229,9 @@ def run_file(path: Path, options: Options, schema: str) -> FileReport:
 
 def comparable(answer: Answer, options: Options) -> tuple[object, ...]:
     texts = "MDHP" if options.with_messages else "MDH" if answer.with_texts else ""
-    return outcome(answer.result, is_ordered=answer.is_ordered, texts=texts)
+    # The query of a COPY stands in parentheses.
+    is_ordered_copy = bool(answer.result.copy_data) and "order by" in answer.sql.lower()
+    return outcome(answer.result, is_ordered=answer.is_ordered or is_ordered_copy, texts=texts)
 
 
 def answers(path: Path, info: ConnInfo, schema: str, search_path: str) -> Iterator[Answer]:

@@ -9,6 +9,9 @@ import os
 
 from harness.wire import Result
 
+# A scan then gives the rows of its groups as they come, where the statement asks for no order.
+HAS_SHARDS = "HELIOSDB_SHARDS" in os.environ
+
 # Parts of the errors of 0A000 that name what a table in a data group cannot have.
 _REFUSALS = (
     'outside of tablespace "pg_default"',
