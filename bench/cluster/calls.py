@@ -4,6 +4,9 @@ One client runs statements alone, and the metrics of all servers tell which call
 The server for SQL sends calls of one kind to several groups at the same time, so they count as one in
 series. One of them may be that of a data group, which gets the timestamp of a commit from group 0. Bytes are
 those of the connections between servers, encryption included.
+
+It is a problem if a statement makes more calls than CALLS_MAX allows, or if a data group sends more rows for
+an aggregate than the result has.
 """
 
 import dataclasses
@@ -24,6 +27,9 @@ WARM_UPS = 3
 # Nobody waits for these.
 BESIDE = {"greeting", "cancellation", "release", "end_branch", "oldest_branch"}
 METRIC = re.compile(r'heliosdb_remote_call_seconds_count\{group="(\w+)",call="(\w+)"\} (\d+)')
+# The commit counts as one call for CALLS_MAX: `decide`, and these before it and within it.
+OF_COMMIT = {"prepare_branch", "draw_timestamps"}
+GATHERED = re.compile(r"\bg\d+: +actual time=\S+ rows=(\d+)")
 SENT = re.compile(r"\bbytes_(?:sent|received):(\d+)")
 
 TABLES = f"""
@@ -49,6 +55,9 @@ STATEMENTS = {
     "INSERT of a row": ["INSERT INTO parcel VALUES ({n}, {new}, 1)"],
     "INSERT with a UNIQUE column": ["INSERT INTO client VALUES ({new}, 'client{new}', 1, 0)"],
     "INSERT of 100 rows": ["INSERT INTO parcel SELECT {n}, {new} + g, 1 FROM generate_series(1, 100) g"],
+    "1,000 rows, a UNIQUE column": [
+        "INSERT INTO client SELECT {new} + g, 'client' || {new} + g, 1, 0 FROM generate_series(1, 1000) g"
+    ],
     "a transaction for one client": [
         "BEGIN",
         "UPDATE client SET credit = credit + 1 WHERE id = {n}",
@@ -62,6 +71,19 @@ STATEMENTS = {
         "COMMIT",
     ],
 }
+AGGREGATES = ("count(*)", "GROUP BY", "join by shard key")
+CALLS_MAX = {
+    "SELECT by primary key": 1,
+    "SELECT by shard key": 1,
+    "SELECT by an index": 1,
+    "ORDER BY … LIMIT 10": 1,
+    **dict.fromkeys(AGGREGATES, 1),
+    "UPDATE by primary key": 2,
+    "INSERT of a row": 2,
+    "INSERT with a UNIQUE column": 3,
+    "INSERT of 100 rows": 2,
+    "1,000 rows, a UNIQUE column": 3,
+}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -72,15 +94,20 @@ class Cost:
     in_series: dict[str, float]
     count: float
     kilobytes: float | None  # None: nothing here can count them.
+    # Of an aggregate: the rows of its result, and those that each data group has sent.
+    result_count: int = 0
+    sent_counts: tuple[int, ...] = ()
 
     def __str__(self) -> str:
         kilobytes = "–" if self.kilobytes is None else f"{self.kilobytes:.1f}"
         return f"{sum(self.in_series.values()):.1f} / {self.count:.1f} / {kilobytes}"
 
+    def usual(self) -> dict[str, int]:
+        """The calls that most repetitions have made. Sizes of tables are asked for only now and then."""
+        return {call: int(times + 0.5) for call, times in self.in_series.items() if times >= 0.5}
+
     def explain(self) -> str:
-        """The calls that nearly each repetition has made."""
-        often = {call: round(times) for call, times in self.in_series.items() if times >= 0.5}
-        return " ".join(call if times == 1 else f"{call}·{times}" for call, times in often.items())
+        return " ".join(call if times == 1 else f"{call}·{times}" for call, times in self.usual().items())
 
 
 def read_calls(side: Side) -> Counter[tuple[str, str, str]]:
@@ -135,10 +162,32 @@ def run(side: Side) -> dict[str, Cost]:
         connection.execute("VACUUM ANALYZE")
         if not read_calls(side):
             raise RuntimeError("the servers have no metric heliosdb_remote_call_seconds")
-        return {
-            name: measure(connection, side, statements, (number + 1) * 1_000_000)
-            for number, (name, statements) in enumerate(STATEMENTS.items())
-        }
+        costs = {}
+        for number, (name, statements) in enumerate(STATEMENTS.items()):
+            costs[name] = measure(connection, side, statements, (number + 1) * 1_000_000)
+            if name in AGGREGATES:
+                costs[name] = count_rows(connection, statements[0], costs[name])
+        return costs
+
+
+def count_rows(connection: psycopg.Connection, aggregate: str, cost: Cost) -> Cost:
+    plan = "\n".join(line for [line] in connection.execute(f"EXPLAIN ANALYZE {aggregate}"))
+    sent_counts = tuple(map(int, GATHERED.findall(plan)))
+    return dataclasses.replace(cost, result_count=connection.execute(aggregate).rowcount, sent_counts=sent_counts)
+
+
+def find_problems(costs: dict[str, Cost], group_count: int) -> list[str]:
+    problems = []
+    for name, count_max in CALLS_MAX.items():
+        if sum(times for call, times in costs[name].usual().items() if call not in OF_COMMIT) > count_max:
+            problems.append(f"{name} makes more than {count_max} calls in series: {costs[name].explain()}")
+    for name in AGGREGATES:
+        cost = costs[name]
+        if len(cost.sent_counts) != group_count:
+            problems.append(f"{name} runs in {len(cost.sent_counts)} data groups")
+        elif max(cost.sent_counts) > cost.result_count:
+            problems.append(f"{name} has {cost.result_count} rows, for which data groups send {cost.sent_counts}")
+    return problems
 
 
 def report(costs: dict[int, dict[str, Cost]]) -> None:
@@ -148,3 +197,7 @@ def report(costs: dict[int, dict[str, Cost]]) -> None:
     for name in STATEMENTS:
         cells = [some[name] for some in costs.values()]
         print(f"{name:<32}" + "".join(f"{cell!s:>20}" for cell in cells), "", *(cell.explain() for cell in cells[-1:]))
+    print("\nRows that data groups send for an aggregate / rows of its result")
+    for name in AGGREGATES:
+        counts = [f"{sum(some[name].sent_counts)} / {some[name].result_count}" for some in costs.values()]
+        print(f"{name:<32}" + "".join(f"{count:>20}" for count in counts))

@@ -85,6 +85,8 @@ def run_calls(arguments: argparse.Namespace) -> list[str]:
         try:
             with running(group_count, arguments.share) as side:
                 costs[group_count] = calls.run(side)
+            found = calls.find_problems(costs[group_count], group_count)
+            problems += [f"calls: {name_of(group_count)}: {one}" for one in found]
         except FAILURES as error:
             problems.append(f"calls: {name_of(group_count)}: {error}")
     calls.report(costs)
