@@ -5,10 +5,9 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <chrono>
 #include <memory>
+#include <span>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "compute/test_client.h"
@@ -16,12 +15,45 @@
 #include "router/router.h"
 #include "router/space_map.h"
 #include "storage/node.h"
+#include "sys/mutex.h"
 
 namespace helios::server {
 namespace {
 
 using compute::test::Rows;
 using compute::test::TestClient;
+
+// The places of tables. A test can wait until none is left.
+class WatchedPlaces final : public hidb::DataGroups {
+ public:
+  explicit WatchedPlaces(router::SpaceMap& spaces) : spaces_(spaces) {}
+
+  const std::vector<hidb::DataGroup>& List() const override { return spaces_.List(); }
+  void Place(std::span<const hidb::SpaceId> spaces, uint32_t group) override {
+    spaces_.Place(spaces, group);
+  }
+  void PlaceShards(std::span<const hidb::ShardedSpaces> tables) override {
+    spaces_.PlaceShards(tables);
+  }
+  uint32_t Find(hidb::SpaceId space) const override { return spaces_.Find(space); }
+  std::vector<uint32_t> GroupsOf(hidb::SpaceId space) const override {
+    return spaces_.GroupsOf(space);
+  }
+  void Remove(std::span<const hidb::SpaceId> spaces) override {
+    spaces_.Remove(spaces);
+    const sys::MutexLock lock(mutex_);
+    removed_.notify_all();
+  }
+  void AwaitNone() {
+    sys::MutexLock lock(mutex_);
+    while (!spaces_.empty()) removed_.Wait(lock);
+  }
+
+ private:
+  router::SpaceMap& spaces_;
+  sys::Mutex mutex_;
+  sys::CondVar removed_;
+};
 
 // Group 0, and the data groups g1 and g2, which may be away.
 class DataGroupsTest : public ::testing::Test, public hidb::Groups {
@@ -36,7 +68,7 @@ class DataGroupsTest : public ::testing::Test, public hidb::Groups {
         router::Router::Open({.groups = this, .spaces = &spaces_, .outcome_patience_us = 50'000})
             .value();
     engine_ = compute::CreateEngine({.storage = router_.get(),
-                                     .data_groups = &spaces_,
+                                     .data_groups = &places_,
                                      .library = &compute::PostgreSqlLibrary()})
                   .value();
   }
@@ -77,19 +109,15 @@ class DataGroupsTest : public ::testing::Test, public hidb::Groups {
     EXPECT_TRUE(HasRows(number, groups));
 
     is_away_ = false;
-    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
-    while ((!spaces_.empty() || HasRows(number, groups)) &&
-           std::chrono::steady_clock::now() < deadline) {
-      for (const uint32_t group : groups) nodes_[group]->RunMaintenance();
-      std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
-    EXPECT_TRUE(spaces_.empty());
+    places_.AwaitNone();
+    for (const uint32_t group : groups) nodes_[group]->RunMaintenance();
     EXPECT_FALSE(HasRows(number, groups));
   }
 
   std::atomic<bool> is_away_{false};
   std::array<std::unique_ptr<storage::Node>, 3> nodes_;
   router::SpaceMap spaces_{{{1, "g1"}, {2, "g2"}}};
+  WatchedPlaces places_{spaces_};
   std::unique_ptr<router::Router> router_;
   std::unique_ptr<compute::Engine> engine_;
 };
