@@ -3,7 +3,10 @@
 import itertools
 import re
 import shutil
+import socketserver
+import struct
 import subprocess
+import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -220,6 +223,34 @@ def test_group_of_another_cluster(cluster: Cluster) -> None:
         group.start()
         other.groups["g2"].start()
     cluster.await_reachable("g2")
+
+
+@pytest.mark.parametrize(
+    ("version", "sentence"),
+    [
+        (0, "the other side speaks the versions 0 to 0 of the protocol between servers"),
+        (1, "knows no data groups: its version is too old"),
+    ],
+)
+def test_group_0_of_an_older_release(tmp_path: Path, version: int, sentence: str) -> None:
+    class OlderServer(socketserver.StreamRequestHandler):
+        """Greets, and ends the connection at the first frame, whose kind it does not know."""
+
+        def handle(self) -> None:
+            preface = struct.pack("<8sHH", b"HeliosDB", version, 0)
+            self.wfile.write(preface)
+            self.rfile.read(len(preface))
+            self.rfile.read(1)
+
+    with socketserver.TCPServer(("127.0.0.1", 0), OlderServer) as older:
+        threading.Thread(target=older.serve_forever).start()
+        try:
+            group = StorageMember("g2", tmp_path / "g2", Host(), [], "")
+            address = f"127.0.0.1:{older.server_address[1]}"
+            group.group_options = ["--roles", "storage", "--group", "g2", "--cluster", address]
+            assert sentence in refusal(group)
+        finally:
+            older.shutdown()
 
 
 def test_data_of_a_group_are_no_database(cluster: Cluster) -> None:
