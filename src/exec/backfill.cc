@@ -219,6 +219,7 @@ class Backfill {
     }
     for (size_t i = 0; i < indexes_.size(); ++i) {
       std::vector<Filling*> fillings;
+      fillings.reserve(parts_.size());
       for (Part& part : parts_) fillings.push_back(&part.fillings[i]);
       if (parts_[0].fillings[i].postings != nullptr) {
         HELIOS_TRY(WriteLists(query_, target_, fillings));

@@ -55,6 +55,7 @@ bool ReadSet::Covers(SpaceId id, std::string_view key) const {
 std::vector<SpaceId> ReadSet::Spaces() const {
   std::vector<SpaceId> spaces;
   const std::lock_guard lock(mutex_);
+  spaces.reserve(spaces_.size());
   for (const auto& [space, read] : spaces_) spaces.push_back(space);
   return spaces;
 }

@@ -128,6 +128,7 @@ TEST(ShardsTest, TheSlotOfARowIsThatOfItsShardKey) {
        std::vector<std::vector<uint32_t>>{{0}, {1}, {2}, {3}, {0, 2}, {2, 0}, {3, 1, 2}}) {
     map.slot_columns = columns;
     std::vector<Part> shard_key;
+    shard_key.reserve(columns.size());
     for (const uint32_t column : columns) shard_key.push_back(row[column]);
     EXPECT_EQ(map.SlotOfRow(key), SlotOf(shard_key));
   }

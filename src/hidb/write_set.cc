@@ -213,6 +213,7 @@ void WriteSet::ForEachSlot(SpaceId space, const std::function<void(Slot)>& visit
 std::vector<SpaceId> WriteSet::Spaces() const {
   std::vector<SpaceId> spaces;
   std::shared_lock lock(mutex_);
+  spaces.reserve(buffer_->spaces_.size());
   for (const auto& [space, keys] : buffer_->spaces_) spaces.push_back(space);
   return spaces;
 }

@@ -298,6 +298,7 @@ void RowFetcher::Close() {
 std::vector<FetchReport> RowFetcher::Reports() const {
   const sys::MutexLock lock(state_->mutex);
   std::vector<FetchReport> reports;
+  reports.reserve(state_->sources.size());
   for (const Source& source : state_->sources) reports.push_back(source.report);
   return reports;
 }

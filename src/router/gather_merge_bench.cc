@@ -33,6 +33,7 @@ HeldRows Rows(size_t source, size_t run) {
 
 void MergeRows(benchmark::State& state) {
   std::vector<HeldRows> sources;
+  sources.reserve(kSourceCount);
   for (size_t source = 0; source < kSourceCount; ++source) {
     sources.push_back(Rows(source, static_cast<size_t>(state.range(0))));
   }

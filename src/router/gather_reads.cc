@@ -42,6 +42,7 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::ScanShards(hidb::ScanRequest r
 Status Router::GetFromShards(const hidb::GetRequest& request, const hidb::ShardMap& shards,
                              Chunk* out, std::vector<bool>* found) {
   std::vector<hidb::GroupId> groups;  // By key.
+  groups.reserve(request.row_keys.size());
   for (const std::string& key : request.row_keys) {
     groups.push_back(shards.GroupOfSlot(shards.SlotOfRow(key)));
   }

@@ -66,6 +66,7 @@ Status Router::FillIndex(hidb::SpaceId index, std::span<const hidb::IndexEntry> 
     }
   }
   std::vector<hidb::GroupId> groups;
+  groups.reserve(parts.size());
   for (const auto& [group, part] : parts) groups.push_back(group);
   return OnEach(groups, [&](hidb::GroupId group) -> Status {
     HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));

@@ -428,6 +428,7 @@ std::vector<KeyColumn> KeyColumnsOf(const hidb::TableLayout& table) {
 
 std::vector<KeyColumn> KeyColumnsOf(const hidb::IndexLayout& index) {
   std::vector<KeyColumn> columns;
+  columns.reserve(index.parts.size());
   for (const hidb::IndexPart& part : index.parts) {
     columns.emplace_back(part.type, part.physical, SortOrder{part.descending, part.nulls_first});
   }

@@ -49,11 +49,13 @@ class StepMaker {
   StepExpr Share(const ExprPtr& expression) const { return {plan_, expression.get()}; }
   std::vector<StepExpr> Share(const std::vector<ExprPtr>& expressions) const {
     std::vector<StepExpr> shared;
+    shared.reserve(expressions.size());
     for (const ExprPtr& expression : expressions) shared.push_back(Share(expression));
     return shared;
   }
   std::vector<hidb::StepSortKey> Share(const std::vector<plan::SortKey>& keys) const {
     std::vector<hidb::StepSortKey> shared;
+    shared.reserve(keys.size());
     for (const plan::SortKey& key : keys) {
       shared.push_back({Share(key.expression), {key.descending, key.nulls_first}});
     }
@@ -113,11 +115,13 @@ ExprPtr Own(const StepExpr& expression) {
 }
 std::vector<ExprPtr> Own(const std::vector<StepExpr>& expressions) {
   std::vector<ExprPtr> own;
+  own.reserve(expressions.size());
   for (const StepExpr& expression : expressions) own.push_back(Own(expression));
   return own;
 }
 std::vector<plan::SortKey> Own(const std::vector<hidb::StepSortKey>& keys) {
   std::vector<plan::SortKey> own;
+  own.reserve(keys.size());
   for (const hidb::StepSortKey& key : keys) {
     own.push_back({Own(key.expression), key.order.descending, key.order.nulls_first});
   }
@@ -268,6 +272,7 @@ std::shared_ptr<const plan::Plan> PlanOf(hidb::ScanRequest request) {
 std::shared_ptr<plan::Plan> PlanOver(plan::NodePtr source, const hidb::ScanSteps& steps) {
   auto plan = std::make_shared<plan::Plan>();
   std::vector<hidb::TypeForm> columns;
+  columns.reserve(source->types.size());
   for (size_t i = 0; i < source->types.size(); ++i) {
     columns.push_back({source->types[i], source->physicals[i]});
   }

@@ -76,6 +76,7 @@ Status NewKeys::Claim(RowLocker& locker) {
 Status KeyLocks::Take(RowLocker& locker) const {
   if (parts_.empty()) return Status::Ok();
   std::vector<hidb::KeyClaim> claims;
+  claims.reserve(parts_.size());
   for (const auto& [space, keys] : parts_) {
     claims.push_back({space, nullptr, keys, /*only_locks=*/true});
   }

@@ -51,6 +51,7 @@ Status ParentLookup::Find(std::span<const std::string> keys, std::vector<bool>* 
 
 Status ParentLookup::Route(std::span<const std::string> keys, std::vector<uint32_t>* leaves) const {
   std::vector<Vector> values;
+  values.reserve(parts_.size());
   for (const KeyColumn& part : parts_) values.emplace_back(part.type, part.physical, keys.size());
   for (size_t row = 0; row < keys.size(); ++row) {
     std::string_view rest = keys[row];
