@@ -1,5 +1,6 @@
 #include "router/internal/divided_writes.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -81,20 +82,24 @@ std::set<hidb::GroupId> WrittenGroups(const hidb::WriteSet& writes, const SpaceM
 
 Status DivideFinal(const hidb::WriteSet& writes, const SpaceMap& spaces, const WriteCounts& counts,
                    WriteParts* parts) {
-  constexpr hidb::CommandId kOnlyCommand = 1;
+  // A group that prepares may stage its part, which must come behind all that it has staged.
+  hidb::CommandId command = 1;
+  if (const auto staged = writes.staged(); staged != nullptr) {
+    for (const hidb::WriteSet::Staged& one : *staged) command = std::max(command, one.command + 1);
+  }
   Places places(spaces);
   Status status;
   writes.ForEachWithSlot([&](hidb::SpaceId space, hidb::Slot slot, std::string_view key,
                              const std::optional<std::string>& value) {
     if (!status.ok()) return;
-    status = AddWrite(space, key, value, kOnlyCommand, *parts->at(places.Find(space, slot)));
+    status = AddWrite(space, key, value, command, *parts->at(places.Find(space, slot)));
   });
   HELIOS_TRY(std::move(status));
   for (const auto& [table, delta] : writes.RowCountDeltas()) {
     if (const auto shared = counts.find(table); shared != counts.end()) {
-      ShareRowCount(table, delta, shared->second, kOnlyCommand, parts);
+      ShareRowCount(table, delta, shared->second, command, parts);
     } else if (const auto part = parts->find(places.Find(table, 0)); part != parts->end()) {
-      part->second->AddRowCount(table, delta, kOnlyCommand);
+      part->second->AddRowCount(table, delta, command);
     }
   }
   return Status::Ok();
