@@ -8,6 +8,7 @@ when the program has ended, however it did.
 import os
 import subprocess
 import sys
+from collections import Counter
 
 from harness.group import Host
 
@@ -31,6 +32,7 @@ class Network:
 
     def __init__(self, host_count: int) -> None:
         self._names = [f"host{number}" for number in range(1, host_count + 1)]
+        self._cut_counts: Counter[tuple[int, int]] = Counter()
         # Where ip keeps the names of namespaces, and may not write otherwise.
         subprocess.run(["mount", "-t", "tmpfs", "tmpfs", "/run"], check=True)
         _ip("link set lo up")
@@ -62,15 +64,19 @@ class Network:
         """The host and the others no longer hear each other; clients reach them all."""
         for other in others:
             for here, there in ((index, other), (other, index)):
+                self._cut_counts[here, there] += 1
                 _ip(
                     f"-n {self._names[here]} neigh replace {self._address(there)} lladdr {_NOWHERE}"
                     " dev eth0 nud permanent"
                 )
 
     def join(self, index: int, others: list[int]) -> None:
+        """Undoes one call of `part`. Two hosts that another call has parted too stay apart."""
         for other in others:
             for here, there in ((index, other), (other, index)):
-                _ip(f"-n {self._names[here]} neigh del {self._address(there)} dev eth0")
+                self._cut_counts[here, there] -= 1
+                if self._cut_counts[here, there] == 0:
+                    _ip(f"-n {self._names[here]} neigh del {self._address(there)} dev eth0")
 
     @staticmethod
     def _address(index: int) -> str:
