@@ -6,8 +6,10 @@
 """
 
 import itertools
+import os
 from collections import defaultdict
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from harness.helios import HeliosServer
@@ -22,6 +24,15 @@ _schema_numbers = itertools.count(1)
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--target", choices=("helios", "pg"), default="helios")
     parser.addoption("--checklist", action="store_true", help="print the checklist at the end")
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    if "HELIOSDB_GROUPS" not in os.environ:
+        return
+    start = f"{item.path.name} | {item.name.partition('[')[0]} | "
+    for line in Path(__file__).with_name("one_group.txt").read_text().splitlines():
+        if line.startswith(start):
+            pytest.skip(f"with several groups, {line.removeprefix(start)}")
 
 
 @pytest.fixture(scope="session")

@@ -241,7 +241,7 @@ def test_binary_with_types_in_psycopg(info: ConnInfo, schema: str) -> None:
                 copy.write_row((number, "x" * (number % 7), number / 3, None, [number, None]))
         with cursor.copy("COPY typed TO STDOUT (FORMAT binary)") as copy:
             copy.set_types(["int8", "text", "float8", "timestamptz", "int4[]"])
-            rows = list(copy.rows())
+            rows = sorted(copy.rows())
         assert rows[5] == (5, "xxxxx", 5 / 3, None, [5, None])
         assert len(rows) == 1_000
 

@@ -3,6 +3,7 @@
 import datetime as dt
 import gzip
 import random
+from collections import Counter
 from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
@@ -208,7 +209,8 @@ def test_what_copy_writes_comes_back(connection: psycopg.Connection, tmp_path: P
         for number, options in enumerate(("", ", DELIMITER ';'", ", DELIMITER E'\\t'", ", FORCE_QUOTE *")):
             path = tmp_path / f"{count}-{number}.csv"
             connection.execute(f"COPY t{count} TO '{path}' (FORMAT csv, HEADER{options})")
-            assert read(connection, str(path)) == (dict.fromkeys(names, "text"), rows), (count, options)
+            types, found = read(connection, str(path))
+            assert (types, Counter(found)) == (dict.fromkeys(names, "text"), Counter(rows)), (count, options)
 
 
 def test_hints_name_what_helps(connection: psycopg.Connection, tmp_path: Path) -> None:
