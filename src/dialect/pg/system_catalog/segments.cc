@@ -76,7 +76,12 @@ Status FillTableStorage(SessionCatalog& catalog, SystemRowBuilder& rows) {
       catalog, rows,
       [&](const catalog::Snapshot&, const catalog::Table& table, const std::string& schema) {
         hidb::StorageService& storage = catalog.state().storage();
-        const hidb::SpaceStatistics known = storage.Statistics(table.storage_id);
+        // Statistics would give what the planner was told of data groups, up to a second ago.
+        hidb::SpaceStatistics known;
+        for (const hidb::GroupStatistics& part : storage.StatisticsByGroup(table.storage_id)) {
+          known.row_count += part.statistics.row_count;
+          known.total_bytes += part.statistics.total_bytes;
+        }
         const std::vector<hidb::SegmentState> segments = storage.ListSegments(table.storage_id);
         uint64_t row_count = 0, changed_count = 0, plain_bytes = 0, encoded_bytes = 0;
         for (const hidb::SegmentState& segment : segments) {
