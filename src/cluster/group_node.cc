@@ -332,6 +332,7 @@ void GroupNode::ChangeRole(const raft::MemberStatus& status) {
                   .Hint("Connect again, with target_session_attrs=read-write to find the leader."));
   leads_ = status.is_serving;
   term_ = status.term;
+  has_follower_engine_ = !leads_;
   const std::shared_ptr<Replication> open = replication();
   const Status opened = host_.OpenEngine([&](const storage::NodeOptions& options) {
     return open->replica->OpenNode(options, leads_ ? term_ : 0);
@@ -355,6 +356,7 @@ void GroupNode::ChangeRole(const raft::MemberStatus& status) {
 
 void GroupNode::CloseEngine(const Status& reason) {
   host_.Refuse(Error(ErrorCode::kCannotConnectNow).Message("the database system is starting up"));
+  has_follower_engine_ = false;
   if (!std::exchange(has_engine_, false)) return;
   host_.EndSessions(reason);
   replication()->replica->DetachNode();

@@ -121,6 +121,9 @@ class GroupNode {
   bool has_event_ HELIOS_GUARDED_BY(mutex_) = false;  // Run has something to look at.
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
 
+  // Clients may still get a follower's engine, though the member may have been elected meanwhile.
+  std::atomic<bool> has_follower_engine_{false};
+
   // --- of the thread in Run
   bool has_engine_ = false;
   bool leads_ = false;  // The engine's role, and the term in which it has begun.

@@ -46,16 +46,17 @@ std::string GroupNode::HealthFields() const {
   const raft::MemberStatus status = open->member->status();
   const Membership membership = this->membership();
   const GroupMember* const leader = membership.Find(status.leader);
+  const bool leads = status.is_serving && !has_follower_engine_;
   return fmt::format(",\"role\":\"{}\",\"leader\":\"{}\",\"degraded\":{}",
-                     is_witness()        ? "witness"
-                     : status.is_serving ? "leader"
-                                         : "follower",
+                     is_witness() ? "witness"
+                     : leads      ? "leader"
+                                  : "follower",
                      leader == nullptr ? "" : leader->address, status.is_degraded);
 }
 
 std::string GroupNode::WriteObstacle() const {
   const std::shared_ptr<Replication> open = replication();
-  if (open != nullptr && open->member->status().is_serving) return "";
+  if (open != nullptr && open->member->status().is_serving && !has_follower_engine_) return "";
   return "another member leads the group, or none does";
 }
 
