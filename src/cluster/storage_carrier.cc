@@ -22,6 +22,8 @@ constexpr int64_t kWriteTimeoutUs = 10 * sys::kMicrosPerSecond;
 constexpr int64_t kReadTimeoutUs = 10 * sys::kMicrosPerSecond;
 // Storage gives a sign twice a second while it works (storage_door.cc).
 constexpr int64_t kSilenceUsMax = 3 * sys::kMicrosPerSecond;
+// A group with copies has elected another leader by then.
+constexpr int64_t kLeaderSilenceUsMax = 3 * sys::kMicrosPerSecond / 2;
 // Each has a thread at the other side.
 constexpr size_t kIdleCountMax = 64;
 
@@ -36,13 +38,19 @@ std::string GroupTitle(uint32_t group) {
 class StorageCarrier::ChannelExchange final : public hidb::Exchange {
  public:
   ChannelExchange(StorageCarrier& carrier, std::unique_ptr<rpc::Channel> channel)
-      : carrier_(carrier), channel_(std::move(channel)), heard_us_(MonotonicUs()) {}
+      : carrier_(carrier),
+        channel_(std::move(channel)),
+        leader_change_count_(carrier.leader_change_count_.load()),
+        heard_us_(MonotonicUs()) {}
 
   Result<std::string> Next() override {
+    const bool has_copies = carrier_.options_.addresses.size() > 1;
+    const int64_t silence_us_max = has_copies ? kLeaderSilenceUsMax : kSilenceUsMax;
     while (channel_ != nullptr) {
-      const auto has_input = channel_->AwaitInput(heard_us_ + kSilenceUsMax);
+      const auto has_input = channel_->AwaitInput(heard_us_ + silence_us_max);
       if (!has_input.ok()) return Lose(has_input.status());
       if (!*has_input) {
+        carrier_.NoteSilence(leader_change_count_);
         return Lose(Error(ErrorCode::kConnectionFailure).Message("it does not answer any more"));
       }
       auto frame = ReadMessage(*channel_, DeadlineAfter(kReadTimeoutUs));
@@ -70,6 +78,7 @@ class StorageCarrier::ChannelExchange final : public hidb::Exchange {
 
   StorageCarrier& carrier_;
   std::unique_ptr<rpc::Channel> channel_;  // Null after the last answer, and when it has broken.
+  const uint64_t leader_change_count_;     // When the request was sent.
   int64_t heard_us_;
 };
 
@@ -128,13 +137,24 @@ void StorageCarrier::CloseIdle() {
   closing.swap(idle_);
 }
 
+void StorageCarrier::NoteSilence(uint64_t leader_change_count) {
+  const sys::MutexLock lock(mutex_);
+  if (leader_change_count == leader_change_count_.load()) is_leader_silent_ = true;
+}
+
 Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Connect() {
   const int64_t started_us = MonotonicUs();
   std::deque<std::string> candidates(options_.addresses.begin(), options_.addresses.end());
   {
     const sys::MutexLock lock(mutex_);
     if (!failure_.ok() && MonotonicUs() < retry_us_) return failure_;
-    if (!leader_.empty()) candidates.push_front(leader_);
+    if (is_leader_silent_) {
+      // To ask it first would take the whole of kConnectTimeoutUs.
+      std::erase(candidates, leader_);
+      candidates.push_back(leader_);
+    } else if (!leader_.empty()) {
+      candidates.push_front(leader_);
+    }
   }
   Status problem = Error(ErrorCode::kConnectionFailure).Message("none of its servers leads it now");
   std::set<std::string> asked;
@@ -157,7 +177,9 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Connect() {
       sys::Log(sys::LogLevel::kInfo, "connected to storage",
                {{"group", GroupTitle(options_.name.group)}, {"server", address}});
     }
+    if (leader_ != address) ++leader_change_count_;
     leader_ = address;
+    is_leader_silent_ = false;
     failure_ = Status::Ok();
     return channel;
   }

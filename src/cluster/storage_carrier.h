@@ -17,8 +17,8 @@ namespace helios::cluster {
 // Takes requests to the storage of a group, over the network, to whichever server leads it. Each
 // request has a connection for itself, which later ones use again.
 //
-// Its errors name the group. It is given up when it is silent for 3 s, although it says that it
-// still works on a request.
+// Its errors name the group. It is given up when it is silent for 3 s (1.5 s with copies), although
+// it says that it still works on a request.
 //
 // Thread safety: all calls, from any thread. Lifetime: longer than its exchanges.
 class StorageCarrier final : public hidb::Carrier {
@@ -45,6 +45,8 @@ class StorageCarrier final : public hidb::Carrier {
   void GiveBack(std::unique_ptr<rpc::Channel> channel);
   // All connections lead to one server, which has stopped to answer.
   void CloseIdle();
+  // A request got no answer. That says nothing of a leader that was found after it was sent.
+  void NoteSilence(uint64_t leader_change_count);
   Result<std::unique_ptr<rpc::Channel>> Connect();
   // Null: another server leads, whose address is then in `leader`, if it is known.
   Result<std::unique_ptr<rpc::Channel>> Greet(const std::string& address,
@@ -56,7 +58,9 @@ class StorageCarrier final : public hidb::Carrier {
   std::atomic<uint64_t> loss_count_{0};
   sys::Mutex mutex_;
   std::vector<std::unique_ptr<rpc::Channel>> idle_ HELIOS_GUARDED_BY(mutex_);
-  std::string leader_ HELIOS_GUARDED_BY(mutex_);    // Who led last; empty: nobody is known.
+  std::string leader_ HELIOS_GUARDED_BY(mutex_);  // Who led last; empty: nobody is known.
+  bool is_leader_silent_ HELIOS_GUARDED_BY(mutex_) = false;
+  std::atomic<uint64_t> leader_change_count_{0};    // Changed under the mutex.
   Status failure_ HELIOS_GUARDED_BY(mutex_);        // Of the last attempt to connect.
   int64_t retry_us_ HELIOS_GUARDED_BY(mutex_) = 0;  // Until then, others get the failure.
 };
