@@ -2,19 +2,14 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cmath>
 #include <limits>
 
 #include "base/codec.h"
 #include "protocol/mysql/columns.h"
+#include "types/mysql_float_text.h"
 
 namespace helios::protocol::mysql {
 namespace {
-
-// Numbers whose point would lie farther away get an exponent.
-constexpr int kPointMax = 15;
-constexpr int kPointMin = -14;
-constexpr int kFloatDigits = 6;
 
 void AppendPadded(int64_t value, int width, std::string* out) {
   char digits[24];
@@ -22,39 +17,6 @@ void AppendPadded(int64_t value, int width, std::string* out) {
   const auto length = end - digits;
   if (length < width) out->append(static_cast<size_t>(width - length), '0');
   out->append(digits, end);
-}
-
-// `scientific`: "d.ddde+XX", as to_chars writes it, of a positive number.
-void AppendNumber(std::string_view scientific, std::string* out) {
-  const size_t exponent_at = scientific.find('e');
-  std::string digits(scientific.substr(0, exponent_at));
-  if (digits.size() > 1) digits.erase(1, 1);
-  while (digits.size() > 1 && digits.back() == '0') digits.pop_back();
-  std::string_view written = scientific.substr(exponent_at + 1);
-  if (written.starts_with('+')) written.remove_prefix(1);
-  int exponent = 0;
-  std::from_chars(written.data(), written.data() + written.size(), exponent);
-  const int point = digits == "0" ? 1 : exponent + 1;  // Digits before it.
-  const auto count = static_cast<int>(digits.size());
-  if (point > kPointMax || point < kPointMin) {
-    out->push_back(digits[0]);
-    if (count > 1) out->append(".").append(digits, 1);
-    out->append(fmt::format("e{}", point - 1));
-  } else if (point <= 0) {
-    out->append("0.").append(static_cast<size_t>(-point), '0').append(digits);
-  } else if (count <= point) {
-    out->append(digits).append(static_cast<size_t>(point - count), '0');
-  } else {
-    out->append(digits, 0, static_cast<size_t>(point)).append(".");
-    out->append(digits, static_cast<size_t>(point));
-  }
-}
-
-// MySQL has no such numbers; tables made elsewhere may.
-bool AppendSpecial(double value, std::string* out) {
-  if (std::isfinite(value)) return false;
-  out->append(std::isnan(value) ? "NaN" : value < 0 ? "-Infinity" : "Infinity");
-  return true;
 }
 
 void AppendFraction(int32_t microsecond, uint8_t digits, std::string* out) {
@@ -87,24 +49,8 @@ Duration PartsOf(int64_t microseconds) {
 
 }  // namespace
 
-void AppendDouble(double value, std::string* out) {
-  if (AppendSpecial(value, out)) return;
-  if (std::signbit(value)) out->push_back('-');
-  char text[64];
-  const auto end =
-      std::to_chars(text, text + sizeof(text), std::fabs(value), std::chars_format::scientific).ptr;
-  AppendNumber({text, end}, out);
-}
-
-void AppendFloat(float value, std::string* out) {
-  if (AppendSpecial(value, out)) return;
-  if (std::signbit(value)) out->push_back('-');
-  char text[64];
-  const auto end = std::to_chars(text, text + sizeof(text), std::fabs(value),
-                                 std::chars_format::scientific, kFloatDigits - 1)
-                       .ptr;
-  AppendNumber({text, end}, out);
-}
+void AppendDouble(double value, std::string* out) { AppendMySqlDouble(value, out); }
+void AppendFloat(float value, std::string* out) { AppendMySqlFloat(value, out); }
 
 Moment MomentOfDate(int32_t date) {
   if (IsFiniteDate(date)) return {.civil = CivilFromDays(date)};
