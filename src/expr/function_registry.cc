@@ -33,6 +33,7 @@ constexpr ProcRow kProcs[] = {
   {oid, name, key, arguments, result, flags, defaults, names, outputs, sql},
 #include "expr/tables/extension_functions.def"
 #include "expr/tables/generated/functions.def"
+#include "expr/tables/mysql_expressions.def"
 #include "expr/tables/mysql_functions.def"
 #undef HELIOS_PROC
     // HeliosDB's own.

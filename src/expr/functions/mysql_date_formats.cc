@@ -8,6 +8,7 @@
 #include "expr/internal/datetime_call.h"
 #include "expr/internal/families.h"
 #include "expr/internal/mysql_families.h"
+#include "types/datetime/mysql_text.h"
 #include "types/text.h"
 
 namespace helios::expr {
@@ -31,11 +32,18 @@ class Formatter {
  public:
   explicit Formatter(int64_t timestamp)
       : timestamp_(timestamp), civil_(CivilFromTimestamp(timestamp)) {}
+  // Of the zero date at this time, which may have more than 24 hours.
+  explicit Formatter(const CivilTime& time)
+      : timestamp_(kTimestampNegativeInfinity), civil_(time) {}
 
-  std::string Run(std::string_view format) {
+  // Nothing if the format asks the zero date for a name or a week.
+  std::optional<std::string> Run(std::string_view format) {
+    constexpr std::string_view kOfCalendar = "abjMUuVvWwXx";
     for (size_t at = 0; at < format.size(); ++at) {
       if (format[at] != '%' || at + 1 == format.size()) {
         out_.push_back(format[at]);
+      } else if (civil_.month == 0 && kOfCalendar.find(format[at + 1]) != std::string_view::npos) {
+        return std::nullopt;
       } else {
         Put(format[++at]);
       }
@@ -56,8 +64,9 @@ class Formatter {
   }
 
   bool PutDate(char specifier) {
-    const std::string_view month = kMonths[civil_.month - 1];
-    const std::string_view day = kDays[DayOfWeek(DateFromTimestamp(timestamp_))];
+    const bool is_zero = civil_.month == 0;
+    const std::string_view month = is_zero ? "" : kMonths[civil_.month - 1];
+    const std::string_view day = is_zero ? "" : kDays[DayOfWeek(DateFromTimestamp(timestamp_))];
     switch (specifier) {
       case 'a':
         out_ += day.substr(0, kShortName);
@@ -139,11 +148,11 @@ class Formatter {
         Add("{}", HourOfTwelve(civil_.hour));
         return true;
       case 'p':
-        out_ += civil_.hour < 12 ? "AM" : "PM";
+        out_ += civil_.hour % 24 < 12 ? "AM" : "PM";
         return true;
       case 'r':
         AddClock(HourOfTwelve(civil_.hour));
-        out_ += civil_.hour < 12 ? " AM" : " PM";
+        out_ += civil_.hour % 24 < 12 ? " AM" : " PM";
         return true;
       case 'S':
       case 's':
@@ -163,12 +172,19 @@ class Formatter {
 };
 
 std::optional<std::string> DateFormat(int64_t timestamp, std::string_view format) {
-  if (!IsFiniteTimestamp(timestamp)) return std::nullopt;
-  return Formatter(timestamp).Run(format);
+  if (format.empty() || timestamp == kTimestampInfinity) return std::nullopt;
+  if (IsFiniteTimestamp(timestamp)) return Formatter(timestamp).Run(format);
+  return Formatter(CivilTime{.year = 0, .month = 0, .day = 0}).Run(format);
 }
-std::string TimeFormat(const Interval& time, std::string_view format) {
-  const auto span = static_cast<int64_t>(IntervalSpan(time)) % kMicrosPerDay;
-  return Formatter(std::abs(span)).Run(format);
+std::optional<std::string> TimeFormat(const Interval& time, std::string_view format) {
+  const auto span = static_cast<int64_t>(
+      std::clamp<__int128>(IntervalSpan(time), -kMySqlTimeMicrosMax, kMySqlTimeMicrosMax));
+  CivilTime civil = CivilFromTimestamp(std::abs(span));
+  civil.year = civil.month = civil.day = 0;
+  civil.hour = static_cast<int32_t>(std::abs(span) / kMicrosPerHour);
+  const std::optional<std::string> text = Formatter(civil).Run(format);
+  if (format.empty() || !text.has_value()) return std::nullopt;
+  return span < 0 ? "-" + *text : *text;
 }
 std::optional<std::string> MonthName(int64_t timestamp) { return DateFormat(timestamp, "%M"); }
 std::optional<std::string> DayName(int64_t timestamp) { return DateFormat(timestamp, "%W"); }
@@ -177,15 +193,19 @@ std::optional<std::string> DayName(int64_t timestamp) { return DateFormat(timest
 
 class DateReader {
  public:
-  explicit DateReader(std::string_view text) : text_(text) {}
+  // `is_time`: the format has no date, and the result is a time of day.
+  DateReader(std::string_view text, bool is_time) : text_(text) {
+    if (is_time) civil_ = CivilTime();
+  }
 
+  // What the text ends before is 0.
   std::optional<int64_t> Run(std::string_view format) {
     for (size_t at = 0; at < format.size(); ++at) {
       const char c = format[at];
-      if (IsBlank(c)) {
-        SkipBlanks();
-      } else if (c == '%' && at + 1 < format.size()) {
-        SkipBlanks();
+      SkipBlanks();
+      if (text_.empty()) break;
+      if (IsBlank(c)) continue;
+      if (c == '%' && at + 1 < format.size()) {
         if (!Take(format[++at])) return std::nullopt;
       } else if (text_.starts_with(c)) {
         text_.remove_prefix(1);
@@ -313,7 +333,7 @@ class DateReader {
     const Result<int64_t> timestamp =
         MakeTimestamp(civil_.year, civil_.month, civil_.day, civil_.hour, civil_.minute,
                       civil_.second + civil_.microsecond / 1e6);
-    if (!timestamp.ok()) return std::nullopt;
+    if (!timestamp.ok() || civil_.hour > 23 || civil_.second > 59) return std::nullopt;
     return *timestamp + std::max(0, day_of_year_ - 1) * kMicrosPerDay;
   }
 
@@ -326,7 +346,10 @@ class DateReader {
 };
 
 std::optional<int64_t> StrToDate(std::string_view text, std::string_view format) {
-  return DateReader(text).Run(format);
+  return DateReader(text, /*is_time=*/false).Run(format);
+}
+std::optional<int64_t> StrToTime(std::string_view text, std::string_view format) {
+  return DateReader(text, /*is_time=*/true).Run(format);
 }
 
 // GET_FORMAT(DATE, 'EUR')
@@ -351,6 +374,7 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_date_format", Map<DateFormat>}, {"mysql_time_format", Map<TimeFormat>},
     {"mysql_monthname", Map<MonthName>},    {"mysql_dayname", Map<DayName>},
     {"mysql_str_to_date", Map<StrToDate>},  {"mysql_get_format", Map<GetFormat>},
+    {"mysql_str_to_time", Map<StrToTime>},
 };
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "types/datetime/fields.h"
 #include "types/datetime/io.h"
 #include "types/datetime/mysql_text.h"
+#include "types/text.h"
 
 namespace helios::expr {
 namespace {
@@ -48,23 +49,13 @@ int64_t ClockPart(int64_t time) {
 }
 constexpr int64_t kAllHours = INT64_MAX;
 template <int64_t kUnit, int64_t kCount>
-int64_t PartOfTime(int64_t time) {
-  return ClockPart<kUnit, kCount>(time);
-}
-template <int64_t kUnit, int64_t kCount>
-int64_t PartOfInterval(const Interval& time) {
+int64_t PartOfTime(const Interval& time) {
   return ClockPart<kUnit, kCount>(SpanOf(time));
 }
-template <int64_t kUnit, int64_t kCount>
-std::optional<int64_t> PartOfTimestamp(int64_t timestamp) {
-  if (!IsFiniteTimestamp(timestamp)) return std::nullopt;
-  return ClockPart<kUnit, kCount>(TimeOfTimestamp(timestamp));
-}
-template <int64_t kUnit, int64_t kCount>
-std::optional<int64_t> PartOfText(std::string_view text) {
-  const std::optional<int64_t> time = ReadMySqlTime(text);
-  if (!time.has_value()) return std::nullopt;
-  return ClockPart<kUnit, kCount>(*time);
+
+Interval ClampedTime(__int128 time) {
+  return {.microseconds = static_cast<int64_t>(
+              std::clamp<__int128>(time, -kMySqlTimeMicrosMax, kMySqlTimeMicrosMax))};
 }
 
 // The day on which week 1 of the year begins.
@@ -90,15 +81,20 @@ std::optional<int64_t> FiniteInMode(int64_t timestamp, int64_t mode) {
   return kFunction(timestamp, mode);
 }
 
-int64_t Year(int64_t timestamp) { return CivilFromTimestamp(timestamp).year; }
-int64_t Month(int64_t timestamp) { return CivilFromTimestamp(timestamp).month; }
+// All parts of the zero date are 0.
+CivilTime PartsOf(int64_t timestamp) {
+  if (IsFiniteTimestamp(timestamp)) return CivilFromTimestamp(timestamp);
+  if (timestamp > 0) return {.year = 9999, .month = 12, .day = 31};
+  return {.year = 0, .month = 0, .day = 0};
+}
+
+int64_t Year(int64_t timestamp) { return PartsOf(timestamp).year; }
+int64_t Month(int64_t timestamp) { return PartsOf(timestamp).month; }
 int64_t Quarter(int64_t timestamp) { return (Month(timestamp) + 2) / 3; }
-int64_t Day(int64_t timestamp) { return CivilFromTimestamp(timestamp).day; }
+int64_t Day(int64_t timestamp) { return PartsOf(timestamp).day; }
 int64_t DayOfYearOf(int64_t timestamp) { return DayOfYear(CivilFromTimestamp(timestamp)); }
 int64_t DayOfWeekOf(int64_t timestamp) { return DayOfWeek(DateOf(timestamp)) + 1; }
 int64_t Weekday(int64_t timestamp) { return (DayOfWeek(DateOf(timestamp)) + 6) % 7; }
-int32_t DatePart(int64_t timestamp) { return DateOf(timestamp); }
-Interval TimePart(int64_t timestamp) { return {.microseconds = TimeOfTimestamp(timestamp)}; }
 
 int64_t WeekInMode(int64_t timestamp, int64_t mode) { return FindMySqlWeek(timestamp, mode).week; }
 int64_t Week(int64_t timestamp) { return WeekInMode(timestamp, 0); }
@@ -110,14 +106,12 @@ int64_t YearWeekInMode(int64_t timestamp, int64_t mode) {
 int64_t YearWeek(int64_t timestamp) { return YearWeekInMode(timestamp, 0); }
 
 // EXTRACT(YEAR_MONTH FROM d): the parts from the larger to the smaller, in as many digits each.
-std::optional<int64_t> Extract(std::string_view unit, int64_t timestamp) {
-  if (!IsFiniteTimestamp(timestamp)) return std::nullopt;
+std::optional<int64_t> JoinParts(std::string_view unit, const CivilTime& c) {
   struct Part {
     std::string_view name;
     int64_t value;
     int64_t factor;  // By which the parts before it are moved.
   };
-  const CivilTime c = CivilFromTimestamp(timestamp);
   const Part parts[] = {{"year", c.year, 1},
                         {"month", c.month, 100},
                         {"day", c.day, 100},
@@ -125,24 +119,29 @@ std::optional<int64_t> Extract(std::string_view unit, int64_t timestamp) {
                         {"minute", c.minute, 100},
                         {"second", c.second, 100},
                         {"microsecond", c.microsecond, 1000000}};
-  if (unit == "quarter") return Quarter(timestamp);
-  if (unit == "week") return Week(timestamp);
   const size_t split = unit.find('_');
   const std::string_view first = unit.substr(0, split);
   const std::string_view last = split == std::string_view::npos ? first : unit.substr(split + 1);
   const auto* part = std::ranges::find(parts, first, &Part::name);
-  HELIOS_CHECK(part != std::end(parts));  // The parser knows the units.
-  int64_t value = part->value;
-  while (part->name != last) {
-    ++part;
+  int64_t value = 0;
+  for (; part != std::end(parts); ++part) {
     value = value * part->factor + part->value;
+    if (part->name == last) return value;
+    if (value > INT64_MAX / kMicrosPerSecond) break;
   }
-  return value;
+  return std::nullopt;
 }
-std::optional<int64_t> ExtractFromText(std::string_view unit, std::string_view text) {
-  const std::optional<int64_t> timestamp = TextToTimestamp(text);
-  if (!timestamp.has_value()) return std::nullopt;
-  return Extract(unit, *timestamp);
+std::optional<int64_t> Extract(std::string_view unit, int64_t timestamp) {
+  if (unit == "quarter") return Quarter(timestamp);
+  if (unit == "week") return Finite<Week>(timestamp);
+  return JoinParts(unit, PartsOf(timestamp));
+}
+std::optional<int64_t> ExtractFromTime(std::string_view unit, const Interval& time) {
+  const int64_t span = ClampedTime(IntervalSpan(time)).microseconds;
+  CivilTime parts = CivilFromTimestamp(std::abs(span));
+  parts.hour = static_cast<int32_t>(std::abs(span) / kMicrosPerHour);
+  const std::optional<int64_t> value = JoinParts(unit, parts);
+  return value.has_value() && span < 0 ? -*value : value;
 }
 
 // --- sums
@@ -152,9 +151,10 @@ std::optional<Interval> IntervalOfText(std::string_view text, std::string_view u
   constexpr std::string_view kUnits[] = {"day", "hour", "minute", "second", "microsecond"};
   constexpr int64_t kLengths[] = {kMicrosPerDay, kMicrosPerHour, kMicrosPerMinute, kMicrosPerSecond,
                                   1};
+  constexpr int64_t kAmountMax = 10'000'000;  // More days than there are, and no overflow.
   std::array<int64_t, 5> numbers = {};
   size_t count = 0;
-  const bool is_negative = text.find('-') != std::string_view::npos;
+  const bool is_negative = TrimSpaces(text).starts_with('-');
   for (size_t at = 0; at < text.size() && count < numbers.size();) {
     const auto read = std::from_chars(text.data() + at, text.data() + text.size(), numbers[count]);
     if (read.ec != std::errc()) {
@@ -162,6 +162,7 @@ std::optional<Interval> IntervalOfText(std::string_view text, std::string_view u
       continue;
     }
     const size_t end = static_cast<size_t>(read.ptr - text.data());
+    if (numbers[count] < -kAmountMax || numbers[count] > kAmountMax) return std::nullopt;
     numbers[count] = std::abs(numbers[count]);
     // '1.5' has half a second, not five microseconds.
     if (count > 0 && text[at - 1] == '.' && unit.ends_with("microsecond")) {
@@ -178,6 +179,7 @@ std::optional<Interval> IntervalOfText(std::string_view text, std::string_view u
   }
   const auto* const first = std::ranges::find(kUnits, unit.substr(0, split));
   const auto* const last = std::ranges::find(kUnits, unit.substr(split + 1));
+  if (first >= last || last == std::end(kUnits)) return std::nullopt;
   const size_t wanted = static_cast<size_t>(last - first) + 1;
   if (count > wanted) return std::nullopt;
   Interval interval;
@@ -190,11 +192,14 @@ std::optional<Interval> IntervalOfText(std::string_view text, std::string_view u
 
 std::optional<Interval> IntervalOf(double amount, std::string_view unit) {
   const double whole = std::round(amount);
+  constexpr double kSecondsMax = 4e11;  // From the first day to the last.
+  if (unit == "second" || unit == "microsecond") {
+    const double length = unit == "second" ? amount * 1e6 : whole;
+    if (!(std::abs(length) < kSecondsMax * 1e6)) return std::nullopt;
+    return Interval{.microseconds = static_cast<int64_t>(std::round(length))};
+  }
   if (!(std::abs(whole) < INT32_MAX)) return std::nullopt;
   const auto count = static_cast<int32_t>(whole);
-  if (unit == "second")
-    return Interval{.microseconds = static_cast<int64_t>(std::round(amount * 1e6))};
-  if (unit == "microsecond") return Interval{.microseconds = count};
   if (unit == "minute") return Interval{.microseconds = count * kMicrosPerMinute};
   if (unit == "hour") return Interval{.microseconds = count * kMicrosPerHour};
   if (unit == "day") return Interval{.days = count};
@@ -208,20 +213,22 @@ std::optional<Interval> IntervalOf(double amount, std::string_view unit) {
 }
 std::optional<Interval> MakeIntervalOfText(std::string_view text, std::string_view unit) {
   if (unit.find('_') != std::string_view::npos) return IntervalOfText(text, unit);
-  return IntervalOf(LeadingNumber(text), unit);
+  const double amount = LeadingNumber(text);
+  return IntervalOf(unit == "second" ? amount : std::trunc(amount), unit);
 }
 std::optional<Interval> MakeIntervalOfInt8(int64_t amount, std::string_view unit) {
   return IntervalOf(static_cast<double>(amount), unit);
 }
 
+// MySQL's calendar has the years from 1 to 9999.
+bool IsInCalendar(int64_t timestamp) {
+  constexpr int64_t kFirstDay = -730119, kEndDay = 2921940;
+  return timestamp >= kFirstDay * kMicrosPerDay && timestamp < kEndDay * kMicrosPerDay;
+}
+
 std::optional<int64_t> AddToTimestamp(int64_t timestamp, const Interval& interval) {
   const Result<int64_t> sum = AddInterval(timestamp, interval);
-  if (!sum.ok()) return std::nullopt;
-  return *sum;
-}
-std::optional<int64_t> AddToInstant(FunctionCall& call, int64_t instant, const Interval& interval) {
-  const Result<int64_t> sum = AddIntervalZoned(instant, interval, ZoneOf(call));
-  if (!sum.ok()) return std::nullopt;
+  if (!sum.ok() || !IsInCalendar(*sum)) return std::nullopt;
   return *sum;
 }
 std::optional<int64_t> AddTimeToDate(int32_t date, const Interval& interval) {
@@ -234,27 +241,35 @@ std::optional<int32_t> AddDaysToDate(int32_t date, const Interval& interval) {
   return DateOf(*sum);
 }
 std::optional<Interval> AddToTime(const Interval& time, const Interval& interval) {
-  const Result<Interval> sum = AddIntervals(time, interval);
-  if (!sum.ok()) return std::nullopt;
-  return *sum;
+  const __int128 sum = IntervalSpan(time) + IntervalSpan(interval);
+  if (sum < -kMySqlTimeMicrosMax || sum > kMySqlTimeMicrosMax) return std::nullopt;
+  return ClampedTime(sum);
+}
+Interval AddTimes(const Interval& left, const Interval& right) {
+  return ClampedTime(IntervalSpan(left) + IntervalSpan(right));
 }
 
-std::string FormatIso(int64_t timestamp) {
-  std::string text;
-  FormatTimestamp(timestamp, DateStyle::kIso, DateOrder::kYmd, &text);
-  return text;
-}
 // As long as what the text has and the unit adds.
 template <bool kIsOfClock>
 std::optional<std::string> AddToText(std::string_view text, const Interval& interval) {
-  const std::optional<MySqlDateTime> date = ReadMySqlDateTime(text);
+  const std::optional<MySqlDateTime> date = ReadMySqlDateTime(text, MySqlReading::kBeginning);
   if (!date.has_value()) return std::nullopt;
   const std::optional<int64_t> sum = AddToTimestamp(date->timestamp, interval);
   if (!sum.has_value()) return std::nullopt;
-  constexpr size_t kDateBytes = 10;
-  std::string result = FormatIso(*sum);
-  if (!kIsOfClock && !date->has_time) result.resize(std::min(result.size(), kDateBytes));
-  return result;
+  return kIsOfClock || date->has_time ? MySqlDateTimeText(*sum, -1) : MySqlDateText(DateOf(*sum));
+}
+
+// Whether a text that may be a time is a date with a time.
+bool HasDateAndTime(std::string_view text) {
+  const std::optional<MySqlDateTime> date = ReadMySqlDateTime(text, MySqlReading::kBeginning);
+  return date.has_value() && date->has_time;
+}
+
+std::optional<std::string> AddTimeToText(std::string_view text, const Interval& time) {
+  if (HasDateAndTime(text)) return AddToText<true>(text, time);
+  const std::optional<int64_t> first = ReadMySqlTime(text, MySqlReading::kBeginning);
+  if (!first.has_value()) return std::nullopt;
+  return MySqlTimeText(AddTimes({.microseconds = *first}, time).microseconds, -1);
 }
 
 // Cuts digits of a second, where PostgreSQL rounds.
@@ -279,17 +294,20 @@ std::optional<int64_t> DateDiff(int64_t left, int64_t right) {
 
 std::optional<Interval> TimeDiff(int64_t left, int64_t right) {
   if (!AreFinite(left, right)) return std::nullopt;
-  return Interval{.microseconds = left - right};
+  return ClampedTime(__int128{left} - right);
 }
-std::optional<Interval> TimeDiffOfTimes(const Interval& left, const Interval& right) {
-  return Interval{.microseconds = SpanOf(left) - SpanOf(right)};
-}
+// Both must be times, or both dates.
 std::optional<Interval> TimeDiffOfTexts(std::string_view left, std::string_view right) {
-  const std::optional<MySqlDateTime> l = ReadMySqlDateTime(left), r = ReadMySqlDateTime(right);
-  if (l.has_value() && r.has_value()) return TimeDiff(l->timestamp, r->timestamp);
-  const std::optional<int64_t> a = ReadMySqlTime(left), b = ReadMySqlTime(right);
+  if (HasDateAndTime(left) != HasDateAndTime(right)) return std::nullopt;
+  constexpr MySqlReading kReading = MySqlReading::kBeginning;
+  if (HasDateAndTime(left)) {
+    return TimeDiff(ReadMySqlDateTime(left, kReading)->timestamp,
+                    ReadMySqlDateTime(right, kReading)->timestamp);
+  }
+  const std::optional<int64_t> a = ReadMySqlTime(left, kReading),
+                               b = ReadMySqlTime(right, kReading);
   if (!a.has_value() || !b.has_value()) return std::nullopt;
-  return Interval{.microseconds = *a - *b};
+  return ClampedTime(*a - *b);
 }
 
 // Whole months between the two.
@@ -322,22 +340,17 @@ std::optional<int64_t> TimestampDiff(std::string_view unit, int64_t from, int64_
 
 int64_t ToDays(int64_t timestamp) { return int64_t{DateOf(timestamp)} + kDaysBeforeEpoch; }
 std::optional<int32_t> FromDays(int64_t days) {
-  if (days < 366 || days > 3652424) return std::nullopt;
+  if (days < 366) return kDateNegativeInfinity;
+  if (days > 3652424) return std::nullopt;
   return static_cast<int32_t>(days - kDaysBeforeEpoch);
 }
 int64_t ToSeconds(int64_t timestamp) {
   return ToDays(timestamp) * 86400 + TimeOfTimestamp(timestamp) / kMicrosPerSecond;
 }
 int64_t TimeToSeconds(const Interval& time) { return SpanOf(time) / kMicrosPerSecond; }
-int64_t ClockToSeconds(int64_t time) { return time / kMicrosPerSecond; }
-std::optional<int64_t> TextToSeconds(std::string_view text) {
-  const std::optional<int64_t> time = ReadMySqlTime(text);
-  if (!time.has_value()) return std::nullopt;
-  return *time / kMicrosPerSecond;
-}
-Interval SecondsToTime(int64_t seconds) {
-  constexpr int64_t kMost = 838 * 3600 + 59 * 60 + 59;
-  return {.microseconds = std::clamp(seconds, -kMost, kMost) * kMicrosPerSecond};
+Interval SecondsToTime(double seconds) {
+  constexpr double kTooMany = 1e7;
+  return ClampedTime(std::llround(std::fmax(std::fmin(seconds, kTooMany), -kTooMany) * 1e6));
 }
 int32_t LastDay(int64_t timestamp) {
   const CivilTime civil = CivilFromTimestamp(timestamp);
@@ -348,27 +361,33 @@ std::optional<int32_t> MakeDateOfYear(int64_t year, int64_t day) {
   if (year < 100) year += year < 70 ? 2000 : 1900;
   const Result<int32_t> date = MakeDate(static_cast<int32_t>(year), 1, 1);
   if (!date.ok()) return std::nullopt;
-  return *date + static_cast<int32_t>(day) - 1;
+  return AddDaysToDate(*date, {.days = static_cast<int32_t>(day) - 1});
 }
 std::optional<Interval> MakeTimeOf(int64_t hour, int64_t minute, double second) {
-  if (minute < 0 || minute > 59 || second < 0 || second >= 60 || std::abs(hour) > 838) {
-    return std::nullopt;
-  }
-  const int64_t time = std::abs(hour) * kMicrosPerHour + minute * kMicrosPerMinute +
-                       static_cast<int64_t>(std::round(second * 1e6));
-  return Interval{.microseconds = hour < 0 ? -time : time};
+  if (minute < 0 || minute > 59 || !(second >= 0 && second < 60)) return std::nullopt;
+  const int64_t rest = minute * kMicrosPerMinute + std::llround(second * 1e6);
+  return ClampedTime(__int128{hour} * kMicrosPerHour + (hour < 0 ? -rest : rest));
 }
 
 constexpr int64_t kUnixEpochMicros = kUnixEpochDays * kMicrosPerDay;
 
-std::optional<int64_t> UnixTimestamp(FunctionCall& call, int64_t local) {
+constexpr int64_t kUnixSecondsMax = 32536771199;  // In the year 3001.
+
+// 0 for a time outside the range.
+int64_t UnixMicros(FunctionCall& call, int64_t local) {
   const Result<int64_t> utc = TimestamptzFromTimestamp(local, ZoneOf(call));
-  if (!utc.ok()) return std::nullopt;
-  return std::max<int64_t>((*utc + kUnixEpochMicros) / kMicrosPerSecond, 0);
+  if (!utc.ok() || !IsInCalendar(*utc)) return 0;
+  const int64_t micros = *utc + kUnixEpochMicros;
+  return micros < 0 || micros / kMicrosPerSecond > kUnixSecondsMax ? 0 : micros;
+}
+int64_t UnixTimestamp(FunctionCall& call, int64_t local) {
+  return UnixMicros(call, local) / kMicrosPerSecond;
+}
+Numeric FineUnixTimestamp(FunctionCall& call, int64_t local) {
+  return Numeric::FromParts(UnixMicros(call, local), 6);
 }
 std::optional<int64_t> FromUnixTime(FunctionCall& call, double seconds) {
-  constexpr double kMost = 32536771199;
-  if (!(seconds >= 0 && seconds <= kMost)) return std::nullopt;
+  if (!(seconds >= 0 && seconds <= kUnixSecondsMax)) return std::nullopt;
   const auto utc = static_cast<int64_t>(std::round(seconds * 1e6)) - kUnixEpochMicros;
   const Result<int64_t> local = TimestampFromTimestamptz(utc, ZoneOf(call));
   if (!local.ok()) return std::nullopt;
@@ -384,7 +403,7 @@ std::optional<int64_t> ConvertZone(FunctionCall& call, int64_t timestamp, std::s
                                    std::string_view to) {
   const TimeZone* const source = FindZone(call, from);
   const TimeZone* const target = FindZone(call, to);
-  if (source == nullptr || target == nullptr) return std::nullopt;
+  if (source == nullptr || target == nullptr || !IsFiniteTimestamp(timestamp)) return std::nullopt;
   const Result<int64_t> utc = TimestamptzFromTimestamp(timestamp, *source);
   if (!utc.ok()) return std::nullopt;
   const Result<int64_t> local = TimestampFromTimestamptz(*utc, *target);
@@ -393,55 +412,53 @@ std::optional<int64_t> ConvertZone(FunctionCall& call, int64_t timestamp, std::s
 }
 
 // Periods are months: 202401.
-int64_t MonthsOfPeriod(int64_t period) {
+Result<int64_t> MonthsOfPeriod(int64_t period, std::string_view function) {
+  if (period < 1 || period > INT32_MAX || period % 100 < 1 || period % 100 > 12) {
+    return Error(ErrorCode::kInvalidParameterValue).Message("Incorrect arguments to {}", function);
+  }
   int64_t year = period / 100;
   if (year < 100) year += year < 70 ? 2000 : 1900;
   return year * 12 + period % 100 - 1;
 }
-int64_t PeriodAdd(int64_t period, int64_t months) {
-  const int64_t sum = MonthsOfPeriod(period) + months;
+Result<int64_t> PeriodAdd(int64_t period, int64_t months) {
+  HELIOS_TRY(int64_t sum, MonthsOfPeriod(period, "period_add"));
+  sum += std::clamp<int64_t>(months, INT32_MIN, INT32_MAX);
   return sum / 12 * 100 + sum % 12 + 1;
 }
-int64_t PeriodDiff(int64_t left, int64_t right) {
-  return MonthsOfPeriod(left) - MonthsOfPeriod(right);
+Result<int64_t> PeriodDiff(int64_t left, int64_t right) {
+  HELIOS_TRY(const int64_t later, MonthsOfPeriod(left, "period_diff"));
+  HELIOS_TRY(const int64_t earlier, MonthsOfPeriod(right, "period_diff"));
+  return later - earlier;
 }
 
-#define HELIOS_CLOCK_PART(name, unit, count)                             \
-  {"mysql_" name "_time", Map<PartOfTime<unit, count>>},                 \
-      {"mysql_" name "_interval", Map<PartOfInterval<unit, count>>},     \
-      {"mysql_" name "_timestamp", Map<PartOfTimestamp<unit, count>>}, { \
-    "mysql_" name "_text", Map<PartOfText<unit, count>>                  \
-  }
-
 constexpr KernelEntry kEntries[] = {
-    HELIOS_CLOCK_PART("hour", kMicrosPerHour, kAllHours),
-    HELIOS_CLOCK_PART("minute", kMicrosPerMinute, 60),
-    HELIOS_CLOCK_PART("second", kMicrosPerSecond, 60),
-    HELIOS_CLOCK_PART("microsecond", 1, kMicrosPerSecond),
+    {"mysql_hour", Map<PartOfTime<kMicrosPerHour, kAllHours>>},
+    {"mysql_minute", Map<PartOfTime<kMicrosPerMinute, 60>>},
+    {"mysql_second", Map<PartOfTime<kMicrosPerSecond, 60>>},
+    {"mysql_microsecond", Map<PartOfTime<1, kMicrosPerSecond>>},
     {"mysql_text_date", Map<TextToDate>},
     {"mysql_text_timestamp", Map<TextToTimestamp>},
     {"mysql_text_time", Map<TextToTime>},
-    {"mysql_year", Map<Finite<Year>>},
-    {"mysql_month", Map<Finite<Month>>},
-    {"mysql_quarter", Map<Finite<Quarter>>},
-    {"mysql_day", Map<Finite<Day>>},
+    {"mysql_year", Map<Year>},
+    {"mysql_month", Map<Month>},
+    {"mysql_quarter", Map<Quarter>},
+    {"mysql_day", Map<Day>},
     {"mysql_dayofyear", Map<Finite<DayOfYearOf>>},
     {"mysql_dayofweek", Map<Finite<DayOfWeekOf>>},
     {"mysql_weekday", Map<Finite<Weekday>>},
-    {"mysql_date", Map<Finite<DatePart>>},
-    {"mysql_time", Map<Finite<TimePart>>},
     {"mysql_week", Map<Finite<Week>>},
     {"mysql_week_mode", Map<FiniteInMode<WeekInMode>>},
     {"mysql_weekofyear", Map<Finite<IsoWeekOf>>},
     {"mysql_yearweek", Map<Finite<YearWeek>>},
     {"mysql_yearweek_mode", Map<FiniteInMode<YearWeekInMode>>},
     {"mysql_extract", Map<Extract>},
-    {"mysql_extract_text", Map<ExtractFromText>},
+    {"mysql_extract_time", Map<ExtractFromTime>},
     {"mysql_make_interval", Map<IntervalOf>},
     {"mysql_make_interval_text", Map<MakeIntervalOfText>},
     {"mysql_make_interval_int8", Map<MakeIntervalOfInt8>},
     {"mysql_add_timestamp", Map<AddToTimestamp>},
-    {"mysql_add_instant", Map<AddToInstant>},
+    {"mysql_addtime", Map<AddTimes>},
+    {"mysql_addtime_text", Map<AddTimeToText>},
     {"mysql_add_time_date", Map<AddTimeToDate>},
     {"mysql_add_days_date", Map<AddDaysToDate>},
     {"mysql_add_interval", Map<AddToTime>},
@@ -450,26 +467,23 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_cut_time", Map<CutTime>},
     {"mysql_datediff", Map<DateDiff>},
     {"mysql_timediff", Map<TimeDiff>},
-    {"mysql_timediff_interval", Map<TimeDiffOfTimes>},
     {"mysql_timediff_text", Map<TimeDiffOfTexts>},
     {"mysql_timestampdiff", Map<TimestampDiff>},
     {"mysql_to_days", Map<Finite<ToDays>>},
     {"mysql_from_days", Map<FromDays>},
     {"mysql_to_seconds", Map<Finite<ToSeconds>>},
     {"mysql_time_to_sec", Map<TimeToSeconds>},
-    {"mysql_time_to_sec_time", Map<ClockToSeconds>},
-    {"mysql_time_to_sec_text", Map<TextToSeconds>},
     {"mysql_sec_to_time", Map<SecondsToTime>},
     {"mysql_last_day", Map<Finite<LastDay>>},
     {"mysql_makedate", Map<MakeDateOfYear>},
     {"mysql_maketime", Map<MakeTimeOf>},
     {"mysql_unix_timestamp", Map<UnixTimestamp>},
+    {"mysql_unix_timestamp_fine", Map<FineUnixTimestamp>},
     {"mysql_from_unixtime", Map<FromUnixTime>},
     {"mysql_convert_tz", Map<ConvertZone>},
     {"mysql_period_add", Map<PeriodAdd>},
     {"mysql_period_diff", Map<PeriodDiff>},
 };
-#undef HELIOS_CLOCK_PART
 
 }  // namespace
 

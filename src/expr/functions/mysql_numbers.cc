@@ -21,24 +21,9 @@ constexpr int32_t kScaleMax = 30;
 // The number that the text begins with; 0: there is none.
 double ToDouble(std::string_view text) { return LeadingNumber(text); }
 
-// Rounded half away from zero; past the ends, the last value.
-int64_t DoubleToInt8(double value) {
-  if (std::isnan(value)) return 0;
-  if (value >= 0x1p63) return INT64_MAX;
-  if (value < -0x1p63) return INT64_MIN;
-  return static_cast<int64_t>(std::round(value));
-}
-
-// Whole numbers lose no digits on the way.
+// What stands behind the digits does not count: '1.9' is 1.
 int64_t ToInt8(std::string_view text) {
-  while (!text.empty() && IsBlank(text[0])) text.remove_prefix(1);
-  if (text.starts_with('+')) text.remove_prefix(1);
-  int64_t value = 0;
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, value);
-  const bool has_fraction = read.ptr != end && (*read.ptr == '.' || AsciiLower(*read.ptr) == 'e');
-  if (read.ec == std::errc() && !has_fraction) return value;
-  return DoubleToInt8(LeadingNumber(text));
+  return static_cast<int64_t>(std::clamp<__int128>(LeadingWholeNumber(text), INT64_MIN, INT64_MAX));
 }
 
 Result<Numeric> ToNumeric(std::string_view text) {
@@ -82,31 +67,29 @@ std::optional<int64_t> TimestampToInt8(int64_t timestamp) {
   return *date * 1000000 + ClockNumber(time_us);
 }
 
-template <typename T>
-Result<int64_t> ToUnsigned(const T& value) {
-  int64_t whole = 0;
-  if constexpr (std::is_same_v<T, Numeric>) {
-    HELIOS_TRY(whole, value.ToInt64());
-  } else if constexpr (std::is_same_v<T, double>) {
-    whole = DoubleToInt8(value);
-  } else {
-    whole = value;
-  }
-  if (whole < 0) return OutOfRange("BIGINT UNSIGNED");
-  return whole;
-}
-Result<int64_t> UnsignedOfInt8(int64_t value) { return ToUnsigned(value); }
-Result<int64_t> UnsignedOfNumeric(const Numeric& value) { return ToUnsigned(value); }
-Result<int64_t> UnsignedOfDouble(double value) { return ToUnsigned(value); }
-Result<int64_t> UnsignedOfText(std::string_view text) { return ToUnsigned(ToInt8(text)); }
-
 // --- division
 
-Result<std::optional<Numeric>> Divide(const Numeric& left, const Numeric& right) {
+// MySQL keeps decimals in groups of nine digits. A quotient fills its last group, and further
+// arithmetic sees these digits too: 1 / 3 * 3 is 1.0000.
+Result<std::optional<Numeric>> Quotient(const Numeric& left, const Numeric& right) {
   if (right.is_zero()) return std::optional<Numeric>();
-  HELIOS_TRY(const Numeric quotient, Numeric::Divide(left, right));
+  constexpr int32_t kGroup = 9, kDigitsMax = 81;
+  const auto filled = [](int32_t digits) { return (digits + kGroup - 1) / kGroup * kGroup; };
+  const int32_t scale =
+      std::min(std::max(filled(left.scale()) + filled(right.scale()),
+                        filled(left.scale() + right.scale() + kMoreDigitsOfQuotients)),
+               kDigitsMax);
+  const Numeric step = Numeric::FromParts(1, scale);
+  HELIOS_TRY(const Numeric divisor, Numeric::Multiply(right, step));
+  HELIOS_TRY(const Numeric steps, Numeric::DivideTruncated(left, divisor));
+  HELIOS_TRY(Numeric quotient, Numeric::Multiply(steps, step));
+  return std::optional<Numeric>(std::move(quotient));
+}
+Result<std::optional<Numeric>> Divide(const Numeric& left, const Numeric& right) {
+  HELIOS_TRY(const std::optional<Numeric> quotient, Quotient(left, right));
+  if (!quotient.has_value()) return quotient;
   return std::optional<Numeric>(
-      quotient.Round(std::min(left.scale() + kMoreDigitsOfQuotients, kScaleMax)));
+      quotient->Round(std::min(left.scale() + kMoreDigitsOfQuotients, kScaleMax)));
 }
 std::optional<double> DivideDoubles(double left, double right) {
   if (right == 0) return std::nullopt;
@@ -135,19 +118,63 @@ Result<std::optional<int64_t>> DivInt8(int64_t left, int64_t right) {
 Result<std::optional<int64_t>> Div(const Numeric& left, const Numeric& right) {
   if (right.is_zero()) return std::optional<int64_t>();
   HELIOS_TRY(const Numeric quotient, Numeric::DivideTruncated(left, right));
-  HELIOS_TRY(const int64_t whole, quotient.ToInt64());
-  return std::optional<int64_t>(whole);
-}
-Result<std::optional<int64_t>> DivDoubles(double left, double right) {
-  if (right == 0) return std::optional<int64_t>();
-  const double quotient = std::trunc(left / right);
-  if (!(std::abs(quotient) < 0x1p63)) return OutOfRange("BIGINT");
-  return std::optional<int64_t>(static_cast<int64_t>(quotient));
+  const Result<int64_t> whole = quotient.ToInt64();
+  if (!whole.ok()) return OutOfRange("BIGINT");
+  return std::optional<int64_t>(*whole);
 }
 
-// ~0 is 18446744073709551615.
-Numeric Invert(int64_t value) {
-  return Numeric::FromParts(static_cast<__int128>(~static_cast<uint64_t>(value)), 0);
+// In a write, the modes may make an error of a division by zero.
+template <typename T>
+Result<T> Divisor(const T& value) {
+  if (value == T()) return Error(ErrorCode::kDivisionByZero).Message("division by zero");
+  return value;
+}
+
+// A difference with an unsigned operand is unsigned.
+Result<int64_t> NotNegative(int64_t value) {
+  if (value < 0) return OutOfRange("BIGINT UNSIGNED");
+  return value;
+}
+Result<Numeric> NotNegativeNumeric(const Numeric& value) {
+  if (value.Sign() < 0) return OutOfRange("BIGINT UNSIGNED");
+  return value;
+}
+
+template <bool kIsLeft>
+int64_t Shift(int64_t value, int64_t count) {
+  if (count < 0 || count >= 64) return 0;
+  const auto bits = static_cast<uint64_t>(value);
+  return static_cast<int64_t>(kIsLeft ? bits << count : bits >> count);
+}
+
+// RAND(seed) is MySQL's own series, on which programs count that page through a shuffled order.
+struct RandomSeries {
+  static constexpr uint64_t kModulus = 0x3fffffff;
+
+  double Next() {
+    first = (first * 3 + second) % kModulus;
+    second = (first + second + 33) % kModulus;
+    return static_cast<double>(first) / kModulus;
+  }
+  void Begin(int64_t seed) {
+    const auto low = static_cast<uint32_t>(seed);
+    first = static_cast<uint32_t>(low * 0x10001u + 55555555u) % kModulus;
+    second = static_cast<uint32_t>(low * 0x10000001u) % kModulus;
+    has_begun = true;
+  }
+
+  uint64_t first = 0, second = 0;
+  bool has_begun = false;
+};
+double NextOfSeries(FunctionCall& call, int64_t seed) {
+  auto& series = CallState<RandomSeries>(call);
+  if (!series.has_begun) series.Begin(seed);
+  return series.Next();
+}
+double FirstOfSeries(int64_t seed) {
+  RandomSeries series;
+  series.Begin(seed);
+  return series.Next();
 }
 
 // --- functions that have no value for some numbers
@@ -167,6 +194,12 @@ Result<double> Power(double base, double exponent) {
   if (!std::isfinite(result)) return OutOfRange("DOUBLE");
   return result;
 }
+Result<double> Exponential(double value) {
+  const double result = std::exp(value);
+  if (!std::isfinite(result)) return OutOfRange("DOUBLE");
+  return result;
+}
+int64_t SignOf(double value) { return value < 0 ? -1 : value > 0 ? 1 : 0; }
 double Atan2(double y, double x) { return std::atan2(y, x); }
 Result<double> Cotangent(double value) {
   const double tangent = std::tan(value);
@@ -207,11 +240,6 @@ Numeric TruncateNumeric(const Numeric& value, int64_t digits) {
   return value.Truncate(ToDigits(digits));
 }
 
-// Overloads for integer, of which calls would else take that for double precision.
-int64_t SameInt4(int32_t value) { return value; }
-Result<int64_t> RoundInt4(int32_t value, int32_t digits) { return RoundInt8(value, digits); }
-Result<int64_t> TruncateInt4(int32_t value, int32_t digits) { return TruncateInt8(value, digits); }
-
 // --- other bases
 
 std::string ToBase(uint64_t value, int base) {
@@ -219,18 +247,15 @@ std::string ToBase(uint64_t value, int base) {
   const auto end = std::to_chars(digits, digits + sizeof(digits), value, base).ptr;
   return AsciiUpper(std::string_view(digits, static_cast<size_t>(end - digits)));
 }
-template <int kBase>
-std::string InBase(int64_t value) {
-  return ToBase(static_cast<uint64_t>(value), kBase);
-}
+std::string InHex(int64_t value) { return ToBase(static_cast<uint64_t>(value), 16); }
 
 // A negative base asks for a sign.
 std::optional<std::string> Conv(std::string_view text, int64_t from, int64_t to) {
   constexpr int64_t kBaseMin = 2, kBaseMax = 36;
   const auto is_base = [](int64_t base) {
-    return std::abs(base) >= kBaseMin && std::abs(base) <= kBaseMax;
+    return base >= -kBaseMax && base <= kBaseMax && std::abs(base) >= kBaseMin;
   };
-  if (!is_base(from) || !is_base(to)) return std::nullopt;
+  if (text.empty() || !is_base(from) || !is_base(to)) return std::nullopt;
   while (!text.empty() && IsBlank(text[0])) text.remove_prefix(1);
   const bool is_negative = text.starts_with('-');
   if (is_negative || text.starts_with('+')) text.remove_prefix(1);
@@ -258,7 +283,8 @@ std::string FormatNumber(const Numeric& value, int64_t digits) {
   return text;
 }
 std::string FormatDouble(double value, int64_t digits) {
-  return FormatNumber(Numeric::FromDouble(value), digits);
+  const double rounded = WithDigits<std::rint>(value, std::max<int64_t>(digits, 0));
+  return FormatNumber(Numeric::FromDouble(rounded), digits);
 }
 
 constexpr KernelEntry kEntries[] = {
@@ -271,10 +297,6 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_date_int8", Map<DateToInt8>},
     {"mysql_time_int8", Map<TimeToInt8>},
     {"mysql_timestamp_int8", Map<TimestampToInt8>},
-    {"mysql_unsigned_int8", Map<UnsignedOfInt8>},
-    {"mysql_unsigned_numeric", Map<UnsignedOfNumeric>},
-    {"mysql_unsigned_double", Map<UnsignedOfDouble>},
-    {"mysql_unsigned_text", Map<UnsignedOfText>},
     {"mysql_divide", Map<Divide>},
     {"mysql_divide_double", Map<DivideDoubles>},
     {"mysql_mod_int8", Map<ModuloInt8>},
@@ -282,8 +304,18 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_mod_double", Map<ModuloDoubles>},
     {"mysql_div_int8", Map<DivInt8>},
     {"mysql_div", Map<Div>},
-    {"mysql_div_double", Map<DivDoubles>},
-    {"mysql_invert", Map<Invert>},
+    {"mysql_quotient", Map<Quotient>},
+    {"mysql_divisor_int8", Map<Divisor<int64_t>>},
+    {"mysql_divisor", Map<Divisor<Numeric>>},
+    {"mysql_divisor_double", Map<Divisor<double>>},
+    {"mysql_not_negative", Map<NotNegative>},
+    {"mysql_not_negative_numeric", Map<NotNegativeNumeric>},
+    {"mysql_shift_left", Map<Shift<true>>},
+    {"mysql_shift_right", Map<Shift<false>>},
+    {"mysql_rand_next", Map<NextOfSeries>},
+    {"mysql_rand_first", Map<FirstOfSeries>},
+    {"mysql_exp", Map<Exponential>},
+    {"mysql_sign", Map<SignOf>},
     {"mysql_sqrt", Map<OrNull<std::sqrt>>},
     {"mysql_ln", Map<OrNull<std::log>>},
     {"mysql_log2", Map<OrNull<std::log2>>},
@@ -295,9 +327,6 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_cot", Map<Cotangent>},
     {"mysql_power", Map<Power>},
     {"mysql_same_int8", Map<Same>},
-    {"mysql_same_int4", Map<SameInt4>},
-    {"mysql_round_int4", Map<RoundInt4>},
-    {"mysql_truncate_int4", Map<TruncateInt4>},
     {"mysql_ceil", Map<CeilNumeric>},
     {"mysql_ceil_double", Map<CeilDouble>},
     {"mysql_floor", Map<FloorNumeric>},
@@ -310,9 +339,7 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_truncate_int8", Map<TruncateInt8>},
     {"mysql_truncate", Map<TruncateNumeric>},
     {"mysql_truncate_double", Map<WithDigits<std::trunc>>},
-    {"mysql_bin", Map<InBase<2>>},
-    {"mysql_oct", Map<InBase<8>>},
-    {"mysql_hex_int8", Map<InBase<16>>},
+    {"mysql_hex_int8", Map<InHex>},
     {"mysql_conv", Map<Conv>},
     {"mysql_bit_count", Map<BitCount>},
     {"mysql_format", Map<FormatNumber>},
@@ -356,6 +383,16 @@ double LeadingNumber(std::string_view text) {
   const bool is_small = number.substr(exponent).find('-') != std::string_view::npos;
   const double last = is_small ? 0 : std::numeric_limits<double>::max();
   return number.starts_with('-') ? -last : last;
+}
+
+__int128 LeadingWholeNumber(std::string_view text) {
+  const std::string_view number = LeadingNumberText(text);
+  const bool is_negative = number.starts_with('-');
+  const std::string_view digits = number.substr(is_negative ? 1 : 0);
+  uint64_t value = 0;
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  if (read.ec == std::errc::result_out_of_range) value = UINT64_MAX;
+  return is_negative ? -static_cast<__int128>(value) : value;
 }
 
 Status OutOfRange(std::string_view type) {

@@ -5,7 +5,10 @@
 #include "expr/internal/families.h"
 #include "expr/internal/mysql_families.h"
 #include "sys/named_crypto.h"
-#include "types/io.h"
+#include "sys/randomness.h"
+#include "types/bytea.h"
+#include "types/json/json.h"
+#include "types/net.h"
 #include "types/text.h"
 #include "types/uuid.h"
 
@@ -34,8 +37,29 @@ std::string_view SubstringToEnd(std::string_view text, int64_t from) {
 std::string_view Left(std::string_view text, int64_t count) { return Part(text, 1, count); }
 std::string_view Right(std::string_view text, int64_t count) {
   const int64_t length = Length(text);
+  if (count <= 0) return {};
   return count >= length ? text : Part(text, length - count + 1, count);
 }
+
+// The same of binary strings.
+std::string_view BytesPart(std::string_view bytes, int64_t from, int64_t count) {
+  const auto length = static_cast<int64_t>(bytes.size());
+  if (from < 0) from += length + 1;
+  if (from <= 0 || from > length || count <= 0) return {};
+  return bytes.substr(static_cast<size_t>(from - 1), static_cast<size_t>(count));
+}
+std::string_view BytesToEnd(std::string_view bytes, int64_t from) {
+  return BytesPart(bytes, from, INT64_MAX);
+}
+std::string_view LeftBytes(std::string_view bytes, int64_t count) {
+  return BytesPart(bytes, 1, count);
+}
+std::string_view RightBytes(std::string_view bytes, int64_t count) {
+  const auto length = static_cast<int64_t>(bytes.size());
+  return BytesToEnd(bytes, -std::clamp<int64_t>(count, 0, length));
+}
+std::string ReverseBytes(std::string_view bytes) { return {bytes.rbegin(), bytes.rend()}; }
+int64_t BitLength(std::string_view bytes) { return static_cast<int64_t>(bytes.size()) * 8; }
 
 // Everything before, or with a negative count behind, so many occurrences of the delimiter.
 std::string_view SubstringIndex(std::string_view text, std::string_view delimiter, int64_t count) {
@@ -89,6 +113,11 @@ std::string_view Trim(std::string_view text, std::string_view part) {
   return text;
 }
 
+template <bool kLeft>
+std::string_view TrimBlanks(std::string_view text) {
+  return Trim<kLeft, !kLeft>(text, " ");
+}
+
 Result<std::string> Repeat(std::string_view text, int64_t count) {
   std::string out;
   if (count <= 0 || text.empty()) return out;
@@ -129,15 +158,6 @@ int64_t Ord(std::string_view text) {
     code = code << 8 | static_cast<uint8_t>(c);
   }
   return code;
-}
-
-// The bytes of the number, without zeros before them.
-std::string Char(int64_t code) {
-  std::string bytes;
-  for (auto rest = static_cast<uint32_t>(code); rest != 0; rest >>= 8) {
-    bytes.insert(bytes.begin(), static_cast<char>(rest & 0xff));
-  }
-  return bytes.empty() ? std::string(1, '\0') : bytes;
 }
 
 std::string Hex(std::string_view bytes) {
@@ -187,9 +207,10 @@ std::string FitBytes(std::string_view bytes, int32_t length) {
 }
 
 // As a literal that reads back.
-std::string Quote(std::string_view text) {
+std::string Quote(const ArgumentRow& row) {
+  if (row.IsNull(0)) return "NULL";
   std::string out = "'";
-  for (const char c : text) {
+  for (const char c : row.Text(0)) {
     if (c == '\'' || c == '\\') out += '\\';
     if (c == '\0') {
       out += "\\0";
@@ -202,7 +223,33 @@ std::string Quote(std::string_view text) {
   return out + "'";
 }
 
-// --- digests
+std::string ToBase64(std::string_view bytes) {
+  std::string text;
+  EncodeBase64(bytes, &text);
+  if (text.ends_with('\n')) text.pop_back();
+  return text;
+}
+std::optional<std::string> FromBase64(std::string_view text) {
+  Result<std::string> bytes = DecodeBase64(text);
+  if (!bytes.ok()) return std::nullopt;
+  return std::move(*bytes);
+}
+
+// --- digests and ciphers
+
+// AES-128 in the mode ECB, MySQL's default. A longer key is folded into 16 bytes.
+template <auto kCipher>
+std::optional<std::string> Aes(std::string_view bytes, std::string_view key) {
+  std::string folded(16, '\0');
+  for (size_t i = 0; i < key.size(); ++i) folded[i % folded.size()] ^= key[i];
+  return kCipher({.cipher = "aes-ecb", .key = folded, .iv = ""}, bytes);
+}
+
+Result<std::string> RandomBytes(int64_t count) {
+  constexpr int64_t kCountMax = 1024;
+  if (count < 1 || count > kCountMax) return OutOfRange("length");
+  return sys::SecureRandomBytes(static_cast<size_t>(count));
+}
 
 std::string LowerHex(std::string_view bytes) { return AsciiLower(Hex(bytes)); }
 
@@ -256,9 +303,7 @@ Result<std::string> BinToUuid(std::string_view bytes, int64_t is_swapped) {
 Result<std::string> PlainBinToUuid(std::string_view bytes) { return BinToUuid(bytes, 0); }
 bool IsUuid(std::string_view text) { return ParseUuid(text).ok(); }
 
-bool IsJson(std::string_view text) {
-  return ParseTextValue({type_oid::kJsonb}, text, TextFormat()).ok();
-}
+bool IsJson(std::string_view text) { return ValidateJson(text).ok(); }
 
 // --- addresses
 
@@ -291,7 +336,55 @@ std::optional<std::string> InetNtoa(int64_t address) {
                      address & 255);
 }
 
+constexpr size_t kV4Bytes = 4, kV6Bytes = 16;
+
+std::optional<std::string> Inet6Aton(std::string_view text) {
+  const bool is_v4 = text.find(':') == std::string_view::npos;
+  if (text.find_first_of("/ ") != std::string_view::npos) return std::nullopt;
+  if (is_v4 && (std::ranges::count(text, '.') != 3 || text.ends_with('.'))) return std::nullopt;
+  const Result<NetAddress> address = ParseNetAddress(text, /*is_cidr=*/false);
+  if (!address.ok()) return std::nullopt;
+  return std::string(address->bytes, address->bytes + (address->is_v6 ? kV6Bytes : kV4Bytes));
+}
+std::optional<std::string> Inet6Ntoa(std::string_view bytes) {
+  if (bytes.size() != kV4Bytes && bytes.size() != kV6Bytes) return std::nullopt;
+  NetAddress address{.is_v6 = bytes.size() == kV6Bytes,
+                     .prefix_bits = static_cast<uint8_t>(bytes.size() * 8)};
+  std::ranges::copy(bytes, address.bytes);
+  std::string text;
+  FormatNetAddress(address, /*is_cidr=*/false, &text);
+  return text;
+}
+template <size_t kBytes>
+bool IsAddress(std::string_view text) {
+  return Inet6Aton(text).value_or("").size() == kBytes;
+}
+// An IPv4 address behind ten zero bytes and two of this value.
+template <char kFill>
+bool HoldsV4(std::string_view bytes) {
+  return bytes.size() == kV6Bytes && bytes.starts_with(std::string(10, '\0').append(2, kFill));
+}
+
 constexpr KernelEntry kEntries[] = {
+    {"mysql_bytes_to_end", Map<BytesToEnd>},
+    {"mysql_bytes_part", Map<BytesPart>},
+    {"mysql_left_bytes", Map<LeftBytes>},
+    {"mysql_right_bytes", Map<RightBytes>},
+    {"mysql_reverse_bytes", Map<ReverseBytes>},
+    {"mysql_bit_length", Map<BitLength>},
+    {"mysql_ltrim_blanks", Map<TrimBlanks<true>>},
+    {"mysql_rtrim_blanks", Map<TrimBlanks<false>>},
+    {"mysql_to_base64", Map<ToBase64>},
+    {"mysql_from_base64", Map<FromBase64>},
+    {"mysql_aes_encrypt", Map<Aes<sys::Encrypt>>},
+    {"mysql_aes_decrypt", Map<Aes<sys::Decrypt>>},
+    {"mysql_random_bytes", Map<RandomBytes>},
+    {"mysql_inet6_aton", Map<Inet6Aton>},
+    {"mysql_inet6_ntoa", Map<Inet6Ntoa>},
+    {"mysql_is_ipv4", Map<IsAddress<kV4Bytes>>},
+    {"mysql_is_ipv6", Map<IsAddress<kV6Bytes>>},
+    {"mysql_is_ipv4_compat", Map<HoldsV4<'\0'>>},
+    {"mysql_is_ipv4_mapped", Map<HoldsV4<'\xff'>>},
     {"mysql_substr", Map<SubstringToEnd>},
     {"mysql_substr_count", Map<Substring>},
     {"mysql_left", Map<Left>},
@@ -307,12 +400,11 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_rpad", Map<Pad<false>>},
     {"mysql_ascii", Map<Ascii>},
     {"mysql_ord", Map<Ord>},
-    {"mysql_char", Map<Char>},
     {"mysql_hex", Map<Hex>},
     {"mysql_unhex", Map<Unhex>},
     {"mysql_bytes_text", Map<BytesToText>},
     {"mysql_fit_bytes", Map<FitBytes>},
-    {"mysql_quote", Map<Quote>},
+    {"mysql_quote", MapRow<Quote>},
     {"mysql_sha1", Map<Sha1>},
     {"mysql_sha2", Map<Sha2>},
     {"mysql_crc32", Map<Crc32>},

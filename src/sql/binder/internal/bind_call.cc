@@ -4,6 +4,7 @@
 #include "sql/binder/internal/aggregates.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
+#include "sql/binder/internal/dialect_exprs.h"
 #include "sql/binder/internal/guard.h"
 #include "sql/binder/internal/inline_routine.h"
 #include "sql/binder/internal/stored_names.h"
@@ -219,6 +220,13 @@ Result<ResolvedCall> CallBinder::Resolve() {
     return std::move(callable).status();
   }
   resolved.callable = std::move(callable).value();
+  if (resolved.callable.scalar != nullptr && resolved.callable.routine == nullptr &&
+      registered.starts_with("mysql.") &&
+      resolved.callable.arguments == std::vector{t::kInternal}) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("function {} cannot be called here", written)
+        .Position(PositionOf(call_.location));
+  }
   HELIOS_TRY(CheckKind(resolved.callable, arguments));
   const catalog::Extension* extension = resolved.callable.routine != nullptr
                                             ? nullptr
@@ -308,6 +316,9 @@ Result<ExprPtr> CallBinder::BindOn(ExprPtr argument) {
 }
 
 Result<ExprPtr> CallBinder::Bind() {
+  if (const ExprRules* const maker = given_ == nullptr ? MakerOfCall(context_, call_) : nullptr) {
+    return BindDialectCall(context_, *maker, call_, scope_);
+  }
   const bool may_be_aggregate = !expr::AggregatesNamed(call_.name.back()).empty() ||
                                 std::ranges::any_of(routines_, [](const RoutinePtr& routine) {
                                   return routine->routine().is_aggregate();
@@ -331,12 +342,20 @@ Result<ExprPtr> CallBinder::Bind() {
 
 Result<ExprPtr> CallBinder::Finish(ResolvedCall resolved) {
   const Callable& callable = resolved.callable;
-  // rank() is a window function too, not only the aggregate of WITHIN GROUP.
-  if (callable.window != nullptr || (callable.aggregate != nullptr && call_.over != nullptr)) {
-    return BindWindowCall(context_, call_, std::move(resolved), scope_);
-  }
-  if (callable.aggregate != nullptr) {
-    return BindAggregate(context_, call_, std::move(resolved), scope_);
+  if (callable.window != nullptr || callable.aggregate != nullptr) {
+    const ExprRules* const rules = ExprRulesOf(types_.rules());
+    const SqlType type =
+        rules == nullptr || callable.routine != nullptr
+            ? SqlType()
+            : rules->TypeOverRows(call_.name.back(), resolved.arguments, resolved.result);
+    // rank() is a window function too, not only the aggregate of WITHIN GROUP.
+    const auto bind =
+        callable.window != nullptr || call_.over != nullptr ? BindWindowCall : BindAggregate;
+    HELIOS_TRY(ExprPtr value, bind(context_, call_, std::move(resolved), scope_));
+    if (type.typmod >= 0 && value->kind == ExprKind::kColumn) {
+      value->type = context_.columns()[expr::As<expr::ColumnExpr>(*value).index].type = type;
+    }
+    return value;
   }
   if (callable.cast_target.valid()) {
     return types_.Cast(std::move(resolved.arguments[0]), callable.cast_target, call_.location);

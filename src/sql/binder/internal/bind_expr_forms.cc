@@ -5,6 +5,7 @@
 #include "expr/collation.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/calls.h"
+#include "sql/binder/internal/dialect_exprs.h"
 #include "sql/binder/internal/expr_binder.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/binder/internal/whole_row.h"
@@ -210,7 +211,7 @@ Result<ExprPtr> ExprBinder::BindCase(const ast::Case& node) {
   }
   result->children.push_back(std::move(ordered[0]));
   result->physical = types_.Physical(common);
-  return result;
+  return FinishChoice(context_, std::move(result));
 }
 
 Result<ExprPtr> ExprBinder::BindCoalesce(const ast::Coalesce& node) {
@@ -221,7 +222,7 @@ Result<ExprPtr> ExprBinder::BindCoalesce(const ast::Coalesce& node) {
   result->children = std::move(arms);
   result->location = node.location;
   result->physical = types_.Physical(type);
-  return result;
+  return FinishChoice(context_, std::move(result));
 }
 
 Result<ExprPtr> ExprBinder::BindMinMax(const ast::MinMax& node) {
@@ -247,6 +248,11 @@ Result<ExprPtr> ExprBinder::BindCast(const ast::Cast& cast) {
   if (const auto* array = ast::TryAs<ast::Array>(cast.operand.get());
       array != nullptr && element != kInvalidOid) {
     HELIOS_TRY(operand, BindArray(*array, types_.BaseType(target)));
+  } else if (const auto* literal = ast::TryAs<ast::Constant>(cast.operand.get());
+             literal != nullptr && literal->constant_kind == ast::ConstantKind::kString) {
+    // In any dialect it is the way to write a value of the type, which reads the text itself.
+    operand = std::make_unique<expr::ConstantExpr>(Value::Bytes({t::kUnknown, -1}, literal->text));
+    operand->location = literal->location;
   } else {
     HELIOS_TRY(operand, Bind(*cast.operand));
   }

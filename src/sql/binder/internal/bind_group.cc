@@ -80,7 +80,10 @@ Result<size_t> SelectBinder::FindTarget(const ast::Expr& expr, Clause clause) {
       if (found != SIZE_MAX) return found;
     }
   }
-  if (const auto* constant = ast::TryAs<ast::Constant>(&expr)) {
+  // To other dialects, a constant that is no position is a value like others: ORDER BY NULL.
+  if (const auto* constant = ast::TryAs<ast::Constant>(&expr);
+      constant != nullptr && (constant->constant_kind == ast::ConstantKind::kInteger ||
+                              &types_.rules() == &PostgreSqlRules())) {
     if (constant->constant_kind != ast::ConstantKind::kInteger) {
       return Error(ErrorCode::kSyntaxError)
           .Message("non-integer constant in {}", ListName(clause))
@@ -95,6 +98,8 @@ Result<size_t> SelectBinder::FindTarget(const ast::Expr& expr, Clause clause) {
         .Message("{} position {} is not in select list", ListName(clause), constant->int_value)
         .Position(PositionOf(constant->location));
   }
+  const bool sees_aliases = types_.rules().HavingSeesAliases();
+  const Temporarily aliases(scope_.aliases, sees_aliases ? &std::as_const(targets_) : nullptr);
   HELIOS_TRY(ExprPtr bound, BindExpr(context_, expr, scope_));
   for (size_t i = 0; i < targets_.size(); ++i) {
     if (Same(*targets_[i].expr, *bound) && !expr::ContainsVolatile(*bound)) return i;

@@ -1,6 +1,7 @@
 // Expressions that see no columns: literals, parameters and values of the session.
 #include "sql/binder/internal/calls.h"
 #include "sql/binder/internal/expr_binder.h"
+#include "sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
@@ -33,7 +34,12 @@ Result<ExprPtr> BindConstant(BindContext& context, const ast::Constant& constant
   const TypeRules& types = context.types();
   auto value = ValueOf(constant, types.rules().LiteralType(constant), types.format());
   if (!value.ok()) return AtLocation(std::move(value).status(), constant.location);
-  auto result = std::make_unique<expr::ConstantExpr>(std::move(value).value());
+  const ExprRules* const rules =
+      value->type().oid == t::kText ? ExprRulesOf(types.rules()) : nullptr;
+  context.has_collate() |= rules != nullptr;
+  ExprPtr result = rules == nullptr ? std::make_unique<expr::ConstantExpr>(std::move(*value))
+                                    : std::make_unique<CollatedLiteral>(std::move(*value),
+                                                                        rules->text_collation());
   result->location = constant.location;
   return result;
 }
@@ -47,6 +53,9 @@ Result<ExprPtr> BindParameter(BindContext& context, const ast::Parameter& parame
   const size_t slot = static_cast<size_t>(parameter.number) - 1;
   std::vector<Oid>& types = context.parameters().types;
   if (slot >= types.size()) types.resize(slot + 1, t::kUnknown);
+  const bool may_be_text =
+      types[slot] == t::kUnknown || context.types().Category(types[slot]) == TypeCategory::kString;
+  context.has_collate() |= may_be_text && ExprRulesOf(context.rules()) != nullptr;
   auto result =
       std::make_unique<expr::ParameterExpr>(static_cast<uint32_t>(slot), SqlType{types[slot], -1});
   result->location = parameter.location;

@@ -14,6 +14,7 @@
 #include "sql/binder/internal/calls.h"
 #include "sql/binder/internal/with_binder.h"
 #include "sql/binder/internal/with_references.h"
+#include "sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
@@ -388,6 +389,9 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   entry_.not_yet_bound = false;
   HELIOS_TRY(NameCteColumns(context_, table_, left.columns, &entry_));
   width_ = left.columns.size();
+  if (const ExprRules* const rules = ExprRulesOf(types_.rules())) {
+    for (SqlType& type : entry_.column_types) type = rules->WidenForRecursion(type);
+  }
   const std::vector<SqlType> types = entry_.column_types;
   HELIOS_TRY(AddSequenceColumns());
   const bool has_sequence = entry_.sequence_count > 0;

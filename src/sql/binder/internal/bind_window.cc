@@ -234,6 +234,8 @@ Status WindowBinder::BindRange(const ast::FrameBound& bound, ExprPtr offset, Exp
     HELIOS_TRY(offset,
                types_.TryCoerce(std::move(offset), shift, CastContext::kImplicit, location));
   }
+  // The bounds of a frame are PostgreSQL's sums, which take the key as it is.
+  const Temporarily granted(types_.names_are_granted(), true);
   for (const char* op : {"-", "+"}) {
     auto probe = std::make_unique<expr::ColumnExpr>(0, key);
     probe->physical = types_.Physical(key.oid);

@@ -5,6 +5,7 @@
 #include "expr/routine_call.h"
 #include "sql/ast/util.h"
 #include "sql/binder/internal/binder.h"
+#include "sql/binder/internal/dialect_exprs.h"
 #include "sql/binder/internal/guard.h"
 #include "sql/binder/internal/user_operators.h"
 #include "sql/parser/parser.h"
@@ -38,6 +39,9 @@ Result<ExprPtr> MakeOperator(BindContext& context, const std::string& op, ExprPt
     HELIOS_TRY(ExprPtr call, MakeUserOperator(context, op, &left, &right, *written));
     if (call != nullptr) return call;
   }
+  HELIOS_TRY(ExprPtr own,
+             MakeDialectOperator(context, op, left == nullptr ? nullptr : &left, &right, location));
+  if (own != nullptr) return own;
   TypeRules& types = context.types();
   const Resolver& resolver = context.resolver();
   HELIOS_TRY(types.rules().AdaptOperands(types, op, left == nullptr ? nullptr : &left, &right));

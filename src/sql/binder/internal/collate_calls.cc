@@ -83,6 +83,14 @@ std::string_view SearchOf(const expr::FunctionExpr& call) {
   return std::ranges::find(kSearches, name) != std::end(kSearches) ? "substring searches" : "";
 }
 
+// A search of MySQL has a twin for collations that tell all letters apart. Null: it is no search.
+const expr::ScalarFunction* ExactTwinOf(const expr::ScalarFunction& function) {
+  constexpr std::string_view kSchema = "mysql.";
+  if (!function.name.starts_with(kSchema)) return nullptr;
+  return expr::FindFunction(fmt::format("mysql._{}_exact", function.name.substr(kSchema.size())),
+                            function.arguments);
+}
+
 Status NotComparable(std::string_view what, const expr::Expr& expr) {
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("comparing {} of texts under a collation of ICU is not supported", what)
@@ -237,6 +245,11 @@ Status CollationPass::ApplyToCall(ExprPtr* slot, const Collated& inputs) {
     return Status::Ok();
   }
   const catalog::Collation* collation = catalog::FindCollation(snapshot_, inputs.collation);
+  if (const expr::ScalarFunction* const exact = ExactTwinOf(*call.function)) {
+    const bool is_named = collation != nullptr && inputs.origin != Collated::Origin::kType;
+    if (is_named && !expr::HasFold(collation->locale)) call.function = exact;
+    return Status::Ok();
+  }
   const Oid function = call.function->oid;
   if (function == kUpper || function == kLower || function == kInitCap) {
     if (collation == nullptr) {
@@ -336,7 +349,8 @@ Status CollationPass::PassToAggregate(const Collated& inputs, const std::vector<
                                       const expr::AggregateFunction** function) {
   const bool is_of_user = *function != nullptr && (*function)->oid >= kFirstUserOid;
   if (!is_of_user || inputs.strength == Collated::Strength::kNone ||
-      inputs.collation == catalog::kDefaultCollation) {
+      inputs.collation == catalog::kDefaultCollation ||
+      inputs.origin == Collated::Origin::kLiteral) {
     return Status::Ok();
   }
   const std::shared_ptr<expr::UserAggregate> own =

@@ -4,13 +4,22 @@
 
 #include "base/stack.h"
 #include "sql/binder/internal/collations.h"
+#include "sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
 namespace {
 using expr::As;
 using expr::ExprKind;
+using Origin = Collated::Origin;
 using Strength = Collated::Strength;
+
+Collated OfLiteral(Oid collation, int location) {
+  return {.strength = Strength::kImplicit,
+          .collation = collation,
+          .location = location,
+          .origin = Origin::kLiteral};
+}
 
 Status CheckExplicit(const Collated& from, const Collated& other, const std::string& first,
                      const std::string& second) {
@@ -40,12 +49,23 @@ Status CollationPass::Merge(const Collated& from, Collated* into) const {
   if (from.strength == Strength::kExplicit) {
     return CheckExplicit(from, *into, NameOf(into->collation), NameOf(from.collation));
   }
+  if (from.strength == Strength::kImplicit && from.origin != into->origin) {
+    if (from.origin > into->origin) *into = from;
+    return Status::Ok();
+  }
   if (from.strength != Strength::kImplicit || from.collation == into->collation ||
       from.collation == catalog::kDefaultCollation) {
     return Status::Ok();
   }
+  // MySQL's collations yield to a binary one.
+  const auto yields = [this](const Collated& one, const Collated& other) {
+    const catalog::Collation* const collation = catalog::FindCollation(snapshot_, one.collation);
+    return other.collation == catalog::kCCollation && collation != nullptr &&
+           expr::HasFold(collation->locale);
+  };
+  if (yields(from, *into)) return Status::Ok();
   // Any other collation beats the default.
-  if (into->collation == catalog::kDefaultCollation) {
+  if (into->collation == catalog::kDefaultCollation || yields(*into, from)) {
     *into = from;
     return Status::Ok();
   }
@@ -57,19 +77,27 @@ Status CollationPass::Merge(const Collated& from, Collated* into) const {
 Collated CollationPass::OwnOf(const expr::Expr& expr) const {
   const Oid collation = catalog::CollationOf(snapshot_, expr.type.oid);
   if (collation == kInvalidOid) return {};
-  return {.strength = Strength::kImplicit, .collation = collation, .location = expr.location};
+  return {.strength = Strength::kImplicit,
+          .collation = collation,
+          .location = expr.location,
+          .origin = collation == catalog::kDefaultCollation ? Origin::kType : Origin::kColumn};
 }
 
 // Variables of a routine have the collation of its call, whatever their types say.
 Collated CollationPass::OfParameter(const expr::Expr& parameter) const {
   Collated collated = OwnOf(parameter);
   const VariableNames* names = context_.planner().variables;
+  const ExprRules* const rules = ExprRulesOf(context_.rules());
+  if (rules != nullptr && collated.origin == Origin::kType) {
+    collated = OfLiteral(rules->text_collation(), parameter.location);
+  }
   if (names == nullptr || collated.strength == Strength::kNone) return collated;
   const Oid own =
       CollationOfVariable(*names, As<expr::ParameterExpr>(parameter).slot, std::nullopt);
   for (const Oid collation : {own, names->collation}) {
     if (collation == kInvalidOid) continue;
     collated.collation = collation;
+    collated.origin = Origin::kColumn;
     break;
   }
   return collated;
@@ -95,6 +123,7 @@ Result<Collated> CollationPass::OfColumn(uint32_t id, int location) const {
   const plan::ColumnRecord& record = columns_[id];
   if (const auto known = known_.find(id); known != known_.end()) {
     collated.collation = known->second.collation;
+    collated.origin = known->second.origin;
   } else {
     const catalog::Table* table = snapshot_.FindTable(record.table);
     const catalog::Column* column =
@@ -112,6 +141,9 @@ Result<Collated> CollationPass::Visit(ExprPtr* slot) {
   expr::Expr& expr = **slot;
   switch (expr.kind) {
     case ExprKind::kConstant:
+      if (const auto* const literal = dynamic_cast<const CollatedLiteral*>(&expr)) {
+        return OfLiteral(literal->collation, expr.location);
+      }
       return OwnOf(expr);
     case ExprKind::kParameter:
       return OfParameter(expr);
@@ -171,6 +203,10 @@ Result<Collated> CollationPass::VisitCall(ExprPtr* slot) {
     return collated;
   }
   HELIOS_TRY(const Collated inputs, VisitChildren(call));
+  // MySQL compares the texts that come out of JSON by their bytes.
+  if (call.function->name == "mysql.json_unquote") {
+    return Collated{Strength::kImplicit, catalog::kDefaultCollation, call.location};
+  }
   HELIOS_TRY(ApplyToCall(slot, inputs));
   return ResultOf(**slot, inputs);
 }
@@ -181,6 +217,7 @@ Result<Collated> CollationPass::VisitRow(expr::Expr& row) {
   for (ExprPtr& field : row.children) {
     HELIOS_TRY(const Collated one, Visit(&field));
     const catalog::Collation* collation = catalog::FindCollation(snapshot_, one.collation);
+    if (one.origin == Origin::kLiteral) continue;
     if (collation != nullptr && catalog::IsLinguistic(*collation)) named.collation = one.collation;
   }
   return named;
@@ -208,6 +245,7 @@ Result<Collated> CollationPass::VisitField(expr::Expr& expr) {
                                         As<expr::FieldSelectExpr>(expr).index);
     if (own != kInvalidOid) collated.collation = own;
   }
+  collated.origin = Origin::kColumn;
   const catalog::UserType* row =
       snapshot_.FindUserType(types_.BaseType(expr.children[0]->type.oid));
   if (row == nullptr || collated.strength == Strength::kNone) return collated;

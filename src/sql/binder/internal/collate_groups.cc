@@ -88,6 +88,14 @@ Status CollationPass::VisitDistinctCall(const Collated& inputs, plan::AggregateN
 }
 
 Status CollationPass::VisitAggregateCall(plan::AggregateNode::Call* call, uint32_t* id) {
+  const bool counts_rows = call->distinct && call->function->oid < kFirstUserOid &&
+                           call->function->name == "count" &&
+                           call->arguments[0]->kind == ExprKind::kRow;
+  if (counts_rows) {
+    if (call->filter != nullptr) HELIOS_TRY(Visit(&call->filter));
+    HELIOS_TRY(VisitSortKeys(&call->order_by));
+    return VisitEqualKeys(&call->arguments[0]->children);
+  }
   HELIOS_TRY(const Collated inputs, VisitArguments(&call->arguments));
   HELIOS_TRY(VisitSortKeys(&call->order_by));
   if (call->filter != nullptr) HELIOS_TRY(Visit(&call->filter));
@@ -120,7 +128,7 @@ Status CollationPass::GroupByKeys(plan::AggregateNode* node) {
     const bool is_plain =
         node->grouping_sets.size() == 1 && node->grouping_sets[0].size() == group_count;
     const catalog::Collation& collation = *catalog::FindCollation(snapshot_, collated.collation);
-    if (!is_plain) {
+    if (!is_plain && !expr::HasFold(collation.locale)) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("grouping sets are not supported under the nondeterministic collation \"{}\"",
                    collation.name);
@@ -132,6 +140,7 @@ Status CollationPass::GroupByKeys(plan::AggregateNode* node) {
     const uint32_t id = columns_.Add("min", shown.type);
     texts_.emplace_back(node->ids[i], id);
     node->ids[i] = columns_.Add("key", shown.type);
+    if (!is_plain) optional_keys_[texts_.back().first] = node->ids[i];
     node->ids.insert(node->ids.begin() + static_cast<ptrdiff_t>(group_count + node->calls.size()),
                      id);
     node->calls.push_back(std::move(shown));
@@ -195,6 +204,16 @@ void CollationPass::ShowTexts(NodePtr* node) {
     shown->children.push_back(columns_.Make(id));
     project->ids.push_back(text->first);
     project->expressions.push_back(std::move(shown));
+    const auto key = optional_keys_.find(text->first);
+    if (key == optional_keys_.end()) continue;
+    // A set without the column shows NULL, and not the first of all texts.
+    ExprPtr& value = project->expressions.back();
+    auto choice = std::make_unique<expr::CaseExpr>(value->type);
+    choice->children.push_back(std::make_unique<expr::IsNullExpr>(/*negated=*/true));
+    choice->children.back()->children.push_back(columns_.Make(key->second));
+    choice->children.push_back(std::move(value));
+    choice->children.push_back(std::make_unique<expr::ConstantExpr>(Value::Null(choice->type)));
+    value = std::move(choice);
   }
   project->children.push_back(std::move(*node));
   *node = std::move(project);

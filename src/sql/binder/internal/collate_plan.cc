@@ -129,7 +129,9 @@ Status CollationPass::VisitRecursive(plan::RecursiveUnionNode& node) {
       HELIOS_TRY(const Collated collated, OfColumn(id, -1));
       if (collated.collation == kInvalidOid) continue;
       HELIOS_TRY(const catalog::Collation* collation, Deciding(collated, Use::kEquality));
-      if (collation != nullptr) return NotSupported("UNION in a recursive query", *collation);
+      // Texts with other letters stay apart here, as in MySQL's binary collations.
+      if (collation == nullptr || expr::HasFold(collation->locale)) continue;
+      return NotSupported("UNION in a recursive query", *collation);
     }
   }
   return VisitNode(node.children[1]);
@@ -204,6 +206,9 @@ Status CollationPass::VisitSetOperation(NodePtr& node) {
     if (collation != nullptr) deciding = collation;
   }
   if (deciding == nullptr) return Status::Ok();
+  const bool is_by_sides =
+      set.operation == Operation::kIntersect || set.operation == Operation::kExcept;
+  if (is_by_sides && expr::HasFold(deciding->locale)) return KeepBySides(node);
   if (set.operation != Operation::kUnion) return NotSupported("INTERSECT or EXCEPT", *deciding);
   set.operation = Operation::kUnionAll;
   auto distinct = std::make_unique<plan::AggregateNode>();
@@ -216,6 +221,62 @@ Status CollationPass::VisitSetOperation(NodePtr& node) {
   distinct->children.push_back(std::move(node));
   node = std::move(distinct);
   return VisitAggregate(node);
+}
+
+Status CollationPass::KeepBySides(NodePtr& node) {
+  using Operation = plan::SetOperationNode::Operation;
+  auto& set = static_cast<plan::SetOperationNode&>(*node);
+  const bool is_except = std::exchange(set.operation, Operation::kUnionAll) == Operation::kExcept;
+  const std::vector<uint32_t> ids = set.ids;
+  const SqlType truth{type_oid::kBool, -1};
+  const auto project = [this](NodePtr input, const std::vector<uint32_t>& kept) {
+    auto result = std::make_unique<plan::ProjectNode>();
+    result->ids = kept;
+    result->expressions.reserve(kept.size() + 1);
+    for (const uint32_t id : kept) result->expressions.push_back(columns_.Make(id));
+    result->children.push_back(std::move(input));
+    return result;
+  };
+  // Each row tells whether it is of the left side.
+  for (NodePtr& side : set.children) {
+    const std::vector<uint32_t> own = side->ids;
+    auto marked = project(std::move(side), own);
+    marked->ids.push_back(columns_.Add("side", truth));
+    marked->expressions.push_back(
+        std::make_unique<expr::ConstantExpr>(Value::Bool(&side == set.children.data())));
+    side = std::move(marked);
+  }
+  set.ids.push_back(columns_.Add("side", truth));
+  auto groups = std::make_unique<plan::AggregateNode>();
+  groups->ids = ids;
+  groups->grouping_sets.emplace_back();
+  for (uint32_t i = 0; i < ids.size(); ++i) {
+    groups->groups.push_back(columns_.Make(ids[i]));
+    groups->grouping_sets[0].push_back(i);
+  }
+  auto both = std::make_unique<expr::AndExpr>();
+  for (const std::string_view name : {"bool_or", "bool_and"}) {
+    plan::AggregateNode::Call& call = groups->calls.emplace_back();
+    call.function = expr::AggregatesNamed(name).front();
+    call.arguments.push_back(columns_.Make(set.ids.back()));
+    call.type = truth;
+    groups->ids.push_back(columns_.Add(std::string(name), truth));
+    both->children.push_back(columns_.Make(groups->ids.back()));
+  }
+  if (!is_except) {
+    auto has_right = std::make_unique<expr::NotExpr>();
+    has_right->children.push_back(std::move(both->children[1]));
+    both->children[1] = std::move(has_right);
+  }
+  groups->children.push_back(std::move(node));
+  node = std::move(groups);
+  HELIOS_TRY(VisitAggregate(node));
+  auto filter = std::make_unique<plan::FilterNode>();
+  filter->ids = node->ids;
+  filter->predicate = std::move(both);
+  filter->children.push_back(std::move(node));
+  node = project(std::move(filter), ids);
+  return Status::Ok();
 }
 
 Status CollationPass::VisitSortKeys(std::vector<plan::SortKey>* keys) {

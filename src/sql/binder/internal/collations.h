@@ -32,17 +32,27 @@ struct Collated {
     kExplicit,  // COLLATE
   };
 
+  // Among implicit ones, each yields to those behind it.
+  enum class Origin : uint8_t {
+    kType,     // The default of a text that was computed.
+    kLiteral,  // That of a dialect's literals and parameters (sql/resolve/expr_rules.h).
+    kColumn,   // All others.
+  };
+
   Strength strength = Strength::kNone;
   Oid collation = kInvalidOid;  // Of kConflict none.
   int location = -1;
   // kConflict: the two, and where the second one stands.
   Oid first = kInvalidOid, second = kInvalidOid;
   int second_location = -1;
+  Origin origin = Origin::kColumn;
 };
 
 // Under which a function of a user runs that gets such arguments; kInvalidOid: that of each type.
 inline Oid CollationInside(const Collated& inputs) {
-  return inputs.collation == catalog::kDefaultCollation ? kInvalidOid : inputs.collation;
+  const bool is_default =
+      inputs.collation == catalog::kDefaultCollation || inputs.origin == Collated::Origin::kLiteral;
+  return is_default ? kInvalidOid : inputs.collation;
 }
 
 // Works on one plan, once. Thread safety: none.
@@ -112,6 +122,8 @@ class CollationPass {
   Status VisitFunctions(plan::TableFunctionNode& node);
   Status VisitSets(plan::ProjectSetNode& node);
   Status VisitSetOperation(NodePtr& node);
+  // INTERSECT and EXCEPT as groups of the rows of both sides.
+  Status KeepBySides(NodePtr& node);
   Status VisitSortKeys(std::vector<plan::SortKey>* keys);
   // Groups, partitions and the like: texts that are equal come together.
   Status VisitEqualKeys(std::vector<ExprPtr>* keys);
@@ -142,6 +154,8 @@ class CollationPass {
   std::vector<bool> visited_;  // By subplan.
   // Columns that the node at hand gives as keys: ids of the text and of the key.
   std::vector<std::pair<uint32_t, uint32_t>> texts_;
+  // Of those that grouping sets may leave out: by the id of the text, that of the group's column.
+  std::unordered_map<uint32_t, uint32_t> optional_keys_;
   // Of the columns by position, inside SubplanExpr::comparison; null: elsewhere.
   const std::vector<Collated>* positions_ = nullptr;
 };

@@ -47,10 +47,13 @@ Result<ExprPtr> FindAlias(BindContext& context, const QueryScope& scope, const s
                           int location) {
   // sum(x) AS x: inside of the call x is a column.
   if (scope.aliases == nullptr || scope.inside_aggregate) return ExprPtr();
-  if (IsGroupedBy(context, *scope.select, name) && IsInput(context, scope, name)) return ExprPtr();
+  // In expressions of ORDER BY and GROUP BY, any column comes before an item.
+  const bool prefers_input =
+      scope.clause != Clause::kHaving || IsGroupedBy(context, *scope.select, name);
+  if (prefers_input && IsInput(context, scope, name)) return ExprPtr();
   const TargetEntry* found = nullptr;
   for (const TargetEntry& target : *scope.aliases) {
-    if (!context.SameName(NameKind::kColumn, name, target.name)) continue;
+    if (target.junk || !context.SameName(NameKind::kColumn, name, target.name)) continue;
     if (found != nullptr && !expr::Equal(*found->expr, *target.expr)) {
       return Error(ErrorCode::kAmbiguousColumn)
           .Message("column reference \"{}\" is ambiguous", name)

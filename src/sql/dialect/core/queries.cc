@@ -184,7 +184,14 @@ bool BeginsEnd(const Parser& parser) {
 SelectPtr ReadEnd(Parser& parser, SelectPtr query, bool is_whole) {
   if (!BeginsEnd(parser)) return query;
   if (is_whole && HasEnd(*query)) query = SelectFrom(std::move(query));
-  query->order_by = ReadOptionalOrderBy(parser);
+  std::vector<ast::SortItem> order = ReadOptionalOrderBy(parser);
+  // The result of a set operation is sorted by its columns alone.
+  const bool computes = std::ranges::any_of(order, [](const ast::SortItem& item) {
+    return item.expr->kind != ast::ExprKind::kColumnRef &&
+           item.expr->kind != ast::ExprKind::kConstant;
+  });
+  if (computes && query->op != ast::SetOperation::kNone) query = SelectFrom(std::move(query));
+  query->order_by = std::move(order);
   const auto read_end = parser.syntax().hooks.read_query_end;
   if (read_end != nullptr) read_end(parser, query.get());
   return query;

@@ -27,14 +27,71 @@ void PassOverNulls(const ast::Expr& arg, ast::FunctionCall* call) {
   }
 }
 
+struct PlainAggregate {
+  std::string_view name;
+  std::string_view of_postgresql;
+  std::string_view conversion;  // Of the last argument.
+};
+constexpr PlainAggregate kAggregates[] = {
+    {"bit_and", "bit_and", "_as_signed"},
+    {"bit_or", "bit_or", "_as_signed"},
+    {"bit_xor", "bit_xor", "_as_signed"},
+    {"json_arrayagg", "jsonb_agg", "_as_json_value"},
+    {"json_objectagg", "jsonb_object_agg", "_as_json_value"},
+    {"max", "max", "_orderable"},
+    {"min", "min", "_orderable"},
+    {"std", "stddev_pop", "_as_double"},
+    {"stddev", "stddev_pop", "_as_double"},
+    {"stddev_pop", "stddev_pop", "_as_double"},
+    {"stddev_samp", "stddev_samp", "_as_double"},
+    {"sum", "sum", "_summand"},
+    {"var_pop", "var_pop", "_as_double"},
+    {"var_samp", "var_samp", "_as_double"},
+    {"variance", "var_pop", "_as_double"},
+};
+
+void Convert(std::string_view conversion, ast::ExprPtr* value) {
+  const int location = (*value)->location;
+  *value = MakeCall({kSchema, std::string(conversion)}, location, std::move(*value));
+}
+
+// ORDER BY 1 in GROUP_CONCAT means its first argument.
+void NameSortedArguments(const ast::ExprList& args, std::vector<ast::SortItem>* order) {
+  for (ast::SortItem& item : *order) {
+    const auto* const place = ast::TryAs<ast::Constant>(item.expr.get());
+    if (place != nullptr && place->constant_kind == ast::ConstantKind::kInteger &&
+        place->int_value >= 1 && static_cast<size_t>(place->int_value) <= args.size()) {
+      item.expr = ast::Clone(*args[static_cast<size_t>(place->int_value) - 1]);
+    }
+  }
+}
+
 }  // namespace
+
+ast::ExprPtr ReadAggregate(Parser& parser, std::string_view name, int location) {
+  const auto* const found = std::ranges::find(kAggregates, name, &PlainAggregate::name);
+  if (found == std::end(kAggregates)) return nullptr;
+  auto call = MakeAggregate(std::string(found->of_postgresql), location);
+  dialect::ReadArguments(parser, call.get());
+  if (call->args.size() != (name == "json_objectagg" ? 2 : 1)) {
+    parser.Fail();
+    return call;
+  }
+  if (call->args.size() == 2) Convert("_as_char", &call->args.front());
+  Convert(found->conversion, &call->args.back());
+  parser.AddHeight();
+  dialect::ReadOver(parser, call.get());
+  if (!name.starts_with("bit_")) return call;
+  // Of no rows, the value that changes no bit.
+  auto bits = Make<ast::Coalesce>(location);
+  bits->args.push_back(std::move(call));
+  bits->args.push_back(dialect::MakeInteger(name == "bit_and" ? -1 : 0, location));
+  return MakeCall({kSchema, "_as_unsigned"}, location, ast::ExprPtr(std::move(bits)));
+}
 
 // sum / count: as many more digits behind the point as any division has.
 ast::ExprPtr ReadAvg(Parser& parser, int location) {
-  auto sum = MakeAggregate("sum", location);
-  dialect::ReadArguments(parser, sum.get());
-  if (sum->args.size() != 1) parser.Fail();
-  dialect::ReadOver(parser, sum.get());
+  ast::ExprPtr sum = ReadAggregate(parser, "sum", location);
   parser.AddHeight();
   ast::ExprPtr count = ast::Clone(*sum);
   ast::As<ast::FunctionCall>(*count).name.back() = "count";
@@ -66,6 +123,7 @@ ast::ExprPtr ReadGroupConcat(Parser& parser, int location) {
   if (parser.Take(Word::kOrder)) {
     parser.Expect(Word::kBy);
     call->order_by = dialect::ReadSortItems(parser);
+    NameSortedArguments(args, &call->order_by);
   }
   ast::ExprPtr separator = dialect::MakeText(",", location);
   if (parser.Take(Word::kSeparator)) {
@@ -81,11 +139,10 @@ ast::ExprPtr ReadGroupConcat(Parser& parser, int location) {
     return MakeCall({"pg_catalog", "array_to_string"}, location, std::move(call),
                     std::move(separator));
   }
-  ast::ExprPtr text = AsText(std::move(args[0]));
-  for (size_t i = 1; i < args.size(); ++i) {
-    text = dialect::MakeOperator({"||"}, std::move(text), AsText(std::move(args[i])), location);
-    parser.AddHeight();
-  }
+  ast::ExprPtr text = args.size() == 1 ? std::move(args[0])
+                                       : MakeCall({kSchema, "concat"}, location, std::move(args));
+  Convert("_as_char", &text);
+  parser.AddHeight();
   call->args.push_back(std::move(text));
   call->args.push_back(std::move(separator));
   return call;

@@ -2,82 +2,76 @@
 #include "base/ascii.h"
 #include "expr/function_registry.h"
 #include "sql/dialect/mysql/special_calls.h"
+#include "sql/dialect/mysql/typed_calls.h"
 
 namespace helios::sql::mysql {
 
 namespace {
 
-struct SameFunction {
+struct OtherName {
   std::string_view name;
-  std::string_view of_postgresql;
+  std::string_view meant;
 };
 
 // What PostgreSQL computes in the same way, perhaps under another name.
-constexpr SameFunction kSame[] = {
-    {"abs", "abs"},
-    {"bit_and", "bit_and"},
-    {"bit_length", "bit_length"},
-    {"bit_or", "bit_or"},
-    {"bit_xor", "bit_xor"},
-    {"char_length", "char_length"},
-    {"character_length", "char_length"},
-    {"concat_ws", "concat_ws"},
+constexpr OtherName kSame[] = {
     {"connection_id", "pg_backend_pid"},
     {"cume_dist", "cume_dist"},
     {"dense_rank", "dense_rank"},
     {"first_value", "first_value"},
-    {"json_array", "jsonb_build_array"},
-    {"json_arrayagg", "jsonb_agg"},
-    {"json_object", "jsonb_build_object"},
-    {"json_objectagg", "jsonb_object_agg"},
-    {"json_pretty", "jsonb_pretty"},
     {"lag", "lag"},
     {"last_value", "last_value"},
-    {"lcase", "lower"},
     {"lead", "lead"},
-    {"length", "octet_length"},
-    {"lower", "lower"},
-    {"max", "max"},
-    {"md5", "md5"},
-    {"min", "min"},
     {"nth_value", "nth_value"},
     {"ntile", "ntile"},
-    {"octet_length", "octet_length"},
     {"percent_rank", "percent_rank"},
     {"pi", "pi"},
-    {"rand", "random"},
     {"rank", "rank"},
-    {"replace", "replace"},
-    {"reverse", "reverse"},
     {"row_number", "row_number"},
-    {"sign", "sign"},
-    {"std", "stddev_pop"},
-    {"stddev", "stddev_pop"},
-    {"stddev_pop", "stddev_pop"},
-    {"stddev_samp", "stddev_samp"},
-    {"sum", "sum"},
-    {"ucase", "upper"},
-    {"upper", "upper"},
-    {"var_pop", "var_pop"},
-    {"var_samp", "var_samp"},
-    {"variance", "var_pop"},
 };
-static_assert(std::ranges::is_sorted(kSame, {}, &SameFunction::name));
 
-bool IsRegistered(const std::string& name) {
-  return !expr::ScalarFunctionsNamed(name).empty() || !expr::AggregatesNamed(name).empty();
+// MySQL's second names for its functions.
+constexpr OtherName kSynonyms[] = {
+    {"ceiling", "ceil"},
+    {"character_length", "char_length"},
+    {"from_vector", "vector_to_string"},
+    {"json_merge", "json_merge_preserve"},
+    {"lcase", "lower"},
+    {"octet_length", "length"},
+    {"power", "pow"},
+    {"sha", "sha1"},
+    {"to_vector", "string_to_vector"},
+    {"ucase", "upper"},
+};
+
+// Steps in the dialect's schema that MySQL does not know. Users may give their functions these
+// names.
+constexpr std::string_view kSteps[] = {
+    "add_days", "add_time", "cut_time",  "date_of", "divide",     "fit_bytes",    "int8_of",
+    "text_of",  "time_of",  "to_double", "to_int8", "to_numeric", "timestamp_of", "make_interval"};
+
+std::string_view FindMeant(std::span<const OtherName> names, std::string_view name) {
+  const auto found = std::ranges::find(names, name, &OtherName::name);
+  return found == names.end() ? "" : found->meant;
+}
+
+bool IsOwnFunction(const std::string& name) {
+  if (name.starts_with('_') || std::ranges::find(kSteps, name) != std::end(kSteps)) return false;
+  const std::string registered = fmt::format("{}.{}", kSchema, name);
+  return IsTypedCall(name) || !expr::ScalarFunctionsNamed(registered).empty() ||
+         !expr::AggregatesNamed(registered).empty();
 }
 
 // MySQL's own functions come before those of users, and these before what only PostgreSQL has.
 ast::NameList Resolve(ast::NameList name) {
   if (name.size() > 1) return name;
   const std::string lower = AsciiLower(name[0]);
-  const auto* const same =
-      std::ranges::lower_bound(kSame, std::string_view(lower), {}, &SameFunction::name);
-  if (same != std::end(kSame) && same->name == lower) {
-    return {"pg_catalog", std::string(same->of_postgresql)};
+  if (IsOwnFunction(lower)) return {kSchema, lower};
+  if (const auto own = FindMeant(kSynonyms, lower); !own.empty())
+    return {kSchema, std::string(own)};
+  if (const auto same = FindMeant(kSame, lower); !same.empty()) {
+    return {"pg_catalog", std::string(same)};
   }
-  if (IsRegistered(fmt::format("{}.{}", kSchema, lower))) return {kSchema, lower};
   return name;
 }
 
@@ -85,9 +79,9 @@ ast::NameList Resolve(ast::NameList name) {
 
 ast::ExprPtr ReadCall(Parser& parser, ast::NameList name, int location) {
   if (name.size() == 1) {
-    if (const SpecialCall* special = FindSpecialCall(AsciiLower(name[0]))) {
-      return special->read(parser, location);
-    }
+    const std::string lower = AsciiLower(name[0]);
+    if (const SpecialCall* special = FindSpecialCall(lower)) return special->read(parser, location);
+    if (ast::ExprPtr call = ReadAggregate(parser, lower, location)) return call;
   }
   return dialect::ReadCall(parser, Resolve(std::move(name)), location);
 }

@@ -12,13 +12,6 @@ const expr::Cast* FindOwnCast(Oid source, Oid target);
 Oid NumberTypeOf(Oid type);
 bool IsNumber(Oid type);
 
-// The type in which values of both are compared. kInvalidOid: PostgreSQL knows the two.
-Oid ComparedAs(Oid left, Oid right);
-
-// If `*expr` is a constant, gives it a type that compares with `other` as it stands. 22007 for what
-// is no date.
-Status AdaptConstant(binder::TypeRules& types, const expr::Expr& other, expr::ExprPtr* expr);
-
 // The value as INSERT and UPDATE put it into a column of the type. PostgreSQL's assignment follows.
 // `is_strict`: what is no number is an error, not 0.
 Result<expr::ExprPtr> Store(binder::TypeRules& types, expr::ExprPtr value, SqlType type,

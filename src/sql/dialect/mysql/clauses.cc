@@ -30,7 +30,14 @@ ast::ExprPtr ReadLimitNumber(Parser& parser) {
   if (!parser.Is(TokenKind::kInteger) && !parser.Is(TokenKind::kParameter) && !parser.IsName()) {
     parser.Fail();
   }
-  return dialect::ReadExpr(parser, dialect::power::kOperand);
+  // LIMIT 5, 18446744073709551615 is the way to ask for all rows behind the fifth.
+  constexpr std::string_view kEnough = "1000000000000000000";
+  const bool is_huge =
+      parser.Is(TokenKind::kInteger) && parser.token().text.size() >= kEnough.size();
+  ast::ExprPtr number = dialect::ReadExpr(parser, dialect::power::kOperand);
+  auto* const constant = ast::TryAs<ast::Constant>(number.get());
+  if (is_huge && constant != nullptr && !constant->text.empty()) constant->text = kEnough;
+  return number;
 }
 
 bool ReadLocking(Parser& parser, ast::SelectStatement* select) {

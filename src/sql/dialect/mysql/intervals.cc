@@ -6,26 +6,26 @@ namespace helios::sql::mysql {
 
 Unit ReadUnit(Parser& parser) {
   static constexpr Unit kUnits[] = {
-      {"microsecond", true},
-      {"second", true},
-      {"minute", true},
-      {"hour", true},
-      {"day", false},
-      {"week", false},
-      {"month", false},
-      {"quarter", false},
-      {"year", false},
-      {"year_month", false},
-      {"second_microsecond", true},
-      {"minute_microsecond", true},
-      {"minute_second", true},
-      {"hour_microsecond", true},
-      {"hour_second", true},
-      {"hour_minute", true},
-      {"day_microsecond", true},
-      {"day_second", true},
-      {"day_minute", true},
-      {"day_hour", true},
+      {"microsecond"},
+      {"second"},
+      {"minute"},
+      {"hour"},
+      {"day"},
+      {"week"},
+      {"month"},
+      {"quarter"},
+      {"year"},
+      {"year_month"},
+      {"second_microsecond"},
+      {"minute_microsecond"},
+      {"minute_second"},
+      {"hour_microsecond"},
+      {"hour_second"},
+      {"hour_minute"},
+      {"day_microsecond"},
+      {"day_second"},
+      {"day_minute"},
+      {"day_hour"},
   };
   constexpr std::string_view kOldPrefix = "sql_tsi_";
   std::string name = AsciiLower(parser.token().text);
@@ -41,13 +41,9 @@ Unit ReadUnit(Parser& parser) {
 
 ast::ExprPtr MakeDateSum(ast::ExprPtr date, ast::ExprPtr amount, const Unit& unit, bool is_minus,
                          int location) {
-  ast::ExprPtr interval = dialect::MakeCall({kSchema, "make_interval"}, location, std::move(amount),
-                                            dialect::MakeText(std::string(unit.name), location));
-  if (is_minus) {
-    interval = dialect::MakeOperator({"-"}, nullptr, std::move(interval), location);
-  }
-  const char* const function = unit.is_of_clock ? "add_time" : "add_days";
-  return dialect::MakeCall({kSchema, function}, location, std::move(date), std::move(interval));
+  return dialect::MakeCall({kSchema, is_minus ? "_date_sub" : "_date_add"}, location,
+                           std::move(date), std::move(amount),
+                           dialect::MakeText(std::string(unit.name), location));
 }
 
 }  // namespace helios::sql::mysql

@@ -1,293 +1,192 @@
-// Functions of JSON, as PostgreSQL's functions and operators of jsonb. MySQL's paths are those of
-// SQL/JSON, but for `**`.
+// JSON_VALUE and JSON_TABLE, which have words between their arguments.
+#include "base/ascii.h"
 #include "sql/ast/util.h"
+#include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/special_calls.h"
 
 namespace helios::sql::mysql {
 
 using dialect::MakeCall;
-using dialect::MakeCast;
-using dialect::MakeOperator;
 using dialect::MakeText;
 
 namespace {
 
-ast::ExprPtr ToJson(ast::ExprPtr document) {
-  const int location = document->location;
-  return MakeCast(std::move(document), "jsonb", location);
-}
-ast::ExprPtr ValueAsJson(ast::ExprPtr value) {
-  const int location = value->location;
-  return MakeCall({"pg_catalog", "to_jsonb"}, location, std::move(value));
-}
-
-// `$**.a` is `$.**.a` in SQL/JSON.
-std::string AdaptPath(std::string path) {
-  for (size_t at = path.find("**"); at != std::string::npos; at = path.find("**", at + 3)) {
-    if (at > 0 && path[at - 1] != '.') path.insert(at, 1, '.');
-  }
-  return path;
-}
-
-bool IsText(const ast::Expr& expr) {
-  const auto* const constant = ast::TryAs<ast::Constant>(&expr);
-  return constant != nullptr && constant->constant_kind == ast::ConstantKind::kString;
-}
-
-ast::ExprPtr ToPath(ast::ExprPtr path) {
-  const int location = path->location;
-  if (IsText(*path)) {
-    auto& text = ast::As<ast::Constant>(*path).text;
-    text = AdaptPath(std::move(text));
-  }
-  return MakeCast(std::move(path), "jsonpath", location);
-}
-
-bool FindsSeveral(const ast::Expr& path) {
-  return !IsText(path) || ast::As<ast::Constant>(path).text.find('*') != std::string::npos;
-}
-
-// `$.a."b c"[0]` as {a,"b c",0}, which names one place. False: it may name several.
-bool ReadSteps(std::string_view path, std::vector<std::string>* steps) {
-  if (!path.starts_with('$')) return false;
-  path.remove_prefix(1);
-  while (!path.empty()) {
-    const char opening = path[0];
-    path.remove_prefix(1);
-    size_t end = 0;
-    if (opening == '[') {
-      end = path.find(']');
-      if (end == std::string_view::npos) return false;
-      const std::string_view index = path.substr(0, end);
-      if (index != "last" && index.find_first_not_of("0123456789") != std::string_view::npos) {
-        return false;
-      }
-      steps->emplace_back(index == "last" ? "-1" : index);
-      path.remove_prefix(end + 1);
-    } else if (opening == '.' && path.starts_with('"')) {
-      end = path.find('"', 1);
-      if (end == std::string_view::npos) return false;
-      steps->emplace_back(path.substr(1, end - 1));
-      path.remove_prefix(end + 1);
-    } else if (opening == '.') {
-      end = std::min(path.find_first_of(".["), path.size());
-      if (end == 0 || path.substr(0, end) == "*") return false;
-      steps->emplace_back(path.substr(0, end));
-      path.remove_prefix(end);
-    } else {
-      return false;
-    }
-  }
+// NESTED and ERROR mean something only here.
+bool TakeSpelled(Parser& parser, std::string_view word) {
+  if (!parser.Is(TokenKind::kWord) || !EqualsIgnoringCase(parser.token().text, word)) return false;
+  parser.Advance();
   return true;
 }
 
-// As an array of texts. The path must be written out.
-ast::ExprPtr ReadPlace(Parser& parser, const ast::Expr& path) {
-  auto array = Make<ast::Array>(path.location);
-  std::vector<std::string> steps;
-  if (!IsText(path) || !ReadSteps(ast::As<ast::Constant>(path).text, &steps)) {
-    parser.Refuse("this path here", path.location);
-  }
-  for (std::string& step : steps)
-    array->elements.push_back(MakeText(std::move(step), path.location));
-  auto cast = Make<ast::Cast>(path.location);
-  cast->operand = std::move(array);
-  cast->type = dialect::MakeType("text", path.location);
-  cast->type.array_bounds = {-1};
-  return cast;
-}
-
-enum class Change : uint8_t { kSet, kInsert, kReplace };
-
-// JSON_SET(doc, path, value, …) and its kind: from the left to the right.
-ast::ExprPtr ReadChanges(Parser& parser, int location, Change change) {
-  ast::ExprList args = ReadArgs(parser, 3);
-  if (args.size() % 2 == 0) parser.Fail();
-  ast::ExprPtr document = ToJson(std::move(args[0]));
-  for (size_t i = 1; i + 1 < args.size() && !parser.has_failed(); i += 2) {
-    ast::ExprPtr place = ReadPlace(parser, *args[i]);
-    auto creates = Make<ast::Constant>(location);
-    creates->constant_kind = ast::ConstantKind::kBoolean;
-    creates->bool_value = change != Change::kReplace;
-    if (change != Change::kInsert) {
-      document =
-          MakeCall({"pg_catalog", "jsonb_set"}, location, std::move(document), std::move(place),
-                   ValueAsJson(std::move(args[i + 1])), ast::ExprPtr(std::move(creates)));
-      continue;
+// NULL ON EMPTY, DEFAULT 'x' ON EMPTY and NULL ON ERROR. Gives the default; null: there is none.
+ast::ExprPtr ReadOnEmpty(Parser& parser) {
+  ast::ExprPtr on_empty;
+  while (true) {
+    const int location = parser.location();
+    ast::ExprPtr value;
+    if (TakeSpelled(parser, "error")) parser.Refuse("ERROR ON EMPTY or ON ERROR", location);
+    if (parser.Take(Word::kDefault)) {
+      value = dialect::ReadExpr(parser, dialect::power::kSign);
+    } else if (!parser.Take(Word::kNull)) {
+      return on_empty;
     }
-    // What is there stays.
-    ast::ExprPtr there = MakeOperator({"#>"}, ast::Clone(*document), ast::Clone(*place), location);
-    auto value = Make<ast::Coalesce>(location);
-    value->args.push_back(std::move(there));
-    value->args.push_back(ValueAsJson(std::move(args[i + 1])));
-    document =
-        MakeCall({"pg_catalog", "jsonb_set"}, location, std::move(document), std::move(place),
-                 ast::ExprPtr(std::move(value)), ast::ExprPtr(std::move(creates)));
+    parser.Expect(Word::kOn);
+    if (parser.Take(Word::kEmpty)) {
+      on_empty = std::move(value);
+    } else if (!TakeSpelled(parser, "error")) {
+      parser.Fail();
+    } else if (value != nullptr) {
+      parser.Refuse("DEFAULT ... ON ERROR", location);
+    }
   }
-  return document;
 }
 
-// The document, or what the second argument finds in it.
-ast::ExprPtr ReadPart(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 1, 2);
-  if (args.size() == 1) return ToJson(std::move(args[0]));
-  return MakeJsonExtract(std::move(args[0]), std::move(args[1]), location);
+ast::ExprPtr OrOnEmpty(ast::ExprPtr found, ast::ExprPtr on_empty) {
+  if (on_empty == nullptr) return found;
+  auto choice = Make<ast::Coalesce>(found->location);
+  choice->args.push_back(std::move(found));
+  choice->args.push_back(std::move(on_empty));
+  return choice;
 }
 
-ast::ExprPtr MakeQueryArray(ast::ExprPtr document, const char* path, int location) {
-  return MakeCall({"pg_catalog", "jsonb_path_query_array"}, location, std::move(document),
-                  MakeCast(MakeText(path, location), "jsonpath", location));
+// The conversion that a type has been read as, applied to what a path has found.
+ast::ExprPtr Converted(ast::ExprPtr conversion, ast::ExprPtr found) {
+  auto* const call = ast::TryAs<ast::FunctionCall>(conversion.get());
+  if (call == nullptr) return found;  // After an error.
+  if (call->name.back() == "_as_json") return found;
+  const int location = found->location;
+  call->args[0] = MakeCall({kSchema, "_json_scalar"}, location, std::move(found));
+  return conversion;
 }
 
-ast::ExprPtr MakeTypeTest(const ast::Expr& document, const char* type, int location) {
-  return MakeOperator({"="},
-                      MakeCall({"pg_catalog", "jsonb_typeof"}, location, ast::Clone(document)),
-                      MakeText(type, location), location);
-}
+// JSON_TABLE is a lateral query. Each path for rows is a set of its matches, and each column an
+// expression over one of these.
+class JsonTableReader {
+ public:
+  JsonTableReader(Parser& parser, int location)
+      : parser_(parser), location_(location), select_(Make<ast::SelectStatement>(location)) {}
+
+  // Behind the parenthesis.
+  ast::FromPtr Run() {
+    ast::ExprPtr document = dialect::ReadExpr(parser_);
+    parser_.Expect(Word::kComma);
+    ReadRows(std::move(document));
+    parser_.Expect(Word::kRightParen);
+    auto table = Make<ast::FromSubquery>(location_);
+    table->lateral = true;
+    table->alias = dialect::ReadOptionalAlias(parser_);
+    if (table->alias == nullptr) parser_.Fail();
+    table->query = std::move(select_);
+    return table;
+  }
+
+ private:
+  ast::ExprPtr ReadPath() { return MakeText(parser_.ReadText(), location_); }
+
+  ast::ExprPtr ColumnOf(const std::string& rows, const char* name) const {
+    auto column = Make<ast::ColumnRef>(location_);
+    column->names = {rows, name};
+    return column;
+  }
+
+  // 'path' COLUMNS (…)
+  void ReadRows(ast::ExprPtr document) {
+    const Parser::Level level(parser_);
+    const std::string rows = fmt::format("(rows {})", ++path_count_);
+    auto matches = Make<ast::FromFunction>(location_);
+    matches->with_ordinality = true;
+    matches->functions.emplace_back().call =
+        MakeCall({"pg_catalog", "jsonb_array_elements"}, location_,
+                 MakeCall({kSchema, "_json_matches"}, location_, std::move(document), ReadPath()));
+    matches->alias = std::make_unique<ast::Alias>();
+    matches->alias->name = rows;
+    matches->alias->columns = {"(value)", "(number)"};
+    AddRows(std::move(matches));
+    parser_.Expect(Word::kColumns);
+    bool has_nested = false;
+    dialect::ReadListInParentheses(parser_, [&] {
+      const bool may_nest =
+          parser_.IsAhead(Word::kPath) || parser_.Ahead().kind == TokenKind::kText;
+      if (!may_nest || !TakeSpelled(parser_, "nested")) return ReadColumnOf(rows);
+      if (std::exchange(has_nested, true)) parser_.Refuse("a NESTED PATH beside another one");
+      parser_.Take(Word::kPath);
+      ReadRows(ColumnOf(rows, "(value)"));
+    });
+    parser_.AddHeight();
+  }
+
+  // A row without nested ones stays, with NULLs in their columns.
+  void AddRows(ast::FromPtr matches) {
+    if (select_->from.empty()) return select_->from.push_back(std::move(matches));
+    auto always = Make<ast::Constant>(location_);
+    always->constant_kind = ast::ConstantKind::kBoolean;
+    always->bool_value = true;
+    auto join = Make<ast::FromJoin>(location_);
+    join->join = ast::JoinKind::kLeft;
+    join->left = std::move(select_->from[0]);
+    join->right = std::move(matches);
+    join->on = std::move(always);
+    select_->from[0] = std::move(join);
+  }
+
+  void ReadColumnOf(const std::string& rows) {
+    ast::TargetItem& target = select_->targets.emplace_back();
+    target.location = parser_.location();
+    target.name = parser_.ReadName();
+    if (parser_.Take(Word::kFor, Word::kOrdinality)) {
+      target.expr = ColumnOf(rows, "(number)");
+      return;
+    }
+    ast::ExprPtr conversion = ReadColumnAsCast(parser_, dialect::MakeNull(location_), location_);
+    const bool tells_presence = parser_.Take(Word::kExists);
+    parser_.Expect(Word::kPath);
+    ast::ExprPtr value = ColumnOf(rows, "(value)");
+    if (tells_presence) {
+      target.expr = MakeCall({kSchema, "json_contains_path"}, location_, std::move(value),
+                             MakeText("one", location_), ReadPath());
+      return;
+    }
+    value = MakeJsonExtract(std::move(value), ReadPath(), location_);
+    ast::ExprPtr on_empty = ReadOnEmpty(parser_);
+    if (on_empty != nullptr)
+      on_empty = MakeCall({kSchema, "_as_json"}, location_, std::move(on_empty));
+    target.expr =
+        Converted(std::move(conversion), OrOnEmpty(std::move(value), std::move(on_empty)));
+  }
+
+  Parser& parser_;
+  const int location_;
+  std::unique_ptr<ast::SelectStatement> select_;
+  int path_count_ = 0;
+};
 
 }  // namespace
 
 ast::ExprPtr MakeJsonExtract(ast::ExprPtr document, ast::ExprPtr path, int location) {
-  const char* const function =
-      FindsSeveral(*path) && IsText(*path) ? "jsonb_path_query_array" : "jsonb_path_query_first";
-  return MakeCall({"pg_catalog", function}, location, ToJson(std::move(document)),
-                  ToPath(std::move(path)));
+  return MakeCall({kSchema, "json_extract"}, location, std::move(document), std::move(path));
 }
 
-ast::ExprPtr MakeJsonUnquote(ast::ExprPtr value, int location) {
-  auto nothing = Make<ast::Cast>(location);
-  nothing->operand = MakeText("{}", location);
-  nothing->type = dialect::MakeType("text", location);
-  nothing->type.array_bounds = {-1};
-  return MakeOperator({"#>>"}, ToJson(std::move(value)), std::move(nothing), location);
-}
-
-ast::ExprPtr ReadJsonExtract(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 2);
-  if (args.size() == 2) return MakeJsonExtract(std::move(args[0]), std::move(args[1]), location);
-  parser.Refuse("JSON_EXTRACT with several paths", location);
-  return std::move(args[0]);
-}
-
-ast::ExprPtr ReadJsonUnquote(Parser& parser, int location) {
-  return MakeJsonUnquote(std::move(ReadArgs(parser, 1, 1)[0]), location);
-}
-
+// JSON_VALUE(document, path [RETURNING type] [… ON EMPTY] [… ON ERROR])
 ast::ExprPtr ReadJsonValue(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 2, 2);
-  return MakeJsonUnquote(MakeJsonExtract(std::move(args[0]), std::move(args[1]), location),
-                         location);
-}
-
-ast::ExprPtr ReadJsonContains(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 2, 3);
-  ast::ExprPtr document = args.size() == 3
-                              ? MakeJsonExtract(std::move(args[0]), std::move(args[2]), location)
-                              : ToJson(std::move(args[0]));
-  return MakeOperator({"@>"}, std::move(document), ToJson(std::move(args[1])), location);
-}
-
-ast::ExprPtr ReadJsonContainsPath(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 3);
-  const bool is_word = IsText(*args[1]);
-  const std::string how = is_word ? ast::As<ast::Constant>(*args[1]).text : "";
-  if (how != "one" && how != "all") parser.Refuse("JSON_CONTAINS_PATH without 'one' or 'all'");
-  auto tests = Make<ast::Boolean>(location);
-  tests->op = how == "all" ? ast::BooleanOp::kAnd : ast::BooleanOp::kOr;
-  for (size_t i = 2; i < args.size(); ++i) {
-    tests->args.push_back(MakeCall({"pg_catalog", "jsonb_path_exists"}, location,
-                                   ToJson(ast::Clone(*args[0])), ToPath(std::move(args[i]))));
+  ast::ExprPtr document = dialect::ReadExpr(parser);
+  parser.Expect(Word::kComma);
+  ast::ExprPtr found = MakeJsonExtract(std::move(document), dialect::ReadExpr(parser), location);
+  ast::ExprPtr conversion =
+      parser.Take(Word::kReturning)
+          ? ReadCastTarget(parser, dialect::MakeNull(location), location)
+          : MakeCall({kSchema, "_as_char"}, location, dialect::MakeNull(location));
+  ast::ExprPtr on_empty = ReadOnEmpty(parser);
+  if (on_empty != nullptr) {
+    on_empty = MakeCall({kSchema, "_as_json_value"}, location, std::move(on_empty));
   }
-  if (tests->args.size() == 1) return std::move(tests->args[0]);
-  return tests;
+  parser.Expect(Word::kRightParen);
+  return Converted(std::move(conversion), OrOnEmpty(std::move(found), std::move(on_empty)));
 }
 
-ast::ExprPtr ReadJsonLength(Parser& parser, int location) {
-  ast::ExprPtr document = ReadPart(parser, location);
-  const auto count = [&](const char* path) {
-    return MakeCall({"pg_catalog", "jsonb_array_length"}, location,
-                    MakeQueryArray(ast::Clone(*document), path, location));
-  };
-  auto choice = Make<ast::Case>(location);
-  ast::CaseWhen& when = choice->whens.emplace_back();
-  when.location = location;
-  when.condition = MakeTypeTest(*document, "object", location);
-  when.result = count("$.*");
-  choice->else_result = count("$[*]");  // A value that is no array counts as one of its own.
-  return choice;
-}
-
-ast::ExprPtr ReadJsonKeys(Parser& parser, int location) {
-  ast::ExprPtr document = ReadPart(parser, location);
-  auto choice = Make<ast::Case>(location);
-  ast::CaseWhen& when = choice->whens.emplace_back();
-  when.location = location;
-  when.condition = MakeTypeTest(*document, "object", location);
-  when.result = MakeQueryArray(std::move(document), "$.keyvalue().key", location);
-  return choice;
-}
-
-ast::ExprPtr ReadJsonSet(Parser& parser, int location) {
-  return ReadChanges(parser, location, Change::kSet);
-}
-ast::ExprPtr ReadJsonInsert(Parser& parser, int location) {
-  return ReadChanges(parser, location, Change::kInsert);
-}
-ast::ExprPtr ReadJsonReplace(Parser& parser, int location) {
-  return ReadChanges(parser, location, Change::kReplace);
-}
-
-ast::ExprPtr ReadJsonRemove(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 2);
-  ast::ExprPtr document = ToJson(std::move(args[0]));
-  for (size_t i = 1; i < args.size() && !parser.has_failed(); ++i) {
-    document = MakeOperator({"#-"}, std::move(document), ReadPlace(parser, *args[i]), location);
-  }
-  return document;
-}
-
-// JSON_ARRAY_APPEND(doc, path, value, …)
-ast::ExprPtr ReadJsonArrayAppend(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 3);
-  if (args.size() % 2 == 0) parser.Fail();
-  ast::ExprPtr document = ToJson(std::move(args[0]));
-  for (size_t i = 1; i + 1 < args.size() && !parser.has_failed(); i += 2) {
-    ast::ExprPtr place = ReadPlace(parser, *args[i]);
-    ast::ExprPtr array = MakeOperator({"#>"}, ast::Clone(*document), ast::Clone(*place), location);
-    // `||` puts an array's own elements behind: the value goes in as the one element of another.
-    ast::ExprPtr value = MakeCall({"pg_catalog", "jsonb_build_array"}, location,
-                                  ValueAsJson(std::move(args[i + 1])));
-    document =
-        MakeCall({"pg_catalog", "jsonb_set"}, location, std::move(document), std::move(place),
-                 MakeOperator({"||"}, std::move(array), std::move(value), location));
-  }
-  return document;
-}
-
-// As MySQL names types: "INTEGER", "OBJECT".
-ast::ExprPtr ReadJsonType(Parser& parser, int location) {
-  ast::ExprPtr document = ToJson(std::move(ReadArgs(parser, 1, 1)[0]));
-  auto choice = Make<ast::Case>(location);
-  const auto add = [&](ast::ExprPtr condition, const char* name) {
-    ast::CaseWhen& when = choice->whens.emplace_back();
-    when.location = location;
-    when.condition = std::move(condition);
-    when.result = MakeText(name, location);
-  };
-  ast::ExprPtr text = MakeJsonUnquote(ast::Clone(*document), location);
-  ast::ExprPtr point = MakeOperator({"~"}, std::move(text), MakeText("[.eE]", location), location);
-  add(dialect::MakeBoolean(ast::BooleanOp::kAnd, MakeTypeTest(*document, "number", location),
-                           std::move(point), location),
-      "DOUBLE");
-  add(MakeTypeTest(*document, "number", location), "INTEGER");
-  choice->else_result =
-      MakeCall({"pg_catalog", "upper"}, location,
-               MakeCall({"pg_catalog", "jsonb_typeof"}, location, std::move(document)));
-  return choice;
-}
-
-ast::ExprPtr ReadJsonQuote(Parser& parser, int location) {
-  return MakeCast(ValueAsJson(std::move(ReadArgs(parser, 1, 1)[0])), "text", location);
+ast::FromPtr ReadOwnFromItem(Parser& parser) {
+  const int location = parser.location();
+  if (!parser.Take(Word::kJsonTable, Word::kLeftParen)) return ReadFromItem(parser);
+  return JsonTableReader(parser, location).Run();
 }
 
 }  // namespace helios::sql::mysql

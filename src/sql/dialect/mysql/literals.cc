@@ -2,6 +2,7 @@
 #include "base/ascii.h"
 #include "sql/dialect/mysql/readers.h"
 #include "sql/dialect/mysql/variables.h"
+#include "types/datetime/mysql_text.h"
 
 namespace helios::sql::mysql {
 
@@ -54,6 +55,32 @@ ast::ExprPtr ReadIntroduced(Parser& parser, std::string_view name, int location)
   return is_binary ? MakeBytes(HexOf(text), location) : MakeText(std::move(text), location);
 }
 
+// The text behind DATE, TIME or TIMESTAMP, as a literal that PostgreSQL reads in the same way.
+ast::ExprPtr ReadTemporal(Parser& parser, std::string_view type, int location) {
+  const std::string text = parser.ReadText();
+  const size_t point = text.find('.', text.rfind(':'));
+  const int digits = point == std::string::npos
+                         ? 0
+                         : static_cast<int>(std::min<size_t>(text.size() - point - 1, 6));
+  if (type == "time") {
+    if (ReadMySqlTime(text).has_value()) {
+      return MakeCall({kSchema, "_as_time"}, location, MakeText(text, location),
+                      dialect::MakeInteger(digits, location));
+    }
+  } else if (const auto read = ReadMySqlDateTime(text);
+             read && read->has_time != (type == "date")) {
+    const std::string iso = !IsFiniteTimestamp(read->timestamp) ? "-infinity"
+                            : read->has_time ? MySqlDateTimeText(read->timestamp, digits)
+                                             : MySqlDateText(DateFromTimestamp(read->timestamp));
+    return MakeCast(MakeText(iso, location), std::string(type), location,
+                    read->has_time ? digits : -1);
+  }
+  parser.Fail(Error(ErrorCode::kDataException)
+                  .Message("Incorrect {} value: '{}'",
+                           type == "timestamp" ? "DATETIME" : AsciiUpper(type), text));
+  return dialect::MakeNull(location);
+}
+
 }  // namespace
 
 ast::ExprPtr MakeBytes(std::string_view hex, int location) {
@@ -75,8 +102,7 @@ ast::ExprPtr ReadLiteral(Parser& parser) {
                                                  : nullptr;
   if (type == nullptr || parser.Ahead().kind != TokenKind::kText) return nullptr;
   parser.Advance();
-  const int text_location = parser.location();
-  return MakeCast(MakeText(parser.ReadText(), text_location), type, location);
+  return ReadTemporal(parser, type, location);
 }
 
 ast::ExprPtr ReadBraces(Parser& parser, const Prefix&) {
@@ -90,7 +116,7 @@ ast::ExprPtr ReadBraces(Parser& parser, const Prefix&) {
   ast::ExprPtr value;
   if (type != nullptr && parser.Ahead().kind == TokenKind::kText) {
     parser.Advance();
-    value = MakeCast(MakeText(parser.ReadText(), location), type, location);
+    value = ReadTemporal(parser, type, location);
   } else {
     if (parser.Is(TokenKind::kWord)) parser.Advance();
     value = dialect::ReadExpr(parser);

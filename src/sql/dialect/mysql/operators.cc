@@ -1,4 +1,4 @@
-#include "sql/ast/util.h"
+#include "sql/ast/expr_forms.h"
 #include "sql/dialect/mysql/readers.h"
 
 namespace helios::sql::mysql {
@@ -17,26 +17,6 @@ struct Interval {
   Unit unit;
 };
 
-// INTERVAL(n, a, b): how many of the others, in their order, are not greater than n.
-ast::ExprPtr MakePlaceAmong(ast::ExprList numbers, int location) {
-  auto choice = Make<ast::Case>(location);
-  const auto add = [&](ast::ExprPtr condition, size_t place) {
-    ast::CaseWhen& when = choice->whens.emplace_back();
-    when.location = location;
-    when.condition = std::move(condition);
-    when.result = dialect::MakeInteger(static_cast<int32_t>(place), location);
-  };
-  for (size_t i = 1; i < numbers.size(); ++i) {
-    add(MakeOperator({"<"}, ast::Clone(*numbers[0]), std::move(numbers[i]), location), i - 1);
-  }
-  auto is_null = Make<ast::NullTest>(location);
-  is_null->operand = std::move(numbers[0]);
-  add(std::move(is_null), 0);
-  choice->whens.back().result = dialect::MakeInteger(-1, location);
-  choice->else_result = dialect::MakeInteger(static_cast<int32_t>(numbers.size()) - 1, location);
-  return choice;
-}
-
 Interval ReadIntervalParts(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kInterval);
@@ -44,7 +24,7 @@ Interval ReadIntervalParts(Parser& parser) {
   interval.amount = ReadExpr(parser);
   auto* const row = ast::TryAs<ast::Row>(interval.amount.get());
   if (row != nullptr && !row->explicit_row) {
-    interval.call = MakePlaceAmong(std::move(row->fields), location);
+    interval.call = MakeCall({kSchema, "interval"}, location, std::move(row->fields));
   } else {
     interval.unit = ReadUnit(parser);
   }
@@ -70,6 +50,10 @@ ast::ExprPtr ReadInterval(Parser& parser, const Prefix& prefix) {
   const int location = parser.location();
   Interval interval = ReadIntervalParts(parser);
   if (interval.call != nullptr) return std::move(interval.call);
+  if (parser.Is(Word::kPreceding) || parser.Is(Word::kFollowing)) {
+    return MakeCall({kSchema, "make_interval"}, location, std::move(interval.amount),
+                    dialect::MakeText(std::string(interval.unit.name), location));
+  }
   parser.Expect(Word::kPlus);
   ast::ExprPtr date = ReadExpr(parser, prefix.power + 1);
   parser.AddHeight();
@@ -96,7 +80,7 @@ ast::ExprPtr ReadNullSafeEquals(Parser& parser, ast::ExprPtr left, const Infix& 
 
 ast::ExprPtr ReadConcat(Parser& parser, ast::ExprPtr left, const Infix& infix, int location) {
   ast::ExprPtr right = ReadExpr(parser, infix.power + 1);
-  return MakeOperator({"||"}, AsText(std::move(left)), AsText(std::move(right)), location);
+  return MakeCall({kSchema, "concat"}, location, std::move(left), std::move(right));
 }
 
 ast::ExprPtr ReadLike(Parser& parser, ast::ExprPtr left, const Infix&, int location) {
@@ -129,9 +113,15 @@ ast::ExprPtr ReadMemberOf(Parser& parser, ast::ExprPtr left, const Infix&, int l
   parser.Expect(Word::kOf, Word::kLeftParen);
   ast::ExprPtr array = ReadExpr(parser);
   parser.Expect(Word::kRightParen);
-  const int array_location = array->location;
-  return MakeOperator({"@>"}, dialect::MakeCast(std::move(array), "jsonb", array_location),
-                      MakeCall({"pg_catalog", "to_jsonb"}, location, std::move(left)), location);
+  return MakeCall({kSchema, "_member_of"}, location, std::move(left), std::move(array));
+}
+
+ast::ExprPtr ReadInversion(Parser& parser, const Prefix& prefix) {
+  const int location = parser.location();
+  parser.Advance();
+  ast::ExprPtr operand = ReadExpr(parser, prefix.power);
+  parser.AddHeight();
+  return MakeCall({kSchema, "_bit_not"}, location, std::move(operand));
 }
 
 ast::ExprPtr ReadCollate(Parser& parser, ast::ExprPtr left, const Infix&, int location) {
@@ -150,8 +140,9 @@ ast::ExprPtr ReadArrow(Parser& parser, ast::ExprPtr left, const Infix& infix, in
   }
   ast::ExprPtr path = dialect::MakeText(parser.ReadText(), location);
   ast::ExprPtr value = MakeJsonExtract(std::move(left), std::move(path), location);
-  return infix.word == Word::kArrow ? std::move(value)
-                                    : MakeJsonUnquote(std::move(value), location);
+  return infix.word == Word::kArrow
+             ? std::move(value)
+             : MakeCall({kSchema, "json_unquote"}, location, std::move(value));
 }
 
 ast::ExprPtr ReadAssignment(Parser& parser, ast::ExprPtr left, const Infix& infix, int location) {

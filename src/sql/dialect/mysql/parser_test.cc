@@ -57,31 +57,27 @@ std::string Near(std::string_view text, int line = 1) {
 
 TEST(MySqlParser, BindsOperatorsAsMySqlDoes) {
   EXPECT_EQ(Expr("a = 1 || b = 2"), "((a = 1) OR (b = 2))");
-  EXPECT_EQ(Expr("a ^ b * c"), "((a # b) * c)");
+  EXPECT_EQ(Expr("a ^ b * c"), "(mysql._bit_xor(a, b) * c)");
   EXPECT_EQ(Expr("a || b && c"), "(a OR (b AND c))");
   EXPECT_EQ(Expr("! a = b"), "((NOT a) = b)");
   EXPECT_EQ(Expr("a < b < c"), "((a < b) < c)");
-  EXPECT_EQ(Expr("a & b = c"), "((a & b) = c)");
+  EXPECT_EQ(Expr("a & b = c"), "(mysql._bit_and(a, b) = c)");
   EXPECT_EQ(Expr("a XOR b AND c"), "((NOT a) <> (NOT (b AND c)))");
-  EXPECT_EQ(Expr("-a ^ 2"), "((- a) # 2)");
+  EXPECT_EQ(Expr("-a ^ 2"), "mysql._bit_xor((- a), 2)");
   EXPECT_EQ(Expr("a REGEXP b = c"), "(mysql.regexp_like(a, b) = c)");
   EXPECT_EQ(Expr("NOT a IN (1) = 0"), "(NOT ((a IN (1)) = 0))");
-  EXPECT_EQ(Expr("a << 1 + 2"), "(a << (1 + 2))");
+  EXPECT_EQ(Expr("a << 1 + 2"), "mysql._shift_left(a, (1 + 2))");
   EXPECT_EQ(Expr("a BETWEEN 1 AND 2 AND b"), "((a BETWEEN 1 AND 2) AND b)");
   EXPECT_EQ(Expr("a IS NULL = 0"), "((a IS NULL) = 0)");
   EXPECT_EQ(Expr("a DIV b * c"), "(mysql.div(a, b) * c)");
   EXPECT_EQ(Expr("a COLLATE utf8mb4_bin = b"), "((a COLLATE pg_catalog.\"C\") = b)");
   EXPECT_EQ(Expr("BINARY a = b"), "(((a)::pg_catalog.text COLLATE pg_catalog.\"C\") = b)");
-  EXPECT_EQ(
-      Expr("a -> '$.x' = 1"),
-      "(pg_catalog.jsonb_path_query_first((a)::pg_catalog.jsonb, '$.x'::pg_catalog.jsonpath) ="
-      " 1)");
+  EXPECT_EQ(Expr("a -> '$.x' = 1"), "(mysql.json_extract(a, '$.x') = 1)");
   EXPECT_EQ(Expr("1 - 2 - 3"), "((1 - 2) - 3)");
 }
 
 TEST(MySqlParser, ModesChangeWhatSignsMean) {
-  EXPECT_EQ(Expr("a || b = c", With(Mode::kPipesAsConcat)),
-            "(((a)::pg_catalog.text || (b)::pg_catalog.text) = c)");
+  EXPECT_EQ(Expr("a || b = c", With(Mode::kPipesAsConcat)), "(mysql.concat(a, b) = c)");
   EXPECT_EQ(Expr("NOT a = b", With(Mode::kHighNotPrecedence)), "((NOT a) = b)");
   EXPECT_EQ(Expr(R"("a")"), "'a'");
   EXPECT_EQ(Expr(R"("a")", With(Mode::kAnsiQuotes)), "a");
@@ -200,9 +196,8 @@ TEST(MySqlParser, CountsRowsThatALimitLeavesOut) {
 }
 
 TEST(MySqlParser, ReadsFunctionsOfJson) {
-  EXPECT_EQ(Expr("JSON_REMOVE(a, '$.b[0]')"),
-            "((a)::pg_catalog.jsonb #- ARRAY['b', '0']::pg_catalog.text[])");
-  EXPECT_EQ(Expr("JSON_CONTAINS(a, '1')"), "((a)::pg_catalog.jsonb @> '1'::pg_catalog.jsonb)");
+  EXPECT_EQ(Expr("JSON_REMOVE(a, '$.b[0]')"), "mysql.json_remove(a, '$.b[0]')");
+  EXPECT_EQ(Expr("a ->> '$.b'"), "mysql.json_unquote(mysql.json_extract(a, '$.b'))");
 }
 
 TEST(MySqlParser, SetsVariablesByFunctions) {

@@ -36,6 +36,7 @@ ast::ExprPtr ReadMemberOf(Parser& parser, ast::ExprPtr left, const Infix& infix,
 ast::ExprPtr ReadCollate(Parser& parser, ast::ExprPtr left, const Infix& infix, int location);
 ast::ExprPtr ReadArrow(Parser& parser, ast::ExprPtr left, const Infix& infix, int location);
 ast::ExprPtr ReadAssignment(Parser& parser, ast::ExprPtr left, const Infix& infix, int location);
+ast::ExprPtr ReadInversion(Parser& parser, const Prefix& prefix);
 ast::ExprPtr ReadBinary(Parser& parser, const Prefix& prefix);
 // INTERVAL 1 DAY + date, and INTERVAL(n, a, b).
 ast::ExprPtr ReadInterval(Parser& parser, const Prefix& prefix);
@@ -62,13 +63,12 @@ ast::ExprPtr AsText(ast::ExprPtr expr);
 
 // --- JSON (json_calls.cc)
 ast::ExprPtr MakeJsonExtract(ast::ExprPtr document, ast::ExprPtr path, int location);
-// The text of a JSON text, without its quotes.
-ast::ExprPtr MakeJsonUnquote(ast::ExprPtr value, int location);
+// JSON_TABLE, or what ReadFromItem reads.
+ast::FromPtr ReadOwnFromItem(Parser& parser);
 
 // --- dates (intervals.cc)
 struct Unit {
-  std::string_view name;     // "day", "minute_second"
-  bool is_of_clock = false;  // A date with it becomes a date with a time.
+  std::string_view name;  // "day", "minute_second"
 };
 Unit ReadUnit(Parser& parser);
 // `date` plus or minus so many of the unit.
@@ -78,6 +78,9 @@ ast::ExprPtr MakeDateSum(ast::ExprPtr date, ast::ExprPtr amount, const Unit& uni
 // --- types (types.cc)
 // Behind CAST(x AS, or CONVERT(x,
 ast::ExprPtr ReadCastTarget(Parser& parser, ast::ExprPtr operand, int location);
+// The same for the type of a column of JSON_TABLE, and for a character set behind USING.
+ast::ExprPtr ReadColumnAsCast(Parser& parser, ast::ExprPtr operand, int location);
+ast::ExprPtr ReadCharacterSetAsCast(Parser& parser, ast::ExprPtr operand, int location);
 // What the tree calls a collation of MySQL.
 ast::NameList CollationOf(std::string_view name);
 // Of texts that name none.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sql/ast/util.h"
+#include "sql/ast/expr_forms.h"
 #include "sql/dialect/mysql/mysql.h"
 
 namespace helios::sql::mysql {
@@ -54,39 +54,20 @@ ast::ExprPtr ReadIsNull(Parser& parser, int location) {
   return MakeIsNull(std::move(ReadArgs(parser, 1, 1)[0]), location);
 }
 
-// NULL as soon as one argument is, where PostgreSQL passes over them.
-ast::ExprPtr ReadExtreme(Parser& parser, int location, bool greatest) {
-  auto node = Make<ast::MinMax>(location);
-  node->greatest = greatest;
-  node->args = ReadArgs(parser, 2);
-  ast::ExprPtr has_null;
-  for (const ast::ExprPtr& arg : node->args) {
-    if (arg->kind == ast::ExprKind::kConstant) continue;
-    ast::ExprPtr is_null = MakeIsNull(ast::Clone(*arg), location);
-    has_null = has_null == nullptr ? std::move(is_null)
-                                   : dialect::MakeBoolean(ast::BooleanOp::kOr, std::move(has_null),
-                                                          std::move(is_null), location);
-  }
-  if (has_null == nullptr) return node;
-  return MakeIf(std::move(has_null), dialect::MakeNull(location), std::move(node), location);
-}
-ast::ExprPtr ReadGreatest(Parser& parser, int location) {
-  return ReadExtreme(parser, location, true);
-}
-ast::ExprPtr ReadLeast(Parser& parser, int location) {
-  return ReadExtreme(parser, location, false);
+ast::ExprPtr ReadIfNull(Parser& parser, int location) {
+  auto node = Make<ast::Coalesce>(location);
+  node->args = ReadArgs(parser, 2, 2);
+  return node;
 }
 
-// a || b || c, which is NULL with any of them.
-ast::ExprPtr ReadConcatCall(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 1);
-  ast::ExprPtr text = AsText(std::move(args[0]));
-  for (size_t i = 1; i < args.size(); ++i) {
-    parser.AddHeight();
-    text = MakeOperator({"||"}, std::move(text), AsText(std::move(args[i])), location);
-  }
-  return text;
+ast::ExprPtr ReadGrouping(Parser& parser, int location) {
+  auto grouping = Make<ast::Grouping>(location);
+  grouping->args = ReadArgs(parser, 1);
+  return grouping;
 }
+
+// NAME_CONST('name', value), as logs of statements have it.
+ast::ExprPtr ReadNameConst(Parser& parser, int) { return std::move(ReadArgs(parser, 2, 2)[1]); }
 
 // --- words between arguments
 
@@ -102,8 +83,7 @@ ast::ExprPtr ReadConvert(Parser& parser, int location) {
   ast::ExprPtr operand = ReadExpr(parser);
   ast::ExprPtr cast;
   if (parser.Take(Word::kUsing)) {
-    const std::string charset = parser.Take(Word::kBinary) ? "binary" : parser.ReadText();
-    cast = MakeCast(std::move(operand), charset == "binary" ? "bytea" : "text", location);
+    cast = ReadCharacterSetAsCast(parser, std::move(operand), location);
   } else {
     parser.Expect(Word::kComma);
     cast = ReadCastTarget(parser, std::move(operand), location);
@@ -154,16 +134,10 @@ ast::ExprPtr ReadPosition(Parser& parser, int location) {
 
 // CHAR(77, 121 USING utf8mb4)
 ast::ExprPtr ReadChar(Parser& parser, int location) {
-  ast::ExprPtr bytes;
-  dialect::ReadList(parser, [&] {
-    ast::ExprPtr part = MakeCall({kSchema, "char"}, location, ReadExpr(parser));
-    parser.AddHeight();
-    bytes = bytes == nullptr ? std::move(part)
-                             : MakeOperator({"||"}, std::move(bytes), std::move(part), location);
-  });
-  const bool is_text = parser.Take(Word::kUsing) && parser.ReadText() != "binary";
+  ast::ExprPtr bytes = MakeCall({kSchema, "char"}, location, dialect::ReadExprs(parser));
+  if (parser.Take(Word::kUsing)) bytes = ReadCharacterSetAsCast(parser, std::move(bytes), location);
   parser.Expect(Word::kRightParen);
-  return is_text ? MakeCast(std::move(bytes), "text", location) : std::move(bytes);
+  return bytes;
 }
 
 // In ON DUPLICATE KEY UPDATE: the value that the new row would have had.
@@ -231,32 +205,12 @@ ast::ExprPtr ReadSleep(Parser& parser, int location) {
       dialect::MakeInteger(0, location), dialect::MakeInteger(0, location), location);
 }
 
-ast::ExprPtr ReadToBase64(Parser& parser, int location) {
-  ast::ExprPtr bytes = MakeCast(std::move(ReadArgs(parser, 1, 1)[0]), "bytea", location);
-  return MakeCall({"pg_catalog", "encode"}, location, std::move(bytes),
-                  MakeText("base64", location));
-}
-ast::ExprPtr ReadFromBase64(Parser& parser, int location) {
-  return MakeCall({"pg_catalog", "decode"}, location, std::move(ReadArgs(parser, 1, 1)[0]),
-                  MakeText("base64", location));
-}
-
-// TIMESTAMP(a), and TIMESTAMP(day, time)
-ast::ExprPtr ReadTimestamp(Parser& parser, int location) {
-  ast::ExprList args = ReadArgs(parser, 1, 2);
-  ast::ExprPtr timestamp = MakeCast(std::move(args[0]), "timestamp", location);
-  if (args.size() == 1) return timestamp;
-  return MakeOperator({"+"}, std::move(timestamp),
-                      MakeCast(std::move(args[1]), "interval", location), location);
-}
-
 constexpr SpecialCall kCalls[] = {
     {"adddate", ReadDateAdd},
     {"avg", ReadAvg},
     {"cast", ReadCast},
     {"char", ReadChar},
     {"coalesce", ReadCoalesce},
-    {"concat", ReadConcatCall},
     {"convert", ReadConvert},
     {"count", ReadCount},
     {"curdate", ReadCurdate},
@@ -270,32 +224,18 @@ constexpr SpecialCall kCalls[] = {
     {"date_sub", ReadDateSub},
     {"default", ReadDefaultOf},
     {"extract", ReadExtract},
-    {"from_base64", ReadFromBase64},
     {"get_format", ReadGetFormat},
-    {"greatest", ReadGreatest},
     {"group_concat", ReadGroupConcat},
+    {"grouping", ReadGrouping},
     {"if", ReadIf},
-    {"ifnull", ReadCoalesce},
+    {"ifnull", ReadIfNull},
     {"isnull", ReadIsNull},
-    {"json_array_append", ReadJsonArrayAppend},
-    {"json_contains", ReadJsonContains},
-    {"json_contains_path", ReadJsonContainsPath},
-    {"json_extract", ReadJsonExtract},
-    {"json_insert", ReadJsonInsert},
-    {"json_keys", ReadJsonKeys},
-    {"json_length", ReadJsonLength},
-    {"json_quote", ReadJsonQuote},
-    {"json_remove", ReadJsonRemove},
-    {"json_replace", ReadJsonReplace},
-    {"json_set", ReadJsonSet},
-    {"json_type", ReadJsonType},
-    {"json_unquote", ReadJsonUnquote},
     {"json_value", ReadJsonValue},
     {"last_insert_id", ReadLastInsertId},
-    {"least", ReadLeast},
     {"localtime", ReadNow, ReadNowWithoutParenthesis},
     {"localtimestamp", ReadNow, ReadNowWithoutParenthesis},
     {"mid", ReadSubstring},
+    {"name_const", ReadNameConst},
     {"now", ReadNow},
     {"nullif", ReadNullIf},
     {"position", ReadPosition},
@@ -307,10 +247,8 @@ constexpr SpecialCall kCalls[] = {
     {"substring", ReadSubstring},
     {"sysdate", ReadSysdate},
     {"system_user", ReadSessionUser},
-    {"timestamp", ReadTimestamp},
     {"timestampadd", ReadTimestampAdd},
     {"timestampdiff", ReadTimestampDiff},
-    {"to_base64", ReadToBase64},
     {"trim", ReadTrim},
     {"user", ReadSessionUser},
     {"utc_date", ReadUtcDate, ReadUtcDateWithoutParenthesis},

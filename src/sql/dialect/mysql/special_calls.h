@@ -20,22 +20,11 @@ const SpecialCall* FindSpecialCall(std::string_view name);
 ast::ExprList ReadArgs(Parser& parser, size_t least, size_t most = SIZE_MAX);
 
 // --- JSON (json_calls.cc)
-ast::ExprPtr ReadJsonArrayAppend(Parser& parser, int location);
-ast::ExprPtr ReadJsonContains(Parser& parser, int location);
-ast::ExprPtr ReadJsonContainsPath(Parser& parser, int location);
-ast::ExprPtr ReadJsonExtract(Parser& parser, int location);
-ast::ExprPtr ReadJsonInsert(Parser& parser, int location);
-ast::ExprPtr ReadJsonKeys(Parser& parser, int location);
-ast::ExprPtr ReadJsonLength(Parser& parser, int location);
-ast::ExprPtr ReadJsonQuote(Parser& parser, int location);
-ast::ExprPtr ReadJsonRemove(Parser& parser, int location);
-ast::ExprPtr ReadJsonReplace(Parser& parser, int location);
-ast::ExprPtr ReadJsonSet(Parser& parser, int location);
-ast::ExprPtr ReadJsonType(Parser& parser, int location);
-ast::ExprPtr ReadJsonUnquote(Parser& parser, int location);
 ast::ExprPtr ReadJsonValue(Parser& parser, int location);
 
 // --- groups of rows (aggregate_calls.cc)
+// Those with a plain list of arguments, behind the parenthesis. Null: the name is another one.
+ast::ExprPtr ReadAggregate(Parser& parser, std::string_view name, int location);
 ast::ExprPtr ReadAvg(Parser& parser, int location);
 ast::ExprPtr ReadCount(Parser& parser, int location);
 ast::ExprPtr ReadGroupConcat(Parser& parser, int location);
