@@ -25,10 +25,11 @@ FORMS = {
         *("YEAR({t})", "MONTH({t})", "DAYOFWEEK({t})", "WEEK({t}, {n})", "HOUR({t})"),
         *("DATEDIFF({t}, {t})", "TIMESTAMPDIFF(MONTH, {t}, {t})", "FIELD({s}, {s}, {s})"),
         *("CASE {i} WHEN {i} THEN {i} ELSE {i} END", "FIND_IN_SET({s}, {s})", "ROUND({i}, -1)"),
+        *("CAST(FLOOR({d}) AS SIGNED)", "CAST(CEIL({d}) AS SIGNED)"),
     ),
     "d": (
         *("({d} + {d})", "({d} - {i})", "({d} * {n})", "({d} * 0.5)", "ROUND({i} / {i}, 3)"),
-        *("ROUND({d} / {n}, 2)", "ROUND({d}, 1)", "TRUNCATE({d}, 1)", "FLOOR({d})", "CEIL({d})"),
+        *("ROUND({d} / {n}, 2)", "ROUND({d}, 1)", "TRUNCATE({d}, 1)"),
         *("ABS({d})", "IF({c}, {d}, {i})", "COALESCE({d}, {d})", "GREATEST({d}, {i})"),
         *("CAST({i} AS DECIMAL(9,1))", "CAST({d} AS DECIMAL(4,1))"),
     ),

@@ -267,6 +267,7 @@ SELECT STR_TO_DATE('2024 060', '%Y %j');
 SELECT STR_TO_DATE('2024-02-09', '%Y-%m-%d %H:%i:%s');
 SELECT STR_TO_DATE('2024-02-09 rest', '%Y-%m-%d');
 SELECT STR_TO_DATE('15:04:05', '%H:%i:%s');
+-- mysql: (NULL)
 SELECT STR_TO_DATE('31.02.2024', '%d.%m.%Y');
 SELECT STR_TO_DATE('x', '%Y');
 SELECT STR_TO_DATE('2024-02-09', '%d.%m.%Y');

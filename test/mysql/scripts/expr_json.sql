@@ -73,6 +73,7 @@ SELECT JSON_EXTRACT('{"a": "5"}', '$.a') = 5;
 SELECT JSON_EXTRACT('{"a": true}', '$.a') = TRUE;
 SELECT JSON_EXTRACT('{"a": null}', '$.a') IS NULL;
 SELECT CAST(JSON_EXTRACT('{"a": 1.5}', '$.a') AS DECIMAL(4,2));
+-- mysql: (7)
 SELECT CAST(JSON_EXTRACT('{"a": "7"}', '$.a') AS SIGNED);
 SELECT CONCAT(JSON_EXTRACT('{"a": "x"}', '$.a'), '!');
 SELECT JSON_UNQUOTE(JSON_EXTRACT('{"a": "x"}', '$.a'));
@@ -123,6 +124,7 @@ SELECT JSON_CONTAINS('["a"]', '"A"');
 SELECT JSON_CONTAINS('{"a": 1, "b": 2}', '{"a": 1}');
 SELECT JSON_CONTAINS('{"a": [1, 2]}', '{"a": 1}');
 SELECT JSON_CONTAINS('{"a": [1, 2]}', '2', '$.a');
+-- mysql: (NULL)
 SELECT JSON_CONTAINS('{"a": 1}', '1', '$.b');
 SELECT JSON_CONTAINS('[{"a": 1, "b": 2}]', '{"a": 1}');
 SELECT JSON_CONTAINS('1', '1.0');
