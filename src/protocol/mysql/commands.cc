@@ -1,11 +1,11 @@
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/internal/silent_sink.h"
 #include "protocol/mysql/payload.h"
 #include "sql/dialect/mysql/modes.h"
 #include "types/text.h"
-#include "base/ascii.h"
 
 namespace helios::protocol::mysql {
 namespace {

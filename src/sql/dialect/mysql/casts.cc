@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <unordered_map>
 
-
 namespace helios::sql::mysql {
 
 namespace {
@@ -13,7 +12,6 @@ namespace t = type_oid;
 using expr::CastContext;
 
 using expr::CastMethod;
-
 
 // --- the table of casts
 
@@ -120,6 +118,5 @@ Oid NumberTypeOf(Oid type) {
 }
 
 bool IsNumber(Oid type) { return type == t::kInt8 || type == t::kNumeric || type == t::kFloat8; }
-
 
 }  // namespace helios::sql::mysql

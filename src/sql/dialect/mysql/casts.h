@@ -12,5 +12,4 @@ const expr::Cast* FindOwnCast(Oid source, Oid target);
 Oid NumberTypeOf(Oid type);
 bool IsNumber(Oid type);
 
-
 }  // namespace helios::sql::mysql

@@ -1,10 +1,10 @@
 // Clauses of SELECT that are MySQL's own.
 #include "base/ascii.h"
+#include "expr/function_registry.h"
 #include "sql/ast/util.h"
 #include "sql/dialect/core/queries.h"
-#include "sql/dialect/mysql/readers.h"
-#include "expr/function_registry.h"
 #include "sql/dialect/mysql/joined_writes.h"
+#include "sql/dialect/mysql/readers.h"
 
 namespace helios::sql::mysql {
 

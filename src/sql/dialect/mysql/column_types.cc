@@ -313,8 +313,15 @@ ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition*
   } else if (parser.Is(Word::kGeometry) || parser.Is(Word::kPoint) || parser.Is(Word::kPolygon) ||
              parser.Is(Word::kLinestring)) {
     parser.Refuse("a spatial type");
+  } else if (parser.Take("vector")) {
+    constexpr int kDimensions = 2048;
+    const std::vector<int> dimensions = ReadModifiers(parser);
+    type.type = TypeWith("vector", location, dimensions.empty() ? std::vector{kDimensions} : dimensions);
+    type.type.names = {"vector", "vector"};  // The extension's, in whatever schema it is.
+    definition->AddBefore(Block("", "IF NOT EXISTS (SELECT FROM pg_catalog.pg_extension WHERE extname = 'vector')"
+                  " THEN CREATE EXTENSION vector SCHEMA public; END IF;"));
   } else if (parser.IsName()) {
-    // vector(3) and other types that MySQL has not.
+    // Types that MySQL has not.
     type.type.names = parser.ReadNames();
     type.type.location = location;
     for (const int modifier : ReadModifiers(parser)) {

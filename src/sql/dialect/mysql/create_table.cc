@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <set>
 
+#include "base/ascii.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/definitions.h"
-#include "base/ascii.h"
 #include "sql/dialect/mysql/errors.h"
 #include "sql/dialect/mysql/scripts.h"
 
@@ -58,10 +58,12 @@ void CheckColumns(Parser& parser, const std::vector<ColumnRead>& columns) {
   std::set<std::string> names;
   for (const ColumnRead& read : columns) {
     if (names.insert(AsciiLower(read.column.name)).second) continue;
-    parser.Fail(Signaled("42S21", 1060, fmt::format("Duplicate column name '{}'", read.column.name)));
+    parser.Fail(
+        Signaled("42S21", 1060, fmt::format("Duplicate column name '{}'", read.column.name)));
   }
   if (std::ranges::count(columns, true, &ColumnRead::counts) > 1) {
-    parser.Fail(Signaled("42000", 1075, "Incorrect table definition; there can be only one auto column"));
+    parser.Fail(
+        Signaled("42000", 1075, "Incorrect table definition; there can be only one auto column"));
   }
 }
 

@@ -10,7 +10,6 @@ namespace {
 
 constexpr char kChanges[] = "(changes)";
 
-
 ast::ExprPtr MakeColumn(std::string table, std::string column, int location) {
   auto ref = Make<ast::ColumnRef>(location);
   ref->names = {std::move(table), std::move(column)};

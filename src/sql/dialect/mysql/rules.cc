@@ -9,19 +9,20 @@
 #include "sql/dialect/mysql/bound.h"
 #include "sql/dialect/mysql/casts.h"
 #include "sql/dialect/mysql/errors.h"
+#include "sql/dialect/mysql/expression_rules.h"
 #include "sql/dialect/mysql/joined_writes.h"
 #include "sql/dialect/mysql/modes.h"
 #include "sql/dialect/mysql/show_queries.h"
 #include "sql/dialect/mysql/store.h"
 #include "sql/dialect/mysql/text_search.h"
 #include "sql/planner.h"
-#include "sql/dialect/mysql/expression_rules.h"
 #include "sql/resolve/type_rules.h"
 
 namespace helios::sql::mysql {
 
 namespace {
 
+namespace t = type_oid;
 using binder::NameKind;
 using binder::TypeRules;
 using expr::ExprPtr;
@@ -129,7 +130,7 @@ class MySqlRules final : public ExpressionRules {
 
   binder::IdentityRule identity_rule() const override {
     return Has(modes(), Mode::kNoAutoValueOnZero) ? binder::IdentityRule::kMovesFromZero
-                                                 : binder::IdentityRule::kMoves;
+                                                  : binder::IdentityRule::kMoves;
   }
   bool AssignsArguments() const override { return true; }
   bool FollowsColumnOrder() const override { return true; }

@@ -60,6 +60,9 @@ std::string ShowCast(const ast::Cast& cast) {
 std::string ShowCall(const ast::FunctionCall& call) {
   const std::string& name = call.name.back();
   const bool is_own = call.name.size() == 2 && call.name[0] == "mysql";
+  if (is_own && name.starts_with("_as_")) {
+    return fmt::format("cast({} as {})", Show(*call.args[0]), name.substr(4));
+  }
   // Conversions that the parser has put in.
   if (is_own && (name.starts_with('_') || name.ends_with("_of") || name == "cut_time")) {
     return Show(*call.args[0]);

@@ -127,9 +127,11 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   }
   if (source == t::kUnknown) {
     // A parameter is read as the column's type where that gives what MySQL would.
-    const bool may_be_cut = !fitting_.is_strict && (category_ == TypeCategory::kNumeric || type_.typmod >= 0);
+    const bool may_be_cut =
+        !fitting_.is_strict && (category_ == TypeCategory::kNumeric || type_.typmod >= 0);
     if (!IsOfTime() && !HasLabels() && (!may_be_cut || base_ == t::kBit)) return value;
-    HELIOS_TRY(value, types_.CoerceArgument(std::move(value), base_ == t::kBytea ? base_ : Oid{t::kText}));
+    HELIOS_TRY(value,
+               types_.CoerceArgument(std::move(value), base_ == t::kBytea ? base_ : Oid{t::kText}));
     return Store(std::move(value));
   }
   const bool is_number = types_.Category(source) == TypeCategory::kNumeric;

@@ -1,5 +1,5 @@
-#include "sql/dialect/mysql/readers.h"
 #include "base/ascii.h"
+#include "sql/dialect/mysql/readers.h"
 
 namespace helios::sql::mysql {
 

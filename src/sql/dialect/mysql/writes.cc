@@ -142,7 +142,8 @@ const std::string* FindNewColumn(const ast::NameList& name, const ast::Alias& al
     }
     if (i >= insert.source->targets.size() || name[0] == insert.relation.name) continue;
     const auto* const given = ast::TryAs<ast::ColumnRef>(insert.source->targets[i].expr.get());
-    if (given != nullptr && name.size() == 2 && given->names == name) return &insert.columns[i].name;
+    if (given != nullptr && name.size() == 2 && given->names == name)
+      return &insert.columns[i].name;
   }
   return nullptr;
 }
