@@ -26,6 +26,12 @@ const expr::ScalarFunction* DistanceOf(const catalog::VectorOpclass& opclass) {
   return nullptr;
 }
 
+// An index has no entry for NULL, which MySQL's order puts first.
+bool MayLackRows(const catalog::Table& table, const catalog::Index& index) {
+  const catalog::Column* const column = table.FindColumn(index.keys[0].column);
+  return column == nullptr || !column->not_null;
+}
+
 class VectorOrder {
  public:
   VectorOrder(PassContext& context, AccessPaths& paths) : context_(context), paths_(paths) {}
@@ -50,7 +56,7 @@ class VectorOrder {
   void TrySort(plan::SortNode& sort, const plan::LimitNode& limit) {
     const plan::SortKey& first = sort.keys[0];
     ExprPtr rows = RowsWanted(limit);
-    if (rows == nullptr || first.descending || first.nulls_first) return;
+    if (rows == nullptr || first.descending) return;
     ExprPtr key = first.expression->Clone();
     std::vector<plan::JoinNode*> joins;
     plan::ScanNode* const scan = FindScan(sort.children[0].get(), &key, &joins);
@@ -67,7 +73,8 @@ class VectorOrder {
     if (table == nullptr || !context_.planner.settings.enable_indexscan) return;
     for (const Oid oid : table->indexes) {
       const catalog::Index* index = context_.planner.snapshot->FindIndex(oid);
-      if (index == nullptr || !TryIndex(*table, *index, *key, scan)) continue;
+      if (index == nullptr || (first.nulls_first && MayLackRows(*table, *index))) continue;
+      if (!TryIndex(*table, *index, *key, scan)) continue;
       scan->nearest->first_rows = std::move(rows);
       scan->nearest->with_next = sort.keys.size() > 1;
       sort.first_key_ascends = true;
