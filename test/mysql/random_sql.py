@@ -3,6 +3,7 @@
 A form is a text in which `{i}` stands for an integer, `{d}` for a decimal, `{s}` for a text, `{t}`
 for a date, `{c}` for a condition and `{n}` for a small constant. Values stay far from the ends of
 their types, and no form has to choose among texts that are equal but for their case.
+REPLACE gets no NULL as its replacement, which MariaDB looks at only where it finds the text.
 """
 
 import random
@@ -36,7 +37,7 @@ FORMS = {
     "s": (
         *("CONCAT({s}, {s})", "CONCAT({i}, {s})", "CONCAT_WS('-', {s}, {i}, {t})", "UPPER({s})"),
         *("LOWER({s})", "LEFT({s}, {i})", "RIGHT({s}, {n})", "SUBSTRING({s}, {i})", "TRIM({s})"),
-        *("SUBSTRING({s}, {n}, {i})", "REVERSE({s})", "REPLACE({s}, {s}, {s})", "HEX({s})"),
+        *("SUBSTRING({s}, {n}, {i})", "REVERSE({s})", "REPLACE({s}, {s}, 'x')", "HEX({s})"),
         *("LPAD({s}, {n}, '*')", "REPEAT({s}, 2)", "IF({c}, {s}, {s})", "IFNULL({s}, {i})"),
         *("CAST({i} AS CHAR)", "DATE_FORMAT({t}, '%e %b %y %H')", "DAYNAME({t})"),
         *("SUBSTRING_INDEX({s}, ',', {n})", "ELT({n}, {s}, {s})", "FORMAT({d}, 1)"),
