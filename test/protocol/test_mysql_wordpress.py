@@ -118,12 +118,15 @@ def test_pages_of_the_administrator(site: Site, page: str, text: str) -> None:
 
 @pytest.fixture(scope="module")
 def plugin_parts(installed: Site, module_db: Database) -> dict[str, str]:
-    return module_db.run_parts(*PHP, *installed.php_options, HERE / "plugin.php")
+    return module_db.run_parts(*PHP, *installed.php_options, "-d", "error_log=/dev/null", HERE / "plugin.php")
 
 
-@pytest.mark.usefixtures("site")
 @pytest.mark.parametrize(
-    "part", ["meta_queries", "dates_and_terms", "pages_of_results", "options", "own_tables", "nothing_to_upgrade"]
-)
+    "part",
+    [
+        "meta_queries", "dates_and_terms", "pages_of_results", "random_order", "options", "own_tables",
+        "nothing_to_upgrade",
+    ],
+)  # fmt: skip
 def test_what_plugins_do(plugin_parts: dict[str, str], part: str) -> None:
     assert plugin_parts[part] == "ok"

@@ -5,6 +5,17 @@ require __DIR__ . '/../parts.php';
 require ABSPATH . 'wp-load.php';
 require ABSPATH . 'wp-admin/includes/upgrade.php';
 
+/** WordPress notes a statement that fails, and goes on. */
+function wordpress_part(string $name, callable $work): void {
+    part($name, function () use ($work) {
+        $GLOBALS['EZSQL_ERROR'] = [];
+        $work();
+        // dbDelta() learns from an error that a table is missing.
+        $is_fault = fn (array $error) => !str_starts_with($error['query'], 'DESCRIBE');
+        check(array_filter($GLOBALS['EZSQL_ERROR'], $is_fault), []);
+    });
+}
+
 function titles(array $query): array {
     $query += ['post_type' => 'book', 'orderby' => 'title', 'order' => 'ASC'];
     return array_column((new WP_Query($query))->posts, 'post_title');
@@ -19,7 +30,7 @@ foreach ([['A', 9, '2021-03-04', 'red'], ['B', 10, '2022-03-15', 'blue'], ['C', 
     ]);
 }
 
-part('meta_queries', function () {
+wordpress_part('meta_queries', function () {
     check(titles(['meta_key' => 'pages', 'orderby' => 'meta_value_num', 'order' => 'DESC']), ['C', 'B', 'A']);
     check(titles(['meta_key' => 'pages', 'orderby' => 'meta_value']), ['B', 'C', 'A']);
     $between = ['key' => 'pages', 'value' => [10, 200], 'compare' => 'BETWEEN', 'type' => 'NUMERIC'];
@@ -30,7 +41,7 @@ part('meta_queries', function () {
     check(titles(['meta_query' => [['key' => 'lent', 'compare' => 'NOT EXISTS']]]), ['A', 'B', 'C']);
 });
 
-part('dates_and_terms', function () {
+wordpress_part('dates_and_terms', function () {
     check(titles(['year' => 2022, 'monthnum' => 3]), ['B']);
     check(titles(['date_query' => [['dayofweek' => 1, 'hour' => 10, 'minute' => 0]]]), ['C']);
     check(titles(['date_query' => [['year' => 2021, 'week' => 9]]]), ['A']);
@@ -41,16 +52,20 @@ part('dates_and_terms', function () {
     check(str_contains(get_calendar(true, false), '<table'), true);
 });
 
-part('pages_of_results', function () {
+wordpress_part('pages_of_results', function () {
     $query = new WP_Query(['post_type' => 'book', 'posts_per_page' => 2, 'paged' => 2]);
     check([$query->post_count, $query->found_posts], [1, 3]);
     $ids = array_column(get_posts(['post_type' => 'book']), 'ID');
     check(titles(['post__in' => $ids, 'orderby' => 'post__in']), ['C', 'B', 'A']);
-    check(count(titles(['orderby' => 'RAND(7)'])), 3);
     check(count_users()['avail_roles']['administrator'], 1);
 });
 
-part('options', function () {
+wordpress_part('random_order', function () {
+    check(count(titles(['orderby' => 'rand'])), 3);
+    check(count(titles(['orderby' => 'RAND(7)'])), 3);
+});
+
+wordpress_part('options', function () {
     global $wpdb;
     update_option('colors', ['🍎' => 'red']);
     set_transient('old', 1, 100);
@@ -62,7 +77,7 @@ part('options', function () {
     check($wpdb->get_col("SELECT option_name FROM $wpdb->options WHERE option_name LIKE '\\_transient%\\_old'"), []);
 });
 
-part('own_tables', function () {
+wordpress_part('own_tables', function () {
     global $wpdb;
     $table = fn (string $more) => "CREATE TABLE wp_loans (
         id bigint(20) unsigned NOT NULL AUTO_INCREMENT,
@@ -80,6 +95,6 @@ part('own_tables', function () {
     check($wpdb->get_row('SELECT * FROM wp_loans', ARRAY_N), ['1', '0000-00-00 00:00:00', 'two', null]);
 });
 
-part('nothing_to_upgrade', function () {
+wordpress_part('nothing_to_upgrade', function () {
     check(dbDelta(wp_get_db_schema(), false), []);
 });
