@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/stack.h"
 
 namespace helios::sim {
 namespace {
@@ -123,7 +124,11 @@ bool Fibers::Step() {
   now_us_ += kStepUs;
   ++step_count_;
   running_ = chosen;
+  // Code that guards its recursion would compare the fiber's frames with the thread's stack.
+  const uintptr_t thread_floor = internal::stack_floor;
+  internal::stack_floor = reinterpret_cast<uintptr_t>(chosen->stack.get()) + kStackBytes / 4;
   swapcontext(&main_, &chosen->context);
+  internal::stack_floor = thread_floor;
   running_ = nullptr;
   if (chosen->is_ended) {
     std::erase_if(fibers_, [chosen](const auto& fiber) { return fiber.get() == chosen; });
