@@ -134,3 +134,26 @@ def test_statements_are_prepared_in_sql(one: pymysql.Connection) -> None:
 )
 def test_what_graphical_tools_ask(one: pymysql.Connection, sql: str, value: str) -> None:
     assert value in str(ask(one, sql))
+
+
+def test_a_write_works_on_the_newest_row_and_a_query_on_the_snapshot(one: pymysql.Connection, db: Database) -> None:
+    one.begin()
+    assert ask(one, "SELECT sum(stock) FROM items") == [(0,)]
+    db.ask("UPDATE items SET stock = 10")
+    ask(one, "UPDATE items SET stock = stock + 1 WHERE id = 1")
+    assert ask(one, "SELECT stock FROM items ORDER BY id") == [(11,), (0,)]
+    assert ask(one, "SELECT sum(stock) FROM items FOR UPDATE") == [(21,)]
+    one.commit()
+
+
+def test_a_bigint_unsigned_finds_a_counted_key_by_its_index(db: Database, target: str) -> None:
+    db.ask(
+        "CREATE TABLE post (id BIGINT UNSIGNED AUTO_INCREMENT PRIMARY KEY)",
+        "CREATE TABLE note (post BIGINT UNSIGNED)",
+        "INSERT INTO post WITH RECURSIVE n AS (SELECT 1 AS i UNION ALL SELECT i + 1 FROM n WHERE i < 900) SELECT i FROM n",
+        "INSERT INTO note VALUES (7), (NULL), (18446744073709551615)",
+        "ANALYZE TABLE post, note",
+    )
+    query = "SELECT id FROM note JOIN post ON id = post"
+    assert db.ask(query) == [(7,)]
+    assert ("eq_ref" if target == "mariadb" else "Nested Loop") in str(db.ask(f"EXPLAIN {query}"))

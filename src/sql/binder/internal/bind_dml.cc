@@ -150,7 +150,6 @@ Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::Relation
 }
 
 Result<NodePtr> DmlBinder::Choose(const ast::ChosenRows& chosen, QueryScope& scope, NodePtr node) {
-  if (chosen.limit == nullptr) return node;  // All rows, whatever their order.
   if (!chosen.order_by.empty()) {
     auto sort = std::make_unique<plan::SortNode>();
     sort->ids = node->ids;
@@ -163,6 +162,7 @@ Result<NodePtr> DmlBinder::Choose(const ast::ChosenRows& chosen, QueryScope& sco
     sort->children.push_back(std::move(node));
     node = std::move(sort);
   }
+  if (chosen.limit == nullptr) return node;
   auto first = std::make_unique<plan::LimitNode>();
   first->ids = node->ids;
   scope.clause = Clause::kLimit;

@@ -316,10 +316,13 @@ ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition*
   } else if (parser.Take("vector")) {
     constexpr int kDimensions = 2048;
     const std::vector<int> dimensions = ReadModifiers(parser);
-    type.type = TypeWith("vector", location, dimensions.empty() ? std::vector{kDimensions} : dimensions);
+    type.type =
+        TypeWith("vector", location, dimensions.empty() ? std::vector{kDimensions} : dimensions);
     type.type.names = {"vector", "vector"};  // The extension's, in whatever schema it is.
-    definition->AddBefore(Block("", "IF NOT EXISTS (SELECT FROM pg_catalog.pg_extension WHERE extname = 'vector')"
-                  " THEN CREATE EXTENSION vector SCHEMA public; END IF;"));
+    definition->AddBefore(
+        Block("",
+              "IF NOT EXISTS (SELECT FROM pg_catalog.pg_extension WHERE extname = 'vector')"
+              " THEN CREATE EXTENSION vector SCHEMA public; END IF;"));
   } else if (parser.IsName()) {
     // Types that MySQL has not.
     type.type.names = parser.ReadNames();

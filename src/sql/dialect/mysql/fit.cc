@@ -62,6 +62,9 @@ std::optional<Bounds> BoundsOf(SqlType type) {
   };
   if (const IntegerRange* const range = RangeOf(type)) return whole(range->first, range->last);
   if (type == kUnsigned64) return whole(0, UINT64_MAX);
+  if (type.oid == t::kBit && type.typmod > 0 && type.typmod < 64) {
+    return whole(0, (int64_t{1} << (type.typmod - 1)) * __int128{2} - 1);
+  }
   if (type.oid == t::kInt2) return whole(INT16_MIN, INT16_MAX);
   if (type.oid == t::kInt4) return whole(INT32_MIN, INT32_MAX);
   if (type.oid == t::kInt8) return whole(INT64_MIN, INT64_MAX);
@@ -93,7 +96,9 @@ class Fitter {
     return Signaled(sqlstate, number, fmt::format("{} for column '{}' at row 1", what, column_));
   }
   Status Truncated() const { return Condition("01000", 1265, "Data truncated"); }
-  Status OutOfRange() const { return Condition("22003", 1264, "Out of range value"); }
+  Status OutOfRange() const {
+    return type_.oid == t::kBit ? TooLong() : Condition("22003", 1264, "Out of range value");
+  }
   Status TooLong() const {
     return fitting_.is_strict ? Condition("22001", 1406, "Data too long") : Truncated();
   }
@@ -237,7 +242,7 @@ Result<Fitted> FitText(std::string_view text, SqlType type, std::string_view col
     HELIOS_TRY(fitted, fitter.Day(format));
   } else if (type.oid == t::kTime || type.oid == t::kInterval) {
     fitted = fitter.Time();
-  } else if (ImplicitDefault(type, lookup) == "0" && user == nullptr && type.oid != t::kBit) {
+  } else if (type.oid == t::kBit || (ImplicitDefault(type, lookup) == "0" && user == nullptr)) {
     fitted = fitter.Number();
   } else if (user != nullptr && !user->labels.empty()) {
     HELIOS_TRY(fitted, fitter.Label(*user));

@@ -75,7 +75,7 @@ bool Storer::NeedsFitting(const expr::Expr& value, Oid source) const {
     if (range != nullptr) return number < range->first || number > range->last;
     return base_ == t::kInt2 && number != static_cast<int16_t>(number);
   }
-  return !fitting_.is_strict;
+  return !fitting_.is_strict || (constant != nullptr && source == t::kNumeric && base_ == t::kInt8);
 }
 
 // Gives a text, or bytes for bytes. Warnings belong to each run, so a constant with one is a call.
@@ -148,6 +148,7 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
     return Store(std::move(value));
   }
   if (base_ == t::kBit && is_number) {
+    HELIOS_TRY(value, Fit(std::move(value)));
     HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
     return types_.Cast(std::move(value), type_, location);
   }
