@@ -19,8 +19,8 @@ constexpr std::string_view kFastWayIsEnough = "\x03";
 constexpr std::string_view kSendPassword = "\x04";
 constexpr std::string_view kPublicKeyRequest = "\x02";
 
-// What a client may send at most once it has logged in, as MySQL's largest max_allowed_packet.
-constexpr size_t kPayloadBytesMax = size_t{1} << 30;
+// What a client may send at most once it has logged in, as @@max_allowed_packet says.
+constexpr size_t kPayloadBytesMax = size_t{64} << 20;
 // Beyond it, compression costs much time and memory for little.
 constexpr int kZstdLevelMax = 9;
 constexpr int kZlibLevel = 6;
@@ -105,7 +105,11 @@ Status MySqlConnection::AcceptTls() {
 
 Result<Login> MySqlConnection::ReadLogin() {
   HELIOS_TRY(std::string payload, ReadAnswer());
-  HELIOS_TRY(Login login, DecodeLogin(payload, server_.capabilities()));
+  Result<Login> first = DecodeLogin(payload, server_.capabilities());
+  if (first.status().Is(ErrorCode::kProtocolViolation)) {
+    return Error(ErrorCode::kProtocolViolation).Message("bad handshake");
+  }
+  HELIOS_TRY(Login login, std::move(first));
   if (login.asks_for_tls) {
     HELIOS_TRY(AcceptTls());
     HELIOS_TRY(payload, ReadAnswer());

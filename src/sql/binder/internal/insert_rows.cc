@@ -33,6 +33,10 @@ Status InsertRows::CheckWritable(uint32_t position, bool* use_default) const {
   const catalog::Column& column = *target_.columns[position];
   *use_default = false;
   if (column.generated) {
+    // Dumps of MariaDB have values for such columns, and load without a strict mode.
+    const Rules& rules = context_.assignment_rules();
+    *use_default = &rules != &PostgreSqlRules() && &rules == &rules.Lenient();
+    if (*use_default) return Status::Ok();
     return Error(ErrorCode::kGeneratedAlways)
         .Message("cannot insert a non-DEFAULT value into column \"{}\"", column.name)
         .Detail("Column \"{}\" is a generated column.", column.name);

@@ -52,6 +52,7 @@ constexpr Words kWords[] = {
 };
 
 constexpr uint16_t kNoSuchTable = 1146;
+constexpr std::string_view kWrites[] = {"INSERT", "REPLACE", "UPDATE"};
 constexpr size_t kTextsMax = 3;
 using Texts = std::array<std::string_view, kTextsMax>;
 
@@ -208,6 +209,10 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
   WireError wire{.number = row == nullptr ? uint16_t{1644} : row->number,
                  .sqlstate = row == nullptr ? SqlState(error.code) : row->sqlstate,
                  .message = error.message};
+  if (wire.sqlstate == "2F005") wire.number = 1321;  // A function has ended without RETURN.
+  const bool is_stored = error.code == ErrorCode::kCharacterNotInRepertoire &&
+                         std::ranges::count(kWrites, FirstWord(context.statement)) != 0;
+  if (is_stored) return {1366, "HY000", "Incorrect string value: " + error.message};
   for (const Words& words : kWords) {
     if (words.code != error.code) continue;
     const auto texts = Match(words.message, error.message);
