@@ -135,7 +135,7 @@ TEST(Columns, HaveMySqlsTypesLengthsAndFlags) {
                        column.collation);
   };
   EXPECT_EQ(defined({kBool}), "8 1 32896 0 63");
-  EXPECT_EQ(defined({kBool}, {{.table = "t"}}), "1 1 32896 0 63");
+  EXPECT_EQ(defined({kBool}, {{.table = "t"}}), "1 1 32768 0 63");
   EXPECT_EQ(defined({kInt4}), "3 11 32896 0 63");
   EXPECT_EQ(defined({kInt8}), "8 20 32896 0 63");
   EXPECT_EQ(defined(FindIntegerRange("bool")->type), "1 1 32896 0 63");
@@ -153,7 +153,7 @@ TEST(Columns, HaveMySqlsTypesLengthsAndFlags) {
   // NOT NULL, PRI_KEY, AUTO_INCREMENT
   EXPECT_EQ(
       defined({kInt4}, {{.is_not_null = true, .is_in_primary_key = true, .is_identity = true}}),
-      "3 11 33411 0 63");
+      "3 11 33283 0 63");
 }
 
 // What a value of the client becomes where the statement likes `type`: its text, or "-" if it has

@@ -84,3 +84,5 @@ SELECT FOUND_ROWS();
 SET sql_select_limit = 1;
 SELECT id FROM t ORDER BY id;
 SET sql_select_limit = DEFAULT;
+SET sql_select_limit = DEFAULT, @n = 0;
+SELECT SUM(n) AS total FROM (SELECT @n := @n + 1 AS n FROM t) numbered;

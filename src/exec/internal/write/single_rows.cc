@@ -104,11 +104,22 @@ std::optional<bool> FeedsWriter(const plan::Node& node, const plan::Node& wanted
   return std::nullopt;
 }
 
+// MySQL's @n := @n + 1 reads what it has set for the row in front.
+bool SetsVariable(const expr::Expr& expression) {
+  bool found = false;
+  expr::Walk(expression, [&found](const expr::Expr& node) {
+    found |= node.kind == expr::ExprKind::kFunction &&
+             expr::As<expr::FunctionExpr>(node).function->name == "mysql.set_user_variable";
+    return !found;
+  });
+  return found;
+}
+
 }  // namespace
 
 bool SeesWrites(const QueryState& query, const expr::Expr& expression) {
   if (!query.plan->calls_routines) return false;
-  bool found = false;
+  bool found = SetsVariable(expression);
   expr::Walk(expression, [&](const expr::Expr& node) {
     if (node.kind == expr::ExprKind::kFunction) {
       const expr::ScalarFunction& function = *expr::As<expr::FunctionExpr>(node).function;
@@ -164,7 +175,10 @@ bool SeesWrites(const QueryState& query, const plan::Node& node) {
 }
 
 bool MakesSingleRows(const QueryState& query, const plan::Node& node) {
-  if (!query.plan->calls_routines || !query.plan->writes) return false;
+  if (!query.plan->calls_routines) return false;
+  bool sets = false;
+  plan::ForEachExpr(node, [&sets](const expr::Expr& one) { sets = sets || SetsVariable(one); });
+  if (sets || !query.plan->writes) return sets;
   // The right side of this one runs anew for each row.
   const bool sees = node.kind == NodeKind::kApply ? SeesWritesBelow(query, *node.children[1])
                                                   : SeesWrites(query, node);

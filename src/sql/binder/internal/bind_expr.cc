@@ -13,6 +13,8 @@ namespace helios::sql::binder {
 static Result<ExprPtr> BindCall(BindContext& context, const ast::FunctionCall& call,
                                 QueryScope& scope) {
   HELIOS_TRY(ExprPtr bound, CallBinder(context, call, scope).Bind());
+  // Like a routine, it may change what the next row sees.
+  if (call.name.back() == "set_user_variable") context.planner().calls_routines = true;
   return context.rules().FinishCall(context.types(), context.planner(), std::move(bound));
 }
 

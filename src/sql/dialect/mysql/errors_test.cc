@@ -37,7 +37,8 @@ TEST(Errors, HaveMySqlsNumbersAndWords) {
   EXPECT_EQ(
       Heard(Error(ErrorCode::kLockNotAvailable).Message("canceling statement due to lock timeout")),
       "1205 HY000 Lock wait timeout exceeded; try restarting transaction");
-  EXPECT_EQ(Heard(Error(ErrorCode::kUndefinedTable).Message("relation \"t\" does not exist"), {}),
+  EXPECT_EQ(Heard(Error(ErrorCode::kUndefinedTable).Message("relation \"t\" does not exist"),
+                  {.account = "'app'@'%'"}),
             "1046 3D000 No database selected");
   EXPECT_EQ(Heard(Error(ErrorCode::kUndefinedObject).Message("Unknown system variable 'x'")),
             "1193 HY000 Unknown system variable 'x'");

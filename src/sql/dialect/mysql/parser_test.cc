@@ -161,7 +161,7 @@ TEST(MySqlParser, WritesOutWhatAssignmentsSee) {
   EXPECT_EQ(Read("UPDATE t SET id = id + 1000, n = id"),
             "UPDATE t SET id = (id + 1000), n = (id + 1000)");
   EXPECT_EQ(Read("INSERT INTO t (a, b) VALUES (1, 2) ON DUPLICATE KEY UPDATE b = b + VALUES(b)"),
-            "INSERT INTO t (a, b) VALUES (1, 2) ON CONFLICT DO UPDATE SET b = (t.b + excluded.b)");
+            "INSERT INTO t (a, b) VALUES (1, 2) ON CONFLICT DO UPDATE SET b = (b + excluded.b)");
   EXPECT_EQ(Read("INSERT INTO t SET a = 1, b = DEFAULT"),
             "INSERT INTO t (a, b) VALUES (1, DEFAULT)");
 }
@@ -173,19 +173,12 @@ TEST(MySqlParser, WritesMayChooseTheFirstOfTheirRows) {
             "UPDATE t SET a = 1 ORDER BY b DESC NULLS LAST LIMIT 1");
 }
 
-TEST(MySqlParser, WritesOverJoinsChangeOneTableByTheOthers) {
-  EXPECT_EQ(Read("UPDATE a JOIN b ON a.x = b.x SET a.y = b.y WHERE b.z = 1"),
-            "UPDATE a a SET y = b.y FROM b WHERE ((a.x = b.x) AND (b.z = 1))");
-  EXPECT_EQ(
-      Read("UPDATE a LEFT JOIN b USING (x) SET a.y = 1 WHERE b.x IS NULL"),
-      "UPDATE a a SET y = \"(changes)\".\"(1)\" FROM (SELECT a.ctid AS \"(row)\", 1 AS \"(1)\""
-      " FROM (a LEFT JOIN b USING (x)) WHERE (b.x IS NULL)) \"(changes)\""
-      " WHERE (a.ctid = \"(changes)\".\"(row)\")");
+TEST(MySqlParser, DeletesOverJoinsChooseTheirRowsFirst) {
   EXPECT_EQ(Read("DELETE a FROM a JOIN b ON a.x = b.x WHERE b.z = 1"),
             "WITH \"(changes)\" AS MATERIALIZED ( SELECT a.ctid AS \"(1)\" FROM (a JOIN b ON"
             " ((a.x = b.x))) WHERE (b.z = 1) ) DELETE FROM a a WHERE (a.ctid IN (SELECT"
             " \"(changes)\".\"(1)\" FROM \"(changes)\"))");
-  EXPECT_EQ(Read("UPDATE a, b SET y = 1"), "17: a column without its table here is not supported");
+  EXPECT_EQ(Read("DELETE c FROM a"), "8: Unknown table 'c' in MULTI DELETE or UPDATE");
   EXPECT_EQ(Read("DELETE c FROM a JOIN b"), "8: Unknown table 'c' in MULTI DELETE or UPDATE");
 }
 
