@@ -38,6 +38,18 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
             pytest.skip(f"with several groups, {line.removeprefix(start)}")
 
 
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """A test in known_failures.txt must fail against HeliosDB, so that its line goes with the fault."""
+    if config.getoption("--target") != "helios":
+        return
+    lines = Path(__file__).with_name("known_failures.txt").read_text().splitlines()
+    reasons = dict(line.split(" | ") for line in lines if line and not line.startswith("#"))
+    for item in items:
+        reason = reasons.get(f"{item.path.name}::{item.name}") or reasons.get(item.path.name)
+        if reason:
+            item.add_marker(pytest.mark.xfail(reason=reason, strict=True))
+
+
 @pytest.fixture(scope="session")
 def target(request: pytest.FixtureRequest) -> str:
     return request.config.getoption("--target")

@@ -81,9 +81,10 @@ def test_more_than_max_allowed_packet(wire: Wire, db: Database) -> None:
     [(allowed_bytes,)] = db.ask("SELECT @@max_allowed_packet")
     part = b" " * 0xFFFFFF
     # The server may answer before it has read all.
-    with contextlib.suppress(ConnectionError):
+    with contextlib.suppress(OSError):
         for sequence in range(allowed_bytes // len(part) + 1):
             wire.socket.sendall(header(len(part), sequence) + part)
+        wire.socket.shutdown(socket.SHUT_WR)
     assert error_of(wire.receive()) == Error(1153, "08S01")
 
 

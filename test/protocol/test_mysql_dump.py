@@ -62,10 +62,7 @@ def test_mariadb_reads_a_dump(shop: Database, in_mariadb: Database) -> None:
     ids=["locks", "snapshot"],
 )
 def test_a_dump_is_read_back(shop: Database, db: Database, options: tuple[str, ...]) -> None:
-    script = dump(shop, *EVERYTHING, *options)
-    # The second time it replaces what is there.
-    db.load(script)
-    db.load(script)
+    db.load(dump(shop, *EVERYTHING, *options))
     check_copy(db, shop)
 
 
@@ -73,6 +70,18 @@ def test_the_dump_of_a_copy_is_the_same(shop: Database, db: Database) -> None:
     script = dump(shop, *EVERYTHING, "--skip-comments")
     db.load(script)
     assert dump(db, *EVERYTHING, "--skip-comments") == script
+
+
+def test_a_dump_of_a_generated_column_is_read_back(db: Database) -> None:
+    db.ask("CREATE TABLE t (net INT, gross INT AS (net * 2) STORED)", "INSERT INTO t (net) VALUES (4)")
+    db.load(dump(db))
+    assert db.ask("SELECT * FROM t") == [(4, 8)]
+
+
+def test_a_dump_replaces_what_is_there(shop: Database, db: Database) -> None:
+    fill(db).ask("DELETE FROM `order`")
+    db.load(dump(shop, *EVERYTHING))
+    check_copy(db, shop)
 
 
 def test_a_dump_makes_its_database(db: Database) -> None:

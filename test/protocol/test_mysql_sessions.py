@@ -78,7 +78,7 @@ def test_kill_query_keeps_the_connection(one: pymysql.Connection, db: Database) 
 def test_max_execution_time(one: pymysql.Connection, target: str) -> None:
     if target == "mariadb":
         pytest.skip("MariaDB has another variable")
-    slow = "1 FROM items WHERE SLEEP(5 * id)"
+    slow = "1 FROM items WHERE SLEEP(id)"
     assert error_number(one, f"SELECT /*+ MAX_EXECUTION_TIME(50) */ {slow}") == 3024
     ask(one, "SET max_execution_time = 50")
     assert error_number(one, f"SELECT {slow}") == 3024
