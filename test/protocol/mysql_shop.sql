@@ -3,6 +3,7 @@ CREATE TABLE products (
   code VARCHAR(12) NOT NULL PRIMARY KEY,
   title VARCHAR(80) NOT NULL DEFAULT '' COMMENT 'It''s on the label',
   price DECIMAL(8, 2) NOT NULL CHECK (price >= 0),
+  gross DECIMAL(9, 2) AS (price * 2) STORED,
   stock SMALLINT UNSIGNED NOT NULL DEFAULT 0,
   size ENUM('s', 'm', 'l') DEFAULT 'm', marks SET('new', 'sale'), flags BIT(4), weight DOUBLE, since YEAR,
   picture BLOB, story MEDIUMTEXT, doc JSON,

@@ -72,12 +72,6 @@ def test_the_dump_of_a_copy_is_the_same(shop: Database, db: Database) -> None:
     assert dump(db, *EVERYTHING, "--skip-comments") == script
 
 
-def test_a_dump_of_a_generated_column_is_read_back(db: Database) -> None:
-    db.ask("CREATE TABLE t (net INT, gross INT AS (net * 2) STORED)", "INSERT INTO t (net) VALUES (4)")
-    db.load(dump(db))
-    assert db.ask("SELECT * FROM t") == [(4, 8)]
-
-
 def test_a_dump_replaces_what_is_there(shop: Database, db: Database) -> None:
     fill(db).ask("DELETE FROM `order`")
     db.load(dump(shop, *EVERYTHING))
