@@ -15,7 +15,7 @@ def shop(db: Database, target: str) -> Iterator[Database]:
         pytest.skip("the test's MariaDB asks for no rights")
     db.ask(
         "CREATE TABLE parent (id INT PRIMARY KEY)",
-        "CREATE TABLE child (id INT AUTO_INCREMENT PRIMARY KEY, parent INT, FOREIGN KEY (parent) REFERENCES parent (id))",
+        "CREATE TABLE child (id SERIAL, parent INT, FOREIGN KEY (parent) REFERENCES parent (id))",
         "INSERT INTO parent VALUES (1)",
         "CREATE USER reader, writer",
     )

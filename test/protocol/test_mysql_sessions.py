@@ -150,7 +150,7 @@ def test_a_bigint_unsigned_finds_a_counted_key_by_its_index(db: Database, target
     db.ask(
         "CREATE TABLE post (id BIGINT UNSIGNED AUTO_INCREMENT PRIMARY KEY)",
         "CREATE TABLE note (post BIGINT UNSIGNED)",
-        "INSERT INTO post WITH RECURSIVE n AS (SELECT 1 AS i UNION ALL SELECT i + 1 FROM n WHERE i < 900) SELECT i FROM n",
+        "INSERT INTO post WITH RECURSIVE n(i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < 900) SELECT i FROM n",
         "INSERT INTO note VALUES (7), (NULL), (18446744073709551615)",
         "ANALYZE TABLE post, note",
     )

@@ -17,9 +17,12 @@ import dataclasses
 import functools
 import math
 import random
-from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from harness.wire import Connection, ServerError, parse_fields, parse_row
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 TENANT_COUNT = 12
 PRICE_MAX = 100
@@ -59,8 +62,10 @@ def setup(dimensions: int, method: str) -> list[str]:
         "CREATE EXTENSION IF NOT EXISTS vector",
         "CREATE TABLE tenant (id int PRIMARY KEY, plan int NOT NULL)",
         f"INSERT INTO tenant SELECT g, g % 3 FROM generate_series(0, {TENANT_COUNT - 1}) g",
-        "CREATE TABLE item (id int PRIMARY KEY, tenant int NOT NULL, price int NOT NULL,"
-        f" embedding vector({dimensions}))",
+        (
+            "CREATE TABLE item (id int PRIMARY KEY, tenant int NOT NULL, price int NOT NULL,"
+            f" embedding vector({dimensions}))"
+        ),
         "CREATE INDEX item_tenant ON item (tenant)",
         "CREATE TABLE tally (writer int PRIMARY KEY, item_count int NOT NULL)",
     ]

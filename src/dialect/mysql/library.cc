@@ -108,7 +108,8 @@ Status SetUser(const Call& call) {
 Status UseDatabase(const Call& call) {
   SessionCatalog& catalog = call.session.catalog();
   const std::string name = call.Text(0);
-  if (catalog.Lookup().SchemaNamed(name) == nullptr) {
+  // Tools connect to `mysql` since it is always there.
+  if (catalog.Lookup().SchemaNamed(name) == nullptr && name != "mysql") {
     return Error(ErrorCode::kInvalidCatalogName).Message("Unknown database '{}'", name);
   }
   const LastingChange lasting(call.session);

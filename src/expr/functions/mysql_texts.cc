@@ -268,7 +268,8 @@ int64_t Crc32(std::string_view bytes) {
     crc ^= static_cast<uint8_t>(c);
     for (int bit = 0; bit < 8; ++bit) crc = crc >> 1 ^ (crc & 1 ? kPolynomial : 0);
   }
-  return static_cast<int64_t>(~crc);
+  crc = ~crc;
+  return int64_t{crc};
 }
 
 // --- UUIDs

@@ -5,6 +5,7 @@
 #include "protocol/mysql/internal/silent_sink.h"
 #include "protocol/mysql/payload.h"
 #include "sql/dialect/mysql/modes.h"
+#include "sql/dialect/mysql/statement_text.h"
 #include "types/text.h"
 
 namespace helios::protocol::mysql {

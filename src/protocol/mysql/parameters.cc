@@ -223,8 +223,10 @@ std::optional<Value> ConvertTo(SqlType type, const WireValue& value, const TextF
 Result<Value> AsItIs(const WireValue& value, const TextFormat& format, const Charset* charset) {
   const SqlType type{value.type};
   if (value.kind != Kind::kText) return ParseTextValue(type, value.text, format);
-  HELIOS_TRY(std::string text, Decoded(value.text, charset));
-  return Value::Bytes(type, std::move(text));
+  // Drivers send bytes and texts alike.
+  Result<std::string> text = Decoded(value.text, charset);
+  return text.ok() ? Value::Bytes(type, std::move(*text))
+                   : Value::Bytes({type_oid::kBytea}, value.text);
 }
 
 }  // namespace helios::protocol::mysql

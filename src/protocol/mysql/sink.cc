@@ -72,6 +72,8 @@ void MySqlSink::NoteError(const WireError& error) {
 ColumnDefinition MySqlSink::Define(const compute::FieldDescription& field) const {
   const auto origin = field.table == kInvalidOid ? std::nullopt : session_.FindOrigin(field);
   ColumnDefinition column = DefineColumn(field, origin, options_.charset.wire);
+  constexpr uint16_t kNumberFlag = 32768;  // Clients' libraries add it by the type.
+  column.flags &= ~kNumberFlag;
   // SHOW TABLES names the database there, which its parser does not know.
   if (column.name == "Tables_in_") column.name += options_.database;
   EncodeNames(options_.charset.encoding, &column);

@@ -47,7 +47,7 @@ Status NewKeys::Violation(size_t claim, size_t key) const {
   if (!row_keys_.empty() && claim == 0) return PrimaryKeyViolation(query_, target_, rows_, key);
   const Part& part = parts_[claim - (row_keys_.empty() ? 0 : 1)];
   return UniqueViolation(query_, target_, part.index->target(), part.entries->values,
-                         part.rows[key]);
+                         part.rows[key], &rows_);
 }
 
 Status NewKeys::Claim(RowLocker& locker) {

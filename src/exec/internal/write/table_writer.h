@@ -220,8 +220,11 @@ Status CheckViolation(const plan::WriteTarget& target, const plan::CheckTarget& 
                       std::string detail);
 Status PrimaryKeyViolation(QueryState& query, const plan::WriteTarget& target, const Chunk& rows,
                            size_t row);
+// `rows`: those that the values are of, which tell the texts behind keys of collations. May be
+// null.
 Status UniqueViolation(QueryState& query, const plan::WriteTarget& target,
-                       const plan::IndexTarget& index, const Chunk& values, size_t row);
+                       const plan::IndexTarget& index, const Chunk& values, size_t row,
+                       const Chunk* rows = nullptr);
 // `other_values`: of the row that is there already.
 Status ExclusionViolation(QueryState& query, const plan::WriteTarget& target,
                           const plan::IndexTarget& index, const Chunk& values, size_t row,

@@ -179,12 +179,21 @@ Status PrimaryKeyViolation(QueryState& query, const plan::WriteTarget& target, c
 namespace {
 // "(a, b)=(1, x)" of an index entry; empty where the role may not read it.
 std::string DescribeEntry(QueryState& query, const plan::WriteTarget& target,
-                          const plan::IndexTarget& index, const Chunk& values, size_t row) {
+                          const plan::IndexTarget& index, const Chunk& values, size_t row,
+                          const Chunk* rows = nullptr) {
   std::vector<uint32_t> columns;  // That of an expression is none, which nobody may read alone.
   std::vector<std::string> names;
   std::vector<std::string> texts;
   for (size_t i = 0; i < index.layout->parts.size(); ++i) {
-    if (sql::TextOfCollationKey(*index.parts[i]) != nullptr) return "";  // Nobody can read a key.
+    if (const expr::Expr* text = sql::TextOfCollationKey(*index.parts[i])) {
+      while (text->kind == expr::ExprKind::kCast) text = text->children[0].get();
+      // Nobody can read a key.
+      if (rows == nullptr || text->kind != expr::ExprKind::kColumn) return "";
+      columns.push_back(expr::As<expr::ColumnExpr>(*text).index);
+      names.push_back(target.column_names[columns.back()]);
+      texts.push_back(TextOf(rows->column(columns.back()), row, query.eval.text_format));
+      continue;
+    }
     const int32_t column = index.layout->parts[i].column;
     columns.push_back(static_cast<uint32_t>(column));
     names.push_back(column >= 0 ? target.column_names[static_cast<size_t>(column)]
@@ -196,8 +205,9 @@ std::string DescribeEntry(QueryState& query, const plan::WriteTarget& target,
 }  // namespace
 
 Status UniqueViolation(QueryState& query, const plan::WriteTarget& target,
-                       const plan::IndexTarget& index, const Chunk& values, size_t row) {
-  const std::string entry = DescribeEntry(query, target, index, values, row);
+                       const plan::IndexTarget& index, const Chunk& values, size_t row,
+                       const Chunk* rows) {
+  const std::string entry = DescribeEntry(query, target, index, values, row, rows);
   return DuplicateKey(target, index.name,
                       entry.empty() ? "" : fmt::format("Key {} already exists.", entry));
 }

@@ -1,5 +1,7 @@
 #include "sql/dialect/core/queries.h"
 
+#include <algorithm>
+
 #include "sql/dialect/core/expressions.h"
 
 namespace helios::sql::dialect {

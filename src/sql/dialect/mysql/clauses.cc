@@ -208,7 +208,7 @@ std::string NameTarget(const ast::Expr& expr, std::string_view text) {
   if (expr.kind == ast::ExprKind::kColumnRef) return "";
   const auto* const constant = ast::TryAs<ast::Constant>(&expr);
   if (constant != nullptr && constant->constant_kind == ast::ConstantKind::kString &&
-      !constant->text.empty()) {
+      !constant->text.empty() && !text.ends_with(')')) {
     text = constant->text;
   }
   if (text.size() > kNameBytesMax) {

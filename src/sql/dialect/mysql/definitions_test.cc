@@ -148,7 +148,7 @@ TEST(MySqlDefinitions, DatabasesAreSchemas) {
                     "CREATE SCHEMA IF NOT EXISTS shop"),
             "");
   EXPECT_EQ(Differs("DROP DATABASE shop", "DROP SCHEMA shop CASCADE"), "");
-  EXPECT_EQ(Differs("DROP TABLE IF EXISTS a, b", "DO; DROP TABLE IF EXISTS a, b"), "");
+  EXPECT_EQ(Differs("DROP TABLE a, b", "DO; DROP TABLE a, b"), "");
 }
 
 TEST(MySqlDefinitions, WhatTablesCannotHaveIsRefused) {

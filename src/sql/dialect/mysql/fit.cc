@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "base/ascii.h"
 #include "catalog/objects.h"
@@ -205,8 +204,9 @@ Result<Fitted> Fitter::Label(const catalog::UserType& type) const {
 Fitted Fitter::Members(const std::vector<std::string>& members) const {
   uint64_t bits = 0;
   bool has_stranger = false;
-  for (const auto part : std::views::split(text_, ',')) {
-    const std::string_view name(part.begin(), part.end());
+  for (std::string_view rest = text_; !rest.empty();) {
+    const std::string_view name = rest.substr(0, rest.find(','));
+    rest.remove_prefix(std::min(name.size() + 1, rest.size()));
     const auto found = std::ranges::find_if(
         members, [name](const std::string& member) { return EqualsIgnoringCase(member, name); });
     const Result<int64_t> number = ParseInt64(name);

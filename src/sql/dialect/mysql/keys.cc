@@ -1,6 +1,6 @@
 // Keys, foreign keys and checks of CREATE TABLE and ALTER TABLE, and CREATE INDEX.
 #include <algorithm>
-#include <ranges>
+#include <span>
 
 #include "base/hash.h"
 #include "sql/dialect/mysql/definitions.h"
@@ -185,7 +185,7 @@ ast::ForeignKeyAction ReadAction(Parser& parser) {
 // Whether the index serves whoever looks for rows by the key's columns.
 bool BeginsWith(const ast::CreateIndexStatement& index, const ast::NameList& columns) {
   if (index.elements.size() < columns.size()) return false;
-  return std::ranges::equal(columns, index.elements | std::views::take(columns.size()), {}, {},
+  return std::ranges::equal(columns, std::span(index.elements).first(columns.size()), {}, {},
                             &ast::IndexElement::column);
 }
 
@@ -263,7 +263,7 @@ static void IndexForeignKeys(const std::vector<ast::Constraint>& constraints,
       const bool has_index = other.constraint == ast::ConstraintKind::kPrimaryKey ||
                              other.constraint == ast::ConstraintKind::kUnique;
       return has_index && other.columns.size() >= key.columns.size() &&
-             std::ranges::equal(key.columns, other.columns | std::views::take(key.columns.size()));
+             std::ranges::equal(key.columns, std::span(other.columns).first(key.columns.size()));
     });
     const bool has_index = std::ranges::any_of(definition->after(), [&](const auto& part) {
       const auto* const index = ast::TryAs<ast::CreateIndexStatement>(part.get());

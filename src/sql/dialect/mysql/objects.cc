@@ -167,7 +167,11 @@ ast::StatementPtr ReadDropTables(Parser& parser, ast::ObjectType type, int locat
   series->commits = true;
   AppendScript(parser, KeepDependentsScript(tables), &series->parts);
   series->main = series->parts.size();
-  series->parts.push_back(std::move(drop));
+  if (type == ast::ObjectType::kTable && ast::As<ast::DropStatement>(*drop).if_exists) {
+    AppendScript(parser, DropTablesScript(tables), &series->parts);
+  } else {
+    series->parts.push_back(std::move(drop));
+  }
   return series;
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/sqlstate.h"
+#include "sql/ast/util.h"
 #include "sql/dialect/core/expressions.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/definitions.h"

@@ -117,6 +117,17 @@ std::string CreateSetScript(std::string_view type, const std::vector<std::string
                                type, ListOf(members, QuoteLiteral)));
 }
 
+std::string DropTablesScript(const std::vector<std::string>& tables) {
+  return Block(
+      "tables text;",
+      fmt::format("SELECT string_agg(name, ', ') INTO tables FROM unnest(ARRAY[{}]) AS name"
+                  " WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_class"
+                  " WHERE oid = to_regclass(name) AND relkind = 'v');"
+                  " IF tables IS NOT NULL THEN EXECUTE 'DROP TABLE IF EXISTS ' || tables;"
+                  " END IF;",
+                  ListOf(tables, QuoteLiteral)));
+}
+
 std::string MakeRoomForViewScript(std::string_view view) {
   return Block("", fmt::format("IF EXISTS (SELECT FROM pg_catalog.pg_class"
                                " WHERE oid = to_regclass({}) AND relkind = 'v' AND relacl IS NULL)"

@@ -29,6 +29,8 @@ std::string ForgetColumnScript(std::string_view table, std::string_view column);
 std::string AllowNullScript(std::string_view table, std::string_view column);
 // The domain of SET(…), unless it is there.
 std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members);
+// DROP TABLE IF EXISTS, for which a view is no table.
+std::string DropTablesScript(const std::vector<std::string>& tables);
 // Before CREATE OR REPLACE VIEW, which PostgreSQL refuses if columns change: drops the view if that
 // loses nothing.
 std::string MakeRoomForViewScript(std::string_view view);

@@ -95,6 +95,7 @@ std::string ShowAction(std::string_view event, catalog::ForeignKeyAction action)
 
 std::string ShowColumns(const catalog::Table& table, const std::vector<int16_t>& numbers) {
   std::vector<std::string> names;
+  names.reserve(numbers.size());
   for (const int16_t number : numbers) names.push_back(ShowName(table.FindColumn(number)->name));
   return fmt::format("({})", fmt::join(names, ", "));
 }
