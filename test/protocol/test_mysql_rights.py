@@ -95,3 +95,18 @@ def test_a_trigger_writes_where_its_user_may_not(shop: Database) -> None:
     ask_as(shop, "reader", "INSERT INTO parent VALUES (2)")
     assert shop.ask("SELECT parent FROM child") == [(2,)]
     assert error_as(shop, "reader", "SELECT * FROM child") in DENIED
+
+
+def test_a_caller_gets_no_statement_into_a_definers_procedure(shop: Database) -> None:
+    shop.ask("CREATE PROCEDURE loads() SET foreign_key_checks = 1", f"GRANT EXECUTE ON {shop.name}.* TO reader")
+    wanted = b"DELETE FROM parent".hex()
+    ask_as(shop, "reader", f"DO pg_catalog.set_config('mysql.later_keys', '{wanted},', FALSE)", "CALL loads()")
+    assert shop.ask("SELECT * FROM parent") == [(1,)]
+
+
+def test_a_view_waits_for_its_table_whatever_its_text_holds(shop: Database) -> None:
+    text = ";\n,\x1eDELETE FROM parent\x1e,;\n"
+    shop.ask("CREATE TABLE t (a INT)", f"CREATE VIEW v AS SELECT a, '{text}' AS b FROM t")
+    again = ("DROP TABLE t", "CREATE TABLE t (a INT)", "INSERT INTO t VALUES (3)")
+    shop.ask("SET foreign_key_checks = 0", *again, "SET foreign_key_checks = 1")
+    assert shop.ask("SELECT * FROM v, parent") == [(3, text, 1)]

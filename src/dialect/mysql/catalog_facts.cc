@@ -189,8 +189,9 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
   if (place == 0 && routine->is_procedure()) return Fact();
   const catalog::RoutineArgument* const argument =
       place == 0 ? nullptr : &routine->arguments[place - 1];
-  const mysql::ProgramVariable& written =
-      place == 0 || program.variables.empty() ? program.result : program.variables[place - 1];
+  const mysql::ProgramVariable& written = place == 0 || place > std::ssize(program.variables)
+                                              ? program.result
+                                              : program.variables[place - 1];
   if (name == "name") return Unless(place == 0, written.written_name);
   if (name == "mode" && argument != nullptr) {
     return Fact(!argument->is_output() ? "IN" : argument->is_input() ? "INOUT" : "OUT");

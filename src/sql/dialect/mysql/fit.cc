@@ -154,7 +154,7 @@ Fitted Fitter::Letters() const {
 Fitted Fitter::Bytes(const ByteBound& bound) const {
   auto end = static_cast<size_t>(bound.bytes_max);
   if (text_.size() <= end) return {std::string(text_), {}};
-  while (type_.oid == t::kText && (text_[end] & 0xc0) == 0x80) --end;
+  while (type_.oid == t::kText && end > 0 && (text_[end] & 0xc0) == 0x80) --end;
   return {std::string(text_.substr(0, end)), TooLong()};
 }
 

@@ -216,16 +216,21 @@ namespace {
 
 constexpr std::string_view kChecksAreOff =
     "coalesce(current_setting('mysql.foreign_key_checks', true), '') = 'OFF'";
-// The statements that wait, with kEnd behind each.
+// The statements that wait, each in hexadecimal digits and with a comma behind it: names and views
+// may hold any sign.
 constexpr std::string_view kLater = "coalesce(current_setting('mysql.later_keys', true), '')";
-constexpr std::string_view kEnd = "E'\\x1e'";
+
+std::string InDigits(std::string_view text) {
+  return fmt::format("encode(convert_to({}, 'UTF8'), 'hex')", text);
+}
 
 // With the current database: USE may have named another one by then.
 std::string KeepForLater(std::string_view statement) {
-  return fmt::format(
-      "PERFORM set_config('mysql.later_keys', {0} || format('SELECT set_config(%L, %L, true)',"
-      " 'search_path', current_setting('search_path')) || {2} || {1} || {2}, false);",
-      kLater, statement, kEnd);
+  return fmt::format("PERFORM set_config('mysql.later_keys', {} || {} || ',' || {} || ',', false);",
+                     kLater,
+                     InDigits("format('SELECT set_config(%L, %L, true)', 'search_path',"
+                              " current_setting('search_path'))"),
+                     InDigits(statement));
 }
 
 }  // namespace
@@ -238,9 +243,10 @@ std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& k
           : fmt::format(
                 "(SELECT left(relname, 54) FROM pg_catalog.pg_class WHERE oid = {0}) || '_ibfk_' ||"
                 " (SELECT coalesce(max(substring(conname FROM '_ibfk_([0-9]{{1,4}})$')::int), 0) +"
-                " cardinality(string_to_array({1}, 'ALTER TABLE ' || {2} || ' ADD '))"
+                " cardinality(string_to_array({1}, {2}))"
                 " FROM pg_catalog.pg_constraint WHERE conrelid = {0})",
-                own, fmt::format("' ' || {}", kLater), QuoteLiteral(table));
+                own, fmt::format("' ' || {}", kLater),
+                InDigits(QuoteLiteral(fmt::format("ALTER TABLE {} ADD ", table))));
   ast::NameList parent = {key.referenced.name};
   if (!key.referenced.schema.empty()) parent.insert(parent.begin(), key.referenced.schema);
   // BIGINT UNSIGNED is a numeric, but a bigint where it counts: the key has to be like its parent.
@@ -265,16 +271,18 @@ std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& k
 }
 
 std::string MakeLaterKeysScript() {
-  return Block("change text; path text := current_setting('search_path');",
-               fmt::format("IF NOT {0} AND {1} <> '' THEN"
-                           " FOREACH change IN ARRAY string_to_array({1}, {2}) LOOP"
-                           " BEGIN IF change <> '' THEN EXECUTE change; END IF;"
-                           " EXCEPTION WHEN duplicate_object OR duplicate_table OR undefined_table"
-                           " THEN NULL;"
-                           " WHEN OTHERS THEN RAISE WARNING '%: %', change, SQLERRM; END;"
-                           " END LOOP; PERFORM set_config('mysql.later_keys', '', false),"
-                           " set_config('search_path', path, true); END IF;",
-                           kChecksAreOff, kLater, kEnd));
+  // Anyone can write the setting, so it never runs with the rights of a routine's definer.
+  return Block(
+      "change text; path text := current_setting('search_path');",
+      fmt::format("IF NOT {0} AND {1} <> '' AND current_user = session_user THEN"
+                  " FOREACH change IN ARRAY string_to_array({1}, ',') LOOP"
+                  " change := convert_from(decode(change, 'hex'), 'UTF8');"
+                  " BEGIN IF change <> '' THEN EXECUTE change; END IF;"
+                  " EXCEPTION WHEN duplicate_object OR duplicate_table OR undefined_table"
+                  " THEN NULL; WHEN OTHERS THEN RAISE WARNING '%: %', change, SQLERRM; END;"
+                  " END LOOP; PERFORM set_config('mysql.later_keys', '', false),"
+                  " set_config('search_path', path, true); END IF;",
+                  kChecksAreOff, kLater));
 }
 
 std::string KeepDependentsScript(const std::vector<std::string>& tables) {

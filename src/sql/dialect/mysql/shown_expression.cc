@@ -59,7 +59,7 @@ std::string ShowCast(const ast::Cast& cast) {
 
 std::string ShowCall(const ast::FunctionCall& call) {
   const std::string& name = call.name.back();
-  const bool is_own = call.name.size() == 2 && call.name[0] == "mysql";
+  const bool is_own = call.name.size() == 2 && call.name[0] == "mysql" && !call.args.empty();
   if (is_own && name.starts_with("_as_")) {
     return fmt::format("cast({} as {})", Show(*call.args[0]), name.substr(4));
   }
@@ -127,6 +127,7 @@ std::string Show(const ast::Expr& expr) {
                                                                   : Deparse(expr);
     }
     case ExprKind::kColumnRef:
+      if (As<ast::ColumnRef>(expr).star) return Deparse(expr);
       return ShowName(As<ast::ColumnRef>(expr).names.back());
     case ExprKind::kOperator: {
       const auto& op = As<ast::Operator>(expr);

@@ -53,7 +53,8 @@ std::optional<std::string> ShowConstant(const ast::Expr& expr, SqlType type) {
   if (const auto* const cast = ast::TryAs<ast::Cast>(&expr))
     return ShowConstant(*cast->operand, type);
   const auto* const call = ast::TryAs<ast::FunctionCall>(&expr);
-  if (call != nullptr && call->name.back() == "int8_of") return ShowConstant(*call->args[0], type);
+  if (call != nullptr && call->name == ast::NameList{kSchema, "int8_of"})
+    return ShowConstant(*call->args[0], type);
   const auto* const constant = ast::TryAs<ast::Constant>(&expr);
   if (constant == nullptr) return std::nullopt;
   std::string text = constant->text;
@@ -62,7 +63,9 @@ std::optional<std::string> ShowConstant(const ast::Expr& expr, SqlType type) {
   if (constant->constant_kind == ast::ConstantKind::kBoolean)
     text = constant->bool_value ? "1" : "0";
   if (text == "-infinity") return type.oid == t::kDate ? "0000-00-00" : "0000-00-00 00:00:00";
-  if (type.oid == t::kTimestamptz && text.size() > 19) text.resize(text.find_last_of("+-"));
+  if (type.oid == t::kTimestamptz && text.size() > 19) {
+    text.resize(std::min(text.find_first_of("+-", 19), text.size()));  // Without its zone.
+  }
   if (type.oid == t::kNumeric && type.typmod >= 0) {
     if (const Result<Numeric> number = Numeric::Parse(text); number.ok()) {
       return number->Round((type.typmod - kModifierHeader) & 0x7ff).ToString();
