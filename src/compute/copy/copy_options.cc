@@ -131,6 +131,8 @@ Status ReadOption(const Option& option, bool from, CopyOptions* out, Written* wr
     written->escape = option.text;
   } else if (option.name == "header") {
     HELIOS_TRY(out->header, ReadHeader(option, from));
+  } else if (option.name == "ends fields") {
+    out->ends_fields = true;
   } else if (option.name == "force_quote") {
     out->force_quote_all = option.value_kind == sql::ast::OptionValueKind::kStar;
     out->force_quote.assign(option.list.begin(), option.list.end());

@@ -16,6 +16,7 @@ enum class CopyHeader : uint8_t { kNone, kPresent, kMatch };
 struct CopyOptions {
   CopyForm form = CopyForm::kText;
   CopyHeader header = CopyHeader::kNone;
+  bool ends_fields = false;  // A delimiter may follow the last field too, as in MySQL's LOAD DATA.
   char delimiter = '\t';
   std::string null = "\\N";
   char quote = '"';

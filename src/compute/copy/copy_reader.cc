@@ -405,6 +405,10 @@ std::vector<std::string_view> CopyReader::Texts() const {
 }
 
 Status CopyReader::StoreRow(std::string_view line, Chunk* out, size_t row) {
+  if (options_.ends_fields && fields_.size() == columns_.size() + 1 &&
+      fields_.back().text.empty()) {
+    fields_.pop_back();
+  }
   // A table without columns has empty lines.
   if (fields_.size() > columns_.size() && !(columns_.empty() && line.empty())) {
     return WithLine(BadFormat("extra data after last expected column"), line);

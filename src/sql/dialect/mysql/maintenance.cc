@@ -62,6 +62,7 @@ void SetFormat(Parser& parser, const FileFormat& format, int location, ast::Copy
   copy->options.push_back(MakeOption("format", is_csv ? "csv" : "text"));
   copy->options.push_back(MakeOption("delimiter", format.delimiter));
   copy->options.push_back(MakeOption("null", "\\N"));
+  copy->options.push_back(MakeOption("ends fields", "true"));
   if (!is_csv) return;
   const std::string quote = format.quote.empty() ? "\"" : format.quote;
   copy->options.push_back(MakeOption("quote", quote));
