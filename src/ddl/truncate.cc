@@ -69,7 +69,7 @@ Tables ReferencingTables(const catalog::Snapshot& snapshot, const catalog::Table
     found.insert(found.end(), above->referenced_by.begin(), above->referenced_by.end());
   }
   std::ranges::sort(found);
-  found.erase(std::ranges::unique(found).begin(), found.end());
+  found.erase(std::unique(found.begin(), found.end()), found.end());
   return found;
 }
 

@@ -178,6 +178,8 @@ TEST_F(FullDiskTest, AFlushWaitsForSpace) {
   Status flushed;
   std::thread flush([&] { flushed = store_->Flush(); });
   faults.AwaitRefusal();
+  // The store hears of the refusal after the test does.
+  while (store_->health() != Health::kDiskFull) std::this_thread::yield();
   EXPECT_TRUE(PutOne(*store_, "b", "2").Is(ErrorCode::kDiskFull));
   EXPECT_EQ(GetOne(*store_, "a"), "1");
   faults.SetFull(false);

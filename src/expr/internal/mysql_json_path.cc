@@ -153,7 +153,8 @@ std::vector<std::string_view> FindInJson(std::string_view document, std::span<co
     may_wrap = leg.kind != JsonLeg::Kind::kAnyDepth;
     const auto begin = [](std::string_view part) { return part.data(); };
     std::ranges::sort(parts, {}, begin);
-    parts.erase(std::ranges::unique(parts, {}, begin).begin(), parts.end());
+    const auto is_same = [&begin](const auto& a, const auto& b) { return begin(a) == begin(b); };
+    parts.erase(std::unique(parts.begin(), parts.end(), is_same), parts.end());
     CountSteps(document.size());
   }
   return parts;

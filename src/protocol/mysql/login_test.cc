@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "base/codec.h"
 #include "protocol/mysql/internal/test_client.h"
 #include "protocol/mysql/password_proof.h"
 #include "sys/crypto.h"

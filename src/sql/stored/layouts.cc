@@ -10,6 +10,7 @@
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "sql/vector_index.h"
+#include "types/io.h"
 
 namespace helios::sql {
 

@@ -1,5 +1,6 @@
 #include "sql/binder/internal/insert_rows.h"
 
+#include "catalog/trigger.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/part_assigner.h"

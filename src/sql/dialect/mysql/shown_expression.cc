@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <span>
+
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
 #include "sql/parser/parser.h"

@@ -81,6 +81,11 @@ bool Storer::NeedsFitting(const expr::Expr& value, Oid source) const {
 // Gives a text, or bytes for bytes. Warnings belong to each run, so a constant with one is a call.
 Result<ExprPtr> Storer::Fit(ExprPtr value) const {
   const Oid carrier = base_ == t::kBytea ? Oid{t::kBytea} : Oid{t::kText};
+  if (value->type.oid != carrier &&
+      !types_.CanCoerce(value->type.oid, t::kText, expr::CastContext::kImplicit)) {
+    const int location = value->location;
+    HELIOS_TRY(value, types_.Cast(std::move(value), {t::kText}, location));
+  }
   if (value->type.oid != carrier) {
     if (types_.Category(types_.BaseType(value->type.oid)) != TypeCategory::kString &&
         value->type.oid != t::kBytea) {
@@ -160,6 +165,10 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   if (!is_text && is_number && base_ == t::kBytea) {
     HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kText));
     return FromText(std::move(value));
+  }
+  if (!is_text && category_ == TypeCategory::kString &&
+      types_.CanCoerce(source, t::kText, expr::CastContext::kImplicit)) {
+    return types_.CoerceArgument(std::move(value), t::kText);  // As MySQL writes it.
   }
   if (!is_text || source == base_) return value;
   return FromText(std::move(value));
