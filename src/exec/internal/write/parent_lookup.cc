@@ -14,7 +14,6 @@ constexpr uint32_t kNone = plan::PartitionMap::kNone;
 
 ParentLookup::ParentLookup(QueryState& query, const plan::ReferenceTarget& reference)
     : query_(query),
-      reference_(reference),
       partitions_(plan::PartitionsOf(reference)),
       parts_(reference.parent_index != nullptr ? KeyColumnsOf(*reference.parent_index)
                                                : KeyColumnsOf(*reference.parent_layout)) {

@@ -43,7 +43,6 @@ class ParentLookup {
   Status Route(std::span<const std::string> keys, std::vector<uint32_t>* leaves) const;
 
   QueryState& query_;
-  const plan::ReferenceTarget& reference_;
   const plan::PartitionedParent* const partitions_;  // Null: there are none.
   const std::vector<KeyColumn> parts_;
   std::vector<std::unique_ptr<Holder>> holders_;  // The table, or by leaf; null: not needed yet.
