@@ -171,7 +171,7 @@ TEST_F(StepCodecTest, AJoinTakesTheOtherScanAlong) {
 
 TEST_F(StepCodecTest, StepsStayHereWhereAnExpressionOrTheFilterDoes) {
   const expr::ScalarFunction* const random = expr::FindFunction("random", {});
-  const SqlType kFloat8{type_oid::kFloat8};
+  constexpr SqlType kFloat8{type_oid::kFloat8};
   SetSteps({ProjectStep{{std::make_shared<const expr::FunctionExpr>(random, kFloat8)}}});
   EXPECT_EQ(Encode(), "");
   SetSteps({AggregateStep{.calls = {Sum()}}});

@@ -179,7 +179,7 @@ TEST_F(FullDiskTest, AFlushWaitsForSpace) {
   std::thread flush([&] { flushed = store_->Flush(); });
   faults.AwaitRefusal();
   // The store hears of the refusal after the test does.
-  while (store_->health() != Health::kDiskFull) std::this_thread::yield();
+  while (PutOne(*store_, "probe", "0").ok()) std::this_thread::yield();
   EXPECT_TRUE(PutOne(*store_, "b", "2").Is(ErrorCode::kDiskFull));
   EXPECT_EQ(GetOne(*store_, "a"), "1");
   faults.SetFull(false);

@@ -29,9 +29,9 @@ constexpr std::array<uint8_t, 128> kRanks = [] {
   ranks.fill(kControl);
   for (size_t i = 0; i < kOrder.size(); ++i) {
     const auto rank = static_cast<uint8_t>(kControl + 1 + i);
-    const char c = kOrder[i];
-    ranks[static_cast<size_t>(c)] = rank;
-    if (c >= 'a' && c <= 'z') ranks[static_cast<size_t>(c - 32)] = rank;
+    const auto c = static_cast<uint8_t>(kOrder[i]);
+    ranks[c] = rank;
+    if (c >= 'a' && c <= 'z') ranks[c - 32] = rank;
   }
   return ranks;
 }();

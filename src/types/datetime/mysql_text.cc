@@ -68,7 +68,8 @@ std::string FractionText(int64_t microsecond, int digits) {
 
 std::optional<int64_t> Join(const std::array<int64_t, 6>& parts, int64_t fraction) {
   const auto [year, month, day, hour, minute, second] = parts;
-  if (parts == std::array<int64_t, 6>() && fraction == 0) return kTimestampNegativeInfinity;
+  const bool is_zero = std::ranges::all_of(parts, [](int64_t part) { return part == 0; });
+  if (is_zero && fraction == 0) return kTimestampNegativeInfinity;
   if (year < 1 || year > 9999 || month < 1 || month > 12 || day < 1 || hour > 23 || minute > 59 ||
       second > 59 || day > DaysInMonth(static_cast<int32_t>(year), static_cast<int32_t>(month))) {
     return std::nullopt;

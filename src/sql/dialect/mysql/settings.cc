@@ -8,7 +8,6 @@
 namespace helios::sql::mysql {
 
 using dialect::MakeCall;
-using dialect::MakeNull;
 using dialect::MakeText;
 using dialect::ReadExpr;
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <span>
 
-#include "sql/ast/util.h"
+#include "sql/ast/expr_forms.h"
 #include "sql/deparse/deparse.h"
 #include "sql/parser/parser.h"
 
