@@ -5,8 +5,6 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
-import duckdb
-
 CACHE = Path(__file__).resolve().parents[2] / ".cache"
 
 
@@ -31,11 +29,3 @@ class Benchmark:
             self.write_files(scale, partial)
             partial.rename(folder)
         return {table: folder / f"{table}.csv" for table in self.tables}
-
-
-def connect_duckdb(extension: str, package: str) -> duckdb.DuckDBPyConnection:
-    """With an extension that `package`, a file's path, has brought."""
-    folder = Path(package).parent / "extensions"
-    connection = duckdb.connect(config={"allow_unsigned_extensions": "true"})
-    connection.execute(f"LOAD '{next(folder.glob(f'*/{extension}.duckdb_extension'))}'")
-    return connection

@@ -1,6 +1,7 @@
 """The servers and DuckDB behind one interface: load the tables, run a query with a time limit."""
 
 import contextlib
+import dataclasses
 import threading
 import time
 from collections.abc import Iterator
@@ -13,6 +14,7 @@ from benchmark import Benchmark
 from harness.helios import HeliosServer
 from harness.pgbench import POSTGRES_SETTINGS
 from harness.postgres import PostgresServer
+from harness.process_time import cpu_seconds
 from harness.target import Server
 from results import Rows
 
@@ -33,13 +35,21 @@ class Failed(Exception):
     """The query was refused or ended in an error."""
 
 
+@dataclasses.dataclass(frozen=True)
+class Seconds:
+    """What a query took. Processor time is that of all threads, in a server without its client."""
+
+    elapsed: float
+    processor: float
+
+
 class Engine(Protocol):
     name: str
 
     def load(self, benchmark: Benchmark, files: dict[str, Path]) -> float:
         """Seconds until the tables are loaded, indexed and analysed."""
 
-    def run(self, sql: str, seconds_max: float) -> tuple[Rows, float]:
+    def run(self, sql: str, seconds_max: float) -> tuple[Rows, Seconds]:
         """The result and its seconds. Raises TookTooLong and Failed."""
 
     def close(self) -> None: ...
@@ -71,8 +81,9 @@ class RowServer:
         self._connection.execute("VACUUM ANALYZE")
         return time.perf_counter() - started
 
-    def run(self, sql: str, seconds_max: float) -> tuple[Rows, float]:
+    def run(self, sql: str, seconds_max: float) -> tuple[Rows, Seconds]:
         self._connection.execute(f"SET statement_timeout = {int(seconds_max * 1000)}")
+        worked = cpu_seconds(self._server.pid)
         started = time.perf_counter()
         try:
             rows = self._connection.execute(sql).fetchall()
@@ -80,7 +91,7 @@ class RowServer:
             raise TookTooLong from error
         except psycopg.Error as error:
             raise Failed(str(error).splitlines()[0]) from error
-        return rows, time.perf_counter() - started
+        return rows, Seconds(time.perf_counter() - started, cpu_seconds(self._server.pid) - worked)
 
     def explain(self, sql: str) -> str:
         plan = self._connection.execute("EXPLAIN ANALYZE " + sql).fetchall()
@@ -108,8 +119,9 @@ class DuckDb:
             )
         return time.perf_counter() - started
 
-    def run(self, sql: str, seconds_max: float) -> tuple[Rows, float]:
+    def run(self, sql: str, seconds_max: float) -> tuple[Rows, Seconds]:
         with self._interrupted_after(seconds_max):
+            worked = time.process_time()
             started = time.perf_counter()
             try:
                 rows = self._connection.execute(sql).fetchall()
@@ -117,7 +129,7 @@ class DuckDb:
                 raise TookTooLong from error
             except duckdb.Error as error:
                 raise Failed(str(error).splitlines()[0]) from error
-            return rows, time.perf_counter() - started
+            return rows, Seconds(time.perf_counter() - started, time.process_time() - worked)
 
     def close(self) -> None:
         self._connection.close()

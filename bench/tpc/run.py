@@ -19,7 +19,7 @@ import sys
 import clickbench
 import tpcds
 import tpch
-from engines import Engine, Failed, RowServer, TookTooLong, make_engine
+from engines import Engine, Failed, RowServer, Seconds, TookTooLong, make_engine
 from harness.pgbench import equal_scheduling
 from results import Rows, find_difference
 
@@ -35,12 +35,12 @@ ENGINES = ("helios", "duckdb", "pg")
 class Outcome:
     """Of one query: median seconds by engine, and what went wrong, by engine, too."""
 
-    seconds: dict[str, float]
+    seconds: dict[str, Seconds]
     problems: dict[str, str]
 
 
 def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) -> Outcome:
-    seconds: dict[str, list[float]] = {engine.name: [] for engine in engines}
+    seconds: dict[str, list[Seconds]] = {engine.name: [] for engine in engines}
     problems: dict[str, str] = {}
     results: dict[str, Rows] = {}
     for number in range(rounds + 1):
@@ -51,7 +51,7 @@ def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) ->
                 results[engine.name], taken = engine.run(sql, seconds_max)
             except TookTooLong:
                 problems[engine.name] = f"is not at its end within {seconds_max:g} s"
-                seconds[engine.name] = [seconds_max]
+                seconds[engine.name] = [Seconds(seconds_max, seconds_max)]
                 continue
             except Failed as error:
                 problems[engine.name] = f"fails: {error}"
@@ -63,20 +63,26 @@ def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) ->
     for name, rows in results.items():
         if wanted is not None and (difference := find_difference(rows, wanted)):
             problems.setdefault(name, f"answers differently: {difference}")
-    medians = {name: statistics.median(some) for name, some in seconds.items() if some}
-    return Outcome(medians, problems)
+    return Outcome({name: find_median(some) for name, some in seconds.items() if some}, problems)
 
 
-def report(outcomes: dict[int, Outcome], names: list[str]) -> None:
+def find_median(runs: list[Seconds]) -> Seconds:
+    return Seconds(
+        statistics.median(run.elapsed for run in runs), statistics.median(run.processor for run in runs)
+    )
+
+
+def report_times(outcomes: dict[int, Outcome], names: list[str], kind: str) -> None:
+    """`kind`: a field of Seconds."""
     peers = [name for name in names if name != "helios"] if "helios" in names else []
-    print("\nquery " + "".join(f"{name + ', s':>12}" for name in names), end="")
+    print(f"\n{kind} time\nquery " + "".join(f"{name + ', s':>12}" for name in names), end="")
     print("".join(f"{'to ' + peer:>12}" for peer in peers))
     ratios: dict[str, list[float]] = {peer: [] for peer in peers}
     for number, outcome in outcomes.items():
-        taken = outcome.seconds
+        taken = {name: getattr(seconds, kind) for name, seconds in outcome.seconds.items()}
         cells = [f"{taken[name]:.3f}" if name in taken else "-" for name in names]
         for peer in peers:
-            if "helios" in taken and peer in taken:
+            if taken.get("helios", 0) > 0 and taken.get(peer, 0) > 0:
                 ratios[peer].append(taken["helios"] / taken[peer])
                 cells.append(f"{ratios[peer][-1]:.2f}")
             else:
@@ -85,7 +91,12 @@ def report(outcomes: dict[int, Outcome], names: list[str]) -> None:
     for peer, some in ratios.items():
         if some:
             mean = statistics.geometric_mean(some)
-            print(f"time in geometric mean, as a ratio to {peer}: {mean:.2f}")
+            print(f"{kind} time in geometric mean, as a ratio to {peer}: {mean:.2f}; worst query {max(some):.2f}")
+
+
+def report(outcomes: dict[int, Outcome], names: list[str]) -> None:
+    report_times(outcomes, names, "processor")
+    report_times(outcomes, names, "elapsed")
     for number, outcome in outcomes.items():
         for name, problem in outcome.problems.items():
             print(f"query {number}: {name} {problem}")
@@ -133,7 +144,7 @@ def main() -> int:
                 sql = benchmark.queries[number]
                 outcome = measure(engines, sql, arguments.rounds, arguments.seconds_max)
                 outcomes[number] = outcome
-                shown = [f"{name} {taken:.3f} s" for name, taken in outcome.seconds.items()]
+                shown = [f"{name} {taken.elapsed:.3f} s" for name, taken in outcome.seconds.items()]
                 shown += [f"{name} {problem}" for name, problem in outcome.problems.items()]
                 print(f"query {number}: {', '.join(shown)}", flush=True)
                 if arguments.explain and "helios" not in outcome.problems:

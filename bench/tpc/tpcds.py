@@ -2,9 +2,8 @@
 
 from pathlib import Path
 
-import duckdb
-import duckdb_extension_tpcds
-from benchmark import Benchmark, connect_duckdb
+from benchmark import Benchmark
+from generators import ask_extension
 
 PRIMARY_KEYS = {
     "call_center": "cc_call_center_sk",
@@ -34,26 +33,20 @@ PRIMARY_KEYS = {
 }
 
 
-def generate(scale: str) -> duckdb.DuckDBPyConnection:
-    connection = connect_duckdb("tpcds", duckdb_extension_tpcds.__file__)
-    connection.execute(f"CALL dsdgen(sf = {float(scale)})")
-    return connection
-
-
 def write_files(scale: str, folder: Path) -> None:
-    connection = generate(scale)
-    for table in PRIMARY_KEYS:
-        connection.execute(f"COPY {table} TO '{folder / table}.csv' (HEADER)")
+    copies = [f"COPY {table} TO '{folder / table}.csv' (HEADER)" for table in PRIMARY_KEYS]
+    ask_extension("tpcds", f"CALL dsdgen(sf = {float(scale)})", *copies)
 
 
 def make_benchmark() -> Benchmark:
-    connection = generate("0")  # The columns alone.
     columns = dict(
-        connection.execute(
+        ask_extension(
+            "tpcds",
+            "CALL dsdgen(sf = 0)",  # The columns alone.
             "SELECT table_name, string_agg(column_name || ' ' || data_type, ', ' ORDER BY column_index)"
-            " FROM duckdb_columns() GROUP BY table_name"
-        ).fetchall()
+            " FROM duckdb_columns() GROUP BY table_name",
+        )
     )
     tables = {table: f"{columns[table]}, PRIMARY KEY ({key})" for table, key in PRIMARY_KEYS.items()}
-    queries = connection.execute("SELECT query_nr, query FROM tpcds_queries()").fetchall()
+    queries = ask_extension("tpcds", "SELECT query_nr, query FROM tpcds_queries()")
     return Benchmark("tpcds", tables, {}, write_files, dict(queries))

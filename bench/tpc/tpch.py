@@ -4,8 +4,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-import duckdb_extension_tpch
-from benchmark import Benchmark, connect_duckdb
+from benchmark import Benchmark
+from generators import ask_extension
 
 # Of each table the columns, as the specification has them, and its keys. Order: referenced first.
 TABLES = {
@@ -59,6 +59,5 @@ def write_files(scale: str, folder: Path) -> None:
 
 
 def make_benchmark() -> Benchmark:
-    connection = connect_duckdb("tpch", duckdb_extension_tpch.__file__)
-    queries = connection.execute("SELECT query_nr, query FROM tpch_queries()").fetchall()
+    queries = ask_extension("tpch", "SELECT query_nr, query FROM tpch_queries()")
     return Benchmark("tpch", TABLES, FOREIGN_KEY_INDEXES, write_files, dict(queries))

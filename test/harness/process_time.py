@@ -1,28 +1,35 @@
 """Processor time of a server, which other work on the machine disturbs less than its speed."""
 
+import contextlib
+import ctypes
 import os
+import time
 from pathlib import Path
 
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
+_LIBC = ctypes.CDLL(None)
 
 
 def cpu_seconds(pid: int) -> float:
     """User and system time of a process, its children, and the children that have ended."""
-    total = sum(_ticks(pid, with_ended_children=True))
-    total += sum(sum(_ticks(child)) for child in _children(pid))
-    return total / TICKS_PER_SECOND
+    return _own_seconds(pid) + _seconds_of_ended_children(pid) + sum(map(_own_seconds, _children(pid)))
 
 
-def _ticks(pid: int, *, with_ended_children: bool = False) -> list[int]:
-    try:
-        text = Path(f"/proc/{pid}/stat").read_text()
-    except (FileNotFoundError, ProcessLookupError):
-        return [0]  # Ended meanwhile: its parent counts it.
-    # The name, in brackets, may hold anything; utime is the 14th field.
-    fields = text.rpartition(")")[2].split()
-    return [int(field) for field in fields[11 : 15 if with_ended_children else 13]]
+def _own_seconds(pid: int) -> float:
+    """By the process's clock: the ticks in /proc are too coarse for a query."""
+    clock = ctypes.c_int()
+    with contextlib.suppress(OSError):
+        if _LIBC.clock_getcpuclockid(pid, ctypes.byref(clock)) == 0:
+            return time.clock_gettime(clock.value)
+    return 0.0  # Ended meanwhile: its parent counts it.
+
+
+def _seconds_of_ended_children(pid: int) -> float:
+    # The name, in brackets, may hold anything; cutime is the 16th field.
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[13]) + int(fields[14])) / TICKS_PER_SECOND
 
 
 def _children(pid: int) -> list[int]:
-    tasks = Path(f"/proc/{pid}/task").glob("*/children")
-    return [int(child) for task in tasks for child in task.read_text().split()]
+    """Those of the main thread: no server here starts processes from another one."""
+    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
