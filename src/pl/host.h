@@ -64,6 +64,8 @@ class Scope {
   // What $`number` stands for, from 1.
   virtual std::optional<Reference> FindParameter(int number) const = 0;
   virtual NameConflict conflict() const = 0;
+  // False: the name of a built-in function or operator means nothing that users have made.
+  virtual bool sees_overloads() const { return true; }
   // Which the variables have in place of their type's; kInvalidOid: none.
   virtual Oid collation() const { return kInvalidOid; }
 };

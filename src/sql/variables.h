@@ -36,6 +36,8 @@ struct VariableNames {
   Oid collation = kInvalidOid;
   // The statement is stored text, where a name without a schema is one of the server's.
   bool is_stored = false;
+  // False: the same holds for functions and operators, but rights are checked as ever.
+  bool sees_overloads = true;
 };
 
 // Of stored text without variables, and of queries that the server writes itself.

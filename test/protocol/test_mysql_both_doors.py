@@ -140,3 +140,15 @@ def test_transfers_through_both_doors_keep_the_sum(my: pymysql.Connection, pg: p
     with ThreadPoolExecutor(2) as beside:
         assert list(beside.map(transfer, (my, pg), (3, -2))) == [{200}, {200}]
     assert ask(my, "SELECT balance FROM accounts ORDER BY id") == [(0,), (200,)]
+
+
+def test_what_users_overload_does_not_run_in_definitions(my: pymysql.Connection, pg: psycopg.Connection) -> None:
+    body = "LANGUAGE plpgsql AS $$BEGIN RAISE 'a function of a user ran'; END$$"
+    pg.execute(f"CREATE FUNCTION substr(name, int) RETURNS text {body}")
+    pg.execute(f"CREATE FUNCTION same(oid, regclass) RETURNS bool {body}")
+    pg.execute("CREATE OPERATOR = (LEFTARG = oid, RIGHTARG = regclass, FUNCTION = same)")
+    with pytest.raises(psycopg.errors.RaiseException):
+        pg.execute("DO $$BEGIN PERFORM substr('a'::name, 1); END$$")
+    ask(my, "ALTER TABLE accounts ADD KEY by_balance (balance)")
+    ask(my, "ALTER TABLE accounts DROP KEY by_balance")
+    assert [row[2] for row in ask(my, "SHOW KEYS FROM accounts")] == ["PRIMARY"]

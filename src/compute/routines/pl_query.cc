@@ -223,6 +223,7 @@ void PlQuery::Capture(const pl::Scope& scope) {
                     : scope.conflict() == pl::NameConflict::kVariable ? Conflict::kVariable
                                                                       : Conflict::kError;
   names->collation = scope.collation();
+  names->sees_overloads = scope.sees_overloads();
   const auto look_up = [&](const ast::NameList& written) {
     const Result<std::optional<pl::Reference>> found = scope.Find(written);
     if (!found.ok()) {

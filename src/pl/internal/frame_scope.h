@@ -20,6 +20,7 @@ class FrameScope : public Scope {
   Result<std::optional<Reference>> Find(std::span<const std::string> names) const override;
   std::optional<Reference> FindParameter(int number) const override;
   NameConflict conflict() const override { return frame_.tree_.conflict; }
+  bool sees_overloads() const override { return frame_.tree_.sees_overloads; }
   Oid collation() const override { return frame_.tree_.signature.collation; }
 
  private:

@@ -9,7 +9,7 @@
 
 namespace helios::pl {
 
-// #variable_conflict and #print_strict_params, before anything else.
+// #variable_conflict, #overloads and #print_strict_params, before anything else.
 Status Parser::ParseOptions() {
   while (NextIsSign("#")) {
     lexer_.Next();
@@ -25,6 +25,9 @@ Status Parser::ParseOptions() {
       } else {
         return SyntaxError(value);
       }
+    } else if (lexer_.IsWord(option, "overloads")) {
+      if (!lexer_.IsWord(value, "on") && !lexer_.IsWord(value, "off")) return SyntaxError(value);
+      tree_->sees_overloads = lexer_.IsWord(value, "on");
     } else if (lexer_.IsWord(option, "print_strict_params")) {
       if (!lexer_.IsWord(value, "on") && !lexer_.IsWord(value, "off")) {
         return ErrorAt(ErrorCode::kSyntaxError, value)

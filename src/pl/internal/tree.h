@@ -136,6 +136,7 @@ struct Tree {
   std::unique_ptr<const Statement> body;  // A block.
 
   NameConflict conflict = NameConflict::kError;
+  bool sees_overloads = true;
   bool prints_strict_parameters = false;
   bool is_of_mysql = false;  // Names mean the same in any case.
 

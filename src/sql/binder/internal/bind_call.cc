@@ -68,8 +68,7 @@ std::vector<RoutinePtr> CallBinder::RoutinesMeant(BindContext& context,
   if (call.sql_syntax) return {};
   // Text that is stored has the schema of each user's function. Without one it means the server's,
   // whatever users have made since.
-  const bool is_stored = context.types().names_are_granted();
-  if (is_stored && call.name.size() < 2 && IsOfServer(call.name.back())) return {};
+  if (!context.SeesOverloads() && call.name.size() < 2 && IsOfServer(call.name.back())) return {};
   return RoutinesWritten(context, call.name);
 }
 

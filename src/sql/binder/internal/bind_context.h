@@ -15,6 +15,7 @@
 #include "sql/resolve/resolver.h"
 #include "sql/resolve/type_rules.h"
 #include "sql/stored/view_rules.h"
+#include "sql/variables.h"
 
 namespace helios::sql::binder {
 
@@ -40,6 +41,11 @@ class BindContext {
   uint32_t AddSubplan(plan::NodePtr node);
 
   TypeRules& types() { return types_; }
+  // Whether users' functions and operators compete with the built-in ones of the same name.
+  bool SeesOverloads() {
+    return !types_.names_are_granted() &&
+           (planner_.variables == nullptr || planner_.variables->sees_overloads);
+  }
   const Resolver& resolver() const { return resolver_; }
   BoundColumns& columns() { return columns_; }
   Needs& needs() { return needs_; }

@@ -83,7 +83,7 @@ Result<ExprPtr> MakeUserOperator(BindContext& context, const std::string& name, 
                                  ExprPtr* right, const ast::Expr& written) {
   // Text that is stored has the schema of each user's operator. Without one it means the server's,
   // whatever users have made since.
-  if (context.types().names_are_granted() && !expr::OperatorsNamed(name).empty()) return ExprPtr();
+  if (!context.SeesOverloads() && !expr::OperatorsNamed(name).empty()) return ExprPtr();
   const std::vector<expr::Operator> users = UserOperatorsNamed(context.lookup(), name);
   if (users.empty()) return ExprPtr();
   const int location = written.location;

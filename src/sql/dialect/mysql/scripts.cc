@@ -52,7 +52,10 @@ std::string CannotDrop(std::string_view name) {
 }  // namespace
 
 std::string Block(std::string_view variables, std::string_view body) {
-  return "DO " + QuoteLiteral(fmt::format("DECLARE {} BEGIN {} END", variables, body));
+  // Whoever may create in the database could otherwise have a function run as the one who alters
+  // it.
+  return "DO " +
+         QuoteLiteral(fmt::format("#overloads off DECLARE {} BEGIN {} END", variables, body));
 }
 
 std::string DropKeyScript(std::string_view table, std::string_view key) {
@@ -111,8 +114,8 @@ std::string AllowNullScript(std::string_view table, std::string_view column) {
 }
 
 std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members) {
-  return Block("", fmt::format("CREATE DOMAIN {} AS text CHECK (string_to_array(VALUE COLLATE"
-                               " \"C\", ',') <@ ARRAY[{}]::text[]);"
+  return Block("", fmt::format("CREATE DOMAIN {} AS text CHECK (pg_catalog.string_to_array(VALUE"
+                               " COLLATE \"C\", ',') OPERATOR(pg_catalog.<@) ARRAY[{}]::text[]);"
                                " EXCEPTION WHEN duplicate_object THEN NULL;",
                                type, ListOf(members, QuoteLiteral)));
 }
