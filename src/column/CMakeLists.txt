@@ -3,5 +3,6 @@ helios_module(NAME column DEPS base types LIBS lz4 zstd TEST_DEPS sys)
 # sanitizers it crashes at that.
 if(NOT HELIOS_SANITIZE)
   set_source_files_properties(internal/bit_packing.cc internal/integer_stream.cc
-                              internal/fixed_page.cc PROPERTIES COMPILE_OPTIONS "-O3")
+                              internal/fixed_page.cc internal/page_reader.cc
+                              PROPERTIES COMPILE_OPTIONS "-O3")
 endif()

@@ -74,24 +74,16 @@ class JunctionNode : public EvalNode {
     return Status::Ok();
   }
   Status SelectAny(const Chunk& input, Selection* out) {
-    std::shared_ptr<const Selection> open = AllRows(input.row_count());
-    out->clear();
+    const std::shared_ptr<const Selection> all = AllRows(input.row_count());
+    std::shared_ptr<const Selection> open = all;
     for (size_t i = 0; i < child_count() && !open->empty(); ++i) {
       Selection inner;
-      const Chunk slice = child(i).SliceFor(input, open);
-      HELIOS_TRY(child(i).Select(slice, &inner));
+      HELIOS_TRY(open == all ? child(i).Select(input, &inner)
+                             : child(i).Select(child(i).SliceFor(input, open), &inner));
       if (inner.empty()) continue;
-      const Selection chosen = Compose(*open, inner);
-      auto still_open = std::make_shared<Selection>();
-      std::set_difference(open->begin(), open->end(), chosen.begin(), chosen.end(),
-                          std::back_inserter(*still_open));
-      Selection merged;
-      merged.reserve(out->size() + chosen.size());
-      std::merge(out->begin(), out->end(), chosen.begin(), chosen.end(),
-                 std::back_inserter(merged));
-      *out = std::move(merged);
-      open = std::move(still_open);
+      open = std::make_shared<const Selection>(Without(*open, inner));
     }
+    *out = Without(*all, *open);
     return Status::Ok();
   }
 };
@@ -258,10 +250,7 @@ class CaseNode : public EvalNode {
       auto chosen = std::make_shared<const Selection>(Compose(*open, inner));
       if (chosen->size() == row_count) return child(2 * branch + 1).Evaluate(input, out);
       HELIOS_TRY(Fill(child(2 * branch + 1), input, chosen, &started, &result));
-      auto still_open = std::make_shared<Selection>();
-      std::set_difference(open->begin(), open->end(), chosen->begin(), chosen->end(),
-                          std::back_inserter(*still_open));
-      open = std::move(still_open);
+      open = std::make_shared<const Selection>(Without(*open, inner));
     }
     const bool has_else = child_count() % 2 == 1;
     if (!started) {

@@ -1,11 +1,13 @@
 #include "expr/evaluator.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "expr/bounded.h"
 #include "expr/internal/entry_results.h"
 #include "expr/internal/eval_node.h"
 #include "types/numeric/scaled.h"
+#include "types/selection.h"
 
 namespace helios::expr {
 
@@ -313,55 +315,65 @@ void SelectTrue(const Vector& vector, size_t row_count, Selection* out) {
     return;
   }
   out->resize(row_count);
-  SelectionIndex* selected = out->data();
-  size_t count = 0;
-  if (vector.kind() == VectorKind::kFlat && vector.validity().AllValid()) {
-    const uint8_t* values = vector.Data<uint8_t>();
-    for (size_t row = 0; row < row_count; ++row) {
-      selected[count] = static_cast<SelectionIndex>(row);
-      count += values[row] != 0 ? 1 : 0;
-    }
-  } else if (vector.kind() == VectorKind::kDictionary && vector.validity().AllValid()) {
-    const uint8_t* values = vector.Data<uint8_t>();
+  const uint8_t* marks = vector.Data<uint8_t>();
+  uint8_t gathered[kVectorRowsMax];
+  if (vector.kind() == VectorKind::kDictionary) {
     const SelectionIndex* positions = vector.selection()->data();
-    for (size_t row = 0; row < row_count; ++row) {
-      selected[count] = static_cast<SelectionIndex>(row);
-      count += values[positions[row]] != 0 ? 1 : 0;
-    }
-  } else {
-    for (size_t row = 0; row < row_count; ++row) {
-      selected[count] = static_cast<SelectionIndex>(row);
-      count += IsTrue(vector, row) ? 1 : 0;
-    }
+    for (size_t row = 0; row < row_count; ++row) gathered[row] = marks[positions[row]];
+    marks = gathered;
   }
-  out->resize(count);
+  out->resize(DropNulls(vector, out->data(), SelectMarked(marks, row_count, out->data())));
 }
 
+namespace {
+
+template <size_t kWidth>
+void ScatterValues(const Vector& from, const Selection& rows, char* target) {
+  const char* const source = from.RawData();
+  const auto copy = [&](const auto& position_of) {
+    size_t i = 0;
+    for (const SelectionIndex row : rows) {
+      std::memcpy(target + row * kWidth, source + position_of(i++) * kWidth, kWidth);
+    }
+  };
+  if (from.is_constant()) return copy([](size_t) { return size_t{0}; });
+  if (from.kind() == VectorKind::kFlat) return copy([](size_t i) { return i; });
+  copy([positions = from.selection()->data()](size_t i) { return size_t{positions[i]}; });
+}
+
+}  // namespace
+
 void Scatter(const Vector& from, const Selection& rows, Vector* out) {
-  const size_t width = PhysicalWidth(out->physical());
   HELIOS_CHECK(from.physical() == out->physical());
-  const char* source = from.RawData();
-  char* target = out->RawData();
-  for (size_t i = 0; i < rows.size(); ++i) {
-    const size_t position = from.Position(i);
-    const bool valid = from.validity().IsValid(position);
-    out->validity().Set(rows[i], valid);
-    if (valid) std::memcpy(target + rows[i] * width, source + position * width, width);
+  switch (PhysicalWidth(out->physical())) {
+    case 1:
+      ScatterValues<1>(from, rows, out->RawData());
+      break;
+    case 2:
+      ScatterValues<2>(from, rows, out->RawData());
+      break;
+    case 4:
+      ScatterValues<4>(from, rows, out->RawData());
+      break;
+    case 8:
+      ScatterValues<8>(from, rows, out->RawData());
+      break;
+    default:
+      ScatterValues<16>(from, rows, out->RawData());
+  }
+  if (!from.validity().AllValid() || !out->validity().AllValid()) {
+    for (size_t i = 0; i < rows.size(); ++i) out->validity().Set(rows[i], !from.IsNull(i));
   }
   if (out->physical() == PhysicalType::kVarlen) out->ReferenceHeaps(from);
 }
 
 std::shared_ptr<const Selection> AllRows(size_t row_count) {
-  auto rows = std::make_shared<Selection>(row_count);
-  for (size_t row = 0; row < row_count; ++row) (*rows)[row] = static_cast<SelectionIndex>(row);
-  return rows;
-}
-
-Selection Compose(const Selection& outer, const Selection& inner) {
-  Selection result;
-  result.reserve(inner.size());
-  for (const SelectionIndex index : inner) result.push_back(outer[index]);
-  return result;
+  static const auto* const all = [] {
+    auto* const rows = new Selection(kVectorRowsMax);
+    std::iota(rows->begin(), rows->end(), 0);
+    return rows;
+  }();
+  return std::make_shared<const Selection>(all->data(), all->data() + row_count);
 }
 
 std::unique_ptr<EvalNode> EvalNode::Make(const Expr& expr, EvalContext& context) {

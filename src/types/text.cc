@@ -1,6 +1,7 @@
 #include "types/text.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstring>
 
 namespace helios {
@@ -75,8 +76,17 @@ Status ValidateUtf8(std::string_view text) {
 }
 
 size_t Utf8Length(std::string_view text) {
-  size_t count = 0;
-  for (char c : text) count += (static_cast<unsigned char>(c) & 0xc0) != 0x80;
+  // Each byte begins a character unless its highest bits are 10.
+  const auto count_continuations = [](uint64_t bytes) {
+    return static_cast<size_t>(std::popcount(bytes & ~(bytes << 1) & 0x8080808080808080));
+  };
+  size_t count = text.size();
+  size_t at = 0;
+  for (uint64_t bytes = 0; at + sizeof(bytes) <= text.size(); at += sizeof(bytes)) {
+    std::memcpy(&bytes, text.data() + at, sizeof(bytes));
+    count -= count_continuations(bytes);
+  }
+  for (; at < text.size(); ++at) count -= count_continuations(static_cast<unsigned char>(text[at]));
   return count;
 }
 

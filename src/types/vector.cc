@@ -1,27 +1,21 @@
 #include "types/vector.h"
 
+#include "types/internal/vector_buffers.h"
+#include "types/selection.h"
+
 namespace helios {
 
 Vector::Vector(SqlType type, PhysicalType physical, size_t row_count_max)
     : type_(type),
       physical_(physical),
-      data_(std::make_shared_for_overwrite<char[]>(row_count_max * PhysicalWidth(physical))),
+      data_(NewVectorBuffer(row_count_max * PhysicalWidth(physical))),
       validity_(row_count_max) {}
-
-namespace {
-
-std::shared_ptr<const Selection> Compose(const Selection& outer, const Selection& inner) {
-  auto composed = std::make_shared<Selection>();
-  composed->reserve(inner.size());
-  for (SelectionIndex index : inner) composed->push_back(outer[index]);
-  return composed;
-}
-
-}  // namespace
 
 Vector Vector::Dictionary(const Vector& child, std::shared_ptr<const Selection> selection) {
   if (child.kind_ == VectorKind::kConstant) return child;
-  if (child.kind_ == VectorKind::kDictionary) selection = Compose(*child.selection_, *selection);
+  if (child.kind_ == VectorKind::kDictionary) {
+    selection = std::make_shared<const Selection>(Compose(*child.selection_, *selection));
+  }
   return child.Through(std::move(selection));
 }
 
@@ -94,7 +88,7 @@ void Vector::ReferenceHeaps(const Vector& other) {
 void Vector::Flatten(size_t row_count) {
   if (kind_ == VectorKind::kFlat) return;
   const size_t width = PhysicalWidth(physical_);
-  std::shared_ptr<char[]> data = std::make_shared_for_overwrite<char[]>(kVectorRowsMax * width);
+  std::shared_ptr<char[]> data = NewVectorBuffer(kVectorRowsMax * width);
   Validity validity;
   for (size_t row = 0; row < row_count; ++row) {
     const size_t position = Position(row);
@@ -127,7 +121,7 @@ void Chunk::Slice(std::shared_ptr<const Selection> selection) {
     }
     if (column.selection() != outer) {
       outer = column.selection();
-      composed = Compose(*outer, *selection);
+      composed = std::make_shared<const Selection>(Compose(*outer, *selection));
     }
     column = column.Through(composed);
   }

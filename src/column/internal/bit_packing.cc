@@ -101,11 +101,18 @@ uint64_t UnpackLane(const char* packed, uint32_t width, size_t index) {
   const size_t bit = index / lanes * width;
   const size_t word = bit / kWordBits<Word> * lanes + index % lanes;
   const uint32_t shift = bit % kWordBits<Word>;
-  Word value = Load<Word>(packed, word) >> shift;
-  if (shift + width > kWordBits<Word>) {
-    value |= Load<Word>(packed, word + lanes) << (kWordBits<Word> - shift);
+  // Without a branch: a value that lies in one word reads it twice, and the mask drops the surplus.
+  const size_t next_word = word + lanes * ((shift + width - 1) / kWordBits<Word>);
+  const Word high = Load<Word>(packed, next_word) << 1 << (kWordBits<Word> - 1 - shift);
+  return (Load<Word>(packed, word) >> shift | high) & MaskOf<Word>(width);
+}
+
+template <typename Word, typename T>
+void UnpackPlaces(const char* __restrict packed, uint32_t width, size_t first,
+                  std::span<const uint16_t> places, uint64_t base, T* __restrict out) {
+  for (const uint16_t place : places) {
+    *out++ = static_cast<T>(base + UnpackLane<Word>(packed, width, first + place));
   }
-  return value & MaskOf<Word>(width);
 }
 
 }  // namespace
@@ -136,6 +143,23 @@ template void Unpack(const char*, uint32_t, size_t, uint64_t, uint8_t*);
 template void Unpack(const char*, uint32_t, size_t, uint64_t, uint16_t*);
 template void Unpack(const char*, uint32_t, size_t, uint64_t, uint32_t*);
 template void Unpack(const char*, uint32_t, size_t, uint64_t, uint64_t*);
+
+template <typename T>
+void UnpackChosen(const char* packed, uint32_t width, size_t first,
+                  std::span<const uint16_t> places, uint64_t base, T* out) {
+  if (width == 0) {
+    Unpack(packed, width, places.size(), base, out);
+  } else if (width <= 32) {
+    UnpackPlaces<uint32_t>(packed, width, first, places, base, out);
+  } else {
+    UnpackPlaces<uint64_t>(packed, width, first, places, base, out);
+  }
+}
+using Places = std::span<const uint16_t>;
+template void UnpackChosen(const char*, uint32_t, size_t, Places, uint64_t, uint8_t*);
+template void UnpackChosen(const char*, uint32_t, size_t, Places, uint64_t, uint16_t*);
+template void UnpackChosen(const char*, uint32_t, size_t, Places, uint64_t, uint32_t*);
+template void UnpackChosen(const char*, uint32_t, size_t, Places, uint64_t, uint64_t*);
 
 uint64_t UnpackOne(const char* packed, uint32_t width, size_t index) {
   if (width == 0) return 0;

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 
 namespace helios::column {
@@ -25,6 +26,11 @@ void Pack(const uint64_t* values, size_t count, uint32_t width, std::string* out
 // Requires: PackedBytes(width, count) bytes to read.
 template <typename T>
 void Unpack(const char* packed, uint32_t width, size_t count, uint64_t base, T* out);
+
+// The same for the values at `first` + each of `places`.
+template <typename T>
+void UnpackChosen(const char* packed, uint32_t width, size_t first,
+                  std::span<const uint16_t> places, uint64_t base, T* out);
 
 uint64_t UnpackOne(const char* packed, uint32_t width, size_t index);
 

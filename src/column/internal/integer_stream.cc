@@ -82,7 +82,7 @@ Status IntegerStream::OpenRuns(ByteReader* from, SectionReader* sections,
   HELIOS_TRY(const IntegerStream values, open_part());
   HELIOS_TRY(const IntegerStream lengths, open_part());
   values_.resize(run_count);
-  run_ends_.reserve(run_count);
+  run_ends_.resize(run_count);
   uint64_t scratch[kVectorRowsMax];
   uint64_t end = 0;
   for (uint32_t first = 0; first < runs; first += kVectorRowsMax) {
@@ -90,12 +90,15 @@ Status IntegerStream::OpenRuns(ByteReader* from, SectionReader* sections,
     values.Read(first, part, scratch);
     std::memcpy(values_.data() + first, scratch, part * sizeof(uint64_t));
     lengths.Read(first, part, scratch);
+    bool are_possible = true;
+    uint32_t* const ends = run_ends_.data() + first;
+    const uint64_t length_max = count_;
     for (size_t index = 0; index < part; ++index) {
-      if (scratch[index] == 0 || scratch[index] > count_ - end)
-        return DamagedPage("length of a run");
+      are_possible &= scratch[index] - 1 < length_max;
       end += scratch[index];
-      run_ends_.push_back(static_cast<uint32_t>(end));
+      ends[index] = static_cast<uint32_t>(end);
     }
+    if (!are_possible || end > count_) return DamagedPage("length of a run");
   }
   if (end != count_) return DamagedPage("too few runs");
   return Status::Ok();
@@ -197,12 +200,42 @@ size_t IntegerStream::RunOf(uint32_t index) const {
 
 template <typename T>
 void IntegerStream::ReadRuns(uint32_t first, size_t value_count, T* out) const {
+  // The lengths of short runs cannot be predicted. So each run writes this many copies, and the
+  // next one overwrites the surplus.
+  constexpr size_t kCopies = 8;
+  const uint32_t* const run_ends = run_ends_.data();
+  const int64_t* const values = values_.data();
   size_t run = RunOf(first);
-  const size_t end = first + value_count;
-  for (size_t at = first; at < end; ++run) {
-    const size_t run_end = std::min<size_t>(run_ends_[run], end);
-    std::fill(out + (at - first), out + (run_end - first), static_cast<T>(values_[run]));
+  for (size_t at = 0; at < value_count; ++run) {
+    const size_t run_end = std::min<size_t>(run_ends[run] - first, value_count);
+    const auto value = static_cast<T>(values[run]);
+    if (run_end - at <= kCopies && at + kCopies <= value_count) [[likely]] {
+      for (size_t copy = 0; copy < kCopies; ++copy) out[at + copy] = value;
+    } else {
+      std::fill(out + at, out + run_end, value);
+    }
     at = run_end;
+  }
+}
+
+// Rows and runs both ascend: the run of a row is mostly near that of the row before.
+template <typename T>
+void IntegerStream::ReadChosenRuns(uint32_t first, const Selection& selection, T* out) const {
+  constexpr size_t kStride = 16;
+  const uint32_t* const run_ends = run_ends_.data();
+  const size_t run_count = run_ends_.size();
+  size_t run = RunOf(first + selection[0]);
+  for (const SelectionIndex place : selection) {
+    const uint32_t row = first + place;
+    while (run + kStride < run_count && run_ends[run + kStride - 1] <= row) run += kStride;
+    if (run + kStride < run_count) {
+      uint32_t passed_count = 0;
+      for (size_t next = 0; next < kStride; ++next) passed_count += run_ends[run + next] <= row;
+      run += passed_count;
+    } else {
+      while (run_ends[run] <= row) ++run;
+    }
+    *out++ = static_cast<T>(values_[run]);
   }
 }
 
@@ -224,16 +257,21 @@ void IntegerStream::Read(uint32_t first, size_t value_count, T* out) const {
 
 template <typename T>
 void IntegerStream::Read(uint32_t first, const Selection& selection, T* out) const {
-  // Decoding a value alone costs some ten times as much as one among its neighbours.
+  // Decoding a value alone costs so many times as much as one among its neighbours.
   constexpr size_t kCostOfOne = 10;
   const size_t span = size_t{selection.back()} + 1;
-  const bool is_cheap_alone =
-      form_ != IntegerForm::kPacked || !vectors_[first / kVectorRowsMax].is_delta;
-  if (is_cheap_alone && selection.size() * kCostOfOne < span) {
-    for (size_t index = 0; index < selection.size(); ++index) {
-      out[index] = static_cast<T>(At(first + selection[index]));
+  const bool are_few = selection.size() * kCostOfOne < span;
+  if (form_ == IntegerForm::kPacked) {
+    const PackedVector& vector = vectors_[first / kVectorRowsMax];
+    if (are_few && !vector.is_delta) {
+      return UnpackChosen(packed_.bytes.data() + vector.offset, vector.width,
+                          first % kVectorRowsMax, selection, vector.base, out);
     }
+  } else if (form_ != IntegerForm::kRuns) {
+    for (const SelectionIndex place : selection) *out++ = static_cast<T>(values_[first + place]);
     return;
+  } else if (are_few) {
+    return ReadChosenRuns(first, selection, out);
   }
   T all[kVectorRowsMax];
   Read(first, span, all);

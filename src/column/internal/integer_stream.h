@@ -66,6 +66,8 @@ class IntegerStream {
   void ReadPacked(uint32_t first, size_t value_count, T* out) const;
   template <typename T>
   void ReadRuns(uint32_t first, size_t value_count, T* out) const;
+  template <typename T>
+  void ReadChosenRuns(uint32_t first, const Selection& selection, T* out) const;
   size_t RunOf(uint32_t index) const;
 
   IntegerForm form_ = IntegerForm::kPacked;

@@ -4,6 +4,7 @@
 
 #include "column/internal/page_format.h"
 #include "types/numeric/scaled.h"
+#include "types/selection.h"
 
 namespace helios::column {
 namespace {
@@ -110,9 +111,15 @@ Status PageReader::Read(const RowChoice& rows, Vector* out) {
   HELIOS_TRY(ReadValues(rows, out));
   if (!has_nulls()) return Status::Ok();
   const uint8_t* const is_null = head_.is_null.data() + rows.first;
-  for (size_t index = 0; index < rows.count; ++index) {
-    if (is_null[rows.At(index)] != 0) out->SetNull(index);
+  uint8_t of_chosen[kVectorRowsMax];
+  if (rows.selection != nullptr) {
+    const SelectionIndex* const places = rows.selection->data();
+    for (size_t index = 0; index < rows.count; ++index) of_chosen[index] = is_null[places[index]];
   }
+  SelectionIndex nulls[kVectorRowsMax];
+  const size_t null_count =
+      SelectMarked(rows.selection == nullptr ? is_null : of_chosen, rows.count, nulls);
+  for (size_t index = 0; index < null_count; ++index) out->SetNull(nulls[index]);
   return Status::Ok();
 }
 

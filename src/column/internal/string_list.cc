@@ -1,11 +1,44 @@
 #include "column/internal/string_list.h"
 
 #include <algorithm>
+#include <memory>
 #include <numeric>
+#include <span>
 
 #include "base/check.h"
 
 namespace helios::column {
+namespace {
+
+// Decodes neighbouring strings, many at a time: the end of each would be a mispredicted branch.
+// String i has the codes from bounds[i] to bounds[i + 1]. False: they are damaged.
+bool DecodeNeighbours(const SymbolDecoder& symbols, const char* codes,
+                      std::span<const uint64_t> bounds, std::span<char> heap, StringRef* out) {
+  constexpr size_t kCodesMax = 2048;
+  uint32_t offsets[kCodesMax + 1];
+  char* to = heap.data();
+  const char* const heap_end = to + heap.size();
+  while (bounds.size() > 1) {
+    const uint64_t begin = bounds[0];
+    const auto fitting = std::ranges::upper_bound(bounds, begin + kCodesMax) - bounds.begin() - 1;
+    const size_t count = std::max<size_t>(static_cast<size_t>(fitting), 1);
+    const std::string_view some(codes + begin, bounds[count] - begin);
+    char* const end = fitting == 0 ? symbols.Decode(some, to, heap_end)
+                                   : symbols.DecodeAll(some, to, heap_end, offsets);
+    if (end == nullptr) return false;
+    if (fitting == 0) *out++ = StringRef({to, static_cast<size_t>(end - to)});
+    for (size_t i = 0; i < static_cast<size_t>(fitting); ++i) {
+      const uint32_t first = offsets[bounds[i] - begin];
+      std::construct_at(out++,
+                        std::string_view(to + first, offsets[bounds[i + 1] - begin] - first));
+    }
+    to = end;
+    bounds = bounds.subspan(count);
+  }
+  return true;
+}
+
+}  // namespace
 
 Result<StringList> StringList::Open(ByteReader* from, uint32_t count, SectionReader* sections,
                                     const std::shared_ptr<const void>& owner) {
@@ -71,7 +104,15 @@ Status StringList::ReadChosen(uint32_t first, size_t chosen_count, PositionOf po
   size_t chosen_bytes = 0;
   for (size_t index = 0; index < chosen_count; ++index) chosen_bytes += stored_of(index).size();
   const size_t plain_bytes = std::min(vector.plain_bytes, chosen_bytes * kSymbolBytesMax);
-  const auto heap = std::make_shared_for_overwrite<char[]>(plain_bytes + kSymbolBytesMax);
+  const auto heap =
+      std::make_shared_for_overwrite<char[]>(plain_bytes + SymbolDecoder::kSlackBytes);
+  keeper->ReferenceHeap(heap);
+  if (position_of(chosen_count - 1) == chosen_count - 1) {
+    const bool is_whole =
+        DecodeNeighbours(*symbols_, stored, {ends_and_zero + skipped, chosen_count + 1},
+                         {heap.get(), plain_bytes}, out);
+    return is_whole ? Status::Ok() : DamagedPage("codes of a string");
+  }
   char* to = heap.get();
   const char* const heap_end = to + plain_bytes;
   for (size_t index = 0; index < chosen_count; ++index) {
@@ -80,7 +121,6 @@ Status StringList::ReadChosen(uint32_t first, size_t chosen_count, PositionOf po
     out[index] = StringRef({to, static_cast<size_t>(end - to)});
     to = end;
   }
-  keeper->ReferenceHeap(heap);
   return Status::Ok();
 }
 

@@ -223,4 +223,40 @@ char* SymbolDecoder::Decode(std::string_view codes, char* out, const char* out_e
   return out <= out_end ? out : nullptr;
 }
 
+char* SymbolDecoder::DecodeAll(std::string_view codes, char* out, const char* out_end,
+                               uint32_t* text_offsets) const {
+  constexpr size_t kStep = kSlackBytes / kSymbolBytesMax;
+  constexpr uint64_t kOnes = 0x0101010101010101;
+  const auto room = static_cast<size_t>(out_end - out);
+  size_t offset = 0;
+  const auto add_symbol = [&](size_t at, uint8_t code) {
+    text_offsets[at] = static_cast<uint32_t>(offset);
+    std::memcpy(out + offset, &bytes_[code], kSymbolBytesMax);
+    offset += lengths_[code];
+  };
+  for (size_t at = 0; at < codes.size();) {
+    if (offset > room) return nullptr;
+    if (at + kStep <= codes.size()) {
+      const auto step = LoadLittleEndian<uint64_t>(codes.data() + at);
+      const bool has_escape = ((~step - kOnes) & step & kOnes << 7) != 0;
+      if (!has_escape) [[likely]] {
+#pragma GCC unroll 8
+        for (size_t i = 0; i < kStep; ++i) add_symbol(at + i, static_cast<uint8_t>(step >> 8 * i));
+        at += kStep;
+        continue;
+      }
+    }
+    for (const size_t end = std::min(at + kStep, codes.size()); at < end; ++at) {
+      const auto code = static_cast<uint8_t>(codes[at]);
+      add_symbol(at, code);
+      if (code != kEscapeCode) continue;
+      if (++at == codes.size()) return nullptr;
+      text_offsets[at] = static_cast<uint32_t>(offset);
+      out[offset++] = codes[at];
+    }
+  }
+  text_offsets[codes.size()] = static_cast<uint32_t>(offset);
+  return offset <= room ? out + offset : nullptr;
+}
+
 }  // namespace helios::column

@@ -68,6 +68,11 @@ class SymbolDecoder {
   // Writes the text behind `codes` to `out` and returns its end; null when the codes are damaged.
   // Writes up to kSymbolBytesMax bytes past `out_end`, and nothing further.
   char* Decode(std::string_view codes, char* out, const char* out_end) const;
+  // The same for the codes of several strings, in one loop. `text_offsets` gets the place in `out`
+  // for each code, and that of the end. Writes up to kSlackBytes past `out_end`.
+  char* DecodeAll(std::string_view codes, char* out, const char* out_end,
+                  uint32_t* text_offsets) const;
+  static constexpr size_t kSlackBytes = 8 * kSymbolBytesMax;
 
  private:
   SymbolDecoder() = default;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
+#include <utility>
 
 #include "expr/any_row.h"
 #include "expr/internal/aggregate.h"
@@ -23,6 +24,11 @@ CompareFunction ComparatorOf(SqlType type, PhysicalType physical) {
   return CompareFunctionOf(type.oid, physical);
 }
 
+Status NoComparison() {
+  return Error(ErrorCode::kUndefinedFunction)
+      .Message("could not identify a comparison function for this type");
+}
+
 template <bool kMax>
 struct AnyExtreme {
   using State = KeptValue;
@@ -32,10 +38,7 @@ struct AnyExtreme {
     const PhysicalType physical = values.physical();
     const size_t width = PhysicalWidth(physical);
     const CompareFunction compare = ComparatorOf(values.type(), physical);
-    if (compare == nullptr) {
-      return Error(ErrorCode::kUndefinedFunction)
-          .Message("could not identify a comparison function for this type");
-    }
+    if (compare == nullptr) return NoComparison();
     for (size_t row = 0; row < row_count; ++row) {
       State& state = StateOf<State>(states[row]);
       const char* candidate = values.RawData() + values.Position(row) * width;
@@ -46,6 +49,30 @@ struct AnyExtreme {
       KeepValue(call.arena, candidate, physical, &state);
     }
     return Status::Ok();
+  }
+  // From the last row to the first, so that each entry of a dictionary is compared once.
+  static Status UpdateOne(AggregateCall& call, Arguments arguments, size_t row_count,
+                          uint8_t* state) {
+    if (row_count == 0) return Status::Ok();
+    const Vector& values = *arguments[0];
+    const size_t width = PhysicalWidth(values.physical());
+    const CompareFunction compare = ComparatorOf(values.type(), values.physical());
+    if (compare == nullptr) return NoComparison();
+    const auto value_of = [&](size_t row) {
+      return values.RawData() + values.Position(row) * width;
+    };
+    std::vector<uint8_t> is_compared(values.entry_count());
+    size_t best = row_count - 1;
+    for (size_t row = values.is_constant() ? 0 : best; row-- > 0;) {
+      if (!is_compared.empty() && std::exchange(is_compared[values.Position(row)], 1) != 0)
+        continue;
+      const int order = compare(value_of(row), value_of(best));
+      if (kMax ? order > 0 : order < 0) best = row;
+    }
+    const Vector chosen = Vector::Dictionary(
+        values, std::make_shared<const Selection>(1, static_cast<SelectionIndex>(best)));
+    const Vector* const argument = &chosen;
+    return Update(call, {&argument, 1}, 1, &state);
   }
   static Status Combine(AggregateCall& call, const uint8_t* source, uint8_t* target) {
     const State& from = StateOf<State>(source);
@@ -74,6 +101,7 @@ AggregateFunction MakeExtreme() {
   function.state_bytes = sizeof(KeptValue);
   function.init = InitState<KeptValue>;
   function.update = AnyExtreme<kMax>::Update;
+  function.update_one = AnyExtreme<kMax>::UpdateOne;
   function.combine = AnyExtreme<kMax>::Combine;
   function.finalize = AnyExtreme<kMax>::Finalize;
   function.serialize = SerializeValue;
@@ -213,6 +241,20 @@ struct SumNumeric {
     return std::optional<Numeric>(std::move(total));
   }
 };
+// Most sums fit 64 bits, and need no Numeric on their way out.
+Status FinalizeNumericSum(AggregateCall& call, uint8_t* const* states, size_t count, Vector* out,
+                          size_t first_row) {
+  for (size_t i = 0; i < count; ++i) {
+    const NumericSumState& state = StateOf<NumericSumState>(states[i]);
+    const auto small = static_cast<int64_t>(state.sum);
+    if (state.count != 0 && state.rest == nullptr && small == state.sum) {
+      out->Set(first_row + i, EncodeSmallNumeric(small, state.scale));
+    } else {
+      HELIOS_TRY(FinalizeEach<SumNumeric>(call, states + i, 1, out, first_row + i));
+    }
+  }
+  return Status::Ok();
+}
 struct AverageNumeric {
   using State = NumericSumState;
   static Result<std::optional<Numeric>> Finish(AggregateCall&, const State& state) {
@@ -242,8 +284,7 @@ Status DeserializeNumericSum(AggregateCall&, std::string_view bytes, uint8_t* ta
   HELIOS_TRY(Rest(&state), NumericSum::Decode(&rest));
   return Status::Ok();
 }
-template <typename A>
-AggregateFunction MakeNumericSum() {
+AggregateFunction MakeNumericSum(decltype(AggregateFunction::finalize) finalize) {
   AggregateFunction function;
   function.state_bytes = sizeof(NumericSumState);
   function.init = InitState<NumericSumState>;
@@ -251,7 +292,7 @@ AggregateFunction MakeNumericSum() {
   function.update = UpdateNumericSum;
   function.update_one = UpdateNumericSumOne;
   function.combine = CombineNumericSum;
-  function.finalize = FinalizeEach<A>;
+  function.finalize = finalize;
   function.destroy = DestroyNumericSum;
   function.serialize = SerializeNumericSum;
   function.deserialize = DeserializeNumericSum;
@@ -490,8 +531,8 @@ std::span<const AggregateEntry> ValueAggregates() {
   static const std::vector<AggregateEntry>* const entries = new std::vector<AggregateEntry>{
       {"min", "*", MakeExtreme<false>()},
       {"max", "*", MakeExtreme<true>()},
-      {"sum", "1700", MakeNumericSum<SumNumeric>()},
-      {"avg", "1700", MakeNumericSum<AverageNumeric>()},
+      {"sum", "1700", MakeNumericSum(FinalizeNumericSum)},
+      {"avg", "1700", MakeNumericSum(FinalizeEach<AverageNumeric>)},
       {"string_agg", "*", MakeStringAggregate()},
       {"array_agg", "2776", MakeArrayAggregate(false)},
       {"array_agg", "2277", MakeArrayAggregate(true)},

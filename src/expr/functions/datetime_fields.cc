@@ -41,6 +41,8 @@ bool ExtractCalendarField(DateTimeField field, bool is_date, const Vector& value
   }
   if (field == DateTimeField::kMonth) *result = civil.month;
   if (field == DateTimeField::kDay) *result = civil.day;
+  if (field == DateTimeField::kHour) *result = civil.hour;
+  if (field == DateTimeField::kMinute) *result = civil.minute;
   if (field == DateTimeField::kYear) {
     // There is no year 0: astronomical 0 is 1 BC.
     *result = civil.year > 0 ? civil.year : civil.year - 1;
@@ -66,7 +68,9 @@ Status Extract(FunctionCall& call, Arguments arguments, size_t row_count, Vector
   const bool fast = kHasCalendar && fields.is_constant() && !fields.IsNull(0) &&
                     FindDateTimeField(fields.View(0), &field) &&
                     (field == DateTimeField::kYear || field == DateTimeField::kMonth ||
-                     field == DateTimeField::kDay);
+                     field == DateTimeField::kDay ||
+                     (kType == type_oid::kTimestamp &&
+                      (field == DateTimeField::kHour || field == DateTimeField::kMinute)));
   for (size_t row = 0; row < row_count; ++row) {
     if (!out->validity().IsValid(row)) continue;
     int64_t small = 0;

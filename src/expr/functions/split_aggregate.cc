@@ -34,6 +34,10 @@ struct Total {
     return __builtin_add_overflow(state.sum, value, &state.sum);
   }
   static Status Failure() { return OutOfRange("bigint"); }
+  static Status Combine(AggregateCall&, const uint8_t* source, uint8_t* target) {
+    const auto& from = StateOf<State>(source);
+    return from.has_value && Apply(StateOf<State>(target), from.sum) ? Failure() : Status::Ok();
+  }
   static std::optional<int64_t> Finish(AggregateCall&, const State& state) {
     if (!state.has_value) return std::nullopt;
     return state.sum;
@@ -68,6 +72,15 @@ struct NumericAverage {
     HELIOS_TRY(const Numeric total, state.sums->sum.Sum());
     HELIOS_TRY(Numeric average, Numeric::Divide(total, Numeric::FromInt64(state.sums->count)));
     return std::optional<Numeric>(std::move(average));
+  }
+  static Status Combine(AggregateCall&, const uint8_t* source, uint8_t* target) {
+    const Sums* const from = StateOf<State>(source).sums;
+    if (from == nullptr) return Status::Ok();
+    State& to = StateOf<State>(target);
+    if (to.sums == nullptr) to.sums = new Sums();
+    to.sums->sum.Merge(from->sum);
+    to.sums->count += from->count;
+    return Status::Ok();
   }
   static void Destroy(uint8_t* state) { delete StateOf<State>(state).sums; }
   static void Serialize(const uint8_t* bytes, std::string* out) {
@@ -153,6 +166,7 @@ AggregateFunction Make(std::string_view name, std::vector<Oid> arguments, Oid re
     function.serialize = SerializeRaw<typename A::State>;
     function.deserialize = DeserializeRaw<typename A::State>;
   }
+  if constexpr (requires { A::Combine; }) function.combine = A::Combine;
   if constexpr (requires { A::Update; }) {
     function.update = A::Update;
   } else {

@@ -10,6 +10,7 @@
 #include "expr/expr.h"
 #include "expr/function.h"
 #include "expr/internal/kernel.h"
+#include "types/selection.h"
 
 namespace helios::expr {
 
@@ -167,8 +168,6 @@ void SelectTrue(const Vector& vector, size_t row_count, Selection* out);
 // Row i of `from` becomes row rows[i] of `out` (flat), sharing strings.
 void Scatter(const Vector& from, const Selection& rows, Vector* out);
 std::shared_ptr<const Selection> AllRows(size_t row_count);
-// The rows of `outer` that `inner` chooses, both ascending.
-Selection Compose(const Selection& outer, const Selection& inner);
 
 // A constant that shows a value of the expression's type where it lies.
 Vector ShowInPlace(const Value& value, const Expr& expr);

@@ -3,6 +3,7 @@
 #include <cstddef>
 
 #include "expr/internal/kernel.h"
+#include "types/selection.h"
 
 namespace helios::expr {
 
@@ -101,24 +102,14 @@ template <typename Op, typename A, typename B>
 void SelectLoop(Arguments arguments, size_t row_count, Selection* out) {
   const FixedArgument<A> left(*arguments[0], row_count);
   const FixedArgument<B> right(*arguments[1], row_count);
+  uint8_t marks[kVectorRowsMax];
+  ForEachPair(left, right, row_count,
+              [&marks](A x, B y, size_t row) { marks[row] = Op::Test(x, y) ? 1 : 0; });
   out->resize(row_count);
-  SelectionIndex* selected = out->data();
-  size_t count = 0;
-  ForEachPair(left, right, row_count, [selected, &count](A x, B y, size_t row) {
-    selected[count] = static_cast<SelectionIndex>(row);
-    count += Op::Test(x, y) ? 1 : 0;
-  });
+  size_t count = SelectMarked(marks, row_count, out->data());
   // Where a side is NULL the test has looked at anything.
-  for (const Vector* argument : {arguments[0], arguments[1]}) {
-    if (argument->validity().AllValid()) continue;
-    size_t kept_count = 0;
-    for (size_t i = 0; i < count; ++i) {
-      selected[kept_count] = selected[i];
-      kept_count += argument->IsNull(selected[i]) ? 0 : 1;
-    }
-    count = kept_count;
-  }
-  out->resize(count);
+  count = DropNulls(*arguments[0], out->data(), count);
+  out->resize(DropNulls(*arguments[1], out->data(), count));
 }
 
 }  // namespace helios::expr

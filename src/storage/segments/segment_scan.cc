@@ -10,9 +10,11 @@
 #include "hidb/partial_work.h"
 #include "storage/internal/outside_reader.h"
 #include "storage/internal/row_reader.h"
+#include "storage/segments/filter_steps.h"
 #include "storage/segments/matched_rows.h"
 #include "storage/segments/zone_filter.h"
 #include "types/numeric/scaled.h"
+#include "types/selection.h"
 
 namespace helios::storage {
 namespace {
@@ -273,16 +275,9 @@ class SegmentScan final : public hidb::ScanStream {
         segments_(std::move(segments)),
         matched_(std::move(matched)) {
     if (request_.filter != nullptr) {
-      filter_.emplace(*request_.filter,
-                      request_.context != nullptr ? *request_.context : no_context_);
+      expr::EvalContext& context = request_.context != nullptr ? *request_.context : no_context_;
+      steps_ = FilterStep::Split(*request_.filter, context);
       zones_.emplace(*request_.filter, request_.context);
-      in_filter_.assign(request_.columns.size(), false);
-      expr::Walk(*request_.filter, [this](const expr::Expr& part) {
-        if (part.kind == expr::ExprKind::kColumn) {
-          in_filter_[expr::As<expr::ColumnExpr>(part).index] = true;
-        }
-        return true;
-      });
     }
     CutIntoPieces();
   }
@@ -396,7 +391,7 @@ class SegmentScan final : public hidb::ScanStream {
     std::shared_ptr<Selection> selection = rows.chosen;
     const size_t chosen_count = selection != nullptr ? selection->size() : row_count;
     searched_count_ += chosen_count;
-    reach_.assign(request_.columns.size(), Reach::kNone);
+    reach_.assign(request_.columns.size(), rows.is_plain ? Reach::kNone : Reach::kAll);
     if (rows.is_plain) {
       if (!part_->MayPass(rows.first_row)) {
         report_.skipped_count += chosen_count;
@@ -404,18 +399,8 @@ class SegmentScan final : public hidb::ScanStream {
       }
       report_.read_count += chosen_count;
       out->columns().resize(request_.columns.size());
-      out->SetRowCount(chosen_count);
-      for (size_t i = 0; i < in_filter_.size(); ++i) {
-        if (!in_filter_[i]) continue;
-        HELIOS_TRY(part_->ReadColumn(i, rows, selection.get(), &out->column(i)));
-        reach_[i] = selection != nullptr ? Reach::kSelected : Reach::kAll;
-      }
     }
-    if (filter_.has_value()) {
-      auto passed = std::make_shared<Selection>();
-      HELIOS_TRY(filter_->Select(*out, passed.get()));
-      KeepOnly(std::move(passed), &selection, out);
-    }
+    for (FilterStep& step : steps_) HELIOS_TRY(TakeStep(rows, &step, &selection, out));
     if (request_.work != nullptr && rows.is_plain) {
       for (hidb::RowFilter* filter : request_.work->row_filters) {
         HELIOS_TRY(AskRowFilter(rows, filter, &selection, out));
@@ -453,21 +438,43 @@ class SegmentScan final : public hidb::ScanStream {
     return Status::Ok();
   }
 
-  // Reads the columns that the filter looks at, of the rows that are left, and drops some of those.
-  // `*selection` null: all rows are left.
+  // Column `index` of the rows that are left, read if nobody has yet. `selection` null: all rows.
+  Result<Vector> ShowColumn(const SegmentPart::Rows& rows, uint32_t index,
+                            const std::shared_ptr<Selection>& selection, Chunk* out) {
+    Vector& column = out->column(index);
+    if (reach_[index] == Reach::kNone) {
+      HELIOS_TRY(part_->ReadColumn(index, rows, selection.get(), &column));
+      reach_[index] = selection == nullptr ? Reach::kAll : Reach::kSelected;
+    }
+    const bool has_more = reach_[index] == Reach::kAll && selection != nullptr;
+    return has_more ? Vector::Dictionary(column, selection) : column;
+  }
+
+  // Drops those of the rows that are left which do not pass the step.
+  Status TakeStep(const SegmentPart::Rows& rows, FilterStep* step,
+                  std::shared_ptr<Selection>* selection, Chunk* out) {
+    const size_t row_count = *selection == nullptr ? rows.row_count : (*selection)->size();
+    if (row_count == 0) return Status::Ok();
+    Chunk values;
+    values.columns().resize(step->columns().empty() ? 0 : step->columns().back() + 1);
+    values.SetRowCount(row_count);
+    for (const uint32_t i : step->columns()) {
+      HELIOS_TRY(values.column(i), ShowColumn(rows, i, *selection, out));
+    }
+    auto kept = std::make_shared<Selection>();
+    HELIOS_TRY(step->Select(values, kept.get()));
+    if (kept->size() < row_count) KeepOnly(std::move(kept), selection, out);
+    return Status::Ok();
+  }
+
+  // The same for what an operator above has no use for.
   Status AskRowFilter(const SegmentPart::Rows& rows, hidb::RowFilter* filter,
                       std::shared_ptr<Selection>* selection, Chunk* out) {
     const size_t row_count = *selection == nullptr ? rows.row_count : (*selection)->size();
     if (row_count == 0 || filter->columns().empty()) return Status::Ok();
     std::vector<Vector> values;
     for (const uint32_t i : filter->columns()) {
-      if (reach_[i] == Reach::kNone) {
-        HELIOS_TRY(part_->ReadColumn(i, rows, selection->get(), &out->column(i)));
-        reach_[i] = *selection == nullptr ? Reach::kAll : Reach::kSelected;
-      }
-      values.push_back(reach_[i] == Reach::kAll && *selection != nullptr
-                           ? Vector::Dictionary(out->column(i), *selection)
-                           : out->column(i));
+      HELIOS_TRY(values.emplace_back(), ShowColumn(rows, i, *selection, out));
     }
     auto kept = std::make_shared<Selection>();
     filter->Select(values, row_count, kept.get());
@@ -484,13 +491,7 @@ class SegmentScan final : public hidb::ScanStream {
         out->column(i) = Vector::Dictionary(out->column(i), kept);
       }
     }
-    if (*selection != nullptr) {
-      // Columns that were read already see their rows through `kept`.
-      auto left = std::make_shared<Selection>();
-      left->reserve(kept->size());
-      for (const SelectionIndex row : *kept) left->push_back((**selection)[row]);
-      kept = std::move(left);
-    }
+    if (*selection != nullptr) kept = std::make_shared<Selection>(Compose(**selection, *kept));
     *selection = std::move(kept);
   }
 
@@ -522,9 +523,8 @@ class SegmentScan final : public hidb::ScanStream {
   const std::shared_ptr<const SegmentList> segments_;
   const std::unique_ptr<MatchedRows> matched_;
   expr::EvalContext no_context_;
-  std::optional<expr::Evaluator> filter_;
+  std::vector<FilterStep> steps_;
   std::optional<ZoneFilter> zones_;
-  std::vector<bool> in_filter_;  // By the request's columns; empty without a filter.
   // Of which of the rows at hand each column was read so far.
   enum class Reach : uint8_t { kNone, kAll, kSelected };
   std::vector<Reach> reach_;
