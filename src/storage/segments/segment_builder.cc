@@ -202,7 +202,9 @@ Result<std::optional<SegmentRecord>> SegmentBuilder::Build(
     if (taken > 0) last_key = keys.View(taken - 1);
     if (taken < chunk.row_count()) next_key = keys.View(taken);
   }
-  if (writer.row_count() < kSegmentRowsMin) return std::optional<SegmentRecord>();
+  if (writer.row_count() < (options.can_hold_rows ? kSegmentRowsMin : kCopiedRowsMin)) {
+    return std::optional<SegmentRecord>();
+  }
 
   // Behind the table's last row come new ones, which stay without a segment until they are enough.
   if (next_key.empty()) next_key = range.end.empty() ? KeyPrefixEnd(last_key) : range.end;

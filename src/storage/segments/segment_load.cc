@@ -76,7 +76,8 @@ void SegmentLoad::Begin(const std::string& first_key) {
 }
 
 Status SegmentLoad::End(std::string end) {
-  const bool is_large = writer_->row_count() >= kSegmentRowsMin;
+  const bool is_large =
+      writer_->row_count() >= (table_->keeps_rows ? kCopiedRowsMin : kSegmentRowsMin);
   column::EncodedSegment encoded;
   if (is_large) encoded = writer_->Finish();
   writer_.reset();

@@ -175,8 +175,14 @@ Status SegmentStore::Make(const std::shared_ptr<const hidb::TableLayout>& table,
   std::vector<hidb::KeyRange> ranges;
   hidb::KeyRange rest;
   bool is_covered = false;
-  for (const std::shared_ptr<TableSegment>& segment : *segments->Capture()) {
-    if (IsOutdated(*segment, *table, use)) continue;
+  const std::shared_ptr<const SegmentList> present = segments->Capture();
+  uint64_t copied_count = 0;
+  for (const auto& segment : *present) copied_count += segment->columns.row_count();
+  const bool has_grown = copied_count + kCopiedRowsMin <= environment_.row_count(table->space);
+  for (const std::shared_ptr<TableSegment>& segment : *present) {
+    // A small one takes in the rows beside it. Otherwise a growing table would get many of them.
+    const bool is_small = segment->columns.row_count() < kSegmentRowsMin;
+    if (IsOutdated(*segment, *table, use) || (is_small && has_grown)) continue;
     if (rest.begin < segment->range.begin) ranges.push_back({rest.begin, segment->range.begin});
     rest.begin = segment->range.end;
     is_covered = segment->range.end.empty();

@@ -14,8 +14,11 @@
 
 namespace helios::storage {
 
-// Fewer rows are read as fast as they are.
+// Scans of fewer rows do not ask for segments, and no segment holds so few.
 inline constexpr uint64_t kSegmentRowsMin = 16'384;
+// When segments are made, small tables and the last rows of large ones are copied from this many
+// on.
+inline constexpr uint64_t kCopiedRowsMin = 1024;
 
 // What a table wants of its segments.
 enum class SegmentUse : uint8_t {
