@@ -43,6 +43,30 @@ TEST(NumberBitsTest, KnowsWhatWasAdded) {
   EXPECT_EQ(Select(bits, Vector::Dictionary(asked, backwards), 3), Selection({0, 2}));
 }
 
+TEST(NumberBitsTest, RanksCountTheKnownNumbersBelow) {
+  // Near ones are looked up as bytes, far ones as bits.
+  for (const int64_t far : {200, 5'000'000}) {
+    const Vector known = Numbers({far, -3, 64, 64});
+    NumberBits::Bounds bounds;
+    bounds.Include(known, 4);
+    NumberBits bits(known.physical(), bounds);
+    bits.Add(known, 4);
+    bits.Finish();
+    EXPECT_EQ(bits.count(), 3u);
+    const Vector asked = Numbers({64, far + 1, far, std::nullopt, -4, -3});
+    const Selection rows = Select(bits, asked, 6);
+    ASSERT_EQ(rows, Selection({0, 2, 5}));
+    std::vector<uint32_t> ranks(3);
+    bits.Rank(asked, rows.data(), 3, ranks.data());
+    EXPECT_EQ(ranks, (std::vector<uint32_t>{1, 2, 0}));
+    EXPECT_TRUE(bits.HasAny({-100, -3}));
+    EXPECT_TRUE(bits.HasAny({far, std::numeric_limits<int64_t>::max()}));
+    EXPECT_FALSE(bits.HasAny({-2, 63}));
+    EXPECT_FALSE(bits.HasAny({far + 1, far + 9}));
+    EXPECT_FALSE(bits.HasAny({-9, -4}));
+  }
+}
+
 // Of keys that are compared by IS NOT DISTINCT FROM.
 TEST(NumberBitsTest, NullIsKnownOrNot) {
   const Vector known = Numbers({1, std::nullopt});

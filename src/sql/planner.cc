@@ -61,7 +61,11 @@ Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statemen
     optimizer::FindDeterminedGroups(passes.plan);
   }
   optimizer::FindPointStatement(*plan);
-  if (context.settings.enable_optimizer) optimizer::GatherFromGroups(passes);
+  if (context.settings.enable_optimizer) {
+    optimizer::GatherFromGroups(passes);
+    optimizer::ShortenAggregates(passes);
+    optimizer::MarkUnusedJoinColumns(passes.plan);
+  }
   return plan;
 }
 

@@ -4,7 +4,6 @@
 #include "exec/internal/parallel.h"
 #include "exec/internal/partition_scan.h"
 #include "exec/internal/scan.h"
-#include "exec/internal/top_rows.h"
 
 namespace helios::exec {
 namespace {
@@ -21,16 +20,6 @@ Result<OperatorPtr> BuildJoin(QueryState& query, const plan::JoinNode& node, Par
   HELIOS_TRY(OperatorPtr left, BuildOperator(query, *node.children[0], group));
   HELIOS_TRY(OperatorPtr right, BuildOperator(query, *node.children[1]));
   return MakeNestedLoop(query, node, std::move(left), std::move(right));
-}
-
-Result<OperatorPtr> BuildSort(QueryState& query, const plan::SortNode& node, ParallelGroup* group) {
-  std::unique_ptr<hidb::FirstRowsFilter> filter = MakeFirstRowsFilter(node);
-  if (filter == nullptr || group != nullptr) {
-    HELIOS_TRY(OperatorPtr child, BuildOperator(query, *node.children[0], group));
-    return MakeSort(query, node, std::move(child));
-  }
-  HELIOS_TRY(OperatorPtr child, BuildFilteredInput(query, node, filter.get()));
-  return MakeTopSort(query, node, std::move(child), std::move(filter));
 }
 
 // Nodes with one child whose operator takes just that.
@@ -82,7 +71,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     case NodeKind::kValues:
       return MakeValues(query, NodeAs<plan::ValuesNode>(node));
     case NodeKind::kAggregate:
-      return MakeAggregate(query, NodeAs<plan::AggregateNode>(node));
+      return MakeAggregate(query, NodeAs<plan::AggregateNode>(node), group);
     case NodeKind::kJoin:
       return BuildJoin(query, NodeAs<plan::JoinNode>(node), group);
     case NodeKind::kApply: {
@@ -96,13 +85,16 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
       }
       std::vector<OperatorPtr> children;
       for (const plan::NodePtr& child : node.children) {
-        HELIOS_TRY(OperatorPtr built, BuildOperator(query, *child));
+        HELIOS_TRY(OperatorPtr built, BuildOperator(query, *child, group));
         children.push_back(std::move(built));
+      }
+      if (group != nullptr) {
+        return MakeSharedAppend(query, NodeAs<plan::SetOperationNode>(node), std::move(children));
       }
       return MakeSetOperation(query, NodeAs<plan::SetOperationNode>(node), std::move(children));
     }
     case NodeKind::kSort:
-      return BuildSort(query, NodeAs<plan::SortNode>(node), group);
+      return MakeSort(query, NodeAs<plan::SortNode>(node));
     case NodeKind::kGather:
       return MakeGather(query, NodeAs<plan::GatherNode>(node));
     case NodeKind::kWithCte:

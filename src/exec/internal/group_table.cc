@@ -1,5 +1,6 @@
 #include "exec/internal/group_table.h"
 
+#include <algorithm>
 #include <bit>
 #include <numeric>
 
@@ -11,7 +12,13 @@ namespace {
 constexpr uint64_t kPointerMask = (uint64_t{1} << 48) - 1;
 constexpr size_t kFirstEntries = 1024;
 // From this size on the table does not fit a core's cache: fetch entries ahead.
-constexpr size_t kPrefetchEntries = size_t{1} << 16;
+constexpr size_t kPrefetchEntries = size_t{1} << 14;
+// A table that may forget does so at this many groups.
+constexpr size_t kCachedGroupsMax = size_t{1} << 15;
+// It samples the hashes that have none of these bits. It stops forgetting once one row in so many
+// has repeated an earlier one.
+constexpr uint64_t kUnsampledBits = uint64_t{0x1ff} << 32;
+constexpr size_t kRowsOfRepeatMin = 4;
 
 }  // namespace
 
@@ -44,15 +51,38 @@ void GroupTable::Grow(size_t groups) {
   if (entries <= entries_.size()) return;
   entries_.assign(entries, 0);
   mask_ = entries - 1;
-  for (const RowStore::Block& block : store_->blocks()) {
-    for (size_t i = 0; i < block.row_count; ++i) {
-      const char* row = block.bytes.get() + i * layout_->width;
+  constexpr size_t kAhead = 16;
+  store_->ForEachBlock(forgotten_count_, [&](char* rows, size_t count) {
+    for (size_t i = 0; i < count; ++i) {
+      const char* const row = rows + i * layout_->width;
+      if (i + kAhead < count) {
+        __builtin_prefetch(&entries_[HashOf(row + kAhead * layout_->width) & mask_]);
+      }
       const uint64_t hash = HashOf(row);
       size_t slot = hash & mask_;
       while (entries_[slot] != 0) slot = (slot + 1) & mask_;
       entries_[slot] = (hash & ~kPointerMask) | reinterpret_cast<uint64_t>(row);
     }
-  }
+  });
+}
+
+void GroupTable::ForgetEntries() {
+  store_->ForEachBlock(forgotten_count_, [&](char* rows, size_t count) {
+    for (size_t i = 0; i < count; ++i) {
+      const uint64_t hash = HashOf(rows + i * layout_->width);
+      if ((hash & kUnsampledBits) == 0 && !sampled_hashes_.insert(hash).second) ++repeated_count_;
+    }
+  });
+  allows_repeats_ = repeated_count_ * kRowsOfRepeatMin <= sampled_hashes_.size() + repeated_count_;
+  if (!allows_repeats_) return;
+  forgotten_count_ = store_->row_count();
+  std::ranges::fill(entries_, 0);
+}
+
+void GroupTable::Append(std::span<const Vector* const> columns,
+                        std::span<const SelectionIndex> chosen, char** rows) {
+  store_->Append(columns, chosen.data(), chosen.size(), rows);
+  for (size_t i = 0; i < chosen.size(); ++i) states_->Init(StatesOf(rows[i]));
 }
 
 char* GroupTable::OnlyGroup() {
@@ -69,7 +99,8 @@ void GroupTable::FindOrCreate(std::span<const Vector* const> columns, const uint
   found->rows.assign(count, nullptr);
   found->created.clear();
   found->missed.clear();
-  if (!frozen_ || entries_.empty()) Grow(store_->row_count() + count);
+  if (allows_repeats_ && !frozen_ && entry_count() + count > kCachedGroupsMax) ForgetEntries();
+  if (!frozen_ || entries_.empty()) Grow(entry_count() + count);
   // As much room as the chunks need: most queries have few rows.
   if (slots_.size() < count) {
     slots_.resize(count);
@@ -108,6 +139,7 @@ void GroupTable::FindOrCreate(std::span<const Vector* const> columns, const uint
         }
         if ((entry & ~kPointerMask) == salt) {
           found->rows[r] = reinterpret_cast<char*>(entry & kPointerMask);
+          __builtin_prefetch(found->rows[r]);
           compare_[compare_count++] = r;
           break;
         }
@@ -136,7 +168,7 @@ void GroupTable::FindOrCreate(std::span<const Vector* const> columns, const uint
 
 bool GroupTable::ShouldFreeze(const QueryState& query, size_t count) const {
   if (frozen_ || store_->row_count() == 0 || query.context.spill == nullptr) return false;
-  const size_t entries = std::max(kFirstEntries, std::bit_ceil((store_->row_count() + count) * 2));
+  const size_t entries = std::max(kFirstEntries, std::bit_ceil((entry_count() + count) * 2));
   // Room is left for the buffers of the rows that will be spilled, long strings included.
   const size_t row_bytes = std::max<size_t>(layout_->width, store_->bytes() / store_->row_count());
   size_t growth = (count + kPartitionCount * kVectorRowsMax) * row_bytes + bytes() / 8;
@@ -146,7 +178,8 @@ bool GroupTable::ShouldFreeze(const QueryState& query, size_t count) const {
 
 Status GroupTable::Account() {
   HELIOS_TRY(store_->Account());
-  const size_t bytes = entries_.size() * 8 + arena_.allocated_bytes();
+  // Each row gets a place in a list at the end, when the entries go.
+  const size_t bytes = std::max(entries_.size(), group_count()) * 8 + arena_.allocated_bytes();
   if (bytes <= reservation_.bytes()) return Status::Ok();
   return reservation_.Resize(bytes + bytes / 16);
 }

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
+#include <unordered_set>
 #include <vector>
 
 #include "exec/internal/operator.h"
@@ -66,6 +68,15 @@ class GroupTable {
   };
   void FindOrCreate(std::span<const Vector* const> columns, const uint64_t* hashes, size_t count,
                     Found* found);
+  // Makes a group of each of the rows `chosen`, without hash and search. Such a table takes no
+  // FindOrCreate.
+  void Append(std::span<const Vector* const> columns, std::span<const SelectionIndex> chosen,
+              char** rows);
+  // Lets a group have several rows, which the owner merges. While hardly any key comes twice, the
+  // table then forgets its entries whenever they outgrow the cache.
+  void AllowRepeats() { allows_repeats_ = true; }
+  // Gives back the memory of the entries. The table takes no FindOrCreate after that.
+  void DropEntries() { entries_ = std::vector<uint64_t>(); }
   // From now on the table makes no new groups: rows that would need one are left to the caller.
   void Freeze() { frozen_ = true; }
   bool frozen() const { return frozen_; }
@@ -92,7 +103,9 @@ class GroupTable {
   Arena& arena() { return arena_; }
 
  private:
+  size_t entry_count() const { return store_->row_count() - forgotten_count_; }
   void Grow(size_t groups);
+  void ForgetEntries();
   void DestroyStates();
 
   const std::shared_ptr<const RowLayout> layout_;
@@ -104,6 +117,11 @@ class GroupTable {
   std::vector<uint64_t> entries_;
   size_t mask_ = 0;
   bool frozen_ = false;
+  bool allows_repeats_ = false;
+  size_t forgotten_count_ = 0;  // The first so many rows have no entry.
+  // A sample of their hashes, and how often one came again.
+  std::unordered_set<uint64_t> sampled_hashes_;
+  size_t repeated_count_ = 0;
   std::vector<size_t> slots_;
   std::vector<SelectionIndex> remaining_, compare_, rejected_;
   std::vector<char*> created_rows_;

@@ -1,13 +1,17 @@
+#include "exec/internal/grouping.h"
+
 #include <algorithm>
 #include <numeric>
 
-#include "exec/internal/aggregate.h"
-#include "exec/internal/filtered_argument.h"
 #include "expr/bounded.h"
 #include "types/numeric/scaled.h"
+#include "types/selection.h"
 
 namespace helios::exec {
 namespace {
+
+// Fewer entries of a dictionary are looked up again for each chunk, which lists their rows.
+constexpr size_t kRememberedEntriesMin = 32;
 
 // Rows at rest have numerics in one form.
 Chunk WithEncodedNumbers(const Chunk& chunk) {
@@ -17,70 +21,6 @@ Chunk WithEncodedNumbers(const Chunk& chunk) {
 }
 
 }  // namespace
-
-AggregateShape::AggregateShape(const plan::AggregateNode& node) {
-  auto add = [this](const expr::Expr& expression) {
-    expressions.push_back(&expression);
-    types.push_back(expression.type);
-    physicals.push_back(expression.physical);
-    takes_scaled.push_back(false);
-    return static_cast<uint32_t>(expressions.size() - 1);
-  };
-  const auto add_filtered = [&](const expr::Expr& expression, const expr::ExprPtr& filter) {
-    expr::ExprPtr guard = GuardByFilter(expression, filter.get());
-    if (guard == nullptr) return add(expression);
-    guarded.push_back(std::move(guard));
-    return add(*guarded.back());
-  };
-  for (const expr::ExprPtr& group : node.groups) add(*group);
-  for (const plan::AggregateNode::Call& plan_call : node.calls) {
-    Call call;
-    call.plan = &plan_call;
-    call.first_argument = static_cast<uint32_t>(expressions.size());
-    call.argument_count = static_cast<uint32_t>(plan_call.arguments.size());
-    for (const expr::ExprPtr& argument : plan_call.arguments) {
-      add_filtered(*argument, plan_call.filter);
-      call.argument_types.push_back(argument->type);
-    }
-    const expr::AggregateFunction& function = *plan_call.function;
-    call.first_sort_key = static_cast<uint32_t>(expressions.size());
-    call.sort_keys.push_back({0, {}});  // The group.
-    if (function.order_matters || function.is_ordered_set) {
-      for (const plan::SortKey& key : plan_call.order_by) {
-        const uint32_t column =
-            add_filtered(*key.expression, plan_call.filter) - call.first_sort_key;
-        call.sort_keys.push_back(
-            {1 + call.argument_count + column, {key.descending, key.nulls_first}});
-        call.sort_orders.push_back({key.descending, key.nulls_first});
-      }
-      // PostgreSQL finds distinct values by sorting, and clients came to rely on the order.
-      if (plan_call.distinct && plan_call.order_by.empty()) {
-        for (uint32_t i = 0; i < call.argument_count; ++i) call.sort_keys.push_back({1 + i, {}});
-      }
-      call.sorted = call.sort_keys.size() > 1;
-    }
-    if (function.takes_scaled && !plan_call.distinct && !call.sorted) {
-      takes_scaled[call.first_argument] = true;
-    }
-    if (plan_call.filter != nullptr) call.filter = static_cast<int32_t>(add(*plan_call.filter));
-    states.Add(&function);
-    can_split &= function.combine != nullptr && !plan_call.distinct && !call.sorted &&
-                 !function.order_matters;
-    calls.push_back(std::move(call));
-  }
-  sets = node.grouping_sets;
-  if (sets.empty()) {
-    sets.emplace_back(node.groups.size());
-    std::iota(sets[0].begin(), sets[0].end(), 0);
-  }
-  if (!node.determined_groups.empty()) {
-    const auto is_compared = [&](uint32_t group) {
-      return std::ranges::find(node.determined_groups, group) == node.determined_groups.end();
-    };
-    std::ranges::stable_partition(sets[0], is_compared);
-    determined_count = node.determined_groups.size();
-  }
-}
 
 Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, int depth)
     : query_(query), shape_(shape), set_(set), depth_(depth), calls_(shape.calls.size()) {
@@ -94,7 +34,7 @@ Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, i
   table_ = std::make_unique<GroupTable>(query, types, physicals, &shape.states, key_count_);
   for (size_t i = 0; i < calls_.size(); ++i) {
     const AggregateShape::Call& call = shape.calls[i];
-    if (call.plan->distinct) {
+    if (call.drops_repeats) {
       std::vector<SqlType> key_types = {{type_oid::kInt8}};
       std::vector<PhysicalType> key_physicals = {PhysicalType::kInt64};
       for (uint32_t a = 0; a < call.argument_count; ++a) {
@@ -126,15 +66,24 @@ size_t Grouping::bytes() const {
   return bytes;
 }
 
+std::vector<const Vector*> Grouping::GroupColumns(const Chunk& wide) const {
+  std::vector<const Vector*> columns;
+  for (const uint32_t group : shape_.sets[set_]) columns.push_back(&wide.column(group));
+  return columns;
+}
+
 // Fills found_; spills the rows that are missed.
 Status Grouping::FindGroups(const Chunk& wide) {
   const size_t count = wide.row_count();
-  std::vector<const Vector*> columns;
-  for (uint32_t group : shape_.sets[set_]) columns.push_back(&wide.column(group));
+  const std::vector<const Vector*> columns = GroupColumns(wide);
   const std::span<const Vector* const> keys = std::span(columns).first(key_count_);
   if (depth_ < kSpillDepthMax && !table_->frozen() &&
       (table_->ShouldFreeze(query_, count) || bytes() > query_.context.operator_memory_bytes)) {
     table_->Freeze();
+  }
+  if (!table_->frozen() && key_count_ == 1 && keys[0]->entry_count() >= kRememberedEntriesMin) {
+    FindGroupsOfEntries(columns, count);
+    return Status::Ok();
   }
   if (!table_->frozen() && repeated_.Find(keys, count)) {
     FindRepeatedGroups(columns);
@@ -148,19 +97,47 @@ Status Grouping::FindGroups(const Chunk& wide) {
                      &spilled_);
 }
 
-// The same by one row for each combination of keys in repeated_.
-void Grouping::FindRepeatedGroups(std::span<const Vector* const> columns) {
-  const size_t first_count = repeated_.first_rows()->size();
-  std::vector<Vector> firsts;
+// The same for some of the rows, in a table that is not frozen.
+void Grouping::FindGroupsOf(std::span<const Vector* const> columns,
+                            const std::shared_ptr<const Selection>& rows) {
+  std::vector<Vector> chosen;
   std::vector<const Vector*> pointers;
-  firsts.reserve(columns.size());
+  chosen.reserve(columns.size());
   for (const Vector* column : columns) {
-    firsts.push_back(Vector::Dictionary(*column, repeated_.first_rows()));
-    pointers.push_back(&firsts.back());
+    pointers.push_back(&chosen.emplace_back(Vector::Dictionary(*column, rows)));
   }
-  if (hashes_.size() < first_count) hashes_.resize(first_count);
-  GroupTable::Hash(std::span(pointers).first(key_count_), first_count, hashes_.data());
-  table_->FindOrCreate(pointers, hashes_.data(), first_count, &found_);
+  if (hashes_.size() < rows->size()) hashes_.resize(rows->size());
+  GroupTable::Hash(std::span(pointers).first(key_count_), rows->size(), hashes_.data());
+  table_->FindOrCreate(pointers, hashes_.data(), rows->size(), &found_);
+}
+
+// Looks each entry of the key's dictionary up once, for all chunks that show it.
+void Grouping::FindGroupsOfEntries(std::span<const Vector* const> columns, size_t row_count) {
+  const Vector& key = *columns[0];
+  if (std::shared_ptr<const void> dictionary = key.dictionary(); dictionary != dictionary_) {
+    dictionary_ = std::move(dictionary);
+    groups_of_entries_.assign(key.entry_count(), nullptr);
+  }
+  const SelectionIndex* const shown = key.selection()->data();
+  auto first_rows = std::make_shared<Selection>();
+  char is_being_looked_up = 0;
+  for (size_t row = 0; row < row_count; ++row) {
+    char*& group = groups_of_entries_[shown[row]];
+    if (group != nullptr) continue;
+    group = &is_being_looked_up;
+    first_rows->push_back(static_cast<SelectionIndex>(row));
+  }
+  FindGroupsOf(columns, first_rows);
+  for (size_t i = 0; i < first_rows->size(); ++i) {
+    groups_of_entries_[shown[(*first_rows)[i]]] = found_.rows[i];
+  }
+  found_.rows.resize(row_count);
+  for (size_t row = 0; row < row_count; ++row) found_.rows[row] = groups_of_entries_[shown[row]];
+}
+
+// Looks one row up for each combination of keys in repeated_.
+void Grouping::FindRepeatedGroups(std::span<const Vector* const> columns) {
+  FindGroupsOf(columns, repeated_.first_rows());
   groups_ = found_.rows;
   const std::span<const SelectionIndex> places = repeated_.places();
   found_.rows.resize(places.size());
@@ -169,88 +146,101 @@ void Grouping::FindRepeatedGroups(std::span<const Vector* const> columns) {
 }
 
 Status Grouping::Consume(const Chunk& wide) {
-  const size_t count = wide.row_count();
-  const std::vector<uint32_t>& keys = shape_.sets[set_];
   rows_by_group_.clear();
-  if (keys.empty()) {
-    found_.rows.assign(count, table_->OnlyGroup());
-  } else {
+  if (!shape_.sets[set_].empty()) {
     HELIOS_TRY(FindGroups(wide));
+  } else if (found_.rows.size() < wide.row_count()) {
+    found_.rows.assign(wide.row_count(), table_->OnlyGroup());
   }
-  Selection present;
-  const SelectionIndex* selection = nullptr;
-  size_t selected = count;
-  if (!keys.empty() && !found_.missed.empty()) {
-    for (size_t row = 0; row < count; ++row) {
-      if (found_.rows[row] != nullptr) present.push_back(static_cast<SelectionIndex>(row));
-    }
-    selection = present.data();
-    selected = present.size();
-  }
-  // A missed chunk's first created rows are found again below: rows stay by input position.
-  const std::vector<char*> rows = found_.rows;
-  for (size_t i = 0; i < calls_.size() && selected > 0; ++i) {
-    HELIOS_TRY(Update(i, wide, rows.data(), selection, selected));
-  }
+  for (size_t i = 0; i < calls_.size(); ++i) HELIOS_TRY(Update(i, wide));
   return table_->Account();
 }
 
-// `rows[r]`: the group of input row r, for the rows in `selection` (null: all).
-Status Grouping::Update(size_t index, const Chunk& wide, char* const* rows,
-                        const SelectionIndex* selection, size_t count) {
+Status Grouping::ConsumeRuns(const Chunk& wide, std::span<const SelectionIndex> first_rows) {
+  groups_.resize(first_rows.size());
+  table_->Append(GroupColumns(wide), first_rows, groups_.data());
+  uint8_t begins[kVectorRowsMax] = {};
+  for (const SelectionIndex row : first_rows.subspan(1)) begins[row] = 1;
+  found_.rows.resize(wide.row_count());
+  char* const* group = groups_.data();
+  for (size_t row = 0; row < wide.row_count(); ++row) {
+    group += begins[row];
+    found_.rows[row] = *group;
+  }
+  for (size_t i = 0; i < calls_.size(); ++i) HELIOS_TRY(Update(i, wide));
+  return table_->Account();
+}
+
+// The rows that a call takes: they have a group, come from its origin, and pass its filter.
+std::shared_ptr<const Selection> Grouping::ChooseRows(size_t index, const Chunk& wide) const {
   const AggregateShape::Call& call = shape_.calls[index];
-  const bool drops_nulls = call.plan->function->ignores_nulls;
-  bool nulls_possible = false;
-  for (uint32_t a = 0; a < call.argument_count; ++a) {
-    nulls_possible |= !wide.column(call.first_argument + a).validity().AllValid();
+  const size_t row_count = wide.row_count();
+  std::vector<const Vector*> filled;  // Rows with a NULL in one of these are left out.
+  for (uint32_t a = 0; call.plan->function->ignores_nulls && a < call.argument_count; ++a) {
+    const Vector& argument = wide.column(call.first_argument + a);
+    if (!argument.validity().AllValid()) filled.push_back(&argument);
   }
-  const bool filters = call.filter >= 0 || (drops_nulls && nulls_possible);
-  if (!filters && selection == nullptr && call.plan->distinct == false && !call.sorted) {
-    std::vector<Vector> arguments;
-    for (uint32_t a = 0; a < call.argument_count; ++a) {
-      arguments.push_back(wide.column(call.first_argument + a));
-    }
-    if (!rows_by_group_.empty() && call.plan->function->update_one != nullptr) {
-      return ApplyByGroup(index, arguments);
-    }
-    return Apply(index, arguments, count, rows);
+  const Vector* origins = shape_.has_origins ? &wide.columns().back() : nullptr;
+  if (origins != nullptr && origins->is_constant()) {
+    if (origins->At<int32_t>(0) != call.origin) return std::make_shared<Selection>();
+    origins = nullptr;
   }
-  auto kept = std::make_shared<Selection>();
-  std::vector<char*> kept_rows;
-  kept->reserve(count);
-  kept_rows.reserve(count);
-  const Vector* filter =
-      call.filter >= 0 ? &wide.column(static_cast<size_t>(call.filter)) : nullptr;
-  for (size_t i = 0; i < count; ++i) {
-    const SelectionIndex row = selection == nullptr ? static_cast<SelectionIndex>(i) : selection[i];
-    if (filter != nullptr && (filter->IsNull(row) || filter->At<uint8_t>(row) == 0)) continue;
-    bool null = false;
-    for (uint32_t a = 0; drops_nulls && nulls_possible && a < call.argument_count; ++a) {
-      null |= wide.column(call.first_argument + a).IsNull(row);
+  if (filled.empty() && call.filter < 0 && origins == nullptr && found_.missed.empty())
+    return nullptr;
+  uint8_t is_taken[kVectorRowsMax];
+  std::fill_n(is_taken, row_count, 1);
+  if (call.filter >= 0) {
+    const Vector& filter = *filled.emplace_back(&wide.column(static_cast<size_t>(call.filter)));
+    if (filter.kind() == VectorKind::kFlat) {
+      std::copy_n(filter.Data<uint8_t>(), row_count, is_taken);
+    } else {
+      for (size_t row = 0; row < row_count; ++row) is_taken[row] = filter.At<uint8_t>(row);
     }
-    if (null) continue;
-    kept->push_back(row);
-    kept_rows.push_back(rows[row]);
   }
-  if (kept->empty()) return Status::Ok();
+  for (size_t row = 0; origins != nullptr && row < row_count; ++row) {
+    if (origins->At<int32_t>(row) != call.origin) is_taken[row] = 0;
+  }
+  for (const SelectionIndex row : found_.missed) is_taken[row] = 0;
+  auto taken = std::make_shared<Selection>(row_count);
+  size_t count = SelectMarked(is_taken, row_count, taken->data());
+  for (const Vector* column : filled) count = DropNulls(*column, taken->data(), count);
+  taken->resize(count);
+  return count == row_count ? nullptr : taken;
+}
+
+// found_ has the group of each row.
+Status Grouping::Update(size_t index, const Chunk& wide) {
+  const AggregateShape::Call& call = shape_.calls[index];
+  const std::shared_ptr<const Selection> kept = ChooseRows(index, wide);
+  const size_t count = kept == nullptr ? wide.row_count() : kept->size();
+  if (count == 0) return Status::Ok();
+  char* kept_rows[kVectorRowsMax];
+  char* const* rows = found_.rows.data();
+  if (kept != nullptr && !shape_.sets[set_].empty()) {
+    for (size_t i = 0; i < count; ++i) kept_rows[i] = rows[(*kept)[i]];
+    rows = kept_rows;
+  }
   Chunk narrow;
   const uint32_t sort_columns = call.sorted ? static_cast<uint32_t>(call.plan->order_by.size()) : 0;
   for (uint32_t c = 0; c < call.argument_count + sort_columns; ++c) {
-    narrow.AddColumn(Vector::Dictionary(wide.column(call.first_argument + c), kept));
+    const Vector& column = wide.column(call.first_argument + c);
+    narrow.AddColumn(kept == nullptr ? column : Vector::Dictionary(column, kept));
   }
-  narrow.SetRowCount(kept->size());
-  if (!call.plan->distinct && !call.sorted) {
-    return Apply(index, narrow.columns(), kept_rows.size(), kept_rows.data());
+  if (!call.drops_repeats && !call.sorted) {
+    const bool is_by_group =
+        kept == nullptr && !rows_by_group_.empty() && call.plan->function->update_one != nullptr;
+    return is_by_group ? ApplyByGroup(index, narrow.columns())
+                       : Apply(index, narrow.columns(), count, rows);
   }
   Chunk fed;
   Vector groups({type_oid::kInt8});
-  for (size_t i = 0; i < kept_rows.size(); ++i) {
-    groups.Set<int64_t>(i, static_cast<int64_t>(reinterpret_cast<uint64_t>(kept_rows[i])));
+  for (size_t i = 0; i < count; ++i) {
+    groups.Set<int64_t>(i, static_cast<int64_t>(reinterpret_cast<uint64_t>(rows[i])));
   }
   fed.AddColumn(std::move(groups));
   for (Vector& column : narrow.columns()) fed.AddColumn(std::move(column));
-  fed.SetRowCount(kept_rows.size());
-  if (call.plan->distinct) {
+  fed.SetRowCount(count);
+  if (call.drops_repeats) {
     auto fresh = std::make_shared<Selection>();
     HELIOS_TRY(calls_[index].distinct->Add(fed, fresh.get()));
     if (fresh->empty()) return Status::Ok();
@@ -382,14 +372,8 @@ Status Grouping::Merge(Grouping& other, size_t partition) {
     }
     HELIOS_TRY(RunBounded(expr::LimitsOf(query_.eval), [&]() -> Status {
       for (size_t i = 0; i < batch.size(); ++i) {
-        uint8_t* from = other.table_->StatesOf(const_cast<char*>(batch[i]));
-        uint8_t* to = table_->StatesOf(found_.rows[i]);
-        for (size_t c = 0; c < shape_.calls.size(); ++c) {
-          const StateLayout::Item& item = shape_.states.items[c];
-          expr::AggregateCall context{query_.eval, shape_.calls[c].argument_types,
-                                      shape_.calls[c].plan->type, table_->arena()};
-          HELIOS_TRY(item.function->combine(context, from + item.offset, to + item.offset));
-        }
+        HELIOS_TRY(
+            CombineStates(query_, shape_, layout, batch[i], found_.rows[i], table_->arena()));
       }
       return Status::Ok();
     }));
@@ -407,61 +391,18 @@ Status Grouping::Merge(Grouping& other, size_t partition) {
   return flush();
 }
 
-Status Grouping::Emit(const plan::AggregateNode& node, size_t* block, size_t* row, size_t rows_max,
-                      Chunk* out) {
-  *out = Chunk();
-  std::vector<const char*> rows;
-  const std::vector<RowStore::Block>& blocks = table_->store().blocks();
-  const RowLayout& layout = table_->layout();
-  while (rows.size() < rows_max && *block < blocks.size()) {
-    if (*row >= blocks[*block].row_count) {
-      ++*block;
-      *row = 0;
-      continue;
-    }
-    rows.push_back(blocks[*block].bytes.get() + (*row)++ * layout.width);
-  }
-  const size_t count = rows.size();
-  if (count == 0) return Status::Ok();
-  const std::vector<uint32_t>& set = shape_.sets[set_];
-  for (uint32_t group = 0; group < node.groups.size(); ++group) {
-    const auto at = std::find(set.begin(), set.end(), group);
-    if (at == set.end()) {
-      out->AddColumn(Vector::ConstantNull(shape_.types[group], shape_.physicals[group]));
-    } else {
-      out->AddColumn(GatherColumn(layout, static_cast<size_t>(at - set.begin()), rows.data(), count,
-                                  table_->store().heaps()));
-    }
-  }
-  std::vector<uint8_t*> states(count);
-  for (size_t c = 0; c < shape_.calls.size(); ++c) {
-    const StateLayout::Item& item = shape_.states.items[c];
-    const size_t column = node.groups.size() + c;
-    for (size_t i = 0; i < count; ++i) {
-      states[i] = table_->StatesOf(const_cast<char*>(rows[i])) + item.offset;
-    }
-    Vector result(shape_.calls[c].plan->type, PhysicalOf(node, column), count);
-    expr::AggregateCall context{query_.eval,
-                                shape_.calls[c].argument_types,
-                                shape_.calls[c].plan->type,
-                                table_->arena(),
-                                {},
-                                item.function,
-                                &calls_[c].kept};
-    HELIOS_TRY(RunBounded(expr::LimitsOf(query_.eval), [&] {
-      return item.function->finalize(context, states.data(), count, &result, 0);
-    }));
-    out->AddColumn(std::move(result));
-  }
-  for (const std::vector<uint32_t>& call : node.grouping_calls) {
-    int32_t mask = 0;
-    for (uint32_t group : call) {
-      mask = mask << 1 | (std::find(set.begin(), set.end(), group) == set.end() ? 1 : 0);
-    }
-    out->AddColumn(Value::Int4(mask).ToConstant());
-  }
-  out->SetRowCount(count);
-  return Status::Ok();
+GroupRows Grouping::ListGroups() {
+  table_->DropEntries();
+  GroupRows groups{.set = set_,
+                   .layout = &table_->layout(),
+                   .heaps = table_->store().heaps(),
+                   .arena = &table_->arena()};
+  groups.rows.reserve(table_->group_count());
+  table_->store().ForEachBlock(0, [&groups](char* rows, size_t count) {
+    for (size_t i = 0; i < count; ++i) groups.rows.push_back(rows + i * groups.layout->width);
+  });
+  for (const CallState& call : calls_) groups.kept.push_back(call.kept);
+  return groups;
 }
 
 }  // namespace helios::exec

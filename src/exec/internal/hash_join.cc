@@ -67,6 +67,9 @@ Result<bool> HashJoin::StartLeft() {
   HELIOS_TRY(NextLeft(&rows));
   if (rows.row_count() == 0) {
     left_done_ = true;
+    if (group_ != nullptr && !partitioned_) {
+      gives_right_ = ++build_->ended_count == group_->running_count();
+    }
     return false;
   }
   HELIOS_TRY(probe_.Start(std::move(rows), *table_));
@@ -92,7 +95,7 @@ void HashJoin::EmitUnmatchedLeft(Chunk* out) {
 Status HashJoin::NextPairs(Chunk* out, bool* produced) {
   if (probe_.IsOpen()) {
     HELIOS_TRY(probe_.FindPairs(&stats().removed_rows));
-    for (size_t i = 0; i < probe_.pair_count(); ++i) {
+    for (size_t i = 0; pending_unmatched_ && i < probe_.pair_count(); ++i) {
       uint8_t& found = probe_.found()[probe_.left_row(i)];
       if (join_.join_type == JoinType::kSingle && found != 0) {
         return Error(ErrorCode::kCardinalityViolation)
@@ -234,7 +237,7 @@ Status HashJoin::DoNext(Chunk* out) {
       }
       continue;
     }
-    if (KeepsRight(type) || FiltersRight(type)) {
+    if (gives_right_ && (KeepsRight(type) || FiltersRight(type))) {
       HELIOS_TRY(NextRight(out));
       if (out->row_count() > 0) return Status::Ok();
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <vector>
@@ -24,6 +25,7 @@ struct JoinBuild : SharedState {
     const sys::MutexLock lock(numbers_mutex);
     numbers.clear();
     built = false;
+    ended_count = 0;
   }
 
   std::unique_ptr<Source> source;
@@ -37,6 +39,7 @@ struct JoinBuild : SharedState {
   // it. Null: they lie too far apart, or the key has none.
   sys::Mutex numbers_mutex;
   std::map<uint32_t, std::unique_ptr<const NumberBits>> numbers HELIOS_GUARDED_BY(numbers_mutex);
+  std::atomic<size_t> ended_count{0};  // Copies of the join that have read their last left row.
   bool built = false;
   bool saw_rows = false;
   bool has_null_key = false;
@@ -55,6 +58,9 @@ class HashJoin : public Operator {
            std::unique_ptr<Source> left_source, std::shared_ptr<JoinBuild> build,
            ParallelGroup* group);
   void TakeScaled() override { takes_scaled_ = true; }
+  uint64_t input_place() const override {
+    return left_done_ || partitioned_ ? kLastPlace : left_->input_place();
+  }
 
  protected:
   Status DoOpen() override;
@@ -117,6 +123,7 @@ class HashJoin : public Operator {
 
   bool takes_scaled_ = false;  // Whoever reads the join knows them too.
   bool left_done_ = false;
+  bool gives_right_ = true;  // Of several copies, the one that ends last does.
   bool pending_unmatched_ = false;
   std::vector<const char*> right_rows_;  // Given without a left row.
   size_t right_part_ = 0, right_block_ = 0, right_row_ = 0;

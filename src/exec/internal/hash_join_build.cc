@@ -54,6 +54,7 @@ std::unique_ptr<JoinTable> HashJoin::NewTable(size_t part_count) const {
 Status HashJoin::DoOpen() {
   for (const auto& probe : probes_) probe->Clear();
   left_done_ = false;
+  gives_right_ = true;
   pending_unmatched_ = false;
   right_part_ = right_block_ = right_row_ = 0;
   partitioned_ = false;

@@ -32,30 +32,13 @@ constexpr uint64_t kNumberBitsOfRow = 64;
 // Bounds are looked for among so many keys: more would mostly spread over all that the scan has.
 constexpr size_t kBoundedRowsMax = 4096;
 
-// Calls `visit` with up to kVectorRowsMax rows of the table at a time.
-template <typename Visit>
-Status ForEachBatch(const JoinTable& table, const Visit& visit) {
-  std::vector<const char*> rows;
-  for (size_t part = 0; part < table.part_count(); ++part) {
-    for (const RowStore::Block& block : table.part(part).blocks()) {
-      for (size_t first = 0; first < block.row_count; first += rows.size()) {
-        rows.resize(std::min(kVectorRowsMax, block.row_count - first));
-        for (size_t i = 0; i < rows.size(); ++i) {
-          rows[i] = block.bytes.get() + (first + i) * table.layout().width;
-        }
-        HELIOS_TRY(visit(rows));
-      }
-    }
-  }
-  return Status::Ok();
-}
+// One key of several gets a filter of its own where the scan has so many times the table's rows.
+constexpr double kScannedRowsOfKeyMin = 16;
 
 std::vector<Vector> GatherKeys(const JoinTable& table, std::span<const uint32_t> keys,
-                               const std::vector<const char*>& rows) {
+                               std::span<char* const> rows) {
   std::vector<Vector> values;
-  for (const uint32_t key : keys) {
-    values.push_back(GatherColumn(table.layout(), key, rows.data(), rows.size(), table.heaps()));
-  }
+  for (const uint32_t key : keys) values.push_back(table.Gather(key, rows));
   return values;
 }
 
@@ -64,45 +47,42 @@ std::vector<Vector> GatherKeys(const JoinTable& table, std::span<const uint32_t>
 template <typename Visit>
 void ForEachHash(const JoinTable& table, std::span<const uint32_t> keys, const Visit& visit) {
   bool goes_on = true;
-  const auto take = [&](const std::vector<const char*>& rows) {
-    if (!goes_on) return Status::Ok();
+  table.ForEachBatch([&](std::span<char* const> rows) {
+    if (!goes_on) return;
     uint64_t hashes[kVectorRowsMax];
     const std::vector<Vector> values = GatherKeys(table, keys, rows);
     for (size_t i = 0; i < values.size(); ++i) HashVector(values[i], rows.size(), hashes, i > 0);
     for (size_t row = 0; row < rows.size() && goes_on; ++row) goes_on = visit(hashes[row]);
-    return Status::Ok();
-  };
-  HELIOS_CHECK(ForEachBatch(table, take).ok());
+  });
 }
 
 // The numbers that the table's rows have in a key; null: they are none, or lie too far apart.
 std::unique_ptr<const NumberBits> NumbersOf(const JoinTable& table, uint32_t key) {
   NumberBits::Bounds bounds;
-  std::optional<PhysicalType> physical;
-  HELIOS_CHECK(ForEachBatch(table, [&](const std::vector<const char*>& rows) {
-                 const std::vector<Vector> numbers = GatherKeys(table, {&key, 1}, rows);
-                 if (!NumberBits::CanHold(numbers[0])) return Status::Ok();
-                 physical = numbers[0].physical();
-                 bounds.Include(numbers[0], rows.size());
-                 return Status::Ok();
-               }).ok());
+  table.ForEachBatch(
+      [&](std::span<char* const> rows) { bounds.Include(table.Gather(key, rows), rows.size()); });
   const uint64_t span_max =
       std::clamp(table.row_count() * kNumberBitsOfRow, kNumberBitsMin, kNumberBitsMax);
   if (bounds.are_empty() || bounds.span() > span_max) return nullptr;
-  auto bits = std::make_unique<NumberBits>(*physical, bounds);
-  HELIOS_CHECK(ForEachBatch(table, [&](const std::vector<const char*>& rows) {
-                 bits->Add(GatherKeys(table, {&key, 1}, rows)[0], rows.size());
-                 return Status::Ok();
-               }).ok());
+  auto bits = std::make_unique<NumberBits>(table.layout().columns[key].physical, bounds);
+  table.ForEachBatch(
+      [&](std::span<char* const> rows) { bits->Add(table.Gather(key, rows), rows.size()); });
+  bits->Finish();
   return bits;
 }
 
 }  // namespace
 
 JoinKeyFilter::JoinKeyFilter(QueryState& query, const plan::ScanNode& scan,
-                             const plan::ScanNode::JoinKeys& keys, std::shared_ptr<JoinBuild> build)
-    : query_(query), scan_(scan), keys_(keys), build_(std::move(build)) {
-  for (const auto& [key, column] : keys.columns) {
+                             const plan::ScanNode::JoinKeys& keys, std::shared_ptr<JoinBuild> build,
+                             std::optional<size_t> only)
+    : query_(query),
+      scan_(scan),
+      keys_(keys),
+      build_(std::move(build)),
+      has_one_of_several_(only.has_value()) {
+  const std::span all(keys.columns);
+  for (const auto& [key, column] : only.has_value() ? all.subspan(*only, 1) : all) {
     key_numbers_.push_back(key);
     columns_.push_back(column);
   }
@@ -123,7 +103,7 @@ bool JoinKeyFilter::HasMoreKeys(const JoinTable& table, std::span<const uint32_t
 
 Result<bool> JoinKeyFilter::FindRanges(std::vector<hidb::KeyRange>* ranges) const {
   const JoinTable* table = build_->table.get();
-  if (keys_.lookup.empty() || table == nullptr ||
+  if (keys_.lookup.empty() || table == nullptr || has_one_of_several_ ||
       table->row_count() > keys_.lookup_keys_max * kRepeatsMax ||
       query_.memory()->WouldExceed(table->row_count() * kRangeBytes)) {
     return false;
@@ -145,7 +125,7 @@ Result<bool> JoinKeyFilter::FindRanges(std::vector<hidb::KeyRange>* ranges) cons
   const std::span<const uint32_t> looked_up = std::span(keys_.lookup).subspan(own_part_count);
   if (HasMoreKeys(*table, looked_up)) return false;
   std::vector<std::string> found;
-  HELIOS_TRY(ForEachBatch(*table, [&](const std::vector<const char*>& rows) -> Status {
+  const auto add_keys = [&](std::span<char* const> rows) -> Status {
     const std::vector<Vector> values = GatherKeys(*table, looked_up, rows);
     for (size_t row = 0; row < rows.size(); ++row) {
       // NULL equals nothing.
@@ -156,7 +136,12 @@ Result<bool> JoinKeyFilter::FindRanges(std::vector<hidb::KeyRange>* ranges) cons
       }
     }
     return Status::Ok();
-  }));
+  };
+  Status status;
+  table->ForEachBatch([&](std::span<char* const> rows) {
+    if (status.ok()) status = add_keys(rows);
+  });
+  HELIOS_TRY(std::move(status));
   std::sort(found.begin(), found.end());
   found.erase(std::unique(found.begin(), found.end()), found.end());
   if (found.size() > keys_.lookup_keys_max) return false;
@@ -172,17 +157,19 @@ Result<bool> JoinKeyFilter::FindRanges(std::vector<hidb::KeyRange>* ranges) cons
 void JoinKeyFilter::Start() {
   table_ = keys_.drops_rows ? build_->table.get() : nullptr;
   some_keys_ = nullptr;
+  numbers_ = table_ != nullptr ? table_->numbers() : nullptr;
+  bounds_.reset();
+  seen_rows_ = passed_rows_ = 0;
   if (table_ != nullptr && columns_.size() < table_->key_count()) {
-    if (table_->row_count() > kSomeKeysRowsMax) {
+    const auto row_count = static_cast<double>(table_->row_count());
+    if (row_count * kScannedRowsOfKeyMin < ScannedRows(query_, scan_)) numbers_ = FindNumbers();
+    if (numbers_ == nullptr && (has_one_of_several_ || table_->row_count() > kSomeKeysRowsMax)) {
       table_ = nullptr;
-    } else {
+    } else if (numbers_ == nullptr) {
       some_keys_ = &FindSomeKeys();
     }
   }
-  numbers_ = nullptr;
-  has_asked_numbers_ = false;
-  bounds_.reset();
-  seen_rows_ = passed_rows_ = 0;
+  has_asked_numbers_ = numbers_ != nullptr;
 }
 
 // The copies of a scan, and the scans of a table's partitions, open one after the other: the first
@@ -207,16 +194,15 @@ std::span<const uint32_t> JoinKeyFilter::columns() const {
   return columns_;
 }
 
-const NumberBits* JoinKeyFilter::FindNumbers(const Vector& values) const {
-  if (columns_.size() != 1 || !NumberBits::CanHold(values) ||
+const NumberBits* JoinKeyFilter::FindNumbers() const {
+  if (columns_.size() != 1 || !NumberBits::CanHold(scan_.types[columns_[0]].oid) ||
       static_cast<double>(table_->row_count()) > ScannedRows(query_, scan_)) {
     return nullptr;
   }
   const sys::MutexLock lock(build_->numbers_mutex);
   const auto [known, is_new] = build_->numbers.try_emplace(key_numbers_[0]);
   if (is_new) known->second = NumbersOf(*table_, key_numbers_[0]);
-  const NumberBits* const numbers = known->second.get();
-  return numbers != nullptr && numbers->physical() == values.physical() ? numbers : nullptr;
+  return known->second.get();
 }
 
 // A row that only seems to match is dropped by the join.
@@ -256,7 +242,7 @@ void JoinKeyFilter::Select(std::span<const Vector> values, size_t row_count, Sel
     table_ = nullptr;
   } else if (!has_asked_numbers_) {
     has_asked_numbers_ = true;
-    numbers_ = FindNumbers(values[0]);
+    numbers_ = FindNumbers();
   }
 }
 
@@ -265,10 +251,9 @@ std::pair<Value, Value> JoinKeyFilter::FindBounds() const {
   if (table_ == nullptr || columns_.size() != 1 || table_->row_count() > kBoundedRowsMax) {
     return bounds;
   }
-  const auto take = [&](const std::vector<const char*>& rows) {
-    const Vector keys =
-        GatherColumn(table_->layout(), key_numbers_[0], rows.data(), rows.size(), table_->heaps());
-    if (CompareFunctionOf(keys) == nullptr) return Status::Ok();
+  table_->ForEachBatch([&](std::span<char* const> rows) {
+    const Vector keys = table_->Gather(key_numbers_[0], rows);
+    if (CompareFunctionOf(keys) == nullptr) return;
     std::optional<size_t> least;
     std::optional<size_t> greatest;
     for (size_t row = 0; row < rows.size(); ++row) {
@@ -276,25 +261,30 @@ std::pair<Value, Value> JoinKeyFilter::FindBounds() const {
       if (!least || CompareRows(keys, row, keys, *least) < 0) least = row;
       if (!greatest || CompareRows(keys, row, keys, *greatest) > 0) greatest = row;
     }
-    if (!least) return Status::Ok();
+    if (!least) return;
     const auto is_new = [&](const Value& known, size_t row, int sign) {
       return known.is_null() || sign * CompareRows(keys, row, known.ToConstant(), 0) > 0;
     };
     if (is_new(bounds.first, *least, -1)) bounds.first = Value::FromVector(keys, *least);
     if (is_new(bounds.second, *greatest, 1)) bounds.second = Value::FromVector(keys, *greatest);
-    return Status::Ok();
-  };
-  HELIOS_CHECK(ForEachBatch(*table_, take).ok());
+  });
   return bounds;
 }
 
 bool JoinKeyFilter::MaySelect(const Value& least, const Value& greatest, bool) {
+  if (numbers_ != nullptr && !least.is_null() && !greatest.is_null() &&
+      least.physical() == numbers_->physical()) {
+    NumberBits::Bounds zone;
+    zone.Include(least.ToConstant(), 1);
+    zone.Include(greatest.ToConstant(), 1);
+    return numbers_->HasAny(zone);
+  }
   if (!bounds_.has_value()) bounds_ = FindBounds();
   return hidb::RangesMeet(bounds_->first, bounds_->second, least, greatest);
 }
 
 hidb::RowFilterSummary JoinKeyFilter::Summarize() const {
-  if (table_ == nullptr) return {};
+  if (table_ == nullptr || has_one_of_several_) return {};
   hidb::KeySummary summary;
   summary.columns = columns_;
   std::tie(summary.least, summary.greatest) = FindBounds();

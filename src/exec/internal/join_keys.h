@@ -22,8 +22,10 @@ class JoinKeyFilter final : public hidb::RowFilter {
   // What a key that is looked up takes in memory, roughly.
   static constexpr size_t kRangeBytes = sizeof(hidb::KeyRange) + 32;
 
+  // With `only`, a place in `keys.columns`, it looks at the integers of that column alone. That is
+  // quicker than hashing several keys, and leaves fewer rows for it.
   JoinKeyFilter(QueryState& query, const plan::ScanNode& scan, const plan::ScanNode::JoinKeys& keys,
-                std::shared_ptr<JoinBuild> build);
+                std::shared_ptr<JoinBuild> build, std::optional<size_t> only = std::nullopt);
 
   const plan::ScanNode::JoinKeys& keys() const { return keys_; }
 
@@ -47,7 +49,7 @@ class JoinKeyFilter final : public hidb::RowFilter {
   bool HasMoreKeys(const JoinTable& table, std::span<const uint32_t> looked_up) const;
   const HashBits& FindSomeKeys() const;
   // The build side's numbers of the one key that it looks at; null: that would not be quicker.
-  const NumberBits* FindNumbers(const Vector& values) const;
+  const NumberBits* FindNumbers() const;
   size_t SelectByHash(std::span<const Vector> values, size_t row_count, SelectionIndex* out) const;
   // The least and the greatest key, of one column; NULL where that is not known.
   std::pair<Value, Value> FindBounds() const;
@@ -56,11 +58,12 @@ class JoinKeyFilter final : public hidb::RowFilter {
   const plan::ScanNode& scan_;
   const plan::ScanNode::JoinKeys& keys_;
   const std::shared_ptr<JoinBuild> build_;  // Shared with the join.
-  std::vector<uint32_t> key_numbers_;       // Those of the join's keys that it looks at.
-  std::vector<uint32_t> columns_;           // Of the scan's output, for each of them.
-  const JoinTable* table_ = nullptr;        // Null: drops nothing.
-  const HashBits* some_keys_ = nullptr;     // Of build_, if it looks at some of the keys only.
-  const NumberBits* numbers_ = nullptr;     // Of build_. Null: not known, or of no use.
+  const bool has_one_of_several_;
+  std::vector<uint32_t> key_numbers_;    // Those of the join's keys that it looks at.
+  std::vector<uint32_t> columns_;        // Of the scan's output, for each of them.
+  const JoinTable* table_ = nullptr;     // Null: drops nothing.
+  const HashBits* some_keys_ = nullptr;  // Of build_, if it looks at some of the keys only.
+  const NumberBits* numbers_ = nullptr;  // Of build_. Null: not known, or of no use.
   bool has_asked_numbers_ = false;
   std::optional<std::pair<Value, Value>> bounds_;  // Found when first asked for.
   uint64_t seen_rows_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "types/compare.h"
+#include "types/selection.h"
 
 namespace helios::exec {
 
@@ -14,6 +15,24 @@ JoinRows::JoinRows(const plan::JoinNode& node)
   std::vector<SqlType> types;
   std::vector<PhysicalType> physicals;
   right_map.assign(right_width, UINT32_MAX);
+  for (const plan::NodePtr& child : node.children) {
+    for (size_t c = 0; c < child->types.size(); ++c) {
+      const bool is_unused = !node.is_unused.empty() && node.is_unused[is_in_output.size()];
+      is_in_output.push_back(!is_unused);
+      if (!node.is_unused.empty()) {
+        nulls.push_back(Vector::ConstantNull(child->types[c], PhysicalOf(*child, c)));
+      }
+    }
+  }
+  is_in_condition.assign(is_in_output.size(), node.is_unused.empty());
+  if (node.condition != nullptr) {
+    expr::Walk(*node.condition, [this](const expr::Expr& part) {
+      if (part.kind == expr::ExprKind::kColumn) {
+        is_in_condition[expr::As<expr::ColumnExpr>(part).index] = true;
+      }
+      return true;
+    });
+  }
   for (size_t i = 0; i < node.keys.size(); ++i) {
     const plan::JoinNode::Key& key = node.keys[i];
     types.push_back(key.right->type);
@@ -24,7 +43,8 @@ JoinRows::JoinRows(const plan::JoinNode& node)
     }
   }
   for (size_t c = 0; c < right_width; ++c) {
-    if (right_map[c] != UINT32_MAX) continue;
+    const bool is_read = is_in_output[left_width + c] || is_in_condition[left_width + c];
+    if (right_map[c] != UINT32_MAX || !is_read) continue;
     right_map[c] = static_cast<uint32_t>(types.size());
     rest.push_back(static_cast<uint32_t>(c));
     types.push_back(right.types[c]);
@@ -59,28 +79,42 @@ Status JoinProbe::Start(Chunk rows, const JoinTable& table) {
     active_.resize(count);
     scratch_.resize(count);
   }
-  bool nulls_possible = false;
-  for (size_t i = 0; i < keys_.column_count(); ++i) {
-    HashVector(keys_.column(i), count, hashes_.data(), i > 0);
-    nulls_possible |= !shape_.null_safe[i] && !keys_.column(i).validity().AllValid();
-  }
-  for (size_t row = 0; row < count; ++row) table.Prefetch(hashes_[row]);
-  active_count_ = 0;
-  for (size_t row = 0; row < count; ++row) {
-    const char* first = table.Find(hashes_[row]);
-    if (first == nullptr) continue;
-    __builtin_prefetch(first);
-    bool null = false;
-    for (size_t i = 0; nulls_possible && i < keys_.column_count(); ++i) {
-      null |= !shape_.null_safe[i] && keys_.column(i).IsNull(row);
-    }
-    if (null) continue;
-    current_[row] = first;
-    active_[active_count_++] = static_cast<SelectionIndex>(row);
+  table.numbers() != nullptr ? StartByRank(*table.numbers()) : StartByHash();
+  for (size_t c = 0; c < shape_.left_width; ++c) {
+    if (!shape_.is_in_output[c] && !shape_.is_in_condition[c]) rows_.column(c) = shape_.nulls[c];
   }
   found_.assign(count, 0);
   pair_count_ = 0;
   return Status::Ok();
+}
+
+void JoinProbe::StartByRank(const NumberBits& numbers) {
+  active_count_ = numbers.Select(keys_.column(0), rows_.row_count(), active_.data());
+  uint32_t ranks[kVectorRowsMax];
+  numbers.Rank(keys_.column(0), active_.data(), active_count_, ranks);
+  for (size_t i = 0; i < active_count_; ++i) current_[active_[i]] = table_->FindRank(ranks[i]);
+}
+
+void JoinProbe::StartByHash() {
+  const size_t count = rows_.row_count();
+  const JoinTable& table = *table_;
+  for (size_t i = 0; i < keys_.column_count(); ++i) {
+    HashVector(keys_.column(i), count, hashes_.data(), i > 0);
+  }
+  for (size_t row = 0; row < count; ++row) table.Prefetch(hashes_[row]);
+  size_t active_count = 0;
+  for (size_t row = 0; row < count; ++row) {
+    const char* const first = table.Find(hashes_[row]);
+    __builtin_prefetch(first);
+    current_[row] = first;
+    active_[active_count] = static_cast<SelectionIndex>(row);
+    active_count += first != nullptr ? 1 : 0;
+  }
+  for (size_t i = 0; i < keys_.column_count(); ++i) {
+    if (!shape_.null_safe[i])
+      active_count = DropNulls(keys_.column(i), active_.data(), active_count);
+  }
+  active_count_ = active_count;
 }
 
 // Fills the pairs with matches of keys; at least one unless none are left.
@@ -88,28 +122,36 @@ void JoinProbe::CollectMatches() {
   pair_count_ = 0;
   const size_t pairs_max = std::max(vector_rows_, rows_.row_count());
   while (active_count_ > 0 && pair_count_ + active_count_ <= pairs_max) {
-    size_t candidates = 0;
-    for (size_t i = 0; i < active_count_; ++i) {
-      const SelectionIndex row = active_[i];
-      if (JoinTable::HashOf(current_[row]) == hashes_[row]) scratch_[candidates++] = row;
+    const size_t active_count = active_count_;
+    SelectionIndex* const active = active_.data();
+    const char** const current = current_.data();
+    SelectionIndex* matches = active;
+    size_t match_count = active_count;
+    if (table_->numbers() == nullptr) {
+      matches = scratch_.data();
+      match_count = 0;
+      for (size_t i = 0; i < active_count; ++i) {
+        matches[match_count] = active[i];
+        match_count += JoinTable::HashOf(current[active[i]]) == hashes_[active[i]] ? 1 : 0;
+      }
+      match_count = matcher_.Match(key_pointers_, current, matches, match_count, nullptr, nullptr);
     }
-    candidates = matcher_.Match(key_pointers_, current_.data(), scratch_.data(), candidates,
-                                nullptr, nullptr);
-    if (left_rows_.size() < pair_count_ + candidates) {
-      left_rows_.resize(pair_count_ + candidates);
-      right_rows_.resize(pair_count_ + candidates);
+    if (left_rows_.size() < pair_count_ + match_count) {
+      left_rows_.resize(pair_count_ + match_count);
+      right_rows_.resize(pair_count_ + match_count);
     }
-    for (size_t i = 0; i < candidates; ++i) {
-      left_rows_[pair_count_] = scratch_[i];
-      right_rows_[pair_count_++] = current_[scratch_[i]];
-    }
+    std::copy_n(matches, match_count, left_rows_.data() + pair_count_);
+    const char** const right_rows = right_rows_.data() + pair_count_;
+    for (size_t i = 0; i < match_count; ++i) right_rows[i] = current[matches[i]];
+    pair_count_ += match_count;
     size_t still = 0;
-    for (size_t i = 0; i < active_count_; ++i) {
-      const SelectionIndex row = active_[i];
-      current_[row] = JoinTable::NextOf(current_[row]);
-      if (current_[row] == nullptr) continue;
-      __builtin_prefetch(current_[row]);
-      active_[still++] = row;
+    for (size_t i = 0; i < active_count && !table_->is_unique(); ++i) {
+      const SelectionIndex row = active[i];
+      const char* const next = JoinTable::NextOf(current[row]);
+      __builtin_prefetch(next);
+      current[row] = next;
+      active[still] = row;
+      still += next != nullptr ? 1 : 0;
     }
     active_count_ = still;
   }
@@ -118,15 +160,21 @@ void JoinProbe::CollectMatches() {
 
 Vector JoinProbe::GatherRight(const JoinTable& table, size_t right_column, const char* const* rows,
                               size_t count) const {
+  if (shape_.right_map[right_column] == UINT32_MAX) {
+    return shape_.nulls[shape_.left_width + right_column];
+  }
   Vector out =
       GatherColumn(*shape_.layout, shape_.right_map[right_column], rows, count, table.heaps());
   out.SetType(shape_.join.children[1]->types[right_column]);
   return out;
 }
 
-void JoinProbe::EmitPairs(Chunk* out) const {
+void JoinProbe::ShowPairs(const std::vector<bool>& is_wanted, Chunk* out) const {
   *out = rows_;
-  out->Slice(std::make_shared<Selection>(left_rows_.begin(), left_rows_.begin() + pair_count_));
+  // Otherwise each row has one match, and the pairs are in the order of the rows.
+  if (!table_->is_unique() || pair_count_ < rows_.row_count()) {
+    out->Slice(std::make_shared<Selection>(left_rows_.begin(), left_rows_.begin() + pair_count_));
+  }
   const JoinEntries* const entries = table_->entries();
   std::shared_ptr<const Selection> numbers;
   // Entries are made once for all rows: it pays when there are as many pairs.
@@ -138,7 +186,9 @@ void JoinProbe::EmitPairs(Chunk* out) const {
     numbers = std::move(of_pairs);
   }
   for (size_t c = 0; c < shape_.right_width; ++c) {
-    if (numbers != nullptr && entries->HasStrings(shape_.right_map[c])) {
+    if (!is_wanted[shape_.left_width + c]) {
+      out->AddColumn(shape_.nulls[shape_.left_width + c]);
+    } else if (numbers != nullptr && entries->HasStrings(shape_.right_map[c])) {
       out->AddColumn(entries->Show(shape_.right_map[c], numbers));
       out->columns().back().SetType(shape_.join.children[1]->types[c]);
     } else {
@@ -151,7 +201,7 @@ void JoinProbe::EmitPairs(Chunk* out) const {
 Status JoinProbe::ApplyCondition(uint64_t* removed) {
   if (!condition_ || pair_count_ == 0) return Status::Ok();
   Chunk pairs;
-  EmitPairs(&pairs);
+  ShowPairs(shape_.is_in_condition, &pairs);
   Selection passed;
   HELIOS_TRY(condition_->Select(pairs, &passed));
   *removed += pair_count_ - passed.size();

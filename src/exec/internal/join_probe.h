@@ -18,8 +18,11 @@ struct JoinRows {
   const plan::JoinNode& join;
   size_t left_width, right_width;
   std::vector<bool> null_safe;      // By key.
-  std::vector<uint32_t> right_map;  // Where in the layout each right column lies.
-  std::vector<uint32_t> rest;       // Right columns that are no keys.
+  std::vector<uint32_t> right_map;  // Where in the layout each right column lies that is read.
+  std::vector<uint32_t> rest;       // Right columns that are read and are no keys.
+  // By left then right column.
+  std::vector<bool> is_in_output, is_in_condition;
+  std::vector<Vector> nulls;  // They stand for columns that nobody reads.
   std::shared_ptr<const RowLayout> layout;
 };
 
@@ -59,12 +62,15 @@ class JoinProbe {
   const Chunk& rows() const { return rows_; }
   std::vector<uint8_t>& found() { return found_; }
   // The pairs that were found last, as rows of left and right columns.
-  void EmitPairs(Chunk* out) const;
+  void EmitPairs(Chunk* out) const { ShowPairs(shape_.is_in_output, out); }
   // Values of one right column. `rows` are of `table`.
   Vector GatherRight(const JoinTable& table, size_t right_column, const char* const* rows,
                      size_t count) const;
 
  private:
+  void StartByRank(const NumberBits& numbers);
+  void StartByHash();
+  void ShowPairs(const std::vector<bool>& is_wanted, Chunk* out) const;
   void CollectMatches();
   Status ApplyCondition(uint64_t* removed);
   Status MarkByKey();

@@ -2,10 +2,13 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "exec/internal/join_entries.h"
+#include "exec/internal/number_bits.h"
 #include "exec/internal/operator.h"
 #include "exec/internal/row_store.h"
 
@@ -15,6 +18,9 @@ namespace helios::exec {
 //
 // The rows of one slot form a chain. The slot keeps the address of the first one, and 16 tag bits:
 // the hashes in its chain, OR-ed. So most probes without a match end in the slot.
+//
+// A single key of integers that lie close together is not hashed. Each number then has a slot of
+// its own, by its rank in `numbers`, and no key has to be compared.
 //
 // Row: next row (8 bytes), hash (8 bytes), keys, other columns; the tail's first byte says
 // "matched".
@@ -41,7 +47,13 @@ class JoinTable {
   size_t part_count() const { return parts_.size(); }
 
   size_t key_count() const { return key_count_; }
-  // The first row that may match a hash, or null.
+  // Null: the keys are hashed. Requires: Allocate.
+  const NumberBits* numbers() const { return numbers_.get(); }
+  // The first row with the number of this rank.
+  const char* FindRank(uint32_t rank) const { return reinterpret_cast<const char*>(slots_[rank]); }
+  // Whether it is known that no two rows have the same key.
+  bool is_unique() const { return is_unique_; }
+  // The first row that may match a hash, or null. Requires: the keys are hashed.
   const char* Find(uint64_t hash) const {
     const uint64_t slot = slots_[hash >> shift_];
     if ((slot & Tag(hash)) == 0) return nullptr;
@@ -77,9 +89,24 @@ class JoinTable {
   // Null: strings of this table are copied. Requires: Allocate.
   const JoinEntries* entries() const { return entries_.get(); }
 
+  // Calls `visit` with up to kVectorRowsMax rows at a time: of one part, or of all.
+  using VisitRows = std::function<void(std::span<char* const> rows)>;
+  void ForEachBatch(size_t part, const VisitRows& visit) const;
+  void ForEachBatch(const VisitRows& visit) const;
+  // A column of such rows.
+  Vector Gather(size_t column, std::span<char* const> rows) const {
+    return GatherColumn(*layout_, column, rows.data(), rows.size(), heaps_);
+  }
+
  private:
   static constexpr uint64_t kPointerMask = (uint64_t{1} << 48) - 1;
   static uint64_t Tag(uint64_t hash) { return uint64_t{1} << (48 + (hash & 15)); }
+
+  void FindNumbers();
+  void InsertByRank(std::span<char* const> rows);
+  void InsertByHash(std::span<char* const> rows);
+  // Makes the row the first one of the slot's chain.
+  void Link(char* row, uint64_t tag, uint64_t* slot) const;
 
   const std::shared_ptr<const RowLayout> layout_;
   const size_t key_count_;
@@ -88,6 +115,10 @@ class JoinTable {
   std::vector<std::unique_ptr<RowStore>> parts_;
   std::vector<std::shared_ptr<Arena>> heaps_;
   std::unique_ptr<const JoinEntries> entries_;
+  // By part, where the key is one integer; else empty. Such rows are hashed late, if at all.
+  std::vector<NumberBits::Bounds> bounds_;
+  std::unique_ptr<NumberBits> numbers_;
+  bool is_unique_ = false;
   std::vector<uint64_t> slots_;
   int shift_ = 63;
   std::atomic<bool> has_null_key_{false};

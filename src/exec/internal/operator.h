@@ -40,6 +40,10 @@ class Operator {
   // Says, before Open, that the caller knows numerics in scaled form too (types/numeric/scaled.h).
   // Who is not told gives them encoded.
   virtual void TakeScaled() {}
+  // Of copies that share their input: where in it the last chunk lies. One thread alone would give
+  // chunks of a smaller place first.
+  virtual uint64_t input_place() const { return 0; }
+  static constexpr uint64_t kLastPlace = UINT32_MAX;
 
  protected:
   virtual Status DoOpen() = 0;
@@ -169,6 +173,7 @@ class UnaryOperator : public Operator {
  public:
   UnaryOperator(QueryState& query, const plan::Node& node, OperatorPtr child)
       : Operator(query, node), child_(std::move(child)) {}
+  uint64_t input_place() const override { return child_->input_place(); }
 
  protected:
   OperatorPtr child_;

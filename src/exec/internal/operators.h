@@ -21,8 +21,9 @@ OperatorPtr MakeDistinctOn(QueryState& query, const plan::DistinctOnNode& node, 
 OperatorPtr MakeProjectSet(QueryState& query, const plan::ProjectSetNode& node, OperatorPtr child);
 
 // Materialising.
-Result<OperatorPtr> MakeAggregate(QueryState& query, const plan::AggregateNode& node);
-OperatorPtr MakeSort(QueryState& query, const plan::SortNode& node, OperatorPtr child);
+Result<OperatorPtr> MakeAggregate(QueryState& query, const plan::AggregateNode& node,
+                                  ParallelGroup* group);
+Result<OperatorPtr> MakeSort(QueryState& query, const plan::SortNode& node);
 OperatorPtr MakeWindow(QueryState& query, const plan::WindowNode& node, OperatorPtr child);
 OperatorPtr MakeNestedLoop(QueryState& query, const plan::JoinNode& node, OperatorPtr left,
                            OperatorPtr right);
@@ -34,6 +35,8 @@ OperatorPtr MakeApply(QueryState& query, const plan::ApplyNode& node, OperatorPt
 // Hands the child to storage as the steps of its scan.
 Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node);
 OperatorPtr MakeSetOperation(QueryState& query, const plan::SetOperationNode& node,
+                             std::vector<OperatorPtr> children);
+OperatorPtr MakeSharedAppend(QueryState& query, const plan::SetOperationNode& node,
                              std::vector<OperatorPtr> children);
 
 // WITH (cte.cc).

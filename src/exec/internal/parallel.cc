@@ -20,7 +20,13 @@ bool HasOnlySafeExpressions(const plan::Node& node) {
   return safe;
 }
 
-// Rows that the scan feeding this pipeline reads.
+bool IsUnionAll(const plan::Node& node) {
+  return static_cast<const plan::SetOperationNode&>(node).operation ==
+         plan::SetOperationNode::Operation::kUnionAll;
+}
+
+}  // namespace
+
 double PipelineRows(const QueryState& query, const plan::Node& node) {
   if (node.kind == plan::NodeKind::kScan) {
     return ScannedRows(query, static_cast<const plan::ScanNode&>(node));
@@ -28,15 +34,13 @@ double PipelineRows(const QueryState& query, const plan::Node& node) {
   if (const plan::FileScanNode* const file = plan::AsFileScan(node)) {
     return file->file->row_count();
   }
-  if (plan::AsPartitionScan(node) != nullptr) {
+  if (node.kind == plan::NodeKind::kSetOperation) {
     double rows = 0;
     for (const plan::NodePtr& child : node.children) rows += PipelineRows(query, *child);
     return rows;
   }
   return node.children.empty() ? 0 : PipelineRows(query, *node.children[0]);
 }
-
-}  // namespace
 
 double ScannedRows(const QueryState& query, const plan::ScanNode& scan) {
   // The estimate is of what passes the filter; a scan of the whole table reads all of it.
@@ -61,13 +65,22 @@ bool IsParallelSafe(const plan::Node& node) {
     case plan::NodeKind::kProject:
       return HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
     case plan::NodeKind::kSetOperation:
-      return plan::AsPartitionScan(node) != nullptr && HasOnlySafeExpressions(node) &&
+      return (plan::AsPartitionScan(node) != nullptr || IsUnionAll(node)) &&
+             HasOnlySafeExpressions(node) &&
              std::ranges::all_of(node.children,
                                  [](const plan::NodePtr& child) { return IsParallelSafe(*child); });
     case plan::NodeKind::kJoin: {
       const auto& join = static_cast<const plan::JoinNode&>(node);
-      // Who gives rows of the right side needs to know when every probe has ended.
-      return !join.keys.empty() && !plan::GivesRightRowsLast(join.join_type) &&
+      // These two have threads of their own for their left side.
+      const bool filters_right = join.join_type == plan::JoinType::kRightSemi ||
+                                 join.join_type == plan::JoinType::kRightAnti;
+      return !join.keys.empty() && !filters_right && HasOnlySafeExpressions(node) &&
+             IsParallelSafe(*node.children[0]);
+    }
+    case plan::NodeKind::kAggregate: {
+      const auto& aggregate = static_cast<const plan::AggregateNode&>(node);
+      const auto is_built_in = [](const auto& call) { return call.function->oid < kFirstUserOid; };
+      return !aggregate.groups.empty() && std::ranges::all_of(aggregate.calls, is_built_in) &&
              HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
     }
     default:
@@ -76,18 +89,16 @@ bool IsParallelSafe(const plan::Node& node) {
 }
 
 Result<std::unique_ptr<Source>> Source::Make(QueryState& query, const plan::Node& node,
-                                             bool allow_parallel) {
+                                             bool allow_parallel, const BuildCopy& build) {
   std::unique_ptr<Source> source(new Source(query));
-  size_t workers = 1;
-  if (allow_parallel && query.context.workers != nullptr &&
-      query.context.workers->worker_count() > 1 &&
-      PipelineRows(query, node) >= query.context.parallel_rows_min && IsParallelSafe(node)) {
-    workers = query.context.workers->worker_count();
-  }
-  source->group_.worker_count = workers;
-  for (size_t i = 0; i < workers; ++i) {
-    HELIOS_TRY(OperatorPtr copy,
-               BuildOperator(query, node, workers > 1 ? &source->group_ : nullptr));
+  const bool is_shared = allow_parallel && query.context.workers != nullptr &&
+                         query.context.workers->worker_count() > 1 &&
+                         PipelineRows(query, node) >= query.context.parallel_rows_min &&
+                         IsParallelSafe(node);
+  if (is_shared) source->group_.worker_count = query.context.workers->worker_count();
+  ParallelGroup* const group = is_shared ? &source->group_ : nullptr;
+  for (size_t i = 0; i < source->group_.worker_count; ++i) {
+    HELIOS_TRY(OperatorPtr copy, build ? build(group) : BuildOperator(query, node, group));
     source->copies_.push_back(std::move(copy));
   }
   return source;
@@ -96,6 +107,7 @@ Result<std::unique_ptr<Source>> Source::Make(QueryState& query, const plan::Node
 Status Source::Open() {
   for (auto& [node, state] : group_.states) state->Reset();
   group_.first_only = false;
+  is_stopped_.store(false, std::memory_order_relaxed);
   for (OperatorPtr& copy : copies_) {
     HELIOS_TRY(copy->Open());
     if (group_.first_only) break;
@@ -106,11 +118,12 @@ Status Source::Open() {
 Status Source::ForEach(const std::function<Status(size_t worker, Chunk& chunk)>& consume) {
   const auto run = [&](size_t worker) -> Status {
     Chunk chunk;
-    while (true) {
+    while (!is_stopped_.load(std::memory_order_relaxed)) {
       HELIOS_TRY(copies_[worker]->Next(&chunk));
-      if (chunk.row_count() == 0) return Status::Ok();
+      if (chunk.row_count() == 0) break;
       HELIOS_TRY(consume(worker, chunk));
     }
+    return Status::Ok();
   };
   if (copies_.size() == 1 || group_.first_only) return run(0);
   return query_.context.workers->Run(copies_.size(), run);

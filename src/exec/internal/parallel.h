@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <unordered_map>
@@ -29,6 +30,8 @@ struct ParallelGroup {
   bool first_only = false;
   std::unordered_map<const plan::Node*, std::shared_ptr<SharedState>> states;
 
+  // How many copies are read to their end. Requires: all are open.
+  size_t running_count() const { return first_only ? 1 : worker_count; }
   template <typename T>
   std::shared_ptr<T> Share(const plan::Node& node) {
     std::shared_ptr<SharedState>& state = states[&node];
@@ -44,14 +47,19 @@ bool IsParallelSafe(const plan::Node& node);
 // About how many rows a scan reads, also those that its filter drops.
 double ScannedRows(const QueryState& query, const plan::ScanNode& scan);
 
+// The same for the scans that feed the node, without the right sides of joins.
+double PipelineRows(const QueryState& query, const plan::Node& node);
+
 // The input of an operator that takes all rows before it gives any. It is one operator, or copies
 // of it on several threads. Copies need a subtree that allows them and reads enough rows.
 //
 // Thread safety: none; ForEach uses threads of its own.
 class Source {
  public:
+  // `build` makes each copy; empty: BuildOperator does.
+  using BuildCopy = std::function<Result<OperatorPtr>(ParallelGroup* group)>;
   static Result<std::unique_ptr<Source>> Make(QueryState& query, const plan::Node& node,
-                                              bool allow_parallel);
+                                              bool allow_parallel, const BuildCopy& build = {});
 
   // At most this many workers call `consume` at a time, with numbers below it.
   size_t worker_count() const { return copies_.size(); }
@@ -63,6 +71,10 @@ class Source {
   // Hands every chunk to `consume`, which may use and change it until it returns. Calls of
   // different workers come at the same time, those of one worker one after the other.
   Status ForEach(const std::function<Status(size_t worker, Chunk& chunk)>& consume);
+  // For `consume`: Operator::input_place of the chunk at hand.
+  uint64_t input_place(size_t worker) const { return copies_[worker]->input_place(); }
+  // For `consume`: ForEach returns without the chunks that are left.
+  void Stop() { is_stopped_.store(true, std::memory_order_relaxed); }
 
  private:
   explicit Source(QueryState& query) : query_(query) {}
@@ -70,6 +82,7 @@ class Source {
   QueryState& query_;
   ParallelGroup group_;
   std::vector<OperatorPtr> copies_;
+  std::atomic<bool> is_stopped_{false};
 };
 
 }  // namespace helios::exec

@@ -23,6 +23,9 @@ class PartitionScan : public Operator {
         children_(node.children.size()) {}
 
   void TakeScaled() override { takes_scaled_ = true; }
+  uint64_t input_place() const override {
+    return next_ * (kLastPlace + 1) + children_[chosen_[next_]]->input_place();
+  }
 
  protected:
   Status DoOpen() override {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "types/selection.h"
+
 namespace helios::exec {
 namespace {
 
@@ -57,13 +59,20 @@ void GatherFixed(const RowLayout& layout, size_t column, const char* const* rows
                  Vector* out) {
   const uint32_t offset = layout.columns[column].offset;
   T* data = out->Data<T>();
-  for (size_t i = 0; i < count; ++i) {
-    if (rows[i] == nullptr || layout.IsNull(rows[i], column)) {
-      data[i] = T();
-      out->SetNull(i);
-    } else {
-      std::memcpy(data + i, rows[i] + offset, sizeof(T));
+  // The value of a NULL is zeros, so one loop without a branch copies all.
+  const size_t null_byte = layout.null_offset + (column >> 3);
+  const auto null_bit = static_cast<char>(1 << (column & 7));
+  uint8_t is_null[kVectorRowsMax];
+  SelectionIndex nulls[kVectorRowsMax];
+  for (size_t first = 0; first < count; first += kVectorRowsMax) {
+    const size_t part = std::min(kVectorRowsMax, count - first);
+    for (size_t i = 0; i < part; ++i) {
+      const char* const row = rows[first + i];
+      std::memcpy(data + first + i, row + offset, sizeof(T));
+      is_null[i] = static_cast<uint8_t>(row[null_byte] & null_bit);
     }
+    const size_t null_count = SelectMarked(is_null, part, nulls);
+    for (size_t i = 0; i < null_count; ++i) out->SetNull(first + nulls[i]);
   }
 }
 
@@ -252,6 +261,16 @@ size_t MatchColumn(const RowLayout& layout, size_t column, const Vector& from, b
 }
 
 }  // namespace
+
+bool RowMatcher::AreEqual(const char* a, const char* b) const {
+  for (size_t i = 0; i < columns_.size(); ++i) {
+    const bool is_null = layout_.IsNull(a, i);
+    if (is_null != layout_.IsNull(b, i)) return false;
+    if (!is_null && !columns_[i].equal(a + columns_[i].offset, b + columns_[i].offset))
+      return false;
+  }
+  return true;
+}
 
 size_t RowMatcher::Match(std::span<const Vector* const> columns, const char* const* rows,
                          SelectionIndex* selection, size_t count, SelectionIndex* rejected,

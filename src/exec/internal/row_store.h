@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <span>
@@ -86,6 +87,15 @@ class RowStore {
     size_t row_count;
   };
   const std::vector<Block>& blocks() const { return blocks_; }
+  // Calls `visit(rows, count)` for each stretch of neighbouring rows, from the row `first` on.
+  template <typename Visit>
+  void ForEachBlock(size_t first, const Visit& visit) const {
+    for (const Block& block : blocks_) {
+      const size_t skipped = std::min(first, block.row_count);
+      first -= skipped;
+      visit(block.bytes.get() + skipped * layout_->width, block.row_count - skipped);
+    }
+  }
   // What keeps the long strings of gathered vectors alive.
   const std::vector<std::shared_ptr<Arena>>& heaps() const { return heaps_; }
 
@@ -104,8 +114,8 @@ class RowStore {
   bool counted_;
 };
 
-// Reads column `column` of `rows[0..count)` into a new flat vector. A null row pointer reads as
-// NULL. Long strings are not copied: `heaps` keep them alive.
+// Reads column `column` of `rows[0..count)` into a new flat vector. Long strings are not copied:
+// `heaps` keep them alive.
 Vector GatherColumn(const RowLayout& layout, size_t column, const char* const* rows, size_t count,
                     const std::vector<std::shared_ptr<Arena>>& heaps);
 
@@ -120,6 +130,8 @@ class RowMatcher {
   size_t Match(std::span<const Vector* const> columns, const char* const* rows,
                SelectionIndex* selection, size_t count, SelectionIndex* rejected,
                size_t* rejected_count) const;
+  // Whether two stored rows are equal. Requires: NULL matches NULL in all columns.
+  bool AreEqual(const char* a, const char* b) const;
 
  private:
   struct Column {

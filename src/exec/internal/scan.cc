@@ -66,9 +66,15 @@ class ScanOperator : public Operator {
       // It runs in storage, too.
       if (join == query.joins_above.end() && make_steps_ != nullptr) continue;
       HELIOS_CHECK(join != query.joins_above.end());
+      const bool is_long = keys.drops_rows && node.layout->shards == nullptr &&
+                           ScannedRows(query, node) >= query.context.parallel_rows_min;
+      for (size_t only = 0; keys.columns.size() > 1 && is_long && only < keys.columns.size();
+           ++only) {
+        filters_.push_back(std::make_unique<JoinKeyFilter>(query, node, keys, join->second, only));
+      }
       filters_.push_back(std::make_unique<JoinKeyFilter>(query, node, keys, join->second));
-      work_->row_filters.push_back(filters_.back().get());
     }
+    for (const auto& filter : filters_) work_->row_filters.push_back(filter.get());
     if (node.given != nullptr && node.given->work != nullptr) {
       std::ranges::copy(node.given->work->row_filters, std::back_inserter(work_->row_filters));
     }
@@ -87,6 +93,7 @@ class ScanOperator : public Operator {
   void AddFilter(hidb::RowFilter* filter) { work_->row_filters.push_back(filter); }
 
   void TakeScaled() override { takes_scaled_ = true; }
+  uint64_t input_place() const override { return morsel_; }
 
  protected:
   Status DoOpen() override {
@@ -95,7 +102,8 @@ class ScanOperator : public Operator {
     pending_ = Chunk();
     done_ = false;
     for (const auto& filter : filters_) filter->Start();
-    std::ranges::sort(filters_, {}, [](const auto& filter) { return filter->build_row_count(); });
+    std::ranges::stable_sort(filters_, {},
+                             [](const auto& filter) { return filter->build_row_count(); });
     for (size_t i = 0; i < filters_.size(); ++i) work_->row_filters[i] = filters_[i].get();
     if (make_steps_ != nullptr) {
       HELIOS_TRY(steps_, make_steps_());
@@ -330,7 +338,7 @@ class ScanOperator : public Operator {
     request.index = scan_.index;
     request.slot = slot_;
     request.reverse = scan_.reverse;
-    request.any_order = !scan_.ordered;
+    request.any_order = !scan_.ordered && !scan_.has_ordered_chunks;
     request.columns = scan_.columns;
     request.unread_columns = scan_.unread_columns;
     if (scan_.with_writer) request.columns.push_back(hidb::kWriterColumn);
@@ -390,7 +398,8 @@ class ScanOperator : public Operator {
         done_ = true;
         return false;
       }
-      ranges = std::move(morsels_->parts[morsels_->next++]);
+      morsel_ = morsels_->next++;
+      ranges = std::move(morsels_->parts[morsel_]);
     }
     HELIOS_TRY(OpenStream(morsels_->index, morsels_->entries, std::move(ranges)));
     return true;
@@ -399,6 +408,7 @@ class ScanOperator : public Operator {
   const plan::ScanNode& scan_;
   std::shared_ptr<Morsels> morsels_;  // Shared by the copies of a parallel scan; null: one thread.
   size_t worker_count_ = 1;
+  size_t morsel_ = 0;  // The one that is being read.
   std::vector<std::unique_ptr<JoinKeyFilter>> filters_;
   uint64_t dropped_count_ = 0;  // By them, as far as the statistics have it.
   const std::shared_ptr<hidb::PartialWork> work_ = std::make_shared<hidb::PartialWork>();
@@ -484,9 +494,9 @@ Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& nod
 }
 
 Result<OperatorPtr> MakeFilteredScan(QueryState& query, const plan::ScanNode& node,
-                                     hidb::RowFilter* filter) {
+                                     hidb::RowFilter* filter, ParallelGroup* group) {
   HELIOS_TRY(RequirePopulated(node));
-  auto scan = std::make_unique<ScanOperator>(query, node, /*group=*/nullptr);
+  auto scan = std::make_unique<ScanOperator>(query, node, group);
   scan->AddFilter(filter);
   return scan;
 }

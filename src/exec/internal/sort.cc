@@ -3,18 +3,29 @@
 #include <optional>
 
 #include "exec/internal/operators.h"
+#include "exec/internal/parallel.h"
 #include "exec/internal/sorter.h"
 #include "exec/internal/top_rows.h"
+#include "exec/worker_pool.h"
+#include "expr/any_thread.h"
 
 namespace helios::exec {
 namespace {
 
-class Sort : public UnaryOperator {
+using Filters = std::vector<std::unique_ptr<hidb::FirstRowsFilter>>;
+
+// With a limit, several threads may read the input. Each keeps its first rows with their places in
+// the input. A last sort by keys and place then gives the order that one thread would have.
+class Sort : public Operator {
  public:
-  // `filter` stands before the child's rows; null: none does.
-  Sort(QueryState& query, const plan::SortNode& node, OperatorPtr child,
-       std::unique_ptr<hidb::FirstRowsFilter> filter)
-      : UnaryOperator(query, node, std::move(child)), sort_(node), filter_(std::move(filter)) {
+  // `filters` stand before the rows of each worker; empty: none does.
+  Sort(QueryState& query, const plan::SortNode& node, Filters filters,
+       std::unique_ptr<Source> source)
+      : Operator(query, node),
+        sort_(node),
+        filters_(std::move(filters)),
+        source_(std::move(source)),
+        workers_(source_->worker_count()) {
     types_ = node.types;
     physicals_ = PhysicalsOf(node);
     for (const plan::SortKey& key : node.keys) {
@@ -24,54 +35,88 @@ class Sort : public UnaryOperator {
       } else {
         types_.push_back(key.expression->type);
         physicals_.push_back(key.expression->physical);
-        computed_.Add(*key.expression, query.eval);
+        for (Worker& worker : workers_) worker.computed.Add(*key.expression, query.eval);
       }
       keys_.push_back({column, {key.descending, key.nulls_first}});
     }
+    if (workers_.size() == 1) return;
+    types_.push_back({type_oid::kInt8});
+    physicals_.push_back(PhysicalType::kInt64);
   }
-  // What the child reads refers to the filter.
-  ~Sort() override { child_.reset(); }
 
  protected:
   Status DoOpen() override {
-    sorter_ = std::make_unique<Sorter>(query_, types_, physicals_, keys_);
-    sorted_ = false;
+    sorter_.reset();
     kept_count_ = read_count_ = 0;
     farthest_ = -std::numeric_limits<double>::infinity();
     if (sort_.limit_hint != nullptr) {
       HELIOS_TRY(Value limit, expr::EvaluateConstant(*sort_.limit_hint, query_.eval));
       if (!limit.is_null() && limit.As<int64_t>() > 0) {
         kept_count_ = static_cast<uint64_t>(limit.As<int64_t>());
-        sorter_->KeepFirst(kept_count_);
       }
     }
-    if (filter_ != nullptr) filter_->Start(kept_count_);
-    return child_->Open();
+    for (Worker& worker : workers_) worker.sorter = NewSorter(keys_);
+    for (const auto& filter : filters_) filter->Start(kept_count_);
+    return source_->Open();
   }
 
   Status DoNext(Chunk* out) override {
-    if (!sorted_) HELIOS_TRY(Consume());
+    if (sorter_ == nullptr) HELIOS_TRY(Consume());
     return sorter_->Next(sort_.types.size(), query_.vector_rows, out);
   }
 
  private:
+  struct Worker {
+    Expressions computed;
+    std::unique_ptr<Sorter> sorter;
+  };
+
+  std::unique_ptr<Sorter> NewSorter(std::vector<Sorter::Key> keys) const {
+    auto sorter = std::make_unique<Sorter>(query_, types_, physicals_, std::move(keys));
+    sorter->KeepFirst(kept_count_);
+    return sorter;
+  }
+
   Status Consume() {
-    Chunk input;
-    Chunk keys;
-    while (true) {
-      HELIOS_TRY(child_->Next(&input));
-      if (input.row_count() == 0) break;
-      if (computed_.size() > 0) {
-        HELIOS_TRY(computed_.Evaluate(input, &keys));
+    HELIOS_TRY(source_->ForEach([this](size_t index, Chunk& input) -> Status {
+      Worker& worker = workers_[index];
+      if (worker.computed.size() > 0) {
+        Chunk keys;
+        HELIOS_TRY(worker.computed.Evaluate(input, &keys));
         for (Vector& key : keys.columns()) input.AddColumn(std::move(key));
       }
-      HELIOS_TRY(sorter_->Add(input));
-      if (sort_.first_key_ascends && !query_.has_lost_order && HasFirstRows(input)) break;
+      if (workers_.size() > 1) {
+        input.AddColumn(
+            Value::Int8(static_cast<int64_t>(source_->input_place(index))).ToConstant());
+      }
+      if (sort_.first_key_ascends && !query_.has_lost_order && HasFirstRows(input)) source_->Stop();
+      return worker.sorter->Add(input);
+    }));
+    if (workers_.size() > 1) return MergeWorkers();
+    sorter_ = std::move(workers_[0].sorter);
+    return Finish(*sorter_);
+  }
+
+  Status MergeWorkers() {
+    std::vector<Sorter::Key> keys = keys_;
+    keys.push_back({static_cast<uint32_t>(types_.size() - 1), {}});
+    sorter_ = NewSorter(std::move(keys));
+    for (Worker& worker : workers_) {
+      HELIOS_TRY(Finish(*worker.sorter));
+      for (Chunk rows;;) {
+        HELIOS_TRY(worker.sorter->Next(types_.size(), kVectorRowsMax, &rows));
+        if (rows.row_count() == 0) break;
+        HELIOS_TRY(sorter_->Add(rows));
+      }
+      worker.sorter.reset();
     }
-    HELIOS_TRY(sorter_->Finish());
-    sorted_ = true;
-    stats().memory_bytes = std::max(stats().memory_bytes, sorter_->memory_bytes());
-    stats().spilled_bytes += sorter_->spilled_bytes();
+    return Finish(*sorter_);
+  }
+
+  Status Finish(Sorter& sorter) {
+    HELIOS_TRY(sorter.Finish());
+    stats().memory_bytes = std::max(stats().memory_bytes, sorter.memory_bytes());
+    stats().spilled_bytes += sorter.spilled_bytes();
     return Status::Ok();
   }
 
@@ -93,14 +138,14 @@ class Sort : public UnaryOperator {
   }
 
   const plan::SortNode& sort_;
-  const std::unique_ptr<hidb::FirstRowsFilter> filter_;
+  const Filters filters_;  // Before the source, whose scans refer to them.
+  const std::unique_ptr<Source> source_;
+  std::vector<Worker> workers_;
   std::vector<SqlType> types_;
   std::vector<PhysicalType> physicals_;
   std::vector<Sorter::Key> keys_;
-  Expressions computed_;
-  std::unique_ptr<Sorter> sorter_;
-  bool sorted_ = false;
-  uint64_t kept_count_ = 0;  // 0: all.
+  std::unique_ptr<Sorter> sorter_;  // Of all rows; null: they are not read yet.
+  uint64_t kept_count_ = 0;         // 0: all.
   // Of a child whose first key ascends: rows read, up to those that are kept, and their last key.
   uint64_t read_count_ = 0;
   double farthest_ = 0;
@@ -108,13 +153,20 @@ class Sort : public UnaryOperator {
 
 }  // namespace
 
-OperatorPtr MakeSort(QueryState& query, const plan::SortNode& node, OperatorPtr child) {
-  return std::make_unique<Sort>(query, node, std::move(child), nullptr);
-}
-
-OperatorPtr MakeTopSort(QueryState& query, const plan::SortNode& node, OperatorPtr child,
-                        std::unique_ptr<hidb::FirstRowsFilter> filter) {
-  return std::make_unique<Sort>(query, node, std::move(child), std::move(filter));
+Result<OperatorPtr> MakeSort(QueryState& query, const plan::SortNode& node) {
+  const bool may_share = node.limit_hint != nullptr && !node.first_key_ascends &&
+                         std::ranges::all_of(node.keys, [](const plan::SortKey& key) {
+                           return expr::IsForAnyThread(*key.expression);
+                         });
+  Filters filters;
+  const auto build = [&](ParallelGroup* group) {
+    std::unique_ptr<hidb::FirstRowsFilter> filter = MakeFirstRowsFilter(node);
+    if (filter == nullptr) return BuildOperator(query, *node.children[0], group);
+    return BuildFilteredInput(query, node, filters.emplace_back(std::move(filter)).get(), group);
+  };
+  HELIOS_TRY(std::unique_ptr<Source> source,
+             Source::Make(query, *node.children[0], may_share, build));
+  return std::make_unique<Sort>(query, node, std::move(filters), std::move(source));
 }
 
 }  // namespace helios::exec

@@ -41,14 +41,14 @@ std::unique_ptr<hidb::FirstRowsFilter> MakeFirstRowsFilter(const plan::SortNode&
 }
 
 Result<OperatorPtr> BuildFilteredInput(QueryState& query, const plan::SortNode& sort,
-                                       hidb::RowFilter* filter) {
+                                       hidb::RowFilter* filter, ParallelGroup* group) {
   std::vector<const plan::ProjectNode*> projects;
   const plan::Node* input = sort.children[0].get();
   for (; input->kind == plan::NodeKind::kProject; input = input->children[0].get()) {
     projects.push_back(static_cast<const plan::ProjectNode*>(input));
   }
   HELIOS_TRY(OperatorPtr built,
-             MakeFilteredScan(query, static_cast<const plan::ScanNode&>(*input), filter));
+             MakeFilteredScan(query, static_cast<const plan::ScanNode&>(*input), filter, group));
   for (auto project = projects.rbegin(); project != projects.rend(); ++project) {
     built = MakeProject(query, **project, std::move(built));
   }

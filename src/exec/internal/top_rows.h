@@ -15,13 +15,10 @@ namespace helios::exec {
 std::unique_ptr<hidb::FirstRowsFilter> MakeFirstRowsFilter(const plan::SortNode& sort);
 // What the sort reads. `filter`, of MakeFirstRowsFilter, outlives it.
 Result<OperatorPtr> BuildFilteredInput(QueryState& query, const plan::SortNode& sort,
-                                       hidb::RowFilter* filter);
-// The sort itself starts the filter anew whenever it opens.
-OperatorPtr MakeTopSort(QueryState& query, const plan::SortNode& node, OperatorPtr child,
-                        std::unique_ptr<hidb::FirstRowsFilter> filter);
+                                       hidb::RowFilter* filter, ParallelGroup* group);
 
-// A scan in one thread, with a filter besides those of joins.
+// A scan with a filter besides those of joins.
 Result<OperatorPtr> MakeFilteredScan(QueryState& query, const plan::ScanNode& node,
-                                     hidb::RowFilter* filter);
+                                     hidb::RowFilter* filter, ParallelGroup* group);
 
 }  // namespace helios::exec

@@ -39,8 +39,13 @@ void FindDeterminedGroups(plan::Plan& plan);
 // Recognises point statements (Plan::point) in a finished plan.
 void FindPointStatement(plan::Plan& plan);
 
-// The last: puts parts of other plans that can run in a data group below nodes that gather their
+// Puts parts of other plans that can run in a data group below nodes that gather their
 // rows (plan::GatherNode).
 void GatherFromGroups(PassContext& context);
+
+// These two come last, and change only what runs on this server. The first finds aggregates that
+// need less than a hash table of all rows. The second fills JoinNode::is_unused.
+void ShortenAggregates(PassContext& context);
+void MarkUnusedJoinColumns(plan::Plan& plan);
 
 }  // namespace helios::sql::optimizer

@@ -70,6 +70,9 @@ struct AggregateNode : Node {
   // Those of `groups`, by index, that the others determine: rows that agree in the others agree in
   // them, too. Only with one set of all groups.
   std::vector<uint32_t> determined_groups;
+  // The groups are the first columns of the key in whose order the child gives each chunk.
+  bool follows_key = false;
+  uint64_t group_count_max = 0;  // There are no calls, and any so many groups will do. 0: all.
   // GROUPING(...) outputs: for each, the indexes of its arguments in `groups`.
   std::vector<std::vector<uint32_t>> grouping_calls;
   // Where the rows lie in several data groups, each has a partial aggregate, and a final one merges
@@ -121,6 +124,8 @@ struct JoinNode : Node {
   bool null_aware = false;
   // What comes of a left row comes before what comes of the next: a sort above relies on it.
   bool keeps_order = false;
+  // By left then right column: no node above reads it, so it may be NULL. Empty: all are read.
+  std::vector<bool> is_unused;
 };
 
 // For each left row the right child runs with `slots` set from left columns (LATERAL, correlated

@@ -40,6 +40,8 @@ struct ScanNode : Node {
   bool reverse = false;
   // Output comes in the order of the index or key: then run in one thread, ranges in order.
   bool ordered = false;
+  // Each chunk has neighbouring rows in the order of the key. Several threads may share the scan.
+  bool has_ordered_chunks = false;
   uint64_t limit = 0;
   // What bounds the key columns of the index (or the primary key), a prefix of them: equality on
   // each but the last, which may have a range instead. Bounds are expressions without columns (they

@@ -55,6 +55,8 @@ inline constexpr double kConditionSelectivity = 0.5;
 // first number, the others count as the second at least.
 inline constexpr double kKeySelectivityMax = 0.2;
 inline constexpr double kFurtherKeySelectivityMin = 0.1;
+// A filter on one side leaves at most this part of the other side's rows a partner.
+inline constexpr double kFilteredPartnersPartMax = 0.5;
 // Of the left rows of an anti join, no larger part is taken to find a match.
 inline constexpr double kMatchedPartMax = 0.9;
 
@@ -103,11 +105,30 @@ inline constexpr int64_t kUsualLimit = 10;
 inline constexpr double kBuildCost = 2.0;
 inline constexpr double kProbeCost = 1.0;
 inline constexpr double kOutputCost = 0.5;
+// Several keys are hashed and compared, one integer is not. So many times as much for the former.
+inline constexpr double kSeveralKeysCost = 3.0;
 // A semi join builds from its left side when the right one has so many times its rows.
 inline constexpr double kBuildSideRatio = 2;
 // A pair of rows that no equality ties. It is dear, because what is joined with many pairs later
 // has to put all of them into a hash table.
 inline constexpr double kCrossCost = 10.0;
+
+// --- aggregates
+// So many rows are worth grouping before a join, or before grouping sets, if a group has so many.
+inline constexpr double kEarlyGroupingRowsMin = 100'000;
+inline constexpr double kEarlyGroupRowsMin = 4;
+// Fewer will do where the groups above have so many strings, each of which is hashed and compared.
+inline constexpr double kEarlyStringGroupRowsMin = 1.25;
+inline constexpr int kEarlyGroupStringsMin = 3;
+// A join with fewer rows on its other side costs less than the grouping.
+inline constexpr double kEarlyGroupingPartnersMin = 1000;
+// Longer runs of one group cost little in a hash table too, which all threads fill.
+inline constexpr double kRunRowsMax = 64;
+inline constexpr double kRunInputRowsMin = 10'000;    // The table of fewer rows fits the cache.
+inline constexpr int64_t kLimitedGroupsMax = 10'000;  // That a LIMIT lets an aggregate stop at.
+// A join that two aggregates read is kept if it reads so many rows, and leaves at most this part.
+inline constexpr double kSharedInputRowsMin = 100'000;
+inline constexpr double kSharedInputPartMax = 0.05;
 
 // --- tables in several data groups
 // With more groups of GROUP BY than this part of the rows, all rows travel instead.

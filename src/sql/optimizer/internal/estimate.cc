@@ -5,6 +5,7 @@
 #include <map>
 
 #include "catalog/inheritance.h"
+#include "sql/optimizer/internal/build_nodes.h"
 #include "sql/optimizer/internal/column_facts.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/joint_facts.h"
@@ -195,7 +196,13 @@ double Estimator::GroupCount(const std::vector<ExprPtr>& groups, double rows) {
     }
     count *= DistinctCount(*group, rows);
   }
-  for (const auto& [table, columns] : by_table) count *= DistinctTogether(table, columns, rows);
+  for (const auto& [table, columns] : by_table) {
+    const catalog::Table* const found = context_.planner.snapshot->FindTable(table);
+    const bool is_counted =
+        found != nullptr && found->storage_id != 0 && context_.planner.row_count;
+    const double rows_max = is_counted ? std::min(rows, SpaceRows(found->storage_id)) : rows;
+    count *= DistinctTogether(table, columns, rows_max);
+  }
   return std::min(count, rows);
 }
 
@@ -216,40 +223,18 @@ bool Estimator::IsComputed(const expr::Expr& expr) const {
           context_.columns[As<expr::ColumnExpr>(plain).index].table == kInvalidOid);
 }
 
-double Estimator::JoinSelectivity(const expr::Expr& conjunct, double left_rows, double right_rows) {
-  if (conjunct.kind == ExprKind::kFunction && conjunct.children.size() == 2 &&
-      As<expr::FunctionExpr>(conjunct).operator_name == "=") {
-    double a = DistinctCount(*conjunct.children[0], 1e18);
-    double b = DistinctCount(*conjunct.children[1], 1e18);
-    // Nobody knows the values of a computed column, such as a UNION's. As a rule they are there to
-    // be found on the other side.
-    const bool is_a_computed = IsComputed(*conjunct.children[0]);
-    if (is_a_computed != IsComputed(*conjunct.children[1])) (is_a_computed ? a : b) = 1;
-    const double largest = std::max({left_rows, right_rows, 1.0});
-    // Neither side can have more values than what the larger input could show.
-    return 1 / std::max(1.0, std::min(std::max(a, b), std::max(largest, std::min(a, b))));
-  }
-  return Selectivity(conjunct);
-}
-
 void Estimator::VisitJoin(plan::Node& node, JoinType type, const expr::Expr* condition) {
   const double left = Visit(*node.children[0]);
   const double right = Visit(*node.children[1]);
-  double rows = left * right;
-  bool has_key = false;
-  const auto apply = [&](const expr::Expr& conjunct) {
-    const double selectivity = JoinSelectivity(conjunct, left, right);
-    has_key = has_key || (conjunct.kind == ExprKind::kFunction && conjunct.children.size() == 2 &&
-                          As<expr::FunctionExpr>(conjunct).operator_name == "=");
-    rows *= selectivity;
-  };
-  if (condition != nullptr) {
-    if (condition->kind == ExprKind::kAnd) {
-      for (const ExprPtr& child : condition->children) apply(*child);
-    } else {
-      apply(*condition);
-    }
+  std::vector<const expr::Expr*> conjuncts;
+  if (condition != nullptr && condition->kind == ExprKind::kAnd) {
+    for (const ExprPtr& child : condition->children) conjuncts.push_back(child.get());
+  } else if (condition != nullptr) {
+    conjuncts.push_back(condition);
   }
+  const bool has_key =
+      std::ranges::any_of(conjuncts, [](const expr::Expr* one) { return IsEquality(*one); });
+  double rows = left * right * JoinSelectivity(conjuncts, left, right);
   switch (type) {
     case JoinType::kLeft:
       rows = std::max(rows, left);
@@ -320,6 +305,7 @@ double Estimator::Visit(plan::Node& node) {  // NOLINT(readability-function-size
       // The filter says again what is looked for in an inverted index.
       if (scan.entries != nullptr) rows = all;
       if (scan.filter != nullptr) rows *= Selectivity(*scan.filter);
+      NoteSource(scan, rows, all);
       break;
     }
     case NodeKind::kSystemScan:
@@ -342,6 +328,10 @@ double Estimator::Visit(plan::Node& node) {  // NOLINT(readability-function-size
       break;
     case NodeKind::kFilter:
       rows = input * Selectivity(*static_cast<plan::FilterNode&>(node).predicate);
+      if (node.children[0]->kind == NodeKind::kScan) {
+        const auto& scan = static_cast<const plan::ScanNode&>(*node.children[0]);
+        NoteSource(scan, rows, TableRows(scan));
+      }
       break;
     case NodeKind::kProjectSet:
       rows = input * kRowsOfSet;

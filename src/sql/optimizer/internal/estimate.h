@@ -47,8 +47,10 @@ class Estimator {
   // because the columns of the scan depend on each other. Columns are positions in the layout.
   double EqualTogether(const plan::ScanNode& scan,
                        const std::vector<std::pair<uint32_t, const expr::Expr*>>& conditions);
-  // Of an equality between two sides of these sizes.
-  double JoinSelectivity(const expr::Expr& conjunct, double left_rows, double right_rows);
+  // Of the conditions of a join between two sides of these sizes (join_selectivity.cc).
+  double JoinSelectivity(std::span<const expr::Expr* const> conjuncts, double left_rows,
+                         double right_rows);
+  double GroupCount(const std::vector<expr::ExprPtr>& groups, double rows);
 
  private:
   // A comparison of an analysed column with a constant, the column on the left.
@@ -59,6 +61,18 @@ class Estimator {
     const Value& constant;
   };
 
+  // What Visit has last seen of the scan that gives a column.
+  struct Source {
+    uint32_t scan = 0;  // The id of its first column.
+    double rows = 0;    // That pass its filter.
+    double table_rows = 0;
+    size_t key_part_count = 0;  // Of the primary key; 0: the column is not part of it.
+  };
+
+  void NoteSource(const plan::ScanNode& scan, double rows, double table_rows);
+  // Null: the expression is no column of a scan.
+  const Source* SourceOf(const expr::Expr& expr) const;
+  double ConjunctSelectivity(const expr::Expr& conjunct, double left_rows, double right_rows);
   double SpaceRows(hidb::SpaceId space);
   // None: the column was not analysed.
   std::optional<ColumnFacts> FactsOf(const expr::Expr& expr, uint32_t* column) const;
@@ -78,13 +92,13 @@ class Estimator {
   double DistinctOf(const plan::ColumnRecord& column, double rows);
   // Whether no table says what values the expression has.
   bool IsComputed(const expr::Expr& expr) const;
-  double GroupCount(const std::vector<expr::ExprPtr>& groups, double rows);
   void VisitJoin(plan::Node& node, plan::JoinType type, const expr::Expr* condition);
 
   PassContext& context_;
   std::unordered_map<hidb::SpaceId, double> space_rows_;
   std::unordered_map<Oid, double> partitioned_rows_;  // By table.
   std::unordered_map<uint32_t, double> cte_rows_;     // Of WITH queries.
+  std::unordered_map<uint32_t, Source> sources_;      // By column id.
 };
 
 }  // namespace helios::sql::optimizer

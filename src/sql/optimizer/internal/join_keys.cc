@@ -20,6 +20,9 @@ namespace {
 
 // Of the rows of a scan: where more than this part finds a partner, the join alone looks for them.
 constexpr double kDroppingPartMax = 0.5;
+// A scan of more rows tries the keys of a filtered table whatever the estimate is: it stops by
+// itself when most rows match.
+constexpr double kTriedRowsMin = 100'000;
 
 using expr::As;
 using expr::ExprKind;
@@ -40,6 +43,13 @@ bool IsVolatile(const plan::Node& node) {
   bool is_volatile = false;
   plan::ForEachExpr(node, [&](const expr::Expr& e) { is_volatile |= expr::ContainsVolatile(e); });
   return is_volatile;
+}
+
+bool IsFiltered(const plan::Node& node) {
+  if (node.kind == NodeKind::kScan)
+    return static_cast<const plan::ScanNode&>(node).filter != nullptr;
+  return std::ranges::any_of(node.children,
+                             [](const plan::NodePtr& child) { return IsFiltered(*child); });
 }
 
 // The position of a plain column; nothing for other expressions.
@@ -76,7 +86,8 @@ class KeySender {
     // The scan need not fetch the other columns of rows that it drops itself. Where most rows
     // match, that saves less than looking for their keys twice takes.
     const bool drops_most =
-        join.estimated_rows < kDroppingPartMax * join.children[0]->estimated_rows;
+        join.estimated_rows < kDroppingPartMax * join.children[0]->estimated_rows ||
+        (join.children[0]->estimated_rows > kTriedRowsMin && IsFiltered(*join.children[1]));
     Send(*join.children[0], columns, drops_most);
   }
 

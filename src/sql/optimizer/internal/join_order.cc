@@ -16,10 +16,10 @@ using plan::NodePtr;
 
 constexpr size_t kRelationsMax = 64;  // Bits of a set.
 
-double CostOf(double left, double right, double rows, bool connected) {
-  if (!connected) return left * right * kCrossCost;
-  return std::min(left, right) * kBuildCost + std::max(left, right) * kProbeCost +
-         rows * kOutputCost;
+double CostOf(double left, double right, double rows, size_t key_count) {
+  if (key_count == 0) return left * right * kCrossCost;
+  const double search = std::min(left, right) * kBuildCost + std::max(left, right) * kProbeCost;
+  return search * (key_count > 1 ? kSeveralKeysCost : 1) + rows * kOutputCost;
 }
 }  // namespace
 
@@ -51,26 +51,23 @@ bool JoinOrder::Flatten(NodePtr& node, std::vector<NodePtr>* leaves,
   return true;
 }
 
-bool JoinOrder::Connected(uint64_t left, uint64_t right) const {
-  return std::any_of(edges_.begin(), edges_.end(), [&](const Edge& edge) {
+size_t JoinOrder::CountKeys(uint64_t left, uint64_t right) const {
+  return static_cast<size_t>(std::ranges::count_if(edges_, [&](const Edge& edge) {
     return edge.is_equality && (edge.relations & left) != 0 && (edge.relations & right) != 0 &&
            (edge.relations & ~(left | right)) == 0;
-  });
+  }));
 }
 
 double JoinOrder::JoinRows(double left, double right, uint64_t left_set, uint64_t right_set) const {
-  double rows = left * right;
-  int equalities = 0;
+  std::vector<const expr::Expr*> conjuncts;
   for (const Edge& edge : edges_) {
     if ((edge.relations & left_set) == 0 || (edge.relations & right_set) == 0 ||
         (edge.relations & ~(left_set | right_set)) != 0) {
       continue;
     }
-    const double selectivity = estimator_.JoinSelectivity(*edge.conjunct, left, right);
-    rows *= equalities == 0 ? selectivity : std::max(selectivity, kFurtherKeySelectivityMin);
-    if (selectivity < kKeySelectivityMax) ++equalities;
+    conjuncts.push_back(edge.conjunct.get());
   }
-  return std::max(rows, 1.0);
+  return std::max(left * right * estimator_.JoinSelectivity(conjuncts, left, right), 1.0);
 }
 
 void JoinOrder::SearchAll(size_t count) {
@@ -86,9 +83,10 @@ void JoinOrder::SearchAll(size_t count) {
         const uint64_t right = set & ~left;
         const Entry& a = At(left);
         const Entry& b = At(right);
-        if (!a.valid || !b.valid || Connected(left, right) != want_connected) continue;
+        const size_t key_count = CountKeys(left, right);
+        if (!a.valid || !b.valid || (key_count > 0) != want_connected) continue;
         const double rows = JoinRows(a.rows, b.rows, left, right);
-        const double cost = a.cost + b.cost + CostOf(a.rows, b.rows, rows, want_connected);
+        const double cost = a.cost + b.cost + CostOf(a.rows, b.rows, rows, key_count);
         if (best.valid && best.cost <= cost) continue;
         best = {rows, cost, left, right, true};
       }
@@ -107,11 +105,12 @@ void JoinOrder::SearchGreedy(size_t count) {
     for (const bool want_connected : {true, false}) {
       for (size_t i = 0; i < parts.size(); ++i) {
         for (size_t j = i + 1; j < parts.size(); ++j) {
-          if (Connected(parts[i], parts[j]) != want_connected) continue;
+          const size_t key_count = CountKeys(parts[i], parts[j]);
+          if ((key_count > 0) != want_connected) continue;
           const Entry& a = At(parts[i]);
           const Entry& b = At(parts[j]);
           const double rows = JoinRows(a.rows, b.rows, parts[i], parts[j]);
-          const double cost = CostOf(a.rows, b.rows, rows, want_connected);
+          const double cost = CostOf(a.rows, b.rows, rows, key_count);
           if (best.valid && best.cost <= cost) continue;
           best = {rows, cost, parts[i], parts[j], true};
           first = i;

@@ -33,7 +33,9 @@ Status Optimize(PassContext& context) {
       Pushdown(context).Run();
     }
     each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+    ShareEqualInputs(context, estimator);
     each_tree([&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
+    each_tree([&](plan::NodePtr& tree) { GroupBelowJoins(*tree, context, estimator); });
     each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
     AccessPaths paths(context, estimator);
     each_tree([&](plan::NodePtr& tree) { paths.MakeIndexJoins(tree); });

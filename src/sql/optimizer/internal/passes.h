@@ -23,6 +23,13 @@ bool HasEffects(const plan::Node& node);
 // WITH queries that are read once and have no effects move to where they are read; unread ones go.
 void InlineCtes(PassContext& context);
 
+// Aggregates over the same join read one WITH query. Requires: estimates are filled.
+void ShareEqualInputs(PassContext& context, Estimator& estimator);
+
+// A side of a join below an aggregate is grouped first, where that leaves far fewer rows. Requires:
+// estimates are filled.
+void GroupBelowJoins(plan::Node& node, PassContext& context, Estimator& estimator);
+
 // Orders that a key gives: no sort below them; LIMIT and min/max read only what they need; a sort
 // below a LIMIT keeps no more rows than are asked for.
 void UseKeyOrder(plan::NodePtr& node, PassContext& context, Estimator& estimator);

@@ -183,7 +183,8 @@ double Estimator::ComparisonSelectivity(const expr::Expr& expr) {
   for (const ExprPtr& side : expr.children) {
     const expr::Expr* plain = side.get();
     while (plain->kind == ExprKind::kCast) plain = plain->children[0].get();
-    if (plain->kind == ExprKind::kColumn) distinct = std::max(distinct, DistinctCount(*side, 1e9));
+    if (plain->kind != ExprKind::kColumn || IsComputed(*plain)) continue;
+    distinct = std::max(distinct, DistinctCount(*side, 1e9));
   }
   return distinct > 1 ? 1 / distinct : kEqualSelectivity;
 }

@@ -205,6 +205,7 @@ void DescribeAggregate(const ShownColumns& columns, const AggregateNode& aggrega
   out->type = "Aggregate";
   out->label = hashed ? (aggregate.grouping_sets.size() > 1 ? "MixedAggregate" : "HashAggregate")
                       : "Aggregate";
+  if (aggregate.follows_key) out->label = "GroupAggregate";
   if (aggregate.phase != AggregateNode::Phase::kWhole) {
     const bool is_partial = aggregate.phase == AggregateNode::Phase::kPartial;
     const std::string mode = is_partial ? "Partial" : "Finalize";
@@ -215,7 +216,9 @@ void DescribeAggregate(const ShownColumns& columns, const AggregateNode& aggrega
   for (const expr::ExprPtr& group : aggregate.groups) {
     groups.push_back(columns.Text(aggregate, *group));
   }
-  out->facts.push_back({"Strategy", hashed ? "Hashed" : "Plain"});
+  out->facts.push_back({"Strategy", aggregate.follows_key ? "Sorted"
+                                    : hashed              ? "Hashed"
+                                                          : "Plain"});
   if (aggregate.grouping_sets.size() > 1) {
     for (const auto& set : aggregate.grouping_sets) {
       std::vector<std::string> keys;

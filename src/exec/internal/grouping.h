@@ -1,51 +1,17 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <span>
 #include <vector>
 
+#include "exec/internal/aggregate_shape.h"
 #include "exec/internal/distinct_filter.h"
+#include "exec/internal/group_rows.h"
 #include "exec/internal/group_table.h"
-#include "exec/internal/operators.h"
-#include "exec/internal/parallel.h"
 #include "exec/internal/repeated_keys.h"
 #include "exec/internal/sorter.h"
-#include "expr/function.h"
-#include "sql/plan/node.h"
 
 namespace helios::exec {
-
-// What an aggregation looks like, shared by all of its threads.
-//
-// The input is evaluated once into a wide chunk: the group expressions, then for each call its
-// arguments, its sort keys and its filter. Everything after that works on wide chunks, also those
-// that come back from spill files.
-struct AggregateShape {
-  explicit AggregateShape(const plan::AggregateNode& node);
-
-  struct Call {
-    const plan::AggregateNode::Call* plan = nullptr;
-    uint32_t first_argument = 0;  // Columns of the wide chunk.
-    uint32_t argument_count = 0;
-    uint32_t first_sort_key = 0;
-    std::vector<Sorter::Key> sort_keys;  // Columns of the call's sorted rows.
-    int32_t filter = -1;
-    bool sorted = false;  // The function wants its rows in an order.
-    std::vector<SqlType> argument_types;
-    std::vector<SortOrder> sort_orders;  // As the call's ORDER BY says.
-  };
-  std::vector<Call> calls;
-  std::vector<std::vector<uint32_t>> sets;  // Grouping sets: group expressions by index.
-  size_t determined_count = 0;              // The last ones of the only set need no comparison.
-  std::vector<SqlType> types;               // Of the wide chunk.
-  std::vector<PhysicalType> physicals;
-  std::vector<const expr::Expr*> expressions;
-  std::vector<expr::ExprPtr> guarded;  // Those of `expressions` that are not the plan's.
-  std::vector<bool> takes_scaled;      // By expression: numerics may be in scaled form.
-  StateLayout states;
-  bool can_split = true;  // Threads may aggregate apart and be combined.
-};
 
 // One grouping set's groups with what its calls need besides: sets of distinct arguments, rows to
 // sort.
@@ -57,13 +23,15 @@ class Grouping {
 
   // Takes rows of a wide chunk. When the table is frozen, rows of unknown groups are spilled.
   Status Consume(const Chunk& wide);
+  // The same for rows whose groups are runs that begin at `first_rows`, and lie nowhere else. Only
+  // once, and without Consume.
+  Status ConsumeRuns(const Chunk& wide, std::span<const SelectionIndex> first_rows);
   // Adds the groups of `other` in partition `partition` to this, taking their states.
   Status Merge(Grouping& other, size_t partition);
   // No more rows: runs the calls that wanted an order.
   Status Finish();
-  // Writes groups from `*position` on; no rows: the end.
-  Status Emit(const plan::AggregateNode& node, size_t* block, size_t* row, size_t rows_max,
-              Chunk* out);
+  // All groups, in the order of their making. They live as long as this.
+  GroupRows ListGroups();
 
   GroupTable& table() { return *table_; }
   size_t bytes() const;
@@ -80,9 +48,14 @@ class Grouping {
   };
 
   Status FindGroups(const Chunk& wide);
+  std::vector<const Vector*> GroupColumns(const Chunk& wide) const;
+  void FindGroupsOf(std::span<const Vector* const> columns,
+                    const std::shared_ptr<const Selection>& rows);
   void FindRepeatedGroups(std::span<const Vector* const> columns);
-  Status Update(size_t call, const Chunk& wide, char* const* rows, const SelectionIndex* selection,
-                size_t count);
+  void FindGroupsOfEntries(std::span<const Vector* const> columns, size_t row_count);
+  // Null: all.
+  std::shared_ptr<const Selection> ChooseRows(size_t call, const Chunk& wide) const;
+  Status Update(size_t call, const Chunk& wide);
   Status UpdateDistinct(size_t call);
   Status UpdateSorted(size_t call);
   // Rows of a call that sorts or wants distinct arguments, once they are known to be distinct.
@@ -105,6 +78,9 @@ class Grouping {
   RepeatedKeys repeated_;
   std::vector<char*> groups_;
   std::vector<std::shared_ptr<const Selection>> rows_by_group_;
+  // Where the only key shows a dictionary: the groups of its entries, null for those not met yet.
+  std::shared_ptr<const void> dictionary_;  // Held, so that no other one gets its address.
+  std::vector<char*> groups_of_entries_;
 };
 
 }  // namespace helios::exec
