@@ -367,6 +367,17 @@ class Gatherer {
 
 }  // namespace
 
+bool ReadsDataGroups(const plan::Node& node, const PassContext& context) {
+  if (node.kind == NodeKind::kScan) {
+    const auto& scan = static_cast<const plan::ScanNode&>(node);
+    const catalog::Table* const table = context.planner.snapshot->FindTable(scan.table);
+    return scan.layout->shards != nullptr ||
+           (table != nullptr && catalog::OnlyGroupOf(*table).value_or(0) != 0);
+  }
+  return std::ranges::any_of(
+      node.children, [&](const NodePtr& child) { return ReadsDataGroups(*child, context); });
+}
+
 void GatherFromGroups(PassContext& context) {
   if (context.plan.point.has_value()) return;
   Gatherer gatherer(*context.planner.snapshot);

@@ -6,6 +6,7 @@
 //   ->  the total of n GROUP BY c.id over c LEFT JOIN (count(id) AS n GROUP BY customer over o)
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <set>
 
@@ -86,6 +87,24 @@ std::optional<std::set<uint32_t>> FindKeys(const AggregateNode& aggregate,
   return keys;
 }
 
+// The part of the keys' values that pass the conditions which scans below `node` have on them
+// alone.
+double PassingPart(const plan::Node& node, const std::set<uint32_t>& keys, PassContext& context,
+                   Estimator& estimator) {
+  double part = 1;
+  for (const plan::NodePtr& child : node.children)
+    part *= PassingPart(*child, keys, context, estimator);
+  if (node.kind != NodeKind::kScan) return part;
+  const auto& filter = static_cast<const plan::ScanNode&>(node).filter;
+  if (filter == nullptr) return part;
+  for (const ExprPtr& conjunct : plan::SplitAnd(filter->Clone())) {
+    IdSet used;
+    plan::CollectIds(*conjunct, context.plan.subplans, &used);
+    if (used.size() == 1 && keys.contains(*used.begin())) part *= estimator.Selectivity(*conjunct);
+  }
+  return part;
+}
+
 // Moves the calls into `below`, and leaves those that merge their results.
 void SplitCalls(AggregateNode& aggregate, AggregateNode* below, PassContext& context) {
   for (size_t i = 0; i < aggregate.calls.size(); ++i) {
@@ -142,7 +161,10 @@ bool TryToGroup(AggregateNode& aggregate, size_t child, PassContext& context,
     below->grouping_sets[0].push_back(static_cast<uint32_t>(below->groups.size()));
     below->groups.push_back(ColumnOf(context, id));
   }
-  below->estimated_rows = estimator.GroupCount(below->groups, rows);
+  const double combinations =
+      estimator.GroupCount(below->groups, std::numeric_limits<double>::max());
+  below->estimated_rows =
+      std::clamp(combinations * PassingPart(*input, *keys, context, estimator), 1.0, rows);
   const bool has_many_strings = std::ranges::count_if(aggregate.groups, [](const ExprPtr& group) {
                                   return group->physical == PhysicalType::kVarlen;
                                 }) >= kEarlyGroupStringsMin;
@@ -171,7 +193,7 @@ void GroupBelowJoins(plan::Node& node, PassContext& context, Estimator& estimato
                            join.join_type == JoinType::kLeft || join.join_type == JoinType::kRight;
   if (!gives_pairs || join.condition == nullptr || aggregate.calls.empty() ||
       join.estimated_rows * 2 < kEarlyGroupingRowsMin || HasEffects(node) ||
-      expr::ContainsSubplan(*join.condition) ||
+      ReadsDataGroups(node, context) || expr::ContainsSubplan(*join.condition) ||
       std::ranges::any_of(aggregate.groups,
                           [](const ExprPtr& one) { return expr::ContainsSubplan(*one); }) ||
       !plan::OuterIds(*join.children[1], context.plan.subplans).empty()) {

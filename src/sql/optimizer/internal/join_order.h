@@ -36,8 +36,8 @@ class JoinOrder {
                std::vector<expr::ExprPtr>* conjuncts);
   bool CanReorder(const plan::Node& node) const;
   double JoinRows(double left, double right, uint64_t left_set, uint64_t right_set) const;
-  // Equalities between the sets, which a hash join can use. Without one, each pair of rows is looked
-  // at.
+  // Equalities between the sets, which a hash join can use. Without one, each pair of rows is
+  // looked at.
   size_t CountKeys(uint64_t left, uint64_t right) const;
   void SearchAll(size_t count);
   void SearchGreedy(size_t count);

@@ -23,6 +23,9 @@ bool HasEffects(const plan::Node& node);
 // WITH queries that are read once and have no effects move to where they are read; unread ones go.
 void InlineCtes(PassContext& context);
 
+// Whether a table at or below the node lies in data groups, which may then do the node's work.
+bool ReadsDataGroups(const plan::Node& node, const PassContext& context);
+
 // Aggregates over the same join read one WITH query. Requires: estimates are filled.
 void ShareEqualInputs(PassContext& context, Estimator& estimator);
 
