@@ -19,7 +19,8 @@ class AggregatePlansTest : public ::testing::Test {
   size_t CountInPlan(std::string_view part, std::string_view sql) {
     const std::string plan = catalog_.Explain(sql);
     size_t count = 0;
-    for (size_t at = plan.find(part); at != std::string::npos; at = plan.find(part, at + 1)) ++count;
+    for (size_t at = plan.find(part); at != std::string::npos; at = plan.find(part, at + 1))
+      ++count;
     return count;
   }
 
@@ -36,7 +37,8 @@ TEST_F(AggregatePlansTest, OnlyTheFirstColumnsOfTheKeyMakeRuns) {
 TEST_F(AggregatePlansTest, OneSideIsGroupedBelowAJoin) {
   const auto count_aggregates = [this](std::string_view call) {
     return CountInPlan("Aggregate", fmt::format("SELECT {} FROM customer c LEFT JOIN line l"
-                                                " ON l.customer = c.id GROUP BY c.name", call));
+                                                " ON l.customer = c.id GROUP BY c.name",
+                                                call));
   };
   EXPECT_EQ(count_aggregates("count(l.no)"), 2u);
   // A customer without lines counts once.
@@ -46,9 +48,17 @@ TEST_F(AggregatePlansTest, OneSideIsGroupedBelowAJoin) {
   EXPECT_EQ(count_aggregates("sum(1 / l.amount)"), 1u);
 }
 
+TEST_F(AggregatePlansTest, AConstantOfAnotherWidthReachesBothSidesOfAJoin) {
+  EXPECT_EQ(CountInPlan("customer = 7",
+                        "SELECT 1 FROM customer c LEFT JOIN (SELECT customer, sum(amount) FROM line"
+                        " GROUP BY 1) l ON l.customer = c.id WHERE c.id = 7::int8"),
+            1u);
+}
+
 TEST_F(AggregatePlansTest, GroupingSetsAreMadeOfTheFinestGroups) {
   EXPECT_EQ(CountInPlan("Partial", "SELECT sum(amount) FROM line GROUP BY ROLLUP (customer)"), 1u);
-  EXPECT_EQ(CountInPlan("Partial", "SELECT count(DISTINCT no) FROM line GROUP BY ROLLUP (customer)"), 0u);
+  EXPECT_EQ(
+      CountInPlan("Partial", "SELECT count(DISTINCT no) FROM line GROUP BY ROLLUP (customer)"), 0u);
 }
 
 TEST_F(AggregatePlansTest, AJoinThatTwoAggregatesReadRunsOnce) {
@@ -66,8 +76,9 @@ TEST_F(AggregatePlansTest, AJoinOnAWholeKeyKeepsTheRowsOfTheOtherSide) {
   catalog_.Execute("CREATE TABLE note (ord int, no int)");
   catalog_.SetRowCount("note", 200'000);
   // Had the join few rows, they would build the table that the customers probe.
-  EXPECT_EQ(CountInPlan("Hash Cond: (line.customer = c.id)",
-                        "SELECT * FROM note JOIN line USING (ord, no) JOIN customer c ON c.id = customer"),
+  EXPECT_EQ(CountInPlan(
+                "Hash Cond: (line.customer = c.id)",
+                "SELECT * FROM note JOIN line USING (ord, no) JOIN customer c ON c.id = customer"),
             1u);
 }
 

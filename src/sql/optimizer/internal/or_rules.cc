@@ -23,6 +23,17 @@ bool HasColumns(const expr::Expr& expr) {
   return found;
 }
 
+// Whether two equalities hold the same values for equal. Integers do, whatever their widths.
+bool CompareAlike(const expr::Expr& a, const expr::Expr& b) {
+  const auto is_of_integers = [](const expr::Expr& equality) {
+    return As<expr::FunctionExpr>(equality).function->oid < kFirstUserOid &&
+           std::ranges::all_of(equality.children,
+                               [](const ExprPtr& side) { return IsIntegerType(side->type.oid); });
+  };
+  return As<expr::FunctionExpr>(a).function == As<expr::FunctionExpr>(b).function ||
+         (is_of_integers(a) && is_of_integers(b));
+}
+
 bool Contains(const std::vector<ExprPtr>& list, const expr::Expr& item) {
   return std::any_of(list.begin(), list.end(),
                      [&](const ExprPtr& other) { return expr::Equal(*other, item); });
@@ -39,8 +50,7 @@ void SpreadConstants(std::vector<ExprPtr>* conjuncts) {
         continue;
       }
       for (const ExprPtr& known : *conjuncts) {
-        if (!IsEquality(*known) || expr::ContainsVolatile(*known) ||
-            As<expr::FunctionExpr>(*known).function != As<expr::FunctionExpr>(*pair).function ||
+        if (!IsEquality(*known) || expr::ContainsVolatile(*known) || !CompareAlike(*known, *pair) ||
             HasColumns(*known->children[1])) {
           continue;
         }
