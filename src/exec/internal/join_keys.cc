@@ -1,6 +1,7 @@
 #include "exec/internal/join_keys.h"
 
 #include <algorithm>
+#include <numeric>
 #include <span>
 #include <tuple>
 
@@ -18,6 +19,7 @@ constexpr uint64_t kRepeatsMax = 16;
 // Rows that are looked at before it is decided whether to go on, and the part that must go.
 constexpr uint64_t kTrialRows = 4 * kVectorRowsMax;
 constexpr uint64_t kDroppedPartMin = 4;  // One row in so many.
+constexpr uint64_t kPausedRows = 16 * kTrialRows;
 
 // For some of a join's keys the filter hashes those of the build side again, if it has no more
 // rows.
@@ -159,7 +161,7 @@ void JoinKeyFilter::Start() {
   some_keys_ = nullptr;
   numbers_ = table_ != nullptr ? table_->numbers() : nullptr;
   bounds_.reset();
-  seen_rows_ = passed_rows_ = 0;
+  seen_rows_ = passed_rows_ = paused_rows_ = 0;
   if (table_ != nullptr && columns_.size() < table_->key_count()) {
     const auto row_count = static_cast<double>(table_->row_count());
     if (row_count * kScannedRowsOfKeyMin < ScannedRows(query_, scan_)) numbers_ = FindNumbers();
@@ -232,6 +234,11 @@ size_t JoinKeyFilter::SelectByHash(std::span<const Vector> values, size_t row_co
 
 void JoinKeyFilter::Select(std::span<const Vector> values, size_t row_count, Selection* out) {
   out->resize(row_count);
+  if (paused_rows_ > 0) {
+    paused_rows_ -= std::min<uint64_t>(paused_rows_, row_count);
+    std::iota(out->begin(), out->end(), SelectionIndex{0});
+    return;
+  }
   const size_t count = numbers_ != nullptr ? numbers_->Select(values[0], row_count, out->data())
                                            : SelectByHash(values, row_count, out->data());
   out->resize(count);
@@ -239,11 +246,12 @@ void JoinKeyFilter::Select(std::span<const Vector> values, size_t row_count, Sel
   passed_rows_ += count;
   if (seen_rows_ < kTrialRows) return;
   if ((seen_rows_ - passed_rows_) * kDroppedPartMin < seen_rows_) {
-    table_ = nullptr;
+    paused_rows_ = kPausedRows;
   } else if (!has_asked_numbers_) {
     has_asked_numbers_ = true;
     numbers_ = FindNumbers();
   }
+  seen_rows_ = passed_rows_ = 0;
 }
 
 std::pair<Value, Value> JoinKeyFilter::FindBounds() const {

@@ -39,8 +39,8 @@ class JoinKeyFilter final : public hidb::RowFilter {
   // Of the build side; 0: it is on disk. Filters with few keys are quick, and drop many rows.
   uint64_t build_row_count() const;
 
-  // It stops looking when most rows match.
   std::span<const uint32_t> columns() const override;
+  // It pauses when most rows match, and tries again later: a table may be in the order of the key.
   void Select(std::span<const Vector> values, size_t row_count, Selection* out) override;
   bool MaySelect(const Value& least, const Value& greatest, bool has_nulls) override;
   hidb::RowFilterSummary Summarize() const override;
@@ -66,8 +66,9 @@ class JoinKeyFilter final : public hidb::RowFilter {
   const NumberBits* numbers_ = nullptr;  // Of build_. Null: not known, or of no use.
   bool has_asked_numbers_ = false;
   std::optional<std::pair<Value, Value>> bounds_;  // Found when first asked for.
-  uint64_t seen_rows_ = 0;
+  uint64_t seen_rows_ = 0;                         // Of the present trial.
   uint64_t passed_rows_ = 0;
+  uint64_t paused_rows_ = 0;  // That still pass unseen.
 };
 
 }  // namespace helios::exec
