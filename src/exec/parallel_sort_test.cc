@@ -28,7 +28,8 @@ TEST(ParallelStableSort, GivesTheOrderOfAStableSort) {
         }
         std::vector<Item> wanted = items;
         std::stable_sort(wanted.begin(), wanted.end(), less);
-        ParallelStableSort(workers, &items, less);
+        ParallelStableSort(workers, &items, less,
+                           [&less](auto slice) { std::ranges::stable_sort(slice, less); });
         EXPECT_EQ(items, wanted) << helper_count << " helpers, " << count << " items, " << key_count
                                  << " keys";
       }

@@ -28,9 +28,11 @@ size_t CountFromFirst(std::span<const T> a, std::span<const T> b, size_t count, 
 }
 
 // Sorts slices of the values side by side, then merges neighbours; each merge is divided among all
-// workers as well. It takes memory for a second copy of the values.
-template <typename T, typename Less>
-void ParallelStableSort(WorkerPool& workers, std::vector<T>* values, const Less& less) {
+// workers as well. It takes memory for a second copy of the values. `sort_slice` is a stable sort
+// of a span in the order of `less`.
+template <typename T, typename Less, typename SortSlice>
+void ParallelStableSort(WorkerPool& workers, std::vector<T>* values, const Less& less,
+                        const SortSlice& sort_slice) {
   const size_t worker_count = workers.worker_count();
   const auto run = [&workers](size_t count, const auto& work) {
     const Status status = workers.Run(count, [&work](size_t index) {
@@ -45,7 +47,7 @@ void ParallelStableSort(WorkerPool& workers, std::vector<T>* values, const Less&
     return all->begin() + static_cast<ptrdiff_t>(index);
   };
   run(worker_count, [&](size_t slice) {
-    std::stable_sort(at(values, bounds[slice]), at(values, bounds[slice + 1]), less);
+    sort_slice(std::span<T>(at(values, bounds[slice]), at(values, bounds[slice + 1])));
   });
   std::vector<T> merged(values->size());
   while (bounds.size() > 2) {

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "base/codec.h"
+#include "exec/internal/multikey_sort.h"
 #include "exec/internal/parallel_sort.h"
 #include "types/reg_type.h"
 
@@ -55,6 +56,7 @@ constexpr size_t kPrefixStride = 32;
 // So many runs are merged at once; each holds a chunk in memory, and all of them so many bytes.
 constexpr size_t kMergeRunsMax = 64;
 constexpr size_t kMergeBytesMax = size_t{32} << 20;
+constexpr size_t kPrefetchedRows = 16;
 // Chunks of spill files have fewer rows when these are large, and so have those that are given out.
 constexpr size_t kRunChunkBytes = size_t{256} << 10;
 constexpr size_t kGivenChunkBytes = size_t{4} << 20;
@@ -202,16 +204,18 @@ Status Sorter::MakePrefixes(const Chunk& rows) {
   return Status::Ok();
 }
 
+int Sorter::CompareKey(const KeyInfo& key, const char* a, const char* b) const {
+  const bool a_null = layout_->IsNull(a, key.column);
+  const bool b_null = layout_->IsNull(b, key.column);
+  if (a_null && b_null) return 0;
+  if (a_null || b_null) return a_null == key.order.nulls_first ? -1 : 1;
+  const int order = key.compare(a + key.offset, b + key.offset);
+  return key.order.descending ? -order : order;
+}
+
 int Sorter::CompareRows(const char* a, const char* b) const {
   for (const KeyInfo& key : keys_) {
-    const bool a_null = layout_->IsNull(a, key.column);
-    const bool b_null = layout_->IsNull(b, key.column);
-    if (a_null || b_null) {
-      if (a_null && b_null) continue;
-      return a_null == key.order.nulls_first ? -1 : 1;
-    }
-    const int order = key.compare(a + key.offset, b + key.offset);
-    if (order != 0) return key.order.descending ? -order : order;
+    if (const int order = CompareKey(key, a, b); order != 0) return order;
   }
   return 0;
 }
@@ -313,6 +317,24 @@ Status Sorter::Cut() {
   return Status::Ok();
 }
 
+void Sorter::SortSlice(std::span<Entry> entries) const {
+  std::ranges::stable_sort(entries, [](const Entry& a, const Entry& b) {
+    return a.high != b.high ? a.high < b.high : a.low < b.low;
+  });
+  if (exact_) return;
+  const auto compare = [this](size_t key, const Entry& a, const Entry& b) {
+    return CompareKey(keys_[key], a.row, b.row);
+  };
+  MultikeySort<Entry, decltype(compare)> ties(keys_.size(), compare);
+  for (auto first = entries.begin(); first != entries.end();) {
+    const auto end = std::find_if(first, entries.end(), [&first](const Entry& entry) {
+      return entry.high != first->high || entry.low != first->low;
+    });
+    ties.Sort({first, end});
+    first = end;
+  }
+}
+
 void Sorter::SortEntries() {
   const auto less = [this](const Entry& a, const Entry& b) { return Less(a, b); };
   if (!std::is_sorted(entries_.begin(), entries_.end(), less)) {
@@ -320,9 +342,10 @@ void Sorter::SortEntries() {
     const bool is_worth_help = workers != nullptr && workers->worker_count() > 1 &&
                                entries_.size() >= query_.context.parallel_rows_min;
     if (is_worth_help) {
-      ParallelStableSort(*workers, &entries_, less);
+      ParallelStableSort(*workers, &entries_, less,
+                         [this](std::span<Entry> slice) { SortSlice(slice); });
     } else {
-      std::stable_sort(entries_.begin(), entries_.end(), less);
+      SortSlice(entries_);
     }
   }
   if (keep_ > 0 && entries_.size() > keep_) entries_.resize(keep_);
@@ -473,6 +496,7 @@ Status Sorter::PopMerged(size_t rows_max, size_t bytes_max, size_t column_count,
     Run* run = heap_[0];
     const size_t end = std::min(run->next + rows_max, run->entries.size());
     for (; run->next < end && bytes < bytes_max; ++run->next) {
+      __builtin_prefetch(run->entries[std::min(run->next + kPrefetchedRows, end - 1)].row);
       rows.push_back(run->entries[run->next].row);
       bytes += RowBytes(rows.back());
     }

@@ -17,8 +17,8 @@ namespace helios::exec {
 // same answer however much memory there is.
 //
 // Each row gets a prefix of its keys, 16 bytes that compare with memcmp. Most comparisons end
-// there; the others look at the rows. When memory is short, sorted runs go to spill files. They are
-// merged while they are read.
+// there; rows with one prefix are sorted key by key. When memory is short, sorted runs go to spill
+// files. They are merged while they are read.
 //
 // Thread safety: none.
 class Sorter {
@@ -69,6 +69,7 @@ class Sorter {
   Status MakePrefixes(const Chunk& rows);
   Status AddVarlenPrefixes(const KeyInfo& key, const Vector& from, size_t at, size_t count);
   Entry EntryOf(size_t prefix, const char* row) const;
+  int CompareKey(const KeyInfo& key, const char* a, const char* b) const;
   int CompareRows(const char* a, const char* b) const;
   int Compare(const Entry& a, const Entry& b) const {
     if (a.high != b.high) return a.high < b.high ? -1 : 1;
@@ -81,6 +82,7 @@ class Sorter {
   size_t RowBytes(const char* row) const;
   // Whether the rows at hand have outgrown their share of memory.
   bool IsFull() const;
+  void SortSlice(std::span<Entry> entries) const;
   void SortEntries();
   void AddRun();
   Status SpillRun();
