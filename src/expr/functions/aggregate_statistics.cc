@@ -133,28 +133,68 @@ void DestroyExact(uint8_t* state) { delete StateOf<ExactMoments>(state).sums; }
 
 // (N * sum(x^2) - sum(x)^2) / (N * (N - 1)), or / N^2.
 template <Spread kSpread>
+Result<std::optional<Numeric>> ExactSpread(int64_t count, const Numeric& sum,
+                                           const Numeric& squares) {
+  if (count < (IsSample(kSpread) ? 2 : 1)) return std::optional<Numeric>();
+  const Numeric n = Numeric::FromInt64(count);
+  HELIOS_TRY(const Numeric scaled, Numeric::Multiply(n, squares));
+  HELIOS_TRY(const Numeric square_of_sum, Numeric::Multiply(sum, sum));
+  HELIOS_TRY(const Numeric numerator, Numeric::Subtract(scaled, square_of_sum));
+  if (numerator.Sign() <= 0) return std::optional<Numeric>(Numeric::FromInt64(0));
+  HELIOS_TRY(const Numeric denominator,
+             Numeric::Multiply(n, Numeric::FromInt64(IsSample(kSpread) ? count - 1 : count)));
+  HELIOS_TRY(Numeric variance, Numeric::Divide(numerator, denominator));
+  if (!IsDeviation(kSpread)) return std::optional<Numeric>(std::move(variance));
+  // PostgreSQL takes the root to the digits of the variance.
+  HELIOS_TRY(Numeric deviation, variance.SqrtToScale(variance.scale()));
+  return std::optional<Numeric>(std::move(deviation));
+}
+
+template <Spread kSpread>
 struct ExactResult {
   using State = ExactMoments;
   static Result<std::optional<Numeric>> Finish(AggregateCall&, const State& state) {
     const int64_t count = state.sums == nullptr ? 0 : state.sums->count;
     if (count < (IsSample(kSpread) ? 2 : 1)) return std::optional<Numeric>();
     if (state.sums->saw_special) return std::optional<Numeric>(Numeric::NaN());
-    const Numeric n = Numeric::FromInt64(count);
     HELIOS_TRY(const Numeric sum, state.sums->values.Sum());
     HELIOS_TRY(const Numeric squares, state.sums->squares.Sum());
-    HELIOS_TRY(const Numeric scaled, Numeric::Multiply(n, squares));
-    HELIOS_TRY(const Numeric square_of_sum, Numeric::Multiply(sum, sum));
-    HELIOS_TRY(const Numeric numerator, Numeric::Subtract(scaled, square_of_sum));
-    if (numerator.Sign() <= 0) return std::optional<Numeric>(Numeric::FromInt64(0));
-    HELIOS_TRY(const Numeric denominator,
-               Numeric::Multiply(n, Numeric::FromInt64(IsSample(kSpread) ? count - 1 : count)));
-    HELIOS_TRY(Numeric variance, Numeric::Divide(numerator, denominator));
-    if (!IsDeviation(kSpread)) return std::optional<Numeric>(std::move(variance));
-    // PostgreSQL takes the root to the digits of the variance. More of them before that keep it
-    // from being rounded up twice.
-    constexpr int32_t kGuardDigits = 40;
-    HELIOS_TRY(const Numeric deviation, variance.Round(variance.scale() + kGuardDigits).Sqrt());
-    return std::optional<Numeric>(deviation.Round(variance.scale()));
+    return ExactSpread<kSpread>(count, sum, squares);
+  }
+};
+
+// Of integers up to 32 bits, whose sums cannot overflow.
+struct __attribute__((packed, aligned(8))) IntegerMoments {
+  __int128 sum = 0;
+  __int128 squares = 0;
+  int64_t count = 0;
+};
+template <typename T>
+Status UpdateIntegers(AggregateCall&, Arguments arguments, size_t row_count,
+                      uint8_t* const* states) {
+  for (size_t row = 0; row < row_count; ++row) {
+    IntegerMoments& state = StateOf<IntegerMoments>(states[row]);
+    const int64_t value = arguments[0]->At<T>(row);
+    state.sum += value;
+    state.squares += static_cast<__int128>(value) * value;
+    ++state.count;
+  }
+  return Status::Ok();
+}
+Status CombineIntegers(AggregateCall&, const uint8_t* source, uint8_t* target) {
+  const IntegerMoments& from = StateOf<IntegerMoments>(source);
+  IntegerMoments& to = StateOf<IntegerMoments>(target);
+  to.sum += from.sum;
+  to.squares += from.squares;
+  to.count += from.count;
+  return Status::Ok();
+}
+template <Spread kSpread>
+struct IntegerResult {
+  using State = IntegerMoments;
+  static Result<std::optional<Numeric>> Finish(AggregateCall&, const State& state) {
+    return ExactSpread<kSpread>(state.count, Numeric::FromParts(state.sum, 0),
+                                Numeric::FromParts(state.squares, 0));
   }
 };
 
@@ -280,6 +320,16 @@ AggregateFunction MakeExact() {
   function.destroy = DestroyExact;
   return function;
 }
+template <typename T, Spread kSpread>
+AggregateFunction MakeInteger() {
+  AggregateFunction function = Base<IntegerMoments>();
+  function.update = UpdateIntegers<T>;
+  function.combine = CombineIntegers;
+  function.finalize = FinalizeEach<IntegerResult<kSpread>>;
+  function.serialize = SerializeRaw<IntegerMoments>;
+  function.deserialize = DeserializeRaw<IntegerMoments>;
+  return function;
+}
 template <typename F>
 AggregateFunction MakePair() {
   AggregateFunction function = Base<PairMoments>();
@@ -292,8 +342,8 @@ AggregateFunction MakePair() {
 }
 template <Spread kSpread>
 void AddSpread(std::string_view name, std::vector<AggregateEntry>* entries) {
-  entries->push_back({name, "21", MakeExact<int16_t, kSpread>()});
-  entries->push_back({name, "23", MakeExact<int32_t, kSpread>()});
+  entries->push_back({name, "21", MakeInteger<int16_t, kSpread>()});
+  entries->push_back({name, "23", MakeInteger<int32_t, kSpread>()});
   entries->push_back({name, "20", MakeExact<int64_t, kSpread>()});
   entries->push_back({name, "1700", MakeExact<Numeric, kSpread>()});
   entries->push_back({name, "700", MakeFloat<float, kSpread>()});

@@ -22,6 +22,18 @@ constexpr int32_t kResultScaleMax = 2000;
 constexpr double kBitsPerDigit = 3.3219280948873623;
 constexpr double kLog10E = 0.434294481903252;
 
+// The integer nearest to the root. Requires: square < 2^127.
+uint64_t RoundedRoot(unsigned __int128 square) {
+  using Wide = unsigned __int128;
+  auto root = static_cast<uint64_t>(std::sqrt(static_cast<long double>(square)));
+  while (Wide{root} * root > square) --root;
+  while (square - Wide{root} * root > root) {
+    if (Wide{root + 1} * (root + 1) > square) return root + 1;
+    ++root;
+  }
+  return root;
+}
+
 uint32_t BitsForDigits(int32_t digits) {
   return static_cast<uint32_t>(std::max(digits, 1) * kBitsPerDigit) + 64;
 }
@@ -260,7 +272,16 @@ Result<Numeric> Numeric::Sqrt() const {
   }
   if (is_infinite()) return *this;
   const int32_t weight = (NumericOps::LeadingOf(*this).weight + 1) * 2 - 1;
-  const int32_t scale = ClampScale(kSignificantDigitsMin - weight, {scale_});
+  return SqrtToScale(ClampScale(kSignificantDigitsMin - weight, {scale_}));
+}
+
+Result<Numeric> Numeric::SqrtToScale(int32_t scale) const {
+  const int32_t zeros = 2 * scale - scale_;
+  __int128 square = 0;
+  if (is_small() && zeros >= 0 && zeros < kPowersOfTen128 &&
+      !__builtin_mul_overflow(small_, PowerOfTen128(zeros), &square)) {
+    return FromParts(RoundedRoot(static_cast<unsigned __int128>(square)), scale);
+  }
   // floor(sqrt(c * 10^(2 scale + 2 - s))) has one digit more than wanted: rounding it is right,
   // because an exact tie would need an infinite expansion.
   BigInt radicand = NumericOps::Coefficient(*this);

@@ -95,6 +95,8 @@ class Numeric {
   static Result<int32_t> WidthBucket(const Numeric& operand, const Numeric& low,
                                      const Numeric& high, int32_t count);
   Result<Numeric> Sqrt() const;
+  // Rounded to `scale` digits after the point. Requires: finite and not negative.
+  Result<Numeric> SqrtToScale(int32_t scale) const;
   Result<Numeric> Exp() const;
   Result<Numeric> Ln() const;
   Numeric Negate() const;

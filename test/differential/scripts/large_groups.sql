@@ -59,3 +59,7 @@ SELECT count(*), sum(hashtext(t::text)) FROM (SELECT n, count(*) FROM (SELECT cu
 SELECT count(*), sum(hashtext(t::text)) FROM (SELECT ord % 20000, count(DISTINCT tag), count(DISTINCT no) FILTER (WHERE amount > 9), sum(amount) FROM line GROUP BY 1) t;
 SELECT count(*), sum(hashtext(t::text)) FROM (SELECT count(*), count(a.ord), count(w.v) FROM line a FULL JOIN word w ON a.ord = w.v) t;
 SELECT count(*), sum(hashtext(t::text)) FROM (SELECT w.n, count(s.total) FROM (SELECT ord, sum(amount) AS total FROM line GROUP BY ord) s LEFT JOIN word w ON s.ord = w.v GROUP BY w.n) t;
+RESET work_mem;
+SELECT count(*), sum(hashtext(t::text)) FROM (SELECT customer, stddev(no), var_pop(ord::int * 1000), stddev_pop(no::int2), stddev(2147483647 - ord::int) FROM line GROUP BY customer) t;
+SELECT sum(hashtext(t::text)) FROM (SELECT ord, no, row_number() OVER (PARTITION BY repeat('x', 20) || no % 3 ORDER BY tag COLLATE "C" DESC NULLS LAST, customer, ord, no) FROM line) t;
+SELECT count(*), sum(total) FROM (SELECT DISTINCT ord::int8 AS ord FROM line) a LEFT JOIN (SELECT ord::int8, sum(amount) AS total FROM line GROUP BY 1) b USING (ord) WHERE a.ord = 77;
