@@ -344,6 +344,18 @@ TEST_F(KeptSegmentsTest, ATableMayHaveNone) {
   EXPECT_TRUE(node_->ListSegments(kTableSpace).empty());
 }
 
+TEST_F(SegmentsTest, AGrowingTableHasOneSmallSegmentAtMost) {
+  constexpr int32_t kMore = 1500;
+  for (int32_t round = 0; round < 3; ++round) {
+    for (int32_t row = 0; row < kMore; ++row) Put(2 * kRows + round * kMore + row, row);
+    session_->writes().AddRowCount(kTableSpace, round == 0 ? kRows + kMore : kMore, 1);
+    ASSERT_TRUE(session_->Commit().ok());
+    ASSERT_TRUE(node_->MakeSegments(Table(false)).ok());
+    EXPECT_EQ(CountReadable(), static_cast<uint64_t>(kRows + (round + 1) * kMore));
+    EXPECT_EQ(node_->ListSegments(kTableSpace).size(), 2u);
+  }
+}
+
 TEST_F(SegmentsTest, AnotherCompressionMakesThemAnew) {
   auto table = std::make_shared<hidb::TableLayout>(*Table(false));
   table->compression = CompressionMode::kArchiveLow;
