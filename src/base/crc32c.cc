@@ -4,7 +4,26 @@
 
 #include "base/codec.h"
 
+#ifdef __SSE4_2__
+#include <nmmintrin.h>
+#endif
+
 namespace helios {
+
+#ifdef __SSE4_2__
+
+uint32_t Crc32c(std::string_view bytes, uint32_t before) {
+  uint64_t wide = ~before;
+  for (; bytes.size() >= 8; bytes.remove_prefix(8)) {
+    wide = _mm_crc32_u64(wide, LoadLittleEndian<uint64_t>(bytes.data()));
+  }
+  auto crc = static_cast<uint32_t>(wide);
+  for (const char byte : bytes) crc = _mm_crc32_u8(crc, static_cast<uint8_t>(byte));
+  return ~crc;
+}
+
+#else
+
 namespace {
 
 // Table k is for a byte that k more bytes follow.
@@ -46,5 +65,7 @@ uint32_t Crc32c(std::string_view bytes, uint32_t before) {
   }
   return ~crc;
 }
+
+#endif
 
 }  // namespace helios
