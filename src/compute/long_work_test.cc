@@ -96,6 +96,15 @@ TEST_F(LongQueriesTest, OnlyLongOnesLeaveTheirSession) {
   EXPECT_TRUE(HasThread());
 }
 
+TEST_F(LongQueriesTest, ASearchInAVectorIndexIsShort) {
+  client_.Sql("create extension vector");
+  client_.Sql("create table v as select a, array[a, 0]::vector(2) as at from t");
+  client_.Sql("create index on v using hnsw (at vector_l2_ops)");
+  client_.Sql("set parallel_rows_min = 500");
+  EXPECT_EQ(client_.Sql("select a from v order by at <-> '[7,0]' limit 1"), Rows{"7"});
+  EXPECT_FALSE(HasThread());
+}
+
 TEST_F(LongQueriesTest, GiveTheSameAnswers) {
   client_.Sql("create sequence s");
   client_.Sql(

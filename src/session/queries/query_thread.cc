@@ -18,7 +18,7 @@ enum class Reading : bool { kToTheEnd, kAsAskedFor };
 
 double RowsReadBy(const sql::plan::ScanNode& scan, hidb::StorageService& storage) {
   const bool is_search =
-      scan.entries != nullptr || scan.nearest.has_value() ||
+      scan.entries != nullptr ||
       std::ranges::any_of(scan.join_keys, [](const auto& keys) { return keys.expects_lookup; });
   if (is_search || scan.layout == nullptr || scan.layout->space == 0) return scan.estimated_rows;
   return static_cast<double>(storage.EstimateRows(scan.layout->space)) * scan.bound_selectivity;
@@ -30,7 +30,9 @@ double RowsReadBelow(const Node& node, hidb::StorageService& storage, Reading re
   switch (node.kind) {
     case NodeKind::kScan: {
       const auto& scan = static_cast<const sql::plan::ScanNode&>(node);
-      const bool may_stop = reading == Reading::kAsAskedFor || scan.limit != 0;
+      // The sort above a search in a vector index stops reading at its limit.
+      const bool may_stop =
+          reading == Reading::kAsAskedFor || scan.limit != 0 || scan.nearest.has_value();
       return may_stop ? 0 : RowsReadBy(scan, storage);
     }
     case NodeKind::kSystemScan: {
