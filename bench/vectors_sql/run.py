@@ -30,12 +30,13 @@ from harness.wire import ServerError
 from measure import Point, rate_at
 from servers import Client
 
-EXPERIMENTS = ("searches", "filters", "costs", "inserts", "deletes")
+EXPERIMENTS = ("searches", "first", "filters", "costs", "inserts", "deletes")
 EFFORTS = (10, 14, 20, 28, 40, 56, 80, 112, 160, 224, 320, 448, 640, 1000)
 RECALL = 0.95
 # A pass over the queries ends after so long, though not before it has asked a few.
 PASS_SECONDS_MAX = 2.0
 PASS_QUERIES_MIN = 10
+FIRST_QUERY_COUNT = 20
 INSERT_BATCH_ROWS = 100
 DELETE_MODULUS = 5  # One row of five.
 DELETE_SLICE_COUNT = 50
@@ -258,6 +259,22 @@ def run_cells(
         f"{table.name}, {len(table.base):,} x {table.base.shape[1]}: queries a second at equal recall,"
         f" and rows of {data.K} with default settings",
         ["condition", ours, theirs, "ratio", "recall", f"{ours}, rows", f"{theirs}, rows", f"{theirs}'s plan"],
+        lines,
+    )
+
+
+def run_first_filter(sides: list[Side], table: Table, report: Report) -> None:
+    """The first searches that filter by a column, of which no server has kept anything yet."""
+    (cell,) = data.make_cells(table, ["far"], [min(data.SHARES)])
+    lines = []
+    for side in sides:
+        tune(side, cell)
+        times, answers = side.client.run(messages(side, table, cell)[:FIRST_QUERY_COUNT])
+        row_count = statistics.mean(len(servers.first_numbers(answer)) for answer in answers)
+        lines.append([side.title, *(f"{ns / 1e6:,.1f}" for ns in (times[0], times.sum())), f"{row_count:.1f}"])
+    report.table(
+        f"{table.name}: the first searches with a filter, {cell.name}",
+        ["", "the first, ms", f"the first {FIRST_QUERY_COUNT}, ms", "rows"],
         lines,
     )
 
@@ -516,6 +533,8 @@ def run(
     )
     if "searches" in experiments:
         run_cells(sides, table, ["all"], settings, report)
+    if "first" in experiments:
+        run_first_filter(sides, table, report)
     if "filters" in experiments:
         run_cells(sides, table, settings.kinds, settings, report)
     if "costs" in experiments:

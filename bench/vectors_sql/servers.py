@@ -14,10 +14,12 @@ from pathlib import Path
 import numpy as np
 from vectors.reference import pgvector_bin
 
-if "POSTGRES_BIN" not in os.environ and (found := pgvector_bin()):
+IS_PACKAGED = "POSTGRES_BIN" not in os.environ
+if IS_PACKAGED and (found := pgvector_bin()):
     os.environ["POSTGRES_BIN"] = str(found)
 
 from harness.helios import HeliosServer  # noqa: E402
+from harness.paths import pgvector_runs  # noqa: E402
 from harness.postgres import PostgresServer  # noqa: E402
 from harness.target import Server  # noqa: E402
 from harness.wire import ServerError, frame, parse_fields, parse_row  # noqa: E402
@@ -43,6 +45,11 @@ INT4, BINARY = 23, 1
 
 def make_server(name: str) -> Server:
     if name == "pg":
+        if IS_PACKAGED and not pgvector_runs():
+            raise SystemExit(
+                "the packaged pgvector needs AVX-512, which this processor lacks;"
+                " name another in POSTGRES_BIN, as bench/vectors_sql/README.md says"
+            )
         return PostgresServer(durable=True, settings=POSTGRES_SETTINGS)
     return HeliosServer()
 
