@@ -187,7 +187,11 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
       point_reads_.fetch_add(rows.row_keys.size(), std::memory_order_relaxed);
       return ReadRows(*scan_environment_, /*highest_keys=*/nullptr, rows, rows.view, out, found);
     };
-    return MakeNearestScan(*scan_environment_, std::move(index), std::move(request), fetch_rows);
+    const auto scan_rows = [this](hidb::ScanRequest rows) { return ScanHere(std::move(rows)); };
+    auto rows =
+        MakeNearestScan(*scan_environment_, index, std::move(request), fetch_rows, scan_rows);
+    vector_indexes_->NoteSearch(*index);
+    return rows;
   }
   if (CanReadSegments(request)) {
     std::shared_ptr<const SegmentList> segments =

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 #include "hidb/storage_service.h"
@@ -9,5 +10,7 @@ namespace helios::storage {
 
 // Reads rows by their keys, as Node::Get does.
 using FetchRows = std::function<Status(const hidb::GetRequest&, Chunk*, std::vector<bool>*)>;
+// Scans a table, as Node::Scan does.
+using ScanRows = std::function<Result<std::unique_ptr<hidb::ScanStream>>(hidb::ScanRequest)>;
 
 }  // namespace helios::storage

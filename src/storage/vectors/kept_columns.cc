@@ -31,7 +31,9 @@ void SetBit(std::vector<uint64_t>* words, uint32_t ordinal) {
   if (ordinal / 64 < words->size()) (*words)[ordinal / 64] |= uint64_t{1} << (ordinal % 64);
 }
 
-std::vector<uint32_t> OutputsOf(const expr::Expr& filter) {
+}  // namespace
+
+std::vector<uint32_t> KeptColumns::OutputsOf(const expr::Expr& filter) {
   std::vector<uint32_t> outputs;
   expr::Walk(filter, [&outputs](const expr::Expr& node) {
     if (node.kind == expr::ExprKind::kColumn) {
@@ -44,7 +46,9 @@ std::vector<uint32_t> OutputsOf(const expr::Expr& filter) {
   return outputs;
 }
 
-}  // namespace
+KeptColumns::Passing KeptColumns::NonePassing(uint32_t ordinal_count) {
+  return {.words = std::vector<uint64_t>((ordinal_count + kOrdinalsToCome) / kWordBits, 0)};
+}
 
 bool KeptColumns::CanServe(const expr::Expr& filter) {
   return expr::IsSameForAll(filter) && !OutputsOf(filter).empty();
@@ -144,8 +148,7 @@ KeptColumns::Answer KeptColumns::Find(const hidb::ScanRequest& request, const Re
   if (read_point.timestamp() < valid_from_) return {};
 
   std::vector<uint64_t> evaluated;  // To be remembered.
-  Passing passing;
-  passing.words.assign((ordinal_count + kOrdinalsToCome) / kWordBits, 0);
+  Passing passing = NonePassing(ordinal_count);
   const auto known = evaluated_.find(key);
   const uint64_t change_number = first_touched_ + touched_.size();
   if (known == evaluated_.end()) {

@@ -34,6 +34,11 @@ class KeptColumns {
   // row, whoever asks.
   static bool CanServe(const expr::Expr& filter);
 
+  // Lets none of so many ordinals pass. It has room for those that come while a search runs.
+  static Passing NonePassing(uint32_t ordinal_count);
+  // The columns of a scan's output that the filter looks at, ascending.
+  static std::vector<uint32_t> OutputsOf(const expr::Expr& filter);
+
   struct Answer {
     // Absent if the search must read the rows: the columns are not kept yet, or not for so early a
     // snapshot, or testing all ordinals would take longer.

@@ -18,6 +18,12 @@ namespace {
 constexpr size_t kOwnBatch = 256;
 // A search for fewer compares too few of what it found in full, for the sake of a few rows.
 constexpr size_t kSearchedMin = 20;
+// A scan reads about so many rows in the time in which a search finds and fetches one.
+constexpr size_t kScannedForFetched = 64;
+// Fewer rows are fetched faster than any scan begins.
+constexpr size_t kFetchedRowsMin = 256;
+// Of the rows that a scan lets pass, so many keys are in memory at a time.
+constexpr size_t kMarkedKeysMax = 32'768;
 
 struct Candidate {
   std::string key;
@@ -34,6 +40,42 @@ std::string OrderKey(float distance) {
   std::string key;
   AppendBigEndian<uint32_t>(&key, (bits & kSign) != 0 ? ~bits : bits | kSign);
   return key;
+}
+
+// Sets the bits of the ordinals whose rows pass the search's filter, and of some more.
+Status MarkPassing(const ScanRows& scan_rows, const hidb::ScanRequest& search,
+                   const VectorIndex& index, std::span<uint64_t> words) {
+  hidb::ScanRequest request;
+  request.table = search.table;
+  request.ranges.emplace_back();
+  request.any_order = true;
+  request.columns = search.columns;
+  const std::vector<uint32_t> outputs = KeptColumns::OutputsOf(*search.filter);
+  for (uint32_t output = 0; output < search.columns.size(); ++output) {
+    const uint32_t column = search.columns[output];
+    const auto is_this = [&](uint32_t read) { return search.columns[read] == column; };
+    if (column == hidb::kWriterColumn || std::ranges::any_of(outputs, is_this)) continue;
+    if (search.table->columns[column].physical == PhysicalType::kVarlen) {
+      request.unread_columns.push_back(column);
+    }
+  }
+  request.with_row_key = true;
+  request.filter = search.filter;
+  request.view = search.view;
+  request.context = search.context;
+  HELIOS_TRY(const std::unique_ptr<hidb::ScanStream> rows, scan_rows(std::move(request)));
+  std::vector<std::string> keys;
+  Chunk chunk;
+  do {
+    HELIOS_TRY(rows->Next(&chunk));
+    for (size_t row = 0; row < chunk.row_count(); ++row) {
+      keys.emplace_back(chunk.column(chunk.column_count() - 1).View(row));
+    }
+    if (keys.size() < kMarkedKeysMax && chunk.row_count() > 0) continue;
+    index.MarkVersionsOf(keys, words);
+    keys.clear();
+  } while (chunk.row_count() > 0);
+  return Status::Ok();
 }
 
 // The keys of the rows that the read point sees, from near to far.
@@ -57,6 +99,7 @@ class Candidates {
       passing_ = std::move(answer.passing);
       passing_share_ = answer.passing_share;
       if (passing_.has_value()) AddOwnRows();
+      may_narrow_ = !passing_.has_value() && !read_point_.has_staged();
     }
     ann::Filter filter;
     if (passing_.has_value()) filter.passing = passing_->words;
@@ -81,6 +124,9 @@ class Candidates {
       report_.strategy = ann::StrategyName(result.report.strategy);
       report_.passing_share = result.report.selectivity;
       report_.distance_count += result.report.distance_count;
+      if (may_narrow_) {
+        for (const ann::Neighbor& neighbor : result.neighbors) met_.push_back(neighbor.ordinal);
+      }
       std::erase_if(result.neighbors, [this](const ann::Neighbor& neighbor) {
         return waiting_.contains(neighbor.ordinal);
       });
@@ -97,6 +143,32 @@ class Candidates {
     }
     std::ranges::stable_sort(found, {}, &Candidate::distance);
     *out = std::move(found);
+    return Status::Ok();
+  }
+
+  // Whether so many rows were fetched for the filter that a scan of the table is worth its time.
+  bool IsWorthNarrowing() const {
+    return may_narrow_ && !graph_ended_ &&
+           met_.size() >=
+               std::max(kFetchedRowsMin, index_.graph().ordinal_count() / kScannedForFetched);
+  }
+
+  // Goes on among the rows that pass the filter.
+  Status Narrow(const ScanRows& scan_rows) {
+    may_narrow_ = false;
+    KeptColumns::Passing passing = KeptColumns::NonePassing(index_.graph().ordinal_count());
+    // An error may come of a row that is too far to matter: the search finds out.
+    if (!MarkPassing(scan_rows, request_, index_, passing.words).ok()) return Status::Ok();
+    // The index may have grown during the scan.
+    const size_t word_count = KeptColumns::NonePassing(index_.graph().ordinal_count()).words.size();
+    passing.words.resize(word_count);
+    for (const uint32_t ordinal : met_) {
+      passing.words[ordinal / 64] &= ~(uint64_t{1} << (ordinal % 64));
+    }
+    passing_ = std::move(passing);
+    ann::Filter filter;
+    filter.passing = passing_->words;
+    HELIOS_TRY(cursor_, index_.graph().Search(query_.ref(), request_.nearest->options, filter));
     return Status::Ok();
   }
 
@@ -169,6 +241,8 @@ class Candidates {
   const IndexedVector query_;
   std::optional<KeptColumns::Passing> passing_;  // Null: the rows tell.
   double passing_share_ = 1;
+  bool may_narrow_ = false;
+  std::vector<uint32_t> met_;  // Until then: the ordinals that the graph has given.
   std::unique_ptr<AnnCursor> cursor_;
   bool graph_ended_ = false;
   std::vector<Candidate> compared_;  // One by one, from far to near.
@@ -181,12 +255,13 @@ class Candidates {
 class NearestScan final : public hidb::ScanStream {
  public:
   NearestScan(const ScanEnvironment& environment, std::shared_ptr<VectorIndex> index,
-              hidb::ScanRequest request, FetchRows fetch_rows)
+              hidb::ScanRequest request, FetchRows fetch_rows, ScanRows scan_rows)
       : index_(std::move(index)),
         request_(std::move(request)),
         candidates_(environment, *index_, request_),
         fetch_rows_(std::move(fetch_rows)),
-        wanted_(std::clamp<size_t>(request_.nearest->options.first_rows, 1, kVectorRowsMax)) {
+        scan_rows_(std::move(scan_rows)),
+        wanted_(FirstRows()) {
     if (request_.filter == nullptr) return;
     filter_.emplace(*request_.filter,
                     request_.context != nullptr ? *request_.context : no_context_);
@@ -224,8 +299,17 @@ class NearestScan final : public hidb::ScanStream {
   }
 
  private:
+  size_t FirstRows() const {
+    return std::clamp<size_t>(request_.nearest->options.first_rows, 1, kVectorRowsMax);
+  }
+
   Status Fetch(Chunk* out) {
     if (next_ == found_.size()) {
+      // Where most rows pass, the caller just wants many.
+      if (refused_count_ > passed_count_ && candidates_.IsWorthNarrowing()) {
+        HELIOS_TRY(candidates_.Narrow(scan_rows_));
+        wanted_ = FirstRows();
+      }
       next_ = 0;
       HELIOS_TRY(candidates_.Next(std::max(wanted_, kSearchedMin), &found_));
       ended_ = found_.empty();
@@ -266,6 +350,8 @@ class NearestScan final : public hidb::ScanStream {
   Status Filter(Chunk* out) {
     auto selection = std::make_shared<Selection>();
     HELIOS_TRY(filter_->Select(*out, selection.get()));
+    passed_count_ += selection->size();
+    refused_count_ += out->row_count() - selection->size();
     if (selection->size() == out->row_count()) return Status::Ok();
     if (selection->empty()) {
       *out = Chunk();
@@ -279,10 +365,13 @@ class NearestScan final : public hidb::ScanStream {
   const hidb::ScanRequest request_;
   Candidates candidates_;
   const FetchRows fetch_rows_;
+  const ScanRows scan_rows_;
   expr::EvalContext no_context_;
   std::optional<expr::Evaluator> filter_;
   size_t wanted_;  // Of the next batch.
   std::vector<Candidate> found_;
+  uint64_t passed_count_ = 0;  // Rows, by what the filter said.
+  uint64_t refused_count_ = 0;
   size_t next_ = 0;
   bool ended_ = false;
 };
@@ -292,9 +381,10 @@ class NearestScan final : public hidb::ScanStream {
 Result<std::unique_ptr<hidb::ScanStream>> MakeNearestScan(const ScanEnvironment& environment,
                                                           std::shared_ptr<VectorIndex> index,
                                                           hidb::ScanRequest request,
-                                                          FetchRows fetch_rows) {
+                                                          FetchRows fetch_rows,
+                                                          ScanRows scan_rows) {
   auto scan = std::make_unique<NearestScan>(environment, std::move(index), std::move(request),
-                                            std::move(fetch_rows));
+                                            std::move(fetch_rows), std::move(scan_rows));
   HELIOS_TRY(scan->Open());
   return scan;
 }

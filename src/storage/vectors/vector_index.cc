@@ -313,6 +313,19 @@ uint32_t VectorIndex::Find(std::string_view key) const {
   return versions_.Find(key);
 }
 
+void VectorIndex::MarkVersionsOf(std::span<const std::string> keys,
+                                 std::span<uint64_t> words) const {
+  const auto mark = [words](uint32_t ordinal) {
+    if (ordinal / 64 < words.size()) words[ordinal / 64] |= uint64_t{1} << (ordinal % 64);
+  };
+  // Under one lock: a rollback makes a version that has ended the newest again.
+  const sys::ReaderLock lock(mutex_);
+  for (const std::string& key : keys) mark(versions_.Find(key));
+  for (uint32_t ordinal = 0; ordinal < versions_.end(); ++ordinal) {
+    if (versions_.at(ordinal).ended != 0) mark(ordinal);
+  }
+}
+
 std::string VectorIndex::NewestRowOf(uint32_t ordinal) const {
   const sys::ReaderLock lock(mutex_);
   if (ordinal >= versions_.end()) return {};

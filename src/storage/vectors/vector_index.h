@@ -93,6 +93,9 @@ class VectorIndex {
   const AnnIndex& graph() const { return *graph_; }
   // The ordinal of the row's newest version; kNone: it has none.
   uint32_t Find(std::string_view key) const;
+  // Sets the bits of all versions of these rows, as far as `words` reaches. Those of all versions
+  // that have ended are set too: nothing leads reliably from a row to its older versions.
+  void MarkVersionsOf(std::span<const std::string> keys, std::span<uint64_t> words) const;
   // The row that the ordinal stands for, if that is its newest version; else empty.
   std::string NewestRowOf(uint32_t ordinal) const;
   // For filters. VectorIndexes fills and updates them, because it can read the table's rows.

@@ -248,7 +248,14 @@ void VectorIndexes::Help() {
     has_work |= index->waiting_count() > 0;
     if (index->waiting_count() > kWaitingMax) index->Link(kLinkSlice);
   }
-  if (!has_work) return;
+  if (has_work) Wake();
+}
+
+void VectorIndexes::NoteSearch(VectorIndex& index) {
+  if (index.columns().wanted() != nullptr) Wake();
+}
+
+void VectorIndexes::Wake() {
   {
     const sys::MutexLock lock(work_mutex_);
     has_work_ = true;

@@ -31,7 +31,7 @@ class VectorIndexes {
     size_t memory_bytes_max = 0;  // Of all together.
     std::function<void(size_t used_bytes)> note_memory;
     // The table's rows, for filters; and a wait for all commits that have begun to be stored.
-    std::function<Result<std::unique_ptr<hidb::ScanStream>>(hidb::ScanRequest)> scan;
+    ScanRows scan;
     FetchRows fetch_rows;
     std::function<std::unique_ptr<hidb::SnapshotLease>()> acquire_newest;
     std::function<void()> await_stored;
@@ -58,6 +58,8 @@ class VectorIndexes {
   void Drop(hidb::SpaceId space);
   // To be called after a commit: if the background thread has fallen behind, the writer helps it.
   void Help();
+  // To be called when a search has begun: the columns that its filter lacks are read at once.
+  void NoteSearch(VectorIndex& index);
 
  private:
   // Empty until the index has been built.
@@ -77,6 +79,7 @@ class VectorIndexes {
   Status FillColumns(const std::shared_ptr<VectorIndex>& index);
   Status ReadColumns(const std::shared_ptr<VectorIndex>& index, const hidb::ScanRequest& wanted);
   Status RefreshColumns(VectorIndex& index);
+  void Wake();
   void KeepUp();
 
   const Environment environment_;
