@@ -7,6 +7,7 @@
 #include <string>
 
 #include "storage/data_store.h"
+#include "storage/internal/garbage_collector.h"
 #include "storage/internal/key_format.h"
 #include "storage/internal/local_keys.h"
 #include "storage/internal/test_support.h"
@@ -131,6 +132,29 @@ TEST_F(FollowerTest, StagedRowsAppearWithTheirCommit) {
   EXPECT_EQ(Look(), -1);
   node_->ShowUpTo(20);
   EXPECT_EQ(Look(), 7);
+}
+
+TEST_F(FollowerTest, AStagedCommitLeavesTheCachedRowsOfOtherTables) {
+  Open();
+  const auto commit_staged = [&](hidb::SpaceId space, Timestamp timestamp) {
+    const StagedExtent extent{space, "aa", "aa"};
+    RecordBatch staged;
+    staged.Put(kv::Family::kLocal, StagedKey(timestamp), EncodeExtents({&extent, 1}));
+    if (space == kTableSpace) AddRow("aa", 2, timestamp, &staged, Origin::kStage);
+    Receive(staged, {});
+    RecordBatch commit;
+    commit.Delete(kv::Family::kLocal, StagedKey(timestamp));
+    Receive(commit, {.timestamp = timestamp + 1, .complete = timestamp + 1});
+    node_->RunMaintenance();  // Readers pass by the cache until the timestamp is settled.
+  };
+  ReceiveRow(1, 2'000, 2'000);
+  EXPECT_EQ(Look(), 1);
+  commit_staged(kTableSpace + 7, 2'010);
+  const uint64_t hits_before = node_->GetMetrics().row_cache_hits;
+  EXPECT_EQ(Look(), 1);
+  EXPECT_EQ(node_->GetMetrics().row_cache_hits, hits_before + 1);
+  commit_staged(kTableSpace, 2'020);
+  EXPECT_EQ(Look(), 2);
 }
 
 // Goal: a vector index that is opened between the two has them as well.

@@ -365,7 +365,7 @@ Status Node::AppendAlone(const LoneCommit& commit) {
                                         .complete = is_complete ? timestamp : oracle_->visible(),
                                         .sync = request.durable || drops_files});
   if (!commit.staged.empty()) {
-    row_cache_->Clear(timestamp);
+    row_cache_->Clear(timestamp, staged_->SpacesOf(commit.staged));
     if (!status.ok()) staged_->SetCommitted(commit.staged, 0);
   }
   if (commit.has_buffered) NoteStored(*request.writes, timestamp, status.ok());

@@ -149,7 +149,7 @@ Status Node::ShowIncoming(const Record& record) {
       }
     }));
   }
-  if (!committed.empty()) row_cache_->Clear(record.timestamp());
+  if (!committed.empty()) row_cache_->Clear(record.timestamp(), staged_->SpacesOf(committed));
   if (!undone.empty()) {
     vector_indexes_->NoteUndone(undone);
     staged_->Remove(undone);

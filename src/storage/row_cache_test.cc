@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "storage/internal/key_format.h"
 #include "sys/thread.h"
 
 namespace helios::storage {
@@ -59,6 +60,20 @@ TEST(RowCacheTest, DropsWhatMayBeOutdated) {
   EXPECT_EQ(FindRow(cache, "k", 100), std::nullopt);
   cache.Add("k", 79, 60, "new");
   EXPECT_EQ(FindRow(cache, "k", 100), std::nullopt);
+}
+
+TEST(RowCacheTest, ForgetsOnlyTheSpacesThatWereWritten) {
+  RowCache cache(kCapacityBytes);
+  const auto key = [](hidb::SpaceId space) { return SpacePrefix(space) + "k"; };
+  for (const hidb::SpaceId space : {1, 2, 3}) cache.Add(key(space), 50, 20, "old");
+  cache.Clear(60, std::vector<hidb::SpaceId>{1, 3});
+  EXPECT_EQ(FindRow(cache, key(1), 60), std::nullopt);
+  EXPECT_EQ(FindRow(cache, key(2), 60), "old");
+  EXPECT_EQ(FindRow(cache, key(3), 60), std::nullopt);
+  cache.Add(key(1), 59, 20, "old");
+  EXPECT_EQ(FindRow(cache, key(1), 60), std::nullopt);
+  cache.Clear(70, std::nullopt);
+  EXPECT_EQ(FindRow(cache, key(2), 70), std::nullopt);
 }
 
 TEST(RowCacheTest, StaysWithinItsCapacity) {

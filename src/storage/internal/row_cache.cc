@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <cstring>
+#include <span>
 #include <utility>
 #include <vector>
 
+#include "base/check.h"
 #include "base/hash.h"
+#include "storage/internal/key_format.h"
 #include "sys/mutex.h"
 
 namespace helios::storage {
@@ -23,6 +26,8 @@ struct Slot {
   uint32_t value_bytes = 0;
   // Key and value; null: the slot is free.
   std::unique_ptr<char[]> bytes;
+  // As the key begins. Here, so that a search for the rows of a space need not fetch each key.
+  hidb::SpaceId space = 0;
   bool referenced = false;
 
   std::string_view key() const { return {bytes.get(), key_bytes}; }
@@ -91,6 +96,14 @@ class alignas(64) RowCache::Shard {
     hand_ = 0;
   }
 
+  void Clear(Timestamp timestamp, std::span<const hidb::SpaceId> spaces) {
+    const sys::MutexLock lock(mutex_);
+    last_commit_ = std::max(last_commit_, timestamp);
+    for (Slot& slot : slots_) {
+      if (slot.bytes != nullptr && std::ranges::binary_search(spaces, slot.space)) Free(&slot);
+    }
+  }
+
   uint64_t hit_count() const {
     const sys::MutexLock lock(mutex_);
     return hit_count_;
@@ -132,6 +145,7 @@ class alignas(64) RowCache::Shard {
     Slot* slot = PlaceIn(SetOf(hash));
     slot->hash = hash;
     slot->version = version;
+    slot->space = key.size() < kSpacePrefixBytes ? 0 : SpaceOf(key);
     slot->key_bytes = static_cast<uint32_t>(key.size());
     slot->value_bytes = static_cast<uint32_t>(value.size());
     slot->bytes = std::make_unique_for_overwrite<char[]>(bytes);
@@ -234,6 +248,12 @@ void RowCache::NoteCommitted(std::string_view key, Timestamp timestamp,
 
 void RowCache::Clear(Timestamp timestamp) {
   for (Shard& shard : *shards_) shard.Clear(timestamp);
+}
+
+void RowCache::Clear(Timestamp timestamp, const std::optional<std::vector<hidb::SpaceId>>& spaces) {
+  if (!spaces.has_value()) return Clear(timestamp);
+  HELIOS_CHECK(std::ranges::is_sorted(*spaces));
+  for (Shard& shard : *shards_) shard.Clear(timestamp, *spaces);
 }
 
 uint64_t RowCache::hit_count() const {

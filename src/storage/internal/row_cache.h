@@ -6,8 +6,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/ids.h"
+#include "hidb/layout.h"
 
 namespace helios::storage {
 
@@ -41,6 +43,9 @@ class RowCache {
   // A commit at `timestamp` has changed an unknown number of rows. To be called before it becomes
   // visible.
   void Clear(Timestamp timestamp);
+  // The same for a commit that has written only to these spaces: the rows of all others stay.
+  // Without a list, it may have written to any. Requires: the spaces ascend.
+  void Clear(Timestamp timestamp, const std::optional<std::vector<hidb::SpaceId>>& spaces);
 
   uint64_t hit_count() const;
   size_t used_bytes() const;

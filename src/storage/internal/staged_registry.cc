@@ -1,5 +1,7 @@
 #include "storage/internal/staged_registry.h"
 
+#include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -37,6 +39,15 @@ StagedRanges RangesOf(const hidb::WriteSet& writes) {
   });
   add_last();
   return ranges;
+}
+
+bool MayHaveVersions(const StagedStates* states, hidb::SpaceId space) {
+  // Readers of single rows ask: a longer search would cost what the row cache saves.
+  constexpr size_t kSearchedMax = 64;
+  if (states == nullptr) return false;
+  return states->size() > kSearchedMax || std::ranges::any_of(*states, [space](const auto& state) {
+           return state.second.ranges == nullptr || state.second.ranges->contains(space);
+         });
 }
 
 // Readers keep the map that they captured: a change makes a new one. Changes are few: each carries
@@ -114,6 +125,18 @@ std::vector<Timestamp> StagedRegistry::Settle(Timestamp oldest) {
     for (const Timestamp timestamp : settled) states.erase(timestamp);
   });
   return settled;
+}
+
+std::optional<std::vector<hidb::SpaceId>> StagedRegistry::SpacesOf(
+    std::span<const Timestamp> timestamps) const {
+  std::set<hidb::SpaceId> spaces;
+  const sys::MutexLock lock(mutex_);
+  for (const Timestamp timestamp : timestamps) {
+    const auto state = states_->find(timestamp);
+    if (state == states_->end() || state->second.ranges == nullptr) return std::nullopt;
+    for (const auto& [space, range] : *state->second.ranges) spaces.insert(space);
+  }
+  return std::vector(spaces.begin(), spaces.end());
 }
 
 Timestamp StagedRegistry::Lowest() const {

@@ -34,6 +34,8 @@ struct StagedState {
   std::shared_ptr<const StagedRanges> ranges = nullptr;
 };
 using StagedStates = std::map<Timestamp, StagedState>;
+// False: none of the timestamps has versions in the space. `states` may be null.
+bool MayHaveVersions(const StagedStates* states, hidb::SpaceId space);
 
 // The staged timestamps that differ from ordinary ones. An entry appears before the versions are
 // written. It is removed when every snapshot in use is later than its commit, because the versions
@@ -61,6 +63,8 @@ class StagedRegistry {
   // Removes entries committed at or before `oldest`, the oldest snapshot in use. Returns their
   // timestamps.
   std::vector<Timestamp> Settle(Timestamp oldest);
+  // The spaces that have versions of these timestamps, ascending. Absent: that is not known.
+  std::optional<std::vector<hidb::SpaceId>> SpacesOf(std::span<const Timestamp> timestamps) const;
   // The lowest timestamp here; kTimestampMax if there is none.
   Timestamp Lowest() const;
   size_t size() const { return count_.load(std::memory_order_acquire); }
