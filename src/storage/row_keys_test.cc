@@ -85,5 +85,29 @@ TEST(ScanByKeys, ShowsCommittedRowsAndOwnWrites) {
   EXPECT_EQ(ScanAll(**node, std::move(limited)), (Strings{"row id 3:1:old", "row id 1:2:own"}));
 }
 
+TEST(ScanByKeys, ALargeCommitLeavesTheCachedRowsOfOtherTables) {
+  using Strings = std::vector<std::string>;
+  const std::unique_ptr<Node> node = OpenNode(TestOptions("")).value();
+  TestSession session(*node);
+  const auto commit_staged = [&](hidb::SpaceId space, int32_t id) {
+    ASSERT_TRUE(session.writes().Put(space, "row id 1", EncodeRow(id, "x"), 1).ok());
+    ASSERT_TRUE(node->StageWrites(session.txn(), &session.writes()).ok());
+    ASSERT_TRUE(session.Commit().ok());
+    // Until its timestamp is settled, readers of the table pass by the cache.
+    if (space == kTableSpace) node->RunMaintenance();
+  };
+  const auto read = [&] {
+    return ScanAll(*node, TableScan({kTimestampMax}, false, {RangeOf("row id 1")}));
+  };
+  commit_staged(kTableSpace, 1);
+  EXPECT_EQ(read(), Strings{"row id 1:1:x"});
+  commit_staged(kTableSpace + 7, 2);
+  const uint64_t hits_before = node->GetMetrics().row_cache_hits;
+  EXPECT_EQ(read(), Strings{"row id 1:1:x"});
+  EXPECT_EQ(node->GetMetrics().row_cache_hits, hits_before + 1);
+  commit_staged(kTableSpace, 3);
+  EXPECT_EQ(read(), Strings{"row id 1:3:x"});
+}
+
 }  // namespace
 }  // namespace helios::storage

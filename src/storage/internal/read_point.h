@@ -83,6 +83,7 @@ class ReadPoint {
   bool has_own_staged() const { return has_own_staged_; }
   // Whether there are versions anywhere whose timestamp does not say when they were committed.
   bool has_staged() const { return states_ != nullptr; }
+  bool has_staged(hidb::SpaceId space) const { return MayHaveVersions(states_.get(), space); }
 
  private:
   bool SeesCommitted(Timestamp committed) const {

@@ -11,7 +11,7 @@ RowReader::RowReader(Sources sources, hidb::SpaceId space, const ReadPoint& read
                      const hidb::ReadView& view)
     : store_(sources.store),
       // The cache keeps versions by the time of their commit.
-      cache_(read_point.has_staged() ? nullptr : sources.cache),
+      cache_(read_point.has_staged(space) ? nullptr : sources.cache),
       highest_keys_(sources.highest_keys),
       space_(space),
       read_point_(read_point),
