@@ -18,6 +18,9 @@ constexpr std::string_view kMembersKey = "m";
 constexpr std::string_view kOpenKey = "o";
 constexpr std::string_view kHardStateKey = "p";
 constexpr size_t kRecentBytesMax = 16 << 20;
+// A record that has outgrown the first gets room for the second: the longest that members propose.
+constexpr size_t kShortRecordBytes = 4 << 20;
+constexpr size_t kLongRecordBytes = 64 << 20;
 
 std::string EntryKey(uint64_t index) {
   std::string key(kEntryPrefix);
@@ -79,6 +82,7 @@ Status LogStore::Load() {
     HELIOS_TRY(hard_state_.commit, reader.LittleEndian<uint64_t>());
   }
   open_records_.clear();
+  joined_.clear();
   HELIOS_TRY(const bool has_open, store_.Get(kFamily, kOpenKey, &value));
   stored_open_ = has_open ? value.view() : "";
   if (has_open) {
@@ -217,6 +221,7 @@ void LogStore::AddApplied(Position applied, kv::WriteBatch* batch) {
     std::erase_if(open_records_,
                   [&](const auto& record) { return TermOf(record.first) != applied.term; });
   }
+  std::erase_if(joined_, [&](const auto& record) { return !open_records_.contains(record.first); });
   applied_ = applied;
   std::string open;
   for (const auto& [newest, first] : open_records_) {
@@ -234,10 +239,21 @@ void LogStore::NotePart(uint64_t index, const Part& part) {
     first = before->second;
     open_records_.erase(before);
   }
-  if (!part.is_last) open_records_[index] = first;
+  if (part.is_last) return;
+  open_records_[index] = first;
+  auto before = joined_.extract(part.previous);
+  if (before.empty() && part.previous != 0) return;
+  std::string& bytes = joined_[index];
+  if (!before.empty()) bytes = std::move(before.mapped());
+  // Growing step by step would copy all of it again. Pages that stay unused cost no memory.
+  if (bytes.size() >= kShortRecordBytes) bytes.reserve(kLongRecordBytes);
+  bytes.append(part.bytes);
 }
 
-Result<std::string> LogStore::JoinParts(const Part& last) const {
+Result<std::string> LogStore::JoinParts(const Part& last) {
+  if (auto before = joined_.extract(last.previous); !before.empty()) {
+    return std::move(before.mapped().append(last.bytes));
+  }
   std::vector<std::string> parts;  // From the end on.
   parts.emplace_back(last.bytes);
   for (uint64_t index = last.previous; index != 0;) {

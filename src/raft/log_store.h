@@ -77,8 +77,8 @@ class LogStore {
   // The applied entry at `index` holds this part of a long record. The log keeps it until the
   // record's last part is applied.
   void NotePart(uint64_t index, const Part& part);
-  // The record that ends with this part.
-  Result<std::string> JoinParts(const Part& last) const;
+  // The record that ends with this part. Call it before NotePart.
+  Result<std::string> JoinParts(const Part& last);
   // `index`: the entry that made them members.
   void AddMembers(std::string members, uint64_t index, kv::WriteBatch* batch);
   // Forgets the entries up to `index`, which is applied, but for parts of records that go on.
@@ -110,7 +110,10 @@ class LogStore {
   uint64_t members_index_ = 0;
   // Records of which the last part is still to come: the place of the newest part, and the first.
   std::map<uint64_t, uint64_t> open_records_;
-  std::string stored_open_;  // The same, as the store has it.
+  // Their bytes so far, by the place of the newest part. Joined part by part, a long record does
+  // not hold up the member's thread. Those that began before the start are missing.
+  std::map<uint64_t, std::string> joined_;
+  std::string stored_open_;  // open_records_, as the store has it.
   // Where each term begins, ascending: (index, term), from begin_ on.
   std::vector<Position> terms_;
   std::deque<Recent> recent_;  // Up to last_.

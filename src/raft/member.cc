@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/hash.h"
 #include "raft/internal/consensus.h"
+#include "raft/internal/log_syncer.h"
 #include "raft/internal/parts.h"
 #include "raft/internal/proposal.h"
 #include "raft/internal/pulse.h"
@@ -26,6 +27,8 @@ constexpr int64_t kGoneTicks = 20;
 // Messages that a busy member has not read yet; later ones are lost, and come again.
 constexpr size_t kReceivedMax = 4096;
 constexpr uint64_t kTicksBetweenCuts = 4;
+// Records are applied together until they weigh so much: all of them are in memory then.
+constexpr size_t kAppliedWeightMax = 8 << 20;
 
 }  // namespace
 
@@ -35,6 +38,7 @@ struct Member::Input {
   std::vector<Proposal*> proposals;
   std::vector<Change> changes;
   std::optional<std::vector<MemberId>> witnesses;
+  std::optional<Result<uint64_t>> synced;
   bool gives_lead = false;
   bool is_stopping = false;
 };
@@ -65,6 +69,10 @@ Status Member::Start() {
   next_tick_us_ = options_.clock->MonotonicMicros() + options_.tick_us;
   pulse_ = std::make_unique<Pulse>(*options_.clock, kHeartbeatTicks * options_.tick_us,
                                    options_.bytes_per_second_min, options_.send);
+  if (machine_ != nullptr) {
+    syncer_ = std::make_unique<LogSyncer>(
+        store_, [this](Result<uint64_t> number) { NoteSynced(std::move(number)); });
+  }
   thread_ = sys::Thread("group member", [this] { Run(); });
   return Status::Ok();
 }
@@ -239,13 +247,15 @@ void Member::Run() {
   pulse_->Set({});
   FailProposals();
   for (Proposal* proposal : refused) proposal->Finish(Stopped());
+  // Who opens the log next takes all of it for durable.
+  syncer_.reset();
   changed_.notify_all();
   if (!status.ok() && options_.on_failure != nullptr) options_.on_failure(status);
 }
 
 bool Member::HasInput() const {
   return is_stopping_ || gives_lead_ || !received_.empty() || !proposals_.empty() ||
-         !changes_.empty() || new_witnesses_.has_value();
+         !changes_.empty() || new_witnesses_.has_value() || synced_.has_value();
 }
 
 void Member::AwaitInput(Input* input) {
@@ -259,6 +269,7 @@ void Member::AwaitInput(Input* input) {
   input->proposals.swap(proposals_);
   input->changes.swap(changes_);
   input->witnesses = std::exchange(new_witnesses_, std::nullopt);
+  input->synced = std::exchange(synced_, std::nullopt);
   input->gives_lead = std::exchange(gives_lead_, false);
   input->is_stopping = is_stopping_;
 }
@@ -268,6 +279,10 @@ Status Member::Turn(Input* input) {
     witnesses_ = std::move(*input->witnesses);
     consensus_->SetWitnesses(witnesses_);
     ReadMembers();
+  }
+  if (input->synced.has_value()) {
+    HELIOS_TRY(const uint64_t number, std::move(*input->synced));
+    TakeSynced(number);
   }
   for (const Message& message : input->received) HELIOS_TRY(Accept(message));
   // A message may have ended the term that proposals count on.
@@ -288,7 +303,10 @@ Status Member::Turn(Input* input) {
       consensus_->GiveLead(best->id);
     }
   }
-  if (options_.clock->MonotonicMicros() >= next_tick_us_) Tick();
+  if (options_.clock->MonotonicMicros() >= next_tick_us_) {
+    HELIOS_TRY(AwaitSlowSync());
+    Tick();
+  }
   HELIOS_TRY(WorkOff());
   Publish();
   return Status::Ok();
@@ -344,12 +362,9 @@ Status Member::DoWork(Work* work) {
   for (const Committed& entry : work->committed_entries) byte_count += entry.bytes.size();
   pulse_->Expect(byte_count);
   Send(work->messages);
-  if (work->has_hard_state || !work->entries.empty()) {
-    const HardState hard_state = work->has_hard_state ? work->hard_state : log_.hard_state();
-    HELIOS_TRY(log_.Append(work->entries, hard_state, work->must_sync));
-  }
-  HELIOS_TRY(Apply(work->committed_entries));
+  HELIOS_TRY(const bool is_durable, Persist(*work));
   Send(work->persisted_messages);
+  HELIOS_TRY(Apply(work->committed_entries));
   for (const uint64_t asked_us : work->confirmations) {
     const int64_t lease_us = kLeaseQuarters * options_.election_ticks * options_.tick_us / 4;
     if (options_.clock->MonotonicMicros() < giving_until_us_) break;
@@ -365,12 +380,67 @@ Status Member::DoWork(Work* work) {
     }
   };
   note_left_behind();
-  consensus_->Advance(work);
-  note_left_behind();
-  Send(work->messages);
-  HELIOS_TRY(Apply(work->committed_entries));
+  if (is_durable) {
+    consensus_->Advance(work);
+    note_left_behind();
+    Send(work->messages);
+    HELIOS_TRY(Apply(work->committed_entries));
+  } else {
+    const uint64_t number = consensus_->AdvanceUnsynced();
+    if (!work->entries.empty()) {
+      unsynced_ = number;
+      syncer_->Request(unsynced_);
+    }
+  }
   consensus_->AdvanceApplied();
   for (const MemberId id : left_behind) consensus_->ForgetSnapshot(id);
+  return Status::Ok();
+}
+
+// Writes the entries and the hard state. Returns whether all of the log is durable: a leader leaves
+// the sync of its entries to another thread.
+Result<bool> Member::Persist(const Work& work) {
+  const HardState hard_state = work.has_hard_state ? work.hard_state : log_.hard_state();
+  // What is committed needs no write of its own: it is stored with what is applied.
+  const bool has_promise =
+      hard_state.term != log_.hard_state().term || hard_state.vote != log_.hard_state().vote;
+  const bool has_entries = !work.entries.empty();
+  if (now_.role == Role::kLeader && !has_promise && work.persisted_messages.empty()) {
+    if (has_entries) HELIOS_TRY(log_.Append(work.entries, hard_state, /*sync=*/false));
+    return !has_entries && unsynced_ == 0;
+  }
+  if (has_entries || has_promise || unsynced_ != 0) {
+    HELIOS_TRY(log_.Append(work.entries, hard_state, /*sync=*/true));
+  }
+  unsynced_ = 0;
+  unsynced_at_tick_ = 0;
+  return true;
+}
+
+// On the syncer's thread.
+void Member::NoteSynced(Result<uint64_t> number) {
+  {
+    const sys::MutexLock lock(mutex_);
+    // After a failed sync nobody knows what is durable, whatever a later one says.
+    if (!synced_.has_value() || synced_->ok()) synced_ = std::move(number);
+  }
+  input_.notify_one();
+}
+
+void Member::TakeSynced(uint64_t number) {
+  consensus_->NoteDurable(number);
+  if (number >= unsynced_) unsynced_ = 0;
+  if (number >= unsynced_at_tick_) unsynced_at_tick_ = 0;
+}
+
+// A leader whose disk hangs must fall silent, so that another one takes over. So this thread waits
+// itself for a sync that has taken more than a tick.
+Status Member::AwaitSlowSync() {
+  if (unsynced_at_tick_ != 0) {
+    HELIOS_TRY(store_.Sync());
+    TakeSynced(unsynced_);
+  }
+  unsynced_at_tick_ = unsynced_;
   return Status::Ok();
 }
 
@@ -446,18 +516,26 @@ Status Member::Apply(std::span<const Committed> entries) {
 }
 
 Status Member::ApplyRecords(std::span<const Committed> entries) {
-  if (entries.empty()) return Status::Ok();
-  const auto write = [&](kv::WriteBatch* batch) {
-    batch->SetFreesSpace();  // Refusing it now would part this member from the others.
-    log_.AddApplied(entries.back().position, batch);
-    return store_.Write(batch, /*sync=*/false);
-  };
   std::vector<std::string_view> records;
   std::deque<std::string> joined;
-  for (const Committed& entry : entries) HELIOS_TRY(AddRecord(entry, &joined, &records));
-  if (!records.empty()) return machine_->Apply(records, write);
-  const std::unique_ptr<kv::WriteBatch> batch = store_.NewBatch();
-  return write(batch.get());
+  size_t weight = 0;
+  for (const Committed& entry : entries) {
+    const size_t count_before = records.size();
+    HELIOS_TRY(AddRecord(entry, &joined, &records));
+    if (records.size() > count_before) weight += machine_->WeightOf(records.back());
+    if (weight < kAppliedWeightMax && &entry != &entries.back()) continue;
+    const auto write = [&](kv::WriteBatch* batch) {
+      batch->SetFreesSpace();  // Refusing it now would part this member from the others.
+      log_.AddApplied(entry.position, batch);
+      return store_.Write(batch, /*sync=*/false);
+    };
+    // A short entry may end a long record, or hold a compressed one.
+    pulse_->Expect(std::exchange(weight, 0));
+    HELIOS_TRY(records.empty() ? write(store_.NewBatch().get()) : machine_->Apply(records, write));
+    records.clear();
+    joined.clear();
+  }
+  return Status::Ok();
 }
 
 Status Member::AddRecord(const Committed& entry, std::deque<std::string>* joined,

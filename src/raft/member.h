@@ -27,6 +27,7 @@ namespace helios::raft {
 
 class Consensus;
 struct Committed;
+class LogSyncer;
 struct OutgoingMessage;
 class Pulse;
 struct Work;
@@ -167,6 +168,10 @@ class Member {
   void JudgeCopies();
   void SendNotes();
   Status DoWork(Work* work);
+  Result<bool> Persist(const Work& work);
+  void NoteSynced(Result<uint64_t> number);
+  void TakeSynced(uint64_t number);
+  Status AwaitSlowSync();
   Status Apply(std::span<const Committed> entries);
   Status ApplyRecords(std::span<const Committed> entries);
   Status ApplyChange(const Committed& entry);
@@ -201,8 +206,10 @@ class Member {
   std::deque<Proposal*> long_proposals_;
   std::map<uint64_t, Proposal*> parts_;  // By the place of a part that is not the last.
   WitnessGate gate_;
-  bool is_alone_ = false;      // Commits go on without another copy.
-  uint64_t serving_term_ = 0;  // The newest term in which this member has served as the leader.
+  bool is_alone_ = false;          // Commits go on without another copy.
+  uint64_t serving_term_ = 0;      // The newest term in which this member has served as the leader.
+  uint64_t unsynced_ = 0;          // The newest request that syncer_ has not served; 0: none.
+  uint64_t unsynced_at_tick_ = 0;  // The same as of the last tick, until it is served.
   uint64_t tick_count_ = 0;
   int64_t giving_until_us_ = 0;  // Until then another member is being asked to take over.
   int64_t next_tick_us_ = 0;
@@ -215,6 +222,7 @@ class Member {
   sys::CondVar changed_;
   std::vector<Message> received_ HELIOS_GUARDED_BY(mutex_);
   std::vector<Proposal*> proposals_ HELIOS_GUARDED_BY(mutex_);
+  std::optional<Result<uint64_t>> synced_ HELIOS_GUARDED_BY(mutex_);
   MemberStatus status_ HELIOS_GUARDED_BY(mutex_);
   std::vector<Change> changes_ HELIOS_GUARDED_BY(mutex_);
   std::optional<std::vector<MemberId>> new_witnesses_ HELIOS_GUARDED_BY(mutex_);
@@ -229,6 +237,7 @@ class Member {
   std::atomic<uint64_t> lease_term_{0};  // Set before these two.
 
   std::unique_ptr<Pulse> pulse_;
+  std::unique_ptr<LogSyncer> syncer_;
   sys::Thread thread_;
 };
 

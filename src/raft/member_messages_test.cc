@@ -183,6 +183,16 @@ TEST_F(MemberMessagesTest, ARecordInPartsIsAppliedOnce) {
   send(4, EncodePart({.previous = 3, .is_last = true, .bytes = "in parts"}));
   member_->Stop();
   EXPECT_EQ(applied_, (std::vector<std::string>{"short", "a long record in parts"}));
+  // Without a restart, the parts of two records are joined as they come.
+  applied_.clear();
+  Start();
+  send(5, EncodePart({.previous = 0, .bytes = "one "}));
+  send(6, EncodePart({.previous = 0, .bytes = "another "}));
+  send(7, EncodePart({.previous = 5, .bytes = "more "}));
+  send(8, EncodePart({.previous = 6, .is_last = true, .bytes = "record"}));
+  send(9, EncodePart({.previous = 7, .is_last = true, .bytes = "record"}));
+  member_->Stop();
+  EXPECT_EQ(applied_, (std::vector<std::string>{"another record", "one more record"}));
 }
 
 // Entry and word of its commit come in one message, and then nobody calls any more.

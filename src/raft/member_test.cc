@@ -4,11 +4,15 @@
 
 #include <array>
 #include <chrono>
+#include <condition_variable>
 #include <memory>
+#include <mutex>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "kv/open.h"
+#include "sys/testing/temporary_directory.h"
 
 namespace helios::raft {
 namespace {
@@ -35,6 +39,27 @@ class Recorder final : public StateMachine {
   kv::KvStore& store_;
   mutable sys::Mutex mutex_;
   std::vector<std::string> records_;
+};
+
+// A disk whose syncs of the log hang when the test says so.
+class HangingDisk final : public sys::FaultPlan {
+ public:
+  int Decide(sys::FileOperation operation, std::string_view path, size_t* /*byte_count*/) override {
+    if (operation != sys::FileOperation::kSync || !path.ends_with(".log")) return 0;
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [this] { return !hangs_; });
+    return 0;
+  }
+  void Set(bool hangs) {
+    const std::lock_guard lock(mutex_);
+    hangs_ = hangs;
+    changed_.notify_all();
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  bool hangs_ = false;
 };
 
 // Two members with data and a witness, joined by function calls.
@@ -90,6 +115,8 @@ class MemberTest : public testing::Test {
     return members_[number]->Propose(record, members_[number]->status().term);
   }
 
+  std::array<sys::TemporaryDirectory, 2> directories_;
+  std::array<HangingDisk, 2> disks_;
   std::array<std::unique_ptr<kv::KvStore>, kCount> stores_;
   std::array<std::unique_ptr<Recorder>, kCount> recorders_;
   sys::Mutex mutex_;
@@ -110,6 +137,26 @@ TEST_F(MemberTest, TheOtherCopyLeadsWithAllThatWasCommitted) {
   EXPECT_EQ(recorders_[second]->records(), recorders_[first]->records());
   EXPECT_TRUE(Propose(second, "alone").ok());
   EXPECT_TRUE(members_[second]->ConfirmLead(members_[second]->status().term).ok());
+}
+
+// The leader syncs on another thread. It must neither count on its own copy too early, nor go on
+// claiming the lead.
+TEST_F(MemberTest, ALeaderWhoseDiskHangsAppliesNothingAndIsReplaced) {
+  for (int number = 0; number < 2; ++number) {
+    stores_[number] = kv::OpenRocksDb({.directory = directories_[number].path(),
+                                       .reserved_disk_bytes = 0,
+                                       .faults = &disks_[number]})
+                          .value();
+  }
+  for (int number = 0; number < kCount; ++number) Start(number);
+  const int first = AwaitLeader();
+  ASSERT_GE(first, 0);
+  disks_[first].Set(true);
+  sys::Thread proposer("proposer", [&] { (void)Propose(first, "x").ok(); });
+  while (!members_[1 - first]->status().is_serving) std::this_thread::yield();
+  EXPECT_TRUE(recorders_[first]->records().empty());
+  disks_[first].Set(false);
+  proposer.Join();
 }
 
 TEST_F(MemberTest, WhoDoesNotLeadTakesNothing) {

@@ -18,6 +18,8 @@ class StateMachine {
   // Applies records by passing one batch with what they change to `write`, which adds how far the
   // log is applied. An error ends the member: it would no longer be equal to the others.
   virtual Status Apply(std::span<const std::string_view> records, const Write& write) = 0;
+  // How many bytes it takes to apply the record: more than its length if it is compressed.
+  virtual size_t WeightOf(std::string_view record) const { return record.size(); }
   // On the leader, now and then: word for the others that needs no place in the log. Empty: none.
   virtual std::string MakeNote() = 0;
   // The leader's word, once everything is applied here that was applied there when it was made.

@@ -200,6 +200,10 @@ void Consensus::Advance(Work* work) {
   reader.CommittedEntries(&work->committed_entries);
 }
 
+uint64_t Consensus::AdvanceUnsynced() { return helios_raft_advance_unsynced(raft_); }
+
+void Consensus::NoteDurable(uint64_t number) { helios_raft_note_durable(raft_, number); }
+
 void Consensus::AdvanceApplied() { helios_raft_advance_applied(raft_); }
 
 Result<std::string> Consensus::ApplyMembers(std::string_view change) {

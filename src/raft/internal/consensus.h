@@ -103,7 +103,13 @@ class Consensus {
   bool Ready(Work* work);
   // All of the last Work is done; there may be more of it, only messages and committed entries.
   void Advance(Work* work);
-  // That is done, too.
+  // In place of Advance: the entries of the last Work are in the log, but not durable. Returns a
+  // number, which rises from call to call. A later Advance says that they are durable too.
+  uint64_t AdvanceUnsynced();
+  // The entries up to that number are durable. Only now do they count as this member's, and may be
+  // applied.
+  void NoteDurable(uint64_t number);
+  // All committed entries so far are applied.
   void AdvanceApplied();
   // The members after a change that was committed, for the log to keep.
   Result<std::string> ApplyMembers(std::string_view change);

@@ -65,6 +65,9 @@ void helios_raft_give_lead(HeliosRaft* raft, uint64_t to);
 void helios_raft_forget_snapshot(HeliosRaft* raft, uint64_t member);
 bool helios_raft_ready(HeliosRaft* raft, HeliosRaftBytes* output);
 void helios_raft_advance(HeliosRaft* raft, HeliosRaftBytes* output);
+// In place of advance, while the entries are not durable. Returns a number for note_durable.
+uint64_t helios_raft_advance_unsynced(HeliosRaft* raft);
+void helios_raft_note_durable(HeliosRaft* raft, uint64_t number);
 // All that ready and advance have named is applied.
 void helios_raft_advance_applied(HeliosRaft* raft);
 bool helios_raft_apply_members(HeliosRaft* raft, HeliosRaftBytes change, HeliosRaftBytes* output);

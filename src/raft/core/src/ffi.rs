@@ -239,6 +239,20 @@ pub unsafe extern "C" fn helios_raft_advance(core: *mut Core, output: *mut Bytes
 /// # Safety
 /// As the module says.
 #[no_mangle]
+pub unsafe extern "C" fn helios_raft_advance_unsynced(core: *mut Core) -> u64 {
+    (*core).advance_unsynced()
+}
+
+/// # Safety
+/// As the module says.
+#[no_mangle]
+pub unsafe extern "C" fn helios_raft_note_durable(core: *mut Core, number: u64) {
+    (*core).node.on_persist_ready(number);
+}
+
+/// # Safety
+/// As the module says.
+#[no_mangle]
 pub unsafe extern "C" fn helios_raft_advance_applied(core: *mut Core) {
     (*core).node.advance_apply();
 }

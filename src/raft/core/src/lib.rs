@@ -21,6 +21,9 @@ const MESSAGE_BYTES_MAX: u64 = 1 << 20;
 const APPLIED_BYTES_MAX: u64 = 8 << 20;
 /// Messages with entries that a member may have on the way.
 const INFLIGHT_MESSAGES_MAX: usize = 256;
+/// An entry of this size may take long to apply. The others are told of its commit at once, so that
+/// they apply it while the leader does, and not afterwards.
+const LONG_ENTRY_BYTES: usize = 16 << 10;
 /// A member with this many ticks before its first candidacy never stands for election.
 const NEVER: usize = 1_000_000_000;
 
@@ -48,6 +51,8 @@ pub struct Core {
     bound_ticks: usize,
     /// The last request for a vote that came too early; it is answered when its time has come.
     early_request: Option<Message>,
+    /// The place of the newest long entry that this member has proposed.
+    long_entry: u64,
 }
 
 impl Core {
@@ -85,6 +90,7 @@ impl Core {
             witnesses: Vec::new(),
             bound_ticks: if is_new { 0 } else { start.election_ticks },
             early_request: None,
+            long_entry: 0,
         })
     }
 
@@ -136,10 +142,14 @@ impl Core {
         if self.node.raft.state != StateRole::Leader {
             return 0;
         }
-        match self.node.propose(Vec::new(), data.to_vec()) {
-            Ok(()) => self.node.raft.raft_log.last_index(),
-            Err(_) => 0,
+        if self.node.propose(Vec::new(), data.to_vec()).is_err() {
+            return 0;
         }
+        let index = self.node.raft.raft_log.last_index();
+        if data.len() >= LONG_ENTRY_BYTES {
+            self.long_entry = index;
+        }
+        index
     }
 
     fn propose_change(&mut self, change: &ConfChangeV2) -> bool {
@@ -156,6 +166,10 @@ impl Core {
         if !self.node.has_ready() {
             return false;
         }
+        // The next entries or the next heartbeat say what is committed. A message of its own and
+        // its answer would wake four threads for each commit.
+        let is_long_under_way = self.long_entry > self.node.raft.raft_log.committed;
+        self.node.skip_bcast_commit(!is_long_under_way);
         let mut ready = self.node.ready();
         let out = &mut self.output;
         out.clear();
@@ -179,6 +193,15 @@ impl Core {
         out.clear();
         out.messages(&mut light.take_messages(), &self.witnesses);
         out.committed(light.committed_entries());
+    }
+
+    /// What `ready` named is applied and can be read from the log, but is not durable yet. Returns
+    /// the number for `note_durable`.
+    fn advance_unsynced(&mut self) -> u64 {
+        let ready = self.ready.take().expect("advance without ready");
+        let number = ready.number();
+        self.node.advance_append_async(ready);
+        number
     }
 
     fn describe_state(&mut self) {
