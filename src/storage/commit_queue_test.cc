@@ -149,6 +149,32 @@ TEST(CommitQueueTest, AppendsWhileTheLogIsSynced) {
   EXPECT_EQ(gate.groups(), (std::vector<size_t>{1, kOthers}));
 }
 
+// The second group does not wait for the first. Those beyond the limit gather in a third.
+TEST(CommitQueueTest, SeveralGroupsAreInFlight) {
+  Gate gate;
+  std::atomic<size_t> synced = 0;
+  CommitQueue queue(
+      {.append = [&](std::span<CommitEntry* const> group) { gate.Enter(group.size()); },
+       .sync = [&](std::span<CommitEntry* const> group) { synced += group.size(); },
+       .in_flight_count_max = 2});
+  MemoryTracker tracker("test", 0);
+  CommitThreads threads;
+  for (size_t count = 1; count <= 5; ++count) {
+    threads.push_back(std::make_unique<CommitThread>(queue, &tracker));
+    gate.AwaitGroups(std::min<size_t>(count, 2));
+  }
+  while (queue.waiting_count() < 3) {
+  }
+  gate.Pass(1);
+  EXPECT_TRUE(threads[0]->Join().ok());
+  gate.AwaitGroups(3);
+  EXPECT_EQ(gate.groups(), (std::vector<size_t>{1, 1, 3}));
+  EXPECT_EQ(synced, 1u);
+  gate.Pass(2);
+  for (const auto& thread : threads) EXPECT_TRUE(thread->Join().ok());
+  EXPECT_EQ(synced, 5u);
+}
+
 TEST(CommitQueueTest, EveryCommitIsWrittenOnce) {
   constexpr int kThreads = 6;
   constexpr int kCommits = 2000;

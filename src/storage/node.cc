@@ -99,9 +99,7 @@ Status Node::Open() {
   erasures_ = std::make_unique<Erasures>();
   row_cache_ = std::make_unique<RowCache>(options_.memory_bytes / kRowCacheDivisor);
   highest_keys_ = std::make_unique<HighestKeys>(*store_);
-  commit_queue_ = std::make_unique<CommitQueue>(
-      CommitQueue::Stages{[this](std::span<CommitEntry* const> group) { AppendGroup(group); },
-                          [this](std::span<CommitEntry* const> group) { SyncGroup(group); }});
+  MakeCommitQueue();
   HELIOS_TRY(OpenVectorIndexes());
   MakePrepared();
   HELIOS_TRY(Recover());

@@ -133,6 +133,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   Result<Timestamp> CommitHere(const hidb::CommitRequest& request);
   Status CommitBranch(const hidb::CommitRequest& request, Timestamp timestamp);
   Status NoteTemporary(std::span<const hidb::SpaceId> spaces);
+  void MakeCommitQueue();
   Result<Timestamp> CommitInGroup(const hidb::CommitRequest& request);
   void AppendGroup(std::span<CommitEntry* const> group);
   Status WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp);

@@ -38,6 +38,8 @@ constexpr size_t kCommitBatchBytesMax = 8 << 20;
 constexpr size_t kSharedBatchBytesMax = 2 << 20;
 // Larger commits are written by their own threads, side by side.
 constexpr size_t kGroupedBytesMax = 256 << 10;
+// Groups of short commits that are on their way through a shared log at the same time.
+constexpr size_t kSharedGroupCountMax = 2;
 
 bool HasWrites(const hidb::CommitRequest& request) {
   return request.writes != nullptr && !request.writes->empty();
@@ -114,6 +116,13 @@ Status Node::NoteTemporary(std::span<const hidb::SpaceId> spaces) {
   return log_->Append(batch.get(), {});
 }
 
+void Node::MakeCommitQueue() {
+  commit_queue_ = std::make_unique<CommitQueue>(CommitQueue::Options{
+      .append = [this](std::span<CommitEntry* const> group) { AppendGroup(group); },
+      .sync = [this](std::span<CommitEntry* const> group) { SyncGroup(group); },
+      .in_flight_count_max = log_->is_shared() ? kSharedGroupCountMax : 1});
+}
+
 Result<Timestamp> Node::CommitInGroup(const hidb::CommitRequest& request) {
   CommitEntry entry(request);
   commit_queue_->Commit(&entry);
@@ -172,7 +181,8 @@ Status Node::WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp
       {.timestamp = timestamp, .complete = oracle_->visible(), .sync = is_data_group()});
 }
 
-// The second stage, of all groups that were appended meanwhile.
+// The second stage, of all groups that were appended meanwhile. With a shared log: of one group,
+// and earlier ones may still be on their way.
 void Node::SyncGroup(std::span<CommitEntry* const> group) {
   const Status status = log_->Sync();
   if (!status.ok()) {

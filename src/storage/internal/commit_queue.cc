@@ -13,121 +13,117 @@ constexpr size_t kGroupBytesMax = 1 << 20;
 }  // namespace
 
 CommitQueue::~CommitQueue() {
-  {
-    const sys::MutexLock lock(mutex_);
-    HELIOS_CHECK(waiting_.empty());
-    HELIOS_CHECK(appended_.empty());
-    is_stopping_ = true;
-  }
-  handed_over_.notify_one();
-  thread_.Join();
+  const sys::MutexLock lock(mutex_);
+  HELIOS_CHECK(waiting_.empty());
+  HELIOS_CHECK(appended_.empty());
 }
 
 void CommitQueue::Commit(CommitEntry* entry) {
   HELIOS_CHECK(entry->request.writes != nullptr);
-  bool leads = false;
+  CommitEntry* leader = nullptr;
   {
     const sys::MutexLock lock(mutex_);
     waiting_.push_back(entry);
-    leads = !std::exchange(is_appending_, true);
+    leader = TakeLeader();
   }
-  if (!leads) {
-    entry->woken_.Acquire();
-    if (entry->is_done_) return;
-  }
-  const Next next = Append(entry);
-  if (next == Next::kWait) entry->woken_.Acquire();
-  if (next != Next::kSync || !SyncOnce(entry)) return;
-  {
-    const sys::MutexLock lock(mutex_);
-    is_handed_over_ = true;
-    if (!has_thread_) thread_ = sys::Thread("commit sync", [this] { SyncLoop(); });
-    has_thread_ = true;
-  }
-  handed_over_.notify_one();
+  HELIOS_CHECK(leader == nullptr || leader == entry);  // Nobody waits who could lead.
+  Task task = leader == entry ? Task::kAppend : Await(entry);
+  if (task == Task::kAppend) task = Append(entry);
+  if (task == Task::kSync) Sync(entry);
 }
 
-CommitQueue::Next CommitQueue::Append(CommitEntry* leader) {
-  const std::vector<CommitEntry*> group = TakeGroup();
-  HELIOS_CHECK(!group.empty());
-  HELIOS_CHECK(group.front() == leader);
-  stages_.append(group);
+CommitEntry* CommitQueue::TakeLeader() {
+  if (waiting_.empty() || is_gathering_) return nullptr;
+  if (appending_count_ == options_.in_flight_count_max) return nullptr;
+  ++appending_count_;
+  is_gathering_ = true;
+  CommitEntry* const leader = waiting_.front();
+  waiting_.erase(waiting_.begin());
+  return leader;
+}
+
+CommitQueue::Group CommitQueue::TakeGroup(CommitEntry* leader) {
+  Group group = {leader};
+  CommitEntry* next = nullptr;
+  {
+    const sys::MutexLock lock(mutex_);
+    HELIOS_CHECK(is_gathering_);
+    size_t bytes = leader->request.writes->bytes();
+    auto end = waiting_.begin();
+    while (end != waiting_.end() && bytes < kGroupBytesMax) {
+      bytes += (*end++)->request.writes->bytes();
+    }
+    group.insert(group.end(), waiting_.begin(), end);
+    waiting_.erase(waiting_.begin(), end);
+    is_gathering_ = false;
+    next = TakeLeader();
+  }
+  Wake(next, Task::kAppend);
+  return group;
+}
+
+CommitQueue::Task CommitQueue::Append(CommitEntry* leader) {
+  const Group group = TakeGroup(leader);
+  options_.append(group);
   const bool is_appended = leader->status.ok();
+  const bool shares_sync = is_appended && options_.in_flight_count_max == 1;
   CommitEntry* next = nullptr;
   bool syncs = false;
   {
     const sys::MutexLock lock(mutex_);
-    if (waiting_.empty()) {
-      is_appending_ = false;
-    } else {
-      next = waiting_.front();
-    }
-    if (is_appended) {
+    --appending_count_;
+    if (shares_sync) {
       appended_.insert(appended_.end(), group.begin(), group.end());
       syncs = !std::exchange(is_syncing_, true);
     }
+    next = TakeLeader();
   }
-  if (next != nullptr) next->woken_.Release();
-  if (!is_appended) {
-    Finish(group, leader);
-    return Next::kNothing;
-  }
-  return syncs ? Next::kSync : Next::kWait;
+  Wake(next, Task::kAppend);
+  if (shares_sync) return syncs ? Task::kSync : Await(leader);
+  if (is_appended) options_.sync(group);
+  Finish(group);
+  return Task::kNone;
 }
 
-bool CommitQueue::SyncOnce(const CommitEntry* caller) {
-  std::vector<CommitEntry*> group;
+void CommitQueue::Sync(CommitEntry* leader) {
+  Group group;
   {
     const sys::MutexLock lock(mutex_);
     HELIOS_CHECK(is_syncing_);
     group.swap(appended_);
-    HELIOS_CHECK(!group.empty());
   }
-  stages_.sync(group);
-  Finish(group, caller);
-  const sys::MutexLock lock(mutex_);
-  is_syncing_ = !appended_.empty();
-  return is_syncing_;
+  HELIOS_CHECK(!group.empty());
+  HELIOS_CHECK(group.front() == leader);
+  options_.sync(group);
+  CommitEntry* next = nullptr;
+  {
+    const sys::MutexLock lock(mutex_);
+    is_syncing_ = !appended_.empty();
+    if (is_syncing_) next = appended_.front();
+  }
+  // First: the disk is idle until it runs.
+  Wake(next, Task::kSync);
+  Finish(group);
 }
 
-void CommitQueue::SyncLoop() {
-  sys::MutexLock lock(mutex_);
-  while (true) {
-    while (!is_handed_over_ && !is_stopping_) handed_over_.Wait(lock);
-    if (is_stopping_) return;
-    is_handed_over_ = false;
-    lock.Unlock();
-    while (SyncOnce(nullptr)) {
-    }
-    lock.Lock();
-  }
+CommitQueue::Task CommitQueue::Await(CommitEntry* entry) {
+  entry->woken_.Acquire();
+  return entry->task_;
 }
 
-void CommitQueue::Finish(std::span<CommitEntry* const> group, const CommitEntry* caller) {
-  for (CommitEntry* entry : group) {
-    if (entry == caller) continue;
-    entry->is_done_ = true;
-    entry->woken_.Release();
-  }
+void CommitQueue::Wake(CommitEntry* entry, Task task) {
+  if (entry == nullptr) return;
+  entry->task_ = task;
+  entry->woken_.Release();
+}
+
+void CommitQueue::Finish(const Group& group) {
+  for (CommitEntry* entry : std::span(group).subspan(1)) Wake(entry, Task::kNone);
 }
 
 size_t CommitQueue::waiting_count() const {
   const sys::MutexLock lock(mutex_);
   return waiting_.size();
-}
-
-// The leader is the first of them.
-std::vector<CommitEntry*> CommitQueue::TakeGroup() {
-  const sys::MutexLock lock(mutex_);
-  size_t bytes = 0;
-  size_t count = 0;
-  while (count < waiting_.size() && (count == 0 || bytes < kGroupBytesMax)) {
-    bytes += waiting_[count++]->request.writes->bytes();
-  }
-  const auto end = waiting_.begin() + static_cast<std::ptrdiff_t>(count);
-  std::vector<CommitEntry*> group(waiting_.begin(), end);
-  waiting_.erase(waiting_.begin(), end);
-  return group;
 }
 
 }  // namespace helios::storage

@@ -10,7 +10,6 @@
 #include "hidb/storage_service.h"
 #include "sys/mutex.h"
 #include "sys/semaphore.h"
-#include "sys/thread.h"
 
 namespace helios::storage {
 
@@ -28,65 +27,67 @@ class CommitEntry {
 
  private:
   friend class CommitQueue;
-  bool is_done_ = false;  // Else the one that is woken appends.
+  enum class Task : uint8_t { kNone, kAppend, kSync };
+  Task task_ = Task::kNone;  // Why it is woken. kNone: it has its outcome.
   // The entry may be gone once it is woken.
   sys::Semaphore woken_;
 };
 
 // Group commit (DeWitt et al. 1984) in two stages that run side by side: commits are appended to
 // the log, then made durable. Commits that arrive while a group is being appended form the next
-// group. Whatever is appended during a sync waits for the next sync, which serves all of it. The
-// first commit of a group appends for all. The others sleep, and each is woken once.
+// group. Whatever is appended during a sync waits for the next sync, which serves all of it.
 //
-// A commit that comes alone is synced by its own thread, because a switch of threads costs as much
-// as a quick sync. If more has been appended meanwhile, a thread of the queue goes on. Otherwise
-// the disk would be idle until one of the committers had woken up.
+// The queue has no thread. The first commit of a group appends for all, and the first one that
+// waits for a sync syncs for all. The others sleep, and each is woken once.
 //
 // Thread safety: Commit, from any thread.
 class CommitQueue {
  public:
-  // Each is called by one thread at a time; both may run at once.
-  struct Stages {
+  struct Options {
     // Appends a group and fills in its entries; those with an error go no further.
     std::function<void(std::span<CommitEntry* const> group)> append;
     // Makes durable what was appended, in that order: one group or more.
     std::function<void(std::span<CommitEntry* const> appended)> sync;
+    // 1: each stage is called by one thread at a time, though both may run at once. More is for a
+    // log whose appends are durable, and wait for other machines. So many groups then pass both
+    // stages side by side, each by itself and in any order.
+    size_t in_flight_count_max = 1;
   };
 
-  explicit CommitQueue(Stages stages) : stages_(std::move(stages)) {}
+  explicit CommitQueue(Options options) : options_(std::move(options)) {}
   // Requires: nobody commits.
   ~CommitQueue();
 
   // Returns when the entry is durable or has an error.
   void Commit(CommitEntry* entry);
-  // How many wait for those that are being appended.
+  // How many wait to be appended.
   size_t waiting_count() const;
 
  private:
-  enum class Next : uint8_t { kNothing, kWait, kSync };
-  // Appends the group that the leader is the first of. Returns what the leader does next.
-  Next Append(CommitEntry* leader);
-  // Makes the appended commits durable, and wakes the threads that wait for them, except `caller`.
-  // Returns whether more have been appended meanwhile.
-  bool SyncOnce(const CommitEntry* caller);
-  void SyncLoop();
-  std::vector<CommitEntry*> TakeGroup();
-  static void Finish(std::span<CommitEntry* const> group, const CommitEntry* caller);
+  using Task = CommitEntry::Task;
+  using Group = std::vector<CommitEntry*>;
 
-  const Stages stages_;
+  // Appends the leader's group. Returns what the leader does next.
+  Task Append(CommitEntry* leader);
+  // Makes the appended commits durable, of which the leader is the first.
+  void Sync(CommitEntry* leader);
+  // Takes the first that waits, if another group may begin now. Null: none begins.
+  CommitEntry* TakeLeader() HELIOS_REQUIRES(mutex_);
+  Group TakeGroup(CommitEntry* leader);
+  static Task Await(CommitEntry* entry);
+  static void Wake(CommitEntry* entry, Task task);
+  // Wakes all but the first.
+  static void Finish(const Group& group);
+
+  const Options options_;
   mutable sys::Mutex mutex_;
   // To be appended, in the order of their coming.
-  std::vector<CommitEntry*> waiting_ HELIOS_GUARDED_BY(mutex_);
+  Group waiting_ HELIOS_GUARDED_BY(mutex_);
   // To be made durable, in the order of the log.
-  std::vector<CommitEntry*> appended_ HELIOS_GUARDED_BY(mutex_);
-  bool is_appending_ HELIOS_GUARDED_BY(mutex_) = false;    // Somebody appends, or was woken to.
-  bool is_syncing_ HELIOS_GUARDED_BY(mutex_) = false;      // Somebody syncs, or is about to.
-  bool is_handed_over_ HELIOS_GUARDED_BY(mutex_) = false;  // The thread is to sync.
-  bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
-  // Since it was first needed: a node that one thread uses has none.
-  bool has_thread_ HELIOS_GUARDED_BY(mutex_) = false;
-  sys::CondVar handed_over_;
-  sys::Thread thread_;
+  Group appended_ HELIOS_GUARDED_BY(mutex_);
+  size_t appending_count_ HELIOS_GUARDED_BY(mutex_) = 0;  // Who append, or were woken to.
+  bool is_gathering_ HELIOS_GUARDED_BY(mutex_) = false;   // One of them has no group yet.
+  bool is_syncing_ HELIOS_GUARDED_BY(mutex_) = false;     // Somebody syncs, or was woken to.
 };
 
 }  // namespace helios::storage
