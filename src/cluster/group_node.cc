@@ -184,6 +184,7 @@ Status GroupNode::OpenReplication() {
              raft::Member::Open(std::move(options), store, replication->replica.get()));
   if (replication->replica != nullptr) {
     replication->replica->Connect(replication->member.get(), [this] { return Describe(); });
+    replication->replica->AllowPacking([this] { return transport_->AllKnowPacking(); });
   }
   {
     const sys::MutexLock lock(mutex_);

@@ -116,7 +116,7 @@ void GroupNode::ServeMessages(const Handshake& handshake, rpc::Channel& channel)
     Refuse(channel, admitted);
     return;
   }
-  Answer(channel, FrameKind::kDone, std::string_view(&kKnowsParts, 1));
+  Answer(channel, FrameKind::kDone, std::string{kKnowsParts, kKnowsPacking});
   ReceiveMessages(handshake, channel);
   // Once all connections of a process have ended, its successor need not wait for kPeerTimeoutUs.
   const sys::MutexLock lock(mutex_);

@@ -60,11 +60,7 @@ Status Transport::SendHandshake(raft::MemberId to, rpc::Channel& channel) {
                                           DeadlineAfter(kHandshakeTimeoutUs)));
   if (answer.kind != static_cast<uint8_t>(FrameKind::kMembership)) {
     const sys::MutexLock lock(membership_mutex_);
-    if (answer.body.starts_with(kKnowsParts)) {
-      know_parts_.insert(to);
-    } else {
-      know_parts_.erase(to);
-    }
+    answers_[to] = answer.body;
     return Status::Ok();
   }
   HELIOS_TRY(Membership newer, Membership::Decode(answer.body));
@@ -99,11 +95,13 @@ void Transport::Broadcast(const Membership& membership) {
   }
 }
 
-bool Transport::AllKnowParts() const {
+bool Transport::AllKnow(size_t place, char mark) const {
   const sys::MutexLock lock(membership_mutex_);
   for (const GroupMember& member : membership_.members) {
-    const bool is_asked = member.id != membership_.self && !member.is_witness;
-    if (is_asked && !know_parts_.contains(member.id)) return false;
+    if (member.id == membership_.self || member.is_witness) continue;
+    const auto answer = answers_.find(member.id);
+    if (answer == answers_.end() || answer->second.size() <= place) return false;
+    if (answer->second[place] != mark) return false;
   }
   return true;
 }

@@ -3,10 +3,10 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 
 #include "cluster/membership.h"
+#include "cluster/wire.h"
 #include "raft/message.h"
 #include "rpc/link.h"
 #include "sys/mutex.h"
@@ -35,7 +35,9 @@ class Transport {
   void Broadcast(const Membership& membership);
   bool IsConnected(raft::MemberId id) const;
   // Whether all other members with data understand long records in parts.
-  bool AllKnowParts() const;
+  bool AllKnowParts() const { return AllKnow(0, kKnowsParts); }
+  // The same for compressed records.
+  bool AllKnowPacking() const { return AllKnow(1, kKnowsPacking); }
 
  private:
   struct PeerLinks {
@@ -44,6 +46,7 @@ class Transport {
     std::shared_ptr<rpc::Link> control;
   };
   std::shared_ptr<rpc::Link> MakeLink(const GroupMember& member);
+  bool AllKnow(size_t place, char mark) const;
   Status SendHandshake(raft::MemberId to, rpc::Channel& channel);
 
   const std::string instance_;
@@ -51,8 +54,8 @@ class Transport {
   const std::function<void(Membership membership)> on_newer_membership_;
   mutable sys::Mutex membership_mutex_;
   Membership membership_ HELIOS_GUARDED_BY(membership_mutex_);  // As of Connect.
-  // Members that understand long records in parts.
-  std::set<raft::MemberId> know_parts_ HELIOS_GUARDED_BY(membership_mutex_);
+  // What each member has answered to the last handshake, which says what it understands.
+  std::map<raft::MemberId, std::string> answers_ HELIOS_GUARDED_BY(membership_mutex_);
   mutable sys::Mutex mutex_;
   std::map<raft::MemberId, PeerLinks> links_ HELIOS_GUARDED_BY(mutex_);
 };

@@ -46,6 +46,8 @@ enum class FrameKind : uint8_t {
 // The first byte of the answer to a handshake, from servers that understand long records in parts.
 // Version 0.1.0 sends an empty answer.
 inline constexpr char kKnowsParts = 1;
+// The second byte, from servers that understand compressed records too.
+inline constexpr char kKnowsPacking = 1;
 
 // Says which member calls, and which one it means to call.
 struct Handshake {

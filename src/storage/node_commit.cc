@@ -430,6 +430,7 @@ bool Node::FinishTransaction(TxnId txn) {
   std::vector<Timestamp> undone = staged_->TakeUndone(txn);
   const bool has_undone = !undone.empty();
   if (has_undone) {
+    staging_->EndLoads(undone);
     segments_->loaded().Take(undone);
     // Before the sweep makes their timestamps ordinary ones.
     vector_indexes_->NoteUndone(undone);

@@ -4,7 +4,7 @@
 
 namespace helios::storage {
 
-bool Node::takes_loads() const { return staging_->loader() != nullptr; }
+bool Node::takes_loads() const { return staging_->takes_loads(); }
 
 Result<std::unique_ptr<hidb::BulkLoad>> Node::BeginBulkLoad(const hidb::BulkLoadRequest& request) {
   const hidb::ReadView newest{kTimestampMax, request.writes, request.command + 1};

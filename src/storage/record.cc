@@ -1,12 +1,17 @@
 #include "storage/record.h"
 
 #include "base/codec.h"
+#include "base/compression.h"
 #include "base/crc32c.h"
+#include "raft/member.h"
 
 namespace helios::storage {
 namespace {
 
 constexpr uint8_t kVersion = 1;
+constexpr uint8_t kPackedVersion = 3;  // 2 marks the parts of a long record.
+constexpr int kPackingLevel = 1;
+constexpr size_t kHeaderBytes = 2 + 3 * sizeof(Timestamp);
 constexpr uint8_t kFreesSpace = 1;
 constexpr size_t kChecksumBytes = 4;
 constexpr int kFamilyBits = 4;
@@ -45,17 +50,40 @@ void RecordBatch::Clear() {
   operation_count_ = 0;
 }
 
-std::string RecordBatch::Encode(const CommitLog::Commit& commit) const {
+std::string RecordBatch::Frame(uint8_t version, const CommitLog::Commit& commit,
+                               std::string_view body) const {
   std::string bytes;
-  bytes.reserve(operations_.size() + 2 + 3 * sizeof(Timestamp) + kChecksumBytes);
-  bytes.push_back(static_cast<char>(kVersion));
+  bytes.reserve(kHeaderBytes + body.size() + kChecksumBytes);
+  bytes.push_back(static_cast<char>(version));
   bytes.push_back(static_cast<char>(frees_space() ? kFreesSpace : 0));
   AppendLittleEndian<uint64_t>(&bytes, commit.timestamp);
   AppendLittleEndian<uint64_t>(&bytes, commit.complete);
   AppendLittleEndian<uint64_t>(&bytes, commit.watermark);
-  bytes.append(operations_);
+  bytes.append(body);
   AppendLittleEndian<uint32_t>(&bytes, Crc32c(bytes));
   return bytes;
+}
+
+std::string RecordBatch::Encode(const CommitLog::Commit& commit) const {
+  return Frame(kVersion, commit, operations_);
+}
+
+std::string RecordBatch::EncodePacked(const CommitLog::Commit& commit) const {
+  // The member refuses what is too long, with the length that the user knows.
+  if (kHeaderBytes + operations_.size() + kChecksumBytes > raft::Member::kRecordBytesMax) {
+    return Encode(commit);
+  }
+  std::string body;
+  AppendLittleEndian<uint32_t>(&body, static_cast<uint32_t>(operations_.size()));
+  body += CompressBlock(BlockCompression::kZstd, kPackingLevel, operations_);
+  const bool pays = body.size() <= operations_.size() - operations_.size() / 8;
+  return pays ? Frame(kPackedVersion, commit, body) : Encode(commit);
+}
+
+size_t Record::PlainBytesOf(std::string_view bytes) {
+  const bool is_packed =
+      bytes.size() >= kHeaderBytes + sizeof(uint32_t) && bytes[0] == kPackedVersion;
+  return is_packed ? LoadLittleEndian<uint32_t>(bytes.data() + kHeaderBytes) : bytes.size();
 }
 
 Result<Record> Record::Decode(std::string_view bytes) {
@@ -67,13 +95,24 @@ Result<Record> Record::Decode(std::string_view bytes) {
   Record record;
   ByteReader reader(body);
   HELIOS_TRY(const uint8_t version, reader.LittleEndian<uint8_t>());
-  if (version != kVersion) return Damaged("has a version that this server does not know");
+  if (version != kVersion && version != kPackedVersion) {
+    return Damaged("has a version that this server does not know");
+  }
   HELIOS_TRY(const uint8_t flags, reader.LittleEndian<uint8_t>());
   record.frees_space_ = (flags & kFreesSpace) != 0;
   HELIOS_TRY(record.timestamp_, reader.LittleEndian<uint64_t>());
   HELIOS_TRY(record.complete_, reader.LittleEndian<uint64_t>());
   HELIOS_TRY(record.watermark_, reader.LittleEndian<uint64_t>());
-  record.operations_ = reader.rest();
+  if (version == kVersion) {
+    record.operations_ = reader.rest();
+    return record;
+  }
+  HELIOS_TRY(const uint32_t plain_bytes, reader.LittleEndian<uint32_t>());
+  if (plain_bytes > raft::Member::kRecordBytesMax) return Damaged("has an impossible length");
+  HELIOS_TRY(std::string plain,
+             DecompressBlock(BlockCompression::kZstd, reader.rest(), plain_bytes));
+  record.unpacked_ = std::make_shared<const std::string>(std::move(plain));
+  record.operations_ = *record.unpacked_;
   return record;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 
@@ -35,9 +36,12 @@ class RecordBatch final : public kv::WriteBatch {
 
   // The whole record.
   std::string Encode(const CommitLog::Commit& commit) const;
+  // The same with its operations compressed, if that makes it shorter by an eighth.
+  std::string EncodePacked(const CommitLog::Commit& commit) const;
 
  private:
   void Add(Operation::Kind kind, kv::Family family, std::string_view key);
+  std::string Frame(uint8_t version, const CommitLog::Commit& commit, std::string_view body) const;
 
   std::string operations_;
   size_t operation_count_ = 0;
@@ -48,11 +52,14 @@ class Record {
  public:
   // XX001 for bytes that are no record, or not as they were written.
   static Result<Record> Decode(std::string_view bytes);
+  // About how long the record is without compression. It does not check the bytes.
+  static size_t PlainBytesOf(std::string_view bytes);
 
   Timestamp timestamp() const { return timestamp_; }
   Timestamp complete() const { return complete_; }
   Timestamp watermark() const { return watermark_; }
   bool frees_space() const { return frees_space_; }
+  size_t operation_bytes() const { return operations_.size(); }
   Status ForEach(const std::function<void(const Operation&)>& visit) const;
 
  private:
@@ -61,6 +68,8 @@ class Record {
   Timestamp watermark_ = 0;
   bool frees_space_ = false;
   std::string_view operations_;
+  // Holds them if the record is compressed. Copies of the record share it.
+  std::shared_ptr<const std::string> unpacked_;
 };
 
 }  // namespace helios::storage

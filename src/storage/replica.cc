@@ -1,12 +1,15 @@
 #include "storage/replica.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "base/check.h"
 #include "base/codec.h"
+#include "storage/internal/key_format.h"
 #include "storage/internal/local_keys.h"
+#include "storage/loads/record_files.h"
 #include "storage/record.h"
 #include "txn/timestamp_oracle.h"
 
@@ -27,6 +30,12 @@ void Replica::Connect(raft::Member* member, std::function<hidb::ReplicationState
   HELIOS_CHECK(describe != nullptr);
   member_ = member;
   describe_ = std::move(describe);
+}
+
+void Replica::AllowPacking(std::function<bool()> is_known, size_t bytes_min) {
+  HELIOS_CHECK(is_known != nullptr);
+  knows_packing_ = std::move(is_known);
+  packed_bytes_min_ = bytes_min;
 }
 
 Result<std::unique_ptr<Node>> Replica::OpenNode(NodeOptions options, uint64_t term) {
@@ -66,7 +75,9 @@ Status Replica::Append(kv::WriteBatch* batch, const Commit& commit) {
   // Of a node that is being opened: nothing is old yet.
   Node* const leader = leader_.load(std::memory_order_acquire);
   if (leader != nullptr) filled.watermark = leader->Watermark();
-  return member_->Propose(static_cast<RecordBatch*>(batch)->Encode(filled), term_);
+  const auto& record = static_cast<const RecordBatch&>(*batch);
+  const bool packs = record.byte_count() >= packed_bytes_min_ && knows_packing_();
+  return member_->Propose(packs ? record.EncodePacked(filled) : record.Encode(filled), term_);
 }
 
 hidb::ReplicationState Replica::State() {
@@ -84,7 +95,14 @@ Status Replica::Apply(std::span<const std::string_view> records, const Write& wr
   Timestamp complete = stored_complete_.load();
   for (const std::string_view bytes : records) {
     HELIOS_TRY(const Record record, Record::Decode(bytes));
-    HELIOS_TRY(record.ForEach([&batch](const Operation& operation) {
+    decoded.push_back(record);
+    if (follower_ != nullptr) HELIOS_TRY(follower_->NoteIncoming(record));
+    const std::set<hidb::SpaceId> in_files = StoreAsFiles(decoded, data_.store());
+    HELIOS_TRY(record.ForEach([&](const Operation& operation) {
+      if (!in_files.empty() && operation.family != kv::Family::kLocal &&
+          IsVersionKey(operation.key) && in_files.contains(SpaceOf(operation.key))) {
+        return;
+      }
       switch (operation.kind) {
         case Operation::Kind::kPut:
           batch->Put(operation.family, operation.key, operation.value);
@@ -97,9 +115,7 @@ Status Replica::Apply(std::span<const std::string_view> records, const Write& wr
           break;
       }
     }));
-    if (follower_ != nullptr) HELIOS_TRY(follower_->NoteIncoming(record));
     complete = std::max(complete, record.complete());
-    decoded.push_back(record);
   }
   batch->Put(kv::Family::kLocal, kCompleteKey, EncodeNumber(complete));
   HELIOS_TRY(write(batch.get()));
@@ -109,6 +125,8 @@ Status Replica::Apply(std::span<const std::string_view> records, const Write& wr
   for (const Record& record : decoded) HELIOS_TRY(follower_->ShowIncoming(record));
   return Status::Ok();
 }
+
+size_t Replica::WeightOf(std::string_view record) const { return Record::PlainBytesOf(record); }
 
 std::string Replica::MakeNote() {
   const sys::MutexLock lock(mutex_);  // So the node stays.

@@ -29,6 +29,9 @@ class Replica final : public CommitLog, public raft::StateMachine {
   Status Load();
   // Call it before the first write. `describe` adds what the log does not know of the group.
   void Connect(raft::Member* member, std::function<hidb::ReplicationState()> describe);
+  // From now on, records of `bytes_min` or more are compressed whenever `is_known` says that all
+  // members with data can read that. Call it before the first write.
+  void AllowPacking(std::function<bool()> is_known, size_t bytes_min = size_t{64} << 10);
   // Opens a node on this data. It leads in `term`, or follows if that is 0. Requires: no other node
   // is open on the data.
   Result<std::unique_ptr<Node>> OpenNode(NodeOptions options, uint64_t term);
@@ -45,6 +48,7 @@ class Replica final : public CommitLog, public raft::StateMachine {
   bool is_shared() const override { return true; }
 
   Status Apply(std::span<const std::string_view> records, const Write& write) override;
+  size_t WeightOf(std::string_view record) const override;
   std::string MakeNote() override;
   void TakeNote(std::string_view note) override;
 
@@ -52,6 +56,8 @@ class Replica final : public CommitLog, public raft::StateMachine {
   DataStore& data_;
   raft::Member* member_ = nullptr;
   std::function<hidb::ReplicationState()> describe_;
+  std::function<bool()> knows_packing_;
+  size_t packed_bytes_min_ = SIZE_MAX;
   sys::Mutex mutex_;  // Held while records come.
   Node* follower_ HELIOS_GUARDED_BY(mutex_) = nullptr;
   std::atomic<Node*> leader_{nullptr};

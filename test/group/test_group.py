@@ -212,6 +212,33 @@ def test_txid_status_outlives_the_leader(group: Group, leading: psycopg.Connecti
     group.await_whole()
 
 
+def test_loads_reach_the_follower_whole_or_not_at_all(group: Group, leading: psycopg.Connection) -> None:
+    """Each load is long enough to pass by the write set, and takes several records of the log."""
+    load = "INSERT INTO loaded SELECT n, n % 1000, md5(n::text) FROM generate_series({}, {}) n"
+    leading.execute("CREATE TABLE loaded (id int PRIMARY KEY, k int, t text)")
+    with pytest.raises(psycopg.errors.DivisionByZero):
+        leading.execute(load.format(1, 200_000) + " WHERE 1 / (150000 - n) >= 0")
+    leading.execute(load.format(1, 100_000))
+    leading.execute("CREATE INDEX ON loaded (k)")
+    leading.execute("BEGIN")
+    leading.execute(load.format(100_001, 200_000))
+    leader = group.await_leader()
+    leader.kill()
+    group.await_leader()
+    with psycopg.connect(group.dsn(), autocommit=True) as connection:
+        assert connection.execute("SELECT count(*), max(id) FROM loaded").fetchone() == (100_000, 100_000)
+        connection.execute(load.format(100_001, 160_000))
+        assert connection.execute("SELECT count(*) FROM loaded WHERE k = 7").fetchone() == (160,)
+    leader.start()
+    group.await_whole()
+    with psycopg.connect(leader.info.dsn, autocommit=True) as connection:
+        wait_until(
+            lambda: connection.execute("SELECT count(*), max(id) FROM loaded").fetchone() == (160_000, 160_000),
+            60,
+            "the loads at the follower",
+        )
+
+
 def refusal(member: Member) -> str:
     """What a server says that is started and must refuse."""
     member.launch()

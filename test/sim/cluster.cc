@@ -28,6 +28,7 @@ class Cluster::WatchedReplica final : public raft::StateMachine {
     if (loses_records_ && records.size() > 1 && fibers_.Chance(20)) records = records.subspan(1);
     return replica_.Apply(records, write);
   }
+  size_t WeightOf(std::string_view record) const override { return replica_.WeightOf(record); }
   std::string MakeNote() override { return replica_.MakeNote(); }
   void TakeNote(std::string_view note) override { replica_.TakeNote(note); }
 
@@ -135,6 +136,7 @@ void Cluster::StartMachine(int number) {
     process->member = std::move(member).value();
     if (process->replica != nullptr) {
       process->replica->Connect(process->member.get(), [] { return hidb::ReplicationState(); });
+      process->replica->AllowPacking([this] { return fibers_.Chance(8); }, /*bytes_min=*/64);
     }
     fibers_.Start("inbox", [this, process] {
       while (true) {

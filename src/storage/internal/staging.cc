@@ -188,13 +188,39 @@ Result<Timestamp> Staging::BeginLoad(const hidb::BulkLoadRequest& request) {
   return timestamps[0];
 }
 
+std::unique_ptr<kv::TableLoad> Staging::BeginVersions(const hidb::BulkLoadRequest& request,
+                                                      Timestamp timestamp) {
+  if (environment_.loader != nullptr) return environment_.loader->BeginLoad();
+  auto load =
+      std::make_unique<LoggedLoad>(environment_.log, timestamp, request.space, request.first_key);
+  const sys::MutexLock lock(mutex_);
+  std::erase_if(gates_, [](const auto& gate) { return gate.second.expired(); });
+  gates_[timestamp] = load->gate();
+  return load;
+}
+
+void Staging::EndLoads(std::span<const Timestamp> undone) {
+  for (const Timestamp timestamp : undone) {
+    std::shared_ptr<LoggedLoad::Gate> gate;
+    {
+      const sys::MutexLock lock(mutex_);
+      if (const auto found = gates_.find(timestamp); found != gates_.end()) {
+        gate = found->second.lock();
+      }
+    }
+    if (gate != nullptr) gate->Close();
+  }
+}
+
 Status Staging::AddLoad(Timestamp timestamp, const StagedExtent& extent,
                         std::span<VersionFiles* const> versions) {
   HELIOS_CHECK(timestamp != 0);
-  const std::unique_ptr<kv::WriteBatch> record = environment_.log.NewBatch();
-  record->Put(kv::Family::kLocal, StagedKey(timestamp), EncodeExtents({&extent, 1}));
-  // Files are durable at once. Without their record, a crash would leave them as committed.
-  HELIOS_TRY(environment_.log.Append(record.get(), {.sync = true}));
+  if (environment_.loader != nullptr) {
+    const std::unique_ptr<kv::WriteBatch> record = environment_.log.NewBatch();
+    record->Put(kv::Family::kLocal, StagedKey(timestamp), EncodeExtents({&extent, 1}));
+    // Files are durable at once. Without their record, a crash would leave them as committed.
+    HELIOS_TRY(environment_.log.Append(record.get(), {.sync = true}));
+  }
   for (VersionFiles* const some : versions) {
     HELIOS_TRY(const bool is_added, some->files().Finish());
     if (!is_added) {

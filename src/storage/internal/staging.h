@@ -3,6 +3,8 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -15,8 +17,10 @@
 #include "storage/internal/gaps.h"
 #include "storage/internal/highest_keys.h"
 #include "storage/internal/staged_registry.h"
+#include "storage/loads/logged_load.h"
 #include "storage/segments/segment_store.h"
 #include "storage/vectors/vector_indexes.h"
+#include "sys/mutex.h"
 #include "txn/timestamp_oracle.h"
 
 namespace helios::storage {
@@ -55,15 +59,22 @@ class Staging {
   Result<Timestamp> StageFinal(TxnId txn, const hidb::WriteSet& writes);
 
   // --- loads, which pass by the write set (storage/loads)
+  bool takes_loads() const { return loader() != nullptr || environment_.log.is_shared(); }
   // Null: everything has to pass the log.
   kv::TableLoader* loader() const { return environment_.loader; }
   SegmentStore& segments() const { return environment_.segments; }
   // The timestamp of a load, among the writes of its transaction from now on. Stages what was
   // written before it.
   Result<Timestamp> BeginLoad(const hidb::BulkLoadRequest& request);
+  // Where its versions go: into files, or else into the log. There, only one of these may be open
+  // for each load.
+  std::unique_ptr<kv::TableLoad> BeginVersions(const hidb::BulkLoadRequest& request,
+                                               Timestamp timestamp);
   // Adds all its versions to the store. Requires: `extent` has their keys, and no others.
   Status AddLoad(Timestamp timestamp, const StagedExtent& extent,
                  std::span<VersionFiles* const> versions);
+  // These timestamps are rolled back: on return, no load stores any more versions under them.
+  void EndLoads(std::span<const Timestamp> undone);
 
   uint64_t byte_count() const { return byte_count_.load(std::memory_order_relaxed); }
   uint64_t version_count() const { return version_count_.load(std::memory_order_relaxed); }
@@ -82,6 +93,9 @@ class Staging {
   void NoteStored(Timestamp timestamp, const VisitAll& visit_all);
 
   const Environment environment_;
+  sys::Mutex mutex_;
+  // Of the loads that go into the log.
+  std::map<Timestamp, std::weak_ptr<LoggedLoad::Gate>> gates_ HELIOS_GUARDED_BY(mutex_);
   std::atomic<uint64_t> byte_count_{0};
   std::atomic<uint64_t> version_count_{0};
 };

@@ -4,6 +4,8 @@
 //
 // Whoever sorts entries makes them faster than a thread can write them: two take turns, with files
 // of their own.
+//
+// In a group the versions go into the shared log instead, and each member makes its segments later.
 #include "storage/loads/bulk_load.h"
 
 #include <optional>
@@ -40,7 +42,7 @@ using BatchPtr = std::shared_ptr<const Batch>;
 class Writer {
  public:
   Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp)
-      : versions_(staging.loader()->BeginLoad(), request.space, request.table.get(),
+      : versions_(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
                   hidb::XidOf(request.txn), timestamp),
         lane_("load versions", request.table != nullptr ? kWaitingBytesMax : kTurnBytes,
               [this](const BatchPtr& batch) { return Write(*batch); }) {}
@@ -77,11 +79,12 @@ class StoredLoad final : public hidb::BulkLoad {
         memory_(request.memory),
         extent_{request.space, request.first_key, {}},
         entries_(std::make_shared<Batch>(memory_)) {
-    const size_t writer_count = request.table != nullptr ? 1 : 2;
+    const bool has_files = staging.loader() != nullptr;
+    const size_t writer_count = request.table == nullptr && has_files ? 2 : 1;
     while (writers_.size() < writer_count) {
       writers_.push_back(std::make_unique<Writer>(staging, request, timestamp));
     }
-    if (request.table == nullptr) return;
+    if (request.table == nullptr || !has_files) return;
     segments_ = staging.segments().BeginLoad(request.table, *staging.loader(), memory_);
     if (segments_ == nullptr) return;
     segment_lane_.emplace("load segments", kWaitingBytesMax, [this](const BatchPtr& batch) {

@@ -8,6 +8,8 @@
 #include <filesystem>
 
 #include "storage/backup.h"
+#include "storage/data_store.h"
+#include "storage/internal/key_format.h"
 #include "storage/internal/test_support.h"
 #include "sys/testing/temporary_directory.h"
 #include "types/codec/key_codec.h"
@@ -277,6 +279,87 @@ TEST_F(BulkLoadTest, FillsAnIndex) {
   EXPECT_TRUE(node_->Exists(kIndexSpace, {KeyOf(49'999), {}}, view, &key).value());
   EXPECT_EQ(key, KeyOf(49'999));
   EXPECT_FALSE(node_->Exists(kIndexSpace, {KeyOf(50'000), {}}, view, &key).value());
+}
+
+// In a group the versions pass the shared log, and are in the store before the load ends.
+class LoggedLoadTest : public BulkLoadTest {
+ protected:
+  static constexpr int32_t kRows = 100'000;
+  // Entries that fill one piece of the log and begin another.
+  static constexpr int32_t kEntries = 12'000;
+
+  void SetUp() override { Lead(); }
+  void TearDown() override { Resign(); }
+
+  void Lead() {
+    NodeOptions options = TestOptions("");
+    options.data = data_.get();
+    options.log = &log_;
+    node_ = OpenNode(options).value();
+    session_ = std::make_unique<TestSession>(*node_);
+  }
+  void Resign() {
+    session_.reset();
+    node_.reset();
+  }
+  size_t CountStored() const {
+    const auto versions = data_->store().NewIterator(
+        kv::Family::kRows, {.lower = SpacePrefix(kIndexSpace), .upper = SpaceEnd(kIndexSpace)});
+    size_t count = 0;
+    for (versions->SeekToFirst(); versions->Valid(); versions->Next()) ++count;
+    return count;
+  }
+  // Returns a load that has stored some of its entries.
+  std::unique_ptr<hidb::BulkLoad> BeginAndStore() {
+    std::unique_ptr<hidb::BulkLoad> load = node_
+                                               ->BeginBulkLoad({.txn = session_->txn(),
+                                                                .writes = &session_->writes(),
+                                                                .space = kIndexSpace,
+                                                                .first_key = KeyOf(0),
+                                                                .memory = &tracker_})
+                                               .value();
+    const std::string value(1000, 'x');
+    // Keys that begin with 0xff: the extent of the load must reach behind them.
+    for (int32_t id = INT32_MAX - kEntries; id < INT32_MAX; ++id) {
+      EXPECT_TRUE(load->AddEntry("\xff" + KeyOf(id), value).ok());
+    }
+    while (CountStored() == 0) {
+    }
+    return load;
+  }
+
+  const std::unique_ptr<DataStore> data_ = DataStore::Over(kv::OpenInMemory());
+  const std::unique_ptr<CommitLog> store_log_ = MakeStoreLog(data_->store());
+  SharedLog log_{*store_log_};
+};
+
+TEST_F(LoggedLoadTest, PassesTheLogAndShowsWithItsCommit) {
+  ASSERT_TRUE(node_->takes_loads());
+  Load(0, kRows);
+  EXPECT_GT(log_.operation_count(), kRows);
+  EXPECT_TRUE(Read().empty());
+  ASSERT_TRUE(session_->Commit().ok());
+  EXPECT_EQ(Read(), Ids(0, kRows));
+  Resign();
+  Lead();
+  EXPECT_EQ(Read(), Ids(0, kRows));
+}
+
+TEST_F(LoggedLoadTest, TheNextLeaderSweepsHalfALoad) {
+  BeginAndStore().reset();
+  Resign();
+  Lead();
+  EXPECT_FALSE(node_->Exists(kIndexSpace, {}, {kTimestampMax}, /*key=*/nullptr).value());
+  node_->RunMaintenance();
+  EXPECT_EQ(CountStored(), 0u);
+}
+
+TEST_F(LoggedLoadTest, StoresNothingAfterTheEndOfItsTransaction) {
+  const std::unique_ptr<hidb::BulkLoad> load = BeginAndStore();
+  node_->Abort(session_->txn());
+  node_->RunMaintenance();
+  EXPECT_TRUE(load->Finish().Is(ErrorCode::kQueryCanceled));
+  EXPECT_EQ(CountStored(), 0u);
 }
 
 }  // namespace

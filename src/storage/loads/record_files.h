@@ -1,0 +1,22 @@
+#pragma once
+
+#include <set>
+#include <span>
+
+#include "hidb/layout.h"
+#include "kv/kv_store.h"
+#include "storage/record.h"
+
+namespace helios::storage {
+
+// Stores the large runs of staged versions in a record of the shared log as table files, which pass
+// by the store's log and memtables. Returns their spaces: the caller stores all other operations.
+// What fails here is left to the caller too.
+//
+// Files are durable at once, before the record counts as applied. That is harmless: the versions
+// are staged, and a member that crashes applies the record again.
+//
+// The record is the last of `unstored`. Those before it are not in the store yet either.
+std::set<hidb::SpaceId> StoreAsFiles(std::span<const Record> unstored, kv::KvStore& store);
+
+}  // namespace helios::storage
