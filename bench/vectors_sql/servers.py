@@ -12,14 +12,17 @@ from collections.abc import Iterable
 from pathlib import Path
 
 import numpy as np
+from harness.paths import ROOT, pgvector_runs
 from vectors.reference import pgvector_bin
 
+CONDA_BIN = ROOT / ".cache/pgvector/bin"
+if (CONDA_BIN / "postgres").exists():
+    os.environ.setdefault("POSTGRES_BIN", str(CONDA_BIN))
 IS_PACKAGED = "POSTGRES_BIN" not in os.environ
 if IS_PACKAGED and (found := pgvector_bin()):
     os.environ["POSTGRES_BIN"] = str(found)
 
 from harness.helios import HeliosServer  # noqa: E402
-from harness.paths import pgvector_runs  # noqa: E402
 from harness.postgres import PostgresServer  # noqa: E402
 from harness.target import Server  # noqa: E402
 from harness.wire import ServerError, frame, parse_fields, parse_row  # noqa: E402
@@ -48,7 +51,7 @@ def make_server(name: str) -> Server:
         if IS_PACKAGED and not pgvector_runs():
             raise SystemExit(
                 "the packaged pgvector needs AVX-512, which this processor lacks;"
-                " name another in POSTGRES_BIN, as bench/vectors_sql/README.md says"
+                " install micromamba or set POSTGRES_BIN, as bench/vectors_sql/README.md says"
             )
         return PostgresServer(durable=True, settings=POSTGRES_SETTINGS)
     return HeliosServer()
