@@ -49,8 +49,8 @@ TEST_F(AggregatePlansTest, OneSideIsGroupedBelowAJoin) {
 }
 
 TEST_F(AggregatePlansTest, AConstantOfAnotherWidthReachesBothSidesOfAJoin) {
-  EXPECT_EQ(CountInPlan("customer = 7",
-                        "SELECT 1 FROM customer c LEFT JOIN (SELECT customer, sum(amount) FROM line"
+  EXPECT_EQ(CountInPlan("Filter: (customer = ",
+                        "SELECT * FROM customer c LEFT JOIN (SELECT customer, sum(amount) FROM line"
                         " GROUP BY 1) l ON l.customer = c.id WHERE c.id = 7::int8"),
             1u);
 }
@@ -70,6 +70,19 @@ TEST_F(AggregatePlansTest, AJoinThatTwoAggregatesReadRunsOnce) {
   EXPECT_EQ(count_scans("name = 'a'", "name = 'a'"), 1u);
   EXPECT_EQ(count_scans("name = 'a'", "name = 'b'"), 2u);
   EXPECT_EQ(count_scans("name = 'a' AND random() < no", "name = 'a' AND random() < no"), 2u);
+}
+
+TEST_F(AggregatePlansTest, AWithQueryThatMultipliesRowsIsNotKept) {
+  const auto count_readers = [this](std::string_view option, std::string_view condition) {
+    return CountInPlan("CTE Scan",
+                       fmt::format("WITH pair AS {} (SELECT a.ord FROM line a JOIN line b ON {})"
+                                   " SELECT * FROM pair p, pair q WHERE p.ord = 1 AND q.ord = 2",
+                                   option, condition));
+  };
+  EXPECT_EQ(count_readers("", "a.customer = b.customer"), 0u);
+  EXPECT_EQ(count_readers("MATERIALIZED", "a.customer = b.customer"), 2u);
+  EXPECT_EQ(count_readers("", "a.customer = b.customer AND random() < 2"), 2u);
+  EXPECT_EQ(count_readers("", "a.ord = b.ord AND a.no = b.no"), 2u);
 }
 
 TEST_F(AggregatePlansTest, AJoinOnAWholeKeyKeepsTheRowsOfTheOtherSide) {

@@ -63,3 +63,4 @@ RESET work_mem;
 SELECT count(*), sum(hashtext(t::text)) FROM (SELECT customer, stddev(no), var_pop(ord::int * 1000), stddev_pop(no::int2), stddev(2147483647 - ord::int) FROM line GROUP BY customer) t;
 SELECT sum(hashtext(t::text)) FROM (SELECT ord, no, row_number() OVER (PARTITION BY repeat('x', 20) || no % 3 ORDER BY tag COLLATE "C" DESC NULLS LAST, customer, ord, no) FROM line) t;
 SELECT count(*), sum(total) FROM (SELECT DISTINCT ord::int8 AS ord FROM line) a LEFT JOIN (SELECT ord::int8, sum(amount) AS total FROM line GROUP BY 1) b USING (ord) WHERE a.ord = 77;
+WITH pair AS (SELECT a.ord, a.no + b.no AS no, b.tag FROM line a, line b WHERE a.customer = b.customer AND a.no <> b.no + 1 AND b.ord < 90000), other AS (SELECT * FROM pair WHERE ord = 9) SELECT count(*), sum(p.no), count(p.tag), (SELECT count(*) FROM other) FROM pair p WHERE p.ord IN (SELECT ord + 3 FROM pair WHERE ord < 30 AND no = 2);

@@ -129,6 +129,9 @@ inline constexpr int64_t kLimitedGroupsMax = 10'000;  // That a LIMIT lets an ag
 // A join that two aggregates read is kept if it reads so many rows, and leaves at most this part.
 inline constexpr double kSharedInputRowsMin = 100'000;
 inline constexpr double kSharedInputPartMax = 0.05;
+// A WITH query is made anew for each reader if it has so many rows, and so many times its tables'.
+inline constexpr double kRepeatedJoinRowsMin = 100'000;
+inline constexpr double kRepeatedJoinGrowthMin = 3;
 
 // --- tables in several data groups
 // With more groups of GROUP BY than this part of the rows, all rows travel instead.

@@ -48,17 +48,6 @@ void CollectWiths(NodePtr& node, std::vector<NodePtr*>* withs) {
   for (NodePtr& child : node->children) CollectWiths(child, withs);
 }
 
-// Puts `body` where the scan stands; the scan's columns are the body's by position.
-void Replace(NodePtr* scan, NodePtr body, PassContext& context) {
-  auto project = std::make_unique<plan::ProjectNode>();
-  project->ids = (*scan)->ids;
-  for (size_t i = 0; i < project->ids.size(); ++i) {
-    project->expressions.push_back(ColumnOf(context, body->ids[i]));
-  }
-  project->children.push_back(std::move(body));
-  *scan = std::move(project);
-}
-
 // One step: true if something changed, after which every pointer must be found anew.
 bool Step(PassContext& context) {
   Uses uses;
@@ -83,7 +72,7 @@ bool Step(PassContext& context) {
       NodePtr body = std::move(with.children[i + 1]);
       const auto at = static_cast<ptrdiff_t>(i);
       NodePtr* scan = count == 1 ? uses[cte][0] : nullptr;
-      if (scan != nullptr) Replace(scan, std::move(body), context);
+      if (scan != nullptr) PutCteBody(scan, std::move(body), context);
       with.children.erase(with.children.begin() + at + 1);
       with.cte_indexes.erase(with.cte_indexes.begin() + at);
       with.materialize.erase(with.materialize.begin() + at);
@@ -98,6 +87,16 @@ bool Step(PassContext& context) {
   return false;
 }
 }  // namespace
+
+void PutCteBody(NodePtr* scan, NodePtr body, PassContext& context) {
+  auto project = std::make_unique<plan::ProjectNode>();
+  project->ids = (*scan)->ids;
+  for (size_t i = 0; i < project->ids.size(); ++i) {
+    project->expressions.push_back(ColumnOf(context, body->ids[i]));
+  }
+  project->children.push_back(std::move(body));
+  *scan = std::move(project);
+}
 
 void InlineCtes(PassContext& context) {
   while (Step(context)) {

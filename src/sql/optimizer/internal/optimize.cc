@@ -33,6 +33,10 @@ Status Optimize(PassContext& context) {
       Pushdown(context).Run();
     }
     each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+    if (RepeatLargeCtes(context, estimator)) {
+      Pushdown(context).Run();
+      each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+    }
     ShareEqualInputs(context, estimator);
     each_tree([&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
     each_tree([&](plan::NodePtr& tree) { GroupBelowJoins(*tree, context, estimator); });

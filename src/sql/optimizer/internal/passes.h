@@ -22,6 +22,11 @@ bool HasEffects(const plan::Node& node);
 
 // WITH queries that are read once and have no effects move to where they are read; unread ones go.
 void InlineCtes(PassContext& context);
+// Puts `body` where the scan of a WITH query stands; the scan's columns are the body's by position.
+void PutCteBody(plan::NodePtr* scan, plan::NodePtr body, PassContext& context);
+// Readers of a WITH query that multiplies rows get copies of it. Returns whether any did. Requires:
+// estimates are filled.
+bool RepeatLargeCtes(PassContext& context, Estimator& estimator);
 
 // Whether a table at or below the node lies in data groups, which may then do the node's work.
 bool ReadsDataGroups(const plan::Node& node, const PassContext& context);

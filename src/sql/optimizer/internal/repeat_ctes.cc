@@ -1,0 +1,151 @@
+// A WITH query that several readers share is kept, unless it is a join that gives many more rows
+// than its tables have. Each reader then gets a join of its own, which its conditions can narrow.
+
+#include <optional>
+
+#include "expr/routine_call.h"
+#include "sql/optimizer/internal/build_nodes.h"
+#include "sql/optimizer/internal/cost_model.h"
+#include "sql/optimizer/internal/passes.h"
+
+namespace helios::sql::optimizer {
+namespace {
+
+using plan::NodeKind;
+using plan::NodePtr;
+
+bool IsRepeatable(const plan::Node& node) {
+  bool is_plain = true;
+  plan::ForEachExpr(node, [&](const expr::Expr& expr) {
+    is_plain = is_plain && !expr::ContainsVolatile(expr) && !expr::ContainsSubplan(expr) &&
+               !expr::CallsRoutines(expr);
+  });
+  switch (node.kind) {
+    case NodeKind::kScan: {
+      const auto& scan = static_cast<const plan::ScanNode&>(node);
+      return is_plain && scan.layout->space != 0 && scan.bounds.empty() && !scan.with_writer &&
+             !scan.with_row_key;
+    }
+    case NodeKind::kJoin:
+      return is_plain &&
+             static_cast<const plan::JoinNode&>(node).join_type == plan::JoinType::kInner;
+    case NodeKind::kProject:
+      return is_plain;
+    default:
+      return false;
+  }
+}
+
+// The rows of the tables in a tree of such nodes. None: it has something else.
+std::optional<double> CountRepeatedRows(const plan::Node& node, Estimator& estimator) {
+  if (!IsRepeatable(node)) return std::nullopt;
+  if (node.kind == NodeKind::kScan)
+    return estimator.TableRows(static_cast<const plan::ScanNode&>(node));
+  double rows = 0;
+  for (const NodePtr& child : node.children) {
+    const std::optional<double> below = CountRepeatedRows(*child, estimator);
+    if (!below.has_value()) return std::nullopt;
+    rows += *below;
+  }
+  return rows;
+}
+
+// Copies such a tree, with new ids.
+class TreeCopier {
+ public:
+  explicit TreeCopier(PassContext& context) : context_(context) {}
+
+  NodePtr Copy(const plan::Node& node) {
+    std::vector<NodePtr> children;
+    children.reserve(node.children.size());
+    for (const NodePtr& child : node.children) children.push_back(Copy(*child));
+    std::vector<uint32_t> ids;
+    for (const uint32_t id : node.ids) {
+      if (!new_ids_.contains(id)) new_ids_[id] = AddColumnLike(context_, id);
+      ids.push_back(new_ids_[id]);
+    }
+    NodePtr copy = CopyOwnPart(node);
+    copy->children = std::move(children);
+    copy->ids = std::move(ids);
+    copy->types = node.types;
+    copy->physicals = node.physicals;
+    copy->names = node.names;
+    return copy;
+  }
+
+ private:
+  expr::ExprPtr CopyExpr(const expr::Expr* expr) {
+    if (expr == nullptr) return nullptr;
+    expr::ExprPtr copy = expr->Clone();
+    plan::RenameIds(*copy, new_ids_, context_.plan.subplans);
+    return copy;
+  }
+
+  NodePtr CopyOwnPart(const plan::Node& node) {
+    if (node.kind == NodeKind::kJoin) {
+      auto join = std::make_unique<plan::JoinNode>();
+      join->condition = CopyExpr(static_cast<const plan::JoinNode&>(node).condition.get());
+      return join;
+    }
+    if (node.kind == NodeKind::kProject) {
+      const auto& from = static_cast<const plan::ProjectNode&>(node);
+      auto project = std::make_unique<plan::ProjectNode>();
+      project->shape_only = from.shape_only;
+      for (const expr::ExprPtr& one : from.expressions)
+        project->expressions.push_back(CopyExpr(one.get()));
+      return project;
+    }
+    const auto& from = static_cast<const plan::ScanNode&>(node);
+    auto scan = std::make_unique<plan::ScanNode>();
+    scan->table = from.table;
+    scan->table_name = from.table_name;
+    scan->alias = from.alias;
+    scan->column_names = from.column_names;
+    scan->layout = from.layout;
+    scan->columns = from.columns;
+    scan->filter = CopyExpr(from.filter.get());
+    return scan;
+  }
+
+  PassContext& context_;
+  plan::IdMap new_ids_;
+};
+
+// Returns whether there was a reader.
+bool ReplaceReaders(NodePtr& node, uint32_t cte, const plan::Node& body, PassContext& context) {
+  if (node->kind == NodeKind::kCteScan && static_cast<plan::CteScanNode&>(*node).cte == cte) {
+    PutCteBody(&node, TreeCopier(context).Copy(body), context);
+    return true;
+  }
+  bool found = false;
+  for (NodePtr& child : node->children) found |= ReplaceReaders(child, cte, body, context);
+  return found;
+}
+
+bool RepeatBelow(NodePtr& node, PassContext& context, Estimator& estimator) {
+  bool found = false;
+  for (NodePtr& child : node->children) found |= RepeatBelow(child, context, estimator);
+  if (node->kind != NodeKind::kWithCte) return found;
+  const auto& with = static_cast<const plan::WithCteNode&>(*node);
+  for (size_t i = 0; i < with.cte_indexes.size(); ++i) {
+    const plan::Node& body = *with.children[i + 1];
+    if (with.materialize[i] || with.always_run[i] || body.estimated_rows < kRepeatedJoinRowsMin)
+      continue;
+    const std::optional<double> read_rows = CountRepeatedRows(body, estimator);
+    if (read_rows.has_value() && body.estimated_rows >= *read_rows * kRepeatedJoinGrowthMin &&
+        plan::OuterIds(body, context.plan.subplans).empty()) {
+      found |= ReplaceReaders(node->children[0], with.cte_indexes[i], body, context);
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+bool RepeatLargeCtes(PassContext& context, Estimator& estimator) {
+  if (context.plan.writes || !RepeatBelow(context.plan.root, context, estimator)) return false;
+  InlineCtes(context);
+  return true;
+}
+
+}  // namespace helios::sql::optimizer
