@@ -1,5 +1,7 @@
 // = <> < <= > >= and the btree support functions for every type with an order.
 
+#include <cstring>
+
 #include "base/stack.h"
 #include "expr/internal/families.h"
 #include "expr/internal/hot_loop.h"
@@ -81,11 +83,21 @@ int32_t ThreeWay(A a, B b) {
   return Less::Test(a, b) ? -1 : (Less::Test(b, a) ? 1 : 0);
 }
 
+// A short constant on the right is compared without a branch that depends on the row.
+bool AreEqualStrings(const StringRef& a, const StringRef& b) {
+  if (!b.is_inline()) return a == b;
+  uint64_t left[2];
+  uint64_t right[2];
+  std::memcpy(left, &a, sizeof(left));
+  std::memcpy(right, &b, sizeof(right));
+  return ((left[0] ^ right[0]) | (left[1] ^ right[1])) == 0;
+}
+
 // Strings and everything that compares bytewise.
 template <typename Op>
 bool TestStrings(const StringRef& a, const StringRef& b) {
-  if constexpr (std::is_same_v<Op, Equal>) return a == b;
-  if constexpr (std::is_same_v<Op, NotEqual>) return !(a == b);
+  if constexpr (std::is_same_v<Op, Equal>) return AreEqualStrings(a, b);
+  if constexpr (std::is_same_v<Op, NotEqual>) return !AreEqualStrings(a, b);
   return Op::FromOrder(a.Compare(b));
 }
 template <typename Op>
