@@ -1,14 +1,16 @@
 #include "hidb/write_set.h"
 
 #include <algorithm>
+#include <deque>
 #include <mutex>
 
 #include "base/check.h"
+#include "hidb/internal/sorted_writes.h"
 
 namespace helios::hidb {
 namespace {
 
-// Map node, version and log entry of one write, beside its bytes.
+// A write, its log entry and its place in the order, with room to grow and to sort.
 constexpr size_t kWriteOverheadBytes = 160;
 // The tracker is asked in steps, so that small transactions touch its shared counters seldom.
 constexpr size_t kReservationStepBytes = 16 << 10;
@@ -17,18 +19,50 @@ size_t RoundUp(size_t bytes) {
   return (bytes + kReservationStepBytes - 1) / kReservationStepBytes * kReservationStepBytes;
 }
 
-size_t ValueBytes(const std::optional<std::string>& value) { return value ? value->size() : 0; }
-
-// The newest version by a command before `before`, or null.
-template <typename Versions>
-auto* NewestBefore(const Versions& versions, CommandId before) {
-  const auto after =
-      std::partition_point(versions.begin(), versions.end(),
-                           [before](const auto& version) { return version.command < before; });
-  return after == versions.begin() ? nullptr : &*std::prev(after);
+size_t BytesOf(std::string_view key, std::optional<std::string_view> value) {
+  return key.size() + (value ? value->size() : 0) + kWriteOverheadBytes;
 }
 
 }  // namespace
+
+struct WriteSet::Buffer::Contents {
+  std::deque<BufferedWrite> writes;        // In the order of writing; they never move.
+  std::map<SpaceId, SortedWrites> spaces;  // None is empty.
+};
+
+WriteSet::Buffer::Buffer() = default;
+WriteSet::Buffer::~Buffer() = default;
+
+template <typename Read>
+void WriteSet::Buffer::Search(SpaceId space, const Read& read) const {
+  const auto find = [&]() -> SortedWrites* {
+    if (contents_ == nullptr) return nullptr;
+    const auto found = contents_->spaces.find(space);
+    return found == contents_->spaces.end() ? nullptr : &found->second;
+  };
+  {
+    const std::shared_lock lock(mutex_);
+    const SortedWrites* const writes = find();
+    if (writes == nullptr) return;
+    if (writes->is_searchable()) return read(*writes);
+  }
+  const std::unique_lock lock(mutex_);
+  if (SortedWrites* const writes = find()) {
+    writes->MakeSearchable();
+    read(*writes);
+  }
+}
+
+// Without a writer nothing moves once all is merged, so `read` may itself search the buffer.
+template <typename Read>
+void WriteSet::Buffer::ReadAll(const Read& read) const {
+  if (contents_ == nullptr) return;
+  {
+    const std::unique_lock lock(mutex_);
+    for (auto& [space, writes] : contents_->spaces) writes.MergeAll();
+  }
+  for (const auto& [space, writes] : contents_->spaces) read(space, writes);
+}
 
 WriteSet::WriteSet(MemoryTracker* tracker)
     : buffer_(std::make_shared<Buffer>()), reservation_(tracker) {}
@@ -47,72 +81,49 @@ Status WriteSet::Add(SpaceId space, std::string_view key, std::optional<std::str
                      CommandId command, Slot slot) {
   std::unique_lock lock(mutex_);
   HELIOS_CHECK(log_.empty() || log_.back().command <= command);
-  const size_t value_bytes = value ? value->size() : 0;
-  const size_t bytes = bytes_ + key.size() + value_bytes + kWriteOverheadBytes;
+  const size_t bytes = bytes_ + BytesOf(key, value);
   if (bytes > reservation_.bytes()) HELIOS_TRY(reservation_.Resize(RoundUp(bytes)));
 
   std::unique_lock buffer_lock(buffer_->mutex_);
-  Space& keys = buffer_->spaces_[space];
-  // Large statements mostly write in the order of keys.
-  const bool is_last = !keys.empty() && std::prev(keys.end())->first < key;
-  auto entry = is_last ? keys.end() : keys.lower_bound(key);
-  if (entry == keys.end() || entry->first != key) {
-    entry = keys.emplace_hint(entry, std::string(key), std::vector<Version>());
-  }
-  std::optional<std::string> copy;
-  if (value) copy.emplace(*value);
-  std::vector<Version>& versions = entry->second;
-  if (!versions.empty() && versions.back().command == command) {
-    bytes_ += value_bytes;
-    bytes_ -= ValueBytes(versions.back().value);
-    versions.back().value = std::move(copy);
-    return Status::Ok();
-  }
-  versions.push_back({command, slot, std::move(copy)});
-  log_.push_back({command, space, entry});
+  if (buffer_->contents_ == nullptr) buffer_->contents_ = std::make_unique<Buffer::Contents>();
+  Buffer::Contents& contents = *buffer_->contents_;
+  BufferedWrite& write =
+      contents.writes.emplace_back(std::string(key), std::nullopt, command, slot);
+  if (value) write.value.emplace(*value);
+  contents.spaces[space].Add(&write);
+  log_.push_back({command, space, &write});
   bytes_ = bytes;
   return Status::Ok();
 }
 
 std::optional<WriteSet::Write> WriteSet::Buffer::Find(SpaceId space, std::string_view key,
                                                       CommandId before) const {
-  std::shared_lock lock(mutex_);
-  const auto keys = spaces_.find(space);
-  if (keys == spaces_.end()) return std::nullopt;
-  const auto entry = keys->second.find(key);
-  if (entry == keys->second.end()) return std::nullopt;
-  const Version* version = NewestBefore(entry->second, before);
-  if (version == nullptr) return std::nullopt;
-  return Write{entry->first, version->value};
+  std::optional<Write> found;
+  Search(space, [&](const SortedWrites& writes) {
+    const BufferedWrite* const write = writes.Find(key, before);
+    if (write != nullptr) found.emplace(write->key, write->value);
+  });
+  return found;
 }
 
 std::vector<WriteSet::Write> WriteSet::Buffer::Range(SpaceId space, std::string_view begin,
                                                      std::string_view end, bool reverse,
                                                      size_t count_max, CommandId before,
                                                      const GroupPart& part) const {
-  std::vector<Write> writes;
-  std::shared_lock lock(mutex_);
-  const auto found = spaces_.find(space);
-  if (found == spaces_.end() || (!end.empty() && begin >= end)) return writes;
-  const Space& keys = found->second;
-  const auto first = keys.lower_bound(begin);
-  const auto last = end.empty() ? keys.end() : keys.lower_bound(end);
-  const auto take = [&](const Space::value_type& entry) {
-    const Version* const version = NewestBefore(entry.second, before);
-    if (version == nullptr || !part.Has(version->slot)) return;
-    writes.push_back({entry.first, version->value});
-  };
-  if (!reverse) {
-    for (auto entry = first; entry != last && writes.size() < count_max; ++entry) take(*entry);
-  } else {
-    for (auto entry = last; entry != first && writes.size() < count_max;) take(*--entry);
-  }
-  return writes;
+  std::vector<Write> found;
+  if (count_max == 0) return found;
+  Search(space, [&](const SortedWrites& writes) {
+    writes.Walk({begin, end, reverse, before}, [&](const BufferedWrite& write) {
+      if (part.Has(write.slot)) found.push_back({write.key, write.value});
+      return found.size() < count_max;
+    });
+  });
+  return found;
 }
 
 bool WriteSet::Buffer::HasWrites(SpaceId space) const {
   std::shared_lock lock(mutex_);
-  return spaces_.contains(space);
+  return contents_ != nullptr && contents_->spaces.contains(space);
 }
 
 bool WriteSet::empty() const {
@@ -147,18 +158,17 @@ std::map<SpaceId, int64_t> WriteSet::RowCountDeltas() const {
 void WriteSet::RollbackTo(CommandId first) {
   std::unique_lock lock(mutex_);
   std::unique_lock buffer_lock(buffer_->mutex_);
-  std::map<SpaceId, Space>& spaces = buffer_->spaces_;
-  while (!log_.empty() && log_.back().command >= first) {
-    const LogEntry& last = log_.back();
-    const auto keys = spaces.find(last.space);
-    std::vector<Version>& versions = last.entry->second;
-    HELIOS_CHECK(!versions.empty() && versions.back().command == last.command);
-    bytes_ -= last.entry->first.size() + ValueBytes(versions.back().value) + kWriteOverheadBytes;
-    versions.pop_back();
-    if (versions.empty()) keys->second.erase(last.entry);
-    if (keys->second.empty()) spaces.erase(keys);
-    log_.pop_back();
+  std::map<SpaceId, size_t> undone_counts;
+  for (; !log_.empty() && log_.back().command >= first; log_.pop_back()) {
+    ++undone_counts[log_.back().space];
+    bytes_ -= BytesOf(log_.back().write->key, log_.back().write->value);
   }
+  for (const auto& [space, count] : undone_counts) {
+    SortedWrites& writes = buffer_->contents_->spaces.at(space);
+    writes.RemoveNewest(count, first);
+    if (writes.empty()) buffer_->contents_->spaces.erase(space);
+  }
+  if (!undone_counts.empty()) buffer_->contents_->writes.resize(log_.size());
   std::erase_if(row_counts_, [&](const RowCount& count) { return count.command >= first; });
   const auto is_undone = [first](const Staged& staged) { return staged.command >= first; };
   if (staged_ != nullptr && std::ranges::any_of(*staged_, is_undone)) {
@@ -191,30 +201,30 @@ void WriteSet::Clear() {
 }
 
 void WriteSet::ForEach(const Visit& visit) const {
-  for (const auto& [space, keys] : buffer_->spaces_) {
-    for (const auto& [key, versions] : keys) visit(space, key, versions.back().value);
-  }
+  buffer_->ReadAll([&](SpaceId space, const SortedWrites& writes) {
+    writes.ForEachNewest([&](const BufferedWrite& write) { visit(space, write.key, write.value); });
+  });
 }
 
 void WriteSet::ForEachWithSlot(const VisitWithSlot& visit) const {
-  for (const auto& [space, keys] : buffer_->spaces_) {
-    for (const auto& [key, versions] : keys) {
-      visit(space, versions.back().slot, key, versions.back().value);
-    }
-  }
+  buffer_->ReadAll([&](SpaceId space, const SortedWrites& writes) {
+    writes.ForEachNewest(
+        [&](const BufferedWrite& write) { visit(space, write.slot, write.key, write.value); });
+  });
 }
 
 void WriteSet::ForEachSlot(SpaceId space, const std::function<void(Slot)>& visit) const {
-  const auto keys = buffer_->spaces_.find(space);
-  if (keys == buffer_->spaces_.end()) return;
-  for (const auto& [key, versions] : keys->second) visit(versions.back().slot);
+  buffer_->ReadAll([&](SpaceId each, const SortedWrites& writes) {
+    if (each == space) writes.ForEachNewest([&](const BufferedWrite& write) { visit(write.slot); });
+  });
 }
 
 std::vector<SpaceId> WriteSet::Spaces() const {
   std::vector<SpaceId> spaces;
   std::shared_lock lock(mutex_);
-  spaces.reserve(buffer_->spaces_.size());
-  for (const auto& [space, keys] : buffer_->spaces_) spaces.push_back(space);
+  if (buffer_->contents_ == nullptr) return spaces;
+  spaces.reserve(buffer_->contents_->spaces.size());
+  for (const auto& [space, writes] : buffer_->contents_->spaces) spaces.push_back(space);
   return spaces;
 }
 
@@ -231,6 +241,14 @@ WriteSet::Own WriteSet::Capture() const {
 std::vector<WriteSet::CommandWrites> WriteSet::ByCommand() const {
   std::shared_lock lock(mutex_);
   std::vector<CommandWrites> commands;
+  if (log_.empty()) return commands;
+  {
+    std::unique_lock buffer_lock(buffer_->mutex_);
+    for (auto& [space, writes] : buffer_->contents_->spaces) {
+      writes.MergeAll();
+      writes.MarkReplaced();
+    }
+  }
   for (size_t begin = 0; begin < log_.size();) {
     size_t end = begin + 1;
     while (end < log_.size() && log_[end].command == log_[begin].command) ++end;
@@ -242,16 +260,14 @@ std::vector<WriteSet::CommandWrites> WriteSet::ByCommand() const {
 
 void WriteSet::CommandWrites::ForEach(const Visit& visit) const {
   for (const LogEntry& entry : log_) {
-    const auto& [key, versions] = *entry.entry;
-    visit(entry.space, key, NewestBefore(versions, entry.command + 1)->value);
+    if (!entry.write->is_replaced) visit(entry.space, entry.write->key, entry.write->value);
   }
 }
 
 void WriteSet::CommandWrites::ForEachWithSlot(const VisitWithSlot& visit) const {
   for (const LogEntry& entry : log_) {
-    const auto& [key, versions] = *entry.entry;
-    const Version* const version = NewestBefore(versions, entry.command + 1);
-    visit(entry.space, version->slot, key, version->value);
+    const BufferedWrite& write = *entry.write;
+    if (!write.is_replaced) visit(entry.space, write.slot, write.key, write.value);
   }
 }
 

@@ -31,6 +31,8 @@ struct GroupPart {
   bool Has(Slot slot) const { return shards == nullptr || shards->GroupOfSlot(slot) == group; }
 };
 
+struct BufferedWrite;
+
 // The buffered writes of one transaction: what its commit carries and what its own reads see above
 // their snapshot. Keys are those of hidb/layout.h, without space and timestamp.
 //
@@ -46,6 +48,9 @@ class WriteSet {
   // The writes in memory, as a reader sees them. Thread safety: all calls, beside writers too.
   class Buffer {
    public:
+    Buffer();
+    ~Buffer();
+
     // The newest write to `key` by a command before `before`; no value: this transaction has none.
     std::optional<Write> Find(SpaceId space, std::string_view key, CommandId before) const;
     // Up to `count_max` such writes with begin <= key < end (an empty end is unbounded), in key
@@ -58,15 +63,16 @@ class WriteSet {
 
    private:
     friend class WriteSet;
-    struct Version {
-      CommandId command;
-      Slot slot;  // Of the row that the key belongs to.
-      std::optional<std::string> value;
-    };
-    using Space = std::map<std::string, std::vector<Version>, std::less<>>;
+    struct Contents;
+    // Calls `read` with the space's writes, if it has some, while they are searchable.
+    template <typename Read>
+    void Search(SpaceId space, const Read& read) const;
+    // Calls `read` with each space and its writes, all in one run. Requires: no concurrent writer.
+    template <typename Read>
+    void ReadAll(const Read& read) const;
 
     mutable std::shared_mutex mutex_;
-    std::map<SpaceId, Space> spaces_;
+    std::unique_ptr<Contents> contents_;  // Null until the first write. Readers put it in order.
   };
 
   explicit WriteSet(MemoryTracker* tracker);
@@ -135,13 +141,10 @@ class WriteSet {
   void ReplaceByStaged(const StagedList& staged);
 
  private:
-  using Version = Buffer::Version;
-  using Space = Buffer::Space;
-
   struct LogEntry {
     CommandId command;
     SpaceId space;
-    Space::iterator entry;
+    const BufferedWrite* write;  // In the buffer.
   };
   struct RowCount {
     CommandId command;
@@ -167,7 +170,7 @@ class WriteSet {
 class WriteSet::CommandWrites {
  public:
   CommandId command() const { return log_.front().command; }
-  // Each key once, in the order of writing.
+  // The last write to each key, in the order of writing.
   void ForEach(const Visit& visit) const;
   void ForEachWithSlot(const VisitWithSlot& visit) const;
 
