@@ -26,6 +26,7 @@
 #include "storage/segments/segment_store.h"
 #include "storage/vectors/vector_indexes.h"
 #include "sys/deadline.h"
+#include "sys/priority.h"
 #include "txn/lock_table.h"
 #include "txn/snapshot_registry.h"
 
@@ -402,6 +403,7 @@ Node::~Node() {
 }
 
 void Node::MaintenanceLoop() {
+  sys::GiveWay();
   sys::MutexLock lock(maintenance_mutex_);
   while (!stopping_) {
     const int64_t deadline_us = sys::DeadlineAfter(kMaintenanceInterval);
