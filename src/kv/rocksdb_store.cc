@@ -178,6 +178,7 @@ Status RocksStore::Open() {
   db_.reset(db);
   default_handle_ = handles[0];
   handles_.assign(handles.begin() + 1, handles.end());
+  tuned_.env->SetPace([this] { return CompactionsHaveTime(*db_, handles_); });
   CountTables();
   CheckDisk();
   return Status::Ok();
@@ -247,6 +248,7 @@ Status RocksStore::OpenError(const rocksdb::Status& status) const {
 RocksStore::~RocksStore() {
   if (db_ == nullptr) return;
   tuned_.watch->EndWaiting();
+  tuned_.env->SetPace(nullptr);
   ClearPools();
   for (rocksdb::ColumnFamilyHandle* handle : handles_) db_->DestroyColumnFamilyHandle(handle);
   db_->DestroyColumnFamilyHandle(default_handle_);

@@ -20,7 +20,7 @@ class TableLoad {
   // last key, so keys that lie far apart belong into different ones.
   virtual Status BeginFile(Family family) = 0;
   // Requires: a file has begun; in it, and from file to file of a family, the keys ascend. 53100
-  // when the disk is full.
+  // when the disk is full; that may also show only in a later call.
   virtual Status Put(std::string_view key, std::string_view value) = 0;
   // Adds all entries to the store at once. They are durable on return, also before earlier writes
   // that were not synced. False: others write among the same keys, and nothing has been added.

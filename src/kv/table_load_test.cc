@@ -54,6 +54,42 @@ TEST_F(TableLoadTest, AllFilesAreThereAtOnceAndAfterARestart) {
   }
 }
 
+// Short files are written by other threads, and a long one changes its way in the middle.
+TEST_F(TableLoadTest, ShortAndLongFilesKeepAllTheirEntries) {
+  constexpr int kFileCount = 12;
+  const auto count_in = [](int file) { return file % 5 == 3 ? 10'000 : 1 + file * 40; };
+  const auto value_of = [](int entry) { return std::string(entry % 2000, 'a' + entry % 26); };
+  const std::unique_ptr<TableLoad> load = Begin();
+  for (int file = 0; file < kFileCount; ++file) {
+    ASSERT_TRUE(load->BeginFile(Family::kRows).ok());
+    for (int entry = 0; entry < count_in(file); ++entry) {
+      ASSERT_TRUE(load->Put(fmt::format("{:04}{:08}", file, entry), value_of(entry)).ok());
+    }
+  }
+  ASSERT_TRUE(load->Finish().value());
+  const auto iterator = store_->NewIterator(Family::kRows, {});
+  iterator->SeekToFirst();
+  for (int file = 0; file < kFileCount; ++file) {
+    for (int entry = 0; entry < count_in(file); ++entry, iterator->Next()) {
+      ASSERT_TRUE(iterator->Valid());
+      ASSERT_EQ(iterator->key(), fmt::format("{:04}{:08}", file, entry));
+      ASSERT_EQ(iterator->value(), value_of(entry));
+    }
+  }
+  EXPECT_FALSE(iterator->Valid());
+}
+
+TEST_F(TableLoadTest, AnErrorOfAnotherThreadAddsNothing) {
+  std::unique_ptr<TableLoad> load = Begin();
+  AddFile(*load, Family::kRows, "version_b");
+  ASSERT_TRUE(load->Put("version_a", "out of order").ok());
+  AddFile(*load, Family::kRows, "version_c");
+  EXPECT_FALSE(load->Finish().ok());
+  load.reset();
+  EXPECT_EQ(Count(Family::kRows), 0);
+  EXPECT_TRUE(Unfinished().empty());
+}
+
 // Whether the other keys are in a memtable or in a file, the newer entry wins.
 TEST_F(TableLoadTest, GoesBetweenKeysThatAreThere) {
   ASSERT_TRUE(PutOne(*store_, "key050", "before").ok());

@@ -7,6 +7,7 @@
 #include "compute/analyze/analyze.h"
 #include "compute/session_impl.h"
 #include "sys/log.h"
+#include "sys/priority.h"
 
 namespace helios::compute {
 namespace {
@@ -60,6 +61,7 @@ bool StatisticsRefresher::IsStopping() {
 }
 
 void StatisticsRefresher::Run() {
+  sys::GiveWay();
   RowCounts counts;  // Rows of outdated tables, at the last look.
   while (Waits()) {
     if (core_.storage.is_follower()) continue;

@@ -169,8 +169,8 @@ TunedOptions TuneRocksDb(const RocksDbOptions& options) {
   tuned.watch = std::make_shared<FileSystemWatch>(tuned.budget);
   tuned.tables = std::make_shared<TableSizes>();
   tuned.logs = std::make_shared<LogInventory>(options.directory, options.faults);
-  tuned.env = rocksdb::NewCompositeEnv(
-      NewWatchedFileSystem(tuned.watch, tuned.logs, options.faults, options.durability));
+  tuned.env = std::make_unique<CompactionEnv>(rocksdb::NewCompositeEnv(
+      NewWatchedFileSystem(tuned.watch, tuned.logs, options.faults, options.durability)));
   tuned.statistics = rocksdb::CreateDBStatistics();
   tuned.statistics->set_stats_level(rocksdb::StatsLevel::kExceptHistogramOrTimers);
 
@@ -214,6 +214,21 @@ TunedOptions TuneRocksDb(const RocksDbOptions& options) {
                                 TuneFamily(family, options, tuned.cache));
   }
   return tuned;
+}
+
+bool CompactionsHaveTime(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families) {
+  // RocksDB slows writers down from 20 files, and from 64 GB.
+  constexpr int kNewFileCountMax = 8;
+  constexpr uint64_t kPendingBytesMax = uint64_t{2} << 30;
+  using Properties = rocksdb::DB::Properties;
+  return std::ranges::all_of(families, [&db](rocksdb::ColumnFamilyHandle* family) {
+    std::string new_file_count;
+    uint64_t pending_bytes = 0;
+    return db.GetProperty(family, Properties::kNumFilesAtLevelPrefix + "0", &new_file_count) &&
+           std::stoi(new_file_count) <= kNewFileCountMax &&
+           db.GetIntProperty(family, Properties::kEstimatePendingCompactionBytes, &pending_bytes) &&
+           pending_bytes <= kPendingBytesMax;
+  });
 }
 
 }  // namespace helios::kv

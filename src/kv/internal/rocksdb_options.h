@@ -3,8 +3,10 @@
 #include <rocksdb/db.h>
 
 #include <memory>
+#include <span>
 #include <vector>
 
+#include "kv/internal/compaction_env.h"
 #include "kv/internal/space_budget.h"
 #include "kv/internal/table_sizes.h"
 #include "kv/internal/watched_file_system.h"
@@ -14,7 +16,7 @@ namespace helios::kv {
 
 // How RocksDB is tuned. The parts of it that outlive the options are shared with the store.
 struct TunedOptions {
-  std::unique_ptr<rocksdb::Env> env;
+  std::unique_ptr<CompactionEnv> env;
   std::shared_ptr<rocksdb::Cache> cache;
   std::shared_ptr<rocksdb::WriteBufferManager> memtables;
   std::shared_ptr<SpaceBudget> budget;
@@ -26,5 +28,8 @@ struct TunedOptions {
   std::vector<rocksdb::ColumnFamilyDescriptor> families;  // The default one, then ours.
 };
 TunedOptions TuneRocksDb(const RocksDbOptions& options);
+
+// Whether compactions are so far from slowing writers down that they may take their time.
+bool CompactionsHaveTime(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families);
 
 }  // namespace helios::kv
