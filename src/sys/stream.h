@@ -49,6 +49,11 @@ class Stream {
   // Whether Read may notice its wake event and its deadline late, by up to kSlackUs. Where bytes
   // come soon, that saves a system call for each read.
   void SetMayBeLate(bool may_be_late) { may_be_late_ = may_be_late; }
+  // Takes over both of the above, for a stream that carries the bytes of `other`.
+  void WaitLike(const Stream& other) {
+    wake_fd_ = other.wake_fd_;
+    may_be_late_ = other.may_be_late_;
+  }
   static constexpr int64_t kSlackUs = 20'000;
   // Once `flag` is true, a Write without a deadline no longer waits for a peer that takes nothing:
   // 08006. The flag outlives the stream's use.

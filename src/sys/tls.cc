@@ -7,9 +7,11 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 
+#include "base/codec.h"
 #include "sys/internal/poll_wait.h"
 #include "sys/randomness.h"
 
@@ -56,78 +58,114 @@ struct TlsContext::Impl {
 
 namespace {
 
+// Looking costs a fraction of clearing, and there is hardly ever anything.
+void ForgetSslErrors() {
+  if (ERR_peek_error() != 0) ERR_clear_error();
+}
+
+// OpenSSL never touches the socket. By itself it would take three calls and a poll for each record:
+// one that finds nothing, one for the header and one for the rest. Here one call waits and brings
+// all that has come, and OpenSSL reads from that.
 class TlsStream final : public Stream {
  public:
-  TlsStream(int fd, SslPtr ssl, std::shared_ptr<const TlsContext::Impl> context)
-      : fd_(fd), context_(std::move(context)), ssl_(std::move(ssl)) {}
+  // Requires: `bio` is of BioMethod().
+  TlsStream(int fd, SslPtr ssl, BioPtr bio, std::shared_ptr<const TlsContext::Impl> context)
+      : socket_(fd), context_(std::move(context)), ssl_(std::move(ssl)) {
+    BIO* const both_ways = bio.release();  // `ssl_` owns it now.
+    BIO_set_data(both_ways, this);
+    BIO_set_init(both_ways, 1);
+    SSL_set_bio(ssl_.get(), both_ways, both_ways);
+  }
+
+  static const BIO_METHOD* BioMethod() {
+    static const BIO_METHOD* const method = [] {
+      BIO_METHOD* const made = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "stream");
+      HELIOS_CHECK(made != nullptr);
+      BIO_meth_set_read_ex(made, GiveInput);
+      BIO_meth_set_write_ex(made, TakeOutput);
+      BIO_meth_set_ctrl(made, [](BIO*, int command, long, void*) -> long {
+        return command == BIO_CTRL_FLUSH ? 1 : 0;
+      });
+      return made;
+    }();
+    return method;
+  }
 
   Status Handshake(int64_t deadline_us) {
     while (true) {
-      ERR_clear_error();
+      ForgetSslErrors();
       const int code = SSL_do_handshake(ssl_.get());
       if (code == 1) return Status::Ok();
-      HELIOS_TRY(const PollOutcome outcome, WaitFor(code, -1, deadline_us));
-      if (outcome == PollOutcome::kTimeout) return ConnectionError("shake hands with", ETIMEDOUT);
+      HELIOS_TRY(const ReadOutcome outcome, WaitFor(code, -1, deadline_us));
+      if (outcome == ReadOutcome::kTimeout) return ConnectionError("shake hands with", ETIMEDOUT);
+      if (outcome == ReadOutcome::kEnd) return ConnectionError("shake hands with", ECONNRESET);
     }
   }
 
+  // A peer that closes without a goodbye has ended too: the protocols above see whether something
+  // is missing.
   Result<ReadResult> Read(char* to, size_t byte_count_max, int64_t deadline_us) override {
     while (true) {
-      ERR_clear_error();
-      size_t received = 0;
-      const int code = SSL_read_ex(ssl_.get(), to, byte_count_max, &received);
-      if (code == 1) return ReadResult{ReadOutcome::kBytes, received};
-      const int error = SSL_get_error(ssl_.get(), code);
-      if (error == SSL_ERROR_ZERO_RETURN) return ReadResult{ReadOutcome::kEnd};
-      // A peer that closes without a goodbye: the protocols above see whether something is missing.
-      if (error == SSL_ERROR_SSL &&
-          ERR_GET_REASON(ERR_peek_error()) == SSL_R_UNEXPECTED_EOF_WHILE_READING) {
-        ERR_clear_error();
-        return ReadResult{ReadOutcome::kEnd};
+      ReadOutcome outcome;
+      if (begin_ == end_ && SSL_pending(ssl_.get()) == 0 && SSL_get_shutdown(ssl_.get()) == 0) {
+        HELIOS_TRY(outcome, Receive(/*may_wake=*/true, deadline_us));
+      } else {
+        ForgetSslErrors();
+        size_t received = 0;
+        const int code = SSL_read_ex(ssl_.get(), to, byte_count_max, &received);
+        if (code == 1) return ReadResult{ReadOutcome::kBytes, received};
+        HELIOS_TRY(outcome, WaitFor(code, wake_fd_, deadline_us));
       }
-      HELIOS_TRY(const PollOutcome outcome, WaitFor(code, wake_fd_, deadline_us));
-      if (outcome == PollOutcome::kTimeout) return ReadResult{ReadOutcome::kTimeout};
-      if (outcome == PollOutcome::kWoken) return ReadResult{ReadOutcome::kWoken};
+      // A deadline of 0 only asks whether something has come.
+      if (outcome == ReadOutcome::kTimeout && deadline_us != 0) ReleaseBuffers();
+      if (outcome != ReadOutcome::kBytes) return ReadResult{outcome};
     }
   }
 
   Result<size_t> WriteSome(std::string_view bytes) override {
     if (bytes.empty()) return size_t{0};
-    ERR_clear_error();
+    ForgetSslErrors();
     size_t sent = 0;
     const int code = SSL_write_ex(ssl_.get(), bytes.data(), bytes.size(), &sent);
     if (code == 1) return sent;
-    HELIOS_TRY(const PollOutcome outcome, WaitFor(code, -1, 0));
-    static_cast<void>(outcome);  // Whether there is room by now, the next call finds out.
+    // Whether there is room by now, the next call finds out.
+    HELIOS_TRY(const ReadOutcome outcome, WaitFor(code, -1, 0));
+    if (outcome == ReadOutcome::kEnd) return ConnectionError("send data to", ECONNRESET);
     return size_t{0};
   }
 
   Status Write(std::string_view bytes, int64_t deadline_us) override {
     while (!bytes.empty()) {
-      ERR_clear_error();
+      ForgetSslErrors();
       size_t sent = 0;
       const int code = SSL_write_ex(ssl_.get(), bytes.data(), bytes.size(), &sent);
       if (code == 1) {
         bytes.remove_prefix(sent);
         continue;
       }
-      HELIOS_TRY(const PollOutcome outcome, WaitFor(code, -1, NextLook(deadline_us)));
-      if (outcome == PollOutcome::kTimeout && MustGiveUp(deadline_us)) {
+      HELIOS_TRY(const ReadOutcome outcome, WaitFor(code, -1, NextLook(deadline_us)));
+      if (outcome == ReadOutcome::kEnd) return ConnectionError("send data to", ECONNRESET);
+      if (outcome == ReadOutcome::kTimeout && MustGiveUp(deadline_us)) {
         return ConnectionError("send data to", ETIMEDOUT);
       }
     }
     return Status::Ok();
   }
 
-  // Not SSL_has_pending, which counts a record that has come in part: a read would wait for the
-  // rest.
-  bool HasBufferedBytes() const override { return SSL_pending(ssl_.get()) > 0; }
+  // A record that has come in part does not count: a read would wait for the rest, which shows at
+  // the socket. OpenSSL takes one record at a time, so what it leaves begins with a header.
+  bool HasBufferedBytes() const override {
+    if (SSL_pending(ssl_.get()) > 0) return true;
+    if (end_ - begin_ < SSL3_RT_HEADER_LENGTH) return false;
+    const char* const body = input_.get() + begin_ + SSL3_RT_HEADER_LENGTH;
+    return input_.get() + end_ - body >= LoadBigEndian<uint16_t>(body - sizeof(uint16_t));
+  }
   void CloseWrite() override {
     ERR_clear_error();
     SSL_shutdown(ssl_.get());
     ERR_clear_error();
   }
-  int fd() const override { return fd_; }
+  int fd() const override { return socket_.fd(); }
   bool is_encrypted() const override { return true; }
   std::string_view alpn() const {
     const unsigned char* name = nullptr;
@@ -135,24 +173,92 @@ class TlsStream final : public Stream {
     SSL_get0_alpn_selected(ssl_.get(), &name, &length);
     return {reinterpret_cast<const char*>(name), length};
   }
+  Encryption encryption() const {
+    const SSL_CIPHER* const cipher = SSL_get_current_cipher(ssl_.get());
+    return {.version = SSL_get_version(ssl_.get()),
+            .cipher = SSL_CIPHER_get_name(cipher),
+            .key_bits = SSL_CIPHER_get_bits(cipher, nullptr)};
+  }
   std::string_view end_point() const { return context_->end_point; }
 
  private:
-  // After a call that returned `code`: waits for what OpenSSL needs.
-  Result<PollOutcome> WaitFor(int code, int wake_fd, int64_t deadline_us) {
+  // Room for the longest record.
+  static constexpr size_t kInputBytes = SSL3_RT_MAX_PACKET_SIZE;
+
+  static int GiveInput(BIO* bio, char* to, size_t byte_count_max, size_t* byte_count) {
+    auto& self = *static_cast<TlsStream*>(BIO_get_data(bio));
+    BIO_clear_retry_flags(bio);
+    *byte_count = std::min(byte_count_max, self.end_ - self.begin_);
+    if (*byte_count == 0) {
+      BIO_set_retry_read(bio);
+      return 0;
+    }
+    std::memcpy(to, self.input_.get() + self.begin_, *byte_count);
+    self.begin_ += *byte_count;
+    return 1;
+  }
+
+  static int TakeOutput(BIO* bio, const char* bytes, size_t byte_count, size_t* sent_bytes) {
+    auto& self = *static_cast<TlsStream*>(BIO_get_data(bio));
+    BIO_clear_retry_flags(bio);
+    const Result<size_t> sent = self.socket_.WriteSome({bytes, byte_count});
+    *sent_bytes = sent.ok() ? *sent : 0;
+    if (!sent.ok()) {
+      self.send_error_ = sent.status();
+    } else if (*sent == 0) {
+      BIO_set_retry_write(bio);
+    }
+    return *sent_bytes > 0 ? 1 : 0;
+  }
+
+  // Waits for more input. Requires: OpenSSL has taken all that there was.
+  Result<ReadOutcome> Receive(bool may_wake, int64_t deadline_us) {
+    HELIOS_CHECK(begin_ == end_);
+    if (input_ == nullptr) input_ = std::make_unique_for_overwrite<char[]>(kInputBytes);
+    socket_.WaitLike(*this);
+    if (!may_wake) socket_.SetWakeEvent(nullptr);
+    HELIOS_TRY(const ReadResult read, socket_.Read(input_.get(), kInputBytes, deadline_us));
+    begin_ = 0;
+    end_ = read.byte_count;
+    return read.outcome;
+  }
+
+  // After a call that returned `code`: waits for what OpenSSL needs. kBytes: it may be called
+  // again.
+  Result<ReadOutcome> WaitFor(int code, int wake_fd, int64_t deadline_us) {
     switch (SSL_get_error(ssl_.get(), code)) {
       case SSL_ERROR_WANT_READ:
-        return PollFor(fd(), Direction::kRead, wake_fd, deadline_us);
-      case SSL_ERROR_WANT_WRITE:
-        return PollFor(fd(), Direction::kWrite, wake_fd, deadline_us);
+        if (begin_ != end_) return ReadOutcome::kBytes;
+        return Receive(/*may_wake=*/wake_fd >= 0, deadline_us);
+      case SSL_ERROR_WANT_WRITE: {
+        const PollOutcome outcome = PollFor(fd(), Direction::kWrite, wake_fd, deadline_us);
+        if (outcome == PollOutcome::kReady) return ReadOutcome::kBytes;
+        return outcome == PollOutcome::kWoken ? ReadOutcome::kWoken : ReadOutcome::kTimeout;
+      }
+      case SSL_ERROR_ZERO_RETURN:
+        return ReadOutcome::kEnd;
       case SSL_ERROR_SYSCALL:
-        return ConnectionError("exchange data with", errno != 0 ? errno : ECONNRESET);
+        return send_error_.ok() ? ConnectionError("exchange data with", ECONNRESET) : send_error_;
       default:
         return Error(ErrorCode::kConnectionFailure).Message("TLS failed: {}", TakeSslError());
     }
   }
 
-  const int fd_;
+  // A connection that has fallen silent gives back some 50 KB.
+  void ReleaseBuffers() {
+    if (begin_ != end_) return;
+    input_.reset();
+    begin_ = end_ = 0;
+    // Between records only: before 3.0.14, OpenSSL would free a record that has come in part.
+    const bool awaits_header = std::string_view(SSL_rstate_string(ssl_.get())) == "RH";
+    if (awaits_header && SSL_has_pending(ssl_.get()) == 0) SSL_free_buffers(ssl_.get());
+  }
+
+  PlainStream socket_;
+  std::unique_ptr<char[]> input_;  // Encrypted. OpenSSL has not seen what is in [begin_, end_).
+  size_t begin_ = 0;
+  size_t end_ = 0;
+  Status send_error_;
   const std::shared_ptr<const TlsContext::Impl> context_;  // Its callbacks serve `ssl_`.
   SslPtr ssl_;
 };
@@ -246,8 +352,7 @@ Result<std::unique_ptr<TlsContext>> TlsContext::Create(const Options& options) {
   SSL_CTX_set_num_tickets(context, 0);
   SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION |
                                    SSL_OP_CIPHER_SERVER_PREFERENCE);
-  SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ENABLE_PARTIAL_WRITE |
-                                SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+  SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
   if (SSL_CTX_use_certificate_chain_file(context, options.certificate_file.c_str()) != 1) {
     return Error(ErrorCode::kConfigFileError)
         .Message("could not load certificate \"{}\": {}", options.certificate_file, TakeSslError());
@@ -298,11 +403,12 @@ Result<std::unique_ptr<Stream>> TlsContext::Shake(int fd, bool is_client,
                                                   int64_t deadline_us) const {
   std::shared_ptr<const Impl> impl = Current();
   SslPtr ssl(SSL_new(impl->context.get()));
-  if (ssl == nullptr || SSL_set_fd(ssl.get(), fd) != 1) {
+  BioPtr bio(BIO_new(TlsStream::BioMethod()));
+  if (ssl == nullptr || bio == nullptr) {
     return Error(ErrorCode::kOutOfMemory).Message("out of memory");
   }
   is_client ? SSL_set_connect_state(ssl.get()) : SSL_set_accept_state(ssl.get());
-  auto stream = std::make_unique<TlsStream>(fd, std::move(ssl), std::move(impl));
+  auto stream = std::make_unique<TlsStream>(fd, std::move(ssl), std::move(bio), std::move(impl));
   HELIOS_TRY(stream->Handshake(deadline_us));
   return std::unique_ptr<Stream>(std::move(stream));
 }
@@ -315,6 +421,11 @@ std::string_view NegotiatedProtocol(const Stream& stream) {
 std::string_view ServerEndPoint(const Stream& stream) {
   const auto* tls = dynamic_cast<const TlsStream*>(&stream);
   return tls == nullptr ? std::string_view() : tls->end_point();
+}
+
+Encryption EncryptionOf(const Stream& stream) {
+  const auto* tls = dynamic_cast<const TlsStream*>(&stream);
+  return tls == nullptr ? Encryption() : tls->encryption();
 }
 
 Result<SelfSignedCertificate> MakeSelfSignedCertificate(std::string_view host_name) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/status.h"
+#include "sys/encryption.h"
 #include "sys/stream.h"
 
 namespace helios::sys {
@@ -55,6 +56,7 @@ class TlsContext {
 
 // The protocol that both sides agreed on by ALPN; empty when `stream` is not encrypted or none was.
 std::string_view NegotiatedProtocol(const Stream& stream);
+Encryption EncryptionOf(const Stream& stream);
 // RFC 5929 tls-server-end-point: the hash of the certificate that `stream` began with; empty when
 // its signature algorithm has no hash of its own (Ed25519), or the stream is not encrypted.
 std::string_view ServerEndPoint(const Stream& stream);
