@@ -4,7 +4,8 @@ COPY heliosdb_*_amd64.deb /tmp/
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends /tmp/heliosdb_*_amd64.deb \
  && rm -rf /tmp/heliosdb_* /var/lib/apt/lists/* \
- && install -d -o heliosdb -g heliosdb -m 0700 /var/lib/heliosdb
+ && install -d -o heliosdb -g heliosdb -m 0700 /var/lib/heliosdb \
+ && install -d -o heliosdb -g heliosdb /run/postgresql
 USER heliosdb
 VOLUME /var/lib/heliosdb
 EXPOSE 5432 8080

@@ -1,5 +1,7 @@
 #include "server/client_ports.h"
 
+#include <algorithm>
+
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/machine.h"
@@ -38,14 +40,34 @@ std::string UrlHost(const std::string& address) {
   return address.find(':') == std::string::npos ? address : "[" + address + "]";
 }
 
-Status ClientPorts::OpenUnixSocket(const ServerConfig& config, std::string_view name,
+Status ClientPorts::OpenUnixSocket(const ServerConfig& config, const std::string& path,
                                    std::vector<sys::ListeningSocket>* sockets) {
-  if (config.socket_dir.empty() || sockets->empty()) return Status::Ok();
-  const std::string path =
-      fmt::format("{}/.s.{}.{}", config.socket_dir, name, sockets->front().port());
-  HELIOS_TRY(auto local, sys::ListenUnix(path, config.socket_permissions));
-  sockets->push_back(std::move(local));
-  socket_paths_.push_back(path);
+  HELIOS_TRY(auto file, sys::SocketFile::Listen(path, config.socket_permissions, sockets));
+  socket_files_.push_back(std::move(file));
+  return Status::Ok();
+}
+
+Status ClientPorts::OpenUnixSockets(const ServerConfig& config) {
+  const auto open_pg = [&](const std::string& dir) -> Status {
+    if (pg_port_ == 0 || std::ranges::count(pg_socket_dirs_, dir) > 0) return Status::Ok();
+    HELIOS_TRY(OpenUnixSocket(config, fmt::format("{}/.s.PGSQL.{}", dir, pg_port_), &pg_sockets_));
+    pg_socket_dirs_.push_back(dir);
+    return Status::Ok();
+  };
+  for (const std::string& dir : config.socket_dirs) {
+    HELIOS_TRY(open_pg(dir));
+    if (mysql_port_ == 0) continue;
+    const std::string path = fmt::format("{}/.s.MYSQL.{}", dir, mysql_port_);
+    HELIOS_TRY(OpenUnixSocket(config, path, &mysql_sockets_));
+  }
+  for (const std::string& dir : config.usual_socket_dirs) {
+    if (!sys::PathExists(dir)) continue;
+    // Often it is PostgreSQL's, and nobody else may write there.
+    if (const Status opened = open_pg(dir); !opened.ok()) {
+      sys::Log(sys::LogLevel::kInfo, "a usual directory gets no Unix socket",
+               {{"reason", opened.info().message}, {"option", "--socket-dir"}});
+    }
+  }
   return Status::Ok();
 }
 
@@ -63,8 +85,7 @@ Status ClientPorts::Open(const ServerConfig& config) {
   }
   if (!pg_sockets_.empty()) pg_port_ = pg_sockets_.front().port();
   if (!mysql_sockets_.empty()) mysql_port_ = mysql_sockets_.front().port();
-  HELIOS_TRY(OpenUnixSocket(config, "PGSQL", &pg_sockets_));
-  return OpenUnixSocket(config, "MYSQL", &mysql_sockets_);
+  return OpenUnixSockets(config);
 }
 
 void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
@@ -98,8 +119,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
 
 void ClientPorts::StopListening() {
   // While the sockets are ours: later the names may be another server's.
-  for (const std::string& path : socket_paths_) (void)sys::RemoveFile(path).ok();
-  socket_paths_.clear();
+  socket_files_.clear();
   if (pg_ != nullptr) pg_->StopListening();
   if (mysql_ != nullptr) mysql_->StopListening();
 }
@@ -121,6 +141,10 @@ std::string ClientPorts::Examples() const {
   if (pg_port_ != 0) {
     examples +=
         fmt::format("  psql \"postgresql://helios@{}:{}/helios\"\n", host_of(pg_host_), pg_port_);
+  }
+  for (const std::string& dir : pg_socket_dirs_) {
+    examples += fmt::format("  psql -h {} -p {} -U helios   # by Unix socket, which is faster\n",
+                            dir, pg_port_);
   }
   if (mysql_port_ != 0) {
     examples +=

@@ -13,6 +13,7 @@
 #include "server/engine_switch.h"
 #include "sys/net.h"
 #include "sys/reactor.h"
+#include "sys/socket_file.h"
 #include "sys/tls.h"
 
 namespace helios::server {
@@ -34,6 +35,8 @@ class ClientPorts {
   Status Open(const ServerConfig& config);
   // The port that was got; 0: the protocol is closed.
   uint16_t pg_port() const { return pg_port_; }
+  // The directories in which that protocol has got a Unix socket.
+  const std::vector<std::string>& pg_socket_dirs() const { return pg_socket_dirs_; }
 
   // What all protocols share. It outlives this object.
   struct Services {
@@ -52,16 +55,18 @@ class ClientPorts {
   std::string Examples() const;
 
  private:
-  // Beside the TCP ports of a protocol, if the configuration wants some.
-  Status OpenUnixSocket(const ServerConfig& config, std::string_view name,
+  // Beside the TCP ports of the protocols, as far as the configuration wants them.
+  Status OpenUnixSockets(const ServerConfig& config);
+  Status OpenUnixSocket(const ServerConfig& config, const std::string& path,
                         std::vector<sys::ListeningSocket>* sockets);
 
   std::vector<sys::ListeningSocket> pg_sockets_, mysql_sockets_;  // Until Listen.
   uint16_t pg_port_ = 0, mysql_port_ = 0;
-  std::string pg_host_, mysql_host_;       // The first addresses that are served.
-  std::vector<std::string> socket_paths_;  // Of Unix sockets, once they are ours.
+  std::string pg_host_, mysql_host_;  // The first addresses that are served.
+  std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;
+  std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.
 };
 
 }  // namespace helios::server

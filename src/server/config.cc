@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "rpc/channel.h"
 #include "server/cluster_config.h"
+#include "sys/files.h"
 #include "sys/machine.h"
 #include "sys/net.h"
 #include "sys/thread.h"
@@ -80,6 +81,27 @@ std::vector<std::string> SplitList(std::string_view text) {
   return parts;
 }
 
+// Where Debian's libpq looks, and where that of PostgreSQL's own sources does.
+std::vector<std::string> UsualSocketDirs() { return {"/var/run/postgresql", "/tmp"}; }
+
+Status SetSocketDirs(std::string_view text, ServerConfig* config) {
+  config->socket_dirs.clear();
+  config->usual_socket_dirs.clear();
+  // The name of a directory may have a comma, or be one of the words.
+  if (const Result<bool> is_one = sys::IsDirectory(std::string(text)); is_one.ok() && *is_one) {
+    config->socket_dirs.emplace_back(text);
+    return Status::Ok();
+  }
+  for (std::string& name : SplitList(text)) {
+    if (name == "auto") {
+      config->usual_socket_dirs = UsualSocketDirs();
+    } else if (name != "off") {
+      config->socket_dirs.push_back(std::move(name));
+    }
+  }
+  return Status::Ok();
+}
+
 Status SetRoles(std::string_view text, ServerConfig* config) {
   const std::vector<std::string> roles = SplitList(text);
   config->only_stores = roles == std::vector<std::string>{"storage"};
@@ -137,11 +159,10 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          if (c->listen.empty()) return Invalid().Message("no address").ToStatus();
          return Status::Ok();
        }},
-      {"socket_dir", "--socket-dir", "DIR", "Directory for a Unix socket (default none)",
-       [](Text text, ServerConfig* c) {
-         c->socket_dir = text;
-         return Status::Ok();
-       }},
+      {"socket_dir", "--socket-dir", "DIR",
+       "Directories for Unix sockets, by comma; auto for those where psql looks, off for none "
+       "(default auto)",
+       SetSocketDirs},
       {"unix_socket_permissions", "--unix-socket-permissions", "MODE",
        "Who may write to the Unix socket, and so connect, as for chmod (default 0777)",
        [](Text text, ServerConfig* c) {
@@ -504,6 +525,10 @@ Status FinishConfig(ServerConfig* config) {
   if (!config->given.contains("ports.mysql") && config->pg.is_open &&
       config->pg.port == ServerConfig().pg.port) {
     config->mysql = {true, kMySqlPort};
+  }
+  // Nobody looks for the socket of a port that was chosen by chance.
+  if (!config->given.contains("socket_dir") && config->pg.is_open && config->pg.port != 0) {
+    config->usual_socket_dirs = UsualSocketDirs();
   }
   const bool has_port = config->pg.is_open || config->mysql.is_open || config->http.is_open;
   if (!has_port && !config->only_stores) {

@@ -31,7 +31,9 @@ struct ServerConfig {
   std::map<std::string, std::string, std::less<>> given;  // What was set, by key, as text.
   std::string data_dir = "heliosdb-data";
   std::vector<std::string> listen = {"127.0.0.1"};
-  std::string socket_dir;  // Empty: no Unix socket.
+  std::vector<std::string> socket_dirs;  // A Unix socket in each of them, or no start.
+  // Where PostgreSQL's clients look by themselves: a socket in those of them that allow it.
+  std::vector<std::string> usual_socket_dirs;
   uint32_t socket_permissions = 0777;
   PortSetting pg = {true, 5432};
   PortSetting mysql;

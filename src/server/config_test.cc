@@ -22,6 +22,24 @@ std::string OptionError(const std::string& option, const std::string& text) {
   return config.ok() ? "" : config.status().info().message;
 }
 
+TEST(Config, SocketsAreWhereClientsLookUnlessSomethingElseIsSaid) {
+  using Dirs = std::vector<std::string>;
+  const Dirs usual = {"/var/run/postgresql", "/tmp"};
+  const auto dirs_of = [](const SettingTexts& options) {
+    const ServerConfig config = MakeConfig(options).value();
+    return std::pair(config.socket_dirs, config.usual_socket_dirs);
+  };
+  EXPECT_EQ(dirs_of({}), std::pair(Dirs(), usual));
+  EXPECT_EQ(dirs_of({{"--pg-port", "0"}}), std::pair(Dirs(), Dirs()));
+  EXPECT_EQ(dirs_of({{"--socket-dir", "off"}}), std::pair(Dirs(), Dirs()));
+  EXPECT_EQ(dirs_of({{"--socket-dir", "/a"}}), std::pair(Dirs{"/a"}, Dirs()));
+  EXPECT_EQ(dirs_of({{"--socket-dir", "/a, auto"}}), std::pair(Dirs{"/a"}, usual));
+  const sys::TemporaryDirectory directory;
+  const std::string with_comma = directory.path() + "/a,b";
+  ASSERT_TRUE(sys::CreateDirectory(with_comma).ok());
+  EXPECT_EQ(dirs_of({{"--socket-dir", with_comma}}), std::pair(Dirs{with_comma}, Dirs()));
+}
+
 TEST(Config, FileSetsEverything) {
   ServerConfig config;
   const Status status = ApplyToml(R"(

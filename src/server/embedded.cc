@@ -113,7 +113,7 @@ class Embedded final : public EmbeddedNode {
          {"listen_addresses", fmt::format("{}", fmt::join(config.listen, ","))},
          {"max_connections", std::to_string(config.connection_count_max)},
          {"max_prepared_transactions", std::to_string(config.prepared_count_max)},
-         {"unix_socket_directories", config.socket_dir},
+         {"unix_socket_directories", fmt::format("{}", fmt::join(config.socket_dirs, ","))},
          {"unix_socket_permissions", fmt::format("{:04o}", config.socket_permissions)},
          {"ssl", config.tls == TlsSetting::kOff ? "off" : "on"}},
         config.session_settings);

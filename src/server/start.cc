@@ -59,6 +59,7 @@ class RunningServer {
     HELIOS_TRY(tls_, OpenTls(config_));
     // Before the data are opened: a port that is taken should not cost a recovery.
     HELIOS_TRY(clients_.Open(config_));
+    config_.socket_dirs = clients_.pg_socket_dirs();  // What SHOW tells.
     HELIOS_TRY(auto http_sockets, OpenPort(config_, config_.http, "--http-port", &http_host_));
     reactor_ = std::make_unique<sys::Reactor>();
     runner_ = std::make_unique<protocol::ConnectionRunner>(

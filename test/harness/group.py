@@ -111,7 +111,7 @@ class Member:
                 [*self.host.prefix, "setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"]
                 + ["--data-dir", str(self.data_dir), "--listen", listen]
                 + ["--hidb-port", str(self.hidb_port)]
-                + (["--pg-port", str(self.info.port)] if self.serves_sql else [])
+                + (["--pg-port", str(self.info.port), "--socket-dir", ""] if self.serves_sql else [])
                 + ["--http-port", str(self.http_port), "--ready-file", str(self.ready_path)]
                 + [*self.options, *self.group_options],
                 stdout=log,
