@@ -21,6 +21,7 @@ CREATE INDEX ON bulk (owner);
 CREATE INDEX ON bulk (name)
 """
 CLEAN = "DROP TABLE IF EXISTS bulk, bulk_owner"
+DELETE_HALF = "DELETE FROM bulk WHERE id % 2 = 0"
 
 
 def seconds_of(server: Server, setup: list[str], statement: str) -> float:
@@ -74,4 +75,4 @@ def update_indexed(server: Server) -> tuple[float, int]:
 
 
 def delete_half(server: Server) -> tuple[float, int]:
-    return seconds_of(server, [TABLE, fill()], "DELETE FROM bulk WHERE id % 2 = 0"), ROW_COUNT // 2
+    return seconds_of(server, [TABLE, fill()], DELETE_HALF), ROW_COUNT // 2

@@ -6,7 +6,8 @@
 Each round runs every workload on one server and then on the other, and swaps who goes first; the
 ratio is that of the medians. Above 1 HeliosDB is faster. The last columns have the server's processor
 time for each operation, which other work on the machine disturbs less; below 1 HeliosDB needs less.
-A second table has short transactions over both protocols of PostgreSQL's clients.
+A second table has short transactions over both protocols of PostgreSQL's clients, a third their
+longest times beside a large DELETE.
 """
 
 import argparse
@@ -16,12 +17,14 @@ import statistics
 import sys
 import tempfile
 import time
+import unittest.mock
 from collections.abc import Callable
 from typing import NamedTuple
 
 import bulk
 import psycopg
 import short
+import tails
 from harness import flights
 from harness.helios import HeliosServer
 from harness.pgbench import (
@@ -38,6 +41,7 @@ CLIENT_COUNT = 8
 SCALE = 10
 QUERY_REPEATS = 5
 SHORT = "short"
+TAILS = "tails"
 
 AGGREGATE = (
     "SELECT carrier, origin, count(*), avg(dep_delay), sum(distance), max(arr_delay) FROM flights "
@@ -60,7 +64,7 @@ BEGIN
   RETURN total + thirds;
 END $$
 """
-# Neither side encrypts: PostgreSQL as installed has no certificate, HeliosDB makes one.
+# Both servers offer TLS. Only the workload of that name takes it.
 os.environ["PGSSLMODE"] = "disable"
 
 SINGLE_INSERT = """
@@ -100,6 +104,11 @@ def tpcb(server: Server, seconds: float) -> Rate:
 
 def select_only(server: Server, seconds: float) -> Rate:
     return transactions(server, seconds, ["-S"])
+
+
+def select_over_tls(server: Server, seconds: float) -> Rate:
+    with unittest.mock.patch.dict(os.environ, PGSSLMODE="require"):
+        return select_only(server, seconds)
 
 
 def single_inserts(server: Server, seconds: float) -> Rate:
@@ -148,6 +157,7 @@ def row_rate(run: Callable[[Server], tuple[float, int]]) -> Callable[[Server, fl
 WORKLOADS = [
     Workload("tpcb", "tps", tpcb),
     Workload("select", "tps", select_only),
+    Workload("tls", "tps", select_over_tls),
     Workload("copy", "rows/s", copy_flights),
     Workload("inserts", "tps", single_inserts),
     Workload("aggregate", "queries/s", query_rate(AGGREGATE)),
@@ -163,11 +173,12 @@ WORKLOADS = [
 ]
 
 
-def prepare(server: Server) -> None:
+def prepare(server: Server, workloads: list[Workload]) -> None:
     print(f"loading {server.name} …", flush=True)
     pgbench(server.info, ["-i", "-q", "-s", str(SCALE)])
     with psycopg.connect(server.info.dsn, autocommit=True) as connection:
-        flights.load(connection)
+        if any(workload.name in ("copy", "aggregate", "join") for workload in workloads):
+            flights.load(connection)
         connection.execute(
             "CREATE TABLE single (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, a int, note text)"
         )
@@ -179,7 +190,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=float, default=10, help="length of a pgbench run")
-    parser.add_argument("--only", default="", help="workloads, separated by commas; short: the second table")
+    parser.add_argument(
+        "--only", default="", help=f"workloads, separated by commas; {SHORT}, {TAILS}: the other tables"
+    )
     parser.add_argument(
         "--target",
         choices=("helios", "pg"),
@@ -189,24 +202,26 @@ def main() -> int:
     arguments = parser.parse_args()
     names = set(filter(None, arguments.only.split(",")))
     workloads = [w for w in WORKLOADS if not names or w.name in names]
-    if names - {w.name for w in WORKLOADS} - {SHORT}:
-        parser.error(f"the workloads are {', '.join(w.name for w in WORKLOADS)}, {SHORT}")
-    reference = PostgresServer(durable=True, settings=POSTGRES_SETTINGS)
+    if names - {w.name for w in WORKLOADS} - {SHORT, TAILS}:
+        parser.error(f"the workloads are {', '.join(w.name for w in WORKLOADS)}, {SHORT}, {TAILS}")
+    reference = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
     ours: Server
     if arguments.target == "pg":
-        ours = PostgresServer(durable=True, settings=POSTGRES_SETTINGS)
+        ours = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
     else:
         ours = HeliosServer()
     try:
         for server in (reference, ours):
             server.start()
-            prepare(server)
+            prepare(server, workloads)
         with equal_scheduling():
             results = measure(workloads, ours, reference, arguments.rounds, arguments.seconds)
             if workloads:
                 report(workloads, results)
             if not names or SHORT in names:
                 short.report(ours, reference, arguments.seconds)
+            if not names or TAILS in names:
+                tails.report(ours, reference, arguments.rounds)
     finally:
         ours.close()
         reference.close()

@@ -1,11 +1,13 @@
 """pgbench, and what makes its numbers comparable between servers."""
 
 import contextlib
+import math
 import os
 import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 from harness.paths import POSTGRES_BIN
 from harness.target import ConnInfo
@@ -57,6 +59,27 @@ def transactions_per_second(
     if match is None:
         raise RuntimeError(f"pgbench gave no rate:\n{out}")
     return float(match[1])
+
+
+class Logged(NamedTuple):
+    ended: float  # As time.time() tells it.
+    ms: float  # With --rate, from the moment at which the transaction was due.
+
+
+def logged_transactions(prefix: Path) -> list[Logged]:
+    """Those that succeeded in a run with --log and --log-prefix."""
+    logged = []
+    for path in prefix.parent.glob(f"{prefix.name}.*"):
+        for line in path.read_text().splitlines():
+            _, _, took_us, _, seconds, microseconds, *_ = line.split()
+            if took_us.isdigit():
+                logged.append(Logged(int(seconds) + int(microseconds) / 1e6, int(took_us) / 1000))
+    return logged
+
+
+def percentile(values: list[float], percent: float) -> float:
+    """The least value that this share of them does not exceed."""
+    return sorted(values)[math.ceil(len(values) * percent / 100) - 1]
 
 
 @contextlib.contextmanager
