@@ -26,6 +26,7 @@
 #include "session/session.h"
 #include "session/transactions/exported_snapshots.h"
 #include "sys/clock.h"
+#include "sys/encryption.h"
 #include "sys/mutex.h"
 
 namespace helios::compute {
@@ -41,6 +42,7 @@ struct Activity {
   std::string database;     // As the client named it.
   std::string client_host;  // Empty: no TCP connection.
   uint16_t client_port = 0;
+  sys::Encryption encryption;
   std::string application_name;
   int64_t start_us = 0;        // Unix microseconds, like those below.
   int64_t transaction_us = 0;  // 0: no transaction.

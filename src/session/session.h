@@ -13,6 +13,7 @@
 #include "base/status.h"
 #include "session/policy.h"
 #include "session/result.h"
+#include "sys/encryption.h"
 #include "sys/net.h"
 #include "types/text_format.h"
 #include "types/value.h"
@@ -179,6 +180,7 @@ struct SessionOptions {
   // Both ends of the connection, hosts in numbers; empty: no TCP connection.
   std::string client_host, server_host;
   uint16_t client_port = 0, server_port = 0;
+  sys::Encryption encryption;
   // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
   std::vector<std::pair<std::string, std::string>> settings;
   SessionPolicy policy;

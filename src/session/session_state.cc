@@ -186,6 +186,7 @@ void SessionState::ShowActivity(Oid role) {
   activity_.application_name = application_name;
   activity_.client_host = options_.client_host;
   activity_.client_port = options_.client_port;
+  activity_.encryption = options_.encryption;
   activity_.start_us = activity_.state_us = core_.clock.UnixMicros();
   activity_.state = "idle";
 }

@@ -172,6 +172,14 @@ def test_passwords(guarded: HeliosServer, user: str, options: dict) -> None:
             assert ask(connection, "SELECT current_user()")[0][0].startswith(user)
 
 
+@pytest.mark.parametrize(
+    ("options", "version"), [({"ssl": {"check_hostname": False}}, "TLSv1.3"), ({"ssl_disabled": True}, "")]
+)
+def test_status_tells_the_version_of_tls(guarded: HeliosServer, options: dict, version: str) -> None:
+    with connect(guarded, user="old", password="secret", database=None, **options) as connection:
+        assert ask(connection, "SHOW STATUS LIKE 'Ssl_version'")[0][1] == version
+
+
 @pytest.mark.parametrize("user", ["tls", "nobody"])
 def test_wrong_passwords(guarded: HeliosServer, user: str) -> None:
     for password, has_one in (("wrong", "YES"), ("", "NO")):

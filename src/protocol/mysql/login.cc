@@ -230,7 +230,8 @@ Status MySqlConnection::BeginSession(const Login& login) {
   }
   const Charset* const encoding = Charset::Find(charset_.wire.encoding);
   charset_.encoding = encoding == nullptr || encoding->is_utf8() ? nullptr : encoding;
-  const compute::SessionOptions options = MakeSessionOptions(login);
+  compute::SessionOptions options = MakeSessionOptions(login);
+  options.encryption = sys::EncryptionOf(channel_.stream());
   HELIOS_TRY(OpenSession(server_.engine(), options));
   server_.metrics().connections.Add(1);
   server_.metrics().connections_total.Add();

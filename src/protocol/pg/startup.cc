@@ -145,6 +145,7 @@ Status PgConnection::CheckStartup(const StartupPacket& packet, compute::SessionO
     options->server_host = here.host;
     options->server_port = here.port;
   }
+  options->encryption = sys::EncryptionOf(channel_.stream());
   if (server_.options().require_tls && !peer_.is_local_socket &&
       !channel_.stream().is_encrypted()) {
     return Error(ErrorCode::kInvalidAuthorization)

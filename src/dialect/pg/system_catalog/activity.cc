@@ -58,6 +58,27 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows) {
   return Status::Ok();
 }
 
+// As PostgreSQL, it leaves out the sessions whose client is not shown in pg_stat_activity. Clients
+// have no certificates.
+Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
+  const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
+  for (const Activity& activity : catalog.state().core().sessions.Activities()) {
+    if (activity.user.empty() || (!sees_all && !own.contains(activity.role))) continue;
+    const sys::Encryption& encryption = activity.encryption;
+    rows.Set("pid", activity.process_id);
+    rows.Set("ssl", !encryption.version.empty());
+    if (!encryption.version.empty()) {
+      rows.Set("version", encryption.version);
+      rows.Set("cipher", encryption.cipher);
+      rows.Set("bits", encryption.key_bits);
+    }
+    rows.End();
+  }
+  return Status::Ok();
+}
+
 Status FillPgStatProgressCreateIndex(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::vector<Activity> sessions = catalog.state().core().sessions.Activities();
   rows.CountFromZero();

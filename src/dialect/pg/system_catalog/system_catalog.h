@@ -107,6 +107,7 @@ Status FillPgShdescription(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgSettings(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgLocks(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatProgressCreateIndex(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatReplication(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgPreparedXacts(SessionCatalog& catalog, SystemRowBuilder& rows);
