@@ -11,8 +11,8 @@ namespace {
 
 // A thread this much nicer gets about a third of what another one gets.
 constexpr int kSteps = 5;
-// Niceness decides the share, not who runs first: a statement that arrives would wait for the end of
-// the running thread's time slice, at each of its round trips. From Linux 6.12 on, a thread that
+// Niceness decides the share, not who runs first: a statement that arrives would wait for the end
+// of the running thread's time slice, at each of its round trips. From Linux 6.12 on, a thread that
 // wakes takes the processor from one with longer slices at once. Earlier kernels ignore the wish.
 constexpr uint64_t kSliceNs = 20'000'000;
 
