@@ -87,8 +87,8 @@ Status WriteSet::Add(SpaceId space, std::string_view key, std::optional<std::str
   std::unique_lock buffer_lock(buffer_->mutex_);
   if (buffer_->contents_ == nullptr) buffer_->contents_ = std::make_unique<Buffer::Contents>();
   Buffer::Contents& contents = *buffer_->contents_;
-  BufferedWrite& write =
-      contents.writes.emplace_back(std::string(key), std::nullopt, command, slot);
+  contents.writes.push_back({std::string(key), std::nullopt, command, slot});
+  BufferedWrite& write = contents.writes.back();
   if (value) write.value.emplace(*value);
   contents.spaces[space].Add(&write);
   log_.push_back({command, space, &write});
@@ -101,7 +101,7 @@ std::optional<WriteSet::Write> WriteSet::Buffer::Find(SpaceId space, std::string
   std::optional<Write> found;
   Search(space, [&](const SortedWrites& writes) {
     const BufferedWrite* const write = writes.Find(key, before);
-    if (write != nullptr) found.emplace(write->key, write->value);
+    if (write != nullptr) found = Write{write->key, write->value};
   });
   return found;
 }

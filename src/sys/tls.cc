@@ -296,7 +296,7 @@ constexpr std::string_view kKeyName = "heliosdb";
 unsigned int GiveKey(SSL* ssl, unsigned char* key, unsigned int key_bytes_max) {
   const auto& ours = *static_cast<const std::string*>(SSL_CTX_get_app_data(SSL_get_SSL_CTX(ssl)));
   if (ours.size() > key_bytes_max) return 0;
-  std::memcpy(key, ours.data(), ours.size());
+  std::ranges::copy(ours, key);
   return static_cast<unsigned int>(ours.size());
 }
 
