@@ -111,10 +111,10 @@ int Compare(const Comparable& a, const Comparable& b, CompareFunction compare) {
 
 }  // namespace
 
-class RangeBound {
+class RangeFrameBound {
  public:
-  RangeBound(QueryState& query, const plan::WindowNode& node, const WindowShape& shape,
-             const plan::WindowFrame& frame, bool is_start, Value offset, WindowRows& rows)
+  RangeFrameBound(QueryState& query, const plan::WindowNode& node, const WindowShape& shape,
+                  const plan::WindowFrame& frame, bool is_start, Value offset, WindowRows& rows)
       : shape_(shape),
         rows_(rows),
         column_(shape.first_order_key),
@@ -291,16 +291,16 @@ Status FrameFinder::Open() {
       if (offset.is_null()) {
         return Error(ErrorCode::kNullNotAllowed).Message("frame starting offset must not be null");
       }
-      range_start_ = std::make_unique<RangeBound>(query_, node_, shape_, frame_, true,
-                                                  std::move(offset), rows_);
+      range_start_ = std::make_unique<RangeFrameBound>(query_, node_, shape_, frame_, true,
+                                                       std::move(offset), rows_);
     }
     if (needs_offset(frame_.end)) {
       HELIOS_TRY(Value offset, expr::EvaluateConstant(*frame_.end_offset, query_.eval));
       if (offset.is_null()) {
         return Error(ErrorCode::kNullNotAllowed).Message("frame ending offset must not be null");
       }
-      range_end_ = std::make_unique<RangeBound>(query_, node_, shape_, frame_, false,
-                                                std::move(offset), rows_);
+      range_end_ = std::make_unique<RangeFrameBound>(query_, node_, shape_, frame_, false,
+                                                     std::move(offset), rows_);
     }
     return Status::Ok();
   }

@@ -37,7 +37,7 @@ struct FrameRows {
 };
 
 // RANGE with an offset: where the key -/+ the offset of a row lies among the keys of its partition.
-class RangeBound;
+class RangeFrameBound;
 
 // Finds the frame of each row of a partition, piece by piece.
 class FrameFinder {
@@ -81,7 +81,7 @@ class FrameFinder {
   const WindowPiece* piece_ = nullptr;
   int64_t start_rows_ = 0, end_rows_ = 0;
   GroupCursor start_group_, end_group_;
-  std::unique_ptr<RangeBound> range_start_, range_end_;
+  std::unique_ptr<RangeFrameBound> range_start_, range_end_;
 };
 
 }  // namespace helios::exec
