@@ -27,11 +27,11 @@ POSTGRES_SEMANTICS = (
 )
 
 
-class TookTooLong(Exception):
+class TimeLimitError(Exception):
     """The query was canceled at its time limit."""
 
 
-class Failed(Exception):
+class QueryError(Exception):
     """The query was refused or ended in an error."""
 
 
@@ -50,7 +50,7 @@ class Engine(Protocol):
         """Seconds until the tables are loaded, indexed and analysed."""
 
     def run(self, sql: str, seconds_max: float) -> tuple[Rows, Seconds]:
-        """The result and its seconds. Raises TookTooLong and Failed."""
+        """The result and its seconds. Raises TimeLimitError and QueryError."""
 
     def close(self) -> None: ...
 
@@ -76,8 +76,8 @@ class RowServer:
             ):
                 while piece := file.read(PIECE_BYTES):
                     copy.write(piece)
-            for columns in benchmark.indexes.get(table, ()):
-                self._connection.execute(f"CREATE INDEX ON {table} ({columns})")
+            for indexed in benchmark.indexes.get(table, ()):
+                self._connection.execute(f"CREATE INDEX ON {table} ({indexed})")
         self._connection.execute("VACUUM ANALYZE")
         return time.perf_counter() - started
 
@@ -88,9 +88,9 @@ class RowServer:
         try:
             rows = self._connection.execute(sql).fetchall()
         except psycopg.errors.QueryCanceled as error:
-            raise TookTooLong from error
+            raise TimeLimitError from error
         except psycopg.Error as error:
-            raise Failed(str(error).splitlines()[0]) from error
+            raise QueryError(str(error).splitlines()[0]) from error
         return rows, Seconds(time.perf_counter() - started, cpu_seconds(self._server.pid) - worked)
 
     def explain(self, sql: str) -> str:
@@ -126,9 +126,9 @@ class DuckDb:
             try:
                 rows = self._connection.execute(sql).fetchall()
             except duckdb.InterruptException as error:
-                raise TookTooLong from error
+                raise TimeLimitError from error
             except duckdb.Error as error:
-                raise Failed(str(error).splitlines()[0]) from error
+                raise QueryError(str(error).splitlines()[0]) from error
             return rows, Seconds(time.perf_counter() - started, time.process_time() - worked)
 
     def close(self) -> None:

@@ -19,7 +19,7 @@ import sys
 import clickbench
 import tpcds
 import tpch
-from engines import Engine, Failed, RowServer, Seconds, TookTooLong, make_engine
+from engines import Engine, QueryError, RowServer, Seconds, TimeLimitError, make_engine
 from harness.pgbench import equal_scheduling
 from results import Rows, find_difference
 
@@ -49,11 +49,11 @@ def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) ->
                 continue
             try:
                 results[engine.name], taken = engine.run(sql, seconds_max)
-            except TookTooLong:
+            except TimeLimitError:
                 problems[engine.name] = f"is not at its end within {seconds_max:g} s"
                 seconds[engine.name] = [Seconds(seconds_max, seconds_max)]
                 continue
-            except Failed as error:
+            except QueryError as error:
                 problems[engine.name] = f"fails: {error}"
                 seconds[engine.name] = []
                 continue
@@ -107,7 +107,7 @@ def report(outcomes: dict[int, Outcome], names: list[str]) -> None:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("benchmark", choices=BENCHMARKS)
-    parser.add_argument("--scale", default="1", help="1 is about a gigabyte of CSV files, or a million rows of ClickBench")
+    parser.add_argument("--scale", default="1", help="1 is about a gigabyte of CSV, or a million rows of ClickBench")
     parser.add_argument("--queries", default="", help="numbers, separated by commas")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds-max", type=float, default=60.0, help="time limit of a query")

@@ -12,6 +12,7 @@ interpolated. Above 1 HeliosDB is faster.
 import argparse
 import csv
 import dataclasses
+import itertools
 import os
 import platform
 import statistics
@@ -185,7 +186,7 @@ def explore(side: Side, table: Table, cell: Cell, requests: list[bytes]) -> list
 
 def around(points: list[Point], recall: float) -> list[Point]:
     """The points that a rate at this recall follows from."""
-    for low, high in zip(points, points[1:]):
+    for low, high in itertools.pairwise(points):
         if low.recall < recall <= high.recall:
             return [low, high]
     return [points[0] if points[0].recall >= recall else max(points, key=lambda p: p.recall)]
@@ -306,9 +307,13 @@ def run_costs(sides: list[Side], table: Table, settings: Settings, report: Repor
                 count += len(times)
             wall, worked = (statistics.median(values) for values in zip(*rounds, strict=True))
             lines.append(
-                [f"{side.title}: {name}", f"{wall:,.0f}", f"{worked:,.0f}"]
-                + [f"{(client.bytes_sent - sent) / count:,.0f}"]
-                + [f"{(client.bytes_received - received) / count:,.0f}"]
+                [
+                    f"{side.title}: {name}",
+                    f"{wall:,.0f}",
+                    f"{worked:,.0f}",
+                    f"{(client.bytes_sent - sent) / count:,.0f}",
+                    f"{(client.bytes_received - received) / count:,.0f}",
+                ]
             )
     report.table(
         f"{table.name}: where the time of a query goes",
@@ -326,8 +331,10 @@ def insert_batches(side: Side, table: Table, first: int, count: int) -> list[byt
         rows = [
             servers.request(
                 name,
-                [*(value.to_bytes(4, "big") for value in (len(table.base) + number, 100, 0))]
-                + [data.encode(table.extra[number])],
+                [
+                    *(value.to_bytes(4, "big") for value in (len(table.base) + number, 100, 0)),
+                    data.encode(table.extra[number]),
+                ],
             )[: -len(servers.SYNC)]
             for number in range(start, start + INSERT_BATCH_ROWS)
         ]
@@ -396,8 +403,13 @@ def run_deletes(sides: list[Side], table: Table, settings: Settings, report: Rep
             print(f"  {side.title} returned {dead} deleted rows", flush=True)
         values = [np.percentile(times, share) / 1e6 for times in (quiet, np.concatenate(beside)) for share in (50, 99)]
         lines.append(
-            [side.title, *(f"{value:.2f}" for value in values), f"{values[3] / values[1]:.1f}"]
-            + [f"{deleter.delete_seconds:.1f}", deleter.vacuum_text]
+            [
+                side.title,
+                *(f"{value:.2f}" for value in values),
+                f"{values[3] / values[1]:.1f}",
+                f"{deleter.delete_seconds:.1f}",
+                deleter.vacuum_text,
+            ]
         )
     report.table(
         f"{table.name}: searches while one row of {DELETE_MODULUS} is deleted, then VACUUM; milliseconds",
@@ -422,13 +434,13 @@ class Deleter(threading.Thread):
         try:
             started = time.perf_counter()
             bounds = np.linspace(0, self._row_count, DELETE_SLICE_COUNT + 1).astype(int)
-            for first, end in zip(bounds, bounds[1:]):
+            for first, end in itertools.pairwise(bounds):
                 self._client.execute(
                     f"DELETE FROM item WHERE id >= {first} AND id < {end} AND id % {DELETE_MODULUS} = 0"
                 )
             self.delete_seconds = time.perf_counter() - started
             self._vacuum()
-        except Exception as error:  # The main thread raises it.
+        except Exception as error:  # noqa: BLE001 - the main thread raises it.
             self.error = error
         finally:
             self._client.close()
@@ -509,7 +521,7 @@ def main() -> int:
     sides: list[Side] = []
     try:
         for side in start(arguments):
-            sides.append(side)
+            sides.append(side)  # noqa: PERF402 - those that have started are stopped after a failure.
         describe_machine(sides)
         for name in arguments.sets:
             table = data.load(name, arguments.rows, arguments.queries, settings.insert_rows)

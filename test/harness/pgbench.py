@@ -41,6 +41,7 @@ def pgbench(info: ConnInfo, arguments: list[str]) -> str:
         env=os.environ | info.environment,
         capture_output=True,
         text=True,
+        check=False,
     )
     if done.returncode != 0:
         raise RuntimeError(f"pgbench failed on port {info.port}:\n{done.stdout}{done.stderr}")
@@ -52,8 +53,7 @@ def transactions_per_second(
 ) -> float:
     out = pgbench(
         info,
-        ["-n", "-M", "prepared", "-c", str(client_count), "-j", str(THREAD_COUNT)]
-        + ["-T", str(int(seconds)), *options],
+        ["-n", "-M", "prepared", "-c", str(client_count), "-j", str(THREAD_COUNT), "-T", str(int(seconds)), *options],
     )
     match = re.search(r"tps = ([\d.]+) \(without initial connection time\)", out)
     if match is None:

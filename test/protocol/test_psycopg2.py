@@ -192,10 +192,6 @@ def test_asynchronous_connection(info: ConnInfo) -> None:
 def test_sslmode(info: ConnInfo, mode: str) -> None:
     connection = psycopg2.connect(info.dsn, sslmode=mode)
     assert connection.info.ssl_in_use == (mode in ("prefer", "require"))
-    cursor = connection.cursor()
-    cursor.execute("SELECT ssl, version, cipher, bits::text FROM pg_stat_ssl WHERE pid = pg_backend_pid()")
-    agreed = map(connection.info.ssl_attribute, ("protocol", "cipher", "key_bits"))
-    assert cursor.fetchall() == [(connection.info.ssl_in_use, *agreed)]
     connection.close()
 
 

@@ -109,7 +109,7 @@ AggregateShape::AggregateShape(const AggregateNode& node, bool is_shared)
     const auto is_compared = [&](uint32_t group) {
       return std::ranges::find(node.determined_groups, group) == node.determined_groups.end();
     };
-    std::ranges::stable_partition(sets[0], is_compared);
+    std::stable_partition(sets[0].begin(), sets[0].end(), is_compared);
     determined_count = node.determined_groups.size();
   }
 }
