@@ -178,13 +178,14 @@ void JoinKeyFilter::Start() {
 // one hashes the keys for all.
 const HashBits& JoinKeyFilter::FindSomeKeys() const {
   const auto [known, is_new] = build_->some_keys.try_emplace(key_numbers_, table_->row_count());
+  HashBits& hashes = known->second;
   if (is_new) {
-    ForEachHash(*table_, key_numbers_, [&](uint64_t hash) {
-      known->second.Add(hash);
+    ForEachHash(*table_, key_numbers_, [&hashes](uint64_t hash) {
+      hashes.Add(hash);
       return true;
     });
   }
-  return known->second;
+  return hashes;
 }
 
 uint64_t JoinKeyFilter::build_row_count() const {

@@ -76,7 +76,7 @@ TEST_F(AggregatePlansTest, AWithQueryThatMultipliesRowsIsNotKept) {
   const auto count_readers = [this](std::string_view option, std::string_view condition) {
     return CountInPlan("CTE Scan",
                        fmt::format("WITH pair AS {} (SELECT a.ord FROM line a JOIN line b ON {})"
-                                   " SELECT * FROM pair p, pair q WHERE p.ord = 1 AND q.ord = 2",
+                                   " SELECT * FROM pair p JOIN pair q USING (ord)",
                                    option, condition));
   };
   EXPECT_EQ(count_readers("", "a.customer = b.customer"), 0u);
