@@ -19,6 +19,7 @@ bool JobGivesWay(CompactionEnv& env, rocksdb::Env::Priority pool) {
     const std::unique_ptr<std::promise<bool>> promise(static_cast<std::promise<bool>*>(owned));
     promise->set_value(sys::GivesWay());
   };
+  env.IncBackgroundThreadsIfNeeded(1, pool);  // A pool has none before a store opens.
   env.Schedule(run, gives_way.release(), pool, nullptr, nullptr);
   return answer.get();
 }
