@@ -23,8 +23,7 @@ bool IsRepeatable(const plan::Node& node) {
   switch (node.kind) {
     case NodeKind::kScan: {
       const auto& scan = static_cast<const plan::ScanNode&>(node);
-      return is_plain && scan.layout->space != 0 && scan.bounds.empty() && !scan.with_writer &&
-             !scan.with_row_key;
+      return is_plain && scan.layout->space != 0 && scan.bounds.empty();
     }
     case NodeKind::kJoin:
       return is_plain &&
@@ -103,6 +102,8 @@ class TreeCopier {
     scan->column_names = from.column_names;
     scan->layout = from.layout;
     scan->columns = from.columns;
+    scan->with_writer = from.with_writer;
+    scan->with_row_key = from.with_row_key;
     scan->filter = CopyExpr(from.filter.get());
     return scan;
   }
