@@ -107,6 +107,8 @@ struct Column {
   std::optional<std::string> missing_text;
   std::optional<Acl> acl;
   std::shared_ptr<const ColumnStatistics> statistics;  // Null: nobody has analysed the table.
+  std::string
+      declared_type;  // As another dialect has named it, where `type` does not tell: "OBJECT".
 };
 
 enum class TableKind : char {

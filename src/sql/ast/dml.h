@@ -87,9 +87,10 @@ struct InsertStatement : StatementOf<StatementKind::kInsert> {
   std::unique_ptr<OnConflict> on_conflict;
   std::vector<TargetItem> returning;
   bool is_lenient = false;  // Values are made to fit their columns: Rules::Lenient.
+  bool by_name = false;     // The names of the query's columns say where its values go.
 
   HELIOS_AST_FIELDS(InsertStatement, with, relation, alias, columns, overriding, source,
-                    on_conflict, returning, is_lenient)
+                    on_conflict, returning, is_lenient, by_name)
 };
 
 // Of the rows that meet WHERE, those that UPDATE and DELETE change: the first so many of an order.
@@ -140,8 +141,12 @@ struct MergeWhen {
   std::vector<AssignmentTarget> columns;  // kInsert
   ExprList values;                        // kInsert; empty: DEFAULT VALUES
   Overriding overriding = Overriding::kNone;
+  bool by_source = false;  // With `matched`: a row of the target that no row of the source matches.
+  // SET * and INSERT *: each column but `columns` gets the source's column of its name.
+  bool is_star = false;
 
-  HELIOS_AST_FIELDS(MergeWhen, matched, condition, action, assignments, columns, values, overriding)
+  HELIOS_AST_FIELDS(MergeWhen, matched, condition, action, assignments, columns, values, overriding,
+                    by_source, is_star)
 };
 
 struct MergeStatement : StatementOf<StatementKind::kMerge> {

@@ -7,6 +7,7 @@
 #include "types/json/jsonpath.h"
 #include "types/numeric/numeric.h"
 #include "types/text.h"
+#include "types/utf8.h"
 
 namespace helios {
 namespace {
@@ -380,7 +381,7 @@ class PathParser {
           .Message("unsupported Unicode escape sequence")
           .Detail("\\u0000 cannot be converted to text.");
     }
-    AppendUtf8(code, text);
+    utf8::Append(code, text);
     return Status::Ok();
   }
   // xHH, uXXXX or u{X...}: `rest_` begins with the letter.

@@ -2,6 +2,7 @@
 
 #include "base/bounded_work.h"
 #include "types/text.h"
+#include "types/utf8.h"
 
 namespace helios {
 
@@ -21,24 +22,6 @@ int HexDigit(char c) {
   if (c >= 'a' && c <= 'f') return c - 'a' + 10;
   if (c >= 'A' && c <= 'F') return c - 'A' + 10;
   return -1;
-}
-
-void AppendUtf8(uint32_t code, std::string* out) {
-  if (code < 0x80) {
-    out->push_back(static_cast<char>(code));
-  } else if (code < 0x800) {
-    out->push_back(static_cast<char>(0xc0 | code >> 6));
-    out->push_back(static_cast<char>(0x80 | (code & 0x3f)));
-  } else if (code < 0x10000) {
-    out->push_back(static_cast<char>(0xe0 | code >> 12));
-    out->push_back(static_cast<char>(0x80 | (code >> 6 & 0x3f)));
-    out->push_back(static_cast<char>(0x80 | (code & 0x3f)));
-  } else {
-    out->push_back(static_cast<char>(0xf0 | code >> 18));
-    out->push_back(static_cast<char>(0x80 | (code >> 12 & 0x3f)));
-    out->push_back(static_cast<char>(0x80 | (code >> 6 & 0x3f)));
-    out->push_back(static_cast<char>(0x80 | (code & 0x3f)));
-  }
 }
 
 Status JsonLexer::Next() {
@@ -255,9 +238,9 @@ bool AppendJsonUnescaped(std::string_view token, std::string* out) {
         if (code >= 0xd800 && code <= 0xdbff) {
           high = code;
         } else if (code >= 0xdc00 && code <= 0xdfff) {
-          AppendUtf8(0x10000 + ((high & 0x3ff) << 10) + (code & 0x3ff), out);
+          utf8::Append(0x10000 + ((high & 0x3ff) << 10) + (code & 0x3ff), out);
         } else {
-          AppendUtf8(code, out);
+          utf8::Append(code, out);
         }
         break;
       }

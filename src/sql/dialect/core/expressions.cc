@@ -222,6 +222,13 @@ ast::ExprPtr ReadIs(Parser& parser, ast::ExprPtr left, const Infix&, int locatio
     test->operand = std::move(left);
     return test;
   }
+  if (parser.syntax().hooks.has_standard_queries && parser.Take(Word::kDistinct, Word::kFrom)) {
+    auto test = Make<ast::IsDistinct>(location);
+    test->negated = is_negated;
+    test->left = std::move(left);
+    test->right = ReadExpr(parser, power::kTerm);
+    return test;
+  }
   auto test = Make<ast::BooleanTest>(location);
   test->operand = std::move(left);
   if (parser.Take(Word::kTrue)) {
@@ -372,9 +379,7 @@ ast::ExprPtr ReadNull(Parser& parser, const Prefix&) {
 
 namespace {
 ast::ExprPtr ReadTruth(Parser& parser, bool value) {
-  auto constant = Make<ast::Constant>(parser.location());
-  constant->constant_kind = ast::ConstantKind::kBoolean;
-  constant->bool_value = value;
+  ast::ExprPtr constant = MakeTruth(value, parser.location());
   parser.Advance();
   return constant;
 }

@@ -26,6 +26,8 @@ std::vector<ast::SortItem> ReadSortItems(Parser& parser);
 ast::ExprPtr MakeInteger(int32_t value, int location);
 ast::ExprPtr MakeText(std::string text, int location);
 ast::ExprPtr MakeNull(int location);
+ast::ExprPtr MakeTruth(bool value, int location);
+ast::ExprPtr MakeColumn(ast::NameList names, int location);
 ast::ExprPtr MakeCall(ast::NameList name, int location, ast::ExprList args);
 template <typename... Args>
 ast::ExprPtr MakeCall(ast::NameList name, int location, Args... args) {

@@ -6,8 +6,6 @@ namespace helios::sql::dialect {
 
 namespace {
 
-ast::FromPtr ReadItem(Parser& parser);
-
 ast::FromPtr MakeJoin(ast::FromPtr left, ast::FromPtr right, int location) {
   auto join = Make<ast::FromJoin>(location);
   join->left = std::move(left);
@@ -18,7 +16,8 @@ ast::FromPtr MakeJoin(ast::FromPtr left, ast::FromPtr right, int location) {
 bool BeginsJoin(const Parser& parser) {
   return parser.Is(Word::kJoin) || parser.Is(Word::kInner) || parser.Is(Word::kCross) ||
          parser.Is(Word::kLeft) || parser.Is(Word::kRight) || parser.Is(Word::kNatural) ||
-         parser.Is(Word::kStraightJoin);
+         parser.Is(Word::kStraightJoin) ||
+         (parser.Is(Word::kFull) && parser.syntax().hooks.has_standard_queries);
 }
 
 // The words of a join, into a node without operands.
@@ -32,22 +31,14 @@ std::unique_ptr<ast::FromJoin> ReadJoinWords(Parser& parser) {
   } else if (parser.Take(Word::kRight)) {
     join->join = ast::JoinKind::kRight;
     parser.Take(Word::kOuter);
+  } else if (parser.syntax().hooks.has_standard_queries && parser.Take(Word::kFull)) {
+    join->join = ast::JoinKind::kFull;
+    parser.Take(Word::kOuter);
   } else if (!parser.Take(Word::kInner) && !join->natural) {
     parser.Take(Word::kCross);
   }
   parser.Expect(Word::kJoin);
   return join;
-}
-
-// Reads ON or USING. False: neither is there.
-bool ReadJoinCondition(Parser& parser, ast::FromJoin* join) {
-  if (parser.Take(Word::kOn)) {
-    join->on = ReadExpr(parser);
-    return true;
-  }
-  if (!parser.Take(Word::kUsing)) return false;
-  join->using_columns = parser.ReadNameList();
-  return true;
 }
 
 // Puts `left` before all that `joins` has joined: a JOIN (b JOIN c ON …) is (a JOIN b) JOIN c ON ….
@@ -60,12 +51,17 @@ ast::FromPtr JoinBefore(ast::FromPtr left, ast::FromPtr joins, const ast::FromIt
 }
 
 ast::FromPtr ReadJoins(Parser& parser, ast::FromPtr left) {
-  while (BeginsJoin(parser)) {
+  const Hooks& hooks = parser.syntax().hooks;
+  while (true) {
+    if (hooks.read_join != nullptr && hooks.read_join(parser, &left)) continue;
+    if (!BeginsJoin(parser)) break;
     const Parser::Level level(parser);
     std::unique_ptr<ast::FromJoin> join = ReadJoinWords(parser);
-    ast::FromPtr right = ReadItem(parser);
+    ast::FromPtr right = ReadFromItem(parser);
     const bool has_condition = join->natural || ReadJoinCondition(parser, join.get());
-    if (!has_condition && BeginsJoin(parser)) {
+    if (!has_condition && hooks.has_standard_queries) {
+      if (join->join != ast::JoinKind::kInner) join->on = MakeTruth(true, join->location);
+    } else if (!has_condition && BeginsJoin(parser)) {
       // a JOIN b JOIN c ON … ON …: the second condition is that of the first join.
       const ast::FromItem* const first = right.get();
       right = ReadJoins(parser, std::move(right));
@@ -97,6 +93,11 @@ void ReadSubqueryAlias(Parser& parser, ast::FromSubquery* item) {
     item->alias->columns = parser.ReadOptionalNameList();
     return;
   }
+  if (parser.syntax().hooks.has_standard_queries) {
+    item->alias = std::make_unique<ast::Alias>();
+    item->alias->name = fmt::format("_query_{}", item->location);
+    return;
+  }
   parser.Fail(Error(ErrorCode::kSyntaxError)
                   .Message("Every derived table must have its own alias")
                   .Position(item->location + 1)
@@ -118,7 +119,7 @@ ast::FromPtr ReadInParenthesis(Parser& parser, int location) {
     item = ReadInParenthesis(parser, inner_location);
     auto* query = ast::TryAs<ast::FromSubquery>(item.get());
     if (query != nullptr && query->alias == nullptr) {
-      if (!parser.Is(Word::kRightParen) && !parser.Is(Word::kAs) && !parser.IsName()) {
+      if (!parser.Is(Word::kRightParen) && !parser.Is(Word::kAs) && !parser.IsAlias()) {
         query->query = ReadQueryRest(parser, std::move(query->query));
       }
       if (parser.Take(Word::kRightParen)) return item;
@@ -160,7 +161,7 @@ ast::FromPtr ReadItem(Parser& parser) {
     }
     return item;
   }
-  if (is_lateral) parser.Fail();
+  if (is_lateral && !hooks.has_standard_queries) parser.Fail();
   if (hooks.read_from_item != nullptr) {
     if (ast::FromPtr item = hooks.read_from_item(parser)) return item;
   }
@@ -180,14 +181,30 @@ ast::FromPtr ReadItem(Parser& parser) {
 
 }  // namespace
 
+ast::FromPtr ReadFromItem(Parser& parser) {
+  ast::FromPtr item = ReadItem(parser);
+  const auto read_end = parser.syntax().hooks.read_item_end;
+  return read_end == nullptr ? std::move(item) : read_end(parser, std::move(item));
+}
+
+bool ReadJoinCondition(Parser& parser, ast::FromJoin* join) {
+  if (parser.Take(Word::kOn)) {
+    join->on = ReadExpr(parser);
+    return true;
+  }
+  if (!parser.Take(Word::kUsing)) return false;
+  join->using_columns = parser.ReadNameList();
+  return true;
+}
+
 std::unique_ptr<ast::Alias> ReadOptionalAlias(Parser& parser) {
-  if (!parser.Take(Word::kAs) && !parser.IsName()) return nullptr;
+  if (!parser.Take(Word::kAs) && !parser.IsAlias()) return nullptr;
   auto alias = std::make_unique<ast::Alias>();
   alias->name = parser.ReadName();
   return alias;
 }
 
-ast::FromPtr ReadJoinedTable(Parser& parser) { return ReadJoins(parser, ReadItem(parser)); }
+ast::FromPtr ReadJoinedTable(Parser& parser) { return ReadJoins(parser, ReadFromItem(parser)); }
 
 std::vector<ast::FromPtr> ReadFromList(Parser& parser) {
   std::vector<ast::FromPtr> items;

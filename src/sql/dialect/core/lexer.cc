@@ -1,8 +1,10 @@
 #include "sql/dialect/core/lexer.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "base/ascii.h"
+#include "types/utf8.h"
 
 namespace helios::sql::dialect {
 namespace {
@@ -32,6 +34,18 @@ constexpr bool IsHexDigit(char c) {
 constexpr bool IsBit(char c) { return c == '0' || c == '1'; }
 
 }  // namespace
+
+std::string SwapCase(std::string_view name) {
+  const auto has = [name](char first, char last) {
+    return std::ranges::any_of(name, [=](char c) { return c >= first && c <= last; });
+  };
+  std::string swapped(name);
+  if (has('a', 'z') && has('A', 'Z')) return swapped;
+  for (char& c : swapped) {
+    if (AsciiLower(c) >= 'a' && AsciiLower(c) <= 'z') c ^= 'a' ^ 'A';
+  }
+  return swapped;
+}
 
 void Lexer::SkipLine() { at_ = std::min(text_.find('\n', at_), text_.size()); }
 
@@ -66,7 +80,11 @@ bool Lexer::SkipComment() {
     EnterVersionComment();
     return true;
   }
-  const size_t end = text_.find("*/", at_ + 2);
+  size_t end = text_.find("*/", at_ + 2);
+  // Each comment that opens before the end moves the end on by one.
+  for (size_t at = at_ + 2; lexis_.has_nested_comments && end != text_.npos && at < end; ++at) {
+    if (text_[at] == '/' && text_[at + 1] == '*') end = text_.find("*/", end + 2);
+  }
   if (end == std::string_view::npos) return false;
   at_ = end + 2;
   return true;
@@ -86,7 +104,8 @@ bool Lexer::SkipBlanks() {
                (!lexis_.dashes_need_blank || at_ + 2 == text_.size() ||
                 static_cast<uint8_t>(At(2)) <= ' ')) {
       SkipLine();
-    } else if (c == '#' && lexis_.has_hash_comments) {
+    } else if ((c == '#' && lexis_.has_hash_comments) ||
+               (c == '/' && At(1) == '/' && lexis_.has_slash_comments)) {
       SkipLine();
     } else {
       break;
@@ -147,14 +166,61 @@ void Lexer::ReadNumber(Token* token) {
     token->kind = TokenKind::kFloat;
     skip_digits();
   }
+  if (lexis_.has_number_suffixes && ReadSuffix(token)) return;
   if (token->kind != TokenKind::kInteger || !IsNamePart(At(0))) return;
   at_ = begin;  // Names may begin with digits.
   ReadWord(token);
 }
 
+bool Lexer::ReadSuffix(Token* token) {
+  std::string suffix;
+  while (suffix.size() < 3 && IsNamePart(At(suffix.size())))
+    suffix += AsciiLower(At(suffix.size()));
+  const bool is_whole = suffix == "l" || suffix == "s" || suffix == "y";
+  const bool is_known = is_whole ? token->kind == TokenKind::kInteger
+                                 : suffix == "bd" || suffix == "d" || suffix == "f";
+  if (!is_known) return false;
+  at_ += suffix.size();
+  token->kind = TokenKind::kSuffixedNumber;
+  token->value = std::move(suffix);
+  return true;
+}
+
+bool Lexer::ReadCodeEscape(std::string* value) {
+  const char c = At(1);
+  const bool is_snowflake = lexis_.escapes == Escapes::kSnowflake;
+  const bool is_octal = c >= '0' && c <= '3';
+  const size_t digits = is_octal                    ? 3
+                        : c == 'u'                  ? 4
+                        : c == 'x' && is_snowflake  ? 2
+                        : c == 'U' && !is_snowflake ? 8
+                                                    : 0;
+  const size_t begin = at_ + (is_octal ? 1 : 2);
+  if (digits == 0 || begin + digits > text_.size()) return false;
+  const char* const end = text_.data() + begin + digits;
+  uint32_t code = 0;
+  if (std::from_chars(text_.data() + begin, end, code, is_octal ? 8 : 16).ptr != end) return false;
+  at_ = begin + digits;
+  // Two halves of UTF-16 are one character.
+  uint32_t low = 0;
+  if (code >> 10 == 0x36 && At(0) == '\\' && At(1) == 'u' && at_ + 6 <= text_.size() &&
+      std::from_chars(end + 2, end + 6, low, 16).ptr == end + 6 && low >> 10 == 0x37) {
+    code = 0x10000 + ((code & 0x3ff) << 10 | (low & 0x3ff));
+    at_ += 6;
+  }
+  constexpr uint32_t kReplacement = 0xfffd;
+  utf8::Append(code > 0x10ffff || code >> 11 == 0x1b ? kReplacement : code, value);
+  return true;
+}
+
 void Lexer::ReadEscape(std::string* value) {
+  if (lexis_.escapes != Escapes::kMySql && ReadCodeEscape(value)) return;
   const char c = At(1);
   at_ += 2;
+  if (lexis_.escapes == Escapes::kSnowflake && (c == 'f' || c == 'Z' || c == '%' || c == '_')) {
+    value->push_back(c == 'f' ? '\f' : c);
+    return;
+  }
   switch (c) {
     case 'n':
       value->push_back('\n');
@@ -231,6 +297,44 @@ void Lexer::ReadVariable(Token* token) {
   token->value = text_.substr(begin, at_ - begin);
 }
 
+void Lexer::ReadLocation(Token* token) {
+  const size_t begin = at_;
+  bool is_quoted = false;
+  for (; at_ < text_.size(); ++at_) {
+    const char c = text_[at_];
+    if (c == '"') is_quoted = !is_quoted;
+    const bool ends = ClassOf(c) == Class::kBlank || c == ';' || c == ',' || c == '(' || c == ')';
+    if (ends && !is_quoted) break;
+  }
+  token->value = text_.substr(begin, at_ - begin);
+}
+
+bool Lexer::ReadRareToken(Token* token) {
+  const char c = At(0);
+  const bool is_raw =
+      lexis_.has_raw_texts && AsciiLower(c) == 'r' && (At(1) == '\'' || At(1) == '"');
+  if (is_raw || (lexis_.has_dollar_texts && c == '$' && At(1) == '$')) {
+    const std::string_view quote = is_raw ? text_.substr(at_ + 1, 1) : "$$";
+    const size_t end = text_.find(quote, at_ + 2);
+    token->kind = end == std::string_view::npos ? TokenKind::kBad : TokenKind::kText;
+    token->value = text_.substr(at_ + 2, end - at_ - 2);
+    at_ = end == std::string_view::npos ? text_.size() : end + quote.size();
+  } else if (lexis_.has_dollar_variables && c == '$' && ClassOf(At(1)) == Class::kLetter) {
+    token->kind = TokenKind::kVariable;
+    for (++at_; IsNamePart(At(0)); ++at_) token->value.push_back(At(0));
+  } else if (lexis_.has_stages && c == '@') {
+    token->kind = TokenKind::kStage;
+    ++at_;
+    ReadLocation(token);
+  } else if (lexis_.has_stages && EqualsIgnoringCase(text_.substr(at_, 7), "file://")) {
+    token->kind = TokenKind::kText;
+    ReadLocation(token);
+  } else {
+    return false;
+  }
+  return true;
+}
+
 void Lexer::ReadSign(Token* token) {
   token->kind = TokenKind::kSign;
   const auto first = static_cast<uint8_t>(text_[at_]);
@@ -266,6 +370,8 @@ void Lexer::Next(Token* token) {
     at_ = text_.size();
   } else if (IsNamePart(c) && is_behind_dot_) {
     ReadWord(token);
+  } else if (has_rare_tokens_ && ReadRareToken(token)) {
+    // It has been read.
   } else if (holds_text || (AsciiLower(c) == 'n' && At(1) == '\'')) {
     token->kind = holds_text ? TokenKind::kText : TokenKind::kNationalText;
     if (!holds_text) ++at_;

@@ -11,6 +11,23 @@
 
 namespace helios::sql::dialect {
 
+// What the tree has for a name.
+enum class NameCase : uint8_t {
+  kAsWritten,
+  // Without quotes, lower case. In quotes, SwapCase: so "A" is the name that a is.
+  kSwapped,
+};
+
+// What a backslash in a text begins, beside \n, \t, \r, \b and \0.
+enum class Escapes : uint8_t {
+  kMySql,       // \Z. \% and \_ keep the backslash.
+  kSnowflake,   // \f, \101, \x41, \u0041
+  kDatabricks,  // MySQL's, and \101, \u0041, \U00000041
+};
+
+// A name whose letters of ASCII have one case gets the other one. Any other name stays.
+std::string SwapCase(std::string_view name);
+
 // How a dialect divides a text into tokens.
 struct Lexis {
   char name_begin = '"', name_end = '"';  // Around names. Two of the latter stand for one.
@@ -21,6 +38,15 @@ struct Lexis {
   // Servers from some version on read what such comments hold: /*!50100 … */. 0: none does.
   int version = 0;
   uint64_t modes = 0;  // That all this comes of. Stored programs keep them.
+  NameCase name_case = NameCase::kAsWritten;
+  Escapes escapes = Escapes::kMySql;
+  bool has_slash_comments = false;  // Two slashes begin a comment.
+  bool has_nested_comments = false;
+  bool has_dollar_texts = false;      // $$…$$
+  bool has_dollar_variables = false;  // $name is a kVariable. $1 stays a word.
+  bool has_stages = false;            // @stage/path is a kStage, and file:///path a kText.
+  bool has_raw_texts = false;         // r'\d'
+  bool has_number_suffixes = false;   // 5L, 2.5BD
 };
 
 enum class TokenKind : uint8_t {
@@ -38,6 +64,8 @@ enum class TokenKind : uint8_t {
   kVariable,        // @name
   kSystemVariable,  // @@name, @@scope.name
   kParameter,       // ?
+  kSuffixedNumber,  // 5L: the suffix in lower case.
+  kStage,           // @stage/path: all behind the @, as it is written.
   kBad,             // Something that does not end, or a character that begins no token.
 };
 
@@ -83,12 +111,22 @@ class Lexer {
   // What stands between the quote here and its end. False: it has none.
   bool ReadQuoted(char end, bool has_backslashes, std::string* value);
   void ReadEscape(std::string* value);
+  // An escape that gives the number of a character. False: none is here.
+  bool ReadCodeEscape(std::string* value);
+  // Behind the digits of a number. False: no suffix is here.
+  bool ReadSuffix(Token* token);
+  // What few dialects have: $$…$$, $name, r'…', @stage. False: none of that is here.
+  bool ReadRareToken(Token* token);
+  // Up to a blank or a sign that ends a location.
+  void ReadLocation(Token* token);
 
   const std::string_view text_;
   const Lexis lexis_;
   const Signs& signs_;
   const TextMap map_;
   const bool is_utf8_;  // Else only texts behind _binary may hold other bytes.
+  const bool has_rare_tokens_ = lexis_.has_dollar_texts || lexis_.has_dollar_variables ||
+                                lexis_.has_stages || lexis_.has_raw_texts;
   size_t at_ = 0;
   int version_comments_ = 0;    // Of those that are read, the ones that are open.
   bool is_behind_dot_ = false;  // Of a name: any word and any digits are one there.

@@ -19,6 +19,19 @@ ast::ExprPtr MakeText(std::string text, int location) {
 
 ast::ExprPtr MakeNull(int location) { return Make<ast::Constant>(location); }
 
+ast::ExprPtr MakeTruth(bool value, int location) {
+  auto constant = Make<ast::Constant>(location);
+  constant->constant_kind = ast::ConstantKind::kBoolean;
+  constant->bool_value = value;
+  return constant;
+}
+
+ast::ExprPtr MakeColumn(ast::NameList names, int location) {
+  auto column = Make<ast::ColumnRef>(location);
+  column->names = std::move(names);
+  return column;
+}
+
 ast::ExprPtr MakeCall(ast::NameList name, int location, ast::ExprList args) {
   auto call = Make<ast::FunctionCall>(location);
   call->name = std::move(name);

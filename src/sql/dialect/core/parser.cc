@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "base/ascii.h"
 #include "base/stack.h"
@@ -78,13 +79,21 @@ bool Parser::IsName() const {
          (token_.kind == TokenKind::kWord && !syntax_.RoleOf(token_.word).is_reserved);
 }
 
+bool Parser::IsAlias() const { return IsName() && !syntax_.RoleOf(token_.word).begins_clause; }
+
 std::string Parser::ReadName() {
-  if (!IsName()) {
+  if (!IsName()) Fail();
+  return ReadLabel();
+}
+
+std::string Parser::ReadLabel() {
+  const bool is_quoted = token_.kind == TokenKind::kName;
+  if (!is_quoted && token_.kind != TokenKind::kWord) {
     Fail();
     return "";
   }
-  std::string name =
-      token_.kind == TokenKind::kName ? std::move(token_.value) : std::string(token_.text);
+  std::string name = is_quoted ? std::move(token_.value) : std::string(token_.text);
+  if (lexis_.name_case == NameCase::kSwapped) name = is_quoted ? SwapCase(name) : AsciiLower(name);
   if (name.empty()) Fail();
   Advance();
   return name;
@@ -92,6 +101,8 @@ std::string Parser::ReadName() {
 
 ast::NameList Parser::ReadNames() {
   ast::NameList names;
+  const auto read_own = syntax_.hooks.read_names;
+  if (read_own != nullptr && read_own(*this, &names)) return names;
   do {
     names.push_back(ReadName());
   } while (Take(Word::kDot));
@@ -106,6 +117,7 @@ ast::RelationName Parser::ReadRelation() {
   relation.name = std::move(names.back());
   if (names.size() > 1) relation.schema = std::move(names[names.size() - 2]);
   if (names.size() > 2) relation.catalog = std::move(names[0]);
+  if (syntax_.hooks.finish_relation != nullptr) syntax_.hooks.finish_relation(&relation);
   return relation;
 }
 
@@ -140,6 +152,12 @@ int64_t Parser::ReadWholeNumber() {
   }
   Advance();
   return number;
+}
+
+int Parser::NumberOfParameter(std::string name) {
+  const auto index = std::ranges::find(parameter_names_, name) - parameter_names_.begin();
+  if (std::cmp_equal(index, parameter_names_.size())) parameter_names_.push_back(std::move(name));
+  return static_cast<int>(index) + 1;
 }
 
 // --- errors

@@ -62,7 +62,12 @@ class Parser {
   // --- names
   // Whether a name stands here: in quotes, or a word that is not reserved.
   bool IsName() const;
+  // Whether that name may be an alias without AS.
+  bool IsAlias() const;
+  // In the case that the lexis says.
   std::string ReadName();
+  // The same where a reserved word is a name too.
+  std::string ReadLabel();
   // `a`, `b.a`, `c.b.a`.
   ast::NameList ReadNames();
   ast::RelationName ReadRelation();
@@ -74,7 +79,13 @@ class Parser {
   int64_t ReadWholeNumber();
   // Of a `?`, counted from 1.
   int NextParameter() { return ++parameter_count_; }
-  void ForgetParameters() { parameter_count_ = 0; }
+  // Of a `:name`, counted from 1 by first appearance.
+  int NumberOfParameter(std::string name);
+  const ast::NameList& parameter_names() const { return parameter_names_; }
+  void ForgetParameters() {
+    parameter_count_ = 0;
+    parameter_names_.clear();
+  }
 
   // The variables behind INTO, from where they are read until their statement takes them.
   ast::NameList& into() { return into_; }
@@ -124,6 +135,7 @@ class Parser {
   int parameter_count_ = 0;
   int depth_ = 0;   // Levels that are open.
   int height_ = 0;  // Of what the innermost one has read.
+  ast::NameList parameter_names_;
   ast::NameList into_;
   Status error_;
 };

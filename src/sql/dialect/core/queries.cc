@@ -13,13 +13,14 @@ using SelectPtr = std::unique_ptr<ast::SelectStatement>;
 // How strongly set operations bind; 0: there is none here.
 int PowerOfSetOperation(const Parser& parser) {
   if (parser.Is(Word::kIntersect)) return 2;
-  return parser.Is(Word::kUnion) || parser.Is(Word::kExcept) ? 1 : 0;
+  const bool is_minus = parser.Is(Word::kSetMinus) && !parser.IsAlias();
+  return parser.Is(Word::kUnion) || parser.Is(Word::kExcept) || is_minus ? 1 : 0;
 }
 
 ast::SetOperation TakeSetOperation(Parser& parser) {
-  const ast::SetOperation op = parser.Is(Word::kUnion)    ? ast::SetOperation::kUnion
-                               : parser.Is(Word::kExcept) ? ast::SetOperation::kExcept
-                                                          : ast::SetOperation::kIntersect;
+  const ast::SetOperation op = parser.Is(Word::kUnion)       ? ast::SetOperation::kUnion
+                               : parser.Is(Word::kIntersect) ? ast::SetOperation::kIntersect
+                                                             : ast::SetOperation::kExcept;
   parser.Advance();
   return op;
 }
@@ -27,20 +28,6 @@ ast::SetOperation TakeSetOperation(Parser& parser) {
 ast::StatementPtr AsStatement(SelectPtr query) { return query; }
 SelectPtr AsSelect(ast::StatementPtr query) {
   return SelectPtr(&ast::As<ast::SelectStatement>(*query.release()));
-}
-
-// A query whose rows are those of another one.
-SelectPtr SelectFrom(SelectPtr inner) {
-  auto outer = Make<ast::SelectStatement>(inner->location);
-  auto star = Make<ast::ColumnRef>(inner->location);
-  star->star = true;
-  outer->targets.emplace_back().expr = std::move(star);
-  auto from = Make<ast::FromSubquery>(inner->location);
-  from->alias = std::make_unique<ast::Alias>();
-  from->alias->name = "query";
-  from->query = std::move(inner);
-  outer->from.push_back(std::move(from));
-  return outer;
 }
 
 bool HasEnd(const ast::SelectStatement& query) {
@@ -92,6 +79,10 @@ ast::GroupingItem ReadGroupingItem(Parser& parser) {
 void ReadGroupBy(Parser& parser, ast::SelectStatement* select) {
   const int location = parser.location();
   parser.Expect(Word::kGroup, Word::kBy);
+  if (const auto read_own = parser.syntax().hooks.read_groups) {
+    read_own(parser, select);
+    return;
+  }
   ReadList(parser, [&] { select->group_by.push_back(ReadGroupingItem(parser)); });
   if (!parser.Take(Word::kWith, Word::kRollup)) return;
   ast::GroupingItem rollup;
@@ -108,34 +99,22 @@ SelectPtr ReadSelect(Parser& parser) {
   const auto read_option = parser.syntax().hooks.read_select_option;
   while (read_option != nullptr && read_option(parser, select.get())) {
   }
-  ReadList(parser, [&] { select->targets.push_back(ReadTarget(parser)); });
+  const auto read_target = parser.syntax().hooks.read_target;
+  ReadList(parser, [&] {
+    if (read_target != nullptr) {
+      read_target(parser, select.get());
+    } else {
+      select->targets.push_back(ReadTarget(parser));
+    }
+  });
   const auto read_into = parser.syntax().hooks.read_into;
   if (parser.Is(Word::kInto) && read_into != nullptr) read_into(parser, select.get());
   if (parser.Take(Word::kFrom) && !parser.Take(Word::kDual)) select->from = ReadFromList(parser);
   if (parser.Take(Word::kWhere)) select->where = ReadExpr(parser);
   if (parser.Is(Word::kGroup)) ReadGroupBy(parser, select.get());
   if (parser.Take(Word::kHaving)) select->having = ReadExpr(parser);
-  if (parser.Take(Word::kWindow)) {
-    ReadList(parser, [&] {
-      std::string name = parser.ReadName();
-      parser.Expect(Word::kAs);
-      select->windows.push_back(ReadWindow(parser));
-      select->windows.back().name = std::move(name);
-    });
-  }
-  return select;
-}
-
-// VALUES ROW(1, 2), ROW(3, 4)
-SelectPtr ReadRows(Parser& parser) {
-  auto select = Make<ast::SelectStatement>(parser.location());
-  parser.Expect(Word::kValues);
-  ReadList(parser, [&] {
-    parser.Expect(Word::kRow);
-    parser.Expect(Word::kLeftParen);
-    select->values.push_back(ReadExprs(parser));
-    parser.Expect(Word::kRightParen);
-  });
+  ReadWindowClause(parser, select.get());
+  if (const auto read_end = parser.syntax().hooks.read_select_end) read_end(parser, select.get());
   return select;
 }
 
@@ -168,6 +147,9 @@ SelectPtr ReadSetOperations(Parser& parser, SelectPtr left, int power) {
     both->op = TakeSetOperation(parser);
     both->all = parser.Take(Word::kAll);
     if (!both->all) parser.Take(Word::kDistinct);
+    if (parser.Is(Word::kBy) && parser.syntax().hooks.has_standard_queries) {
+      parser.Refuse("UNION BY NAME");
+    }
     both->left = std::move(left);
     both->right = ReadSetOperations(parser, ReadSetOperand(parser), found + 1);
     parser.AddHeight();
@@ -193,7 +175,7 @@ SelectPtr ReadEnd(Parser& parser, SelectPtr query, bool is_whole) {
            item.expr->kind != ast::ExprKind::kConstant;
   });
   if (computes && query->op != ast::SetOperation::kNone) query = SelectFrom(std::move(query));
-  query->order_by = std::move(order);
+  if (!order.empty()) query->order_by = std::move(order);
   const auto read_end = parser.syntax().hooks.read_query_end;
   if (read_end != nullptr) read_end(parser, query.get());
   return query;
@@ -201,9 +183,55 @@ SelectPtr ReadEnd(Parser& parser, SelectPtr query, bool is_whole) {
 
 }  // namespace
 
+SelectPtr SelectFrom(SelectPtr inner) {
+  auto outer = Make<ast::SelectStatement>(inner->location);
+  auto star = Make<ast::ColumnRef>(inner->location);
+  star->star = true;
+  outer->targets.emplace_back().expr = std::move(star);
+  auto from = Make<ast::FromSubquery>(inner->location);
+  from->alias = std::make_unique<ast::Alias>();
+  from->alias->name = "query";
+  from->query = std::move(inner);
+  outer->from.push_back(std::move(from));
+  return outer;
+}
+
+// VALUES ROW(1, 2), ROW(3, 4). In the standard's form: VALUES (1, 2), (3, 4), or VALUES 1, 2.
+SelectPtr ReadRows(Parser& parser) {
+  auto select = Make<ast::SelectStatement>(parser.location());
+  const bool is_standard = parser.syntax().hooks.has_standard_queries;
+  parser.Expect(Word::kValues);
+  ReadList(parser, [&] {
+    if (!is_standard) {
+      parser.Expect(Word::kRow);
+    } else if (!parser.Is(Word::kLeftParen)) {
+      select->values.emplace_back().push_back(ReadExpr(parser));
+      return;
+    }
+    parser.Expect(Word::kLeftParen);
+    select->values.push_back(ReadExprs(parser));
+    parser.Expect(Word::kRightParen);
+  });
+  return select;
+}
+
+void ReadWindowClause(Parser& parser, ast::SelectStatement* select) {
+  if (!parser.Take(Word::kWindow)) return;
+  ReadList(parser, [&] {
+    std::string name = parser.ReadName();
+    parser.Expect(Word::kAs);
+    select->windows.push_back(ReadWindow(parser));
+    select->windows.back().name = std::move(name);
+  });
+}
+
 bool BeginsQuery(Parser& parser) {
-  return parser.Is(Word::kSelect) || parser.Is(Word::kWith) ||
-         (parser.Is(Word::kValues) && parser.IsAhead(Word::kRow)) || parser.Is(Word::kTable);
+  if (parser.Is(Word::kSelect) || parser.Is(Word::kWith)) return true;
+  if (!parser.syntax().hooks.has_standard_queries) {
+    return (parser.Is(Word::kValues) && parser.IsAhead(Word::kRow)) || parser.Is(Word::kTable);
+  }
+  // TABLE(f()) is an item of FROM.
+  return parser.Is(Word::kValues) || (parser.Is(Word::kTable) && !parser.IsAhead(Word::kLeftParen));
 }
 
 std::unique_ptr<ast::WithClause> ReadWith(Parser& parser) {
@@ -222,6 +250,7 @@ std::unique_ptr<ast::WithClause> ReadWith(Parser& parser) {
     table.query = ReadQuery(parser);
     parser.Expect(Word::kRightParen);
   });
+  if (const auto finish = parser.syntax().hooks.finish_with) finish(with.get());
   return with;
 }
 
@@ -260,8 +289,14 @@ std::vector<ast::SortItem> ReadSortItems(Parser& parser) {
     if (!is_descending) parser.Take(Word::kAsc);
     item.direction =
         is_descending ? ast::SortDirection::kDescending : ast::SortDirection::kAscending;
-    if (!parser.syntax().hooks.nulls_are_smallest) return;
-    item.nulls = is_descending ? ast::NullsOrder::kLast : ast::NullsOrder::kFirst;
+    const Hooks& hooks = parser.syntax().hooks;
+    if (hooks.has_standard_queries && parser.Take(Word::kNulls)) {
+      const bool is_first = parser.Take(Word::kFirst);
+      if (!is_first) parser.Expect(Word::kLast);
+      item.nulls = is_first ? ast::NullsOrder::kFirst : ast::NullsOrder::kLast;
+    } else if (hooks.nulls_are_smallest) {
+      item.nulls = is_descending ? ast::NullsOrder::kLast : ast::NullsOrder::kFirst;
+    }
   });
   return items;
 }
@@ -313,7 +348,7 @@ ast::WindowSpec ReadWindow(Parser& parser) {
   ast::WindowSpec window;
   window.location = parser.location();
   parser.Expect(Word::kLeftParen);
-  if (parser.IsName()) window.base_window = parser.ReadName();
+  if (parser.IsAlias()) window.base_window = parser.ReadName();
   if (parser.Take(Word::kPartition)) {
     parser.Expect(Word::kBy);
     window.partition_by = ReadExprs(parser);

@@ -19,9 +19,20 @@ std::unique_ptr<ast::WithClause> ReadWith(Parser& parser);
 // Tables with commas and joins between them.
 std::vector<ast::FromPtr> ReadFromList(Parser& parser);
 ast::FromPtr ReadJoinedTable(Parser& parser);
+// One table, sub-select or function, or what parentheses hold.
+ast::FromPtr ReadFromItem(Parser& parser);
+// Reads ON or USING. False: neither is there.
+bool ReadJoinCondition(Parser& parser, ast::FromJoin* join);
 // With AS or without; null: there is none.
 std::unique_ptr<ast::Alias> ReadOptionalAlias(Parser& parser);
 
+// VALUES and its rows.
+std::unique_ptr<ast::SelectStatement> ReadRows(Parser& parser);
+// A query whose rows are those of another one.
+std::unique_ptr<ast::SelectStatement> SelectFrom(std::unique_ptr<ast::SelectStatement> inner);
+
+// WINDOW, if it is there.
+void ReadWindowClause(Parser& parser, ast::SelectStatement* select);
 // ORDER BY, if it is there.
 std::vector<ast::SortItem> ReadOptionalOrderBy(Parser& parser);
 

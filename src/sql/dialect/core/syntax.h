@@ -78,6 +78,25 @@ struct Hooks {
   std::string (*explain_syntax_error)(std::string_view text, size_t byte_offset) = nullptr;
   // ORDER BY puts NULLs before all values.
   bool nulls_are_smallest = false;
+  // The standard's forms that MySQL lacks: FULL JOIN, NULLS FIRST, VALUES without ROW, LATERAL
+  // before a function, and a sub-select without an alias.
+  bool has_standard_queries = false;
+  // A dotted name that is written as something else: IDENTIFIER('a.b'). False: none is here.
+  bool (*read_names)(Parser& parser, ast::NameList* names) = nullptr;
+  // Makes the name of a table what the catalog has.
+  void (*finish_relation)(ast::RelationName* relation) = nullptr;
+  // Reads one item of a select list, and appends what it stands for.
+  void (*read_target)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // What follows GROUP BY.
+  void (*read_groups)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // Behind HAVING and WINDOW, before set operations: QUALIFY.
+  void (*read_select_end)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // Behind an item of FROM and its alias: PIVOT, SAMPLE. Gives the item that results.
+  ast::FromPtr (*read_item_end)(Parser& parser, ast::FromPtr item) = nullptr;
+  // A join of the dialect's own, which takes the place of `left`. False: none is here.
+  bool (*read_join)(Parser& parser, ast::FromPtr* left) = nullptr;
+  // Sees each WITH when it has been read.
+  void (*finish_with)(ast::WithClause* with) = nullptr;
 };
 
 struct Syntax {
@@ -87,6 +106,8 @@ struct Syntax {
     std::span<const Infix> infixes;
     std::span<const Prefix> prefixes;
     std::span<const StatementRule> statements;
+    // Names that begin a clause. So they are an alias only behind AS.
+    std::span<const Word> clause_words = {};
   };
   Syntax(const Tables& tables, const Hooks& hooks);
   Syntax(const Syntax&) = delete;
@@ -97,6 +118,7 @@ struct Syntax {
     const Prefix* prefix = nullptr;
     StatementRule::Read statement = nullptr;
     bool is_reserved = false;
+    bool begins_clause = false;
   };
   const Role& RoleOf(Word word) const { return roles_[static_cast<size_t>(word)]; }
   const Lexer::Signs& signs() const { return signs_; }
