@@ -10,6 +10,7 @@
 #include "base/boxed.h"
 #include "base/ids.h"
 #include "base/status.h"
+#include "catalog/access_token.h"
 #include "catalog/acl.h"
 #include "catalog/constraint.h"
 #include "types/type.h"
@@ -66,6 +67,7 @@ struct Role : Object {
   std::vector<Oid> member_of;                   // Roles whose privileges this role has.
   std::vector<Oid> admin_of;                    // The subset it may grant on.
   std::map<std::string, std::string> settings;  // ALTER ROLE ... SET
+  std::vector<AccessToken> tokens;
 };
 
 struct Extension : Object {  // While it is there, its built-in functions are found in its schema.

@@ -4,6 +4,7 @@
 #include "compute/analyze/statistics_refresher.h"
 #include "compute/session_impl.h"
 #include "ddl/schema_services.h"
+#include "session/access/access_tokens.h"
 #include "session/access/password.h"
 #include "session/engine_core.h"
 #include "session/space_eraser.h"
@@ -31,11 +32,22 @@ class EngineImpl : public Engine {
     const catalog::Role* role = snapshot->FindRole(user);
     if (role == nullptr || role->password.empty()) return std::nullopt;
     // Infinity is the largest number.
-    if (role->valid_until_us.has_value() &&
-        *role->valid_until_us < core_.clock.UnixMicros() - kSqlEpochUnixMicros) {
-      return std::nullopt;
-    }
+    if (role->valid_until_us.value_or(INT64_MAX) < NowUs()) return std::nullopt;
     return ParseScramVerifier(role->password);
+  }
+
+  std::optional<std::string> FindTokenOwner(std::string_view token) override {
+    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const catalog::Role* role = FindRoleOfToken(*snapshot, token, NowUs());
+    return role == nullptr ? std::nullopt : std::optional(role->name);
+  }
+
+  std::string FindRoleSetting(std::string_view user, std::string_view name) override {
+    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const catalog::Role* role = snapshot->FindRole(user);
+    if (role == nullptr || !MayLogIn(*role, NowUs())) return {};
+    const auto found = role->settings.find(std::string(name));
+    return found == role->settings.end() ? std::string() : found->second;
   }
 
   Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
@@ -68,6 +80,9 @@ class EngineImpl : public Engine {
   }
 
  private:
+  // As a timestamptz.
+  int64_t NowUs() const { return core_.clock.UnixMicros() - kSqlEpochUnixMicros; }
+
   EngineCore core_;
   std::unique_ptr<StatisticsRefresher> refresher_;
   std::unique_ptr<SpaceEraser> eraser_;  // Null: all tables lie in one group.

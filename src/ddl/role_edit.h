@@ -17,6 +17,9 @@ Status AddMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
 Status RemoveMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
                      const std::vector<Oid>& members, bool admin_only);
 
+// 42501 unless the current role may give that role a password, and so any other way to log in.
+Status RequireMaySetPassword(SessionCatalog& catalog, const catalog::Role& role);
+
 // 42501 unless the current role may give the object to `owner`: it is a member of that role, which
 // may make objects in the schema.
 Status RequireNewOwner(SessionCatalog& catalog, const catalog::Object& object,

@@ -153,7 +153,7 @@ Status CheckCreation(SessionCatalog& catalog, const DdlEditor& editor, const Rol
   return Status::Ok();
 }
 
-Status CheckAlteration(SessionCatalog& catalog, const DdlEditor& editor, const Role& role,
+Status CheckAlteration(SessionCatalog& catalog, const Role& role,
                        const std::vector<ast::Option>& options) {
   if (catalog.state().IsSuperuser()) return Status::Ok();
   if (role.superuser || FindOption(options, "superuser") != nullptr) {
@@ -165,7 +165,7 @@ Status CheckAlteration(SessionCatalog& catalog, const DdlEditor& editor, const R
   if (FindOption(options, "bypassrls") != nullptr) {
     return Denied("must be superuser to change bypassrls attribute");
   }
-  if (Self(catalog, editor).create_role) return Status::Ok();
+  if (RoleOrNobody(*catalog.Current(), catalog.role()).create_role) return Status::Ok();
   // Everybody may change the own password.
   const bool only_password =
       std::all_of(options.begin(), options.end(),
@@ -380,13 +380,20 @@ Status RunCreateRole(SessionCatalog& catalog, const ast::CreateRoleStatement& st
   return Status::Ok();
 }
 
+Status RequireMaySetPassword(SessionCatalog& catalog, const Role& role) {
+  HELIOS_TRY(RefuseReserved(role, "Cannot alter reserved roles."));
+  std::vector<ast::Option> options(1);
+  options.front().name = "password";
+  return CheckAlteration(catalog, role, options);
+}
+
 Status RunAlterRole(SessionCatalog& catalog, const ast::AlterRoleStatement& statement) {
   HELIOS_TRY(CheckNoRepeats(statement.options));
   HELIOS_TRY(const Role* found, FindRoleByName(catalog, statement.role));
   HELIOS_TRY(RefuseReserved(*found, "Cannot alter reserved roles."));
   DdlEditor editor(catalog);
   const Oid oid = found->oid;
-  HELIOS_TRY(CheckAlteration(catalog, editor, *found, statement.options));
+  HELIOS_TRY(CheckAlteration(catalog, *found, statement.options));
   auto role = editor.Copy<Role>(oid);
   for (const ast::Option& option : statement.options) {
     HELIOS_TRY(ApplyOption(catalog, option, role.get()));

@@ -37,6 +37,10 @@ constexpr ProcRow kProcs[] = {
 #include "expr/tables/mysql_functions.def"
 #undef HELIOS_PROC
     // HeliosDB's own.
+    {8995, "helios_create_token", "helios_create_token", "25 19 1186", type_oid::kText, "-v--", 2,
+     "name,role,valid_for", "", "NULL, NULL"},
+    {8996, "helios_revoke_token", "helios_revoke_token", "25 19", type_oid::kVoid, "-v--", 1,
+     "name,role", "", "NULL"},
     {8999, "helios_backup", "helios_backup", "25 23", type_oid::kText, "sv--", 1, "directory,keep",
      "", "0"},
     // Not of pg_catalog: called by its full name only, with which it is listed here.

@@ -25,6 +25,16 @@ std::optional<compute::ScramVerifier> EngineSwitch::FindScramVerifier(std::strin
   return engine_ == nullptr ? std::nullopt : engine_->FindScramVerifier(user);
 }
 
+std::optional<std::string> EngineSwitch::FindTokenOwner(std::string_view token) {
+  const std::shared_lock lock(mutex_);
+  return engine_ == nullptr ? std::nullopt : engine_->FindTokenOwner(token);
+}
+
+std::string EngineSwitch::FindRoleSetting(std::string_view user, std::string_view name) {
+  const std::shared_lock lock(mutex_);
+  return engine_ == nullptr ? std::string() : engine_->FindRoleSetting(user, name);
+}
+
 Result<std::unique_ptr<compute::Session>> EngineSwitch::OpenSession(
     const compute::SessionOptions& options, compute::SessionObserver& observer) {
   compute::Engine* engine = nullptr;

@@ -26,6 +26,8 @@ class EngineSwitch final : public compute::Engine {
   Status status() const;
 
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
+  std::optional<std::string> FindTokenOwner(std::string_view token) override;
+  std::string FindRoleSetting(std::string_view user, std::string_view name) override;
   Result<std::unique_ptr<compute::Session>> OpenSession(
       const compute::SessionOptions& options, compute::SessionObserver& observer) override;
   int32_t NewProcessId() override;

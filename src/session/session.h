@@ -206,6 +206,15 @@ class Engine {
   // Absent when the role does not exist, may not log in or has no password: the protocol then runs
   // a mock exchange, so that a client cannot tell.
   virtual std::optional<ScramVerifier> FindScramVerifier(std::string_view user) = 0;
+  // The role that an access token stands for. Absent when the token is unknown, revoked or expired,
+  // or the role may not log in.
+  virtual std::optional<std::string> FindTokenOwner(std::string_view /*token*/) {
+    return std::nullopt;
+  }
+  // What ALTER ROLE ... SET has given a role that may log in; empty: nothing.
+  virtual std::string FindRoleSetting(std::string_view /*user*/, std::string_view /*name*/) {
+    return {};
+  }
 
   // For an authenticated user. 3D000 unknown database, 28000 role may not log in, 53300 too many
   // connections, 57P03 shutting down, 22023 bad start-up setting. `observer` outlives the session.

@@ -36,6 +36,8 @@ constexpr std::string_view kNames[] = {
     "has_tablespace_privilege",
     "has_type_privilege",
     "helios_backup",
+    "helios_create_token",
+    "helios_revoke_token",
     "inet_client_addr",
     "inet_client_port",
     "inet_server_addr",

@@ -25,6 +25,7 @@ const SessionFunctionTable& Functions() {
     AddServerFileFunctions(&functions);
     AddCounterFunctions(&functions);
     AddBackupFunctions(&functions);
+    AddTokenFunctions(&functions);
     AddReplicationFunctions(&functions);
     AddPartitionFunctions(&functions);
     AddStatisticsFunctions(&functions);

@@ -98,6 +98,7 @@ void AddObjectIdentityFunctions(SessionFunctionTable* table);
 void AddPrivilegeFunctions(SessionFunctionTable* table);
 void AddAdvisoryFunctions(SessionFunctionTable* table);
 void AddBackupFunctions(SessionFunctionTable* table);
+void AddTokenFunctions(SessionFunctionTable* table);
 void AddReplicationFunctions(SessionFunctionTable* table);
 void AddPartitionFunctions(SessionFunctionTable* table);
 void AddStatisticsFunctions(SessionFunctionTable* table);

@@ -1,5 +1,6 @@
 // Roles and their members.
 
+#include "ddl/role_edit.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
 
 namespace helios::compute {
@@ -38,6 +39,21 @@ Status FillPgAuthid(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.SetOrNull("rolpassword", role.password);
     rows.SetOrNull("rolvaliduntil", role.valid_until_us.value_or(0));
     rows.End();
+  });
+  return Status::Ok();
+}
+
+// Those that the current role may revoke.
+Status FillTokens(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  ForEachRole(catalog, [&](const catalog::Role& role) {
+    if (role.tokens.empty() || !RequireMaySetPassword(catalog, role).ok()) return;
+    for (const catalog::AccessToken& token : role.tokens) {
+      rows.Set("rolname", role.name);
+      rows.Set("name", token.name);
+      rows.Set("created", token.created_us);
+      rows.SetOrNull("expires", token.expires_us.value_or(0));
+      rows.End();
+    }
   });
   return Status::Ok();
 }

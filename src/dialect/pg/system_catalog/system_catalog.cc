@@ -33,6 +33,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_segments", FillSegments},
       {"helios_table_storage", FillTableStorage},
       {"helios_shards", FillShards},
+      {"helios_tokens", FillTokens},
       {"pg_depend", FillPgDepend},
       {"pg_description", FillPgDescription},
       {"pg_rewrite", FillPgRewrite},
