@@ -1,5 +1,6 @@
 #include "base/compression.h"
 
+#include <lz4frame.h>
 #include <zlib.h>
 #include <zstd.h>
 
@@ -9,6 +10,8 @@
 
 namespace helios {
 namespace {
+
+constexpr int kGzipWindowBits = 15 + 16;  // The largest window, and a gzip header.
 
 Status Damaged() { return Error(ErrorCode::kDataCorrupted).Message("compressed data are damaged"); }
 
@@ -32,6 +35,60 @@ Result<std::string> DecompressZstd(std::string_view packed) {
     }
   }
   return plain;
+}
+
+Result<std::string> DecompressGzip(std::string_view packed, size_t plain_bytes_max) {
+  if (packed.size() > UINT32_MAX) return Damaged();
+  z_stream stream = {};
+  HELIOS_CHECK(inflateInit2(&stream, kGzipWindowBits) == Z_OK);
+  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(packed.data()));
+  stream.avail_in = static_cast<uInt>(packed.size());
+  std::string plain;
+  char step[16 * 1024];
+  int code = Z_OK;
+  while (code == Z_OK && plain.size() <= plain_bytes_max) {
+    stream.next_out = reinterpret_cast<Bytef*>(step);
+    stream.avail_out = sizeof(step);
+    code = inflate(&stream, Z_NO_FLUSH);
+    plain.append(step, sizeof(step) - stream.avail_out);
+    // A file may be several, one behind the other.
+    if (code == Z_STREAM_END && stream.avail_in > 0) code = inflateReset(&stream);
+  }
+  inflateEnd(&stream);
+  if (plain.size() > plain_bytes_max) {
+    return Error(ErrorCode::kProgramLimitExceeded)
+        .Message("compressed data hold more than {} bytes", plain_bytes_max);
+  }
+  if (code != Z_STREAM_END) return Damaged();
+  return plain;
+}
+
+std::string CompressGzip(int level, std::string_view plain) {
+  HELIOS_CHECK(plain.size() < kGzipBytesMax);
+  constexpr int kMemoryLevel = 8;
+  z_stream stream = {};
+  HELIOS_CHECK(deflateInit2(&stream, level, Z_DEFLATED, kGzipWindowBits, kMemoryLevel,
+                            Z_DEFAULT_STRATEGY) == Z_OK);
+  std::string packed(deflateBound(&stream, plain.size()), '\0');
+  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(plain.data()));
+  stream.avail_in = static_cast<uInt>(plain.size());
+  stream.next_out = reinterpret_cast<Bytef*>(packed.data());
+  stream.avail_out = static_cast<uInt>(packed.size());
+  HELIOS_CHECK(deflate(&stream, Z_FINISH) == Z_STREAM_END);
+  packed.resize(stream.total_out);
+  deflateEnd(&stream);
+  return packed;
+}
+
+std::string CompressLz4Frame(std::string_view plain) {
+  LZ4F_preferences_t preferences = {};
+  preferences.frameInfo.contentSize = plain.size();
+  std::string packed(LZ4F_compressFrameBound(plain.size(), &preferences), '\0');
+  const size_t byte_count =
+      LZ4F_compressFrame(packed.data(), packed.size(), plain.data(), plain.size(), &preferences);
+  HELIOS_CHECK(LZ4F_isError(byte_count) == 0);
+  packed.resize(byte_count);
+  return packed;
 }
 
 std::string CompressBlock(BlockCompression method, int level, std::string_view plain) {

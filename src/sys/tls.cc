@@ -452,7 +452,8 @@ Result<SelfSignedCertificate> MakeSelfSignedCertificate(std::string_view host_na
   X509_set_issuer_name(x509, subject);
   const std::string alternatives =
       (name == "localhost" ? "" : "DNS:" + name + ",") + "DNS:localhost,IP:127.0.0.1,IP:::1";
-  if (!AddExtension(x509, NID_basic_constraints, "critical,CA:TRUE") ||
+  // Clients in Rust refuse a server whose own certificate is that of an authority.
+  if (!AddExtension(x509, NID_basic_constraints, "critical,CA:FALSE") ||
       !AddExtension(x509, NID_subject_alt_name, alternatives) ||
       X509_sign(x509, key.get(), EVP_sha256()) == 0) {
     return failed();

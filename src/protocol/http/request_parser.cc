@@ -6,6 +6,8 @@
 #include <boost/beast/http/string_body.hpp>
 #include <optional>
 
+#include "base/check.h"
+
 namespace helios::protocol::http {
 namespace {
 
@@ -44,12 +46,13 @@ std::string WithoutOrigin(std::string_view target) {
 struct RequestParser::Impl {
   std::optional<Parser> parser;
   std::string pending;  // Not yet parsed.
+  std::optional<Request> head;
   bool continue_was_sent = false;
 };
 
-RequestParser::RequestParser(size_t header_bytes_max, size_t body_bytes_max)
+RequestParser::RequestParser(size_t header_bytes_max, BodyBound body_bytes_max)
     : header_bytes_max_(header_bytes_max),
-      body_bytes_max_(body_bytes_max),
+      body_bytes_max_(std::move(body_bytes_max)),
       impl_(std::make_unique<Impl>()) {}
 
 RequestParser::~RequestParser() = default;
@@ -61,6 +64,7 @@ RequestParser::Outcome RequestParser::Feed(std::string_view bytes) {
 
 RequestParser::Outcome RequestParser::Next() {
   impl_->parser.reset();
+  impl_->head.reset();
   impl_->continue_was_sent = false;
   return Advance();
 }
@@ -70,7 +74,7 @@ RequestParser::Outcome RequestParser::Advance() {
   if (!impl_->parser.has_value()) {
     impl_->parser.emplace();
     impl_->parser->header_limit(static_cast<uint32_t>(header_bytes_max_));
-    impl_->parser->body_limit(body_bytes_max_);
+    impl_->parser->body_limit(UINT64_MAX);  // Beast stops behind the head, which tells the bound.
   }
   Parser& parser = *impl_->parser;
   while (!parser.is_done() && !impl_->pending.empty()) {
@@ -90,6 +94,10 @@ RequestParser::Outcome RequestParser::Advance() {
       failure_status_ = StatusOf(error);
       return Outcome::kFailed;
     }
+    if (parser.is_header_done() && !impl_->head.has_value() && !TakeHead()) {
+      failure_status_ = 413;
+      return Outcome::kFailed;
+    }
   }
   if (!parser.is_done()) return Outcome::kNeedsMore;
   // RFC 9112, 3.2: from HTTP/1.1 on a request names its host, once.
@@ -101,21 +109,24 @@ RequestParser::Outcome RequestParser::Advance() {
   return Outcome::kDone;
 }
 
-Request RequestParser::TakeRequest() {
-  auto& message = impl_->parser->get();
-  Request request;
-  request.method = std::string(message.method_string());
-  const std::string target = WithoutOrigin({message.target().data(), message.target().size()});
-  const size_t question = target.find('?');
-  if (question != std::string::npos) request.query = target.substr(question + 1);
-  // A path that cannot be decoded matches nothing.
-  if (!PercentDecode(std::string_view(target).substr(0, question), &request.path)) {
-    request.path.clear();
-  }
+bool RequestParser::TakeHead() {
+  Parser& parser = *impl_->parser;
+  const auto& message = parser.get();
+  Request& head = impl_->head.emplace();
+  head.method = std::string(message.method_string());
+  SetTarget(WithoutOrigin({message.target().data(), message.target().size()}), &head);
   for (const auto& field : message) {
-    request.headers.emplace_back(Lower(field.name_string()), std::string(field.value()));
+    head.headers.emplace_back(Lower(field.name_string()), std::string(field.value()));
   }
-  request.body = std::move(message.body());
+  const size_t bound = body_bytes_max_(head);
+  parser.body_limit(bound);
+  return parser.content_length().value_or(0) <= bound;
+}
+
+Request RequestParser::TakeRequest() {
+  HELIOS_CHECK(impl_->head.has_value());
+  Request request = std::move(*impl_->head);
+  request.body = std::move(impl_->parser->get().body());
   return request;
 }
 

@@ -1,5 +1,7 @@
 #include "protocol/http/router.h"
 
+#include <algorithm>
+
 namespace helios::protocol::http {
 namespace {
 
@@ -10,11 +12,11 @@ int HexDigit(char c) {
   return -1;
 }
 
+}  // namespace
+
 Response PlainAnswer(int status) {
   return {.status = status, .body = std::string(ReasonPhrase(status)) + "\n"};
 }
-
-}  // namespace
 
 std::string_view Request::Header(std::string_view lower_case_name) const {
   for (const auto& [name, value] : headers) {
@@ -23,31 +25,79 @@ std::string_view Request::Header(std::string_view lower_case_name) const {
   return {};
 }
 
-void Router::Add(std::string method, std::string path, Handler handler) {
-  auto& methods = routes_[std::move(path)];
-  if (method == "GET") methods["HEAD"] = handler;
-  methods[std::move(method)] = std::move(handler);
+std::vector<std::string> Request::Parameters(std::string_view name) const {
+  const auto decode = [](std::string_view text, std::string* out) {
+    std::string spaced(text);
+    std::ranges::replace(spaced, '+', ' ');
+    return PercentDecode(spaced, out);
+  };
+  std::vector<std::string> values;
+  for (std::string_view rest = query; !rest.empty();) {
+    const std::string_view pair = rest.substr(0, rest.find('&'));
+    rest.remove_prefix(std::min(rest.size(), pair.size() + 1));
+    const size_t equals = std::min(pair.find('='), pair.size());
+    std::string key;
+    std::string value;
+    if (decode(pair.substr(0, equals), &key) && key == name &&
+        decode(pair.substr(std::min(pair.size(), equals + 1)), &value)) {
+      values.push_back(std::move(value));
+    }
+  }
+  return values;
+}
+
+std::optional<std::string> Request::Parameter(std::string_view name) const {
+  std::vector<std::string> values = Parameters(name);
+  if (values.empty()) return std::nullopt;
+  return std::move(values.front());
+}
+
+std::string Request::Origin() const {
+  const bool is_secure = !encryption.version.empty() || Header("x-forwarded-proto") == "https";
+  const std::string_view host = Header("host");
+  return (is_secure ? "https://" : "http://") +
+         (host.empty() ? server.ToString() : std::string(host));
+}
+
+void SetTarget(std::string_view target, Request* request) {
+  const size_t question = target.find('?');
+  if (question != std::string_view::npos) request->query = target.substr(question + 1);
+  if (!PercentDecode(target.substr(0, question), &request->path)) request->path.clear();
+}
+
+void Router::Add(std::string method, std::string path, Route route) {
+  Methods& methods = routes_[std::move(path)];
+  if (method == "GET") methods["HEAD"] = route;
+  methods[std::move(method)] = std::move(route);
+}
+
+const Router::Methods* Router::FindPath(std::string_view path) const {
+  auto found = routes_.find(path);
+  // The longest prefix: cut the path back, one slash after the other.
+  while (!path.empty() && found == routes_.end()) {
+    const size_t slash = path.substr(0, path.size() - 1).rfind('/');
+    if (slash == std::string_view::npos) break;
+    path = path.substr(0, slash + 1);
+    // "/" itself is the front page, not a place for everything else.
+    if (path.size() > 1) found = routes_.find(path);
+  }
+  return found == routes_.end() ? nullptr : &found->second;
+}
+
+const Route* Router::Find(const Request& request) const {
+  const Methods* methods = FindPath(request.path);
+  if (methods == nullptr) return nullptr;
+  const auto found = methods->find(request.method);
+  return found == methods->end() ? nullptr : &found->second;
 }
 
 Response Router::Handle(const Request& request) const {
-  auto found = routes_.find(request.path);
-  if (found == routes_.end()) {
-    // The longest prefix: cut the path back, one slash after the other.
-    std::string_view prefix = request.path;
-    while (!prefix.empty() && found == routes_.end()) {
-      const size_t slash = prefix.substr(0, prefix.size() - 1).rfind('/');
-      if (slash == std::string_view::npos) break;
-      prefix = prefix.substr(0, slash + 1);
-      // "/" itself is the front page, not a place for everything else.
-      if (prefix.size() > 1) found = routes_.find(prefix);
-    }
-  }
-  if (found == routes_.end()) return PlainAnswer(404);
-  const auto handler = found->second.find(request.method);
-  if (handler != found->second.end()) return handler->second(request);
+  if (const Route* route = Find(request)) return route->handler(request);
+  const Methods* methods = FindPath(request.path);
+  if (methods == nullptr) return PlainAnswer(404);
   Response response = PlainAnswer(405);
   std::string allowed;
-  for (const auto& [method, unused] : found->second) {
+  for (const auto& [method, unused] : *methods) {
     if (!allowed.empty()) allowed += ", ";
     allowed += method;
   }
@@ -77,6 +127,8 @@ std::string_view ReasonPhrase(int status) {
       return "OK";
     case 201:
       return "Created";
+    case 202:
+      return "Accepted";
     case 204:
       return "No Content";
     case 400:
@@ -91,8 +143,16 @@ std::string_view ReasonPhrase(int status) {
       return "Method Not Allowed";
     case 408:
       return "Request Timeout";
+    case 409:
+      return "Conflict";
     case 413:
       return "Payload Too Large";
+    case 415:
+      return "Unsupported Media Type";
+    case 422:
+      return "Unprocessable Content";
+    case 429:
+      return "Too Many Requests";
     case 431:
       return "Request Header Fields Too Large";
     case 500:

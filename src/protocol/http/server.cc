@@ -1,51 +1,45 @@
 #include "protocol/http/server.h"
 
-#include <fmt/core.h>
-
-#include <algorithm>
-#include <atomic>
-
-#include "protocol/http/internal/request_parser.h"
+#include "base/ascii.h"
+#include "base/compression.h"
+#include "protocol/http/internal/dialogue.h"
 #include "sys/stream.h"
 
 namespace helios::protocol::http {
 namespace {
 
+constexpr char kTlsHandshakeByte = 0x16;
+constexpr std::string_view kHttp2Opening = "PRI ";
+
 int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
 
-std::string FormatResponse(const Response& response, bool keep_alive, bool head_only) {
-  std::string text = fmt::format(
-      "HTTP/1.1 {} {}\r\nContent-Type: {}\r\nContent-Length: {}\r\nConnection: {}\r\n"
-      "Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n",
-      response.status, ReasonPhrase(response.status), response.content_type, response.body.size(),
-      keep_alive ? "keep-alive" : "close");
-  for (const auto& [name, value] : response.headers) {
-    text += fmt::format("{}: {}\r\n", name, value);
-  }
-  text += "\r\n";
-  if (!head_only) text += response.body;
-  return text;
+// What the slowest client that is still served may take for so many bytes.
+int64_t TransferUs(size_t byte_count) {
+  return static_cast<int64_t>(byte_count) * sys::kMicrosPerSecond / (int64_t{64} * 1024);
 }
 
+Response Forbidden(std::string reason) { return {.status = 403, .body = std::move(reason)}; }
+
+}  // namespace
+
 // One client, request after request; parked in between.
-class HttpConnection final : public Connection {
+class HttpConnection final : public Connection, private DialogueHost {
  public:
-  HttpConnection(const Server& server, sys::ListeningSocket::Accepted accepted,
-                 Admission::Ticket ticket)
+  HttpConnection(Server& server, sys::ListeningSocket::Accepted accepted, Admission::Ticket ticket)
       : Connection(std::move(accepted.socket)),
         server_(server),
         peer_(std::move(accepted.peer)),
-        ticket_(std::move(ticket)),
-        stream_(socket().fd()),
-        parser_(server.options().header_bytes_max, server.options().body_bytes_max) {}
+        local_(socket().LocalAddress()),
+        ticket_(std::move(ticket)) {}
 
   Next Serve(Reason reason, sys::WakeEvent& wake) override {
     if (reason != Reason::kReadable || is_ending_) return Finish();
-    stream_.SetWakeEvent(&wake);
+    if (stream_ == nullptr && !OpenStream()) return Finish();
+    stream_->SetWakeEvent(&wake);
     const bool goes_on = ServeRequests();
-    stream_.SetWakeEvent(nullptr);
+    stream_->SetWakeEvent(nullptr);
     if (!goes_on) return Finish();
-    return Park(NowUs() + server_.options().keep_alive_us, false);
+    return Park(NowUs() + server_.options_.keep_alive_us, false);
   }
 
   void AskToEnd(const Status&) override {
@@ -55,68 +49,138 @@ class HttpConnection final : public Connection {
 
  private:
   Next Finish() {
-    stream_.CloseWrite();
+    if (dialogue_ != nullptr) dialogue_->End();
+    if (stream_ != nullptr) stream_->CloseWrite();
     DiscardReceived();
     ticket_.Release();
     return Close();
   }
 
+  bool OpenStream() {
+    const int64_t deadline_us = NowUs() + server_.options_.request_timeout_us;
+    auto plain = std::make_unique<sys::PlainStream>(socket().fd());
+    char first = 0;
+    const auto peeked = plain->Peek(&first, 1, deadline_us);
+    if (!peeked.ok() || peeked->outcome != sys::ReadOutcome::kBytes) return false;
+    if (first != kTlsHandshakeByte) {
+      stream_ = std::move(plain);
+      return true;
+    }
+    if (server_.options_.tls == nullptr) return false;
+    auto encrypted = server_.options_.tls->Accept(socket().fd(), deadline_us);
+    if (encrypted.ok()) stream_ = std::move(encrypted).value();
+    return stream_ != nullptr;
+  }
+
   // Answers what has arrived; false when the connection is over.
   bool ServeRequests() {
-    const int64_t deadline_us = NowUs() + server_.options().request_timeout_us;
-    char piece[8192];
+    deadline_us_ = NowUs() + server_.options_.request_timeout_us;
+    char piece[64 * 1024];
     while (true) {
-      auto read = stream_.Read(piece, sizeof(piece), parser_.has_partial() ? deadline_us : NowUs());
+      const bool waits = dialogue_ == nullptr || dialogue_->has_partial();
+      auto read = stream_->Read(piece, sizeof(piece), waits ? deadline_us_ : NowUs());
       if (!read.ok()) return false;
-      if (read->outcome == sys::ReadOutcome::kTimeout) {
-        if (!parser_.has_partial()) return true;
-        return Refuse(408);
-      }
+      if (read->outcome == sys::ReadOutcome::kTimeout) return !waits;
       if (read->outcome != sys::ReadOutcome::kBytes) return false;
-      auto outcome = parser_.Feed({piece, read->byte_count});
-      while (outcome == RequestParser::Outcome::kDone) {
-        if (!Answer()) return false;
-        outcome = parser_.Next();
-      }
-      if (outcome == RequestParser::Outcome::kFailed) return Refuse(parser_.failure_status());
-      if (parser_.TakeExpectContinue() && !Send("HTTP/1.1 100 Continue\r\n\r\n")) return false;
+      deadline_us_ += TransferUs(read->byte_count);
+      if (!Feed({piece, read->byte_count})) return false;
     }
   }
 
-  bool Answer() {
-    server_.requests().Add();
-    const bool keep_alive = parser_.keep_alive() && !is_ending_;
-    Request request = parser_.TakeRequest();
-    request.client_address = peer_.ToString();
-    const Response response = server_.router().Handle(request);
-    return Send(FormatResponse(response, keep_alive, request.method == "HEAD")) && keep_alive;
+  bool Feed(std::string_view bytes) {
+    if (dialogue_ != nullptr) return dialogue_->Feed(bytes);
+    opening_.append(bytes);
+    if (opening_.size() < kHttp2Opening.size()) return true;
+    dialogue_ =
+        opening_.starts_with(kHttp2Opening) ? NewHttp2Dialogue(*this) : NewHttp1Dialogue(*this);
+    return dialogue_->Feed(std::exchange(opening_, {}));
   }
 
-  bool Refuse(int status) {
-    const Response response{.status = status, .body = std::string(ReasonPhrase(status)) + "\n"};
-    Send(FormatResponse(response, false, false));
-    return false;
+  size_t header_bytes_max() const override { return server_.options_.header_bytes_max; }
+  size_t BodyBytesMax(const Request& head) const override { return server_.BodyBytesMax(head); }
+
+  void Answer(Request request, const Send& send) override {
+    server_.requests_.Add();
+    request.client = peer_;
+    request.server = local_;
+    request.encryption = sys::EncryptionOf(*stream_);
+    const Route* route = server_.router_.Find(request);
+    if (route == nullptr || !route->is_for_clients) {
+      Response response = server_.Handle(route, std::move(request));
+      send(std::move(response), !is_ending_);
+    } else {
+      // It counts until its response is sent, since a slow reader holds the thread too.
+      const bool has_turn = ++server_.client_request_count_ <= server_.options_.client_requests_max;
+      const bool may_stay = JoinClients();
+      Response response = has_turn ? server_.Handle(route, std::move(request)) : PlainAnswer(503);
+      if (!has_turn) response.headers.emplace_back("Retry-After", "1");
+      send(std::move(response), may_stay && !is_ending_);
+      --server_.client_request_count_;
+    }
+    deadline_us_ = NowUs() + server_.options_.request_timeout_us;
   }
 
-  bool Send(std::string_view bytes) {
-    return stream_.Write(bytes, NowUs() + server_.options().request_timeout_us).ok();
+  // Trades the ticket for one of the database's clients. False: there is none left.
+  bool JoinClients() {
+    if (is_client_) return true;
+    Admission::Ticket ticket = Admission::Admit(server_.client_connections_, peer_.host);
+    is_client_ = ticket.valid();
+    if (is_client_) ticket_ = std::move(ticket);
+    return is_client_;
   }
 
-  const Server& server_;
-  const sys::PeerAddress peer_;
+  bool Write(std::string_view bytes) override {
+    const int64_t patience_us = server_.options_.request_timeout_us + TransferUs(bytes.size());
+    return stream_->Write(bytes, NowUs() + patience_us).ok();
+  }
+
+  Server& server_;
+  const sys::PeerAddress peer_, local_;
   Admission::Ticket ticket_;
-  sys::PlainStream stream_;
-  RequestParser parser_;
+  bool is_client_ = false;
+  std::unique_ptr<sys::Stream> stream_;  // Null until the first byte; the next until the fourth.
+  std::unique_ptr<Dialogue> dialogue_;
+  std::string opening_;
+  int64_t deadline_us_ = 0;  // For the rest of the request that has begun.
   std::atomic<bool> is_ending_{false};
 };
-
-}  // namespace
 
 Server::Server(const Router& router, ConnectionRunner& runner, ServerOptions options)
     : router_(router),
       runner_(runner),
       options_(options),
-      requests_(sys::Metrics().AddCounter("heliosdb_http_requests_total", "HTTP requests")) {}
+      requests_(sys::Metrics().AddCounter("heliosdb_http_requests_total", "HTTP requests")),
+      client_connections_(std::make_shared<Admission>(
+          Admission::Limits{options.client_connections_max, options.client_connections_max})) {}
+
+size_t Server::BodyBytesMax(const Request& head) const {
+  const Route* route = router_.Find(head);
+  const bool has_own = route != nullptr && route->body_bytes_max != nullptr;
+  return has_own ? route->body_bytes_max(head) : options_.body_bytes_max;
+}
+
+Response Server::Handle(const Route* route, Request request) const {
+  if (route == nullptr) return router_.Handle(request);
+  if (route->is_for_clients) {
+    // Any page that a user opens could otherwise send SQL to a server that trusts its machine.
+    if (!request.Header("origin").empty() || !request.Header("sec-fetch-site").empty()) {
+      return Forbidden("requests of web pages are not served\n");
+    }
+    if (options_.require_tls && request.encryption.version.empty()) {
+      return Forbidden("this server requires TLS: use https\n");
+    }
+  }
+  const std::string_view encoding = request.Header("content-encoding");
+  if (EqualsIgnoringCase(encoding, "gzip") && !request.body.empty()) {
+    auto plain = DecompressGzip(request.body, BodyBytesMax(request));
+    if (!plain.ok()) return PlainAnswer(plain.status().Is(ErrorCode::kDataCorrupted) ? 400 : 413);
+    request.body = std::move(plain).value();
+  } else if (!encoding.empty() && !request.body.empty() &&
+             !EqualsIgnoringCase(encoding, "identity")) {
+    return PlainAnswer(415);
+  }
+  return route->handler(request);
+}
 
 Server::~Server() { StopListening(); }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -13,7 +14,9 @@ namespace helios::protocol::http {
 // Thread safety: none.
 class RequestParser {
  public:
-  RequestParser(size_t header_bytes_max, size_t body_bytes_max);
+  // Asked for each request once its head has come.
+  using BodyBound = std::function<size_t(const Request& head)>;
+  RequestParser(size_t header_bytes_max, BodyBound body_bytes_max);
   ~RequestParser();
 
   enum class Outcome : uint8_t { kNeedsMore, kDone, kFailed };
@@ -35,8 +38,10 @@ class RequestParser {
  private:
   struct Impl;
   Outcome Advance();
+  // False: the body is announced as too long.
+  bool TakeHead();
   const size_t header_bytes_max_;
-  const size_t body_bytes_max_;
+  const BodyBound body_bytes_max_;
   std::unique_ptr<Impl> impl_;
   int failure_status_ = 400;
 };
