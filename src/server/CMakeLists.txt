@@ -7,7 +7,8 @@ find_package(mimalloc REQUIRED)
 
 helios_module(NAME server
               DEPS base sys types hidb exec rpc raft storage session compute dialect/pg dialect/mysql
-                   protocol/common protocol/pg protocol/mysql protocol/http shell cluster router server/demo
+                   protocol/common protocol/pg protocol/mysql protocol/http protocol/gateway
+                   shell cluster router server/demo
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 
 # Asked for at each build, since a commit changes no file. Only this source is compiled again.

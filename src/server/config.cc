@@ -179,7 +179,8 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          HELIOS_TRY(c->pg, ParsePort(text));
          return Status::Ok();
        }},
-      {"ports.http", "--http-port", "PORT", "HTTP: metrics and health (default 8080)",
+      {"ports.http", "--http-port", "PORT",
+       "HTTP: metrics, health, and clients of Snowflake, Databricks and Pinecone (default 8080)",
        [](Text text, ServerConfig* c) {
          HELIOS_TRY(c->http, ParsePort(text));
          return Status::Ok();
@@ -315,6 +316,12 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        "(default 60% of the machine's)",
        [](Text text, ServerConfig* c) {
          HELIOS_TRY(c->memory_limit_bytes, ParseSize(text, sys::MachineMemoryBytes()));
+         return Status::Ok();
+       }},
+      {"http_result_limit", "--http-result-limit", "SIZE",
+       "Disk for results that clients over HTTP have not fetched yet (default 8GB)",
+       [](Text text, ServerConfig* c) {
+         HELIOS_TRY(c->http_result_bytes_max, ParseSize(text, sys::MachineMemoryBytes()));
          return Status::Ok();
        }},
       {"threads", "--threads", "N", "Threads that queries may use (default: one a processor)",

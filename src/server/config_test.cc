@@ -241,12 +241,12 @@ TEST(Start, PasswordsAndCertificatesOfTheFirstStart) {
   EXPECT_EQ(FirstPassword(config).value(), "secret");
   ASSERT_TRUE(sys::WriteFileAtomically(config.superuser_password_file, "\n").ok());
   EXPECT_FALSE(FirstPassword(config).ok());
-  EXPECT_NE(OpenTls(config).value(), nullptr);
+  EXPECT_NE(OpenTls(config, kDatabaseAlpn).value(), nullptr);
   const std::string certificate = sys::ReadFile(config.data_dir + "/server.crt").value();
-  EXPECT_NE(OpenTls(config).value(), nullptr);
+  EXPECT_NE(OpenTls(config, kDatabaseAlpn).value(), nullptr);
   EXPECT_EQ(sys::ReadFile(config.data_dir + "/server.crt").value(), certificate);
   config.tls = TlsSetting::kOff;
-  EXPECT_EQ(OpenTls(config).value(), nullptr);
+  EXPECT_EQ(OpenTls(config, kDatabaseAlpn).value(), nullptr);
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "server/engine_switch.h"
 #include "server/first_password.h"
 #include "server/member_host.h"
+#include "server/service_doors.h"
 #include "server/tls_files.h"
 #include "server/version.h"
 #include "sys/crypto.h"
@@ -38,8 +39,9 @@ constexpr int64_t kPartGraceUs = sys::kMicrosPerSecond / 5;
 // Time between canceling what still runs and cutting the connections.
 constexpr int64_t kCancelGraceUs = 5 * sys::kMicrosPerSecond;
 
-// Threads for pages of operators, beside those of sessions: they answer when all of these are busy.
-constexpr size_t kHttpThreadsMax = 64;
+// Threads for pages of operators, beside those of sessions and of requests for the database: they
+// answer when all of these are busy.
+constexpr size_t kOperatorThreadsMax = 64;
 // A data group asks again after so long whether it can be opened.
 constexpr int64_t kRetryPauseUs = sys::kMicrosPerSecond / 5;
 
@@ -56,7 +58,8 @@ class RunningServer {
     HELIOS_TRY(LockDirectory());
     HELIOS_TRY(RemoveReadyFile());
     LimitConnections();
-    HELIOS_TRY(tls_, OpenTls(config_));
+    HELIOS_TRY(tls_, OpenTls(config_, kDatabaseAlpn));
+    HELIOS_TRY(http_tls_, OpenTls(config_, kHttpAlpn));
     // Before the data are opened: a port that is taken should not cost a recovery.
     HELIOS_TRY(clients_.Open(config_));
     config_.socket_dirs = clients_.pg_socket_dirs();  // What SHOW tells.
@@ -65,8 +68,6 @@ class RunningServer {
     runner_ = std::make_unique<protocol::ConnectionRunner>(
         *reactor_,
         protocol::ConnectionRunner::Options{.thread_count_max = config_.active_session_count_max});
-    http_runner_ = std::make_unique<protocol::ConnectionRunner>(
-        *reactor_, protocol::ConnectionRunner::Options{.thread_count_max = kHttpThreadsMax});
     StartHttp(std::move(http_sockets));
     HELIOS_TRY(cluster_, OpenClusterLink(config_));
     if (IsMember(config_)) {
@@ -110,12 +111,7 @@ class RunningServer {
       }
     }
     if (tls_ != nullptr) {
-      auto tls = OpenTls(config_);
-      if (tls.ok()) {
-        tls_->Replace(std::move(tls).value());
-      } else {
-        ReportKept("certificate", tls.status());
-      }
+      if (const Status status = ReloadTls(); !status.ok()) ReportKept("certificate", status);
     }
     if (is_valid) sys::Log(sys::LogLevel::kInfo, "configuration read again");
   }
@@ -151,9 +147,12 @@ class RunningServer {
     if (runner_ != nullptr) {
       engines_.Close(
           Error(ErrorCode::kCannotConnectNow).Message("the database system is shutting down"));
-      runner_->AskAllToEnd(Error(ErrorCode::kAdminShutdown)
-                               .Message("terminating connection due to administrator command"));
-      if (!runner_->WaitUntilEmpty(NowUs() + config_.shutdown_grace_us)) {
+      const Status reason = Error(ErrorCode::kAdminShutdown)
+                                .Message("terminating connection due to administrator command");
+      const int64_t deadline_us = NowUs() + config_.shutdown_grace_us;
+      runner_->AskAllToEnd(reason);
+      doors_->EndSessions(reason, config_.shutdown_grace_us);
+      if (!runner_->WaitUntilEmpty(deadline_us)) {
         sys::Log(sys::LogLevel::kWarning, "canceling the statements that still run",
                  {{"connections", runner_->connection_count()}});
         runner_->CancelAllStatements();
@@ -192,6 +191,14 @@ class RunningServer {
     if (!lock.ok()) return DescribeLock(lock.status());
     lock_ = std::move(lock).value();
     WarnOfOtherOwner(config_.data_dir);
+    return Status::Ok();
+  }
+
+  Status ReloadTls() {
+    HELIOS_TRY(auto tls, OpenTls(config_, kDatabaseAlpn));
+    HELIOS_TRY(auto http_tls, OpenTls(config_, kHttpAlpn));
+    tls_->Replace(std::move(tls));
+    http_tls_->Replace(std::move(http_tls));
     return Status::Ok();
   }
 
@@ -297,9 +304,9 @@ class RunningServer {
     const uint64_t newest = runner_->newest();
     runner_->AskAllToEnd(reason);
     runner_->CancelAllStatements();
-    if (runner_->WaitUntilEmpty(NowUs() + kPartGraceUs, newest)) return;
     // Whoever does not read its error does not hold up everybody else.
-    runner_->AbortAll();
+    if (!runner_->WaitUntilEmpty(NowUs() + kPartGraceUs, newest)) runner_->AbortAll();
+    doors_->EndSessions(reason, 0);
     while (!runner_->WaitUntilEmpty(NowUs() + kCancelGraceUs, newest)) {
       sys::Log(sys::LogLevel::kWarning, "waiting for sessions to end",
                {{"connections", runner_->connection_count()}});
@@ -359,8 +366,13 @@ class RunningServer {
           return readiness;
         },
         &router_);
-    http_ = std::make_unique<protocol::http::Server>(router_, *http_runner_,
-                                                     protocol::http::ServerOptions{});
+    doors_ = std::make_unique<ServiceDoors>(config_, engines_, &router_);
+    const protocol::http::ServerOptions options{
+        .tls = http_tls_.get(), .require_tls = config_.tls == TlsSetting::kRequired};
+    http_runner_ = std::make_unique<protocol::ConnectionRunner>(
+        *reactor_, protocol::ConnectionRunner::Options{
+                       .thread_count_max = options.client_requests_max + kOperatorThreadsMax});
+    http_ = std::make_unique<protocol::http::Server>(router_, *http_runner_, options);
     if (!sockets.empty()) http_->Listen(*reactor_, std::move(sockets));
   }
 
@@ -393,7 +405,7 @@ class RunningServer {
 
   ServerConfig config_;  // Changes under group_mutex_.
   std::unique_ptr<sys::FileLock> lock_;
-  std::unique_ptr<sys::TlsContext> tls_;
+  std::unique_ptr<sys::TlsContext> tls_, http_tls_;
   std::unique_ptr<sys::Reactor> reactor_;
   EngineSwitch engines_;
   std::unique_ptr<cluster::ClusterLink> cluster_;  // Null: there are no other groups.
@@ -401,6 +413,7 @@ class RunningServer {
   std::unique_ptr<protocol::ConnectionRunner> runner_;
   std::unique_ptr<protocol::ConnectionRunner> http_runner_;
   protocol::http::Router router_;
+  std::unique_ptr<ServiceDoors> doors_;
   ClientPorts clients_;
   std::unique_ptr<protocol::http::Server> http_;
   std::atomic<Phase> phase_{Phase::kStarting};

@@ -21,11 +21,12 @@ Status Describe(const Status& problem, std::string_view setting) {
 
 }  // namespace
 
-Result<std::unique_ptr<sys::TlsContext>> OpenTls(const ServerConfig& config) {
+Result<std::unique_ptr<sys::TlsContext>> OpenTls(const ServerConfig& config,
+                                                 std::vector<std::string> alpn_protocols) {
   if (config.tls == TlsSetting::kOff) return std::unique_ptr<sys::TlsContext>();
   sys::TlsContext::Options options{.certificate_file = config.tls_cert_file,
                                    .key_file = config.tls_key_file,
-                                   .alpn_protocols = {"postgresql"}};
+                                   .alpn_protocols = std::move(alpn_protocols)};
   if (options.certificate_file.empty()) {
     options.certificate_file = config.data_dir + "/server.crt";
     options.key_file = config.data_dir + "/server.key";

@@ -1,0 +1,13 @@
+#include "expr/json_text.h"
+
+#include "expr/internal/json_writer.h"
+
+namespace helios::expr {
+
+Status AppendJson(const Vector& vector, size_t row, const TextFormat& format, std::string* out) {
+  EvalContext context;
+  context.text_format = format;
+  return JsonWriter(context).Value(vector, row, out);
+}
+
+}  // namespace helios::expr

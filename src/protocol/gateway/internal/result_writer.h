@@ -1,0 +1,48 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "protocol/gateway/internal/page_builder.h"
+#include "protocol/gateway/query_table.h"
+#include "session/session.h"
+
+namespace helios::protocol::gateway {
+
+// Stores what a statement gives, and counts its room for the query. Of several results it keeps the
+// last. COPY from and to the client is refused.
+//
+// Thread safety: none. Lifetime: all arguments outlive it.
+class ResultWriter final : public compute::ResultSink {
+ public:
+  ResultWriter(compute::Session& session, const Query& query, QueryTable& queries)
+      : session_(session), query_(query), queries_(queries) {}
+
+  // Requires: no call has failed.
+  Result<ResultPtr> Finish();
+
+  Status OnFields(std::span<const compute::FieldDescription> fields) override;
+  Status OnRows(const Chunk& rows) override;
+  // The affected rows of several statements add up.
+  Status OnComplete(const compute::StatementFacts& facts) override;
+  Status OnEmptyQuery() override { return Status::Ok(); }
+  Status OnNotice(const compute::Notice&) override { return Status::Ok(); }
+  Status OnCopyIn(const compute::CopyFormat&) override { return RefuseCopy(); }
+  Result<bool> ReadCopyData(std::string*) override { return RefuseCopy(); }
+  Status OnCopyOut(const compute::CopyFormat&) override { return RefuseCopy(); }
+  Status OnCopyData(std::string_view) override { return RefuseCopy(); }
+  Status OnCopyOutDone() override { return RefuseCopy(); }
+
+ private:
+  static Status RefuseCopy();
+  Status StorePage();
+
+  compute::Session& session_;
+  const Query& query_;
+  QueryTable& queries_;
+  std::shared_ptr<StoredResult> result_ = std::make_shared<StoredResult>();
+  std::optional<PageBuilder> builder_;  // None: the statement gives no rows.
+  std::string page_bytes_;
+};
+
+}  // namespace helios::protocol::gateway

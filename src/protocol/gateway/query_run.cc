@@ -1,0 +1,177 @@
+#include "protocol/gateway/query_run.h"
+
+#include "protocol/gateway/held_session.h"
+#include "protocol/gateway/internal/result_writer.h"
+#include "sql/dialect.h"
+#include "types/io.h"
+
+namespace helios::protocol::gateway {
+namespace {
+
+// Of each parameter, the first type that a list gives for a value.
+std::vector<Oid> DeclaredTypes(std::span<const Parameters> lists) {
+  std::vector<Oid> types(lists.front().size(), kInvalidOid);
+  for (const Parameters& list : lists) {
+    for (size_t index = 0; index < std::min(list.size(), types.size()); ++index) {
+      const bool is_open = types[index] == kInvalidOid && list[index].type != type_oid::kUnknown;
+      if (is_open) types[index] = list[index].type;
+    }
+  }
+  return types;
+}
+
+Result<Value> ValueOf(Oid type, const std::optional<std::string>& text, const TextFormat& format) {
+  if (text.has_value()) return ParseTextValue({type}, *text, format);
+  Value null = Value::Null({type});
+  null.SetPhysical(PhysicalTypeOf(type, format.lookup));
+  return null;
+}
+
+Result<std::vector<Value>> ValuesOf(compute::Session& session, std::span<const Oid> types,
+                                    const Parameters& list) {
+  if (list.size() != types.size()) {
+    return Error(ErrorCode::kInvalidBindArgument)
+        .Message("the statement has {} parameters, and {} are given", types.size(), list.size());
+  }
+  std::vector<Value> values;
+  for (size_t index = 0; index < list.size(); ++index) {
+    HELIOS_TRY(Value value, ValueOf(types[index], list[index].text, session.ParameterFormat()));
+    values.push_back(std::move(value));
+  }
+  return values;
+}
+
+}  // namespace
+
+compute::Session& QueryRun::session() { return *held_.session_; }
+
+const std::string& QueryRun::database() const { return held_.database_; }
+
+void QueryRun::Keep(ResultPtr result) { query_.results_.push_back(std::move(result)); }
+
+Status QueryRun::ExecuteEach(std::string_view sql, std::span<const Parameters> lists,
+                             compute::ResultSink& sink) {
+  compute::Session& session = *held_.session_;
+  HELIOS_TRY(const compute::PreparedPtr prepared, session.Prepare(sql, DeclaredTypes(lists)));
+  compute::PortalPtr portal;
+  for (const Parameters& list : lists) {
+    Result<std::vector<Value>> values =
+        ValuesOf(session, prepared->description.parameter_types, list);
+    const Status may_run = values.ok() ? query_.cancellation() : values.status();
+    if (!may_run.ok()) {
+      session.AbortStatement();
+      return may_run;
+    }
+    HELIOS_TRY(session.Bind(prepared, std::move(values).value(), &portal));
+    const auto* fields = session.DescribePortal(*portal);
+    if (fields != nullptr && &list == &lists.front()) HELIOS_TRY(sink.OnFields(*fields));
+    HELIOS_TRY(session.Execute(*portal, 0, sink));
+  }
+  return Status::Ok();
+}
+
+Status QueryRun::ExecuteAll(std::string_view sql, std::span<const Parameters> lists,
+                            compute::ResultSink& sink) {
+  compute::Session& session = *held_.session_;
+  // A session may end its transaction with each statement, or undo no more than the failing one.
+  const bool is_idle = session.transaction_status() == compute::TransactionStatus::kIdle;
+  const bool is_several = lists.size() > 1;
+  if (is_several) HELIOS_TRY(Control(is_idle ? "BEGIN" : "SAVEPOINT helios_lists"));
+  Status status = ExecuteEach(sql, lists, sink);
+  Status ended = session.EndMessage(sink);
+  if (status.ok()) status = std::move(ended);
+  if (!is_several) return status;
+  if (!status.ok()) HELIOS_TRY(Control(is_idle ? "ROLLBACK" : "ROLLBACK TO helios_lists"));
+  if (!is_idle) HELIOS_TRY(Control("RELEASE helios_lists"));
+  const bool commits = held_.policy_.implicit_end != compute::SessionPolicy::ImplicitEnd::kCommit;
+  return status.ok() && is_idle && commits ? Control("COMMIT") : status;
+}
+
+Status QueryRun::Control(std::string_view postgresql) {
+  compute::Session& session = *held_.session_;
+  ResultWriter unread(session, query_, held_.services_.queries);
+  HELIOS_TRY(sql::ast::StatementPtr statement, sql::PostgreSql().ReadOnlyStatement(postgresql, {}));
+  const auto run = [&]() -> Status {
+    HELIOS_TRY(const auto prepared,
+               session.Prepare(std::move(statement), std::string(postgresql), {}));
+    compute::PortalPtr portal;
+    HELIOS_TRY(session.Bind(prepared, {}, &portal));
+    return session.Execute(*portal, 0, unread).status();
+  };
+  const Status status = run();
+  const Status ended = session.EndMessage(unread);
+  return status.ok() ? ended : status;
+}
+
+Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists) {
+  HELIOS_TRY(query_.cancellation());
+  ResultWriter writer(session(), query_, held_.services_.queries);
+  const bool is_plain = lists.empty() || (lists.size() == 1 && lists.front().empty());
+  HELIOS_TRY(is_plain ? session().ExecuteSimple(sql, writer) : ExecuteAll(sql, lists, writer));
+  return writer.Finish();
+}
+
+Result<ResultPtr> QueryRun::Describe(std::string_view sql, std::vector<Oid>* parameter_types) {
+  HELIOS_TRY(query_.cancellation());
+  ResultWriter writer(session(), query_, held_.services_.queries);
+  const Result<compute::PreparedPtr> prepared = session().Prepare(sql, {});
+  Status status = prepared.status();
+  if (prepared.ok()) {
+    const compute::StatementDescription& description = (*prepared)->description;
+    if (parameter_types != nullptr) *parameter_types = description.parameter_types;
+    if (description.fields.has_value()) status = writer.OnFields(*description.fields);
+  }
+  const Status ended = session().EndMessage(writer);
+  HELIOS_TRY(status.ok() ? ended : status);
+  return writer.Finish();
+}
+
+Result<ResultPtr> QueryRun::MakeResult(std::span<const std::pair<std::string, Oid>> fields,
+                                       std::span<const TextRow> rows,
+                                       const compute::StatementFacts& facts) {
+  std::vector<compute::FieldDescription> descriptions;
+  std::vector<SqlType> types;
+  for (const auto& [name, type] : fields) {
+    descriptions.push_back({.name = name, .type = {type}, .physical = PhysicalTypeOf(type)});
+    types.push_back({type});
+  }
+  ResultWriter writer(session(), query_, held_.services_.queries);
+  HELIOS_TRY(writer.OnFields(descriptions));
+  for (size_t first = 0; first < rows.size(); first += kVectorRowsMax) {
+    Chunk chunk(types);
+    chunk.SetRowCount(std::min(kVectorRowsMax, rows.size() - first));
+    for (size_t row = 0; row < chunk.row_count(); ++row) {
+      HELIOS_CHECK(rows[first + row].size() == types.size());
+      for (size_t index = 0; index < types.size(); ++index) {
+        HELIOS_TRY(const Value value, ValueOf(types[index].oid, rows[first + row][index], {}));
+        value.Store(&chunk.column(index), row);
+      }
+    }
+    HELIOS_TRY(writer.OnRows(chunk));
+  }
+  HELIOS_TRY(writer.OnComplete(facts));
+  return writer.Finish();
+}
+
+Status QueryRun::UseDatabase(std::string database,
+                             std::vector<std::pair<std::string, std::string>> settings) {
+  if (session().transaction_status() != compute::TransactionStatus::kIdle) {
+    return Error(ErrorCode::kActiveSqlTransaction)
+        .Message("cannot change the database inside a transaction");
+  }
+  compute::SessionOptions options = held_.options_;
+  options.database = std::move(database);
+  options.policy = held_.policy_;
+  options.settings.insert(options.settings.end(), settings.begin(), settings.end());
+  query_.RunIn(nullptr);
+  Status opened = held_.Open(options);
+  query_.RunIn(held_.session_.get());
+  return opened;
+}
+
+void QueryRun::SetPolicy(const compute::SessionPolicy& policy) {
+  held_.policy_ = policy;
+  session().SetPolicy(policy);
+}
+
+}  // namespace helios::protocol::gateway

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "exec/spill.h"
+#include "protocol/gateway/gateway.h"
+#include "protocol/http/router.h"
+#include "server/config.h"
+#include "server/engine_switch.h"
+
+namespace helios::server {
+
+// The protocols of Snowflake, Databricks and Pinecone, as routes of the HTTP port.
+//
+// Thread safety: as the gateway. Lifetime: `engines` outlives it; it outlives the router's use.
+class ServiceDoors {
+ public:
+  ServiceDoors(const ServerConfig& config, EngineSwitch& engines, protocol::http::Router* router);
+  ~ServiceDoors();
+
+  // As Gateway::EndSessions.
+  void EndSessions(const Status& reason, int64_t grace_us) {
+    gateway_.EndSessions(reason, grace_us);
+  }
+
+ private:
+  struct Doors;
+
+  exec::FileSpillArea spill_;
+  protocol::gateway::Gateway gateway_;
+  const std::unique_ptr<Doors> doors_;
+};
+
+}  // namespace helios::server
