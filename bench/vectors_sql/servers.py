@@ -12,20 +12,14 @@ from collections.abc import Iterable
 from pathlib import Path
 
 import numpy as np
-from harness.paths import ROOT, pgvector_runs
+from harness.helios import HeliosServer
+from harness.paths import POSTGRES_BIN, ROOT, pgvector_runs
+from harness.postgres import PostgresServer
+from harness.target import Server
+from harness.wire import ServerError, frame, parse_fields, parse_row
 from vectors.reference import pgvector_bin
 
 CONDA_BIN = ROOT / ".cache/pgvector/bin"
-if (CONDA_BIN / "postgres").exists():
-    os.environ.setdefault("POSTGRES_BIN", str(CONDA_BIN))
-IS_PACKAGED = "POSTGRES_BIN" not in os.environ
-if IS_PACKAGED and (found := pgvector_bin()):
-    os.environ["POSTGRES_BIN"] = str(found)
-
-from harness.helios import HeliosServer  # noqa: E402
-from harness.postgres import PostgresServer  # noqa: E402
-from harness.target import Server  # noqa: E402
-from harness.wire import ServerError, frame, parse_fields, parse_row  # noqa: E402
 
 Array = np.ndarray
 
@@ -46,14 +40,23 @@ SYNC = frame("S")
 INT4, BINARY = 23, 1
 
 
+def postgres_programs() -> Path:
+    """Where a PostgreSQL with pgvector is: the user's, conda-forge's, or the one from PyPI."""
+    if "POSTGRES_BIN" in os.environ:
+        return POSTGRES_BIN
+    if (CONDA_BIN / "postgres").exists():
+        return CONDA_BIN
+    if not pgvector_runs():
+        raise SystemExit(
+            "the packaged pgvector needs AVX-512, which this processor lacks;"
+            " install micromamba or set POSTGRES_BIN, as bench/vectors_sql/README.md says"
+        )
+    return pgvector_bin() or POSTGRES_BIN
+
+
 def make_server(name: str) -> Server:
     if name == "pg":
-        if IS_PACKAGED and not pgvector_runs():
-            raise SystemExit(
-                "the packaged pgvector needs AVX-512, which this processor lacks;"
-                " install micromamba or set POSTGRES_BIN, as bench/vectors_sql/README.md says"
-            )
-        return PostgresServer(durable=True, settings=POSTGRES_SETTINGS)
+        return PostgresServer(durable=True, settings=POSTGRES_SETTINGS, programs=postgres_programs())
     return HeliosServer()
 
 
