@@ -109,8 +109,7 @@ struct Column {
   std::optional<std::string> missing_text;
   std::optional<Acl> acl;
   std::shared_ptr<const ColumnStatistics> statistics;  // Null: nobody has analysed the table.
-  std::string
-      declared_type;  // As another dialect has named it, where `type` does not tell: "OBJECT".
+  std::string declared_type;  // Another dialect's name, where `type` does not tell: "OBJECT".
 };
 
 enum class TableKind : char {

@@ -29,7 +29,8 @@ struct FieldOrigin {
   std::string schema;
   std::string table;
   std::string column;
-  std::string collation;  // Empty: the type has none.
+  std::string collation;      // Empty: the type has none.
+  std::string declared_type;  // As catalog::Column::declared_type.
   bool is_not_null = false;
   bool is_in_primary_key = false;
   bool is_in_unique_key = false;  // Of another unique index.

@@ -294,12 +294,7 @@ void Fields(Io& io, Role& role) {
   io.Field("member_of", role.member_of);
   io.Field("admin_of", role.admin_of);
   io.Field("settings", role.settings);
-  io.List("tokens", role.tokens, [](auto& item, AccessToken& token) {
-    item.Field("name", token.name);
-    item.Field("hash", token.hash);
-    item.Field("created_us", token.created_us);
-    item.Optional("expires_us", token.expires_us);
-  });
+  io.List("tokens", role.tokens, kTokenFields);
 }
 
 template <typename Io>

@@ -2,6 +2,7 @@
 // visit the same lists.
 #pragma once
 
+#include "catalog/access_token.h"
 #include "catalog/aggregate.h"
 #include "catalog/cast.h"
 #include "catalog/collation.h"
@@ -10,6 +11,13 @@
 #include "catalog/user_operator.h"
 
 namespace helios::catalog {
+
+inline constexpr auto kTokenFields = [](auto& io, AccessToken& token) {
+  io.Field("name", token.name);
+  io.Field("hash", token.hash);
+  io.Field("created_us", token.created_us);
+  io.Optional("expires_us", token.expires_us);
+};
 
 template <typename Io>
 void Fields(Io& io, Cast& cast) {

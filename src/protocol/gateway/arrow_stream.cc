@@ -28,6 +28,7 @@ enum class TypeNumber : uint8_t {
   kTimestamp = 10,
   kList = 12,
   kStruct = 13,
+  kMap = 17,
 };
 enum class Header : uint8_t { kSchema = 1, kRecordBatch = 3 };
 constexpr int16_t kVersion5 = 4;
@@ -111,12 +112,13 @@ TableOffset AddField(FlatBufferBuilder& builder, const ArrowField& field) {
   const auto type_start = builder.StartTable();
   TypeNumber number = TypeNumber::kStruct;
   if (field.shape == ArrowField::Shape::kList) number = TypeNumber::kList;
+  if (field.shape == ArrowField::Shape::kMap) number = TypeNumber::kMap;
   if (field.shape == ArrowField::Shape::kValue) number = AddValueType(builder, field, zone);
   const TableOffset type = builder.EndTable(type_start);
 
   const auto start = builder.StartTable();
   builder.AddOffset(Slot(0), name);
-  builder.AddElement<uint8_t>(Slot(1), 1);  // Nullable.
+  builder.AddElement<uint8_t>(Slot(1), field.is_nullable ? 1 : 0);
   builder.AddElement(Slot(2), static_cast<uint8_t>(number));
   builder.AddOffset(Slot(3), type);
   builder.AddOffset(Slot(5), child_list);
@@ -161,7 +163,7 @@ struct BatchBody {
     nodes.push_back(
         {static_cast<int64_t>(array.row_count), static_cast<int64_t>(values.null_count)});
     AddBuffer(values.validity);
-    if (field.shape == ArrowField::Shape::kList || (is_value && WidthOf(field.type) == 0)) {
+    if (is_value ? WidthOf(field.type) == 0 : field.shape != ArrowField::Shape::kStruct) {
       AddBuffer({reinterpret_cast<const char*>(values.offsets.data()),
                  values.offsets.size() * sizeof(int32_t)});
     }

@@ -19,11 +19,13 @@ struct ArrowField {
     kValue,   // Of `type`. Times and timestamps are in microseconds.
     kList,    // Of the one child.
     kStruct,  // Of the children.
+    kMap,     // A list of a struct of key and value, of which only the value is nullable.
   };
   std::string name;
   Shape shape = Shape::kValue;
   WireType type = WireType::kText;
   int32_t precision = 0, scale = 0;  // Of kDecimal.
+  bool is_nullable = true;
   std::vector<std::pair<std::string, std::string>> metadata;
   std::vector<ArrowField> children;
 };

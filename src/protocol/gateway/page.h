@@ -44,7 +44,9 @@ struct Column {
   // that leaves room for their integer digits. If one is NaN or too long, the column is kText.
   int32_t precision = 0, scale = 0;
   bool fits_int64 = false;  // Of kDecimal: so do all values, times 10^scale.
+  // These two are known of plain columns of tables only (compute::FieldOrigin).
   bool is_not_null = false;
+  std::string declared_type;
 };
 
 // What a field is on the wire, as far as its type tells.

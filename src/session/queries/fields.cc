@@ -55,6 +55,7 @@ std::optional<FieldOrigin> OriginOf(const catalog::Snapshot& snapshot,
                index->keys.end();
   });
   origin.is_identity = column->sequence != kInvalidOid;
+  origin.declared_type = column->declared_type;
   return origin;
 }
 
