@@ -185,7 +185,7 @@ ast::ExprPtr ReadJsonValue(Parser& parser, int location) {
 
 ast::FromPtr ReadOwnFromItem(Parser& parser) {
   const int location = parser.location();
-  if (!parser.Take(Word::kJsonTable, Word::kLeftParen)) return ReadFromItem(parser);
+  if (!parser.Take(Word::kJsonTable, Word::kLeftParen)) return ReadSchemaTable(parser);
   return JsonTableReader(parser, location).Run();
 }
 

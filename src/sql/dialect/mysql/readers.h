@@ -63,7 +63,7 @@ ast::ExprPtr AsText(ast::ExprPtr expr);
 
 // --- JSON (json_calls.cc)
 ast::ExprPtr MakeJsonExtract(ast::ExprPtr document, ast::ExprPtr path, int location);
-// JSON_TABLE, or what ReadFromItem reads.
+// JSON_TABLE, or what ReadSchemaTable reads.
 ast::FromPtr ReadOwnFromItem(Parser& parser);
 
 // --- dates (intervals.cc)
@@ -133,7 +133,7 @@ ast::StatementPtr ReadDescribe(Parser& parser);
 ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
                                   int location);
 // A table of information_schema; null: something else stands here.
-ast::FromPtr ReadFromItem(Parser& parser);
+ast::FromPtr ReadSchemaTable(Parser& parser);
 
 // --- the care of tables (maintenance.cc)
 ast::StatementPtr ReadLoad(Parser& parser);

@@ -326,7 +326,7 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
   return MakeServerQuery(parser, ShowQuery("columns", values), std::move(where), location);
 }
 
-ast::FromPtr ReadFromItem(Parser& parser) {
+ast::FromPtr ReadSchemaTable(Parser& parser) {
   const std::string_view schema =
       parser.Is(TokenKind::kName) ? std::string_view(parser.token().value) : parser.token().text;
   const bool is_of_users = schema == kSchema;

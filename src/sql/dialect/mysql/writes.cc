@@ -87,7 +87,7 @@ std::vector<ast::Assignment> ReadAssignments(Parser& parser) {
 
 // --- INSERT
 
-std::unique_ptr<ast::SelectStatement> ReadRows(Parser& parser) {
+std::unique_ptr<ast::SelectStatement> ReadInsertedRows(Parser& parser) {
   auto rows = Make<ast::SelectStatement>(parser.location());
   if (!parser.Take(Word::kValues)) parser.Expect(Word::kValue);
   ReadList(parser, [&] {
@@ -127,7 +127,7 @@ void ReadInsertSource(Parser& parser, ast::InsertStatement* insert) {
       row.push_back(std::move(column.value));
     });
   } else if ((parser.Is(Word::kValues) && !parser.IsAhead(Word::kRow)) || parser.Is(Word::kValue)) {
-    insert->source = ReadRows(parser);
+    insert->source = ReadInsertedRows(parser);
   } else {
     insert->source = dialect::ReadQuery(parser);
   }
