@@ -318,7 +318,12 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          HELIOS_TRY(c->memory_limit_bytes, ParseSize(text, sys::MachineMemoryBytes()));
          return Status::Ok();
        }},
-      {"http_result_limit", "--http-result-limit", "SIZE",
+      {"http.clients", "--http-clients", "on|off",
+       "Whether the HTTP port serves clients of Snowflake, Databricks and Pinecone (default on)",
+       [](Text text, ServerConfig* c) {
+         return SetChoice<bool>(text, {{"on", true}, {"off", false}}, &c->serves_http_clients);
+       }},
+      {"http.result_limit", "--http-result-limit", "SIZE",
        "Disk for results that clients over HTTP have not fetched yet (default 8GB)",
        [](Text text, ServerConfig* c) {
          HELIOS_TRY(c->http_result_bytes_max, ParseSize(text, sys::MachineMemoryBytes()));

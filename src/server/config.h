@@ -57,8 +57,9 @@ struct ServerConfig {
   TlsSetting tls = TlsSetting::kOn;
   std::string tls_cert_file;  // Empty, both: a self-signed pair in the data directory.
   std::string tls_key_file;
-  uint64_t memory_limit_bytes = 0;                     // Filled in by FinishConfig.
-  uint64_t thread_count = 0;                           // Filled in by FinishConfig.
+  uint64_t memory_limit_bytes = 0;  // Filled in by FinishConfig.
+  uint64_t thread_count = 0;        // Filled in by FinishConfig.
+  bool serves_http_clients = true;
   uint64_t http_result_bytes_max = uint64_t{8} << 30;  // On disk, of all clients.
   uint64_t connection_count_max = 10'000;
   uint64_t prepared_count_max = 0;  // Transactions of two-phase commits.

@@ -1,5 +1,8 @@
 #include "server/service_doors.h"
 
+#include "protocol/databricks/door.h"
+#include "sys/metrics.h"
+
 namespace helios::server {
 namespace {
 
@@ -19,14 +22,27 @@ protocol::gateway::Gateway::Options GatewayOptionsOf(const ServerConfig& config,
 
 struct ServiceDoors::Doors {
   protocol::gateway::Gateway& gateway;
+  protocol::databricks::Door databricks{gateway};
 };
 
 ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
-                           [[maybe_unused]] protocol::http::Router* router)
+                           protocol::http::Router* router)
     : spill_(config.data_dir + "/spill"),
       gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines)),
-      doors_(new Doors{gateway_}) {}
+      doors_(new Doors{gateway_}) {
+  if (!config.serves_http_clients || config.only_stores) return;
+  const auto add_gauge = [this](std::string_view name, std::string_view help, auto read) {
+    sys::Metrics().AddCallback(name, help, this, [read] { return static_cast<double>(read()); });
+  };
+  add_gauge("heliosdb_http_sessions", "Sessions of clients over HTTP",
+            [this] { return gateway_.session_count(); });
+  add_gauge("heliosdb_http_result_memory_bytes", "Memory of results that are kept for fetching",
+            [this] { return gateway_.queries().used().memory_bytes; });
+  add_gauge("heliosdb_http_result_disk_bytes", "Disk of results that are kept for fetching",
+            [this] { return gateway_.queries().used().disk_bytes; });
+  doors_->databricks.AddRoutes(router);
+}
 
-ServiceDoors::~ServiceDoors() = default;
+ServiceDoors::~ServiceDoors() { sys::Metrics().RemoveCallbacks(this); }
 
 }  // namespace helios::server

@@ -1,12 +1,16 @@
 #include "protocol/gateway/logins.h"
 
 #include "protocol/common/password_check.h"
+#include "sys/metrics.h"
 
 namespace helios::protocol::gateway {
 
 Result<Identity> Logins::Unproved() const {
   if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
   if (options_.trusts) return Identity{.user = "helios"};
+  static sys::Counter& failures = sys::Metrics().AddCounter(
+      "heliosdb_http_authentication_failures_total", "Passwords and tokens refused, over HTTP");
+  failures.Add();
   return Error(ErrorCode::kInvalidPassword)
       .Message("authentication failed: the password or token is wrong, revoked or expired")
       .Hint("SELECT helios_create_token('name') makes a token.");

@@ -1,6 +1,7 @@
 #include "protocol/gateway/page.h"
 
 #include "sys/crypto.h"
+#include "types/datetime/datetime.h"
 #include "types/datetime/epoch.h"
 #include "types/datetime/io.h"
 #include "types/io.h"
@@ -8,6 +9,11 @@
 
 namespace helios::protocol::gateway {
 namespace {
+
+constexpr int32_t kSqlEpochUnixDays = 10'957;
+constexpr int32_t kFirstUnixDay = -719'162;  // 0001-01-01
+constexpr int32_t kLastUnixDay = 2'932'896;  // 9999-12-31
+constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
 
 WireType WireTypeOf(Oid type) {
   switch (type) {
@@ -49,6 +55,17 @@ WireType WireTypeOf(Oid type) {
 }
 
 }  // namespace
+
+int32_t UnixDays(int32_t date) {
+  if (date == kDateNegativeInfinity) return kFirstUnixDay;
+  return date > INT32_MAX - kSqlEpochUnixDays ? kLastUnixDay : date + kSqlEpochUnixDays;
+}
+
+int64_t UnixMicros(int64_t timestamp) {
+  if (timestamp == kTimestampNegativeInfinity) return kFirstUnixDay * kDayUs;
+  return timestamp > INT64_MAX - kSqlEpochUnixMicros ? (kLastUnixDay + 1) * kDayUs - 1
+                                                     : timestamp + kSqlEpochUnixMicros;
+}
 
 size_t WidthOf(WireType type) {
   switch (type) {

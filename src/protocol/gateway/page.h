@@ -14,7 +14,6 @@
 namespace helios::protocol::gateway {
 
 inline constexpr int32_t kDecimalDigitsMax = 38;
-inline constexpr int32_t kSqlEpochUnixDays = 10'957;  // From 1970 to 2000, where SQL's dates begin.
 
 // Infinite dates and timestamps become the first and the last of the years 1 to 9999.
 enum class WireType : uint8_t {
@@ -33,6 +32,10 @@ enum class WireType : uint8_t {
   kBinary,
   kJson,  // json and jsonb; also arrays, vectors and records, written as JSON.
 };
+
+// SQL's dates and timestamps as those above.
+int32_t UnixDays(int32_t date);
+int64_t UnixMicros(int64_t timestamp);
 
 // The bytes of one value; 0: they vary.
 size_t WidthOf(WireType type);

@@ -7,28 +7,11 @@
 
 #include "base/codec.h"
 #include "expr/json_text.h"
-#include "types/datetime/datetime.h"
-#include "types/datetime/epoch.h"
 #include "types/io.h"
 #include "types/numeric/numeric.h"
 
 namespace helios::protocol::gateway {
 namespace {
-
-constexpr int32_t kFirstUnixDay = -719'162;  // 0001-01-01
-constexpr int32_t kLastUnixDay = 2'932'896;  // 9999-12-31
-constexpr int64_t kDayUs = int64_t{86'400} * 1'000'000;
-
-int32_t UnixDays(int32_t date) {
-  if (date == kDateNegativeInfinity) return kFirstUnixDay;
-  return date > INT32_MAX - kSqlEpochUnixDays ? kLastUnixDay : date + kSqlEpochUnixDays;
-}
-
-int64_t UnixMicros(int64_t timestamp) {
-  if (timestamp == kTimestampNegativeInfinity) return kFirstUnixDay * kDayUs;
-  return timestamp > INT64_MAX - kSqlEpochUnixMicros ? (kLastUnixDay + 1) * kDayUs - 1
-                                                     : timestamp + kSqlEpochUnixMicros;
-}
 
 struct Rows {
   const Vector& vector;

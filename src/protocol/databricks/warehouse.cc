@@ -1,0 +1,191 @@
+#include "protocol/databricks/internal/warehouse.h"
+
+#include <fmt/format.h>
+
+#include "base/ascii.h"
+#include "sql/dialect/core/parser.h"
+#include "sql/dialect/databricks/databricks.h"
+
+namespace helios::protocol::databricks {
+namespace {
+
+namespace grammar = sql::dialect::databricks;
+using gateway::QueryRun;
+using gateway::ResultPtr;
+using sql::dialect::Parser;
+using sql::dialect::Word;
+
+compute::SessionPolicy PolicyOf(bool autocommits) {
+  using End = compute::SessionPolicy::ImplicitEnd;
+  return {.implicit_end = autocommits ? End::kStatement : End::kCommit,
+          .takes_several_statements = false,
+          .results_may_change = true};
+}
+
+std::string InBackticks(std::string_view name) {
+  std::string quoted = "`";
+  for (const char c : name) quoted.append(c == '`' ? 2 : 1, c);
+  return quoted + "`";
+}
+
+Result<ResultPtr> UseSchema(QueryRun& run, std::string_view schema) {
+  return run.Execute("USE SCHEMA " + InBackticks(schema));
+}
+
+// Names match in any case, and catalogs that Databricks' dialect makes are in lower case.
+template <typename Open>
+auto InCatalog(const std::string& name, const Open& open) {
+  auto opened = open(name);
+  if (opened.status().Is(ErrorCode::kInvalidCatalogName) && AsciiLower(name) != name) {
+    return open(AsciiLower(name));
+  }
+  return opened;
+}
+
+Result<ResultPtr> UseCatalog(QueryRun& run, SessionNote& note, const std::string& catalog,
+                             std::string_view schema) {
+  if (!EqualsIgnoringCase(catalog, run.database())) {
+    const std::string zone = run.session().GetSetting("TimeZone");
+    HELIOS_TRY(InCatalog(catalog, [&](const std::string& name) -> Result<bool> {
+      HELIOS_TRY(run.UseDatabase(name, {{"TimeZone", zone}}));
+      return true;
+    }));
+    const std::lock_guard lock(note.mutex);
+    note.catalog = run.database();
+  }
+  return UseSchema(run, schema);
+}
+
+Result<ResultPtr> SetAutocommit(QueryRun& run, SessionNote& note, std::optional<bool> wanted) {
+  const std::lock_guard lock(note.mutex);
+  if (wanted.has_value() && *wanted != note.autocommits) {
+    if (run.session().transaction_status() != compute::TransactionStatus::kIdle) {
+      return Error(ErrorCode::kActiveSqlTransaction)
+          .Message("cannot change AUTOCOMMIT inside a transaction");
+    }
+    note.autocommits = *wanted;
+    run.SetPolicy(PolicyOf(*wanted));
+  }
+  const std::pair<std::string, Oid> fields[] = {{"value", type_oid::kText}};
+  const QueryRun::TextRow rows[] = {{note.autocommits ? "true" : "false"}};
+  return run.MakeResult(fields, rows);
+}
+
+// The statements that change what a session cannot change by itself. None: it is another one.
+std::optional<Result<ResultPtr>> RunOwnStatement(QueryRun& run, SessionNote& note,
+                                                 std::string_view sql) {
+  Parser parser(sql, grammar::SyntaxOf(), grammar::kLexis);
+  const auto is_whole = [&parser] {
+    parser.Take(Word::kSemicolon);
+    return parser.AtEnd() && !parser.has_failed();
+  };
+  const bool is_set = parser.Take("set");
+  if (!is_set && !parser.Take("use")) return std::nullopt;
+  if (parser.Take("catalog")) {
+    const std::string name = parser.IsName() ? parser.ReadName() : parser.ReadText();
+    if (is_whole()) return UseCatalog(run, note, name, "default");
+  } else if (is_set && parser.Take("autocommit")) {
+    if (is_whole()) return SetAutocommit(run, note, std::nullopt);
+    parser.Take(Word::kEquals);
+    const bool is_on = parser.Take("true");
+    if ((is_on || parser.Take("false")) && is_whole()) return SetAutocommit(run, note, is_on);
+  } else if (!is_set) {
+    if (!parser.Take("schema")) parser.Take("database");
+    const sql::ast::NameList names = parser.ReadNames();
+    if (names.size() == 2 && is_whole()) return UseCatalog(run, note, names[0], names[1]);
+  }
+  return std::nullopt;
+}
+
+Result<ResultPtr> RunStatement(QueryRun& run, SessionNote& note, const StatementRequest& request) {
+  if (auto own = RunOwnStatement(run, note, request.sql)) return std::move(*own);
+  HELIOS_TRY(const gateway::Parameters parameters, BindParameters(request.sql, request.parameters));
+  HELIOS_TRY(const ResultPtr result, run.Execute(request.sql, {&parameters, 1}));
+  const compute::StatementFacts& facts = result->facts();
+  if (!result->columns().empty() || !facts.affected_rows.has_value()) return result;
+  std::vector<std::pair<std::string, Oid>> fields = {{"num_affected_rows", type_oid::kInt8}};
+  if (facts.kind == sql::ast::StatementKind::kInsert) {
+    fields.emplace_back("num_inserted_rows", type_oid::kInt8);
+  }
+  const QueryRun::TextRow counts(fields.size(), std::to_string(*facts.affected_rows));
+  return run.MakeResult(fields, {&counts, 1}, facts);
+}
+
+// Those that drivers send about the wire, or as labels.
+bool IsForDriver(std::string_view setting) {
+  return setting.starts_with("spark.thriftserver.") ||
+         setting.starts_with("spark.sql.thriftserver.") ||
+         EqualsIgnoringCase(setting, "query_tags");
+}
+
+}  // namespace
+
+Status RunNow(gateway::Gateway& gateway, gateway::HeldSession& session, gateway::Work work) {
+  HELIOS_TRY(const gateway::QueryPtr query, session.Start(std::move(work), {}));
+  while (!query->Wait(sys::kMicrosPerSecond)) {
+  }
+  gateway.queries().Forget(*query);
+  return query->status();
+}
+
+Result<gateway::SessionPtr> OpenSession(const Caller& caller, const SessionRequest& request) {
+  compute::SessionOptions options = gateway::SessionOptionsOf(caller.request);
+  options.dialect = &sql::Databricks();
+  options.policy = PolicyOf(true);
+  options.settings = {{"TimeZone", "UTC"}, {"application_name", "databricks"}};
+  const auto note = std::make_shared<SessionNote>();
+  const auto open = [&](const std::string& catalog) {
+    options.database = note->catalog = catalog;
+    return caller.gateway.OpenSession(caller.identity, options, note);
+  };
+  HELIOS_TRY(gateway::SessionPtr session,
+             InCatalog(request.catalog.empty() ? "helios" : request.catalog, open));
+  const Status prepared = RunNow(caller.gateway, *session, [&](QueryRun& run) -> Status {
+    // Tools name the schema that they are about to make.
+    if (!request.schema.empty()) {
+      const Status used = UseSchema(run, request.schema).status();
+      if (!used.Is(ErrorCode::kInvalidSchemaName)) HELIOS_TRY(used);
+    }
+    for (const auto& [name, value] : request.settings) {
+      if (IsForDriver(name)) continue;
+      HELIOS_TRY(RunStatement(run, *note, {.sql = fmt::format("SET {} = {}", name, value)}));
+    }
+    return Status::Ok();
+  });
+  if (prepared.ok()) return session;
+  session->Close(prepared);
+  return prepared;
+}
+
+Result<gateway::SessionPtr> FindSession(const Caller& caller, std::string_view key) {
+  HELIOS_TRY(gateway::SessionPtr session, caller.gateway.FindSession(key));
+  if (session->note<SessionNote>() == nullptr || session->identity().user != caller.identity.user) {
+    return Error(ErrorCode::kConnectionFailure).Message("the session is another one's");
+  }
+  return session;
+}
+
+void CloseSession(gateway::HeldSession& session) {
+  session.CloseWhenIdle(Error(ErrorCode::kConnectionFailure).Message("the session is closed"));
+}
+
+gateway::QueryPtr FindOperation(const Caller& caller, std::string_view id) {
+  gateway::QueryPtr query = caller.gateway.queries().Find(id, caller.identity.user);
+  return query != nullptr && query->note<Operation>() != nullptr ? query : nullptr;
+}
+
+Result<gateway::QueryPtr> StartStatement(gateway::HeldSession& session, StatementRequest request) {
+  gateway::HeldSession::QueryOptions options{.timeout_us = request.timeout_us,
+                                             .note = request.operation,
+                                             .text_bytes = request.sql.size()};
+  // The session outlives its work.
+  auto work = [note = session.note<SessionNote>(),
+               request = std::move(request)](QueryRun& run) -> Status {
+    HELIOS_TRY(ResultPtr result, RunStatement(run, *note, request));
+    run.Keep(std::move(result));
+    return Status::Ok();
+  };
+  return session.Start(std::move(work), std::move(options));
+}
+
+}  // namespace helios::protocol::databricks
