@@ -35,6 +35,7 @@ constexpr ProcRow kProcs[] = {
 #include "expr/tables/generated/functions.def"
 #include "expr/tables/mysql_expressions.def"
 #include "expr/tables/mysql_functions.def"
+#include "expr/tables/warehouse_functions.def"
 #undef HELIOS_PROC
     // HeliosDB's own.
     {8995, "helios_create_token", "helios_create_token", "25 19 1186", type_oid::kText, "-v--", 2,

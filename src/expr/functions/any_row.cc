@@ -1,6 +1,7 @@
 #include "expr/any_row.h"
 
 #include "expr/internal/kept_value.h"
+#include "expr/internal/warehouse_families.h"
 #include "types/type_lookup.h"
 
 namespace helios::expr {
@@ -11,14 +12,16 @@ struct AnyRowState {
   bool has_row = false;
 };
 
+template <bool kTakesLast>
 Status Update(AggregateCall& call, Arguments arguments, size_t row_count, uint8_t* const* states) {
   const Vector& values = *arguments[0];
   const PhysicalType physical = values.physical();
   const size_t width = PhysicalWidth(physical);
   for (size_t row = 0; row < row_count; ++row) {
     AnyRowState& state = StateOf<AnyRowState>(states[row]);
-    if (state.has_row) continue;
+    if (state.has_row && !kTakesLast) continue;
     state.has_row = true;
+    state.kept.has_value = false;
     if (values.IsNull(row)) continue;
     KeepValue(call.arena, values.RawData() + values.Position(row) * width, physical, &state.kept);
   }
@@ -68,7 +71,7 @@ AggregateFunction Make() {
   function.ignores_nulls = false;
   function.state_bytes = sizeof(AnyRowState);
   function.init = InitState<AnyRowState>;
-  function.update = Update;
+  function.update = Update<false>;
   function.combine = Combine;
   function.finalize = Finalize;
   function.serialize = Serialize;
@@ -76,7 +79,23 @@ AggregateFunction Make() {
   return function;
 }
 
+// The value of the first or the last row, in the order in which they come.
+template <bool kTakesLast>
+AggregateFunction MakeInOrder() {
+  AggregateFunction function = Make();
+  function.update = Update<kTakesLast>;
+  function.combine = nullptr;
+  function.order_matters = true;
+  return function;
+}
+
 }  // namespace
+
+std::span<const AggregateEntry> WarehouseAggregates() {
+  static const AggregateEntry kEntries[] = {{"pg_warehouse.first", "*", MakeInOrder<false>()},
+                                            {"pg_warehouse.last", "*", MakeInOrder<true>()}};
+  return kEntries;
+}
 
 const AggregateFunction* AnyRowAggregate() {
   static const AggregateFunction function = Make();

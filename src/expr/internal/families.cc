@@ -8,6 +8,7 @@
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
 #include "expr/internal/text_search_functions.h"
+#include "expr/internal/warehouse_families.h"
 
 namespace helios::expr {
 
@@ -62,16 +63,21 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       MySqlConversionKernels(),
       MySqlListKernels(),
       MySqlJsonKernels(),
+      WarehouseConversionKernels(),
+      WarehouseFormatKernels(),
+      WarehouseJsonKernels(),
+      WarehouseArrayKernels(),
   };
   return kFamilies;
 }
 
 std::span<const std::span<const TableKernelEntry>> TableFamilies() {
   static const std::span<const TableKernelEntry> kFamilies[] = {
-      SeriesFunctions(),    TextRowFunctions(),    JsonRowFunctions(),     JsonRecordFunctions(),
-      JsonPathFunctions(),  AclFunctions(),        TransactionFunctions(), CitextFunctions(),
-      HstoreFunctions(),    RangeFunctions(),      TextSearchFunctions(),  EventTriggerFunctions(),
-      TablefuncFunctions(), ServerFileFunctions(),
+      SeriesFunctions(),      TextRowFunctions(),    JsonRowFunctions(),
+      JsonRecordFunctions(),  JsonPathFunctions(),   AclFunctions(),
+      TransactionFunctions(), CitextFunctions(),     HstoreFunctions(),
+      RangeFunctions(),       TextSearchFunctions(), EventTriggerFunctions(),
+      TablefuncFunctions(),   ServerFileFunctions(), WarehouseJsonFunctions(),
   };
   return kFamilies;
 }
@@ -79,7 +85,7 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
 std::span<const std::span<const AggregateEntry>> AggregateFamilies() {
   static const std::span<const AggregateEntry> kFamilies[] = {
       NumberAggregates(),     ValueAggregates(),     JsonAggregates(),  StatisticsAggregates(),
-      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
+      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(), WarehouseAggregates(),
   };
   return kFamilies;
 }

@@ -70,7 +70,9 @@ std::string RegisteredName(const ast::NameList& name, const catalog::CatalogType
   }
   // Nothing else is built in than what the information schema has, and dialects under their names.
   const std::string& schema = name[name.size() - 2];
-  return schema == "information_schema" || schema == "mysql" ? schema + "." + name.back() : "";
+  const bool is_built_in =
+      schema == "information_schema" || schema == "mysql" || schema == "pg_warehouse";
+  return is_built_in ? schema + "." + name.back() : "";
 }
 
 void NameByExtension(const catalog::CatalogTypeLookup& lookup, ast::FunctionCall* call) {

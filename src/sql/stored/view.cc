@@ -66,11 +66,30 @@ void AddFields(const ast::Expr& original, const RecordedNames& recorded, ast::Ta
   result->push_back(std::move(item));
 }
 
+void AddChosen(const std::vector<RecordedNames::ChosenColumn>& columns, const ast::Expr& star,
+               std::vector<ast::TargetItem>* result) {
+  for (const RecordedNames::ChosenColumn& chosen : columns) {
+    auto column = std::make_unique<ast::ColumnRef>();
+    if (!chosen.relation.empty()) column->names.push_back(chosen.relation);
+    column->names.push_back(chosen.column);
+    ast::TargetItem& item = result->emplace_back();
+    item.name = chosen.name;
+    item.expr = chosen.value_index < 0
+                    ? std::move(column)
+                    : ast::Clone(*ast::As<ast::FunctionCall>(star).args[chosen.value_index]);
+  }
+}
+
 std::vector<ast::TargetItem> ExpandTargets(const std::vector<ast::TargetItem>& original,
                                            std::vector<ast::TargetItem> copy,
                                            const RecordedNames& recorded) {
   std::vector<ast::TargetItem> result;
   for (size_t i = 0; i < original.size(); ++i) {
+    const auto chosen = recorded.chosen_columns.find(original[i].expr.get());
+    if (chosen != recorded.chosen_columns.end()) {
+      AddChosen(chosen->second, *copy[i].expr, &result);
+      continue;
+    }
     const RecordedNames::Star* star = nullptr;
     for (const RecordedNames::Star& candidate : recorded.stars) {
       if (candidate.star == original[i].expr.get()) star = &candidate;

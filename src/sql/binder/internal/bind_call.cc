@@ -5,6 +5,7 @@
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/dialect_exprs.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/guard.h"
 #include "sql/binder/internal/inline_routine.h"
 #include "sql/binder/internal/stored_names.h"
@@ -65,7 +66,7 @@ Status AssignArguments(TypeRules& types, const catalog::Routine& routine,
 
 std::vector<RoutinePtr> CallBinder::RoutinesMeant(BindContext& context,
                                                   const ast::FunctionCall& call) {
-  if (call.sql_syntax) return {};
+  if (call.sql_syntax || context.formula_arguments() != nullptr) return {};
   // Text that is stored has the schema of each user's function. Without one it means the server's,
   // whatever users have made since.
   if (!context.SeesOverloads() && call.name.size() < 2 && IsOfServer(call.name.back())) return {};
@@ -340,6 +341,9 @@ Result<ExprPtr> CallBinder::Bind() {
   if (const ExprRules* const maker = given_ == nullptr ? MakerOfCall(context_, call_) : nullptr) {
     return BindDialectCall(context_, *maker, call_, scope_);
   }
+  if (const FormulaRules* const formulas = FormulasOfCall(call_)) {
+    return BindFormulaCall(context_, *formulas, call_, scope_);
+  }
   const bool may_be_aggregate = !expr::AggregatesNamed(call_.name.back()).empty() ||
                                 std::ranges::any_of(routines_, [](const RoutinePtr& routine) {
                                   return routine->routine().is_aggregate();
@@ -416,6 +420,7 @@ Result<ExprPtr> CallBinder::BindSet(ResolvedCall resolved) {
   SqlType type =
       pending.column_types.size() == 1 ? pending.column_types[0] : SqlType{t::kRecord, -1};
   pending.id = columns.Add(call_.name.back(), type, &scope_);
+  columns.records().NoteElements(pending.id, pending.arguments);
   if (pending.column_types.size() > 1) {
     auto& fields = columns.records()[pending.id];
     for (size_t i = 0; i < pending.column_types.size(); ++i) {

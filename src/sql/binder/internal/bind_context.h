@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "catalog/view_options.h"
@@ -63,6 +64,9 @@ class BindContext {
   RecordedNames* notes() { return notes_; }
   const RecordedNames& recorded() const { return recorded_; }
 
+  // What the parameters stand for while the formula of a dialect is bound. Else null.
+  const std::span<const ExprPtr>*& formula_arguments() { return formula_arguments_; }
+
   // A COLLATE has been bound: operators compare those of their sides.
   bool& has_collate() { return has_collate_; }
 
@@ -106,6 +110,7 @@ class BindContext {
   BoundColumns columns_;
   Needs needs_;
   bool has_collate_ = false;
+  const std::span<const ExprPtr>* formula_arguments_ = nullptr;
   RecordedNames recorded_;
   RecordedNames* notes_ = nullptr;
   std::deque<std::unique_ptr<ScopeRelation>> relations_;

@@ -56,8 +56,10 @@ Status NameCteColumns(BindContext& context, const ast::CommonTable& table,
   }
   entry->column_names.clear();
   entry->column_types.clear();
+  entry->column_ids.clear();
   for (size_t i = 0; i < columns.size(); ++i) {
     entry->column_names.push_back(i < table.columns.size() ? table.columns[i] : columns[i].name);
+    entry->column_ids.push_back(columns[i].id);
     entry->column_types.push_back(context.columns()[columns[i].id].type);
   }
   return Status::Ok();

@@ -367,6 +367,7 @@ Result<NodePtr> FromBinder::BindView(const catalog::Table& view, ScopeRelation* 
     const uint32_t id = columns_.Add(shown[i].first, columns_[from].type);
     relation->columns.push_back({shown[i].first, id});
     relation->column_numbers.push_back(shown[i].second);
+    if (columns_[id].type.oid == t::kJsonb) columns_.records().NoteCopy(id, from);
     hand_on(from, id);
   }
   relation->inner_relations = query->lockable;
@@ -489,6 +490,9 @@ Result<NodePtr> FromBinder::BindCteReference(CteEntry& cte, const ast::FromTable
   std::vector<uint32_t> ids;
   for (size_t i = 0; i < cte.column_names.size(); ++i) {
     const uint32_t id = columns_.Add(cte.column_names[i], cte.column_types[i]);
+    if (cte.column_types[i].oid == t::kJsonb && i < cte.column_ids.size()) {
+      columns_.records().NoteCopy(id, cte.column_ids[i]);
+    }
     relation->columns.push_back({cte.column_names[i], id});
     ids.push_back(id);
   }

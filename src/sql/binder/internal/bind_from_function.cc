@@ -411,6 +411,7 @@ Status FromFunctionBinder::AddColumns(ScopeRelation* relation) {
         name = item_.alias->name;
       }
       const uint32_t id = columns_.Add(name, type);
+      columns_.records().NoteElements(id, call.arguments);
       relation->columns.push_back({name, id});
       if (ReadsJson(call) && type.oid >= kFirstUserOid) {
         // These functions do not know the conditions of domains.

@@ -5,6 +5,7 @@
 #include "sql/ast/util.h"
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/calls.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/select_binder.h"
 #include "sql/plan/walk.h"
@@ -206,7 +207,31 @@ Status SelectBinder::AddGroupingItem(const ast::GroupingItem& item,
   return Status::Ok();
 }
 
+Status SelectBinder::GroupByAllItems() {
+  plan::IdSet computed;
+  for (const PendingAggregate& aggregate : scope_.aggregates) computed.insert(aggregate.id);
+  for (const PendingWindow& window : scope_.windows) computed.insert(window.id);
+  GroupingSet set;
+  ast::Constant position;
+  position.constant_kind = ast::ConstantKind::kInteger;
+  for (size_t i = 0; i < targets_.size() && !targets_[i].junk; ++i) {
+    plan::IdSet read;
+    plan::CollectIds(*targets_[i].expr, context_.subplans(), &read);
+    if (read.empty() || plan::Intersects(read, computed)) continue;
+    position.int_value = static_cast<int32_t>(i + 1);
+    position.location = targets_[i].location;
+    HELIOS_TRY(const uint32_t group, AddGroupExpr(position));
+    if (group == set.size()) set.push_back(group);
+  }
+  grouping_sets_ = {std::move(set)};
+  return Status::Ok();
+}
+
 Status SelectBinder::BindGroupBy() {
+  if (select_.group_by.size() == 1 &&
+      AsClauseCall(select_.group_by[0].expr.get(), kAllItemsCall) != nullptr) {
+    return GroupByAllItems();
+  }
   // GROUP BY a, ROLLUP (b): the product of the items' sets.
   std::vector<GroupingSet> product{{}};
   for (const ast::GroupingItem& item : select_.group_by) {
@@ -404,6 +429,7 @@ Status SelectBinder::CheckDirectArguments(const plan::AggregateNode::Call& call)
 Status SelectBinder::ReplaceGroupsAbove() {
   for (TargetEntry& target : targets_) HELIOS_TRY(ReplaceGroups(&target.expr, false));
   if (having_ != nullptr) HELIOS_TRY(ReplaceGroups(&having_, false));
+  if (qualify_ != nullptr) HELIOS_TRY(ReplaceGroups(&qualify_, false));
   for (PendingWindow& window : scope_.windows) {
     for (ExprPtr& argument : window.call.arguments) HELIOS_TRY(ReplaceGroups(&argument, false));
     if (window.call.filter != nullptr) HELIOS_TRY(ReplaceGroups(&window.call.filter, false));

@@ -45,6 +45,9 @@ Result<ExprPtr> BindConstant(BindContext& context, const ast::Constant& constant
 }
 
 Result<ExprPtr> BindParameter(BindContext& context, const ast::Parameter& parameter) {
+  if (const auto* const given = context.formula_arguments()) {
+    return (*given)[parameter.number - 1]->Clone();
+  }
   if (parameter.number < 1 || parameter.number > 65535) {
     return Error(ErrorCode::kUndefinedParameter)
         .Message("there is no parameter ${}", parameter.number)

@@ -5,6 +5,7 @@
 #include "expr/internal_functions.h"
 #include "expr/partition_functions.h"
 #include "sql/binder/internal/expr_binder.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/select_alias.h"
 #include "sql/binder/internal/stored_names.h"
@@ -363,7 +364,13 @@ Result<ExprPtr> NameBinder::Bind(const ast::ColumnRef& ref) {
         .Position(PositionOf(ref.location));
   }
   const Result<Variable>* variable = FindVariable(ref.names);
-  if (variable == nullptr) return BindColumn(ref);
+  if (variable == nullptr) {
+    Result<ExprPtr> column = BindColumn(ref);
+    if (column.ok()) return column;
+    HELIOS_TRY(ExprPtr other, BindOtherName(context_, ref, scope_));
+    if (other != nullptr) return other;
+    return column;
+  }
   const VariableNames::Conflict conflict = context_.planner().variables->conflict;
   if (variable->ok() && conflict == VariableNames::Conflict::kVariable) {
     return BindVariable(ref.names, **variable, ref.location);

@@ -4,6 +4,7 @@
 #include "base/stack.h"
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/calls.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/row_security.h"
 #include "sql/binder/internal/select_binder.h"
@@ -81,6 +82,7 @@ Result<BoundQuery> SelectBinder::BindPlainSelect() {
   }
   BuildWindows(&node);
   BuildSets(context_, scope_, &node);
+  if (qualify_ != nullptr) node = plan::MakeFilter(std::move(node), std::move(qualify_));
   BuildProjection(&node);
   std::vector<plan::SortKey> keys = TakeSortKeys();
   if (!select_.distinct_on.empty()) {
@@ -94,7 +96,28 @@ Result<BoundQuery> SelectBinder::BindPlainSelect() {
   return FinishQuery(std::move(node), std::move(keys));
 }
 
+Status SelectBinder::BindHaving() {
+  const ast::Expr* having = select_.having.get();
+  const bool sees_aliases = types_.rules().HavingSeesAliases();
+  const Temporarily aliases(scope_.aliases, sees_aliases ? &std::as_const(targets_) : nullptr);
+  const ast::FunctionCall* const qualify = AsClauseCall(having, kQualifyCall);
+  if (qualify != nullptr && (qualify->args.size() == 1 || qualify->args.size() == 2)) {
+    scope_.clause = Clause::kOrderBy;  // It takes what QUALIFY does.
+    HELIOS_TRY(qualify_, BindExpr(context_, *qualify->args[0], scope_));
+    HELIOS_TRY(qualify_, types_.CoerceBoolean(std::move(qualify_), "QUALIFY"));
+    if (qualify->args.size() == 1) return Status::Ok();
+    having = qualify->args[1].get();
+  }
+  has_having_ = true;
+  scope_.clause = Clause::kHaving;
+  HELIOS_TRY(having_, BindExpr(context_, *having, scope_));
+  HELIOS_TRY(having_, types_.CoerceBoolean(std::move(having_), "HAVING"));
+  return Status::Ok();
+}
+
 Status SelectBinder::BindClauses() {
+  const bool sees_items = FormulaRulesOf(types_.rules()) != nullptr;
+  const Temporarily items(scope_.aliases, sees_items ? &std::as_const(targets_) : scope_.aliases);
   scope_.clause = Clause::kSelect;
   HELIOS_TRY(TargetListBinder(context_, scope_).Bind(select_.targets, &targets_));
   for (size_t i = 0; i < targets_.size() && i < options_.targets.size(); ++i) {
@@ -108,13 +131,7 @@ Status SelectBinder::BindClauses() {
     HELIOS_TRY(where_, BindExpr(context_, *select_.where, scope_));
     HELIOS_TRY(where_, types_.CoerceBoolean(std::move(where_), "WHERE"));
   }
-  if (select_.having != nullptr) {
-    scope_.clause = Clause::kHaving;
-    const bool sees_aliases = types_.rules().HavingSeesAliases();
-    const Temporarily aliases(scope_.aliases, sees_aliases ? &std::as_const(targets_) : nullptr);
-    HELIOS_TRY(having_, BindExpr(context_, *select_.having, scope_));
-    HELIOS_TRY(having_, types_.CoerceBoolean(std::move(having_), "HAVING"));
-  }
+  if (select_.having != nullptr) HELIOS_TRY(BindHaving());
   HELIOS_TRY(BindOrderBy());
   HELIOS_TRY(BindGroupBy());
   HELIOS_TRY(BindDistinct());
@@ -126,7 +143,7 @@ Status SelectBinder::BindClauses() {
 }
 
 bool SelectBinder::IsGrouped() const {
-  const bool having_groups = select_.having != nullptr && !types_.rules().HavingSeesAliases();
+  const bool having_groups = has_having_ && !types_.rules().HavingSeesAliases();
   return !select_.group_by.empty() || !scope_.aggregates.empty() || having_groups ||
          !scope_.groupings.empty();
 }

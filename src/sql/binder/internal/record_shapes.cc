@@ -1,5 +1,6 @@
 #include "sql/binder/internal/record_shapes.h"
 
+#include "sql/resolve/formula_rules.h"
 #include "sql/routines.h"
 
 namespace helios::sql::binder {
@@ -26,7 +27,33 @@ const RecordShapes::Fields* RecordShapes::Of(const expr::Expr& record,
   return Find(subplans[As<expr::SubplanExpr>(record).subplan]->ids.front());
 }
 
+uint32_t RecordShapes::OriginOf(uint32_t id) const {
+  for (auto from = origins_.find(id); from != origins_.end(); from = origins_.find(id)) {
+    id = from->second;
+  }
+  return id;
+}
+
+std::string_view RecordShapes::DeclaredOf(const expr::Expr& value) const {
+  if (value.kind == ExprKind::kColumn) {
+    const auto found = declared_.find(OriginOf(As<expr::ColumnExpr>(value).index));
+    return found == declared_.end() ? std::string_view() : found->second;
+  }
+  const bool is_declared = value.kind == ExprKind::kFunction &&
+                           As<expr::FunctionExpr>(value).function->name == kDeclaredFunction &&
+                           value.children[1]->kind == ExprKind::kConstant;
+  return is_declared ? As<expr::ConstantExpr>(*value.children[1]).value.bytes()
+                     : std::string_view();
+}
+
+void RecordShapes::NoteElements(uint32_t id, std::span<const expr::ExprPtr> arguments) {
+  if (arguments.size() != 1 || arguments[0]->type.oid == type_oid::kJsonb) return;
+  const std::string_view declared = DeclaredOf(*arguments[0]);
+  if (!declared.empty()) declared_[id] = declared;
+}
+
 void RecordShapes::Note(uint32_t id, const expr::Expr& value) {
+  if (value.type.oid == type_oid::kJsonb) declared_[id] = std::string(DeclaredOf(value));
   if (value.type.oid != type_oid::kRecord) return;
   Fields fields;
   const bool is_known = value.kind == ExprKind::kColumn || value.kind == ExprKind::kParameter ||

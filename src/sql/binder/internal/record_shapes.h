@@ -1,6 +1,8 @@
 #pragma once
 
+#include <span>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -23,7 +25,18 @@ class RecordShapes {
   // Column `id` gets the value of the expression.
   void Note(uint32_t id, const expr::Expr& value);
 
+  // What a dialect has declared that a jsonb holds (kDeclaredFunction); empty: nothing is noted.
+  std::string_view DeclaredOf(const expr::Expr& value) const;
+  // Column `id` gets the rows of a function with these arguments, which may be an array's elements.
+  void NoteElements(uint32_t id, std::span<const expr::ExprPtr> arguments);
+  // Column `id` has the values of the earlier column `from`.
+  void NoteCopy(uint32_t id, uint32_t from) { origins_[id] = from; }
+  // The first column that has the values of this one.
+  uint32_t OriginOf(uint32_t id) const;
+
  private:
+  std::unordered_map<uint32_t, uint32_t> origins_;
+  std::unordered_map<uint32_t, std::string> declared_;
   std::unordered_map<uint32_t, Fields> fields_;
   std::unordered_map<uint32_t, Fields> parameters_;  // By slot.
 };

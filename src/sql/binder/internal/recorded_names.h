@@ -28,6 +28,13 @@ struct RecordedNames {
     std::vector<std::string> fields;
   };
 
+  // One of the columns that a `*` with options stood for.
+  struct ChosenColumn {
+    std::string relation, column, name;
+    int value_index = -1;  // Of the argument that has taken its place.
+  };
+
+  std::unordered_map<const ast::Expr*, std::vector<ChosenColumn>> chosen_columns;
   std::unordered_map<const ast::RelationName*, std::string> relation_schemas;
   std::unordered_map<const ast::TypeName*, std::string> type_schemas;  // Of users' types.
   // Of functions that users wrote.

@@ -82,6 +82,7 @@ struct CteEntry {
   std::string name;
   std::vector<std::string> column_names;
   std::vector<SqlType> column_types;
+  std::vector<uint32_t> column_ids;  // Of its query. Those that SEARCH and CYCLE add have none.
   const ast::CommonTable* definition = nullptr;
   uint32_t index = 0;  // Of plan::CteScanNode.
   uint32_t work_table = 0;

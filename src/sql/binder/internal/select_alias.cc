@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
 
@@ -32,6 +33,12 @@ Status CheckItem(BindContext& context, const QueryScope& scope, const expr::Expr
                  int location) {
   plan::IdSet ids;
   plan::CollectIds(item, context.subplans(), &ids);
+  for (const PendingAggregate& aggregate : scope.aggregates) {
+    if (scope.clause != Clause::kWhere && scope.clause != Clause::kFilter &&
+        !scope.inside_aggregate)
+      break;
+    if (ids.contains(aggregate.id)) HELIOS_TRY(CheckAggregate(scope, location));
+  }
   for (const PendingWindow& window : scope.windows) {
     if (ids.contains(window.id)) HELIOS_TRY(CheckWindowCall(scope, location));
   }
@@ -46,10 +53,12 @@ Status CheckItem(BindContext& context, const QueryScope& scope, const expr::Expr
 Result<ExprPtr> FindAlias(BindContext& context, const QueryScope& scope, const std::string& name,
                           int location) {
   // sum(x) AS x: inside of the call x is a column.
-  if (scope.aliases == nullptr || scope.inside_aggregate) return ExprPtr();
+  if (scope.aliases == nullptr) return ExprPtr();
+  const bool has_formulas = FormulaRulesOf(context.rules()) != nullptr;
+  if (scope.inside_aggregate && !has_formulas) return ExprPtr();
   // In expressions of ORDER BY and GROUP BY, any column comes before an item.
-  const bool prefers_input =
-      scope.clause != Clause::kHaving || IsGroupedBy(context, *scope.select, name);
+  const bool prefers_input = scope.clause != Clause::kHaving || scope.inside_aggregate ||
+                             IsGroupedBy(context, *scope.select, name);
   if (prefers_input && IsInput(context, scope, name)) return ExprPtr();
   const TargetEntry* found = nullptr;
   for (const TargetEntry& target : *scope.aliases) {
@@ -63,7 +72,7 @@ Result<ExprPtr> FindAlias(BindContext& context, const QueryScope& scope, const s
   }
   if (found == nullptr) return ExprPtr();
   HELIOS_TRY(CheckItem(context, scope, *found->expr, location));
-  ExprPtr item = found->expr->Clone();
+  HELIOS_TRY(ExprPtr item, has_formulas ? CopyIfSmall(*found->expr) : found->expr->Clone());
   item->location = location;
   return item;
 }

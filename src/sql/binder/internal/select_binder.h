@@ -34,6 +34,8 @@ class SelectBinder {
   // --- bind_select.cc
   Result<BoundQuery> BindPlainSelect();
   Status BindClauses();
+  // With QUALIFY, which the tree has in the same place.
+  Status BindHaving();
   bool IsGrouped() const;
   // FOR UPDATE needs each row to come from one row of each table.
   Status FindLockable();
@@ -71,6 +73,8 @@ class SelectBinder {
   Result<size_t> FindTarget(const ast::Expr& expr, Clause clause);
   Status BindOrderBy();
   Status BindGroupBy();
+  // GROUP BY ALL: by each item that reads columns, and has no aggregate or window function.
+  Status GroupByAllItems();
   // Appends to `sets` the grouping sets that `item` alone stands for.
   Status AddGroupingItem(const ast::GroupingItem& item, std::vector<GroupingSet>* sets);
   Result<uint32_t> AddGroupExpr(const ast::Expr& expr);
@@ -103,6 +107,8 @@ class SelectBinder {
   std::vector<TargetEntry> targets_;  // The select list, then junk for ORDER BY and the like.
   ExprPtr where_;
   ExprPtr having_;
+  bool has_having_ = false;
+  ExprPtr qualify_;
   // Position of the target to sort by, with the order.
   std::vector<std::pair<size_t, plan::SortKey>> order_by_;
   std::vector<size_t> distinct_on_;   // Positions of targets.

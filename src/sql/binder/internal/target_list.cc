@@ -2,6 +2,7 @@
 
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/expr_binder.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/whole_row.h"
 #include "sql/resolve/open_row.h"
@@ -142,14 +143,24 @@ std::string TargetName(const ast::Expr& expr) {
 
 Status TargetListBinder::ExpandStar(const ast::ColumnRef& star, std::vector<TargetEntry>* targets) {
   RecordedNames::Star record{&star, {}};
+  HELIOS_TRY(ExpandChosen(star, nullptr, targets, &record));
+  RecordedNames* const notes = context_.notes();
+  if (notes != nullptr && record.star != nullptr) notes->stars.push_back(std::move(record));
+  return Status::Ok();
+}
+
+Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& is_wanted,
+                                      std::vector<TargetEntry>* targets,
+                                      RecordedNames::Star* record) {
   const auto add = [&](const ScopeRelation& relation, const std::string& qualifier) {
     const size_t shown_count = relation.columns.size() - relation.hidden_count;
     for (size_t i = 0; i < shown_count; ++i) {
       const ScopeColumn& column = relation.columns[i];
+      if (is_wanted && !is_wanted(column.name)) continue;
       context_.NoteRead(column.id);
       targets->push_back(
           {context_.columns().Make(column.id, star.location), column.name, star.location});
-      record.columns.push_back({qualifier, column.name});
+      record->columns.push_back({qualifier, column.name});
     }
   };
   if (star.names.empty()) {
@@ -174,6 +185,7 @@ Status TargetListBinder::ExpandStar(const ast::ColumnRef& star, std::vector<Targ
     if (variable != nullptr) {
       if (!variable->ok()) return AtLocation(variable->status(), star.location);
       HELIOS_TRY(ExprPtr row, names.BindVariable(star.names, **variable, star.location));
+      record->star = nullptr;  // The fields of a variable are no columns.
       ast::Indirection whole;
       whole.location = star.location;
       return ExpandRow(whole, std::move(row), targets);
@@ -181,7 +193,6 @@ Status TargetListBinder::ExpandStar(const ast::ColumnRef& star, std::vector<Targ
     if (relation == nullptr) return names.MissingRelation(name, star.location);
     add(*relation, relation->alias);
   }
-  if (RecordedNames* notes = context_.notes()) notes->stars.push_back(std::move(record));
   return Status::Ok();
 }
 
@@ -252,6 +263,10 @@ Status TargetListBinder::Bind(const std::vector<ast::TargetItem>& items,
   for (const ast::TargetItem& item : items) {
     HELIOS_TRY(const bool is_star, Expand(*item.expr, targets));
     if (is_star) continue;
+    if (const ast::FunctionCall* const columns = AsClauseCall(item.expr.get(), kColumnsCall)) {
+      HELIOS_TRY(ExpandColumnsCall(*columns, targets));
+      continue;
+    }
     HELIOS_TRY(ExprPtr value, BindExpr(context_, *item.expr, scope_));
     targets->push_back({std::move(value), item.name.empty() ? TargetName(*item.expr) : item.name,
                         item.expr->location});

@@ -1,6 +1,7 @@
 // The lists of SELECT and RETURNING.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -26,8 +27,15 @@ class TargetListBinder {
   Result<bool> Expand(const ast::Expr& expr, std::vector<TargetEntry>* targets);
   // `*` or `t.*`.
   Status ExpandStar(const ast::ColumnRef& star, std::vector<TargetEntry>* targets);
+  // Says of each column in turn, by its name, whether it is wanted. Empty: all are.
+  using Choice = std::function<bool(const std::string&)>;
+  // The same for some of the columns, which `record` lists too.
+  Status ExpandChosen(const ast::ColumnRef& star, const Choice& is_wanted,
+                      std::vector<TargetEntry>* targets, RecordedNames::Star* record);
 
  private:
+  // `*` with options.
+  Status ExpandColumnsCall(const ast::FunctionCall& call, std::vector<TargetEntry>* targets);
   // `(expression).*`.
   Status ExpandRow(const ast::Indirection& star, std::vector<TargetEntry>* targets);
   Status ExpandRow(const ast::Indirection& star, ExprPtr row, std::vector<TargetEntry>* targets);

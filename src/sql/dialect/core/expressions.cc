@@ -114,7 +114,13 @@ ast::ExprPtr ReadNamed(Parser& parser, bool may_be_star) {
     }
     column->names.push_back(parser.ReadName());
   }
-  if (!parser.Take(Word::kLeftParen)) return column;
+  if (!parser.Take(Word::kLeftParen)) {
+    const auto make = parser.syntax().hooks.make_named;
+    ast::ExprPtr other =
+        make != nullptr && column->names.size() > 1 ? make(column->names, location) : nullptr;
+    if (other != nullptr) return other;
+    return column;
+  }
   parser.AddHeight();
   const auto read = parser.syntax().hooks.read_call;
   return (read != nullptr ? read : ReadCall)(parser, std::move(column->names), location);

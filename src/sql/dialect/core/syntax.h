@@ -83,6 +83,8 @@ struct Hooks {
   bool has_standard_queries = false;
   // A dotted name that is written as something else: IDENTIFIER('a.b'). False: none is here.
   bool (*read_names)(Parser& parser, ast::NameList* names) = nullptr;
+  // What a dotted name stands for that is no column: sequence.NEXTVAL. Null: it is a column.
+  ast::ExprPtr (*make_named)(const ast::NameList& names, int location) = nullptr;
   // Makes the name of a table what the catalog has.
   void (*finish_relation)(ast::RelationName* relation) = nullptr;
   // Reads one item of a select list, and appends what it stands for.

@@ -1,0 +1,47 @@
+// What Databricks' queries have alone.
+#pragma once
+
+#include "sql/dialect/warehouse/readers.h"
+
+namespace helios::sql::dialect::databricks {
+
+inline constexpr char kFormulaSchema[] = "pg_databricks";
+// Lives for ever.
+const warehouse::Formulas& FormulasOf();
+
+// --- expressions.cc
+ast::ExprPtr ReadCastType(Parser& parser, ast::ExprPtr value, bool is_try, int location);
+// raw:a.b[0]
+ast::ExprPtr ReadJsonPath(Parser& parser, ast::ExprPtr left, const Infix& infix, int location);
+ast::ExprPtr ReadNullSafeEquals(Parser& parser, ast::ExprPtr left, const Infix& infix,
+                                int location);
+// :name
+ast::ExprPtr ReadNamedMarker(Parser& parser, const Prefix& prefix);
+// EXISTS (query), or exists(array, lambda).
+ast::ExprPtr ReadExistsOrCall(Parser& parser, const Prefix& prefix);
+ast::ExprPtr ReadSpecialToken(Parser& parser);
+void ReadSelectItem(Parser& parser, ast::SelectStatement* select);
+
+// --- generators.cc
+
+// What explode and its kin stand for: a set-returning call for each column. They run side by side.
+struct GeneratedColumn {
+  ast::ExprPtr call;
+  std::string name;
+};
+// Takes the arguments out of the call. Empty: it is no generator, and stays as it is. `names`
+// are the aliases of its columns, if it has any.
+std::vector<GeneratedColumn> ColumnsOfGenerator(Parser& parser, ast::Expr& call,
+                                                const ast::NameList& names);
+bool IsGenerator(std::string_view name);
+
+// --- from_items.cc
+ast::FromPtr ReadOwnItem(Parser& parser);
+bool RefuseTableOption(Parser& parser, ast::FromTable* table);
+// LATERAL VIEW, and semi and anti joins.
+bool ReadOwnJoin(Parser& parser, ast::FromPtr* left);
+void ReadSelectEnd(Parser& parser, ast::SelectStatement* select);
+// The schema `default` is PostgreSQL's `public`.
+void NameDefaultSchema(ast::RelationName* relation);
+
+}  // namespace helios::sql::dialect::databricks
