@@ -18,7 +18,7 @@ using warehouse::Kind;
 using warehouse::Operands;
 
 warehouse::Converter ConverterOf(FormulaBinder& binder) {
-  return {binder.types(), warehouse::System::kDatabricks};
+  return {binder.types(), warehouse::Vendor::kDatabricks};
 }
 
 // Of an array of jsonb, what is declared is the shape of its elements.
@@ -48,7 +48,7 @@ Result<ExprPtr> WithShape(FormulaBinder& binder, Result<ExprPtr> json, std::stri
 
 class DatabricksRules final : public warehouse::ExpressionRules {
  public:
-  DatabricksRules() : ExpressionRules(warehouse::System::kDatabricks, WithVariants()) {}
+  DatabricksRules() : ExpressionRules(warehouse::Vendor::kDatabricks, WithVariants()) {}
 
   std::string_view schema() const override { return kFormulaSchema; }
   bool HasFields() const override { return true; }

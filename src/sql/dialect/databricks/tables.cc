@@ -77,7 +77,7 @@ const Syntax& SyntaxOf() {
        .statements = AllStatements(),
        .clause_words = kClauseWords},
       OwnHooks(),
-      {warehouse::System::kDatabricks, FormulasOf, ReadCastType, ReadSessionCall, ReadSchemaView});
+      {warehouse::Vendor::kDatabricks, FormulasOf, ReadCastType, ReadSessionCall, ReadSchemaView});
   return syntax;
 }
 

@@ -22,7 +22,7 @@ const Value* ConstantOf(const expr::Expr& value) {
 
 class SnowflakeRules final : public warehouse::ExpressionRules {
  public:
-  SnowflakeRules() : ExpressionRules(warehouse::System::kSnowflake) {}
+  SnowflakeRules() : ExpressionRules(warehouse::Vendor::kSnowflake) {}
 
   std::string_view schema() const override { return kFormulaSchema; }
   Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
@@ -80,7 +80,7 @@ class SnowflakeRules final : public warehouse::ExpressionRules {
       return NeedsConstant("the precision and the scale of a number");
     }
     HELIOS_TRY(const int32_t typmod, NumericTypmod(precision->As<int32_t>(), scale->As<int32_t>()));
-    return warehouse::Converter(binder.types(), warehouse::System::kSnowflake)
+    return warehouse::Converter(binder.types(), warehouse::Vendor::kSnowflake)
         .To(std::move(arguments[0]), {t::kNumeric, typmod}, is_try->As<uint8_t>() != 0);
   }
 };

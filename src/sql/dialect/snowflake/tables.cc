@@ -55,7 +55,7 @@ const Syntax& SyntaxOf() {
        .statements = Statements(),
        .clause_words = kClauseWords},
       OwnHooks(),
-      {warehouse::System::kSnowflake, FormulasOf, ReadCastType, ReadSessionCall, ReadSchemaView});
+      {warehouse::Vendor::kSnowflake, FormulasOf, ReadCastType, ReadSessionCall, ReadSchemaView});
   return syntax;
 }
 

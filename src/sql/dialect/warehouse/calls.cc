@@ -239,7 +239,7 @@ void NameUnits(const Parser& parser, const Formula& formula, ast::FunctionCall& 
     const bool is_word = word != nullptr && word->names.size() == 1 && !is_trunc;
     if (!is_word && text == nullptr) continue;
     const std::string_view unit =
-        UnitNamed(is_word ? word->names[0] : text->text, FlavorOf(parser).system);
+        UnitNamed(is_word ? word->names[0] : text->text, FlavorOf(parser).vendor);
     if (!unit.empty()) call.args[i] = MakeText(std::string(unit), -1);
   }
 }

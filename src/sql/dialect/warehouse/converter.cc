@@ -59,10 +59,10 @@ const std::string* KnownText(const expr::Expr& value) {
   return constant.is_null() ? nullptr : &constant.bytes();
 }
 
-const expr::Cast* FindImplicitCast(Oid source, Oid target, System system) {
+const expr::Cast* FindImplicitCast(Oid source, Oid target, Vendor vendor) {
   static const ImplicitCasts of_snowflake = MakeImplicitCasts("pg_warehouse.as_snowflake");
   static const ImplicitCasts of_databricks = MakeImplicitCasts("pg_warehouse.as_databricks");
-  const ImplicitCasts& casts = system == System::kSnowflake ? of_snowflake : of_databricks;
+  const ImplicitCasts& casts = vendor == Vendor::kSnowflake ? of_snowflake : of_databricks;
   const auto found = casts.find({source, target});
   return found == casts.end() ? nullptr : &found->second;
 }
@@ -79,7 +79,7 @@ expr::ExprPtr CallKernel(std::string_view name, std::span<const Oid> parameters,
 }
 
 bool Converter::DiffersFromPostgreSql(Kind source, Kind target) const {
-  const bool is_databricks = system_ == System::kDatabricks;
+  const bool is_databricks = vendor_ == Vendor::kDatabricks;
   if (source == target || target == Kind::kOther) return false;
   if (source == Kind::kJson || target == Kind::kJson) return true;
   if (target == Kind::kText) {
@@ -95,10 +95,10 @@ bool Converter::DiffersFromPostgreSql(Kind source, Kind target) const {
 }
 
 Result<expr::ExprPtr> Converter::WithoutFraction(expr::ExprPtr value) const {
-  const bool stays_float = system_ == System::kDatabricks && KindOf(*value) == Kind::kFloat;
+  const bool stays_float = vendor_ == Vendor::kDatabricks && KindOf(*value) == Kind::kFloat;
   const Oid type[] = {stays_float ? t::kFloat8 : t::kNumeric};
   HELIOS_TRY(value, types_.Cast(std::move(value), {type[0]}, -1));
-  if (system_ == System::kSnowflake) return value;
+  if (vendor_ == Vendor::kSnowflake) return value;
   return CallKernel("trunc", type, {type[0]}, std::move(value));
 }
 
@@ -133,7 +133,7 @@ Result<expr::ExprPtr> Converter::To(expr::ExprPtr value, SqlType target, bool is
   if (base.oid != value->type.oid) {
     HELIOS_TRY(value, types_.Cast(std::move(value), base, location));
   }
-  const int32_t bits = (system_ == System::kDatabricks ? expr::kConvertsAsDatabricks : 0) |
+  const int32_t bits = (vendor_ == Vendor::kDatabricks ? expr::kConvertsAsDatabricks : 0) |
                        (is_try ? expr::kConvertsOrGivesNull : 0);
   const bool asks_session = HasDate(wanted) || wanted == Kind::kArray || given == Kind::kZoned ||
                             given == Kind::kArray || given == Kind::kOther;
@@ -147,7 +147,7 @@ Result<expr::ExprPtr> Converter::ToNumber(expr::ExprPtr value) const {
   const Kind kind = KindOf(*value);
   if (IsNumber(kind) || kind == Kind::kInterval) return value;
   // Snowflake reads the digits of a text or a variant as they are. Databricks takes a double.
-  const bool is_exact = system_ == System::kSnowflake || kind == Kind::kJson;
+  const bool is_exact = vendor_ == Vendor::kSnowflake || kind == Kind::kJson;
   return To(std::move(value), {is_exact ? t::kNumeric : t::kFloat8});
 }
 

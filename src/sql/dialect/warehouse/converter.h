@@ -32,17 +32,17 @@ const std::string* KnownText(const expr::Expr& value);
 
 // What texts and variants become unasked, where a function or a CASE wants it. Null: PostgreSQL's
 // cast holds. The result lives for ever.
-const expr::Cast* FindImplicitCast(Oid source, Oid target, System system);
+const expr::Cast* FindImplicitCast(Oid source, Oid target, Vendor vendor);
 
 // Thread safety: none. Lifetime: `types` outlives it.
 class Converter {
  public:
-  Converter(binder::TypeRules& types, System system) : types_(types), system_(system) {}
+  Converter(binder::TypeRules& types, Vendor vendor) : types_(types), vendor_(vendor) {}
 
   Kind KindOf(const expr::Expr& value) const { return warehouse::KindOf(types_, value.type.oid); }
-  // What the system calls TIMESTAMP.
+  // What the vendor calls TIMESTAMP.
   Oid timestamp_type() const {
-    return system_ == System::kSnowflake ? type_oid::kTimestamp : type_oid::kTimestamptz;
+    return vendor_ == Vendor::kSnowflake ? type_oid::kTimestamp : type_oid::kTimestamptz;
   }
 
   // As CAST does; 42846. `is_try`: a value that does not fit becomes NULL.
@@ -57,7 +57,7 @@ class Converter {
   Result<expr::ExprPtr> WithoutFraction(expr::ExprPtr value) const;
 
   binder::TypeRules& types_;
-  const System system_;
+  const Vendor vendor_;
 };
 
 // Requires: the registry has the function for exactly the types of the arguments.

@@ -49,7 +49,7 @@ Status YieldTo(binder::TypeRules& types, const Converter& converter, const expr:
 }  // namespace
 
 const expr::Cast* ExpressionRules::FindCast(Oid source, Oid target) const {
-  const expr::Cast* const own = FindImplicitCast(source, target, system_);
+  const expr::Cast* const own = FindImplicitCast(source, target, vendor_);
   return own != nullptr ? own : Rules::FindCast(source, target);
 }
 
@@ -66,7 +66,7 @@ Status ExpressionRules::AdaptArithmetic(const Converter& converter, std::string_
       HELIOS_TRY(*value, converter.ToNumber(std::move(*value)));
     } else if (IsNumber(own) && met == Kind::kDate) {
       HELIOS_TRY(Become(converter, t::kInt4, value));
-    } else if (own == Kind::kInteger && met == Kind::kInteger && system_ == System::kSnowflake) {
+    } else if (own == Kind::kInteger && met == Kind::kInteger && vendor_ == Vendor::kSnowflake) {
       // Snowflake has one type of whole numbers.
       HELIOS_TRY(Become(converter, t::kInt8, value));
     }
@@ -76,7 +76,7 @@ Status ExpressionRules::AdaptArithmetic(const Converter& converter, std::string_
 
 Status ExpressionRules::AdaptOperands(binder::TypeRules& types, std::string_view name,
                                       expr::ExprPtr* left, expr::ExprPtr* right) const {
-  const Converter converter(types, system_);
+  const Converter converter(types, vendor_);
   const bool is_arithmetic = name == "+" || name == "-" || name == "*";
   if (left == nullptr) {
     if (is_arithmetic) {
@@ -110,14 +110,14 @@ Result<Oid> ExpressionRules::CommonType(const binder::TypeRules& types,
     return Rules::CommonType(types, all, locations, construct);
   HELIOS_TRY(const Oid common, Rules::CommonType(types, firm, {}, construct));
   const Oid met = TypeToMeet(types, common);
-  if (FindImplicitCast(t::kText, met, system_) != nullptr) return met;
+  if (FindImplicitCast(t::kText, met, vendor_) != nullptr) return met;
   return Rules::CommonType(types, all, locations, construct);
 }
 
 Result<expr::ExprPtr> ExpressionRules::Condition(binder::TypeRules& types, expr::ExprPtr value,
                                                  std::string_view construct) const {
-  if (system_ == System::kSnowflake && IsNumber(KindOf(types, value->type.oid))) {
-    return Converter(types, system_).To(std::move(value), {t::kBool});
+  if (vendor_ == Vendor::kSnowflake && IsNumber(KindOf(types, value->type.oid))) {
+    return Converter(types, vendor_).To(std::move(value), {t::kBool});
   }
   return Rules::Condition(types, std::move(value), construct);
 }
@@ -125,7 +125,7 @@ Result<expr::ExprPtr> ExpressionRules::Condition(binder::TypeRules& types, expr:
 Result<expr::ExprPtr> ExpressionRules::Assign(binder::TypeRules& types, expr::ExprPtr value,
                                               SqlType type, std::string_view column,
                                               int location) const {
-  const Converter converter(types, system_);
+  const Converter converter(types, vendor_);
   const Kind given = converter.KindOf(*value), wanted = KindOf(types, type.oid);
   // A literal for a variant is read as JSON, as PostgreSQL does.
   const bool is_plain =

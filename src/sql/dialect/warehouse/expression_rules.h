@@ -29,8 +29,8 @@ class ExpressionRules : public binder::FormulaRules {
                                  Operands arguments, int location) const override;
 
  protected:
-  explicit ExpressionRules(System system) : system_(system) {}
-  ExpressionRules(System system, WithVariants with) : FormulaRules(with), system_(system) {}
+  explicit ExpressionRules(Vendor vendor) : vendor_(vendor) {}
+  ExpressionRules(Vendor vendor, WithVariants with) : FormulaRules(with), vendor_(vendor) {}
 
   virtual const Formulas& formulas() const = 0;
   // Of a formula without a text, whose arguments have been converted. `name` is its first one.
@@ -56,7 +56,7 @@ class ExpressionRules : public binder::FormulaRules {
   Status AdaptArithmetic(const Converter& converter, std::string_view name, expr::ExprPtr* left,
                          expr::ExprPtr* right) const;
 
-  const System system_;
+  const Vendor vendor_;
 };
 
 }  // namespace helios::sql::dialect::warehouse

@@ -57,10 +57,10 @@ Status NoFormula(const binder::TypeRules& types, std::string_view name, const Op
 
 // A sum has the digits of what it adds. Snowflake's clients make whole numbers by them.
 Result<expr::ExprPtr> WithDigitsOfSum(binder::TypeRules& types, expr::ExprPtr sum, SqlType added,
-                                      System system) {
+                                      Vendor vendor) {
   constexpr int32_t kPrecisionMax = 38;
   const bool is_whole = added.valid() && KindOf(types, added.oid) == Kind::kInteger;
-  if (is_whole && system == System::kDatabricks) return types.Cast(std::move(sum), {t::kInt8}, -1);
+  if (is_whole && vendor == Vendor::kDatabricks) return types.Cast(std::move(sum), {t::kInt8}, -1);
   if (sum->type.oid != t::kNumeric || (!is_whole && added.typmod < 0)) return sum;
   const int32_t digits = is_whole ? 0 : NumericTypmodScale(added.typmod);
   HELIOS_TRY(const int32_t typmod, NumericTypmod(std::max(kPrecisionMax, digits), digits));
@@ -84,7 +84,7 @@ Result<expr::ExprPtr> ExpressionRules::ConvertArgument(binder::FormulaBinder& bi
       {"bytes", t::kBytea}, {"tstz", t::kTimestamptz},
   };
   binder::TypeRules& types = binder.types();
-  const Converter converter(types, system_);
+  const Converter converter(types, vendor_);
   const Kind given = converter.KindOf(*value);
   const auto* const type =
       std::ranges::find(kTypes, kind, &std::pair<std::string_view, Oid>::first);
@@ -147,10 +147,10 @@ Result<expr::ExprPtr> ExpressionRules::MakeOwnCall(binder::FormulaBinder& binder
                                                    Operands arguments) const {
   if (name == "_total") {
     const SqlType added = binder.AggregatedType(*arguments[0]);
-    return WithDigitsOfSum(binder.types(), std::move(arguments[0]), added, system_);
+    return WithDigitsOfSum(binder.types(), std::move(arguments[0]), added, vendor_);
   }
   HELIOS_CHECK(name == "_cast" || name == "_try_cast");
-  return Converter(binder.types(), system_)
+  return Converter(binder.types(), vendor_)
       .To(std::move(arguments[0]), arguments[1]->type, name != "_cast");
 }
 

@@ -114,7 +114,7 @@ void SpreadParameter(ast::Expr& tree, int first, int count) {
   }
 }
 
-std::string_view UnitNamed(std::string_view written, System system) {
+std::string_view UnitNamed(std::string_view written, Vendor vendor) {
   // The first name of each is the one that formulas know.
   constexpr std::string_view kUnits[] = {
       "year y yy yyy yyyy yr years yrs",
@@ -140,7 +140,7 @@ std::string_view UnitNamed(std::string_view written, System system) {
       "timezone_minute tzm",
   };
   const std::string name = AsciiLower(written);
-  if (system == System::kDatabricks && name == "ms") return "";
+  if (vendor == Vendor::kDatabricks && name == "ms") return "";
   for (const std::string_view unit : kUnits) {
     const std::vector<std::string_view> names = SplitAt(unit, ' ');
     if (std::ranges::find(names, name) != names.end()) return names[0];

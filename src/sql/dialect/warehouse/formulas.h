@@ -13,7 +13,7 @@
 
 namespace helios::sql::dialect::warehouse {
 
-enum class System : uint8_t { kSnowflake, kDatabricks };
+enum class Vendor : uint8_t { kSnowflake, kDatabricks };
 
 struct FormulaRow {
   // The parser puts a macro in place of its call. The binder chooses a formula by types.
@@ -69,7 +69,7 @@ class Formulas {
 void SpreadParameter(ast::Expr& tree, int first, int count);
 
 // The one name of a part of dates that has many: "day" of "dd". Empty: there is no such part.
-std::string_view UnitNamed(std::string_view written, System system);
+std::string_view UnitNamed(std::string_view written, Vendor vendor);
 
 // The pieces of a text between its separators.
 std::vector<std::string_view> SplitAt(std::string_view text, char separator);

@@ -27,7 +27,7 @@ bool AppendSpan(std::string_view count, std::string_view unit, std::string* text
 }
 
 // '1 year, 3 d'. What has other forms is left to PostgreSQL.
-std::string SpansOfText(const std::string& written, System system) {
+std::string SpansOfText(const std::string& written, Vendor vendor) {
   std::string blanked = written;
   std::ranges::replace(blanked, ',', ' ');
   std::vector<std::string_view> words = SplitAt(blanked, ' ');
@@ -35,7 +35,7 @@ std::string SpansOfText(const std::string& written, System system) {
   if (words.size() == 1) words.emplace_back("second");
   std::string text;
   for (size_t i = 0; i < words.size(); i += 2) {
-    if (i + 1 == words.size() || !AppendSpan(words[i], UnitNamed(words[i + 1], system), &text)) {
+    if (i + 1 == words.size() || !AppendSpan(words[i], UnitNamed(words[i + 1], vendor), &text)) {
       return written;
     }
   }
@@ -46,7 +46,7 @@ std::string SpansOfText(const std::string& written, System system) {
 std::string_view TakeIntervalUnit(Parser& parser) {
   if (!parser.Is(TokenKind::kWord)) return "";
   const std::string word = AsciiLower(parser.token().text);
-  const std::string_view unit = UnitNamed(word, FlavorOf(parser).system);
+  const std::string_view unit = UnitNamed(word, FlavorOf(parser).vendor);
   if (unit.empty() || (word != unit && word != std::string(unit) + "s")) return "";
   parser.Advance();
   return unit;
@@ -114,7 +114,7 @@ ast::ExprPtr ReadInterval(Parser& parser, const Prefix&) {
     parser.Advance();
     const std::string_view unit = TakeIntervalUnit(parser);
     if (unit.empty() && is_text) {
-      text += SpansOfText(count, FlavorOf(parser).system);
+      text += SpansOfText(count, FlavorOf(parser).vendor);
       break;
     }
     if (parser.Take(Word::kTo)) {

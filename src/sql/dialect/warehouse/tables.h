@@ -15,7 +15,7 @@ inline constexpr uint8_t kStepPower = 110;
 
 // What the shared readers ask of the dialect whose text they read.
 struct Flavor {
-  System system;
+  Vendor vendor;
   const Formulas& (*formulas)();
   // The type behind `::` or AS, and the cast of the value to it.
   ast::ExprPtr (*read_cast)(Parser& parser, ast::ExprPtr value, bool is_try, int location);
@@ -48,7 +48,7 @@ inline const Flavor& FlavorOf(const Parser& parser) {
   return static_cast<const FlavoredSyntax&>(parser.syntax()).flavor;
 }
 inline bool IsSnowflake(const Parser& parser) {
-  return FlavorOf(parser).system == System::kSnowflake;
+  return FlavorOf(parser).vendor == Vendor::kSnowflake;
 }
 
 }  // namespace helios::sql::dialect::warehouse
