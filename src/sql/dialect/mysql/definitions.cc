@@ -1,18 +1,8 @@
 #include "sql/dialect/mysql/definitions.h"
 
-#include "sql/deparse/deparse.h"
 #include "sql/dialect/mysql/scripts.h"
-#include "sql/parser/parser.h"
 
 namespace helios::sql::mysql {
-
-void AppendScript(Parser& parser, const std::string& script,
-                  std::vector<ast::StatementPtr>* statements) {
-  auto parsed = Parse(script);
-  // Names may hold what PostgreSQL's do not.
-  if (!parsed.ok()) return parser.Fail(std::move(parsed).status());
-  for (RawStatement& raw : *parsed) statements->push_back(std::move(raw.statement));
-}
 
 void Definition::Warn(const std::string& text) {
   const int location = table_.location;
@@ -59,22 +49,6 @@ std::string Definition::NameKey(const std::string& column) {
   return count == 1 ? column : fmt::format("{}_{}", column, count);
 }
 
-std::string Definition::QuotedTable() const {
-  ast::NameList names;
-  if (!table_.schema.empty()) names.push_back(table_.schema);
-  names.push_back(table_.name);
-  return QuoteQualifiedName(names);
-}
-
-ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::string text,
-                              int location) {
-  auto comment = Make<ast::CommentStatement>(location);
-  comment->object_type = type;
-  comment->object.names = std::move(names);
-  comment->object.location = location;
-  comment->is_null = text.empty();
-  comment->text = std::move(text);
-  return comment;
-}
+std::string Definition::QuotedTable() const { return dialect::QuoteRelation(table_); }
 
 }  // namespace helios::sql::mysql

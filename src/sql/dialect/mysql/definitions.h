@@ -7,13 +7,15 @@
 
 #include <map>
 
+#include "sql/dialect/core/scripts.h"
 #include "sql/dialect/mysql/readers.h"
 
 namespace helios::sql::mysql {
 
-// Statements of scripts.h.
-void AppendScript(Parser& parser, const std::string& script,
-                  std::vector<ast::StatementPtr>* statements);
+using dialect::AppendScript;
+using dialect::MakeComment;
+using dialect::TakeIfExists;
+using dialect::TakeIfNotExists;
 
 // The parts of a statement, in the order in which they run.
 class Definition {
@@ -111,8 +113,5 @@ void SkipAlgorithm(Parser& parser);
 // Behind all else: the table gets another name, and perhaps another schema.
 void AddTableRename(const ast::RelationName& table, const ast::RelationName& new_name,
                     Definition* definition);
-
-ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::string text,
-                              int location);
 
 }  // namespace helios::sql::mysql

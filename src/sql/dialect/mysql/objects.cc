@@ -21,16 +21,6 @@ ast::StatementPtr Commit(ast::StatementPtr statement) {
   return series;
 }
 
-bool TakeIfNotExists(Parser& parser) {
-  if (!parser.Take(Word::kIf)) return false;
-  parser.Expect(Word::kNot, Word::kExists);
-  return true;
-}
-bool TakeIfExists(Parser& parser) {
-  if (!parser.Take(Word::kIf)) return false;
-  parser.Expect(Word::kExists);
-  return true;
-}
 bool TakeDatabase(Parser& parser) {
   return parser.Take(Word::kDatabase) || parser.Take(Word::kSchema);
 }

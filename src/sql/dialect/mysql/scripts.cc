@@ -21,13 +21,6 @@ constexpr std::string_view kFindIndex =
     " AND (c.relname = {1} OR substr(c.relname, strpos(c.relname, '.') + 1) = {1})"
     " ORDER BY c.relname = {1} DESC LIMIT 1";
 
-// "a, b", each written by `quote`.
-std::string ListOf(const ast::NameList& names, std::string (*quote)(std::string_view)) {
-  std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "" : ", ") + quote(name);
-  return list;
-}
-
 // The rows of pg_attribute for the columns.
 std::string ColumnsOf(std::string_view table, const ast::NameList& columns) {
   return fmt::format(
@@ -50,13 +43,6 @@ std::string CannotDrop(std::string_view name) {
 }
 
 }  // namespace
-
-std::string Block(std::string_view variables, std::string_view body) {
-  // Whoever may create in the database could otherwise have a function run as the one who alters
-  // it.
-  return "DO " +
-         QuoteLiteral(fmt::format("#overloads off DECLARE {} BEGIN {} END", variables, body));
-}
 
 std::string DropKeyScript(std::string_view table, std::string_view key) {
   const std::string drop = fmt::format(

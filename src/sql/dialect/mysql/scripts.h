@@ -8,13 +8,14 @@
 #include <vector>
 
 #include "sql/ast/table.h"
+#include "sql/dialect/core/scripts.h"
 
 namespace helios::sql::mysql {
 
 // `table`: quoted, with its schema if the user named one. The results are statements.
 
-// DO with these declarations and statements.
-std::string Block(std::string_view variables, std::string_view body);
+using dialect::Block;
+using dialect::ListOf;
 
 std::string DropKeyScript(std::string_view table, std::string_view key);
 // Over texts whose case does not count it is a unique key of columns without NULL.

@@ -7,6 +7,7 @@
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
+#include "sql/dialect/core/scripts.h"
 #include "sql/dialect/core/text_source.h"
 #include "sql/dialect/mysql/program.h"
 #include "sql/dialect/mysql/readers.h"
@@ -67,32 +68,12 @@ ast::ExprPtr MakeColumn(std::string name, int location) {
   return column;
 }
 
-// The query of the server's own text as a table.
-std::unique_ptr<ast::FromSubquery> MakeTable(Parser& parser, const std::string& sql,
-                                             std::string alias, int location) {
-  auto table = Make<ast::FromSubquery>(location);
-  table->of_server = true;
-  table->alias = std::make_unique<ast::Alias>();
-  table->alias->name = std::move(alias);
-  table->query = Make<ast::SelectStatement>(location);
-  auto parsed = Parse(sql);
-  if (parsed.ok() && parsed->size() == 1) {
-    table->query = std::move(parsed->front().statement);
-  } else if (!parsed.ok()) {
-    parser.Fail(std::move(parsed).status());
-  }
-  return table;
-}
+using dialect::MakeServerTable;
+using dialect::QuoteRelation;
 
 // Of a table, which has to be there.
 std::string OidOf(std::string_view table) {
   return QuoteLiteral(table) + "::pg_catalog.regclass::oid";
-}
-
-std::string QuoteRelation(const ast::RelationName& relation) {
-  ast::NameList names = {relation.name};
-  if (!relation.schema.empty()) names.insert(names.begin(), relation.schema);
-  return QuoteQualifiedName(names);
 }
 
 bool TakeFrom(Parser& parser) { return parser.Take(Word::kFrom) || parser.Take(Word::kIn); }
@@ -248,7 +229,7 @@ ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::E
   auto star = Make<ast::ColumnRef>(location);
   star->star = true;
   select->targets.emplace_back().expr = std::move(star);
-  select->from.push_back(MakeTable(parser, sql, "shown", location));
+  select->from.push_back(MakeServerTable(parser, sql, "shown", location));
   select->where = std::move(where);
   return select;
 }
@@ -346,7 +327,7 @@ ast::FromPtr ReadSchemaTable(Parser& parser) {
   }
   if (std::unique_ptr<ast::Alias> alias = dialect::ReadOptionalAlias(parser)) name = alias->name;
   if (parser.has_failed()) return Make<ast::FromTable>(location);
-  return MakeTable(parser, std::string(query), std::move(name), location);
+  return MakeServerTable(parser, std::string(query), std::move(name), location);
 }
 
 }  // namespace helios::sql::mysql
