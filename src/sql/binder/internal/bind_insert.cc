@@ -50,6 +50,23 @@ void RequireShown(ExprPtr shown, const Target& target, std::vector<plan::PolicyC
   check.of_existing = true;
   checks->insert(place, std::move(check));
 }
+
+// A first column without a name stands for all that the list does not name. Empty: there is none.
+std::vector<ast::AssignmentTarget> SpellOutOthers(const BindContext& context, const Target& target,
+                                                  const ast::InsertStatement& insert) {
+  std::vector<ast::AssignmentTarget> columns;
+  if (insert.columns.empty() || !insert.columns[0].name.empty()) return columns;
+  const auto named = std::span(insert.columns).subspan(1);
+  for (const uint32_t position : target.order) {
+    const std::string& name = target.names[position];
+    const bool is_named = std::ranges::any_of(named, [&](const ast::AssignmentTarget& column) {
+      return context.SameName(NameKind::kColumn, column.name, name);
+    });
+    if (!is_named) columns.emplace_back().name = name;
+  }
+  for (const ast::AssignmentTarget& column : named) columns.emplace_back().name = column.name;
+  return columns;
+}
 }  // namespace
 
 std::vector<uint32_t> DmlBinder::NewRowIds(const Target& target) {
@@ -166,9 +183,13 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   context_.set_is_lenient(insert.is_lenient);
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(insert.relation, WriteVerb::kInsert));
-  InsertRows rows(context_, targets_, target, insert.columns, insert.overriding);
+  const std::vector<ast::AssignmentTarget> spelled = SpellOutOthers(context_, target, insert);
+  InsertRows rows(context_, targets_, target, spelled.empty() ? insert.columns : spelled,
+                  insert.overriding);
   HELIOS_TRY(rows.FindColumns());
-  const std::optional<size_t> width = WidthOf(insert, rows.columns().size());
+  rows.set_by_name(insert.by_name);
+  const std::optional<size_t> width =
+      insert.by_name ? std::nullopt : WidthOf(insert, rows.columns().size());
   if (width.has_value()) NeedInserts(target, rows.columns(), *width);
   auto node = std::make_unique<plan::InsertNode>();
   node->target = target.write;
@@ -177,7 +198,7 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
                           (insert.source != nullptr && insert.source->values.size() != 1));
   if (insert.source == nullptr) {
     HELIOS_TRY(source, rows.BindValues({}, scope));
-  } else if (IsPlainValues(*insert.source)) {
+  } else if (IsPlainValues(*insert.source) && !insert.by_name) {
     HELIOS_TRY(source, rows.BindValues(insert.source->values, scope));
   } else {
     HELIOS_TRY(source, rows.BindSelect(*insert.source, with_.ctes(), scope));

@@ -1,25 +1,28 @@
 // MERGE: the source joined with the target, and what is done with each pair.
 #include <algorithm>
 
+#include "sql/ast/util.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/insert_rows.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/set_list.h"
+#include "sql/binder/internal/whole_row.h"
 
 namespace helios::sql::binder {
 
 namespace {
 // A clause behind one of its kind without condition is never reached.
 Status CheckReachable(const std::vector<ast::MergeWhen>& whens) {
-  bool ended[2] = {false, false};
+  bool ended[3] = {false, false, false};
   for (const ast::MergeWhen& when : whens) {
-    if (ended[when.matched ? 1 : 0]) {
+    const size_t kind = when.by_source ? 2 : when.matched ? 1 : 0;
+    if (ended[kind]) {
       return Error(ErrorCode::kSyntaxError)
           .Message("unreachable WHEN clause specified after unconditional WHEN clause");
     }
-    ended[when.matched ? 1 : 0] = when.condition == nullptr;
+    ended[kind] = when.condition == nullptr;
   }
   return Status::Ok();
 }
@@ -55,6 +58,67 @@ Status CheckSourceNames(const BindContext& context, const QueryScope& scope,
         .Detail("The name is used both as MERGE target table and data source.");
   }
   return Status::Ok();
+}
+
+// The source's column of that name; null: it has none. The last relation is the target.
+ast::ExprPtr FindInSource(const BindContext& context, const QueryScope& scope,
+                          const std::string& name) {
+  for (const ScopeRelation* source : std::span(scope.relations).first(scope.relations.size() - 1)) {
+    for (const ScopeColumn& column : source->columns) {
+      if (!source->name_visible || !context.SameName(NameKind::kColumn, name, column.name))
+        continue;
+      auto found = std::make_unique<ast::ColumnRef>();
+      found->names = {source->alias, column.name};
+      return found;
+    }
+  }
+  return nullptr;
+}
+
+// SET * or INSERT * as the clause that it stands for.
+Result<ast::MergeWhen> SpellOutStar(const BindContext& context, const QueryScope& scope,
+                                    const Target& target, const ast::MergeWhen& star) {
+  ast::MergeWhen when;
+  when.matched = star.matched;
+  when.action = star.action;
+  if (star.condition != nullptr) when.condition = ast::Clone(*star.condition);
+  for (const catalog::Column* column : target.columns) {
+    const bool is_excepted = std::ranges::any_of(star.columns, [&](const auto& excepted) {
+      return context.SameName(NameKind::kColumn, excepted.name, column->name);
+    });
+    if (is_excepted || column->generated) continue;
+    ast::ExprPtr value = FindInSource(context, scope, column->name);
+    if (value == nullptr && column->identity != catalog::Identity::kNone) continue;
+    if (value == nullptr) {
+      return Error(ErrorCode::kUndefinedColumn)
+          .Message("column \"{}\" does not exist in the source of MERGE", column->name);
+    }
+    if (when.action == ast::MergeAction::kInsert) {
+      when.columns.emplace_back().name = column->name;
+      when.values.push_back(std::move(value));
+    } else {
+      when.assignments.emplace_back().value = std::move(value);
+      when.assignments.back().targets.emplace_back().name = column->name;
+    }
+  }
+  return when;
+}
+
+// Rows of the target that the source does not match are matched rows to the executor. So each
+// clause for matched rows asks first whether the source has a row.
+void AskForSource(ExprPtr in_source, bool by_source, plan::MergeNode::Action* action) {
+  ExprPtr test = std::make_unique<expr::IsNullExpr>(/*negated=*/!by_source);
+  test->children.push_back(std::move(in_source));
+  if (action->condition == nullptr) {
+    action->condition = std::move(test);
+    return;
+  }
+  // Not AND: the condition may fail for rows that are not its own.
+  auto both = std::make_unique<expr::CaseExpr>(SqlType{type_oid::kBool, -1});
+  both->children.push_back(std::move(test));
+  both->children.push_back(std::move(action->condition));
+  both->children.push_back(std::make_unique<expr::ConstantExpr>(Value::Bool(false)));
+  action->condition = std::move(both);
 }
 }  // namespace
 
@@ -119,7 +183,8 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
 }
 
 Result<NodePtr> DmlBinder::JoinSource(const ast::MergeStatement& merge, const Target& target,
-                                      const std::string& alias, QueryScope& scope) {
+                                      const std::string& alias, QueryScope& scope,
+                                      uint32_t* in_source) {
   scope.clause = Clause::kFromSubquery;
   HELIOS_TRY(NodePtr source, FromBinder(context_, scope).Bind(*merge.source));
   HELIOS_TRY(CheckSourceNames(context_, scope, alias));
@@ -133,6 +198,10 @@ Result<NodePtr> DmlBinder::JoinSource(const ast::MergeStatement& merge, const Ta
       std::ranges::any_of(merge.whens, [](const ast::MergeWhen& when) { return !when.matched; });
   auto join = std::make_unique<plan::JoinNode>();
   join->join_type = inserts ? plan::JoinType::kLeft : plan::JoinType::kInner;
+  if (std::ranges::any_of(merge.whens, &ast::MergeWhen::by_source)) {
+    join->join_type = inserts ? plan::JoinType::kFull : plan::JoinType::kRight;
+    *in_source = AddPresent(context_, scope, &source);
+  }
   join->ids = source->ids;
   join->ids.insert(join->ids.end(), scan->ids.begin(), scan->ids.end());
   scope.clause = Clause::kJoinOn;
@@ -151,14 +220,27 @@ Result<BoundQuery> DmlBinder::BindMerge(const ast::MergeStatement& merge) {
   HELIOS_TRY(CheckReachable(merge.whens));
   HELIOS_TRY(const Target target, targets_.Open(merge.relation, WriteVerb::kMerge));
   const std::string& alias = merge.alias == nullptr ? merge.relation.name : merge.alias->name;
-  HELIOS_TRY(NodePtr join, JoinSource(merge, target, alias, scope));
+  uint32_t in_source = kNoColumn;
+  HELIOS_TRY(NodePtr join, JoinSource(merge, target, alias, scope, &in_source));
   ScopeRelation& relation = *scope.relations.back();
   auto node = std::make_unique<plan::MergeNode>();
   node->target = target.write;
   for (const ast::MergeWhen& when : merge.whens) {
     // Without a match there is no row of the target to speak of.
     relation.name_visible = relation.columns_visible = when.matched;
-    HELIOS_TRY(plan::MergeNode::Action action, BindMergeAction(when, target, scope));
+    std::vector<ScopeRelation*> visible = scope.relations;
+    if (when.by_source) visible = {&relation};
+    const Temporarily relations(scope.relations, std::move(visible));
+    ast::MergeWhen spelled;
+    if (when.is_star) {
+      HELIOS_TRY(spelled, SpellOutStar(context_, scope, target, when));
+    }
+    HELIOS_TRY(plan::MergeNode::Action action,
+               BindMergeAction(when.is_star ? spelled : when, target, scope));
+    if (when.matched && in_source != kNoColumn) {
+      AskForSource(columns_.Make(in_source), when.by_source, &action);
+      action.condition = types_.Typed(std::move(action.condition));
+    }
     node->actions.push_back(std::move(action));
   }
   NoteReadsIn(*join);

@@ -84,8 +84,9 @@ class DmlBinder {
                              plan::InsertNode* node, std::vector<ResultColumn>* columns);
 
   // --- bind_merge.cc
+  // `in_source`: gets the column that is NULL where the source has no row, if a clause asks that.
   Result<NodePtr> JoinSource(const ast::MergeStatement& merge, const Target& target,
-                             const std::string& alias, QueryScope& scope);
+                             const std::string& alias, QueryScope& scope, uint32_t* in_source);
   Result<plan::MergeNode::Action> BindMergeAction(const ast::MergeWhen& when, const Target& target,
                                                   QueryScope& scope);
   Status BindMergeInsert(const ast::MergeWhen& when, const Target& target, QueryScope& scope,

@@ -1,5 +1,7 @@
 #include "sql/binder/internal/insert_rows.h"
 
+#include <algorithm>
+
 #include "catalog/trigger.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
@@ -23,6 +25,20 @@ Status InsertRows::FindColumns() {
       return Error(ErrorCode::kDuplicateColumn)
           .Message("column \"{}\" specified more than once", name.name)
           .Position(PositionOf(name.location));
+    }
+    columns_.push_back(position);
+  }
+  return Status::Ok();
+}
+
+Status InsertRows::FindColumnsOf(const BoundQuery& query) {
+  columns_.clear();
+  for (const ResultColumn& column : query.columns) {
+    const ast::AssignmentTarget name = {.name = column.name, .steps = {}};
+    HELIOS_TRY(const uint32_t position, target_.Find(context_.rules(), name, WriteVerb::kInsert));
+    if (std::ranges::count(columns_, position) > 0) {
+      return Error(ErrorCode::kDuplicateColumn)
+          .Message("column \"{}\" specified more than once", column.name);
     }
     columns_.push_back(position);
   }
@@ -199,12 +215,13 @@ Result<NodePtr> InsertRows::BindSelect(const ast::SelectStatement& source, CteSc
                                        QueryScope& scope) {
   QueryOptions options;
   options.resolve_unknown = false;
-  for (size_t i = 0; i < columns_.size(); ++i) {
+  for (size_t i = 0; i < columns_.size() && !by_name_; ++i) {
     const bool is_part =
         columns_[i] >= target_.columns.size() || (!names_.empty() && !names_[i].steps.empty());
     options.targets.push_back(is_part ? SqlType{} : target_.columns[columns_[i]]->type);
   }
   HELIOS_TRY(BoundQuery query, BindQuery(context_, source, scope.parent, ctes, options));
+  if (by_name_) HELIOS_TRY(FindColumnsOf(query));
   const auto location_of = [&source](size_t i) {
     return i < source.targets.size() ? source.targets[i].expr->location : -1;
   };

@@ -35,9 +35,12 @@ class InsertRows {
 
   // Whether Rules::ReplaceNull is asked.
   void set_replaces_nulls(bool replaces) { replaces_nulls_ = replaces; }
+  // Whether BindSelect takes the columns that are named as those of its query.
+  void set_by_name(bool by_name) { by_name_ = by_name; }
 
  private:
   bool replaces_nulls_ = false;
+  bool by_name_ = false;
 
   // A value as it is written; `bound` is null unless `t.*` has given it.
   struct GivenValue {
@@ -46,6 +49,7 @@ class InsertRows {
   };
   using GivenRow = std::vector<GivenValue>;
 
+  Status FindColumnsOf(const BoundQuery& query);
   Result<GivenRow> ExpandStars(const ast::ExprList& row, QueryScope& scope);
   Status CheckWidth(const GivenRow& row) const;
   Result<std::vector<ExprPtr>> BindRow(GivenRow row, QueryScope& scope);

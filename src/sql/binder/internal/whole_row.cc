@@ -173,25 +173,30 @@ ExprPtr GuardMissing(BindContext& context, const ScopeRelation& relation, ExprPt
   return context.types().Typed(std::move(guard));
 }
 
+uint32_t AddPresent(BindContext& context, QueryScope& scope, NodePtr* side) {
+  BoundColumns& columns = context.columns();
+  const uint32_t present = columns.Add("(present)", {t::kBool, -1}, &scope);
+  auto project = std::make_unique<plan::ProjectNode>();
+  for (const uint32_t id : (*side)->ids) {
+    project->ids.push_back(id);
+    project->expressions.push_back(columns.Make(id));
+  }
+  project->ids.push_back(present);
+  project->expressions.push_back(std::make_unique<expr::ConstantExpr>(Value::Bool(true)));
+  project->children.push_back(std::move(*side));
+  *side = std::move(project);
+  return present;
+}
+
 void MarkPresent(BindContext& context, QueryScope& scope, size_t first, size_t end, NodePtr* side) {
   if (scope.select == nullptr) return;
-  BoundColumns& columns = context.columns();
   for (size_t i = first; i < end; ++i) {
     ScopeRelation& relation = *scope.relations[i];
     if (relation.present != kNoColumn || !relation.name_visible || relation.alias.empty() ||
         !NamesWholeRow(context.rules(), *scope.select, relation)) {
       continue;
     }
-    relation.present = columns.Add("(present)", {t::kBool, -1}, &scope);
-    auto project = std::make_unique<plan::ProjectNode>();
-    for (const uint32_t id : (*side)->ids) {
-      project->ids.push_back(id);
-      project->expressions.push_back(columns.Make(id));
-    }
-    project->ids.push_back(relation.present);
-    project->expressions.push_back(std::make_unique<expr::ConstantExpr>(Value::Bool(true)));
-    project->children.push_back(std::move(*side));
-    *side = std::move(project);
+    relation.present = AddPresent(context, scope, side);
   }
 }
 

@@ -29,4 +29,7 @@ ExprPtr GuardMissing(BindContext& context, const ScopeRelation& relation, ExprPt
 void MarkPresent(BindContext& context, QueryScope& scope, size_t first, size_t end,
                  plan::NodePtr* side);
 
+// Gives each row of `side` a column that is true, and so NULL where an outer join finds no row.
+uint32_t AddPresent(BindContext& context, QueryScope& scope, NodePtr* side);
+
 }  // namespace helios::sql::binder
