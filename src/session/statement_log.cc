@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <vector>
 
+#include "base/ascii.h"
 #include "session/session_state.h"
 #include "session/statement_names.h"
 #include "sql/ast/maintenance.h"
@@ -163,19 +164,31 @@ void AddErrorFields(const ErrorInfo& info, std::vector<sys::LogField>* fields) {
   if (info.position > 0) fields->emplace_back("position", info.position);
 }
 
+// Whether CREATE or ALTER, and then USER, stand in the text.
+bool DefinesUser(std::string_view text) {
+  const std::string lower = AsciiLower(text);
+  return lower.find("user", std::min(lower.find("create"), lower.find("alter"))) != lower.npos;
+}
+
 }  // namespace
 
 std::string StatementForLog(std::string_view text) {
   constexpr std::string_view kWord = "password";
   const auto same = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
   size_t end = text.size();
+  const bool defines_user = DefinesUser(text.substr(0, kStatementBytesMax));
   for (auto from = text.begin(); from != text.end();) {
     auto found = std::search(from, text.end(), kWord.begin(), kWord.end(), same);
     if (found == text.end()) break;
     from = found + static_cast<ptrdiff_t>(kWord.size());
     // A string follows at once, of whatever kind: 'x', E'x', U&'x', $$x$$. No column has that.
-    auto next =
-        std::find_if(from, text.end(), [](char c) { return static_cast<uint8_t>(c) > ' '; });
+    const auto is_visible = [](char c) { return static_cast<uint8_t>(c) > ' '; };
+    auto next = std::find_if(from, text.end(), is_visible);
+    // Snowflake's PASSWORD = x, whose value needs no quotes.
+    if (next != text.end() && *next == '=' && defines_user) {
+      end = static_cast<size_t>(from - text.begin());
+      break;
+    }
     while (next != text.end() &&
            (*next == 'E' || *next == 'e' || *next == 'U' || *next == 'u' || *next == '&')) {
       ++next;
