@@ -12,7 +12,7 @@ include(HeliosBatches)
 
 # One line a module, lowest level first (docs/architecture.md).
 foreach(module base ann/distance sys types textsearch files pl catalog expr kv ann rpc hidb column raft txn
-               sql exec storage meta session ddl compute dialect/pg dialect/mysql
+               sql exec storage meta session ddl compute dialect/pg dialect/mysql dialect/warehouse
                protocol/common protocol/testing protocol/pg protocol/mysql protocol/http protocol/gateway
                protocol/databricks protocol/pinecone protocol/snowflake
                shell cluster router server/demo server)

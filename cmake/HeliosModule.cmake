@@ -38,6 +38,9 @@ function(helios_module)
     list(APPEND dependencies "${dep}")
   endforeach()
 
+  if(NOT sources)  # A module of tests and their fixtures.
+    set(sources ${headers})
+  endif()
   add_library(${target} STATIC ${sources})
   target_include_directories(${target} PUBLIC "${CMAKE_SOURCE_DIR}/src")
   target_link_libraries(${target} PUBLIC ${dependencies} PRIVATE ${ARG_LIBS})

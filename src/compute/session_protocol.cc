@@ -92,6 +92,9 @@ const sql::ast::Statement* QueryWithParameters(const sql::ast::Statement& statem
     query = cursor->query.get();
   } else if (const auto* table = sql::ast::TryAs<sql::ast::CreateTableAsStatement>(&statement)) {
     if (!table->materialized_view) query = table->query.get();
+  } else if (const auto* series = sql::ast::TryAs<sql::ast::SeriesStatement>(&statement)) {
+    // Without parameters the query is not planned before the parts in front of it have run.
+    if (!CheckNoParameters(statement).ok()) return QueryWithParameters(series->MainPart());
   } else if (statement.kind == sql::ast::StatementKind::kSelect) {
     return &statement;  // SELECT INTO.
   }

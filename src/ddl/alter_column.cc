@@ -10,6 +10,7 @@
 #include "ddl/index_build.h"
 #include "ddl/own_columns.h"
 #include "ddl/policies.h"
+#include "ddl/relations.h"
 #include "ddl/stored_composites.h"
 #include "ddl/triggers.h"
 #include "session/queries/query_runner.h"
@@ -20,6 +21,7 @@
 #include "sql/stored/column_order.h"
 #include "sql/stored/named_columns.h"
 #include "sql/stored/view_rules.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -39,8 +41,9 @@ Status NoIdentity(const catalog::Column& column, const catalog::Table& table) {
 }  // namespace
 
 Result<catalog::Column*> TableAlteration::Column(const std::string& name, bool if_exists) {
+  const catalog::Column* const found = FindWrittenColumn(runner_.catalog(), *table_, name);
   for (catalog::Column& column : table_->columns) {
-    if (!column.dropped && column.name == name) return &column;
+    if (&column == found) return &column;
   }
   if (if_exists) return static_cast<catalog::Column*>(nullptr);
   return Error(ErrorCode::kUndefinedColumn)
@@ -378,6 +381,15 @@ Status TableAlteration::MoveColumn(const ast::AlterCommand& command) {
     after = other->number;
   }
   if (after != column->number) sql::MoveColumn(column->number, after, table_.get());
+  return Status::Ok();
+}
+
+Status TableAlteration::SetColumnOptions(const ast::AlterCommand& command) {
+  for (const ast::Option& option : command.options) {
+    if (option.name != sql::kDeclaredTypeOption) continue;
+    HELIOS_TRY(catalog::Column* const column, Column(command.name));
+    column->declared_type = option.text;
+  }
   return Status::Ok();
 }
 

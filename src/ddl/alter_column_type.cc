@@ -174,6 +174,7 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
         .Detail("Column \"{}\" is a generated column.", column->name);
   }
   HELIOS_TRY(CheckReadersOf(*column));
+  column->declared_type.clear();
   // A generated value is computed anew.
   std::string value = "NULL";
   if (!column->generated) {

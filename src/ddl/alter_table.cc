@@ -130,9 +130,10 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return SetClusteredIndex(editor_.current(), command.name, table_.get());
     case AlterAction::kSetTablespace:
       return MoveTo(command.name);
+    case AlterAction::kSetColumnOptions:
+      return SetColumnOptions(command);
     // Hints about a storage that works otherwise: accepted, nothing to do.
     case AlterAction::kSetStatistics:
-    case AlterAction::kSetColumnOptions:
     case AlterAction::kResetColumnOptions:
     case AlterAction::kSetCompression:
     case AlterAction::kSetLogged:

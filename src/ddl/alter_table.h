@@ -46,6 +46,8 @@ class TableAlteration {
   Status DropNotNull(const sql::ast::AlterCommand& command);
   Status DropExpression(const sql::ast::AlterCommand& command);
   Status SetStorage(const sql::ast::AlterCommand& command);
+  // PostgreSQL's own are hints for its optimizer, and are passed over.
+  Status SetColumnOptions(const sql::ast::AlterCommand& command);
   Status MoveColumn(const sql::ast::AlterCommand& command);
   Status AddIdentity(const sql::ast::AlterCommand& command);
   Status DropIdentity(const sql::ast::AlterCommand& command);

@@ -42,7 +42,7 @@ Status CommentOnColumn(SessionCatalog& catalog, const ast::CommentStatement& sta
                 object->kind() == catalog::ObjectKind::kIndex ? "indexes" : "sequences");
   }
   const auto& table = static_cast<const catalog::Table&>(*object);
-  const catalog::Column* column = table.FindColumn(names.back());
+  const catalog::Column* column = FindWrittenColumn(catalog, table, names.back());
   if (column == nullptr) {
     return Error(ErrorCode::kUndefinedColumn)
         .Message("column \"{}\" of relation \"{}\" does not exist", names.back(), table.name);

@@ -21,6 +21,7 @@
 #include "sql/deparse/deparse.h"
 #include "sql/stored/result_collations.h"
 #include "sql/stored/view_rules.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -254,6 +255,26 @@ Status CheckReplacement(SessionCatalog& catalog, const catalog::Table& view,
   return Status::Ok();
 }
 
+Result<std::vector<catalog::Column>> ColumnsOfView(const catalog::Snapshot& snapshot,
+                                                   const sql::ViewDefinition& definition,
+                                                   const std::vector<Oid>& collations) {
+  std::vector<catalog::Column> columns;
+  for (const sql::plan::OutputColumn& output : definition.columns) {
+    if (std::ranges::count(columns, output.name, &catalog::Column::name) > 0) {
+      return Error(ErrorCode::kDuplicateColumn)
+          .Message("column \"{}\" specified more than once", output.name);
+    }
+    catalog::Column column;
+    column.number = static_cast<int16_t>(columns.size() + 1);
+    if (!collations.empty()) column.collation = collations[columns.size()];
+    column.name = output.name;
+    column.type = output.type;
+    column.declared_type = sql::DeclaredTypeOf(snapshot, output.table, output.column_number);
+    columns.push_back(std::move(column));
+  }
+  return columns;
+}
+
 // Keeps the tables and views that a view reads as they are in `seen`. 40001 when one of them has
 // changed since, after which the statement begins anew.
 Status LockRead(SessionCatalog& catalog, const catalog::Snapshot& seen,
@@ -325,22 +346,13 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   }
   HELIOS_TRY(const std::vector<Oid> collations,
              sql::ResultCollations(*statement.query, /*is_view=*/true, context));
-  view->columns.clear();
-  for (const sql::plan::OutputColumn& output : definition.columns) {
-    if (view->FindColumn(output.name) != nullptr) {
-      return Error(ErrorCode::kDuplicateColumn)
-          .Message("column \"{}\" specified more than once", output.name);
-    }
-    catalog::Column column;
-    column.number = static_cast<int16_t>(view->columns.size() + 1);
-    if (!collations.empty()) column.collation = collations[view->columns.size()];
-    column.name = output.name;
-    column.type = output.type;
-    view->columns.push_back(std::move(column));
-  }
+  HELIOS_TRY(view->columns, ColumnsOfView(*seen, definition, collations));
   view->view_sql = std::move(definition.sql);
   view->depends_on = std::move(definition.depends_on);
   view->options = std::move(with_options.options);
+  if (sql::BindsLate(*view)) {
+    std::erase_if(view->depends_on, [&seen](Oid oid) { return seen->FindTable(oid) != nullptr; });
+  }
   if (statement.check != ast::ViewCheck::kNone) {
     view->options["check_option"] =
         statement.check == ast::ViewCheck::kLocal ? "local" : "cascaded";

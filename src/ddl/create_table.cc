@@ -260,6 +260,7 @@ Status TableBuilder::CopyColumns(const catalog::Table& source, uint32_t includin
     copy.number = static_cast<int16_t>(table_->columns.size() + 1);
     copy.name = column.name;
     copy.type = column.type;
+    copy.declared_type = column.declared_type;
     copy.not_null = column.not_null;
     copy.collation = column.collation;
     if ((including & ast::LikeClause::kStorage) != 0) copy.storage = column.storage;

@@ -40,6 +40,17 @@ Result<const catalog::Object*> FindRenamed(SessionCatalog& catalog,
   return object;
 }
 
+const catalog::Column* FindWrittenColumn(SessionCatalog& catalog, const catalog::Table& table,
+                                         std::string_view name) {
+  if (const catalog::Column* exact = table.FindColumn(name)) return exact;
+  const sql::binder::Rules& rules = catalog.state().rules();
+  for (const catalog::Column& column : table.columns) {
+    if (column.dropped) continue;
+    if (rules.SameName(sql::binder::NameKind::kColumn, name, column.name)) return &column;
+  }
+  return nullptr;
+}
+
 Status LockRenamed(SessionCatalog& catalog, const catalog::Object& relation) {
   if (relation.kind() == ObjectKind::kSequence) return Status::Ok();
   const Oid table = relation.kind() == ObjectKind::kIndex

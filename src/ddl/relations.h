@@ -18,4 +18,8 @@ Result<const catalog::Object*> FindRenamed(SessionCatalog& catalog,
 // Keeps others from the relation, or from the table of an index.
 Status LockRenamed(SessionCatalog& catalog, const catalog::Object& relation);
 
+// The column that the name means to the session's dialect; null: there is none.
+const catalog::Column* FindWrittenColumn(SessionCatalog& catalog, const catalog::Table& table,
+                                         std::string_view name);
+
 }  // namespace helios::compute

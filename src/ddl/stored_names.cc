@@ -17,6 +17,7 @@
 #include "sql/parser/parser.h"
 #include "sql/routines.h"
 #include "sql/stored/routine_calls.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/text.h"
 
 namespace helios::compute {
@@ -368,7 +369,9 @@ Status FollowNameChange(DdlEditor& editor, const NameChange& change) {
     std::shared_ptr<catalog::Object> copy = editor.CopyObject(oid);
     names.SetColumns(ColumnsInTexts(editor.current(), *object));
     HELIOS_TRY(bool changed, EditTexts(edit, *copy));
-    if (IsView(*copy)) {
+    const bool keeps_names = change.has_row_type && IsView(*copy) &&
+                             sql::BindsLate(static_cast<const catalog::Table&>(*copy));
+    if (IsView(*copy) && !keeps_names) {
       HELIOS_TRY(const bool view_changed, EditView(names, static_cast<catalog::Table&>(*copy)));
       changed |= view_changed;
     }

@@ -11,6 +11,7 @@
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "sql/stored/view_rules.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/io.h"
 
 namespace helios::compute {
@@ -108,7 +109,9 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
     const std::string name = option.space.empty() ? option.name : option.space + "." + option.name;
     const bool is_bare = option.value_kind == sql::ast::OptionValueKind::kNone;
     const std::string value = is_bare ? "true" : option.text;
-    if (table->table_kind == catalog::TableKind::kView) {
+    if (sql::IsWarehouseOption(name)) {
+      // The dialect that reads them gives them their meaning.
+    } else if (table->table_kind == catalog::TableKind::kView) {
       HELIOS_TRY(CheckViewOption(name, value));
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.

@@ -19,7 +19,6 @@
 #include "types/bytea.h"
 
 namespace helios::catalog {
-
 namespace {
 
 using nlohmann::json;
@@ -196,6 +195,7 @@ constexpr auto kColumnFields = [](auto& io, Column& column) {
   io.Field("local", column.is_local, true);
   io.Field("storage", column.storage);
   io.Optional("missing", column.missing_text);
+  io.Field("declared_type", column.declared_type);
   io.OptionalList("acl", column.acl, kAclFields);
   io.Statistics("statistics", column.statistics);
 };

@@ -43,8 +43,8 @@ Status RunVacuum(SessionImpl& session, const ast::VacuumStatement& statement,
 // --- queries inside other statements (query.cc)
 Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
                   const Portal& portal, UtilityResult* result);
-Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
-                 UtilityResult* result);
+Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, const Portal& whole,
+                 ResultSink& sink, UtilityResult* result);
 Status RunExecute(SessionImpl& session, const ast::ExecuteStatement& statement, ResultSink& sink,
                   UtilityResult* result);
 Status RunCreateTableAs(SessionImpl& session, const ast::CreateTableAsStatement& statement,

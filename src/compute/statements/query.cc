@@ -22,6 +22,7 @@
 #include "sql/ast/util.h"
 #include "sql/plan/explain.h"
 #include "sql/stored/result_collations.h"
+#include "sql/stored/warehouse_tables.h"
 
 namespace helios::compute {
 
@@ -377,6 +378,8 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
     column.name =
         index < wanted.column_names.size() ? wanted.column_names[index] : plan.output[index].name;
     column.type = plan.output[index].type;
+    column.declared_type = sql::DeclaredTypeOf(*catalog.Current(), plan.output[index].table,
+                                               plan.output[index].column_number);
     if (column.type.oid == type_oid::kUnknown) column.type = kText;
     if (column.type.oid == type_oid::kRecord) {
       return Error(ErrorCode::kInvalidTableDefinition)

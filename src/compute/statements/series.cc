@@ -28,8 +28,8 @@ Status TakeRows(Portal& portal, UtilityResult* result) {
 
 }  // namespace
 
-Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, ResultSink& sink,
-                 UtilityResult* result) {
+Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, const Portal& whole,
+                 ResultSink& sink, UtilityResult* result) {
   if (statement.commits) {
     HELIOS_TRY(CommitOpen(session));
     session.block().EnsureTransaction();
@@ -42,9 +42,14 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, Re
     portal.prepared = std::make_shared<PreparedStatement>();
     portal.prepared->statement = ast::Clone(*part);
     portal.prepared->rules = &session.state().rules();
+    if (i == statement.main) {
+      portal.parameters = whole.parameters;
+      portal.prepared->declared_types = whole.prepared->description.parameter_types;
+    }
     Status status = session.StartPortal(portal, sink);
     const bool is_duplicate =
-        status.Is(ErrorCode::kDuplicateFunction) || status.Is(ErrorCode::kDuplicateObject);
+        status.Is(ErrorCode::kDuplicateFunction) || status.Is(ErrorCode::kDuplicateObject) ||
+        status.Is(ErrorCode::kDuplicateTable) || status.Is(ErrorCode::kDuplicateDatabase);
     if (is_duplicate && statement.skips_duplicate) {
       session.state().SendNotice(Notice::Severity::kNotice, "42710",
                                  status.info().message + ", skipping");

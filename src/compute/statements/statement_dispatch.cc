@@ -220,7 +220,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(*this, Transaction, &result)
       HELIOS_RUN(*this, Set, &result)
       HELIOS_RUN(runner_, Perform, portal, &result)
-      HELIOS_RUN(*this, Series, sink, &result)
+      HELIOS_RUN(*this, Series, portal, sink, &result)
       HELIOS_RUN(*this, Show, &result)
       HELIOS_RUN(*this, Prepare, text)
       HELIOS_RUN(*this, Execute, sink, &result)

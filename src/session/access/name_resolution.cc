@@ -4,6 +4,7 @@
 #include "session/access/routine_names.h"
 #include "session/access/schema_usage.h"
 #include "session/session_catalog.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/io.h"
 
 namespace helios::compute {
@@ -80,6 +81,12 @@ Result<const catalog::Object*> LookUpRelation(SessionCatalog& catalog,
           .Message("permission denied: \"{}\" is a system catalog", name.name);
     }
   } else {
+    // Routines and PostgreSQL's clients rely on a qualified name to mean one table.
+    SessionState& state = catalog.state();
+    if (&state.rules() != &sql::binder::PostgreSqlRules() && state.frames().routine() == nullptr) {
+      found = sql::FindTemporaryIn(*catalog.Current(), catalog.Lookup().search_path(), name);
+      if (found != nullptr) return found;
+    }
     const Result<const catalog::Schema*> schema = FindSchemaByName(catalog, name.schema);
     if (!schema.ok()) return static_cast<const catalog::Object*>(nullptr);
     if (catalog.Current()->FindSystemTable((*schema)->oid, name.name) != nullptr) {

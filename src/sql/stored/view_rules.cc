@@ -1,10 +1,15 @@
 #include "sql/stored/view_rules.h"
 
+#include "sql/dialect/databricks/databricks.h"
 #include "sql/dialect/mysql/rules.h"
+#include "sql/dialect/snowflake/snowflake.h"
+#include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql {
 
 const binder::Rules& RulesOfView(const catalog::Table& view) {
+  if (view.options.contains(kSnowflakeQueryOption)) return Snowflake().rules(Modes());
+  if (view.options.contains(kDatabricksQueryOption)) return Databricks().rules(Modes());
   return view.options.contains(kMySqlQueryOption) ? mysql::RulesOf(Modes())
                                                   : binder::PostgreSqlRules();
 }

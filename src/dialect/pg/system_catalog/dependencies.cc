@@ -25,6 +25,8 @@
 #include "sql/inverted_index.h"
 #include "sql/parser/parser.h"
 #include "sql/stored/routine_calls.h"
+#include "sql/stored/view_rules.h"
+#include "sql/stored/warehouse_tables.h"
 
 namespace helios::compute {
 
@@ -62,15 +64,19 @@ std::set<int16_t> ColumnsIn(const catalog::Table& table, std::string_view sql) {
   return columns;
 }
 
-// The columns that a view reads, by relation.
-std::map<Oid, std::set<int16_t>> ColumnsRead(SessionCatalog& catalog, const catalog::Table& view) {
+// The columns that a view reads, by relation. `used`: what it depends on, which may become more.
+std::map<Oid, std::set<int16_t>> ColumnsRead(SessionCatalog& catalog, const catalog::Table& view,
+                                             std::vector<Oid>* used) {
   std::map<Oid, std::set<int16_t>> read;
   const auto parsed = sql::Parse(view.view_sql);
   if (!parsed.ok() || parsed->size() != 1) return read;
   sql::PlannerContext context = catalog.MakePlannerContext();
   context.variables = &sql::NamesOfStoredText();
+  context.view_rules = &sql::RulesOfView(view);
   const auto definition = sql::AnalyzeView(*parsed->front().statement, {}, context);
   if (!definition.ok()) return read;
+  // Dumps have to make such a view behind what its names mean now.
+  if (sql::BindsLate(view)) *used = definition->depends_on;
   for (const sql::plan::PrivilegeNeed& need : definition->privileges) {
     for (const int16_t column : need.columns) {
       if (column > 0) read[need.object].insert(column);
@@ -433,11 +439,12 @@ class DependencyRows {
     }
     Add(kPgRewriteOid, rule, kPgClassOid, view.oid, 0, 'i');
     Add(kPgRewriteOid, rule, kPgClassOid, view.oid, 0, 'n');
-    if (view.depends_on.empty() || rows_.Wanted("refobjid") == view.oid) return;
-    std::map<Oid, std::set<int16_t>> read = ColumnsRead(catalog_, view);
+    std::vector<Oid> used = view.depends_on;
+    if ((used.empty() && !sql::BindsLate(view)) || rows_.Wanted("refobjid") == view.oid) return;
+    std::map<Oid, std::set<int16_t>> read = ColumnsRead(catalog_, view, &used);
     // A view that groups by a key shows the other columns too, once the key is there.
     const bool groups = view.view_sql.find("GROUP BY") != std::string::npos;
-    for (const Oid on : view.depends_on) {
+    for (const Oid on : used) {
       const catalog::Object* object = snapshot_->Find(on);
       if (object != nullptr && object->kind() == ObjectKind::kExtension) continue;
       if (ClassOf(on) != kPgClassOid) {

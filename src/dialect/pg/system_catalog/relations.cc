@@ -14,6 +14,7 @@
 #include "sql/stored/partitions.h"
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/sized_types.h"
 
 namespace helios::compute {
@@ -114,6 +115,7 @@ struct AttributeRow {
   int16_t inherited_count = 0;
   Oid collation = 0;
   char storage = 0;
+  std::string_view declared_type;
   const std::optional<catalog::Acl>* acl = nullptr;
 };
 
@@ -160,6 +162,10 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attislocal", row.is_local);
   rows.Set("attinhcount", row.inherited_count);
   rows.Set("attcollation", collation);
+  if (!row.declared_type.empty()) {
+    rows.Set("attoptions", std::vector<std::string>{
+                               fmt::format("{}={}", sql::kDeclaredTypeOption, row.declared_type)});
+  }
   if (row.acl != nullptr && row.acl->has_value()) {
     rows.Set("attacl", AclItems(snapshot, **row.acl));
   }
@@ -336,6 +342,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
     row.not_null = column.not_null;
     row.has_default = !column.default_sql.empty();
     row.has_missing = column.missing_text.has_value();
+    row.declared_type = column.declared_type;
     row.identity = column.identity == catalog::Identity::kAlways      ? 'a'
                    : column.identity == catalog::Identity::kByDefault ? 'd'
                                                                       : 0;

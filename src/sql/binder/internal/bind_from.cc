@@ -16,6 +16,7 @@
 #include "sql/plan/walk.h"
 #include "sql/stored/collation_keys.h"
 #include "sql/stored/column_order.h"
+#include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql::binder {
 
@@ -25,7 +26,13 @@ namespace t = type_oid;
 // CREATE OR REPLACE VIEW can make a view read itself. Only below so many others is that looked for.
 constexpr int kPlainViewDepth = 32;
 
-bool ReadsItself(const catalog::Snapshot& snapshot, const catalog::Table& view) {
+// The catalog does not know what views read that bind late. So many in a row are taken for a
+// circle.
+constexpr int kLateViewDepthMax = 100;
+
+bool ReadsItself(const catalog::Snapshot& snapshot, const catalog::Table& view, int depth) {
+  if (depth < kPlainViewDepth) return false;
+  if (BindsLate(view)) return depth >= kLateViewDepthMax;
   std::unordered_set<Oid> seen;
   std::vector<Oid> open = view.depends_on;
   while (!open.empty()) {
@@ -330,7 +337,7 @@ Result<NodePtr> FromBinder::BindSample(const ast::TableSample& sample,
 
 Result<NodePtr> FromBinder::BindView(const catalog::Table& view, ScopeRelation* relation,
                                      int location) {
-  if (context_.needs().view_depth() >= kPlainViewDepth && ReadsItself(context_.snapshot(), view)) {
+  if (ReadsItself(context_.snapshot(), view, context_.needs().view_depth())) {
     return Error(ErrorCode::kInvalidObjectDefinition)
         .Message("infinite recursion detected in rules for relation \"{}\"", view.name)
         .Position(PositionOf(location));

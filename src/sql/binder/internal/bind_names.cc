@@ -12,6 +12,7 @@
 #include "sql/binder/internal/whole_row.h"
 #include "sql/resolve/database_names.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/warehouse_tables.h"
 #include "types/codec/row_codec.h"
 #include "types/tid.h"
 
@@ -78,6 +79,11 @@ ExprPtr NameBinder::MakeWholeRow(const ScopeRelation& relation, int location) {
           : context_.snapshot().FindUserType(catalog::RowTypeOf(relation.catalog_table->oid));
   const size_t count = relation.columns.size() - relation.hidden_count;
   if (type != nullptr && type->fields.size() != count) type = nullptr;
+  // What a view reads that binds late may have other types by now.
+  for (size_t i = 0; i < count && type != nullptr && !relation.catalog_table->view_sql.empty();
+       ++i) {
+    if (type->fields[i].type.oid != columns_[relation.columns[i].id].type.oid) type = nullptr;
+  }
   auto row = std::make_unique<expr::RowExpr>(SqlType{type == nullptr ? t::kRecord : type->oid, -1});
   row->location = location;
   for (size_t i = 0; i < count; ++i) {
@@ -448,6 +454,11 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
     return result.object != nullptr || result.system != nullptr;
   };
   if (!name.schema.empty()) {
+    // Stored text and PostgreSQL's rely on a qualified name to mean one table.
+    if (&context.rules() != &PostgreSqlRules() && !context.types().names_are_granted()) {
+      const auto* const hiding = FindTemporaryIn(snapshot, context.lookup().search_path(), name);
+      if (hiding != nullptr && look_in(hiding->schema)) return result;
+    }
     if (name.schema == "pg_temp") {
       for (Oid oid : context.lookup().search_path()) {
         const catalog::Schema* temporary = snapshot.FindSchema(oid);

@@ -11,6 +11,7 @@
 #include "sql/parser/parser.h"
 #include "sql/plan/walk.h"
 #include "sql/stored/updatable_view.h"
+#include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql::binder {
 
@@ -74,6 +75,9 @@ void NameAsView(const catalog::Table& view, size_t level, Target* target) {
 
 Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target* target) {
   HELIOS_TRY(CheckStack());
+  if (BindsLate(view)) {
+    return NotUpdatable(view, verb, "Views of Snowflake and Databricks are not updatable.");
+  }
   HELIOS_TRY(auto statements, Parse(view.view_sql));
   if (statements.size() != 1 || statements[0].statement->kind != ast::StatementKind::kSelect) {
     return Error(ErrorCode::kDataCorrupted).Message("view \"{}\" has no query", view.name);

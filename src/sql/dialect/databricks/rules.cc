@@ -4,7 +4,6 @@
 #include "sql/dialect/databricks/databricks.h"
 #include "sql/dialect/databricks/query_readers.h"
 #include "sql/dialect/databricks/shapes.h"
-#include "sql/dialect/databricks/statements.h"
 #include "sql/dialect/warehouse/expression_rules.h"
 
 namespace helios::sql::dialect::databricks {
@@ -52,10 +51,6 @@ class DatabricksRules final : public warehouse::ExpressionRules {
 
   std::string_view schema() const override { return kFormulaSchema; }
   bool HasFields() const override { return true; }
-  Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
-                                    const PlannerContext& context) const override {
-    return RewriteStatement(statement, context);
-  }
   // A number with an exponent is a double.
   Oid LiteralType(const ast::Constant& literal) const override {
     const bool has_exponent = literal.constant_kind == ast::ConstantKind::kFloat &&

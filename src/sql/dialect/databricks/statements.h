@@ -7,10 +7,6 @@
 #include "sql/dialect/core/parser.h"
 #include "sql/dialect/core/syntax.h"
 
-namespace helios::sql {
-struct PlannerContext;
-}
-
 namespace helios::sql::dialect::databricks {
 
 // By their first words. A text that begins with none of them is a query. Lives for ever.
@@ -22,9 +18,5 @@ ast::FromPtr ReadSchemaView(Parser& parser, const ast::RelationName& relation);
 // The call of a function that asks the session, behind its parenthesis. `name` is in lower case.
 // Null: it is none of them, and nothing has been read.
 ast::ExprPtr ReadSessionCall(Parser& parser, std::string_view name, int location);
-
-// For Rules::Rewrite.
-Result<ast::StatementPtr> RewriteStatement(const ast::Statement& statement,
-                                           const PlannerContext& context);
 
 }  // namespace helios::sql::dialect::databricks

@@ -1,7 +1,6 @@
 // What Snowflake's statements mean where Databricks' mean something else.
 #include "sql/dialect/snowflake/query_readers.h"
 #include "sql/dialect/snowflake/snowflake.h"
-#include "sql/dialect/snowflake/statements.h"
 #include "sql/dialect/warehouse/expression_rules.h"
 #include "sql/planner.h"
 #include "types/numeric/numeric.h"
@@ -25,10 +24,6 @@ class SnowflakeRules final : public warehouse::ExpressionRules {
   SnowflakeRules() : ExpressionRules(warehouse::Vendor::kSnowflake) {}
 
   std::string_view schema() const override { return kFormulaSchema; }
-  Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
-                                    const PlannerContext& context) const override {
-    return RewriteStatement(statement, context);
-  }
 
  private:
   const warehouse::Formulas& formulas() const override { return FormulasOf(); }

@@ -2,10 +2,15 @@
 #pragma once
 
 #include "sql/dialect/core/parser.h"
+#include "sql/dialect/warehouse/statements.h"
 
 namespace helios::sql::dialect::snowflake {
 
 // A type as it is written, as the type of PostgreSQL that holds its values.
 ast::TypeName ReadType(Parser& parser);
+// The same with what a column keeps of the written name.
+warehouse::ColumnType ReadColumnType(Parser& parser);
+
+inline constexpr warehouse::System kSystem = {.is_snowflake = true, .read_type = ReadColumnType};
 
 }  // namespace helios::sql::dialect::snowflake
