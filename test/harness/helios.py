@@ -50,7 +50,7 @@ class HeliosServer:
         assert self._process is not None
         return self._process.pid
 
-    def start(self) -> None:
+    def start(self, http_port: int = 0) -> None:
         if not HELIOSDB.exists():
             raise FileNotFoundError(f"{HELIOSDB} is missing; run `make build` first")
         # A file of an earlier start would say ready too soon.
@@ -61,7 +61,7 @@ class HeliosServer:
                 [
                     *("setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"),
                     *("--data-dir", str(self.data_dir), "--listen", "127.0.0.1"),
-                    *("--pg-port", "0", "--http-port", "0", "--auth", self._auth),
+                    *("--pg-port", "0", "--http-port", str(http_port), "--auth", self._auth),
                     *("--ready-file", str(self.ready_path), *self._options),
                 ],
                 stdout=log,
@@ -83,8 +83,8 @@ class HeliosServer:
     def kill(self) -> None:
         self._end(signal.SIGKILL)
 
-    def restart(self) -> None:
-        self.start()
+    def restart(self, *, keeps_http_port: bool = False) -> None:
+        self.start(self.http_port if keeps_http_port else 0)
 
     def close(self) -> None:
         """Stops as an operator would; a server that does not go fails the test, and goes then."""

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "base/compression.h"
 #include "protocol/http/internal/request_parser.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/router.h"
@@ -19,6 +20,13 @@ class HttpTest : public ::testing::Test {
     });
     router_.Add("GET", "/tree/",
                 [](const Request& request) { return Response{.body = request.path}; });
+    router_.Add(
+        "POST", "/sql",
+        Route{.handler = [](const Request& request) { return Response{.body = request.body}; },
+              .is_for_clients = true,
+              .body_bytes_max = [](const Request& head) -> size_t {
+                return head.Parameter("key") == "a b" ? 5000 : 100;
+              }});
     AddOperationRoutes(
         sys::Metrics(), [this] { return readiness_; }, &router_);
     server_ = std::make_unique<Server>(
@@ -54,6 +62,10 @@ class HttpTest : public ::testing::Test {
     Connect();
     Send(request);
     return Receive();
+  }
+  std::string Post(std::string_view target, std::string_view headers, std::string_view body) {
+    return Once(fmt::format("POST {} HTTP/1.0\r\n{}Content-Length: {}\r\n\r\n{}", target, headers,
+                            body.size(), body));
   }
   static int64_t Deadline() {
     return sys::SystemClock().MonotonicMicros() + 20 * sys::kMicrosPerSecond;
@@ -112,6 +124,47 @@ TEST_F(HttpTest, Refusals) {
                   .starts_with("HTTP/1.1 431"));
   EXPECT_TRUE(
       Once("POST /echo HTTP/1.1\r\nContent-Length: 2000\r\n\r\n").starts_with("HTTP/1.1 413"));
+}
+
+TEST_F(HttpTest, ARouteBoundsBodiesByTheirHeadPackedAndUnpacked) {
+  const std::string body(3000, 'x');
+  const std::string_view gzip = "Content-Encoding: gzip\r\n";
+  EXPECT_TRUE(Post("/sql?x&key=a+b", "", body).ends_with(body));
+  EXPECT_TRUE(Post("/sql", "", body).starts_with("HTTP/1.1 413"));
+  EXPECT_TRUE(Post("/sql?key=a%20b", gzip, CompressGzip(1, body)).ends_with(body));
+  EXPECT_TRUE(Post("/sql", gzip, CompressGzip(1, body)).starts_with("HTTP/1.1 413"));
+  EXPECT_TRUE(Post("/sql", gzip, "no gzip").starts_with("HTTP/1.1 400"));
+  EXPECT_TRUE(Post("/sql", "Content-Encoding: br\r\n", "x").starts_with("HTTP/1.1 415"));
+}
+
+TEST_F(HttpTest, WebPagesReachNoRouteForClients) {
+  EXPECT_TRUE(Post("/sql", "Origin: http://page\r\n", "x").starts_with("HTTP/1.1 403"));
+  EXPECT_TRUE(Post("/echo", "Origin: http://page\r\n", "x").starts_with("HTTP/1.1 200"));
+}
+
+TEST_F(HttpTest, LimitsForClientsLeaveOperatorsAlone) {
+  Server strict(router_, runner_, {.require_tls = true});
+  Server full(router_, runner_, {.client_requests_max = 0});
+  for (const auto& [server, status] : {std::pair(&strict, "403"), std::pair(&full, "503")}) {
+    for (const std::string path : {"/sql", "/echo"}) {
+      auto [ours, theirs] = sys::SocketPair();
+      client_ = std::move(theirs);
+      runner_.Start(server->NewConnection({std::move(ours), {}}, {}), sys::kNoDeadline);
+      Send("POST " + path + " HTTP/1.0\r\n\r\n");
+      EXPECT_EQ(Receive().substr(9, 3), path == "/sql" ? status : "200");
+    }
+  }
+  ASSERT_TRUE(runner_.WaitUntilEmpty(Deadline()));
+}
+
+TEST_F(HttpTest, Http2ReachesTheSameRoutes) {
+  using namespace std::string_literals;
+  // Entries 2 and 6 of HPACK's table are GET and http; 4 and 1 name :path and :authority.
+  const std::string block = "\x82\x86\x04\x08/hello?2\x01\x01x";
+  Connect();
+  Send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"s + "\0\0"s +
+       static_cast<char>(block.size()) + "\1\5\0\0\0\1"s + block);
+  EXPECT_TRUE(Receive("hi 2").ends_with("\0\0\4\0\1\0\0\0\1hi 2"s));
 }
 
 TEST_F(HttpTest, HealthAndMetrics) {
