@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "files/internal/csv_splitter.h"
-#include "files/internal/text_source.h"
+#include "files/text_source.h"
 
 namespace helios::files {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/ascii.h"
-#include "files/internal/text_source.h"
+#include "files/text_source.h"
 #include "types/text.h"
 
 namespace helios::files {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "files/internal/date_format.h"
-#include "files/internal/text_source.h"
 #include "files/table.h"
+#include "files/text_source.h"
 
 namespace helios::files {
 

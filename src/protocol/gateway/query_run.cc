@@ -72,35 +72,41 @@ Status QueryRun::ExecuteEach(std::string_view sql, std::span<const Parameters> l
 
 Status QueryRun::ExecuteAll(std::string_view sql, std::span<const Parameters> lists,
                             compute::ResultSink& sink) {
-  compute::Session& session = *held_.session_;
-  // A session may end its transaction with each statement, or undo no more than the failing one.
-  const bool is_idle = session.transaction_status() == compute::TransactionStatus::kIdle;
-  const bool is_several = lists.size() > 1;
-  if (is_several) HELIOS_TRY(Control(is_idle ? "BEGIN" : "SAVEPOINT helios_lists"));
-  Status status = ExecuteEach(sql, lists, sink);
-  Status ended = session.EndMessage(sink);
-  if (status.ok()) status = std::move(ended);
-  if (!is_several) return status;
-  if (!status.ok()) HELIOS_TRY(Control(is_idle ? "ROLLBACK" : "ROLLBACK TO helios_lists"));
-  if (!is_idle) HELIOS_TRY(Control("RELEASE helios_lists"));
-  const bool commits = held_.policy_.implicit_end != compute::SessionPolicy::ImplicitEnd::kCommit;
-  return status.ok() && is_idle && commits ? Control("COMMIT") : status;
+  const auto run = [&] {
+    const Status status = ExecuteEach(sql, lists, sink);
+    const Status ended = session().EndMessage(sink);
+    return status.ok() ? ended : status;
+  };
+  return lists.size() > 1 ? AllOrNone(run) : run();
 }
 
-Status QueryRun::Control(std::string_view postgresql) {
+Status QueryRun::AllOrNone(const std::function<Status()>& work) {
+  // A session may end its transaction with each statement, or undo no more than the failing one.
+  const bool is_idle = session().transaction_status() == compute::TransactionStatus::kIdle;
+  HELIOS_TRY(ExecutePostgreSql(is_idle ? "BEGIN" : "SAVEPOINT helios_all"));
+  const Status status = work();
+  if (!status.ok()) HELIOS_TRY(ExecutePostgreSql(is_idle ? "ROLLBACK" : "ROLLBACK TO helios_all"));
+  if (!is_idle) HELIOS_TRY(ExecutePostgreSql("RELEASE helios_all"));
+  const bool commits = held_.policy_.implicit_end != compute::SessionPolicy::ImplicitEnd::kCommit;
+  return status.ok() && is_idle && commits ? ExecutePostgreSql("COMMIT").status() : status;
+}
+
+Result<ResultPtr> QueryRun::ExecutePostgreSql(std::string_view postgresql, CopySource copy_source) {
   compute::Session& session = *held_.session_;
-  ResultWriter unread(session, query_, held_.services_.queries);
+  ResultWriter writer(session, query_, held_.services_.queries, std::move(copy_source));
   HELIOS_TRY(sql::ast::StatementPtr statement, sql::PostgreSql().ReadOnlyStatement(postgresql, {}));
   const auto run = [&]() -> Status {
     HELIOS_TRY(const auto prepared,
                session.Prepare(std::move(statement), std::string(postgresql), {}));
     compute::PortalPtr portal;
     HELIOS_TRY(session.Bind(prepared, {}, &portal));
-    return session.Execute(*portal, 0, unread).status();
+    if (const auto* fields = session.DescribePortal(*portal)) HELIOS_TRY(writer.OnFields(*fields));
+    return session.Execute(*portal, 0, writer).status();
   };
   const Status status = run();
-  const Status ended = session.EndMessage(unread);
-  return status.ok() ? ended : status;
+  const Status ended = session.EndMessage(writer);
+  HELIOS_TRY(status.ok() ? ended : status);
+  return writer.Finish();
 }
 
 Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists) {

@@ -21,6 +21,9 @@ struct Parameter {
 };
 using Parameters = std::vector<Parameter>;
 
+// Appends the next piece for COPY FROM STDIN. False: there is no more.
+using CopySource = std::function<Result<bool>(std::string* data)>;
+
 // What a door's work may do while its query runs. Each call is a message to the session, and
 // fails with 57014 once the query is canceled. Errors leave the session usable.
 //
@@ -38,6 +41,11 @@ class QueryRun {
   Result<ResultPtr> Execute(std::string_view sql, std::span<const Parameters> lists = {});
   // The result that the statement would have, without rows. `parameter_types` may be null.
   Result<ResultPtr> Describe(std::string_view sql, std::vector<Oid>* parameter_types = nullptr);
+  // A statement of the door's own, in PostgreSQL's dialect. It runs for a canceled query too, so
+  // that it can clean up.
+  Result<ResultPtr> ExecutePostgreSql(std::string_view sql, CopySource copy_source = nullptr);
+  // If the work fails, all that its statements have done is undone. Calls may nest.
+  Status AllOrNone(const std::function<Status()>& work);
   // A result of the door's own. Each value is a text that the field's type reads.
   using TextRow = std::vector<std::optional<std::string>>;
   Result<ResultPtr> MakeResult(std::span<const std::pair<std::string, Oid>> fields,
@@ -59,8 +67,6 @@ class QueryRun {
                     compute::ResultSink& sink);
   Status ExecuteEach(std::string_view sql, std::span<const Parameters> lists,
                      compute::ResultSink& sink);
-  // A statement about the transaction, which the session's dialect may not know.
-  Status Control(std::string_view postgresql);
 
   HeldSession& held_;
   Query& query_;

@@ -4,19 +4,21 @@
 #include <optional>
 
 #include "protocol/gateway/internal/page_builder.h"
+#include "protocol/gateway/query_run.h"
 #include "protocol/gateway/query_table.h"
 #include "session/session.h"
 
 namespace helios::protocol::gateway {
 
 // Stores what a statement gives, and counts its room for the query. Of several results it keeps the
-// last. COPY from and to the client is refused.
+// last. COPY to the client is refused, and COPY FROM STDIN too unless it has a source.
 //
 // Thread safety: none. Lifetime: all arguments outlive it.
 class ResultWriter final : public compute::ResultSink {
  public:
-  ResultWriter(compute::Session& session, const Query& query, QueryTable& queries)
-      : session_(session), query_(query), queries_(queries) {}
+  ResultWriter(compute::Session& session, const Query& query, QueryTable& queries,
+               CopySource copy_source = nullptr)
+      : session_(session), query_(query), queries_(queries), copy_source_(std::move(copy_source)) {}
 
   // Requires: no call has failed.
   Result<ResultPtr> Finish();
@@ -27,8 +29,10 @@ class ResultWriter final : public compute::ResultSink {
   Status OnComplete(const compute::StatementFacts& facts) override;
   Status OnEmptyQuery() override { return Status::Ok(); }
   Status OnNotice(const compute::Notice&) override { return Status::Ok(); }
-  Status OnCopyIn(const compute::CopyFormat&) override { return RefuseCopy(); }
-  Result<bool> ReadCopyData(std::string*) override { return RefuseCopy(); }
+  Status OnCopyIn(const compute::CopyFormat&) override {
+    return copy_source_ == nullptr ? RefuseCopy() : Status::Ok();
+  }
+  Result<bool> ReadCopyData(std::string* data) override { return copy_source_(data); }
   Status OnCopyOut(const compute::CopyFormat&) override { return RefuseCopy(); }
   Status OnCopyData(std::string_view) override { return RefuseCopy(); }
   Status OnCopyOutDone() override { return RefuseCopy(); }
@@ -40,6 +44,7 @@ class ResultWriter final : public compute::ResultSink {
   compute::Session& session_;
   const Query& query_;
   QueryTable& queries_;
+  const CopySource copy_source_;
   std::shared_ptr<StoredResult> result_ = std::make_shared<StoredResult>();
   std::optional<PageBuilder> builder_;  // None: the statement gives no rows.
   std::string page_bytes_;

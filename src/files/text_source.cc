@@ -1,4 +1,4 @@
-#include "files/internal/text_source.h"
+#include "files/text_source.h"
 
 #include <algorithm>
 #include <optional>
