@@ -1,6 +1,7 @@
 #include "server/service_doors.h"
 
 #include "protocol/databricks/door.h"
+#include "protocol/snowflake/door.h"
 #include "sys/metrics.h"
 
 namespace helios::server {
@@ -22,14 +23,17 @@ protocol::gateway::Gateway::Options GatewayOptionsOf(const ServerConfig& config,
 
 struct ServiceDoors::Doors {
   protocol::gateway::Gateway& gateway;
+  const ServerConfig& config;
   protocol::databricks::Door databricks{gateway};
+  protocol::snowflake::Door snowflake{
+      gateway, sys::SystemClock(), {.stage_directory = config.data_dir + "/spill/stages"}};
 };
 
 ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
                            protocol::http::Router* router)
     : spill_(config.data_dir + "/spill"),
       gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines)),
-      doors_(new Doors{gateway_}) {
+      doors_(new Doors{gateway_, config}) {
   if (!config.serves_http_clients || config.only_stores) return;
   const auto add_gauge = [this](std::string_view name, std::string_view help, auto read) {
     sys::Metrics().AddCallback(name, help, this, [read] { return static_cast<double>(read()); });
@@ -41,6 +45,7 @@ ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
   add_gauge("heliosdb_http_result_disk_bytes", "Disk of results that are kept for fetching",
             [this] { return gateway_.queries().used().disk_bytes; });
   doors_->databricks.AddRoutes(router);
+  doors_->snowflake.AddRoutes(router);
 }
 
 ServiceDoors::~ServiceDoors() { sys::Metrics().RemoveCallbacks(this); }

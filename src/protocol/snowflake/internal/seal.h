@@ -1,0 +1,20 @@
+// Texts that the door hands out and must know again: tokens and links. They fit into a URL.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/status.h"
+
+namespace helios::protocol::snowflake {
+
+// The content, which anybody can read, and its HMAC.
+std::string Seal(std::string_view secret, std::string_view content);
+// None: it was not sealed with this secret.
+std::optional<std::string> Unseal(std::string_view secret, std::string_view sealed);
+
+// RFC 4648, section 5, without padding. 22P02 when it is none.
+Result<std::string> DecodeBase64Url(std::string_view text);
+
+}  // namespace helios::protocol::snowflake

@@ -1,0 +1,100 @@
+#include "protocol/snowflake/internal/json.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "types/json/json.h"
+#include "types/text.h"
+
+namespace helios::protocol::snowflake {
+namespace {
+
+// Deeper values stay as they are stored: blanks and work grow with the square of the depth.
+constexpr int kShownDepthMax = 32;
+
+void AppendVariantAt(std::string_view json, int indent, int depth, std::string* out) {
+  const JsonType type = JsonTypeOf(json);
+  const bool is_object = type == JsonType::kObject;
+  if ((!is_object && type != JsonType::kArray) || depth == kShownDepthMax) {
+    out->append(json);
+    return;
+  }
+  std::vector<JsonMember> members = JsonMembers(json);
+  if (is_object) {
+    std::ranges::stable_sort(members, {}, [](const JsonMember& member) {
+      return member.key.substr(0, member.key.size() - 1);
+    });
+  }
+  const auto begin_line = [&](int level) {
+    if (indent > 0) out->append("\n").append(static_cast<size_t>(level) * indent, ' ');
+  };
+  out->push_back(is_object ? '{' : '[');
+  for (const JsonMember& member : members) {
+    if (&member != &members.front()) out->push_back(',');
+    begin_line(depth + 1);
+    if (is_object) out->append(member.key).append(indent > 0 ? ": " : ":");
+    AppendVariantAt(member.value, indent, depth + 1, out);
+  }
+  if (!members.empty()) begin_line(depth);
+  out->push_back(is_object ? '}' : ']');
+}
+
+}  // namespace
+
+JsonObject& JsonObject::Raw(std::string_view key, std::string_view json) {
+  text_.append(text_.size() > 1 ? ",\"" : "\"").append(key).append("\":").append(json);
+  return *this;
+}
+
+JsonObject& JsonObject::Text(std::string_view key, std::string_view text) {
+  return Raw(key, JsonString(text));
+}
+
+JsonObject& JsonObject::TextOrNull(std::string_view key, std::string_view text) {
+  return text.empty() ? Null(key) : Text(key, text);
+}
+
+JsonObject& JsonObject::Number(std::string_view key, std::optional<int64_t> number) {
+  return number.has_value() ? Raw(key, std::to_string(*number)) : Null(key);
+}
+
+std::string JsonObject::Finish() {
+  text_.push_back('}');
+  return std::move(text_);
+}
+
+std::string JsonArray(std::span<const std::string> values) {
+  return fmt::format("[{}]", fmt::join(values, ","));
+}
+
+std::string JsonString(std::string_view text) {
+  std::string json;
+  JsonEscape(text, &json);
+  return json;
+}
+
+Status CheckJsonObject(std::string_view body) {
+  HELIOS_TRY(ValidateUtf8(body));
+  HELIOS_TRY(ValidateJson(body));
+  HELIOS_TRY(CheckJsonStrings(body));
+  if (JsonTypeOf(body) == JsonType::kObject) return Status::Ok();
+  return Error(ErrorCode::kInvalidTextRepresentation).Message("the request is no JSON object");
+}
+
+std::string_view MemberOf(std::string_view json, std::string_view key) {
+  if (JsonTypeOf(json) != JsonType::kObject) return "null";
+  return JsonField(json, key).value_or("null");
+}
+
+std::optional<std::string> ScalarOf(std::string_view json) { return JsonToText(json).value(); }
+
+std::string TextMemberOf(std::string_view json, std::string_view key) {
+  return ScalarOf(MemberOf(json, key)).value_or("");
+}
+
+void AppendVariant(std::string_view json, int indent, std::string* out) {
+  AppendVariantAt(json, indent, 0, out);
+}
+
+}  // namespace helios::protocol::snowflake

@@ -1,0 +1,38 @@
+#include "protocol/snowflake/internal/seal.h"
+
+#include <algorithm>
+
+#include "sys/crypto.h"
+
+namespace helios::protocol::snowflake {
+namespace {
+
+std::string EncodeBase64Url(std::string_view bytes) {
+  std::string text = sys::Base64Encode(bytes);
+  std::ranges::replace(text, '+', '-');
+  std::ranges::replace(text, '/', '_');
+  std::erase(text, '=');
+  return text;
+}
+
+}  // namespace
+
+std::string Seal(std::string_view secret, std::string_view content) {
+  return EncodeBase64Url(content) + "." + EncodeBase64Url(sys::HmacSha256(secret, content));
+}
+
+std::optional<std::string> Unseal(std::string_view secret, std::string_view sealed) {
+  Result<std::string> content = DecodeBase64Url(sealed.substr(0, sealed.find('.')));
+  if (!content.ok() || !sys::ConstantTimeEqual(Seal(secret, *content), sealed)) return std::nullopt;
+  return std::move(content).value();
+}
+
+Result<std::string> DecodeBase64Url(std::string_view text) {
+  std::string padded(text);
+  std::ranges::replace(padded, '-', '+');
+  std::ranges::replace(padded, '_', '/');
+  padded.append((4 - padded.size() % 4) % 4, '=');
+  return sys::Base64Decode(padded);
+}
+
+}  // namespace helios::protocol::snowflake

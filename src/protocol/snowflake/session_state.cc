@@ -1,0 +1,41 @@
+#include "protocol/snowflake/internal/session_state.h"
+
+#include "protocol/snowflake/internal/services.h"
+#include "sys/crypto.h"
+#include "sys/randomness.h"
+
+namespace helios::protocol::snowflake {
+
+SessionState::SessionState(std::shared_ptr<Services> services, std::string user, bool prefers_arrow,
+                           SessionParameters parameters)
+    : services_(std::move(services)),
+      user_(std::move(user)),
+      // JavaScript's numbers hold 53 bits.
+      id_(static_cast<int64_t>(sys::SecureRandom64() >> 12) + 1),
+      secret_(sys::SecureRandomBytes(sys::kSha256Bytes)),
+      prefers_arrow_(prefers_arrow),
+      parameters_(std::move(parameters)) {}
+
+SessionState::~SessionState() { services_->stages.DropOfSession({user_, id_}); }
+
+SessionParameters SessionState::parameters() const {
+  const std::lock_guard lock(mutex_);
+  return parameters_;
+}
+
+void SessionState::set_parameters(SessionParameters parameters) {
+  const std::lock_guard lock(mutex_);
+  parameters_ = std::move(parameters);
+}
+
+Context SessionState::context() const {
+  const std::lock_guard lock(mutex_);
+  return context_;
+}
+
+void SessionState::set_context(Context context) {
+  const std::lock_guard lock(mutex_);
+  context_ = std::move(context);
+}
+
+}  // namespace helios::protocol::snowflake

@@ -1,0 +1,182 @@
+#include "protocol/snowflake/internal/transfers.h"
+
+#include "base/ascii.h"
+#include "protocol/snowflake/internal/locations.h"
+#include "protocol/snowflake/internal/replies.h"
+#include "protocol/snowflake/internal/seal.h"
+#include "sys/files.h"
+#include "types/io.h"
+
+namespace helios::protocol::snowflake {
+namespace {
+
+constexpr int64_t kLinkUs = 3600 * sys::kMicrosPerSecond;
+constexpr size_t kFileNameBytesMax = 1024;
+
+struct Link {
+  std::string method, user;
+  uint64_t stage_id = 0;
+  // For an upload by wildcard, only the directory: not all drivers ask again for each file.
+  std::string name;
+  bool overwrites = false;
+  bool compresses = false;
+};
+
+std::string UrlOf(const Scope& scope, const Link& link) {
+  const std::string content = JsonObject()
+                                  .Text("m", link.method)
+                                  .Text("u", link.user)
+                                  .Number("s", link.stage_id)
+                                  .Text("n", link.name)
+                                  .Bool("o", link.overwrites)
+                                  .Bool("c", link.compresses)
+                                  .Number("e", scope.services.clock.MonotonicMicros() + kLinkUs)
+                                  .Finish();
+  return fmt::format("{}{}{}", scope.origin, kFilesPath, Seal(scope.services.link_secret, content));
+}
+
+// None: it is forged, has expired, or is for another method.
+std::optional<Link> LinkOf(Services& services, const http::Request& request) {
+  const std::optional<std::string> content =
+      Unseal(services.link_secret, std::string_view(request.path).substr(kFilesPath.size()));
+  if (!content.has_value()) return std::nullopt;
+  const auto number = [&](std::string_view key) {
+    return ParseInt64(MemberOf(*content, key)).value();
+  };
+  Link link{.method = TextMemberOf(*content, "m"),
+            .user = TextMemberOf(*content, "u"),
+            .stage_id = static_cast<uint64_t>(number("s")),
+            .name = TextMemberOf(*content, "n"),
+            .overwrites = MemberOf(*content, "o") == "true",
+            .compresses = MemberOf(*content, "c") == "true"};
+  const bool fits = (link.method == "PUT") == (request.method == "PUT");
+  if (!fits || number("e") <= services.clock.MonotonicMicros()) return std::nullopt;
+  return link;
+}
+
+std::string ReadClientPath(Parser& parser) {
+  constexpr std::string_view kScheme = "file://";
+  if (!parser.Is(TokenKind::kText) || !AsciiLower(parser.token().value).starts_with(kScheme)) {
+    parser.Fail();
+    return "";
+  }
+  return parser.ReadText().substr(kScheme.size());
+}
+
+std::string StageInfoOf(const std::string& url) {
+  return JsonObject()
+      .Text("locationType", "GCS")
+      .Text("location", "helios/stage/")
+      .Text("path", "stage/")
+      .Text("region", "local")
+      .Bool("isClientSideEncrypted", false)
+      .TextOrNull("presignedUrl", url)
+      .Raw("creds", "{}")
+      .Finish();
+}
+
+std::string OneOf(std::string_view text) { return '[' + JsonString(text) + ']'; }
+
+}  // namespace
+
+Result<Answer> RunPut(const Scope& scope, Parser& parser) {
+  const std::string path = ReadClientPath(parser);
+  const std::string text = ReadLocationText(parser);
+  OptionReader reader(ReadOptions(parser), "PUT");
+  HELIOS_TRY(FinishReading(parser));
+  Link link{.method = "PUT",
+            .user = scope.state.user(),
+            .overwrites = reader.Bool("OVERWRITE", false),
+            .compresses = reader.Bool("AUTO_COMPRESS", true)};
+  const int32_t parallel = std::max(reader.Count("PARALLEL", 4), 1);
+  const std::string compression =
+      reader.Choice("SOURCE_COMPRESSION", {"AUTO_DETECT", "NONE", "GZIP", "ZSTD"});
+  HELIOS_TRY(reader.Finish());
+  HELIOS_TRY(const Location location, FindLocation(scope, text));
+  link.stage_id = location.stage.id;
+  link.name = location.prefix;
+  if (!link.name.empty() && !link.name.ends_with('/')) link.name.push_back('/');
+  const std::string_view file = std::string_view(path).substr(path.find_last_of("/\\") + 1);
+  if (file.find_first_of("*?") == std::string_view::npos) link.name.append(file);
+  if (link.name.size() > kFileNameBytesMax) {
+    return Error(ErrorCode::kNameTooLong).Message("the name of the staged file is too long");
+  }
+  const std::string url = UrlOf(scope, link);
+  Answer answer{.type = StatementType::kPut};
+  answer.transfer.Text("command", "UPLOAD")
+      .Raw("src_locations", OneOf(path))
+      .Bool("autoCompress", link.compresses)
+      .Bool("overwrite", link.overwrites)
+      .Text("sourceCompression", AsciiLower(compression))
+      .Number("parallel", parallel)
+      // Drivers cut larger files into parts, which a signed link cannot take.
+      .Number("threshold", 2 * StageStore::kFileBytesMax)
+      .Null("encryptionMaterial")
+      .Raw("stageInfo", StageInfoOf(url));
+  return answer;
+}
+
+Result<Answer> RunGet(const Scope& scope, Parser& parser) {
+  const std::string text = ReadLocationText(parser);
+  const std::string path = ReadClientPath(parser);
+  OptionReader reader(ReadOptions(parser), "GET");
+  HELIOS_TRY(FinishReading(parser));
+  const int32_t parallel = std::max(reader.Count("PARALLEL", 10), 1);
+  const std::string pattern = reader.Text("PATTERN");
+  HELIOS_TRY(reader.Finish());
+  HELIOS_TRY(const Location location, FindLocation(scope, text));
+  HELIOS_TRY(const std::vector<FilePtr> files, FilesAt(scope, location, pattern));
+  std::vector<std::string> names;
+  std::vector<std::string> urls;
+  for (const FilePtr& file : files) {
+    names.push_back(JsonString(file->name));
+    urls.push_back(
+        JsonString(UrlOf(scope, {"GET", scope.state.user(), location.stage.id, file->name})));
+  }
+  Answer answer{.type = StatementType::kGet};
+  answer.transfer.Text("command", "DOWNLOAD")
+      .Raw("src_locations", JsonArray(names))
+      .Raw("presignedUrls", JsonArray(urls))
+      .Text("localLocation", path)
+      .Number("parallel", parallel)
+      .Raw("encryptionMaterial", JsonArray(std::vector<std::string>(files.size(), "null")))
+      .Raw("stageInfo", StageInfoOf(""));
+  return answer;
+}
+
+size_t UploadBytesMax(Services& services, const http::Request& head) {
+  return LinkOf(services, head).has_value() ? StageStore::kFileBytesMax : 0;
+}
+
+http::Response TakeFile(Services& services, const http::Request& request) {
+  constexpr size_t kMadeNameBytes = 8;
+  std::optional<Link> link = LinkOf(services, request);
+  if (!link.has_value()) return http::PlainAnswer(404);
+  std::string& name = link->name;
+  if (name.empty() || name.ends_with('/')) {
+    name += "file_" + sys::HexEncode(sys::SecureRandomBytes(kMadeNameBytes));
+  }
+  if (link->compresses && request.body.starts_with("\x1f\x8b") && !name.ends_with(".gz")) {
+    name += ".gz";
+  }
+  const Status put =
+      services.stages.PutFile(link->user, link->stage_id, name, request.body, link->overwrites);
+  if (put.ok()) return {};
+  // Drivers would repeat an upload that gets 400, 403 or 5xx.
+  const int status = put.Is(ErrorCode::kDuplicateFile)     ? 409
+                     : put.Is(ErrorCode::kUndefinedObject) ? 404
+                                                           : 413;
+  return {.status = status, .body = WholeMessage(put)};
+}
+
+http::Response SendFile(Services& services, const http::Request& request) {
+  const std::optional<Link> link = LinkOf(services, request);
+  if (!link.has_value()) return http::PlainAnswer(404);
+  const std::vector<FilePtr> files = services.stages.Files(link->user, link->stage_id, link->name);
+  if (files.empty() || files.front()->name != link->name) return http::PlainAnswer(404);
+  Result<std::string> bytes = sys::ReadFile(files.front()->disk_path, StageStore::kFileBytesMax);
+  if (!bytes.ok()) return http::PlainAnswer(500);
+  return {.content_type = "application/octet-stream", .body = std::move(bytes).value()};
+}
+
+}  // namespace helios::protocol::snowflake
