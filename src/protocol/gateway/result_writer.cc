@@ -82,6 +82,7 @@ Result<ResultPtr> ResultWriter::Finish() {
     if (builder_->row_count() > 0) HELIOS_TRY(StorePage());
     result_->columns_ = builder_->FinishColumns();
   }
+  result_->facts_.warning_count += skipped_count_;
   return ResultPtr(std::move(result_));
 }
 

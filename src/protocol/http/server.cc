@@ -175,8 +175,9 @@ Response Server::Handle(const Route* route, Request request) const {
     auto plain = DecompressGzip(request.body, BodyBytesMax(request));
     if (!plain.ok()) return PlainAnswer(plain.status().Is(ErrorCode::kDataCorrupted) ? 400 : 413);
     request.body = std::move(plain).value();
-  } else if (!encoding.empty() && !request.body.empty() &&
+  } else if (!encoding.empty() && !request.body.empty() && request.method != "PUT" &&
              !EqualsIgnoringCase(encoding, "identity")) {
+    // A PUT stores its body as it is: Snowflake's drivers name a file's own packing there.
     return PlainAnswer(415);
   }
   return route->handler(request);

@@ -131,7 +131,8 @@ Status RequireDatabase(const Scope& scope, std::string_view action) {
   if (scope.state.work().has_database) return Status::Ok();
   return Error(ErrorCode::kInvalidCatalogName)
       .Message(
-          "Cannot perform {}. This session does not have a current database. Call 'USE DATABASE'.",
+          "Cannot perform {}. This session does not have a current database. Call 'USE DATABASE', "
+          "or use a qualified name.",
           AsciiUpper(action));
 }
 

@@ -227,6 +227,8 @@ http::Response RenewToken(const Call& call) {
 http::Response LogOut(const Call& call) {
   if (call.request.Parameter("delete") != "true") return http::PlainAnswer(404);
   call.session.Close(Error(ErrorCode::kConnectionFailure).Message("the client has logged out"));
+  // The gateway keeps an ended session for a while, to tell why it has ended.
+  call.services->stages.DropOfSession({call.state.user(), call.state.id()});
   return Success();
 }
 

@@ -5,6 +5,7 @@
 #include "protocol/snowflake/internal/routes.h"
 #include "protocol/snowflake/internal/statements.h"
 #include "types/io.h"
+#include "types/text.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -112,7 +113,7 @@ Result<std::string> DataOf(const Call& call, const FoundQuery& found) {
   for (const Oid type : answer.bind_types) binds.push_back(gateway::ColumnOf({.type = {type}}));
   JsonObject data = answer.transfer;
   data.Text("queryId", found.id)
-      .Text("sqlState", "00000")
+      .Null("sqlState")
       .Number("statementTypeId", static_cast<int32_t>(answer.type))
       .Number("version", 1)
       .Raw("parameters", call.state.parameters().ToJson())
@@ -167,11 +168,14 @@ Result<gateway::QueryPtr> Submit(const Call& call, QueryRequest request) {
        .text_bytes = call.request.body.size()});
 }
 
-std::string StatusJsonOf(const FoundQuery& found) {
+std::string StatusJsonOf(std::string_view id, const Result<FoundQuery>& found) {
   using State = gateway::Query::State;
-  const State state = found.statement.has_value() ? State::kSucceeded : found.query->state();
+  // Without a status, drivers would go on asking for minutes.
+  const State state = !found.ok()                    ? State::kFailed
+                      : found->statement.has_value() ? State::kSucceeded
+                                                     : found->query->state();
   JsonObject status;
-  status.Text("id", found.id);
+  status.Text("id", id);
   if (state != State::kFailed) {
     return status
         .Text("status", state == State::kSucceeded ? "SUCCESS"
@@ -179,7 +183,7 @@ std::string StatusJsonOf(const FoundQuery& found) {
                                                    : "RUNNING")
         .Finish();
   }
-  const ShownError error = ShowError(found.query->status());
+  const ShownError error = ShowError(found.ok() ? found->query->status() : found.status());
   return status.Text("status", "FAILED_WITH_ERROR")
       .Text("errorCode", error.code)
       .Text("errorMessage", error.message)
@@ -209,9 +213,8 @@ http::Response AwaitResult(const Call& call) {
 
 http::Response TellStatus(const Call& call) {
   const std::vector<std::string_view> parts = PartsOf(call.request, "/monitoring/queries/");
-  const Result<FoundQuery> found =
-      FindQuery(*call.services, parts.empty() ? "" : parts[0], call.state.user());
-  const std::string status = found.ok() ? StatusJsonOf(*found) : "";
+  const std::string_view id = parts.empty() || !ValidateUtf8(parts[0]).ok() ? "" : parts[0];
+  const std::string status = StatusJsonOf(id, FindQuery(*call.services, id, call.state.user()));
   return Success(JsonObject().Raw("queries", '[' + status + ']').Finish());
 }
 

@@ -11,6 +11,7 @@
 #include "protocol/gateway/arrow_stream.h"
 #include "protocol/snowflake/internal/json.h"
 #include "protocol/snowflake/internal/reading.h"
+#include "sys/crypto.h"
 #include "types/io.h"
 #include "types/json/json.h"
 
@@ -93,6 +94,9 @@ void AppendPlainCell(const Column& column, const PageColumn& values, size_t row,
   switch (column.type) {
     case WireType::kBool:
       return out->push_back(values.At<uint8_t>(row) != 0 ? '1' : '0');
+    case WireType::kBinary:
+      out->append(AsciiUpper(sys::HexEncode(values.View(row))));
+      return;
     case WireType::kDate:
       return FormatInt64(values.At<int32_t>(row), out);
     case WireType::kTime:

@@ -248,6 +248,9 @@ Result<Answer> RunStatement(const Scope& scope, const QueryRequest& request, std
   SetPolicy(scope, !request.describes_only && BeginsTransaction(verb, sql));
   Result<Answer> answer =
       request.describes_only ? Describe(scope, verb, statement) : Dispatch(scope, statement);
+  if (answer.status().Is(ErrorCode::kUndefinedTable) && !verb.word.empty()) {
+    HELIOS_TRY(RequireDatabase(scope, verb.word));
+  }
   if (!answer.ok()) return AsMissingPlace(verb, std::move(answer).status());
   return answer;
 }

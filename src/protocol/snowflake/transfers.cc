@@ -54,6 +54,12 @@ std::optional<Link> LinkOf(Services& services, const http::Request& request) {
   return link;
 }
 
+// Null: there is none.
+FilePtr FileNamed(Services& services, const Link& link) {
+  const std::vector<FilePtr> files = services.stages.Files(link.user, link.stage_id, link.name);
+  return files.empty() || files.front()->name != link.name ? nullptr : files.front();
+}
+
 std::string ReadClientPath(Parser& parser) {
   constexpr std::string_view kScheme = "file://";
   if (!parser.Is(TokenKind::kText) || !AsciiLower(parser.token().value).starts_with(kScheme)) {
@@ -63,12 +69,14 @@ std::string ReadClientPath(Parser& parser) {
   return parser.ReadText().substr(kScheme.size());
 }
 
-std::string StageInfoOf(const std::string& url) {
+std::string StageInfoOf(const Scope& scope, const std::string& url) {
   return JsonObject()
       .Text("locationType", "GCS")
       .Text("location", "helios/stage/")
       .Text("path", "stage/")
       .Text("region", "local")
+      // A driver that is left without a link must not turn to Google's servers.
+      .Text("endPoint", scope.origin.substr(scope.origin.rfind('/') + 1))
       .Bool("isClientSideEncrypted", false)
       .TextOrNull("presignedUrl", url)
       .Raw("creds", "{}")
@@ -81,7 +89,13 @@ std::string OneOf(std::string_view text) { return '[' + JsonString(text) + ']'; 
 
 Result<Answer> RunPut(const Scope& scope, Parser& parser) {
   const std::string path = ReadClientPath(parser);
-  const std::string text = ReadLocationText(parser);
+  // Drivers repeat the statement for each file, and leave out its binds then.
+  std::string& text = scope.state.work().put_location;
+  if (parser.Is(TokenKind::kParameter) && !text.empty()) {
+    parser.Advance();
+  } else {
+    text = ReadLocationText(parser);
+  }
   OptionReader reader(ReadOptions(parser), "PUT");
   HELIOS_TRY(FinishReading(parser));
   Link link{.method = "PUT",
@@ -101,7 +115,10 @@ Result<Answer> RunPut(const Scope& scope, Parser& parser) {
   if (link.name.size() > kFileNameBytesMax) {
     return Error(ErrorCode::kNameTooLong).Message("the name of the staged file is too long");
   }
-  const std::string url = UrlOf(scope, link);
+  // Newer drivers only ask to spare an existing file where the link allows these headers.
+  const std::string url =
+      UrlOf(scope, link) +
+      "?X-Goog-SignedHeaders=host%3Bx-goog-if-generation-match%3Bx-goog-meta-sfc-digest";
   Answer answer{.type = StatementType::kPut};
   answer.transfer.Text("command", "UPLOAD")
       .Raw("src_locations", OneOf(path))
@@ -112,7 +129,7 @@ Result<Answer> RunPut(const Scope& scope, Parser& parser) {
       // Drivers cut larger files into parts, which a signed link cannot take.
       .Number("threshold", 2 * StageStore::kFileBytesMax)
       .Null("encryptionMaterial")
-      .Raw("stageInfo", StageInfoOf(url));
+      .Raw("stageInfo", StageInfoOf(scope, url));
   return answer;
 }
 
@@ -140,7 +157,7 @@ Result<Answer> RunGet(const Scope& scope, Parser& parser) {
       .Text("localLocation", path)
       .Number("parallel", parallel)
       .Raw("encryptionMaterial", JsonArray(std::vector<std::string>(files.size(), "null")))
-      .Raw("stageInfo", StageInfoOf(""));
+      .Raw("stageInfo", StageInfoOf(scope, ""));
   return answer;
 }
 
@@ -159,6 +176,10 @@ http::Response TakeFile(Services& services, const http::Request& request) {
   if (link->compresses && request.body.starts_with("\x1f\x8b") && !name.ends_with(".gz")) {
     name += ".gz";
   }
+  if (request.Header("x-goog-if-generation-match") == "0" &&
+      FileNamed(services, *link) != nullptr) {
+    return http::PlainAnswer(412);  // The driver reports it as skipped.
+  }
   const Status put =
       services.stages.PutFile(link->user, link->stage_id, name, request.body, link->overwrites);
   if (put.ok()) return {};
@@ -172,9 +193,9 @@ http::Response TakeFile(Services& services, const http::Request& request) {
 http::Response SendFile(Services& services, const http::Request& request) {
   const std::optional<Link> link = LinkOf(services, request);
   if (!link.has_value()) return http::PlainAnswer(404);
-  const std::vector<FilePtr> files = services.stages.Files(link->user, link->stage_id, link->name);
-  if (files.empty() || files.front()->name != link->name) return http::PlainAnswer(404);
-  Result<std::string> bytes = sys::ReadFile(files.front()->disk_path, StageStore::kFileBytesMax);
+  const FilePtr file = FileNamed(services, *link);
+  if (file == nullptr) return http::PlainAnswer(404);
+  Result<std::string> bytes = sys::ReadFile(file->disk_path, StageStore::kFileBytesMax);
   if (!bytes.ok()) return http::PlainAnswer(500);
   return {.content_type = "application/octet-stream", .body = std::move(bytes).value()};
 }

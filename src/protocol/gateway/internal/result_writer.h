@@ -28,7 +28,11 @@ class ResultWriter final : public compute::ResultSink {
   // The affected rows of several statements add up.
   Status OnComplete(const compute::StatementFacts& facts) override;
   Status OnEmptyQuery() override { return Status::Ok(); }
-  Status OnNotice(const compute::Notice&) override { return Status::Ok(); }
+  // What IF [NOT] EXISTS has skipped counts as a warning, so that a door can tell its client.
+  Status OnNotice(const compute::Notice& notice) override {
+    if (notice.info.message.ends_with(", skipping")) ++skipped_count_;
+    return Status::Ok();
+  }
   Status OnCopyIn(const compute::CopyFormat&) override {
     return copy_source_ == nullptr ? RefuseCopy() : Status::Ok();
   }
@@ -48,6 +52,7 @@ class ResultWriter final : public compute::ResultSink {
   std::shared_ptr<StoredResult> result_ = std::make_shared<StoredResult>();
   std::optional<PageBuilder> builder_;  // None: the statement gives no rows.
   std::string page_bytes_;
+  uint32_t skipped_count_ = 0;
 };
 
 }  // namespace helios::protocol::gateway

@@ -45,6 +45,7 @@ class SessionState {
     std::deque<std::string> last_ids;  // Of its last statements, the newest last.
     size_t statement_count = 0;
     size_t scratch_count = 0;
+    std::string put_location;  // Of its last PUT.
     std::vector<std::function<void()>> on_commit;
   };
   Work& work() { return work_; }
