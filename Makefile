@@ -4,7 +4,7 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-search bench-mysql clean
+        bench-compression bench-search bench-mysql bench-warehouses clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -82,6 +82,11 @@ bench-search: ## Print the speed of searches in documents beside PostgreSQL 15
 	@scripts/bootstrap test
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/search/run.py $(ARGS)
+
+bench-warehouses: ## Print how fast Snowflake's and Databricks' drivers fill pandas, beside psycopg
+	@scripts/bootstrap services
+	@$(MAKE) --no-print-directory build
+	@.venv-services/bin/python bench/warehouses/run.py $(ARGS)
 
 bench-tpch: ## Print the times of TPC-H's queries beside DuckDB and PostgreSQL 15
 	@scripts/bootstrap bench-tpch
