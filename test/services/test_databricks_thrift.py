@@ -35,7 +35,7 @@ VALUES = (
 
 @pytest.fixture
 def warehouse(server: HeliosServer, database: ConnInfo) -> Iterator[Connection]:
-    with connect(server, catalog=database.database) as connection:
+    with connect(server, catalog=database.database, ignore_transactions=False) as connection:
         yield connection
 
 
@@ -196,8 +196,18 @@ def test_transactions(warehouse: Connection, pg: psycopg.Connection) -> None:
     warehouse.rollback()
     rows(warehouse, "INSERT INTO t VALUES (2)")
     assert pg.execute("SELECT * FROM t").fetchall() == []
+    pg.execute("INSERT INTO t VALUES (3)")
+    assert rows(warehouse, "SELECT * FROM t") == [(2,)]
     warehouse.commit()
-    assert pg.execute("SELECT * FROM t").fetchall() == [(2,)]
+    assert pg.execute("SELECT * FROM t ORDER BY n").fetchall() == [(2,), (3,)]
+
+
+def test_a_session_has_its_zone_and_may_make_its_schema(server: HeliosServer, database: ConnInfo) -> None:
+    zone = {"timezone": "Europe/Amsterdam"}
+    with connect(server, catalog=database.database, schema="later", session_configuration=zone) as connection:
+        rows(connection, "CREATE SCHEMA later")
+        assert rows(connection, "CREATE TABLE t AS SELECT timestamp'2024-07-01 12:00:00' AS at") == []
+        assert rows(connection, "SELECT * FROM later.t")[0][0].isoformat() == "2024-07-01T12:00:00+02:00"
 
 
 @pytest.mark.checklist(10)

@@ -45,7 +45,7 @@ ArrowField FieldOf(std::string name, const SparkType& type) {
   return field;
 }
 
-bool IsNative(const SparkType& type, NativeTypes native) {
+bool IsNative(const SparkType& type, const NativeTypes& native) {
   if (type.shape != SparkType::Shape::kScalar) return native.has_composites;
   if (type.scalar == WireType::kDecimal) return native.has_decimals;
   return native.has_timestamps ||
@@ -187,11 +187,12 @@ void AppendSparkText(const gateway::Column& column, const PageColumn& values, si
   }
 }
 
-ArrowRows::ArrowRows(std::span<const gateway::Column> columns, NativeTypes native)
+ArrowRows::ArrowRows(std::span<const gateway::Column> columns, const NativeTypes& native)
     : columns_(columns) {
   for (const gateway::Column& column : columns) {
     const SparkType type = SparkTypeOf(column);
     fields_.push_back(FieldOf(column.field.name, IsNative(type, native) ? type : SparkType()));
+    fields_.back().zone = native.zone;
     fields_.back().metadata.emplace_back("Spark:DataType:SqlName", FormatSparkType(type));
   }
 }

@@ -90,7 +90,7 @@ void AppendJsonRows(std::span<const gateway::Column> columns, const gateway::Pag
 
 // The pages from `first` to before `end`, as a JSON array or an Arrow stream.
 Result<std::string> EncodePages(const Limited& rows, size_t first, size_t end) {
-  const ArrowRows arrow(rows.result.columns(), {});
+  const ArrowRows arrow(rows.result.columns(), rows.operation.native);
   std::string bytes = rows.is_arrow() ? "" : "[";
   if (rows.is_arrow()) arrow.AppendSchema(&bytes);
   for (size_t index = first; index < end; ++index) {

@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "sql/dialect/core/parser.h"
 #include "sql/dialect/databricks/databricks.h"
+#include "types/text.h"
 
 namespace helios::protocol::databricks {
 namespace {
@@ -20,6 +21,17 @@ compute::SessionPolicy PolicyOf(bool autocommits) {
   return {.implicit_end = autocommits ? End::kStatement : End::kCommit,
           .takes_several_statements = false,
           .results_may_change = true};
+}
+
+constexpr const char* kIsolation = "default_transaction_isolation";
+const char* IsolationOf(bool autocommits) {
+  return autocommits ? "read committed" : "repeatable read";
+}
+
+// Arrow's readers know the names of the tz database, and no rules of POSIX.
+std::string ArrowZoneOf(const compute::Session& session) {
+  std::string zone = session.GetSetting("TimeZone");
+  return zone.contains('/') && !zone.contains(',') ? zone : NativeTypes().zone;
 }
 
 std::string InBackticks(std::string_view name) {
@@ -45,9 +57,11 @@ auto InCatalog(const std::string& name, const Open& open) {
 Result<ResultPtr> UseCatalog(QueryRun& run, SessionNote& note, const std::string& catalog,
                              std::string_view schema) {
   if (!EqualsIgnoringCase(catalog, run.database())) {
-    const std::string zone = run.session().GetSetting("TimeZone");
+    const std::vector<std::pair<std::string, std::string>> kept = {
+        {"TimeZone", run.session().GetSetting("TimeZone")},
+        {kIsolation, run.session().GetSetting(kIsolation)}};
     HELIOS_TRY(InCatalog(catalog, [&](const std::string& name) -> Result<bool> {
-      HELIOS_TRY(run.UseDatabase(name, {{"TimeZone", zone}}));
+      HELIOS_TRY(run.UseDatabase(name, kept));
       return true;
     }));
     const std::lock_guard lock(note.mutex);
@@ -63,8 +77,15 @@ Result<ResultPtr> SetAutocommit(QueryRun& run, SessionNote& note, std::optional<
       return Error(ErrorCode::kActiveSqlTransaction)
           .Message("cannot change AUTOCOMMIT inside a transaction");
     }
-    note.autocommits = *wanted;
-    run.SetPolicy(PolicyOf(*wanted));
+    // Databricks' transactions read one snapshot. A single statement waits for rows instead of
+    // failing. The setting is made while each statement commits, so that it opens no transaction.
+    run.SetPolicy(PolicyOf(true));
+    const Status isolated =
+        run.ExecutePostgreSql(fmt::format("SET {} = '{}'", kIsolation, IsolationOf(*wanted)))
+            .status();
+    if (isolated.ok()) note.autocommits = *wanted;
+    run.SetPolicy(PolicyOf(note.autocommits));
+    HELIOS_TRY(isolated);
   }
   const std::pair<std::string, Oid> fields[] = {{"value", type_oid::kText}};
   const QueryRun::TextRow rows[] = {{note.autocommits ? "true" : "false"}};
@@ -102,9 +123,12 @@ Result<ResultPtr> RunStatement(QueryRun& run, SessionNote& note, const Statement
   HELIOS_TRY(const gateway::Parameters parameters, BindParameters(request.sql, request.parameters));
   HELIOS_TRY(const ResultPtr result, run.Execute(request.sql, {&parameters, 1}));
   const compute::StatementFacts& facts = result->facts();
-  if (!result->columns().empty() || !facts.affected_rows.has_value()) return result;
+  using Kind = sql::ast::StatementKind;
+  const bool is_write = facts.kind == Kind::kInsert || facts.kind == Kind::kUpdate ||
+                        facts.kind == Kind::kDelete || facts.kind == Kind::kMerge;
+  if (!result->columns().empty() || !is_write || !facts.affected_rows.has_value()) return result;
   std::vector<std::pair<std::string, Oid>> fields = {{"num_affected_rows", type_oid::kInt8}};
-  if (facts.kind == sql::ast::StatementKind::kInsert) {
+  if (facts.kind == Kind::kInsert) {
     fields.emplace_back("num_inserted_rows", type_oid::kInt8);
   }
   const QueryRun::TextRow counts(fields.size(), std::to_string(*facts.affected_rows));
@@ -133,6 +157,10 @@ Result<gateway::SessionPtr> OpenSession(const Caller& caller, const SessionReque
   options.dialect = &sql::Databricks();
   options.policy = PolicyOf(true);
   options.settings = {{"TimeZone", "UTC"}, {"application_name", "databricks"}};
+  // It holds where USE SCHEMA fails: tools name the schema that they are about to make.
+  if (!request.schema.empty()) {
+    options.settings.emplace_back("search_path", QuoteIdentifier(AsciiLower(request.schema)));
+  }
   const auto note = std::make_shared<SessionNote>();
   const auto open = [&](const std::string& catalog) {
     options.database = note->catalog = catalog;
@@ -141,7 +169,6 @@ Result<gateway::SessionPtr> OpenSession(const Caller& caller, const SessionReque
   HELIOS_TRY(gateway::SessionPtr session,
              InCatalog(request.catalog.empty() ? "helios" : request.catalog, open));
   const Status prepared = RunNow(caller.gateway, *session, [&](QueryRun& run) -> Status {
-    // Tools name the schema that they are about to make.
     if (!request.schema.empty()) {
       const Status used = UseSchema(run, request.schema).status();
       if (!used.Is(ErrorCode::kInvalidSchemaName)) HELIOS_TRY(used);
@@ -182,6 +209,7 @@ Result<gateway::QueryPtr> StartStatement(gateway::HeldSession& session, Statemen
   auto work = [note = session.note<SessionNote>(),
                request = std::move(request)](QueryRun& run) -> Status {
     HELIOS_TRY(ResultPtr result, RunStatement(run, *note, request));
+    request.operation->native.zone = ArrowZoneOf(run.session());
     run.Keep(std::move(result));
     return Status::Ok();
   };

@@ -107,7 +107,7 @@ TableOffset AddField(FlatBufferBuilder& builder, const ArrowField& field) {
   const auto metadata = builder.CreateVector(pairs);
   const auto name = builder.CreateString(field.name);
   flatbuffers::Offset<flatbuffers::String> zone;
-  if (field.type == WireType::kTimestampTz) zone = builder.CreateString("Etc/UTC");
+  if (field.type == WireType::kTimestampTz) zone = builder.CreateString(field.zone);
 
   const auto type_start = builder.StartTable();
   TypeNumber number = TypeNumber::kStruct;

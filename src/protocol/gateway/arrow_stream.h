@@ -25,6 +25,7 @@ struct ArrowField {
   Shape shape = Shape::kValue;
   WireType type = WireType::kText;
   int32_t precision = 0, scale = 0;  // Of kDecimal.
+  std::string zone = "Etc/UTC";      // In which readers show kTimestampTz.
   bool is_nullable = true;
   std::vector<std::pair<std::string, std::string>> metadata;
   std::vector<ArrowField> children;

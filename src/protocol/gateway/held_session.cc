@@ -1,8 +1,6 @@
 #include "protocol/gateway/held_session.h"
 
 #include "protocol/gateway/query_table.h"
-#include "sys/crypto.h"
-#include "sys/randomness.h"
 
 namespace helios::protocol::gateway {
 namespace {
@@ -10,12 +8,19 @@ namespace {
 constexpr size_t kQueueLengthMax = 256;
 constexpr size_t kRememberedRequestsMax = 256;
 
+// Some drivers insist that a session's id is a UUID.
+std::string NewSessionKey() {
+  std::string key = RandomUuid();
+  std::erase(key, '-');
+  return key;
+}
+
 }  // namespace
 
 HeldSession::HeldSession(const Services& services, Identity identity,
                          compute::SessionOptions options, std::any note)
     : services_(services),
-      key_(sys::HexEncode(sys::SecureRandomBytes(16))),
+      key_(NewSessionKey()),
       identity_(std::move(identity)),
       options_(std::move(options)),
       note_(std::move(note)) {}

@@ -41,7 +41,7 @@ class HeldSession final : public compute::SessionObserver,
               std::any note);
   ~HeldSession() override;
 
-  // 32 random hexadecimal digits, by which the gateway finds it. Whoever knows them has the
+  // The 32 digits of a random UUID, by which the gateway finds it. Whoever knows them has the
   // session.
   const std::string& key() const { return key_; }
   const Identity& identity() const { return identity_; }

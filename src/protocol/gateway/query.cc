@@ -7,7 +7,6 @@
 #include "types/uuid.h"
 
 namespace helios::protocol::gateway {
-namespace {
 
 std::string RandomUuid() {
   Uuid uuid;
@@ -18,8 +17,6 @@ std::string RandomUuid() {
   FormatUuid(uuid, &text);
   return text;
 }
-
-}  // namespace
 
 Query::Query(std::string user, std::any note)
     : id_(RandomUuid()),

@@ -16,6 +16,9 @@
 
 namespace helios::protocol::gateway {
 
+// Of version 4, in its text form. Nobody can guess it.
+std::string RandomUuid();
+
 // Shared by the query and by requests that read it while the query is forgotten.
 using ResultPtr = std::shared_ptr<const StoredResult>;
 

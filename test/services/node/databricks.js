@@ -1,5 +1,5 @@
 // node databricks.js PORT CATALOG: prints what the server answers, as JSON.
-const { DBSQLClient } = require('@databricks/sql');
+import { DBSQLClient } from '@databricks/sql';
 
 async function all(started) {
   const operation = await started;

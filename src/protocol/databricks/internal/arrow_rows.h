@@ -14,6 +14,7 @@ struct NativeTypes {
   bool has_timestamps = true;
   bool has_decimals = true;
   bool has_composites = true;
+  std::string zone = "Etc/UTC";  // Of the session, for timestamps.
 };
 
 // As gateway::AppendText, but JSON has no spaces.
@@ -25,7 +26,7 @@ void AppendSparkText(const gateway::Column& column, const gateway::PageColumn& v
 // Thread safety: any thread. Lifetime: the columns outlive it.
 class ArrowRows {
  public:
-  ArrowRows(std::span<const gateway::Column> columns, NativeTypes native);
+  ArrowRows(std::span<const gateway::Column> columns, const NativeTypes& native);
 
   void AppendSchema(std::string* out) const { gateway::AppendArrowSchema(fields_, out); }
   // A data error (class 22) when a value does not have the type that its column declares.

@@ -20,7 +20,7 @@ struct SessionNote {
 
 // What the door keeps with a query: how its client wants the rows, and how far it has read.
 //
-// Thread safety: `next_row` through the mutex; the rest does not change once the query is started.
+// Thread safety: `next_row` through the mutex; the rest does not change once the query has ended.
 struct Operation {
   enum class Format : uint8_t { kColumns, kArrow, kJson };
   enum class Disposition : uint8_t { kInline, kLinks, kEither };  // Of REST.
