@@ -55,6 +55,8 @@ class FormulaRules : public Rules {
                                    std::vector<ExprPtr> arguments, int location) const = 0;
   // Whether a.b may be the field b of the column a: _field(a, 'b') of the schema.
   virtual bool HasFields() const { return false; }
+  // The type of a recursive query's column that begins with this one.
+  virtual SqlType WidenForRecursion(SqlType type) const { return type; }
 
  protected:
   FormulaRules() = default;

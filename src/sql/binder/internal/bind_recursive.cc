@@ -15,6 +15,7 @@
 #include "sql/binder/internal/with_binder.h"
 #include "sql/binder/internal/with_references.h"
 #include "sql/resolve/expr_rules.h"
+#include "sql/resolve/formula_rules.h"
 
 namespace helios::sql::binder {
 
@@ -390,6 +391,9 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   HELIOS_TRY(NameCteColumns(context_, table_, left.columns, &entry_));
   width_ = left.columns.size();
   if (const ExprRules* const rules = ExprRulesOf(types_.rules())) {
+    for (SqlType& type : entry_.column_types) type = rules->WidenForRecursion(type);
+  }
+  if (const FormulaRules* const rules = FormulaRulesOf(types_.rules())) {
     for (SqlType& type : entry_.column_types) type = rules->WidenForRecursion(type);
   }
   const std::vector<SqlType> types = entry_.column_types;

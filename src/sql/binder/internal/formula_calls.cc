@@ -46,7 +46,10 @@ class ScopedFormulaBinder final : public FormulaBinder {
     return BindExpr(context_, formula, scope_);
   }
 
-  std::string DeclaredType(const expr::Expr& value) override {
+  // An aggregate gives one of its values, or an array of them.
+  std::string DeclaredType(const expr::Expr& written) override {
+    const expr::Expr* const aggregated = FindAggregated(RecordShapes::SourceOf(written));
+    const expr::Expr& value = RecordShapes::SourceOf(aggregated != nullptr ? *aggregated : written);
     const std::string_view noted = context_.columns().records().DeclaredOf(value);
     if (!noted.empty() || value.kind != expr::ExprKind::kColumn) return std::string(noted);
     BoundColumns& columns = context_.columns();
@@ -60,18 +63,24 @@ class ScopedFormulaBinder final : public FormulaBinder {
   }
 
   SqlType AggregatedType(const expr::Expr& value) override {
-    if (value.kind != expr::ExprKind::kColumn) return {};
-    const uint32_t id = expr::As<expr::ColumnExpr>(value).index;
-    for (const PendingAggregate& one : scope_.aggregates) {
-      if (one.id == id && !one.call.arguments.empty()) return one.call.arguments[0]->type;
-    }
-    for (const PendingWindow& one : scope_.windows) {
-      if (one.id == id && !one.call.arguments.empty()) return one.call.arguments[0]->type;
-    }
-    return {};
+    const expr::Expr* const aggregated = FindAggregated(value);
+    return aggregated == nullptr ? SqlType() : aggregated->type;
   }
 
  private:
+  // The first argument of the aggregate or window function that the value is. Null: it is none.
+  const expr::Expr* FindAggregated(const expr::Expr& value) const {
+    if (value.kind != expr::ExprKind::kColumn) return nullptr;
+    const uint32_t id = expr::As<expr::ColumnExpr>(value).index;
+    for (const PendingAggregate& one : scope_.aggregates) {
+      if (one.id == id && !one.call.arguments.empty()) return one.call.arguments[0].get();
+    }
+    for (const PendingWindow& one : scope_.windows) {
+      if (one.id == id && !one.call.arguments.empty()) return one.call.arguments[0].get();
+    }
+    return nullptr;
+  }
+
   BindContext& context_;
   QueryScope& scope_;
 };

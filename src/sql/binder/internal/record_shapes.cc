@@ -27,6 +27,17 @@ const RecordShapes::Fields* RecordShapes::Of(const expr::Expr& record,
   return Find(subplans[As<expr::SubplanExpr>(record).subplan]->ids.front());
 }
 
+const expr::Expr& RecordShapes::SourceOf(const expr::Expr& value) {
+  const size_t count = value.children.size();
+  const bool is_case = value.kind == ExprKind::kCase;
+  for (size_t i = 0; i < count && (is_case || value.kind == ExprKind::kCoalesce); ++i) {
+    const bool is_condition = is_case && i % 2 == 0 && i + 1 < count;
+    if (!is_condition && value.children[i]->kind != ExprKind::kConstant)
+      return SourceOf(*value.children[i]);
+  }
+  return value;
+}
+
 uint32_t RecordShapes::OriginOf(uint32_t id) const {
   for (auto from = origins_.find(id); from != origins_.end(); from = origins_.find(id)) {
     id = from->second;
@@ -53,7 +64,11 @@ void RecordShapes::NoteElements(uint32_t id, std::span<const expr::ExprPtr> argu
 }
 
 void RecordShapes::Note(uint32_t id, const expr::Expr& value) {
-  if (value.type.oid == type_oid::kJsonb) declared_[id] = std::string(DeclaredOf(value));
+  if (value.type.oid == type_oid::kJsonb) {
+    const expr::Expr& source = SourceOf(value);
+    if (source.kind == ExprKind::kColumn) NoteCopy(id, As<expr::ColumnExpr>(source).index);
+    declared_[id] = std::string(DeclaredOf(source));
+  }
   if (value.type.oid != type_oid::kRecord) return;
   Fields fields;
   const bool is_known = value.kind == ExprKind::kColumn || value.kind == ExprKind::kParameter ||

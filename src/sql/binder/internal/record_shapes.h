@@ -25,6 +25,8 @@ class RecordShapes {
   // Column `id` gets the value of the expression.
   void Note(uint32_t id, const expr::Expr& value);
 
+  // Of a CASE or COALESCE of jsonb, the first result that is no constant. Else the value itself.
+  static const expr::Expr& SourceOf(const expr::Expr& value);
   // What a dialect has declared that a jsonb holds (kDeclaredFunction); empty: nothing is noted.
   std::string_view DeclaredOf(const expr::Expr& value) const;
   // Column `id` gets the rows of a function with these arguments, which may be an array's elements.

@@ -93,11 +93,7 @@ ast::ExprPtr ReadJsonPath(Parser& parser, ast::ExprPtr left, const Infix&, int l
 
 ast::ExprPtr ReadNullSafeEquals(Parser& parser, ast::ExprPtr left, const Infix& infix,
                                 int location) {
-  auto same = Make<ast::IsDistinct>(location);
-  same->negated = true;
-  same->left = std::move(left);
-  same->right = ReadExpr(parser, infix.power + 1);
-  return same;
+  return warehouse::MakeIsSame(std::move(left), ReadExpr(parser, infix.power + 1), location);
 }
 
 ast::ExprPtr ReadNamedMarker(Parser& parser, const Prefix&) {

@@ -60,41 +60,6 @@ void ReadLateralView(Parser& parser, ast::FromJoin* join) {
   join->on = MakeTruth(true, -1);
 }
 
-// Behind JOIN. The left rows meet one row without columns, if the right ones have a match or none.
-void ReadSemiJoin(Parser& parser, bool is_anti, ast::FromJoin* join) {
-  const int location = join->location;
-  auto matches = Make<ast::SelectStatement>(location);
-  matches->from.push_back(ReadFromItem(parser));
-  ReadJoinCondition(parser, join);
-  auto test = Make<ast::Subquery>(location);
-  if (join->using_columns.empty()) {
-    test->subquery_kind = ast::SubqueryKind::kExists;
-    matches->where = std::move(join->on);
-  } else {
-    auto keys = Make<ast::Row>(location);
-    for (const std::string& name : std::exchange(join->using_columns, {})) {
-      keys->fields.push_back(MakeColumn({name}, location));
-      matches->targets.push_back({MakeColumn({"_right", name}, location), "", location});
-    }
-    matches->from[0] = warehouse::MakeItem(warehouse::SelectAllOf(std::move(matches->from[0])),
-                                           MakeAlias("_right"));
-    test->subquery_kind = ast::SubqueryKind::kAny;
-    test->left = keys->fields.size() == 1 ? std::move(keys->fields[0]) : std::move(keys);
-  }
-  const bool may_be_null = test->left != nullptr;
-  test->query = std::move(matches);
-  join->on = std::move(test);
-  if (is_anti && may_be_null) {
-    auto missing = Make<ast::BooleanTest>(location);
-    missing->test = ast::BooleanTestKind::kNotTrue;
-    missing->operand = std::move(join->on);
-    join->on = std::move(missing);
-  } else if (is_anti) {
-    join->on = MakeNot(std::move(join->on), location);
-  }
-  join->right = warehouse::MakeItem(Make<ast::SelectStatement>(location), nullptr);
-}
-
 }  // namespace
 
 ast::FromPtr ReadOwnItem(Parser& parser) {
@@ -151,12 +116,20 @@ bool ReadOwnJoin(Parser& parser, ast::FromPtr* left) {
 
 // A result is one partition here. So DISTRIBUTE BY changes nothing, and SORT BY sorts all rows.
 void ReadSelectEnd(Parser& parser, ast::SelectStatement* select) {
+  MoveSemiJoins(select);
   warehouse::ReadQualify(parser, select);
   if (parser.Take(Word::kDistribute, Word::kBy)) ReadExprs(parser);
   if (parser.Take(Word::kSort, Word::kBy) || parser.Take(Word::kCluster, Word::kBy)) {
     select->order_by = ReadSortItems(parser);
   }
   if (parser.Is(Word::kPipe)) parser.Refuse("the operator |>");
+}
+
+ast::ExprPtr MakeColumnOfDefault(const ast::NameList& names, int location) {
+  if (names.size() < 3 || !EqualsIgnoringCase(names[names.size() - 3], "default")) return nullptr;
+  ast::NameList stored = names;
+  stored[names.size() - 3] = "public";
+  return MakeColumn(std::move(stored), location);
 }
 
 void NameDefaultSchema(ast::RelationName* relation) {

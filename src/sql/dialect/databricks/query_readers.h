@@ -43,5 +43,13 @@ bool ReadOwnJoin(Parser& parser, ast::FromPtr* left);
 void ReadSelectEnd(Parser& parser, ast::SelectStatement* select);
 // The schema `default` is PostgreSQL's `public`.
 void NameDefaultSchema(ast::RelationName* relation);
+// The same for a column; null: it is of another schema.
+ast::ExprPtr MakeColumnOfDefault(const ast::NameList& names, int location);
+
+// --- semi_joins.cc
+// Behind JOIN: all of the join but its left side.
+void ReadSemiJoin(Parser& parser, bool is_anti, ast::FromJoin* join);
+// Makes conditions of WHERE of those semi and anti joins where that means the same.
+void MoveSemiJoins(ast::SelectStatement* select);
 
 }  // namespace helios::sql::dialect::databricks

@@ -15,6 +15,7 @@ Hooks OwnHooks() {
   hooks.read_target = ReadSelectItem;
   hooks.read_select_end = ReadSelectEnd;
   hooks.read_join = ReadOwnJoin;
+  hooks.make_named = MakeColumnOfDefault;
   hooks.finish_relation = NameDefaultSchema;
   hooks.nulls_are_smallest = true;
   return hooks;

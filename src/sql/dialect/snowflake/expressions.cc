@@ -80,6 +80,14 @@ ast::ExprPtr ReadNextValue(const ast::NameList& names, int location) {
                   MakeText(QuoteQualifiedName({names.begin(), names.end() - 1}), location));
 }
 
+bool ReadOwnNames(Parser& parser, ast::NameList* names) {
+  if (warehouse::ReadIdentifier(parser, names)) return true;
+  do {
+    names->push_back(names->size() == 1 && parser.Is(Word::kDot) ? "public" : parser.ReadName());
+  } while (parser.Take(Word::kDot));
+  return true;
+}
+
 // Without an alias, a column is called as the expression is written, in capitals.
 void ReadSelectItem(Parser& parser, ast::SelectStatement* select) {
   // A comma may end the list.

@@ -22,6 +22,9 @@ void ReadSelectItem(Parser& parser, ast::SelectStatement* select);
 // The call of nextval that `sequence.NEXTVAL` is. Null: the name is another one.
 ast::ExprPtr ReadNextValue(const ast::NameList& names, int location);
 
+// IDENTIFIER, and database..table, whose schema is PUBLIC.
+bool ReadOwnNames(Parser& parser, ast::NameList* names);
+
 // --- from_items.cc
 ast::FromPtr ReadOwnItem(Parser& parser);
 bool RefuseTableOption(Parser& parser, ast::FromTable* table);

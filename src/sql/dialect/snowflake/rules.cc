@@ -24,6 +24,11 @@ class SnowflakeRules final : public warehouse::ExpressionRules {
   SnowflakeRules() : ExpressionRules(warehouse::Vendor::kSnowflake) {}
 
   std::string_view schema() const override { return kFormulaSchema; }
+  // Sums are bigint, and joined texts have any length.
+  SqlType WidenForRecursion(SqlType type) const override {
+    if (type.oid == t::kInt2 || type.oid == t::kInt4) return {t::kInt8};
+    return {type.oid == t::kVarchar ? Oid{t::kText} : type.oid};
+  }
 
  private:
   const warehouse::Formulas& formulas() const override { return FormulasOf(); }

@@ -16,6 +16,7 @@ Hooks OwnHooks() {
   hooks.read_select_end = ReadSelectEnd;
   hooks.read_join = RefuseOwnJoin;
   hooks.finish_with = FindRecursion;
+  hooks.read_names = ReadOwnNames;
   hooks.make_named = ReadNextValue;
   return hooks;
 }

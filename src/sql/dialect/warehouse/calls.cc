@@ -95,62 +95,12 @@ bool ReadCallEnd(Parser& parser, ast::FunctionCall* call) {
   return ignores_nulls;
 }
 
-ast::ExprPtr MakeIsNotNull(ast::ExprPtr value) {
-  auto test = Make<ast::NullTest>(value->location);
-  test->negated = true;
-  test->operand = std::move(value);
-  return test;
-}
-
-void SetRowsFrame(ast::WindowSpec& window, ast::FrameBoundKind start, ast::FrameBoundKind end) {
-  window.base_window = window.is_reference ? std::exchange(window.name, "") : window.base_window;
-  window.is_reference = false;
-  window.has_frame = window.between = true;
-  window.unit = ast::FrameUnit::kRows;
-  window.start.bound = start;
-  window.end.bound = end;
-  if (start == ast::FrameBoundKind::kFollowing) window.start.offset = MakeInteger(1, -1);
-  if (end == ast::FrameBoundKind::kPreceding) window.end.offset = MakeInteger(1, -1);
-}
-
-// FIRST_VALUE, LAG and their kin. With IGNORE NULLS they are aggregates over the other rows.
-ast::ExprPtr FinishValueOfRow(Parser& parser, CallPtr call, bool ignores_nulls) {
-  using Bound = ast::FrameBoundKind;
-  const std::string name = call->name.back();
-  const bool is_shift = name == "lag" || name == "lead";
-  if (call->args.empty()) return call;
-  if (!is_shift && IsSnowflake(parser) && call->over != nullptr && !call->over->has_frame) {
-    SetRowsFrame(*call->over, Bound::kUnboundedPreceding, Bound::kUnboundedFollowing);
-  }
-  if (!ignores_nulls && (call->over != nullptr || is_shift || name == "nth_value")) {
-    if (call->args.size() > 1)
-      call->args[1] = MakeOwn(parser, "_int", call->location, std::move(call->args[1]));
-    return call;
-  }
-  const auto* const step =
-      call->args.size() == 2 ? ast::TryAs<ast::Constant>(call->args[1].get()) : nullptr;
-  if (is_shift && step != nullptr && step->int_value == 1) call->args.pop_back();
-  if (call->args.size() > 1 || name == "nth_value" || (is_shift && call->over == nullptr)) {
-    parser.Refuse(fmt::format("this form of {} with IGNORE NULLS", AsciiUpper(name)),
-                  call->location);
-    return call;
-  }
-  if (name == "lag") SetRowsFrame(*call->over, Bound::kUnboundedPreceding, Bound::kPreceding);
-  if (name == "lead") SetRowsFrame(*call->over, Bound::kFollowing, Bound::kUnboundedFollowing);
-  const bool takes_last = name == "lag" || name.starts_with("last");
-  call->name = {binder::kWarehouseSchema, takes_last ? "last" : "first"};
-  if (ignores_nulls) AddFilter(*call, MakeIsNotNull(CopyOf(parser, *call->args[0])));
-  return call;
-}
-
 // DECODE(value, search, result, …[, default]), where NULL finds NULL.
 ast::ExprPtr MakeDecode(Parser& parser, ast::FunctionCall& call) {
   auto choice = Make<ast::Case>(call.location);
   for (size_t i = 1; i + 1 < call.args.size(); i += 2) {
-    auto same = Make<ast::IsDistinct>(call.location);
-    same->negated = true;
-    same->left = CopyOf(parser, *call.args[0]);
-    same->right = std::move(call.args[i]);
+    ast::ExprPtr same =
+        MakeIsSame(CopyOf(parser, *call.args[0]), std::move(call.args[i]), call.location);
     choice->whens.push_back({std::move(same), std::move(call.args[i + 1]), call.location});
   }
   if (call.args.size() % 2 == 0) choice->else_result = std::move(call.args.back());
@@ -158,16 +108,27 @@ ast::ExprPtr MakeDecode(Parser& parser, ast::FunctionCall& call) {
   return choice;
 }
 
+// Of the results of a choice. Beside a part of a variant, a literal would be read as JSON.
+void TypeTextsBesidePaths(const Parser& parser, std::span<ast::ExprPtr* const> results) {
+  const bool has_path = std::ranges::any_of(results, [](const ast::ExprPtr* result) {
+    const auto* const call = ast::TryAs<ast::FunctionCall>(result->get());
+    return call != nullptr && (call->name.back() == "_field" || call->name.back() == "_subscript");
+  });
+  for (ast::ExprPtr* const result : results) {
+    const auto* const text = ast::TryAs<ast::Constant>(result->get());
+    if (!has_path || text == nullptr || text->constant_kind != ast::ConstantKind::kString) continue;
+    const int location = text->location;
+    *result = MakeOwn(parser, "_text", location, std::move(*result));
+  }
+}
+
 ast::ExprPtr MakeCoalesce(Parser& parser, ast::FunctionCall& call) {
   auto first = Make<ast::Coalesce>(call.location);
   first->args = std::move(call.args);
-  // Beside a variant, a literal would have to be JSON.
-  const auto* const path = ast::TryAs<ast::FunctionCall>(first->args[0].get());
-  const auto* const last = ast::TryAs<ast::Constant>(first->args.back().get());
-  if (path != nullptr && (path->name.back() == "_field" || path->name.back() == "_subscript") &&
-      last != nullptr && last->constant_kind == ast::ConstantKind::kString) {
-    first->args.back() = MakeOwn(parser, "_text", call.location, std::move(first->args.back()));
-  }
+  std::vector<ast::ExprPtr*> results;
+  results.reserve(first->args.size());
+  for (ast::ExprPtr& result : first->args) results.push_back(&result);
+  TypeTextsBesidePaths(parser, results);
   return first;
 }
 
@@ -212,6 +173,10 @@ ast::ExprPtr MakeSpecialCall(Parser& parser, CallPtr& call) {
   const std::string name = call->name.back();
   const size_t count = call->args.size();
   if (name == "count" && count > 1) return MakeCountOfRows(parser, std::move(call));
+  if (name == "count" && count == 1 && call->distinct && call->filter == nullptr &&
+      IsOverWholePartition(*call)) {
+    return CountDistinctInWindow(parser, std::move(call));
+  }
   if (call->distinct || call->over != nullptr || call->filter != nullptr ||
       !call->order_by.empty()) {
     return nullptr;
@@ -222,6 +187,8 @@ ast::ExprPtr MakeSpecialCall(Parser& parser, CallPtr& call) {
   if (name == "coalesce" || (count == 2 && (name == "nvl" || name == "ifnull")))
     return MakeCoalesce(parser, *call);
   if (name == "decode" && count > 2) return MakeDecode(parser, *call);
+  if (name == "iff" && count == 3)
+    TypeTextsBesidePaths(parser, std::array{&call->args[1], &call->args[2]});
   if (name == "concat") return MakeConcat(parser, *call);
   if (name != "grouping" && name != "grouping_id") return nullptr;
   auto grouping = Make<ast::Grouping>(call->location);
@@ -244,7 +211,30 @@ void NameUnits(const Parser& parser, const Formula& formula, ast::FunctionCall& 
   }
 }
 
+// The call as a macro or a formula, if the dialect has one of its name.
+ast::ExprPtr ApplyTables(Parser& parser, CallPtr call) {
+  const Flavor& flavor = FlavorOf(parser);
+  bool has_formula = false;
+  for (const Formula* const formula : flavor.formulas().Named(call->name[0])) {
+    has_formula |= !formula->row.is_macro;
+    if (!formula->Takes(call->args.size())) continue;
+    NameUnits(parser, *formula, *call);
+    if (formula->row.is_macro) return ExpandMacro(parser, *formula, *call);
+  }
+  if (has_formula) call->name.insert(call->name.begin(), std::string(flavor.formulas().schema()));
+  return call;
+}
+
 }  // namespace
+
+ast::ExprPtr ReadChoice(Parser& parser, const Prefix& prefix) {
+  ast::ExprPtr read = ReadCase(parser, prefix);
+  auto& choice = ast::As<ast::Case>(*read);
+  std::vector<ast::ExprPtr*> results = {&choice.else_result};
+  for (ast::CaseWhen& when : choice.whens) results.push_back(&when.result);
+  TypeTextsBesidePaths(parser, results);
+  return read;
+}
 
 ast::ExprList ReadCallArguments(Parser& parser) {
   ast::ExprList arguments;
@@ -268,22 +258,19 @@ ast::ExprPtr ReadFunctionCall(Parser& parser, ast::NameList name, int location) 
   if (!is_plain || parser.has_failed()) return call;
   constexpr std::string_view kOfRows[] = {"first_value", "last_value", "nth_value", "lag", "lead"};
   const bool is_pick =
-      call->name[0] == "first" || call->name[0] == "last" || call->name[0] == "any_value";
-  if (std::ranges::find(kOfRows, call->name[0]) != std::end(kOfRows) ||
-      (is_pick && ignores_nulls)) {
+      !IsSnowflake(parser) && (call->name[0] == "first" || call->name[0] == "last" ||
+                               (call->name[0] == "any_value" && ignores_nulls));
+  if (std::ranges::find(kOfRows, call->name[0]) != std::end(kOfRows) || is_pick) {
     return FinishValueOfRow(parser, std::move(call), ignores_nulls);
   }
   if (ignores_nulls) parser.Refuse(fmt::format("IGNORE NULLS of {}", call->name[0]), location);
   if (ast::ExprPtr special = MakeSpecialCall(parser, call)) return special;
-  bool has_formula = false;
-  for (const Formula* const formula : flavor.formulas().Named(call->name[0])) {
-    has_formula |= !formula->row.is_macro;
-    if (!formula->Takes(call->args.size())) continue;
-    NameUnits(parser, *formula, *call);
-    if (formula->row.is_macro) return ExpandMacro(parser, *formula, *call);
+  // An array can lose its equal elements afterwards.
+  if (call->name[0] == "array_agg" && call->distinct && call->over != nullptr) {
+    call->distinct = false;
+    return MakeOwn(parser, "array_distinct", location, ApplyTables(parser, std::move(call)));
   }
-  if (has_formula) call->name.insert(call->name.begin(), std::string(flavor.formulas().schema()));
-  return call;
+  return ApplyTables(parser, std::move(call));
 }
 
 }  // namespace helios::sql::dialect::warehouse

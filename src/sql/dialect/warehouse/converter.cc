@@ -113,9 +113,10 @@ Result<expr::ExprPtr> Converter::To(expr::ExprPtr value, SqlType target, bool is
     // Where PostgreSQL reads the literal alike, it becomes a constant that an index can look up.
     const bool is_count = text != nullptr && HasDate(wanted) &&
                           text->find_first_not_of("0123456789") == std::string::npos;
-    if (text == nullptr || (wanted != Kind::kJson && wanted != Kind::kBytes && !is_count)) {
+    if (text == nullptr ||
+        (wanted != Kind::kJson && wanted != Kind::kBytes && !is_count && !is_try)) {
       Result<expr::ExprPtr> read = types_.Cast(value->Clone(), target, location);
-      const bool has_second_try = is_try || DiffersFromPostgreSql(Kind::kText, wanted);
+      const bool has_second_try = DiffersFromPostgreSql(Kind::kText, wanted);
       if (read.ok() || text == nullptr || !has_second_try) return read;
     }
     HELIOS_TRY(value, types_.ResolveUnknown(std::move(value)));

@@ -150,6 +150,10 @@ Result<expr::ExprPtr> ExpressionRules::MakeOwnCall(binder::FormulaBinder& binder
     return WithDigitsOfSum(binder.types(), std::move(arguments[0]), added, vendor_);
   }
   HELIOS_CHECK(name == "_cast" || name == "_try_cast");
+  const TypeInfo* const target = FindType(arguments[1]->type.oid);
+  if (target != nullptr && (target->is_pseudo || arguments[1]->type.oid == t::kUnknown)) {
+    return NoFormula(binder.types(), name, arguments);
+  }
   return Converter(binder.types(), vendor_)
       .To(std::move(arguments[0]), arguments[1]->type, name != "_cast");
 }

@@ -52,6 +52,7 @@ class Formulas {
   Formulas(std::string_view schema, std::span<const FormulaRow> own);
 
   std::string_view schema() const { return schema_; }
+  const std::vector<std::unique_ptr<Formula>>& all() const { return all_; }
   // In the order in which they are tried.
   std::span<const Formula* const> Named(std::string_view name) const;
   // The tree of a row's text, with the schemas of its calls. All of it is at `location`.

@@ -153,10 +153,7 @@ ast::ExprPtr ReadSessionValue(Parser& parser, const Prefix& prefix) {
 ast::ExprPtr ReadDefaultOrName(Parser& parser, const Prefix& prefix) {
   if (!parser.IsAhead(Word::kDot)) return ReadDefault(parser, prefix);
   ast::ExprPtr named = ReadNamed(parser);
-  auto* const column = ast::TryAs<ast::ColumnRef>(named.get());
   auto* const call = ast::TryAs<ast::FunctionCall>(named.get());
-  if (!IsSnowflake(parser) && column != nullptr && column->names.size() > 2)
-    column->names[0] = "public";
   if (!IsSnowflake(parser) && call != nullptr) call->name[0] = "public";
   return named;
 }

@@ -43,6 +43,9 @@ void HandOnForm(Parser& parser, const ast::FunctionCall& call, ast::FunctionCall
   if (aggregate.order_by.empty()) aggregate.order_by = std::move(form->order_by);
   if (form->filter != nullptr) AddFilter(aggregate, std::move(form->filter));
   aggregate.over = std::move(form->over);
+  if (!aggregate.within_group && !aggregate.order_by.empty() && IsOverWholePartition(aggregate)) {
+    SortWindowInstead(aggregate);
+  }
   // With DISTINCT, PostgreSQL sorts only by the arguments themselves.
   if (!aggregate.distinct || aggregate.within_group || aggregate.args.empty()) return;
   for (ast::SortItem& item : aggregate.order_by) item.expr = CopyOf(parser, *aggregate.args[0]);

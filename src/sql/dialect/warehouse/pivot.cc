@@ -90,11 +90,7 @@ ast::FromPtr ReadPivot(Parser& parser, ast::FromPtr item) {
     for (const PivotPart& aggregate : aggregates) {
       ast::ExprPtr cell = CopyOf(parser, *aggregate.expr);
       ForEachAggregate(*cell, [&](ast::FunctionCall& call) {
-        auto same = Make<ast::IsDistinct>(location);
-        same->negated = true;
-        same->left = CopyOf(parser, *key);
-        same->right = CopyOf(parser, *value.expr);
-        AddFilter(call, std::move(same));
+        AddFilter(call, MakeIsSame(CopyOf(parser, *key), CopyOf(parser, *value.expr), location));
       });
       if (fallback != nullptr) {
         auto first = Make<ast::Coalesce>(location);
@@ -145,12 +141,7 @@ ast::FromPtr ReadUnpivot(Parser& parser, ast::FromPtr item) {
   query->from.push_back(MakeItem(SelectAllOf(std::move(item)), MakeAlias("_source")));
   query->from.push_back(MakeItem(std::move(pairs), MakeAlias("_pairs", {key_name, value_name})));
   ast::As<ast::FromSubquery>(*query->from.back()).lateral = true;
-  if (!keeps_nulls) {
-    auto test = Make<ast::NullTest>(location);
-    test->negated = true;
-    test->operand = MakeColumn({"_pairs", value_name}, location);
-    query->where = std::move(test);
-  }
+  if (!keeps_nulls) query->where = MakeIsNotNull(MakeColumn({"_pairs", value_name}, location));
   return MakeItem(std::move(query), ReadAliasWithColumns(parser));
 }
 

@@ -25,6 +25,21 @@ ast::ExprPtr CopyOf(Parser& parser, const ast::Expr& expr) {
   return MakeNull(expr.location);
 }
 
+ast::ExprPtr MakeIsNotNull(ast::ExprPtr value) {
+  auto test = Make<ast::NullTest>(value->location);
+  test->negated = true;
+  test->operand = std::move(value);
+  return test;
+}
+
+ast::ExprPtr MakeIsSame(ast::ExprPtr left, ast::ExprPtr right, int location) {
+  auto same = Make<ast::IsDistinct>(location);
+  same->negated = true;
+  same->left = std::move(left);
+  same->right = std::move(right);
+  return same;
+}
+
 ast::ExprPtr MakeStar(std::string relation, int location) {
   auto star = Make<ast::ColumnRef>(location);
   star->star = true;

@@ -24,6 +24,9 @@ ast::ExprPtr MakeOwnCast(const Parser& parser, ast::ExprPtr value, ast::TypeName
                          int location);
 // A copy of what the parser has read. Copies of copies grow exponentially, so a large one fails.
 ast::ExprPtr CopyOf(Parser& parser, const ast::Expr& expr);
+ast::ExprPtr MakeIsNotNull(ast::ExprPtr value);
+// IS NOT DISTINCT FROM
+ast::ExprPtr MakeIsSame(ast::ExprPtr left, ast::ExprPtr right, int location);
 // `*`, or `relation.*`.
 ast::ExprPtr MakeStar(std::string relation, int location);
 // SELECT * FROM item
@@ -66,12 +69,25 @@ ast::ExprPtr MakeParameter(int number, int location);
 
 // --- calls.cc, macros.cc
 ast::ExprPtr ReadFunctionCall(Parser& parser, ast::NameList name, int location);
+// CASE
+ast::ExprPtr ReadChoice(Parser& parser, const Prefix& prefix);
 // Up to the parenthesis that ends them, which it passes. They may have names.
 ast::ExprList ReadCallArguments(Parser& parser);
 // What the call stands for. The aggregates of the macro get its DISTINCT, order, filter and window.
 ast::ExprPtr ExpandMacro(Parser& parser, const Formula& macro, ast::FunctionCall& call);
 // Parameters, then the body.
 inline constexpr char kLambdaCall[] = "lambda";
+
+// --- windows.cc
+// Whether the call has a window without an order and a frame.
+bool IsOverWholePartition(const ast::FunctionCall& call);
+// Gives the order of an aggregate to its window. Requires: IsOverWholePartition.
+void SortWindowInstead(ast::FunctionCall& call);
+// COUNT(DISTINCT value). Requires: IsOverWholePartition.
+ast::ExprPtr CountDistinctInWindow(Parser& parser, std::unique_ptr<ast::FunctionCall> call);
+// FIRST_VALUE, LAG and their kin. With IGNORE NULLS they are aggregates over the other rows.
+ast::ExprPtr FinishValueOfRow(Parser& parser, std::unique_ptr<ast::FunctionCall> call,
+                              bool ignores_nulls);
 
 // --- clauses.cc
 bool ReadSelectOption(Parser& parser, ast::SelectStatement* select);

@@ -58,7 +58,7 @@ std::span<const Prefix> SharedPrefixes() {
       {kNull, power::kOperand, ReadNull},
       {kTrue, power::kOperand, ReadTrue},
       {kFalse, power::kOperand, ReadFalse},
-      {kCase, power::kOperand, ReadCase},
+      {kCase, power::kOperand, ReadChoice},
       {kInterval, power::kOperand, ReadInterval},
       {kCurrentDate, power::kOperand, ReadSessionValue},
       {kCurrentTime, power::kOperand, ReadSessionValue},
