@@ -77,8 +77,9 @@ Result<int32_t> ArrayLength(std::string_view json) {
 }
 bool Contained(std::string_view left, std::string_view right) { return JsonbContains(right, left); }
 bool ExistsAny(std::string_view json, std::string_view keys) {
-  for (const std::string& key : TextElements(keys)) {
-    if (JsonbExists(json, key)) return true;
+  const ArrayReader array(keys);
+  for (uint32_t at = 0; at < array.size(); ++at) {
+    if (!array.IsNull(at) && JsonbExists(json, array.Bytes(at))) return true;
   }
   return false;
 }

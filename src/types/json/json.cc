@@ -280,10 +280,21 @@ namespace {
 
 // Past the closing quote of the string that starts at `at`.
 size_t SkipString(std::string_view json, size_t at) {
-  for (++at; at < json.size() && json[at] != '"'; ++at) {
+  // Keys and short values end before a search would have begun.
+  constexpr size_t kShortBytes = 16;
+  const size_t short_end = std::min(json.size(), at + kShortBytes);
+  for (++at; at < short_end; ++at) {
+    if (json[at] == '"') return at + 1;
     if (json[at] == '\\') ++at;
   }
-  return at + 1;
+  while ((at = json.find('"', at)) != std::string_view::npos) {
+    // The opening quote ends the run of backslashes at the latest.
+    size_t backslash_count = 0;
+    while (json[at - 1 - backslash_count] == '\\') ++backslash_count;
+    ++at;
+    if (backslash_count % 2 == 0) return at;
+  }
+  return json.size() + 1;
 }
 
 }  // namespace
@@ -352,6 +363,9 @@ std::string JsonKeyText(std::string_view key_token) {
 }
 
 bool JsonKeyIs(std::string_view key_token, std::string_view key) {
+  // Escapes only make a token longer, and most keys differ from their first character on.
+  if (key_token.size() < key.size() + 2) return false;
+  if (!key.empty() && key_token[1] != key[0] && key_token[1] != '\\') return false;
   if (key_token.find('\\') == std::string_view::npos) {
     return key_token.substr(1, key_token.size() - 2) == key;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/hash.h"
+#include "types/fast_parse.h"
 #include "types/json/internal/scan.h"
 #include "types/json/json.h"
 
@@ -330,14 +331,28 @@ int CompareViews(std::string_view left, std::string_view right) {
   return order < 0 ? -1 : (order > 0 ? 1 : 0);
 }
 
+int CompareJsonNumbers(std::string_view left, std::string_view right) {
+  if (left == right) return 0;
+  int64_t coefficients[2];
+  int32_t scales[2];
+  if (!ParsePlainDecimal(left, &coefficients[0], &scales[0]) ||
+      !ParsePlainDecimal(right, &coefficients[1], &scales[1])) {
+    return Numeric::Compare(Numeric::Parse(left).value(), Numeric::Parse(right).value());
+  }
+  // 18 digits, shifted by at most 18.
+  __int128 a = coefficients[0];
+  __int128 b = coefficients[1];
+  for (; scales[0] < scales[1]; ++scales[0]) a *= 10;
+  for (; scales[1] < scales[0]; ++scales[1]) b *= 10;
+  return static_cast<int>(a > b) - static_cast<int>(a < b);
+}
+
 int CompareScalars(JsonType type, std::string_view left, std::string_view right) {
   switch (type) {
     case JsonType::kString:
       return CompareViews(JsonKeyText(left), JsonKeyText(right));
-    case JsonType::kNumber: {
-      if (left == right) return 0;
-      return Numeric::Compare(Numeric::Parse(left).value(), Numeric::Parse(right).value());
-    }
+    case JsonType::kNumber:
+      return CompareJsonNumbers(left, right);
     case JsonType::kBool:
       return static_cast<int>(left[0] == 't') - static_cast<int>(right[0] == 't');
     default:

@@ -111,3 +111,6 @@ SELECT '{"a":{}}'::jsonb #- '{a,NULL}';
 SELECT '[1,"x"]'::jsonb @? '$[*].double()', '["x",1]'::jsonb @? '$[*].double()', '[1,"x"]'::jsonb @? 'strict $[*].double()', '[1,"x"]'::jsonb @? '$[*].double() ? (@ > 5)', '[1,"x"]'::jsonb @? '$[*].double().abs()', '[{"a":1},2]'::jsonb @? '$[*].keyvalue()', '[1,"x"]'::jsonb @? '$ ? (@[*].double() > 0)', '[1,"x"]'::jsonb @? '$[*].double() + 1';
 SELECT jsonb_path_exists('[1,"x"]', '$[*].double()');
 SELECT jsonb_path_exists('["x",1]', '$[*].double()');
+SELECT a, b, a < b, a = b FROM unnest('{-2,-1.50,-1.5,0,0.000000000000000001,999999999999999999,99999999999999999.9,1e30}'::jsonb[]) a, unnest('{-1.5,0.0,999999999999999999}'::jsonb[]) b ORDER BY a::text COLLATE "C", b;
+SELECT doc -> 'b', doc -> 'a' FROM (SELECT jsonb_build_object('a', repeat('x', n) || tail, 'b', n) AS doc FROM generate_series(11, 18) n, unnest(ARRAY['', '\', '\\', '"', '\"']) tail) docs ORDER BY 1, length(doc ->> 'a'), doc ->> 'a' COLLATE "C";
+SELECT '{"\u0061b": 1, "": 2}'::json -> 'ab', '{"a": 1, "": 2}'::json -> '', '{"": 1}'::jsonb ?| ARRAY[NULL, 'x'], '["x"]'::jsonb ?| ARRAY[NULL, 'x'];
