@@ -249,6 +249,42 @@ Result<std::string> FromArray(std::string_view value, int32_t typmod, bool) {
   return WithTypmod({kTo, typmod}, std::move(converted));
 }
 
+// Of two sparse vectors, each as a bigint[] of indices and a real[] of values. Unlike those of a
+// sparsevec, the indices have no bound. They may come in any order.
+Result<double> SparseInnerProduct(std::string_view left_indices, std::string_view left_values,
+                                  std::string_view right_indices, std::string_view right_values) {
+  const ArrayReader indices[] = {ArrayReader(left_indices), ArrayReader(right_indices)};
+  const ArrayReader values[] = {ArrayReader(left_values), ArrayReader(right_values)};
+  for (const size_t side : {0, 1}) {
+    if (indices[side].has_nulls() || values[side].has_nulls()) {
+      return Error(ErrorCode::kNullNotAllowed).Message("array must not contain nulls");
+    }
+    if (indices[side].size() != values[side].size()) {
+      return Error(ErrorCode::kDataException)
+          .Message("sparse vector has {} indices but {} values", indices[side].size(),
+                   values[side].size());
+    }
+  }
+  // The shorter one is sorted, and each index of the longer one is looked up in it.
+  const size_t shorter = indices[0].size() < indices[1].size() ? 0 : 1;
+  const size_t longer = 1 - shorter;
+  std::vector<std::pair<int64_t, float>> sorted(indices[shorter].size());
+  for (uint32_t at = 0; at < sorted.size(); ++at) {
+    sorted[at] = {indices[shorter].Fixed<int64_t>(at), values[shorter].Fixed<float>(at)};
+  }
+  const auto index_of = &std::pair<int64_t, float>::first;
+  std::ranges::sort(sorted, {}, index_of);
+  double sum = 0;
+  for (uint32_t at = 0; at < indices[longer].size(); ++at) {
+    const auto index = indices[longer].Fixed<int64_t>(at);
+    for (auto same = std::ranges::lower_bound(sorted, index, {}, index_of);
+         same != sorted.end() && same->first == index; ++same) {
+      sum += static_cast<double>(same->second) * values[longer].Fixed<float>(at);
+    }
+  }
+  return sum;
+}
+
 template <Oid kFrom>
 std::string ToArray(std::string_view value, int32_t, bool) {
   ArrayBuilder builder(type_oid::kFloat4);
@@ -349,6 +385,7 @@ constexpr KernelEntry kKernels[] = {
     HELIOS_ELEMENTWISE("vector", kVector),
     HELIOS_ELEMENTWISE("halfvec", kHalfvec),
     {"sparsevec_l2_normalize", Map<Normalize<kSparsevec>>},
+    {"sparse_inner_product", Map<SparseInnerProduct>},
     {"vector_dims", Map<DimensionCount<kVector>>},
     {"halfvec_vector_dims", Map<DimensionCount<kHalfvec>>},
     {"vector_norm", Map<Norm<kVector>>},
