@@ -47,7 +47,7 @@ OWNERS = {
     "rocksdb/": ["kv"],
     "pg_query": ["sql"],
     "protobuf": ["sql", "rpc", "hidb"],
-    "google/protobuf": ["rpc", "hidb"],
+    "google/protobuf": ["rpc", "hidb", "protocol/pinecone"],
     "grpc": ["rpc", "hidb"],
     "rdma/": ["rpc"],
     "boost/asio": ["sys", "protocol/http"],

@@ -1,6 +1,7 @@
 #include "server/service_doors.h"
 
 #include "protocol/databricks/door.h"
+#include "protocol/pinecone/door.h"
 #include "protocol/snowflake/door.h"
 #include "sys/metrics.h"
 
@@ -25,6 +26,7 @@ struct ServiceDoors::Doors {
   protocol::gateway::Gateway& gateway;
   const ServerConfig& config;
   protocol::databricks::Door databricks{gateway};
+  protocol::pinecone::Door pinecone{gateway, sys::SystemClock()};
   protocol::snowflake::Door snowflake{
       gateway, sys::SystemClock(), {.stage_directory = config.data_dir + "/spill/stages"}};
 };
@@ -45,6 +47,7 @@ ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
   add_gauge("heliosdb_http_result_disk_bytes", "Disk of results that are kept for fetching",
             [this] { return gateway_.queries().used().disk_bytes; });
   doors_->databricks.AddRoutes(router);
+  doors_->pinecone.AddRoutes(router);
   doors_->snowflake.AddRoutes(router);
 }
 
