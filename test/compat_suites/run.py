@@ -190,12 +190,12 @@ def log_path_of(name: str) -> Path:
 
 
 def run_pytest(
-    name: str, arguments: list[str], source: Path, environment: dict[str, str]
+    name: str, arguments: list[str], source: Path, environment: dict[str, str], python: Path | None = None
 ) -> list[Outcome]:
     log_path = log_path_of(name)
     result = RESULTS / f"{name}.xml"
     result.unlink(missing_ok=True)
-    command = [sys.executable, "-m", "pytest", *arguments, f"--junitxml={result}"]
+    command = [python or sys.executable, "-m", "pytest", *arguments, f"--junitxml={result}"]
     # A run that was broken off must not speak to the next one, nor a checkout get files.
     command += ["-q", "--cache-clear", "-o", f"cache_dir={RESULTS / 'pytest'}"]
     # Tests are named from here on, whatever lies above.
