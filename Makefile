@@ -4,7 +4,7 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-search bench-mysql bench-warehouses clean
+        bench-compression bench-search bench-mysql bench-pinecone bench-warehouses clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -139,6 +139,11 @@ bench-vectors-sql: ## Print the speed of vector queries as ratios to PostgreSQL 
 	@scripts/bootstrap bench-vectors-sql
 	@$(MAKE) --no-print-directory build
 	@.venv-ann/bin/python bench/vectors_sql/run.py $(ARGS)
+
+bench-pinecone: ## Print the speed of searches by Pinecone's protocol as ratios to PostgreSQL's protocol
+	@scripts/bootstrap services
+	@$(MAKE) --no-print-directory build
+	@.venv-services/bin/python bench/pinecone/run.py $(ARGS)
 
 clean: ## Remove what was built; the virtual environment stays
 	@rm -rf build .cache

@@ -30,6 +30,7 @@ from harness.target import Server
 from harness.wire import ServerError
 from measure import Point, rate_at
 from servers import Client
+from tables import print_table
 
 EXPERIMENTS = ("searches", "first", "filters", "costs", "inserts", "deletes")
 EFFORTS = (10, 14, 20, 28, 40, 56, 80, 112, 160, 224, 320, 448, 640, 1000)
@@ -73,18 +74,7 @@ class Report:
     def __init__(self) -> None:
         self.points: list[list[object]] = []
 
-    def table(self, title: str, header: list[str], lines: list[list[str]]) -> None:
-        widths = [max(len(line[i]) for line in [header, *lines]) for i in range(len(header))]
-        print(f"\n{title}\n")
-        for number, line in enumerate([header, *lines]):
-            cells = [
-                text.ljust(width) if column == 0 else text.rjust(width)
-                for column, (text, width) in enumerate(zip(line, widths, strict=True))
-            ]
-            print(f"| {' | '.join(cells)} |")
-            if number == 0:
-                dashes = ["-" * width if i == 0 else "-" * (width - 1) + ":" for i, width in enumerate(widths)]
-                print(f"| {' | '.join(dashes)} |", flush=True)
+    table = staticmethod(print_table)
 
     def write(self, path: Path) -> None:
         with path.open("w", newline="") as file:
