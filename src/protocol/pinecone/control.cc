@@ -1,5 +1,6 @@
 #include "protocol/pinecone/control.h"
 
+#include "protocol/pinecone/errors.h"
 #include "sql/deparse/deparse.h"
 #include "sys/crypto.h"
 #include "sys/randomness.h"
@@ -7,9 +8,17 @@
 namespace helios::protocol::pinecone {
 namespace {
 
+constexpr size_t kCommentBytesMax = size_t{64} << 10;
+
 Status WriteComment(Database& database, const Index& index) {
+  const std::string comment = index.Comment();
+  if (comment.size() > kCommentBytesMax) {
+    return Invalid("the definition of an index has at most {} bytes", kCommentBytesMax);
+  }
+  // Defaults may have taken it past a limit. An index that cannot be read cannot be deleted either.
+  HELIOS_TRY(Index::FromComment(index.name(), comment));
   return database.RunOnce(
-      fmt::format("COMMENT ON TABLE {} IS {}", index.table(), sql::QuoteLiteral(index.Comment())));
+      fmt::format("COMMENT ON TABLE {} IS {}", index.table(), sql::QuoteLiteral(comment)));
 }
 
 // Nobody else changes the comment until the transaction ends.
