@@ -103,7 +103,8 @@ def main() -> None:
         rounds = [{name: measure(name, server, arguments.rows) for name in CLIENTS} for _ in range(arguments.rounds)]
     best = {name: min(found[name][0] for found in rounds) for name in CLIENTS}
     print(f"{arguments.rows:,} rows of 7 columns into pandas\n")
-    print("| client | seconds | times as fast as psycopg | server's peak, MB | of that new, MB |\n|---|--:|--:|--:|--:|")
+    print("| client | seconds | times as fast as psycopg | server's peak, MB | of that new, MB |")
+    print("|---|--:|--:|--:|--:|")
     for name, seconds in best.items():
         peak, growth = (max(found[name][index] for found in rounds) // MEGABYTE for index in (1, 2))
         print(f"| {name} | {seconds:.2f} | {best['psycopg'] / seconds:.1f} | {peak} | {growth} |")

@@ -28,12 +28,14 @@ def connect(server: HeliosServer, **options: object) -> SnowflakeConnection:
         "protocol": "http",
         "user": server.info.user,
         "login_timeout": 20,
-        "disable_ocsp_checks": True,
     }
     if not {"token", "private_key"} & options.keys():
         usual["password"] = server.info.password or "any"
     if IS_DRIVER_4:
-        usual["platform_detection_timeout_seconds"] = 0
+        usual |= {"platform_detection_timeout_seconds": 0, "disable_ocsp_checks": True}
+    else:
+        # It checks no revocations unless asked to. It warns where this is not said.
+        usual["enable_server_session_keep_alive_auto_detection"] = True
     return snowflake.connector.connect(**usual | options)
 
 

@@ -40,15 +40,24 @@ def table(connection: SnowflakeConnection) -> list[tuple]:
 
 def test_files_are_put_listed_fetched_and_removed(sf: SnowflakeConnection, tmp_path: Path) -> None:
     for name in ("a.csv", "b.csv"):
-        (tmp_path / name).write_text(name)
-    assert len(rows(sf, f"PUT file://{tmp_path}/*.csv @s/day")) == 2
+        put(sf, tmp_path / name, name, "@s/day")
     put(sf, tmp_path / "c.txt", "plain", "@s AUTO_COMPRESS = FALSE")
     assert [row[0] for row in rows(sf, "LIST @s")] == ["s/c.txt", "s/day/a.csv.gz", "s/day/b.csv.gz"]
     (tmp_path / "back").mkdir()
     assert len(rows(sf, f"GET @s/day file://{tmp_path}/back/")) == 2
-    assert [gzip.decompress(path.read_bytes()) for path in sorted(tmp_path.glob("back/**/*.gz"))] == [b"a.csv", b"b.csv"]
+    fetched = sorted(tmp_path.glob("back/**/*.gz"))
+    assert [gzip.decompress(path.read_bytes()) for path in fetched] == [b"a.csv", b"b.csv"]
     assert rows(sf, "REMOVE @s PATTERN = '.*[.]gz'") == [("s/day/a.csv.gz", "removed"), ("s/day/b.csv.gz", "removed")]
     assert [row[:2] for row in rows(sf, "LIST @s")] == [("s/c.txt", 5)]
+
+
+def test_a_wildcard_puts_each_file_once(sf: SnowflakeConnection, tmp_path: Path) -> None:
+    for name, text in {"a.csv": "1,a", "b.csv": "2,b", "twin.csv": "2,b"}.items():
+        (tmp_path / name).write_text(text)
+    for _ in range(2):
+        assert len(rows(sf, f"PUT file://{tmp_path}/*.csv @s")) == 3
+    rows(sf, "COPY INTO t FROM @s")
+    assert table(sf) == [(1, "a"), (2, "b"), (2, "b")]
 
 
 def test_the_stage_of_put_may_be_a_bind(server: HeliosServer, tmp_path: Path) -> None:

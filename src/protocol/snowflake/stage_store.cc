@@ -155,6 +155,13 @@ Status StageStore::PutFile(const std::string& user, uint64_t stage_id, std::stri
   return Status::Ok();
 }
 
+size_t StageStore::CountUpload(int64_t link_end_us, std::string what) {
+  const std::lock_guard lock(mutex_);
+  upload_counts_.erase(upload_counts_.begin(),
+                       upload_counts_.lower_bound({clock_.MonotonicMicros(), ""}));
+  return ++upload_counts_[{link_end_us, std::move(what)}];
+}
+
 std::vector<FilePtr> StageStore::Files(const std::string& user, uint64_t stage_id,
                                        std::string_view prefix) const {
   const std::lock_guard lock(mutex_);

@@ -20,6 +20,7 @@ struct Link {
   std::string name;
   bool overwrites = false;
   bool compresses = false;
+  int64_t end_us = 0;  // Set by LinkOf.
 };
 
 std::string UrlOf(const Scope& scope, const Link& link) {
@@ -48,9 +49,10 @@ std::optional<Link> LinkOf(Services& services, const http::Request& request) {
             .stage_id = static_cast<uint64_t>(number("s")),
             .name = TextMemberOf(*content, "n"),
             .overwrites = MemberOf(*content, "o") == "true",
-            .compresses = MemberOf(*content, "c") == "true"};
+            .compresses = MemberOf(*content, "c") == "true",
+            .end_us = number("e")};
   const bool fits = (link.method == "PUT") == (request.method == "PUT");
-  if (!fits || number("e") <= services.clock.MonotonicMicros()) return std::nullopt;
+  if (!fits || link.end_us <= services.clock.MonotonicMicros()) return std::nullopt;
   return link;
 }
 
@@ -166,12 +168,14 @@ size_t UploadBytesMax(Services& services, const http::Request& head) {
 }
 
 http::Response TakeFile(Services& services, const http::Request& request) {
-  constexpr size_t kMadeNameBytes = 8;
   std::optional<Link> link = LinkOf(services, request);
   if (!link.has_value()) return http::PlainAnswer(404);
   std::string& name = link->name;
   if (name.empty() || name.ends_with('/')) {
-    name += "file_" + sys::HexEncode(sys::SecureRandomBytes(kMadeNameBytes));
+    // The same PUT again then adds nothing, and two files with one content stay two.
+    name += "file_" + sys::HexEncode(sys::Md5(request.body));
+    const std::string what = fmt::format("{}/{}", link->stage_id, name);
+    name += fmt::format("_{}", services.stages.CountUpload(link->end_us, what));
   }
   if (link->compresses && request.body.starts_with("\x1f\x8b") && !name.ends_with(".gz")) {
     name += ".gz";

@@ -75,6 +75,8 @@ class StageStore {
   // content, unless it `overwrites`.
   Status PutFile(const std::string& user, uint64_t stage_id, std::string name,
                  std::string_view bytes, bool overwrites);
+  // How often this has been uploaded by the link that expires then, this time included.
+  size_t CountUpload(int64_t link_end_us, std::string what);
   // Those whose names begin so, in the order of their names.
   std::vector<FilePtr> Files(const std::string& user, uint64_t stage_id,
                              std::string_view prefix) const;
@@ -115,6 +117,7 @@ class StageStore {
   std::map<std::string, Account> accounts_;  // By user.
   uint64_t byte_count_ = 0;
   uint64_t last_id_ = 0;
+  std::map<std::pair<int64_t, std::string>, size_t> upload_counts_;
 };
 
 }  // namespace helios::protocol::snowflake
