@@ -13,7 +13,7 @@ import multiprocessing
 import re
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
@@ -35,21 +35,22 @@ ROWS = """INSERT INTO sales SELECT n, n %% 1000, n %% 100000 / 100.0, n / 7.0, d
   FROM generate_series(%s::int8, %s::int8) n"""
 BATCH_ROWS = 1_000_000
 MEGABYTE = 1 << 20
+Read = Callable[[str], pd.DataFrame]
 
 
-def by_psycopg(server: HeliosServer) -> Callable[[], pd.DataFrame]:
-    cursor = psycopg.connect(server.info.dsn).cursor()
-    return lambda: pd.DataFrame(cursor.execute(QUERY).fetchall(), columns=[c.name for c in cursor.description])
+def by_psycopg(server: HeliosServer) -> Iterator[Read]:
+    with psycopg.connect(server.info.dsn) as connection, connection.cursor() as cursor:
+        yield lambda sql: pd.DataFrame(cursor.execute(sql).fetchall(), columns=[c.name for c in cursor.description])
 
 
-def by_snowflake(server: HeliosServer) -> Callable[[], pd.DataFrame]:
-    cursor = snowflake_clients.connect(server).cursor()
-    return lambda: cursor.execute(QUERY).fetch_pandas_all()
+def by_snowflake(server: HeliosServer) -> Iterator[Read]:
+    with snowflake_clients.connect(server) as connection, connection.cursor() as cursor:
+        yield lambda sql: cursor.execute(sql).fetch_pandas_all()
 
 
-def by_databricks(server: HeliosServer) -> Callable[[], pd.DataFrame]:
-    cursor = databricks_clients.connect(server).cursor()
-    return lambda: cursor.execute(QUERY).fetchall_arrow().to_pandas()
+def by_databricks(server: HeliosServer) -> Iterator[Read]:
+    with databricks_clients.connect(server) as connection, connection.cursor() as cursor:
+        yield lambda sql: cursor.execute(sql).fetchall_arrow().to_pandas()
 
 
 CLIENTS = {"psycopg": by_psycopg, "Snowflake": by_snowflake, "Databricks": by_databricks}
@@ -57,10 +58,11 @@ CLIENTS = {"psycopg": by_psycopg, "Snowflake": by_snowflake, "Databricks": by_da
 
 def fetch(client: str, address: argparse.Namespace, row_count: int) -> float:
     """Runs in a new process, and gives the seconds."""
-    read = CLIENTS[client](address)
-    started = time.perf_counter()
-    frame = read()
-    seconds = time.perf_counter() - started
+    with contextlib.contextmanager(CLIENTS[client])(address) as read:
+        read(f"{QUERY} LIMIT 1")  # Drivers import much on first use.
+        started = time.perf_counter()
+        frame = read(QUERY)
+        seconds = time.perf_counter() - started
     assert frame.shape == (row_count, 7) and frame.iloc[:, 0].sum() == row_count * (row_count + 1) // 2
     return seconds
 

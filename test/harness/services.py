@@ -17,6 +17,7 @@ LOOPBACK_ONLY = {
     "SF_OCSP_RESPONSE_CACHE_SERVER_ENABLED": "false",
     "AWS_EC2_METADATA_DISABLED": "true",
     "NO_GCE_CHECK": "true",
+    "GOOGLE_CLOUD_PROJECT": "none",
     "DO_NOT_TRACK": "1",
     "DBT_SEND_ANONYMOUS_USAGE_STATS": "false",
     "DBT_VERSION_CHECK": "false",
