@@ -20,11 +20,12 @@ def arguments(server: HeliosServer, database: ConnInfo, pg: psycopg.Connection, 
     return [str(server.http_port), database.database, str(tmp_path / "rows.csv")]
 
 
-@pytest.mark.parametrize("topic", ["python", "sessions", "stages"])
-def test_the_python_driver_4_passes_the_same_tests(topic: str) -> None:
-    # What is left out is the server's matter, and slow.
-    chosen = "not thousand and not polls"
-    pytest_4 = [TOOLS_BIN / "python", "-m", "pytest", "-q", "-k", chosen, HERE / f"test_snowflake_{topic}.py"]
+def test_the_python_driver_4_passes_the_same_tests() -> None:
+    # These tests are about the server, whatever the driver.
+    left_out = ("thousand", "polls", "refused", "dialect", "show_describe", "cannot_add", "users_alone", "repeated",
+                "json_goes", "on_their_way", "bad_rows", "loaded_once", "csv_is_read", "no_name_leads", "private")
+    files = [HERE / f"test_snowflake_{topic}.py" for topic in ("python", "sessions", "stages")]
+    pytest_4 = [TOOLS_BIN / "python", "-m", "pytest", "-q", "-k", f"not ({' or '.join(left_out)})", *files]
     assert " passed" in run_client(*pytest_4, environment={"PYTHONPATH": str(TEST)})
 
 

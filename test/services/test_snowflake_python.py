@@ -1,4 +1,4 @@
-"""Snowflake's Python driver: statements, types and results. test_snowflake_drivers.py runs this with 4.x too."""
+"""Snowflake's Python driver: statements, types and results. test_snowflake_drivers.py has 4.x run most too."""
 
 import datetime as dt
 import json
@@ -92,6 +92,8 @@ def test_binds_of_all_types_come_back(sf: SnowflakeConnection, pg: psycopg.Conne
 def test_numbered_binds_may_repeat(server: HeliosServer) -> None:
     with connect(server, paramstyle="numeric") as connection:
         assert rows(connection, "SELECT :2, :1 + :1", (20, "b")) == [("b", 40)]
+        with pytest.raises(errors.ProgrammingError, match="001003"):
+            rows(connection, "SELECT ?, :1", (1,))
 
 
 @pytest.mark.checklist(4)

@@ -1,4 +1,4 @@
-"""Logins, tokens and the bounds on sessions. test_snowflake_drivers.py runs this with 4.x too."""
+"""Logins, tokens and the bounds on sessions. test_snowflake_drivers.py has 4.x run most too."""
 
 import base64
 import itertools

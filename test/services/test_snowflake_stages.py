@@ -1,4 +1,4 @@
-"""Stages, PUT, GET and COPY INTO. test_snowflake_drivers.py runs this with 4.x too."""
+"""Stages, PUT, GET and COPY INTO. test_snowflake_drivers.py has 4.x run most too."""
 
 import datetime as dt
 import gzip

@@ -51,7 +51,7 @@ TEST(SnowflakeBinds, WhatIsWrittenOutStaysOneValue) {
 
 TEST(SnowflakeBinds, ValuesThatDoNotFitAreErrors) {
   EXPECT_EQ(Bound("? ?", OneBind("TEXT", "a")), "002049");
-  EXPECT_EQ(Bound("? :1", OneBind("TEXT", "a")), "001003");
+  EXPECT_EQ(Bound("?, :1", OneBind("TEXT", "a")), "001003");
   EXPECT_EQ(Bound("?", OneBind("GEOGRAPHY", "a")), "001008");
   EXPECT_EQ(Bound("? ?", R"({"1": {"type": "TEXT", "value": ["a", "b"]},
                              "2": {"type": "TEXT", "value": ["a"]}})"),
