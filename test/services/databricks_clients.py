@@ -9,7 +9,7 @@ from harness.helios import HeliosServer
 HTTP_PATH = "/sql/1.0/warehouses/helios"
 
 
-def connect(server: HeliosServer, token: str = "any", **options: Any) -> Connection:
+def connect(server: HeliosServer, token: str = "any", **options: object) -> Connection:
     """Without TLS, which Thrift and REST are told in different ways."""
     origin = f"http://127.0.0.1:{server.http_port}"
     return sql.connect(
@@ -24,6 +24,6 @@ def connect(server: HeliosServer, token: str = "any", **options: Any) -> Connect
     )
 
 
-def rows(connection: Connection, statement: str, parameters: Any = None) -> list[tuple[Any, ...]]:
+def rows(connection: Connection, statement: str, parameters: object = None) -> list[tuple[Any, ...]]:
     with connection.cursor() as cursor:
         return [tuple(row) for row in cursor.execute(statement, parameters).fetchall()]

@@ -1,6 +1,6 @@
 """The Statement Execution API, by databricks-sql-connector and by plain requests."""
 
-import datetime
+import datetime as dt
 import decimal
 import json
 import urllib.error
@@ -23,7 +23,7 @@ DISPOSITIONS = {
 }
 
 
-def ask(server: HeliosServer, path: str, body: Any = None, token: str = "any") -> Any:
+def ask(server: HeliosServer, path: str, body: object = None, token: str = "any") -> dict[str, Any]:
     request = urllib.request.Request(
         f"http://127.0.0.1:{server.http_port}/api/2.0/sql/{path}",
         None if body is None else json.dumps(body).encode(),
@@ -34,10 +34,12 @@ def ask(server: HeliosServer, path: str, body: Any = None, token: str = "any") -
 
 
 @pytest.mark.parametrize("disposition", DISPOSITIONS)
-def test_the_driver_over_rest(server: HeliosServer, database: ConnInfo, pg: psycopg.Connection, disposition: str) -> None:
+def test_the_driver_over_rest(
+    server: HeliosServer, database: ConnInfo, pg: psycopg.Connection, disposition: str
+) -> None:
     pg.execute("CREATE TABLE t AS SELECT n, md5(n::text) AS t FROM generate_series(1, 50000) n")
     with connect(server, catalog=database.database, use_sea=True, **DISPOSITIONS[disposition]) as connection:
-        given = {"a": decimal.Decimal("12.50"), "b": None, "c": datetime.date(2024, 2, 29), "d": True, "e": "grüße"}
+        given = {"a": decimal.Decimal("12.50"), "b": None, "c": dt.date(2024, 2, 29), "d": True, "e": "grüße"}
         assert rows(connection, "SELECT :a, :b, :c, :d, :e", given) == [tuple(given.values())]
         assert [row[0] for row in rows(connection, "SELECT * FROM t ORDER BY n")] == list(range(1, 50_001))
         assert rows(connection, "SELECT * FROM t WHERE n < 0") == []
@@ -48,9 +50,14 @@ def test_the_driver_over_rest(server: HeliosServer, database: ConnInfo, pg: psyc
 
 def test_polling_and_cancel_without_a_session(server: HeliosServer, database: ConnInfo, pg: psycopg.Connection) -> None:
     pg.execute("CREATE TABLE t AS SELECT generate_series(1, 5) AS n")
-    request = {"statement": "SELECT n FROM t ORDER BY n", "catalog": database.database, "wait_timeout": "0s", "row_limit": 2}
+    request = {
+        "statement": "SELECT n FROM t ORDER BY n",
+        "catalog": database.database,
+        "wait_timeout": "0s",
+        "row_limit": 2,
+    }
 
-    def state_of(answer: Any) -> str:
+    def state_of(answer: dict[str, Any]) -> str:
         return ask(server, f"statements/{answer['statement_id']}")["status"]["state"]
 
     with pg.transaction():
@@ -65,11 +72,17 @@ def test_polling_and_cancel_without_a_session(server: HeliosServer, database: Co
     assert answer["manifest"]["truncated"]
 
 
-def test_results_are_their_users_and_links_their_holders(password_server: HeliosServer, admin: psycopg.Connection) -> None:
+def test_results_are_their_users_and_links_their_holders(
+    password_server: HeliosServer, admin: psycopg.Connection
+) -> None:
     admin.execute("CREATE ROLE rest_other LOGIN")
-    mine, others = admin.execute("SELECT helios_create_token('rest'), helios_create_token('rest', 'rest_other')").fetchall()[0]
+    mine, others = admin.execute(
+        "SELECT helios_create_token('rest'), helios_create_token('rest', 'rest_other')"
+    ).fetchall()[0]
     session = ask(password_server, "sessions", {}, mine)
-    answer = ask(password_server, "statements", {"statement": "SELECT 7", "disposition": "EXTERNAL_LINKS"} | session, mine)
+    answer = ask(
+        password_server, "statements", {"statement": "SELECT 7", "disposition": "EXTERNAL_LINKS"} | session, mine
+    )
     with pytest.raises(urllib.error.HTTPError, match="404"):
         ask(password_server, f"statements/{answer['statement_id']}", token=others)
     with pytest.raises(urllib.error.HTTPError, match="404"):
@@ -81,9 +94,10 @@ def test_results_are_their_users_and_links_their_holders(password_server: Helios
 
 
 @pytest.mark.parametrize(
-    "body", [[], {"format": "CSV"}, {"wait_timeout": "1m"}, {"row_limit": -1}, {"statement": "\ud800"}, {"catalog": "none"}]
+    "body",
+    [[], {"format": "CSV"}, {"wait_timeout": "1m"}, {"row_limit": -1}, {"statement": "\ud800"}, {"catalog": "none"}],
 )
-def test_a_bad_request_is_refused(server: HeliosServer, body: Any) -> None:
+def test_a_bad_request_is_refused(server: HeliosServer, body: object) -> None:
     with pytest.raises(urllib.error.HTTPError, match="400"):
         ask(server, "statements", body)
 

@@ -1,7 +1,7 @@
 """databricks-sql-connector over Thrift. The items are those of the checklist in README.md."""
 
 import concurrent.futures
-import datetime
+import datetime as dt
 import decimal
 import urllib.error
 import urllib.request
@@ -26,9 +26,9 @@ INSERT INTO kinds VALUES (1, true, -2, 1099511627776, 0.5, 1.5, -12.5, 'grüße'
 INSERT INTO kinds (id) VALUES (2)
 """
 VALUES = (
-    *(1, True, -2, 1 << 40, 0.5, 1.5, decimal.Decimal("-12.50"), "grüße", b"\x00\xff", datetime.date(1969, 12, 31)),
-    datetime.datetime(2023, 11, 14, 22, 13, 20, 123456),
-    datetime.datetime(2023, 11, 14, 21, 13, 20),
+    *(1, True, -2, 1 << 40, 0.5, 1.5, decimal.Decimal("-12.50"), "grüße", b"\x00\xff", dt.date(1969, 12, 31)),
+    dt.datetime(2023, 11, 14, 22, 13, 20, 123456, tzinfo=dt.UTC),
+    dt.datetime(2023, 11, 14, 21, 13, 20, tzinfo=dt.UTC),
     "00000000-0000-0000-0000-000000000001",
 )
 
@@ -40,7 +40,9 @@ def warehouse(server: HeliosServer, database: ConnInfo) -> Iterator[Connection]:
 
 
 def in_utc(row: tuple[Any, ...]) -> tuple[Any, ...]:
-    return tuple(value.replace(tzinfo=None) if isinstance(value, datetime.datetime) else value for value in row)
+    return tuple(
+        value.replace(tzinfo=value.tzinfo or dt.UTC) if isinstance(value, dt.datetime) else value for value in row
+    )
 
 
 @pytest.mark.checklist(1)
@@ -82,7 +84,9 @@ def test_catalogs_and_schemas(server: HeliosServer, database: ConnInfo, pg: psyc
         assert rows(connection, f"SELECT `my col`::string FROM {name}.`shop`.T") == [("5",)]
         assert rows(connection, "SHOW TABLES") == [("shop", "t", False)]
         assert rows(connection, "DESCRIBE t") == [("my col", "int", None)]
-        assert rows(connection, "SELECT table_name FROM information_schema.tables WHERE table_schema = 'shop'") == [("t",)]
+        assert rows(connection, "SELECT table_name FROM information_schema.tables WHERE table_schema = 'shop'") == [
+            ("t",)
+        ]
         rows(connection, "USE CATALOG HELIOS")
         assert rows(connection, where) == [("helios", "default")]
         rows(connection, f"USE {name}.shop")
@@ -147,14 +151,17 @@ def test_all_types_with_nulls(
 
 @pytest.mark.checklist(6)
 def test_arrays_maps_and_structs(server: HeliosServer, database: ConnInfo, warehouse: Connection) -> None:
-    rows(warehouse, "CREATE TABLE t (a ARRAY<INT>, m MAP<STRING, DECIMAL(4,1)>, s STRUCT<day: DATE, tags: ARRAY<STRING>>)")
+    rows(
+        warehouse,
+        "CREATE TABLE t (a ARRAY<INT>, m MAP<STRING, DECIMAL(4,1)>, s STRUCT<day: DATE, tags: ARRAY<STRING>>)",
+    )
     rows(
         warehouse,
         "INSERT INTO t VALUES (array(1, NULL), map('k', 1.5), named_struct('day', date'2024-02-29', 'tags', array('x'))),"
         " (NULL, NULL, NULL)",
     )
     assert warehouse.cursor().execute("SELECT * FROM t ORDER BY a NULLS LAST").fetchall_arrow().to_pylist() == [
-        {"a": [1, None], "m": [("k", decimal.Decimal("1.5"))], "s": {"day": datetime.date(2024, 2, 29), "tags": ["x"]}},
+        {"a": [1, None], "m": [("k", decimal.Decimal("1.5"))], "s": {"day": dt.date(2024, 2, 29), "tags": ["x"]}},
         {"a": None, "m": None, "s": None},
     ]
     with connect(server, catalog=database.database, _use_arrow_native_complex_types=False) as connection:
@@ -176,7 +183,7 @@ def test_paging(warehouse: Connection, pg: psycopg.Connection, arraysize: int, b
 
 @pytest.mark.checklist(8, 9)
 def test_parameters_and_rowcount(warehouse: Connection, pg: psycopg.Connection) -> None:
-    given = (None, True, 1 << 40, 1.5, decimal.Decimal("12.50"), "it's", datetime.date(2024, 2, 29))
+    given = (None, True, 1 << 40, 1.5, decimal.Decimal("12.50"), "it's", dt.date(2024, 2, 29))
     assert rows(warehouse, "SELECT ?, ?, ?, ?, ?, ?, ?", given) == [given]
     assert rows(warehouse, "SELECT :b, :a, :b + 1", {"a": "x", "b": 1, "unused": 0}) == [(1, "x", 2)]
     with pytest.raises(exc.ServerOperationError, match="UNBOUND_SQL_PARAMETER"):
@@ -218,7 +225,10 @@ def test_catalog_calls_with_patterns(warehouse: Connection, database: ConnInfo, 
     assert {name, "helios"} <= {row.TABLE_CAT for row in cursor.catalogs().fetchall()}
     assert [tuple(row) for row in cursor.schemas(name, "def%").fetchall()] == [("default", name)]
     tables = cursor.tables(table_name="ORDER%", catalog_name=name).fetchall()
-    assert [row[:4] for row in tables] == [(name, "default", "orders", "TABLE"), (name, "default", "order_view", "VIEW")]
+    assert [row[:4] for row in tables] == [
+        (name, "default", "orders", "TABLE"),
+        (name, "default", "order_view", "VIEW"),
+    ]
     assert len(cursor.tables(name, "default", table_types=["VIEW"]).fetchall()) == 1
     columns = cursor.columns(name, table_name="orders").fetchall()
     assert [(c.COLUMN_NAME, c.DATA_TYPE, c.TYPE_NAME, c.NULLABLE) for c in columns] == [
@@ -250,7 +260,9 @@ def test_after_a_restart_the_error_says_what_to_do(own_server: HeliosServer) -> 
     connection.close()
 
 
-def test_health_checks_answer_while_statements_wait(server: HeliosServer, database: ConnInfo, pg: psycopg.Connection) -> None:
+def test_health_checks_answer_while_statements_wait(
+    server: HeliosServer, database: ConnInfo, pg: psycopg.Connection
+) -> None:
     pg.execute("CREATE TABLE t (n int)")
 
     def count() -> list[tuple[Any, ...]]:
