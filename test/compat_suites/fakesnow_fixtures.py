@@ -45,11 +45,12 @@ def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
 @pytest.fixture
 def _fakesnow_no_auto_create() -> None:
     with psycopg.connect(DSN, autocommit=True) as pg, _connect(**ADDRESS) as door:
-        for (name,) in pg.execute("SELECT quote_ident(datname) FROM pg_database WHERE NOT datistemplate").fetchall():
-            if name not in ("helios", "postgres"):
-                pg.execute("SELECT pg_terminate_backend(pid, 9000) FROM pg_stat_activity WHERE datname = %s", [name])
+        for _, name, *_ in door.cursor().execute("SHOW DATABASES").fetchall():
+            if name not in ("HELIOS", "POSTGRES"):
+                others = "SELECT pg_terminate_backend(pid, 9000) FROM pg_stat_activity WHERE datname ILIKE %s"
+                pg.execute(others, [name])
                 # Through the door, so that its stages go too.
-                door.cursor().execute(f"DROP DATABASE {name}")
+                door.cursor().execute(f'DROP DATABASE "{name}"')
 
 
 @pytest.fixture

@@ -154,6 +154,12 @@ def test_write_pandas_creates_a_table(sf: SnowflakeConnection) -> None:
     assert [*row[:-2], *map(json.loads, row[-2:])] == list(given.values())
 
 
+def test_objects_keep_their_own_keys(sf: SnowflakeConnection) -> None:
+    documents = [{"a": "x"}, {"b": ["y"]}]
+    assert write_pandas(sf, pd.DataFrame({"V": documents}), "DOCS", auto_create_table=True)[0]
+    assert [json.loads(text) for (text,) in rows(sf, "SELECT v FROM docs ORDER BY v:a")] == documents
+
+
 def test_temporary_stages_end_with_their_session(own_server: HeliosServer, tmp_path: Path) -> None:
     with connect(own_server) as connection, connect(own_server) as other:
         rows(connection, "CREATE TEMPORARY STAGE s")

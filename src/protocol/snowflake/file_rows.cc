@@ -2,6 +2,7 @@
 
 #include "expr/json_text.h"
 #include "types/io.h"
+#include "types/json/json.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -44,6 +45,8 @@ class ParquetFileRows final : public FileRows {
       HELIOS_TRY(type == type_oid::kJsonb || type == type_oid::kBool
                      ? expr::AppendJson(values, next_row_, format_, text)
                      : FormatText(values, next_row_, format_, text));
+      // Parquet gives each object all keys that any of them has.
+      if (type == type_oid::kJsonb) *text = JsonStripNulls(*text);
     }
     ++next_row_;
     ++line_;
