@@ -193,14 +193,11 @@ ast::ExprPtr PutIntoPartition(const std::vector<PartitionValue>& partition,
   if (partition.empty()) return condition;
   // A column without a name stands for all the others.
   if (insert->columns.empty() && !insert->by_name) insert->columns.emplace_back();
-  if (insert->source->values.empty()) insert->source = SelectFrom(std::move(insert->source));
+  insert->source = SelectFrom(std::move(insert->source));
   for (const PartitionValue& part : partition) {
     const int location = part.value->location;
     if (!insert->by_name) insert->columns.emplace_back().name = part.column;
-    for (ast::ExprList& row : insert->source->values) row.push_back(ast::Clone(*part.value));
-    if (insert->source->values.empty()) {
-      insert->source->targets.push_back({ast::Clone(*part.value), part.column, location});
-    }
+    insert->source->targets.push_back({ast::Clone(*part.value), part.column, location});
     AddCondition(&condition, MakeOperator({"="}, MakeColumn({part.column}, location),
                                           ast::Clone(*part.value), location));
   }
@@ -213,7 +210,7 @@ ast::StatementPtr ReplaceWhere(InsertPtr insert, ast::ExprPtr condition) {
   auto is_outside = Make<ast::Case>(location);
   is_outside->whens.emplace_back().condition = IsNotTrue(*condition);
   is_outside->whens.back().result =
-      MakeCall({"databricks", "raise_error"}, location,
+      MakeCall({"pg_warehouse", "raise_error"}, location,
                MakeText("[DELTA_REPLACE_WHERE_MISMATCH] a row does not meet the condition of "
                         "REPLACE WHERE",
                         location));
@@ -230,9 +227,15 @@ ast::StatementPtr ReplaceWhere(InsertPtr insert, ast::ExprPtr condition) {
 }
 
 // INTO t (a, b) VALUES (x, y), of Snowflake's INSERT into several tables. `condition` may be null.
+// `begin`: where the branches begin in the text.
 void ReadInsertBranch(Parser& parser, const System& system, const ast::Expr* condition,
-                      std::vector<InsertPtr>* branches) {
+                      size_t begin, std::vector<InsertPtr>* branches) {
+  // Each branch may repeat all conditions in front of it.
+  constexpr size_t kRepeatedBytesMax = size_t{4} << 20;
   do {
+    if (parser.TextSince(begin).size() * branches->size() > kRepeatedBytesMax) {
+      return parser.Refuse("an INSERT with so many branches");
+    }
     auto insert = Make<ast::InsertStatement>(parser.location());
     parser.Expect(Word::kInto);
     insert->relation = parser.ReadRelation();
@@ -252,22 +255,22 @@ void ReadInsertBranch(Parser& parser, const System& system, const ast::Expr* con
 
 // INSERT ALL and INSERT FIRST. The result has the count of each table's new rows.
 ast::StatementPtr ReadInsertIntoSeveral(Parser& parser, const System& system, bool overwrites) {
-  constexpr size_t kBranchesMax = 256;  // Each repeats the conditions in front of it.
+  const size_t begin = parser.token().begin;
   auto counts = Make<ast::SelectStatement>(parser.location());
   const bool takes_first = parser.Is(Word::kFirst);
   parser.Advance();
   std::vector<InsertPtr> branches;
   ast::ExprPtr none_yet;
-  while (branches.size() < kBranchesMax && parser.Take(Word::kWhen)) {
+  while (parser.Take(Word::kWhen)) {
     ast::ExprPtr condition = ReadExpr(parser);
     ast::ExprPtr failed = IsNotTrue(*condition);
     if (takes_first && none_yet != nullptr) AddCondition(&condition, ast::Clone(*none_yet));
     AddCondition(&none_yet, std::move(failed));
     parser.Expect(Word::kThen);
-    ReadInsertBranch(parser, system, condition.get(), &branches);
+    ReadInsertBranch(parser, system, condition.get(), begin, &branches);
   }
   if (none_yet == nullptr || parser.Take(Word::kElse)) {
-    ReadInsertBranch(parser, system, none_yet.get(), &branches);
+    ReadInsertBranch(parser, system, none_yet.get(), begin, &branches);
   }
   AddToWith(&counts->with, kSourceRows, ReadQuery(parser));
   for (size_t i = 0; i < branches.size(); ++i) {
