@@ -56,6 +56,10 @@ TEST_F(DatabricksStatements, ShowListsWhatASchemaHolds) {
             Rows({"shop|orders|f|-|helios|TABLE|-"}));
   EXPECT_EQ(Sql("SHOW COLUMNS IN CATALOG helios TABLE LIKE 'orders'"),
             Rows({"id|helios|shop|orders|INT|-|-|-|true|-|0|NO|NO"}));
+  EXPECT_EQ(
+      Sql("SHOW TABLE EXTENDED IN helios.shop LIKE 'orders'"),
+      Rows({"shop|orders|f|Catalog: helios\nDatabase: shop\nTable: orders\nOwner: helios\n"
+            "Type: MANAGED\nProvider: delta\nSchema: root\n |-- id: int (nullable = true)\n"}));
   EXPECT_EQ(Sql("SHOW CATALOGS LIKE 'helios'"), Rows({"helios"}));
   EXPECT_EQ(Sql("SHOW COLUMNS IN orders IN shop"), Rows({"id"}));
   EXPECT_EQ(Sql("DESCRIBE SCHEMA shop").at(2), "Comment|ours");
@@ -99,6 +103,8 @@ TEST_F(DatabricksStatements, AnInsertReplacesAPartOfTheTable) {
   EXPECT_EQ(Sql("INSERT INTO t REPLACE WHERE n < 5 SELECT NULL, 2"), Rows({"1|1"}));
   EXPECT_TRUE(Sql("INSERT INTO t REPLACE WHERE n < 5 SELECT NULL, 6").back().contains("MISMATCH"));
   EXPECT_EQ(Sql("SELECT n FROM t ORDER BY n"), Rows({"2", "10"}));
+  Do("WITH most AS (SELECT max(n) AS n FROM t) INSERT OVERWRITE t SELECT NULL, n FROM most");
+  EXPECT_EQ(Sql("WITH kept AS (SELECT n FROM t) SELECT * FROM kept"), Rows({"10"}));
 }
 
 TEST_F(DatabricksStatements, AlterChangesColumnsAndProperties) {

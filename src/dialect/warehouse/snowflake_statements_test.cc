@@ -1,6 +1,7 @@
 // Snowflake's statements but queries, and what PostgreSQL's clients see of them.
 #include "dialect/pg/library.h"
 #include "dialect/warehouse/test_dialect.h"
+#include "session/statement_log.h"
 #include "sql/dialect/snowflake/snowflake.h"
 #include "storage/node.h"
 
@@ -216,6 +217,12 @@ TEST_F(SnowflakeStatements, RightsAreGrantedAndCopied) {
   Do("GRANT SELECT ON FUTURE TABLES IN SCHEMA helios.public TO ROLE analyst");
   Do("CREATE TABLE later (n INT)");
   EXPECT_EQ(ann.Sql("SELECT n FROM later"), Rows());
+}
+
+TEST(SnowflakeLog, ThePasswordOfAUserIsLeftOut) {
+  EXPECT_EQ(StatementForLog("ALTER USER ann SET PASSWORD = secret"),
+            "ALTER USER ann SET PASSWORD ...");
+  EXPECT_EQ(StatementForLog("SELECT 1 WHERE password = b"), "SELECT 1 WHERE password = b");
 }
 
 TEST_F(SnowflakeStatements, FunctionsAndSequencesAreMade) {

@@ -103,6 +103,19 @@ SELECT 'CREATE ' || CASE kind WHEN 'v' THEN 'VIEW `' ELSE 'TABLE `' END || datab
   || coalesce(E'\nAS ' || query, '') || E'\n' AS createtab_stmt
 FROM one)sql";
 
+constexpr std::string_view kShowExtended = R"sql(
+SELECT schema_name AS database, name AS "tableName", is_temporary AS "isTemporary",
+  concat_ws(E'\n', 'Catalog: ' || database_name, 'Database: ' || schema_name, 'Table: ' || name,
+    'Owner: ' || owner,
+    'Type: ' || CASE kind WHEN 'v' THEN 'VIEW' WHEN 'm' THEN 'MATERIALIZED_VIEW' ELSE 'MANAGED' END,
+    CASE WHEN kind IN ('r', 'p') THEN 'Provider: delta' END, 'View Text: ' || query,
+    'Comment: ' || comment, 'Schema: root', tree, '') AS information
+FROM relations LEFT JOIN (
+  SELECT table_oid, string_agg(' |-- ' || name || ': ' || full_type || ' (nullable = '
+    || is_nullable || ')', E'\n' ORDER BY position) AS tree
+  FROM typed GROUP BY table_oid) AS trees USING (table_oid)
+WHERE kind <> 'S' AND {} AND {} ORDER BY name)sql";
+
 // `sql` reads kPartsOfTable.
 ast::StatementPtr QueryParts(Parser& parser, const ast::RelationName& table, std::string_view sql) {
   CatalogQuery query(parser, kSystem);
@@ -268,7 +281,13 @@ ast::StatementPtr ReadShow(Parser& parser) {
                             "concat_ws('.', database_name, schema_name, name) AS function",
                             "routines");
   }
-  if (warehouse::TakeWords(parser, "table", "extended")) parser.Refuse("SHOW TABLE EXTENDED");
+  if (warehouse::TakeWords(parser, "table", "extended")) {
+    const std::string in_schema =
+        query.InSchema(TakeFromOrIn(parser) ? warehouse::ReadSchemaName(parser, kSystem)
+                                            : warehouse::SchemaName());
+    return query.AsStatement(kTypedColumns,
+                             fmt::format(kShowExtended, in_schema, ReadPattern(parser)));
+  }
   return ReadShowOfTable(parser);
 }
 

@@ -5,6 +5,8 @@
 #include "base/ascii.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/expressions.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/dialect/core/text_source.h"
 #include "sql/dialect/databricks/show.h"
 #include "sql/dialect/databricks/types.h"
 #include "sql/dialect/warehouse/catalog_queries.h"
@@ -21,6 +23,40 @@ ast::StatementPtr ReadUse(Parser& parser) {
   if (!is_name && parser.Take("catalog")) return warehouse::ReadUseDatabase(parser, kSystem);
   if (!is_name && !parser.Take(Word::kSchema)) parser.Take(Word::kDatabase);
   return warehouse::ReadUseSchema(parser, kSystem);
+}
+
+// Puts `with` in front of the queries that the statement has in its own WITH.
+void PrependWith(std::unique_ptr<ast::WithClause> with, std::unique_ptr<ast::WithClause>* own) {
+  if (*own != nullptr) {
+    for (ast::CommonTable& table : (*own)->tables) with->tables.push_back(std::move(table));
+  }
+  *own = std::move(with);
+}
+
+// WITH, in front of a query or a write.
+ast::StatementPtr ReadBehindWith(Parser& parser) {
+  std::unique_ptr<ast::WithClause> with = ReadWith(parser);
+  if (!parser.Is(Word::kInsert) && !parser.Is(Word::kUpdate) && !parser.Is(Word::kDelete) &&
+      !parser.Is(Word::kMerge)) {
+    if (parser.Is(Word::kWith)) parser.Fail();
+    std::unique_ptr<ast::SelectStatement> query = ReadQuery(parser);
+    if (query->with != nullptr) query = SelectFrom(std::move(query));
+    query->with = std::move(with);
+    return query;
+  }
+  ast::StatementPtr write = ReadStatement(parser);
+  if (auto* const insert = ast::TryAs<ast::InsertStatement>(write.get())) {
+    PrependWith(std::move(with), &insert->with);
+  } else if (auto* const update = ast::TryAs<ast::UpdateStatement>(write.get())) {
+    update->with = std::move(with);
+  } else if (auto* const remove = ast::TryAs<ast::DeleteStatement>(write.get())) {
+    remove->with = std::move(with);
+  } else if (auto* const merge = ast::TryAs<ast::MergeStatement>(write.get())) {
+    merge->with = std::move(with);
+  } else {
+    PrependWith(std::move(with), &ast::As<ast::SelectStatement>(*write).with);  // REPLACE WHERE
+  }
+  return write;
 }
 
 // --- SET and RESET
@@ -193,6 +229,7 @@ std::span<const StatementRule> Statements() {
       {Word::kRollback, warehouse::ReadTransaction},
       {Word::kExecute, warehouse::ReadExecute},
       {Word::kExplain, warehouse::ReadExplain},
+      {Word::kWith, ReadBehindWith},
       {Word::kUse, ReadUse},
       {Word::kSet, ReadSet},
       {Word::kReset, ReadReset},
