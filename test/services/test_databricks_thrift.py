@@ -1,4 +1,4 @@
-"""databricks-sql-connector over Thrift. The items are those of the checklist in README.md."""
+"""databricks-sql-connector over Thrift."""
 
 import concurrent.futures
 import datetime as dt
@@ -157,8 +157,8 @@ def test_arrays_maps_and_structs(server: HeliosServer, database: ConnInfo, wareh
     )
     rows(
         warehouse,
-        "INSERT INTO t VALUES (array(1, NULL), map('k', 1.5), named_struct('day', date'2024-02-29', 'tags', array('x'))),"
-        " (NULL, NULL, NULL)",
+        "INSERT INTO t VALUES (NULL, NULL, NULL),"
+        " (array(1, NULL), map('k', 1.5), named_struct('day', date'2024-02-29', 'tags', array('x')))",
     )
     assert warehouse.cursor().execute("SELECT * FROM t ORDER BY a NULLS LAST").fetchall_arrow().to_pylist() == [
         {"a": [1, None], "m": [("k", decimal.Decimal("1.5"))], "s": {"day": dt.date(2024, 2, 29), "tags": ["x"]}},
