@@ -379,7 +379,10 @@ std::vector<JsonMember> JsonMembers(std::string_view json) {
   return members;
 }
 
-std::optional<std::string_view> JsonField(std::string_view json, std::string_view key) {
+// Filters call it for each row. On a small object, the calls within would cost more than their
+// work.
+[[gnu::flatten]] std::optional<std::string_view> JsonField(std::string_view json,
+                                                           std::string_view key) {
   if (JsonTypeOf(json) != JsonType::kObject) return std::nullopt;
   std::optional<std::string_view> found;
   JsonIterator iterator(json);
