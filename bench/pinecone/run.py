@@ -84,7 +84,9 @@ def compare(
     server: HeliosServer, ways: list[Callable[[], Way]], table: data.Table, cell: data.Cell, rounds: int
 ) -> list[str]:
     """A line of the table. The first way is PostgreSQL's. Each pass connects anew, as idle connections end."""
-    measure(server, ways[1](), table, cell)  # The server reads a filter's columns into memory once.
+    # The server reads a filter's columns once, and remembers which rows pass each statement.
+    for way in ways[:2]:
+        measure(server, way(), table, cell)
     wait_until_idle(server)
     passes = [[measure(server, way(), table, cell) for way in ways] for _ in range(rounds)]
     of_ways = list(zip(*passes, strict=True))
