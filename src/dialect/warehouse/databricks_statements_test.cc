@@ -150,7 +150,7 @@ TEST_F(DatabricksStatements, UpkeepAsksOnlyForTheTable) {
 }
 
 TEST_F(DatabricksStatements, WhatIsNotSupportedIsRefusedByName) {
-  const std::pair<const char*, const char*> kRefused[] = {
+  const std::pair<const char*, const char*> refused[] = {
       {"DESCRIBE HISTORY main.shop.orders", "DESCRIBE HISTORY"},
       {"CREATE TABLE t (a INT) LOCATION 's3://bucket/t'", "the option LOCATION"},
       {"CREATE TABLE t (a INT) TBLPROPERTIES ('delta.appendOnly' = 'true')",
@@ -163,7 +163,7 @@ TEST_F(DatabricksStatements, WhatIsNotSupportedIsRefusedByName) {
       {"ALTER TABLE t ADD COLUMNS (channel STRING AFTER state)", "a column with AFTER"},
       {"DECLARE VARIABLE n INT DEFAULT 5", "DECLARE"},
       {"EXECUTE IMMEDIATE 'SELECT ?' USING 5", "EXECUTE IMMEDIATE with USING"}};
-  for (const auto& [statement, what] : kRefused) {
+  for (const auto& [statement, what] : refused) {
     EXPECT_EQ(Sql(statement), Rows({fmt::format("0A000 {} is not supported", what)}));
   }
 }

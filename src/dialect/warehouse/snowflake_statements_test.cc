@@ -264,7 +264,7 @@ TEST_F(SnowflakeStatements, EveryListingRuns) {
 }
 
 TEST_F(SnowflakeStatements, WhatIsNotSupportedIsRefusedByName) {
-  const std::pair<const char*, const char*> kRefused[] = {
+  const std::pair<const char*, const char*> refused[] = {
       {"CREATE TABLE d CLONE orders AT (OFFSET => -3600)", "time travel with AT"},
       {"CREATE STREAM s ON TABLE orders", "CREATE STREAM"},
       {"CREATE TASK hourly WAREHOUSE = w AS SELECT 1", "CREATE TASK"},
@@ -277,7 +277,7 @@ TEST_F(SnowflakeStatements, WhatIsNotSupportedIsRefusedByName) {
       {"EXECUTE IMMEDIATE $$ BEGIN LET n INT := 1; RETURN n; END $$", "a block of SQL scripting"},
       {"GRANT MONITOR ON SCHEMA public TO ROLE r", "the privilege MONITOR on this kind of object"},
       {"SHOW STREAMS", "SHOW STREAMS"}};
-  for (const auto& [statement, what] : kRefused) {
+  for (const auto& [statement, what] : refused) {
     EXPECT_EQ(Sql(statement), Rows({fmt::format("0A000 {} is not supported", what)}));
   }
   Do("CREATE WAREHOUSE IF NOT EXISTS w WITH WAREHOUSE_SIZE = 'XSMALL'; ALTER WAREHOUSE w SUSPEND");

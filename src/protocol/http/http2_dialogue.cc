@@ -4,7 +4,6 @@
 #include <nghttp2/nghttp2.h>
 
 #include <algorithm>
-#include <cstring>
 #include <map>
 #include <vector>
 
@@ -144,7 +143,7 @@ class Http2Dialogue final : public Dialogue {
     Stream& stream = *static_cast<Stream*>(source->ptr);
     Response& response = stream.response;
     const size_t byte_count = std::min(byte_count_max, response.body.size() - stream.sent_bytes);
-    std::memcpy(to, response.body.data() + stream.sent_bytes, byte_count);
+    response.body.copy(reinterpret_cast<char*>(to), byte_count, stream.sent_bytes);
     stream.sent_bytes += byte_count;
     if (stream.sent_bytes < response.body.size()) return static_cast<ssize_t>(byte_count);
     *flags |= NGHTTP2_DATA_FLAG_EOF;
