@@ -16,6 +16,7 @@ import psycopg
 import servers
 from harness.helios import HeliosServer
 from harness.wire import parse_row
+from pinecone import GrpcIndex, Index
 
 INDEX = "items"
 EF_SEARCH = "SET hnsw.ef_search = 100"  # What the door gives its own sessions.
@@ -61,7 +62,7 @@ def by_psycopg(server: HeliosServer, operator: str) -> Way:
     )
 
 
-def by_pinecone(index: Any) -> Way:
+def by_pinecone(index: Index | GrpcIndex) -> Way:
     return Way(
         lambda search: (search.vector.tolist(), search.filter()),
         lambda query: index.query(vector=query[0], filter=query[1], top_k=data.K),
@@ -135,7 +136,7 @@ def field(number: int, payload: bytes) -> bytes:
 
 
 def protobuf_struct(members: dict[str, Any]) -> bytes:
-    def value(of: Any) -> bytes:
+    def value(of: dict[str, Any] | float) -> bytes:
         return field(5, protobuf_struct(of)) if isinstance(of, dict) else b"\x11" + struct.pack("<d", of)
 
     return b"".join(field(1, field(1, name.encode()) + field(2, value(of))) for name, of in members.items())
@@ -146,7 +147,7 @@ def bare_grpc(server: HeliosServer, key: str) -> Way:
     data_kind, headers_kind, settings_kind, window_kind, end_stream, end_headers = 0, 1, 4, 8, 1, 4
     connection = connect(server)
     opening = http2_frame(settings_kind, 0, 0, b"") + http2_frame(window_kind, 0, 0, (2**31 - 2**17).to_bytes(4))
-    exchange(connection, b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + opening, lambda answer: True)
+    exchange(connection, b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + opening, lambda _: True)
     connection.sendall(http2_frame(settings_kind, 1, 0, b""))
     headers = {":method": "POST", ":scheme": "http", ":path": "/VectorService/Query", ":authority": "127.0.0.1"}
     headers |= {"content-type": "application/grpc", "service-name": INDEX, "api-key": key}

@@ -14,7 +14,6 @@ import time
 import warnings
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "vectors_sql"))
 
@@ -23,7 +22,7 @@ import data
 import servers
 from clients import INDEX, Search, Way
 from harness.helios import HeliosServer
-from pinecone import Pinecone, ServerlessSpec
+from pinecone import GrpcIndex, Index, Pinecone, ServerlessSpec
 from tables import print_table
 
 SPEC = ServerlessSpec(cloud="aws", region="us-east-1")
@@ -45,7 +44,7 @@ def processor_seconds(server: HeliosServer) -> float:
     return time.clock_gettime(process_clock)
 
 
-def upsert(index: Any, table: data.Table, rows: range) -> float:
+def upsert(index: Index | GrpcIndex, table: data.Table, rows: range) -> float:
     """Gives the rows a second."""
     seconds = 0.0
     for first in range(0, len(rows), BATCH_ROWS):

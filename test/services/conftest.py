@@ -14,6 +14,8 @@ from harness.target import ConnInfo
 
 keep_drivers_on_loopback()
 
+pytest_plugins = ["pinecone_support"]
+
 _database_numbers = itertools.count(1)
 
 

@@ -1,13 +1,17 @@
 """What the tests of Pinecone's clients share. Every client is told the server's address."""
 
 import itertools
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
 
 import pytest
 from harness.helios import HeliosServer
 from harness.target import ConnInfo
 from pinecone import Pinecone, ServerlessSpec
+
+# The older driver, in whose environment some tests run again, lacks these names.
+if TYPE_CHECKING:
+    from pinecone import GrpcIndex, Index, QueryResponse
 
 SPEC = ServerlessSpec(cloud="aws", region="us-east-1")
 # The client warns of plain gRPC to a host that it does not take for loopback: "movies@127.0.0.1".
@@ -20,7 +24,7 @@ def url_of(server: HeliosServer) -> str:
     return f"http://127.0.0.1:{server.http_port}"
 
 
-def connect(server: HeliosServer, key: str, **options: Any) -> Pinecone:
+def connect(server: HeliosServer, key: str, **options: object) -> Pinecone:
     return Pinecone(api_key=key, host=url_of(server), grpc_scheme="http", **options)
 
 
@@ -33,7 +37,7 @@ def environment_for(server: HeliosServer, database: ConnInfo) -> dict[str, str]:
     return {"PINECONE_API_KEY": key_for(database), "PINECONE_CONTROLLER_HOST": url_of(server)}
 
 
-def ids(answer: Any) -> list[str]:
+def ids(answer: "QueryResponse") -> list[str]:
     return [match.id for match in answer.matches]
 
 
@@ -45,10 +49,10 @@ def pc(server: HeliosServer, database: ConnInfo) -> Iterator[Pinecone]:
 
 
 @pytest.fixture(params=["rest", "grpc"])
-def new_index(request: pytest.FixtureRequest, pc: Pinecone) -> Any:
+def new_index(request: pytest.FixtureRequest, pc: Pinecone) -> Callable[..., "Index | GrpcIndex"]:
     """Creates an index, and opens it by each of the two transports."""
 
-    def create(name: str = "", **options: Any) -> Any:
+    def create(name: str = "", **options: object) -> "Index | GrpcIndex":
         name = name or f"index-{next(_index_numbers)}"
         pc.create_index(name=name, spec=SPEC, **options)
         return pc.index(name, grpc=request.param == "grpc")

@@ -23,7 +23,7 @@ def output_of(adapter: str, port: int, database: ConnInfo) -> dict[str, Any]:
     host, path = f"127.0.0.1:{port}", "/sql/1.0/warehouses/any"
     return {
         **common,
-        **{"host": host, "http_path": path, "token": "any", "catalog": database.database},
+        "host": host, "http_path": path, "token": "any", "catalog": database.database,
         "connection_parameters": {"_connection_uri": f"http://{host}{path}", "enable_telemetry": False},
     }
 

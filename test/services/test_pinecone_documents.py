@@ -5,8 +5,9 @@ from typing import Any
 
 import psycopg
 import pytest
-from pinecone import ApiError, Pinecone
-from pinecone_support import ids, pc  # noqa: F401
+from pinecone import ApiError, Pinecone, SearchDocumentsResponse
+from pinecone.client.documents import Documents
+from pinecone_support import ids
 
 FIELDS = {
     "meaning": {"type": "dense_vector", "dimension": 2, "metric": "euclidean"},
@@ -22,19 +23,19 @@ DOCUMENTS = [
 
 
 @pytest.fixture
-def documents(pc: Pinecone) -> Any:
+def documents(pc: Pinecone) -> Documents:
     pc.indexes.create(name="pages", schema={"fields": FIELDS})
     documents = pc.index("pages").documents
     assert documents.upsert(namespace="n", documents=DOCUMENTS).upserted_count == 3
     return documents
 
 
-def search(documents: Any, *clauses: dict[str, Any], **options: Any) -> Any:
+def search(documents: Documents, *clauses: dict[str, Any], **options: object) -> SearchDocumentsResponse:
     return documents.search(namespace="n", top_k=5, score_by=list(clauses), **options)
 
 
-def test_fetch_update_list_and_delete(documents: Any, pg: psycopg.Connection) -> None:
-    def stored(**options: Any) -> list[dict[str, Any]]:
+def test_fetch_update_list_and_delete(documents: Documents, pg: psycopg.Connection) -> None:
+    def stored(**options: object) -> list[dict[str, Any]]:
         return [document.to_dict() for document in documents.fetch(namespace="n", **options).documents.values()]
 
     assert stored(ids=["a", "b", "c", "unknown"]) == DOCUMENTS
@@ -49,7 +50,7 @@ def test_fetch_update_list_and_delete(documents: Any, pg: psycopg.Connection) ->
         documents.upsert(namespace="n", documents=[{"_id": "d", "title": "Alone"}])
 
 
-def test_text_is_scored_by_bm25(documents: Any) -> None:
+def test_text_is_scored_by_bm25(documents: Documents) -> None:
     def bm25(frequency: int, length: int) -> float:
         rarity = math.log(1 + (3 - 2 + 0.5) / (2 + 0.5))
         return rarity * frequency * 2.2 / (frequency + 1.2 * (0.25 + 0.75 * length / (10 / 3)))
@@ -58,7 +59,7 @@ def test_text_is_scored_by_bm25(documents: Any) -> None:
     assert {match.id: match.score for match in answer.matches} == pytest.approx({"a": bm25(1, 2), "b": bm25(2, 6)})
 
 
-def test_query_strings_and_text_filters(documents: Any) -> None:
+def test_query_strings_and_text_filters(documents: Documents) -> None:
     for query, expected in [
         ("star", {"a", "c"}),
         ("title:star", {"c"}),
@@ -78,7 +79,7 @@ def test_query_strings_and_text_filters(documents: Any) -> None:
     assert ids(search(documents, near, filter={"title": {"$match_any": "white socks"}})) == ["b", "c"]
 
 
-def test_rankings_are_fused(documents: Any) -> None:
+def test_rankings_are_fused(documents: Documents) -> None:
     near = {"type": "dense_vector", "field": "meaning", "values": [0, 0], "alias": "near"}
     terms = {"type": "sparse_vector", "field": "terms", "sparse_values": {"indices": [7], "values": [3.0]}}
     assert [(match.id, match.score) for match in search(documents, terms).matches] == [("c", 6)]

@@ -1,8 +1,8 @@
 """Pinecone's control plane, keys, hosts and restarts, with the newest Python client."""
 
 import asyncio
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any
 
 import httpx
 import psycopg
@@ -20,7 +20,7 @@ from pinecone import (
     RetryConfig,
     UnauthorizedError,
 )
-from pinecone_support import IGNORE_PLAIN_GRPC, SPEC, connect, ids, key_for, pc, url_of  # noqa: F401
+from pinecone_support import IGNORE_PLAIN_GRPC, SPEC, connect, ids, key_for, url_of
 
 pytestmark = IGNORE_PLAIN_GRPC
 
@@ -136,7 +136,7 @@ def test_keys_have_the_rights_of_their_roles(
         [(token,)] = admin.execute("SELECT helios_create_token('key', %s)", [role]).fetchall()
         return connect(password_server, token)
 
-    def is_forbidden(*calls: Any) -> None:
+    def is_forbidden(*calls: Callable[[], object]) -> None:
         for call in calls:
             with pytest.raises(ForbiddenError):
                 call()

@@ -1,16 +1,15 @@
 """Pinecone's data plane with the newest Python client. Each test with `new_index` runs by REST and by gRPC."""
 
 from collections.abc import Callable
-from typing import Any
 
 import numpy as np
 import psycopg
 import pytest
-from pinecone import ApiError, ConflictError, NotFoundError
-from pinecone_support import IGNORE_PLAIN_GRPC, ids, new_index, pc  # noqa: F401
+from pinecone import ApiError, ConflictError, GrpcIndex, Index, NotFoundError
+from pinecone_support import IGNORE_PLAIN_GRPC, ids
 
 pytestmark = [IGNORE_PLAIN_GRPC, pytest.mark.checklist(10)]
-NewIndex = Callable[..., Any]
+NewIndex = Callable[..., Index | GrpcIndex]
 
 FILMS = {
     "alien": {"genre": "horror", "year": 1979, "cast": ["weaver", "hurt"], "seen": True, "stars": 4.5},
@@ -21,7 +20,7 @@ FILMS = {
 }
 
 
-def films(new_index: NewIndex) -> Any:
+def films(new_index: NewIndex) -> Index | GrpcIndex:
     index = new_index(dimension=2, metric="euclidean")
     index.upsert(vectors=[(name, [float(at), 1.0], film) for at, (name, film) in enumerate(FILMS.items())])
     return index
@@ -155,7 +154,7 @@ def test_ids_are_listed_in_pages(new_index: NewIndex) -> None:
     names = [f"{start}#{number:02}" for start in ("Z", "a%", "ab", "b") for number in range(6)]
     index.upsert(vectors=[(name, [1.0]) for name in reversed(names)], namespace="n")
 
-    def pages(**options: Any) -> list[list[str]]:
+    def pages(**options: object) -> list[list[str]]:
         return [[item.id for item in page.vectors] for page in index.list(namespace="n", **options)]
 
     assert pages(limit=10) == [names[:10], names[10:20], names[20:]]

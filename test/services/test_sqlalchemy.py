@@ -1,6 +1,6 @@
 """SQLAlchemy and pandas, with the dialects that Snowflake and Databricks publish."""
 
-import datetime
+import datetime as dt
 from collections.abc import Iterator
 from decimal import Decimal
 
@@ -30,7 +30,7 @@ class Order(Base):
     id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
     customer_id: Mapped[int] = mapped_column(sa.ForeignKey("customers.id", name="of_customer"))
     total: Mapped[Decimal] = mapped_column(sa.Numeric(10, 2))
-    day: Mapped[datetime.date | None]
+    day: Mapped[dt.date | None]
     paid: Mapped[bool]
 
 
@@ -52,7 +52,7 @@ def engine(request: pytest.FixtureRequest, server: HeliosServer, database: ConnI
 def test_objects_go_in_and_come_back(engine: sa.Engine, pg: psycopg.Connection) -> None:
     Base.metadata.create_all(engine)
     Base.metadata.create_all(engine)  # Finds the tables.
-    day = datetime.date(2024, 1, 31)
+    day = dt.date(2024, 1, 31)
     with Session(engine) as session:
         first = Order(id=1, total=Decimal("10.50"), day=day, paid=True)
         session.add(Customer(id=7, name="O'Hara", orders=[first, Order(id=2, total=Decimal(3), paid=False)]))

@@ -2,12 +2,12 @@
 
 import asyncio
 import os
-from typing import Any
 
 import pytest
 from pinecone import Pinecone, PineconeAsyncio, PodSpec, ServerlessSpec
+from pinecone.db_data import Index
 from pinecone.exceptions import NotFoundException, PineconeException
-from pinecone.grpc import GRPCClientConfig, PineconeGRPC
+from pinecone.grpc import GRPCClientConfig, GRPCIndex, PineconeGRPC
 
 HOST = os.environ["PINECONE_CONTROLLER_HOST"]
 
@@ -26,7 +26,7 @@ def check_control_plane(pc: Pinecone) -> None:
         pc.describe_index("pods")
 
 
-def check_data_plane(index: Any) -> None:
+def check_data_plane(index: Index | GRPCIndex) -> None:
     sparse = {"indices": [9], "values": [5.0]}
     vectors = [("a", [1.0, 0.0], {"n": 1}), {"id": "b", "values": [0.0, 1.0], "sparse_values": sparse}]
     index.upsert(vectors, namespace="shop")
