@@ -76,6 +76,13 @@ void StorageMetrics::AddNodeMetrics() {
              [](Metrics m) { return m.versions_collected; });
   AddGauge("heliosdb_storage_row_cache_bytes", "Memory of the row cache",
            [](Metrics m) { return m.row_cache_bytes; });
+  AddGauge("heliosdb_storage_vector_memory_bytes", "Memory of vector indexes", [](Metrics m) {
+    uint64_t bytes = 0;
+    for (const storage::VectorIndexMetrics& index : m.vector_indexes) bytes += index.memory_bytes;
+    return bytes;
+  });
+  AddGauge("heliosdb_storage_vector_memory_limit_bytes", "Memory that vector indexes may take",
+           [](Metrics m) { return m.vector_memory_bytes_max; });
   AddGauge("heliosdb_storage_locks", "Locks held now", [](Metrics m) { return m.locks_held; });
   AddGauge("heliosdb_storage_active_transactions", "Transactions under way",
            [](Metrics m) { return m.active_transactions; });

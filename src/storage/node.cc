@@ -477,6 +477,7 @@ NodeMetrics Node::GetMetrics() const {
   metrics.active_transactions = locks_->active_count();
   metrics.active_snapshots = snapshots_->count();
   metrics.versions_collected = collector_->collected_count();
+  vector_indexes_->Measure(&metrics);
   const Timestamp now = txn::TimestampOracle::FromUnixMicros(clock_.UnixMicros());
   const Timestamp oldest = snapshots_->Oldest();
   if (metrics.active_snapshots > 0 && now > oldest) {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "hidb/groups.h"
 #include "hidb/scan_steps.h"
@@ -44,6 +45,14 @@ struct NodeOptions {
   hidb::StepRunner* steps = nullptr;
 };
 
+// Of a vector index that is in memory.
+struct VectorIndexMetrics {
+  uint32_t space = 0;
+  uint64_t vector_count = 0;
+  uint64_t unlinked_count = 0;  // Searches compare these one by one.
+  uint64_t memory_bytes = 0;
+};
+
 struct NodeMetrics {
   kv::Metrics kv;
   uint64_t commits = 0;
@@ -62,6 +71,8 @@ struct NodeMetrics {
   uint64_t active_snapshots = 0;
   uint64_t versions_collected = 0;
   uint64_t oldest_snapshot_age_ms = 0;
+  std::vector<VectorIndexMetrics> vector_indexes;
+  uint64_t vector_memory_bytes_max = 0;  // Of all vector indexes together.
 };
 
 }  // namespace helios::storage

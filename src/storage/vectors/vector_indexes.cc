@@ -229,6 +229,23 @@ std::vector<std::shared_ptr<VectorIndex>> VectorIndexes::Ready() const {
   return indexes;
 }
 
+void VectorIndexes::Measure(NodeMetrics* metrics) const {
+  std::map<hidb::SpaceId, std::shared_ptr<VectorIndex>> ready;
+  {
+    const sys::MutexLock lock(mutex_);
+    for (const auto& [space, slot] : slots_) {
+      if (slot->ready.load(std::memory_order_acquire)) ready.emplace(space, slot->index);
+    }
+  }
+  for (const auto& [space, index] : ready) {
+    metrics->vector_indexes.push_back({.space = space,
+                                       .vector_count = index->size(),
+                                       .unlinked_count = index->waiting_count(),
+                                       .memory_bytes = index->memory_bytes()});
+  }
+  metrics->vector_memory_bytes_max = environment_.memory_bytes_max;
+}
+
 void VectorIndexes::NoteUndone(std::span<const Timestamp> versions) {
   if (empty()) return;
   std::vector<std::shared_ptr<VectorIndex>> indexes;

@@ -10,6 +10,7 @@
 #include "hidb/storage_service.h"
 #include "kv/kv_store.h"
 #include "storage/internal/staged_registry.h"
+#include "storage/node_options.h"
 #include "storage/vectors/fetch_rows.h"
 #include "storage/vectors/vector_index.h"
 #include "sys/mutex.h"
@@ -46,6 +47,9 @@ class VectorIndexes {
                                             const hidb::VectorIndexBuild& build);
   // 53200 when one more index of so many vectors would not fit.
   Status CheckMemory(const hidb::VectorIndexOptions& options, uint64_t vector_count) const;
+
+  // Fills in what concerns vector indexes.
+  void Measure(NodeMetrics* metrics) const;
 
   // Whether changes of entries must be noted at all.
   bool empty() const { return count_.load(std::memory_order_acquire) == 0; }
