@@ -60,6 +60,8 @@ struct ServerConfig {
   uint64_t memory_limit_bytes = 0;  // Filled in by FinishConfig.
   uint64_t thread_count = 0;        // Filled in by FinishConfig.
   bool serves_http_clients = true;
+  bool serves_console = true;  // Only together with serves_http_clients.
+  int64_t console_login_us = int64_t{12} * 3600 * 1'000'000;
   uint64_t http_result_bytes_max = uint64_t{8} << 30;  // On disk, of all clients.
   uint64_t connection_count_max = 10'000;
   uint64_t prepared_count_max = 0;  // Transactions of two-phase commits.

@@ -109,11 +109,16 @@ Result<ResultPtr> QueryRun::ExecutePostgreSql(std::string_view postgresql, CopyS
   return writer.Finish();
 }
 
-Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists) {
+Status QueryRun::ExecuteInto(std::string_view sql, std::span<const Parameters> lists,
+                             compute::ResultSink& sink) {
   HELIOS_TRY(query_.cancellation());
+  return lists.empty() ? session().ExecuteSimple(sql, sink) : ExecuteAll(sql, lists, sink);
+}
+
+Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists) {
   ResultWriter writer(session(), query_, held_.services_.queries);
-  const bool is_plain = lists.empty() || (lists.size() == 1 && lists.front().empty());
-  HELIOS_TRY(is_plain ? session().ExecuteSimple(sql, writer) : ExecuteAll(sql, lists, writer));
+  if (lists.size() == 1 && lists.front().empty()) lists = {};
+  HELIOS_TRY(ExecuteInto(sql, lists, writer));
   return writer.Finish();
 }
 

@@ -39,6 +39,9 @@ class QueryRun {
   // Runs one statement. With several lists of parameters it runs once for each, all or none; the
   // result then has the sum of the affected rows. 53400: there is no room for the result.
   Result<ResultPtr> Execute(std::string_view sql, std::span<const Parameters> lists = {});
+  // The same, but all results go to the sink as they come, and none is stored.
+  Status ExecuteInto(std::string_view sql, std::span<const Parameters> lists,
+                     compute::ResultSink& sink);
   // The result that the statement would have, without rows. `parameter_types` may be null.
   Result<ResultPtr> Describe(std::string_view sql, std::vector<Oid>* parameter_types = nullptr);
   // A statement of the door's own, in PostgreSQL's dialect. It runs for a canceled query too, so

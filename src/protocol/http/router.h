@@ -55,6 +55,8 @@ struct Route {
   // The bound for the body of a request whose head has come, packed and unpacked. A route gives a
   // large one only to a head that proves its right. Null: ServerOptions::body_bytes_max.
   std::function<size_t(const Request& head)> body_bytes_max = nullptr;
+  // A route for clients that web pages may ask too. Its handler must refuse foreign pages itself.
+  bool serves_pages = false;
 };
 
 // Which handler answers which path. Exact paths, and prefixes that end in '/'; the longest match

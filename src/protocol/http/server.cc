@@ -163,7 +163,9 @@ Response Server::Handle(const Route* route, Request request) const {
   if (route == nullptr) return router_.Handle(request);
   if (route->is_for_clients) {
     // Any page that a user opens could otherwise send SQL to a server that trusts its machine.
-    if (!request.Header("origin").empty() || !request.Header("sec-fetch-site").empty()) {
+    const bool is_of_page =
+        !request.Header("origin").empty() || !request.Header("sec-fetch-site").empty();
+    if (is_of_page && !route->serves_pages) {
       return Forbidden("requests of web pages are not served\n");
     }
     if (options_.require_tls && request.encryption.version.empty()) {
