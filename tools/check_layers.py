@@ -57,6 +57,7 @@ OWNERS = {
     "boost/multiprecision": ["types"],
     "boost/": ["sys", "protocol/http"],
     "openssl/": ["sys"],
+    "curl/": ["sys"],
     "argon2": ["session"],
     "faiss/": ["ann"],
     "roaring": ["base"],

@@ -2,5 +2,7 @@ find_package(OpenSSL 3.0 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_package(Threads REQUIRED)
+find_package(CURL 7.87 REQUIRED)
 helios_module(NAME sys DEPS base
-              LIBS OpenSSL::SSL OpenSSL::Crypto spdlog::spdlog Boost::headers Threads::Threads crypt)
+              LIBS OpenSSL::SSL OpenSSL::Crypto spdlog::spdlog Boost::headers Threads::Threads crypt
+                   CURL::libcurl)
