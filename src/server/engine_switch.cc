@@ -48,6 +48,11 @@ Result<std::unique_ptr<compute::Session>> EngineSwitch::OpenSession(
   return engine->OpenSession(options, observer);
 }
 
+void EngineSwitch::NoteRefusedLogin(const compute::SessionOptions& client, const Status& reason) {
+  const std::shared_lock lock(mutex_);
+  if (engine_ != nullptr) engine_->NoteRefusedLogin(client, reason);
+}
+
 int32_t EngineSwitch::NewProcessId() {
   const std::shared_lock lock(mutex_);
   return engine_ == nullptr ? 0 : engine_->NewProcessId();

@@ -30,6 +30,7 @@ class EngineSwitch final : public compute::Engine {
   std::string FindRoleSetting(std::string_view user, std::string_view name) override;
   Result<std::unique_ptr<compute::Session>> OpenSession(
       const compute::SessionOptions& options, compute::SessionObserver& observer) override;
+  void NoteRefusedLogin(const compute::SessionOptions& client, const Status& reason) override;
   int32_t NewProcessId() override;
   std::vector<std::pair<std::string, std::string>> ReportedSettings(
       const compute::Session& session) override;

@@ -1,5 +1,7 @@
 #include "session/engine_core.h"
 
+#include "session/watching/statement_statistics.h"
+
 namespace helios::compute {
 
 EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& schemas_in)
@@ -11,7 +13,8 @@ EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& sc
       catalog(*options_in.storage, options_in.data_groups),
       workers(options_in.thread_count > 1 ? options_in.thread_count - 1 : 0),
       deadlines(*options_in.clock),
-      start_unix_us(options_in.clock->UnixMicros()) {}
+      start_unix_us(options_in.clock->UnixMicros()),
+      statement_statistics(std::make_unique<StatementStatistics>(start_unix_us)) {}
 
 EngineCore::~EngineCore() = default;
 

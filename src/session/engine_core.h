@@ -32,6 +32,7 @@
 namespace helios::compute {
 
 class SessionState;
+class StatementStatistics;
 
 // What pg_stat_activity shows of a session; guarded by SessionRegistry's lock.
 struct Activity {
@@ -112,6 +113,7 @@ struct EngineCore {
 
   std::atomic<uint64_t> statements{0};  // Begun since the start.
   RelationUsage usage;
+  const std::unique_ptr<StatementStatistics> statement_statistics;
 
   LockWaitWatch lock_waits{*this};  // Looks at all of the above.
 };

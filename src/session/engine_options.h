@@ -9,11 +9,17 @@
 #include "exec/spill.h"
 #include "hidb/data_groups.h"
 #include "hidb/storage_service.h"
+#include "session/server_views.h"
 #include "session/settings/server_settings.h"
 #include "sys/clock.h"
 
+namespace helios::telemetry {
+class Tracer;
+}
+
 namespace helios::compute {
 
+class AuditLog;
 class SystemLibrary;
 
 struct BackupOrder {
@@ -34,6 +40,9 @@ struct EngineOptions {
   size_t memory_limit_bytes = 0;  // For all queries together; 0: none.
   size_t thread_count = 1;        // Threads that one query may use, its own included.
   size_t session_count_max = 10000;
+  size_t reserved_session_count = 0;    // So many more, for superusers.
+  AuditLog* audit = nullptr;            // Outlives the engine; null: nothing is audited.
+  telemetry::Tracer* tracer = nullptr;  // Outlives the engine; null: nothing is traced.
   // What the configuration says about parameters; never null.
   std::shared_ptr<const ServerSettings> settings = std::make_shared<const ServerSettings>();
   // Has the server read its configuration again, soon. Null: it cannot.
@@ -44,6 +53,14 @@ struct EngineOptions {
   // Takes a backup of all data into a directory of this machine and says in a sentence what it has
   // done. Null: there are none.
   std::function<Result<std::string>(const BackupOrder&)> take_backup;
+  // Begins a new key for data at rest, and says in a sentence what it has done. Null: data are not
+  // encrypted.
+  std::function<Result<std::string>()> rotate_key;
+  // Returns when the archive has all commits so far and, if asked for, a new base copy. Says in a
+  // sentence what it has done. Null: there is no archive.
+  std::function<Result<std::string>(bool with_base, const std::function<bool()>& is_canceled)>
+      archive_now;
+  ReadServerView read_server_view;  // Null: those views are empty.
 };
 
 }  // namespace helios::compute

@@ -183,6 +183,7 @@ struct SessionOptions {
   sys::Encryption encryption;
   // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
   std::vector<std::pair<std::string, std::string>> settings;
+
   SessionPolicy policy;
   // From Engine::NewProcessId, for a client that has heard it already. 0: it gets one now.
   int32_t process_id = 0;
@@ -220,6 +221,9 @@ class Engine {
   // connections, 57P03 shutting down, 22023 bad start-up setting. `observer` outlives the session.
   virtual Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
                                                        SessionObserver& observer) = 0;
+  // Tells the audit log of a client that a protocol has not let in. `client` has what is known of
+  // it. OpenSession tells of its own refusals itself.
+  virtual void NoteRefusedLogin(const SessionOptions& /*client*/, const Status& /*reason*/) {}
   // A number for a session to come, where the protocol names it before the login. 0: there is none
   // now.
   virtual int32_t NewProcessId() { return 0; }

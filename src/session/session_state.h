@@ -26,6 +26,7 @@
 namespace helios::compute {
 
 class SchemaEvents;
+class StatementRun;
 
 // What a dialect keeps in a session.
 class DialectData {
@@ -148,6 +149,9 @@ class SessionState {
   SchemaEvents* events() const { return events_; }
   // Returns what was there.
   SchemaEvents* SetEvents(SchemaEvents* events) { return std::exchange(events_, events); }
+  // The client's statement that runs; null: none does. Only StatementRun changes it.
+  StatementRun* run() const { return run_; }
+  void set_run(StatementRun* run) { run_ = run; }
   int64_t statement_start_us() const { return statement_start_us_; }  // As NowMicros.
   Cancellation& cancellation() { return cancellation_; }
   const Cancellation& cancellation() const { return cancellation_; }
@@ -216,6 +220,7 @@ class SessionState {
   int64_t last_generated_id_ = 0;
   Frames frames_;
   SchemaEvents* events_ = nullptr;
+  StatementRun* run_ = nullptr;
 
   mutable sys::Mutex mutex_;
   Activity activity_ HELIOS_GUARDED_BY(mutex_);

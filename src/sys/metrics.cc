@@ -175,6 +175,23 @@ std::string MetricsRegistry::Expose() const {
   return text;
 }
 
+std::map<std::string, MetricsRegistry::Range, std::less<>> MetricsRegistry::ReadAll() const {
+  const std::lock_guard lock(mutex_);
+  std::map<std::string, Range, std::less<>> ranges;
+  for (const auto& family : families_) {
+    if (family->kind == Kind::kHistogram) continue;
+    for (const auto& metric : family->metrics) {
+      const double value =
+          family->kind == Kind::kCounter ? static_cast<double>(metric->counter->value())
+          : family->kind == Kind::kGauge ? static_cast<double>(metric->gauge->value())
+                                         : metric->callback();
+      Range& range = ranges.try_emplace(family->name, Range{value, value}).first->second;
+      range = {std::min(range.lowest, value), std::max(range.highest, value)};
+    }
+  }
+  return ranges;
+}
+
 MetricsRegistry& Metrics() {
   // Never destroyed: counters are touched until the very end.
   static auto* const registry = new MetricsRegistry;

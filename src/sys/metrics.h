@@ -3,6 +3,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -68,6 +69,11 @@ class MetricsRegistry {
   void RemoveCallbacks(const void* owner);
 
   std::string Expose() const;
+  // Counters and gauges by name. Of those that differ in labels alone, the lowest and the highest.
+  struct Range {
+    double lowest = 0, highest = 0;
+  };
+  std::map<std::string, Range, std::less<>> ReadAll() const;
 
  private:
   enum class Kind : uint8_t { kCounter, kGauge, kHistogram, kCallback, kCounterCallback };

@@ -22,6 +22,8 @@
 
 namespace helios::compute {
 
+class StatementTotals;
+
 // Rows on their way to a client. Thread safety: none.
 class RowSource {
  public:
@@ -126,6 +128,10 @@ struct PreparedStatement final : PreparedHandle {
   bool is_allowed = false;  // That role has the plan's privileges in that catalog.
   PlanUsage usage;          // Of the plan.
   exec::KeptRun kept_run;   // Of an earlier run of the plan.
+
+  // Where its last run was counted; null: nowhere. Shared with the engine's statistics.
+  std::shared_ptr<StatementTotals> totals;
+  std::string trace_comment;  // The comment with a `traceparent`, until the next run takes it.
 };
 
 struct NameHash {
@@ -166,6 +172,7 @@ struct Portal {
   size_t pending_row = 0;
   bool is_running = false;  // Its rows are being read. Functions in its query must leave it alone.
   uint64_t sent_rows = 0;
+  int64_t run_us = 0;    // What its client's calls have taken so far.
   StatementFacts facts;  // Of a statement that is not planned.
 
   // --- cursors (DECLARE)

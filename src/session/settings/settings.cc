@@ -479,6 +479,10 @@ void Settings::RefreshRun() const {
       synchronous != "off" && synchronous != "false" && synchronous != "no" && synchronous != "0";
   run_.default_read_only = Bool("default_transaction_read_only");
   run_.track_activities = Bool("track_activities");
+  run_.tracks_statements = Raw("pg_stat_statements.track") != "none";
+  run_.tracks_nested = Raw("pg_stat_statements.track") == "all";
+  run_.tracks_utilities = Bool("pg_stat_statements.track_utility");
+  run_.slow_statement_us = Integer("slow_statement_duration") * 1000;
   run_.default_isolation = Raw("default_transaction_isolation");
   run_.modes_are_default = Raw("transaction_isolation") == run_.default_isolation &&
                            Bool("transaction_read_only") == run_.default_read_only &&

@@ -69,6 +69,10 @@ struct RunSettings {
   uint32_t ivfflat_probes = 0;
   bool default_read_only = false;
   bool track_activities = true;
+  bool tracks_statements = true;
+  bool tracks_nested = false;
+  bool tracks_utilities = true;
+  int64_t slow_statement_us = 0;  // Below 0: none is slow.
   std::string default_isolation;
   // Whether the modes of a transaction stand at the defaults of the session.
   bool modes_are_default = true;

@@ -89,6 +89,14 @@ void SystemRowBuilder::BeginRow() {
   ++row_count_;
 }
 
+void SystemRowBuilder::SetValue(size_t column_index, const Value& value) {
+  if (!in_row_) BeginRow();
+  const int output = outputs_[column_index];
+  if (output < 0) return;
+  set_in_[output] = row_count_;
+  value.Store(&chunks_.back().column(output), row_);
+}
+
 void SystemRowBuilder::End() {
   if (!in_row_) BeginRow();
   Chunk& chunk = chunks_.back();

@@ -84,7 +84,11 @@ class SystemRowBuilder {
     set_in_[output] = row_count_;
     chunks_.back().column(output).SetNull(row_);
   }
+  // For who knows columns only by their place in table(). Requires: the value is of its type.
+  void SetValue(size_t column_index, const Value& value);
   void End();
+
+  const catalog::SystemTable& table() const { return table_; }
 
   std::vector<Chunk> Take() { return std::move(chunks_); }
 

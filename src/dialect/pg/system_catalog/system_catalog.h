@@ -127,5 +127,8 @@ Status FillSegments(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillTableStorage(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillShards(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatDatabase(SessionCatalog& catalog, SystemRowBuilder& rows);
+// Any view of EngineOptions::read_server_view. The second is 42501 without pg_read_all_stats.
+Status FillFromServer(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillFromServerForMonitors(SessionCatalog& catalog, SystemRowBuilder& rows);
 
 }  // namespace helios::compute
