@@ -6,6 +6,7 @@
 #include "ddl/schema_services.h"
 #include "session/access/access_tokens.h"
 #include "session/access/password.h"
+#include "session/access/privileges.h"
 #include "session/engine_core.h"
 #include "session/space_eraser.h"
 #include "session/transactions/prepared_transactions.h"
@@ -48,6 +49,14 @@ class EngineImpl : public Engine {
     if (role == nullptr || !MayLogIn(*role, NowUs())) return {};
     const auto found = role->settings.find(std::string(name));
     return found == role->settings.end() ? std::string() : found->second;
+  }
+
+  bool IsMemberOf(std::string_view user, std::string_view group) override {
+    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const catalog::Role* member = snapshot->FindRole(user);
+    const catalog::Role* role = snapshot->FindRole(group);
+    return member != nullptr && role != nullptr &&
+           compute::IsMemberOf(*snapshot, member->oid, role->oid);
   }
 
   Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,

@@ -35,6 +35,11 @@ std::string EngineSwitch::FindRoleSetting(std::string_view user, std::string_vie
   return engine_ == nullptr ? std::string() : engine_->FindRoleSetting(user, name);
 }
 
+bool EngineSwitch::IsMemberOf(std::string_view user, std::string_view group) {
+  const std::shared_lock lock(mutex_);
+  return engine_ != nullptr && engine_->IsMemberOf(user, group);
+}
+
 Result<std::unique_ptr<compute::Session>> EngineSwitch::OpenSession(
     const compute::SessionOptions& options, compute::SessionObserver& observer) {
   compute::Engine* engine = nullptr;

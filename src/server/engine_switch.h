@@ -28,6 +28,7 @@ class EngineSwitch final : public compute::Engine {
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
   std::optional<std::string> FindTokenOwner(std::string_view token) override;
   std::string FindRoleSetting(std::string_view user, std::string_view name) override;
+  bool IsMemberOf(std::string_view user, std::string_view group) override;
   Result<std::unique_ptr<compute::Session>> OpenSession(
       const compute::SessionOptions& options, compute::SessionObserver& observer) override;
   void NoteRefusedLogin(const compute::SessionOptions& client, const Status& reason) override;

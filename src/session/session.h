@@ -181,6 +181,9 @@ struct SessionOptions {
   std::string client_host, server_host;
   uint16_t client_port = 0, server_port = 0;
   sys::Encryption encryption;
+  // How the client has proved itself: "trust", "password", "token", "key pair", "certificate",
+  // "ldap" or "oidc". Empty: a session of the server's own.
+  std::string authentication;
   // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
   std::vector<std::pair<std::string, std::string>> settings;
 
@@ -216,6 +219,8 @@ class Engine {
   virtual std::string FindRoleSetting(std::string_view /*user*/, std::string_view /*name*/) {
     return {};
   }
+  // Whether a role is `group`, or has been granted it, directly or through others.
+  virtual bool IsMemberOf(std::string_view /*user*/, std::string_view /*group*/) { return false; }
 
   // For an authenticated user. 3D000 unknown database, 28000 role may not log in, 53300 too many
   // connections, 57P03 shutting down, 22023 bad start-up setting. `observer` outlives the session.

@@ -12,6 +12,7 @@
 #include <cstring>
 
 #include "base/codec.h"
+#include "sys/internal/client_certificates.h"
 #include "sys/internal/poll_wait.h"
 #include "sys/randomness.h"
 
@@ -95,7 +96,10 @@ class TlsStream final : public Stream {
     while (true) {
       ForgetSslErrors();
       const int code = SSL_do_handshake(ssl_.get());
-      if (code == 1) return Status::Ok();
+      if (code == 1) {
+        client_ = internal::ReadClientCertificate(ssl_.get());
+        return Status::Ok();
+      }
       HELIOS_TRY(const ReadOutcome outcome, WaitFor(code, -1, deadline_us));
       if (outcome == ReadOutcome::kTimeout) return ConnectionError("shake hands with", ETIMEDOUT);
       if (outcome == ReadOutcome::kEnd) return ConnectionError("shake hands with", ECONNRESET);
@@ -177,7 +181,8 @@ class TlsStream final : public Stream {
     const SSL_CIPHER* const cipher = SSL_get_current_cipher(ssl_.get());
     return {.version = SSL_get_version(ssl_.get()),
             .cipher = SSL_CIPHER_get_name(cipher),
-            .key_bits = SSL_CIPHER_get_bits(cipher, nullptr)};
+            .key_bits = SSL_CIPHER_get_bits(cipher, nullptr),
+            .client = client_};
   }
   std::string_view end_point() const { return context_->end_point; }
 
@@ -259,6 +264,7 @@ class TlsStream final : public Stream {
   size_t begin_ = 0;
   size_t end_ = 0;
   Status send_error_;
+  std::shared_ptr<const ClientCertificate> client_;
   const std::shared_ptr<const TlsContext::Impl> context_;  // Its callbacks serve `ssl_`.
   SslPtr ssl_;
 };
@@ -361,6 +367,10 @@ Result<std::unique_ptr<TlsContext>> TlsContext::Create(const Options& options) {
       SSL_CTX_check_private_key(context) != 1) {
     return Error(ErrorCode::kConfigFileError)
         .Message("could not load private key \"{}\": {}", options.key_file, TakeSslError());
+  }
+  if (!options.client_authorities_file.empty()) {
+    HELIOS_TRY(internal::AskForClientCertificates(context, options.client_authorities_file,
+                                                  options.revocation_file));
   }
   impl->end_point = EndPointHash(SSL_CTX_get0_certificate(context));
   for (const std::string& name : options.alpn_protocols) {

@@ -29,6 +29,10 @@ class TlsContext {
     std::string certificate_file;  // PEM, with the chain behind it.
     std::string key_file;
     std::vector<std::string> alpn_protocols;  // In order of preference.
+    // PEM. With authorities, clients are asked for a certificate. One that is not trusted does not
+    // end the handshake: Encryption::client tells.
+    std::string client_authorities_file;
+    std::string revocation_file;  // A list of each authority. Empty: nothing is revoked.
   };
   static Result<std::unique_ptr<TlsContext>> Create(const Options& options);
   // For servers that know one secret: TLS 1.3 in which both sides prove that they do, without

@@ -74,6 +74,10 @@ Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("cipher", encryption.cipher);
       rows.Set("bits", encryption.key_bits);
     }
+    if (encryption.client != nullptr && encryption.client->problem.empty()) {
+      rows.Set("client_dn", encryption.client->subject);
+      rows.Set("issuer_dn", encryption.client->issuer);
+    }
     rows.End();
   }
   return Status::Ok();
