@@ -8,6 +8,7 @@
 #include "compute/statements/handlers.h"
 #include "compute/statements/statement_facts.h"
 #include "compute/statements/utility_fields.h"
+#include "session/access/role_share.h"
 #include "session/access/schema_usage.h"
 #include "session/queries/fields.h"
 #include "session/statement_log.h"
@@ -222,6 +223,13 @@ Status SessionImpl::RunUndoable(const sql::ast::Statement& statement, const Run&
                                     statement.kind == sql::ast::StatementKind::kSet;
   // Each statement of the procedure is undone by itself.
   const bool is_call = statement.kind == sql::ast::StatementKind::kCall;
+  // COMMIT and ROLLBACK never wait for a place: they free what others wait for.
+  RoleShare* const share =
+      statement.kind == sql::ast::StatementKind::kTransaction ? nullptr : state_.role_share();
+  if (share != nullptr) {
+    const bool holds_locks = state_.has_txn() && state_.txn().MayHoldUpOthers();
+    HELIOS_TRY(share->places().Take({state_.process_id(), holds_locks}, state_.canceled()));
+  }
   Status status;
   if (block_.UndoesStatements() && !is_about_transaction && !is_call) {
     SubTransaction part(state_, portals_);
@@ -231,6 +239,7 @@ Status SessionImpl::RunUndoable(const sql::ast::Statement& statement, const Run&
   } else {
     status = run();
   }
+  if (share != nullptr) share->places().Leave(state_.process_id());
   if (status.ok()) block_.NoteStatement(statement.kind);
   return status;
 }

@@ -12,6 +12,7 @@
 #include "session/access/name_resolution.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
+#include "session/access/role_limits.h"
 #include "session/session_parts.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/setting_value.h"
@@ -70,10 +71,34 @@ Status RequireRoleSettings(SessionCatalog& catalog, const catalog::Role& role) {
   return Error(ErrorCode::kInsufficientPrivilege).Message("permission denied");
 }
 
+// For all other statements, the limits of a role are settings that cannot be changed.
+Status ChangeRoleLimit(QueryRunner& runner, const ast::SetStatement& set, SettingMap* settings) {
+  const std::string name = LowerSettingName(set.name);
+  if (!runner.state().IsSuperuser()) {
+    return Error(ErrorCode::kInsufficientPrivilege)
+        .Message("permission denied to set parameter \"{}\"", name)
+        .Detail("Only superusers change the limits of a role.");
+  }
+  if (set.set == ast::SetKind::kReset || set.set == ast::SetKind::kDefault) {
+    settings->erase(name);
+    return Status::Ok();
+  }
+  HELIOS_TRY(std::string value, set.set == ast::SetKind::kValue
+                                    ? SettingValue(runner, set)
+                                    : ShowSetting(runner.catalog(), name));
+  HELIOS_TRY(runner.state().settings().Canonical(name, value));
+  (*settings)[name] = std::move(value);
+  return Status::Ok();
+}
+
 Status AlterRoleSettings(QueryRunner& runner, Oid role, const ast::SetStatement& set) {
   DdlEditor editor(runner.catalog());
   auto copy = editor.Copy<catalog::Role>(role);
-  HELIOS_TRY(ChangeSettings(runner, set, &copy->settings));
+  HELIOS_TRY(IsRoleLimit(set.name) ? ChangeRoleLimit(runner, set, &copy->settings)
+                                   : ChangeSettings(runner, set, &copy->settings));
+  if (set.set == ast::SetKind::kResetAll && runner.state().IsSuperuser()) {
+    std::erase_if(copy->settings, [](const auto& setting) { return IsRoleLimit(setting.first); });
+  }
   editor.Put(std::move(copy));
   editor.Save();
   return Status::Ok();

@@ -22,7 +22,10 @@ struct WorkerPool::Job {
   Status error;
 };
 
-WorkerPool::WorkerPool(size_t helper_count) {
+WorkerPool::WorkerPool(WorkerPool& whole, size_t helper_count_max)
+    : whole_(whole.whole_), helper_count_(std::min(helper_count_max, whole.helper_count_)) {}
+
+WorkerPool::WorkerPool(size_t helper_count) : whole_(*this), helper_count_(helper_count) {
   threads_.reserve(helper_count);
   for (size_t i = 0; i < helper_count; ++i) {
     threads_.emplace_back(sys::Thread::Options{.name = "exec", .stack_bytes = kStackBytes},
@@ -77,13 +80,13 @@ Status WorkerPool::Run(size_t count, const std::function<Status(size_t)>& work) 
   auto job = std::make_shared<Job>();
   job->count = count;
   job->work = &work;
-  const size_t help = std::min(count - 1, threads_.size());
+  const size_t help = std::min(count - 1, helper_count_);
   if (help > 0) {
     {
-      std::lock_guard lock(mutex_);
-      for (size_t i = 0; i < help; ++i) jobs_.push_back(job);
+      std::lock_guard lock(whole_.mutex_);
+      for (size_t i = 0; i < help; ++i) whole_.jobs_.push_back(job);
     }
-    help == 1 ? work_.notify_one() : work_.notify_all();
+    help == 1 ? whole_.work_.notify_one() : whole_.work_.notify_all();
   }
   Work(*job);
   std::unique_lock lock(job->mutex);

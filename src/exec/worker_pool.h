@@ -21,11 +21,13 @@ class WorkerPool {
  public:
   // 0 helpers: everything runs on its caller.
   explicit WorkerPool(size_t helper_count);
+  // Has no threads: each Run borrows at most so many helpers of `whole`, which outlives it.
+  WorkerPool(WorkerPool& whole, size_t helper_count_max);
   ~WorkerPool();
 
-  size_t helper_count() const { return threads_.size(); }
+  size_t helper_count() const { return helper_count_; }
   // Workers that a query may use: the helpers and the caller.
-  size_t worker_count() const { return threads_.size() + 1; }
+  size_t worker_count() const { return helper_count_ + 1; }
 
   // Runs work(0), ..., work(count - 1), each once, on the caller and on idle helpers, and returns
   // when all have ended. The first error stops work that has not begun and is the result.
@@ -36,6 +38,8 @@ class WorkerPool {
   static void Work(Job& job);
   void Serve();
 
+  WorkerPool& whole_;  // The pool that has the threads; mostly this one.
+  const size_t helper_count_;
   sys::Mutex mutex_;
   sys::CondVar work_;
   std::deque<std::shared_ptr<Job>> jobs_;  // Guarded by mutex_.

@@ -13,6 +13,7 @@
 #include "base/memory.h"
 #include "exec/worker_pool.h"
 #include "session/access/relation_usage.h"
+#include "session/access/role_limits.h"
 #include "session/catalog_store.h"
 #include "session/database_uses.h"
 #include "session/deadline_watch.h"
@@ -101,6 +102,7 @@ struct EngineCore {
   MemoryTracker memory;
   CatalogStore catalog;
   exec::WorkerPool workers;
+  RoleShares role_shares;
   LongWork long_work;
   SessionRegistry sessions;
   NotificationOrder notifications;

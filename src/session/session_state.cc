@@ -1,6 +1,7 @@
 #include "session/session_state.h"
 
 #include "catalog/objects.h"
+#include "session/access/role_share.h"
 #include "session/statement_log.h"
 #include "sys/randomness.h"
 #include "types/datetime/epoch.h"
@@ -36,12 +37,13 @@ SessionState::SessionState(EngineCore& core, SessionObserver& observer,
     : core_(core),
       observer_(observer),
       options_(options),
+      role_share_(core.role_shares.Join(core, options.user)),
       policy_(options.policy),
       dialect_(options.dialect == nullptr ? sql::PostgreSql() : *options.dialect),
       modes_{policy_.dialect_modes},
-      memory_("session", 0, &core.memory),
+      memory_("session", 0, role_share_ == nullptr ? &core.memory : &role_share_->memory()),
       random_state_(sys::SecureRandom64()) {
-  settings_.CountIn(&core.memory);
+  settings_.CountIn(role_share_ == nullptr ? &core.memory : &role_share_->memory());
   settings_.UseDataGroups(core.options.data_groups);
 }
 

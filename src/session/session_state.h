@@ -79,6 +79,8 @@ class SessionState {
   std::unique_ptr<DialectData>& dialect_data() { return dialect_data_; }
   // Counts what the session holds.
   MemoryTracker& memory() { return memory_; }
+  // Of the role that has logged in, whatever the session becomes later. Null: it has no limits.
+  RoleShare* role_share() { return role_share_.get(); }
   Inbox& inbox() { return inbox_; }
   // What random() counts on from.
   std::atomic<uint64_t>& random_state() { return random_state_; }
@@ -189,6 +191,7 @@ class SessionState {
   EngineCore& core_;
   SessionObserver& observer_;
   const SessionOptions options_;
+  const std::shared_ptr<RoleShare> role_share_;  // Shared with the role's other sessions.
   SessionPolicy policy_;
   Settings settings_;
   const sql::Dialect& dialect_;

@@ -8,6 +8,7 @@
 #include "base/canceled.h"
 #include "catalog/partition_tree.h"
 #include "catalog/trigger.h"
+#include "session/access/role_share.h"
 #include "session/access/row_security.h"
 #include "session/access/schema_usage.h"
 #include "session/queries/fields.h"
@@ -515,7 +516,9 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   context.system_tables = &system_tables_;
   context.triggers = &triggers_;
   context.spill = core.options.spill;
-  context.workers = core.workers.helper_count() > 0 ? &core.workers : nullptr;
+  RoleShare* const share = state_.role_share();
+  exec::WorkerPool& workers = share == nullptr ? core.workers : share->workers();
+  context.workers = workers.helper_count() > 0 ? &workers : nullptr;
   context.canceled = &state_.canceled();
   const bool may_wait = !state_.bounds().keeps_session || state_.frames().routine() == nullptr;
   context.deferred = may_wait ? &txn.deferred : nullptr;

@@ -2,6 +2,9 @@
 
 #include "ddl/role_edit.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "session/access/predefined_roles.h"
+#include "session/access/privileges.h"
+#include "session/access/role_share.h"
 
 namespace helios::compute {
 
@@ -38,6 +41,38 @@ Status FillPgAuthid(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("rolconnlimit", role.connection_limit);
     rows.SetOrNull("rolpassword", role.password);
     rows.SetOrNull("rolvaliduntil", role.valid_until_us.value_or(0));
+    rows.End();
+  });
+  return Status::Ok();
+}
+
+// The roles with limits whose activity the current role may see.
+Status FillRoleLimits(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  EngineCore& core = catalog.state().core();
+  const bool sees_all = HasPredefinedRole(*catalog.Current(), catalog.role(), kPgReadAllStats);
+  const std::set<Oid> own = EffectiveRoles(*catalog.Current(), catalog.role());
+  const std::vector<Activity> sessions = core.sessions.Activities();
+  ForEachRole(catalog, [&](const catalog::Role& role) {
+    const RoleLimits limits = LimitsOf(role);
+    const std::vector<std::shared_ptr<RoleShare>> shares = core.role_shares.SharesOf(role.oid);
+    if ((limits == RoleLimits() && shares.empty()) || !(sees_all || own.contains(role.oid))) return;
+    size_t used_bytes = 0;
+    size_t running_count = 0;
+    size_t waiting_count = 0;
+    for (const std::shared_ptr<RoleShare>& share : shares) {
+      used_bytes += share->memory().used_bytes();
+      running_count += share->places().running_count();
+      waiting_count += share->places().waiting_count();
+    }
+    rows.Set("rolname", role.name);
+    rows.SetOrNull("memory_limit", static_cast<int64_t>(limits.memory_bytes));
+    rows.Set("memory_used", static_cast<int64_t>(used_bytes));
+    rows.SetOrNull("max_threads", static_cast<int32_t>(limits.thread_count));
+    rows.SetOrNull("max_statements", static_cast<int32_t>(limits.statement_count));
+    rows.Set("running", static_cast<int32_t>(running_count));
+    rows.Set("waiting", static_cast<int32_t>(waiting_count));
+    rows.Set("sessions",
+             static_cast<int32_t>(std::ranges::count(sessions, role.oid, &Activity::role)));
     rows.End();
   });
   return Status::Ok();

@@ -34,6 +34,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_table_storage", FillTableStorage},
       {"helios_shards", FillShards},
       {"helios_tokens", FillTokens},
+      {"helios_role_limits", FillRoleLimits},
       {"pg_depend", FillPgDepend},
       {"pg_description", FillPgDescription},
       {"pg_rewrite", FillPgRewrite},

@@ -97,6 +97,7 @@ Status FillPgInitPrivs(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgAuthid(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgRoles(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillRoleLimits(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillTokens(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgUser(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgAuthMembers(SessionCatalog& catalog, SystemRowBuilder& rows);
