@@ -2,9 +2,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace helios::kv {
+class Encryption;
+}  // namespace helios::kv
 
 namespace helios::cluster {
 
@@ -20,8 +25,9 @@ struct GroupOptions {
   std::string join;              // Address of any member of a group that this server shall join.
   std::string replace;           // Address of the member that it replaces there; empty: none.
   bool has_catalog = true;       // False in a data group.
-  uint64_t log_bytes = uint64_t{1} << 30;  // Kept for members that are away.
-  size_t storage_bytes = 0;                // Memory for caches and write buffers.
+  uint64_t log_bytes = uint64_t{1} << 30;      // Kept for members that are away.
+  size_t storage_bytes = 0;                    // Memory for caches and write buffers.
+  std::shared_ptr<kv::Encryption> encryption;  // Of this server's files. Null: they are plain.
 };
 
 }  // namespace helios::cluster

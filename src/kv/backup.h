@@ -9,6 +9,8 @@
 
 namespace helios::kv {
 
+class Encryption;
+
 // One of the backups that a directory holds. They share the files that they have in common.
 struct Backup {
   uint32_t number = 0;          // Rises from 1.
@@ -27,13 +29,14 @@ struct BackupRequest {
 };
 
 // The backups in a directory, oldest first. 58P01: there is no such directory; F0000: it holds no
-// backups.
-Result<std::vector<Backup>> ListBackups(const std::string& directory);
+// backups, or `encryption` lacks their master key.
+Result<std::vector<Backup>> ListBackups(const std::string& directory,
+                                        const Encryption* encryption = nullptr);
 
 // Writes the files of a backup into `target`, which the call makes, and compares their checksums.
 // Number 0 is the newest. XX001: a file of the backup is damaged. After an error `target` holds
-// rubbish.
+// rubbish. With `encryption` the files are encrypted, with data keys of their own.
 Result<Backup> RestoreBackup(const std::string& directory, uint32_t number,
-                             const std::string& target);
+                             const std::string& target, const Encryption* encryption = nullptr);
 
 }  // namespace helios::kv

@@ -12,6 +12,8 @@
 
 namespace helios::kv {
 
+class Encryption;
+
 // Remembers how much of each written file has been synced.
 //
 // Thread safety: all calls, from any thread.
@@ -56,10 +58,16 @@ struct RocksDbOptions {
   sys::FaultPlan* faults = nullptr;
   // For tests of power failures: learns what is durable. Outlives the store.
   DurabilityTracker* durability = nullptr;
+  // Encrypts all that is written, and in the background what is there. Null: files are plain.
+  std::shared_ptr<Encryption> encryption;
+  // The files below this directory use the store's data keys (sys/cipher_file.h). They are counted
+  // and rewritten with its own. Empty: there are none.
+  std::string companion_directory;
 };
 
 // Opens, or creates, a store in a directory. kDataCorrupted (XX001) names the damaged file and says
-// what to do; kIoError and kDiskFull as the operating system reports them.
+// what to do; kIoError and kDiskFull as the operating system reports them. F0000 names the master
+// key that is missing, and nothing has changed.
 Result<std::unique_ptr<KvStore>> OpenRocksDb(RocksDbOptions options);
 
 // A store in memory, for simulation and fast tests. Nothing survives it, and it starts no thread.

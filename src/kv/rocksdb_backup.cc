@@ -111,13 +111,13 @@ Result<Backup> TakeBackup(rocksdb::DB* db, const BackupRequest& request) {
   return taken;
 }
 
-Result<std::vector<Backup>> ListBackups(const std::string& directory) {
+Result<std::vector<Backup>> ListBackups(const std::string& directory, const Encryption*) {
   HELIOS_TRY(const auto engine, OpenToRead(directory));
   return ListOf(*engine);
 }
 
 Result<Backup> RestoreBackup(const std::string& directory, uint32_t number,
-                             const std::string& target) {
+                             const std::string& target, const Encryption*) {
   HELIOS_TRY(const auto engine, OpenToRead(directory));
   const std::vector<Backup> backups = ListOf(*engine);
   if (backups.empty()) return NoBackups(directory);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kv/backup.h"
+#include "server/encryption_config.h"
 
 namespace helios::server {
 
@@ -17,6 +18,7 @@ struct RestoreOrder {
   std::string data_dir;
   uint32_t number = 0;  // 0: the newest.
   bool is_list = false;
+  EncryptionConfig keys;
 };
 // Makes a data directory from a backup, without a server. Returns the exit status.
 int Restore(const RestoreOrder& order);

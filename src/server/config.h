@@ -2,12 +2,14 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "base/status.h"
+#include "server/encryption_config.h"
 #include "session/settings/server_settings.h"
 #include "sys/log.h"
 
@@ -70,6 +72,9 @@ struct ServerConfig {
   int64_t shutdown_grace_us = 30'000'000;
   uint64_t stop_after_process = 0;  // 0: none.
   std::string ready_file;
+  EncryptionConfig keys;
+  // Opened from `keys` when the server starts, and shared with its stores. Null: files are plain.
+  std::shared_ptr<kv::Encryption> encryption;
   sys::LogOptions log;
   compute::ServerSettings::Texts session_settings;  // Parameters for every session.
 };

@@ -11,7 +11,7 @@ namespace helios::storage {
 std::string BackupNote() { return FormatText(kDataFormatVersion); }
 
 Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t number,
-                                        const std::string& path) {
+                                        const std::string& path, const kv::Encryption* encryption) {
   HELIOS_TRY(sys::MakeDirectories(path));
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(path));
   if (!names.empty()) {
@@ -20,7 +20,8 @@ Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t num
         .Detail("It holds \"{}\".", names[0])
         .Hint("Name an empty directory, or one that does not exist yet; what is there stays.");
   }
-  HELIOS_TRY(const kv::Backup restored, kv::RestoreBackup(backups, number, path + "/kv"));
+  HELIOS_TRY(const kv::Backup restored,
+             kv::RestoreBackup(backups, number, path + "/kv", encryption));
   // Written last: without it no server takes the directory for a whole one.
   HELIOS_TRY(sys::WriteFileAtomically(path + "/FORMAT", restored.note));
   HELIOS_TRY(CheckFormat(path));

@@ -11,8 +11,10 @@ namespace helios::storage {
 std::string BackupNote();
 
 // Makes a data directory at `path` from a backup; number 0 is the newest. F0000: `path` is not
-// empty, or the backup was taken by a newer server. XX001: a file of the backup is damaged.
+// empty, or the backup was taken by a newer server. XX001: a file of the backup is damaged. With
+// `encryption`, which an encrypted backup needs, the directory is encrypted.
 Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t number,
-                                        const std::string& path);
+                                        const std::string& path,
+                                        const kv::Encryption* encryption = nullptr);
 
 }  // namespace helios::storage

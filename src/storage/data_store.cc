@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "kv/encryption.h"
 #include "storage/internal/local_keys.h"
 #include "sys/thread.h"
 
@@ -32,6 +33,8 @@ Result<std::unique_ptr<DataStore>> DataStore::Open(const DataStoreOptions& optio
   kv_options.reserved_disk_bytes = options.reserved_disk_bytes;
   kv_options.faults = options.faults;
   kv_options.durability = options.durability;
+  kv_options.encryption = options.encryption;
+  kv_options.companion_directory = options.directory + "/vectors";
   kv_options.compaction_filter =
       [filter = opened->filter_](kv::Family family) -> std::unique_ptr<kv::CompactionFilter> {
     const sys::MutexLock lock(filter->mutex);
@@ -39,6 +42,9 @@ Result<std::unique_ptr<DataStore>> DataStore::Open(const DataStoreOptions& optio
     return filter->factory(family);
   };
   HELIOS_TRY(opened->store_, kv::OpenRocksDb(std::move(kv_options)));
+  if (options.encryption != nullptr) {
+    opened->keys_ = options.encryption->KeysOf(opened->directory_->kv_path());
+  }
   return opened;
 }
 

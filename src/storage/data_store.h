@@ -10,6 +10,10 @@
 #include "storage/data_directory.h"
 #include "sys/mutex.h"
 
+namespace helios::sys {
+class KeyRing;
+}  // namespace helios::sys
+
 namespace helios::storage {
 
 struct DataStoreOptions {
@@ -18,6 +22,7 @@ struct DataStoreOptions {
   uint64_t reserved_disk_bytes = 64 << 20;
   sys::FaultPlan* faults = nullptr;             // For tests.
   kv::DurabilityTracker* durability = nullptr;  // For tests.
+  std::shared_ptr<kv::Encryption> encryption;   // Null: files are plain.
 };
 
 // The store of a data directory. It is opened once and serves one node after the other, because a
@@ -35,6 +40,8 @@ class DataStore {
   // Whether the directory was made by this call. False in memory.
   bool is_new() const { return directory_ != nullptr && directory_->is_new(); }
   const std::string& directory() const { return path_; }
+  // For the files of vector indexes. Null: they are plain.
+  const sys::KeyRing* keys() const { return keys_.get(); }
   // Whether somebody has made a database in it.
   Result<bool> HasCatalog() const;
   // Sets the filter that compactions use from now on. Empty: they drop nothing.
@@ -52,6 +59,7 @@ class DataStore {
   };
   const std::shared_ptr<Filter> filter_ = std::make_shared<Filter>();
   std::unique_ptr<kv::KvStore> store_;
+  std::shared_ptr<sys::KeyRing> keys_;  // Shared with the store.
 };
 
 }  // namespace helios::storage

@@ -136,7 +136,8 @@ Status Node::OpenStore() {
                                            .memory_bytes = StoreBytes(options_.memory_bytes),
                                            .reserved_disk_bytes = options_.reserved_disk_bytes,
                                            .faults = options_.faults,
-                                           .durability = options_.durability}));
+                                           .durability = options_.durability,
+                                           .encryption = options_.encryption}));
     data_ = own_data_.get();
   }
   store_ = &data_->store();

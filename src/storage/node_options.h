@@ -28,6 +28,7 @@ struct NodeOptions {
   uint64_t reserved_disk_bytes = 64 << 20;
   sys::FaultPlan* faults = nullptr;             // For tests.
   kv::DurabilityTracker* durability = nullptr;  // For tests.
+  std::shared_ptr<kv::Encryption> encryption;   // Null: files are plain.
 
   // In a group: the store and the log that the node uses; they outlive it. Null: the node opens its
   // own.
