@@ -98,6 +98,10 @@ class Embedded final : public EmbeddedNode {
                                                             .is_canceled = order.is_canceled}));
       return DescribeTaken(taken, order.directory);
     };
+    options.read_server_view = [this](std::string_view view) {
+      if (view == "helios_vector_indexes") return VectorIndexRows(*node_);
+      return std::vector<compute::ServerViewRow>();
+    };
     HELIOS_TRY(engine_, compute::CreateEngine(std::move(options)));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
     watch_.emplace(*node_, config.data_dir, writes);

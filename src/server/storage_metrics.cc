@@ -90,4 +90,17 @@ void StorageMetrics::AddNodeMetrics() {
            [](Metrics m) { return m.oldest_snapshot_age_ms; });
 }
 
+std::vector<compute::ServerViewRow> VectorIndexRows(const storage::Node& node) {
+  const storage::NodeMetrics metrics = node.GetMetrics();
+  std::vector<compute::ServerViewRow> rows;
+  rows.reserve(metrics.vector_indexes.size());
+  for (const storage::VectorIndexMetrics& index : metrics.vector_indexes) {
+    rows.push_back({{"relfilenode", std::to_string(index.space)},
+                    {"vectors", std::to_string(index.vector_count)},
+                    {"unlinked_vectors", std::to_string(index.unlinked_count)},
+                    {"memory_bytes", std::to_string(index.memory_bytes)}});
+  }
+  return rows;
+}
+
 }  // namespace helios::server

@@ -3,9 +3,11 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "server/spill_directory.h"
 #include "server/storage_watch.h"
+#include "session/server_views.h"
 #include "storage/node.h"
 
 namespace helios::server {
@@ -33,5 +35,8 @@ class StorageMetrics {
   bool has_reader_ = false;
   storage::NodeMetrics read_;  // As of the last look; guarded by the registry's lock.
 };
+
+// The rows of helios_vector_indexes.
+std::vector<compute::ServerViewRow> VectorIndexRows(const storage::Node& node);
 
 }  // namespace helios::server

@@ -33,6 +33,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_segments", FillSegments},
       {"helios_table_storage", FillTableStorage},
       {"helios_shards", FillShards},
+      {"helios_vector_indexes", FillFromServer},
       {"helios_tokens", FillTokens},
       {"helios_role_limits", FillRoleLimits},
       {"pg_depend", FillPgDepend},
