@@ -10,6 +10,7 @@
 #include <mutex>
 
 #include "sys/clock.h"
+#include "sys/json_line.h"
 #include "sys/owner_only.h"
 
 namespace helios::sys {
@@ -70,21 +71,6 @@ LogState& State() {
   return *state;
 }
 
-void AppendJsonString(std::string_view text, std::string* out) {
-  out->push_back('"');
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out->push_back('\\');
-      out->push_back(c);
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      *out += fmt::format("\\u{:04x}", static_cast<unsigned char>(c));
-    } else {
-      out->push_back(c);
-    }
-  }
-  out->push_back('"');
-}
-
 // Bare where that is unambiguous, else quoted.
 void AppendPlainValue(std::string_view text, std::string* out) {
   const bool plain =
@@ -95,15 +81,6 @@ void AppendPlainValue(std::string_view text, std::string* out) {
   } else {
     AppendJsonString(text, out);
   }
-}
-
-std::string FormatTime(int64_t unix_us) {
-  const time_t seconds = static_cast<time_t>(unix_us / kMicrosPerSecond);
-  tm parts;
-  gmtime_r(&seconds, &parts);
-  return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:06}Z", parts.tm_year + 1900,
-                     parts.tm_mon + 1, parts.tm_mday, parts.tm_hour, parts.tm_min, parts.tm_sec,
-                     unix_us % kMicrosPerSecond);
 }
 
 // A message keeps its words; a line break in it would forge a second entry.
@@ -143,20 +120,11 @@ void Log(LogLevel level, std::string_view message, std::span<const LogField> fie
   if (!IsLogged(level)) return;
   LogState& state = State();
   std::string line;
-  const std::string time = FormatTime(SystemClock().UnixMicros());
+  const std::string time = FormatLogTime(SystemClock().UnixMicros());
   if (state.json) {
     line = fmt::format("{{\"time\":\"{}\",\"level\":\"{}\",\"message\":", time, LevelName(level));
     AppendJsonString(message, &line);
-    for (const LogField& field : fields) {
-      line.push_back(',');
-      AppendJsonString(field.key(), &line);
-      line.push_back(':');
-      if (field.is_text()) {
-        AppendJsonString(field.value(), &line);
-      } else {
-        line += field.value();
-      }
-    }
+    AppendJsonFields(fields, &line);
     line.push_back('}');
   } else {
     line = fmt::format("{} {:<7} ", time, LevelName(level));

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/utf8.h"
+
 namespace helios::sql {
 
 // Thread safety: reading from any thread. Lifetime: `text` must outlive it.
@@ -24,9 +26,5 @@ class TextMap {
   std::string_view text_;
   std::vector<uint32_t> marks_;  // Characters before each kStride-th byte; empty for ASCII.
 };
-
-// The first byte that is not part of valid UTF-8 (no NUL, no surrogates, no overlong forms), or
-// npos.
-size_t FindInvalidUtf8(std::string_view text);
 
 }  // namespace helios::sql
