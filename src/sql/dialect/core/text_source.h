@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "sql/dialect.h"
 #include "sql/dialect/core/parser.h"
 #include "sql/dialect/core/syntax.h"
 #include "sql/statement_source.h"
@@ -16,5 +17,8 @@ Result<std::unique_ptr<StatementSource>> OpenText(std::string_view text, const S
 
 // One statement, without a semicolon. It may be a part of another one.
 ast::StatementPtr ReadStatement(Parser& parser);
+
+// What ShapeOf needs to know of a lexis.
+Quoting QuotingOf(const Lexis& lexis);
 
 }  // namespace helios::sql::dialect

@@ -1,0 +1,328 @@
+// A scanner divides the text into tokens. A writer appends each token to two texts: the key, which
+// is hashed, and the one that people read. When an element of a list turns out to have the key of
+// the element before it, the writer takes it back from both.
+
+#include "sql/shape.h"
+
+#include <algorithm>
+#include <charconv>
+#include <vector>
+
+#include "base/ascii.h"
+#include "base/hash.h"
+#include "base/utf8.h"
+
+namespace helios::sql {
+namespace {
+
+enum class Lexeme : uint8_t { kBlank, kComment, kWord, kName, kConstant, kParameter, kSign };
+
+constexpr bool IsDecimalDigit(char c) { return c >= '0' && c <= '9'; }
+constexpr bool BeginsWord(char c) { return IsAsciiLetter(c) || c == '_' || (c & 0x80) != 0; }
+constexpr bool IsSpace(char c) { return static_cast<unsigned char>(c) <= ' '; }
+
+class ShapeScanner {
+ public:
+  ShapeScanner(std::string_view text, const Quoting& quoting) : text_(text), quoting_(quoting) {}
+
+  bool AtEnd() const { return at_ >= text_.size(); }
+  // `expects_value`: a minus sign would belong to a number here.
+  Lexeme Next(bool expects_value, std::string_view* token) {
+    const size_t begin = at_;
+    const Lexeme lexeme = Read(expects_value);
+    at_ = std::min(at_, text_.size());
+    *token = text_.substr(begin, at_ - begin);
+    return lexeme;
+  }
+
+ private:
+  char At(size_t offset) const { return at_ + offset < text_.size() ? text_[at_ + offset] : '\0'; }
+  template <typename Holds>
+  void SkipWhile(Holds holds) {
+    while (!AtEnd() && holds(text_[at_])) ++at_;
+  }
+
+  Lexeme Read(bool expects_value) {
+    const char c = At(0);
+    if (IsSpace(c)) {
+      SkipWhile(IsSpace);
+      return Lexeme::kBlank;
+    }
+    if (BeginsWord(c)) return ReadWord();
+    if (SkipComment()) return Lexeme::kComment;
+    if (IsDecimalDigit(c) || ((c == '.' || (c == '-' && expects_value)) && IsDecimalDigit(At(1)))) {
+      return ReadNumber();
+    }
+    if (c == '\'' || (c == '"' && quoting_.double_quotes_hold_text)) {
+      SkipQuoted(quoting_.has_backslashes);
+      return Lexeme::kConstant;
+    }
+    if (c == '"' || (c == '`' && quoting_.has_backticks)) {
+      SkipQuoted(/*has_backslashes=*/false);
+      return Lexeme::kName;
+    }
+    if (c == '$' && SkipDollarText()) return Lexeme::kConstant;
+    ++at_;
+    if (c == '$' && IsDecimalDigit(At(0))) {
+      SkipWhile(IsDecimalDigit);
+      return Lexeme::kParameter;
+    }
+    return c == '?' && expects_value ? Lexeme::kParameter : Lexeme::kSign;
+  }
+
+  // A single letter before a quote says what kind of text follows: E'…', x'…', r'…'.
+  Lexeme ReadWord() {
+    if (At(1) == '\'' && std::string_view("bBeEnNrRxX").find(At(0)) != std::string_view::npos) {
+      const char kind = AsciiLower(text_[at_++]);
+      SkipQuoted(kind == 'e' || (kind != 'r' && quoting_.has_backslashes));
+      return Lexeme::kConstant;
+    }
+    SkipWhile([](char c) { return BeginsWord(c) || IsDecimalDigit(c) || c == '$'; });
+    return Lexeme::kWord;
+  }
+
+  Lexeme ReadNumber() {
+    ++at_;
+    while (IsDecimalDigit(At(0)) || IsAsciiLetter(At(0)) || At(0) == '.' || At(0) == '_') {
+      const bool has_sign = AsciiLower(At(0)) == 'e' && (At(1) == '-' || At(1) == '+');
+      at_ += has_sign ? 2 : 1;
+    }
+    return Lexeme::kConstant;
+  }
+
+  void SkipQuoted(bool has_backslashes) {
+    const char quote = text_[at_++];
+    while (!AtEnd()) {
+      const char c = text_[at_++];
+      if ((c == '\\' && has_backslashes) || (c == quote && At(0) == quote)) {
+        ++at_;
+      } else if (c == quote) {
+        return;
+      }
+    }
+  }
+
+  bool SkipDollarText() {
+    if (!quoting_.has_dollar_texts || IsDecimalDigit(At(1))) return false;
+    size_t length = 1;
+    while (BeginsWord(At(length)) || IsDecimalDigit(At(length))) ++length;
+    if (At(length++) != '$') return false;
+    const size_t end = text_.find(text_.substr(at_, length), at_ + length);
+    at_ = end == std::string_view::npos ? text_.size() : end + length;
+    return true;
+  }
+
+  bool SkipComment() {
+    const char c = At(0);
+    if ((c == '-' && At(1) == '-' && (!quoting_.dashes_need_blank || IsSpace(At(2)))) ||
+        (c == '#' && quoting_.has_hash_comments) ||
+        (c == '/' && At(1) == '/' && quoting_.has_slash_comments)) {
+      SkipWhile([](char each) { return each != '\n' && each != '\r'; });
+      return true;
+    }
+    if (c != '/' || At(1) != '*') return false;
+    // Its signs and words are read like all others.
+    if (quoting_.has_version_comments && (At(2) == '!' || (At(2) == 'M' && At(3) == '!')))
+      return false;
+    at_ += 2;
+    for (size_t depth = 1; depth > 0 && !AtEnd();) {
+      const bool ends = At(0) == '*' && At(1) == '/';
+      const bool begins = quoting_.has_nested_comments && At(0) == '/' && At(1) == '*';
+      if (ends) --depth;
+      if (begins) ++depth;
+      at_ += ends || begins ? 2 : 1;
+    }
+    return true;
+  }
+
+  const std::string_view text_;
+  const Quoting& quoting_;
+  size_t at_ = 0;
+};
+
+// Stands for a constant in both texts. The scanner takes this byte for a blank.
+constexpr char kConstantMark = '\0';
+constexpr std::string_view kRepetitionNote = " /*, ... */";
+// Lists below so many brackets keep their repetitions.
+constexpr size_t kLevelCountMax = 64;
+
+class ShapeWriter {
+ public:
+  explicit ShapeWriter(const ShapeOptions& options) : options_(options) {}
+
+  bool expects_value() const { return expects_value_; }
+
+  void Add(Lexeme lexeme, std::string_view token) {
+    if (lexeme == Lexeme::kBlank || lexeme == Lexeme::kComment) return AddSpace(token);
+    if (lexeme == Lexeme::kSign) return AddSign(token[0]);
+    if (lexeme == Lexeme::kWord && !StandsForValue(token)) return AddWord(token);
+    if (lexeme == Lexeme::kName && !FollowsPassword()) {
+      key_ += token;
+      Show(token);
+    } else {
+      key_ += kConstantMark;
+      Show(lexeme == Lexeme::kParameter ? token : std::string_view(&kConstantMark, 1));
+    }
+    if (lexeme == Lexeme::kParameter) {
+      uint32_t number = 0;
+      std::from_chars(token.data() + 1, token.data() + token.size(), number);
+      last_number_ = std::max<uint64_t>(last_number_, number);
+    }
+    last_word_ = {};
+    expects_value_ = false;
+  }
+
+  Shape Finish() {
+    EndList();
+    Shape shape{.id = std::max<uint64_t>(HashBytes(key_), 1)};
+    const bool is_cut = shown_.size() > options_.text_bytes_max;
+    size_t end = std::min(shown_.size(), options_.text_bytes_max);
+    // Not inside a character.
+    while (is_cut && end > 0 && IsUtf8Continuation(shown_[end])) --end;
+    while (end > 0 && shown_[end - 1] != kConstantMark && IsSpace(shown_[end - 1])) --end;
+    for (const char c : std::string_view(shown_).substr(0, end)) {
+      if (c == kConstantMark) {
+        shape.text += '$';
+        shape.text += std::to_string(++last_number_);
+      } else {
+        shape.text += c;
+      }
+    }
+    if (is_cut) shape.text += " ...";
+    return shape;
+  }
+
+ private:
+  // Between two brackets, or outside all.
+  struct Level {
+    bool is_list = false;
+    bool is_in_list = false;    // This level or one around it.
+    bool ends_at_word = false;  // The rows of VALUES have no brackets around them.
+    bool has_note = false;
+    size_t previous_begin = 0, begin = 0;  // Of two elements in the key; equal: there is one.
+    size_t previous_shown_end = 0;
+  };
+
+  void Show(std::string_view token) {
+    const size_t room =
+        options_.text_bytes_max + 1 - std::min(shown_.size(), options_.text_bytes_max + 1);
+    shown_ += token.substr(0, room);
+  }
+
+  void AddSpace(std::string_view token) {
+    if (options_.keeps_comments && token.find(kConstantMark) == std::string_view::npos) {
+      if (!shown_.empty() || !IsSpace(token[0])) Show(token);
+    } else if (!shown_.empty() && shown_.back() != ' ') {
+      Show(" ");
+    }
+  }
+
+  // Some dialects take a password without quotes, or in those of names.
+  bool FollowsPassword() const {
+    return (key_.starts_with("create ") || key_.starts_with("alter ")) &&
+           (key_.ends_with("password =") || key_.ends_with("identified by "));
+  }
+  bool StandsForValue(std::string_view word) const {
+    if (FollowsPassword()) return true;
+    return levels_.back().is_in_list &&
+           (EqualsIgnoringCase(word, "null") || EqualsIgnoringCase(word, "true") ||
+            EqualsIgnoringCase(word, "false"));
+  }
+
+  void AddWord(std::string_view word) {
+    if (levels_.back().ends_at_word) EndList();
+    for (const char c : word) key_ += AsciiLower(c);
+    key_ += ' ';
+    Show(word);
+    last_word_ = word;
+    constexpr std::string_view kBeforeValues[] = {"and",    "between", "else", "limit", "or",
+                                                  "select", "then",    "when", "where"};
+    expects_value_ = std::ranges::any_of(
+        kBeforeValues, [word](std::string_view each) { return EqualsIgnoringCase(word, each); });
+    if (EqualsIgnoringCase(word, "values") && !levels_.back().is_list) {
+      BeginList();
+      levels_.back().ends_at_word = true;
+    }
+  }
+
+  void AddSign(char sign) {
+    if (sign == ';') return;
+    const bool closes = sign == ')' || sign == ']';
+    if (closes && deeper_count_ > 0) {
+      --deeper_count_;
+    } else if (closes && levels_.size() > 1) {
+      EndList();
+      levels_.pop_back();
+    }
+    Level& level = levels_.back();
+    const bool divides = sign == ',' && level.is_list && deeper_count_ == 0;
+    if (divides && !DropRepetition()) level.previous_begin = level.begin;
+    if (divides) level.previous_shown_end = shown_.size();
+    key_ += sign;
+    if (divides) level.begin = key_.size();
+    Show({&sign, 1});
+    if (sign == '(' || sign == '[') OpenLevel();
+    last_word_ = {};
+    expects_value_ = !closes;
+  }
+
+  void OpenLevel() {
+    if (levels_.size() == kLevelCountMax) {
+      ++deeper_count_;
+      return;
+    }
+    levels_.push_back({.is_in_list = levels_.back().is_in_list});
+    if (EqualsIgnoringCase(last_word_, "in") || EqualsIgnoringCase(last_word_, "array"))
+      BeginList();
+  }
+
+  void BeginList() {
+    levels_.back() = {
+        .is_list = true, .is_in_list = true, .previous_begin = key_.size(), .begin = key_.size()};
+  }
+  void EndList() {
+    const bool had_space = shown_.ends_with(' ') || shown_.ends_with('\n');
+    if (levels_.back().is_list && DropRepetition() && had_space) Show(" ");
+    levels_.back() = {};
+  }
+
+  // Takes back the element that has just ended, with its comma, if the one before it is the same.
+  bool DropRepetition() {
+    Level& level = levels_.back();
+    if (level.begin == level.previous_begin) return false;
+    const std::string_view key = key_;
+    const size_t comma = level.begin - 1;
+    if (key.substr(level.previous_begin, comma - level.previous_begin) != key.substr(level.begin)) {
+      level.has_note = false;
+      return false;
+    }
+    key_.resize(comma);
+    shown_.resize(level.previous_shown_end);
+    if (!std::exchange(level.has_note, true)) Show(kRepetitionNote);
+    return true;
+  }
+
+  const ShapeOptions& options_;
+  std::string key_;
+  std::string shown_;  // One byte more than is allowed says that it is cut.
+  std::vector<Level> levels_{1};
+  size_t deeper_count_ = 0;     // Open brackets without a level.
+  std::string_view last_word_;  // Empty: the last token was none.
+  bool expects_value_ = true;
+  uint64_t last_number_ = 0;  // Of a parameter.
+};
+
+}  // namespace
+
+Shape ShapeOf(std::string_view text, const Quoting& quoting, const ShapeOptions& options) {
+  ShapeScanner scanner(text, quoting);
+  ShapeWriter writer(options);
+  while (!scanner.AtEnd()) {
+    std::string_view token;
+    const Lexeme lexeme = scanner.Next(writer.expects_value(), &token);
+    writer.Add(lexeme, token);
+  }
+  return writer.Finish();
+}
+
+}  // namespace helios::sql
