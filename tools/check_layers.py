@@ -22,7 +22,7 @@ LEVELS = [
     ["ann/distance"],
     ["sys", "types"],
     ["textsearch"],
-    ["catalog", "expr", "files", "kv", "rpc", "ann"],
+    ["catalog", "expr", "files", "kv", "rpc", "ann", "telemetry"],
     ["hidb"],
     ["raft", "column", "txn"],
     ["sql"],
