@@ -10,6 +10,7 @@
 #include "session/engine_core.h"
 #include "session/space_eraser.h"
 #include "session/transactions/prepared_transactions.h"
+#include "session/watching/audit_events.h"
 #include "types/datetime/epoch.h"
 
 namespace helios::compute {
@@ -62,8 +63,15 @@ class EngineImpl : public Engine {
   Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
                                                SessionObserver& observer) override {
     auto session = std::make_unique<SessionImpl>(core_, observer, options);
-    HELIOS_TRY(session->Open());
+    if (Status opened = session->Open(); !opened.ok()) {
+      NoteRefusedLogin(options, opened);
+      return opened;
+    }
     return std::unique_ptr<Session>(std::move(session));
+  }
+
+  void NoteRefusedLogin(const SessionOptions& client, const Status& reason) override {
+    AuditRefusedLogin(core_.options.audit, client, reason);
   }
 
   int32_t NewProcessId() override { return core_.sessions.Reserve(); }

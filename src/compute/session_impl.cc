@@ -12,6 +12,7 @@
 #include "session/settings/session_settings.h"
 #include "session/settings/stored_settings.h"
 #include "session/statement_log.h"
+#include "session/watching/audit_events.h"
 #include "sys/log.h"
 #include "sys/net.h"
 
@@ -137,7 +138,11 @@ Status SessionImpl::Open() {
   TakeDefaults(user->name, SettingsFor(*database, ForRole(user->oid)), &settings);
   state_.SetSessionRole(user->oid, false);
   HELIOS_TRY(TakeStartSettings(catalog_, *user, options.settings));
-  HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max, options.process_id));
+  const size_t reserved_count = user->superuser ? core.options.reserved_session_count : 0;
+  HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max + reserved_count,
+                               options.process_id));
+  HELIOS_TRY(AuditLogin(state_));
+  if (!state_.is_background()) ++state_.counts().sessions;
   if (state_.storage().is_follower()) settings.SetInternal("in_hot_standby", "on", false);
   settings.TakeReportedChanges();
   state_.ShowActivity(user->oid);
@@ -147,6 +152,7 @@ Status SessionImpl::Open() {
 
 Status SessionImpl::Call(std::string_view function, std::span<const Vector* const> arguments,
                          size_t row, Vector* out, size_t out_row) {
+  HELIOS_TRY(AuditCall(state_, function));
   return state_.core().options.library->Call(*this, function, arguments, row, out, out_row);
 }
 
@@ -191,6 +197,7 @@ Result<std::unique_ptr<exec::LentRights>> SessionImpl::ActAsOwner(Oid table_oid,
 }
 
 void SessionImpl::LogError(const Status& error, std::string_view statement) {
+  AuditError(state_, error, statement);
   compute::LogError(state_, error, statement);
 }
 

@@ -15,6 +15,7 @@
 #include "session/queries/fields.h"
 #include "session/session.h"
 #include "session/session_parts.h"
+#include "telemetry/span.h"
 
 namespace helios::compute {
 
@@ -109,8 +110,17 @@ class SessionImpl : public Session,
   Status RunUndoable(const sql::ast::Statement& statement, const Run& run);
   // As PumpRows, to the client.
   Result<uint64_t> SendRows(Portal& portal, uint64_t max_rows, ResultSink& sink);
-  // Runs a statement of a simple query; `last`: nothing follows it.
-  Status RunSimpleStatement(Portal portal, bool last, ResultSink& sink);
+  // Where a statement of a simple query stands.
+  struct SimplePlace {
+    std::string_view text;          // Its own.
+    std::string_view trace_parent;  // Of the whole query; may be empty.
+    bool is_last = true;
+  };
+  Status RunSimpleStatement(Portal portal, const SimplePlace& place, ResultSink& sink);
+  // Runs a portal, or goes on with it. `row_count`: returned or changed in this call.
+  Result<ExecuteOutcome> RunPortal(OpenPortal& open, uint64_t max_rows, ResultSink& sink,
+                                   uint64_t* row_count);
+  Status StartStatement(Portal& portal, ResultSink& sink);
   std::optional<Portal> BindKnown(std::string_view sql);
   std::optional<Portal> BindTransactionStatement(std::string_view sql);
   std::shared_ptr<PreparedStatement> PrepareKnown(const std::string& text,
@@ -132,6 +142,8 @@ class SessionImpl : public Session,
   KnownStatements known_;   // Of simple queries.
   KnownStatements parsed_;  // Of texts that are prepared, with the types that clients declare.
   std::unique_ptr<RoutineRunner> routines_;
+  // The last statement of this message, if it is traced: the commit at the end belongs to it.
+  std::optional<telemetry::SpanContext> traced_;
 };
 
 }  // namespace helios::compute

@@ -1,11 +1,11 @@
 // What clients ask for: whole texts, and statements that are prepared, bound and executed.
 
 #include <algorithm>
-#include <set>
 
 #include "compute/session_impl.h"
 #include "compute/statements/cursor.h"
 #include "compute/statements/handlers.h"
+#include "compute/statements/parameters.h"
 #include "compute/statements/statement_facts.h"
 #include "compute/statements/utility_fields.h"
 #include "session/access/role_share.h"
@@ -16,7 +16,11 @@
 #include "session/statement_timer.h"
 #include "session/transactions/newest_catalog.h"
 #include "session/transactions/savepoints.h"
+#include "session/watching/audit_events.h"
+#include "session/watching/edge_comments.h"
+#include "session/watching/statement_run.h"
 #include "sql/ast/util.h"
+#include "telemetry/tracer.h"
 #include "types/text.h"
 
 namespace helios::compute {
@@ -32,42 +36,6 @@ constexpr size_t kNameBytes = 64;
 // One small portal is not worth counting.
 constexpr size_t kUncountedPortalBytes = 4 << 10;
 
-// In the body of a function that is made, $1 is an argument.
-std::set<const sql::ast::Expr*> ArgumentsInBody(const sql::ast::Statement& statement) {
-  std::set<const sql::ast::Expr*> arguments;
-  const auto* const function = sql::ast::TryAs<sql::ast::CreateFunctionStatement>(&statement);
-  if (function == nullptr) return arguments;
-  using Mode = sql::ast::ParameterMode;
-  const auto input_count = std::ranges::count_if(
-      function->parameters, [](Mode mode) { return mode != Mode::kOut && mode != Mode::kTable; },
-      &sql::ast::FunctionParameter::mode);
-  for (const sql::ast::StatementPtr& part : function->body) {
-    const sql::ast::Statement& query = *part;
-    sql::ast::WalkExprs(query, [&](const sql::ast::Expr& expr) {
-      const auto* parameter = sql::ast::TryAs<sql::ast::Parameter>(&expr);
-      if (parameter != nullptr && parameter->number <= input_count) arguments.insert(parameter);
-      return sql::ast::WalkStep::kDescend;
-    });
-  }
-  return arguments;
-}
-
-// For who has no values for $1: a simple query, and most statements that are not planned.
-Status CheckNoParameters(const sql::ast::Statement& statement) {
-  if (statement.kind == sql::ast::StatementKind::kPrepare) return Status::Ok();
-  const std::set<const sql::ast::Expr*> arguments = ArgumentsInBody(statement);
-  Status status;
-  sql::ast::WalkExprs(statement, [&](const sql::ast::Expr& expr) {
-    const auto* parameter = sql::ast::TryAs<sql::ast::Parameter>(&expr);
-    if (parameter == nullptr || arguments.contains(parameter)) return sql::ast::WalkStep::kDescend;
-    status = Error(ErrorCode::kUndefinedParameter)
-                 .Message("there is no parameter ${}", parameter->number)
-                 .Position(parameter->location < 0 ? 0 : parameter->location + 1);
-    return sql::ast::WalkStep::kStop;
-  });
-  return status;
-}
-
 // Whether the session shows the statement's text when it is over: in pg_prepared_statements and
 // pg_cursors.
 bool KeepsText(const sql::ast::Statement& statement) {
@@ -80,39 +48,6 @@ bool KeepsText(const sql::ast::Statement& statement) {
 bool ReturnsRowsOfAnother(const sql::ast::Statement& statement) {
   return statement.kind == sql::ast::StatementKind::kFetch ||
          statement.kind == sql::ast::StatementKind::kExecute;
-}
-
-// The query of a statement that is not planned itself, but takes parameters for it. Null: none.
-const sql::ast::Statement* QueryWithParameters(const sql::ast::Statement& statement) {
-  const sql::ast::Statement* query = nullptr;
-  if (const auto* explain = sql::ast::TryAs<sql::ast::ExplainStatement>(&statement)) {
-    query = explain->query.get();
-  } else if (const auto* perform = sql::ast::TryAs<sql::ast::PerformStatement>(&statement)) {
-    query = perform->query.get();
-  } else if (const auto* cursor = sql::ast::TryAs<sql::ast::DeclareCursorStatement>(&statement)) {
-    query = cursor->query.get();
-  } else if (const auto* table = sql::ast::TryAs<sql::ast::CreateTableAsStatement>(&statement)) {
-    if (!table->materialized_view) query = table->query.get();
-  } else if (const auto* series = sql::ast::TryAs<sql::ast::SeriesStatement>(&statement)) {
-    // Without parameters the query is not planned before the parts in front of it have run.
-    if (!CheckNoParameters(statement).ok()) return QueryWithParameters(series->MainPart());
-  } else if (statement.kind == sql::ast::StatementKind::kSelect) {
-    return &statement;  // SELECT INTO.
-  }
-  return query != nullptr && IsPlannable(*query) ? query : nullptr;
-}
-
-void DescribeParameters(const sql::plan::Plan& plan, PreparedStatement* prepared) {
-  std::vector<Oid>& types = prepared->description.parameter_types;
-  for (uint32_t slot = 0; slot < plan.statement_parameter_count; ++slot) {
-    types.push_back(plan.slot_types[slot].oid);
-  }
-  // Types that were declared and never used still count.
-  const std::vector<Oid>& declared = prepared->declared_types;
-  if (declared.size() > types.size()) {
-    types.insert(types.end(), declared.begin() + static_cast<ptrdiff_t>(types.size()),
-                 declared.end());
-  }
 }
 
 }  // namespace
@@ -158,11 +93,12 @@ Status SessionImpl::EnsureCurrent(const sql::ast::Statement* statement) {
 Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
   BeginActivity(sql, &sink);
   StatementLog log(state_, statements_, sql);
+  const std::string_view trace_parent = FindTraceParent(sql);
   const auto run = [&]() -> Status {
-    if (std::optional<Portal> known = BindKnown(sql)) {
+    if (std::optional<Portal> known = BindKnown(WithoutLastComment(sql))) {
       StatementTimer timer(state_);
       log.Begin(*known->prepared->statement);
-      Status status = RunSimpleStatement(std::move(*known), /*last=*/true, sink);
+      Status status = RunSimpleStatement(std::move(*known), {sql, trace_parent}, sink);
       // Somebody changed a table while the statement waited for it. Nothing has been done yet.
       if (!status.Is(ErrorCode::kStalePlan)) return status;
     }
@@ -200,7 +136,8 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
       prepared->rules = &state_.rules();
       Portal portal;
       portal.prepared = std::move(prepared);
-      HELIOS_TRY(RunSimpleStatement(std::move(portal), statements.AtEnd(), sink));
+      HELIOS_TRY(RunSimpleStatement(std::move(portal),
+                                    {next.text, trace_parent, statements.AtEnd()}, sink));
     }
     return Status::Ok();
   };
@@ -209,6 +146,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
   // Also after an error that has undone its statement alone.
   if (block_.is_implicit()) {
     Status committed = block_.Commit();
+    AuditError(state_, committed, sql);
     if (!committed.ok()) status = std::move(committed);
   }
   log.End(status);
@@ -252,26 +190,33 @@ Result<uint64_t> SessionImpl::SendRows(Portal& portal, uint64_t max_rows, Result
   return rows;
 }
 
-Status SessionImpl::RunSimpleStatement(Portal portal, bool last, ResultSink& sink) {
+Status SessionImpl::RunSimpleStatement(Portal portal, const SimplePlace& place, ResultSink& sink) {
+  StatementRun run(state_, *portal.prepared, place.text, place.trace_parent);
   state_.effects() = {};
   StatementFacts facts;
   const auto send = [&]() -> Status {
+    const TraceSpan span(state_, "execute");
     HELIOS_TRY(StartPortal(portal, sink));
     if (portal.shown_fields().has_value()) HELIOS_TRY(sink.OnFields(*portal.shown_fields()));
     HELIOS_TRY(const uint64_t rows, SendRows(portal, 0, sink));
     facts = FactsOf(*portal.prepared->statement, portal, rows);
     return Status::Ok();
   };
-  HELIOS_TRY(RunUndoable(*portal.prepared->statement, [&] {
-    Status status = send();
+  Status status = RunUndoable(*portal.prepared->statement, [&] {
+    Status sent = send();
     // Their transaction goes on, ends, or takes back what they are read from.
     portal.rows.reset();
-    return status;
-  }));
+    return sent;
+  });
   // As PostgreSQL, a single statement is committed before the client hears that it is done.
-  if (block_.EndsWithStatement() || (last && block_.is_implicit())) HELIOS_TRY(block_.Commit());
+  if (status.ok() && (block_.EndsWithStatement() || (place.is_last && block_.is_implicit()))) {
+    status = block_.Commit();
+  }
+  if (!status.ok()) status = state_.cancellation().Explain(std::move(status));
+  run.End(status, status.ok() ? facts.affected_rows.value_or(facts.returned_rows) : 0);
+  if (!status.ok()) return status;
   state_.FinishFacts(&facts);
-  facts.more_follow = !last;
+  facts.more_follow = !place.is_last;
   return sink.OnComplete(facts);
 }
 
@@ -282,6 +227,7 @@ Result<PreparedPtr> SessionImpl::Prepare(std::string_view sql,
   Result<std::shared_ptr<PreparedStatement>> prepared = PrepareText(sql, parameter_types);
   const Status status =
       prepared.ok() ? Status::Ok() : state_.cancellation().Explain(std::move(prepared).status());
+  AuditError(state_, status, sql);
   if (!status.ok()) block_.FailStatement();
   log.End(status);
   state_.EndStatement(block_.status());
@@ -291,9 +237,13 @@ Result<PreparedPtr> SessionImpl::Prepare(std::string_view sql,
 
 Result<std::shared_ptr<PreparedStatement>> SessionImpl::PrepareText(std::string_view sql,
                                                                     std::span<const Oid> types) {
-  KnownStatements::Entry* const known = FindParsed(sql, types);
+  // A trace makes each text another, but not its plan.
+  const bool has_trace = !FindTraceParent(sql).empty();
+  KnownStatements::Entry* const known =
+      FindParsed(has_trace ? WithoutLastComment(sql) : sql, types);
   if (known != nullptr) {
     HELIOS_TRY(std::shared_ptr<PreparedStatement> again, PrepareAgain(known));
+    if (again != nullptr && again->text != sql) again->text = sql;
     if (again != nullptr) return again;
   }
   // A reader, since the trees of a long script would take many times the room of its text.
@@ -334,6 +284,7 @@ Result<PreparedPtr> SessionImpl::Prepare(sql::ast::StatementPtr statement, std::
   Result<PreparedPtr> prepared = prepare();
   if (!prepared.ok()) {
     prepared = state_.cancellation().Explain(std::move(prepared).status());
+    AuditError(state_, prepared.status(), text);
     block_.FailStatement();
   }
   log.End(prepared.ok() ? Status::Ok() : prepared.status());
@@ -403,59 +354,89 @@ Result<ExecuteOutcome> SessionImpl::Execute(PortalHandle& handle, int64_t max_ro
   OpenPortal& open = static_cast<OpenPortal&>(handle);
   // The statement may close itself (DEALLOCATE), and its text is needed behind that.
   const std::shared_ptr<PreparedStatement> prepared = open.portal().prepared;
+  const bool is_started = open.portal().started;
   BeginActivity(prepared->text, &sink);
   StatementTimer timer(state_);
   StatementLog log(state_, statements_, prepared->text);
+  StatementRun run(state_, *prepared, prepared->text, FindTraceParent(prepared->text),
+                   is_started ? std::optional(open.portal().run_us) : std::nullopt);
+  traced_ = run.context();
+  uint64_t row_count = 0;
+  const auto execute = [&]() -> Result<ExecuteOutcome> {
+    if (prepared->statement == nullptr) {
+      HELIOS_TRY(sink.OnEmptyQuery());
+      return ExecuteOutcome::kComplete;
+    }
+    HELIOS_TRY(CheckRunnable(*prepared->statement));
+    if (!is_started) log.Begin(*prepared->statement);
+    return RunPortal(open, static_cast<uint64_t>(max_rows < 0 ? 0 : max_rows), sink, &row_count);
+  };
+  Result<ExecuteOutcome> outcome = execute();
+  const Status status =
+      outcome.ok() ? Status::Ok() : state_.cancellation().Explain(std::move(outcome).status());
+  const int64_t duration_us = run.End(status, row_count);
+  if (!status.ok()) {
+    outcome = status;
+    block_.FailStatement(status);
+  } else if (*outcome == ExecuteOutcome::kSuspended) {
+    open.portal().run_us += duration_us;
+  }
+  log.End(status);
+  state_.EndStatement(block_.status());
+  return outcome;
+}
+
+Result<ExecuteOutcome> SessionImpl::RunPortal(OpenPortal& open, uint64_t max_rows, ResultSink& sink,
+                                              uint64_t* row_count) {
+  const sql::ast::Statement& statement = *open.portal().prepared->statement;
   StatementFacts facts;
   bool is_complete = false;
   const auto send = [&]() -> Status {
+    const TraceSpan span(state_, "execute");
     Portal& portal = open.portal();
     if (!portal.started) {
-      log.Begin(*prepared->statement);
       state_.effects() = {};
-      HELIOS_TRY(EnsureCurrent(prepared->statement.get()));
+      HELIOS_TRY(EnsureCurrent(&statement));
       Portals::Starting starting(portals_, open);
       HELIOS_TRY(StartPortal(portal, sink));
       starting.PutBack();
     } else {
       catalog_.Lookup();
     }
-    HELIOS_TRY(const uint64_t rows,
-               SendRows(portal, static_cast<uint64_t>(max_rows < 0 ? 0 : max_rows), sink));
+    HELIOS_TRY(const uint64_t rows, SendRows(portal, max_rows, sink));
     is_complete = portal.finished;
-    if (is_complete) facts = FactsOf(*prepared->statement, portal, rows);
+    if (is_complete) facts = FactsOf(statement, portal, rows);
+    // Of a statement that returns rows in parts, each part counts.
+    *row_count = portal.sent_rows > rows ? rows : facts.affected_rows.value_or(rows);
     return Status::Ok();
   };
-  const auto run = [&]() -> Result<ExecuteOutcome> {
-    if (prepared->statement == nullptr) {
-      HELIOS_TRY(sink.OnEmptyQuery());
-      return ExecuteOutcome::kComplete;
-    }
-    HELIOS_TRY(CheckRunnable(*prepared->statement));
-    block_.EnsureTransaction();
-    HELIOS_TRY(RunUndoable(*prepared->statement, send));
-    if (!is_complete) return ExecuteOutcome::kSuspended;
-    // Closes the portal.
-    if (block_.EndsWithStatement()) HELIOS_TRY(block_.Commit());
-    state_.FinishFacts(&facts);
-    HELIOS_TRY(sink.OnComplete(facts));
-    return ExecuteOutcome::kComplete;
-  };
-  Result<ExecuteOutcome> outcome = run();
-  if (!outcome.ok()) {
-    outcome = state_.cancellation().Explain(std::move(outcome).status());
-    block_.FailStatement(outcome.status());
-  }
-  log.End(outcome.ok() ? Status::Ok() : outcome.status());
-  state_.EndStatement(block_.status());
-  return outcome;
+  block_.EnsureTransaction();
+  HELIOS_TRY(RunUndoable(statement, send));
+  if (!is_complete) return ExecuteOutcome::kSuspended;
+  // Closes the portal.
+  if (block_.EndsWithStatement()) HELIOS_TRY(block_.Commit());
+  state_.FinishFacts(&facts);
+  HELIOS_TRY(sink.OnComplete(facts));
+  return ExecuteOutcome::kComplete;
 }
 
 Status SessionImpl::EndMessage(ResultSink& sink) {
+  const std::optional<telemetry::SpanContext> traced = std::exchange(traced_, std::nullopt);
   if (!block_.is_implicit()) return Status::Ok();
   state_.set_sink(&sink);
+  const sys::Clock& clock = state_.core().clock;
+  const int64_t start_unix_us = traced.has_value() ? clock.UnixMicros() : 0;
   Status status = block_.Commit();
-  if (!status.ok()) compute::LogError(state_, status, state_.GetActivity().query);
+  if (traced.has_value()) {
+    telemetry::Tracer& tracer = *state_.core().options.tracer;
+    tracer.Add({{.context = tracer.ChildOf(*traced),
+                 .parent_id = traced->span_id,
+                 .name = "commit",
+                 .has_failed = !status.ok(),
+                 .start_unix_us = start_unix_us,
+                 .end_unix_us = std::max(clock.UnixMicros(), start_unix_us)}});
+  }
+  if (!status.ok()) LogError(status, state_.GetActivity().query);
   state_.EndStatement(block_.status());
   return status;
 }
@@ -558,6 +539,19 @@ Status SessionImpl::DescribePrepared(PreparedStatement& prepared) {
 }
 
 Status SessionImpl::StartPortal(Portal& portal, ResultSink& sink) {
+  if (state_.frames().routine() == nullptr) return StartStatement(portal, sink);
+  const bool is_counted = state_.settings().run().tracks_nested;
+  const int64_t start_unix_us = is_counted ? state_.core().clock.UnixMicros() : 0;
+  Status status = StartStatement(portal, sink);
+  if (!status.ok()) {
+    AuditError(state_, status);  // The routine may catch it.
+  } else if (is_counted) {
+    portal.rows = CountNested(state_, *portal.prepared, start_unix_us, std::move(portal.rows));
+  }
+  return status;
+}
+
+Status SessionImpl::StartStatement(Portal& portal, ResultSink& sink) {
   portal.started = true;
   PreparedStatement& prepared = *portal.prepared;
   if (IsPlannable(*prepared.statement)) {
@@ -572,6 +566,7 @@ Status SessionImpl::StartPortal(Portal& portal, ResultSink& sink) {
       QueryWithParameters(*prepared.statement) == nullptr) {
     HELIOS_TRY(CheckNoParameters(*prepared.statement));
   }
+  HELIOS_TRY(AuditUtility(state_, prepared));
   UtilityResult result;
   HELIOS_TRY(RunOnNewestCatalog(catalog_, portals_, *prepared.statement, [&]() -> Status {
     HELIOS_TRY(result, RunUtility(*prepared.statement, portal, sink));

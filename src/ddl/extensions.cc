@@ -20,6 +20,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"fuzzystrmatch", "1.1", "determine similarities and distance between strings", ""},
       {"hstore", "1.8", "data type for storing sets of (key, value) pairs", ""},
       {"ltree", "1.2", "data type for hierarchical tree-like structures", ""},
+      {"pg_stat_statements", "1.10", "track statistics of all SQL statements executed", ""},
       {"pg_trgm", "1.6", "text similarity measurement and index searching based on trigrams", ""},
       {"pgcrypto", "1.3", "cryptographic functions", ""},
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},

@@ -37,6 +37,9 @@ constexpr ProcRow kProcs[] = {
 #include "expr/tables/mysql_functions.def"
 #include "expr/tables/warehouse_functions.def"
 #undef HELIOS_PROC
+    // Of the extension with this name, but always there.
+    {8970, "pg_stat_statements_reset", "pg_stat_statements_reset", "26 26 20", type_oid::kVoid,
+     "sv--", 3, "userid,dbid,queryid", "", "0, 0, 0"},
     // HeliosDB's own.
     {8995, "helios_create_token", "helios_create_token", "25 19 1186", type_oid::kText, "-v--", 2,
      "name,role,valid_for", "", "NULL, NULL"},

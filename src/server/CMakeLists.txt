@@ -6,7 +6,7 @@ find_package(tomlplusplus REQUIRED)
 find_package(mimalloc REQUIRED)
 
 helios_module(NAME server
-              DEPS base sys types hidb exec rpc raft storage session compute dialect/pg dialect/mysql
+              DEPS base sys types hidb exec rpc telemetry raft storage session compute dialect/pg dialect/mysql
                    protocol/common protocol/pg protocol/mysql protocol/http protocol/gateway
                    protocol/databricks protocol/pinecone protocol/snowflake
                    shell cluster router server/demo
@@ -37,5 +37,7 @@ include(GNUInstallDirs)
 install(TARGETS heliosdb COMPONENT server)
 install(FILES "${CMAKE_SOURCE_DIR}/packaging/completion/heliosdb.bash" RENAME heliosdb
         DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" COMPONENT server)
+install(FILES "${CMAKE_SOURCE_DIR}/packaging/prometheus/alerts.yml"
+        DESTINATION "${CMAKE_INSTALL_DATADIR}/heliosdb" COMPONENT server)
 install(FILES "${CMAKE_SOURCE_DIR}/packaging/completion/_heliosdb"
         DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions" COMPONENT server)

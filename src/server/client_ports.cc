@@ -97,7 +97,9 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     options.auth = trusts ? protocol::pg::AuthMethod::kTrust : protocol::pg::AuthMethod::kScram;
     options.tls = services.tls;
     options.require_tls = requires_tls;
-    options.connection_count_max = config.connection_count_max;
+    // Who is a superuser shows only after the login, so the engine decides who gets a place.
+    options.connection_count_max = config.connection_count_max + config.reserved_connection_count +
+                                   protocol::Admission::Limits().total_max;
     options.login_timeout_us = config.login_timeout_us;
     options.check_ready = check_ready;
     pg_ = std::make_unique<protocol::pg::Server>(services.engines, services.runner, options);

@@ -331,6 +331,11 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        }},
       {"threads", "--threads", "N", "Threads that queries may use (default: one a processor)",
        [](Text text, ServerConfig* c) { return SetCount(text, 1, 1024, &c->thread_count); }},
+      {"limits.superuser_reserved_connections", "--superuser-reserved-connections", "N",
+       "Connections beyond max_connections that only superusers get (default 3)",
+       [](Text text, ServerConfig* c) {
+         return SetCount(text, 0, 100, &c->reserved_connection_count);
+       }},
       {"limits.max_connections", "--max-connections", "N",
        "Clients at the same time "
        "(default 10000)",
@@ -411,7 +416,11 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
 }  // namespace
 
 const std::vector<Setting>& AllSettings() {
-  static const std::vector<Setting> settings = MakeSettings();
+  static const std::vector<Setting> settings = [] {
+    std::vector<Setting> all = MakeSettings();
+    AddWatchSettings(&all);
+    return all;
+  }();
   return settings;
 }
 
@@ -555,6 +564,7 @@ Status FinishConfig(ServerConfig* config) {
     }
   }
   HELIOS_TRY(CheckGroup(*config));
+  HELIOS_TRY(CheckWatchConfig(*config));
   if (config->tls_cert_file.empty() != config->tls_key_file.empty()) {
     return Invalid().Message(
         "tls.cert_file and tls.key_file belong together: one of them is missing");

@@ -10,6 +10,7 @@
 
 #include "base/status.h"
 #include "server/encryption_config.h"
+#include "server/watch_config.h"
 #include "session/settings/server_settings.h"
 #include "sys/log.h"
 
@@ -66,6 +67,8 @@ struct ServerConfig {
   int64_t console_login_us = int64_t{12} * 3600 * 1'000'000;
   uint64_t http_result_bytes_max = uint64_t{8} << 30;  // On disk, of all clients.
   uint64_t connection_count_max = 10'000;
+  uint64_t reserved_connection_count = 3;  // So many more, for superusers.
+  WatchConfig watch;
   uint64_t prepared_count_max = 0;  // Transactions of two-phase commits.
   uint64_t active_session_count_max = 1'024;
   int64_t login_timeout_us = 60'000'000;

@@ -16,6 +16,7 @@
 #include "exec/step_executor.h"
 #include "exec/worker_pool.h"
 #include "hidb/local_carrier.h"
+#include "server/alerts.h"
 #include "server/backup_command.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
@@ -24,6 +25,7 @@
 #include "server/spill_directory.h"
 #include "server/storage_metrics.h"
 #include "server/storage_only.h"
+#include "server/watchers.h"
 #include "storage/node.h"
 #include "sys/files.h"
 #include "sys/log.h"
@@ -88,6 +90,8 @@ class Embedded final : public EmbeddedNode {
     options.memory_limit_bytes = config.memory_limit_bytes - storage_bytes - lock_bytes;
     options.thread_count = config.thread_count;
     options.session_count_max = config.connection_count_max;
+    options.reserved_session_count = config.reserved_connection_count;
+    HELIOS_TRY(watchers_.Open(config, &options));
     options.settings = settings_;
     options.ask_for_reload = &sys::ServerSignals::AskForReload;
     options.first_password = [&config] { return FirstPassword(config); };
@@ -99,6 +103,7 @@ class Embedded final : public EmbeddedNode {
       return DescribeTaken(taken, order.directory);
     };
     options.read_server_view = [this](std::string_view view) {
+      if (view == "helios_alerts") return AlertRows(sys::Metrics());
       if (view == "helios_vector_indexes") return VectorIndexRows(*node_);
       return std::vector<compute::ServerViewRow>();
     };
@@ -111,11 +116,13 @@ class Embedded final : public EmbeddedNode {
   compute::Engine* engine() override { return engine_.get(); }
 
   Status Configure(const ServerConfig& config) override {
+    watchers_.Reload();
     return settings_->Replace(
         {{"port", std::to_string(pg_port_)},
          {"data_directory", config.data_dir},
          {"listen_addresses", fmt::format("{}", fmt::join(config.listen, ","))},
          {"max_connections", std::to_string(config.connection_count_max)},
+         {"superuser_reserved_connections", std::to_string(config.reserved_connection_count)},
          {"max_prepared_transactions", std::to_string(config.prepared_count_max)},
          {"unix_socket_directories", fmt::format("{}", fmt::join(config.socket_dirs, ","))},
          {"unix_socket_permissions", fmt::format("{:04o}", config.socket_permissions)},
@@ -173,6 +180,7 @@ class Embedded final : public EmbeddedNode {
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.
   const compute::MySqlLibrary library_{compute::PostgreSqlLibrary()};
+  Watchers watchers_;
   std::unique_ptr<compute::Engine> engine_;
   std::optional<StorageMetrics> metrics_;
   std::optional<StorageWatch> watch_;

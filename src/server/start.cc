@@ -19,6 +19,7 @@
 #include "server/engine_switch.h"
 #include "server/first_password.h"
 #include "server/member_host.h"
+#include "server/process_metrics.h"
 #include "server/service_doors.h"
 #include "server/tls_files.h"
 #include "server/version.h"
@@ -58,6 +59,7 @@ class RunningServer {
     HELIOS_TRY(LockDirectory());
     HELIOS_TRY(RemoveReadyFile());
     LimitConnections();
+    AddProcessMetrics(config_);
     HELIOS_TRY(tls_, OpenTls(config_, kDatabaseAlpn));
     HELIOS_TRY(http_tls_, OpenTls(config_, kHttpAlpn));
     // Before the data are opened: a port that is taken should not cost a recovery.

@@ -6,6 +6,7 @@
 
 #include "sys/files.h"
 #include "sys/metrics.h"
+#include "sys/process_usage.h"
 
 namespace helios::server {
 
@@ -18,6 +19,9 @@ StorageMetrics::StorageMetrics(const storage::Node& node, const SpillDirectory& 
   sys::Metrics().AddCallback("heliosdb_storage_writable",
                              "1 while writes are taken, 0 when the disk is full or broken", this,
                              [&writes] { return writes.Obstacle().empty() ? 1 : 0; });
+  sys::Metrics().AddCallback(
+      "heliosdb_storage_disk_bytes", "Size of the disk where the data directory lies", this,
+      [directory] { return static_cast<double>(sys::DiskBytes(directory)); });
   sys::Metrics().AddCallback("heliosdb_storage_free_disk_bytes",
                              "Free space where the data directory lies", this, [directory] {
                                const auto free = sys::FreeDiskBytes(directory);
@@ -88,6 +92,8 @@ void StorageMetrics::AddNodeMetrics() {
            [](Metrics m) { return m.active_transactions; });
   AddGauge("heliosdb_storage_oldest_snapshot_age_milliseconds", "Age of the oldest snapshot in use",
            [](Metrics m) { return m.oldest_snapshot_age_ms; });
+  AddGauge("heliosdb_storage_oldest_snapshot_age_seconds", "The same in Prometheus' unit",
+           [](Metrics m) { return m.oldest_snapshot_age_ms / 1000; });
 }
 
 std::vector<compute::ServerViewRow> VectorIndexRows(const storage::Node& node) {

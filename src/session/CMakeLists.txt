@@ -1,2 +1,2 @@
-helios_module(NAME session DEPS base sys types textsearch files catalog expr hidb sql exec
+helios_module(NAME session DEPS base sys types textsearch files catalog expr hidb sql exec telemetry
               TEST_DEPS storage)

@@ -17,6 +17,10 @@ namespace helios::compute {
 struct DatabaseCounts {
   std::atomic<uint64_t> commits{0};
   std::atomic<uint64_t> rollbacks{0};
+  std::atomic<uint64_t> deadlocks{0};
+  std::atomic<uint64_t> sessions{0};
+  // Rows that the statements of clients have returned or changed themselves.
+  std::atomic<uint64_t> returned_rows{0}, inserted_rows{0}, updated_rows{0}, deleted_rows{0};
 };
 
 // How many sessions each database has, and who is about to copy, rename or drop one. Whoever does

@@ -172,14 +172,32 @@ bool DefinesUser(std::string_view text) {
 
 }  // namespace
 
+bool ChangesSchema(const sql::ast::Statement& statement) {
+  return ClassOf({}, statement) == Statements::kDdl;
+}
+
+bool MayHoldSecret(std::string_view text) {
+  const std::string lower = AsciiLower(text);
+  constexpr std::string_view kWords[] = {"password", "identified", "secret", "crypt"};
+  return std::ranges::any_of(kWords,
+                             [&lower](std::string_view word) { return lower.contains(word); });
+}
+
 std::string StatementForLog(std::string_view text) {
   constexpr std::string_view kWord = "password";
   const auto same = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
   size_t end = text.size();
   const bool defines_user = DefinesUser(text.substr(0, kStatementBytesMax));
+  // MySQL's IDENTIFIED BY 'x'.
+  constexpr std::string_view kIdentified = "identified";
+  if (defines_user) {
+    const auto found =
+        std::search(text.begin(), text.end(), kIdentified.begin(), kIdentified.end(), same);
+    end = std::min(end, static_cast<size_t>(found - text.begin()) + kIdentified.size());
+  }
   for (auto from = text.begin(); from != text.end();) {
     auto found = std::search(from, text.end(), kWord.begin(), kWord.end(), same);
-    if (found == text.end()) break;
+    if (static_cast<size_t>(found - text.begin()) >= end) break;
     from = found + static_cast<ptrdiff_t>(kWord.size());
     // A string follows at once, of whatever kind: 'x', E'x', U&'x', $$x$$. No column has that.
     const auto is_visible = [](char c) { return static_cast<uint8_t>(c) > ' '; };

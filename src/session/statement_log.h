@@ -42,8 +42,13 @@ void LogNotice(SessionState& state, const Notice& notice);
 void LogConnection(SessionState& state);
 void LogDisconnection(SessionState& state);
 
-// A statement as it may be written: what follows PASSWORD is left out, and so is the end of a very
-// long one.
+// Whether log_statement = ddl writes the statement. Requires: it is not EXECUTE, and has none
+// inside.
+bool ChangesSchema(const sql::ast::Statement& statement);
+// Whether the text has a word that often stands beside a password or a key.
+bool MayHoldSecret(std::string_view text);
+// A statement as it may be written: what follows PASSWORD or IDENTIFIED is left out, and so is the
+// end of a very long one.
 std::string StatementForLog(std::string_view text);
 
 }  // namespace helios::compute

@@ -208,7 +208,7 @@ def test_metrics_while_connecting(server: Server) -> None:
 
 
 def test_connection_limit() -> None:
-    server = HeliosServer(options=["--max-connections", "5"])
+    server = HeliosServer(options=["--max-connections", "5", "--superuser-reserved-connections", "0"])
     try:
         server.start()
         held = [server.info.connect() for _ in range(5)]

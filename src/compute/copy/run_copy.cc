@@ -14,6 +14,7 @@
 #include "session/access/privileges.h"
 #include "session/access/row_security.h"
 #include "session/queries/query_runner.h"
+#include "session/watching/audit_events.h"
 #include "sql/parser/parser.h"
 #include "sql/plan/write_nodes.h"
 #include "sys/files.h"
@@ -226,6 +227,7 @@ Status CopyFrom(QueryRunner& runner, const ast::CopyStatement& statement,
   }
   HELIOS_TRY(runner.catalog().CheckPrivileges(target.owner->privileges));
   HELIOS_TRY(RefuseCopyTo(runner.catalog(), table));
+  HELIOS_TRY(AuditLoad(runner.state(), *kept, table));
   HELIOS_TRY(
       const std::unique_ptr<CopyInput> input,
       CopyInput::Open(statement, options.form == CopyForm::kBinary, target.columns.size(), sink));

@@ -190,6 +190,7 @@ constexpr std::string_view kNames[] = {
     "pg_relation_is_updatable",
     "pg_relation_size",
     "pg_reload_conf",
+    "pg_stat_statements_reset",
     "pg_replication_origin_advance",
     "pg_replication_origin_create",
     "pg_replication_origin_drop",

@@ -131,7 +131,6 @@ struct PreparedStatement final : PreparedHandle {
 
   // Where its last run was counted; null: nowhere. Shared with the engine's statistics.
   std::shared_ptr<StatementTotals> totals;
-  std::string trace_comment;  // The comment with a `traceparent`, until the next run takes it.
 };
 
 struct NameHash {

@@ -17,6 +17,8 @@
 #include "session/snapshot_catalog.h"
 #include "session/statement_names.h"
 #include "session/transactions/savepoints.h"
+#include "session/watching/audit_events.h"
+#include "session/watching/statement_run.h"
 #include "sql/plan/file_scan_node.h"
 #include "sql/plan/write_nodes.h"
 #include "sql/planner.h"
@@ -133,6 +135,7 @@ Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& qu
 
 Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& query,
                                                    sql::PlannerContext& context) {
+  const TraceSpan span(state_, "plan");
   // Planning computes what is constant.
   const DefaultLimitsScope limits({.canceled = &state_.canceled(), .memory = &memory()});
   Result<std::unique_ptr<sql::plan::Plan>> plan = sql::PlanStatement(query, context);
@@ -281,6 +284,7 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(PreparedStatement& prepare
 Result<std::unique_ptr<RowSource>> QueryRunner::Start(const PlanPtr& plan,
                                                       const std::vector<Value>& parameters,
                                                       exec::KeptRun* kept_run) {
+  HELIOS_TRY(AuditPlan(state_, catalog_.Glance(), *plan));
   if (!MeetsWriters(*plan)) {
     // Used where it is: a point statement would feel another move of it.
     HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> read, FindReadSnapshot(state_, *plan));
@@ -311,6 +315,7 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(const PlanPtr& plan,
 
 Result<std::unique_ptr<exec::Execution>> QueryRunner::Measure(
     const PlanPtr& plan, const std::vector<Value>& parameters) {
+  HELIOS_TRY(AuditPlan(state_, catalog_.Glance(), *plan));
   HELIOS_TRY(Finished run, RunToEnd(plan, parameters, {.keeps_rows = false, .instrument = true}));
   return std::move(run.execution);
 }

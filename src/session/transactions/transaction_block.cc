@@ -8,6 +8,7 @@
 #include "session/queries/portal_rows.h"
 #include "session/transactions/isolation.h"
 #include "session/transactions/savepoints.h"
+#include "session/watching/statement_run.h"
 #include "sql/parser/parser.h"
 #include "types/text.h"
 
@@ -297,6 +298,7 @@ Status TransactionBlock::Commit() {
     kind_ = Kind::kNone;
     return Status::Ok();
   }
+  const TraceSpan span(state_, "commit");
   const AsClient client(state_);
   std::optional<NotificationOrder::Commit> order;
   const Result<Timestamp> committed = CommitWrites(&order);

@@ -7,6 +7,7 @@
 #include "dialect/pg/functions/server_functions.h"
 #include "session/engine_core.h"
 #include "session/session_state.h"
+#include "session/watching/statement_statistics.h"
 
 namespace helios::compute {
 namespace {
@@ -25,6 +26,18 @@ void Reset(SessionCall& call, Oid relation) {
 Status ResetDatabase(SessionCall& call) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   for (const auto& [oid, object] : snapshot->objects()) Reset(call, oid);
+  return call.ReturnVoid();
+}
+
+Status ResetStatements(SessionCall& call) {
+  if (!call.state.IsSuperuser()) {
+    return Error(ErrorCode::kInsufficientPrivilege)
+        .Message("permission denied for function pg_stat_statements_reset");
+  }
+  EngineCore& core = call.state.core();
+  core.statement_statistics->Reset(
+      {call.AsOid(0), call.AsOid(1), static_cast<uint64_t>(call.As<int64_t>(2))},
+      core.clock.UnixMicros());
   return call.ReturnVoid();
 }
 
@@ -53,6 +66,7 @@ void AddCounterFunctions(SessionFunctionTable* table) {
   table->insert({{"pg_stat_reset", ResetDatabase},
                  {"pg_stat_reset_single_table_counters", ResetRelation},
                  {"pg_stat_reset_shared", ResetShared},
+                 {"pg_stat_statements_reset", ResetStatements},
                  {"pg_stat_reset_single_function_counters", ResetNothing},
                  {"pg_stat_reset_slru", ResetNothing}});
 }

@@ -8,6 +8,7 @@
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
 #include "session/large_objects/descriptors.h"
+#include "session/watching/audit_events.h"
 #include "sys/export_file.h"
 #include "sys/files.h"
 
@@ -28,7 +29,11 @@ constexpr size_t kFilePieceBytes = 1 << 20;
 constexpr PrivilegeMask Mask(Privilege privilege) { return static_cast<PrivilegeMask>(privilege); }
 
 Status CheckPrivilege(SessionCall& call, const LargeObject& object, PrivilegeMask privileges) {
-  if (MayUse(call.state, *call.catalog.Current(), object, privileges)) return Status::Ok();
+  const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
+  if (MayUse(call.state, *snapshot, object, privileges)) {
+    const bool writes = (privileges & Mask(Privilege::kUpdate)) != 0;
+    return AuditLargeObject(call.state, *snapshot, AsObject(object), writes);
+  }
   return Error(ErrorCode::kInsufficientPrivilege)
       .Message("permission denied for large object {}", object.oid);
 }

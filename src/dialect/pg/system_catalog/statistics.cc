@@ -127,6 +127,13 @@ Status FillPgStatDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("numbackends", std::ranges::count(sessions, oid, &Activity::database_oid));
     rows.Set("xact_commit", counts->commits.load());
     rows.Set("xact_rollback", counts->rollbacks.load());
+    rows.Set("tup_returned", counts->returned_rows.load());
+    rows.Set("tup_fetched", counts->returned_rows.load());
+    rows.Set("tup_inserted", counts->inserted_rows.load());
+    rows.Set("tup_updated", counts->updated_rows.load());
+    rows.Set("tup_deleted", counts->deleted_rows.load());
+    rows.Set("deadlocks", counts->deadlocks.load());
+    rows.Set("sessions", counts->sessions.load());
     rows.End();
   }
   return Status::Ok();

@@ -11,6 +11,7 @@
 #include "dialect/pg/system_catalog/extended_statistics.h"
 #include "dialect/pg/system_catalog/large_objects.h"
 #include "dialect/pg/system_catalog/ranges.h"
+#include "dialect/pg/system_catalog/statement_views.h"
 #include "dialect/pg/system_catalog/text_search.h"
 #include "session/access/privileges.h"
 #include "sql/plan/transition_scan_node.h"
@@ -75,6 +76,11 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_largeobject_metadata", FillPgLargeobjectMetadata},
       {"pg_locks", FillPgLocks},
       {"pg_stat_activity", FillPgStatActivity},
+      {"pg_stat_statements", FillPgStatStatements},
+      {"pg_stat_statements_info", FillPgStatStatementsInfo},
+      {"helios_slow_statements", FillSlowStatements},
+      {"helios_alerts", FillFromServerForMonitors},
+      {"pg_stat_bgwriter", FillPgStatBgwriter},
       {"pg_stat_ssl", FillPgStatSsl},
       {"pg_stat_progress_create_index", FillPgStatProgressCreateIndex},
       {"pg_stat_replication", FillPgStatReplication},
@@ -131,7 +137,7 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_shdepend",
                                              "pg_shseclabel",
                                              "pg_stat_archiver",
-                                             "pg_stat_bgwriter",
+
                                              "pg_stat_database_conflicts",
                                              "pg_stat_gssapi",
                                              "pg_stat_progress_analyze",

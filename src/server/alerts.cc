@@ -1,0 +1,62 @@
+#include "server/alerts.h"
+
+#include <string_view>
+
+namespace helios::server {
+namespace {
+
+struct AlertRule {
+  std::string_view name;
+  std::string_view severity;
+  std::string_view metric;
+  char comparison;  // < or >
+  double bound;
+  std::string_view whole;  // The bound is a share of this metric. Empty: it stands by itself.
+  std::string_view message;
+};
+
+constexpr AlertRule kAlertRules[] = {
+    {"HeliosDBWritesRefused", "critical", "heliosdb_storage_writable", '<', 1, "",
+     "Writes are refused: the disk is full or broken."},
+    {"HeliosDBNoLeader", "critical", "heliosdb_group_has_leader", '<', 1, "",
+     "The group has no leader: nobody can write."},
+    {"HeliosDBDataGroupUnreachable", "critical", "heliosdb_data_group_reachable", '<', 1, "",
+     "A data group does not answer."},
+    {"HeliosDBAuditFails", "critical", "heliosdb_audit_writable", '<', 1, "",
+     "The audit log cannot be written."},
+    {"HeliosDBArchiveBroken", "critical", "heliosdb_archive_broken", '>', 0, "",
+     "The archive lacks commits until it has a new base copy."},
+    {"HeliosDBArchiveLags", "warning", "heliosdb_archive_lag_seconds", '>', 60, "",
+     "Commits have waited for the archive for more than a minute."},
+    {"HeliosDBGroupDegraded", "warning", "heliosdb_group_degraded", '>', 0, "",
+     "A member is missing: one more loss stops the group."},
+    {"HeliosDBDiskFills", "warning", "heliosdb_storage_free_disk_bytes", '<', 0.1,
+     "heliosdb_storage_disk_bytes", "Less than a tenth of the disk is free."},
+    {"HeliosDBOldSnapshot", "warning", "heliosdb_storage_oldest_snapshot_age_seconds", '>', 3600,
+     "", "A transaction has kept old versions of rows for more than an hour."},
+    {"HeliosDBConnectionsFill", "warning", "heliosdb_pg_connections", '>', 0.9,
+     "heliosdb_max_connections", "More than nine tenths of the connections are taken."},
+    {"HeliosDBDescriptorsFill", "warning", "process_open_fds", '>', 0.9, "process_max_fds",
+     "More than nine tenths of the file descriptors are taken."},
+};
+
+}  // namespace
+
+std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metrics) {
+  const auto values = metrics.ReadAll();
+  std::vector<compute::ServerViewRow> rows;
+  for (const AlertRule& rule : kAlertRules) {
+    const auto value = values.find(rule.metric);
+    const auto whole = values.find(rule.whole);
+    if (value == values.end() || (!rule.whole.empty() && whole == values.end())) continue;
+    const double bound = rule.whole.empty() ? rule.bound : rule.bound * whole->second.highest;
+    if (rule.comparison == '<' ? value->second.lowest >= bound : value->second.highest <= bound)
+      continue;
+    rows.push_back({{"name", std::string(rule.name)},
+                    {"severity", std::string(rule.severity)},
+                    {"message", std::string(rule.message)}});
+  }
+  return rows;
+}
+
+}  // namespace helios::server

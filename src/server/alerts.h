@@ -1,0 +1,15 @@
+// What is wrong with this server now, by its metrics. packaging/prometheus/alerts.yml has the same
+// rules for Prometheus, and those that need a history.
+#pragma once
+
+#include <vector>
+
+#include "session/server_views.h"
+#include "sys/metrics.h"
+
+namespace helios::server {
+
+// The rows of helios_alerts.
+std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metrics);
+
+}  // namespace helios::server

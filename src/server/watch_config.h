@@ -1,0 +1,25 @@
+// The settings of the audit log and of traces (docs/audit.md, docs/traces.md).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+
+namespace helios::server {
+
+struct WatchConfig {
+  std::string audit_file;  // Empty: nothing is audited.
+  std::string audit_role;
+  bool audit_refuses_on_error = true;
+  std::string trace_endpoint;  // Empty: nothing is traced.
+  double trace_share = 0.01;
+};
+
+struct ServerConfig;
+struct Setting;
+void AddWatchSettings(std::vector<Setting>* settings);
+// F0000 for a setting that would do nothing beside the others.
+Status CheckWatchConfig(const ServerConfig& config);
+
+}  // namespace helios::server
