@@ -8,7 +8,7 @@ find_package(mimalloc REQUIRED)
 helios_module(NAME server
               DEPS base sys types hidb exec rpc telemetry raft storage session compute dialect/pg dialect/mysql
                    protocol/common protocol/pg protocol/mysql protocol/http protocol/gateway
-                   protocol/databricks protocol/pinecone protocol/snowflake
+                   protocol/console protocol/databricks protocol/pinecone protocol/snowflake
                    shell cluster router server/demo
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 

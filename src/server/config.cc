@@ -319,9 +319,20 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          return Status::Ok();
        }},
       {"http.clients", "--http-clients", "on|off",
-       "Whether the HTTP port serves clients of Snowflake, Databricks and Pinecone (default on)",
+       "Whether the HTTP port takes logins: console, Snowflake, Databricks, Pinecone (default on)",
        [](Text text, ServerConfig* c) {
          return SetChoice<bool>(text, {{"on", true}, {"off", false}}, &c->serves_http_clients);
+       }},
+      {"http.console", "--http-console", "on|off",
+       "Whether the HTTP port serves the console (default on)",
+       [](Text text, ServerConfig* c) {
+         return SetChoice<bool>(text, {{"on", true}, {"off", false}}, &c->serves_console);
+       }},
+      {"http.console_login_time", "--http-console-login-time", "TIME",
+       "How long a login to the console lasts (default 12h)",
+       [](Text text, ServerConfig* c) {
+         HELIOS_TRY(c->console_login_us, ParseDuration(text));
+         return c->console_login_us > 0 ? Status::Ok() : Invalid().Message("it must be above 0");
        }},
       {"http.result_limit", "--http-result-limit", "SIZE",
        "Disk for results that clients over HTTP have not fetched yet (default 8GB)",

@@ -1,5 +1,6 @@
 #include "server/service_doors.h"
 
+#include "protocol/console/console.h"
 #include "protocol/databricks/door.h"
 #include "protocol/pinecone/door.h"
 #include "protocol/snowflake/door.h"
@@ -25,6 +26,12 @@ protocol::gateway::Gateway::Options GatewayOptionsOf(const ServerConfig& config,
 struct ServiceDoors::Doors {
   protocol::gateway::Gateway& gateway;
   const ServerConfig& config;
+  EngineSwitch& engines;
+  protocol::console::Console console{
+      gateway,
+      engines,
+      sys::SystemClock(),
+      {.login_us = config.console_login_us, .trusts = config.auth == AuthSetting::kTrust}};
   protocol::databricks::Door databricks{gateway};
   protocol::pinecone::Door pinecone{gateway, sys::SystemClock()};
   protocol::snowflake::Door snowflake{
@@ -35,7 +42,7 @@ ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
                            protocol::http::Router* router)
     : spill_(config.data_dir + "/spill"),
       gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines)),
-      doors_(new Doors{gateway_, config}) {
+      doors_(new Doors{gateway_, config, engines}) {
   if (!config.serves_http_clients || config.only_stores) return;
   const auto add_gauge = [this](std::string_view name, std::string_view help, auto read) {
     sys::Metrics().AddCallback(name, help, this, [read] { return static_cast<double>(read()); });
@@ -46,6 +53,7 @@ ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
             [this] { return gateway_.queries().used().memory_bytes; });
   add_gauge("heliosdb_http_result_disk_bytes", "Disk of results that are kept for fetching",
             [this] { return gateway_.queries().used().disk_bytes; });
+  if (config.serves_console) doors_->console.AddRoutes(router);
   doors_->databricks.AddRoutes(router);
   doors_->pinecone.AddRoutes(router);
   doors_->snowflake.AddRoutes(router);

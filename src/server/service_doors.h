@@ -8,7 +8,7 @@
 
 namespace helios::server {
 
-// The protocols of Snowflake, Databricks and Pinecone, as routes of the HTTP port.
+// The console, and the protocols of Snowflake, Databricks and Pinecone, as routes of the HTTP port.
 //
 // Thread safety: as the gateway. Lifetime: `engines` outlives it; it outlives the router's use.
 class ServiceDoors {

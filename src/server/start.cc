@@ -131,6 +131,12 @@ class RunningServer {
       }
     }
     if (http_ != nullptr && http_->port() != 0) {
+      if (config_.serves_console && config_.serves_http_clients && !config_.only_stores) {
+        const bool is_plain =
+            config_.tls != TlsSetting::kRequired && sys::IsLoopbackHost(http_host_);
+        fmt::print("  {}://{}:{}/console/\n", is_plain ? "http" : "https", UrlHost(http_host_),
+                   http_->port());
+      }
       fmt::print("  http://{}:{}/metrics and /health/readiness\n", UrlHost(http_host_),
                  http_->port());
     }

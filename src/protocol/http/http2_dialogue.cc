@@ -166,7 +166,9 @@ class Http2Dialogue final : public Dialogue {
     bool is_sent = false;
     const auto send = [&](Response response, bool goes_on) {
       Headers headers = {{":status", std::to_string(response.status)},
-                         {"content-type", response.content_type}};
+                         {"content-type", response.content_type},
+                         {"cache-control", "no-store"},
+                         {"x-content-type-options", "nosniff"}};
       headers.insert(headers.end(), response.headers.begin(), response.headers.end());
       stream.response = std::move(response);
       const std::vector<nghttp2_nv> pairs = NamesAndValues(headers);
