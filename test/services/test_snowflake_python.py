@@ -259,6 +259,8 @@ def test_show_describe_and_the_information_schema_agree(sf: SnowflakeConnection)
     assert [row[:2] for row in rows(sf, "DESCRIBE TABLE orders")] == [("ID", "NUMBER(9,0)"), ("NOTE", "VARCHAR(5)")]
     listed = "SELECT column_name FROM information_schema.columns WHERE table_name = 'ORDERS' ORDER BY 1"
     assert rows(sf, listed) == [("ID",), ("NOTE",)]
+    rows(sf, f"CREATE VIEW listed AS {listed}")
+    assert rows(sf, "SELECT * FROM listed") == [("ID",), ("NOTE",)]
 
 
 @pytest.mark.checklist(10)

@@ -1,6 +1,7 @@
 // SELECT, in the layout of pg_get_viewdef: each clause on a line, its word right-aligned.
 #include <fmt/format.h>
 
+#include "sql/deparse/server_query.h"
 #include "sql/internal/printer.h"
 
 namespace helios::sql {
@@ -238,7 +239,9 @@ void Printer::PutFromItem(const FromItem& item) {
     case FromKind::kSubquery: {
       const auto& subquery = As<FromSubquery>(item);
       if (subquery.lateral) Put("LATERAL ");
+      if (subquery.of_server) Put("(SELECT * FROM ");
       PutNested(*subquery.query);
+      if (subquery.of_server) Put(" AS " + QuoteIdentifier(kServerQueryAlias) + ")");
       return PutAlias(subquery.alias.get());
     }
     case FromKind::kFunction:

@@ -12,6 +12,7 @@
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/row_security.h"
+#include "sql/deparse/server_query.h"
 #include "sql/parser/parser.h"
 #include "sql/plan/walk.h"
 #include "sql/stored/collation_keys.h"
@@ -465,6 +466,11 @@ Result<NodePtr> FromBinder::BindSubquery(const ast::FromSubquery& item) {
     if (item.lateral) visible = scope_.relations;
     const Temporarily relations(scope_.relations, std::move(visible));
     const auto& select = ast::As<ast::SelectStatement>(*item.query);
+    if (context_.types().names_are_granted() && item.alias != nullptr &&
+        item.alias->name == kServerQueryAlias) {
+      const Temporarily rules(context_.types().stored_rules(), &PostgreSqlRules());
+      return BindQuery(context_, select, nullptr, nullptr);
+    }
     if (!item.of_server) return BindQuery(context_, select, &scope_, scope_.ctes);
     catalog::Table view;
     view.owner = catalog::kBootstrapRole;
