@@ -48,8 +48,8 @@ bool IsAnalyze(const ExplainOptions& options) {
   return options.execution_us >= 0 && options.actual != nullptr;
 }
 
-// What was measured at a node. A scan is shown as one with the projections above it: how it
-// searched stands below them.
+// What was measured at a node. It is shown as one with the projections and filters above it, but
+// what it kept, spilled and searched stands below them.
 NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
   NodeActuals actuals = options.actual(node);
   const Node* below = &node;
@@ -63,13 +63,16 @@ NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
     if (actuals.groups.empty()) actuals.groups = options.actual(*below).groups;
     return actuals;
   }
-  if (below == &node || below->kind != NodeKind::kScan) return actuals;
-  const NodeActuals scan = options.actual(*below);
-  actuals.groups = scan.groups;
-  actuals.memory_bytes = scan.memory_bytes;
-  actuals.search = scan.search;
-  actuals.passing_share = scan.passing_share;
-  actuals.distance_count = scan.distance_count;
+  if (below == &node) return actuals;
+  const NodeActuals own = options.actual(*below);
+  actuals.groups = own.groups;
+  actuals.memory_bytes = own.memory_bytes;
+  actuals.spilled_bytes = own.spilled_bytes;
+  actuals.segment_rows = own.segment_rows;
+  actuals.skipped_rows = own.skipped_rows;
+  actuals.search = own.search;
+  actuals.passing_share = own.passing_share;
+  actuals.distance_count = own.distance_count;
   return actuals;
 }
 
