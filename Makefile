@@ -4,7 +4,7 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-search bench-mysql bench-pinecone bench-warehouses clean
+        bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -102,6 +102,11 @@ bench-clickbench: ## Print the times of ClickBench's queries beside DuckDB
 	@scripts/bootstrap bench-tpch
 	@$(MAKE) --no-print-directory build
 	@.venv-tpch/bin/python bench/tpc/run.py clickbench --engines helios,duckdb $(ARGS)
+
+bench-estimates: ## Print how often the bounds of helios_estimate hold, and how soon its answers come
+	@scripts/bootstrap bench-tpch
+	@$(MAKE) --no-print-directory build
+	@.venv-tpch/bin/python bench/estimates/run.py $(ARGS)
 
 bench-compression: ## Print the bytes of column segments beside DuckDB and Parquet
 	@scripts/bootstrap bench-tpch

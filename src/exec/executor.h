@@ -53,6 +53,7 @@ class SystemTableSource {
 
 class DeferredChecks;
 class KeptRun;
+class Progress;
 class SpillArea;
 class TriggerRunner;
 class WorkerPool;
@@ -93,7 +94,8 @@ struct ExecutionContext {
   // Gets the number of rows that the statement's UPDATE leaves with the values that they had. Null:
   // nobody asks, and nothing is compared.
   uint64_t* unchanged_rows = nullptr;
-  bool instrument = false;  // Collect NodeStats (EXPLAIN ANALYZE).
+  bool instrument = false;       // Collect NodeStats (EXPLAIN ANALYZE).
+  Progress* progress = nullptr;  // Of the same plan. Null: nobody watches.
   // What one operator may hold in memory before it spills; the tracker's limits hold besides.
   size_t operator_memory_bytes = size_t{256} << 20;
   // Rows of the chunks that operators make; tests set it low. At most kVectorRowsMax.

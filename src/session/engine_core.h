@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/memory.h"
+#include "exec/progress.h"
 #include "exec/worker_pool.h"
 #include "session/access/relation_usage.h"
 #include "session/access/role_limits.h"
@@ -52,6 +53,8 @@ struct Activity {
   int64_t state_us = 0;
   std::string state;  // "active", "idle", "idle in transaction", ...
   std::string query;
+  // Of the plan that runs, which shares it. Null: none does, or it is that of a point statement.
+  std::shared_ptr<const exec::Progress> progress;
 };
 
 // The sessions of this engine: for cancel requests, notifications and pg_stat_activity.

@@ -119,6 +119,7 @@ void SessionState::EndStatement(TransactionStatus status) {
   sink_ = nullptr;
   const sys::MutexLock lock(mutex_);
   activity_.state_us = core_.clock.UnixMicros();
+  activity_.progress.reset();
   switch (status) {
     case TransactionStatus::kInTransaction:
       activity_.state = "idle in transaction";
@@ -191,6 +192,11 @@ void SessionState::ShowActivity(Oid role) {
   activity_.encryption = options_.encryption;
   activity_.start_us = activity_.state_us = core_.clock.UnixMicros();
   activity_.state = "idle";
+}
+
+void SessionState::ShowProgress(std::shared_ptr<const exec::Progress> progress) {
+  const sys::MutexLock lock(mutex_);
+  activity_.progress.swap(progress);
 }
 
 Activity SessionState::GetActivity() const {

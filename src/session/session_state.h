@@ -185,6 +185,8 @@ class SessionState {
   void Notify(const std::vector<Notification>& notifications);
   // The session has begun: shows it to others as `role`.
   void ShowActivity(Oid role);
+  // Others see how far this plan has come, until the next call or EndStatement. Null: none runs.
+  void ShowProgress(std::shared_ptr<const exec::Progress> progress);
   Activity GetActivity() const;
 
  private:

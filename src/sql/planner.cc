@@ -7,6 +7,8 @@
 #include "sql/ast/utility.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/cast_calls.h"
+#include "sql/estimate_planner.h"
+#include "sql/optimizer/estimates.h"
 #include "sql/optimizer/optimizer.h"
 
 namespace helios::sql {
@@ -39,21 +41,54 @@ const ast::Statement& InnerStatement(const ast::Statement& statement) {
   }
   return inner == nullptr ? statement : InnerStatement(*inner);
 }
+
+// Leaves the plan ready for the passes.
+Status BindPlan(const ast::Statement& statement, binder::BindContext& binding,
+                optimizer::PassContext& passes) {
+  PlannerContext& context = passes.planner;
+  HELIOS_TRY(const ast::StatementPtr rewritten, context.rules->Rewrite(statement, context));
+  HELIOS_TRY(binder::BindStatement(binding, rewritten == nullptr ? statement : *rewritten));
+  binder::NoteCastFunctions(binding);
+  passes.plan.shows_open_transactions = context.shows_open_transactions;
+  passes.plan.calls_routines = context.calls_routines;
+  HELIOS_TRY(optimizer::CheckDepth(passes.plan));
+  optimizer::DropDomains(passes);
+  return Status::Ok();
+}
 }  // namespace
+
+Result<std::unique_ptr<plan::Plan>> PlanEstimate(const ast::Statement& statement, double confidence,
+                                                 PlannerContext& context) {
+  const auto refuse = [] {
+    return optimizer::CannotEstimate("a statement other than SELECT",
+                                     "Only queries that change nothing can be estimated.");
+  };
+  const auto* select = ast::TryAs<ast::SelectStatement>(&statement);
+  if (select == nullptr || select->into != nullptr) return refuse();
+  auto plan = std::make_unique<plan::Plan>();
+  binder::BindContext binding(context, plan.get(), *context.rules);
+  optimizer::PassContext passes{*plan, binding.columns().table(), context};
+  HELIOS_TRY(BindPlan(statement, binding, passes));
+  if (plan->writes) return refuse();
+  if (plan->statement_parameter_count > 0) {
+    return optimizer::CannotEstimate("a query with parameters",
+                                     "Write their values into its text.");
+  }
+  HELIOS_TRY(optimizer::OptimizeEstimate(passes));
+  optimizer::FinishPlan(passes);
+  optimizer::SendJoinKeys(passes);
+  optimizer::FindDeterminedGroups(*plan);
+  optimizer::MarkUnusedJoinColumns(*plan);
+  HELIOS_TRY(optimizer::FinishEstimate(*plan, confidence));
+  return plan;
+}
 
 Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statement,
                                                   PlannerContext& context) {
   auto plan = std::make_unique<plan::Plan>();
   binder::BindContext binding(context, plan.get(), *context.rules);
-  const ast::Statement& inner = InnerStatement(statement);
-  HELIOS_TRY(const ast::StatementPtr rewritten, context.rules->Rewrite(inner, context));
-  HELIOS_TRY(binder::BindStatement(binding, rewritten == nullptr ? inner : *rewritten));
-  binder::NoteCastFunctions(binding);
-  plan->shows_open_transactions = context.shows_open_transactions;
-  plan->calls_routines = context.calls_routines;
   optimizer::PassContext passes{*plan, binding.columns().table(), context};
-  HELIOS_TRY(optimizer::CheckDepth(*plan));
-  optimizer::DropDomains(passes);
+  HELIOS_TRY(BindPlan(InnerStatement(statement), binding, passes));
   HELIOS_TRY(optimizer::Optimize(passes));
   optimizer::FinishPlan(passes);
   if (context.settings.enable_optimizer) {

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "hidb/units.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/highest_keys.h"
 #include "storage/internal/key_format.h"
@@ -15,6 +16,7 @@
 #include "storage/node.h"
 #include "storage/segments/segment_scan.h"
 #include "storage/segments/segment_store.h"
+#include "storage/segments/segment_units.h"
 #include "storage/vectors/nearest_scan.h"
 #include "storage/vectors/vector_indexes.h"
 #include "txn/snapshot_registry.h"
@@ -210,7 +212,13 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
 Result<std::vector<hidb::KeyRange>> Node::SplitRange(hidb::SpaceId space,
                                                      const hidb::KeyRange& range,
                                                      size_t part_count) {
-  if (const std::shared_ptr<const SegmentList> segments = segments_->Find(space)) {
+  const std::shared_ptr<const SegmentList> segments = segments_->Find(space);
+  if (part_count == hidb::kSplitIntoUnits) {
+    const SegmentList none;
+    return ListUnits(*store_, space, EstimateRows(space), segments == nullptr ? none : *segments,
+                     range);
+  }
+  if (segments != nullptr) {
     std::vector<hidb::KeyRange> parts = SplitBySegments(*segments, range);
     // The rows of a part would lie all over a sorted segment, and each thread would read all of it.
     if (parts.size() >= kSegmentPartsMin || HasSorted(*segments, range)) return parts;

@@ -7,6 +7,7 @@
 
 #include "base/stack.h"
 #include "catalog/event_trigger.h"
+#include "compute/routines/estimates.h"
 #include "compute/routines/pl_host.h"
 #include "compute/routines/program_scope.h"
 #include "compute/session_impl.h"
@@ -243,6 +244,10 @@ Result<std::unique_ptr<expr::TableFunctionState>> RoutineRunner::StartBuiltInSet
 Result<std::unique_ptr<expr::TableFunctionState>> RoutineRunner::StartSet(
     const expr::TableFunction& called, expr::EvalContext& context,
     std::span<const Vector* const> arguments, size_t row, std::span<const SqlType> columns) {
+  if (called.oid < kFirstUserOid && called.name == "helios_estimate") {
+    return StartEstimate(session_, context, std::string(arguments[0]->View(row)),
+                         arguments[1]->At<double>(row));
+  }
   if (const SetFunction built_in =
           session_.state().core().options.library->FindSetFunction(called.oid)) {
     // The names in a column definition list come as one more argument.

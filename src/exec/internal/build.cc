@@ -1,4 +1,5 @@
 #include "base/stack.h"
+#include "exec/internal/estimate/estimate.h"
 #include "exec/internal/file_scan.h"
 #include "exec/internal/operators.h"
 #include "exec/internal/parallel.h"
@@ -67,6 +68,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
       }
       return MakeSystemScan(query, NodeAs<plan::SystemScanNode>(node));
     case NodeKind::kTableFunction:
+      if (const auto* estimate = plan::AsEstimate(node)) return MakeEstimate(query, *estimate);
       return MakeTableFunction(query, NodeAs<plan::TableFunctionNode>(node));
     case NodeKind::kValues:
       return MakeValues(query, NodeAs<plan::ValuesNode>(node));

@@ -20,6 +20,7 @@ class NestedLoop : public Operator {
         right_width_(node.children[1]->types.size()) {
     if (node.condition != nullptr) condition_.emplace(*node.condition, query.eval);
   }
+  uint64_t input_place() const override { return left_done_ ? kLastPlace : left_->input_place(); }
 
  protected:
   using JoinType = plan::JoinType;

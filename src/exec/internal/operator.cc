@@ -1,6 +1,7 @@
 #include "exec/internal/operator.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/canceled.h"
 #include "base/stack.h"
@@ -21,13 +22,18 @@ constexpr size_t kStageBytes = size_t{64} << 20;
 
 }  // namespace
 
-Operator::Operator(QueryState& query, const plan::Node& node) : query_(query), node_(node) {
+Operator::Operator(QueryState& query, const plan::Node& node)
+    : query_(query),
+      node_(node),
+      progress_(query.context.progress == nullptr ? nullptr : query.context.progress->Find(node)) {
   if (query.context.instrument) shared_stats_ = &query.stats[&node];
 }
 
 Status Operator::Open() {
   HELIOS_TRY(CheckStack());
   HELIOS_TRY(query_.CheckCanceled());
+  if (progress_ != nullptr) progress_->opened_count.fetch_add(1, std::memory_order_relaxed);
+  has_ended_ = false;
   if (shared_stats_ == nullptr) return DoOpen();
   const int64_t start = query_.context.clock->MonotonicMicros();
   const NodeStats before = stats_;
@@ -41,7 +47,17 @@ Status Operator::Open() {
 Status Operator::Next(Chunk* out) {
   HELIOS_TRY(CheckStack());
   HELIOS_TRY(query_.CheckCanceled());
-  if (shared_stats_ == nullptr) return DoNext(out);
+  Status status = shared_stats_ == nullptr ? DoNext(out) : MeasureNext(out);
+  if (progress_ == nullptr || !status.ok()) return status;
+  if (out->row_count() > 0) {
+    progress_->row_count.fetch_add(out->row_count(), std::memory_order_relaxed);
+  } else if (!std::exchange(has_ended_, true)) {
+    progress_->ended_count.fetch_add(1, std::memory_order_relaxed);
+  }
+  return status;
+}
+
+Status Operator::MeasureNext(Chunk* out) {
   const int64_t start = query_.context.clock->MonotonicMicros();
   const NodeStats before = stats_;
   Status status = DoNext(out);

@@ -14,6 +14,7 @@
 #include "exec/executor.h"
 #include "exec/internal/expressions.h"
 #include "exec/internal/write/counted_keys.h"
+#include "exec/progress.h"
 #include "sql/plan/write_nodes.h"
 #include "sys/mutex.h"
 
@@ -54,12 +55,15 @@ class Operator {
 
   QueryState& query_;
   const plan::Node& node_;
+  Progress::Counter* const progress_;  // Null: nobody watches.
 
  private:
+  bool has_ended_ = false;  // As far as `progress_` knows.
   NodeStats stats_;
   NodeStats* shared_stats_ = nullptr;
   friend struct QueryState;
 
+  Status MeasureNext(Chunk* out);
   void Publish(const NodeStats& before);
 };
 using OperatorPtr = std::unique_ptr<Operator>;

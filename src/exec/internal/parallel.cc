@@ -42,14 +42,14 @@ double PipelineRows(const QueryState& query, const plan::Node& node) {
   return node.children.empty() ? 0 : PipelineRows(query, *node.children[0]);
 }
 
-double ScannedRows(const QueryState& query, const plan::ScanNode& scan) {
+double ScannedRows(hidb::StorageService* storage, const plan::ScanNode& scan) {
   // The estimate is of what passes the filter; a scan of the whole table reads all of it.
   const bool reads_part = scan.given == nullptr ? !scan.bounds.empty() || scan.entries != nullptr
                                                 : scan.given->ranges.size() != 1 ||
                                                       !scan.given->ranges[0].begin.empty() ||
                                                       !scan.given->ranges[0].end.empty();
-  if (reads_part || query.context.storage == nullptr) return scan.estimated_rows;
-  const uint64_t rows = query.context.storage->EstimateRows(scan.layout->space);
+  if (reads_part || storage == nullptr) return scan.estimated_rows;
+  const uint64_t rows = storage->EstimateRows(scan.layout->space);
   return std::max(scan.estimated_rows, static_cast<double>(rows));
 }
 

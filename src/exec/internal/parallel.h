@@ -45,7 +45,10 @@ struct ParallelGroup {
 bool IsParallelSafe(const plan::Node& node);
 
 // About how many rows a scan reads, also those that its filter drops.
-double ScannedRows(const QueryState& query, const plan::ScanNode& scan);
+double ScannedRows(hidb::StorageService* storage, const plan::ScanNode& scan);
+inline double ScannedRows(const QueryState& query, const plan::ScanNode& scan) {
+  return ScannedRows(query.context.storage, scan);
+}
 
 // The same for the scans that feed the node, without the right sides of joins.
 double PipelineRows(const QueryState& query, const plan::Node& node);

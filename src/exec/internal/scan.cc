@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <utility>
 
 #include "exec/internal/entry_search.h"
 #include "exec/internal/exact_search.h"
@@ -39,14 +40,16 @@ struct Morsels : SharedState {
     index.reset();
     entries.reset();
     parts.clear();
+    places.clear();
     next = 0;
   }
 
   sys::Mutex mutex;
-  bool opened = false;  // Guarded by mutex, as are the four below.
+  bool opened = false;  // Guarded by mutex, as are those below.
   std::shared_ptr<const hidb::IndexLayout> index;
   std::shared_ptr<const hidb::EntryQuery> entries;
   std::vector<std::vector<hidb::KeyRange>> parts;
+  std::vector<uint32_t> places;  // Of the parts. Empty: their positions.
   size_t next = 0;
 };
 
@@ -98,6 +101,7 @@ class ScanOperator : public Operator {
  protected:
   Status DoOpen() override {
     stream_.reset();
+    segments_ = {};
     reported_.clear();
     pending_ = Chunk();
     done_ = false;
@@ -138,6 +142,7 @@ class ScanOperator : public Operator {
       if (exact_ != nullptr && out->row_count() > 0) exact_->Restore(out);
       if (scan_.nearest.has_value()) stats().nearest = stream_->nearest_report();
       NoteDropped();
+      NoteSegments();
       if (query_.context.instrument) NoteGroups();
       if (out->row_count() > query_.vector_rows) {
         pending_ = std::move(*out);
@@ -145,10 +150,9 @@ class ScanOperator : public Operator {
         return TakePending(out);
       }
       if (out->row_count() > 0) return Status::Ok();
-      const hidb::SegmentReport segments = stream_->segment_report();
-      stats().segments.read_count += segments.read_count;
-      stats().segments.skipped_count += segments.skipped_count;
+      if (progress_ != nullptr && morsels_ != nullptr) ++progress_->ended_morsel_count;
       stream_.reset();
+      segments_ = {};
       reported_.clear();
       if (morsels_ == nullptr) done_ = true;
     }
@@ -168,6 +172,17 @@ class ScanOperator : public Operator {
     }
     reported_ = std::move(reports);
     AddReports(news, &stats().groups);
+  }
+
+  // What the stream has found in column segments since the last call.
+  void NoteSegments() {
+    const hidb::SegmentReport before = std::exchange(segments_, stream_->segment_report());
+    const uint64_t read_count = segments_.read_count - before.read_count;
+    const uint64_t skipped_count = segments_.skipped_count - before.skipped_count;
+    stats().segments.read_count += read_count;
+    stats().segments.skipped_count += skipped_count;
+    if (progress_ == nullptr || read_count + skipped_count == 0) return;
+    progress_->searched_count.fetch_add(read_count + skipped_count, std::memory_order_relaxed);
   }
 
   // What storage has left out for want of a key.
@@ -398,8 +413,10 @@ class ScanOperator : public Operator {
         done_ = true;
         return false;
       }
-      morsel_ = morsels_->next++;
-      ranges = std::move(morsels_->parts[morsel_]);
+      if (progress_ != nullptr) progress_->morsel_count = morsels_->parts.size();
+      const size_t part = morsels_->next++;
+      morsel_ = morsels_->places.empty() ? part : morsels_->places[part];
+      ranges = std::move(morsels_->parts[part]);
     }
     HELIOS_TRY(OpenStream(morsels_->index, morsels_->entries, std::move(ranges)));
     return true;
@@ -408,13 +425,14 @@ class ScanOperator : public Operator {
   const plan::ScanNode& scan_;
   std::shared_ptr<Morsels> morsels_;  // Shared by the copies of a parallel scan; null: one thread.
   size_t worker_count_ = 1;
-  size_t morsel_ = 0;  // The one that is being read.
+  size_t morsel_ = 0;  // The place of the one that is being read.
   std::vector<std::unique_ptr<JoinKeyFilter>> filters_;
   uint64_t dropped_count_ = 0;  // By them, as far as the statistics have it.
   const std::shared_ptr<hidb::PartialWork> work_ = std::make_shared<hidb::PartialWork>();
   std::optional<hidb::Slot> slot_;  // That all wanted rows have, if it is known.
   std::unique_ptr<hidb::ScanStream> stream_;
   std::vector<hidb::GroupReport> reported_;   // By the stream, when it was last asked.
+  hidb::SegmentReport segments_;              // The same.
   std::unique_ptr<const ExactSearch> exact_;  // Null: all of the filter is needed.
   const MakeSteps make_steps_;
   std::shared_ptr<const hidb::ScanSteps> steps_;  // Null: none.
@@ -484,6 +502,18 @@ Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& nod
                                     MakeSteps make_steps) {
   HELIOS_TRY(RequirePopulated(node));
   return std::make_unique<ScanOperator>(query, node, /*group=*/nullptr, std::move(make_steps));
+}
+
+void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,
+                 ParallelGroup& group) {
+  const std::shared_ptr<Morsels> shared = group.Share<Morsels>(node);
+  const std::lock_guard lock(shared->mutex);
+  shared->Reset();
+  shared->opened = true;
+  for (GivenMorsel& morsel : morsels) {
+    shared->parts.emplace_back().push_back(std::move(morsel.range));
+    shared->places.push_back(morsel.place);
+  }
 }
 
 Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& node) {

@@ -33,6 +33,14 @@ Result<OperatorPtr> MakeScan(QueryState& query, const plan::ScanNode& node, Para
 using MakeSteps = std::function<Result<std::shared_ptr<const hidb::ScanSteps>>()>;
 Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& node,
                                     MakeSteps make_steps);
+// A range of row keys, and the Operator::input_place of its rows.
+struct GivenMorsel {
+  hidb::KeyRange range;
+  uint32_t place = 0;
+};
+// The group's copies of the scan read these and nothing else, once they are opened anew.
+void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,
+                 ParallelGroup& group);
 // What storage is asked for the scan now, for a join that runs there.
 Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& node);
 

@@ -72,12 +72,25 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
 }
 
 std::span<const std::span<const TableKernelEntry>> TableFamilies() {
+  // Without a start, the session answers as for functions of users.
+  static constexpr TableKernelEntry kOfSession[] = {{"helios_estimate", nullptr}};
   static const std::span<const TableKernelEntry> kFamilies[] = {
-      SeriesFunctions(),      TextRowFunctions(),    JsonRowFunctions(),
-      JsonRecordFunctions(),  JsonPathFunctions(),   AclFunctions(),
-      TransactionFunctions(), CitextFunctions(),     HstoreFunctions(),
-      RangeFunctions(),       TextSearchFunctions(), EventTriggerFunctions(),
-      TablefuncFunctions(),   ServerFileFunctions(), WarehouseJsonFunctions(),
+      kOfSession,
+      SeriesFunctions(),
+      TextRowFunctions(),
+      JsonRowFunctions(),
+      JsonRecordFunctions(),
+      JsonPathFunctions(),
+      AclFunctions(),
+      TransactionFunctions(),
+      CitextFunctions(),
+      HstoreFunctions(),
+      RangeFunctions(),
+      TextSearchFunctions(),
+      EventTriggerFunctions(),
+      TablefuncFunctions(),
+      ServerFileFunctions(),
+      WarehouseJsonFunctions(),
   };
   return kFamilies;
 }

@@ -14,11 +14,13 @@
 #include "session/queries/fields.h"
 #include "session/queries/query_thread.h"
 #include "session/queries/read_snapshot.h"
+#include "session/queries/shown_progress.h"
 #include "session/snapshot_catalog.h"
 #include "session/statement_names.h"
 #include "session/transactions/savepoints.h"
 #include "session/watching/audit_events.h"
 #include "session/watching/statement_run.h"
+#include "sql/estimate_planner.h"
 #include "sql/plan/file_scan_node.h"
 #include "sql/plan/write_nodes.h"
 #include "sql/planner.h"
@@ -48,23 +50,32 @@ size_t StepMemoryBytes(const MemoryTracker& all, const RunSettings& run) {
 class ExecutionSource : public RowSource {
  public:
   // `frame`: that of its statement, which reads on at its snapshot while others take newer ones.
-  ExecutionSource(Frames& frames, StatementFrame frame, QueryThread thread,
+  // `progress`: what the execution counts in; may be null.
+  ExecutionSource(SessionState& state, StatementFrame frame, QueryThread thread,
+                  std::shared_ptr<exec::Progress> progress,
                   std::unique_ptr<exec::Execution> execution)
-      : frames_(frames),
+      : state_(state),
         frame_(std::move(frame)),
         thread_(thread),
+        progress_(std::move(progress)),
         execution_(std::move(execution)) {}
   Status Next(Chunk* out) override {
-    const Frames::StatementScope running(frames_, frame_);
-    return thread_.Next(*execution_, out);
+    // Cursors take turns, so each call says anew what runs.
+    const bool is_shown = progress_ != nullptr && IsOutermost(state_.frames());
+    if (is_shown) state_.ShowProgress(progress_);
+    const Frames::StatementScope running(state_.frames(), frame_);
+    Status status = thread_.Next(*execution_, out);
+    if (is_shown && execution_->is_finished()) state_.ShowProgress(nullptr);
+    return status;
   }
   uint64_t affected_rows() const override { return execution_->affected_rows(); }
   std::shared_ptr<MemoryTracker> memory() const override { return execution_->memory(); }
 
  private:
-  Frames& frames_;
+  SessionState& state_;
   StatementFrame frame_;
   QueryThread thread_;
+  const std::shared_ptr<exec::Progress> progress_;  // Shared with those who watch.
   std::unique_ptr<exec::Execution> execution_;
 };
 
@@ -138,9 +149,21 @@ Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& qu
   const TraceSpan span(state_, "plan");
   // Planning computes what is constant.
   const DefaultLimitsScope limits({.canceled = &state_.canceled(), .memory = &memory()});
-  Result<std::unique_ptr<sql::plan::Plan>> plan = sql::PlanStatement(query, context);
+  return TakePlan(sql::PlanStatement(query, context), context.role);
+}
+
+Result<QueryRunner::PlanPtr> QueryRunner::MakeEstimatePlan(const sql::ast::Statement& query,
+                                                           double confidence) {
+  const TraceSpan span(state_, "plan");
+  sql::PlannerContext context = catalog_.MakePlannerContext();
+  const DefaultLimitsScope limits({.canceled = &state_.canceled(), .memory = &memory()});
+  return TakePlan(sql::PlanEstimate(query, confidence, context), context.role);
+}
+
+Result<QueryRunner::PlanPtr> QueryRunner::TakePlan(Result<std::unique_ptr<sql::plan::Plan>> plan,
+                                                   Oid role) {
   if (plan.ok()) {
-    HELIOS_TRY(CheckRowSecurity(catalog_, **plan, context.role));
+    HELIOS_TRY(CheckRowSecurity(catalog_, **plan, role));
     return PlanPtr(std::move(*plan));
   }
   const ErrorCode code = plan.status().code();
@@ -291,6 +314,8 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(const PlanPtr& plan,
     Result<exec::ExecutionContext> context = MakeExecutionContext(parameters, read.get());
     if (!context.ok()) return std::move(context).status();
     context->kept_run = kept_run;
+    std::shared_ptr<exec::Progress> progress = MakeProgress(state_, plan);
+    context->progress = progress.get();
     StatementFrame frame = FrameOf(plan, *context);
     if (read != nullptr && read->timestamp() == context->snapshot) frame.lease = std::move(read);
     std::unique_ptr<exec::Execution> execution;
@@ -298,8 +323,8 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(const PlanPtr& plan,
       const Frames::StatementScope running(state_.frames(), frame);
       HELIOS_TRY(execution, exec::Execution::Start(plan, std::move(*context)));
     }
-    return std::make_unique<ExecutionSource>(state_.frames(), std::move(frame), ThreadOf(*plan),
-                                             std::move(execution));
+    return std::make_unique<ExecutionSource>(state_, std::move(frame), ThreadOf(*plan),
+                                             std::move(progress), std::move(execution));
   }
   HELIOS_TRY(Finished run, RunToEnd(plan, parameters, {.kept_run = kept_run}));
   const uint64_t affected = run.execution->affected_rows();
@@ -394,6 +419,9 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
   if (!context.ok()) return std::move(context).status();
   context->instrument = options.instrument;
   context->kept_run = options.kept_run;
+  run.progress = MakeProgress(state_, plan);
+  context->progress = run.progress.get();
+  if (run.progress != nullptr) state_.ShowProgress(run.progress);
   // Nothing may wait: it would run with the rights of whoever commits.
   std::optional<exec::DeferredChecks> own_checks;
   if (state_.bounds().keeps_session) {
@@ -413,6 +441,7 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
     }
     HELIOS_TRY(thread.Next(*run.execution, &run.rows));
   }
+  if (run.progress != nullptr) state_.ShowProgress(nullptr);
   if (plan->writes) NoteWrittenTables(state_.txn(), *plan);
   if (own_checks.has_value()) HELIOS_TRY(EndOwnChecks(*plan, *own_checks));
   return run;

@@ -52,6 +52,9 @@ class QueryRunner {
                            bool keeps_row_keys = false);
   // The same with what the context says of names and of the result.
   Result<PlanPtr> MakePlan(const sql::ast::Statement& query, sql::PlannerContext& context);
+  // The same for a plan whose rows are ever better estimates of the query's result
+  // (sql/estimate_planner.h).
+  Result<PlanPtr> MakeEstimatePlan(const sql::ast::Statement& query, double confidence);
   // Whether its plan is current for the catalog and the settings.
   bool IsCurrent(const PreparedStatement& prepared);
   // Makes `prepared.plan` current. 0A000 when the result would change, kStalePlan for a known
@@ -102,10 +105,13 @@ class QueryRunner {
   };
   // A plan that has run to its end. Its rows are in `kept` or, when that is null, in `rows`.
   struct Finished {
+    std::shared_ptr<exec::Progress> progress;  // Shared with those who watch; may be null.
     std::unique_ptr<exec::Execution> execution;
     Chunk rows;
     std::shared_ptr<KeptRows> kept;
   };
+  // What the planner has made for `role`, or its error as that role may see it.
+  Result<PlanPtr> TakePlan(Result<std::unique_ptr<sql::plan::Plan>> plan, Oid role);
   // Runs a plan again as long as rows change under it.
   Result<Finished> RunToEnd(const PlanPtr& plan, const std::vector<Value>& parameters,
                             Options options);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "base/canceled.h"
@@ -339,10 +340,12 @@ class SegmentScan final : public hidb::ScanStream {
     }
     for (const hidb::KeyRange& range : request_.ranges) {
       hidb::KeyRange rest = range;
-      for (const std::shared_ptr<TableSegment>& segment : *segments_) {
-        if (has_many_own || !IsUsable(*segment)) continue;
-        if (IsBefore(segment->range.end, rest.begin)) continue;
+      const auto first = std::ranges::partition_point(*segments_, [&range](const auto& segment) {
+        return IsBefore(segment->range.end, range.begin);
+      });
+      for (const std::shared_ptr<TableSegment>& segment : std::span(first, segments_->end())) {
         if (IsBefore(rest.end, segment->range.begin)) break;
+        if (has_many_own || !IsUsable(*segment)) continue;
         if (rest.begin < segment->range.begin) {
           AddRows({rest.begin, segment->range.begin});
         }

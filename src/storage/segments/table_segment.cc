@@ -242,6 +242,12 @@ Status SegmentKeys::Read(uint32_t first_row, size_t row_count, const Selection* 
 Result<uint32_t> SegmentKeys::PositionOf(std::string_view key, bool is_end) {
   if (is_end && key == segment_.range.end) return segment_.columns.row_count();
   if (!is_end && key == segment_.range.begin) return 0;
+  // Where a unit begins, no keys have to be decoded.
+  const std::vector<std::string>& first_keys = segment_.first_keys;
+  const auto first = std::lower_bound(first_keys.begin(), first_keys.end(), key);
+  if (first != first_keys.end() && *first == key) {
+    return static_cast<uint32_t>(static_cast<size_t>(first - first_keys.begin()) * kVectorRowsMax);
+  }
   ChangedKey found{.key = std::string(key)};
   HELIOS_TRY(Find(&found));
   return found.position;

@@ -10,6 +10,7 @@
 #include "dialect/pg/system_catalog/access.h"
 #include "dialect/pg/system_catalog/extended_statistics.h"
 #include "dialect/pg/system_catalog/large_objects.h"
+#include "dialect/pg/system_catalog/progress.h"
 #include "dialect/pg/system_catalog/ranges.h"
 #include "dialect/pg/system_catalog/statement_views.h"
 #include "dialect/pg/system_catalog/text_search.h"
@@ -37,6 +38,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_vector_indexes", FillFromServer},
       {"helios_tokens", FillTokens},
       {"helios_role_limits", FillRoleLimits},
+      {"helios_progress", FillProgress},
       {"pg_depend", FillPgDepend},
       {"pg_description", FillPgDescription},
       {"pg_rewrite", FillPgRewrite},

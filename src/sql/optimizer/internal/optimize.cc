@@ -1,3 +1,4 @@
+#include "sql/optimizer/estimates.h"
 #include "sql/optimizer/internal/access_path.h"
 #include "sql/optimizer/internal/barrier.h"
 #include "sql/optimizer/internal/decorrelate.h"
@@ -10,37 +11,57 @@
 
 namespace helios::sql::optimizer {
 
+namespace {
+
+template <typename Visit>
+void ForEachTree(plan::Plan& plan, const Visit& visit) {
+  visit(plan.root);
+  for (plan::NodePtr& subplan : plan.subplans) {
+    if (subplan != nullptr) visit(subplan);
+  }
+}
+
+void EstimateTrees(plan::Plan& plan, Estimator& estimator) {
+  ForEachTree(plan, [&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+}
+
+void SimplifyTrees(PassContext& context) {
+  InlineCtes(context);
+  ForEachTree(context.plan, [&](plan::NodePtr& tree) { FoldConstants(tree, context); });
+  // A sub-select whose value nobody reads would become a join, which runs and may fail.
+  if (!context.plan.subplans.empty()) Prune(context).Run();
+}
+
+// Makes joins of sub-selects, and moves conditions down. Fills the estimates.
+void FlattenTrees(PassContext& context, Estimator& estimator) {
+  const bool some_left = Decorrelate(context, estimator, Decorrelate::Way::kTakePredicates).Run();
+  Pushdown(context).Run();
+  // Not below writes: they hand on rows in stored form, which nobody else may look at.
+  if (some_left && !context.plan.writes &&
+      Decorrelate(context, estimator, Decorrelate::Way::kRepeatOuterRows).Run()) {
+    Pushdown(context).Run();
+  }
+  EstimateTrees(context.plan, estimator);
+  if (RepeatLargeCtes(context, estimator)) {
+    Pushdown(context).Run();
+    EstimateTrees(context.plan, estimator);
+  }
+}
+
+}  // namespace
+
 Status Optimize(PassContext& context) {
   plan::Plan& plan = context.plan;
   Estimator estimator(context);
-  const auto each_tree = [&](auto&& visit) {
-    visit(plan.root);
-    for (plan::NodePtr& subplan : plan.subplans) {
-      if (subplan != nullptr) visit(subplan);
-    }
-  };
+  const auto each_tree = [&](const auto& visit) { ForEachTree(plan, visit); };
   if (context.planner.settings.enable_optimizer) {
-    InlineCtes(context);
-    each_tree([&](plan::NodePtr& tree) { FoldConstants(tree, context); });
-    // A sub-select whose value nobody reads would become a join, which runs and may fail.
-    if (!plan.subplans.empty()) Prune(context).Run();
+    SimplifyTrees(context);
     each_tree([&](plan::NodePtr& tree) { ShareSums(tree, context); });
-    const bool some_left = Decorrelate(context, estimator, Decorrelate::Way::kTakePredicates).Run();
-    Pushdown(context).Run();
-    // Not below writes: they hand on rows in stored form, which nobody else may look at.
-    if (some_left && !context.plan.writes &&
-        Decorrelate(context, estimator, Decorrelate::Way::kRepeatOuterRows).Run()) {
-      Pushdown(context).Run();
-    }
-    each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
-    if (RepeatLargeCtes(context, estimator)) {
-      Pushdown(context).Run();
-      each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
-    }
+    FlattenTrees(context, estimator);
     ShareEqualInputs(context, estimator);
     each_tree([&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
     each_tree([&](plan::NodePtr& tree) { GroupBelowJoins(*tree, context, estimator); });
-    each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+    EstimateTrees(plan, estimator);
     AccessPaths paths(context, estimator);
     each_tree([&](plan::NodePtr& tree) { paths.MakeIndexJoins(tree); });
     each_tree([&](plan::NodePtr& tree) { DropBarriers(tree); });
@@ -48,7 +69,7 @@ Status Optimize(PassContext& context) {
     HELIOS_TRY(ExpandPartitions(context, estimator));
     each_tree([&](plan::NodePtr& tree) { UseVectorIndexes(tree, context, paths); });
     paths.Run();
-    each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+    EstimateTrees(plan, estimator);
     each_tree([&](plan::NodePtr& tree) { UseKeyOrder(tree, context, estimator); });
     Prune(context).Run();
     MarkUnreadColumns(context);
@@ -56,7 +77,23 @@ Status Optimize(PassContext& context) {
   } else {
     HELIOS_TRY(ExpandPartitions(context, estimator));
   }
-  each_tree([&](plan::NodePtr& tree) { estimator.Visit(*tree); });
+  EstimateTrees(plan, estimator);
+  return Status::Ok();
+}
+
+Status OptimizeEstimate(PassContext& context) {
+  plan::Plan& plan = context.plan;
+  Estimator estimator(context);
+  SimplifyTrees(context);
+  FlattenTrees(context, estimator);
+  ForEachTree(plan, [&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
+  EstimateTrees(plan, estimator);
+  HELIOS_TRY(PutLargeTableFirst(context));
+  ForEachTree(plan, [&](plan::NodePtr& tree) { DropBarriers(tree); });
+  HELIOS_TRY(ExpandPartitions(context, estimator));
+  AccessPaths(context, estimator).Run();
+  Prune(context).Run();
+  EstimateTrees(plan, estimator);
   return Status::Ok();
 }
 

@@ -1,0 +1,78 @@
+#include "compute/routines/estimates.h"
+
+#include <utility>
+#include <vector>
+
+#include "base/stack.h"
+#include "compute/session_impl.h"
+#include "sql/parser/parser.h"
+
+namespace helios::compute {
+namespace {
+
+// Nearer to 1, bounds would rest on more than a few units can tell.
+constexpr double kConfidenceMin = 0.5;
+constexpr double kConfidenceMax = 0.999;
+
+// The query runs in a frame of its own: it reads what its caller reads, and writes nothing.
+class EstimateRows : public expr::TableFunctionState {
+ public:
+  EstimateRows(SessionImpl& session, MemoryTracker* memory, std::string text)
+      : session_(session), frame_{.is_read_only = true, .memory = memory}, text_(std::move(text)) {}
+
+  Status Start(double confidence) {
+    const Frames::RoutineScope running(session_.state().frames(), frame_);
+    return WithContext(StartQuery(confidence));
+  }
+  Status Next(Chunk* out) override {
+    const Frames::RoutineScope running(session_.state().frames(), frame_);
+    return WithContext(rows_->Next(out));
+  }
+
+ private:
+  Status StartQuery(double confidence) {
+    HELIOS_TRY(const std::vector<sql::RawStatement> statements, sql::Parse(text_));
+    if (statements.size() != 1) {
+      return Error(ErrorCode::kSyntaxError).Message("exactly one statement is expected here");
+    }
+    const sql::ast::Statement& query = *statements[0].statement;
+    QueryRunner& runner = session_.runner();
+    HELIOS_TRY(const QueryRunner::PlanPtr plan,
+               runner.PlanLocked([&] { return runner.MakeEstimatePlan(query, confidence); }));
+    HELIOS_TRY(rows_, runner.Start(plan, {}));
+    return Status::Ok();
+  }
+
+  Status WithContext(Status status) const {
+    if (status.ok()) return status;
+    ErrorInfo& info = status.mutable_info();
+    // The client would look for it in its own statement.
+    info.position = 0;
+    if (info.context.empty()) info.context = fmt::format("SQL statement \"{}\"", text_);
+    return status;
+  }
+
+  SessionImpl& session_;
+  RoutineFrame frame_;
+  const std::string text_;
+  std::unique_ptr<RowSource> rows_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<expr::TableFunctionState>> StartEstimate(SessionImpl& session,
+                                                                const expr::EvalContext& context,
+                                                                std::string text,
+                                                                double confidence) {
+  HELIOS_TRY(CheckStack());
+  const bool is_in_range = confidence >= kConfidenceMin && confidence <= kConfidenceMax;
+  if (!is_in_range) {
+    return Error(ErrorCode::kInvalidParameterValue)
+        .Message("confidence must be between {} and {}", kConfidenceMin, kConfidenceMax);
+  }
+  auto rows = std::make_unique<EstimateRows>(session, context.memory, std::move(text));
+  HELIOS_TRY(rows->Start(confidence));
+  return rows;
+}
+
+}  // namespace helios::compute

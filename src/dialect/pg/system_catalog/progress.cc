@@ -1,0 +1,33 @@
+#include "dialect/pg/system_catalog/progress.h"
+
+#include <set>
+
+#include "exec/progress.h"
+#include "session/access/predefined_roles.h"
+#include "session/access/privileges.h"
+
+namespace helios::compute {
+
+Status FillProgress(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
+  const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
+  for (const Activity& activity : catalog.state().core().sessions.Activities()) {
+    if (activity.progress == nullptr || (!sees_all && !own.contains(activity.role))) continue;
+    size_t number = 0;
+    for (const exec::Progress::Step& step : activity.progress->Read(catalog.state().storage())) {
+      rows.Set("pid", activity.process_id);
+      rows.Set("step", ++number);
+      if (step.parent.has_value()) rows.Set("parent_step", *step.parent + 1);
+      rows.Set("name", step.name);
+      rows.SetOrNull("detail", step.detail);
+      rows.Set("estimated_rows", step.estimated_rows);
+      if (step.row_count.has_value()) rows.Set("rows", *step.row_count);
+      if (step.share_done.has_value()) rows.Set("share_done", *step.share_done);
+      rows.End();
+    }
+  }
+  return Status::Ok();
+}
+
+}  // namespace helios::compute
