@@ -4,7 +4,8 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses clean
+        bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
+        bench-operations clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -87,6 +88,11 @@ bench-warehouses: ## Print how fast Snowflake's and Databricks' drivers fill pan
 	@scripts/bootstrap services
 	@$(MAKE) --no-print-directory build
 	@.venv-services/bin/python bench/warehouses/run.py $(ARGS)
+
+bench-operations: ## Print what statistics, archive, audit log, encryption and traces cost
+	@scripts/bootstrap test
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/operations/run.py $(ARGS)
 
 bench-tpch: ## Print the times of TPC-H's queries beside DuckDB and PostgreSQL 15
 	@scripts/bootstrap bench-tpch

@@ -199,6 +199,7 @@ def main() -> int:
         default="helios",
         help="pg compares PostgreSQL with itself, which shows the noise of the machine",
     )
+    parser.add_argument("--option", action="append", default=[], help="for heliosdb start: --option=--archive=DIR")
     arguments = parser.parse_args()
     names = set(filter(None, arguments.only.split(",")))
     workloads = [w for w in WORKLOADS if not names or w.name in names]
@@ -209,7 +210,7 @@ def main() -> int:
     if arguments.target == "pg":
         ours = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
     else:
-        ours = HeliosServer()
+        ours = HeliosServer(options=arguments.option)
     try:
         for server in (reference, ours):
             server.start()
