@@ -10,7 +10,6 @@ from pathlib import Path
 import psycopg
 import pymysql
 import pytest
-
 from harness.helios import HeliosServer
 from harness.paths import HELIOSDB
 from harness.target import wait_until
@@ -146,8 +145,8 @@ def test_a_line_says_who_as_whom_and_by_which_statement(audited: Audited) -> Non
     assert (login["event"], login["method"], login["pid"]) == ("login", "trust", pid)
     del read["time"]
     assert read == {
-        **{"event": "read", "user": "app", "role": "helios", "database": "helios", "client": "127.0.0.1"},
-        **{"pid": pid, "schema": "public", "table": "pay", "statement": "SELECT often() /* why */"},
+        "event": "read", "user": "app", "role": "helios", "database": "helios", "client": "127.0.0.1",
+        "pid": pid, "schema": "public", "table": "pay", "statement": "SELECT often() /* why */",
     }
 
 

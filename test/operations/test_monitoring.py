@@ -12,7 +12,6 @@ import psycopg
 import pymysql
 import pytest
 import yaml
-
 from harness.helios import HeliosServer
 from harness.paths import ROOT
 from harness.target import wait_until
@@ -101,9 +100,9 @@ def test_a_full_server_keeps_places_for_superusers_and_says_so(start_server: Sta
     with pytest.raises(psycopg.OperationalError, match="too many clients"):
         psycopg.connect(app)
     held += [psycopg.connect(server.info.dsn) for _ in range(2)]
-    with pymysql.connect(host="127.0.0.1", port=server.mysql_port, user="helios"):
-        with pytest.raises(psycopg.OperationalError, match="too many clients"):
-            psycopg.connect(server.info.dsn)
+    last = pymysql.connect(host="127.0.0.1", port=server.mysql_port, user="helios")
+    with last, pytest.raises(psycopg.OperationalError, match="too many clients"):
+        psycopg.connect(server.info.dsn)
     alert = first.execute("SELECT severity, message FROM helios_alerts WHERE name = 'HeliosDBConnectionsFill'")
     rules = {rule["alert"]: rule for rule in yaml.safe_load(RULES.read_text())["groups"][0]["rules"]}
     rule = rules["HeliosDBConnectionsFill"]

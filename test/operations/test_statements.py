@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator
 import psycopg
 import pymysql
 import pytest
-
 from harness.helios import HeliosServer
 
 

@@ -8,11 +8,10 @@ from collections.abc import Callable, Iterator
 
 import psycopg
 import pytest
-from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
-from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
-
 from harness.helios import HeliosServer
 from harness.target import wait_until
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
+from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
 
 StartServer = Callable[..., HeliosServer]
 PARENT = "00000000000000aa"
@@ -73,7 +72,8 @@ def test_each_statement_is_one_tree_without_constants(
     assert collector.tree(b"", roots[1].trace_id) == [("INSERT", ("execute", ("plan",)), ("commit",))]
     assert attributes(roots[1])["db.query.text"] == "INSERT INTO t VALUES ($1)"
     assert attributes(roots[1])["db.response.returned_rows"] == 1
-    assert (roots[2].status.code, attributes(roots[2])["db.response.status_code"]) == (Status.STATUS_CODE_ERROR, "23505")
+    assert roots[2].status.code == Status.STATUS_CODE_ERROR
+    assert attributes(roots[2])["db.response.status_code"] == "23505"
     assert all(span.start_time_unix_nano <= span.end_time_unix_nano for span in collector.spans)
     assert "private" not in str(collector.spans)
     assert set(collector.requests) == {("/v1/traces", "application/x-protobuf", "Bearer abc")}

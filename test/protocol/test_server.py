@@ -36,7 +36,7 @@ def own() -> Iterator[HeliosServer]:
 def start_command(data_dir: Path, *options: str) -> subprocess.CompletedProcess:
     return subprocess.run(
         [str(HELIOSDB), "start", "--data-dir", str(data_dir), "--pg-port", "0", "--http-port", "0", *options],
-        capture_output=True, text=True, timeout=30,
+        capture_output=True, text=True, timeout=30, check=False,
     )
 
 
@@ -141,7 +141,10 @@ def test_trust_is_refused_off_loopback(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     "options",
-    [["--no-such-option"], ["--pg-port", "99999"], ["--memory-limit", "lots"], ["--auth", "nope"], ["--listen", "x.y.z.w"]],
+    [
+        ["--no-such-option"], ["--pg-port", "99999"], ["--memory-limit", "lots"], ["--auth", "nope"],
+        ["--listen", "x.y.z.w"],
+    ],
     ids=" ".join,
 )
 def test_bad_options_are_refused(tmp_path: Path, options: list[str]) -> None:
@@ -150,8 +153,9 @@ def test_bad_options_are_refused(tmp_path: Path, options: list[str]) -> None:
 
 
 def test_an_unknown_command_is_named() -> None:
-    done = subprocess.run([str(HELIOSDB), "strat"], capture_output=True, text=True, timeout=30)
-    assert done.returncode == 2 and '"strat"' in done.stderr and "start, sql, demo, backup, restore and version" in done.stderr
+    done = subprocess.run([str(HELIOSDB), "strat"], capture_output=True, text=True, timeout=30, check=False)
+    assert done.returncode == 2 and '"strat"' in done.stderr
+    assert "start, sql, demo, backup, restore and version" in done.stderr
 
 
 def test_an_option_takes_one_value(tmp_path: Path) -> None:
@@ -161,7 +165,7 @@ def test_an_option_takes_one_value(tmp_path: Path) -> None:
 
 
 def test_without_a_command_the_help_is_shown() -> None:
-    done = subprocess.run([str(HELIOSDB)], capture_output=True, text=True, timeout=30)
+    done = subprocess.run([str(HELIOSDB)], capture_output=True, text=True, timeout=30, check=False)
     assert done.returncode == 2 and "Usage: heliosdb" in done.stderr
 
 
@@ -254,7 +258,7 @@ def test_shell() -> None:
             [str(HELIOSDB), "sql"],
             input="CREATE TABLE t (id int PRIMARY KEY, v text);\nINSERT INTO t\nVALUES (1, 'x');\n\\d t\n\\dt\n\\x\n"
                   "SELECT * FROM t;\n\\timing\nSELECT nope;\n\\q\n",
-            env=os.environ | server.info.environment, capture_output=True, text=True, timeout=60,
+            env=os.environ | server.info.environment, capture_output=True, text=True, timeout=60, check=False,
         )
         out = done.stdout + done.stderr
         for wanted in ("CREATE TABLE", "INSERT 0 1", "t_pkey", "RECORD 1", 'column "nope" does not exist'):
