@@ -32,16 +32,16 @@ Status StatementPlaces::Take(const Request& request, const std::atomic<bool>& ca
       return Canceled();
     }
     const int64_t now_us = sys::SystemClock().MonotonicMicros();
-    if (now_us < next_look_us_) {
+    if (now_us - pause_us < looked_us_) {
       (void)waiter.admitted.WaitUntil(lock, now_us + pause_us);
       continue;
     }
     // One waiter looks for all, and outside the mutex: other servers may be asked.
-    next_look_us_ = INT64_MAX;
+    looked_us_ = INT64_MAX;
     lock.Unlock();
     const WaitGraph waits = read_waits_();
     lock.Lock();
-    next_look_us_ = sys::SystemClock().MonotonicMicros() + kLockHolderPauseUs;
+    looked_us_ = sys::SystemClock().MonotonicMicros();
     LendPlaces(waits);
   }
   return Status::Ok();

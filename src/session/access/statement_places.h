@@ -52,8 +52,8 @@ class StatementPlaces {
   const std::function<WaitGraph()> read_waits_;
   mutable sys::Mutex mutex_;
   std::set<int32_t> running_ HELIOS_GUARDED_BY(mutex_);
-  Queue queue_ HELIOS_GUARDED_BY(mutex_);  // Empty while a place is free.
-  int64_t next_look_us_ HELIOS_GUARDED_BY(mutex_) = 0;
+  Queue queue_ HELIOS_GUARDED_BY(mutex_);            // Empty while a place is free.
+  int64_t looked_us_ HELIOS_GUARDED_BY(mutex_) = 0;  // At the waits; the maximum while one does.
 };
 
 }  // namespace helios::compute
