@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdlib>
 #include <cstring>
 
 #include "base/codec.h"
@@ -17,6 +18,28 @@ constexpr size_t kHeaderBytes = 9;
 constexpr uint32_t kBodyBytesMax = uint32_t{256} << 20;
 constexpr size_t kReadBytes = 1 << 20;
 constexpr size_t kBufferBytes = 64 << 10;
+
+// By the newest version that they speak, from 1 on. A new version adds its line.
+constexpr std::string_view kReleasesByVersion[] = {"HeliosDB 0.1.0 to 0.2.0"};
+static_assert(std::size(kReleasesByVersion) == kProtocolVersions.newest);
+
+std::string_view ReleasesOf(uint32_t newest_version) {
+  const bool is_known = newest_version >= 1 && newest_version <= std::size(kReleasesByVersion);
+  return is_known ? kReleasesByVersion[newest_version - 1] : "an unknown release";
+}
+
+// Tests of upgrades make a server pose as a later release: HELIOSDB_TEST_PROTOCOL=1-2.
+VersionRange OfferedVersions() {
+  static const VersionRange offered = [] {
+    const char* const set = std::getenv("HELIOSDB_TEST_PROTOCOL");  // NOLINT(concurrency-mt-unsafe)
+    const std::string_view text = set == nullptr ? "" : set;
+    if (text.size() != 3 || text[0] < '1' || text[0] > text[2] || text[2] > '9') {
+      return kProtocolVersions;
+    }
+    return VersionRange{static_cast<uint16_t>(text[0] - '0'), static_cast<uint16_t>(text[2] - '0')};
+  }();
+  return offered;
+}
 
 Status Foreign(std::string_view what) {
   return Error(ErrorCode::kProtocolViolation)
@@ -45,10 +68,10 @@ Result<uint16_t> AgreeOnVersion(VersionRange own, uint32_t theirs) {
   if (agreed >= std::max<uint32_t>(own.oldest, their_oldest)) return static_cast<uint16_t>(agreed);
   return Error(ErrorCode::kProtocolViolation)
       .Message(
-          "the other side speaks the versions {} to {} of the protocol between servers, this one "
-          "{} "
-          "to {}",
-          their_oldest, their_newest, own.oldest, own.newest)
+          "{} server is too old ({}): the other side speaks the versions {} to {} of the protocol "
+          "between servers, this one {} to {}",
+          their_newest < own.oldest ? "the other" : "this", ReleasesOf(agreed), their_oldest,
+          their_newest, own.oldest, own.newest)
       .Hint("Update the servers one release at a time.");
 }
 
@@ -100,13 +123,13 @@ Status Channel::Open(const sys::TlsContext* tls, bool is_client, int64_t deadlin
     stream_ = std::move(encrypted).value();
   }
   std::string preface(kMagic);
-  AppendLittleEndian<uint32_t>(&preface, EncodeVersions(kProtocolVersions));
+  AppendLittleEndian<uint32_t>(&preface, EncodeVersions(OfferedVersions()));
   HELIOS_TRY(stream_->Write(preface, deadline_us));
   char theirs[kPrefaceBytes];
   HELIOS_TRY(ReadExactly(theirs, sizeof(theirs), deadline_us));
   if (std::string_view(theirs, kMagic.size()) != kMagic) return Foreign("is no HeliosDB server");
   HELIOS_TRY(version_,
-             AgreeOnVersion(kProtocolVersions, LoadLittleEndian<uint32_t>(theirs + kMagic.size())));
+             AgreeOnVersion(OfferedVersions(), LoadLittleEndian<uint32_t>(theirs + kMagic.size())));
   return Status::Ok();
 }
 

@@ -22,7 +22,8 @@ inline constexpr VersionRange kProtocolVersions{1, 1};
 
 // A range as four bytes. Version 0.1.0 sends 1, and accepts nothing else: that is the range 1 to 1.
 uint32_t EncodeVersions(VersionRange range);
-// The newest version that both sides speak. 08P01 when there is none.
+// The newest version that both sides speak. 08P01, which names the release that is too old, when
+// there is none.
 Result<uint16_t> AgreeOnVersion(VersionRange own, uint32_t theirs);
 
 // A message between servers: what it is, and its bytes.

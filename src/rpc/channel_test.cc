@@ -137,6 +137,14 @@ TEST(Channel, ServersAgreeOnTheNewestVersionThatBothSpeak) {
   EXPECT_EQ(AgreeOnVersion({1, 4}, EncodeVersions({1, 1})).value(), 1);
   const auto too_old = AgreeOnVersion({3, 4}, EncodeVersions({1, 2}));
   EXPECT_TRUE(too_old.status().Is(ErrorCode::kProtocolViolation));
+  EXPECT_TRUE(AgreeOnVersion({2, 3}, EncodeVersions({1, 1}))
+                  .status()
+                  .info()
+                  .message.starts_with("the other server is too old (HeliosDB 0.1.0"));
+  EXPECT_TRUE(AgreeOnVersion({1, 1}, EncodeVersions({2, 3}))
+                  .status()
+                  .info()
+                  .message.starts_with("this server is too old (HeliosDB 0.1.0"));
   // What version 0.1.0 sends.
   EXPECT_EQ(EncodeVersions({1, 1}), 1u);
 }

@@ -105,7 +105,8 @@ Status Link::Connect() {
   HELIOS_TRY(std::unique_ptr<Channel> made,
              Channel::Connect(options_.address, options_.tls, After(kConnectTimeoutUs)));
   HELIOS_TRY(options_.greet(*made));
-  sys::Log(sys::LogLevel::kInfo, "connected to another member", {{"member", options_.address}});
+  sys::Log(sys::LogLevel::kInfo, "connected to another member",
+           {{"member", options_.address}, {"protocol", made->version()}});
   const std::lock_guard lock(mutex_);
   // Else the destructor could not interrupt what is written.
   if (is_stopping_) made->Shutdown();

@@ -72,6 +72,8 @@ class Member:
         # All but what names the group, which a test may want to get wrong.
         self.options = options
         self.group_options: list[str] = []
+        # The program of the next start.
+        self.binary = HELIOSDB
         self._process: subprocess.Popen | None = None
         home.mkdir()
 
@@ -99,8 +101,8 @@ class Member:
 
     def launch(self) -> None:
         """Starts the process; `await_ready` returns once it takes part."""
-        if not HELIOSDB.exists():
-            raise FileNotFoundError(f"{HELIOSDB} is missing; run `make build` first")
+        if not self.binary.exists():
+            raise FileNotFoundError(f"{self.binary} is missing; run `make build` first")
         # A file of an earlier start would say ready too soon.
         self.ready_path.unlink(missing_ok=True)
         listen = "127.0.0.1" if self.host.address == "127.0.0.1" else "*"
@@ -108,7 +110,7 @@ class Member:
             # No server outlives a test that died. All of these commands replace themselves by the
             # next, so that the process is the server.
             self._process = subprocess.Popen(
-                [*self.host.prefix, "setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"]
+                [*self.host.prefix, "setpriv", "--pdeathsig", "KILL", str(self.binary), "start"]
                 + ["--data-dir", str(self.data_dir), "--listen", listen]
                 + ["--hidb-port", str(self.hidb_port)]
                 + (["--pg-port", str(self.info.port), "--socket-dir", ""] if self.serves_sql else [])
