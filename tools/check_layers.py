@@ -58,6 +58,8 @@ OWNERS = {
     "boost/": ["sys", "protocol/http"],
     "openssl/": ["sys"],
     "curl/": ["sys"],
+    "ldap.h": ["sys"],
+    "openldap.h": ["sys"],
     "argon2": ["session"],
     "faiss/": ["ann"],
     "roaring": ["base"],

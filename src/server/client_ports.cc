@@ -95,6 +95,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
   if (!pg_sockets_.empty()) {
     protocol::pg::ServerOptions options;
     options.auth = trusts ? protocol::pg::AuthMethod::kTrust : protocol::pg::AuthMethod::kScram;
+    options.login_rules = &services.login_rules;
     options.tls = services.tls;
     options.require_tls = requires_tls;
     // Who is a superuser shows only after the login, so the engine decides who gets a place.
@@ -109,6 +110,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     protocol::mysql::ServerOptions options;
     options.auth =
         trusts ? protocol::mysql::AuthMethod::kTrust : protocol::mysql::AuthMethod::kPassword;
+    options.login_rules = &services.login_rules;
     options.tls = services.tls;
     options.require_tls = requires_tls;
     options.takes_local_files = config.mysql_local_infile;

@@ -44,6 +44,7 @@ class ClientPorts {
     protocol::ConnectionRunner& runner;
     sys::Reactor& reactor;
     const sys::TlsContext* tls;  // Null: no encryption.
+    const protocol::LoginRules& login_rules;
   };
   void Listen(const ServerConfig& config, const Services& services);
   // Accepts nobody any more, and removes the files of Unix sockets.

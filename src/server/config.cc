@@ -68,19 +68,6 @@ Result<uint32_t> ParsePermissions(std::string_view text) {
   return mode;
 }
 
-std::vector<std::string> SplitList(std::string_view text) {
-  std::vector<std::string> parts;
-  while (!text.empty()) {
-    const size_t comma = std::min(text.find(','), text.size());
-    std::string_view part = text.substr(0, comma);
-    while (part.starts_with(' ')) part.remove_prefix(1);
-    while (part.ends_with(' ')) part.remove_suffix(1);
-    if (!part.empty()) parts.emplace_back(part);
-    text.remove_prefix(std::min(comma + 1, text.size()));
-  }
-  return parts;
-}
-
 // Where Debian's libpq looks, and where that of PostgreSQL's own sources does.
 std::vector<std::string> UsualSocketDirs() { return {"/var/run/postgresql", "/tmp"}; }
 
@@ -430,9 +417,23 @@ const std::vector<Setting>& AllSettings() {
   static const std::vector<Setting> settings = [] {
     std::vector<Setting> all = MakeSettings();
     AddWatchSettings(&all);
+    std::ranges::copy(LoginSettings(), std::back_inserter(all));
     return all;
   }();
   return settings;
+}
+
+std::vector<std::string> SplitList(std::string_view text) {
+  std::vector<std::string> parts;
+  while (!text.empty()) {
+    const size_t comma = std::min(text.find(','), text.size());
+    std::string_view part = text.substr(0, comma);
+    while (part.starts_with(' ')) part.remove_prefix(1);
+    while (part.ends_with(' ')) part.remove_suffix(1);
+    if (!part.empty()) parts.emplace_back(part);
+    text.remove_prefix(std::min(comma + 1, text.size()));
+  }
+  return parts;
 }
 
 Result<uint64_t> ParseSize(std::string_view text, uint64_t whole) {
@@ -576,6 +577,7 @@ Status FinishConfig(ServerConfig* config) {
   }
   HELIOS_TRY(CheckGroup(*config));
   HELIOS_TRY(CheckWatchConfig(*config));
+  HELIOS_TRY(FinishLoginConfig(config));
   if (config->tls_cert_file.empty() != config->tls_key_file.empty()) {
     return Invalid().Message(
         "tls.cert_file and tls.key_file belong together: one of them is missing");

@@ -10,6 +10,7 @@
 
 #include "base/status.h"
 #include "server/encryption_config.h"
+#include "server/login_config.h"
 #include "server/watch_config.h"
 #include "session/settings/server_settings.h"
 #include "sys/log.h"
@@ -56,6 +57,7 @@ struct ServerConfig {
   std::string lost_data;  // Of a data group: the name of data that it had and that are gone.
   std::map<uint32_t, std::vector<std::string>> data_groups;  // Of those: addresses, by number.
   AuthSetting auth = AuthSetting::kScram;
+  LoginConfig logins;
   std::string superuser_password_file;
   TlsSetting tls = TlsSetting::kOn;
   std::string tls_cert_file;  // Empty, both: a self-signed pair in the data directory.
@@ -107,6 +109,8 @@ Status ApplyToml(std::string_view text, std::string_view file_name, ServerConfig
 // Checks what concerns more than one setting, and fills in what depends on the machine.
 Status FinishConfig(ServerConfig* config);
 
+// "a, b": the parts between commas, without blanks around them.
+std::vector<std::string> SplitList(std::string_view text);
 // "512MB", "4GB", "60%" (of `whole`), "1048576". Units are powers of 1024.
 Result<uint64_t> ParseSize(std::string_view text, uint64_t whole);
 // "30s", "500ms", "2min", "1h"; a bare number is seconds.

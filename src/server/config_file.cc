@@ -108,10 +108,46 @@ Status ApplySessionSettings(const toml::table& table, const std::string& prefix,
   return Status::Ok();
 }
 
+// One text, or a list of them.
+Result<std::vector<std::string>> TextsOfNode(const toml::node& node) {
+  if (const auto* text = node.as_string()) return std::vector<std::string>{text->get()};
+  const auto* const list = node.as_array();
+  if (list == nullptr || !(list->empty() || list->is_homogeneous<std::string>())) {
+    return Error(ErrorCode::kConfigFileError).Message("expected a text or a list of them");
+  }
+  std::vector<std::string> texts;
+  for (const toml::node& element : *list) texts.push_back(element.as_string()->get());
+  return texts;
+}
+
+// The sections [[auth.rules]].
+Status ApplyLoginRules(const toml::node& rules, std::string_view file_name, ServerConfig* config) {
+  if (!rules.is_array_of_tables()) {
+    return AtLine(file_name, rules.source(), "auth.rules",
+                  Error(ErrorCode::kConfigFileError).Message("expected sections [[auth.rules]]"));
+  }
+  for (const toml::node& section : *rules.as_array()) {
+    protocol::LoginRule& rule = config->logins.options.rules.emplace_back();
+    for (const auto& [name, node] : *section.as_table()) {
+      const Result<std::vector<std::string>> texts = TextsOfNode(node);
+      const Status set = texts.ok() ? SetRulePart(name.str(), *texts, &rule) : texts.status();
+      if (!set.ok()) return AtLine(file_name, node.source(), name.str(), set);
+    }
+    if (section.as_table()->contains("method")) continue;
+    return AtLine(file_name, section.source(), "auth.rules",
+                  Error(ErrorCode::kConfigFileError).Message("the rule has no method"));
+  }
+  return Status::Ok();
+}
+
 Status ApplyTable(const toml::table& table, const std::string& prefix, std::string_view file_name,
                   ServerConfig* config) {
   for (const auto& [name, node] : table) {
     const std::string key = prefix + std::string(name.str());
+    if (key == "auth.rules") {
+      HELIOS_TRY(ApplyLoginRules(node, file_name, config));
+      continue;
+    }
     if (key == "settings") {
       const auto* const section = node.as_table();
       if (section == nullptr) {

@@ -10,9 +10,11 @@ namespace helios::server {
 namespace {
 
 protocol::gateway::Gateway::Options GatewayOptionsOf(const ServerConfig& config,
-                                                     EngineSwitch& engines) {
+                                                     EngineSwitch& engines,
+                                                     const protocol::LoginRules& login_rules) {
   protocol::gateway::Gateway::Options options;
   options.logins = {.trusts = config.auth == AuthSetting::kTrust,
+                    .rules = &login_rules,
                     .check_ready = [&engines] { return engines.status(); }};
   options.queries.room.disk_bytes = config.http_result_bytes_max;
   // Clients of HTTP leave sessions behind, which must not lock out those of other protocols.
@@ -39,9 +41,9 @@ struct ServiceDoors::Doors {
 };
 
 ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
-                           protocol::http::Router* router)
+                           const protocol::LoginRules& login_rules, protocol::http::Router* router)
     : spill_(config.data_dir + "/spill"),
-      gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines)),
+      gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines, login_rules)),
       doors_(new Doors{gateway_, config, engines}) {
   if (!config.serves_http_clients || config.only_stores) return;
   const auto add_gauge = [this](std::string_view name, std::string_view help, auto read) {

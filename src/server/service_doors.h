@@ -10,10 +10,12 @@ namespace helios::server {
 
 // The console, and the protocols of Snowflake, Databricks and Pinecone, as routes of the HTTP port.
 //
-// Thread safety: as the gateway. Lifetime: `engines` outlives it; it outlives the router's use.
+// Thread safety: as the gateway. Lifetime: engines and rules outlive it; it outlives the router's
+// use.
 class ServiceDoors {
  public:
-  ServiceDoors(const ServerConfig& config, EngineSwitch& engines, protocol::http::Router* router);
+  ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
+               const protocol::LoginRules& login_rules, protocol::http::Router* router);
   ~ServiceDoors();
 
   // As Gateway::EndSessions.

@@ -60,6 +60,7 @@ class RunningServer {
     HELIOS_TRY(RemoveReadyFile());
     LimitConnections();
     AddProcessMetrics(config_);
+    login_rules_.Configure(config_.logins.options);
     HELIOS_TRY(tls_, OpenTls(config_, kDatabaseAlpn));
     HELIOS_TRY(http_tls_, OpenTls(config_, kHttpAlpn));
     // Before the data are opened: a port that is taken should not cost a recovery.
@@ -240,6 +241,8 @@ class RunningServer {
     config_.shutdown_grace_us = next.shutdown_grace_us;
     config_.tls_cert_file = next.tls_cert_file;
     config_.tls_key_file = next.tls_key_file;
+    config_.logins = std::move(next.logins);
+    login_rules_.Configure(config_.logins.options);
   }
 
   static void ReportKept(std::string_view what, const Status& problem) {
@@ -374,7 +377,7 @@ class RunningServer {
           return readiness;
         },
         &router_);
-    doors_ = std::make_unique<ServiceDoors>(config_, engines_, &router_);
+    doors_ = std::make_unique<ServiceDoors>(config_, engines_, login_rules_, &router_);
     const protocol::http::ServerOptions options{
         .tls = http_tls_.get(), .require_tls = config_.tls == TlsSetting::kRequired};
     http_runner_ = std::make_unique<protocol::ConnectionRunner>(
@@ -391,9 +394,11 @@ class RunningServer {
   }
 
   void ListenToClients() {
-    clients_.Listen(
-        config_,
-        {.engines = engines_, .runner = *runner_, .reactor = *reactor_, .tls = tls_.get()});
+    clients_.Listen(config_, {.engines = engines_,
+                              .runner = *runner_,
+                              .reactor = *reactor_,
+                              .tls = tls_.get(),
+                              .login_rules = login_rules_});
   }
 
   Status WriteReadyFile() const {
@@ -414,6 +419,7 @@ class RunningServer {
   ServerConfig config_;  // Changes under group_mutex_.
   std::unique_ptr<sys::FileLock> lock_;
   std::unique_ptr<sys::TlsContext> tls_, http_tls_;
+  protocol::LoginRules login_rules_;
   std::unique_ptr<sys::Reactor> reactor_;
   EngineSwitch engines_;
   std::unique_ptr<cluster::ClusterLink> cluster_;  // Null: there are no other groups.

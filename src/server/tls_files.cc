@@ -26,7 +26,9 @@ Result<std::unique_ptr<sys::TlsContext>> OpenTls(const ServerConfig& config,
   if (config.tls == TlsSetting::kOff) return std::unique_ptr<sys::TlsContext>();
   sys::TlsContext::Options options{.certificate_file = config.tls_cert_file,
                                    .key_file = config.tls_key_file,
-                                   .alpn_protocols = std::move(alpn_protocols)};
+                                   .alpn_protocols = std::move(alpn_protocols),
+                                   .client_authorities_file = config.logins.client_authorities_file,
+                                   .revocation_file = config.logins.revocation_file};
   if (options.certificate_file.empty()) {
     options.certificate_file = config.data_dir + "/server.crt";
     options.key_file = config.data_dir + "/server.key";
@@ -49,7 +51,7 @@ Result<std::unique_ptr<sys::TlsContext>> OpenTls(const ServerConfig& config,
   if (!context.ok()) {
     Status status = std::move(context).status();
     status.mutable_info().hint =
-        "Both files are PEM, and the key is that of the first certificate in its file.";
+        "The files are PEM, and the key is that of the first certificate in its file.";
     return status;
   }
   return context;

@@ -83,6 +83,10 @@ class HeliosServer:
     def kill(self) -> None:
         self._end(signal.SIGKILL)
 
+    def send_signal(self, signal_number: int) -> None:
+        assert self._process is not None
+        self._process.send_signal(signal_number)
+
     def restart(self, *, keeps_http_port: bool = False) -> None:
         self.start(self.http_port if keeps_http_port else 0)
 

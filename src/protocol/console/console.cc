@@ -163,7 +163,10 @@ Console::Answer Console::LogIn(const Call& call) {
   HELIOS_TRY(const std::string user, call.fields.Text("user"));
   HELIOS_TRY(const std::string password, call.fields.Text("password"));
   HELIOS_TRY(const std::string database, call.Database());
-  HELIOS_TRY(gateway::Identity identity, gateway_.logins().ByPassword(user, password));
+  HELIOS_TRY(gateway::Identity identity,
+             gateway_.logins().ByPassword(call.request, user, password));
+  // A rule may trust this client although the server as a whole does not.
+  HELIOS_TRY(CheckWay(call.request, identity.proofs.Has(LoginMethod::kTrust)));
   const VisitPtr visit = visits_->Make(std::move(identity), database, options_.login_us);
   HELIOS_TRY(visit->PageSession(call.request, database));
   visits_->End(CookieOf(call.request));

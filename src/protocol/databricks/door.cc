@@ -11,8 +11,10 @@ constexpr size_t kStatementBodyBytesMax = 17 << 20;
 constexpr size_t kUnprovedBodyBytesMax = 1 << 20;
 
 // "Bearer TOKEN", or Basic with the user "token" or with a user and a password.
-Result<gateway::Identity> Authenticate(const gateway::Logins& logins, std::string_view header) {
-  if (header.starts_with("Bearer ")) return logins.ByToken(header.substr(7));
+Result<gateway::Identity> Authenticate(const gateway::Logins& logins, const http::Request& request,
+                                       gateway::Logins::Try which) {
+  const std::string_view header = request.Header("authorization");
+  if (header.starts_with("Bearer ")) return logins.ByToken(request, header.substr(7), which);
   const Result<std::string> pair =
       sys::Base64Decode(header.starts_with("Basic ") ? header.substr(6) : "");
   const size_t colon = pair.ok() ? pair->find(':') : std::string::npos;
@@ -21,7 +23,8 @@ Result<gateway::Identity> Authenticate(const gateway::Logins& logins, std::strin
   }
   const std::string_view user = std::string_view(*pair).substr(0, colon);
   const std::string_view secret = std::string_view(*pair).substr(colon + 1);
-  return user == "token" ? logins.ByToken(secret) : logins.ByPassword(user, secret);
+  return user == "token" ? logins.ByToken(request, secret, which)
+                         : logins.ByPassword(request, user, secret, which);
 }
 
 http::Response Refusal(const Status& error) {
@@ -35,12 +38,13 @@ http::Response Refusal(const Status& error) {
 
 http::Route RouteFor(gateway::Gateway& gateway,
                      std::function<http::Response(const Caller&)> answer) {
-  const auto identify = [&gateway](const http::Request& request) {
-    return Authenticate(gateway.logins(), request.Header("authorization"));
+  using Try = gateway::Logins::Try;
+  const auto identify = [&gateway](const http::Request& request, Try which) {
+    return Authenticate(gateway.logins(), request, which);
   };
   return {.handler =
               [&gateway, identify, answer = std::move(answer)](const http::Request& request) {
-                Result<gateway::Identity> identity = identify(request);
+                Result<gateway::Identity> identity = identify(request, Try::kLast);
                 if (!identity.ok()) return Refusal(identity.status());
                 return answer({gateway, request, std::move(identity).value()});
               },
@@ -52,7 +56,8 @@ http::Route RouteFor(gateway::Gateway& gateway,
                 if (digit_count <= 6 && head.Header("transfer-encoding").empty()) {
                   return kUnprovedBodyBytesMax;
                 }
-                return identify(head).ok() ? kStatementBodyBytesMax : kUnprovedBodyBytesMax;
+                return identify(head, Try::kAhead).ok() ? kStatementBodyBytesMax
+                                                        : kUnprovedBodyBytesMax;
               }};
 }
 

@@ -13,15 +13,6 @@ constexpr int64_t kEndedUsMax = 60 * sys::kMicrosPerSecond;
 
 }  // namespace
 
-compute::SessionOptions SessionOptionsOf(const http::Request& request) {
-  return {.database = "helios",
-          .client_host = request.client.host,
-          .server_host = request.server.host,
-          .client_port = request.client.port,
-          .server_port = request.server.port,
-          .encryption = request.encryption};
-}
-
 Gateway::Gateway(compute::Engine& engine, exec::SpillArea& spill, const sys::Clock& clock,
                  Options options)
     : clock_(clock),
@@ -31,7 +22,7 @@ Gateway::Gateway(compute::Engine& engine, exec::SpillArea& spill, const sys::Clo
       threads_({.name = "http query",
                 .thread_count_max = options_.thread_count_max,
                 .stack_bytes = size_t{16} << 20}),
-      services_{engine, queries_, threads_, clock} {
+      services_{engine, logins_, queries_, threads_, clock} {
   watcher_ = sys::Thread(
       sys::Thread::Options{.name = "http sessions", .stack_bytes = size_t{16} << 20}, [this] {
         std::unique_lock lock(mutex_);
@@ -154,6 +145,9 @@ Result<SessionPtr> Gateway::FindSession(std::string_view key) {
 
 Status Gateway::Borrow(const Identity& identity, const compute::SessionOptions& options,
                        const BorrowedWork& work) {
+  // The session may have been opened for a client at another address, or under other rules.
+  compute::SessionOptions admitted = options;
+  HELIOS_TRY(logins_.Admit(identity, &admitted));
   SessionPtr session;
   {
     const std::lock_guard lock(mutex_);
@@ -163,7 +157,7 @@ Status Gateway::Borrow(const Identity& identity, const compute::SessionOptions& 
     }
   }
   if (session == nullptr) {
-    HELIOS_TRY(session, Open({.user = identity.user}, options, {}, true));
+    HELIOS_TRY(session, Open(identity, std::move(admitted), {}, true));
   }
   return session->RunBorrowed(work);
 }
@@ -188,7 +182,8 @@ void Gateway::Watch() {
   for (const SessionPtr& session : AllSessions()) {
     // What runs or holds locks for a revoked token must not wait for the client's next request.
     const HeldSession::Facts facts = session->facts();
-    if (!facts.is_ended && (facts.is_busy || facts.is_in_transaction)) {
+    // A lent session works for any token of its user.
+    if (!facts.is_ended && !session->is_lent_ && (facts.is_busy || facts.is_in_transaction)) {
       const Status holds = logins_.Recheck(session->identity());
       if (holds.Is(ErrorCode::kInvalidPassword)) session->Close(holds);
     }

@@ -13,9 +13,6 @@
 
 namespace helios::protocol::gateway {
 
-// The options of a session for the client of this request: its addresses and its encryption.
-compute::SessionOptions SessionOptionsOf(const http::Request& request);
-
 // What the doors over HTTP share: logins, sessions that outlive connections, and queries that
 // outlive requests.
 //
@@ -41,7 +38,7 @@ class Gateway {
   QueryTable& queries() { return queries_; }
 
   // The user of `options` becomes the identity's. `note`: a std::shared_ptr<Note>, for
-  // HeldSession::note. Errors as of Engine::OpenSession.
+  // HeldSession::note. Errors as of Logins::Admit and Engine::OpenSession.
   Result<SessionPtr> OpenSession(Identity identity, compute::SessionOptions options,
                                  std::any note = {});
   // 08006 when there is none, or the reason why it has just ended. 28P01 when its token does not

@@ -11,13 +11,17 @@ namespace {
 
 constexpr int64_t kPatienceUs = 60 * sys::kMicrosPerSecond;
 
+Identity Proved(std::string user, std::string token = "") {
+  return {std::move(user), std::move(token), LoginMethods(LoginMethod::kStored)};
+}
+
 class GatewayTest : public ::testing::Test {
  protected:
   void Start(Gateway::Options options = {}) {
     gateway_ = std::make_unique<Gateway>(engine_, spill_, clock_, std::move(options));
   }
   SessionPtr Open(std::string user = "ann") {
-    return gateway_->OpenSession({.user = std::move(user)}, {}).value();
+    return gateway_->OpenSession(Proved(std::move(user)), {}).value();
   }
   static QueryPtr Begin(const SessionPtr& session, std::string sql,
                         HeldSession::QueryOptions options = {}) {
@@ -146,7 +150,7 @@ TEST_F(GatewayTest, AtTheBoundTheUserWithMostSessionsLosesTheIdlest) {
 
 TEST_F(GatewayTest, ASessionEndsWhenItsTokenHoldsNoMore) {
   Start();
-  const SessionPtr session = gateway_->OpenSession({"ann", "revoked"}, {}).value();
+  const SessionPtr session = gateway_->OpenSession(Proved("ann", "revoked"), {}).value();
   EXPECT_TRUE(gateway_->FindSession(session->key()).status().Is(ErrorCode::kInvalidPassword));
   EXPECT_EQ(gateway_->session_count(), 0U);
 }
@@ -169,7 +173,7 @@ TEST_F(GatewayTest, ALentSessionServesItsUserAgainButNoOtherOne) {
       process_id = session.process_id();
       return Status::Ok();
     };
-    EXPECT_TRUE(gateway_->Borrow({.user = std::move(user)}, {}, work).ok());
+    EXPECT_TRUE(gateway_->Borrow(Proved(std::move(user)), {}, work).ok());
     return process_id;
   };
   const int32_t first = borrow("ann");
@@ -180,11 +184,11 @@ TEST_F(GatewayTest, ALentSessionServesItsUserAgainButNoOtherOne) {
 TEST_F(GatewayTest, OnlyAServerThatTrustsTakesAWrongPassword) {
   engine_.AddUser("ann", "right");
   const Logins strict(engine_, {});
-  EXPECT_EQ(strict.ByPassword("ann", "right").value().user, "ann");
-  EXPECT_FALSE(strict.ByPassword("ann", "wrong").ok());
-  EXPECT_FALSE(strict.ByPassword("nobody", "").ok());
-  EXPECT_FALSE(strict.ByToken("").ok());
-  EXPECT_EQ(Logins(engine_, {.trusts = true}).ByToken("any").value().user, "helios");
+  EXPECT_EQ(strict.ByPassword({}, "ann", "right").value().user, "ann");
+  EXPECT_FALSE(strict.ByPassword({}, "ann", "wrong").ok());
+  EXPECT_FALSE(strict.ByPassword({}, "nobody", "").ok());
+  EXPECT_FALSE(strict.ByToken({}, "").ok());
+  EXPECT_EQ(Logins(engine_, {.trusts = true}).ByToken({}, "any").value().user, "helios");
 }
 
 // The texts of a numeric column as clients get them, and its scale or -1 for a text.

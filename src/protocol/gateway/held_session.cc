@@ -28,8 +28,10 @@ HeldSession::HeldSession(const Services& services, Identity identity,
 HeldSession::~HeldSession() = default;
 
 Status HeldSession::Open(const compute::SessionOptions& options) {
+  compute::SessionOptions admitted = options;
+  HELIOS_TRY(services_.logins.Admit(identity_, &admitted));
   HELIOS_TRY(std::unique_ptr<compute::Session> opened,
-             services_.engine.OpenSession(options, *this));
+             services_.engine.OpenSession(admitted, *this));
   session_ = std::move(opened);
   database_ = options.database;
   return Status::Ok();

@@ -33,6 +33,7 @@ class HeldSession final : public compute::SessionObserver,
   // All of it outlives the session.
   struct Services {
     compute::Engine& engine;
+    const Logins& logins;
     QueryTable& queries;
     sys::ElasticPool& threads;
     const sys::Clock& clock;

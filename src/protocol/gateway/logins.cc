@@ -5,21 +5,36 @@
 
 namespace helios::protocol::gateway {
 
-Result<Identity> Logins::Unproved() const {
-  if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
-  if (options_.trusts) return Identity{.user = "helios"};
-  static sys::Counter& failures = sys::Metrics().AddCounter(
-      "heliosdb_http_authentication_failures_total", "Passwords and tokens refused, over HTTP");
-  failures.Add();
-  return Error(ErrorCode::kInvalidPassword)
-      .Message("authentication failed: the password or token is wrong, revoked or expired")
-      .Hint("SELECT helios_create_token('name') makes a token.");
+namespace {
+
+Status OtherProofIsWanted(const compute::SessionOptions& client, LoginMethod wanted) {
+  Error error(ErrorCode::kInvalidAuthorization);
+  if (wanted == LoginMethod::kReject) {
+    return std::move(error).Message("a rule of the server rejects user \"{}\" for database \"{}\"",
+                                    client.user, client.database);
+  }
+  return std::move(error).Message("user \"{}\" needs {} authentication for database \"{}\"",
+                                  client.user, NameOf(wanted), client.database);
 }
 
-Result<Identity> Logins::ByPassword(std::string_view user, std::string_view password) const {
-  if (engine_.FindTokenOwner(password) == user) {
-    return Identity{.user = std::string(user), .token = std::string(password)};
-  }
+}  // namespace
+
+compute::SessionOptions SessionOptionsOf(const http::Request& request) {
+  return {.database = "helios",
+          .client_host = request.client.host,
+          .server_host = request.server.host,
+          .client_port = request.client.port,
+          .server_port = request.server.port,
+          .encryption = request.encryption};
+}
+
+Logins::Attempt::Attempt(const http::Request& request, std::string_view user, Try which_in)
+    : client(SessionOptionsOf(request)), which(which_in) {
+  client.user = identity.user = user;
+  client.database.clear();
+}
+
+bool Logins::HasStoredPassword(std::string_view user, std::string_view password) const {
   // An unknown user takes as long as a known one.
   const std::optional<compute::ScramVerifier> found = engine_.FindScramVerifier(user);
   const compute::ScramVerifier stored = found.value_or(compute::ScramVerifier{.salt = "none"});
@@ -28,14 +43,117 @@ Result<Identity> Logins::ByPassword(std::string_view user, std::string_view pass
                                         .stored_key = stored.stored_key,
                                         .server_key = stored.server_key},
                                        password);
-  if (matches && found.has_value()) return Identity{.user = std::string(user)};
-  return Unproved();
+  return matches && found.has_value();
 }
 
-Result<Identity> Logins::ByToken(std::string_view token) const {
-  std::optional<std::string> owner = engine_.FindTokenOwner(token);
-  if (!owner.has_value()) return Unproved();
-  return Identity{.user = std::move(*owner), .token = std::string(token)};
+void Logins::TryMethod(LoginMethod method, std::string_view secret, Attempt* attempt) const {
+  Status proved = gatekeeper_.Prove(
+      method, attempt->client, [secret]() -> Result<std::string> { return std::string(secret); });
+  if (proved.ok()) {
+    attempt->identity.proofs.Add(method);
+  } else if (attempt->problem.ok()) {
+    attempt->problem = std::move(proved);
+  }
+}
+
+Result<Identity> Logins::ByPassword(const http::Request& request, std::string_view user,
+                                    std::string_view password, Try which) const {
+  Attempt attempt(request, user, which);
+  Identity& identity = attempt.identity;
+  const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
+  if (methods.Has(LoginMethod::kStored) || methods.Has(LoginMethod::kTrust)) {
+    if (engine_.FindTokenOwner(password) == user) identity.token = password;
+    if (!identity.token.empty() || HasStoredPassword(user, password)) {
+      identity.proofs.Add(LoginMethod::kStored);
+    }
+  }
+  // The directory is last, so that it does not get to see secrets that are meant for others.
+  for (const LoginMethod method : {LoginMethod::kOidc, LoginMethod::kLdap}) {
+    if (identity.proofs.empty() && methods.Has(method)) TryMethod(method, password, &attempt);
+  }
+  return Conclude(std::move(attempt));
+}
+
+Result<Identity> Logins::ByToken(const http::Request& request, std::string_view token,
+                                 Try which) const {
+  const std::optional<std::string> owner = engine_.FindTokenOwner(token);
+  Attempt attempt(request, owner.value_or(""), which);
+  if (owner.has_value()) {
+    attempt.identity.token = token;
+    attempt.identity.proofs.Add(LoginMethod::kStored);
+    return Conclude(std::move(attempt));
+  }
+  const Result<std::string> named = gatekeeper_.FindTokenOwner(attempt.client, token);
+  if (!named.ok()) {
+    attempt.problem = named.status();
+    return Refuse(attempt);
+  }
+  attempt.client.user = attempt.identity.user = *named;
+  attempt.identity.proofs.Add(LoginMethod::kOidc);
+  return Conclude(std::move(attempt));
+}
+
+Result<Identity> Logins::ByKeyPair(const http::Request& request, std::string_view user,
+                                   bool is_signed, Try which) const {
+  Attempt attempt(request, user, which);
+  if (is_signed) attempt.identity.proofs.Add(LoginMethod::kStored);
+  attempt.identity.has_key_pair = is_signed;
+  return Conclude(std::move(attempt));
+}
+
+Result<Identity> Logins::Unproved(const http::Request& request, std::string_view user,
+                                  Try which) const {
+  return Refuse(Attempt(request, user, which));
+}
+
+Result<Identity> Logins::Conclude(Attempt attempt) const {
+  const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
+  LoginMethods& proofs = attempt.identity.proofs;
+  if (methods.Has(LoginMethod::kCertificate)) TryMethod(LoginMethod::kCertificate, "", &attempt);
+  // Where the whole server trusts, a name alone counts for nothing: drivers make one up.
+  if (methods.Has(LoginMethod::kTrust) && !(options_.trusts && proofs.empty())) {
+    proofs.Add(LoginMethod::kTrust);
+  }
+  if (proofs.Meets(methods)) return std::move(attempt.identity);
+  if (!proofs.empty() && attempt.problem.ok()) {
+    attempt.problem = Error(ErrorCode::kInvalidPassword).Message("the rules want another proof");
+  }
+  return Refuse(attempt);
+}
+
+Result<Identity> Logins::Refuse(const Attempt& attempt) const {
+  if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
+  if (options_.trusts && gatekeeper_.MethodsFor(attempt.client).Has(LoginMethod::kTrust)) {
+    compute::SessionOptions superuser = attempt.client;
+    superuser.user = "helios";
+    if (gatekeeper_.MethodsFor(superuser).Has(LoginMethod::kTrust)) {
+      return Identity{.user = superuser.user};
+    }
+  }
+  const Status wrong =
+      Error(ErrorCode::kInvalidPassword)
+          .Message("authentication failed: the password or token is wrong, revoked or expired")
+          .Hint("SELECT helios_create_token('name') makes a token.");
+  const Status& reason = attempt.problem.ok() ? wrong : attempt.problem;
+  if (attempt.which == Try::kLast) {
+    static sys::Counter& failures = sys::Metrics().AddCounter(
+        "heliosdb_http_authentication_failures_total", "Passwords and tokens refused, over HTTP");
+    failures.Add();
+    gatekeeper_.NoteRefusal(attempt.client, reason);
+  }
+  return reason.Is(ErrorCode::kInvalidPassword) ? wrong : reason;
+}
+
+Status Logins::Admit(const Identity& identity, compute::SessionOptions* options) const {
+  options->user = identity.user;
+  const LoginMethod wanted = gatekeeper_.MethodFor(*options);
+  options->authentication = NameOf(wanted);
+  if (wanted == LoginMethod::kStored && identity.has_key_pair) options->authentication = "key pair";
+  if (wanted == LoginMethod::kStored && !identity.token.empty()) options->authentication = "token";
+  if (wanted == LoginMethod::kTrust || identity.proofs.Has(wanted)) return Status::Ok();
+  Status refused = OtherProofIsWanted(*options, wanted);
+  gatekeeper_.NoteRefusal(*options, refused);
+  return refused;
 }
 
 Status Logins::Recheck(const Identity& identity) const {

@@ -5,45 +5,83 @@
 #include <string_view>
 
 #include "base/status.h"
+#include "protocol/common/gatekeeper.h"
+#include "protocol/http/router.h"
 #include "session/session.h"
 
 namespace helios::protocol::gateway {
 
+// The options of a session for the client of this request: its addresses and its encryption.
+compute::SessionOptions SessionOptionsOf(const http::Request& request);
+
 // Who a client has proved to be.
 struct Identity {
   std::string user;
-  std::string token;  // The access token that was the proof; empty: it was something else.
+  std::string token;          // The access token that was the proof; empty: it was something else.
+  LoginMethods proofs;        // The rules may want another one for each database.
+  bool has_key_pair = false;  // That was the stored proof.
 };
 
 // Checks what clients of HTTP show. A server that trusts takes what it does not know as the
-// superuser's. The errors are 28P01, which tells nothing of the reason, and those of `check_ready`.
+// superuser's. The errors are 28P01, which tells nothing of the reason, those of
+// Gatekeeper::Prove, and those of `check_ready`.
 //
 // Thread safety: all calls, from any thread. Lifetime: the engine outlives it.
 class Logins {
  public:
   struct Options {
     bool trusts = false;
+    const LoginRules* rules = nullptr;  // Outlive it. Null: none.
     // OK, or why nobody can log in now. Null: always OK.
     std::function<Status()> check_ready = nullptr;
   };
-  Logins(compute::Engine& engine, Options options)
-      : engine_(engine), options_(std::move(options)) {}
+  // Only the last try of a login is counted and audited when it fails.
+  enum class Try : bool { kLast, kAhead };
 
-  // An access token of that user may stand for the password.
-  Result<Identity> ByPassword(std::string_view user, std::string_view password) const;
-  Result<Identity> ByToken(std::string_view token) const;
+  Logins(compute::Engine& engine, Options options)
+      : engine_(engine),
+        options_(std::move(options)),
+        gatekeeper_(engine, options_.trusts, options_.rules) {}
+
+  // A token of that user may stand for the password.
+  Result<Identity> ByPassword(const http::Request& request, std::string_view user,
+                              std::string_view password, Try which = Try::kLast) const;
+  // An access token, or one of the OpenID Connect provider.
+  Result<Identity> ByToken(const http::Request& request, std::string_view token,
+                           Try which = Try::kLast) const;
+  // `is_signed`: the door has found the signature of a key in RoleSetting.
+  Result<Identity> ByKeyPair(const http::Request& request, std::string_view user, bool is_signed,
+                             Try which) const;
+  // What becomes of a proof that the door has found wrong: the superuser, or 28P01.
+  Result<Identity> Unproved(const http::Request& request, std::string_view user, Try which) const;
+
+  // Before each session is opened or lent: 28000 unless the identity has the proof that the rules
+  // want for this database. Fills in the user, and how it has proved itself.
+  Status Admit(const Identity& identity, compute::SessionOptions* options) const;
   // Whether the proof still holds: a token may have been revoked, or have expired.
   Status Recheck(const Identity& identity) const;
 
   // For proofs that a door checks itself: what ALTER ROLE ... SET has given this user. Empty: the
   // setting or the role is not there, or the role may not log in.
   std::string RoleSetting(std::string_view user, std::string_view name) const;
-  // What becomes of a proof that has failed: the superuser, or 28P01.
-  Result<Identity> Unproved() const;
 
  private:
+  struct Attempt {
+    Attempt(const http::Request& request, std::string_view user, Try which_in);
+    compute::SessionOptions client;
+    Try which;
+    Identity identity;
+    Status problem;  // Of a proof that has failed.
+  };
+  bool HasStoredPassword(std::string_view user, std::string_view password) const;
+  void TryMethod(LoginMethod method, std::string_view secret, Attempt* attempt) const;
+  // Adds the proofs that need no secret, and decides.
+  Result<Identity> Conclude(Attempt attempt) const;
+  Result<Identity> Refuse(const Attempt& attempt) const;
+
   compute::Engine& engine_;
   const Options options_;
+  const Gatekeeper gatekeeper_;
 };
 
 }  // namespace helios::protocol::gateway

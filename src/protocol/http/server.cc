@@ -97,13 +97,21 @@ class HttpConnection final : public Connection, private DialogueHost {
   }
 
   size_t header_bytes_max() const override { return server_.options_.header_bytes_max; }
-  size_t BodyBytesMax(const Request& head) const override { return server_.BodyBytesMax(head); }
+  size_t BodyBytesMax(const Request& head) const override {
+    Request located = head;
+    Locate(&located);
+    return server_.BodyBytesMax(located);
+  }
+
+  void Locate(Request* request) const {
+    request->client = peer_;
+    request->server = local_;
+    request->encryption = sys::EncryptionOf(*stream_);
+  }
 
   void Answer(Request request, const Send& send) override {
     server_.requests_.Add();
-    request.client = peer_;
-    request.server = local_;
-    request.encryption = sys::EncryptionOf(*stream_);
+    Locate(&request);
     const Route* route = server_.router_.Find(request);
     if (route == nullptr || !route->is_for_clients) {
       Response response = server_.Handle(route, std::move(request));

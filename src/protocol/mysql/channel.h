@@ -21,6 +21,7 @@ class Channel {
   explicit Channel(std::unique_ptr<sys::Stream> stream) : stream_(std::move(stream)) {}
 
   sys::Stream& stream() { return *stream_; }
+  const sys::Stream& stream() const { return *stream_; }
   // From now on through this stream. Requires: nothing is buffered.
   void ReplaceStream(std::unique_ptr<sys::Stream> stream) { stream_ = std::move(stream); }
   // From now on both sides compress. Requires: nothing is buffered.

@@ -18,6 +18,7 @@ namespace {
 constexpr std::string_view kFastWayIsEnough = "\x03";
 constexpr std::string_view kSendPassword = "\x04";
 constexpr std::string_view kPublicKeyRequest = "\x02";
+constexpr std::string_view kClearPasswordPlugin = "mysql_clear_password";
 
 // What a client may send at most once it has logged in, as @@max_allowed_packet says.
 constexpr size_t kPayloadBytesMax = size_t{64} << 20;
@@ -40,6 +41,17 @@ std::string MakeSalt() {
 std::string_view WithoutEnd(std::string_view text) {
   if (text.ends_with('\0')) text.remove_suffix(1);
   return text;
+}
+
+bool KnowsPlugins(const Login& login) { return (login.capabilities & kPluginAuth) != 0; }
+
+bool SendsNativeProof(const Login& login) {
+  return login.plugin == kNativePassword || !KnowsPlugins(login);
+}
+
+Status PluginsAreNeeded() {
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("client does not support authentication protocol requested by server");
 }
 
 // The name under which others see the session.
@@ -153,29 +165,62 @@ Result<std::string> MySqlConnection::ReadPassword() {
   return std::string(WithoutEnd(password));
 }
 
-Status MySqlConnection::Authenticate(const Login& login) {
-  const bool knows_plugins = (login.capabilities & kPluginAuth) != 0;
-  const bool sends_native = login.plugin == kNativePassword || !knows_plugins;
-  if (server_.options().auth == AuthMethod::kTrust) {
-    if (sends_native) return Status::Ok();
-    // Whoever sends a proof waits for a word about it.
+Result<std::string> MySqlConnection::ReadSecret(const Login& login) {
+  if (!KnowsPlugins(login)) return PluginsAreNeeded();
+  std::string secret;
+  const bool is_secret = channel_.stream().is_encrypted() || peer_.is_local_socket;
+  if (method_ == LoginMethod::kOidc && !is_secret) {
+    // On loopback. A token is longer than what the public key can encrypt.
+    const size_t packet = channel_.BeginPacket();
+    AppendAuthSwitch(kClearPasswordPlugin, "", &channel_.out());
+    channel_.EndPacket(packet);
+    HELIOS_TRY(const std::string answer, ReadAnswer());
+    secret = WithoutEnd(answer);
+  } else {
+    // All drivers know this way, while most want to be told to allow the other.
     HELIOS_TRY(const std::string proof, ReadProof(login));
-    if (!WithoutEnd(proof).empty()) SendAuthData(kFastWayIsEnough);
-    return Status::Ok();
+    if (!WithoutEnd(proof).empty()) {
+      HELIOS_TRY(secret, ReadPassword());
+    }
   }
-  const auto denied = [this] {
-    is_denied_ = true;
+  has_password_ = !secret.empty();
+  return secret;
+}
+
+Status MySqlConnection::SkipProof(const Login& login) {
+  if (SendsNativeProof(login)) return Status::Ok();
+  // Whoever sends a proof waits for a word about it.
+  HELIOS_TRY(const std::string proof, ReadProof(login));
+  if (!WithoutEnd(proof).empty()) SendAuthData(kFastWayIsEnough);
+  return Status::Ok();
+}
+
+Status MySqlConnection::Authenticate(const Login& login) {
+  const Gatekeeper& gatekeeper = server_.gatekeeper();
+  compute::SessionOptions client = MakeSessionOptions(login);
+  method_ = gatekeeper.MethodFor(client);
+  client.authentication = NameOf(method_);
+  Status status = method_ == LoginMethod::kStored
+                      ? CheckStoredPassword(login)
+                      : gatekeeper.Prove(method_, client, [&] { return ReadSecret(login); });
+  if (status.ok() && (method_ == LoginMethod::kTrust || method_ == LoginMethod::kCertificate)) {
+    status = SkipProof(login);
+  }
+  is_denied_ = status.Is(ErrorCode::kInvalidPassword);
+  if (!status.ok()) gatekeeper.NoteRefusal(client, status);
+  return status;
+}
+
+Status MySqlConnection::CheckStoredPassword(const Login& login) {
+  const auto denied = [] {
     return Error(ErrorCode::kInvalidPassword).Message("password authentication failed").ToStatus();
   };
   const auto found = server_.engine().FindScramVerifier(login.user);
-  if (sends_native && found.has_value() && !found->native_key.empty()) {
+  if (SendsNativeProof(login) && found.has_value() && !found->native_key.empty()) {
     has_password_ = !login.proof.empty();
     return ProvesNativeKey(login.proof, salt_, found->native_key) ? Status::Ok() : denied();
   }
-  if (!knows_plugins) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("client does not support authentication protocol requested by server");
-  }
+  if (!KnowsPlugins(login)) return PluginsAreNeeded();
   HELIOS_TRY(const std::string proof, ReadProof(login));
   // No password is an empty packet, or a zero byte.
   has_password_ = !WithoutEnd(proof).empty();
@@ -215,6 +260,7 @@ compute::SessionOptions MySqlConnection::MakeSessionOptions(const Login& login) 
     options.server_host = here.host;
     options.server_port = here.port;
   }
+  options.encryption = sys::EncryptionOf(channel_.stream());
   return options;
 }
 
@@ -231,7 +277,7 @@ Status MySqlConnection::BeginSession(const Login& login) {
   const Charset* const encoding = Charset::Find(charset_.wire.encoding);
   charset_.encoding = encoding == nullptr || encoding->is_utf8() ? nullptr : encoding;
   compute::SessionOptions options = MakeSessionOptions(login);
-  options.encryption = sys::EncryptionOf(channel_.stream());
+  options.authentication = NameOf(method_);
   HELIOS_TRY(OpenSession(server_.engine(), options));
   server_.metrics().connections.Add(1);
   server_.metrics().connections_total.Add();
@@ -246,7 +292,10 @@ Status MySqlConnection::LogIn() {
   capabilities_ = login_.capabilities;
   const bool is_secret = channel_.stream().is_encrypted() || peer_.is_local_socket;
   if (server_.options().require_tls && !is_secret) {
-    return Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
+    Status refused =
+        Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
+    server_.gatekeeper().NoteRefusal(MakeSessionOptions(login_), refused);
+    return refused;
   }
   if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());
   HELIOS_TRY(Authenticate(login_));

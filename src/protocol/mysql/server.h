@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocol/common/connection.h"
+#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "protocol/mysql/password_proof.h"
 #include "session/session.h"
@@ -20,9 +21,10 @@ namespace helios::protocol::mysql {
 enum class AuthMethod : uint8_t { kTrust, kPassword };
 
 struct ServerOptions {
-  AuthMethod auth = AuthMethod::kPassword;
-  const sys::TlsContext* tls = nullptr;  // Null: no encryption on offer.
-  bool require_tls = false;              // Of clients that come over a network.
+  AuthMethod auth = AuthMethod::kPassword;  // For clients that no rule is for.
+  const LoginRules* login_rules = nullptr;  // Outlive the server. Null: none.
+  const sys::TlsContext* tls = nullptr;     // Null: no encryption on offer.
+  bool require_tls = false;                 // Of clients that come over a network.
   // The database whose schemas are the databases of MySQL's clients.
   std::string database = "helios";
   // Whether LOAD DATA LOCAL may ask clients for their files.
@@ -68,6 +70,7 @@ class Server {
 
   compute::Engine& engine() { return engine_; }
   const ServerOptions& options() const { return options_; }
+  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
   const ServerMetrics& metrics() const { return metrics_; }
   // What clients may use, if they can.
   uint32_t capabilities() const { return capabilities_; }
@@ -82,6 +85,7 @@ class Server {
   compute::Engine& engine_;
   ConnectionRunner& runner_;
   const ServerOptions options_;
+  const Gatekeeper gatekeeper_{engine_, options_.auth == AuthMethod::kTrust, options_.login_rules};
   const ServerMetrics metrics_;
   const uint32_t capabilities_;
   const std::string mock_secret_;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocol/common/connection.h"
+#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "session/session.h"
 #include "sys/metrics.h"
@@ -18,7 +19,8 @@ namespace helios::protocol::pg {
 enum class AuthMethod : uint8_t { kTrust, kScram };
 
 struct ServerOptions {
-  AuthMethod auth = AuthMethod::kScram;
+  AuthMethod auth = AuthMethod::kScram;     // For clients that no rule is for.
+  const LoginRules* login_rules = nullptr;  // Outlive the server. Null: none.
   const sys::TlsContext* tls =
       nullptr;               // Null: no encryption on offer. Its ALPN name: "postgresql".
   bool require_tls = false;  // Of clients that come over a network.
@@ -64,6 +66,7 @@ class Server {
 
   compute::Engine& engine() { return engine_; }
   const ServerOptions& options() const { return options_; }
+  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
   const ServerMetrics& metrics() const { return metrics_; }
   // Secret of this process, for mock authentication.
   const std::string& mock_secret() const { return mock_secret_; }
@@ -76,6 +79,7 @@ class Server {
   compute::Engine& engine_;
   ConnectionRunner& runner_;
   const ServerOptions options_;
+  const Gatekeeper gatekeeper_{engine_, options_.auth == AuthMethod::kTrust, options_.login_rules};
   const ServerMetrics metrics_;
   const std::string mock_secret_;
   std::atomic<size_t> connection_count_{0};

@@ -15,6 +15,7 @@ namespace {
 constexpr char kTlsHandshakeByte = 0x16;
 constexpr size_t kServerNonceBytes = 18;
 constexpr int32_t kAuthenticationOk = 0;
+constexpr int32_t kAuthenticationCleartextPassword = 3;
 constexpr int32_t kAuthenticationSaslContinue = 11;
 constexpr int32_t kAuthenticationSaslFinal = 12;
 
@@ -199,17 +200,31 @@ Status PgConnection::AuthenticateScram(const std::string& user) {
   return Status::Ok();
 }
 
-Status PgConnection::Authenticate(const std::string& user) {
-  if (server_.options().auth == AuthMethod::kScram) {
-    Status status = AuthenticateScram(user);
-    if (!status.ok()) {
-      if (!status.Is(ErrorCode::kConnectionFailure)) {
-        server_.metrics().authentication_failures.Add();
-        sys::Log(sys::LogLevel::kWarning, "authentication failed",
-                 {{"user", user}, {"client", peer_.ToString()}, {"reason", status.info().message}});
-      }
-      return status;
+Result<std::string> PgConnection::ReadClearPassword() {
+  AppendAuthentication(kAuthenticationCleartextPassword, "", &channel_.out());
+  HELIOS_TRY(std::string password, ReadSasl());
+  if (password.empty() || password.find('\0') != password.size() - 1) {
+    return Error(ErrorCode::kProtocolViolation).Message("invalid password packet size");
+  }
+  password.pop_back();
+  return password;
+}
+
+Status PgConnection::Authenticate(compute::SessionOptions* options) {
+  const std::string& user = options->user;
+  const LoginMethod method = server_.gatekeeper().MethodFor(*options);
+  options->authentication = NameOf(method);
+  Status status =
+      method == LoginMethod::kStored
+          ? AuthenticateScram(user)
+          : server_.gatekeeper().Prove(method, *options, [this] { return ReadClearPassword(); });
+  if (!status.ok()) {
+    if (!status.Is(ErrorCode::kConnectionFailure)) {
+      server_.metrics().authentication_failures.Add();
+      sys::Log(sys::LogLevel::kWarning, "authentication failed",
+               {{"user", user}, {"client", peer_.ToString()}, {"reason", status.info().message}});
     }
+    return status;
   }
   AppendAuthentication(kAuthenticationOk, "", &channel_.out());
   return Status::Ok();
@@ -242,6 +257,16 @@ Status PgConnection::BeginSession(const compute::SessionOptions& options) {
   return Status::Ok();
 }
 
+Status PgConnection::Admit(const StartupPacket& packet, compute::SessionOptions* options) {
+  HELIOS_TRY(CheckStartup(packet, options));
+  if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());
+  has_place_ = server_.TakePlace();
+  if (!has_place_) {
+    return Error(ErrorCode::kTooManyConnections).Message("sorry, too many clients already");
+  }
+  return Authenticate(options);
+}
+
 Result<bool> PgConnection::StartUp() {
   StartupPacket packet;
   HELIOS_TRY(const bool goes_on, NegotiateEncryption(&packet));
@@ -251,13 +276,10 @@ Result<bool> PgConnection::StartUp() {
     return false;
   }
   compute::SessionOptions options;
-  HELIOS_TRY(CheckStartup(packet, &options));
-  if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());
-  has_place_ = server_.TakePlace();
-  if (!has_place_) {
-    return Error(ErrorCode::kTooManyConnections).Message("sorry, too many clients already");
+  if (const Status admitted = Admit(packet, &options); !admitted.ok()) {
+    if (!options.user.empty()) server_.gatekeeper().NoteRefusal(options, admitted);
+    return admitted;
   }
-  HELIOS_TRY(Authenticate(options.user));
   HELIOS_TRY(BeginSession(options));
   ticket_.Release();
   Ready();

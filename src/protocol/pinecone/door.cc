@@ -27,10 +27,14 @@ constexpr std::pair<const char*, const char*> kMissingServices[] = {
     {"/backups", "Pinecone's backups"},          {"/restore-jobs", "Pinecone's backups"},
     {"/backup-schedules", "Pinecone's backups"}, {"/assistant", "Pinecone's assistants"}};
 
-// "TOKEN", or "TOKEN@database".
+// "TOKEN", or "TOKEN@database"; without an API key, a bearer token is taken as one.
 struct ApiKey {
   explicit ApiKey(const http::Request& request) {
-    const std::string_view key = request.Header("api-key");
+    constexpr std::string_view kBearer = "Bearer ";
+    const std::string_view authorization = request.Header("authorization");
+    std::string_view key = request.Header("api-key");
+    if (key.empty() && authorization.starts_with(kBearer))
+      key = authorization.substr(kBearer.size());
     const size_t at = key.find('@');
     token = key.substr(0, at);
     if (at != std::string_view::npos) database = key.substr(at + 1);
@@ -85,12 +89,14 @@ void Door::AddRoutes(http::Router* router) {
 }
 
 size_t Door::BodyBytesMax(const http::Request& head) const {
-  return gateway_.logins().ByToken(ApiKey(head).token).ok() ? kBodyBytesMax : kUnprovedBodyBytesMax;
+  const Result<gateway::Identity> identity =
+      gateway_.logins().ByToken(head, ApiKey(head).token, gateway::Logins::Try::kAhead);
+  return identity.ok() ? kBodyBytesMax : kUnprovedBodyBytesMax;
 }
 
 Status Door::Transact(const http::Request& request, const std::function<Status(Database&)>& work) {
   const ApiKey key(request);
-  const Result<gateway::Identity> identity = gateway_.logins().ByToken(key.token);
+  const Result<gateway::Identity> identity = gateway_.logins().ByToken(request, key.token);
   if (identity.status().Is(ErrorCode::kInvalidPassword)) {
     return Error(ErrorCode::kInvalidPassword)
         .Message("invalid API key")

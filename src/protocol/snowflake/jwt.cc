@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/ascii.h"
-#include "protocol/snowflake/internal/json.h"
-#include "protocol/snowflake/internal/seal.h"
+#include "protocol/common/json_members.h"
+#include "protocol/common/web_token.h"
 #include "sys/crypto.h"
 #include "sys/rsa.h"
 #include "types/io.h"
@@ -30,21 +30,16 @@ Result<std::string> DecodePublicKey(std::string_view text) {
 
 Result<bool> CheckJwt(std::string_view token, std::string_view user, std::string_view public_key,
                       double now) {
-  const size_t first = token.find('.');
-  const size_t last = token.rfind('.');
-  if (first == last) return false;
-  HELIOS_TRY(const std::string head, DecodeBase64Url(token.substr(0, first)));
-  HELIOS_TRY(const std::string claims, DecodeBase64Url(token.substr(first + 1, last - first - 1)));
-  HELIOS_TRY(const std::string signature, DecodeBase64Url(token.substr(last + 1)));
-  HELIOS_TRY(CheckJsonObject(head));
-  HELIOS_TRY(CheckJsonObject(claims));
+  HELIOS_TRY(const WebToken parts, ParseWebToken(token));
+  const std::string& claims = parts.claims;
   HELIOS_TRY(const double issued, ParseFloat64(TextMemberOf(claims, "iat")));
   HELIOS_TRY(const double expires, ParseFloat64(TextMemberOf(claims, "exp")));
   HELIOS_TRY(const std::string key, DecodePublicKey(public_key));
   const std::string subject = AsciiUpper(TextMemberOf(claims, "sub"));
-  return TextMemberOf(head, "alg") == "RS256" && subject.ends_with("." + AsciiUpper(user)) &&
-         issued <= now + kClockSkewSeconds && now < expires && now < issued + kLifeSecondsMax &&
-         sys::VerifyRsaSha256(key, token.substr(0, last), signature);
+  return TextMemberOf(parts.header, "alg") == "RS256" &&
+         subject.ends_with("." + AsciiUpper(user)) && issued <= now + kClockSkewSeconds &&
+         now < expires && now < issued + kLifeSecondsMax &&
+         sys::VerifyRsaSha256(key, parts.signed_text, parts.signature);
 }
 
 }  // namespace

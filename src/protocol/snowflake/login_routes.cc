@@ -29,17 +29,18 @@ http::Response Refusal(std::string_view code, std::string message) {
   return Failure({.code = std::string(code), .sqlstate = "08001", .message = std::move(message)});
 }
 
-Result<gateway::Identity> Prove(Services& services, std::string_view data,
-                                const std::string& user) {
+Result<gateway::Identity> Prove(Services& services, const http::Request& request,
+                                std::string_view data, const std::string& user,
+                                gateway::Logins::Try which) {
   const gateway::Logins& logins = services.gateway.logins();
   const std::string way = AsciiUpper(TextMemberOf(data, "AUTHENTICATOR"));
   const std::string token = TextMemberOf(data, "TOKEN");
   if (way.empty() || way == "SNOWFLAKE" || way == "USERNAME_PASSWORD_MFA") {
-    return logins.ByPassword(user, TextMemberOf(data, "PASSWORD"));
+    return logins.ByPassword(request, user, TextMemberOf(data, "PASSWORD"), which);
   }
   if (way == "PROGRAMMATIC_ACCESS_TOKEN" || way == "OAUTH") {
-    HELIOS_TRY(gateway::Identity identity, logins.ByToken(token));
-    return user.empty() || identity.user == user ? identity : logins.Unproved();
+    HELIOS_TRY(gateway::Identity identity, logins.ByToken(request, token, which));
+    return user.empty() || identity.user == user ? identity : logins.Unproved(request, user, which);
   }
   if (way != "SNOWFLAKE_JWT") {
     return Error(ErrorCode::kFeatureNotSupported)
@@ -47,21 +48,25 @@ Result<gateway::Identity> Prove(Services& services, std::string_view data,
         .Hint("Log in with a password, an access token or a key pair.");
   }
   // The second key is for a change of keys without a pause.
+  bool is_signed = false;
   for (const char* setting : {"snowflake.rsa_public_key", "snowflake.rsa_public_key_2"}) {
     const std::string key = logins.RoleSetting(user, setting);
     const int64_t now = services.clock.UnixMicros() / sys::kMicrosPerSecond;
-    if (!key.empty() && VerifyJwt(token, user, key, now)) return gateway::Identity{.user = user};
+    is_signed = is_signed || (!key.empty() && VerifyJwt(token, user, key, now));
   }
-  return logins.Unproved();
+  return logins.ByKeyPair(request, user, is_signed, which);
 }
 
 // Snowflake's login names match in any case, and HeliosDB's roles are mostly in lower case.
-Result<gateway::Identity> Authenticate(Services& services, std::string_view data) {
+Result<gateway::Identity> Authenticate(Services& services, const http::Request& request,
+                                       std::string_view data) {
+  using Try = gateway::Logins::Try;
   const std::string given = TextMemberOf(data, "LOGIN_NAME");
   const std::string lower = AsciiLower(given);
-  Result<gateway::Identity> identity = Prove(services, data, lower);
+  Result<gateway::Identity> identity =
+      Prove(services, request, data, lower, given == lower ? Try::kLast : Try::kAhead);
   if (given == lower || (identity.ok() && identity->user == lower)) return identity;
-  return Prove(services, data, given);
+  return Prove(services, request, data, given, Try::kLast);
 }
 
 http::Response LoginRefusal(std::string_view data, const Status& error) {
@@ -200,7 +205,7 @@ http::Response LogIn(const std::shared_ptr<Services>& services, const http::Requ
   const Status checked = CheckJsonObject(request.body);
   if (!checked.ok()) return Refusal(kBadRequest, WholeMessage(checked));
   const std::string_view data = MemberOf(request.body, "data");
-  const Result<gateway::Identity> identity = Authenticate(*services, data);
+  const Result<gateway::Identity> identity = Authenticate(*services, request, data);
   if (!identity.ok()) return LoginRefusal(data, identity.status());
   const Result<gateway::SessionPtr> session = OpenSession(services, request, data, *identity);
   if (!session.ok()) return LoginRefusal(data, session.status());

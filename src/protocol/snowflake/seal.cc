@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/common/web_token.h"
 #include "sys/crypto.h"
 
 namespace helios::protocol::snowflake {
@@ -25,14 +26,6 @@ std::optional<std::string> Unseal(std::string_view secret, std::string_view seal
   Result<std::string> content = DecodeBase64Url(sealed.substr(0, sealed.find('.')));
   if (!content.ok() || !sys::ConstantTimeEqual(Seal(secret, *content), sealed)) return std::nullopt;
   return std::move(content).value();
-}
-
-Result<std::string> DecodeBase64Url(std::string_view text) {
-  std::string padded(text);
-  std::ranges::replace(padded, '-', '+');
-  std::ranges::replace(padded, '_', '/');
-  padded.append((4 - padded.size() % 4) % 4, '=');
-  return sys::Base64Decode(padded);
 }
 
 }  // namespace helios::protocol::snowflake

@@ -44,6 +44,11 @@ class MySqlConnection final : public SessionConnection {
   Result<std::string> ReadAnswer();
   // 1045: `is_denied_` is set.
   Status Authenticate(const Login& login);
+  Status CheckStoredPassword(const Login& login);
+  // For methods that ask the client for nothing.
+  Status SkipProof(const Login& login);
+  // The password or token as it is, for somebody else to check.
+  Result<std::string> ReadSecret(const Login& login);
   // By caching_sha2_password. Whoever logs in may have sent it already.
   Result<std::string> ReadProof(const Login& login);
   Result<std::string> ReadPassword();
@@ -129,8 +134,9 @@ class MySqlConnection final : public SessionConnection {
   int32_t process_id_ = 0;
   std::string salt_;
   uint32_t capabilities_ = 0;
-  Login login_;             // Who it is now.
-  bool is_denied_ = false;  // The password was wrong, or missing.
+  Login login_;                                // Who it is now.
+  LoginMethod method_ = LoginMethod::kReject;  // Of the last login.
+  bool is_denied_ = false;                     // The password was wrong, or missing.
   bool has_password_ = false;
 
   ClientCharset charset_;

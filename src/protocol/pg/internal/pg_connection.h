@@ -39,7 +39,10 @@ class PgConnection final : public SessionConnection {
   Result<bool> AcceptTls();
   Result<Channel::Incoming> ReadOrEnd(Result<Channel::Incoming> (Channel::*read)(int64_t));
   Status CheckStartup(const StartupPacket& packet, compute::SessionOptions* options);
-  Status Authenticate(const std::string& user);
+  // All that may refuse a client before its session is opened.
+  Status Admit(const StartupPacket& packet, compute::SessionOptions* options);
+  Status Authenticate(compute::SessionOptions* options);
+  Result<std::string> ReadClearPassword();
   Status AuthenticateScram(const std::string& user);
   Result<std::string> ReadSasl();
   Status BeginSession(const compute::SessionOptions& options);

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "base/status.h"
+#include "protocol/common/json_members.h"
 
 namespace helios::protocol::snowflake {
 
@@ -31,15 +32,6 @@ class JsonObject {
 
 std::string JsonArray(std::span<const std::string> values);
 std::string JsonString(std::string_view text);
-
-// 22P02 or 22021 unless the body is one object. The calls below require such checked text.
-Status CheckJsonObject(std::string_view body);
-// "null" when there is no such member, or `json` is no object.
-std::string_view MemberOf(std::string_view json, std::string_view key);
-// A string without its quotes, any other value as it is written. None: null.
-std::optional<std::string> ScalarOf(std::string_view json);
-// Empty when it is absent.
-std::string TextMemberOf(std::string_view json, std::string_view key);
 
 // Appends a value as Snowflake shows a VARIANT: keys in order, and `indent` blanks for each level.
 // With 0 it stays on one line.

@@ -14,7 +14,4 @@ std::string Seal(std::string_view secret, std::string_view content);
 // None: it was not sealed with this secret.
 std::optional<std::string> Unseal(std::string_view secret, std::string_view sealed);
 
-// RFC 4648, section 5, without padding. 22P02 when it is none.
-Result<std::string> DecodeBase64Url(std::string_view text);
-
 }  // namespace helios::protocol::snowflake

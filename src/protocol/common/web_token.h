@@ -1,0 +1,24 @@
+// JSON Web Tokens (RFC 7519) in their compact form.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/status.h"
+
+namespace helios::protocol {
+
+// Nothing in it is true before the signature is checked.
+struct WebToken {
+  std::string header;  // A checked JSON object, as are the claims.
+  std::string claims;
+  std::string signed_text;
+  std::string signature;  // Raw bytes.
+};
+// 22P02 or 22021 when the text is none. The error may quote the token: keep it out of logs.
+Result<WebToken> ParseWebToken(std::string_view text);
+
+// RFC 4648, section 5, without padding. 22P02 when it is none.
+Result<std::string> DecodeBase64Url(std::string_view text);
+
+}  // namespace helios::protocol
