@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "base/check.h"
+#include "kv/freezer.h"
 #include "kv/internal/log_end.h"
 #include "kv/internal/log_inventory.h"
 #include "kv/internal/rocksdb_backup.h"
@@ -62,7 +63,7 @@ Status CompletionUnknown(const std::string& cause) {
       .Hint("The disk failed to store the log. Restart the server, then look at the data.");
 }
 
-class RocksStore final : public KvStore, public TableLoader {
+class RocksStore final : public KvStore, public TableLoader, public Freezer {
  public:
   RocksStore(RocksDbOptions options, TunedOptions tuned)
       : options_(std::move(options)), tuned_(std::move(tuned)) {}
@@ -93,6 +94,10 @@ class RocksStore final : public KvStore, public TableLoader {
   }
   std::unique_ptr<TableLoad> BeginLoad() override {
     return MakeTableLoad(db_.get(), handles_, options_.directory);
+  }
+  std::vector<std::unique_ptr<Iterator>> Freeze() override {
+    const sys::MutexLock lock(freeze_mutex_);
+    return FreezeFamilies(db_.get(), handles_, options_.directory);
   }
   Health health() const override { return health_.load(std::memory_order_acquire); }
   Status WriteStatus() const override;
@@ -148,6 +153,7 @@ class RocksStore final : public KvStore, public TableLoader {
     std::string begin;
     std::string end;
   };
+  sys::Mutex freeze_mutex_;  // Dropping files does not spare what a snapshot sees.
   sys::Mutex dropped_mutex_;
   std::vector<Dropped> dropped_ HELIOS_GUARDED_BY(dropped_mutex_);  // While the disk is full.
   mutable sys::Mutex stop_mutex_;
@@ -486,6 +492,7 @@ void RocksStore::ReclaimRange(Family family, std::string_view begin, std::string
 void RocksStore::DropFiles(Family family, std::string_view begin, std::string_view end) {
   const rocksdb::Slice first = ToSlice(begin);
   const rocksdb::Slice last = ToSlice(end);
+  const sys::MutexLock lock(freeze_mutex_);
   rocksdb::DeleteFilesInRange(db_.get(), Handle(family), &first, &last, /*include_end=*/false)
       .PermitUncheckedError();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "storage/data_directory.h"
+#include "storage/data_store.h"
 #include "sys/files.h"
 #include "sys/machine.h"
 
@@ -10,18 +11,22 @@ namespace helios::storage {
 
 std::string BackupNote() { return FormatText(kDataFormatVersion); }
 
-Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t number,
-                                        const std::string& path, const kv::Encryption* encryption) {
+Status MakeEmptyDirectory(const std::string& path) {
   HELIOS_TRY(sys::MakeDirectories(path));
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(path));
-  if (!names.empty()) {
-    return Error(ErrorCode::kConfigFileError)
-        .Message("directory \"{}\" is not empty", path)
-        .Detail("It holds \"{}\".", names[0])
-        .Hint("Name an empty directory, or one that does not exist yet; what is there stays.");
-  }
+  if (names.empty()) return Status::Ok();
+  return Error(ErrorCode::kConfigFileError)
+      .Message("directory \"{}\" is not empty", path)
+      .Detail("It holds \"{}\".", names[0])
+      .Hint("Name an empty directory, or one that does not exist yet; what is there stays.");
+}
+
+Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t number,
+                                        const std::string& path, const kv::Encryption* encryption) {
+  HELIOS_TRY(MakeEmptyDirectory(path));
   HELIOS_TRY(const kv::Backup restored,
              kv::RestoreBackup(backups, number, path + "/kv", encryption));
+  HELIOS_TRY(sys::WriteFileAtomically(path + kRestoredName, ""));
   // Written last: without it no server takes the directory for a whole one.
   HELIOS_TRY(sys::WriteFileAtomically(path + "/FORMAT", restored.note));
   HELIOS_TRY(CheckFormat(path));

@@ -9,6 +9,8 @@
 
 namespace helios::storage {
 
+class ArchiveQueue;
+
 // The only way into the store for whatever must outlive this machine: rows, the catalog, bounds of
 // identifiers and timestamps, staged writes. A single node uses the log of its own store. A group
 // shares its log, and each member applies it to its store. Cleaning up bypasses the log, because
@@ -47,6 +49,8 @@ class CommitLog {
   virtual hidb::ReplicationState State() = 0;
   // Whether Append waits for other machines. Callers then append less often, and more at once.
   virtual bool is_shared() const = 0;
+  // Where the appended batches wait for the archive. Null: there is no archive.
+  virtual ArchiveQueue* archive_queue() { return nullptr; }
 };
 
 // The log of a store that nobody shares.

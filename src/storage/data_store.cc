@@ -5,7 +5,9 @@
 
 #include "base/check.h"
 #include "kv/encryption.h"
+#include "storage/archiving/archive_state.h"
 #include "storage/internal/local_keys.h"
+#include "sys/files.h"
 #include "sys/thread.h"
 
 namespace helios::storage {
@@ -15,6 +17,16 @@ class KeepAll final : public kv::CompactionFilter {
  public:
   bool ShouldDrop(std::string_view, std::string_view) override { return false; }
 };
+
+Status BeginOwnHistory(kv::KvStore& store, const std::string& directory) {
+  if (!sys::PathExists(directory + kRestoredName)) return Status::Ok();
+  const std::unique_ptr<kv::WriteBatch> batch = store.NewBatch();
+  batch->SetFreesSpace();
+  ForgetArchive(batch.get());
+  HELIOS_TRY(store.Write(batch.get(), /*sync=*/true));
+  HELIOS_TRY(sys::RemoveFile(directory + kRestoredName));
+  return sys::SyncDirectory(directory);
+}
 
 }  // namespace
 
@@ -42,6 +54,7 @@ Result<std::unique_ptr<DataStore>> DataStore::Open(const DataStoreOptions& optio
     return filter->factory(family);
   };
   HELIOS_TRY(opened->store_, kv::OpenRocksDb(std::move(kv_options)));
+  HELIOS_TRY(BeginOwnHistory(*opened->store_, options.directory));
   if (options.encryption != nullptr) {
     opened->keys_ = options.encryption->KeysOf(opened->directory_->kv_path());
   }

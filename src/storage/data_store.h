@@ -25,6 +25,10 @@ struct DataStoreOptions {
   std::shared_ptr<kv::Encryption> encryption;   // Null: files are plain.
 };
 
+// A file in a data directory that was restored from a backup, until its store is first opened. The
+// data begin a history of their own then, which the archive of the original must not get.
+inline constexpr const char* kRestoredName = "/RESTORED";
+
 // The store of a data directory. It is opened once and serves one node after the other, because a
 // server opens a new node whenever its part in the group changes.
 //

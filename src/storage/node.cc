@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "base/check.h"
+#include "storage/archiving/archive_queue.h"
 #include "storage/backup.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/commit_queue.h"
@@ -115,12 +116,12 @@ Status Node::Open() {
   scan_environment_->row_cache = row_cache_.get();
   collector_->SetGaps(scan_environment_->gaps.get());
   HELIOS_TRY(OpenSegments());
-  // What others follow has to pass the log that they share.
+  // What others follow has to pass the log that they share. So do the rows for an archive.
   kv::TableLoader* const loader =
       log_->is_shared() ? nullptr : dynamic_cast<kv::TableLoader*>(store_);
-  staging_ = std::make_unique<Staging>(
-      Staging::Environment{*oracle_, *staged_, *log_, *highest_keys_, *scan_environment_->gaps,
-                           *vector_indexes_, *segments_, loader});
+  staging_ = std::make_unique<Staging>(Staging::Environment{
+      *oracle_, *staged_, *log_, *highest_keys_, *scan_environment_->gaps, *vector_indexes_,
+      *segments_, archive_queue() == nullptr ? loader : nullptr, loader});
   ready_.store(true, std::memory_order_release);
   if (options_.background_maintenance) {
     maintenance_ = sys::Thread("maintenance", [this] { MaintenanceLoop(); });
@@ -142,10 +143,14 @@ Status Node::OpenStore() {
   }
   store_ = &data_->store();
   log_ = options_.log;
-  if (log_ == nullptr) {
+  if (log_ != nullptr) return Status::Ok();
+  if (options_.is_archived) {
+    HELIOS_TRY(own_log_, OpenArchivedLog(*store_, clock_));
+  } else {
+    HELIOS_TRY(EndArchiving(*store_));
     own_log_ = MakeStoreLog(*store_);
-    log_ = own_log_.get();
   }
+  log_ = own_log_.get();
   return Status::Ok();
 }
 

@@ -99,6 +99,8 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   // Copies the data as they are into a directory of backups, while they are read and written.
   // RestoreDataDirectory makes a data directory from one.
   Result<kv::Backup> TakeBackup(kv::BackupRequest request);
+  // Null unless the options say `is_archived`.
+  ArchiveQueue* archive_queue() const { return log_->archive_queue(); }
   // Collects the garbage of one space now, without waiting for a trigger. For tests: VACUUM does
   // not call it.
   Status CollectGarbage(hidb::SpaceId space);

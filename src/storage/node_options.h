@@ -23,6 +23,8 @@ struct NodeOptions {
   const sys::Clock* clock = nullptr;  // Null: the machine's.
   // Old versions are kept at least this long, for readers without a snapshot.
   int64_t gc_grace_us = 0;
+  // Every write waits in a queue until an archiver takes it: Node::archive_queue.
+  bool is_archived = false;
   // False: no thread of its own; the owner calls RunMaintenance (tests, simulation).
   bool background_maintenance = true;
   uint64_t reserved_disk_bytes = 64 << 20;

@@ -80,6 +80,12 @@ std::string RecordBatch::EncodePacked(const CommitLog::Commit& commit) const {
   return pays ? Frame(kPackedVersion, commit, body) : Encode(commit);
 }
 
+Record Record::Over(const RecordBatch& batch) {
+  Record record;
+  record.operations_ = batch.operations_;
+  return record;
+}
+
 size_t Record::PlainBytesOf(std::string_view bytes) {
   const bool is_packed =
       bytes.size() >= kHeaderBytes + sizeof(uint32_t) && bytes[0] == kPackedVersion;

@@ -40,6 +40,7 @@ class RecordBatch final : public kv::WriteBatch {
   std::string EncodePacked(const CommitLog::Commit& commit) const;
 
  private:
+  friend class Record;
   void Add(Operation::Kind kind, kv::Family family, std::string_view key);
   std::string Frame(uint8_t version, const CommitLog::Commit& commit, std::string_view body) const;
 
@@ -52,6 +53,8 @@ class Record {
  public:
   // XX001 for bytes that are no record, or not as they were written.
   static Result<Record> Decode(std::string_view bytes);
+  // The operations of a batch, which outlives the result. All timestamps are 0.
+  static Record Over(const RecordBatch& batch);
   // About how long the record is without compression. It does not check the bytes.
   static size_t PlainBytesOf(std::string_view bytes);
 

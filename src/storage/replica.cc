@@ -1,13 +1,12 @@
 #include "storage/replica.h"
 
 #include <algorithm>
-#include <set>
+#include <optional>
 #include <utility>
 #include <vector>
 
 #include "base/check.h"
 #include "base/codec.h"
-#include "storage/internal/key_format.h"
 #include "storage/internal/local_keys.h"
 #include "storage/loads/record_files.h"
 #include "storage/record.h"
@@ -15,7 +14,28 @@
 
 namespace helios::storage {
 
+namespace {
+
+// A record without a stamp is from a leader that has no archive.
+Status QueueStamped(std::string_view record, std::optional<std::string_view> stamp_bytes,
+                    ArchiveState* state, kv::WriteBatch* batch) {
+  if (!stamp_bytes.has_value()) {
+    EndQueue(state, batch);
+    return Status::Ok();
+  }
+  HELIOS_TRY(const ArchiveStamp stamp, DecodeStamp(*stamp_bytes));
+  if (stamp.has_order) {
+    FollowOrder(stamp.order, stamp.now_us, state, batch);
+  } else {
+    QueueRecord(record, stamp.now_us, state, batch);
+  }
+  return Status::Ok();
+}
+
+}  // namespace
+
 Status Replica::Load() {
+  HELIOS_TRY(queue_.Load());
   kv::PinnedValue value;
   HELIOS_TRY(const bool is_stored, data_.store().Get(kv::Family::kLocal, kCompleteKey, &value));
   if (!is_stored) return Status::Ok();
@@ -42,6 +62,8 @@ Result<std::unique_ptr<Node>> Replica::OpenNode(NodeOptions options, uint64_t te
   HELIOS_CHECK(leader_.load() == nullptr);
   const bool is_follower = term == 0;
   term_ = term;
+  const sys::Clock* const clock = options.clock != nullptr ? options.clock : &sys::SystemClock();
+  archive_clock_ = options.is_archived ? clock : nullptr;
   options.data = &data_;
   options.log = this;
   options.is_follower = is_follower;
@@ -70,12 +92,29 @@ std::unique_ptr<kv::WriteBatch> Replica::NewBatch() { return std::make_unique<Re
 Status Replica::Append(kv::WriteBatch* batch, const Commit& commit) {
   if (!batch->frees_space()) HELIOS_TRY(WriteStatus());
   if (batch->operation_count() == 0) return Status::Ok();
+  if (archive_clock_ != nullptr) {
+    queue_.AwaitRoom(batch->byte_count(), commit);
+    batch->Put(kv::Family::kLocal, kArchiveStampKey,
+               EncodeStamp({.now_us = archive_clock_->UnixMicros()}));
+  }
+  return Propose(static_cast<const RecordBatch&>(*batch), commit);
+}
+
+Status Replica::ProposeOrder(const ArchiveOrder& order) {
+  RecordBatch record;
+  record.SetFreesSpace();
+  record.Put(
+      kv::Family::kLocal, kArchiveStampKey,
+      EncodeStamp({.now_us = archive_clock_->UnixMicros(), .has_order = true, .order = order}));
+  return Propose(record, {});
+}
+
+Status Replica::Propose(const RecordBatch& record, const Commit& commit) {
   HELIOS_CHECK(member_ != nullptr);
   Commit filled = commit;
   // Of a node that is being opened: nothing is old yet.
   Node* const leader = leader_.load(std::memory_order_acquire);
   if (leader != nullptr) filled.watermark = leader->Watermark();
-  const auto& record = static_cast<const RecordBatch&>(*batch);
   const bool packs = record.byte_count() >= packed_bytes_min_ && knows_packing_();
   return member_->Propose(packs ? record.EncodePacked(filled) : record.Encode(filled), term_);
 }
@@ -93,32 +132,22 @@ Status Replica::Apply(std::span<const std::string_view> records, const Write& wr
   decoded.reserve(records.size());
   const std::unique_ptr<kv::WriteBatch> batch = data_.store().NewBatch();
   Timestamp complete = stored_complete_.load();
+  ArchiveState queued = queue_.state();
   for (const std::string_view bytes : records) {
     HELIOS_TRY(const Record record, Record::Decode(bytes));
     decoded.push_back(record);
     if (follower_ != nullptr) HELIOS_TRY(follower_->NoteIncoming(record));
-    const std::set<hidb::SpaceId> in_files = StoreAsFiles(decoded, data_.store());
-    HELIOS_TRY(record.ForEach([&](const Operation& operation) {
-      if (!in_files.empty() && operation.family != kv::Family::kLocal &&
-          IsVersionKey(operation.key) && in_files.contains(SpaceOf(operation.key))) {
-        return;
-      }
-      switch (operation.kind) {
-        case Operation::Kind::kPut:
-          batch->Put(operation.family, operation.key, operation.value);
-          break;
-        case Operation::Kind::kDelete:
-          batch->Delete(operation.family, operation.key);
-          break;
-        case Operation::Kind::kDeleteRange:
-          batch->DeleteRange(operation.family, operation.key, operation.value);
-          break;
-      }
+    std::optional<std::string_view> stamp;
+    HELIOS_TRY(StoreOrAdd(decoded, data_.store(), batch.get(), [&stamp](const Operation& local) {
+      if (local.key == kArchiveStampKey) stamp = local.value;
+      return local.key == kArchiveStampKey;
     }));
+    HELIOS_TRY(QueueStamped(bytes, stamp, &queued, batch.get()));
     complete = std::max(complete, record.complete());
   }
   batch->Put(kv::Family::kLocal, kCompleteKey, EncodeNumber(complete));
   HELIOS_TRY(write(batch.get()));
+  queue_.Show(queued);
   stored_complete_.store(complete);
   complete_.store(std::max(complete_.load(), complete));
   if (follower_ == nullptr) return Status::Ok();

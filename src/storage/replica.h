@@ -9,9 +9,11 @@
 
 #include "base/ids.h"
 #include "raft/member.h"
+#include "storage/archiving/archive_queue.h"
 #include "storage/commit_log.h"
 #include "storage/data_store.h"
 #include "storage/node.h"
+#include "storage/record.h"
 #include "sys/mutex.h"
 
 namespace helios::storage {
@@ -23,7 +25,9 @@ namespace helios::storage {
 // that drives it.
 class Replica final : public CommitLog, public raft::StateMachine {
  public:
-  explicit Replica(DataStore& data) : data_(data) {}
+  explicit Replica(DataStore& data)
+      : data_(data),
+        queue_(data.store(), [this](const ArchiveOrder& order) { return ProposeOrder(order); }) {}
 
   // Reads how far the data are. To be called first, and once.
   Status Load();
@@ -46,6 +50,7 @@ class Replica final : public CommitLog, public raft::StateMachine {
   Timestamp restart_point() const override { return stored_complete_.load(); }
   hidb::ReplicationState State() override;
   bool is_shared() const override { return true; }
+  ArchiveQueue* archive_queue() override { return archive_clock_ != nullptr ? &queue_ : nullptr; }
 
   Status Apply(std::span<const std::string_view> records, const Write& write) override;
   size_t WeightOf(std::string_view record) const override;
@@ -53,7 +58,14 @@ class Replica final : public CommitLog, public raft::StateMachine {
   void TakeNote(std::string_view note) override;
 
  private:
+  Status Propose(const RecordBatch& record, const Commit& commit);
+  Status ProposeOrder(const ArchiveOrder& order);
+
   DataStore& data_;
+  // Every member with data keeps it, as the leader's records say: any of them may lead next.
+  ArchiveQueue queue_;
+  // Of a node that has an archive, else null; set before it is opened.
+  const sys::Clock* archive_clock_ = nullptr;
   raft::Member* member_ = nullptr;
   std::function<hidb::ReplicationState()> describe_;
   std::function<bool()> knows_packing_;

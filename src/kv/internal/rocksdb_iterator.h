@@ -73,7 +73,8 @@ class RocksIterator final : public Iterator {
   // entries that DeleteRange has deleted, and need not check for them. Backwards, the check takes
   // microseconds for each key, even for keys beside the range that is read.
   RocksIterator(rocksdb::DB* db, rocksdb::ColumnFamilyHandle* family, ReadOptions options,
-                bool with_deleted_ranges, IteratorPool* pool, const std::string& directory)
+                bool with_deleted_ranges, IteratorPool* pool, const std::string& directory,
+                const rocksdb::Snapshot* snapshot = nullptr)
       : pool_(pool), directory_(directory) {
     if (pool_ != nullptr) inner_ = pool_->Take();
     if (inner_ != nullptr) {
@@ -85,6 +86,7 @@ class RocksIterator final : public Iterator {
     inner_ = std::make_unique<ReusableIterator>();
     inner_->SetBounds(std::move(options.lower), std::move(options.upper));
     rocksdb::ReadOptions read;
+    read.snapshot = snapshot;
     read.iterate_lower_bound = &inner_->lower_slice;
     read.iterate_upper_bound = &inner_->upper_slice;
     read.total_order_seek = !options.one_key;
@@ -131,5 +133,23 @@ class RocksIterator final : public Iterator {
   const std::string& directory_;
   std::unique_ptr<ReusableIterator> inner_;
 };
+
+// As Freezer::Freeze. Requires: no files are dropped during the call.
+inline std::vector<std::unique_ptr<Iterator>> FreezeFamilies(
+    rocksdb::DB* db, const std::vector<rocksdb::ColumnFamilyHandle*>& families,
+    const std::string& directory) {
+  const rocksdb::Snapshot* const snapshot = db->GetSnapshot();
+  std::vector<std::unique_ptr<Iterator>> iterators;
+  iterators.reserve(families.size());
+  for (rocksdb::ColumnFamilyHandle* family : families) {
+    iterators.push_back(std::make_unique<RocksIterator>(db, family,
+                                                        ReadOptions{.fill_cache = false},
+                                                        /*with_deleted_ranges=*/true,
+                                                        /*pool=*/nullptr, directory, snapshot));
+  }
+  // The iterators hold their files. A snapshot would keep compactions from dropping anything.
+  db->ReleaseSnapshot(snapshot);
+  return iterators;
+}
 
 }  // namespace helios::kv

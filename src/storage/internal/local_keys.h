@@ -28,6 +28,8 @@ inline constexpr std::string_view kGuestBoundKey = "u";   // Transactions below 
 inline constexpr std::string_view kDataNamePrefix = "b";  // b<group>: the name of its data.
 inline constexpr std::string_view kLatePrefix = "m";      // m<staged timestamp>: its commit.
 inline constexpr std::string_view kCompleteKey = "z";  // All commits up to here have been applied.
+// Only in records of a shared log, never stored: an ArchiveStamp.
+inline constexpr std::string_view kArchiveStampKey = "a";
 
 // What a dropped-prefix record says: its space is to be emptied now, or with its session's end.
 inline constexpr std::string_view kErasedNow = "";

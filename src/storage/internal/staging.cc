@@ -139,7 +139,10 @@ void Staging::AddRecord(Timestamp timestamp, const VisitAll& visit_all, Piece* p
 
 // Adds the versions to the batch, and writes that when it is full.
 Status Staging::AddVersions(Timestamp timestamp, const VisitAll& visit_all, Piece* piece) {
-  const size_t piece_bytes = environment_.log.is_shared() ? kSharedPieceBytes : kPieceBytes;
+  size_t piece_bytes = kPieceBytes;
+  // The log of an archived server makes files of pieces that are so large.
+  if (environment_.log.archive_queue() != nullptr) piece_bytes = kLoadBytesMin;
+  if (environment_.log.is_shared()) piece_bytes = kSharedPieceBytes;
   VersionWriter writer(piece->batch.get(), Origin::kStage);
   Status status;
   visit_all(

@@ -47,7 +47,8 @@ class Staging {
     Gaps& gaps;
     VectorIndexes& vector_indexes;
     SegmentStore& segments;
-    kv::TableLoader* loader = nullptr;  // Null: everything has to pass the log.
+    kv::TableLoader* loader = nullptr;          // Null: everything has to pass the log.
+    kv::TableLoader* segment_loader = nullptr;  // Null: loads make no column segments.
   };
   explicit Staging(const Environment& environment) : environment_(environment) {}
 
@@ -59,9 +60,10 @@ class Staging {
   Result<Timestamp> StageFinal(TxnId txn, const hidb::WriteSet& writes);
 
   // --- loads, which pass by the write set (storage/loads)
-  bool takes_loads() const { return loader() != nullptr || environment_.log.is_shared(); }
+  bool takes_loads() const { return segment_loader() != nullptr || environment_.log.is_shared(); }
   // Null: everything has to pass the log.
   kv::TableLoader* loader() const { return environment_.loader; }
+  kv::TableLoader* segment_loader() const { return environment_.segment_loader; }
   SegmentStore& segments() const { return environment_.segments; }
   // The timestamp of a load, among the writes of its transaction from now on. Stages what was
   // written before it.

@@ -6,6 +6,7 @@
 // of their own.
 //
 // In a group the versions go into the shared log instead, and each member makes its segments later.
+// A single server with an archive logs the versions too, and makes the segments at once.
 #include "storage/loads/bulk_load.h"
 
 #include <optional>
@@ -84,8 +85,8 @@ class StoredLoad final : public hidb::BulkLoad {
     while (writers_.size() < writer_count) {
       writers_.push_back(std::make_unique<Writer>(staging, request, timestamp));
     }
-    if (request.table == nullptr || !has_files) return;
-    segments_ = staging.segments().BeginLoad(request.table, *staging.loader(), memory_);
+    if (request.table == nullptr || staging.segment_loader() == nullptr) return;
+    segments_ = staging.segments().BeginLoad(request.table, *staging.segment_loader(), memory_);
     if (segments_ == nullptr) return;
     segment_lane_.emplace("load segments", kWaitingBytesMax, [this](const BatchPtr& batch) {
       segments_->Add(batch->rows, batch->keys);

@@ -89,4 +89,26 @@ std::set<hidb::SpaceId> StoreAsFiles(std::span<const Record> unstored, kv::KvSto
   return std::move(spaces).value();
 }
 
+Status StoreOrAdd(std::span<const Record> unstored, kv::KvStore& store, kv::WriteBatch* batch,
+                  const std::function<bool(const Operation&)>& skips) {
+  const std::set<hidb::SpaceId> in_files = StoreAsFiles(unstored, store);
+  return unstored.back().ForEach([&](const Operation& operation) {
+    if (!in_files.empty() && IsInSpace(operation) && in_files.contains(SpaceOf(operation.key))) {
+      return;
+    }
+    if (operation.family == kv::Family::kLocal && skips != nullptr && skips(operation)) return;
+    switch (operation.kind) {
+      case Operation::Kind::kPut:
+        batch->Put(operation.family, operation.key, operation.value);
+        break;
+      case Operation::Kind::kDelete:
+        batch->Delete(operation.family, operation.key);
+        break;
+      case Operation::Kind::kDeleteRange:
+        batch->DeleteRange(operation.family, operation.key, operation.value);
+        break;
+    }
+  });
+}
+
 }  // namespace helios::storage

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <set>
 #include <span>
 
@@ -18,5 +19,10 @@ namespace helios::storage {
 //
 // The record is the last of `unstored`. Those before it are not in the store yet either.
 std::set<hidb::SpaceId> StoreAsFiles(std::span<const Record> unstored, kv::KvStore& store);
+
+// Calls StoreAsFiles, and adds all other operations of that record to `batch`. `skips` may be
+// empty. It is asked about each operation on the family `local`, and true leaves the operation out.
+Status StoreOrAdd(std::span<const Record> unstored, kv::KvStore& store, kv::WriteBatch* batch,
+                  const std::function<bool(const Operation&)>& skips);
 
 }  // namespace helios::storage
