@@ -35,7 +35,7 @@ LEVELS = [
     ["protocol/http"],
     ["protocol/gateway"],
     ["protocol/*", "shell"],
-    ["cluster", "router"],
+    ["archive", "cluster", "router"],
     ["server"],
 ]
 

@@ -1,0 +1,1 @@
+helios_module(NAME archive DEPS base sys types kv storage)

@@ -1,0 +1,25 @@
+// Base copies on their way into an archive, and out of it when they are old.
+#pragma once
+
+#include <cstdint>
+
+#include "archive/internal/objects.h"
+#include "archive/internal/shelf.h"
+#include "base/status.h"
+#include "storage/archiving/archive_queue.h"
+
+namespace helios::archive {
+
+// Copies the data as they are now, and returns the manifest that would make the parts a base copy.
+// 55000: the queue is not in this era, or is full. Requires: the log has an object of the era.
+Result<Manifest> WriteParts(Shelf& shelf, storage::ArchiveQueue& queue, int64_t era_us,
+                            const IsCanceled& is_canceled);
+
+// Removes the parts that no manifest names, of copies that began up to `until_us`. A later one may
+// be under way at the next leader.
+Status RemoveStrayParts(Shelf& shelf, int64_t until_us, const IsCanceled& is_canceled);
+
+// Removes what no restore to `oldest_us` or later needs.
+Status RemoveExpired(Shelf& shelf, int64_t oldest_us, const IsCanceled& is_canceled);
+
+}  // namespace helios::archive

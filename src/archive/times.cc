@@ -1,0 +1,37 @@
+#include "archive/times.h"
+
+#include <algorithm>
+
+#include "types/datetime/io.h"
+#include "types/datetime/zone.h"
+
+namespace helios::archive {
+namespace {
+
+constexpr int64_t kUnixEpochUs = kUnixEpochDays * kMicrosPerDay;
+constexpr int64_t kMomentUsMax = int64_t{1} << 62;
+
+}  // namespace
+
+Result<int64_t> ParseMoment(std::string_view text) {
+  constexpr int32_t kOtherZoneS = 3600;
+  HELIOS_TRY(const int64_t moment, ParseTimestamptz(text, {}));
+  HELIOS_TRY(const int64_t elsewhere,
+             ParseTimestamptz(text, {.zone = &TimeZone::Fixed(kOtherZoneS)}));
+  // A guess that is an hour off restores the mistake too.
+  if (moment != elsewhere) {
+    return Error(ErrorCode::kInvalidDatetimeFormat)
+        .Message("\"{}\" does not say its time zone", text)
+        .Hint("Write it as in '2026-03-01 09:13:59Z' or '2026-03-01 10:13:59 Europe/Berlin'.");
+  }
+  return std::min(moment, kMomentUsMax) + kUnixEpochUs;
+}
+
+std::string FormatMoment(int64_t unix_us) {
+  std::string text;
+  FormatTimestamptz(std::clamp(unix_us, kTimestampMin + kUnixEpochUs, kMomentUsMax) - kUnixEpochUs,
+                    DateStyle::kIso, DateOrder::kMdy, TimeZone::Utc(), &text);
+  return text;
+}
+
+}  // namespace helios::archive
