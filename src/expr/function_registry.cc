@@ -43,6 +43,10 @@ constexpr ProcRow kProcs[] = {
     // HeliosDB's own.
     {8997, "helios_estimate", "helios_estimate", "25 701", type_oid::kRecord, "sv-r", 1,
      "query,confidence", "answer 23,share_read 701,is_exact 16,elapsed_ms 701,result 114", "0.95"},
+    {8975, "helios_archive_sync", "helios_archive_sync", "", type_oid::kText, "sv--", 0, "", "",
+     ""},
+    {8976, "helios_archive_base", "helios_archive_base", "", type_oid::kText, "sv--", 0, "", "",
+     ""},
     {8995, "helios_create_token", "helios_create_token", "25 19 1186", type_oid::kText, "-v--", 2,
      "name,role,valid_for", "", "NULL, NULL"},
     {8996, "helios_revoke_token", "helios_revoke_token", "25 19", type_oid::kVoid, "-v--", 1,

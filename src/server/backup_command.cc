@@ -7,9 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "server/archive_command.h"
 #include "server/start.h"
 #include "shell/shell.h"
 #include "storage/backup.h"
+#include "sys/files.h"
 #include "sys/machine.h"
 
 namespace helios::server {
@@ -38,7 +40,47 @@ int Usage(std::string_view message) {
   return kExitUsage;
 }
 
-std::string Size(uint64_t bytes) {
+Status List(const std::string& directory) {
+  HELIOS_TRY(const std::vector<kv::Backup> backups, kv::ListBackups(directory));
+  for (const kv::Backup& backup : backups) {
+    fmt::print("{:>6}  {:%Y-%m-%d %H:%M:%S} UTC  {:>9}, {} of it new\n", backup.number,
+               fmt::gmtime(backup.taken_at_s), SizeText(backup.byte_count),
+               SizeText(backup.new_byte_count));
+  }
+  return Status::Ok();
+}
+
+Status RestoreTo(const RestoreOrder& order) {
+  HELIOS_TRY(const kv::Backup restored,
+             storage::RestoreDataDirectory(order.backups, order.number, order.data_dir));
+  fmt::print(
+      "Restored backup {} of {:%Y-%m-%d %H:%M:%S} UTC ({}). Start it with\n\n"
+      "  heliosdb start --data-dir {}\n",
+      restored.number, fmt::gmtime(restored.taken_at_s), SizeText(restored.byte_count),
+      order.data_dir);
+  return Status::Ok();
+}
+
+Status RestoreOrList(const RestoreOrder& order) {
+  if (order.data_dir.empty() && !order.is_list && !order.is_verify) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("no data directory is named")
+        .Hint("heliosdb restore BACKUPS --data-dir DIR makes one at DIR.");
+  }
+  if (archive::MayBeArchive({.url = order.backups})) return RestoreFromArchive(order);
+  const archive::Location& store = order.store;
+  if (order.until.has_value() || order.is_verify ||
+      !(store.endpoint + store.region + store.credentials_file + store.authorities_file).empty()) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("\"{}\" is no archive", order.backups)
+        .Hint("--to, --verify and --archive-... are for what heliosdb start --archive writes.");
+  }
+  return order.is_list ? List(order.backups) : RestoreTo(order);
+}
+
+}  // namespace
+
+std::string SizeText(uint64_t bytes) {
   constexpr const char* kUnits[] = {"kB", "MB", "GB", "TB"};
   constexpr double kStep = 1024;
   double size = static_cast<double>(bytes) / kStep;
@@ -50,36 +92,9 @@ std::string Size(uint64_t bytes) {
   return fmt::format("{:.{}f} {}", size, size < 10 ? 1 : 0, kUnits[unit]);
 }
 
-Status List(const std::string& directory) {
-  HELIOS_TRY(const std::vector<kv::Backup> backups, kv::ListBackups(directory));
-  for (const kv::Backup& backup : backups) {
-    fmt::print("{:>6}  {:%Y-%m-%d %H:%M:%S} UTC  {:>9}, {} of it new\n", backup.number,
-               fmt::gmtime(backup.taken_at_s), Size(backup.byte_count),
-               Size(backup.new_byte_count));
-  }
-  return Status::Ok();
-}
-
-Status RestoreTo(const RestoreOrder& order) {
-  if (order.data_dir.empty()) {
-    return Error(ErrorCode::kConfigFileError)
-        .Message("no data directory is named")
-        .Hint("heliosdb restore BACKUPS --data-dir DIR makes one at DIR.");
-  }
-  HELIOS_TRY(const kv::Backup restored,
-             storage::RestoreDataDirectory(order.backups, order.number, order.data_dir));
-  fmt::print(
-      "Restored backup {} of {:%Y-%m-%d %H:%M:%S} UTC ({}). Start it with\n\n"
-      "  heliosdb start --data-dir {}\n",
-      restored.number, fmt::gmtime(restored.taken_at_s), Size(restored.byte_count), order.data_dir);
-  return Status::Ok();
-}
-
-}  // namespace
-
 std::string DescribeTaken(const kv::Backup& backup, const std::string& directory) {
   return fmt::format("backup {} in {}: {}, {} of it new", backup.number, directory,
-                     Size(backup.byte_count), Size(backup.new_byte_count));
+                     SizeText(backup.byte_count), SizeText(backup.new_byte_count));
 }
 
 int Backup(int argc, char** argv) {
@@ -118,7 +133,7 @@ int Backup(int argc, char** argv) {
 }
 
 int Restore(const RestoreOrder& order) {
-  const Status status = order.is_list ? List(order.backups) : RestoreTo(order);
+  const Status status = RestoreOrList(order);
   if (status.ok()) return kExitOk;
   PrintError(status);
   return kExitFailed;

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
+#include "archive/location.h"
 #include "kv/backup.h"
 #include "server/encryption_config.h"
 
@@ -18,11 +20,17 @@ struct RestoreOrder {
   std::string data_dir;
   uint32_t number = 0;  // 0: the newest.
   bool is_list = false;
+  // For an archive.
+  bool is_verify = false;
+  std::optional<std::string> until;
+  archive::Location store;  // Its URL is `backups`.
   EncryptionConfig keys;
 };
-// Makes a data directory from a backup, without a server. Returns the exit status.
+// Makes a data directory from a backup or an archive, without a server. Returns the exit status.
 int Restore(const RestoreOrder& order);
 
+// "1.2 GB".
+std::string SizeText(uint64_t bytes);
 // "backup 3 in /srv/backup: 1.2 GB, 30 MB of it new".
 std::string DescribeTaken(const kv::Backup& backup, const std::string& directory);
 

@@ -84,13 +84,32 @@ int Demo(const DemoOrder& order) {
 }
 
 void AddRestoreOptions(CLI::App* command, RestoreOrder* order) {
-  command->add_option("BACKUPS", order->backups, "The directory that heliosdb backup filled")
+  command
+      ->add_option("BACKUPS", order->backups,
+                   "The directory that heliosdb backup filled, or an archive: a directory or "
+                   "s3://BUCKET/PREFIX")
       ->required();
   command->add_option("--data-dir", order->data_dir, "Where the data go: an empty or new directory")
       ->type_name("DIR");
-  command->add_option("--backup", order->number, "Which backup (default: the newest)")
+  command->add_option("--backup", order->number, "Which backup, or base copy (default: the newest)")
       ->type_name("N");
-  command->add_flag("--list", order->is_list, "Only list the backups");
+  command->add_flag("--list", order->is_list, "Only list the backups, or what an archive has");
+  CLI::Option* const until =
+      command
+          ->add_option("--to", order->until,
+                       "Of an archive: the moment, as '2026-03-01 09:13:59Z' (default: the newest)")
+          ->type_name("TIME")
+          ->excludes("--list");
+  command->add_flag("--verify", order->is_verify, "Only read and check all of an archive")
+      ->excludes(until, "--data-dir", "--backup");
+  archive::Location& store = order->store;
+  command->add_option("--archive-endpoint", store.endpoint, "The store that speaks S3")
+      ->type_name("URL");
+  command->add_option("--archive-region", store.region, "Its region")->type_name("NAME");
+  command->add_option("--archive-credentials-file", store.credentials_file, "Its keys")
+      ->type_name("FILE");
+  command->add_option("--archive-ca-file", store.authorities_file, "Who may sign its certificate")
+      ->type_name("FILE");
 }
 
 int Start(const std::map<std::string, std::vector<std::string>>& texts) {
@@ -173,7 +192,8 @@ int RunCommandLine(int argc, char** argv) {
   DemoOrder tried;
   AddDemoOptions(demo, &tried);
   app.add_subcommand("backup", "Back up a running server (heliosdb backup --help)");
-  CLI::App* const restore = app.add_subcommand("restore", "Make a data directory from a backup");
+  CLI::App* const restore =
+      app.add_subcommand("restore", "Make a data directory from a backup or an archive");
   RestoreOrder order;
   AddRestoreOptions(restore, &order);
   CLI::App* const version = app.add_subcommand("version", "Print the version");

@@ -418,6 +418,7 @@ const std::vector<Setting>& AllSettings() {
     std::vector<Setting> all = MakeSettings();
     AddWatchSettings(&all);
     std::ranges::copy(LoginSettings(), std::back_inserter(all));
+    AddArchiveSettings(&all);
     return all;
   }();
   return settings;
@@ -484,6 +485,7 @@ Result<int64_t> ParseDuration(std::string_view text) {
   if (unit == "s" || unit.empty()) factor = 1'000'000;
   if (unit == "min") factor = 60'000'000;
   if (unit == "h") factor = 3'600'000'000;
+  if (unit == "d") factor = 86'400'000'000;
   const auto value = static_cast<int64_t>(*number);
   if (factor == 0 || value > INT64_MAX / 4 / factor) return invalid();
   return value * factor;
@@ -583,7 +585,7 @@ Status FinishConfig(ServerConfig* config) {
         "tls.cert_file and tls.key_file belong together: one of them is missing");
   }
   config->data_dir = sys::AbsolutePath(config->data_dir);
-  return Status::Ok();
+  return CheckArchive(config);
 }
 
 }  // namespace helios::server

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/status.h"
+#include "server/archive_config.h"
 #include "server/encryption_config.h"
 #include "server/login_config.h"
 #include "server/watch_config.h"
@@ -80,6 +81,7 @@ struct ServerConfig {
   EncryptionConfig keys;
   // Opened from `keys` when the server starts, and shared with its stores. Null: files are plain.
   std::shared_ptr<kv::Encryption> encryption;
+  ArchiveConfig archive;
   sys::LogOptions log;
   compute::ServerSettings::Texts session_settings;  // Parameters for every session.
 };
@@ -113,7 +115,7 @@ Status FinishConfig(ServerConfig* config);
 std::vector<std::string> SplitList(std::string_view text);
 // "512MB", "4GB", "60%" (of `whole`), "1048576". Units are powers of 1024.
 Result<uint64_t> ParseSize(std::string_view text, uint64_t whole);
-// "30s", "500ms", "2min", "1h"; a bare number is seconds.
+// "30s", "500ms", "2min", "1h", "7d"; a bare number is seconds.
 Result<int64_t> ParseDuration(std::string_view text);
 
 }  // namespace helios::server

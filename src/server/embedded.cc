@@ -17,6 +17,7 @@
 #include "exec/worker_pool.h"
 #include "hidb/local_carrier.h"
 #include "server/alerts.h"
+#include "server/archive_service.h"
 #include "server/backup_command.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
@@ -58,6 +59,7 @@ class Embedded final : public EmbeddedNode {
     node_options.directory = config.data_dir;
     node_options.memory_bytes = storage_bytes;
     node_options.lock_memory_bytes = lock_bytes;
+    node_options.is_archived = config.archive.is_on();
     if (cluster != nullptr) {
       HELIOS_TRY(cluster->Identify());
       node_options.groups = cluster;
@@ -95,15 +97,11 @@ class Embedded final : public EmbeddedNode {
     options.settings = settings_;
     options.ask_for_reload = &sys::ServerSignals::AskForReload;
     options.first_password = [&config] { return FirstPassword(config); };
-    options.take_backup = [this](const compute::BackupOrder& order) -> Result<std::string> {
-      HELIOS_TRY(const kv::Backup taken, node_->TakeBackup({.directory = order.directory,
-                                                            .note = {},
-                                                            .keep_count = order.keep_count,
-                                                            .is_canceled = order.is_canceled}));
-      return DescribeTaken(taken, order.directory);
-    };
+    HELIOS_TRY(OfferBackups(config, &options));
     options.read_server_view = [this](std::string_view view) {
       if (view == "helios_alerts") return AlertRows(sys::Metrics());
+      if (view == "pg_stat_archiver") return archive_->PgStatArchiverRows();
+      if (view == "helios_archive") return archive_->ArchiveRows();
       if (view == "helios_vector_indexes") return VectorIndexRows(*node_);
       return std::vector<compute::ServerViewRow>();
     };
@@ -131,6 +129,22 @@ class Embedded final : public EmbeddedNode {
   }
 
  private:
+  Status OfferBackups(const ServerConfig& config, compute::EngineOptions* options) {
+    HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
+    if (config.archive.is_on()) {
+      options->archive_now = std::bind_front(&ArchiveService::ArchiveNow, archive_.get());
+    }
+    options->take_backup = [this](const compute::BackupOrder& order) -> Result<std::string> {
+      HELIOS_TRY(const kv::Backup taken, node_->TakeBackup({.directory = order.directory,
+                                                            .note = {},
+                                                            .keep_count = order.keep_count,
+                                                            .is_canceled = order.is_canceled}));
+      archive_->NoteBackup();
+      return DescribeTaken(taken, order.directory);
+    };
+    return Status::Ok();
+  }
+
   // For tests that ask for them: several groups in this process share the memory of one.
   Status MakeGroups(storage::NodeOptions* options) {
     const char* const wish = std::getenv("HELIOSDB_GROUPS");
@@ -176,6 +190,7 @@ class Embedded final : public EmbeddedNode {
   std::optional<exec::StepExecutor> steps_;  // Nothing: there are no other groups.
   std::unique_ptr<LocalGroups> groups_;      // Null but in tests.
   std::unique_ptr<storage::Node> node_;
+  std::unique_ptr<ArchiveService> archive_;
   std::unique_ptr<ClusterStorage> cluster_storage_;  // Null: there are no other groups.
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.

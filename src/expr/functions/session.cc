@@ -35,6 +35,8 @@ constexpr std::string_view kNames[] = {
     "has_table_privilege",
     "has_tablespace_privilege",
     "has_type_privilege",
+    "helios_archive_base",
+    "helios_archive_sync",
     "helios_backup",
     "helios_create_token",
     "helios_revoke_token",

@@ -1,4 +1,5 @@
 // helios_backup(directory, keep): a copy of all data while they are in use.
+// helios_archive_sync() and helios_archive_base(): the archive gets what it lacks, now.
 
 #include "catalog/objects.h"
 #include "catalog/shards.h"
@@ -61,10 +62,30 @@ Status TakeBackup(SessionCall& call) {
   return call.ReturnText(told);
 }
 
+template <bool kWithBase>
+Status ArchiveNow(SessionCall& call) {
+  if (!call.state.IsSuperuser()) {
+    return Error(ErrorCode::kInsufficientPrivilege)
+        .Message("must be superuser to write to the archive");
+  }
+  const auto& archive_now = call.state.core().options.archive_now;
+  if (archive_now == nullptr) {
+    return Error(ErrorCode::kObjectNotInPrerequisiteState)
+        .Message("this server has no archive")
+        .Hint("Start it with --archive.");
+  }
+  const std::atomic<bool>& canceled = call.state.canceled();
+  HELIOS_TRY(const std::string until,
+             archive_now(kWithBase, [&canceled] { return canceled.load(); }));
+  return call.ReturnText(until);
+}
+
 }  // namespace
 
 void AddBackupFunctions(SessionFunctionTable* table) {
-  table->insert({{"helios_backup", TakeBackup}});
+  table->insert({{"helios_backup", TakeBackup},
+                 {"helios_archive_sync", ArchiveNow<false>},
+                 {"helios_archive_base", ArchiveNow<true>}});
 }
 
 }  // namespace helios::compute

@@ -1,0 +1,92 @@
+#include "server/archive_config.h"
+
+#include <cstdlib>
+
+#include "server/config.h"
+#include "sys/files.h"
+
+namespace helios::server {
+namespace {
+
+constexpr uint64_t kArchiveQueueBytesMin = 1 << 20;
+
+// An empty text, as from a variable that is not set, must not switch the archive off.
+template <std::string archive::Location::*kField>
+Status SetArchiveText(std::string_view text, ServerConfig* config) {
+  if (text.empty()) return Error(ErrorCode::kConfigFileError).Message("it is empty");
+  config->archive.location.*kField = text;
+  return Status::Ok();
+}
+
+template <int64_t ArchiveConfig::*kField>
+Status SetArchiveTime(std::string_view text, ServerConfig* config) {
+  HELIOS_TRY(config->archive.*kField, ParseDuration(text));
+  if (config->archive.*kField > 0) return Status::Ok();
+  return Error(ErrorCode::kConfigFileError).Message("it must be above 0");
+}
+
+Status SetArchiveQueueLimit(std::string_view text, ServerConfig* config) {
+  HELIOS_TRY(config->archive.queue_bytes_max, ParseSize(text, /*whole=*/0));
+  if (config->archive.queue_bytes_max >= kArchiveQueueBytesMin) return Status::Ok();
+  return Error(ErrorCode::kConfigFileError).Message("it must be a size of 1MB or more");
+}
+
+}  // namespace
+
+void AddArchiveSettings(std::vector<Setting>* settings) {
+  using archive::Location;
+  settings->insert(
+      settings->end(),
+      {{"archive.location", "--archive", "WHERE",
+        "Keeps every commit in a directory, or in s3://BUCKET/PREFIX (default none)",
+        SetArchiveText<&Location::url>},
+       {"archive.endpoint", "--archive-endpoint", "URL",
+        "The store that speaks S3 (default AWS_ENDPOINT_URL)", SetArchiveText<&Location::endpoint>},
+       {"archive.region", "--archive-region", "NAME", "Its region (default AWS_REGION, us-east-1)",
+        SetArchiveText<&Location::region>},
+       {"archive.credentials_file", "--archive-credentials-file", "FILE",
+        "Its keys, as in ~/.aws/credentials (default AWS_ACCESS_KEY_ID and its like)",
+        SetArchiveText<&Location::credentials_file>},
+       {"archive.ca_file", "--archive-ca-file", "FILE",
+        "Who may sign its certificate (default the system's authorities)",
+        SetArchiveText<&Location::authorities_file>},
+       {"archive.interval", "--archive-interval", "TIME",
+        "How often new commits go to the archive (default 2s)",
+        SetArchiveTime<&ArchiveConfig::interval_us>},
+       {"archive.base_interval", "--archive-base-interval", "TIME",
+        "How often all data are copied there (default 1d)",
+        SetArchiveTime<&ArchiveConfig::base_interval_us>},
+       {"archive.keep", "--archive-keep", "TIME", "How far back a restore can go (default 7d)",
+        SetArchiveTime<&ArchiveConfig::keep_us>},
+       {"archive.queue_limit", "--archive-queue-limit", "SIZE",
+        "Disk space for commits that wait for the archive (default 4GB)", SetArchiveQueueLimit}});
+}
+
+Status CheckArchive(ServerConfig* config) {
+  if (!config->archive.is_on()) {
+    for (const auto& [key, text] : config->given) {
+      if (!key.starts_with("archive.")) continue;
+      return Error(ErrorCode::kConfigFileError)
+          .Message("{} says nothing without archive.location, or --archive", key);
+    }
+    return Status::Ok();
+  }
+  const bool has_groups = config->only_stores || !config->data_groups.empty() ||
+                          sys::PathExists(config->data_dir + "/CLUSTER") ||
+                          std::getenv("HELIOSDB_GROUPS") != nullptr ||
+                          std::getenv("HELIOSDB_SHARDS") != nullptr;
+  if (has_groups) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("an archive is not supported in a cluster with data groups")
+        .Hint("Leave --archive out, and back the cluster up with pg_dump.");
+  }
+  HELIOS_TRY(config->archive.location, archive::CompleteLocation(config->archive.location));
+  if ((config->archive.location.url + "/").starts_with(config->data_dir + "/")) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("the archive must not lie in the data directory")
+        .Hint("It is of use once that directory is lost: name another disk or machine.");
+  }
+  return Status::Ok();
+}
+
+}  // namespace helios::server
