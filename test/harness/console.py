@@ -127,6 +127,6 @@ class Client:
         answer = json.loads(self.post("sql/start", editor=editor, mode=mode, text=text, parameters=0)[1])
         events = answer["events"]
         while not answer["has_ended"]:
-            answer = json.loads(self.post("sql/follow", id=answer["id"], next=answer["next"])[1])
+            answer = json.loads(self.post("sql/follow", editor=editor, id=answer["id"], next=answer["next"])[1])
             events += answer["events"]
         return events

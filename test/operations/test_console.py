@@ -238,7 +238,8 @@ def test_statements_lead_to_their_plans(server: HeliosServer, tab: Tab) -> None:
         admin.query("SELECT pg_sleep(1.1) AS nap")
     tab.go("statements")
     tab.page.get_by_role("link", name="max(sold)").click()
-    expect(tab.page.get_by_text("The statement is another role's")).to_be_visible()
+    expect(tab.page.get_by_text("as shop in helios")).to_be_visible()
+    expect(tab.page.get_by_text("the statement has not run")).to_be_visible()
     tab.page.get_by_label("$1").fill("7")
     tab.page.get_by_role("button", name="Measure").click()
     expect(tab.page.locator(".step", has_text="sales")).to_contain_text("80 rows")
@@ -248,6 +249,38 @@ def test_statements_lead_to_their_plans(server: HeliosServer, tab: Tab) -> None:
     look(tab, "statements-slow")
     tab.page.get_by_role("link", name="AS nap").click()
     expect(tab.page.get_by_text("the statement has not run")).to_be_visible()
+
+
+def test_functions_of_a_statement_never_get_its_readers_rights(server: HeliosServer, tab: Tab) -> None:
+    with server.info.connect() as admin:
+        admin.query("CREATE ROLE author LOGIN; CREATE SCHEMA AUTHORIZATION author")
+        with server.info.with_user("author").connect() as author:
+            author.query("""CREATE FUNCTION author.whoami() RETURNS text IMMUTABLE LANGUAGE plpgsql AS $$
+                BEGIN RAISE NOTICE 'called as % for %', current_user, session_user; RETURN ''; END $$""")
+            author.query("SELECT author.whoami()")
+        tab.go("statements")
+        tab.page.get_by_role("link", name="SELECT author.whoami()", exact=True).click()
+        expect(tab.page.get_by_text("the statement has not run")).to_be_visible()
+        tab.page.get_by_role("button", name="Measure").click()
+        expect(tab.page.get_by_text("called as").first).to_contain_text("called as author for author")
+        admin.query("ALTER ROLE author NOLOGIN")
+    tab.page.reload()
+    expect(tab.page.get_by_text("Read it before you press Plan")).to_be_visible()
+    expect(tab.page.get_by_role("status")).to_be_empty()
+
+
+def test_the_overview_tells_of_backup_archive_and_keys(start_server: Start, open_tab: Open, tmp_path: Path) -> None:
+    key = tmp_path / "key"
+    key.write_text("5a" * 32)
+    key.chmod(0o600)
+    server = start_server("--archive", str(tmp_path / "archive"), "--encryption-key-file", str(key))
+    with server.info.connect() as admin:
+        admin.query(f"SELECT helios_backup('{tmp_path}/backup')")
+        admin.query("SELECT helios_archive_sync()")
+    tab = open_tab(server.http_port)
+    tiles = tab.log_in().locator(".tiles")
+    expect(tiles).to_contain_text(re.compile(r"Last backup(Just now|.* ago).*ArchivingUntil 2.*EncryptionOnKey 1"))
+    look(tab, "overview-protected")
 
 
 def test_an_estimate_ends_exact(tab: Tab) -> None:

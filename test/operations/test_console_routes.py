@@ -134,9 +134,11 @@ def test_sessions_and_statements_belong_to_their_login(server: HeliosServer, cli
     started = client.post("sql/start", editor=editor, mode="run", text="SELECT pg_sleep(600)", parameters=0)
     statement = json.loads(started[1])["id"]
     ann = Client(server.http_port).log_in("ann", "a")
-    assert ann.post("sql/follow", id=statement, next=0)[0] == ann.post("sql/cancel", id=statement)[0] == 404
+    for route in ("sql/follow", "sql/cancel"):
+        assert ann.post(route, editor=editor, id=statement, next=0)[0] == 404
+    assert ann.post("editor/open", role="helios")[0] == client.post("editor/open", role="pg_monitor")[0] == 403
     assert ann.post("sql/start", editor=editor, mode="run", text="SELECT 1", parameters=0)[0] == 410
-    assert client.post("sql/cancel", id=statement)[0] == 200
+    assert client.post("sql/cancel", editor=editor, id=statement)[0] == 200
 
 
 @pytest.mark.parametrize("begin", ["", "BEGIN"])

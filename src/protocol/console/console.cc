@@ -86,6 +86,15 @@ Status RunPage(const std::vector<BoundQuery>& page, gateway::QueryRun& run,
   return Status::Ok();
 }
 
+Status RequireSuperuser(gateway::QueryRun& run) {
+  HELIOS_TRY(const gateway::ResultPtr found,
+             run.Execute("/* console */ SELECT rolname FROM pg_roles "
+                         "WHERE rolname = session_user AND rolsuper"));
+  if (found->row_count() == 1) return Status::Ok();
+  return Error(ErrorCode::kInsufficientPrivilege)
+      .Message("only a superuser opens a session as another role");
+}
+
 }  // namespace
 
 struct Console::Call {
@@ -182,30 +191,39 @@ Console::Answer Console::LogOut(const Call& call) {
   return response;
 }
 
-Console::Answer Console::ReadPage(const Call& call) {
+Status Console::RunFixed(const Call& call, gateway::Work work) {
   HELIOS_TRY(const std::string database, call.Database());
-  HELIOS_TRY(std::vector<BoundQuery> page, BindPage(call.route, call.request, call.fields));
   HELIOS_TRY(const gateway::SessionPtr session, call.visit->PageSession(call.request, database));
-  const auto transcript = std::make_shared<Transcript>();
-  auto work = [this, page = std::move(page), transcript](gateway::QueryRun& run) {
-    const int64_t start_us = clock_.MonotonicMicros();
-    Status status = RunPage(page, run, gateway_.queries(), *transcript);
-    transcript->Add(fmt::format(R"({{"elapsed_us":{}}})", clock_.MonotonicMicros() - start_us));
-    return status;
-  };
   HELIOS_TRY(const gateway::QueryPtr query,
              session->Start(std::move(work), {.timeout_us = kPageTimeoutUs}));
   const bool has_ended = query->Wait(2 * kPageTimeoutUs);
   gateway_.queries().Forget(*query);
   if (!has_ended) return Error(ErrorCode::kQueryCanceled).Message("the page takes too long");
-  HELIOS_TRY(query->status());
+  return query->status();
+}
+
+Console::Answer Console::ReadPage(const Call& call) {
+  HELIOS_TRY(std::vector<BoundQuery> page, BindPage(call.route, call.request, call.fields));
+  const auto transcript = std::make_shared<Transcript>();
+  auto work = [&queries = gateway_.queries(), &clock = clock_, page = std::move(page),
+               transcript](gateway::QueryRun& run) {
+    const int64_t start_us = clock.MonotonicMicros();
+    Status status = RunPage(page, run, queries, *transcript);
+    transcript->Add(fmt::format(R"({{"elapsed_us":{}}})", clock.MonotonicMicros() - start_us));
+    return status;
+  };
+  HELIOS_TRY(RunFixed(call, std::move(work)));
   uint64_t first_event = 0;
   return JsonAnswer(fmt::format(R"({{"events":{}}})", transcript->ReadFrom(&first_event)));
 }
 
+// Planning a text may call its author's functions. In a session of the author, those get no rights
+// of the reader. SET ROLE would not do, since a function can undo it.
 Console::Answer Console::OpenEditor(const Call& call) {
   HELIOS_TRY(const std::string database, call.Database());
-  HELIOS_TRY(const int64_t number, call.visit->OpenEditor(call.request, database));
+  HELIOS_TRY(const std::optional<std::string> role, call.fields.Find("role"));
+  if (role.has_value()) HELIOS_TRY(RunFixed(call, RequireSuperuser));
+  HELIOS_TRY(const int64_t number, call.visit->OpenEditor(call.request, database, role));
   return JsonAnswer(fmt::format(R"({{"editor":{}}})", number));
 }
 
@@ -237,7 +255,8 @@ Console::Answer Console::StartStatement(const Call& call) {
 
 Result<gateway::QueryPtr> Console::FindStatement(const Call& call) {
   HELIOS_TRY(const std::string id, call.fields.Text("id"));
-  gateway::QueryPtr query = gateway_.queries().Find(id, call.visit->facts().identity.user);
+  HELIOS_TRY(const int64_t editor, call.fields.Number("editor", INT64_MAX));
+  gateway::QueryPtr query = gateway_.queries().Find(id, call.visit->RoleOfEditor(editor));
   if (query != nullptr && query->note<Transcript>() != nullptr) return query;
   return Error(ErrorCode::kUndefinedObject).Message("the statement is not known any more");
 }

@@ -42,6 +42,8 @@ class Console {
   Answer StartStatement(const Call& call);
   Answer FollowStatement(const Call& call);
   Answer CancelStatement(const Call& call);
+  // Runs the work in the page session of the call's database, and waits for its end.
+  Status RunFixed(const Call& call, gateway::Work work);
   Result<gateway::QueryPtr> FindStatement(const Call& call);
   http::Response Report(gateway::Query& query, uint64_t first_event);
 

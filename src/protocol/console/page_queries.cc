@@ -19,11 +19,12 @@ constexpr PageQuery kPageQueries[] = {
        ORDER BY 1)"},
 
     {"GET", "overview", "alerts", "SELECT name, severity, message FROM helios_alerts"},
-    {"GET", "overview", "archive", "SELECT * FROM helios_archive"},
+    {"GET", "overview", "archive", "SELECT state, problem, archived_until FROM helios_archive"},
     {"GET", "overview", "encryption", "SELECT * FROM helios_encryption"},
     {"GET", "overview", "states", kStatesSql},
     {"GET", "overview", "statements", R"(
-       SELECT queryid::text, left(query, 300) AS query, calls, total_exec_time
+       SELECT concat_ws('_', queryid, userid, dbid) AS id, left(query, 300) AS query, calls,
+              total_exec_time
        FROM pg_stat_statements
        WHERE queryid IS NOT NULL AND query NOT LIKE '/* console */%'
        ORDER BY total_exec_time DESC LIMIT 5)"},
@@ -69,9 +70,10 @@ constexpr PageQuery kPageQueries[] = {
      "statements",
      "statements",
      R"(
-       SELECT queryid::text, pg_get_userbyid(userid) AS usename, datname,
-              left(query, 1000) AS query, calls, total_exec_time, mean_exec_time, max_exec_time,
-              rows, total_exec_time / nullif(sum(total_exec_time) OVER (), 0) AS share,
+       SELECT concat_ws('_', queryid, userid, dbid) AS id, pg_get_userbyid(userid) AS usename,
+              datname, left(query, 1000) AS query, calls, total_exec_time, mean_exec_time,
+              max_exec_time, rows,
+              total_exec_time / nullif(sum(total_exec_time) OVER (), 0) AS share,
               count(*) OVER () AS total
        FROM pg_stat_statements LEFT JOIN pg_database d ON d.oid = dbid
        WHERE queryid IS NOT NULL AND query NOT LIKE '/* console */%'
@@ -100,11 +102,10 @@ constexpr PageQuery kPageQueries[] = {
        SELECT pg_get_userbyid(userid)::text AS usename, datname::text, query, calls,
               mean_exec_time AS duration_ms
        FROM pg_stat_statements LEFT JOIN pg_database d ON d.oid = dbid
-       WHERE queryid::text = $1::text
+       WHERE concat_ws('_', queryid, userid, dbid) = $1::text AND queryid IS NOT NULL
        UNION ALL
        SELECT usename::text, datname::text, query, NULL, duration_ms FROM helios_slow_statements
-       WHERE 'run-' || id = $1
-       ORDER BY calls DESC LIMIT 1)",
+       WHERE 'run-' || id = $1 AND query <> '<insufficient privilege>')",
      {"id"}},
 
     {"GET", "progress", "running", R"(

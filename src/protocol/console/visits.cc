@@ -71,14 +71,28 @@ Result<gateway::SessionPtr> Visit::PageSession(const http::Request& request,
   return session;
 }
 
-Result<int64_t> Visit::OpenEditor(const http::Request& request, const std::string& database) {
+Result<int64_t> Visit::OpenEditor(const http::Request& request, const std::string& database,
+                                  const std::optional<std::string>& role) {
   compute::SessionOptions options = OptionsFor(request, database);
-  options.settings = {{"application_name", "console SQL"}};
-  HELIOS_TRY(const gateway::SessionPtr session,
-             gateway_.OpenSession(facts_.identity, std::move(options)));
+  gateway::Identity identity = facts_.identity;
+  // The logs then tell who has really been there.
+  options.settings = {{"application_name", role ? "console of " + identity.user : "console SQL"}};
+  if (role.has_value()) identity.user = *role;
+  const Result<gateway::SessionPtr> session =
+      gateway_.OpenSession(std::move(identity), std::move(options));
+  if (!session.ok() && role.has_value()) {
+    return Error(ErrorCode::kInsufficientPrivilege).Message("{}", session.status().info().message);
+  }
+  HELIOS_TRY(session.status());
   const std::lock_guard lock(mutex_);
-  HELIOS_TRY(Keep(session, ""));
+  HELIOS_TRY(Keep(*session, ""));
   return last_number_;
+}
+
+std::string Visit::RoleOfEditor(int64_t number) {
+  const std::lock_guard lock(mutex_);
+  const auto kept = sessions_.find(number);
+  return (kept == sessions_.end() ? facts_.identity : kept->second.session->identity()).user;
 }
 
 Result<gateway::SessionPtr> Visit::FindEditor(int64_t number) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,8 +33,12 @@ class Visit {
   // soon after its last use. Errors as of Gateway::OpenSession.
   Result<gateway::SessionPtr> PageSession(const http::Request& request,
                                           const std::string& database);
-  // Opens a session for a person's own SQL, and returns its number. Errors as above.
-  Result<int64_t> OpenEditor(const http::Request& request, const std::string& database);
+  // Opens a session for a person's own SQL, and returns its number. Errors as above. With `role`
+  // it is a session of that role, and 42501 if the role cannot have one. That requires a superuser.
+  Result<int64_t> OpenEditor(const http::Request& request, const std::string& database,
+                             const std::optional<std::string>& role);
+  // Also of a session that has ended by itself. The login's role, if there is no such editor.
+  std::string RoleOfEditor(int64_t number);
   // 08006, or the reason why it has ended.
   Result<gateway::SessionPtr> FindEditor(int64_t number);
   void CloseEditor(int64_t number);

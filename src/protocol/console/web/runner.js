@@ -12,17 +12,26 @@ const RESULTS_MAX = 50;
 // transaction: I (none), T (open) or E (failed).
 export class Runner extends Store {
   #editor = null;
-  #id = null;
+  #statement = null;
   #isCanceled = false;
 
-  constructor(database) {
+  // role: a superuser may have the session opened as another role.
+  constructor(database, role) {
     super({ run: null, transaction: 'I' });
     this.database = database;
-    addEventListener('pagehide', () => this.close());
+    this.role = role;
+  }
+
+  #onLeave = () => this.close();
+
+  async open() {
+    this.#editor ??= (await ask('POST', 'editor/open', { database: this.database, role: this.role })).editor;
+    addEventListener('pagehide', this.#onLeave);
   }
 
   // Cancels what runs, and rolls back. The next run opens a new session.
   close() {
+    removeEventListener('pagehide', this.#onLeave);
     if (this.#editor === null) return;
     // If the request is lost, the session ends by being idle.
     ask('POST', 'editor/close', { editor: this.#editor }, { keepalive: true }).catch(() => {});
@@ -33,7 +42,7 @@ export class Runner extends Store {
   cancel() {
     this.#isCanceled = true;
     // It may just have ended.
-    if (this.#id) ask('POST', 'sql/cancel', { id: this.#id }).catch(() => {});
+    if (this.#statement) ask('POST', 'sql/cancel', this.#statement).catch(() => {});
   }
 
   // parameters: a text or null for each $n.
@@ -45,13 +54,13 @@ export class Runner extends Store {
     try {
       const values = Object.fromEntries(parameters.map((value, index) => [`p${index + 1}`, value]));
       let answer = await this.#start({ mode, text, parameters: parameters.length, ...values });
-      this.#id = answer.id;
+      this.#statement = { id: answer.id, editor: this.#editor ?? 0 };
       if (this.#isCanceled) this.cancel();
       for (;;) {
         for (const event of answer.events) this.#take(run, event);
         if (answer.has_ended) break;
         this.set({ run });
-        answer = await ask('POST', 'sql/follow', { id: this.#id, next: answer.next });
+        answer = await ask('POST', 'sql/follow', { ...this.#statement, next: answer.next });
       }
       const document = run.results[0]?.rows.map(([line]) => line).join('\n');
       if (mode !== 'run' && document && !run.error) run.plan = readPlan(document);
@@ -59,13 +68,13 @@ export class Runner extends Store {
       this.cancel();
       run.error = error instanceof SyntaxError ? { message: 'the answer is too large to draw' } : error;
     }
-    this.#id = null;
+    this.#statement = null;
     run.isRunning = false;
     this.set({ run });
   }
 
   async #start(fields) {
-    this.#editor ??= (await ask('POST', 'editor/open', { database: this.database })).editor;
+    await this.open();
     try {
       return await ask('POST', 'sql/start', { editor: this.#editor, ...fields });
     } catch (error) {

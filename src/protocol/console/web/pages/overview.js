@@ -9,7 +9,7 @@ import { sessionCount } from './activity.js';
 import { planLink } from './statements.js';
 import { DiskTile } from './storage.js';
 
-const LATE_ARCHIVE_SECONDS = 60;
+const ARCHIVE_TONES = { archiving: 'good', failing: 'bad', broken: 'bad', following: '' };
 const HEALTH = { ready: ['Healthy', 'good'], 'read-only': ['Read-only', 'warn'] };
 
 const ofWires = (name) => [`heliosdb_pg_${name}`, `heliosdb_mysql_${name}`];
@@ -41,16 +41,16 @@ function BackupTile({ now }) {
 }
 
 const Hidden = ({ label, part }) =>
-  html`<${Tile} label=${label} value="–">${part?.error && sentence(part.error.message)}<//>`;
+  html`<${Tile} label=${label} value="–">${part?.error && (part.error.code === '42501' ? 'For members of pg_monitor' : sentence(part.error.message))}<//>`;
 
-function ArchiveTile({ archive, now }) {
+function ArchiveTile({ archive }) {
   if (!archive || archive.error) return html`<${Hidden} label="Archive" part=${archive} />`;
   if (archive.rows.length === 0) return html`<${Tile} label="Archive" value="Off">No recovery to a point in time<//>`;
-  if (now.heliosdb_archive_broken) return html`<${Tile} label="Archive" value="Broken" tone="bad">Commits are missing in it<//>`;
-  const lag = now.heliosdb_archive_lag_seconds;
-  const isLate = lag > LATE_ARCHIVE_SECONDS;
-  return html`<${Tile} label="Archive" value=${isLate ? 'Behind' : 'Up to date'} tone=${isLate ? 'warn' : 'good'}>
-    Lag ${duration(1000 * lag)}, ${bytes(now.heliosdb_archive_queue_bytes)} queued
+  const [{ state, problem, archived_until: until }] = archive.rows;
+  let note = state === 'following' ? 'The leader writes it' : 'Nothing can be restored yet';
+  if (until) note = `Until ${moment(until)}`;
+  return html`<${Tile} label="Archive" value=${sentence(state)} tone=${ARCHIVE_TONES[state] ?? 'warn'}>
+    <span class="clamped" title=${problem}>${problem ? sentence(problem) : note}</span>
   <//>`;
 }
 
@@ -71,7 +71,7 @@ const ALERT_COLUMNS = [
   { title: 'Alert', kind: 'prose', cell: (row) => html`${sentence(row.message)} <span class="muted small">${row.name}</span>` },
 ];
 const STATEMENT_COLUMNS = [
-  { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.queryid, row.query) },
+  { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.id, row.query) },
   { title: 'Calls', kind: 'number', cell: (row) => count(row.calls) },
   { title: 'Total', kind: 'number', cell: (row) => duration(row.total_exec_time) },
 ];
@@ -97,7 +97,7 @@ export function OverviewPage({ server }) {
       <//>
       <${DiskTile} />
       <${BackupTile} now=${now} />
-      <${ArchiveTile} archive=${archive} now=${now} />
+      <${ArchiveTile} archive=${archive} />
       <${EncryptionTile} encryption=${encryption} />
     </div>
     <div class="pair">

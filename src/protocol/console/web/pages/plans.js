@@ -6,15 +6,44 @@ import { app, useStore } from '../store.js';
 import { Empty, Loading, Problem } from '../widgets.js';
 import { parametersFor, Workbench } from '../workbench.js';
 
-function Planner({ database, query, startsAtOnce, children }) {
+function Planner({ runner, query, children }) {
   const [text, setText] = useState(query);
-  const runner = useMemo(() => new Runner(database), []);
+  const where = html`<span class="muted">as ${runner.role ?? app.state.login.user} in ${runner.database}</span>`;
+  return html`<${Workbench} runner=${runner} modes=${['plan', 'measure']} text=${text} onText=${setText} tools=${where}>
+    ${children}
+  <//>`;
+}
+
+// Planning may call functions. Those of another role must not get the reader's rights unasked, so
+// the text is planned at once only in a session of its author.
+function AuthorsPlanner({ row: { datname, usename, query } }) {
+  const [chosen, choose] = useState();
   useEffect(() => {
-    if (startsAtOnce) runner.run('plan', query, parametersFor(query));
-    return () => runner.close();
+    const isOwn = usename === app.state.login.user;
+    const authors = new Runner(datname, isOwn ? null : usename);
+    const readers = new Runner(datname);
+    let isShown = true;
+    authors.open().then(
+      () => {
+        if (!isShown) return authors.close();
+        choose({ runner: authors });
+        return authors.run('plan', query, parametersFor(query));
+      },
+      (refusal) => choose({ runner: readers, refusal }),
+    );
+    return () => {
+      isShown = false;
+      authors.close();
+      readers.close();
+    };
   }, []);
-  return html`<${Workbench} runner=${runner} modes=${['plan', 'measure']} text=${text} onText=${setText}
-                            tools=${html`<span class="muted">in ${database}</span>`}>${children}<//>`;
+  if (!chosen) return html`<${Loading} />`;
+  return html`<${Planner} runner=${chosen.runner} query=${query}>
+    <${Empty} title="Read it before you press Plan">
+      It is planned with your rights, and so are the functions that it calls. There is no session as ${usename}:
+      ${` ${chosen.refusal?.message}.`}
+    <//>
+  <//>`;
 }
 
 function KnownStatement({ id }) {
@@ -24,27 +53,25 @@ function KnownStatement({ id }) {
   const [row] = statement.rows;
   if (!row) return html`<${Empty} title="The statement is not known any more"><a href="#/statements">All statements</a><//>`;
   const time = duration(row.duration_ms);
-  // Planning may call functions. Those of another role must not get the reader's rights unasked.
-  const isOwn = row.usename === app.state.login.user;
   return html`
     <p class="muted">
       ${`${row.usename} ran it ${row.calls == null ? `in ${time}` : `${plural(row.calls, 'time')}, in ${time} on average`}.`}
       ${' The plan is made now, and may differ from the one that ran.'}
     </p>
-    <${Planner} database=${row.datname} query=${row.query} startsAtOnce=${isOwn}>
-      <${Empty} title="Read it first, then press Plan">
-        The statement is another role's. It is planned with your rights, and so are the functions that it calls.
-      <//>
-    <//>`;
+    <${AuthorsPlanner} row=${row} />`;
+}
+
+function NewStatement({ database }) {
+  const runner = useMemo(() => new Runner(database), []);
+  useEffect(() => () => runner.close(), []);
+  return html`<${Planner} runner=${runner} query="">
+    <${Empty} title="Where does a statement spend its time?">
+      Write one above, or pick one of the <a href="#/statements">costliest statements</a>. A statement that writes is never run here.
+    <//>
+  <//>`;
 }
 
 export function PlansPage({ id }) {
   const { database } = useStore(app);
-  if (id) return html`<${KnownStatement} id=${id} />`;
-  return html`<${Planner} key=${database} database=${database} query="">
-    <${Empty} title="Where does a statement spend its time?">
-      Write one above, or pick one of the <a href="#/statements">costliest statements</a>. Nothing on this page
-      writes.
-    <//>
-  <//>`;
+  return id ? html`<${KnownStatement} id=${id} />` : html`<${NewStatement} key=${database} database=${database} />`;
 }

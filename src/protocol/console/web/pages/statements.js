@@ -15,10 +15,9 @@ const TOTALS = {
   route: 'statements',
   part: 'statements',
   order: 'total_exec_time',
-  id: (row) => `${row.queryid} ${row.usename} ${row.datname}`,
   empty: 'Statements appear here once they have run. Those that differ only in their values are one entry.',
   columns: [
-    { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.queryid, row.query) },
+    { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.id, row.query) },
     { title: 'Share of time', cell: (row) => html`<div class="meter"><${Bar} share=${row.share} /><span>${percent(row.share)}</span></div>` },
     sortable('Total', 'total_exec_time', duration),
     sortable('Calls', 'calls', count),
@@ -33,7 +32,6 @@ const SLOW = {
   route: 'slow',
   part: 'runs',
   order: 'started',
-  id: (row) => row.id,
   empty: 'Each slow run appears here by itself, with the values that it had.',
   columns: [
     { title: 'Statement', kind: 'wide', cell: (row) => planLink(`run-${row.id}`, row.query) },
@@ -52,7 +50,7 @@ function StatementList({ view }) {
   return html`
     <${Problem} error=${page.error} />
     <${Card} title=${view.title} note="choose one for its plan" tools=${html`<${Search} label="Search statements" list=${list} />`}>
-      <${Table} label=${view.title} part=${page[view.part]} columns=${view.columns} id=${view.id} list=${list} empty=${empty} />
+      <${Table} label=${view.title} part=${page[view.part]} columns=${view.columns} id=${(row) => row.id} list=${list} empty=${empty} />
     <//>`;
 }
 
