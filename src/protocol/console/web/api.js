@@ -1,11 +1,14 @@
 // The routes below api/. Errors are thrown as objects with code, message, detail and hint.
 import { useEffect, useState } from './vendor/htm-preact.js';
-import { app, useStore } from './store.js';
+import { app, Store, useStore } from './store.js';
 
 // A page waits this many times as long as the server has worked for it: 1 % of a processor.
 const REST_FACTOR = 100;
 const REST_MS_MAX = 60_000;
 const NUMBER_TYPE = /^(smallint|integer|bigint|real|double precision|numeric(\(.*\))?)$/;
+
+// When the page's figures have last come.
+export const freshness = new Store({ time: null });
 
 export const isNumberType = (type) => NUMBER_TYPE.test(type);
 
@@ -76,20 +79,20 @@ export function repeat(step) {
   };
 }
 
-// The parts of a route, kept fresh, and `error` when the newest request has failed. Without a route
-// nothing is asked. With `everyMs` 0 it is asked once.
+// The parts of a route, kept fresh, and `error` when the newest request has failed. With `everyMs` 0
+// it is asked once.
 export function usePage(route, fields = {}, everyMs = 2000) {
   const { database, refreshes } = useStore(app);
   const [known, setKnown] = useState({});
   const subject = `${database}/${route}`;
   useEffect(() => {
-    if (!route) return undefined;
     // The first request also plans the statements, so the less costly of the last two counts.
     let lastWorkMs = 0;
     return repeat(async (isStopped) => {
       try {
         const page = await askPage('GET', route, fields);
         if (!isStopped()) setKnown({ subject, page });
+        if (route !== 'server') freshness.set({ time: Date.now() });
         const restMs = Math.min(REST_FACTOR * Math.min(page.workMs, lastWorkMs), REST_MS_MAX);
         lastWorkMs = page.workMs;
         return everyMs && Math.max(everyMs, restMs);

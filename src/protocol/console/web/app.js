@@ -1,6 +1,7 @@
 // The frame around the pages: login, navigation, database, theme and keys.
 import { html, render, useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from './vendor/htm-preact.js';
-import { ask, usePage } from './api.js';
+import { ask, freshness, usePage } from './api.js';
+import { clock } from './format.js';
 import { watchMetrics } from './metrics.js';
 import { ActivityPage } from './pages/activity.js';
 import { LoginPage } from './pages/login.js';
@@ -97,6 +98,7 @@ function Sidebar({ current, server }) {
 
 function TopBar({ page, id, databases }) {
   const { database, isPaused } = useStore(app);
+  const { time } = useStore(freshness);
   const title = useRef();
   // Readers of screens learn of the new page, and Tab goes on from its top.
   useLayoutEffect(() => {
@@ -108,7 +110,8 @@ function TopBar({ page, id, databases }) {
     <h1 ref=${title} tabindex="-1">${page.title}</h1>
     <div class="tools">
       ${!page.isStill &&
-      html`<button onClick=${() => app.set({ isPaused: !isPaused })}>
+      html`<span class="muted">${time && `as of ${clock(time)}`}</span>
+        <button onClick=${() => app.set({ isPaused: !isPaused })}>
           <${Icon} name=${isPaused ? 'play' : 'pause'} />${isPaused ? 'Resume' : 'Pause'}
         </button>
         <button onClick=${refresh}><${Icon} name="refresh" />Refresh</button>`}

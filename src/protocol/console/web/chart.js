@@ -1,5 +1,6 @@
 // Charts over uPlot.
 import { html, useLayoutEffect, useRef, useState } from './vendor/htm-preact.js';
+import { clock } from './format.js';
 import { app, useStore } from './store.js';
 
 // A canvas knows no variables of CSS, so an element resolves them.
@@ -35,14 +36,14 @@ const axis = (color, more) => ({
   ticks: { show: false },
   ...more,
 });
-const clock = (seconds) => new Date(seconds * 1000).toLocaleTimeString('sv');
+const timesOf = (_, ticks) => ticks.map((seconds) => clock(1000 * seconds));
 
 // One value over time, with the newest value or the one under the pointer above it.
 export function TimeChart({ title, data, format }) {
   const [pointed, setPointed] = useState(null);
   const value = data[1][pointed ?? data[1].length - 1];
   const makeOptions = (color) => ({
-    padding: [8, 8, 0, 0],
+    padding: [14, 8, 0, 0],
     cursor: { y: false, drag: { x: false, y: false } },
     hooks: { setCursor: [(plot) => setPointed(plot.cursor.idx)] },
     scales: {
@@ -50,14 +51,14 @@ export function TimeChart({ title, data, format }) {
       y: { range: (_, __, max) => [0, max > 0 ? max * 1.15 : 1] },
     },
     axes: [
-      axis(color, { size: 22, space: 100, grid: { show: false }, values: (_, ticks) => ticks.map(clock) }),
+      axis(color, { size: 22, space: 100, grid: { show: false }, values: timesOf }),
       axis(color, { size: 60, space: 24, values: (_, ticks) => ticks.map(format) }),
     ],
     series: [{}, { stroke: color('data'), fill: color('data-soft'), width: 1.5, points: { show: false } }],
   });
   return html`<div class="chart">
     <div class="chart-head"><span class="muted">${title}</span><strong>${format(value)}</strong></div>
-    <${Plot} label="${title} over time" height=${104} data=${data} makeOptions=${makeOptions} />
+    <${Plot} label="${title} over time" height=${120} data=${data} makeOptions=${makeOptions} />
   </div>`;
 }
 

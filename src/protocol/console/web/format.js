@@ -40,4 +40,5 @@ export const ago = known((time) => {
 });
 // Swedish writes dates as ISO 8601 does.
 export const moment = known((time) => new Date(time).toLocaleString('sv'));
+export const clock = known((time) => new Date(time).toLocaleTimeString('sv'));
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);

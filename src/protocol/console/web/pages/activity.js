@@ -6,6 +6,8 @@ import { Badge, Card, Choice, Empty, OwnOnly, Problem, Search, Sql, State, Table
 // So many of the sessions that wait behind one other are listed.
 const WAITERS_MAX = 8;
 const INDENT_MAX = 6;
+// As the LIMIT of the route.
+const WAITERS_READ_MAX = 200;
 
 const sessionLink = (pid) => html`<a href="#/progress/${pid}">${pid}</a>`;
 
@@ -60,7 +62,9 @@ function Blocking({ waits, stopButton }) {
     { title: 'Last statement', kind: 'wide', cell: (row) => html`<${Sql} text=${row.query} />` },
     { title: 'Action', cell: (row) => row.pid > 0 && stopButton(row) },
   ];
-  return html`<${Card} title="Who blocks whom" note="${plural(waiterCount, 'session')} waiting">
+  const listed = rows.filter((row) => row.depth > 0).length;
+  const note = `${waiterCount >= WAITERS_READ_MAX ? 'at least ' : ''}${plural(waiterCount, 'session')} waiting`;
+  return html`<${Card} title="Who blocks whom" note=${listed < waiterCount ? `${note}, ${listed} listed` : note}>
     <${Table} label="Who blocks whom" part=${{ rows }} columns=${columns} id=${(row) => row.pid} />
   <//>`;
 }

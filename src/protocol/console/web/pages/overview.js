@@ -37,7 +37,7 @@ function BackupTile({ now }) {
   const time = 1000 * now.heliosdb_backup_last_success_timestamp_seconds;
   return time > 0
     ? html`<${Tile} label="Last backup" value=${sentence(ago(time))}>${moment(time)}<//>`
-    : html`<${Tile} label="Last backup" value="None known" tone="warn"><code>heliosdb backup</code> takes one<//>`;
+    : html`<${Tile} label="Last backup" value="None known" tone="warn">Run <code>heliosdb backup</code><//>`;
 }
 
 const Hidden = ({ label, part }) =>

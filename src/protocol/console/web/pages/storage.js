@@ -47,7 +47,7 @@ function Tables() {
     { title: 'Indexes', kind: 'number', cell: (row) => bytes(row.index_bytes) },
     { title: 'Format', cell: (row) => html`<${Badge}>${row.storage_format}<//>` },
     { title: 'In segments', kind: 'number', cell: (row) => percent(Math.min(1, row.segment_rows / row.row_count)) },
-    { title: 'Changed since', kind: 'number', cell: (row) => count(row.changed_rows) },
+    { title: 'Changed rows', kind: 'number', cell: (row) => count(row.changed_rows) },
     { title: 'Compression', kind: 'number', cell: (row) => ratio(row.ratio) },
   ];
   const empty = html`<${Empty} title=${list.fields.search ? 'No table matches' : 'This database has no tables'}>
