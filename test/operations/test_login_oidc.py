@@ -43,7 +43,7 @@ class Provider(http.server.ThreadingHTTPServer):
         key = key or self.keys[0]
         usual = {"iss": self.issuer, "aud": "db", "sub": "ann", "exp": int(time.time()) + 600}
         present = {name: value for name, value in (usual | claims).items() if value is not None}
-        return jwt.encode({"alg": algorithm, "kid": key.kid}, present, key, algorithms=[algorithm])
+        return jwt.encode({"alg": algorithm, "kid": key.kid or "first"}, present, key, algorithms=[algorithm])
 
 
 class Documents(http.server.BaseHTTPRequestHandler):
