@@ -72,6 +72,7 @@ EVENTS = [
     ("SELECT lo_get(7)", ["read 7"]),
     ("SELECT lo_put(7, 0, 'x')", ["write 7"]),
     ("SELECT loread(lo_open(7, 262144), 3)", ["read 7"]),
+    ("SELECT lo_unlink(7)", ["write 7"]),
     ("CREATE TABLE copy AS TABLE pay", ["ddl CREATE TABLE AS", "read pay"]),
     ("ALTER TABLE copy ADD COLUMN b int", ["ddl ALTER TABLE"]),
     ("TRUNCATE copy", ["ddl TRUNCATE TABLE"]),

@@ -125,6 +125,8 @@ Status Unlink(SessionCall& call) {
     return Error(ErrorCode::kInsufficientPrivilege)
         .Message("must be owner of large object {}", oid);
   }
+  HELIOS_TRY(
+      AuditLargeObject(call.state, *call.catalog.Current(), AsObject(object), /*writes=*/true));
   CloseDescriptorsOf(call.session.portals(), oid);
   HELIOS_TRY(objects.Drop(oid));
   return call.ReturnInt4(1);
