@@ -7,16 +7,18 @@ import datetime as dt
 import os
 import secrets
 import shutil
+import subprocess
 import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import psycopg
 import pytest
-from archive_ledger import Ledger, ask, heliosdb, now, restored, sync
+from archive_ledger import Ledger, Row, ask, heliosdb, now, restored, sync
 from archive_store import KEY_ID, REGION, SECRET, Store
 from harness.group import Group
 from harness.helios import HeliosServer
+from harness.paths import POSTGRES_BIN
 from harness.target import wait_until
 
 MOMENT_COUNT = int(os.environ.get("HELIOSDB_ARCHIVE_MOMENTS", "6"))
@@ -318,3 +320,56 @@ def test_an_encrypted_server_seals_its_archive(start_server: Start, archive: Pat
     with restored(archive, *keys, options=keys) as new:
         assert ask(new.info.dsn, "SELECT count(*) FROM secret") == (2,)
         assert not any(b"in the log" in path.read_bytes() for path in new.data_dir.rglob("*") if path.is_file())
+
+
+MANY_KINDS = (
+    "CREATE EXTENSION vector",
+    "CREATE TABLE doc (id serial PRIMARY KEY, words text[], body text, embedding vector(2))",
+    (
+        "INSERT INTO doc (words, body, embedding) SELECT ARRAY['w' || n % 50], repeat(md5(n::text), n % 200), "
+        "ARRAY[n, 1]::vector FROM generate_series(1, 3000) n"
+    ),
+    "SELECT helios_archive_base()",
+    "CREATE INDEX CONCURRENTLY ON doc USING gin (words)",
+    "CREATE INDEX ON doc USING hnsw (embedding vector_l2_ops)",
+    "UPDATE doc SET body = body || 'x', words = words || 'new'::text WHERE id % 3 <> 0",
+    "DELETE FROM doc WHERE id % 7 = 0",
+    "VACUUM doc",
+    "SELECT lo_from_bytea(4711, 'a large object')",
+    "CREATE TABLE emptied AS SELECT generate_series(1, 100) AS n",
+    "TRUNCATE emptied",
+    "INSERT INTO emptied VALUES (1)",
+    "CREATE DATABASE gone",
+    "DROP DATABASE gone",
+    "CREATE ROLE clerk LOGIN PASSWORD 'secret'",
+)
+
+
+def test_a_restore_has_all_that_concurrent_clients_have_done(start_server: Start, archive: Path) -> None:
+    server = start_server("--archive", str(archive))
+    dsn = server.info.dsn
+    sync(dsn)
+    subprocess.run([POSTGRES_BIN / "pgbench", "-qi", dsn], check=True, capture_output=True)
+    with subprocess.Popen([POSTGRES_BIN / "pgbench", "-nc4", "-t300", dsn], stdout=subprocess.DEVNULL) as clients:
+        for statement in MANY_KINDS:
+            ask(dsn, statement)
+    assert clients.returncode == 0
+
+    def contents(running: HeliosServer) -> tuple[list[bytes], Row]:
+        command = [POSTGRES_BIN / "pg_dumpall", "-l", "helios", "-d", running.info.dsn]
+        lines = subprocess.run(command, check=True, capture_output=True).stdout.splitlines()
+        # After a crash a sequence is ahead, and each dump has a random key.
+        kept = sorted(line for line in lines if b"setval" not in line and b"restrict " not in line)
+        searches = (
+            "SELECT (SELECT count(*) FROM doc WHERE words @> '{w8, new}'), "
+            "(SELECT id FROM doc ORDER BY embedding <-> '[699.9, 1]' LIMIT 1)"
+        )
+        return kept, ask(running.info.dsn, searches)
+
+    expected = contents(server)
+    # The machine is lost. Nobody has asked the server to ship.
+    await_view(dsn, "queue_bytes = 0")
+    server.kill()
+    with restored(archive) as new:
+        assert contents(new) == expected
+        assert ask(new.info.dsn, "SELECT nextval('doc_id_seq') > 3000") == (True,)
