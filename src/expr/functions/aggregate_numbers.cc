@@ -259,6 +259,12 @@ AggregateFunction MakeCount() {
   function.update_one = Count::UpdateOne;
   return function;
 }
+// It looks only at which values are NULL, so numerics need not be encoded for it.
+AggregateFunction MakeCountOfValues() {
+  AggregateFunction function = MakeCount();
+  function.takes_scaled = true;
+  return function;
+}
 template <bool kAverage>
 AggregateFunction MakeSumInterval() {
   AggregateFunction function = Base<SumInterval<kAverage>>();
@@ -280,7 +286,7 @@ void AddBits(std::string_view type, std::vector<AggregateEntry>* entries) {
 std::vector<AggregateEntry> MakeEntries() {
   std::vector<AggregateEntry> entries = {
       {"count", "", MakeCount()},
-      {"count", "2276", MakeCount()},
+      {"count", "2276", MakeCountOfValues()},
       {"sum", "21", Fixed<SumToInt64, int16_t>()},
       {"sum", "23", Fixed<SumToInt64, int32_t>()},
       {"sum", "20", Fixed<SumToNumeric, int64_t>()},
