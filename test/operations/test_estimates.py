@@ -26,6 +26,7 @@ CREATE TABLE early PARTITION OF parts FOR VALUES FROM (0) TO (400);
 CREATE TABLE late PARTITION OF parts FOR VALUES FROM (400) TO (2000);
 INSERT INTO parts SELECT * FROM sales;
 CREATE TABLE shops AS SELECT n AS shop, 'town "' || n % 3 || '"' AS town FROM generate_series(0, 99) AS n;
+CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
 CREATE ROLE clerk LOGIN;
 """
 
@@ -82,6 +83,7 @@ def test_a_cursor_gives_ever_closer_bounds(db: psycopg.Connection) -> None:
         "SELECT region, sum(price), sum(day) FILTER (WHERE shop < 9) FROM mixed GROUP BY 1 ORDER BY 2 DESC",
         "SELECT count(*), 'r' || region, shop < 5 FROM sales GROUP BY region, 3 ORDER BY avg(price)",
         "SELECT nullif(region, 0), count(nullif(shop, 1)) FROM in_rows GROUP BY 1 ORDER BY 1",
+        "SELECT chr(65 + shop % 2 * 32 + region) COLLATE any_case, count(price) FROM sales GROUP BY 1 ORDER BY 1",
         "SELECT region, avg(price) FROM parts WHERE day > 100 GROUP BY 1 ORDER BY 1",
         "SELECT town, sum(price) FROM shops JOIN parts USING (shop) GROUP BY 1 ORDER BY 1",
         "SELECT town, sum(price) FROM shops JOIN sales USING (shop) WHERE price = 70 GROUP BY 1 ORDER BY 1",
@@ -157,6 +159,29 @@ def test_all_answers_are_of_the_cursors_snapshot(server: HeliosServer, db: psyco
     db.execute("DELETE FROM changing WHERE id % 1000 = 4")
     last = Answer(*db.execute("FETCH ALL FROM c").fetchall()[-1])
     assert last.rows == [{"count": {"estimate": 399_999, "low": 399_999, "high": 399_999}}]
+
+
+@pytest.mark.parametrize("change", ["DROP TABLE leaving", "TRUNCATE leaving"])
+def test_a_table_that_goes_between_two_fetches_ends_the_estimate(
+    server: HeliosServer, db: psycopg.Connection, change: str
+) -> None:
+    db.execute("DROP TABLE IF EXISTS leaving; CREATE TABLE leaving AS SELECT id FROM sales")
+    db.execute("VACUUM leaving")
+    db.execute("BEGIN; DECLARE c CURSOR FOR SELECT * FROM helios_estimate('SELECT count(*) FROM leaving')")
+    db.execute("SAVEPOINT before_lock; FETCH 1 FROM c; ROLLBACK TO before_lock")
+    with psycopg.connect(server.info.dsn, autocommit=True) as other:
+        other.execute(change)
+    with pytest.raises(psycopg.errors.ObjectNotInPrerequisiteState):
+        db.execute("FETCH ALL FROM c")
+
+
+def test_in_a_large_table_neighbours_are_one_unit(db: psycopg.Connection) -> None:
+    db.execute("CREATE TABLE large AS SELECT n FROM generate_series(1, 8500000) AS n")
+    db.execute("VACUUM large")
+    first, *_, last = answers(db, "SELECT count(*), sum(n) FROM large")
+    assert first.share_read == pytest.approx(16 * 2 * 8192 / 8_500_000, rel=0.05)
+    assert first.cells()[(), "count"].estimate == 8_500_000
+    assert last.cells()[(), "sum"].estimate == 8_500_000 * 8_500_001 // 2
 
 
 def test_rights_and_row_security_hold(server: HeliosServer, db: psycopg.Connection) -> None:

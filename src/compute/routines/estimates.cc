@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/stack.h"
+#include "catalog/objects.h"
 #include "compute/session_impl.h"
 #include "sql/parser/parser.h"
 
@@ -26,6 +27,7 @@ class EstimateRows : public expr::TableFunctionState {
   }
   Status Next(Chunk* out) override {
     const Frames::RoutineScope running(session_.state().frames(), frame_);
+    HELIOS_TRY(WithContext(RequireSameTables()));
     return WithContext(rows_->Next(out));
   }
 
@@ -37,9 +39,31 @@ class EstimateRows : public expr::TableFunctionState {
     }
     const sql::ast::Statement& query = *statements[0].statement;
     QueryRunner& runner = session_.runner();
-    HELIOS_TRY(const QueryRunner::PlanPtr plan,
+    HELIOS_TRY(plan_,
                runner.PlanLocked([&] { return runner.MakeEstimatePlan(query, confidence); }));
-    HELIOS_TRY(rows_, runner.Start(plan, {}));
+    planned_in_ = session_.catalog().Current();
+    HELIOS_TRY(rows_, runner.Start(plan_, {}));
+    return Status::Ok();
+  }
+
+  // The locks are younger than the cursor, so ROLLBACK TO may have released them between two
+  // fetches. The rows of a table that was dropped or rewritten since are being erased.
+  Status RequireSameTables() {
+    SessionCatalog& catalog = session_.catalog();
+    for (const sql::plan::TableLockNeed& need : plan_->locks) {
+      HELIOS_TRY(catalog.LockTable(need.object, need.mode, need.name));
+    }
+    HELIOS_TRY(catalog.Rebase());
+    const std::shared_ptr<const catalog::Snapshot> now = catalog.Current();
+    for (const sql::plan::TableLockNeed& need : plan_->locks) {
+      const catalog::Table* const planned = planned_in_->FindTable(static_cast<Oid>(need.object));
+      const catalog::Table* const table = now->FindTable(static_cast<Oid>(need.object));
+      if (planned == nullptr || (table != nullptr && table->storage_id == planned->storage_id)) {
+        continue;
+      }
+      return Error(ErrorCode::kObjectNotInPrerequisiteState)
+          .Message("\"{}\" was dropped or rewritten while an estimate was reading it", need.name);
+    }
     return Status::Ok();
   }
 
@@ -55,6 +79,8 @@ class EstimateRows : public expr::TableFunctionState {
   SessionImpl& session_;
   RoutineFrame frame_;
   const std::string text_;
+  QueryRunner::PlanPtr plan_;
+  std::shared_ptr<const catalog::Snapshot> planned_in_;  // Shared with the session's catalog.
   std::unique_ptr<RowSource> rows_;
 };
 

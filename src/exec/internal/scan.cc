@@ -511,7 +511,7 @@ void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,
   shared->Reset();
   shared->opened = true;
   for (GivenMorsel& morsel : morsels) {
-    shared->parts.emplace_back().push_back(std::move(morsel.range));
+    shared->parts.push_back(std::move(morsel.ranges));
     shared->places.push_back(morsel.place);
   }
 }

@@ -33,9 +33,9 @@ Result<OperatorPtr> MakeScan(QueryState& query, const plan::ScanNode& node, Para
 using MakeSteps = std::function<Result<std::shared_ptr<const hidb::ScanSteps>>()>;
 Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& node,
                                     MakeSteps make_steps);
-// A range of row keys, and the Operator::input_place of its rows.
+// Ranges of row keys, disjoint and ascending, and the Operator::input_place of their rows.
 struct GivenMorsel {
-  hidb::KeyRange range;
+  std::vector<hidb::KeyRange> ranges;
   uint32_t place = 0;
 };
 // The group's copies of the scan read these and nothing else, once they are opened anew.

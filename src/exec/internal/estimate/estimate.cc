@@ -20,12 +20,19 @@
 namespace helios::exec {
 namespace {
 
-// Whether some rows of the large table may not come through the node.
+// Whether the node is meant to drop rows. A join by keys alone mostly looks each row's partner up.
 bool MayDropRows(const plan::Node& node) {
   if (node.kind == plan::NodeKind::kScan) {
-    return static_cast<const plan::ScanNode&>(node).filter != nullptr;
+    const auto& scan = static_cast<const plan::ScanNode&>(node);
+    return scan.filter != nullptr || !scan.bounds.empty();
   }
-  return node.kind == plan::NodeKind::kFilter || node.kind == plan::NodeKind::kJoin ||
+  if (node.kind == plan::NodeKind::kJoin) {
+    const auto& join = static_cast<const plan::JoinNode&>(node);
+    const bool gives_pairs =
+        join.join_type == plan::JoinType::kInner || join.join_type == plan::JoinType::kLeft;
+    if (!gives_pairs || join.condition != nullptr) return true;
+  }
+  return node.kind == plan::NodeKind::kFilter ||
          std::ranges::any_of(node.children, [](const auto& child) { return MayDropRows(*child); });
 }
 

@@ -14,11 +14,21 @@ namespace {
 
 // Fewer units tell too little of the variance between them.
 constexpr size_t kFirstRoundUnits = 16;
-// Rounds grow by half, up to so many units or to such a part of all, whichever is more.
+// Rounds grow by half, up to so many of storage's units or to such a part of all, whichever is
+// more.
 constexpr size_t kRoundUnitsMax = 512;
 constexpr size_t kRoundCountMax = 32;
-// In the last round, up to so many neighbours are read together.
-constexpr size_t kJoinedUnitsMax = 16;
+// Each unit that is read by itself costs a scan of its own, and a look at all groups. Two things
+// keep that a small part of the whole:
+// - In large tables, neighbours are one unit, as long as enough are left and few are left over.
+// - Once enough units are read, a rest that takes a moment is read in one round, in larger morsels.
+constexpr size_t kSpanMax = 8;
+constexpr size_t kJoinedUnitsMin = 512;
+constexpr size_t kLeftOverShare = 32;
+constexpr size_t kEnoughUnits = 120;
+constexpr size_t kLastRoundUnitsMax = 1024;
+constexpr size_t kMorselUnitsMax = 16;
+constexpr size_t kMorselCountMin = 16;
 // A scan with more ranges than this looks up keys.
 constexpr size_t kSampledRangesMax = 16;
 // Scans that cut their own morsels have smaller places.
@@ -29,6 +39,7 @@ constexpr uint32_t kFirstUnitPlace = uint32_t{1} << 31;
 Result<UnitOrder> UnitOrder::Make(QueryState& query, const plan::Node& input, uint64_t seed) {
   UnitOrder order;
   HELIOS_TRY(order.AddTables(query, input));
+  order.JoinUnits();
   order.order_.resize(order.units_.size());
   std::iota(order.order_.begin(), order.order_.end(), 0);
   sys::Random random(seed);
@@ -74,11 +85,48 @@ Status UnitOrder::AddTable(QueryState& query, const plan::ScanNode& scan) {
   return Status::Ok();
 }
 
+// Whether the unit begins where the one before it ends.
+bool UnitOrder::Follows(size_t position) const {
+  return position > 0 && units_[position - 1].table == units_[position].table &&
+         units_[position - 1].range.end == units_[position].range.begin;
+}
+
+size_t UnitOrder::CountJoined(size_t span) const {
+  size_t count = 0;
+  size_t run = 0;
+  for (size_t position = 0; position < units_.size(); ++position) {
+    run = Follows(position) ? run + 1 : 1;
+    if (run % span == 0) ++count;
+  }
+  return count;
+}
+
+void UnitOrder::JoinUnits() {
+  for (span_ = kSpanMax; span_ > 1; span_ /= 2) {
+    if (units_.size() / span_ < kJoinedUnitsMin) continue;
+    if (units_.size() - CountJoined(span_) * span_ <= units_.size() / kLeftOverShare) break;
+  }
+  if (span_ == 1) return;
+  std::vector<Unit> joined;
+  for (size_t first = 0, end = 0; first < units_.size(); first = end) {
+    end = first + 1;
+    while (end < units_.size() && end - first < span_ && Follows(end)) ++end;
+    Unit unit{units_[first].table, {units_[first].range.begin, units_[end - 1].range.end}};
+    if (end - first == span_) {
+      joined.push_back(std::move(unit));
+    } else {
+      tables_[unit.table].other_rows.push_back(std::move(unit.range));
+    }
+  }
+  units_ = std::move(joined);
+}
+
 size_t UnitOrder::NextRoundSize() const {
-  const size_t most = std::max(kRoundUnitsMax, units_.size() / kRoundCountMax);
+  const size_t left = units_.size() - read_count_;
+  if (read_count_ >= kEnoughUnits && left * span_ <= kLastRoundUnitsMax) return left;
+  const size_t most = std::max(kRoundUnitsMax / span_, units_.size() / kRoundCountMax);
   const size_t size = read_count_ == 0 ? kFirstRoundUnits : std::min(read_count_ / 2, most);
   // Few units that are left over say little, and are not worth a round.
-  const size_t left = units_.size() - read_count_;
   return left < 2 * size ? left : size;
 }
 
@@ -90,22 +138,25 @@ void UnitOrder::BeginRound(ParallelGroup& group) {
   std::vector<std::vector<GivenMorsel>> morsels(tables_.size());
   for (size_t table = 0; is_first && table < tables_.size(); ++table) {
     for (hidb::KeyRange& range : tables_[table].other_rows) {
-      morsels[table].push_back({std::move(range), kNoUnit});
+      morsels[table].push_back({{std::move(range)}, kNoUnit});
     }
   }
   // The order within a round changes no answer.
   std::ranges::sort(round);
-  size_t joined_count = 0;
-  for (const uint32_t position : round) {
-    Unit& unit = units_[position];
+  const size_t morsel_units =
+      is_last ? std::clamp<size_t>(round.size() / kMorselCountMin, 1, kMorselUnitsMax / span_) : 1;
+  for (size_t i = 0; i < round.size(); ++i) {
+    Unit& unit = units_[round[i]];
     std::vector<GivenMorsel>& own = morsels[unit.table];
-    if (is_last && !own.empty() && own.back().range.end == unit.range.begin &&
-        !unit.range.begin.empty() && ++joined_count < kJoinedUnitsMax) {
-      own.back().range.end = std::move(unit.range.end);
-      continue;
+    if (i % morsel_units == 0 || unit.table != units_[round[i - 1]].table) {
+      own.push_back({.place = is_last ? kNoUnit : kFirstUnitPlace + round[i]});
     }
-    joined_count = 0;
-    own.push_back({std::move(unit.range), is_last ? kNoUnit : kFirstUnitPlace + position});
+    std::vector<hidb::KeyRange>& ranges = own.back().ranges;
+    if (!ranges.empty() && ranges.back().end == unit.range.begin) {
+      ranges.back().end = std::move(unit.range.end);
+    } else {
+      ranges.push_back(std::move(unit.range));
+    }
   }
   for (size_t table = 0; table < tables_.size(); ++table) {
     if (is_first && tables_[table].has_own_way) continue;

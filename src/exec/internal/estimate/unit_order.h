@@ -43,11 +43,16 @@ class UnitOrder {
 
   Status AddTables(QueryState& query, const plan::Node& node);
   Status AddTable(QueryState& query, const plan::ScanNode& scan);
+  // How many units there would be if each were `span` neighbours.
+  size_t CountJoined(size_t span) const;
+  void JoinUnits();
+  bool Follows(size_t position) const;
   size_t NextRoundSize() const;
 
   std::vector<Table> tables_;
   std::vector<Unit> units_;      // By table and key.
   std::vector<uint32_t> order_;  // Positions in `units_`.
+  size_t span_ = 1;              // So many of storage's units are one here.
   size_t read_count_ = 0;
   bool has_begun_ = false;
 };

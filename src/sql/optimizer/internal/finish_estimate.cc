@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "expr/collation.h"
 #include "sql/optimizer/estimates.h"
 #include "sql/optimizer/internal/split_aggregate.h"
 #include "sql/plan/estimate_node.h"
@@ -13,6 +14,33 @@
 
 namespace helios::sql::optimizer {
 namespace {
+
+bool IsCollationCall(const expr::Expr& expression, expr::CollationFunction function) {
+  return expression.kind == expr::ExprKind::kFunction &&
+         expr::As<expr::FunctionExpr>(expression).function == expr::GetCollationFunction(function);
+}
+
+// Where a collation holds different texts to be equal, the least of them stands for its group.
+bool SpellsGroup(const plan::AggregateNode::Call& call, const plan::AggregateNode& aggregate) {
+  if (call.function->name != "min" || call.arguments.size() != 1 ||
+      !IsCollationCall(*call.arguments[0], expr::CollationFunction::kTextKey)) {
+    return false;
+  }
+  return std::ranges::any_of(aggregate.groups, [&call](const expr::ExprPtr& group) {
+    return IsCollationCall(*group, expr::CollationFunction::kKey) &&
+           std::ranges::equal(group->children, call.arguments[0]->children,
+                              [](const auto& a, const auto& b) { return expr::Equal(*a, *b); });
+  });
+}
+
+// The positions of all other calls. Each becomes a measure.
+std::vector<size_t> EstimatedCallsOf(const plan::AggregateNode& aggregate) {
+  std::vector<size_t> calls;
+  for (size_t call = 0; call < aggregate.calls.size(); ++call) {
+    if (!SpellsGroup(aggregate.calls[call], aggregate)) calls.push_back(call);
+  }
+  return calls;
+}
 
 Status CheckEstimatedCall(const plan::AggregateNode::Call& call) {
   const std::string_view name = call.function->name;
@@ -45,27 +73,29 @@ Status CheckEstimatedAggregate(const plan::AggregateNode& aggregate) {
       (sets.size() == 1 && sets[0].size() != aggregate.groups.size())) {
     return CannotEstimate("GROUPING SETS, ROLLUP or CUBE", "Only plain GROUP BY can be estimated.");
   }
-  if (aggregate.calls.empty()) {
+  const std::vector<size_t> calls = EstimatedCallsOf(aggregate);
+  if (calls.empty()) {
     return CannotEstimate("a query without aggregates",
                           "Only sum, count and avg can be estimated.");
   }
-  for (const plan::AggregateNode::Call& call : aggregate.calls) {
-    HELIOS_TRY(CheckEstimatedCall(call));
-  }
+  for (const size_t call : calls) HELIOS_TRY(CheckEstimatedCall(aggregate.calls[call]));
   return Status::Ok();
 }
 
 // What a column above the aggregate has to do with its calls.
 struct CallUse {
-  std::optional<uint32_t> call;  // It is this one's result.
+  std::optional<uint32_t> measure;  // It is this one's result.
   bool uses_calls = false;
 };
 
 std::vector<CallUse> CallUsesOf(const plan::Node& node) {
   if (node.kind == plan::NodeKind::kAggregate) {
     const auto& aggregate = static_cast<const plan::AggregateNode&>(node);
-    std::vector<CallUse> uses(aggregate.groups.size());
-    for (uint32_t call = 0; call < aggregate.calls.size(); ++call) uses.push_back({call, true});
+    std::vector<CallUse> uses(aggregate.groups.size() + aggregate.calls.size());
+    uint32_t measure = 0;
+    for (const size_t call : EstimatedCallsOf(aggregate)) {
+      uses[aggregate.groups.size() + call] = {measure++, true};
+    }
     return uses;
   }
   std::vector<CallUse> below = CallUsesOf(*node.children[0]);
@@ -77,7 +107,7 @@ std::vector<CallUse> CallUsesOf(const plan::Node& node) {
       if (part.kind != expr::ExprKind::kColumn) return true;
       const CallUse& input = below[expr::As<expr::ColumnExpr>(part).index];
       use.uses_calls |= input.uses_calls;
-      if (&part == expression.get()) use.call = input.call;
+      if (&part == expression.get()) use.measure = input.measure;
       return true;
     });
   }
@@ -90,7 +120,7 @@ Result<std::vector<plan::EstimateNode::Column>> EstimatedColumnsOf(const plan::P
   std::set<std::string> names;
   for (size_t i = 0; i < plan.output.size(); ++i) {
     const std::string& name = plan.output[i].name;
-    if (uses[i].uses_calls && !uses[i].call.has_value()) {
+    if (uses[i].uses_calls && !uses[i].measure.has_value()) {
       return CannotEstimate("an expression over aggregates",
                             fmt::format("Column {} has no bounds. Select the aggregates "
                                         "themselves, and compute inside their parentheses.",
@@ -100,7 +130,7 @@ Result<std::vector<plan::EstimateNode::Column>> EstimatedColumnsOf(const plan::P
     for (int number = 2; !names.insert(own).second; ++number) {
       own = fmt::format("{}_{}", name, number);
     }
-    columns.push_back({std::move(own), uses[i].call});
+    columns.push_back({std::move(own), uses[i].measure});
   }
   return columns;
 }
@@ -137,13 +167,15 @@ std::vector<uint32_t> HandOnGroups(plan::Node& node) {
 }
 
 // Requires: the aggregate is a final one. A call merges a sum or a count, or for avg both.
-std::vector<plan::EstimateNode::Measure> MeasuresOf(const plan::AggregateNode& aggregate) {
+std::vector<plan::EstimateNode::Measure> MeasuresOf(const plan::AggregateNode& aggregate,
+                                                    const std::vector<size_t>& calls) {
   const auto call_of = [&aggregate](const expr::ExprPtr& argument) {
     return static_cast<uint32_t>(expr::As<expr::ColumnExpr>(*argument).index -
                                  aggregate.groups.size());
   };
   std::vector<plan::EstimateNode::Measure> measures;
-  for (const plan::AggregateNode::Call& call : aggregate.calls) {
+  for (const size_t position : calls) {
+    const plan::AggregateNode::Call& call = aggregate.calls[position];
     measures.push_back({.call = call_of(call.arguments[0])});
     if (call.arguments.size() > 1) measures.back().divisor_call = call_of(call.arguments[1]);
   }
@@ -162,9 +194,10 @@ Status FinishEstimate(plan::Plan& plan, double confidence) {
   HELIOS_TRY(estimate->columns, EstimatedColumnsOf(plan));
   estimate->group_columns = HandOnGroups(*plan.root);
 
+  const std::vector<size_t> calls = EstimatedCallsOf(aggregate);
   plan::NodePtr partial = TakePartialAggregate(aggregate);
   HELIOS_CHECK(partial != nullptr);
-  estimate->measures = MeasuresOf(aggregate);
+  estimate->measures = MeasuresOf(aggregate, calls);
   auto so_far = std::make_unique<plan::WorkTableNode>();
   so_far->work_table = plan::EstimateNode::kWorkTable;
   TakeColumnsOf(*partial, so_far.get());
