@@ -69,6 +69,8 @@ def server() -> Iterator[HeliosServer]:
     with started.info.connect() as admin:
         admin.query(DATA)
         admin.query("VACUUM ANALYZE")
+        # Whether a run is slow must not depend on the machine.
+        admin.query("ALTER ROLE shop SET slow_statement_duration = -1")
     yield started
     started.close()
 
@@ -131,7 +133,8 @@ def test_each_page_with_ten_thousand_sessions_and_markup_in_names(server: Helios
         crowd[1].query('BEGIN; DELETE FROM "<script>" WHERE id = 1')
         for session in crowd[2:5]:
             send(session, 'UPDATE "<script>" SET id = id WHERE id = 1')
-        wait_until(lambda: value(crowd[0], "SELECT count(*) FROM pg_locks WHERE NOT granted") == "3", 30, "waits")
+        waiting = "SELECT count(DISTINCT pid) FROM pg_locks WHERE NOT granted"
+        wait_until(lambda: value(crowd[0], waiting) == "3", 30, "three waits")
         tab.page.get_by_label("Theme").select_option("dark")
         for name in reversed(PAGES):
             start = time.monotonic()
@@ -151,6 +154,19 @@ def test_each_page_with_ten_thousand_sessions_and_markup_in_names(server: Helios
         expect(tab.page.get_by_role("cell", name=MARKUP)).to_be_visible()
         look(tab, "full-storage-table")
         assert tab.page.locator("main :is(script, img, b)").count() == 0
+
+
+def test_each_page_works_for_a_plain_role(start_server: Start, open_tab: Open) -> None:
+    server = start_server(auth="scram")
+    with server.info.connect() as admin:
+        admin.query("CREATE ROLE ann LOGIN PASSWORD 'a'")
+    tab = open_tab(server.http_port)
+    tab.log_in("ann", "a")
+    for name in PAGES:
+        tab.go(name)
+        expect(tab.page.get_by_role("alert")).to_have_count(0)
+    tab.go("activity")
+    expect(tab.page.get_by_text("You see only your own sessions")).to_be_visible()
 
 
 def test_a_blocker_is_found_and_ended(server: HeliosServer, tab: Tab) -> None:
@@ -229,11 +245,13 @@ def test_a_measured_plan_shows_spilling_and_skipped_segments(tab: Tab) -> None:
     shares = [float(share) for share in re.findall(r"([\d.]+)%", heads)]
     expect(tab.page.locator(".step[aria-pressed=true]")).to_contain_text(f"{max(shares):.0f}%")
     look(tab, "sql-plan")
+    tab.run("Measure", "WITH nap AS MATERIALIZED (SELECT pg_sleep(0.3)::text FROM sales WHERE id = 1) TABLE nap")
+    expect(tab.page.locator(".ranks li").first).to_contain_text("sales")
 
 
 def test_statements_lead_to_their_plans(server: HeliosServer, tab: Tab) -> None:
     with server.info.with_user("shop").connect() as shop:
-        shop.query("SELECT max(sold) FROM sales WHERE customer = 7")
+        shop.query("SELECT max(sold) FROM sales WHERE customer = 7 AND sold >= date '2024-01-01'")
     with server.info.connect() as admin:
         admin.query("SELECT pg_sleep(1.1) AS nap")
     tab.go("statements")
@@ -241,6 +259,7 @@ def test_statements_lead_to_their_plans(server: HeliosServer, tab: Tab) -> None:
     expect(tab.page.get_by_text("as shop in helios")).to_be_visible()
     expect(tab.page.get_by_text("the statement has not run")).to_be_visible()
     tab.page.get_by_label("$1").fill("7")
+    tab.page.get_by_label("$2").fill("2024-01-01")
     tab.page.get_by_role("button", name="Measure").click()
     expect(tab.page.locator(".step", has_text="sales")).to_contain_text("80 rows")
     look(tab, "plans-measured")
@@ -305,6 +324,12 @@ def test_members_and_data_groups(open_tab: Open) -> None:
         expect(tab.page.get_by_text("streaming")).to_have_count(2)
         expect(tab.page.get_by_text("Whole")).to_be_visible()
         look(tab, "replication-group")
+        follower = open_tab(group.followers()[0].http_port)
+        follower.log_in("helios", leader.info.password)
+        follower.go("replication")
+        expect(follower.page.get_by_text("Only the leader knows the members")).to_be_visible()
+        expect(follower.page.get_by_role("alert")).to_have_count(0)
+        follower.page.close()
         tab.page.close()
     with Cluster() as cluster:
         with cluster.sql.info.connect() as admin:

@@ -99,9 +99,14 @@ constexpr PageQuery kPageQueries[] = {
      "plans/",
      "statement",
      R"(
-       SELECT pg_get_userbyid(userid)::text AS usename, datname::text, query, calls,
-              mean_exec_time AS duration_ms
-       FROM pg_stat_statements LEFT JOIN pg_database d ON d.oid = dbid
+       SELECT pg_get_userbyid(userid)::text AS usename, datname::text,
+              -- A slow run of it has the constants too.
+              coalesce((SELECT s.query FROM helios_slow_statements s
+                        WHERE s.queryid = p.queryid AND s.datname = d.datname
+                          AND s.usename = pg_get_userbyid(userid)
+                        ORDER BY s.id DESC LIMIT 1), p.query) AS query,
+              calls, mean_exec_time AS duration_ms
+       FROM pg_stat_statements p LEFT JOIN pg_database d ON d.oid = dbid
        WHERE concat_ws('_', queryid, userid, dbid) = $1::text AND queryid IS NOT NULL
        UNION ALL
        SELECT usename::text, datname::text, query, NULL, duration_ms FROM helios_slow_statements

@@ -1,6 +1,6 @@
 // Charts over uPlot.
 import { html, useLayoutEffect, useRef, useState } from './vendor/htm-preact.js';
-import { clock } from './format.js';
+import { bytes, clock } from './format.js';
 import { app, useStore } from './store.js';
 
 // A canvas knows no variables of CSS, so an element resolves them.
@@ -36,6 +36,7 @@ const axis = (color, more) => ({
   ticks: { show: false },
   ...more,
 });
+const POWERS_OF_TWO = Array.from({ length: 50 }, (_, exponent) => 2 ** exponent);
 const timesOf = (_, ticks) => ticks.map((seconds) => clock(1000 * seconds));
 
 // One value over time, with the newest value or the one under the pointer above it.
@@ -52,7 +53,12 @@ export function TimeChart({ title, data, format }) {
     },
     axes: [
       axis(color, { size: 22, space: 100, grid: { show: false }, values: timesOf }),
-      axis(color, { size: 60, space: 24, values: (_, ticks) => ticks.map(format) }),
+      axis(color, {
+        size: 60,
+        space: 24,
+        values: (_, ticks) => ticks.map(format),
+        ...(format === bytes && { incrs: POWERS_OF_TWO }),
+      }),
     ],
     series: [{}, { stroke: color('data'), fill: color('data-soft'), width: 1.5, points: { show: false } }],
   });

@@ -1,14 +1,14 @@
 // The answers of helios_estimate: each group's newest bounds, and how those of one have tightened.
 import { html, useState } from './vendor/htm-preact.js';
 import { BoundsChart } from './chart.js';
-import { count, figure, percent } from './format.js';
+import { allDigits, count, figure, percent } from './format.js';
 import { Bar, Choice, Empty, Table } from './widgets.js';
 
 const GROUPS_MAX = 50;
 
 const isEstimated = (value) => value !== null && typeof value === 'object';
 const finite = (value) => (Number.isFinite(value) ? value : null);
-const shown = (value) => (typeof value === 'string' ? value : figure(value));
+const shown = (value, format = figure) => (typeof value === 'string' ? value : format(value));
 
 // From a row of the mode "estimate".
 export function readAnswer([share, isExact, , result]) {
@@ -62,7 +62,11 @@ export function EstimatePicture({ answers }) {
     { title: 'Group', cell: pick },
     { title: measure, kind: 'number', cell: ({ row }) => shown(row[measure].estimate) },
     { title: 'Margin', kind: 'number', cell: ({ row }) => marginOf(row[measure], newest.isExact) },
-    { title: '95% bounds', kind: 'wide', cell: ({ row }) => html`<${Interval} value=${row[measure]} min=${min} max=${max} />` },
+    {
+      title: '95% bounds',
+      kind: 'wide',
+      cell: ({ row }) => html`<${Interval} value=${row[measure]} min=${min} max=${max} />`,
+    },
   ];
   return html`<div class="estimate">
     <div class="estimate-chart">
@@ -71,7 +75,10 @@ export function EstimatePicture({ answers }) {
         ${measures.length > 1 &&
         html`<${Choice} label="Column" options=${measures.map((one) => [one, one])} value=${measure} onChange=${setMeasure} />`}
       </div>
-      <p class="value">${shown(chosen[measure].estimate)} <span class="muted">${marginOf(chosen[measure], newest.isExact)}</span></p>
+      <p class="value">
+        ${shown(chosen[measure].estimate, newest.isExact ? allDigits : figure)}
+        <span class="muted">${marginOf(chosen[measure], newest.isExact)}</span>
+      </p>
       <${BoundsChart} label="Bounds of ${measure} for ${name}" data=${data} format=${figure} />
       <div class="meter"><${Bar} share=${newest.share} /><span>${percent(newest.share)} read</span></div>
     </div>

@@ -10,6 +10,7 @@ export const plural = (number, noun) => `${count(number)} ${noun}${number === 1 
 export const figure = known(
   formatter({ maximumSignificantDigits: 6, maximumFractionDigits: 0, roundingPriority: 'morePrecision' }),
 );
+export const allDigits = known(formatter({ maximumSignificantDigits: 15 }));
 export const percent = known((share) => {
   if (share > 0 && share < 0.001) return '<0.1%';
   return `${(100 * share).toFixed(share > 0 && share < 0.1 ? 1 : 0)}%`;

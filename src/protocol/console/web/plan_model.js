@@ -63,6 +63,16 @@ function factsOf(node, step) {
   ];
 }
 
+// A WITH query runs when it is first read, so the time of that scan includes it. The scan is taken
+// to be the slowest one. `steps` ends with those below `parent`.
+function discountSharedQueries(parent, steps) {
+  const scans = steps.slice(parent.id).filter((step) => step.name === 'CTE Scan');
+  for (const query of parent.children.slice(1).sort((left, right) => right.ms - left.ms)) {
+    const [slowest] = scans.sort((left, right) => right.own - left.own);
+    if (slowest) slowest.own = Math.max(0, slowest.own - query.ms);
+  }
+}
+
 // EXPLAIN gives the averages of loops. Loops are threads, which run side by side, or repetitions: on
 // the inner side of a nested loop and in subplans. Only repetitions add to the time that passes.
 function addStep(node, above, steps) {
@@ -73,6 +83,7 @@ function addStep(node, above, steps) {
     id: steps.length + 1,
     name: nameOf(node),
     subject: subjectOf(node),
+    node,
     isRepeated,
     ms: loops == null ? null : (node['Actual Total Time'] * loops) / Math.min(threads, loops || 1),
     rows: loops == null ? null : node['Actual Rows'] * loops,
@@ -87,8 +98,8 @@ function addStep(node, above, steps) {
   });
   const total = (of) => (above.isMeasured ? of.ms : of.cost) ?? 0;
   step.own = Math.max(0, step.children.reduce((rest, child) => rest - total(child), total(step)));
+  if (above.isMeasured && node['Node Type'] === 'With') discountSharedQueries(step, steps);
   step.marks = marksOf(node, step, above.mayStopEarly);
-  step.facts = factsOf(node, step);
   return step;
 }
 
@@ -99,7 +110,10 @@ export function readPlan(text) {
   const steps = [];
   addStep(explained.Plan, { isMeasured, threads: 1 }, steps);
   const whole = steps.reduce((sum, step) => sum + step.own, 0);
-  for (const step of steps) step.share = whole > 0 ? step.own / whole : 0;
+  for (const step of steps) {
+    step.share = whole > 0 ? step.own / whole : 0;
+    step.facts = factsOf(step.node, step);
+  }
   return { steps, isMeasured, planningMs: explained['Planning Time'], executionMs: explained['Execution Time'] };
 }
 

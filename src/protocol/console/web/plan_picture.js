@@ -5,24 +5,38 @@ import { Badge, Bar, Facts } from './widgets.js';
 
 const BOX = { width: 232, height: 76, marksHeight: 22, gapX: 20, gapY: 26 };
 const RANKED_MAX = 6;
+// A wide plan shrinks so far, and then scrolls.
+const ZOOM_MIN = 0.75;
 
 const heightOf = (step) => BOX.height + (step.marks.length > 0 ? BOX.marksHeight : 0);
 
-// Each leaf has a column of its own, and a parent stands over the middle of its children.
+// A parent stands over the middle of its children. Each step takes the leftmost free place of its
+// level, and pushes what is below it along.
 function layOut(root) {
   const places = new Map();
-  let columnCount = 0;
-  let height = 0;
-  const place = (step, y) => {
-    const bottom = y + heightOf(step);
-    const below = step.children.map((child) => place(child, bottom + BOX.gapY));
-    const x = below.length > 0 ? (below[0] + below.at(-1)) / 2 : columnCount++ * (BOX.width + BOX.gapX);
-    places.set(step, { x, y, bottom });
-    height = Math.max(height, bottom);
-    return x;
+  const levels = [];
+  const move = (step, depth, distance) => {
+    places.get(step).x += distance;
+    levels[depth].free = Math.max(levels[depth].free, places.get(step).x + BOX.width + BOX.gapX);
+    if (distance > 0) for (const child of step.children) move(child, depth + 1, distance);
+  };
+  const place = (step, depth) => {
+    const level = (levels[depth] ??= { free: 0, height: 0 });
+    level.height = Math.max(level.height, heightOf(step));
+    const below = step.children.map((child) => place(child, depth + 1));
+    const x = below.length > 0 ? (below[0] + below.at(-1)) / 2 : level.free;
+    places.set(step, { x, level });
+    move(step, depth, Math.max(0, level.free - x));
+    return places.get(step).x;
   };
   place(root, 0);
-  return { places, width: columnCount * (BOX.width + BOX.gapX) - BOX.gapX, height };
+  let height = -BOX.gapY;
+  for (const level of levels) {
+    level.y = height + BOX.gapY;
+    height = level.y + level.height;
+  }
+  for (const [step, at] of places) Object.assign(at, { y: at.level.y, bottom: at.level.y + heightOf(step) });
+  return { places, width: Math.max(...levels.map((level) => level.free)) - BOX.gapX, height };
 }
 
 function Edge({ parent, child, rows }) {
@@ -53,13 +67,22 @@ function StepBox({ step, place, tone, isChosen, onChoose }) {
 export function StepTree({ steps, tone, chosen, onChoose }) {
   const { places, width, height } = layOut(steps[0]);
   const view = useRef();
+  const [room, setRoom] = useState(Infinity);
+  const zoom = Math.max(ZOOM_MIN, Math.min(1, room / width));
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([{ contentRect }]) => setRoom(contentRect.width));
+    observer.observe(view.current);
+    return () => observer.disconnect();
+  }, []);
   // Only sideways: the page itself stays where the reader has it.
   useLayoutEffect(() => {
-    view.current.scrollLeft = places.get(chosen ?? steps[0]).x + (BOX.width - view.current.clientWidth) / 2;
-  }, [chosen]);
+    const middle = places.get(chosen ?? steps[0]).x + BOX.width / 2;
+    view.current.scrollLeft = zoom * middle - view.current.clientWidth / 2;
+  }, [chosen, zoom]);
   const edges = [...places].flatMap(([step, parent]) =>
     step.children.map(
-      (child) => html`<${Edge} parent=${parent} child=${places.get(child)} rows=${child.rows ?? child.estimatedRows} />`,
+      (child) =>
+        html`<${Edge} parent=${parent} child=${places.get(child)} rows=${child.rows ?? child.estimatedRows} />`,
     ),
   );
   const boxes = steps.filter((step) => places.has(step)).map(
@@ -67,7 +90,7 @@ export function StepTree({ steps, tone, chosen, onChoose }) {
                                isChosen=${step === chosen} onChoose=${onChoose} />`,
   );
   return html`<div class="tree" ref=${view} tabindex="0" role="group" aria-label="Steps of the plan">
-    <div style=${{ width, height }}>
+    <div style=${{ width, height, zoom }}>
       <svg width=${width} height=${height} aria-hidden="true">${edges}</svg>
       ${boxes}
     </div>

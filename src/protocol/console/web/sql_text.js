@@ -6,7 +6,7 @@ const KEYWORDS = new Set(
   delete desc distinct do drop else end except exists explain false fetch filter for from full grant
   group having ilike in index inner insert intersect into is join key lateral left like limit lock
   merge not null offset on or order outer over partition primary recursive returning revoke right
-  rollback select set show table then true truncate union update using vacuum values view when where
+  rollback select set show table then true truncate union unique update using vacuum values view when where
   window with`.split(/\s+/),
 );
 const TOKEN = new RegExp(
@@ -45,6 +45,11 @@ export function parameterCount(text) {
   }
   return highest;
 }
+
+// pg_stat_statements turns "date '2024-01-31'" into "date $1", which is no SQL.
+export const withCasts = (text) =>
+  text.replace(/\b(date|time|timestamp|timestamptz)\s+(\$\d+)/gi, '$2::$1')
+    .replace(/\binterval\s+(\$\d+)(\s+(?:year|month|day|hour|minute|second)\b)?/gi, '$1::interval$2');
 
 // The server counts characters from 1, and JavaScript counts UTF-16 units from 0.
 export const indexOfPosition = (text, position) => [...text].slice(0, position - 1).join('').length;

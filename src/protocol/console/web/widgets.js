@@ -1,7 +1,7 @@
 // What all pages are made of. Text from the server only ever becomes text nodes.
 import { html, useEffect, useLayoutEffect, useRef, useState } from './vendor/htm-preact.js';
 import { askPage } from './api.js';
-import { count, sentence } from './format.js';
+import { count, percent, sentence } from './format.js';
 import { highlight } from './sql_text.js';
 import { app, refresh } from './store.js';
 
@@ -36,6 +36,10 @@ export const Bar = ({ share, tone = '' }) => html`
   <span class="bar ${tone}" aria-hidden="true">
     <span style=${{ width: `${100 * Math.min(1, share || 0)}%` }} />
   </span>`;
+
+// A bar with its figure: the text, or else the share.
+export const Meter = ({ share, text }) =>
+  html`<div class="meter ${text ? 'long' : ''}"><${Bar} share=${share} /><span>${text ?? percent(share)}</span></div>`;
 
 export const Sql = ({ text }) =>
   html`<code class="sql-line" title=${text}>${highlight((text ?? '').slice(0, 240))}</code>`;

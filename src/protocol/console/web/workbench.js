@@ -77,7 +77,8 @@ function Output({ run, onShow }) {
       ${error?.position > 0 && html`<${Place} text=${run.text} position=${error.position} onShow=${onShow} />`}
     <//>
     ${run.notices.slice(-20).map(
-      ({ notice, is_warning }) => html`<p class="notice"><strong>${is_warning ? 'Warning' : 'Notice'}:</strong> ${notice}</p>`,
+      ({ notice, is_warning }) =>
+        html`<p class="notice"><strong>${is_warning ? 'Warning' : 'Notice'}:</strong> ${notice}</p>`,
     )}
     ${plan && html`<${Card} title="Plan" note=${times}><${PlanPicture} plan=${plan} /><//>`}
     ${answers.length > 0 &&
@@ -106,7 +107,7 @@ function Parameters({ values, onChange }) {
     <input placeholder="NULL" value=${value ?? ''}
            onInput=${({ target }) => onChange(values.with(index, target.value || null))} />
   </label>`;
-  return values.length > 0 && html`<div class="parameters"><span class="muted">Values</span>${values.map(input)}</div>`;
+  return values.length > 0 && html`<div class="parameters"><span class="muted">Values for the plan</span>${values.map(input)}</div>`;
 }
 
 export const parametersFor = (text, values = []) =>

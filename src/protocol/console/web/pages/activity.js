@@ -81,7 +81,10 @@ export function ActivityPage() {
     { title: 'Session', cell: (row) => sessionLink(row.pid) },
     { title: 'Role', cell: (row) => row.usename ?? 'server' },
     { title: 'Database', cell: (row) => row.datname },
-    { title: 'Client', cell: (row) => html`<span class="cell short" title=${row.client}>${row.application_name || row.client}</span>` },
+    {
+      title: 'Client',
+      cell: (row) => html`<span class="cell short" title=${row.client}>${row.application_name || row.client}</span>`,
+    },
     { title: 'State', cell: (row) => html`<${State} state=${waiting.has(row.pid) ? 'waiting' : row.state} />` },
     { title: 'For', kind: 'number', cell: (row) => duration(row.state_ms) },
     { title: 'Transaction', kind: 'number', cell: (row) => duration(row.transaction_ms) },
@@ -89,7 +92,8 @@ export function ActivityPage() {
     { title: 'Action', cell: stopButton },
   ];
   const tools = html`
-    <${Choice} label="State" options=${options} value=${list.fields.state} onChange=${(state) => list.change({ state })} />
+    <${Choice} label="State" options=${options} value=${list.fields.state}
+        onChange=${(state) => list.change({ state })} />
     <${Search} label="Search sessions" list=${list} />`;
   const isFiltered = list.fields.search || list.fields.state;
   const empty = html`<${Empty} title=${isFiltered ? 'No session matches' : 'Nobody else is connected'}>
@@ -100,7 +104,8 @@ export function ActivityPage() {
     <${OwnOnly} what="sessions" />
     <${Blocking} waits=${waits} stopButton=${stopButton} />
     <${Card} title="Sessions" tools=${tools}>
-      <${Table} label="Sessions" part=${sessions} columns=${columns} id=${(row) => row.pid} list=${list} empty=${empty} />
+      <${Table} label="Sessions" part=${sessions} columns=${columns} id=${(row) => row.pid} list=${list}
+          empty=${empty} />
     <//>
     ${dialog}`;
 }

@@ -19,7 +19,8 @@ const CHARTS = [
   [
     'Mean time of a statement',
     duration,
-    (_, growth) => (1000 * growth(...ofWires('statement_seconds_sum'))) / (growth(...ofWires('statement_seconds_count')) || 1),
+    (_, growth) =>
+      (1000 * growth(...ofWires('statement_seconds_sum'))) / (growth(...ofWires('statement_seconds_count')) || 1),
   ],
   ['Errors a second', compact, rate(...ofWires('errors_total'))],
   ['Rows written a second', compact, rate('heliosdb_storage_rows_written_total')],
@@ -40,8 +41,10 @@ function BackupTile({ now }) {
     : html`<${Tile} label="Last backup" value="None known" tone="warn">Run <code>heliosdb backup</code><//>`;
 }
 
-const Hidden = ({ label, part }) =>
-  html`<${Tile} label=${label} value="–">${part?.error && (part.error.code === '42501' ? 'For members of pg_monitor' : sentence(part.error.message))}<//>`;
+const isRefused = (part) => part?.error?.code === '42501';
+const Hidden = ({ label, part }) => html`<${Tile} label=${label} value="–">
+  ${isRefused(part) ? 'For members of pg_monitor' : part?.error && sentence(part.error.message)}
+<//>`;
 
 function ArchiveTile({ archive }) {
   if (!archive || archive.error) return html`<${Hidden} label="Archive" part=${archive} />`;
@@ -67,8 +70,15 @@ function EncryptionTile({ encryption }) {
 }
 
 const ALERT_COLUMNS = [
-  { title: 'Severity', cell: ({ severity }) => html`<${Badge} tone=${severity === 'critical' ? 'bad' : 'warn'}>${severity}<//>` },
-  { title: 'Alert', kind: 'prose', cell: (row) => html`${sentence(row.message)} <span class="muted small">${row.name}</span>` },
+  {
+    title: 'Severity',
+    cell: ({ severity }) => html`<${Badge} tone=${severity === 'critical' ? 'bad' : 'warn'}>${severity}<//>`,
+  },
+  {
+    title: 'Alert',
+    kind: 'prose',
+    cell: (row) => html`${sentence(row.message)} <span class="muted small">${row.name}</span>`,
+  },
 ];
 const STATEMENT_COLUMNS = [
   { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.id, row.query) },
@@ -77,7 +87,7 @@ const STATEMENT_COLUMNS = [
 ];
 
 function Alerts({ alerts }) {
-  if (alerts?.error?.code === '42501') {
+  if (isRefused(alerts)) {
     return html`<${Empty} title="Not yours to see">Members of <code>pg_monitor</code> see the alerts.<//>`;
   }
   const empty = html`<${Empty} title="All is quiet">No alert fires now.<//>`;
@@ -87,7 +97,8 @@ function Alerts({ alerts }) {
 export function OverviewPage({ server }) {
   const { alerts, archive, encryption, states, statements, error } = usePage('overview', {}, 5000);
   const { samples, now, health } = useStore(metrics);
-  const chart = ([title, format, read]) => html`<${TimeChart} title=${title} format=${format} data=${seriesOf(samples, read)} />`;
+  const chart = ([title, format, read]) =>
+    html`<${TimeChart} title=${title} format=${format} data=${seriesOf(samples, read)} />`;
   return html`
     <${Problem} error=${error} />
     <div class="tiles six">

@@ -1,7 +1,8 @@
 import { html, useEffect, useMemo, useState } from '../vendor/htm-preact.js';
 import { usePage } from '../api.js';
-import { duration, plural } from '../format.js';
+import { count, duration } from '../format.js';
 import { Runner } from '../runner.js';
+import { withCasts } from '../sql_text.js';
 import { app, useStore } from '../store.js';
 import { Empty, Loading, Problem } from '../widgets.js';
 import { parametersFor, Workbench } from '../workbench.js';
@@ -16,7 +17,8 @@ function Planner({ runner, query, children }) {
 
 // Planning may call functions. Those of another role must not get the reader's rights unasked, so
 // the text is planned at once only in a session of its author.
-function AuthorsPlanner({ row: { datname, usename, query } }) {
+function AuthorsPlanner({ row: { datname, usename, query: listed } }) {
+  const query = withCasts(listed);
   const [chosen, choose] = useState();
   useEffect(() => {
     const isOwn = usename === app.state.login.user;
@@ -53,10 +55,11 @@ function KnownStatement({ id }) {
   const [row] = statement.rows;
   if (!row) return html`<${Empty} title="The statement is not known any more"><a href="#/statements">All statements</a><//>`;
   const time = duration(row.duration_ms);
+  const runs = row.calls > 1 ? `${count(row.calls)} times, in ${time} on average` : `in ${time}`;
   return html`
     <p class="muted">
-      ${`${row.usename} ran it ${row.calls == null ? `in ${time}` : `${plural(row.calls, 'time')}, in ${time} on average`}.`}
-      ${' The plan is made now, and may differ from the one that ran.'}
+      ${row.usename} ran it ${runs}. The plan is made now, and may differ from the one that ran.
+      ${parametersFor(row.query).length > 0 && ' Where a $n stands for a position or a length, write the number into the text.'}
     </p>
     <${AuthorsPlanner} row=${row} />`;
 }

@@ -1,12 +1,12 @@
 import { html } from '../vendor/htm-preact.js';
 import { usePage } from '../api.js';
-import { count, duration, percent } from '../format.js';
+import { count, duration } from '../format.js';
 import { readProgress } from '../plan_model.js';
 import { StepTree } from '../plan_picture.js';
-import { Bar, Card, Empty, Loading, OwnOnly, Problem, Sql, SqlBlock, State, Table, useStop } from '../widgets.js';
+import { Card, Empty, Loading, Meter, OwnOnly, Problem, Sql, SqlBlock, State, Table, useStop } from '../widgets.js';
 
 const meter = (share) =>
-  share == null ? '–' : html`<div class="meter"><${Bar} share=${share} /><span>${percent(share)}</span></div>`;
+  share == null ? '–' : html`<${Meter} share=${share} />`;
 
 function RunningList() {
   const { running, error } = usePage('progress', {}, 1000);
@@ -21,8 +21,10 @@ function RunningList() {
     { title: 'Action', cell: stopButton },
   ];
   const total = running?.rows[0]?.total;
-  const note = total > running?.rows.length ? `the oldest ${running.rows.length} of ${count(total)}` : 'choose a session for its steps';
-  const empty = html`<${Empty} title="Nothing runs now">Statements appear here while they run, with the share that is done.<//>`;
+  const note =
+    total > running?.rows.length ? `the oldest ${running.rows.length} of ${count(total)}` : 'choose a session for its steps';
+  const empty =
+    html`<${Empty} title="Nothing runs now">Statements appear here while they run, with the share that is done.<//>`;
   return html`
     <${Problem} error=${error} />
     <${OwnOnly} what="statements" />

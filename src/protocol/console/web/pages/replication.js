@@ -3,7 +3,7 @@ import { usePage } from '../api.js';
 import { bytes, count, duration, plural, sentence } from '../format.js';
 import { metrics } from '../metrics.js';
 import { useStore } from '../store.js';
-import { Badge, Bar, Card, Empty, Problem, Table, Tile } from '../widgets.js';
+import { Badge, Card, Empty, Meter, Problem, Table, Tile } from '../widgets.js';
 
 const REACHABLE = /^heliosdb_data_group_reachable\{group="(.*)"\}$/;
 
@@ -29,7 +29,10 @@ function Members({ members, health }) {
   const columns = [
     { title: 'Member', cell: (row) => row.address },
     { title: 'Part', cell: (row) => (row.is_witness ? 'witness' : 'follower') },
-    { title: 'State', cell: (row) => html`<${Badge} tone=${row.state === 'streaming' ? 'good' : 'warn'}>${row.state}<//>` },
+    {
+      title: 'State',
+      cell: (row) => html`<${Badge} tone=${row.state === 'streaming' ? 'good' : 'warn'}>${row.state}<//>`,
+    },
     { title: 'Not yet durable', kind: 'number', cell: (row) => behind(row.not_durable) },
     { title: 'Not yet applied', kind: 'number', cell: (row) => behind(row.not_applied) },
     { title: 'Silent for', kind: 'number', cell: (row) => duration(row.silent_ms) },
@@ -60,7 +63,7 @@ function DataGroups({ groups, now }) {
   // While a group is away the sizes may fail, and the states matter most.
   const amount = (row, name) => (name in row || groups.error ? row[name] : 0);
   const size = (row) =>
-    html`<div class="meter long"><${Bar} share=${row.bytes / largest} /><span>${bytes(amount(row, 'bytes'))}</span></div>`;
+    html`<${Meter} share=${row.bytes / largest} text=${bytes(amount(row, 'bytes'))} />`;
   const columns = [
     { title: 'Group', cell: (row) => row.tablespace },
     { title: 'State', cell: state },

@@ -1,7 +1,7 @@
 import { html } from '../vendor/htm-preact.js';
 import { usePage } from '../api.js';
-import { count, duration, moment, percent } from '../format.js';
-import { Badge, Bar, Card, Choice, Empty, OwnOnly, Problem, Search, Sql, Table, useList } from '../widgets.js';
+import { count, duration, moment } from '../format.js';
+import { Badge, Card, Choice, Empty, Meter, OwnOnly, Problem, Search, Sql, Table, useList } from '../widgets.js';
 
 export const planLink = (id, text) => html`<a class="plain" href="#/plans/${id}"><${Sql} text=${text} /></a>`;
 
@@ -18,7 +18,7 @@ const TOTALS = {
   empty: 'Statements appear here once they have run. Those that differ only in their values are one entry.',
   columns: [
     { title: 'Statement', kind: 'wide', cell: (row) => planLink(row.id, row.query) },
-    { title: 'Share of time', cell: (row) => html`<div class="meter"><${Bar} share=${row.share} /><span>${percent(row.share)}</span></div>` },
+    { title: 'Share of time', cell: (row) => html`<${Meter} share=${row.share} />` },
     sortable('Total', 'total_exec_time', duration),
     sortable('Calls', 'calls', count),
     sortable('Mean', 'mean_exec_time', duration),
@@ -38,7 +38,10 @@ const SLOW = {
     sortable('Started', 'started', moment),
     sortable('Took', 'duration_ms', duration),
     { title: 'Rows', kind: 'number', cell: (row) => count(row.rows) },
-    { title: 'Outcome', cell: ({ sqlstate }) => (sqlstate ? html`<${Badge} tone="bad">error ${sqlstate}<//>` : 'done') },
+    {
+      title: 'Outcome',
+      cell: ({ sqlstate }) => (sqlstate ? html`<${Badge} tone="bad">error ${sqlstate}<//>` : 'done'),
+    },
     ...WHO,
   ],
 };
@@ -49,8 +52,10 @@ function StatementList({ view }) {
   const empty = html`<${Empty} title=${list.fields.search ? 'No statement matches' : 'None yet'}>${view.empty}<//>`;
   return html`
     <${Problem} error=${page.error} />
-    <${Card} title=${view.title} note="choose one for its plan" tools=${html`<${Search} label="Search statements" list=${list} />`}>
-      <${Table} label=${view.title} part=${page[view.part]} columns=${view.columns} id=${(row) => row.id} list=${list} empty=${empty} />
+    <${Card} title=${view.title} note="choose one for its plan" tools=${html`<${Search} label="Search statements"
+        list=${list} />`}>
+      <${Table} label=${view.title} part=${page[view.part]} columns=${view.columns} id=${(row) => row.id} list=${list}
+          empty=${empty} />
     <//>`;
 }
 

@@ -3,14 +3,14 @@ import { usePage } from '../api.js';
 import { bytes, compact, count, duration, percent } from '../format.js';
 import { metrics } from '../metrics.js';
 import { app, useStore } from '../store.js';
-import { Badge, Bar, Card, Empty, Loading, Problem, Search, Sql, Table, Tile, useList } from '../widgets.js';
+import { Badge, Card, Empty, Loading, Meter, Problem, Search, Sql, Table, Tile, useList } from '../widgets.js';
 
 const HOUR_MS = 3_600_000;
 
 const ratio = (value) => (value ? `${compact(value)}×` : '–');
 const sizeOf = (row) => row.row_bytes + row.encoded_bytes;
 const sizeMeter = (size, largest) =>
-  html`<div class="meter long"><${Bar} share=${size / largest} /><span>${bytes(size)}</span></div>`;
+  html`<${Meter} share=${size / largest} text=${bytes(size)} />`;
 
 export function DiskTile() {
   const { now } = useStore(metrics);
@@ -28,7 +28,8 @@ function Totals({ size }) {
   return html`<div class="tiles">
     <${Tile} label="This database" value=${bytes(size?.rows[0]?.bytes)}>Tables and indexes of ${app.state.database}<//>
     <${DiskTile} />
-    <${Tile} label="Oldest snapshot" value=${ageMs < 1000 ? 'Under a second' : duration(ageMs)} tone=${ageMs > HOUR_MS ? 'warn' : ''}>
+    <${Tile} label="Oldest snapshot" value=${ageMs < 1000 ? 'Under a second' : duration(ageMs)}
+        tone=${ageMs > HOUR_MS ? 'warn' : ''}>
       Old versions stay while it may need them
     <//>
     <${Tile} label="Old versions removed" value=${count(now.heliosdb_storage_versions_collected_total)}>Since the start<//>
@@ -39,8 +40,9 @@ function Tables() {
   const list = useList();
   const { tables, size, error } = usePage('storage', list.fields, 10_000);
   const largest = Math.max(...(tables?.rows ?? []).map(sizeOf));
-  const name = (row) => html`<a href="#/storage/${row.relid}">${row.relname}</a> <span class="muted">${row.schemaname}</span>`;
+  const name = (row) => html`<a href="#/storage/${row.relid}">${row.relname}</a>`;
   const columns = [
+    { title: 'Schema', cell: (row) => row.schemaname },
     { title: 'Table', kind: 'wide', cell: name },
     { title: 'Rows', kind: 'number', cell: (row) => count(row.row_count) },
     { title: 'Size', cell: (row) => sizeMeter(sizeOf(row), largest) },
@@ -92,7 +94,8 @@ function OneTable({ relid }) {
     </div>
     <${Card} title="Columns"><${Table} label="Columns" part=${columns} columns=${described} /><//>
     <${Card} title="Indexes">
-      <${Table} label="Indexes" part=${indexes} columns=${INDEX_COLUMNS} empty=${html`<${Empty} title="No indexes" />`} />
+      <${Table} label="Indexes" part=${indexes} columns=${INDEX_COLUMNS} empty=${html`<${Empty}
+          title="No indexes" />`} />
     <//>`;
 }
 

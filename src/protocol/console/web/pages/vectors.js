@@ -1,9 +1,9 @@
 import { html } from '../vendor/htm-preact.js';
 import { usePage } from '../api.js';
-import { bytes, count, percent } from '../format.js';
+import { bytes, count } from '../format.js';
 import { metrics } from '../metrics.js';
 import { useStore } from '../store.js';
-import { Badge, Bar, Card, Empty, Problem, Sql, Table, Tile } from '../widgets.js';
+import { Badge, Card, Empty, Meter, Problem, Sql, Table, Tile } from '../widgets.js';
 
 function stateOf(row) {
   if (!row.indisvalid) return html`<${Badge} tone="bad">invalid<//>`;
@@ -23,7 +23,7 @@ const INDEX_COLUMNS = [
 ];
 
 function buildMeter({ tuples_done: done, tuples_total: total }) {
-  return html`<div class="meter long"><${Bar} share=${done / total} /><span>${percent(done / total)}</span></div>`;
+  return html`<${Meter} share=${done / total} />`;
 }
 
 const BUILD_COLUMNS = [
