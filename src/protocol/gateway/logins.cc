@@ -28,6 +28,13 @@ compute::SessionOptions SessionOptionsOf(const http::Request& request) {
           .encryption = request.encryption};
 }
 
+Logins::Logins(compute::Engine& engine, Options options)
+    : engine_(engine),
+      options_(std::move(options)),
+      gatekeeper_(engine, options_.trusts, options_.rules),
+      failures_(sys::Metrics().AddCounter("heliosdb_http_authentication_failures_total",
+                                          "Passwords and tokens refused, over HTTP")) {}
+
 Logins::Attempt::Attempt(const http::Request& request, std::string_view user, Try which_in)
     : client(SessionOptionsOf(request)), which(which_in) {
   client.user = identity.user = user;
@@ -136,9 +143,7 @@ Result<Identity> Logins::Refuse(const Attempt& attempt) const {
           .Hint("SELECT helios_create_token('name') makes a token.");
   const Status& reason = attempt.problem.ok() ? wrong : attempt.problem;
   if (attempt.which == Try::kLast) {
-    static sys::Counter& failures = sys::Metrics().AddCounter(
-        "heliosdb_http_authentication_failures_total", "Passwords and tokens refused, over HTTP");
-    failures.Add();
+    failures_.Add();
     gatekeeper_.NoteRefusal(attempt.client, reason);
   }
   return reason.Is(ErrorCode::kInvalidPassword) ? wrong : reason;

@@ -8,6 +8,7 @@
 #include "protocol/common/gatekeeper.h"
 #include "protocol/http/router.h"
 #include "session/session.h"
+#include "sys/metrics.h"
 
 namespace helios::protocol::gateway {
 
@@ -38,10 +39,7 @@ class Logins {
   // Only the last try of a login is counted and audited when it fails.
   enum class Try : bool { kLast, kAhead };
 
-  Logins(compute::Engine& engine, Options options)
-      : engine_(engine),
-        options_(std::move(options)),
-        gatekeeper_(engine, options_.trusts, options_.rules) {}
+  Logins(compute::Engine& engine, Options options);
 
   // A token of that user may stand for the password.
   Result<Identity> ByPassword(const http::Request& request, std::string_view user,
@@ -82,6 +80,7 @@ class Logins {
   compute::Engine& engine_;
   const Options options_;
   const Gatekeeper gatekeeper_;
+  sys::Counter& failures_;
 };
 
 }  // namespace helios::protocol::gateway
