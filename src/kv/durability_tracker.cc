@@ -5,12 +5,21 @@
 #include <cerrno>
 
 #include "kv/open.h"
+#include "sys/cipher_file.h"
 #include "sys/files.h"
 
 namespace helios::kv {
 namespace {
 
 constexpr uint64_t kPageBytes = 4096;
+
+// Sizes are those of the content. The header of an encrypted file is durable with its first bytes.
+uint64_t BytesBeforeContent(const std::string& path) {
+  const auto file = sys::File::OpenForRead(path);
+  if (!file.ok()) return 0;
+  const auto header = sys::CipherHeader::Read(**file);
+  return header.ok() && header->has_value() ? sys::CipherHeader::kBytes : 0;
+}
 
 }  // namespace
 
@@ -49,7 +58,11 @@ void DurabilityTracker::OnRemove(const std::string& path) {
 Status DurabilityTracker::DropUnsynced(const LosesPage& loses) {
   const sys::MutexLock lock(mutex_);
   for (const auto& [path, sizes] : files_) {
-    if (sizes.synced != sizes.written) HELIOS_TRY(Drop(path, sizes, loses));
+    if (sizes.synced == sizes.written) continue;
+    const uint64_t header_bytes = BytesBeforeContent(path);
+    const auto on_disk = [header_bytes](uint64_t end) { return end == 0 ? 0 : header_bytes + end; };
+    HELIOS_TRY(
+        Drop(path, {on_disk(sizes.written), on_disk(sizes.synced), on_disk(sizes.filled)}, loses));
   }
   files_.clear();
   return Status::Ok();

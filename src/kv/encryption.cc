@@ -67,6 +67,13 @@ uint64_t Encryption::plain_bytes() const {
   return byte_count;
 }
 
+uint64_t Encryption::old_key_bytes() const {
+  const sys::MutexLock lock(mutex_);
+  uint64_t byte_count = 0;
+  for (const Store* const store : stores_) byte_count += store->old_key_bytes();
+  return byte_count;
+}
+
 std::shared_ptr<sys::KeyRing> Encryption::KeysOf(const std::string& directory) const {
   const sys::MutexLock lock(mutex_);
   for (const Store* const store : stores_) {

@@ -42,8 +42,9 @@ class Encryption {
   Result<uint32_t> Rotate();
   // For each number from 0 on, over all stores.
   Result<std::vector<KeyUsage>> Usage() const;
-  // Of files that are still plain, as last counted. It never waits for the disk.
+  // Of files that are still to be rewritten, as last counted. Neither waits for the disk.
   uint64_t plain_bytes() const;
+  uint64_t old_key_bytes() const;
   // The data keys of the open store in this directory; null: there is none.
   std::shared_ptr<sys::KeyRing> KeysOf(const std::string& directory) const;
 
@@ -57,6 +58,7 @@ class Encryption {
     // Adds the counts of its files, by key number.
     virtual Status CountFiles(std::vector<KeyUsage>* usage) const = 0;
     virtual uint64_t plain_bytes() const = 0;
+    virtual uint64_t old_key_bytes() const = 0;
   };
   void Attach(Store* store);
   // Waits for calls that use it.

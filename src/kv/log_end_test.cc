@@ -54,7 +54,7 @@ class LogEndTest : public testing::Test {
   void FillUp() { log_.append(100'000, '\0'); }
 
   LogEnd Find() {
-    auto file = sys::File::Create(directory_.path() + "/000007.log");
+    auto file = sys::CipherFile::Create(directory_.path() + "/000007.log", /*ring=*/nullptr);
     HELIOS_CHECK(file.ok() && (*file)->Append(log_).ok());
     Result<LogEnd> end = FindLogEnd(**file, kLog);
     HELIOS_CHECK(end.ok());

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/canceled.h"
+#include "kv/encryption.h"
 #include "kv/internal/rocksdb_status.h"
 #include "sys/files.h"
 
@@ -28,15 +29,37 @@ Status RefuseForeignDirectory(const std::string& directory) {
     return Status::Ok();
   }
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(directory));
-  if (names.empty()) return Status::Ok();
+  // The keys are written first.
+  const auto is_own = [](const std::string& name) {
+    return name.starts_with(sys::KeyRing::kFileName);
+  };
+  if (std::ranges::all_of(names, is_own)) return Status::Ok();
   return Error(ErrorCode::kConfigFileError)
       .Message("directory \"{}\" is not empty and holds no backups", directory)
       .Detail("It holds \"{}\".", names[0])
       .Hint("Name an empty directory, or one with earlier backups.");
 }
 
-rocksdb::BackupEngineOptions EngineOptions(const std::string& directory) {
-  rocksdb::BackupEngineOptions options(directory);
+// New backups would share the plain files of earlier ones.
+Status RefusePlainBackups(const std::string& directory) {
+  const bool has_keys = sys::PathExists(fmt::format("{}/{}", directory, sys::KeyRing::kFileName));
+  if (has_keys || !sys::PathExists(directory + kMetaDirectory)) return Status::Ok();
+  return Error(ErrorCode::kConfigFileError)
+      .Message("directory \"{}\" holds backups that are not encrypted", directory)
+      .Hint("Name an empty directory, and remove this one when it is no longer needed.");
+}
+
+// Reads and writes through `cipher`; null: plain files.
+std::unique_ptr<rocksdb::Env> EnvOver(const std::shared_ptr<CipherFileSystem>& cipher) {
+  if (cipher == nullptr) return rocksdb::NewCompositeEnv(rocksdb::FileSystem::Default());
+  return rocksdb::NewCompositeEnv(cipher);
+}
+std::unique_ptr<rocksdb::Env> EnvWith(const std::shared_ptr<sys::KeyRing>& keys) {
+  return EnvOver(keys == nullptr ? nullptr : std::make_shared<CipherFileSystem>(keys));
+}
+
+rocksdb::BackupEngineOptions EngineOptions(const std::string& directory, rocksdb::Env* env) {
+  rocksdb::BackupEngineOptions options(directory, env);
   options.share_files_with_checksum = true;
   return options;
 }
@@ -66,24 +89,40 @@ std::vector<Backup> ListOf(const Engine& engine) {
   return Describe(infos);
 }
 
-Result<std::unique_ptr<rocksdb::BackupEngineReadOnly>> OpenToRead(const std::string& directory) {
+struct BackupReader {
+  std::unique_ptr<rocksdb::Env> env;
+  std::unique_ptr<rocksdb::BackupEngineReadOnly> engine;
+};
+
+// `target_env` writes what is restored, and outlives the reader.
+Result<BackupReader> OpenToRead(const std::string& directory, const Encryption* encryption,
+                                rocksdb::Env* target_env) {
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(directory));
   if (std::ranges::find(names, "meta") == names.end()) return NoBackups(directory);
+  HELIOS_TRY(const std::shared_ptr<sys::KeyRing> keys, LoadKeys(directory, encryption));
+  BackupReader reader{.env = EnvWith(keys)};
   rocksdb::BackupEngineReadOnly* engine = nullptr;
   const rocksdb::Status status = rocksdb::BackupEngineReadOnly::Open(
-      rocksdb::Env::Default(), EngineOptions(directory), &engine);
+      target_env, EngineOptions(directory, reader.env.get()), &engine);
   if (!status.ok()) return FromRocksDb(status, directory);
-  return std::unique_ptr<rocksdb::BackupEngineReadOnly>(engine);
+  reader.engine.reset(engine);
+  return reader;
 }
 
 }  // namespace
 
-Result<Backup> TakeBackup(rocksdb::DB* db, const BackupRequest& request) {
+Result<Backup> TakeBackup(rocksdb::DB* db, const BackupRequest& request,
+                          const std::shared_ptr<CipherFileSystem>& cipher,
+                          const Encryption* encryption) {
   HELIOS_TRY(RefuseForeignDirectory(request.directory));
+  if (encryption != nullptr) HELIOS_TRY(RefusePlainBackups(request.directory));
   HELIOS_TRY(sys::CreateDirectory(request.directory));
+  HELIOS_TRY(const std::shared_ptr<sys::KeyRing> keys, MakeKeys(request.directory, encryption));
+  const std::unique_ptr<rocksdb::Env> store_env = EnvOver(cipher);
+  const std::unique_ptr<rocksdb::Env> backup_env = EnvWith(keys);
   rocksdb::BackupEngine* opened = nullptr;
-  rocksdb::Status status = rocksdb::BackupEngine::Open(rocksdb::Env::Default(),
-                                                       EngineOptions(request.directory), &opened);
+  rocksdb::Status status = rocksdb::BackupEngine::Open(
+      store_env.get(), EngineOptions(request.directory, backup_env.get()), &opened);
   if (!status.ok()) return FromRocksDb(status, request.directory);
   const std::unique_ptr<rocksdb::BackupEngine> engine(opened);
   const auto is_canceled = [&request] {
@@ -111,15 +150,18 @@ Result<Backup> TakeBackup(rocksdb::DB* db, const BackupRequest& request) {
   return taken;
 }
 
-Result<std::vector<Backup>> ListBackups(const std::string& directory, const Encryption*) {
-  HELIOS_TRY(const auto engine, OpenToRead(directory));
-  return ListOf(*engine);
+Result<std::vector<Backup>> ListBackups(const std::string& directory,
+                                        const Encryption* encryption) {
+  HELIOS_TRY(const BackupReader reader, OpenToRead(directory, encryption, rocksdb::Env::Default()));
+  return ListOf(*reader.engine);
 }
 
 Result<Backup> RestoreBackup(const std::string& directory, uint32_t number,
-                             const std::string& target, const Encryption*) {
-  HELIOS_TRY(const auto engine, OpenToRead(directory));
-  const std::vector<Backup> backups = ListOf(*engine);
+                             const std::string& target, const Encryption* encryption) {
+  const auto keys = encryption == nullptr ? nullptr : sys::KeyRing::Make(target);
+  const std::unique_ptr<rocksdb::Env> target_env = EnvWith(keys);
+  HELIOS_TRY(const BackupReader reader, OpenToRead(directory, encryption, target_env.get()));
+  const std::vector<Backup> backups = ListOf(*reader.engine);
   if (backups.empty()) return NoBackups(directory);
   const auto found =
       number == 0 ? std::prev(backups.end()) : std::ranges::find(backups, number, &Backup::number);
@@ -129,8 +171,10 @@ Result<Backup> RestoreBackup(const std::string& directory, uint32_t number,
         .Detail("It has {} to {}.", backups.front().number, backups.back().number);
   }
   HELIOS_TRY(sys::CreateDirectory(target));
-  const rocksdb::Status status = engine->RestoreDBFromBackup(found->number, target, target);
+  const rocksdb::Status status = reader.engine->RestoreDBFromBackup(found->number, target, target);
   if (!status.ok()) return FromRocksDb(status, directory);
+  // Only now: RocksDB empties the directory first.
+  if (keys != nullptr) HELIOS_TRY(keys->Store(encryption->master_keys()));
   return *found;
 }
 

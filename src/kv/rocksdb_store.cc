@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "kv/freezer.h"
+#include "kv/internal/key_keeper.h"
 #include "kv/internal/log_end.h"
 #include "kv/internal/log_inventory.h"
 #include "kv/internal/rocksdb_backup.h"
@@ -90,7 +91,7 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer {
   void FilterFiles(Family family, const KeyRangeView& range, const std::function<bool()>& stop,
                    std::unordered_set<std::string>* done) override;
   Result<Backup> TakeBackup(const BackupRequest& request) override {
-    return kv::TakeBackup(db_.get(), request);
+    return kv::TakeBackup(db_.get(), request, tuned_.cipher, options_.encryption.get());
   }
   std::unique_ptr<TableLoad> BeginLoad() override {
     return MakeTableLoad(db_.get(), handles_, options_.directory);
@@ -161,6 +162,7 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer {
   std::atomic<size_t> memory_bytes_{options_.memory_bytes};
   std::atomic<uint64_t> write_batches_{0};
   std::atomic<uint64_t> bytes_written_{0};
+  std::optional<KeyKeeper> keeper_;  // Of an encrypted store.
 };
 
 Status RocksStore::Open() {
@@ -170,8 +172,9 @@ Status RocksStore::Open() {
   HELIOS_TRY(RemoveUnfinishedLoads(options_.directory));
   HELIOS_TRY(CheckFiles());
   HELIOS_TRY(const std::vector<LogMark> durable, tuned_.logs->Load());
+  const sys::KeyRing* const keys = tuned_.cipher == nullptr ? nullptr : tuned_.cipher->ring().get();
   HELIOS_TRY(const std::vector<LogMark> logs,
-             CutLogs(options_.directory, durable, options_.faults));
+             CutLogs(options_.directory, durable, keys, options_.faults));
   for (const LogMark& log : logs) tuned_.logs->Note(log);
   // Without an inventory the manifest may say something of logs.
   tuned_.db.track_and_verify_wals_in_manifest = durable.empty() && !logs.empty();
@@ -187,6 +190,9 @@ Status RocksStore::Open() {
   tuned_.env->SetPace([this] { return CompactionsHaveTime(*db_, handles_); });
   CountTables();
   CheckDisk();
+  if (keys != nullptr) {
+    keeper_.emplace(KeyKeeper::Parts{options_, *this, *db_, handles_, *tuned_.cipher});
+  }
   return Status::Ok();
 }
 
@@ -254,6 +260,7 @@ Status RocksStore::OpenError(const rocksdb::Status& status) const {
 RocksStore::~RocksStore() {
   if (db_ == nullptr) return;
   tuned_.watch->EndWaiting();
+  keeper_.reset();
   tuned_.env->SetPace(nullptr);
   ClearPools();
   for (rocksdb::ColumnFamilyHandle* handle : handles_) db_->DestroyColumnFamilyHandle(handle);
@@ -554,7 +561,8 @@ std::string_view FamilyName(Family family) {
 }
 
 Result<std::unique_ptr<KvStore>> OpenRocksDb(RocksDbOptions options) {
-  TunedOptions tuned = TuneRocksDb(options);
+  HELIOS_TRY(std::shared_ptr<sys::KeyRing> keys, OpenStoreKeys(options));
+  TunedOptions tuned = TuneRocksDb(options, std::move(keys));
   auto store = std::make_unique<RocksStore>(std::move(options), std::move(tuned));
   HELIOS_TRY(store->Open());
   return std::unique_ptr<KvStore>(std::move(store));

@@ -16,7 +16,8 @@ TEST(WatchedFileSystemTest, NoSyncSucceedsBehindAFailedOne) {
   const sys::TemporaryDirectory directory;
   const auto watch = std::make_shared<FileSystemWatch>();
   sys::FailNth faults(sys::FaultBit(sys::FileOperation::kSync), 2, EIO, /*sticky=*/false);
-  const auto files = NewWatchedFileSystem(watch, nullptr, &faults, nullptr);
+  const auto files =
+      NewWatchedFileSystem(rocksdb::FileSystem::Default(), watch, nullptr, &faults, nullptr);
   std::unique_ptr<rocksdb::FSWritableFile> log;
   ASSERT_TRUE(files->NewWritableFile(directory.path() + "/000001.log", {}, &log, nullptr).ok());
   ASSERT_TRUE(log->Append("one", {}, nullptr).ok());

@@ -52,13 +52,13 @@ std::optional<Record> RecordAt(std::string_view block, size_t at) {
 
 // Whether the invalid record at this place may be one that the disk has only in part. What it lacks
 // is a sector as it was before, and that ended in zeros.
-bool MayBeIncomplete(std::string_view block, size_t at) {
+bool MayBeIncomplete(std::string_view block, std::string_view stored, size_t at) {
   const std::string_view header = block.substr(at, kHeaderBytes);
   size_t end = at + header.size();
   if (header.size() == kHeaderBytes) end += LoadLittleEndian<uint16_t>(header.data() + 4);
   end = std::min(end, block.size());
   for (size_t sector = at / kSectorBytes * kSectorBytes; sector < end; sector += kSectorBytes) {
-    if (block[std::min(sector + kSectorBytes, end) - 1] == '\0') return true;
+    if (stored[std::min(sector + kSectorBytes, end) - 1] == '\0') return true;
   }
   return false;
 }
@@ -67,7 +67,9 @@ class LogScanner {
  public:
   explicit LogScanner(uint64_t log_number) : log_number_(log_number) {}
 
-  void AddBlock(std::string_view block);
+  // `stored`: the block as it lies on disk. Zeros that were filled ahead show only there, because
+  // they are not encrypted.
+  void AddBlock(std::string_view block, std::string_view stored);
   LogEnd Finish() const;
 
  private:
@@ -76,7 +78,7 @@ class LogScanner {
   // Here is a record that does not continue what is before it.
   void Stop();
   // Here is something that is not a record.
-  void StopAt(std::string_view block, size_t at);
+  void StopAt(std::string_view block, std::string_view stored, size_t at);
 
   const uint64_t log_number_;
   uint64_t block_begin_ = 0;
@@ -93,8 +95,8 @@ class LogScanner {
   bool is_damage_proven_ = false;
 };
 
-void LogScanner::AddBlock(std::string_view block) {
-  if (const size_t last = block.find_last_not_of('\0'); last != block.npos) {
+void LogScanner::AddBlock(std::string_view block, std::string_view stored) {
+  if (const size_t last = stored.find_last_not_of('\0'); last != stored.npos) {
     nonzero_end_ = block_begin_ + last + 1;
   }
   size_t at = 0;
@@ -106,12 +108,12 @@ void LogScanner::AddBlock(std::string_view block) {
       Add(*record, block_begin_ + at);
       continue;
     }
-    StopAt(block, at);
+    StopAt(block, stored, at);
     // From here on any place may be the beginning of a record.
     if (block_begin_ + at >= nonzero_end_) break;
     ++at;
   }
-  if (at < block.size() && block.size() < kBlockBytes) StopAt(block, at);
+  if (at < block.size() && block.size() < kBlockBytes) StopAt(block, stored, at);
   block_begin_ += block.size();
 }
 
@@ -120,11 +122,11 @@ void LogScanner::Stop() {
   is_stopped_ = true;
 }
 
-void LogScanner::StopAt(std::string_view block, size_t at) {
+void LogScanner::StopAt(std::string_view block, std::string_view stored, size_t at) {
   const bool was_stopped = is_stopped_;
   Stop();
   if (was_stopped) return;
-  may_be_incomplete_ = MayBeIncomplete(block, at);
+  may_be_incomplete_ = MayBeIncomplete(block, stored, at);
   const std::string_view header = block.substr(at, kHeaderBytes);
   ends_in_record_ =
       block.size() < kBlockBytes &&
@@ -204,10 +206,10 @@ struct LogPlace {
 
 // Returns how much of the log is left, all of it durable.
 Result<uint64_t> CutLog(const std::string& directory, const LogPlace& place,
-                        sys::FaultPlan* faults) {
+                        const sys::KeyRing* keys, sys::FaultPlan* faults) {
   const std::string& path = place.path;
   const uint64_t durable_bytes = place.durable.synced_bytes;
-  HELIOS_TRY(const std::unique_ptr<sys::File> log, sys::File::OpenForRead(path, faults));
+  HELIOS_TRY(const auto log, sys::CipherFile::OpenForRead(path, keys, faults));
   if (log->size() < durable_bytes) {
     return LostLogError(directory, fmt::format("file \"{}\" is cut short: it has {} bytes of {}",
                                                path, log->size(), durable_bytes));
@@ -224,7 +226,7 @@ Result<uint64_t> CutLog(const std::string& directory, const LogPlace& place,
         {{"file", path}, {"offset", end.whole_bytes}, {"bytes", log->size() - end.whole_bytes}});
   }
   if (is_incomplete || end.state == LogEnd::State::kZeros) {
-    HELIOS_TRY(Truncate(path, end.whole_bytes));
+    HELIOS_TRY(Truncate(path, log->header_bytes() + end.whole_bytes));
   } else if (end.whole_bytes > durable_bytes) {
     HELIOS_TRY(log->Sync());
   }
@@ -250,14 +252,21 @@ std::optional<LogMark> DecodeLogMark(std::string_view batch_end) {
   return LogMark{LoadLittleEndian<uint64_t>(numbers), LoadLittleEndian<uint64_t>(numbers + 8)};
 }
 
-Result<LogEnd> FindLogEnd(const sys::File& log, uint64_t log_number) {
+Result<LogEnd> FindLogEnd(const sys::CipherFile& log, uint64_t log_number) {
   LogScanner scanner(log_number);
   std::string buffer(32 * kBlockBytes, '\0');
+  std::string encrypted;
+  const std::string& stored = log.is_encrypted() ? encrypted : buffer;
   for (uint64_t offset = 0; offset < log.size(); offset += buffer.size()) {
     buffer.resize(std::min<uint64_t>(buffer.size(), log.size() - offset));
     HELIOS_TRY(log.ReadAt(offset, buffer.size(), buffer.data()));
+    if (log.is_encrypted()) {
+      encrypted.resize(buffer.size());
+      HELIOS_TRY(log.ReadStoredAt(offset, encrypted.size(), encrypted.data()));
+    }
     for (size_t at = 0; at < buffer.size(); at += kBlockBytes) {
-      scanner.AddBlock(std::string_view(buffer).substr(at, kBlockBytes));
+      scanner.AddBlock(std::string_view(buffer).substr(at, kBlockBytes),
+                       std::string_view(stored).substr(at, kBlockBytes));
     }
   }
   return scanner.Finish();
@@ -294,7 +303,7 @@ void LogTail::Append(std::string_view bytes) {
 }
 
 Result<std::vector<LogMark>> CutLogs(const std::string& directory, std::span<const LogMark> durable,
-                                     sys::FaultPlan* faults) {
+                                     const sys::KeyRing* keys, sys::FaultPlan* faults) {
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(directory));
   std::map<uint64_t, LogPlace> logs;
   for (const std::string& name : names) {
@@ -311,7 +320,7 @@ Result<std::vector<LogMark>> CutLogs(const std::string& directory, std::span<con
   }
   std::vector<LogMark> left;
   for (const auto& [number, place] : logs) {
-    HELIOS_TRY(const uint64_t whole_bytes, CutLog(directory, place, faults));
+    HELIOS_TRY(const uint64_t whole_bytes, CutLog(directory, place, keys, faults));
     left.push_back({number, whole_bytes});
   }
   return left;

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/status.h"
-#include "sys/files.h"
+#include "sys/cipher_file.h"
 
 namespace helios::kv {
 
@@ -41,7 +41,7 @@ struct LogEnd {
   State state = State::kWhole;
   uint64_t whole_bytes = 0;  // Where the last whole record ends before anything unreadable.
 };
-Result<LogEnd> FindLogEnd(const sys::File& log, uint64_t log_number);
+Result<LogEnd> FindLogEnd(const sys::CipherFile& log, uint64_t log_number);
 
 // Finds the end of the last whole batch in a new log, which is appended in pieces of any size. A
 // sync that runs beside an append may make only a part of a batch durable.
@@ -67,8 +67,8 @@ std::optional<uint64_t> LogNumber(std::string_view path);
 // Cuts off what a crash has left behind the last whole record of each log in the directory. Makes
 // the rest durable, because newer logs will continue it. Returns the new length of each log.
 // `durable` says how long each must be at least. kDataCorrupted names a log that is damaged,
-// missing or too short.
+// missing or too short. `keys`: null for a plain store.
 Result<std::vector<LogMark>> CutLogs(const std::string& directory, std::span<const LogMark> durable,
-                                     sys::FaultPlan* faults);
+                                     const sys::KeyRing* keys, sys::FaultPlan* faults);
 
 }  // namespace helios::kv

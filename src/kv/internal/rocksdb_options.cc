@@ -158,8 +158,10 @@ rocksdb::ColumnFamilyOptions TuneFamily(Family family, const RocksDbOptions& opt
 
 }  // namespace
 
-TunedOptions TuneRocksDb(const RocksDbOptions& options) {
+TunedOptions TuneRocksDb(const RocksDbOptions& options, std::shared_ptr<sys::KeyRing> keys) {
   TunedOptions tuned;
+  std::shared_ptr<rocksdb::FileSystem> files = rocksdb::FileSystem::Default();
+  if (keys != nullptr) files = tuned.cipher = std::make_shared<CipherFileSystem>(std::move(keys));
   tuned.cache = rocksdb::NewLRUCache(options.memory_bytes, /*num_shard_bits=*/4,
                                      /*strict_capacity_limit=*/false, /*high_pri_pool_ratio=*/0.2);
   tuned.memtables = std::make_shared<rocksdb::WriteBufferManager>(
@@ -170,7 +172,7 @@ TunedOptions TuneRocksDb(const RocksDbOptions& options) {
   tuned.tables = std::make_shared<TableSizes>();
   tuned.logs = std::make_shared<LogInventory>(options.directory, options.faults);
   tuned.env = std::make_unique<CompactionEnv>(rocksdb::NewCompositeEnv(
-      NewWatchedFileSystem(tuned.watch, tuned.logs, options.faults, options.durability)));
+      NewWatchedFileSystem(files, tuned.watch, tuned.logs, options.faults, options.durability)));
   tuned.statistics = rocksdb::CreateDBStatistics();
   tuned.statistics->set_stats_level(rocksdb::StatsLevel::kExceptHistogramOrTimers);
 

@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include "kv/internal/cipher_file_system.h"
 #include "kv/internal/compaction_env.h"
 #include "kv/internal/space_budget.h"
 #include "kv/internal/table_sizes.h"
@@ -16,6 +17,7 @@ namespace helios::kv {
 
 // How RocksDB is tuned. The parts of it that outlive the options are shared with the store.
 struct TunedOptions {
+  std::shared_ptr<CipherFileSystem> cipher;  // Below the watched one. Null: files are plain.
   std::unique_ptr<CompactionEnv> env;
   std::shared_ptr<rocksdb::Cache> cache;
   std::shared_ptr<rocksdb::WriteBufferManager> memtables;
@@ -27,7 +29,8 @@ struct TunedOptions {
   rocksdb::DBOptions db;
   std::vector<rocksdb::ColumnFamilyDescriptor> families;  // The default one, then ours.
 };
-TunedOptions TuneRocksDb(const RocksDbOptions& options);
+// `keys`: null for a plain store.
+TunedOptions TuneRocksDb(const RocksDbOptions& options, std::shared_ptr<sys::KeyRing> keys);
 
 // Whether compactions are so far from slowing writers down that they may take their time.
 bool CompactionsHaveTime(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families);

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "kv/internal/cipher_file_system.h"
 #include "kv/internal/failed_files.h"
 #include "sys/deadline.h"
 #include "sys/files.h"
@@ -236,7 +237,7 @@ class WatchedWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
     // Nothing depends on it: after a failure the next appends move the size.
     if (!context_.Decide(FileOperation::kWrite, path_).ok()) return;
     const Slice fill(zeros.data(), end - written_bytes_);
-    target()->PositionedAppend(fill, written_bytes_, IOOptions(), nullptr).PermitUncheckedError();
+    FillWithZeros(*target(), fill, written_bytes_).PermitUncheckedError();
     if (context_.durability != nullptr) context_.durability->OnFill(path_, end);
   }
   // A log is appended to while it is synced: what comes after the beginning is not durable at the
@@ -583,13 +584,11 @@ std::string FileSystemWatch::last_read() const {
   return last_read_;
 }
 
-std::shared_ptr<rocksdb::FileSystem> NewWatchedFileSystem(std::shared_ptr<FileSystemWatch> watch,
-                                                          std::shared_ptr<LogInventory> logs,
-                                                          sys::FaultPlan* faults,
-                                                          DurabilityTracker* durability) {
+std::shared_ptr<rocksdb::FileSystem> NewWatchedFileSystem(
+    const std::shared_ptr<rocksdb::FileSystem>& target, std::shared_ptr<FileSystemWatch> watch,
+    std::shared_ptr<LogInventory> logs, sys::FaultPlan* faults, DurabilityTracker* durability) {
   return std::make_shared<WatchedFileSystem>(
-      rocksdb::FileSystem::Default(),
-      Context{std::move(watch), std::move(logs), faults, durability});
+      target, Context{std::move(watch), std::move(logs), faults, durability});
 }
 
 }  // namespace helios::kv

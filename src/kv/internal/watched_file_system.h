@@ -131,12 +131,11 @@ class CompactingThread {
   const uint64_t pool_before_;
 };
 
-// The default file system of RocksDB, watched. It remembers failed syncs, because afterwards
+// The file system `target`, watched. It remembers failed syncs, because afterwards
 // nothing is known of unsynced data. It keeps the inventory of logs (null: none), injects planned
 // faults, and tells what is durable.
-std::shared_ptr<rocksdb::FileSystem> NewWatchedFileSystem(std::shared_ptr<FileSystemWatch> watch,
-                                                          std::shared_ptr<LogInventory> logs,
-                                                          sys::FaultPlan* faults,
-                                                          DurabilityTracker* durability);
+std::shared_ptr<rocksdb::FileSystem> NewWatchedFileSystem(
+    const std::shared_ptr<rocksdb::FileSystem>& target, std::shared_ptr<FileSystemWatch> watch,
+    std::shared_ptr<LogInventory> logs, sys::FaultPlan* faults, DurabilityTracker* durability);
 
 }  // namespace helios::kv
