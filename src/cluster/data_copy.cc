@@ -8,7 +8,9 @@
 #include "cluster/timing.h"
 #include "cluster/wire.h"
 #include "kv/backup.h"
+#include "kv/encryption.h"
 #include "kv/open.h"
+#include "sys/cipher_file.h"
 #include "sys/clock.h"
 #include "sys/files.h"
 #include "sys/replace_directory.h"
@@ -30,8 +32,13 @@ Status Send(rpc::Channel& channel, FrameKind kind, std::string_view body) {
   return channel.Write(static_cast<uint8_t>(kind), body, DeadlineAfter(kPartTimeoutUs));
 }
 
-Status SendFile(rpc::Channel& channel, const std::string& root, const std::string& name) {
-  HELIOS_TRY(const std::unique_ptr<sys::File> file, sys::File::OpenForRead(root + name));
+// The keys of a directory of backups never leave their member.
+bool IsKeyFile(std::string_view name) { return name.substr(1) == sys::KeyRing::kFileName; }
+
+Status SendFile(rpc::Channel& channel, const std::string& root, const std::string& name,
+                const sys::KeyRing* keys) {
+  if (IsKeyFile(name)) return Status::Ok();
+  HELIOS_TRY(const auto file, sys::CipherFile::OpenForRead(root + name, keys));
   HELIOS_TRY(Send(channel, FrameKind::kFile, name));
   std::string part;
   for (uint64_t at = 0; at < file->size(); at += part.size()) {
@@ -43,17 +50,20 @@ Status SendFile(rpc::Channel& channel, const std::string& root, const std::strin
 }
 
 // Sends all files below root + name. The receiver gets their names without `root`.
-Status SendTree(rpc::Channel& channel, const std::string& root, const std::string& name) {
+Status SendTree(rpc::Channel& channel, const std::string& root, const std::string& name,
+                const sys::KeyRing* keys) {
   HELIOS_TRY(const bool is_directory, sys::IsDirectory(root + name));
-  if (!is_directory) return SendFile(channel, root, name);
+  if (!is_directory) return SendFile(channel, root, name, keys);
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(root + name));
-  for (const std::string& inner : names) HELIOS_TRY(SendTree(channel, root, name + "/" + inner));
+  for (const std::string& inner : names) {
+    HELIOS_TRY(SendTree(channel, root, name + "/" + inner, keys));
+  }
   return Status::Ok();
 }
 
 // Makes the directories above the file `name`. Another server has sent the name, so it is checked.
 Status MakeParents(const std::string& root, std::string_view name) {
-  const bool is_safe = name.starts_with('/') && name.find("..") == name.npos;
+  const bool is_safe = name.starts_with('/') && name.find("..") == name.npos && !IsKeyFile(name);
   if (!is_safe) {
     return Error(ErrorCode::kProtocolViolation).Message("a copy names the file \"{}\"", name);
   }
@@ -65,27 +75,31 @@ Status MakeParents(const std::string& root, std::string_view name) {
 
 }  // namespace
 
-Status SendCopy(kv::KvStore& store, const std::string& directory, rpc::Channel& channel) {
+Status SendCopy(kv::KvStore& store, const std::string& directory, const kv::Encryption* encryption,
+                rpc::Channel& channel) {
   HELIOS_TRY(sys::RemoveTree(Outgoing(directory)));
   HELIOS_TRY(store.TakeBackup({.directory = Outgoing(directory)}));
-  const Status sent = SendTree(channel, Outgoing(directory), "");
+  HELIOS_TRY(const auto keys, kv::LoadKeys(Outgoing(directory), encryption));
+  const Status sent = SendTree(channel, Outgoing(directory), "", keys.get());
   (void)sys::RemoveTree(Outgoing(directory)).ok();
   HELIOS_TRY(sent);
   return Send(channel, FrameKind::kDone, "");
 }
 
-Status FetchCopy(rpc::Channel& channel, const std::string& directory) {
+Status FetchCopy(rpc::Channel& channel, const std::string& directory,
+                 const kv::Encryption* encryption) {
   const std::string incoming = Incoming(directory);
   HELIOS_TRY(sys::RemoveTree(incoming));
   HELIOS_TRY(sys::CreateDirectory(incoming));
   HELIOS_TRY(sys::CreateDirectory(incoming + "/backup"));
+  HELIOS_TRY(const auto keys, kv::MakeKeys(incoming + "/backup", encryption));
   HELIOS_TRY(rpc::Frame frame,
              Ask(channel, FrameKind::kFetchCopy, "", DeadlineAfter(kFirstPartTimeoutUs)));
-  std::unique_ptr<sys::File> file;
+  std::unique_ptr<sys::CipherFile> file;
   while (frame.kind != static_cast<uint8_t>(FrameKind::kDone)) {
     if (frame.kind == static_cast<uint8_t>(FrameKind::kFile)) {
       HELIOS_TRY(MakeParents(incoming + "/backup", frame.body));
-      HELIOS_TRY(file, sys::File::Create(incoming + "/backup" + frame.body));
+      HELIOS_TRY(file, sys::CipherFile::Create(incoming + "/backup" + frame.body, keys.get()));
     } else if (frame.kind == static_cast<uint8_t>(FrameKind::kFileBytes) && file != nullptr) {
       HELIOS_TRY(file->Append(frame.body));
     } else {
@@ -94,14 +108,16 @@ Status FetchCopy(rpc::Channel& channel, const std::string& directory) {
     HELIOS_TRY(frame, channel.Read(DeadlineAfter(kPartTimeoutUs)));
   }
   file.reset();
-  HELIOS_TRY(kv::RestoreBackup(incoming + "/backup", 0, incoming + "/kv"));
+  HELIOS_TRY(kv::RestoreBackup(incoming + "/backup", 0, incoming + "/kv", encryption));
   return sys::RemoveTree(incoming + "/backup");
 }
 
-Result<raft::Position> ReadCopyEnd(const std::string& directory) {
+Result<raft::Position> ReadCopyEnd(const std::string& directory,
+                                   const std::shared_ptr<kv::Encryption>& encryption) {
   HELIOS_TRY(const std::unique_ptr<kv::KvStore> store,
-             kv::OpenRocksDb(
-                 {.directory = Incoming(directory) + "/kv", .memory_bytes = kLookMemoryBytes}));
+             kv::OpenRocksDb({.directory = Incoming(directory) + "/kv",
+                              .memory_bytes = kLookMemoryBytes,
+                              .encryption = encryption}));
   raft::LogStore log(*store);
   HELIOS_TRY(log.Load());
   return log.applied();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 
 #include "base/status.h"
@@ -19,13 +20,19 @@ namespace helios::cluster {
 // 4. Before it opens its data again, it replaces them by the copy: InstallCopy, then AdoptCopy.
 //
 // A crash between two steps leaves either the old data or the copy, never a mixture.
+//
+// Each member has keys of its own, or none: `encryption` may be null. The sender decrypts the files
+// as it sends them, and the receiver encrypts them before they reach its disk.
 
 // Answers kFetchCopy. `directory` is the sender's data directory.
-Status SendCopy(kv::KvStore& store, const std::string& directory, rpc::Channel& channel);
+Status SendCopy(kv::KvStore& store, const std::string& directory, const kv::Encryption* encryption,
+                rpc::Channel& channel);
 // Fetches a copy and stores it beside the data in `directory`.
-Status FetchCopy(rpc::Channel& channel, const std::string& directory);
+Status FetchCopy(rpc::Channel& channel, const std::string& directory,
+                 const kv::Encryption* encryption);
 // The newest entry that is applied in the copy. Requires: FetchCopy was OK.
-Result<raft::Position> ReadCopyEnd(const std::string& directory);
+Result<raft::Position> ReadCopyEnd(const std::string& directory,
+                                   const std::shared_ptr<kv::Encryption>& encryption);
 // Has the next InstallCopy replace the data. `own` is the hard state of the receiver, which stays:
 // it may have voted. Requires: FetchCopy was OK, and the member has stopped.
 Status ScheduleCopy(const std::string& directory, const raft::HardState& own);

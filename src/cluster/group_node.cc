@@ -76,7 +76,8 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
                                              .self = self_,
                                              .directory = options_.directory,
                                              .is_witness = !options_.witness.empty(),
-                                             .tls = tls_.get()},
+                                             .tls = tls_.get(),
+                                             .encryption = options_.encryption},
                                             stop));
     const sys::MutexLock lock(membership_mutex_);
     membership_ = std::move(joined);
@@ -110,7 +111,8 @@ Status GroupNode::BootstrapGroup(const std::atomic<bool>& stop) {
   BootstrapView view{.members = options_.members, .witness = options_.witness, .self = self_};
   std::ranges::sort(view.members);
   if (sys::PathExists(options_.directory + "/FORMAT")) {
-    HELIOS_TRY(const auto data, storage::DataStore::Open({.directory = options_.directory}));
+    HELIOS_TRY(const auto data, storage::DataStore::Open({.directory = options_.directory,
+                                                          .encryption = options_.encryption}));
     HELIOS_TRY(view.has_data, data->HasCatalog());
     // A data group has no catalog. It has data as soon as it has taken part in a cluster.
     if (!options_.has_catalog) view.has_data = sys::PathExists(options_.directory + "/CLUSTER");
@@ -156,7 +158,8 @@ Status GroupNode::OpenReplication() {
   auto replication = std::make_shared<Replication>();
   HELIOS_TRY(const bool is_copied, InstallCopy(options_.directory));
   HELIOS_TRY(replication->data, storage::DataStore::Open({.directory = options_.directory,
-                                                          .memory_bytes = options_.storage_bytes}));
+                                                          .memory_bytes = options_.storage_bytes,
+                                                          .encryption = options_.encryption}));
   kv::KvStore& store = replication->data->store();
   if (is_copied) {
     HELIOS_TRY(AdoptCopy(store, options_.directory));
@@ -372,8 +375,8 @@ void GroupNode::CopyData(raft::MemberId leader) {
   const auto fetch = [&]() -> Result<raft::Position> {
     HELIOS_TRY(const auto channel,
                rpc::Channel::Connect(from->address, tls_.get(), DeadlineAfter(kCopyTimeoutUs)));
-    HELIOS_TRY(FetchCopy(*channel, options_.directory));
-    return ReadCopyEnd(options_.directory);
+    HELIOS_TRY(FetchCopy(*channel, options_.directory, options_.encryption.get()));
+    return ReadCopyEnd(options_.directory, options_.encryption);
   };
   const auto copy_end = fetch();
   if (!copy_end.ok()) {

@@ -160,7 +160,8 @@ void GroupNode::ServeCopy(rpc::Channel& channel) {
   if (open == nullptr || is_witness()) return;
   // The receiver gets from the log what comes after the copy.
   open->member->KeepLogFrom(std::max<uint64_t>(open->member->status().applied.index, 1));
-  const Status sent = SendCopy(open->data->store(), options_.directory, channel);
+  const Status sent =
+      SendCopy(open->data->store(), options_.directory, options_.encryption.get(), channel);
   {
     const sys::MutexLock lock(mutex_);
     log_is_kept_until_us_ = MonotonicUs() + kCatchUpUs;

@@ -39,7 +39,9 @@ Result<rpc::Frame> AskLeader(std::string* address, FrameKind kind, std::string_v
 
 Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>& stop) {
   // Creates an empty store, which a copy replaces.
-  HELIOS_TRY(storage::DataStore::Open({.directory = request.directory}).status());
+  HELIOS_TRY(
+      storage::DataStore::Open({.directory = request.directory, .encryption = request.encryption})
+          .status());
   std::string leader = request.group_member;
   while (!stop.load()) {
     const auto join = [&]() -> Result<Membership> {
@@ -55,7 +57,7 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
       sys::Log(sys::LogLevel::kInfo, "copying the data of the group", {{"from", leader}});
       HELIOS_TRY(const auto channel,
                  rpc::Channel::Connect(leader, request.tls, DeadlineAfter(kAskTimeoutUs)));
-      HELIOS_TRY(FetchCopy(*channel, request.directory));
+      HELIOS_TRY(FetchCopy(*channel, request.directory, request.encryption.get()));
       HELIOS_TRY(ScheduleCopy(request.directory, {}));
       HELIOS_TRY(membership.Store(request.directory));
       return membership;

@@ -1,10 +1,12 @@
 #pragma once
 
 #include <atomic>
+#include <memory>
 #include <string>
 
 #include "base/status.h"
 #include "cluster/membership.h"
+#include "kv/open.h"
 #include "sys/tls.h"
 
 namespace helios::cluster {
@@ -17,6 +19,7 @@ struct JoinRequest {
   std::string directory;     // Holds no data yet.
   bool is_witness = false;   // Then it copies no data.
   const sys::TlsContext* tls = nullptr;
+  std::shared_ptr<kv::Encryption> encryption;  // Of this server's files. Null: they are plain.
 };
 
 // Makes this server a member and copies the data. Tries again until `stop` turns true. F0000: the

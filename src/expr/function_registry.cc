@@ -47,6 +47,7 @@ constexpr ProcRow kProcs[] = {
      ""},
     {8976, "helios_archive_base", "helios_archive_base", "", type_oid::kText, "sv--", 0, "", "",
      ""},
+    {8979, "helios_rotate_key", "helios_rotate_key", "", type_oid::kText, "sv--", 0, "", "", ""},
     {8995, "helios_create_token", "helios_create_token", "25 19 1186", type_oid::kText, "-v--", 2,
      "name,role,valid_for", "", "NULL, NULL"},
     {8996, "helios_revoke_token", "helios_revoke_token", "25 19", type_oid::kVoid, "-v--", 1,

@@ -68,7 +68,8 @@ Status RestoreFromArchive(const RestoreOrder& order) {
   if (restored.has_later) {
     fmt::print("Later commits cannot be restored: they lie behind a gap, without a base copy.\n");
   }
-  fmt::print("Start it with\n\n  heliosdb start --data-dir {}\n", order.data_dir);
+  fmt::print("Start it with\n\n  heliosdb start --data-dir {}{}\n", order.data_dir,
+             KeyOptionOf(order.keys));
   return Status::Ok();
 }
 

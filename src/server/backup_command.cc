@@ -40,8 +40,10 @@ int Usage(std::string_view message) {
   return kExitUsage;
 }
 
-Status List(const std::string& directory) {
-  HELIOS_TRY(const std::vector<kv::Backup> backups, kv::ListBackups(directory));
+Status List(const RestoreOrder& order) {
+  HELIOS_TRY(const auto encryption, OpenEncryption(order.keys));
+  HELIOS_TRY(const std::vector<kv::Backup> backups,
+             kv::ListBackups(order.backups, encryption.get()));
   for (const kv::Backup& backup : backups) {
     fmt::print("{:>6}  {:%Y-%m-%d %H:%M:%S} UTC  {:>9}, {} of it new\n", backup.number,
                fmt::gmtime(backup.taken_at_s), SizeText(backup.byte_count),
@@ -51,13 +53,15 @@ Status List(const std::string& directory) {
 }
 
 Status RestoreTo(const RestoreOrder& order) {
-  HELIOS_TRY(const kv::Backup restored,
-             storage::RestoreDataDirectory(order.backups, order.number, order.data_dir));
+  HELIOS_TRY(const auto encryption, OpenEncryption(order.keys));
+  HELIOS_TRY(
+      const kv::Backup restored,
+      storage::RestoreDataDirectory(order.backups, order.number, order.data_dir, encryption.get()));
   fmt::print(
       "Restored backup {} of {:%Y-%m-%d %H:%M:%S} UTC ({}). Start it with\n\n"
-      "  heliosdb start --data-dir {}\n",
+      "  heliosdb start --data-dir {}{}\n",
       restored.number, fmt::gmtime(restored.taken_at_s), SizeText(restored.byte_count),
-      order.data_dir);
+      order.data_dir, KeyOptionOf(order.keys));
   return Status::Ok();
 }
 
@@ -75,7 +79,7 @@ Status RestoreOrList(const RestoreOrder& order) {
         .Message("\"{}\" is no archive", order.backups)
         .Hint("--to, --verify and --archive-... are for what heliosdb start --archive writes.");
   }
-  return order.is_list ? List(order.backups) : RestoreTo(order);
+  return order.is_list ? List(order) : RestoreTo(order);
 }
 
 }  // namespace

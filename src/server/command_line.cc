@@ -110,6 +110,14 @@ void AddRestoreOptions(CLI::App* command, RestoreOrder* order) {
       ->type_name("FILE");
   command->add_option("--archive-ca-file", store.authorities_file, "Who may sign its certificate")
       ->type_name("FILE");
+  command
+      ->add_option("--encryption-key-file", order->keys.key_file,
+                   "Holds the master key: it opens the backup, and encrypts the new directory")
+      ->type_name("FILE");
+  command
+      ->add_option("--encryption-key-command", order->keys.key_command,
+                   "Prints the master key, instead of a file")
+      ->type_name("COMMAND");
 }
 
 int Start(const std::map<std::string, std::vector<std::string>>& texts) {

@@ -419,6 +419,7 @@ const std::vector<Setting>& AllSettings() {
     AddWatchSettings(&all);
     std::ranges::copy(LoginSettings(), std::back_inserter(all));
     AddArchiveSettings(&all);
+    AddEncryptionSettings(&all);
     return all;
   }();
   return settings;

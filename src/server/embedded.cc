@@ -21,6 +21,7 @@
 #include "server/backup_command.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
+#include "server/encryption_report.h"
 #include "server/first_password.h"
 #include "server/local_groups.h"
 #include "server/spill_directory.h"
@@ -57,6 +58,7 @@ class Embedded final : public EmbeddedNode {
     const uint64_t storage_bytes = StorageBytes(config);
     storage::NodeOptions node_options;
     node_options.directory = config.data_dir;
+    node_options.encryption = encryption_ = config.encryption;
     node_options.memory_bytes = storage_bytes;
     node_options.lock_memory_bytes = lock_bytes;
     node_options.is_archived = config.archive.is_on();
@@ -66,7 +68,8 @@ class Embedded final : public EmbeddedNode {
     } else {
       HELIOS_TRY(MakeGroups(&node_options));
     }
-    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill"));
+    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill",
+                                            /*encrypts=*/config.encryption != nullptr));
     if (node_options.groups != nullptr) {
       // The engine, with threads of its own, is opened later.
       workers_.emplace(config.thread_count - 1);
@@ -98,7 +101,9 @@ class Embedded final : public EmbeddedNode {
     options.ask_for_reload = &sys::ServerSignals::AskForReload;
     options.first_password = [&config] { return FirstPassword(config); };
     HELIOS_TRY(OfferBackups(config, &options));
+    if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
     options.read_server_view = [this](std::string_view view) {
+      if (view == "helios_encryption") return EncryptionRows(encryption_.get());
       if (view == "helios_alerts") return AlertRows(sys::Metrics());
       if (view == "pg_stat_archiver") return archive_->PgStatArchiverRows();
       if (view == "helios_archive") return archive_->ArchiveRows();
@@ -185,6 +190,7 @@ class Embedded final : public EmbeddedNode {
   }
 
   // Closed in reverse: the engine, then what it stands on.
+  std::shared_ptr<kv::Encryption> encryption_;  // Null: files are plain.
   std::unique_ptr<SpillDirectory> spill_;
   std::optional<exec::WorkerPool> workers_;  // Of `steps_`.
   std::optional<exec::StepExecutor> steps_;  // Nothing: there are no other groups.

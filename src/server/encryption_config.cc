@@ -65,6 +65,11 @@ void AddEncryptionSettings(std::vector<Setting>* settings) {
                        }});
 }
 
+std::string KeyOptionOf(const EncryptionConfig& config) {
+  if (!config.key_file.empty()) return " --encryption-key-file " + config.key_file;
+  return config.key_command.empty() ? "" : " --encryption-key-command COMMAND";
+}
+
 Result<std::shared_ptr<kv::Encryption>> OpenEncryption(const EncryptionConfig& config) {
   if (config.key_file.empty() && config.key_command.empty()) {
     return std::shared_ptr<kv::Encryption>();

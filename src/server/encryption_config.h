@@ -24,6 +24,10 @@ struct EncryptionConfig {
 struct Setting;
 void AddEncryptionSettings(std::vector<Setting>* settings);
 
+// What a command line needs for these keys, with a blank in front; empty: nothing. The text of a
+// command is left out.
+std::string KeyOptionOf(const EncryptionConfig& config);
+
 // Reads the master keys; null when none are configured. F0000: they cannot be had.
 Result<std::shared_ptr<kv::Encryption>> OpenEncryption(const EncryptionConfig& config);
 // The same for a server, which must be able to open the data that it has. Errors name the master

@@ -18,6 +18,7 @@ cluster::GroupOptions GroupOptionsOf(const ServerConfig& config) {
                                 .has_catalog = !config.only_stores,
                                 .log_bytes = config.group_log_bytes,
                                 .storage_bytes = StorageBytes(config)};
+  options.encryption = config.encryption;
   if (config.hidb.is_open) options.port = config.hidb.port;
   return options;
 }

@@ -36,13 +36,15 @@ struct ServiceDoors::Doors {
       {.login_us = config.console_login_us, .trusts = config.auth == AuthSetting::kTrust}};
   protocol::databricks::Door databricks{gateway};
   protocol::pinecone::Door pinecone{gateway, sys::SystemClock()};
-  protocol::snowflake::Door snowflake{
-      gateway, sys::SystemClock(), {.stage_directory = config.data_dir + "/spill/stages"}};
+  protocol::snowflake::Door snowflake{gateway,
+                                      sys::SystemClock(),
+                                      {.stage_directory = config.data_dir + "/spill/stages",
+                                       .encrypts_stages = config.encryption != nullptr}};
 };
 
 ServiceDoors::ServiceDoors(const ServerConfig& config, EngineSwitch& engines,
                            const protocol::LoginRules& login_rules, protocol::http::Router* router)
-    : spill_(config.data_dir + "/spill"),
+    : spill_(config.data_dir + "/spill", /*encrypts=*/config.encryption != nullptr),
       gateway_(engines, spill_, sys::SystemClock(), GatewayOptionsOf(config, engines, login_rules)),
       doors_(new Doors{gateway_, config, engines}) {
   if (!config.serves_http_clients || config.only_stores) return;

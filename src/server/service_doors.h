@@ -1,9 +1,9 @@
 #pragma once
 
-#include "exec/spill.h"
 #include "protocol/gateway/gateway.h"
 #include "protocol/http/router.h"
 #include "server/config.h"
+#include "server/encrypted_spill.h"
 #include "server/engine_switch.h"
 
 namespace helios::server {
@@ -26,7 +26,7 @@ class ServiceDoors {
  private:
   struct Doors;
 
-  exec::FileSpillArea spill_;
+  ResultSpillArea spill_;
   protocol::gateway::Gateway gateway_;
   const std::unique_ptr<Doors> doors_;
 };

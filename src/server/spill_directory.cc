@@ -1,5 +1,6 @@
 #include "server/spill_directory.h"
 
+#include "server/encrypted_spill.h"
 #include "sys/files.h"
 #include "sys/machine.h"
 
@@ -24,15 +25,16 @@ class DiskSpillFile final : public exec::SpillFile {
   std::atomic<uint64_t>* const spilled_bytes_;
 };
 
-Result<std::unique_ptr<SpillDirectory>> SpillDirectory::Open(std::string path) {
+Result<std::unique_ptr<SpillDirectory>> SpillDirectory::Open(std::string path, bool encrypts) {
   HELIOS_TRY(sys::MakeDirectories(path));
-  return std::unique_ptr<SpillDirectory>(new SpillDirectory(std::move(path)));
+  return std::unique_ptr<SpillDirectory>(new SpillDirectory(std::move(path), encrypts));
 }
 
 Result<std::unique_ptr<exec::SpillFile>> SpillDirectory::Create() {
   HELIOS_TRY(auto file, sys::File::CreateTemporary(path_));
-  return std::unique_ptr<exec::SpillFile>(
-      std::make_unique<DiskSpillFile>(std::move(file), &spilled_bytes_));
+  std::unique_ptr<exec::SpillFile> spill =
+      std::make_unique<DiskSpillFile>(std::move(file), &spilled_bytes_);
+  return encrypts_ ? EncryptSpillFile(std::move(spill)) : std::move(spill);
 }
 
 }  // namespace helios::server

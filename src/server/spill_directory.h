@@ -12,8 +12,8 @@ namespace helios::server {
 // the process. Thread safety: all calls, from any thread. Lifetime: outlives its files.
 class SpillDirectory final : public exec::SpillArea {
  public:
-  // Makes the directory where it is missing.
-  static Result<std::unique_ptr<SpillDirectory>> Open(std::string path);
+  // Makes the directory where it is missing. With `encrypts`, as EncryptSpillFile does.
+  static Result<std::unique_ptr<SpillDirectory>> Open(std::string path, bool encrypts);
   Result<std::unique_ptr<exec::SpillFile>> Create() override;
 
   // Spilled since the start.
@@ -21,8 +21,9 @@ class SpillDirectory final : public exec::SpillArea {
 
  private:
   friend class DiskSpillFile;
-  explicit SpillDirectory(std::string path) : path_(std::move(path)) {}
+  SpillDirectory(std::string path, bool encrypts) : path_(std::move(path)), encrypts_(encrypts) {}
   const std::string path_;
+  const bool encrypts_;
   std::atomic<uint64_t> spilled_bytes_{0};
 };
 

@@ -9,6 +9,7 @@
 #include "cluster/cluster_link.h"
 #include "cluster/group_node.h"
 #include "cluster/timing.h"
+#include "kv/encryption.h"
 #include "protocol/common/connection.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/server.h"
@@ -16,6 +17,7 @@
 #include "server/cluster_config.h"
 #include "server/directory_checks.h"
 #include "server/embedded.h"
+#include "server/encryption_report.h"
 #include "server/engine_switch.h"
 #include "server/first_password.h"
 #include "server/member_host.h"
@@ -56,6 +58,9 @@ class RunningServer {
   explicit RunningServer(const ServerConfig& config) : config_(config) {}
 
   Status Start() {
+    // First of all: without its key, nothing in the directory may change.
+    HELIOS_TRY(config_.encryption, OpenEncryptionOfData(config_.keys, config_.data_dir));
+    encryption_metrics_.emplace(config_.encryption);
     HELIOS_TRY(LockDirectory());
     HELIOS_TRY(RemoveReadyFile());
     LimitConnections();
@@ -115,6 +120,10 @@ class RunningServer {
     }
     if (tls_ != nullptr) {
       if (const Status status = ReloadTls(); !status.ok()) ReportKept("certificate", status);
+    }
+    if (config_.encryption != nullptr) {
+      const Status status = config_.encryption->Reload();
+      if (!status.ok()) ReportKept("master key", status);
     }
     if (is_valid) sys::Log(sys::LogLevel::kInfo, "configuration read again");
   }
@@ -417,6 +426,7 @@ class RunningServer {
   }
 
   ServerConfig config_;  // Changes under group_mutex_.
+  std::optional<EncryptionMetrics> encryption_metrics_;
   std::unique_ptr<sys::FileLock> lock_;
   std::unique_ptr<sys::TlsContext> tls_, http_tls_;
   protocol::LoginRules login_rules_;

@@ -32,11 +32,13 @@ class StorageOnly final : public EmbeddedNode {
     const uint64_t percent_bytes = config.memory_limit_bytes / 100;
     storage::NodeOptions options;
     options.directory = config.data_dir;
+    options.encryption = config.encryption;
     options.memory_bytes = percent_bytes * kStoragePercent;
     options.lock_memory_bytes = std::min(percent_bytes * kLockPercent, kLockBytesMax);
     options.groups = &cluster_;
     options.group = config.group;
-    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill"));
+    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill",
+                                            /*encrypts=*/config.encryption != nullptr));
     workers_.emplace(config.thread_count - 1);
     steps_.emplace(exec::StepExecutor::Options{
         .workers = &*workers_,

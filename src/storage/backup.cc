@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "kv/encryption.h"
 #include "storage/data_directory.h"
 #include "storage/data_store.h"
 #include "sys/files.h"
@@ -23,6 +24,7 @@ Status MakeEmptyDirectory(const std::string& path) {
 
 Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t number,
                                         const std::string& path, const kv::Encryption* encryption) {
+  HELIOS_TRY(kv::LoadKeys(backups, encryption).status());  // Before anything is made.
   HELIOS_TRY(MakeEmptyDirectory(path));
   HELIOS_TRY(const kv::Backup restored,
              kv::RestoreBackup(backups, number, path + "/kv", encryption));

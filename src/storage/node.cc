@@ -165,6 +165,7 @@ Status Node::OpenVectorIndexes() {
       .staged = *staged_,
       .watermark = [this] { return Watermark(); },
       .directory = std::move(vectors_directory),
+      .keys = data_->keys(),
       .memory_bytes_max = options_.memory_bytes / kVectorMemoryDivisor,
       .note_memory =
           [this](size_t used_bytes) {

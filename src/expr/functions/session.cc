@@ -40,6 +40,7 @@ constexpr std::string_view kNames[] = {
     "helios_backup",
     "helios_create_token",
     "helios_revoke_token",
+    "helios_rotate_key",
     "inet_client_addr",
     "inet_client_port",
     "inet_server_addr",

@@ -14,6 +14,7 @@ struct DoorOptions {
   std::string database = "helios";
   // For staged files alone. What it holds at the start is deleted.
   std::string stage_directory;
+  bool encrypts_stages = false;                   // Each file with a key that only memory knows.
   uint64_t staged_bytes_max = uint64_t{8} << 30;  // One user may take half of it.
   // How long a request waits for its query. Drivers then ask again at once.
   int64_t wait_us = 10 * sys::kMicrosPerSecond;

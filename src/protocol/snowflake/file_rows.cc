@@ -1,6 +1,7 @@
 #include "protocol/snowflake/internal/file_rows.h"
 
 #include "expr/json_text.h"
+#include "sys/memory_file.h"
 #include "types/io.h"
 #include "types/json/json.h"
 
@@ -62,15 +63,13 @@ class ParquetFileRows final : public FileRows {
   size_t next_row_ = 0;
 };
 
-}  // namespace
-
-Result<std::unique_ptr<FileRows>> OpenRows(const StagedFile& file, const FileFormat& format,
-                                           const TextFormat& text_format) {
+Result<std::unique_ptr<FileRows>> OpenRowsAt(const std::string& path, const FileFormat& format,
+                                             const TextFormat& text_format) {
   if (format.type != FileFormat::Type::kParquet) {
-    HELIOS_TRY(auto text, files::TextSource::Open(file.disk_path, format.encoding));
+    HELIOS_TRY(auto text, files::TextSource::Open(path, format.encoding));
     return ReadTextRows(std::move(text), format);
   }
-  files::Request request{.format = files::Format::kParquet, .paths = {file.disk_path}};
+  files::Request request{.format = files::Format::kParquet, .paths = {path}};
   request.options.push_back({.name = "hive_partitioning", .value = Value::Bool(false)});
   HELIOS_TRY(auto table, files::OpenTable(request));
   auto rows = std::make_unique<ParquetFileRows>(std::move(table), text_format);
@@ -78,14 +77,58 @@ Result<std::unique_ptr<FileRows>> OpenRows(const StagedFile& file, const FileFor
   return rows;
 }
 
-Status InFile(const StagedFile& file, Status error) {
+Status WithPathReplaced(Status error, const std::string& path, const std::string& name) {
+  if (error.ok()) return error;
   ErrorInfo& info = error.mutable_info();
   for (std::string* text : {&info.message, &info.detail, &info.hint, &info.context}) {
-    for (size_t at = text->rfind(file.disk_path); at != std::string::npos;
-         at = at == 0 ? std::string::npos : text->rfind(file.disk_path, at - 1)) {
-      text->replace(at, file.disk_path.size(), file.name);
+    for (size_t at = text->rfind(path); at != std::string::npos;
+         at = at == 0 ? std::string::npos : text->rfind(path, at - 1)) {
+      text->replace(at, path.size(), name);
     }
   }
+  return error;
+}
+
+// Reads an encrypted file from a plain copy in memory.
+class DecryptedFileRows final : public FileRows {
+ public:
+  Status Open(const StagedFile& file, const FileFormat& format, const TextFormat& text_format) {
+    disk_path_ = file.disk_path;
+    HELIOS_TRY(const std::string bytes, file.Read());
+    HELIOS_TRY(copy_, sys::MemoryFile::Create(bytes));
+    auto opened = OpenRowsAt(copy_->path(), format, text_format);
+    if (!opened.ok()) return WithPathReplaced(opened.status(), copy_->path(), disk_path_);
+    rows_ = std::move(opened).value();
+    columns_ = rows_->columns();
+    return Status::Ok();
+  }
+
+  Result<bool> Next(gateway::QueryRun::TextRow* row) override {
+    Result<bool> has_row = rows_->Next(row);
+    line_ = rows_->line();
+    if (!has_row.ok()) return WithPathReplaced(has_row.status(), copy_->path(), disk_path_);
+    return has_row;
+  }
+
+ private:
+  std::string disk_path_;
+  std::unique_ptr<sys::MemoryFile> copy_;
+  std::unique_ptr<FileRows> rows_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<FileRows>> OpenRows(const StagedFile& file, const FileFormat& format,
+                                           const TextFormat& text_format) {
+  if (!file.key.has_value()) return OpenRowsAt(file.disk_path, format, text_format);
+  auto rows = std::make_unique<DecryptedFileRows>();
+  HELIOS_TRY(rows->Open(file, format, text_format));
+  return rows;
+}
+
+Status InFile(const StagedFile& file, Status error) {
+  error = WithPathReplaced(std::move(error), file.disk_path, file.name);
+  ErrorInfo& info = error.mutable_info();
   info.context =
       fmt::format("File '{}'{}{}", file.name, info.context.empty() ? "" : ": ", info.context);
   return error;

@@ -16,8 +16,18 @@ bool HaveOneName(const StageObject& a, const StageObject& b) {
 
 StagedFile::~StagedFile() { (void)sys::RemoveFile(disk_path).ok(); }
 
-StageStore::StageStore(std::string directory, uint64_t byte_count_max, const sys::Clock& clock)
-    : directory_(std::move(directory)), byte_count_max_(byte_count_max), clock_(clock) {
+Result<std::string> StagedFile::Read() const {
+  HELIOS_TRY(std::string bytes, sys::ReadFile(disk_path, StageStore::kFileBytesMax));
+  if (key.has_value()) key->ApplyStream(0, bytes.data(), bytes.size(), bytes.data());
+  return bytes;
+}
+
+StageStore::StageStore(std::string directory, uint64_t byte_count_max, const sys::Clock& clock,
+                       bool encrypts)
+    : directory_(std::move(directory)),
+      byte_count_max_(byte_count_max),
+      clock_(clock),
+      encrypts_(encrypts) {
   // What cannot be deleted only takes room: no name leads to it.
   if (!directory_.empty()) (void)sys::RemoveTree(directory_).ok();
 }
@@ -116,6 +126,13 @@ Result<FilePtr> StageStore::WriteFile(std::string name, std::string_view bytes) 
   file->md5 = sys::HexEncode(sys::Md5(bytes));
   file->modified_unix_us = clock_.UnixMicros();
   HELIOS_TRY(const std::unique_ptr<sys::File> on_disk, sys::File::Create(file->disk_path));
+  std::string encrypted;
+  if (encrypts_) {
+    encrypted.resize(bytes.size());
+    file->key.emplace(sys::CipherKey::Random())
+        .ApplyStream(0, bytes.data(), bytes.size(), encrypted.data());
+    bytes = encrypted;
+  }
   HELIOS_TRY(on_disk->Append(bytes));
   return FilePtr(std::move(file));
 }

@@ -199,7 +199,7 @@ http::Response SendFile(Services& services, const http::Request& request) {
   if (!link.has_value()) return http::PlainAnswer(404);
   const FilePtr file = FileNamed(services, *link);
   if (file == nullptr) return http::PlainAnswer(404);
-  Result<std::string> bytes = sys::ReadFile(file->disk_path, StageStore::kFileBytesMax);
+  Result<std::string> bytes = file->Read();
   if (!bytes.ok()) return http::PlainAnswer(500);
   return {.content_type = "application/octet-stream", .body = std::move(bytes).value()};
 }

@@ -1,9 +1,11 @@
 #include "storage/vectors/index_files.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "base/codec.h"
 #include "base/hash.h"
+#include "sys/cipher_file.h"
 #include "sys/files.h"
 #include "sys/mapped_file.h"
 
@@ -70,7 +72,47 @@ struct Manifest {
   }
 };
 
+Result<std::unique_ptr<sys::CipherFile>> WriteBlocks(const std::string& path,
+                                                     const sys::KeyRing* keys,
+                                                     const IndexFiles::WritePart& write) {
+  HELIOS_TRY(std::unique_ptr<sys::CipherFile> file, sys::CipherFile::Create(path, keys));
+  HELIOS_TRY(write([&file](std::span<const std::byte> block) {
+    return file->Append({reinterpret_cast<const char*>(block.data()), block.size()});
+  }));
+  return file;
+}
+
 }  // namespace
+
+std::shared_lock<sys::SharedMutex> IndexFiles::HoldFiles() const {
+  if (keys_ == nullptr) return {};
+  return std::shared_lock(keys_->files_mutex());
+}
+
+Result<ann::SnapshotPart> IndexFiles::ReadPart(uint64_t number) const {
+  if (!are_encrypted()) {
+    HELIOS_TRY(sys::PrivateMapping mapping, sys::MapPrivately(PartPath(number)));
+    return ann::SnapshotPart{mapping.bytes, std::move(mapping.owner)};
+  }
+  constexpr size_t kPartAlignment = 4096;
+  HELIOS_TRY(const auto file, sys::CipherFile::OpenForRead(PartPath(number), keys_));
+  const size_t room = (file->size() / kPartAlignment + 1) * kPartAlignment;
+  std::shared_ptr<void> memory(std::aligned_alloc(kPartAlignment, room), std::free);
+  if (memory == nullptr) return Error(ErrorCode::kOutOfMemory).Message("out of memory");
+  HELIOS_TRY(file->ReadAt(0, file->size(), static_cast<char*>(memory.get())));
+  return ann::SnapshotPart{{static_cast<std::byte*>(memory.get()), file->size()}, memory};
+}
+
+Result<std::unique_ptr<sys::CipherFile>> IndexFiles::OpenVectors() const {
+  HELIOS_CHECK(are_encrypted());
+  return sys::CipherFile::OpenForRead(RowsPath(), keys_);
+}
+
+Status IndexFiles::Remove() const {
+  if (!exist()) return Status::Ok();
+  const auto holding = HoldFiles();
+  return sys::RemoveTree(directory_);
+}
 
 std::string IndexFiles::PartPath(uint64_t number) const {
   return fmt::format("{}/graph.{}", directory_, number);
@@ -81,26 +123,26 @@ std::string IndexFiles::VersionsPath(uint64_t number) const {
 
 Status IndexFiles::Prepare(bool keep_saved) {
   if (!exist()) return Status::Ok();
-  if (!keep_saved) HELIOS_TRY(sys::RemoveTree(directory_));
+  if (!keep_saved) HELIOS_TRY(Remove());
   return sys::CreateDirectory(directory_);
 }
 
 std::optional<IndexFiles::Saved> IndexFiles::Load(const hidb::VectorIndexOptions& options) {
   if (!exist() || !sys::PathExists(directory_ + "/manifest")) return std::nullopt;
   const auto load = [&]() -> Result<Saved> {
-    HELIOS_TRY(const std::string bytes, sys::ReadFile(directory_ + "/manifest"));
+    HELIOS_TRY(const std::string bytes, sys::ReadCipherFile(directory_ + "/manifest", keys_));
     HELIOS_TRY(const Manifest manifest, Manifest::Decode(bytes, options));
     HELIOS_TRY(const std::string versions,
-               sys::ReadFile(VersionsPath(manifest.versions), kVersionsBytesMax));
+               sys::ReadCipherFile(VersionsPath(manifest.versions), keys_, kVersionsBytesMax));
     if (HashBytes(versions) != manifest.versions_hash) {
       return Error(ErrorCode::kDataCorrupted).Message("the saved vector index is damaged");
     }
     Saved saved;
     HELIOS_TRY(saved.versions, IndexedVersions::Deserialize(versions));
     for (const uint64_t part : manifest.parts) {
-      HELIOS_TRY(sys::PrivateMapping mapping, sys::MapPrivately(PartPath(part)));
-      (saved.graph.empty() ? first_part_bytes_ : later_part_bytes_) += mapping.bytes.size();
-      saved.graph.push_back({mapping.bytes, std::move(mapping.owner)});
+      HELIOS_TRY(ann::SnapshotPart read, ReadPart(part));
+      (saved.graph.empty() ? first_part_bytes_ : later_part_bytes_) += read.bytes.size();
+      saved.graph.push_back(std::move(read));
     }
     parts_ = manifest.parts;
     next_number_ = std::max(manifest.versions, std::ranges::max(manifest.parts)) + 1;
@@ -114,26 +156,27 @@ std::optional<IndexFiles::Saved> IndexFiles::Load(const hidb::VectorIndexOptions
 }
 
 Status IndexFiles::Save(const hidb::VectorIndexOptions& options, bool whole,
-                        const WritePart& write_part, const IndexedVersions& versions) {
+                        const WritePart& write_part, const WritePart& write_vectors,
+                        const IndexedVersions& versions) {
   HELIOS_CHECK(exist());
+  const auto holding = HoldFiles();
   const uint64_t number = next_number_++;
-  size_t part_bytes = 0;
-  {
-    HELIOS_TRY(const std::unique_ptr<sys::File> file, sys::File::Create(PartPath(number)));
-    HELIOS_TRY(write_part([&file](std::span<const std::byte> block) {
-      return file->Append({reinterpret_cast<const char*>(block.data()), block.size()});
-    }));
-    HELIOS_TRY(file->Sync());
-    part_bytes = file->size();
+  HELIOS_TRY(const auto part, WriteBlocks(PartPath(number), keys_, write_part));
+  HELIOS_TRY(part->Sync());
+  const size_t part_bytes = part->size();
+  if (are_encrypted()) {
+    // After the graph, which may have grown meanwhile.
+    HELIOS_TRY(const auto rows, WriteBlocks(RowsPath() + ".tmp", keys_, write_vectors));
+    HELIOS_TRY(rows->SyncAndRename(RowsPath()));
   }
   const std::string ordinals = versions.Serialize();
-  HELIOS_TRY(sys::WriteFileAtomically(VersionsPath(number), ordinals));
+  HELIOS_TRY(sys::WriteCipherFile(VersionsPath(number), keys_, ordinals));
   Manifest manifest;
   if (!whole) manifest.parts = parts_;
   manifest.parts.push_back(number);
   manifest.versions = number;
   manifest.versions_hash = HashBytes(ordinals);
-  HELIOS_TRY(sys::WriteFileAtomically(directory_ + "/manifest", manifest.Encode(options)));
+  HELIOS_TRY(sys::WriteCipherFile(directory_ + "/manifest", keys_, manifest.Encode(options)));
   parts_ = std::move(manifest.parts);
   if (whole) later_part_bytes_ = 0;
   (whole ? first_part_bytes_ : later_part_bytes_) =

@@ -5,6 +5,7 @@
 #include "ann/distance/distance.h"
 #include "base/canceled.h"
 #include "base/check.h"
+#include "sys/cipher_file.h"
 #include "sys/thread.h"
 
 namespace helios::storage {
@@ -28,6 +29,13 @@ Result<std::unique_ptr<VectorIndex>> VectorIndex::Open(const hidb::VectorIndexOp
   std::optional<IndexFiles::Saved> saved = files.Load(options);
   HELIOS_TRY(files.Prepare(/*keep_saved=*/saved.has_value()));
   HELIOS_TRY(std::unique_ptr<VectorRows> rows, VectorRows::Open(options, files.VectorsPath()));
+  if (saved.has_value() && files.are_encrypted()) {
+    const auto vectors = files.OpenVectors();
+    if (!vectors.ok() || !rows->CopyIn(**vectors).ok()) {
+      saved.reset();
+      HELIOS_TRY(files.Prepare(/*keep_saved=*/false));
+    }
+  }
   if (saved.has_value()) {
     Result<std::unique_ptr<AnnIndex>> graph = LoadAnnIndex(saved->graph, *rows);
     if (graph.ok()) {
@@ -234,9 +242,20 @@ Status VectorIndex::Save() {
   const bool whole = !graph_->has_been_saved() || files_.first_part_bytes() == 0 ||
                      files_.later_part_bytes() > files_.first_part_bytes();
   HELIOS_TRY(rows_->Sync());
+  const auto write_vectors = [this](const ann::BlockSink& sink) -> Status {
+    std::string step;
+    for (uint64_t offset = 0;; offset += step.size()) {
+      {
+        const sys::ReaderLock lock(mutex_);
+        step = rows_->CopyOut(offset);
+      }
+      if (step.empty()) return Status::Ok();
+      HELIOS_TRY(sink(std::as_bytes(std::span(step))));
+    }
+  };
   HELIOS_TRY(files_.Save(
       options_, whole, [&](const ann::BlockSink& sink) { return graph_->Save(whole, sink); },
-      versions));
+      write_vectors, versions));
   unsaved_count_.fetch_sub(saved_count, std::memory_order_relaxed);
   return Status::Ok();
 }
@@ -340,7 +359,8 @@ uint32_t VectorIndex::size() const {
 
 size_t VectorIndex::memory_bytes() const {
   const sys::ReaderLock lock(mutex_);
-  return versions_.memory_bytes() + graph_->memory_bytes();
+  const size_t vector_bytes = files_.are_encrypted() ? rows_->memory_bytes() : 0;
+  return versions_.memory_bytes() + graph_->memory_bytes() + vector_bytes;
 }
 
 }  // namespace helios::storage

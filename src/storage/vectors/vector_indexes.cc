@@ -144,7 +144,10 @@ Status VectorIndexes::CheckMemory(const hidb::VectorIndexOptions& options,
   for (const auto& index : Ready()) used_bytes += index->memory_bytes();
   const size_t left_bytes =
       environment_.memory_bytes_max - std::min(used_bytes, environment_.memory_bytes_max);
-  const size_t wanted_bytes = vector_count * BytesForVector(options);
+  const ann::VectorShape shape = ShapeOf(options);
+  const bool holds_rows = environment_.keys != nullptr && shape.type != ann::ElementType::kSparse;
+  const size_t wanted_bytes =
+      vector_count * (BytesForVector(options) + (holds_rows ? ann::DenseBytes(shape) : 0));
   if (wanted_bytes <= left_bytes) return Status::Ok();
   return Error(ErrorCode::kOutOfMemory)
       .Message("the index needs {} MB of memory, {} MB are left for vector indexes",
@@ -154,8 +157,9 @@ Status VectorIndexes::CheckMemory(const hidb::VectorIndexOptions& options,
 
 Status VectorIndexes::Build(const hidb::IndexLayout& layout, const hidb::VectorIndexBuild& build,
                             Slot* slot) {
-  HELIOS_TRY(std::shared_ptr<VectorIndex> index,
-             VectorIndex::Open(*layout.vector, IndexFiles(DirectoryOf(layout.space))));
+  HELIOS_TRY(
+      std::shared_ptr<VectorIndex> index,
+      VectorIndex::Open(*layout.vector, IndexFiles(DirectoryOf(layout.space), environment_.keys)));
   index->HoldBackChanges();
   {
     // Whoever stores an entry from now on tells the index; what was stored before is read.
@@ -217,7 +221,7 @@ void VectorIndexes::Forget(hidb::SpaceId space) {
 void VectorIndexes::Drop(hidb::SpaceId space) {
   Forget(space);
   // Whoever searches it still has its files open.
-  if (!environment_.directory.empty()) static_cast<void>(sys::RemoveTree(DirectoryOf(space)).ok());
+  static_cast<void>(IndexFiles(DirectoryOf(space), environment_.keys).Remove().ok());
 }
 
 std::vector<std::shared_ptr<VectorIndex>> VectorIndexes::Ready() const {

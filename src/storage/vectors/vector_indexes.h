@@ -28,8 +28,9 @@ class VectorIndexes {
     kv::KvStore& store;
     const StagedRegistry& staged;
     std::function<Timestamp()> watermark;
-    std::string directory;        // For the indexes' files; empty: they are in memory alone.
-    size_t memory_bytes_max = 0;  // Of all together.
+    std::string directory;               // For the indexes' files; empty: they are in memory alone.
+    const sys::KeyRing* keys = nullptr;  // Of those files. Null: they are plain.
+    size_t memory_bytes_max = 0;         // Of all together.
     std::function<void(size_t used_bytes)> note_memory;
     // The table's rows, for filters; and a wait for all commits that have begun to be stored.
     ScanRows scan;

@@ -3,12 +3,16 @@
 #include <algorithm>
 #include <bit>
 
+#include "sys/cipher_file.h"
 #include "types/bits.h"
 
 namespace helios::storage {
 namespace {
 
 constexpr size_t kPieceBytes = 16 << 20;
+
+// Divides a piece.
+constexpr size_t kCopyStepBytes = 256 << 10;
 
 // A power of two of rows fills a piece up to what is left over.
 size_t RowsInPiece(size_t row_bytes) { return std::bit_floor(kPieceBytes / row_bytes); }
@@ -70,8 +74,10 @@ Status VectorRows::Put(uint32_t ordinal, std::string_view value) {
                  vector.ref().shape.dimension_count);
   }
   if (shape_.type != ann::ElementType::kSparse) {
-    return file_->Write(OffsetOf(ordinal),
-                        {static_cast<const char*>(vector.ref().data), ann::DenseBytes(shape_)});
+    HELIOS_TRY(file_->Write(
+        OffsetOf(ordinal), {static_cast<const char*>(vector.ref().data), ann::DenseBytes(shape_)}));
+    end_ = std::max(end_, OffsetOf(ordinal) + row_bytes_);
+    return Status::Ok();
   }
   const auto values = vector.ref().elements<float>();
   const sys::WriterLock lock(sparse_mutex_);
@@ -79,6 +85,33 @@ Status VectorRows::Put(uint32_t ordinal, std::string_view value) {
   sparse_[ordinal].indices.assign(vector.ref().indices.begin(), vector.ref().indices.end());
   sparse_[ordinal].values.assign(values.begin(), values.end());
   return Status::Ok();
+}
+
+Status VectorRows::CopyIn(const sys::CipherFile& saved) {
+  if (file_ == nullptr) return Status::Ok();
+  std::string step;
+  for (uint64_t at = 0; at < saved.size(); at += step.size()) {
+    step.resize(std::min<uint64_t>(kCopyStepBytes, saved.size() - at));
+    HELIOS_TRY(saved.ReadAt(at, step.size(), step.data()));
+    // Memory that is never written costs nothing, and the end of each piece is unused.
+    const bool is_used = step.find_first_not_of('\0') != std::string::npos;
+    if (!is_used && at % kPieceBytes != 0) continue;
+    HELIOS_TRY(file_->Write(at, step));
+    end_ = at + step.size();
+  }
+  return Status::Ok();
+}
+
+std::string VectorRows::CopyOut(uint64_t offset) const {
+  if (offset >= end_) return {};
+  HELIOS_CHECK(offset % kCopyStepBytes == 0);
+  return {file_->At(offset), kCopyStepBytes};
+}
+
+size_t VectorRows::memory_bytes() const {
+  if (end_ == 0) return 0;
+  const size_t used_in_piece = RowsInPiece(row_bytes_) * row_bytes_;
+  return end_ / kPieceBytes * used_in_piece + std::min<size_t>(end_ % kPieceBytes, used_in_piece);
 }
 
 ann::VectorRef VectorRows::Get(uint32_t ordinal) const {

@@ -13,6 +13,10 @@
 #include "sys/shared_mutex.h"
 #include "types/embedding.h"
 
+namespace helios::sys {
+class CipherFile;
+}  // namespace helios::sys
+
 namespace helios::storage {
 
 // The full vectors of an index, by ordinal: dense ones in a mapped file or in memory, sparse ones
@@ -29,6 +33,12 @@ class VectorRows final : public ann::VectorSource {
   // `value` as the index's column has it. 22000 for other dimensions than the index's.
   Status Put(uint32_t ordinal, std::string_view value);
   Status Sync() { return file_ == nullptr ? Status::Ok() : file_->Sync(); }
+
+  // For dense vectors in memory, which are saved as the bytes that a mapped file would have. These
+  // count as writes. CopyOut gives the next bytes from `offset` on; none at the end.
+  Status CopyIn(const sys::CipherFile& saved);
+  std::string CopyOut(uint64_t offset) const;
+  size_t memory_bytes() const;
 
   ann::VectorRef Get(uint32_t ordinal) const override;
   void Prefetch(uint32_t ordinal) const override;
@@ -49,6 +59,7 @@ class VectorRows final : public ann::VectorSource {
   const ann::VectorShape shape_;
   const std::unique_ptr<sys::MappedFile> file_;
   const size_t row_bytes_;
+  uint64_t end_ = 0;  // Of what this object has written to `file_`.
   // Guards the list alone: elements stay in place.
   mutable sys::SharedMutex sparse_mutex_;
   std::deque<Sparse> sparse_ HELIOS_GUARDED_BY(sparse_mutex_);

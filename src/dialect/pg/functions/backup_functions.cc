@@ -1,5 +1,6 @@
 // helios_backup(directory, keep): a copy of all data while they are in use.
 // helios_archive_sync() and helios_archive_base(): the archive gets what it lacks, now.
+// helios_rotate_key(): a new key for the data on disk.
 
 #include "catalog/objects.h"
 #include "catalog/shards.h"
@@ -32,6 +33,20 @@ Status RequireAllHere(SessionCall& call) {
     }
   }
   return Status::Ok();
+}
+
+Status RotateDataKey(SessionCall& call) {
+  if (!call.state.IsSuperuser()) {
+    return Error(ErrorCode::kInsufficientPrivilege).Message("must be superuser to rotate the key");
+  }
+  const auto& rotate = call.state.core().options.rotate_key;
+  if (rotate == nullptr) {
+    return Error(ErrorCode::kObjectNotInPrerequisiteState)
+        .Message("the data of this server are not encrypted")
+        .Hint("Start it with --encryption-key-file or --encryption-key-command.");
+  }
+  HELIOS_TRY(const std::string told, rotate());
+  return call.ReturnText(told);
 }
 
 Status TakeBackup(SessionCall& call) {
@@ -84,6 +99,7 @@ Status ArchiveNow(SessionCall& call) {
 
 void AddBackupFunctions(SessionFunctionTable* table) {
   table->insert({{"helios_backup", TakeBackup},
+                 {"helios_rotate_key", RotateDataKey},
                  {"helios_archive_sync", ArchiveNow<false>},
                  {"helios_archive_base", ArchiveNow<true>}});
 }

@@ -19,7 +19,8 @@ struct Services {
   const sys::Clock& clock;
   const DoorOptions options;
   const std::string link_secret = sys::SecureRandomBytes(sys::kSha256Bytes);
-  StageStore stages{options.stage_directory, options.staged_bytes_max, clock};
+  StageStore stages{options.stage_directory, options.staged_bytes_max, clock,
+                    options.encrypts_stages};
   ScriptIds script_ids;
 };
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "protocol/snowflake/internal/options.h"
+#include "sys/cipher.h"
 #include "sys/clock.h"
 
 namespace helios::protocol::snowflake {
@@ -21,8 +22,12 @@ struct StagedFile {
   ~StagedFile();
   StagedFile(const StagedFile&) = delete;
 
+  // Its content, decrypted.
+  Result<std::string> Read() const;
+
   std::string name;  // In the stage: "2024/a.csv.gz".
   std::string disk_path;
+  std::optional<sys::CipherKey> key;  // Nothing: it is plain on disk.
   uint64_t byte_count = 0;
   std::string md5;  // Hexadecimal.
   int64_t modified_unix_us = 0;
@@ -58,7 +63,8 @@ class StageStore {
     std::string user;
     int64_t session_id = 0;
   };
-  StageStore(std::string directory, uint64_t byte_count_max, const sys::Clock& clock);
+  StageStore(std::string directory, uint64_t byte_count_max, const sys::Clock& clock,
+             bool encrypts = false);
 
   enum class IfExists : uint8_t { kKeep, kReplace };
   // False: one of its name was there and is kept. 54000 when the user has too many.
@@ -113,6 +119,7 @@ class StageStore {
   const std::string directory_;
   const uint64_t byte_count_max_;
   const sys::Clock& clock_;
+  const bool encrypts_;
   mutable std::mutex mutex_;                 // Guards all below.
   std::map<std::string, Account> accounts_;  // By user.
   uint64_t byte_count_ = 0;
