@@ -22,6 +22,7 @@ import threading
 import time
 from collections import defaultdict
 
+from harness import encryption
 from harness.target import ConnInfo, Server, add_target_option, make_server
 from harness.wire import Connection, ConnectionLost, ServerError
 
@@ -190,15 +191,11 @@ class Builder(threading.Thread):
                 self.problem = f"{self.name}: {error}"
 
 
-def check(connection: Connection, journals: list[Journal]) -> list[str]:
-    """Compares the server with the journals; settles what was in doubt."""
+def check_entries(connection: Connection, journals: list[Journal]) -> list[str]:
     problems: list[str] = []
-
-    def rows(sql: str) -> list[tuple[str | None, ...]]:
-        return connection.query(sql)[0].text_rows()
-
     found: dict[int, dict[int, tuple[int, int]]] = defaultdict(dict)
-    for writer, txn, count, parts in rows("SELECT writer, txn, count(*), min(parts) FROM entry GROUP BY 1, 2"):
+    counts = connection.query("SELECT writer, txn, count(*), min(parts) FROM entry GROUP BY 1, 2")[0].text_rows()
+    for writer, txn, count, parts in counts:
         found[int(writer)][int(txn)] = (int(count), int(parts))
     for writer, journal in enumerate(journals):
         for txn, parts in journal.acknowledged.items():
@@ -215,6 +212,16 @@ def check(connection: Connection, journals: list[Journal]) -> list[str]:
         strange = set(found[writer]) - set(journal.acknowledged)
         if strange:
             problems.append(f"writer {writer}: transactions {sorted(strange)[:5]} were never sent")
+    return problems
+
+
+def check(connection: Connection, journals: list[Journal]) -> list[str]:
+    """Compares the server with the journals; settles what was in doubt."""
+    problems = check_entries(connection, journals)
+
+    def rows(sql: str) -> list[tuple[str | None, ...]]:
+        return connection.query(sql)[0].text_rows()
+
     if rows("SELECT count(*) FROM entry WHERE part < 0 OR hash <> md5(payload)") != [("0",)]:
         problems.append("entries hold what a savepoint took back, or a wrong generated value")
 
@@ -247,15 +254,18 @@ def check(connection: Connection, journals: list[Journal]) -> list[str]:
 
 # Each pair must give one answer: the first form invites an index, the second forbids it.
 INDEX_PAIRS = [
-    ("SELECT count(*), sum(id) FROM entry WHERE writer = {n}", "SELECT count(*), sum(id) FROM entry WHERE writer + 0 = {n}"),
+    ("SELECT count(*), sum(id) FROM entry WHERE writer = {n}",
+     "SELECT count(*), sum(id) FROM entry WHERE writer + 0 = {n}"),
     ("SELECT count(*) FROM entry WHERE payload >= '{n}-' AND payload < '{n}.'",
      "SELECT count(*) FROM entry WHERE payload || '' >= '{n}-' AND payload || '' < '{n}.'"),
     ("SELECT count(*) FROM entry WHERE part = 0 AND hash >= '{n}'",
      "SELECT count(*) FROM entry WHERE part + 0 = 0 AND hash || '' >= '{n}'"),
-    ("SELECT count(*), sum(id) FROM entry WHERE part = {n}", "SELECT count(*), sum(id) FROM entry WHERE part + 0 = {n}"),
+    ("SELECT count(*), sum(id) FROM entry WHERE part = {n}",
+     "SELECT count(*), sum(id) FROM entry WHERE part + 0 = {n}"),
     ("SELECT count(*), sum(id) FROM account WHERE balance >= 900 + {n} * 20",
      "SELECT count(*), sum(id) FROM account WHERE balance + 0 >= 900 + {n} * 20"),
-    ("SELECT count(*), sum(id) FROM churn WHERE version = {n}", "SELECT count(*), sum(id) FROM churn WHERE version + 0 = {n}"),
+    ("SELECT count(*), sum(id) FROM churn WHERE version = {n}",
+     "SELECT count(*), sum(id) FROM churn WHERE version + 0 = {n}"),
     ("SELECT count(*), sum(version) FROM churn WHERE id BETWEEN {n} * 20 AND {n} * 20 + 19",
      "SELECT count(*), sum(version) FROM churn WHERE id + 0 BETWEEN {n} * 20 AND {n} * 20 + 19"),
 ]
@@ -283,6 +293,7 @@ def run_round(server: Server, journals: list[Journal], rng: random.Random) -> li
     builder = Builder(server.info, stop)
     for thread in (*writers, builder):
         thread.start()
+    encryption.rotate_if_wanted(server.info)
     # The moment of the kill is the point of the test, so this is a wait by the clock.
     time.sleep(rng.uniform(RUN_SECONDS_MIN, RUN_SECONDS_MAX))
     server.kill()
@@ -304,7 +315,10 @@ def main() -> int:
     add_target_option(parser)
     parser.add_argument("--rounds", type=int, default=50)
     parser.add_argument("--seed", type=int, default=None)
+    encryption.add_encrypted_option(parser)
     arguments = parser.parse_args()
+    if arguments.encrypted:
+        encryption.encrypt_servers()
     seed = random.SystemRandom().getrandbits(32) if arguments.seed is None else arguments.seed
     rng = random.Random(seed)
     print(f"seed {seed}", flush=True)

@@ -21,6 +21,7 @@ from vectors.reference import pgvector_bin
 if "POSTGRES_BIN" not in os.environ and (found := pgvector_bin()):
     os.environ["POSTGRES_BIN"] = str(found)
 
+from harness import encryption
 from harness.target import ConnInfo, Server, add_target_option, make_server
 from harness.wire import Connection, ConnectionLost, ServerError
 from vectors import workload
@@ -109,6 +110,7 @@ def run_round(server: Server, writers: list[Writer], rng: random.Random) -> list
     threads = [Load(server.info, writer, steps) for writer in writers] + [Builder(server.info)]
     for thread in threads:
         thread.start()
+    encryption.rotate_if_wanted(server.info)
     # The others are amid theirs when one has done the last of these steps.
     wanted = rng.randint(STEP_COUNT_MIN, STEP_COUNT_MAX)
     is_done = all(steps.acquire(timeout=STEP_SECONDS_MAX) for _ in range(wanted))
@@ -136,7 +138,10 @@ def main() -> int:
     add_target_option(parser)
     parser.add_argument("--rounds", type=int, default=50)
     parser.add_argument("--seed", type=int, default=None)
+    encryption.add_encrypted_option(parser)
     arguments = parser.parse_args()
+    if arguments.encrypted:
+        encryption.encrypt_servers()
     seed = random.SystemRandom().getrandbits(32) if arguments.seed is None else arguments.seed
     rng = random.Random(seed)
     print(f"seed {seed}", flush=True)

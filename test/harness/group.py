@@ -15,6 +15,7 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
+from harness import encryption
 from harness.helios import DATABASE, START_SECONDS_MAX, STOP_SECONDS_MAX, USER
 from harness.paths import HELIOSDB
 from harness.target import ConnInfo, wait_until
@@ -115,7 +116,8 @@ class Member:
                 + ["--hidb-port", str(self.hidb_port)]
                 + (["--pg-port", str(self.info.port), "--socket-dir", ""] if self.serves_sql else [])
                 + ["--http-port", str(self.http_port), "--ready-file", str(self.ready_path)]
-                + [*self.options, *self.group_options],
+                + [*self.options, *self.group_options]
+                + encryption.wanted_options(self.home, self.options),
                 stdout=log,
                 stderr=log,
                 start_new_session=True,

@@ -7,6 +7,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from harness import encryption
 from harness.paths import HELIOSDB
 from harness.target import ConnInfo, wait_until
 
@@ -63,6 +64,7 @@ class HeliosServer:
                     *("--data-dir", str(self.data_dir), "--listen", "127.0.0.1"),
                     *("--pg-port", "0", "--http-port", str(http_port), "--auth", self._auth),
                     *("--ready-file", str(self.ready_path), *self._options),
+                    *encryption.wanted_options(self._home, self._options),
                 ],
                 stdout=log,
                 stderr=log,
@@ -76,6 +78,10 @@ class HeliosServer:
         if self._auth == "scram":
             password = (self.data_dir / "initial_password").read_text().strip()
         self.info = ConnInfo("127.0.0.1", ports["pg"], USER, password, DATABASE)
+
+    def set_options(self, options: list[str]) -> None:
+        """For the starts from now on."""
+        self._options = options
 
     def stop(self) -> None:
         self._end(signal.SIGTERM)
