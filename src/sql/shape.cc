@@ -146,6 +146,11 @@ constexpr std::string_view kRepetitionNote = " /*, ... */";
 // Lists below so many brackets keep their repetitions.
 constexpr size_t kLevelCountMax = 64;
 
+bool IsOneOf(std::string_view word, std::initializer_list<std::string_view> words) {
+  return std::ranges::any_of(
+      words, [word](std::string_view each) { return EqualsIgnoringCase(word, each); });
+}
+
 class ShapeWriter {
  public:
   explicit ShapeWriter(const ShapeOptions& options) : options_(options) {}
@@ -156,7 +161,7 @@ class ShapeWriter {
     if (lexeme == Lexeme::kBlank || lexeme == Lexeme::kComment) return AddSpace(token);
     if (lexeme == Lexeme::kSign) return AddSign(token[0]);
     if (lexeme == Lexeme::kWord && !StandsForValue(token)) return AddWord(token);
-    if (lexeme == Lexeme::kName && !FollowsPassword()) {
+    if (lexeme == Lexeme::kName ? !FollowsPassword() : IsPartOfSyntax(token)) {
       key_ += token;
       Show(token);
     } else {
@@ -199,6 +204,8 @@ class ShapeWriter {
     bool is_in_list = false;    // This level or one around it.
     bool ends_at_word = false;  // The rows of VALUES have no brackets around them.
     bool has_note = false;
+    bool has_positions = false;            // In GROUP BY or ORDER BY.
+    bool has_lengths = false;              // Behind the name of a type.
     size_t previous_begin = 0, begin = 0;  // Of two elements in the key; equal: there is one.
     size_t previous_shown_end = 0;
   };
@@ -222,6 +229,12 @@ class ShapeWriter {
     return (key_.starts_with("create ") || key_.starts_with("alter ")) &&
            (key_.ends_with("password =") || key_.ends_with("identified by "));
   }
+  // The 2 of ORDER BY 2 and of numeric(10,2) is no value.
+  bool IsPartOfSyntax(std::string_view token) const {
+    const Level& level = levels_.back();
+    const bool is_position = level.has_positions && (key_.ends_with("by ") || key_.ends_with(','));
+    return (is_position || level.has_lengths) && std::ranges::all_of(token, IsDecimalDigit);
+  }
   bool StandsForValue(std::string_view word) const {
     if (FollowsPassword()) return true;
     return levels_.back().is_in_list &&
@@ -234,11 +247,12 @@ class ShapeWriter {
     for (const char c : word) key_ += AsciiLower(c);
     key_ += ' ';
     Show(word);
+    Level& level = levels_.back();
+    if (IsOneOf(word, {"by"})) level.has_positions = IsOneOf(last_word_, {"group", "order"});
+    if (IsOneOf(word, {"limit", "select", "update", "returning"})) level.has_positions = false;
     last_word_ = word;
-    constexpr std::string_view kBeforeValues[] = {"and",    "between", "else", "limit", "or",
-                                                  "select", "then",    "when", "where"};
-    expects_value_ = std::ranges::any_of(
-        kBeforeValues, [word](std::string_view each) { return EqualsIgnoringCase(word, each); });
+    expects_value_ =
+        IsOneOf(word, {"and", "between", "else", "limit", "or", "select", "then", "when", "where"});
     if (EqualsIgnoringCase(word, "values") && !levels_.back().is_list) {
       BeginList();
       levels_.back().ends_at_word = true;
@@ -271,7 +285,10 @@ class ShapeWriter {
       ++deeper_count_;
       return;
     }
-    levels_.push_back({.is_in_list = levels_.back().is_in_list});
+    levels_.push_back(
+        {.is_in_list = levels_.back().is_in_list,
+         .has_lengths = IsOneOf(last_word_, {"bit", "character", "decimal", "numeric", "timestamp",
+                                             "timestamptz", "varchar", "varying", "vector"})});
     if (EqualsIgnoringCase(last_word_, "in") || EqualsIgnoringCase(last_word_, "array"))
       BeginList();
   }

@@ -44,6 +44,12 @@ TEST(Shape, TheTextNumbersConstantsBehindTheParameters) {
             "/* page */ SELECT\n  $1");
 }
 
+TEST(Shape, PositionsAndLengthsAreNoConstants) {
+  EXPECT_EQ(ShapeText("SELECT 7::numeric(10,2), a GROUP BY 1, 2 ORDER BY f(3), 2 LIMIT 4, 5"),
+            "SELECT $1::numeric(10,2), a GROUP BY 1, 2 ORDER BY f($2), 2 LIMIT $3, $4");
+  EXPECT_NE(ShapeId("SELECT a, b ORDER BY 1"), ShapeId("SELECT a, b ORDER BY 2"));
+}
+
 TEST(Shape, NoPasswordStays) {
   EXPECT_EQ(ShapeText("CREATE ROLE a PASSWORD 'it''s' SUPERUSER"),
             "CREATE ROLE a PASSWORD $1 SUPERUSER");
