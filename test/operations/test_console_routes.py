@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import pytest
 from harness.console import Client
@@ -163,6 +164,15 @@ def test_nothing_is_written_for_a_plan(client: Client, begin: str, mode: str, te
     assert rows(after) == [["1", "off"]]
     assert after[-1]["transaction"] == ("T" if begin else "I")
     client.post("logout")
+
+
+def test_the_audit_log_names_who_opens_a_session_of_another_role(start_server: Start, tmp_path: Path) -> None:
+    server = start_server("--audit-file", str(tmp_path / "audit"))
+    with server.info.connect() as admin:
+        admin.query("CREATE ROLE author LOGIN")
+    assert Client(server.http_port).log_in().post("editor/open", role="author")[0] == 200
+    lines = [json.loads(line) for line in (tmp_path / "audit").read_text().splitlines()]
+    assert [line["method"] for line in lines if line.get("user") == "author"] == ["console of helios"]
 
 
 def test_results_keep_their_limits(client: Client) -> None:

@@ -1,6 +1,7 @@
 #include "protocol/console/internal/visits.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "sys/crypto.h"
@@ -75,9 +76,10 @@ Result<int64_t> Visit::OpenEditor(const http::Request& request, const std::strin
                                   const std::optional<std::string>& role) {
   compute::SessionOptions options = OptionsFor(request, database);
   gateway::Identity identity = facts_.identity;
-  // The logs then tell who has really been there.
-  options.settings = {{"application_name", role ? "console of " + identity.user : "console SQL"}};
-  if (role.has_value()) identity.user = *role;
+  // The logs tell who has really been there.
+  if (role.has_value())
+    options.authentication = "console of " + std::exchange(identity.user, *role);
+  options.settings = {{"application_name", role ? options.authentication : "console SQL"}};
   const Result<gateway::SessionPtr> session =
       gateway_.OpenSession(std::move(identity), std::move(options));
   if (!session.ok() && role.has_value()) {

@@ -152,9 +152,11 @@ Result<Identity> Logins::Refuse(const Attempt& attempt) const {
 Status Logins::Admit(const Identity& identity, compute::SessionOptions* options) const {
   options->user = identity.user;
   const LoginMethod wanted = gatekeeper_.MethodFor(*options);
-  options->authentication = NameOf(wanted);
-  if (wanted == LoginMethod::kStored && identity.has_key_pair) options->authentication = "key pair";
-  if (wanted == LoginMethod::kStored && !identity.token.empty()) options->authentication = "token";
+  std::string_view how = NameOf(wanted);
+  if (wanted == LoginMethod::kStored && identity.has_key_pair) how = "key pair";
+  if (wanted == LoginMethod::kStored && !identity.token.empty()) how = "token";
+  // A door has said so itself if the proof is not the user's own.
+  if (options->authentication.empty()) options->authentication = how;
   if (wanted == LoginMethod::kTrust || identity.proofs.Has(wanted)) return Status::Ok();
   Status refused = OtherProofIsWanted(*options, wanted);
   gatekeeper_.NoteRefusal(*options, refused);

@@ -37,6 +37,11 @@ const axis = (color, more) => ({
   ...more,
 });
 const POWERS_OF_TWO = Array.from({ length: 50 }, (_, exponent) => 2 ** exponent);
+// Half a minute at least, which ends now while there is no sample.
+function timeRange({ data: [times] }) {
+  const end = times.at(-1) ?? Date.now() / 1000;
+  return [Math.min(times[0] ?? end, end - 30), end];
+}
 const timesOf = (_, ticks) => ticks.map((seconds) => clock(1000 * seconds));
 
 // One value over time, with the newest value or the one under the pointer above it.
@@ -48,7 +53,7 @@ export function TimeChart({ title, data, format }) {
     cursor: { y: false, drag: { x: false, y: false } },
     hooks: { setCursor: [(plot) => setPointed(plot.cursor.idx)] },
     scales: {
-      x: { range: (_, min, max) => [Math.min(min, max - 30), max] },
+      x: { range: timeRange },
       y: { range: (_, __, max) => [0, max > 0 ? max * 1.15 : 1] },
     },
     axes: [
