@@ -145,7 +145,9 @@ def test_each_page_with_ten_thousand_sessions_and_markup_in_names(server: Helios
                 expect(tab.page.get_by_role("main")).to_contain_text("<script>")
             look(tab, f"full-{name}")
         tab.go("activity")
-        tab.page.get_by_label("Search sessions").fill("<B>WEB")
+        # The list may have the same length before the search, which goes back to its first page.
+        with tab.page.expect_response(re.compile("search=")):
+            tab.page.get_by_label("Search sessions").fill("<B>WEB")
         expect(tab.page.get_by_text("1–50 of 10,000")).to_be_visible()
         tab.page.get_by_role("button", name="Next").click()
         expect(tab.page.get_by_text("51–100 of 10,000")).to_be_visible()
