@@ -5,6 +5,7 @@
 #include "compute/routines/pl_query.h"
 #include "compute/routines/pl_rows.h"
 #include "compute/session_impl.h"
+#include "compute/statements/cursor.h"
 #include "compute/statements/statement_facts.h"
 #include "session/queries/portal_rows.h"
 #include "session/transactions/savepoints.h"
