@@ -1,26 +1,30 @@
 #!/usr/bin/env python3
 """What statistics, archive, audit log, encryption and traces cost, each beside a server without them.
 
-All servers run at once and take turns in short rounds, so that a slow phase of the machine meets
-each. A figure is the median of the rounds' ratios.
+All servers are loaded at the same time, so that a slow phase of the machine meets each. A figure is
+the server's processor time for a transaction over that of `off`: the median of the rounds. Loads take
+turns, and their figure is elapsed time. `off again` shows the noise.
 """
 
 import argparse
+import concurrent.futures
 import contextlib
 import dataclasses
 import http.server
+import re
 import secrets
 import statistics
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 from harness.helios import HeliosServer
-from harness.pgbench import equal_scheduling, pgbench, transactions_per_second
+from harness.pgbench import equal_scheduling, pgbench
+from harness.process_time import cpu_seconds
 
-CLIENT_COUNT = 8
+CLIENT_COUNT = "4"
 SCALE = "10"
 MARK = "CREATE ROLE auditor; GRANT SELECT, UPDATE ON pgbench_accounts TO auditor"
 
@@ -74,27 +78,32 @@ def make_setups(home: Path, collector: str) -> list[Setup]:
     ]
 
 
-def loads_per_second(server: HeliosServer) -> float:
+def load_seconds(server: HeliosServer) -> float:
     started = time.monotonic()
     pgbench(server.info, ["-i", "-q", "-s", SCALE, "-I", "dtpg"])
-    return 1 / (time.monotonic() - started)
+    return time.monotonic() - started
 
 
-def measure(servers: list[HeliosServer], round_count: int, rate: Callable[[HeliosServer], float]) -> list[float]:
-    """For each server, its rate over that of the first."""
-    ratios: list[list[float]] = [[] for _ in servers]
-    for number in range(round_count):
-        order = list(range(len(servers)))[:: 1 if number % 2 == 0 else -1]
-        rates = {index: rate(servers[index]) for index in order}
-        for index, own in rates.items():
-            ratios[index].append(own / rates[0])
-    return [statistics.median(each) for each in ratios]
+def transaction_seconds(server: HeliosServer, options: list[str]) -> float:
+    before = cpu_seconds(server.pid)
+    out = pgbench(server.info, ["-n", "-M", "prepared", "-c", CLIENT_COUNT, *options])
+    return (cpu_seconds(server.pid) - before) / int(re.findall(r"actually processed: (\d+)", out)[0])
+
+
+def side_by_side(servers: list[HeliosServer], options: list[str]) -> list[float]:
+    with concurrent.futures.ThreadPoolExecutor(len(servers)) as pool:
+        return list(pool.map(lambda server: transaction_seconds(server, options), servers))
+
+
+def median_ratios(rounds: list[list[float]]) -> list[float]:
+    """For each server, its cost over that of the first."""
+    return [statistics.median(costs[index] / costs[0] for costs in rounds) for index in range(len(rounds[0]))]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
-    parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--seconds", type=int, default=2, help="length of a pgbench run")
+    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--seconds", type=int, default=6, help="length of a pgbench run")
     parser.add_argument("--only", default="", help="setups beside `off`, separated by semicolons")
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
@@ -107,18 +116,19 @@ def main() -> None:
         for server in servers:
             stack.callback(server.close)
             server.start()
-        columns = {"load": measure(servers, 3, loads_per_second)}
+        columns = {"load": median_ratios([[load_seconds(server) for server in servers] for _ in range(3)])}
         for setup, server in zip(setups, servers, strict=True):
             if setup.marks_accounts:
                 with server.info.connect() as admin:
                     admin.query(MARK)
+        for server in servers:
+            with server.info.connect() as admin:
+                admin.query("VACUUM ANALYZE")  # Or the work that follows a load would count.
         for name, options in (("-S", ["-S"]), ("TPC-B", [])):
-            columns[name] = measure(
-                servers,
-                arguments.rounds,
-                lambda server, own=options: transactions_per_second(server.info, CLIENT_COUNT, arguments.seconds, own),
-            )
-    print(f"{'rate over that of off':<22}", *(f"{name:>7}" for name in columns))
+            timed = [*options, "-T", str(arguments.seconds)]
+            side_by_side(servers, timed)  # Fills the caches.
+            columns[name] = median_ratios([side_by_side(servers, timed) for _ in range(arguments.rounds)])
+    print(f"{'cost over that of off':<22}", *(f"{name:>7}" for name in columns))
     for index, setup in enumerate(setups[1:], 1):
         print(f"{setup.name:<22}", *(f"{ratios[index]:>7.2f}" for ratios in columns.values()))
 
