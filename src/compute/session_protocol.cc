@@ -373,7 +373,7 @@ Result<ExecuteOutcome> SessionImpl::Execute(PortalHandle& handle, int64_t max_ro
   };
   Result<ExecuteOutcome> outcome = execute();
   const Status status =
-      outcome.ok() ? Status::Ok() : state_.cancellation().Explain(std::move(outcome).status());
+      outcome.ok() ? Status::Ok() : state_.cancellation().Explain(outcome.status());
   const int64_t duration_us = run.End(status, row_count);
   if (!status.ok()) {
     outcome = status;
