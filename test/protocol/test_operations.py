@@ -220,7 +220,7 @@ def test_a_password_has_one_form(scram_server: Server) -> None:
     ids=" ".join,
 )
 def test_mistyped_commands_get_advice(arguments: list[str], advice: str) -> None:
-    done = subprocess.run([str(HELIOSDB), *arguments], capture_output=True, text=True, timeout=30)
+    done = subprocess.run([str(HELIOSDB), *arguments], capture_output=True, text=True, timeout=30, check=False)
     assert done.returncode == 2 and advice in done.stderr, done.stderr
 
 
@@ -240,7 +240,7 @@ def test_an_address_that_is_not_there_does_not_stop_the_others() -> None:
 def test_files_that_cannot_be_used_get_advice(tmp_path: Path) -> None:
     def start(*options: str) -> str:
         command = [str(HELIOSDB), "start", "--data-dir", str(tmp_path / "data"), "--pg-port", "0", "--http-port", "0"]
-        done = subprocess.run([*command, *options], capture_output=True, text=True, timeout=30)
+        done = subprocess.run([*command, *options], capture_output=True, text=True, timeout=30, check=False)
         assert done.returncode == 1, done.stderr
         return done.stderr
 
@@ -249,5 +249,5 @@ def test_files_that_cannot_be_used_get_advice(tmp_path: Path) -> None:
     assert f'tls.cert_file: could not open file "{files[0]}"' in start(*options)
     for file in files:
         file.touch(0o600)
-    assert "Both files are PEM" in start(*options)
+    assert "The files are PEM" in start(*options)
     assert "Make the directory first" in start("--socket-dir", str(tmp_path / "none"))
