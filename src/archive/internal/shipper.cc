@@ -115,7 +115,11 @@ Status Shipper::Adopt(uint64_t number) {
     return Foreign(fmt::format("That server has written {}, which reaches to {}.", last_name_,
                                FormatMoment(end.until_us)));
   }
-  return queue_.Order({.object_number = number, .taken = own});
+  HELIOS_TRY(queue_.Order({.object_number = number, .taken = own}));
+  // Otherwise WriteEnd would take the object for another writer's. Who has written none in this era
+  // yet still begins with one.
+  if (progress_.era_us == end.era_us) progress_ = end;
+  return Status::Ok();
 }
 
 Status Shipper::BeginEra(std::string_view reason) {

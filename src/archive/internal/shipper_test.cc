@@ -27,6 +27,14 @@ class ShipperTest : public testing::Test {
     shipper_ = std::make_unique<Shipper>(shelf_, *log_->archive_queue(), queue_bytes_max);
   }
   Status Ship() { return shipper_->Ship(Shipper::Extent::kNow); }
+  // Writes an object, and fails to tell the queue.
+  void ShipUnheard() {
+    storage::ArchiveQueue deaf(data_->store(), [](const storage::ArchiveOrder&) -> Status {
+      return Error(ErrorCode::kIoError).Message("a crash");
+    });
+    ASSERT_TRUE(deaf.Load().ok());
+    ASSERT_FALSE(Shipper(shelf_, deaf, 1 << 20).Ship(Shipper::Extent::kQueued).ok());
+  }
   void TakeBase() {
     ASSERT_TRUE(Ship().ok());
     const Manifest manifest =
@@ -86,15 +94,20 @@ TEST_F(ShipperTest, ARestoreEndsAtTheMicrosecond) {
   EXPECT_EQ(Restored(first_us), "first");
 }
 
+TEST_F(ShipperTest, AnAdoptedObjectIsTheEndWithoutAFurtherCommit) {
+  Start();
+  TakeBase();
+  Set("shipped");
+  ShipUnheard();
+  ASSERT_TRUE(Ship().ok());
+  EXPECT_EQ(Restored({}), "shipped");
+}
+
 TEST_F(ShipperTest, AnObjectThatTheQueueHasNotHeardOfIsAdopted) {
   Start();
   TakeBase();
   Set("shipped");
-  storage::ArchiveQueue deaf(data_->store(), [](const storage::ArchiveOrder&) -> Status {
-    return Error(ErrorCode::kIoError).Message("a crash");
-  });
-  ASSERT_TRUE(deaf.Load().ok());
-  ASSERT_FALSE(Shipper(shelf_, deaf, 1 << 20).Ship(Shipper::Extent::kQueued).ok());
+  ShipUnheard();
   Set("later");
   ASSERT_TRUE(Ship().ok());
   EXPECT_EQ(shipper_->gap_count(), 0u);
