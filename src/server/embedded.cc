@@ -100,7 +100,7 @@ class Embedded final : public EmbeddedNode {
     options.settings = settings_;
     options.ask_for_reload = &sys::ServerSignals::AskForReload;
     options.first_password = [&config] { return FirstPassword(config); };
-    HELIOS_TRY(OfferBackups(config, &options));
+    OfferBackups(config, &options);
     if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
     options.read_server_view = [this](std::string_view view) {
       if (view == "helios_encryption") return EncryptionRows(encryption_.get());
@@ -111,6 +111,8 @@ class Embedded final : public EmbeddedNode {
       return std::vector<compute::ServerViewRow>();
     };
     HELIOS_TRY(engine_, compute::CreateEngine(std::move(options)));
+    // Not earlier: the first base copy of new data has to hold their first catalog.
+    HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
     watch_.emplace(*node_, config.data_dir, writes);
     return Status::Ok();
@@ -134,10 +136,11 @@ class Embedded final : public EmbeddedNode {
   }
 
  private:
-  Status OfferBackups(const ServerConfig& config, compute::EngineOptions* options) {
-    HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
+  void OfferBackups(const ServerConfig& config, compute::EngineOptions* options) {
     if (config.archive.is_on()) {
-      options->archive_now = std::bind_front(&ArchiveService::ArchiveNow, archive_.get());
+      options->archive_now = [this](bool with_base, const std::function<bool()>& is_canceled) {
+        return archive_->ArchiveNow(with_base, is_canceled);
+      };
     }
     options->take_backup = [this](const compute::BackupOrder& order) -> Result<std::string> {
       HELIOS_TRY(const kv::Backup taken, node_->TakeBackup({.directory = order.directory,
@@ -147,7 +150,6 @@ class Embedded final : public EmbeddedNode {
       archive_->NoteBackup();
       return DescribeTaken(taken, order.directory);
     };
-    return Status::Ok();
   }
 
   // For tests that ask for them: several groups in this process share the memory of one.
