@@ -35,7 +35,7 @@ struct ShardedSpaces {
 class DataGroups {
  public:
   virtual ~DataGroups() = default;
-  // By id, also those that cannot be reached now. The list never changes.
+  // By id, also those that cannot be reached now. A later call may return a longer list.
   virtual const std::vector<DataGroup>& List() const = 0;
   // Where a new table lies that nobody has placed. For statements, a group that is not listed
   // belongs to `pg_default`, as group 0 does.
