@@ -13,6 +13,7 @@
 #include "catalog/access_token.h"
 #include "catalog/acl.h"
 #include "catalog/constraint.h"
+#include "catalog/shard_move.h"
 #include "types/type.h"
 
 namespace helios::catalog {
@@ -129,13 +130,13 @@ struct Table : Object {
   TableKind table_kind = TableKind::kTable;
   bool temporary = false;
   enum class OnCommit : uint8_t { kPreserve, kDelete, kDrop } on_commit = OnCommit::kPreserve;
-  // hidb::SpaceId; 0 for views and for materialized views that are not populated.
-  uint32_t storage_id = 0;
+  uint32_t storage_id = 0;  // hidb::SpaceId; 0 for views, and materialized ones without rows.
   // hidb::DataGroup: it has the rows, and the entries of all indexes. 0: the group that runs SQL.
   // Of a partitioned table: where new partitions go.
   uint32_t group = 0;
   // The group of each shard, by its number: `group` is 0 then. Empty: the table has no shards.
   std::vector<uint32_t> shard_groups;
+  ShardMove shard_move;
   std::vector<Column> columns;  // In attnum order, dropped ones included.
   std::vector<Constraint> constraints;
   std::vector<Trigger> triggers;          // By name, in which order they fire.
@@ -154,9 +155,8 @@ struct Table : Object {
   std::string view_sql;            // The view's SELECT, names qualified.
   std::vector<Oid> depends_on;     // Views: tables, views, types and sequences that they use.
   std::map<std::string, std::string> options;  // WITH (...)
-  // Primary key columns by attnum, in key order; empty: rows have a hidden row id as key.
-  std::vector<int16_t> primary_key;
-  uint64_t analyzed_rows = 0;  // How many there were when ANALYZE looked.
+  std::vector<int16_t> primary_key;  // By attnum, in key order. Empty: a hidden row id is the key.
+  uint64_t analyzed_rows = 0;        // How many there were when ANALYZE looked.
 
   // The live column of this name, or null.
   const Column* FindColumn(std::string_view column_name) const;

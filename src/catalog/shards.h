@@ -12,7 +12,7 @@ namespace helios::catalog {
 inline constexpr size_t kShardCountMax = 1024;
 
 // The group that has all rows of the table, and the entries of its indexes. Nothing: they lie in
-// several groups.
+// several groups, or have done so.
 std::optional<uint32_t> OnlyGroupOf(const Table& table);
 
 // Whether some of them lie outside of the group that runs SQL.

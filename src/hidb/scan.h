@@ -26,7 +26,8 @@ struct ReadView {
   // Nothing else is read at `timestamp`: a newer state will do, if it saves a wait. Whoever makes
   // several calls of one takes it back.
   bool takes_newer = false;
-  // Of the own writes to a sharded table, those in the group that is asked.
+  // Of the own writes to a sharded table, those in the group that is asked. A scan that comes to
+  // the router with a part reads that group alone.
   GroupPart part = {};
 };
 

@@ -81,9 +81,22 @@ Slot ShardMap::SlotOfRow(std::string_view row_key_bytes) const {
 
 std::vector<uint32_t> ShardMap::Groups() const {
   std::vector<uint32_t> all = groups;
+  all.insert(all.end(), next_groups.begin(), next_groups.end());
   std::ranges::sort(all);
   all.erase(std::unique(all.begin(), all.end()), all.end());
   return all;
+}
+
+std::vector<uint32_t> ShardMap::GroupsAt(Timestamp snapshot) const {
+  return snapshot < settled_at ? past_groups : Groups();
+}
+
+std::vector<uint32_t> ShardMap::GroupsAt(Timestamp snapshot, Slot slot) const {
+  if (snapshot < settled_at) return past_groups;
+  const uint32_t now = GroupOfSlot(slot);
+  const uint32_t next = NextGroupOfSlot(slot);
+  if (now == next) return {now};
+  return {std::min(now, next), std::max(now, next)};
 }
 
 }  // namespace helios::hidb

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/ids.h"
 #include "types/codec/key_codec.h"
 
 namespace helios::hidb {
@@ -34,13 +35,33 @@ struct ShardMap {
   std::vector<uint32_t> slot_columns;
   std::vector<uint32_t> groups;  // GroupId by number of the shard; never empty.
 
+  // Of tables whose shards move, or have moved (docs/adr/0070-rows-move-by-writes.md). While they
+  // move, a row lies where `groups` or where `next_groups` says. Its locks are in the first place,
+  // and whoever writes it takes it to the second one.
+  std::vector<uint32_t> next_groups = {};  // Empty: no move is under way.
+  // Snapshots before `settled_at` may find any row in any of these groups. Ascending.
+  std::vector<uint32_t> past_groups = {};
+  Timestamp settled_at = 0;
+  uint32_t change_count = 0;  // Of two maps of a space, the newer one has the higher count.
+
+  bool is_moving() const { return !next_groups.empty(); }
+  // Whether a snapshot finds each row in the group that GroupOfSlot names.
+  bool IsSettledAt(Timestamp snapshot) const { return !is_moving() && snapshot >= settled_at; }
   // Of a whole row key.
   Slot SlotOfRow(std::string_view row_key_bytes) const;
   uint32_t GroupOfSlot(Slot slot) const {
     return groups[ShardOfSlot(slot, static_cast<uint32_t>(groups.size()))];
   }
-  // Each group once, ascending.
+  // Where writes go.
+  uint32_t NextGroupOfSlot(Slot slot) const {
+    if (!is_moving()) return GroupOfSlot(slot);
+    return next_groups[ShardOfSlot(slot, static_cast<uint32_t>(next_groups.size()))];
+  }
+  // Those that may have rows now. Each group once, ascending.
   std::vector<uint32_t> Groups() const;
+  // Those in which a snapshot may find rows, or the rows of one slot. Ascending.
+  std::vector<uint32_t> GroupsAt(Timestamp snapshot) const;
+  std::vector<uint32_t> GroupsAt(Timestamp snapshot, Slot slot) const;
 };
 
 // For writes to a table that may have no shards. Then it is 0, and means nothing.

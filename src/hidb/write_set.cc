@@ -114,7 +114,11 @@ std::vector<WriteSet::Write> WriteSet::Buffer::Range(SpaceId space, std::string_
   if (count_max == 0) return found;
   Search(space, [&](const SortedWrites& writes) {
     writes.Walk({begin, end, reverse, before}, [&](const BufferedWrite& write) {
-      if (part.Has(write.slot)) found.push_back({write.key, write.value});
+      if (part.Has(write.slot)) {
+        found.push_back({write.key, write.value});
+      } else if (part.Loses(write.slot)) {
+        found.push_back({write.key, std::nullopt});
+      }
       return found.size() < count_max;
     });
   });

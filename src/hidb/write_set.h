@@ -28,7 +28,9 @@ struct GroupPart {
   std::shared_ptr<const ShardMap> shards;  // Null: all of them.
   uint32_t group = 0;
 
-  bool Has(Slot slot) const { return shards == nullptr || shards->GroupOfSlot(slot) == group; }
+  bool Has(Slot slot) const { return shards == nullptr || shards->NextGroupOfSlot(slot) == group; }
+  // Of a slot that it does not have: whether the slot is leaving it. Each write is a deletion here.
+  bool Loses(Slot slot) const { return shards->is_moving() && shards->GroupOfSlot(slot) == group; }
 };
 
 struct BufferedWrite;

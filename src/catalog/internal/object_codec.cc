@@ -527,6 +527,11 @@ Status Corrupt(std::string_view bytes, std::string_view why) {
 // A table that is spread has the same space in all of its groups.
 bool AreShardsSound(const json& record) {
   const auto shards = record.find("shards");
+  const size_t next_count = record.value("next_groups", json::array()).size();
+  const bool has_moved = !record.value("past_groups", json::array()).empty();
+  if (has_moved && (shards == record.end() || !record.value("spread", false))) return false;
+  if (!has_moved && (next_count > 0 || record.contains("settled_at"))) return false;
+  if (next_count > kShardCountMax) return false;
   if (shards == record.end()) return true;
   if (shards->size() > kShardCountMax) return false;
   if (shards->size() > 1 && !record.value("spread", false)) return false;

@@ -33,6 +33,10 @@ void ShardFields(Io& io, Table& table) {
     item.Field("group", shard.group);
     item.Field("space", shard.space);
   });
+  io.Field("next_groups", table.shard_move.next_groups);
+  io.Field("past_groups", table.shard_move.past_groups);
+  io.Field("settled_at", table.shard_move.settled_at);
+  io.Field("shard_changes", table.shard_move.change_count);
   uint32_t group = 0;
   std::vector<uint32_t> shard_groups;
   if (!shards.empty()) space = shards.front().space;
