@@ -55,6 +55,8 @@ struct BranchRequest {
   std::vector<DroppedColumn> dropped_columns;
 };
 
+class BackupParts;
+
 // What a group does for transactions that reach beyond it
 // (docs/adr/0049-one-clock-for-all-groups.md). A transaction begins in group 0, and has the same id
 // everywhere.
@@ -97,6 +99,8 @@ class GroupTransactions {
   virtual Status End(TxnId txn, const Decision& decision) = 0;
   // All branches of transactions below it have ended. Asked by groups that keep decisions.
   virtual Result<TxnId> OldestBranch() = 0;
+  // For backups of the cluster: hidb/backup_parts.h. Null: the group takes no part in them.
+  virtual BackupParts* backup_parts() { return nullptr; }
 
  protected:
   ~GroupTransactions() = default;

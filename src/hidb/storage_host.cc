@@ -149,7 +149,9 @@ class ServedPeer final : public StoragePeer {
     constexpr int kIdentifiersFrom = 80;
     constexpr int kCatalogFrom = 100;
     constexpr int kGroupsFrom = 120;
+    constexpr int kBackupsFrom = 175;
     const int number = call.request.call_case();
+    if (number >= kBackupsFrom) return ServeBackup(call);
     if (number < kReadsFrom) return ServePeer(call);
     if (number < kLocksFrom) return ServeRead(call);
     if (number < kCommitsFrom) return ServeLock(call);

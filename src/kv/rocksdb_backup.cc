@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/canceled.h"
+#include "kv/backup_upkeep.h"
 #include "kv/encryption.h"
 #include "kv/internal/rocksdb_status.h"
 #include "sys/files.h"
@@ -154,6 +155,33 @@ Result<std::vector<Backup>> ListBackups(const std::string& directory,
                                         const Encryption* encryption) {
   HELIOS_TRY(const BackupReader reader, OpenToRead(directory, encryption, rocksdb::Env::Default()));
   return ListOf(*reader.engine);
+}
+
+Status VerifyBackup(const std::string& directory, uint32_t number, const Encryption* encryption) {
+  HELIOS_TRY(const BackupReader reader, OpenToRead(directory, encryption, rocksdb::Env::Default()));
+  const rocksdb::Status status = reader.engine->VerifyBackup(number, /*verify_with_checksum=*/true);
+  return status.ok() ? Status::Ok() : FromRocksDb(status, directory);
+}
+
+Status KeepOnlyBackups(const std::string& directory, std::span<const uint32_t> kept,
+                       const Encryption* encryption) {
+  if (!sys::PathExists(directory + kMetaDirectory)) return Status::Ok();
+  HELIOS_TRY(const std::shared_ptr<sys::KeyRing> keys, LoadKeys(directory, encryption));
+  const std::unique_ptr<rocksdb::Env> env = EnvWith(keys);
+  rocksdb::BackupEngine* opened = nullptr;
+  rocksdb::Status status = rocksdb::BackupEngine::Open(
+      rocksdb::Env::Default(), EngineOptions(directory, env.get()), &opened);
+  if (!status.ok()) return FromRocksDb(status, directory);
+  const std::unique_ptr<rocksdb::BackupEngine> engine(opened);
+  std::vector<rocksdb::BackupID> numbers;
+  engine->GetCorruptedBackups(&numbers);
+  for (const Backup& backup : ListOf(*engine)) numbers.push_back(backup.number);
+  for (const rocksdb::BackupID number : numbers) {
+    const bool is_kept = std::ranges::find(kept, number) != kept.end();
+    if (status.ok() && !is_kept) status = engine->DeleteBackup(number);
+  }
+  if (status.ok()) status = engine->GarbageCollect();
+  return status.ok() ? Status::Ok() : FromRocksDb(status, directory);
 }
 
 Result<Backup> RestoreBackup(const std::string& directory, uint32_t number,

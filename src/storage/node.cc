@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "storage/archiving/archive_queue.h"
 #include "storage/backup.h"
+#include "storage/backups/part_writer.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/commit_queue.h"
 #include "storage/internal/commit_validator.h"
@@ -216,6 +217,7 @@ Status Node::OpenSegments() {
       .watermark = [this] { return Watermark(); },
       .write_again =
           [this](const std::function<Status()>& write) { return collector_->WriteAgain(write); },
+      .is_backed_up = [this] { return part_writer_->IsHeld(); },
       .changed_bytes_max = options_.memory_bytes / kChangedKeysDivisor,
       // In a group, another member may have written since. In a data group, a branch may come later
       // than its timestamp.
@@ -425,6 +427,8 @@ void Node::MaintenanceLoop() {
 void Node::RunMaintenance() {
   store_->CheckDisk();
   if (!options_.is_follower) across_groups_->RunMaintenance();
+  const Erasure deferred = part_writer_->TakeDeferred();
+  EraseDropped(deferred.spaces, deferred.columns);
   SettleStaged();
   const auto stop = [this] {
     const sys::MutexLock lock(maintenance_mutex_);

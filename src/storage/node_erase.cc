@@ -4,6 +4,7 @@
 
 #include "base/codec.h"
 #include "hidb/outside_values.h"
+#include "storage/backups/part_writer.h"
 #include "storage/internal/garbage_collector.h"
 #include "storage/internal/highest_keys.h"
 #include "storage/internal/identifiers.h"
@@ -48,6 +49,7 @@ void AddStored(kv::KvStore& store, hidb::SpaceId space, std::vector<StoredRange>
 void Node::EraseDropped(const std::vector<hidb::SpaceId>& spaces,
                         const std::vector<hidb::DroppedColumn>& columns) {
   if (spaces.empty() && columns.empty()) return;
+  if (part_writer_ != nullptr && part_writer_->DeferErasure(spaces, columns)) return;
   const std::unique_ptr<kv::WriteBatch> batch = store_->NewBatch();
   batch->SetFreesSpace();
   std::vector<StoredRange> ranges;

@@ -1,4 +1,5 @@
 // A node as one of several groups.
+#include "storage/backups/part_writer.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/garbage_collector.h"
 #include "storage/internal/identifiers.h"
@@ -9,6 +10,20 @@ namespace helios::storage {
 hidb::GroupTransactions& Node::across_groups() { return *across_groups_; }
 
 void Node::MakeAcrossGroups() {
+  part_writer_ = std::make_unique<PartWriter>(PartWriter::Environment{
+      .group = options_.group,
+      .is_follower = options_.is_follower,
+      .clock = clock_,
+      .store = *store_,
+      .encryption = options_.encryption.get(),
+      .staged = *staged_,
+      .catalog_mutex = catalog_mutex_,
+      .newest = [this]() -> Result<Timestamp> {
+        HELIOS_TRY(const auto lease, AcquireSnapshot(hidb::SnapshotHorizon::kStored));
+        return lease->timestamp();
+      },
+      .await_complete = [this](Timestamp timestamp) { return across_groups_->AwaitAll(timestamp); },
+      .oldest_snapshot = [this] { return OldestSnapshot(); }});
   across_groups_ = std::make_unique<AcrossGroups>(AcrossGroups::Environment{
       .groups = options_.groups,
       .group = options_.group,
@@ -21,6 +36,7 @@ void Node::MakeAcrossGroups() {
       .sequences = *sequences_,
       .prepared = *prepared_,
       .decisions = *decisions_,
+      .backup_parts = part_writer_.get(),
       .oldest_snapshot = [this] { return OldestSnapshot(); },
       .acquire = [this](hidb::SnapshotHorizon horizon) { return LeaseOf(horizon); },
       .commit = [this](const hidb::CommitRequest& request) { return CommitHere(request); },

@@ -26,6 +26,7 @@ class CommitQueue;
 class CommitValidator;
 class Erasures;
 class Outcomes;
+class PartWriter;
 class PreparedRegistry;
 class Record;
 class Staging;

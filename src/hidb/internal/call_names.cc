@@ -61,11 +61,15 @@ constexpr std::pair<Request::CallCase, std::string_view> kNames[] = {
     {Request::kEndBranch, "end_branch"},
     {Request::kOldestBranch, "oldest_branch"},
     {Request::kRegisterData, "register_data"},
+    {Request::kHoldBackup, "hold_backup"},
+    {Request::kMarkBackup, "mark_backup"},
+    {Request::kWriteBackup, "write_backup"},
+    {Request::kEndBackup, "end_backup"},
 };
 
 // By the number of the call.
 constexpr auto kByNumber = [] {
-  std::array<std::string_view, 160> names{};
+  std::array<std::string_view, 180> names{};
   for (const auto& [call, name] : kNames) names.at(call) = name;
   return names;
 }();

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "hidb/groups.h"
+#include "hidb/internal/remote_backup_parts.h"
 #include "hidb/internal/requester.h"
 
 namespace helios::hidb {
@@ -26,9 +27,11 @@ class RemoteBranches final : public GroupTransactions {
   Result<Decision> AskOutcome(TxnId txn, Timestamp reader) override;
   Status End(TxnId txn, const Decision& decision) override;
   Result<TxnId> OldestBranch() override;
+  BackupParts* backup_parts() override { return &backup_parts_; }
 
  private:
   Requester& requester_;
+  RemoteBackupParts backup_parts_{requester_};
 };
 
 }  // namespace helios::hidb

@@ -50,6 +50,7 @@ Status ServeCommit(ServedCall& call);
 Status ServeIdentifier(ServedCall& call);
 Status ServeCatalog(ServedCall& call);
 Status ServeGroup(ServedCall& call);
+Status ServeBackup(ServedCall& call);
 
 // 0A000 for a call that this release does not know.
 Status UnknownCall();

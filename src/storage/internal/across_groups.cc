@@ -142,6 +142,16 @@ Status AcrossGroups::AwaitWrites(hidb::SpaceId space, Timestamp timestamp) {
       .Message("a transaction over several groups has not ended here");
 }
 
+Status AcrossGroups::AwaitAll(Timestamp timestamp) {
+  if (!environment_.oracle.AwaitComplete(timestamp)) return LogIsLost();
+  HELIOS_TRY(environment_.log.ConfirmNewest());
+  for (const PreparedRegistry::Branch& branch :
+       environment_.prepared.ListBranches(std::numeric_limits<int64_t>::max())) {
+    HELIOS_TRY(Finish(branch, timestamp));
+  }
+  return Status::Ok();
+}
+
 Status AcrossGroups::Finish(const PreparedRegistry::Branch& branch, Timestamp reader) {
   HELIOS_TRY(hidb::StorageService* const decider, environment_.groups->Find(branch.decider));
   HELIOS_TRY(const hidb::Decision decision,

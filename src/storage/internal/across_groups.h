@@ -40,6 +40,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
     Sequences& sequences;
     PreparedRegistry& prepared;
     Decisions& decisions;
+    hidb::BackupParts* backup_parts = nullptr;
     std::function<Timestamp()> oldest_snapshot;
     std::function<std::unique_ptr<hidb::SnapshotLease>(hidb::SnapshotHorizon)> acquire;
     std::function<Result<Timestamp>(const hidb::CommitRequest&)> commit;
@@ -66,6 +67,8 @@ class AcrossGroups final : public hidb::GroupTransactions {
   // Returns when no branch will write to the space at or below `timestamp` any more. For whoever
   // changes there what all readers see alike. Requires: readers may be at `timestamp`.
   Status AwaitWrites(hidb::SpaceId space, Timestamp timestamp);
+  // Returns when all that a snapshot at `timestamp` shows is in the store, in all spaces.
+  Status AwaitAll(Timestamp timestamp);
   // Ends what others have left, and forgets decisions that nobody needs. One thread calls it.
   void RunMaintenance();
 
@@ -80,6 +83,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Result<hidb::Decision> AskOutcome(TxnId txn, Timestamp reader) override;
   Status End(TxnId txn, const hidb::Decision& decision) override;
   Result<TxnId> OldestBranch() override;
+  hidb::BackupParts* backup_parts() override { return environment_.backup_parts; }
 
  private:
   Status KeepBound(Timestamp bound);

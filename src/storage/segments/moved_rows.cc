@@ -63,6 +63,8 @@ Status SegmentStore::MoveRows(const hidb::TableLayout& table, const TableSegment
   }
   const RowHolders holders = segments.CaptureHolders();
   if (!are_stored || !HoldRows(*holders.replaced)) return Status::Ok();
+  // Without their records, only readers in this process would find the replaced segments.
+  if (environment_.is_backed_up()) return Status::Ok();
   for (const hidb::KeyRange& gap : gaps) {
     if (!gap.end.empty() && gap.begin >= gap.end) continue;
     HELIOS_TRY(const uint64_t stub_count, writer.CountStubs(gap, kSegmentRowsMin));

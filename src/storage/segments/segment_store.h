@@ -43,6 +43,8 @@ class SegmentStore {
     std::function<Timestamp()> watermark;
     // See GarbageCollector::WriteAgain.
     std::function<Status(const std::function<Status()>&)> write_again;
+    // Whether a backup needs the store to have all that an old snapshot shows.
+    std::function<bool()> is_backed_up = [] { return false; };
     size_t changed_bytes_max = 0;  // For the keys that changed since segments were made.
     bool is_kept = false;          // Over a restart. Else rows that lie in segments come back.
     bool has_thread = false;       // Else only Make makes segments.
