@@ -97,6 +97,8 @@ struct GroupReport {
   uint64_t row_count = 0;
   uint64_t byte_count = 0;  // As the rows lie in memory.
   int64_t call_us = 0;      // How long the calls took, all together.
+  // Not 0: these are the rows that the group got from others, by this exchange (scan_steps.h).
+  uint32_t exchange = 0;
 };
 
 class ScanStream {

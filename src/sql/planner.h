@@ -26,6 +26,10 @@ struct PlannerSettings {
   bool enable_hashjoin = true;
   bool enable_nestloop_index = true;  // Index look-ups for each row of a small outer side.
   bool enable_indexscan = true;
+  // Of tables in data groups: how rows may come to a join. The last way remains where no other is.
+  bool enable_broadcast = true;
+  bool enable_repartition = true;
+  bool enable_gathered_join = true;
   bool enable_optimizer = true;  // Off: the plan as bound, only made runnable.
   int join_collapse_limit = 10;  // Relations joined by exhaustive search; more: greedily.
 };

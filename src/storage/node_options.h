@@ -5,12 +5,15 @@
 #include <vector>
 
 #include "hidb/groups.h"
-#include "hidb/scan_steps.h"
 #include "kv/open.h"
 #include "storage/commit_log.h"
 #include "storage/data_store.h"
 #include "sys/clock.h"
 #include "sys/fault_plan.h"
+
+namespace helios::hidb {
+class StepRunner;
+}
 
 namespace helios::storage {
 

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "hidb/scan_steps.h"
 #include "hidb/units.h"
 #include "storage/internal/across_groups.h"
 #include "storage/internal/highest_keys.h"

@@ -185,7 +185,7 @@ class StepDecoder {
       }
       case messages::Step::kJoin:
         return DecodeJoin(from.join());
-      case messages::Step::KIND_NOT_SET:
+      default:
         break;
     }
     return Malformed("step");
