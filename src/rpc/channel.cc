@@ -92,13 +92,17 @@ Result<Address> ParseAddress(std::string_view text) {
 
 Result<std::unique_ptr<Channel>> Channel::Connect(std::string_view address,
                                                   const sys::TlsContext* tls, int64_t deadline_us) {
-  HELIOS_TRY(const Address parsed, ParseAddress(address));
+  const std::string_view port = WithoutRoute(address);
+  HELIOS_TRY(const Address parsed, ParseAddress(port));
   HELIOS_TRY(sys::Socket socket, sys::ConnectTcp(parsed.host, parsed.port, deadline_us));
   // Members talk all the time: silence means that something is wrong.
   socket.SetKeepalive(
       {.idle_seconds = 1, .interval_seconds = 1, .count = 3, .user_timeout_ms = 3'000});
   std::unique_ptr<Channel> channel(new Channel(std::move(socket)));
   HELIOS_TRY(channel->Open(tls, /*is_client=*/true, deadline_us));
+  if (port.size() < address.size()) {
+    HELIOS_TRY(channel->Write(kRouteFrameKind, address.substr(port.size() + 1), deadline_us));
+  }
   return channel;
 }
 

@@ -26,6 +26,9 @@ uint32_t EncodeVersions(VersionRange range);
 // there is none.
 Result<uint16_t> AgreeOnVersion(VersionRange own, uint32_t theirs);
 
+// Of the first frame to an address with a route (rpc/routes.h).
+inline constexpr uint8_t kRouteFrameKind = 0;
+
 // A message between servers: what it is, and its bytes.
 struct Frame {
   uint8_t kind = 0;
@@ -37,8 +40,8 @@ struct Frame {
 // Thread safety: one thread reads while another writes only without TLS; Shutdown, any thread.
 class Channel {
  public:
-  // `address` is "host:port"; `tls` null: in clear. 08006 when nobody answers in time, 08P01 when
-  // the other side is no server of ours, or of a release that speaks otherwise.
+  // `address` is "host:port" or "host:port/route"; `tls` null: in clear. 08006 when nobody answers
+  // in time, 08P01 when the other side is no server of ours, or of a release that speaks otherwise.
   static Result<std::unique_ptr<Channel>> Connect(std::string_view address,
                                                   const sys::TlsContext* tls, int64_t deadline_us);
   static Result<std::unique_ptr<Channel>> Accept(sys::Socket socket, const sys::TlsContext* tls,
@@ -86,5 +89,9 @@ struct Address {
   uint16_t port = 0;
 };
 Result<Address> ParseAddress(std::string_view text);
+// "host:port" of "host:port/route". An address without a route stays as it is.
+inline std::string_view WithoutRoute(std::string_view address) {
+  return address.substr(0, address.find('/'));
+}
 
 }  // namespace helios::rpc
