@@ -39,7 +39,7 @@ struct Member::Input {
   std::vector<Change> changes;
   std::optional<std::vector<MemberId>> witnesses;
   std::optional<Result<uint64_t>> synced;
-  bool gives_lead = false;
+  std::optional<MemberId> successor;
   bool is_stopping = false;
 };
 
@@ -151,13 +151,13 @@ Status Member::ConfirmLead(uint64_t term) {
       .Hint("Connect again; clients that know the addresses of all members find the new leader.");
 }
 
-bool Member::GiveLead(int64_t deadline_us) {
+bool Member::GiveLead(int64_t deadline_us, MemberId preferred) {
   // The member's clock and that of waits differ in a simulation.
   const int64_t wait_until_us = sys::DeadlineAfter(std::chrono::microseconds(
       std::max<int64_t>(deadline_us - options_.clock->MonotonicMicros(), 0)));
   sys::MutexLock lock(mutex_);
   if (status_.role != Role::kLeader) return true;
-  gives_lead_ = true;
+  successor_ = preferred;
   input_.notify_one();
   while (status_.role == Role::kLeader && !is_stopped_) {
     if (!changed_.WaitUntil(lock, wait_until_us)) break;
@@ -254,7 +254,7 @@ void Member::Run() {
 }
 
 bool Member::HasInput() const {
-  return is_stopping_ || gives_lead_ || !received_.empty() || !proposals_.empty() ||
+  return is_stopping_ || successor_.has_value() || !received_.empty() || !proposals_.empty() ||
          !changes_.empty() || new_witnesses_.has_value() || synced_.has_value();
 }
 
@@ -270,7 +270,7 @@ void Member::AwaitInput(Input* input) {
   input->changes.swap(changes_);
   input->witnesses = std::exchange(new_witnesses_, std::nullopt);
   input->synced = std::exchange(synced_, std::nullopt);
-  input->gives_lead = std::exchange(gives_lead_, false);
+  input->successor = std::exchange(successor_, std::nullopt);
   input->is_stopping = is_stopping_;
 }
 
@@ -291,11 +291,13 @@ Status Member::Turn(Input* input) {
   for (const Change& change : input->changes) {
     (void)consensus_->ProposeMembers(change.added, change.as_voter, change.removed);
   }
-  if (input->gives_lead && now_.role == Role::kLeader) {
-    const auto best = std::ranges::max_element(now_.peers, {}, [](const MemberStatus::Peer& peer) {
-      return peer.is_witness || !peer.is_voter ? 0 : peer.matched;
-    });
-    if (best != now_.peers.end() && best->matched > 0 && !best->is_witness) {
+  if (input->successor.has_value() && now_.role == Role::kLeader) {
+    const auto rank = [preferred = *input->successor](const MemberStatus::Peer& peer) -> uint64_t {
+      if (peer.is_witness || !peer.is_voter || peer.matched == 0) return 0;
+      return peer.id == preferred ? UINT64_MAX : peer.matched;
+    };
+    const auto best = std::ranges::max_element(now_.peers, {}, rank);
+    if (best != now_.peers.end() && rank(*best) > 0) {
       // Whoever is asked to may stand at once: from now on nothing is this member's for certain.
       giving_until_us_ =
           options_.clock->MonotonicMicros() + options_.election_ticks * options_.tick_us;

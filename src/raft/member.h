@@ -55,6 +55,9 @@ struct MemberStatus {
     int64_t heard_us = 0;  // Monotonic; 0: never.
   };
   std::vector<Peer> peers;
+  // Of all proposals that have ended here, and how long they took together.
+  uint64_t proposal_count = 0;
+  uint64_t proposal_us = 0;
 };
 
 struct MemberOptions {
@@ -124,7 +127,7 @@ class Member {
   // 57P01 when one has, or nobody answers.
   Status ConfirmLead(uint64_t term);
   // Has another member with all data take over: true, once this one does not lead any more.
-  bool GiveLead(int64_t deadline_us);
+  bool GiveLead(int64_t deadline_us, MemberId preferred = 0);
   // Adds a member that has a copy of the data, as `as_voter` says, and removes one; 0: none.
   Status ChangeMembers(MemberId added, bool as_voter, MemberId removed, int64_t deadline_us);
   // Who keeps no data, of all that are members or will be.
@@ -226,7 +229,9 @@ class Member {
   MemberStatus status_ HELIOS_GUARDED_BY(mutex_);
   std::vector<Change> changes_ HELIOS_GUARDED_BY(mutex_);
   std::optional<std::vector<MemberId>> new_witnesses_ HELIOS_GUARDED_BY(mutex_);
-  bool gives_lead_ HELIOS_GUARDED_BY(mutex_) = false;
+  std::optional<MemberId> successor_ HELIOS_GUARDED_BY(mutex_);  // As GiveLead has asked.
+  std::atomic<uint64_t> proposal_count_{0};
+  std::atomic<uint64_t> proposal_us_{0};
   uint64_t kept_from_ HELIOS_GUARDED_BY(mutex_) = 0;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
   bool is_stopped_ HELIOS_GUARDED_BY(mutex_) = false;

@@ -75,12 +75,12 @@ void Member::JudgeCopies() {
   const int64_t now_us = options_.clock->MonotonicMicros();
   bool is_reachable = false;
   uint64_t copied = 0;
-  for (const auto& [id, peer] : peers_) {
-    if (peer.is_witness) continue;
-    if (peer.heard_us != 0 && now_us - peer.heard_us <= kSilentTicks * options_.tick_us) {
-      is_reachable = true;
-    }
-    copied = std::max(copied, consensus_->Matched(id));
+  for (const MemberStatus::Peer& copy : now_.peers) {
+    // A copy without a vote could not lead with what the witness has.
+    if (copy.is_witness || !copy.is_voter) continue;
+    const int64_t heard_us = peers_.at(copy.id).heard_us;
+    if (heard_us != 0 && now_us - heard_us <= kSilentTicks * options_.tick_us) is_reachable = true;
+    copied = std::max(copied, consensus_->Matched(copy.id));
   }
   // Once alone, until a copy has caught up.
   is_alone_ = !is_reachable || (is_alone_ && copied < log_.applied().index);
@@ -151,6 +151,8 @@ void Member::Publish() {
   now_.is_serving = now_.role == Role::kLeader && serving_term_ == now_.term;
   now_.last = log_.last();
   now_.applied = log_.applied();
+  now_.proposal_count = proposal_count_.load(std::memory_order_relaxed);
+  now_.proposal_us = proposal_us_.load(std::memory_order_relaxed);
   const auto leader = peers_.find(now_.leader);
   now_.is_called =
       now_.role == Role::kLeader || (leader != peers_.end() && leader->second.heard_us != 0 &&

@@ -40,6 +40,7 @@ Status Member::Propose(std::string record, uint64_t term) {
         .Detail("It takes {} bytes with what is written beside it; {} are possible.", record.size(),
                 kRecordBytesMax);
   }
+  const int64_t begun_us = options_.clock->MonotonicMicros();
   Proposal proposal{.record = std::move(record), .term = term};
   {
     const sys::MutexLock lock(mutex_);
@@ -49,6 +50,8 @@ Status Member::Propose(std::string record, uint64_t term) {
   }
   input_.notify_one();
   proposal.done.Acquire();
+  proposal_count_.fetch_add(1, std::memory_order_relaxed);
+  proposal_us_.fetch_add(options_.clock->MonotonicMicros() - begun_us, std::memory_order_relaxed);
   return proposal.status;
 }
 
