@@ -22,7 +22,7 @@ LEVELS = [
     ["ann/distance"],
     ["sys", "types"],
     ["textsearch"],
-    ["catalog", "expr", "files", "kv", "rpc", "ann", "telemetry"],
+    ["catalog", "expr", "files", "kv", "rpc", "ann", "telemetry", "placement"],
     ["hidb"],
     ["raft", "column", "txn"],
     ["sql"],

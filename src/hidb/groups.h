@@ -69,7 +69,8 @@ class GroupTransactions {
   // then: values of sequences, and rows that others had locked.
   virtual Result<TimestampBlock> DrawTimestamps(uint64_t count) = 0;
   // Under which name the group's data are known. It is `data.name` if they come for the first time,
-  // or if those that were known are lost. Later leaders know it too.
+  // or if those that were known are lost. Later leaders know it too. Group 0 needs no name: its
+  // place holds the map of machines, which is compared and replaced in the same way.
   virtual Result<std::string> RegisterData(const DataName& data) = 0;
 
   // --- of data groups

@@ -85,6 +85,8 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_stat_statements_info", FillPgStatStatementsInfo},
       {"helios_slow_statements", FillSlowStatements},
       {"helios_alerts", FillFromServerForMonitors},
+      {"helios_machines", FillFromServerForMonitors},
+      {"helios_copies", FillFromServerForMonitors},
       {"pg_stat_bgwriter", FillPgStatBgwriter},
       {"pg_stat_ssl", FillPgStatSsl},
       {"pg_stat_progress_create_index", FillPgStatProgressCreateIndex},

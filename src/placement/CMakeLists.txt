@@ -1,0 +1,1 @@
+helios_module(NAME placement DEPS base sys)
