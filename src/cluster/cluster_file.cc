@@ -70,7 +70,10 @@ Result<bool> ClusterFile::Load(const std::string& directory, ClusterFile* file) 
 }
 
 Status ClusterFile::Store(const std::string& directory) const {
-  return sys::WriteFileAtomically(PathOf(directory), Encode());
+  const std::string text = Encode();
+  const Result<std::string> stored = sys::ReadFile(PathOf(directory));
+  if (stored.ok() && *stored == text) return Status::Ok();
+  return sys::WriteFileAtomically(PathOf(directory), text);
 }
 
 }  // namespace helios::cluster

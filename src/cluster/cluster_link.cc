@@ -9,12 +9,11 @@
 #include <vector>
 
 #include "cluster/admission.h"
-#include "cluster/call_metrics.h"
 #include "cluster/identity.h"
+#include "cluster/leader_client.h"
 #include "cluster/membership.h"
 #include "cluster/storage_carrier.h"
 #include "cluster/timing.h"
-#include "hidb/remote_storage.h"
 #include "sys/clock.h"
 #include "sys/log.h"
 #include "sys/metrics.h"
@@ -31,70 +30,21 @@ constexpr int kSilentEndsMax = 20;
 
 Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 
-// A remote storage owns its carrier. This one passes requests on to a carrier that stays.
-class Forwarder final : public hidb::Carrier {
- public:
-  explicit Forwarder(StorageCarrier& to) : to_(to) {}
-  Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
-    return to_.Send(std::move(request));
-  }
-
- private:
-  StorageCarrier& to_;
-};
-
 }  // namespace
 
-// Another group: the way there, and, from the first answer on, its storage.
-class ClusterLink::Remote {
- public:
-  explicit Remote(StorageCarrier::Options options)
-      : name_(options.name),
-        calls_(fmt::format("g{}", name_.group)),
-        carrier_(std::move(options)) {}
-
-  Result<hidb::StorageService*> Find() {
-    // Without the mutex: who waits for an answer holds up nobody else.
-    HELIOS_TRY(carrier_.CheckReachable());
-    const uint64_t loss_count = carrier_.loss_count();
-    {
-      const sys::MutexLock lock(mutex_);
-      if (storage_ == nullptr) HELIOS_TRY(Open());
-      if (greeted_loss_count_ >= loss_count) return storage_.get();
-    }
-    HELIOS_TRY(storage_->Greet());
-    const sys::MutexLock lock(mutex_);
-    greeted_loss_count_ = std::max(greeted_loss_count_, loss_count);
-    return storage_.get();
-  }
-
- private:
-  Status Open() HELIOS_REQUIRES(mutex_) {
-    greeted_loss_count_ = carrier_.loss_count();
-    HELIOS_TRY(storage_, hidb::RemoteStorage::Open(std::make_unique<Forwarder>(carrier_),
-                                                   {.name = name_, .listener = &calls_}));
-    return Status::Ok();
-  }
-
-  const hidb::GroupName name_;
-  CallMetrics calls_;
-  StorageCarrier carrier_;
-  sys::Mutex mutex_;
-  std::unique_ptr<hidb::RemoteStorage> storage_;  // Made once, under the mutex.
-  // Of the carrier, before the last greeting.
-  uint64_t greeted_loss_count_ HELIOS_GUARDED_BY(mutex_) = 0;
-};
-
-ClusterLink::ClusterLink(ClusterOptions options)
-    : options_(std::move(options)), groups_(options_.groups) {
-  if (options_.group != 0) return;
-  for (const auto& [group, addresses] : options_.groups) is_reachable_[group] = false;
-}
+ClusterLink::ClusterLink(ClusterOptions options) : options_(std::move(options)) {}
 
 Result<std::unique_ptr<ClusterLink>> ClusterLink::Open(ClusterOptions options) {
   std::unique_ptr<ClusterLink> link(new ClusterLink(std::move(options)));
   HELIOS_TRY(link->tls_, ReadSecret({.secret_file = link->options_.secret_file}));
+  link->remotes_ = link->options_.remotes;
   if (link->options_.group == 0) {
+    link->placement_ = std::make_unique<PlacementService>(
+        link->options_.placement, link->options_.groups,
+        [&to = *link](const GroupAddresses& groups) { to.LearnGroups(groups); });
+  }
+  if (link->remotes_ == nullptr) {
+    link->remotes_ = std::make_shared<RemoteGroups>(link->tls_.get());
     link->watch_ = sys::Thread("groups", [&to = *link] { to.WatchGroups(); });
   }
   const std::string& address = link->options_.address;
@@ -131,6 +81,10 @@ void ClusterLink::Serve(const rpc::Frame& first, rpc::Channel& channel) {
       return door_.Serve(first, channel);
     case FrameKind::kClusterQuestion:
       return AnswerQuestion(first, channel);
+    case FrameKind::kMachineReport:
+    case FrameKind::kClusterCommand:
+      if (placement_ != nullptr) return placement_->Serve(first, channel);
+      return Refuse(channel, NotFirstGroup());
     default:
       Refuse(channel, ConfigError()
                           .Message("{} is no member of a group with copies", options_.address)
@@ -164,6 +118,7 @@ Result<ClusterFile> ClusterLink::ReadFile(std::vector<std::string>* members) con
 }
 
 Status ClusterLink::Identify() {
+  const sys::MutexLock identifying(identify_mutex_);
   std::vector<std::string> members;
   HELIOS_TRY(ClusterFile file, ReadFile(&members));
   GroupAddresses groups = options_.groups;
@@ -179,10 +134,36 @@ Status ClusterLink::Identify() {
     groups.merge(answer.groups);
   }
   HELIOS_TRY(file.Store(options_.directory));
-  const sys::MutexLock lock(mutex_);
-  file_ = std::move(file);
-  groups_ = std::move(groups);
+  {
+    const sys::MutexLock lock(mutex_);
+    file_ = std::move(file);
+  }
+  // A machine learns them for all of its groups.
+  if (options_.remotes == nullptr) LearnGroups(groups);
   return Status::Ok();
+}
+
+void ClusterLink::LearnGroups(const GroupAddresses& groups) {
+  const sys::MutexLock lock(mutex_);
+  remotes_->Update(file_.cluster, groups);
+  if (on_groups_ != nullptr) on_groups_(remotes_->addresses());
+}
+
+void ClusterLink::FollowGroups(std::function<void(const GroupAddresses& groups)> on_groups) {
+  const sys::MutexLock lock(mutex_);
+  on_groups_ = std::move(on_groups);
+  if (on_groups_ != nullptr) on_groups_(remotes_->addresses());
+}
+
+Result<placement::Overview> ClusterLink::DescribeMachines() {
+  if (placement_ != nullptr) return placement_->Describe();
+  return LeaderClient(options_.groups.at(0), tls_.get()).Send({});
+}
+
+Status ClusterLink::NotFirstGroup() const {
+  return ConfigError()
+      .Message("{} belongs to {}, and not to group 0", options_.address, GroupTitle(options_.group))
+      .Hint("--cluster names the servers of group 0.");
 }
 
 Result<ClusterAnswer> ClusterLink::AskFirstGroup(const ClusterQuestion& question) {
@@ -231,12 +212,7 @@ Result<rpc::Frame> ClusterLink::AskServer(const std::string& address,
 }
 
 Result<ClusterAnswer> ClusterLink::Admit(const ClusterQuestion& question) {
-  if (options_.group != 0) {
-    return ConfigError()
-        .Message("{} belongs to {}, and not to group 0", options_.address,
-                 GroupTitle(options_.group))
-        .Hint("--cluster names the servers that run SQL.");
-  }
+  if (options_.group != 0) return NotFirstGroup();
   const sys::MutexLock admission(admission_mutex_);
   hidb::StorageService* storage = nullptr;
   std::string cluster;
@@ -248,9 +224,10 @@ Result<ClusterAnswer> ClusterLink::Admit(const ClusterQuestion& question) {
   if (storage == nullptr) {
     return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
   }
-  return AdmitGroup(question, cluster, options_.groups, [storage](const ClusterQuestion& from) {
-    return storage->across_groups().RegisterData({from.group, from.data, from.lost});
-  });
+  return AdmitGroup(
+      question, cluster, remotes_->addresses(), [storage](const ClusterQuestion& from) {
+        return storage->across_groups().RegisterData({from.group, from.data, from.lost});
+      });
 }
 
 void ClusterLink::AnswerQuestion(const rpc::Frame& question, rpc::Channel& channel) {
@@ -271,6 +248,13 @@ void ClusterLink::AnswerQuestion(const rpc::Frame& question, rpc::Channel& chann
 
 void ClusterLink::OpenStorage(hidb::StorageService& storage) {
   hidb::GroupName name{.group = options_.group};
+  if (placement_ != nullptr && !storage.is_follower()) {
+    sys::MutexLock lock(mutex_);
+    const std::string cluster = file_.cluster;
+    lock.Unlock();
+    // First: nobody is to hear of fewer groups than there are.
+    placement_->Open(storage, cluster);
+  }
   {
     const sys::MutexLock lock(mutex_);
     storage_ = &storage;
@@ -290,6 +274,7 @@ void ClusterLink::CloseStorage() {
   }
   // Whoever has found it there has done with it then.
   { const sys::MutexLock admission(admission_mutex_); }
+  if (placement_ != nullptr) placement_->Close();
   door_.Close();
 }
 
@@ -307,18 +292,16 @@ Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
     if (storage_ != nullptr) return storage_;
     return Error(ErrorCode::kCannotConnectNow).Message("the storage is starting up");
   }
-  std::shared_ptr<Remote> remote = FindRemote(group);
   // Group 0 may know of a group that is newer than this server.
-  if (remote == nullptr && options_.group != 0 && Identify().ok()) remote = FindRemote(group);
-  if (remote != nullptr) {
-    Result<hidb::StorageService*> storage = remote->Find();
+  const bool may_be_new = options_.group != 0 && options_.remotes == nullptr;
+  if (may_be_new && !remotes_->Knows(group)) static_cast<void>(Identify().ok());
+  Result<hidb::StorageService*> storage = remotes_->Find(group);
+  if (!storage.ok()) {
+    const sys::MutexLock lock(mutex_);
     const auto shown = is_reachable_.find(group);
-    if (!storage.ok() && shown != is_reachable_.end()) shown->second = false;
-    return storage;
+    if (shown != is_reachable_.end()) shown->second = false;
   }
-  return Error(ErrorCode::kConnectionFailure)
-      .Message("{} is not known here", GroupTitle(group))
-      .Hint("Start the servers of group 0 with --data-group g{}=host:port.", group);
+  return storage;
 }
 
 // A server that hangs keeps its connections, so somebody has to ask it something.
@@ -327,16 +310,27 @@ bool ClusterLink::Answers(hidb::GroupId group) {
   return storage.ok() && (*storage)->across_groups().OldestBranch().ok();
 }
 
-void ClusterLink::WatchGroups() {
-  for (const auto& entry : is_reachable_) {
-    const std::atomic<bool>& is_reachable = entry.second;
-    sys::Metrics().AddCallback("heliosdb_data_group_reachable",
-                               "1 while the server that leads group 0 reaches the data group", this,
-                               [&is_reachable] { return is_reachable.load() ? 1 : 0; },
-                               {{"group", fmt::format("g{}", entry.first)}});
+void ClusterLink::CheckGroups(bool is_leading) {
+  for (const auto& [group, addresses] : remotes_->addresses()) {
+    sys::MutexLock lock(mutex_);
+    if (is_stopping_) return;
+    const auto [entry, is_new] = is_reachable_.try_emplace(group, false);
+    std::atomic<bool>& is_reachable = entry->second;
+    lock.Unlock();
+    if (is_new) {
+      sys::Metrics().AddCallback("heliosdb_data_group_reachable",
+                                 "1 while the server that leads group 0 reaches the data group",
+                                 this, [&is_reachable] { return is_reachable.load() ? 1 : 0; },
+                                 {{"group", fmt::format("g{}", group)}});
+    }
+    is_reachable = is_leading && Answers(group);
   }
+}
+
+void ClusterLink::WatchGroups() {
   while (true) {
     bool is_leading = false;
+    bool is_identified = false;
     {
       const int64_t deadline_us = DeadlineAfter(kWatchIntervalUs);
       sys::MutexLock lock(mutex_);
@@ -344,25 +338,15 @@ void ClusterLink::WatchGroups() {
       }
       if (is_stopping_) return;
       is_leading = leads_;
+      is_identified = !file_.cluster.empty();
     }
-    for (auto& [group, is_reachable] : is_reachable_) {
-      is_reachable = is_leading && Answers(group);
+    if (options_.group == 0) {
+      CheckGroups(is_leading);
+    } else if (is_identified) {
+      // Groups on machines come, and move. Who gets no answer keeps the addresses that it has.
+      static_cast<void>(Identify().ok());
     }
   }
-}
-
-std::shared_ptr<ClusterLink::Remote> ClusterLink::FindRemote(hidb::GroupId group) {
-  const sys::MutexLock lock(mutex_);
-  const auto known = remotes_.find(group);
-  if (known != remotes_.end()) return known->second;
-  const auto listed = groups_.find(group);
-  if (listed == groups_.end()) return nullptr;
-  return remotes_
-      .emplace(group, std::make_shared<Remote>(StorageCarrier::Options{
-                          .name = {.cluster = file_.cluster, .group = group},
-                          .addresses = listed->second,
-                          .tls = tls_.get()}))
-      .first->second;
 }
 
 }  // namespace helios::cluster

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -10,6 +11,8 @@
 #include "base/memory.h"
 #include "base/status.h"
 #include "cluster/cluster_file.h"
+#include "cluster/placement_service.h"
+#include "cluster/remote_groups.h"
 #include "cluster/storage_door.h"
 #include "cluster/storage_frames.h"
 #include "hidb/groups.h"
@@ -29,6 +32,9 @@ struct ClusterOptions {
   std::string secret_file;  // Empty: no encryption, for a cluster on one machine only.
   // Of a server that is alone in its group: its own address. A member's port is GroupNode's.
   std::string address;
+  placement::Settings placement;  // Of group 0.
+  // Of a group on a machine: shared with the machine, which keeps the addresses in it current.
+  std::shared_ptr<RemoteGroups> remotes;
 };
 
 // The way from this server to the other groups of its cluster, and theirs to its storage. It stays
@@ -61,18 +67,25 @@ class ClusterLink final : public hidb::Groups {
   // answers there.
   Result<hidb::StorageService*> Find(hidb::GroupId group) override;
 
- private:
-  class Remote;
+  // Has `on_groups` called with all known groups: now, and whenever they may have changed. It must
+  // not call the link. Null: nobody is called any more.
+  void FollowGroups(std::function<void(const GroupAddresses& groups)> on_groups);
+  // As the leader of group 0 sees them.
+  Result<placement::Overview> DescribeMachines();
+  StorageDoor& door() { return door_; }
 
+ private:
   explicit ClusterLink(ClusterOptions options);
   Result<ClusterFile> ReadFile(std::vector<std::string>* members) const;
   Result<ClusterAnswer> AskFirstGroup(const ClusterQuestion& question);
   Result<rpc::Frame> AskServer(const std::string& address, const ClusterQuestion& question);
   void AnswerQuestion(const rpc::Frame& question, rpc::Channel& channel);
   Result<ClusterAnswer> Admit(const ClusterQuestion& question);
-  std::shared_ptr<Remote> FindRemote(hidb::GroupId group);
+  Status NotFirstGroup() const;
+  void LearnGroups(const GroupAddresses& groups);
   bool Answers(hidb::GroupId group);
   // Keeps the metrics about data groups, also while no statement needs them.
+  void CheckGroups(bool is_leading);
   void WatchGroups();
 
   const ClusterOptions options_;
@@ -80,21 +93,22 @@ class ClusterLink final : public hidb::Groups {
   MemoryTracker memory_{"requests of other servers", /*limit_bytes=*/size_t{1} << 30};
   // Held while this server's storage is asked about the data of another group. Comes first.
   sys::Mutex admission_mutex_;
+  sys::Mutex identify_mutex_;  // Held during Identify. Comes before mutex_.
   mutable sys::Mutex mutex_;
   ClusterFile file_ HELIOS_GUARDED_BY(mutex_);
-  GroupAddresses groups_ HELIOS_GUARDED_BY(mutex_);
+  std::function<void(const GroupAddresses& groups)> on_groups_ HELIOS_GUARDED_BY(mutex_);
   hidb::StorageService* storage_ HELIOS_GUARDED_BY(mutex_) = nullptr;  // Null: it is closed.
   bool leads_ HELIOS_GUARDED_BY(mutex_) = false;                       // Its group.
-  // Shared with calls that look for the group while others do.
-  std::map<hidb::GroupId, std::shared_ptr<Remote>> remotes_ HELIOS_GUARDED_BY(mutex_);
+  std::shared_ptr<RemoteGroups> remotes_;        // Shared as ClusterOptions::remotes says.
+  std::unique_ptr<PlacementService> placement_;  // Null but in group 0.
   // So often in a row, group 0 has closed the connection instead of an answer.
   std::atomic<int> silent_end_count_{0};
   StorageDoor door_;
   std::unique_ptr<rpc::Acceptor> acceptor_;  // Null on a member, whose GroupNode has it.
   sys::CondVar stopping_;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
-  // Of group 0: each data group, for the metrics. The entries never change.
-  std::map<hidb::GroupId, std::atomic<bool>> is_reachable_;
+  // Of group 0: each data group, for the metrics. No entry is ever taken out.
+  std::map<hidb::GroupId, std::atomic<bool>> is_reachable_ HELIOS_GUARDED_BY(mutex_);
   sys::Thread watch_;
 };
 

@@ -24,6 +24,10 @@ void GroupNode::ServeChannel(rpc::Channel& channel) {
   const auto first = channel.Read(DeadlineAfter(kReadTimeoutUs));
   if (!first.ok()) return;
   const auto kind = static_cast<FrameKind>(first->kind);
+  if (kind == FrameKind::kMachineReport || kind == FrameKind::kClusterCommand) {
+    if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
+    return;
+  }
   if (kind == FrameKind::kClusterQuestion || kind == FrameKind::kStorageGreeting) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
     return;

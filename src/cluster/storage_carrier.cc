@@ -24,6 +24,11 @@ constexpr int64_t kReadTimeoutUs = 10 * sys::kMicrosPerSecond;
 constexpr int64_t kSilenceUsMax = 3 * sys::kMicrosPerSecond;
 // A group with copies has elected another leader by then.
 constexpr int64_t kLeaderSilenceUsMax = 3 * sys::kMicrosPerSecond / 2;
+// So long requests wait for the next leader of a group on machines, and so often they look.
+constexpr int64_t kElectionUsMax = 3 * sys::kMicrosPerSecond;
+constexpr int64_t kElectionPauseUs = 10'000;
+// A longer request is not kept for the case that it is turned away.
+constexpr size_t kKeptBytesMax = size_t{1} << 20;
 // Each has a thread at the other side.
 constexpr size_t kIdleCountMax = 64;
 
@@ -37,14 +42,16 @@ std::string GroupTitle(uint32_t group) {
 // that, the connection ends, and storage with it.
 class StorageCarrier::ChannelExchange final : public hidb::Exchange {
  public:
-  ChannelExchange(StorageCarrier& carrier, std::unique_ptr<rpc::Channel> channel)
+  ChannelExchange(StorageCarrier& carrier, std::unique_ptr<rpc::Channel> channel,
+                  std::string request)
       : carrier_(carrier),
+        request_(std::move(request)),
         channel_(std::move(channel)),
         leader_change_count_(carrier.leader_change_count_.load()),
         heard_us_(MonotonicUs()) {}
 
   Result<std::string> Next() override {
-    const bool has_copies = carrier_.options_.addresses.size() > 1;
+    const bool has_copies = carrier_.options_.addresses.size() > 1 && !carrier_.is_on_machines_;
     const int64_t silence_us_max = has_copies ? kLeaderSilenceUsMax : kSilenceUsMax;
     while (channel_ != nullptr) {
       const auto has_input = channel_->AwaitInput(heard_us_ + silence_us_max);
@@ -58,6 +65,10 @@ class StorageCarrier::ChannelExchange final : public hidb::Exchange {
       heard_us_ = MonotonicUs();
       const auto kind = static_cast<FrameKind>(frame->kind);
       if (kind == FrameKind::kStorageSign) continue;
+      if (kind == FrameKind::kRedirect) {
+        HELIOS_TRY(SendAgain());
+        continue;
+      }
       if (kind == FrameKind::kStorageLastAnswer) {
         carrier_.GiveBack(std::move(channel_));
       } else if (kind != FrameKind::kStorageAnswer) {
@@ -73,21 +84,59 @@ class StorageCarrier::ChannelExchange final : public hidb::Exchange {
     channel_.reset();
     ++carrier_.loss_count_;
     carrier_.CloseIdle();
-    return carrier_.Unreachable(cause);
+    if (!carrier_.is_on_machines_ || !carrier_.CheckReachable().ok()) {
+      return carrier_.Unreachable(cause);
+    }
+    // Not 08006, after which drivers give their connection up.
+    return Error(ErrorCode::kSerializationFailure)
+        .Message("{} has lost a request, because its leader has changed",
+                 GroupTitle(carrier_.options_.name.group))
+        .Hint("The transaction might succeed if retried.");
+  }
+
+  // The leader hands over, and has not carried the request out.
+  Status SendAgain() {
+    if (request_.empty()) {
+      return Lose(Error(ErrorCode::kConnectionFailure).Message("its leader has handed over"));
+    }
+    channel_.reset();
+    ++carrier_.loss_count_;
+    carrier_.CloseIdle();
+    HELIOS_TRY(channel_, carrier_.Write(std::exchange(request_, {})));
+    heard_us_ = MonotonicUs();
+    return Status::Ok();
   }
 
   StorageCarrier& carrier_;
+  std::string request_;                    // Empty: it cannot be sent again.
   std::unique_ptr<rpc::Channel> channel_;  // Null after the last answer, and when it has broken.
   const uint64_t leader_change_count_;     // When the request was sent.
   int64_t heard_us_;
 };
 
 StorageCarrier::StorageCarrier(Options options)
-    : options_(std::move(options)), sender_(sys::SecureRandomBytes(16)) {}
+    : options_(std::move(options)),
+      is_on_machines_(std::ranges::any_of(
+          options_.addresses,
+          [](const std::string& address) { return rpc::WithoutRoute(address) != address; })),
+      sender_(sys::SecureRandomBytes(16)),
+      addresses_(options_.addresses) {}
 
 StorageCarrier::~StorageCarrier() = default;
 
+void StorageCarrier::SetAddresses(std::vector<std::string> addresses) {
+  const sys::MutexLock lock(mutex_);
+  addresses_ = std::move(addresses);
+}
+
 Result<std::unique_ptr<hidb::Exchange>> StorageCarrier::Send(std::string request) {
+  HELIOS_TRY(std::unique_ptr<rpc::Channel> channel, Write(request));
+  const bool is_kept = is_on_machines_ && request.size() <= kKeptBytesMax;
+  return std::make_unique<ChannelExchange>(*this, std::move(channel),
+                                           is_kept ? std::move(request) : "");
+}
+
+Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Write(std::string_view request) {
   while (true) {
     std::unique_ptr<rpc::Channel> channel = TakeIdle();
     const bool is_new = channel == nullptr;
@@ -96,7 +145,7 @@ Result<std::unique_ptr<hidb::Exchange>> StorageCarrier::Send(std::string request
     }
     const Status written =
         WriteMessage(*channel, FrameKind::kStorageRequest, request, DeadlineAfter(kWriteTimeoutUs));
-    if (written.ok()) return std::make_unique<ChannelExchange>(*this, std::move(channel));
+    if (written.ok()) return channel;
     ++loss_count_;
     // The request has not arrived whole. An old connection may have broken before.
     if (is_new) return Unreachable(written);
@@ -144,10 +193,39 @@ void StorageCarrier::NoteSilence(uint64_t leader_change_count) {
 
 Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Connect() {
   const int64_t started_us = MonotonicUs();
-  std::deque<std::string> candidates(options_.addresses.begin(), options_.addresses.end());
+  bool waits = false;
   {
     const sys::MutexLock lock(mutex_);
-    if (!failure_.ok() && MonotonicUs() < retry_us_) return failure_;
+    if (!failure_.ok() && started_us < retry_us_) return failure_;
+    // Nobody waits for a group that is known to be away.
+    waits = is_on_machines_ && failure_.ok();
+  }
+  int64_t tried_us = started_us;
+  Result<std::unique_ptr<rpc::Channel>> channel = FindLeader();
+  while (!channel.ok() && waits && MonotonicUs() < started_us + kElectionUsMax) {
+    Pause(kElectionPauseUs + (MonotonicUs() - started_us) / 8);
+    tried_us = MonotonicUs();
+    channel = FindLeader();
+  }
+  if (channel.ok()) return channel;
+  const Status failure = Unreachable(channel.status());
+  const sys::MutexLock lock(mutex_);
+  if (failure_.ok()) {
+    sys::Log(
+        sys::LogLevel::kWarning, "storage cannot be reached",
+        {{"group", GroupTitle(options_.name.group)}, {"reason", channel.status().info().message}});
+  }
+  failure_ = failure;
+  // Who has waited in vain saves others the same wait.
+  retry_us_ = 2 * MonotonicUs() - tried_us;
+  return failure_;
+}
+
+Result<std::unique_ptr<rpc::Channel>> StorageCarrier::FindLeader() {
+  std::deque<std::string> candidates;
+  {
+    const sys::MutexLock lock(mutex_);
+    candidates.assign(addresses_.begin(), addresses_.end());
     if (is_leader_silent_) {
       // To ask it first would take the whole of kConnectTimeoutUs.
       std::erase(candidates, leader_);
@@ -183,15 +261,7 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Connect() {
     failure_ = Status::Ok();
     return channel;
   }
-  const sys::MutexLock lock(mutex_);
-  if (failure_.ok()) {
-    sys::Log(sys::LogLevel::kWarning, "storage cannot be reached",
-             {{"group", GroupTitle(options_.name.group)}, {"reason", problem.info().message}});
-  }
-  failure_ = Unreachable(problem);
-  // Who has waited in vain saves others the same wait.
-  retry_us_ = 2 * MonotonicUs() - started_us;
-  return failure_;
+  return problem;
 }
 
 Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Greet(const std::string& address,
@@ -209,9 +279,10 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Greet(const std::string& a
 }
 
 Status StorageCarrier::Unreachable(const Status& cause) const {
+  const sys::MutexLock lock(mutex_);
   return Error(ErrorCode::kConnectionFailure)
       .Message("{} cannot be reached", GroupTitle(options_.name.group))
-      .Detail("{}: {}.", fmt::join(options_.addresses, ","), cause.info().message)
+      .Detail("{}: {}.", fmt::join(addresses_, ","), cause.info().message)
       .Hint("Statements that need no data there go on. Try again once the group is back.");
 }
 

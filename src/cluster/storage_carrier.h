@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/status.h"
@@ -20,6 +21,9 @@ namespace helios::cluster {
 // Its errors name the group. It is given up when it is silent for 3 s (1.5 s with copies), although
 // it says that it still works on a request.
 //
+// A group on machines changes its leader as a matter of course. So requests wait up to 3 s for the
+// next one. Those that the old one has turned away go there, and those that it has lost get 40001.
+//
 // Thread safety: all calls, from any thread. Lifetime: longer than its exchanges.
 class StorageCarrier final : public hidb::Carrier {
  public:
@@ -32,6 +36,7 @@ class StorageCarrier final : public hidb::Carrier {
   ~StorageCarrier() override;
 
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override;
+  void SetAddresses(std::vector<std::string> addresses);
   // Whether a server of the group can be reached that leads it.
   Status CheckReachable();
   // How many connections have broken. Since the last one, another process may answer.
@@ -47,16 +52,21 @@ class StorageCarrier final : public hidb::Carrier {
   void CloseIdle();
   // A request got no answer. That says nothing of a leader that was found after it was sent.
   void NoteSilence(uint64_t leader_change_count);
+  // The connection on which the request has left.
+  Result<std::unique_ptr<rpc::Channel>> Write(std::string_view request);
   Result<std::unique_ptr<rpc::Channel>> Connect();
+  Result<std::unique_ptr<rpc::Channel>> FindLeader();
   // Null: another server leads, whose address is then in `leader`, if it is known.
   Result<std::unique_ptr<rpc::Channel>> Greet(const std::string& address,
                                               std::string* leader) const;
   Status Unreachable(const Status& cause) const;
 
-  const Options options_;
+  const Options options_;  // With the first addresses.
+  const bool is_on_machines_;
   const std::string sender_;
   std::atomic<uint64_t> loss_count_{0};
-  sys::Mutex mutex_;
+  mutable sys::Mutex mutex_;
+  std::vector<std::string> addresses_ HELIOS_GUARDED_BY(mutex_);
   std::vector<std::unique_ptr<rpc::Channel>> idle_ HELIOS_GUARDED_BY(mutex_);
   std::string leader_ HELIOS_GUARDED_BY(mutex_);  // Who led last; empty: nobody is known.
   bool is_leader_silent_ HELIOS_GUARDED_BY(mutex_) = false;

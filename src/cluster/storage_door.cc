@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "cluster/storage_frames.h"
 #include "cluster/timing.h"
+#include "cluster/wire.h"
 #include "sys/clock.h"
 #include "sys/log.h"
 
@@ -16,6 +17,7 @@ namespace {
 constexpr int64_t kSignIntervalUs = sys::kMicrosPerSecond / 2;
 // A server that was cut off for a moment comes back to what it holds.
 constexpr int64_t kAbsenceUsMax = 3 * sys::kMicrosPerSecond;
+constexpr int64_t kServingPauseUs = 500;
 
 }  // namespace
 
@@ -27,7 +29,7 @@ class StorageDoor::Connection final : public hidb::AnswerSink {
   explicit Connection(rpc::Channel& channel) : channel_(channel) {}
 
   // Until the other side is gone.
-  void ServeRequests() {
+  void ServeRequests(StorageDoor& door) {
     while (true) {
       const auto request = ReadMessage(channel_, sys::kNoDeadline);
       if (!request.ok() || request->kind != static_cast<uint8_t>(FrameKind::kStorageRequest)) {
@@ -38,8 +40,13 @@ class StorageDoor::Connection final : public hidb::AnswerSink {
         is_serving_ = true;
         written_us_ = MonotonicUs();
       }
+      if (!door.BeginRequest(request->body)) break;
       peer->served->Serve(request->body, *this);
+      door.EndRequest();
     }
+    const std::lock_guard lock(mutex_);
+    is_serving_ = false;
+    if (unsent_.empty()) Answer(channel_, FrameKind::kRedirect, "");
   }
 
   bool Write(std::string answer, bool is_last) override {
@@ -100,6 +107,7 @@ void StorageDoor::Open(hidb::StorageService& storage, hidb::StorageHost::Options
     const sys::MutexLock lock(mutex_);
     HELIOS_CHECK(!host_.has_value());
     is_stopping_ = false;
+    admission_ = Admission::kAll;
     name_ = options.name;
     host_.emplace(storage, std::move(options));
   }
@@ -113,6 +121,8 @@ void StorageDoor::Close() {
     if (!host_.has_value()) return;
     host_.reset();
     is_stopping_ = true;
+    admission_ = Admission::kNone;
+    admission_changed_.notify_all();
     for (Connection* connection : connections_) connection->Shutdown();
     peers.swap(peers_);
   }
@@ -124,6 +134,36 @@ void StorageDoor::Close() {
   sys::MutexLock lock(mutex_);
   while (!connections_.empty()) ended_.Wait(lock);
 }
+
+void StorageDoor::SetAdmission(Admission admission) {
+  const sys::MutexLock lock(mutex_);
+  if (!host_.has_value()) return;
+  admission_ = admission;
+  admission_changed_.notify_all();
+}
+
+void StorageDoor::HoldNewTransactions() { SetAdmission(Admission::kKnownTransactions); }
+
+void StorageDoor::TurnAway(int64_t deadline_us) {
+  SetAdmission(Admission::kNone);
+  while (serving_count_ > 0 && MonotonicUs() < deadline_us) Pause(kServingPauseUs);
+}
+
+void StorageDoor::Resume() { SetAdmission(Admission::kAll); }
+
+bool StorageDoor::BeginRequest(std::string_view request) {
+  if (admission_ == Admission::kKnownTransactions && hidb::BringsTransaction(request)) {
+    sys::MutexLock lock(mutex_);
+    while (admission_ == Admission::kKnownTransactions) admission_changed_.Wait(lock);
+  }
+  // Counted first: TurnAway sees the request, or the request sees TurnAway.
+  ++serving_count_;
+  if (admission_ != Admission::kNone) return true;
+  EndRequest();
+  return false;
+}
+
+void StorageDoor::EndRequest() { --serving_count_; }
 
 size_t StorageDoor::peer_count() const {
   const sys::MutexLock lock(mutex_);
@@ -137,7 +177,7 @@ void StorageDoor::Serve(const rpc::Frame& greeting, rpc::Channel& channel) {
     return;
   }
   Answer(channel, FrameKind::kDone, "");
-  connection.ServeRequests();
+  connection.ServeRequests(*this);
   const sys::MutexLock lock(mutex_);
   Leave(&connection);
   connection.peer.reset();
@@ -148,7 +188,7 @@ void StorageDoor::Serve(const rpc::Frame& greeting, rpc::Channel& channel) {
 Status StorageDoor::Admit(const rpc::Frame& greeting, Connection* connection) {
   HELIOS_TRY(const StorageGreeting from, DecodeStorageGreeting(greeting.body));
   const sys::MutexLock lock(mutex_);
-  if (!host_.has_value()) {
+  if (!host_.has_value() || admission_ == Admission::kNone) {
     return Error(ErrorCode::kCannotConnectNow).Message("its storage is not open yet");
   }
   if (from.cluster != name_.cluster || from.group != name_.group) {

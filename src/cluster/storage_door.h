@@ -1,10 +1,13 @@
 #pragma once
 
+#include <atomic>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "base/status.h"
 #include "hidb/storage_host.h"
@@ -30,6 +33,14 @@ class StorageDoor {
   void Close();
   // Serves a connection that began with a StorageGreeting, until it ends.
   void Serve(const rpc::Frame& greeting, rpc::Channel& channel);
+  // Before this server gives the lead away, in this order. First, transactions that are new here
+  // wait, so that the others can end.
+  void HoldNewTransactions();
+  // Then all requests are sent back for the next leader. Waits until none is being served.
+  void TurnAway(int64_t deadline_us);
+  // Ends both, if this server leads on. So does Open.
+  void Resume();
+
   // Servers that hold something here.
   size_t peer_count() const;
 
@@ -41,7 +52,12 @@ class StorageDoor {
     int64_t left_us = 0;  // When the last one ended.
   };
   class Connection;
+  enum class Admission : uint8_t { kAll, kKnownTransactions, kNone };
 
+  void SetAdmission(Admission admission);
+  // False: the request is to be turned away. Otherwise EndRequest follows.
+  bool BeginRequest(std::string_view request);
+  void EndRequest();
   Status Admit(const rpc::Frame& greeting, Connection* connection);
   static void Leave(Connection* connection);
   void Run();
@@ -56,6 +72,9 @@ class StorageDoor {
   std::map<std::string, std::shared_ptr<Peer>> peers_ HELIOS_GUARDED_BY(mutex_);
   std::set<Connection*> connections_ HELIOS_GUARDED_BY(mutex_);
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
+  std::atomic<Admission> admission_{Admission::kAll};  // Changed under the mutex.
+  std::atomic<size_t> serving_count_{0};               // Of requests.
+  sys::CondVar admission_changed_;
   // While the door is open.
   std::unique_ptr<sys::ElasticPool> releases_;
   sys::Thread thread_;

@@ -41,6 +41,12 @@ enum class FrameKind : uint8_t {
   kStorageAnswer = 21,    // The same of an answer. Others follow.
   kStorageLastAnswer = 22,
   kStorageSign = 23,  // The receiver still works on the request.
+
+  // To the leader of group 0, one after the other (placement/messages.h).
+  kMachineReport = 24,  // Answer: kOrders.
+  kOrders = 25,
+  kClusterCommand = 26,  // Answer: kOverview.
+  kOverview = 27,
 };
 
 // The first byte of the answer to a handshake, from servers that understand long records in parts.

@@ -211,6 +211,13 @@ bool AnswerWriter::Write(messages::Answer& answer, bool is_last) {
   return sink_.Write(answer.SerializeAsString(), is_last);
 }
 
+bool BringsTransaction(std::string_view request) {
+  Request parsed;
+  return request.size() <= std::numeric_limits<int32_t>::max() &&
+         parsed.ParseFromArray(request.data(), static_cast<int>(request.size())) &&
+         parsed.has_joins_for();
+}
+
 std::unique_ptr<StoragePeer> StorageHost::Admit() {
   return std::make_unique<ServedPeer>(storage_, options_);
 }

@@ -52,4 +52,7 @@ class StorageHost {
   const Options options_;
 };
 
+// Whether a transaction comes to the group with this request, and has nothing there yet.
+bool BringsTransaction(std::string_view request);
+
 }  // namespace helios::hidb

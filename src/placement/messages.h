@@ -77,18 +77,27 @@ struct CopyOrder {
   }
 };
 
+struct GroupPlace {
+  uint32_t group = 0;
+  std::vector<std::string> addresses;  // Of its members with rows.
+
+  static auto Fields(auto& self) { return std::tie(self.group, self.addresses); }
+};
+
 // The answer to a MachineReport.
 struct Orders {
   std::string cluster;
   uint64_t map_version = 0;
+  // Of all data groups. Empty: as in the last answer on this connection.
+  std::vector<GroupPlace> places;
   uint64_t copy_count_max = 0;  // The machine divides its memory among so many copies with rows.
   uint64_t copy_bytes_per_second = 0;
   std::vector<CopyOrder> copies;
   std::vector<uint32_t> erased;  // Groups that no longer need the machine's folder.
 
   static auto Fields(auto& self) {
-    return std::tie(self.cluster, self.map_version, self.copy_count_max, self.copy_bytes_per_second,
-                    self.copies, self.erased);
+    return std::tie(self.cluster, self.map_version, self.places, self.copy_count_max,
+                    self.copy_bytes_per_second, self.copies, self.erased);
   }
 };
 

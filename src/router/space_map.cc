@@ -6,6 +6,12 @@
 
 namespace helios::router {
 
+void SpaceMap::SetList(std::vector<hidb::DataGroup> groups) {
+  const sys::MutexLock lock(mutex_);
+  if (!lists_.empty() && groups.size() <= lists_.back().size()) return;
+  list_.store(&lists_.emplace_back(std::move(groups)));
+}
+
 SpaceMap::Home SpaceMap::Locate(hidb::SpaceId space) const {
   if (empty()) return {};
   const std::shared_ptr<const Homes> homes = homes_.load();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <list>
 #include <map>
 #include <memory>
 #include <span>
@@ -39,9 +40,11 @@ class SpaceMap final : public hidb::DataGroups {
     std::shared_ptr<const ShardedSpace> shards;  // Null: all lies in `group`.
   };
 
-  explicit SpaceMap(std::vector<hidb::DataGroup> groups = {}) : list_(std::move(groups)) {}
+  explicit SpaceMap(std::vector<hidb::DataGroup> groups = {}) { SetList(std::move(groups)); }
 
-  const std::vector<hidb::DataGroup>& List() const override { return list_; }
+  const std::vector<hidb::DataGroup>& List() const override { return *list_.load(); }
+  // Nothing unless it is longer than the list so far: no group ever goes.
+  void SetList(std::vector<hidb::DataGroup> groups);
   hidb::GroupId Find(hidb::SpaceId space) const override;
   std::vector<uint32_t> GroupsOf(hidb::SpaceId space) const override;
   // Whether all lies in group 0.
@@ -64,7 +67,8 @@ class SpaceMap final : public hidb::DataGroups {
   template <typename Change>
   void Update(Change change);
 
-  const std::vector<hidb::DataGroup> list_;
+  std::list<std::vector<hidb::DataGroup>> lists_;  // Each stays for its readers. Under the mutex.
+  std::atomic<const std::vector<hidb::DataGroup>*> list_{nullptr};  // The last of them.
   sys::Mutex mutex_;  // Held by the one who makes the next map.
   // Readers share the map that they find: a change makes a new one.
   std::atomic<std::shared_ptr<const Homes>> homes_{std::make_shared<const Homes>()};

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <memory>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "cluster/cluster_link.h"
@@ -22,12 +24,20 @@ class ClusterStorage {
   // `first` is this server's own storage, for which the link was asked to Identify.
   Status Open(hidb::StorageService& first) {
     link_.OpenStorage(first);
+    link_.FollowGroups([this](const cluster::GroupAddresses& groups) {
+      std::vector<hidb::DataGroup> list;
+      for (const auto& [id, addresses] : groups) {
+        if (id != 0) list.push_back({id, "g" + std::to_string(id)});
+      }
+      spaces_.SetList(std::move(list));
+    });
     HELIOS_TRY(router_, router::Router::Open({.groups = &link_, .spaces = &spaces_}));
     return Status::Ok();
   }
   // Requires: no engine uses it any more. Afterwards nobody uses `first`.
   void Close() {
     router_.reset();
+    link_.FollowGroups(nullptr);
     link_.CloseStorage();
   }
 
