@@ -6,7 +6,7 @@ namespace {
 // Storage that knows of no other groups.
 class NoGroupTransactions final : public GroupTransactions {
  public:
-  Result<TimestampBlock> DrawTimestamps(uint64_t) override { return Refusal(); }
+  Result<TimestampBlock> DrawTimestamps(const TimestampRequest&) override { return Refusal(); }
   Result<std::string> RegisterData(const DataName&) override { return Refusal(); }
   Status Join(TxnId, uint64_t) override { return Refusal(); }
   Status EndBefore(TxnId) override { return Refusal(); }
@@ -26,7 +26,17 @@ class NoGroupTransactions final : public GroupTransactions {
   }
 };
 
+Status NoOtherServers() {
+  return Error(ErrorCode::kFeatureNotSupported).Message("this storage serves no other SQL servers");
+}
+
 }  // namespace
+
+Result<LeaderState> GroupTransactions::AskLeader() { return NoOtherServers(); }
+
+Result<CatalogNews> GroupTransactions::ReadCatalog(uint64_t /*known_version*/) {
+  return NoOtherServers();
+}
 
 GroupTransactions& StorageService::across_groups() {
   static NoGroupTransactions none;  // Without state.

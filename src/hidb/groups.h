@@ -25,10 +25,37 @@ class Groups {
   virtual Result<StorageService*> Find(GroupId group) = 0;
 };
 
+struct TimestampRequest {
+  uint64_t count = 1;
+  GroupId group = 0;  // That asks.
+  // It is about to commit these. Group 0 keeps their locks on tables until it has done so.
+  std::vector<TxnId> commits = {};
+};
+
 struct TimestampBlock {
   Timestamp first = 0;
   // No snapshot in use, now or later, is older.
   Timestamp watermark = 0;
+  // Of TimestampRequest::commits, those without locks on tables any more. They must not commit.
+  std::vector<TxnId> lost = {};
+};
+
+// What does not change while one server leads group 0.
+struct LeaderState {
+  TxnId first_txn;                   // Transactions below it began under an earlier leader.
+  bool keeps_only_metadata = false;  // New tables belong into data groups.
+};
+
+struct CatalogCommit {
+  Timestamp timestamp = 0;
+  std::vector<CatalogRecord> records;
+};
+// What leads from a version of the catalog to the newest one.
+struct CatalogNews {
+  uint64_t version = 0;
+  // The only commit has all records, and a timestamp at or above those of all changes.
+  bool is_whole = false;
+  std::vector<CatalogCommit> commits = {};  // Oldest first, one for each version.
 };
 
 // The data of a data group, as group 0 tells them from others.
@@ -67,7 +94,13 @@ class GroupTransactions {
   // --- of group 0
   // `count` timestamps that follow each other. What the caller's commits may build on is durable
   // then: values of sequences, and rows that others had locked.
-  virtual Result<TimestampBlock> DrawTimestamps(uint64_t count) = 0;
+  virtual Result<TimestampBlock> DrawTimestamps(const TimestampRequest& request) = 0;
+  // 57P01 when another server has taken this one's place. Otherwise, CatalogVersion is afterwards
+  // at least that of each commit that was acknowledged before the call.
+  virtual Result<LeaderState> AskLeader();
+  // The commits that follow `known_version`, or the whole catalog if they are not kept any more.
+  // New snapshots show the rows of all of them.
+  virtual Result<CatalogNews> ReadCatalog(uint64_t known_version);
   // Under which name the group's data are known. It is `data.name` if they come for the first time,
   // or if those that were known are lost. Later leaders know it too. Group 0 needs no name: its
   // place holds the map of machines, which is compared and replaced in the same way.
@@ -81,6 +114,9 @@ class GroupTransactions {
   // Rolls back all transactions below `first` that are not prepared, and lets no more of them join.
   // Their server is gone, or leads no more.
   virtual Status EndBefore(TxnId first) = 0;
+  // 40001 when group 0 has released the snapshot, so that versions which it shows may be gone.
+  // Asked after a read, it tells whether the read was right. It has no message.
+  virtual Status CheckSnapshot([[maybe_unused]] Timestamp snapshot) { return Status::Ok(); }
 
   // --- of all groups
   // Ends the transaction's wait for a lock with 40P01: it is part of a deadlock over several

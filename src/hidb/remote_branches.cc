@@ -5,17 +5,54 @@
 #include <utility>
 
 #include "hidb/internal/commit_codec.h"
+#include "hidb/internal/state_codec.h"
 #include "hidb/internal/value_codec.h"
 #include "hidb/internal/write_codec.h"
 
 namespace helios::hidb {
 
-Result<TimestampBlock> RemoteBranches::DrawTimestamps(uint64_t count) {
-  messages::Request request = requester_.NewRequest();
-  request.mutable_draw_timestamps()->set_count(count);
-  HELIOS_TRY(const messages::Answer answer, requester_.Ask(request));
+Result<TimestampBlock> RemoteBranches::DrawTimestamps(const TimestampRequest& request) {
+  messages::Request message = requester_.NewRequest();
+  messages::DrawRequest* const to = message.mutable_draw_timestamps();
+  to->set_count(request.count);
+  // An older group 0 has no SQL servers beside it.
+  if (message.version() >= 3) {
+    to->set_group(request.group);
+    for (const TxnId txn : request.commits) to->add_commits(txn.value());
+  }
+  HELIOS_TRY(const messages::Answer answer, requester_.Ask(message));
   if (answer.timestamps().first() == 0) return MissingResult();
-  return TimestampBlock{answer.timestamps().first(), answer.timestamps().watermark()};
+  TimestampBlock block{answer.timestamps().first(), answer.timestamps().watermark()};
+  for (const uint64_t txn : answer.timestamps().lost()) block.lost.emplace_back(txn);
+  return block;
+}
+
+Result<LeaderState> RemoteBranches::AskLeader() {
+  messages::Request request = requester_.NewRequest();
+  request.mutable_ask_leader();
+  HELIOS_TRY(const messages::Answer answer, requester_.Ask(request));
+  if (answer.leader().first_transaction() == 0) return MissingResult();
+  return LeaderState{TxnId(answer.leader().first_transaction()),
+                     answer.leader().keeps_only_metadata()};
+}
+
+Result<CatalogNews> RemoteBranches::ReadCatalog(uint64_t known_version) {
+  messages::Request request = requester_.NewRequest();
+  request.mutable_read_catalog()->set_known_version(known_version);
+  HELIOS_TRY(const messages::Answer answer, requester_.Ask(request));
+  if (!answer.has_catalog_news()) return MissingResult();
+  const messages::CatalogNews& from = answer.catalog_news();
+  CatalogNews news{from.version(), from.is_whole()};
+  for (const messages::CatalogNews::Commit& commit : from.commits()) {
+    CatalogCommit& to = news.commits.emplace_back();
+    to.timestamp = commit.timestamp();
+    for (const messages::CatalogRecord& record : commit.records()) {
+      to.records.push_back(DecodeRecord(record));
+    }
+  }
+  const uint64_t count = news.is_whole ? 1 : news.version - known_version;
+  if (news.commits.size() != count) return MissingResult();
+  return news;
 }
 
 Result<std::string> RemoteBranches::RegisterData(const DataName& data) {

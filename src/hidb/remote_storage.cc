@@ -32,19 +32,21 @@ Result<std::unique_ptr<RemoteStorage>> RemoteStorage::Open(std::unique_ptr<Carri
                                              .listener = options.listener,
                                              .run_beside = std::move(options.run_beside)});
   HELIOS_TRY(requester->Greet());
-  return std::unique_ptr<RemoteStorage>(
-      new RemoteStorage(std::move(requester), options.varies_forms));
+  return std::unique_ptr<RemoteStorage>(new RemoteStorage(std::move(requester), options));
 }
 
-RemoteStorage::RemoteStorage(std::unique_ptr<Requester> requester, bool varies_forms)
+RemoteStorage::RemoteStorage(std::unique_ptr<Requester> requester, const Options& options)
     : requester_(std::move(requester)),
       prepared_(std::make_unique<RemotePrepared>(*requester_)),
       branches_(std::make_unique<RemoteBranches>(*requester_)),
-      varies_forms_(varies_forms) {}
+      varies_forms_(options.varies_forms),
+      remembers_catalog_version_(options.remembers_catalog_version) {}
 
 RemoteStorage::~RemoteStorage() = default;
 
 Status RemoteStorage::Greet() { return requester_->Greet(); }
+
+uint32_t RemoteStorage::protocol_version() const { return requester_->version(); }
 
 PreparedTransactions& RemoteStorage::prepared() { return *prepared_; }
 
@@ -118,6 +120,7 @@ Result<std::vector<CatalogRecord>> RemoteStorage::LoadCatalog() {
 
 // The answer has a notice if there is a newer version than this server has heard of.
 uint64_t RemoteStorage::CatalogVersion() {
+  if (remembers_catalog_version_) return requester_->catalog_version();
   messages::Request request = requester_->NewRequest();
   request.mutable_catalog_version_now();
   static_cast<void>(requester_->Ask(request).ok());

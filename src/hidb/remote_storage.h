@@ -29,6 +29,8 @@ class RemoteStorage final : public StorageService {
     GroupName name;
     // For tests: rows arrive in vectors whose forms change from chunk to chunk.
     bool varies_forms = false;
+    // CatalogVersion makes no call: it is the newest that an answer has told of.
+    bool remembers_catalog_version = false;
     CallListener* listener = nullptr;  // Outlives the storage; null: nobody counts.
     // Runs a task beside its caller, for what nobody waits for. False: it cannot, and the caller
     // does it. Whoever sets this lets all tasks end before the storage goes. Null: there are
@@ -43,6 +45,8 @@ class RemoteStorage final : public StorageService {
   // Greets it again: another process may answer by now, perhaps of another release. Others may go
   // on with their calls meanwhile.
   Status Greet();
+  // Of the protocol, as agreed in the last greeting.
+  uint32_t protocol_version() const;
 
   Result<std::unique_ptr<SnapshotLease>> AcquireSnapshot(SnapshotHorizon horizon) override;
   Result<std::unique_ptr<ScanStream>> Scan(ScanRequest request) override;
@@ -96,12 +100,13 @@ class RemoteStorage final : public StorageService {
   ReplicationState Replication() override;
 
  private:
-  RemoteStorage(std::unique_ptr<Requester> requester, bool varies_forms);
+  RemoteStorage(std::unique_ptr<Requester> requester, const Options& options);
 
   const std::unique_ptr<Requester> requester_;
   const std::unique_ptr<RemotePrepared> prepared_;
   const std::unique_ptr<RemoteBranches> branches_;
   const bool varies_forms_;
+  const bool remembers_catalog_version_;
 };
 
 }  // namespace helios::hidb

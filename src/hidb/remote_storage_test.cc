@@ -294,8 +294,22 @@ TEST_F(RemoteStorageTest, TransactionsOverSeveralGroupsAreAskedForTheSame) {
     return Describe(storage.across_groups().End(TxnId(3), {Decision::Outcome::kCommitted, 4}));
   });
   ExpectSame([&](StorageService& storage, TxnId) {
-    return Describe(storage.across_groups().DrawTimestamps(3), [](const TimestampBlock& block) {
-      return fmt::format("{} {}", block.first, block.watermark);
+    const TimestampRequest request{.count = 3, .group = 2, .commits = {TxnId(7)}};
+    return Describe(
+        storage.across_groups().DrawTimestamps(request), [](const TimestampBlock& block) {
+          return fmt::format("{} {} {}", block.first, block.watermark, block.lost.at(0).value());
+        });
+  });
+  ExpectSame([&](StorageService& storage, TxnId) {
+    return Describe(storage.across_groups().AskLeader(), [](const LeaderState& leader) {
+      return fmt::format("{} {}", leader.first_txn.value(), leader.keeps_only_metadata);
+    });
+  });
+  ExpectSame([&](StorageService& storage, TxnId) {
+    return Describe(storage.across_groups().ReadCatalog(5), [](const CatalogNews& news) {
+      const CatalogCommit& commit = news.commits.at(0);
+      return fmt::format("{} {} {} {} {}", news.version, news.is_whole, commit.timestamp,
+                         commit.records.at(0).key, commit.records.at(1).value.has_value());
     });
   });
   ExpectSame([&](StorageService& storage, TxnId) {

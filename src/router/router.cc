@@ -20,6 +20,26 @@ Status NotSupported(std::string_view what) {
       .Message("{} not supported for tables in other groups", what);
 }
 
+// Rows that count only while the server has its lease. Without it, their table may be erased.
+class CheckedRows final : public hidb::ScanStream {
+ public:
+  CheckedRows(std::unique_ptr<hidb::ScanStream> rows, const std::function<Status()>& check)
+      : rows_(std::move(rows)), check_(check) {}
+  Status Next(Chunk* out) override {
+    HELIOS_TRY(rows_->Next(out));
+    return check_();
+  }
+  std::optional<hidb::NearestReport> nearest_report() const override {
+    return rows_->nearest_report();
+  }
+  hidb::SegmentReport segment_report() const override { return rows_->segment_report(); }
+  std::vector<hidb::GroupReport> group_reports() const override { return rows_->group_reports(); }
+
+ private:
+  const std::unique_ptr<hidb::ScanStream> rows_;
+  const std::function<Status()>& check_;
+};
+
 }  // namespace
 
 // PREPARE TRANSACTION, for transactions that keep to group 0.
@@ -61,7 +81,9 @@ Router::Router(const RouterOptions& options, hidb::StorageService& first)
       clock_(options.clock != nullptr ? *options.clock : sys::SystemClock()),
       spaces_(*options.spaces),
       first_(first),
-      gate_(std::make_unique<GroupGate>(*options.groups, first.ListOpenTransactions().next)),
+      gate_(std::make_unique<GroupGate>(*options.groups, options.first_txn.valid()
+                                                             ? options.first_txn
+                                                             : first.ListOpenTransactions().next)),
       transactions_(std::make_unique<Transactions>()),
       row_ids_(std::make_unique<RowIds>()),
       statistics_(std::make_unique<SpaceStatisticsCache>(clock_)),
@@ -102,7 +124,17 @@ Result<std::unique_ptr<hidb::SnapshotLease>> Router::AcquireSnapshot(
   return first_.AcquireSnapshot(horizon);
 }
 
+Status Router::CheckLease() const {
+  return options_.check_lease == nullptr ? Status::Ok() : options_.check_lease();
+}
+
 Result<std::unique_ptr<hidb::ScanStream>> Router::Scan(hidb::ScanRequest request) {
+  HELIOS_TRY(std::unique_ptr<hidb::ScanStream> rows, ScanGroups(std::move(request)));
+  if (rows == nullptr || options_.check_lease == nullptr) return rows;
+  return std::make_unique<CheckedRows>(std::move(rows), options_.check_lease);
+}
+
+Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest request) {
   HELIOS_CHECK(request.table != nullptr);
   const SpaceMap::Home home = spaces_.Locate(request.table->space);
   if (home.shards != nullptr) return ScanShards(std::move(request), home.shards->shards);
@@ -121,9 +153,13 @@ Result<std::vector<hidb::KeyRange>> Router::SplitRange(hidb::SpaceId space,
 
 Status Router::Get(const hidb::GetRequest& request, Chunk* out, std::vector<bool>* found) {
   const SpaceMap::Home home = spaces_.Locate(request.table->space);
-  if (home.shards != nullptr) return GetFromShards(request, *home.shards->shards, out, found);
-  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
-  return service->Get(request, out, found);
+  if (home.shards != nullptr) {
+    HELIOS_TRY(GetFromShards(request, *home.shards->shards, out, found));
+  } else {
+    HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
+    HELIOS_TRY(service->Get(request, out, found));
+  }
+  return CheckLease();
 }
 
 Result<bool> Router::Exists(hidb::SpaceId space, const hidb::KeyRange& range,
@@ -136,7 +172,9 @@ Result<bool> Router::Exists(hidb::SpaceId space, const hidb::KeyRange& range,
     return first[0].has_value();
   }
   HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
-  return service->Exists(space, range, view, key);
+  HELIOS_TRY(const bool exists, service->Exists(space, range, view, key));
+  HELIOS_TRY(CheckLease());
+  return exists;
 }
 
 uint64_t Router::EstimateRows(hidb::SpaceId space) {
@@ -181,7 +219,8 @@ std::vector<hidb::SegmentState> Router::ListSegments(hidb::SpaceId table) {
 
 TxnId Router::BeginTransaction(uint64_t owner) {
   const TxnId txn = first_.BeginTransaction(owner);
-  transactions_->Begin(txn, owner);
+  // Else group 0 is out of reach, and all calls for the transaction fail there.
+  if (txn.valid()) transactions_->Begin(txn, owner);
   return txn;
 }
 

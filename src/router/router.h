@@ -34,6 +34,11 @@ struct RouterOptions {
   hidb::Groups* groups = nullptr;
   const SpaceMap* spaces = nullptr;
   const sys::Clock* clock = nullptr;  // Null: the machine's.
+  // Of the leader of group 0. None: no transaction has begun under it yet.
+  TxnId first_txn = {};
+  // Of a server whose group 0 is remote: OK if that still keeps this server's locks and snapshots.
+  // It is asked after each read in a data group. Null: group 0 is here.
+  std::function<Status()> check_lease = nullptr;
   // So long a request for a lock waits before somebody looks for deadlocks over several groups.
   int64_t deadlock_patience_us = sys::kMicrosPerSecond;
   // So long a commit looks for its outcome where a group does not answer.
@@ -57,7 +62,7 @@ struct RouterOptions {
 class Router final : public hidb::StorageService, public hidb::BulkLoader {
  public:
   // Transactions that an earlier server has left in a data group are ended before the first call
-  // there. Requires: group 0 is led by this server, and no transaction has begun.
+  // there.
   static Result<std::unique_ptr<Router>> Open(const RouterOptions& options);
   ~Router() override;
 
@@ -131,7 +136,12 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // For calls without a transaction.
   Result<hidb::StorageService*> ReachGroup(hidb::GroupId group);
 
+  Result<std::unique_ptr<hidb::ScanStream>> ScanGroups(hidb::ScanRequest request);
+  Status CheckLease() const;
+
   // --- router_locks.cc
+  // Those in which a transaction of any SQL server may have locks, ascending.
+  std::vector<hidb::GroupId> ListDataGroups() const;
   Result<hidb::StorageService*> Join(Transaction* txn, hidb::GroupId group);
   std::optional<hidb::GroupId> GroupOfLocks(const hidb::RowLockRequest& request,
                                             std::vector<hidb::GroupId>* groups) const;

@@ -253,6 +253,7 @@ Result<std::vector<std::optional<std::string>>> Router::AskForFirst(std::span<Gr
     HELIOS_TRY(place.found, service->FindFirst(place.searches, own_view));
     return Status::Ok();
   }));
+  HELIOS_TRY(CheckLease());
   std::vector<std::optional<std::string>> first(search_count);
   for (GroupSearch& place : places) {
     for (size_t i = 0; i < place.numbers.size(); ++i) {

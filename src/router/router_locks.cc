@@ -4,6 +4,7 @@
 // whatever groups the rows lie in. So a request never waits with a lock in hand that comes later in
 // its order.
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <optional>
@@ -177,7 +178,8 @@ Status Router::LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetReque
   if (only.has_value()) {
     HELIOS_TRY(hidb::StorageService* const service, Join(txn, *only));
     const LongWaits::Wait wait(*long_waits_);
-    return service->LockAndGet(lock, read, out);
+    HELIOS_TRY(service->LockAndGet(lock, read, out));
+    return CheckLease();
   }
   const uint64_t mark = LockMark(lock.txn);
   HELIOS_TRY(out->outcomes, LockRows(lock));
@@ -200,9 +202,19 @@ Status Router::AwaitTableHolders(TxnId txn, hidb::SpaceId object, hidb::TableLoc
   return first_.AwaitTableHolders(txn, object, mode, options);
 }
 
+std::vector<hidb::GroupId> Router::ListDataGroups() const {
+  std::set<hidb::GroupId> groups;
+  // A standby reaches none.
+  if (!first_.is_follower())
+    std::ranges::copy(spaces_.ListUsed(), std::inserter(groups, groups.end()));
+  std::ranges::copy(gate_->List(), std::inserter(groups, groups.end()));
+  groups.erase(0);
+  return {groups.begin(), groups.end()};
+}
+
 std::vector<hidb::LockState> Router::Locks(hidb::LockScope scope) {
   std::vector<hidb::LockState> locks = first_.Locks(scope);
-  for (const hidb::GroupId group : gate_->List()) {
+  for (const hidb::GroupId group : ListDataGroups()) {
     const Result<hidb::StorageService*> service = gate_->Find(group);
     if (!service.ok()) continue;
     std::ranges::move((*service)->Locks(scope), std::back_inserter(locks));
@@ -222,9 +234,9 @@ Status Router::EndDeadlock() {
   if (!victim.has_value()) return Status::Ok();
   // It waits in one of them.
   first_.across_groups().FailWait(*victim);
-  for (const hidb::GroupId group : gate_->List()) {
-    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-    service->across_groups().FailWait(*victim);
+  for (const hidb::GroupId group : ListDataGroups()) {
+    const Result<hidb::StorageService*> service = gate_->Find(group);
+    if (service.ok()) (*service)->across_groups().FailWait(*victim);
   }
   return Status::Ok();
 }

@@ -1,5 +1,6 @@
 #include "router/space_map.h"
 
+#include <set>
 #include <utility>
 
 #include "hidb/outside_values.h"
@@ -25,6 +26,19 @@ hidb::GroupId SpaceMap::Find(hidb::SpaceId space) const { return Locate(space).g
 std::vector<uint32_t> SpaceMap::GroupsOf(hidb::SpaceId space) const {
   const Home home = Locate(space);
   return home.shards == nullptr ? std::vector{home.group} : home.shards->shards->Groups();
+}
+
+std::vector<hidb::GroupId> SpaceMap::ListUsed() const {
+  std::set<hidb::GroupId> used;
+  const std::shared_ptr<const Homes> homes = homes_.load();
+  for (const auto& [space, home] : *homes) {
+    if (home.shards == nullptr) {
+      used.insert(home.group);
+    } else if (home.shards->has_rows) {
+      for (const hidb::GroupId group : home.shards->shards->Groups()) used.insert(group);
+    }
+  }
+  return {used.begin(), used.end()};
 }
 
 std::shared_ptr<const ShardedSpace> SpaceMap::FindShards(hidb::SpaceId space) const {

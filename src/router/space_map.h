@@ -50,6 +50,9 @@ class SpaceMap final : public hidb::DataGroups {
   // Whether all lies in group 0.
   bool empty() const { return count_.load(std::memory_order_acquire) == 0; }
 
+  // All groups that have a part of a space, ascending. It looks at each space.
+  std::vector<hidb::GroupId> ListUsed() const;
+
   // Both answers with one look.
   Home Locate(hidb::SpaceId space) const;
   // Null: the space has no shards.

@@ -377,7 +377,7 @@ Status Node::RecoverLate() {
 // Where the clock goes on: above all that was ever given. A follower shows what is complete.
 Result<Timestamp> Node::RecoverClock() {
   if (is_data_group() && !options_.is_follower) {
-    group_clock_ = std::make_unique<GroupClock>(*options_.groups);
+    group_clock_ = std::make_unique<GroupClock>(*options_.groups, options_.group);
     return group_clock_->Draw(1);
   }
   return ReadTimestamp(*store_, options_.is_follower ? kCompleteKey : kTimestampBoundKey);

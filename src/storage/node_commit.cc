@@ -12,6 +12,7 @@
 #include "storage/internal/commit_validator.h"
 #include "storage/internal/decisions.h"
 #include "storage/internal/garbage_collector.h"
+#include "storage/internal/group_clock.h"
 #include "storage/internal/highest_keys.h"
 #include "storage/internal/identifiers.h"
 #include "storage/internal/local_keys.h"
@@ -127,6 +128,7 @@ Result<Timestamp> Node::CommitInGroup(const hidb::CommitRequest& request) {
   CommitEntry entry(request);
   commit_queue_->Commit(&entry);
   HELIOS_TRY(entry.status);
+  if (group_clock_ != nullptr) HELIOS_TRY(group_clock_->CheckCommit(request.txn));
   HELIOS_TRY(AwaitVisible(entry.timestamp));
   commits_.fetch_add(1, std::memory_order_relaxed);
   rows_written_.fetch_add(entry.operation_count, std::memory_order_relaxed);
@@ -142,8 +144,18 @@ void Node::AppendGroup(std::span<CommitEntry* const> group) {
   const auto append = [&]() -> Status {
     HELIOS_CHECK(!group.empty());
     HELIOS_TRY(const Timestamp timestamp, oracle_->Begin());
-    const Status status = WriteGroup(group, timestamp);
-    for (const CommitEntry* entry : group) {
+    std::span<CommitEntry* const> written = group;
+    std::vector<CommitEntry*> admitted;
+    if (group_clock_ != nullptr) {
+      // The others stay in the queue without their writes, and find out afterwards.
+      for (CommitEntry* entry : group) {
+        entry->timestamp = timestamp;
+        if (group_clock_->CheckCommit(entry->request.txn).ok()) admitted.push_back(entry);
+      }
+      written = admitted;
+    }
+    const Status status = WriteGroup(written, timestamp);
+    for (const CommitEntry* entry : written) {
       NoteStored(*entry->request.writes, timestamp, status.ok());
     }
     if (!status.ok()) {
@@ -302,8 +314,11 @@ Status Node::WriteAlone(LoneCommit* commit) {
   HELIOS_TRY(commit->timestamp,
              is_validated ? validator_->Begin(request, [this] { return oracle_->Begin(); })
                           : oracle_->Begin());
-  FillBatch(commit);
-  const Status status = AppendAlone(*commit);
+  Status status = group_clock_ == nullptr ? Status::Ok() : group_clock_->CheckCommit(request.txn);
+  if (status.ok()) {
+    FillBatch(commit);
+    status = AppendAlone(*commit);
+  }
   oracle_->Publish(commit->timestamp);
   HELIOS_TRY(status);
   return AwaitVisible(commit->timestamp);
@@ -379,7 +394,10 @@ Status Node::AppendAlone(const LoneCommit& commit) {
     if (!status.ok()) staged_->SetCommitted(commit.staged, 0);
   }
   if (commit.has_buffered) NoteStored(*request.writes, timestamp, status.ok());
-  if (status.ok() && has_catalog) catalog_version_.fetch_add(1, std::memory_order_acq_rel);
+  if (status.ok() && has_catalog) {
+    across_groups_->NoteCatalog(request, timestamp);
+    catalog_version_.fetch_add(1, std::memory_order_acq_rel);
+  }
   return status;
 }
 
@@ -438,6 +456,7 @@ bool Node::FinishTransaction(TxnId txn) {
   }
   outcomes_->End(txn);
   const bool has_locked = locks_->End(txn);
+  across_groups_->NoteEnd(txn);
   if (has_undone) WakeMaintenance();
   return has_locked;
 }
@@ -455,7 +474,8 @@ Status Node::AwaitAllStored() {
 void Node::Abort(TxnId txn) {
   aborts_.fetch_add(1, std::memory_order_relaxed);
   // An error means that the log is lost, and the client is told that its transaction is undone.
-  static_cast<void>((is_data_group() ? across_groups_->RollBack(txn) : FinishUnwritten(txn)).ok());
+  static_cast<void>(
+      (is_data_group() ? across_groups_->RollBack(txn) : across_groups_->RollBackOwn(txn)).ok());
 }
 
 Status Node::StageWrites(TxnId txn, hidb::WriteSet* writes) {

@@ -53,6 +53,8 @@ constexpr std::pair<Request::CallCase, std::string_view> kNames[] = {
     {Request::kCatalogVersionNow, "catalog_version_now"},
     {Request::kReplication, "replication"},
     {Request::kDrawTimestamps, "draw_timestamps"},
+    {Request::kAskLeader, "ask_leader"},
+    {Request::kReadCatalog, "read_catalog"},
     {Request::kEndBefore, "end_before"},
     {Request::kFailWait, "fail_wait"},
     {Request::kPrepareBranch, "prepare_branch"},

@@ -19,9 +19,17 @@ class FakeBranches final : public GroupTransactions {
  public:
   explicit FakeBranches(std::function<Status(std::string call)> note) : note_(std::move(note)) {}
 
-  Result<TimestampBlock> DrawTimestamps(uint64_t count) override {
-    HELIOS_TRY(Note("draw {}", count));
-    return TimestampBlock{26, 27};
+  Result<TimestampBlock> DrawTimestamps(const TimestampRequest& request) override {
+    HELIOS_TRY(Note("draw {} {} {}", request.count, request.group, request.commits.size()));
+    return TimestampBlock{26, 27, request.commits};
+  }
+  Result<LeaderState> AskLeader() override {
+    HELIOS_TRY(Note("ask leader"));
+    return LeaderState{TxnId(31), true};
+  }
+  Result<CatalogNews> ReadCatalog(uint64_t known_version) override {
+    HELIOS_TRY(Note("read catalog {}", known_version));
+    return CatalogNews{known_version + 1, false, {{32, {{"put", "value"}, {"removed", {}}}}}};
   }
   Result<std::string> RegisterData(const DataName& data) override {
     HELIOS_TRY(Note("register {} {} {}", data.group, data.name, data.lost));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "hidb/groups.h"
 #include "hidb/internal/value_codec.h"
 
 namespace helios::hidb {
@@ -59,12 +60,16 @@ void PeerHoldings::AddSnapshot(uint64_t number, std::unique_ptr<SnapshotLease> l
 }
 
 Status PeerHoldings::CheckView(Timestamp timestamp) {
-  if (timestamp == kTimestampMax || !keeps_snapshots_) return Status::Ok();
+  if (timestamp == kTimestampMax || !keeps_snapshots_) return CheckAfterRead(timestamp);
   const sys::MutexLock lock(mutex_);
   if (!snapshot_times_.empty() && *snapshot_times_.begin() <= timestamp) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
       .Message("the transaction's snapshot is lost, because another server leads the group now")
       .Hint("The transaction might succeed if retried.");
+}
+
+Status PeerHoldings::CheckAfterRead(Timestamp timestamp) {
+  return keeps_snapshots_ ? Status::Ok() : storage_.across_groups().CheckSnapshot(timestamp);
 }
 
 // --- scans
@@ -154,6 +159,29 @@ void PeerHoldings::ForgetTransaction(TxnId txn) {
   changed_.notify_all();
 }
 
+// --- temporary tables
+
+void PeerHoldings::NoteCommit(const CommitRequest& request) {
+  if (request.temporary_spaces.empty() && request.dropped_spaces.empty()) return;
+  const sys::MutexLock lock(mutex_);
+  temporary_spaces_.insert(request.temporary_spaces.begin(), request.temporary_spaces.end());
+  for (const SpaceId space : request.dropped_spaces) temporary_spaces_.erase(space);
+}
+
+void PeerHoldings::DropTemporary() {
+  CommitRequest request;
+  {
+    const sys::MutexLock lock(mutex_);
+    request.dropped_spaces.assign(temporary_spaces_.begin(), temporary_spaces_.end());
+    temporary_spaces_.clear();
+  }
+  if (request.dropped_spaces.empty()) return;
+  request.txn = storage_.BeginTransaction(0);
+  request.durable = false;
+  // Otherwise they go when storage is opened again.
+  if (!storage_.Commit(request).ok()) storage_.Abort(request.txn);
+}
+
 // --- the end
 
 void PeerHoldings::Abort(TxnId txn) {
@@ -230,6 +258,7 @@ void PeerHoldings::Leave() {
   // Scans read at the snapshots, and see what the transactions have written.
   scans.clear();
   for (const auto& [txn, state] : transactions) storage_.Abort(txn);
+  DropTemporary();
 }
 
 }  // namespace helios::hidb

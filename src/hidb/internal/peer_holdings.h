@@ -42,11 +42,14 @@ class PeerHoldings {
   void AddSnapshot(uint64_t number, std::unique_ptr<SnapshotLease> lease);
   // 40001 if no snapshot of the server keeps what is seen at this moment.
   Status CheckView(Timestamp timestamp);
+  // The same after a read in a data group: group 0 may have released the snapshot meanwhile.
+  Status CheckAfterRead(Timestamp timestamp);
 
   // --- scans
   struct OpenScan {
     CancelFlag canceled;  // The answer looks at it to its end.
     std::unique_ptr<FragmentAnswer> answer;
+    Timestamp snapshot = 0;
     size_t part_size = 0;  // Messages that the next part of the answer may have.
     bool is_busy = false;
   };
@@ -71,6 +74,9 @@ class PeerHoldings {
   // It has ended at storage, or nobody owns it any more.
   void ForgetTransaction(TxnId txn);
 
+  // --- spaces of temporary tables, which go with their server
+  void NoteCommit(const CommitRequest& request);
+
   // --- the end
   // Ends the requests of the transaction that are being served, then the transaction.
   void Abort(TxnId txn);
@@ -91,6 +97,8 @@ class PeerHoldings {
   // False: the server has no such transaction.
   bool Enter(TxnId txn, const CancelFlag& canceled, sys::MutexLock& lock) HELIOS_REQUIRES(mutex_);
 
+  void DropTemporary();
+
   StorageService& storage_;
   const bool keeps_snapshots_;
   sys::Mutex mutex_;
@@ -101,6 +109,7 @@ class PeerHoldings {
   std::multiset<Timestamp> snapshot_times_ HELIOS_GUARDED_BY(mutex_);
   std::map<uint64_t, OpenScan> scans_ HELIOS_GUARDED_BY(mutex_);
   std::map<TxnId, Transaction> transactions_ HELIOS_GUARDED_BY(mutex_);
+  std::set<SpaceId> temporary_spaces_ HELIOS_GUARDED_BY(mutex_);
   std::set<TxnId> refused_ HELIOS_GUARDED_BY(mutex_);  // The newest of them.
 };
 

@@ -14,7 +14,9 @@ class RemoteBranches final : public GroupTransactions {
  public:
   explicit RemoteBranches(Requester& requester) : requester_(requester) {}
 
-  Result<TimestampBlock> DrawTimestamps(uint64_t count) override;
+  Result<TimestampBlock> DrawTimestamps(const TimestampRequest& request) override;
+  Result<LeaderState> AskLeader() override;
+  Result<CatalogNews> ReadCatalog(uint64_t known_version) override;
   Result<std::string> RegisterData(const DataName& data) override;
   // The transaction joins with its next call, which returns the errors of both.
   Status Join(TxnId txn, uint64_t owner) override;

@@ -81,6 +81,7 @@ class Requester {
   // Agrees with the host on a version: before all other calls, and whenever the host may be another
   // one.
   Status Greet();
+  uint32_t version() const { return version_; }
   bool is_follower() const { return is_follower_; }
 
   // With everything but the call itself. `txn` may be none.

@@ -7,6 +7,7 @@
 #include "hidb/groups.h"
 #include "hidb/internal/commit_codec.h"
 #include "hidb/internal/served_call.h"
+#include "hidb/internal/state_codec.h"
 #include "hidb/internal/value_codec.h"
 
 namespace helios::hidb {
@@ -42,6 +43,7 @@ Status ServeDecide(ServedCall& call) {
   const std::vector<GroupId> branches(from.branches().begin(), from.branches().end());
   HELIOS_TRY(const Timestamp timestamp,
              call.storage.across_groups().Decide(received.request(), branches));
+  call.held.NoteCommit(received.request());
   call.held.ForgetTransaction(call.txn());
   call.last.mutable_committed()->set_timestamp(timestamp);
   return Status::Ok();
@@ -65,10 +67,36 @@ Status ServeEnd(ServedCall& call) {
 }
 
 Status ServeDraw(ServedCall& call) {
-  HELIOS_TRY(const TimestampBlock block,
-             call.storage.across_groups().DrawTimestamps(call.request.draw_timestamps().count()));
-  call.last.mutable_timestamps()->set_first(block.first);
-  call.last.mutable_timestamps()->set_watermark(block.watermark);
+  const messages::DrawRequest& from = call.request.draw_timestamps();
+  TimestampRequest request{.count = from.count(), .group = from.group()};
+  for (const uint64_t txn : from.commits()) request.commits.emplace_back(txn);
+  if (request.group == 0 && !request.commits.empty()) return Malformed("request");
+  HELIOS_TRY(const TimestampBlock block, call.storage.across_groups().DrawTimestamps(request));
+  messages::TimestampBlock* const out = call.last.mutable_timestamps();
+  out->set_first(block.first);
+  out->set_watermark(block.watermark);
+  for (const TxnId txn : block.lost) out->add_lost(txn.value());
+  return Status::Ok();
+}
+
+Status ServeLeader(ServedCall& call) {
+  HELIOS_TRY(const LeaderState leader, call.storage.across_groups().AskLeader());
+  call.last.mutable_leader()->set_first_transaction(leader.first_txn.value());
+  call.last.mutable_leader()->set_keeps_only_metadata(leader.keeps_only_metadata);
+  return Status::Ok();
+}
+
+Status ServeCatalogNews(ServedCall& call) {
+  HELIOS_TRY(const CatalogNews news,
+             call.storage.across_groups().ReadCatalog(call.request.read_catalog().known_version()));
+  messages::CatalogNews* const out = call.last.mutable_catalog_news();
+  out->set_version(news.version);
+  out->set_is_whole(news.is_whole);
+  for (const CatalogCommit& commit : news.commits) {
+    messages::CatalogNews::Commit* const to = out->add_commits();
+    to->set_timestamp(commit.timestamp);
+    for (const CatalogRecord& record : commit.records) EncodeRecord(record, to->add_records());
+  }
   return Status::Ok();
 }
 
@@ -80,6 +108,10 @@ Status ServeGroup(ServedCall& call) {
   switch (call.request.call_case()) {
     case Request::kDrawTimestamps:
       return ServeDraw(call);
+    case Request::kAskLeader:
+      return ServeLeader(call);
+    case Request::kReadCatalog:
+      return ServeCatalogNews(call);
     case Request::kEndBefore:
       return groups.EndBefore(TxnId(call.request.end_before().transaction()));
     case Request::kFailWait:

@@ -21,11 +21,12 @@ constexpr size_t kPartSizeMax = 64;
 constexpr size_t kPartBytesMax = 8 << 20;
 
 // Writes the next part of the answer to a scan.
-void ServePart(ServedCall& call, PeerHoldings::OpenScan& scan) {
+Status ServePart(ServedCall& call, PeerHoldings::OpenScan& scan) {
   size_t byte_count = 0;
   for (size_t count = 1;; ++count) {
     messages::Answer answer;
     answer.set_rows(scan.answer->Next());
+    HELIOS_TRY(call.held.CheckAfterRead(scan.snapshot));
     byte_count += answer.rows().size();
     if (scan.answer->has_ended() || count >= scan.part_size || byte_count >= kPartBytesMax) {
       call.last = std::move(answer);
@@ -34,22 +35,25 @@ void ServePart(ServedCall& call, PeerHoldings::OpenScan& scan) {
     if (!call.answers.Write(answer, /*is_last=*/false)) break;
   }
   scan.part_size = std::min(2 * scan.part_size, kPartSizeMax);
+  return Status::Ok();
 }
 
 Status ServeScan(ServedCall& call) {
   HELIOS_TRY(std::unique_ptr<ReceivedFragment> fragment,
              DecodeFragment(call.request.scan(), call.memory, call.canceled.get()));
-  HELIOS_TRY(call.held.CheckView(fragment->request().view.timestamp));
+  const Timestamp snapshot = fragment->request().view.timestamp;
+  HELIOS_TRY(call.held.CheckView(snapshot));
   const uint64_t number = call.request.number();
   // All rows of steps are wanted, and an aggregate gives even few of them in many chunks.
   const size_t part_size = fragment->request().steps != nullptr ? kPartSizeMax : kFirstPartSize;
   PeerHoldings::OpenScan& scan =
       call.held.AddScan(number, {.canceled = call.canceled,
                                  .answer = FragmentAnswer::Open(call.storage, std::move(fragment)),
+                                 .snapshot = snapshot,
                                  .part_size = part_size});
-  ServePart(call, scan);
+  Status status = ServePart(call, scan);
   call.held.LeaveScan(number);
-  return Status::Ok();
+  return status;
 }
 
 Status ServeContinuation(ServedCall& call) {
@@ -60,9 +64,9 @@ Status ServeContinuation(ServedCall& call) {
         .Message("storage does not have the scan any more, because another server answers now")
         .Hint("The transaction might succeed if retried.");
   }
-  ServePart(call, *scan);
+  Status status = ServePart(call, *scan);
   call.held.LeaveScan(number);
-  return Status::Ok();
+  return status;
 }
 
 Status ServeSnapshot(ServedCall& call) {
@@ -80,6 +84,7 @@ Status ServeGet(ServedCall& call) {
   Chunk rows;
   std::vector<bool> found;
   HELIOS_TRY(call.storage.Get(received.request(), &rows, &found));
+  HELIOS_TRY(call.held.CheckAfterRead(received.request().view.timestamp));
   EncodeFound(rows, found, call.last.mutable_found_rows());
   return Status::Ok();
 }
@@ -96,6 +101,7 @@ Status ServeExists(ServedCall& call) {
   HELIOS_TRY(call.held.CheckView(view.view().timestamp));
   HELIOS_TRY(const std::vector<std::optional<std::string>> found,
              call.storage.FindFirst(searches, view.view()));
+  HELIOS_TRY(call.held.CheckAfterRead(view.view().timestamp));
   messages::Existence* const out = call.last.mutable_existence();
   for (const std::optional<std::string>& key : found) {
     messages::Existence::Found* const to = out->add_found();

@@ -120,8 +120,8 @@ class LossyService final : public hidb::StorageService, public hidb::GroupTransa
   bool is_follower() const override { return service_.is_follower(); }
   hidb::ReplicationState Replication() override { return service_.Replication(); }
 
-  Result<hidb::TimestampBlock> DrawTimestamps(uint64_t count) override {
-    return service_.across_groups().DrawTimestamps(count);
+  Result<hidb::TimestampBlock> DrawTimestamps(const hidb::TimestampRequest& request) override {
+    return service_.across_groups().DrawTimestamps(request);
   }
   Result<std::string> RegisterData(const hidb::DataName& data) override {
     return service_.across_groups().RegisterData(data);

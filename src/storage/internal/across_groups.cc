@@ -53,7 +53,8 @@ Status AcrossGroups::CheckDataGroup() const {
 
 // --- time
 
-Result<hidb::TimestampBlock> AcrossGroups::DrawTimestamps(uint64_t count) {
+Result<hidb::TimestampBlock> AcrossGroups::DrawTimestamps(const hidb::TimestampRequest& request) {
+  const uint64_t count = request.count;
   HELIOS_TRY(CheckLeads());
   if (is_data_group()) return Misplaced("give timestamps");
   if (count == 0 || count > kTimestampsMax) return Misplaced("give so many timestamps");
@@ -64,7 +65,17 @@ Result<hidb::TimestampBlock> AcrossGroups::DrawTimestamps(uint64_t count) {
   HELIOS_TRY(const txn::TimestampOracle::Given given, environment_.oracle.Give(count));
   HELIOS_TRY(KeepBound(given.bound));
   HELIOS_TRY(environment_.log.ConfirmNewest());
-  return hidb::TimestampBlock{given.first, environment_.oldest_snapshot()};
+  return hidb::TimestampBlock{given.first, environment_.oldest_snapshot(),
+                              remote_commits_.Admit(request)};
+}
+
+Status AcrossGroups::CheckSnapshot(Timestamp snapshot) {
+  const GroupClock* const clock = environment_.group_clock;
+  if (clock == nullptr || snapshot >= clock->watermark()) return Status::Ok();
+  return Error(ErrorCode::kSerializationFailure)
+      .Message("the transaction's snapshot is lost")
+      .Detail("Group 0 has another leader, or has not heard from the SQL server for too long.")
+      .Hint("The transaction might succeed if retried.");
 }
 
 // Commits of this node come behind the bound in the same log. Those of other groups do not, so that
@@ -77,6 +88,50 @@ Status AcrossGroups::KeepBound(Timestamp bound) {
   HELIOS_TRY(environment_.log.Append(nothing.get(), {.sync = true}));
   durable_bound_.store(bound, std::memory_order_release);
   return Status::Ok();
+}
+
+// --- other SQL servers
+
+Result<hidb::LeaderState> AcrossGroups::AskLeader() {
+  HELIOS_TRY(CheckLeads());
+  if (is_data_group()) return Misplaced("keep the catalog");
+  HELIOS_TRY(environment_.log.ConfirmNewest());
+  return environment_.leader;
+}
+
+void AcrossGroups::NoteCatalog(const hidb::CommitRequest& request, Timestamp timestamp) {
+  if (is_first_of_several()) catalog_log_.Add({timestamp, request.catalog});
+}
+
+Result<hidb::CatalogNews> AcrossGroups::ReadCatalog(uint64_t known_version) {
+  HELIOS_TRY(CheckLeads());
+  if (is_data_group()) return Misplaced("keep the catalog");
+  const sys::MutexLock lock(environment_.catalog_mutex);
+  const uint64_t version = environment_.storage.CatalogVersion();
+  std::optional<hidb::CatalogNews> news = catalog_log_.Since(known_version, version);
+  if (news.has_value()) return *std::move(news);
+  hidb::CatalogNews whole{.version = version, .is_whole = true};
+  HELIOS_TRY(std::vector<hidb::CatalogRecord> records, environment_.storage.LoadCatalog());
+  whole.commits.push_back({environment_.oracle.visible(), std::move(records)});
+  return whole;
+}
+
+Status AcrossGroups::RollBackOwn(TxnId txn) {
+  if (!is_first_of_several()) return environment_.roll_back(txn);
+  const std::optional<hidb::GroupId> group = remote_commits_.BeginAbort(txn);
+  if (!group.has_value() || AwaitRemoteCommit(txn, *group)) return environment_.roll_back(txn);
+  remote_commits_.Postpone(txn);
+  return Status::Ok();
+}
+
+// Whatever the answer is, no commit follows it: the next draw would not admit one.
+bool AcrossGroups::AwaitRemoteCommit(TxnId txn, hidb::GroupId group) {
+  const Result<hidb::StorageService*> decider = environment_.groups->Find(group);
+  return decider.ok() && (*decider)->across_groups().AskOutcome(txn, 0).ok();
+}
+
+void AcrossGroups::NoteEnd(TxnId txn) {
+  if (is_first_of_several()) remote_commits_.Forget(txn);
 }
 
 // --- the data of other groups
@@ -229,7 +284,9 @@ Result<Timestamp> AcrossGroups::Decide(const hidb::CommitRequest& request,
     HELIOS_TRY(call, guests_.Enter(request.txn));
   }
   environment_.decisions.Begin(request.txn, branches);
+  if (is_data_group()) environment_.group_clock->BeginCommit(request.txn);
   Result<Timestamp> timestamp = environment_.commit(request);
+  if (is_data_group()) environment_.group_clock->EndCommit(request.txn);
   environment_.decisions.End(request.txn);
   if (timestamp.ok() && call.has_value()) call->SetGone();
   return timestamp;
@@ -287,6 +344,9 @@ void AcrossGroups::RunMaintenance() {
     for (const PreparedRegistry::Branch& branch : environment_.prepared.ListBranches(orphaned_us)) {
       static_cast<void>(Finish(branch, 0).ok());
     }
+  }
+  for (const auto& [txn, group] : remote_commits_.ListPostponed()) {
+    if (AwaitRemoteCommit(txn, group)) static_cast<void>(environment_.roll_back(txn).ok());
   }
   const Timestamp before = txn::TimestampOracle::FromUnixMicros(
       std::max<int64_t>(environment_.clock.UnixMicros() - kDecisionUs, 0));

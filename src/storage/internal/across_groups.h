@@ -11,10 +11,13 @@
 #include "kv/kv_store.h"
 #include "storage/commit_log.h"
 #include "storage/internal/branch_keys.h"
+#include "storage/internal/catalog_log.h"
 #include "storage/internal/decisions.h"
+#include "storage/internal/group_clock.h"
 #include "storage/internal/guests.h"
 #include "storage/internal/identifiers.h"
 #include "storage/internal/prepared_registry.h"
+#include "storage/internal/remote_commits.h"
 #include "sys/clock.h"
 #include "sys/mutex.h"
 #include "txn/lock_table.h"
@@ -32,6 +35,8 @@ class AcrossGroups final : public hidb::GroupTransactions {
     hidb::Groups* groups = nullptr;  // Null: there are no others.
     hidb::GroupId group = 0;
     bool is_follower = false;  // Then another node of the group answers.
+    hidb::LeaderState leader;
+    GroupClock* group_clock = nullptr;  // Of the leader of a data group.
     const sys::Clock& clock;
     kv::KvStore& store;
     CommitLog& log;
@@ -41,6 +46,8 @@ class AcrossGroups final : public hidb::GroupTransactions {
     PreparedRegistry& prepared;
     Decisions& decisions;
     hidb::BackupParts* backup_parts = nullptr;
+    sys::Mutex& catalog_mutex;  // Held by a commit to the catalog until it is visible.
+    hidb::StorageService& storage;
     std::function<Timestamp()> oldest_snapshot;
     std::function<std::unique_ptr<hidb::SnapshotLease>(hidb::SnapshotHorizon)> acquire;
     std::function<Result<Timestamp>(const hidb::CommitRequest&)> commit;
@@ -54,6 +61,12 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Result<Guests::Call> Enter(TxnId txn) { return guests_.Enter(txn); }
   // Rolls back a guest. Nothing if it has ended, or is prepared.
   Status RollBack(TxnId txn);
+  // The same in group 0. While a data group may be committing the transaction, its locks stay.
+  Status RollBackOwn(TxnId txn);
+  // The transaction has released its locks.
+  void NoteEnd(TxnId txn);
+  // Requires: the mutex of the catalog is held.
+  void NoteCatalog(const hidb::CommitRequest& request, Timestamp timestamp);
 
   // Returns when everything is there that the view must show in the areas. If it asks for the
   // newest state, or takes a newer one, it gets a timestamp, and the lease keeps that alive.
@@ -72,7 +85,10 @@ class AcrossGroups final : public hidb::GroupTransactions {
   // Ends what others have left, and forgets decisions that nobody needs. One thread calls it.
   void RunMaintenance();
 
-  Result<hidb::TimestampBlock> DrawTimestamps(uint64_t count) override;
+  Result<hidb::TimestampBlock> DrawTimestamps(const hidb::TimestampRequest& request) override;
+  Result<hidb::LeaderState> AskLeader() override;
+  Result<hidb::CatalogNews> ReadCatalog(uint64_t known_version) override;
+  Status CheckSnapshot(Timestamp snapshot) override;
   Result<std::string> RegisterData(const hidb::DataName& data) override;
   Status Join(TxnId txn, uint64_t owner) override;
   Status EndBefore(TxnId first) override;
@@ -91,9 +107,16 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Status CheckDataGroup() const;
   Status Finish(const PreparedRegistry::Branch& branch, Timestamp reader);
   void EndLostGuests(int64_t joined_us);
+  bool is_first_of_several() const {
+    return environment_.groups != nullptr && environment_.group == 0;
+  }
+  // Waits while the group commits the transaction. False: it does not answer.
+  bool AwaitRemoteCommit(TxnId txn, hidb::GroupId group);
 
   const Environment environment_;
-  Guests guests_;  // Of a data group.
+  Guests guests_;                                     // Of a data group.
+  RemoteCommits remote_commits_{environment_.locks};  // Of group 0, as is the next.
+  CatalogLog catalog_log_;                            // Guarded by the mutex of the catalog.
   // Up to here the bound of timestamps is durable. Only rises, under the mutex.
   std::atomic<Timestamp> durable_bound_{0};
   sys::Mutex bound_mutex_;  // Held by the one who syncs for all.

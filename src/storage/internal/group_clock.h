@@ -1,33 +1,44 @@
 #pragma once
 
-#include <algorithm>
 #include <atomic>
+#include <cstdint>
+#include <map>
 
+#include "base/ids.h"
+#include "base/status.h"
 #include "hidb/groups.h"
+#include "sys/mutex.h"
 #include "txn/timestamp_source.h"
 
 namespace helios::storage {
 
-// The clock of group 0, as a data group reads it.
+// The clock of group 0, as a data group reads it. Each draw also asks whether the transactions that
+// are about to commit still have their locks on tables (docs/adr/0068-several-sql-servers.md).
 //
 // Thread safety: all calls, from any thread.
 class GroupClock final : public txn::TimestampSource {
  public:
-  explicit GroupClock(hidb::Groups& groups) : groups_(groups) {}
+  GroupClock(hidb::Groups& groups, hidb::GroupId group) : groups_(groups), group_(group) {}
 
-  Result<Timestamp> Draw(uint64_t count) override {
-    HELIOS_TRY(hidb::StorageService* const clock, groups_.Find(0));
-    HELIOS_TRY(const hidb::TimestampBlock block, clock->across_groups().DrawTimestamps(count));
-    // Draws follow each other, so nobody else writes meanwhile.
-    watermark_.store(std::max(watermark(), block.watermark), std::memory_order_release);
-    return block.first;
-  }
+  Result<Timestamp> Draw(uint64_t count) override;
   // No snapshot in use, now or later, is older. All snapshots are taken in group 0.
   Timestamp watermark() const { return watermark_.load(std::memory_order_acquire); }
 
+  // Draws that begin from now on ask about the transaction, until one has an answer.
+  void BeginCommit(TxnId txn);
+  void EndCommit(TxnId txn);
+  // 40001 if group 0 has said that the transaction must not commit. Requires: its timestamp is
+  // drawn.
+  Status CheckCommit(TxnId txn) const;
+
  private:
+  enum class Answer : uint8_t { kNone, kMayCommit, kLost };
+
   hidb::Groups& groups_;
+  const hidb::GroupId group_;
   std::atomic<Timestamp> watermark_{0};  // Only rises.
+  mutable sys::Mutex mutex_;
+  std::map<TxnId, Answer> commits_ HELIOS_GUARDED_BY(mutex_);
 };
 
 }  // namespace helios::storage
