@@ -24,13 +24,14 @@ class EngineImpl : public Engine {
   Status Load() {
     HELIOS_TRY(core_.catalog.Load(core_.options.first_password));
     HELIOS_TRY(RestorePreparedLocks(core_));
+    if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
     if (core_.options.data_groups != nullptr) eraser_ = std::make_unique<SpaceEraser>(core_);
     return Status::Ok();
   }
 
   std::optional<ScramVerifier> FindScramVerifier(std::string_view user) override {
-    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* role = snapshot->FindRole(user);
     if (role == nullptr || role->password.empty()) return std::nullopt;
     // Infinity is the largest number.
@@ -39,13 +40,13 @@ class EngineImpl : public Engine {
   }
 
   std::optional<std::string> FindTokenOwner(std::string_view token) override {
-    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* role = FindRoleOfToken(*snapshot, token, NowUs());
     return role == nullptr ? std::nullopt : std::optional(role->name);
   }
 
   std::string FindRoleSetting(std::string_view user, std::string_view name) override {
-    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* role = snapshot->FindRole(user);
     if (role == nullptr || !MayLogIn(*role, NowUs())) return {};
     const auto found = role->settings.find(std::string(name));
@@ -53,7 +54,7 @@ class EngineImpl : public Engine {
   }
 
   bool IsMemberOf(std::string_view user, std::string_view group) override {
-    const std::shared_ptr<const catalog::Snapshot> snapshot = core_.catalog.Shared();
+    const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* member = snapshot->FindRole(user);
     const catalog::Role* role = snapshot->FindRole(group);
     return member != nullptr && role != nullptr &&
@@ -62,6 +63,7 @@ class EngineImpl : public Engine {
 
   Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
                                                SessionObserver& observer) override {
+    HELIOS_TRY(core_.catalog.CatchUp());
     auto session = std::make_unique<SessionImpl>(core_, observer, options);
     if (Status opened = session->Open(); !opened.ok()) {
       NoteRefusedLogin(options, opened);
@@ -97,12 +99,19 @@ class EngineImpl : public Engine {
   }
 
  private:
+  // With what other SQL servers have changed. If nobody can tell, no session opens afterwards.
+  std::shared_ptr<const catalog::Snapshot> Roles() const {
+    static_cast<void>(core_.catalog.CatchUp().ok());
+    return core_.catalog.Shared();
+  }
+
   // As a timestamptz.
   int64_t NowUs() const { return core_.clock.UnixMicros() - kSqlEpochUnixMicros; }
 
   EngineCore core_;
+  // Both are null where the catalog is remote: the leader of group 0 has them.
   std::unique_ptr<StatisticsRefresher> refresher_;
-  std::unique_ptr<SpaceEraser> eraser_;  // Null: all tables lie in one group.
+  std::unique_ptr<SpaceEraser> eraser_;  // Also null if all tables lie in one group.
 };
 
 }  // namespace

@@ -140,7 +140,12 @@ std::optional<Portal> SessionImpl::BindKnown(std::string_view sql) {
   if (entry == nullptr || entry->is_rejected) return std::nullopt;
   if (!EnsureCurrent(nullptr).ok() || !catalog_.Rebase().ok()) return std::nullopt;
   if (entry->prepared != nullptr && !runner_.IsCurrent(*entry->prepared)) entry->prepared.reset();
-  if (entry->prepared == nullptr) entry->prepared = PrepareKnown(normalized->text, types);
+  if (entry->prepared == nullptr) {
+    if (!catalog_.CatchUp().ok()) return std::nullopt;
+    entry->prepared = PrepareKnown(normalized->text, types);
+  } else {
+    catalog_.DeferCatchUp();
+  }
   if (entry->prepared == nullptr) {
     entry->is_rejected = true;
     return std::nullopt;

@@ -150,6 +150,26 @@ Status SessionImpl::Open() {
   return Status::Ok();
 }
 
+Status SessionImpl::EnsureCurrent(const sql::ast::Statement* statement) {
+  block_.EnsureTransaction();
+  // Statements about transactions must run whatever others did.
+  if (statement == nullptr || statement->kind == sql::ast::StatementKind::kTransaction) {
+    return Status::Ok();
+  }
+  HELIOS_TRY(catalog_.CatchUp());
+  return catalog_.Rebase();
+}
+
+Status SessionImpl::EnsureCurrentFor(const PreparedStatement& prepared) {
+  // Where the result may change, it must do so before the client is told of its columns.
+  if (prepared.plan == nullptr || state_.policy().results_may_change) {
+    return EnsureCurrent(prepared.statement.get());
+  }
+  block_.EnsureTransaction();
+  catalog_.DeferCatchUp();
+  return catalog_.Rebase();
+}
+
 Status SessionImpl::Call(std::string_view function, std::span<const Vector* const> arguments,
                          size_t row, Vector* out, size_t out_row) {
   HELIOS_TRY(AuditCall(state_, function));

@@ -134,6 +134,8 @@ class SessionImpl : public Session,
   // Before a statement is planned or run: sees to a transaction whose catalog is up to date.
   // `statement` null: an empty query.
   Status EnsureCurrent(const sql::ast::Statement* statement);
+  // The same. If it has a plan, news of other SQL servers may wait until that is locked.
+  Status EnsureCurrentFor(const PreparedStatement& prepared);
   void BeginActivity(std::string_view text, ResultSink* sink);
   // The catalog of the database that the client named, in which the session works from here on.
   // 3D000.

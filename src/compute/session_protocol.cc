@@ -81,15 +81,6 @@ void SessionImpl::BeginActivity(std::string_view text, ResultSink* sink) {
   state_.BeginStatement(text, sink);
 }
 
-Status SessionImpl::EnsureCurrent(const sql::ast::Statement* statement) {
-  block_.EnsureTransaction();
-  // Statements about transactions must run whatever others did.
-  if (statement == nullptr || statement->kind == sql::ast::StatementKind::kTransaction) {
-    return Status::Ok();
-  }
-  return catalog_.Rebase();
-}
-
 Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
   BeginActivity(sql, &sink);
   StatementLog log(state_, statements_, sql);
@@ -293,6 +284,8 @@ Result<PreparedPtr> SessionImpl::Prepare(sql::ast::StatementPtr statement, std::
 }
 
 const TextFormat& SessionImpl::ParameterFormat() {
+  // After an error, the statement fails when it runs.
+  if (catalog_.has_names_in_parameters()) static_cast<void>(state_.core().catalog.CatchUp().ok());
   catalog_.Lookup();
   return text_format();
 }
@@ -309,7 +302,7 @@ Status SessionImpl::Bind(const PreparedPtr& handle, std::vector<Value> parameter
                    parameters.size(), prepared->description.parameter_types.size());
     }
     // The catalog may have moved on: what Describe and the result formats rest on must still hold.
-    HELIOS_TRY(EnsureCurrent(prepared->statement.get()));
+    HELIOS_TRY(EnsureCurrentFor(*prepared));
     if (prepared->statement != nullptr && IsPlannable(*prepared->statement)) {
       HELIOS_TRY(runner_.EnsurePlan(*prepared, state_.policy().results_may_change));
     }
@@ -396,7 +389,7 @@ Result<ExecuteOutcome> SessionImpl::RunPortal(OpenPortal& open, uint64_t max_row
     Portal& portal = open.portal();
     if (!portal.started) {
       state_.effects() = {};
-      HELIOS_TRY(EnsureCurrent(&statement));
+      HELIOS_TRY(EnsureCurrentFor(*portal.prepared));
       Portals::Starting starting(portals_, open);
       HELIOS_TRY(StartPortal(portal, sink));
       starting.PutBack();
@@ -511,6 +504,7 @@ Result<std::shared_ptr<PreparedStatement>> SessionImpl::MakePrepared(
   prepared->declared_types.assign(types.begin(), types.end());
   prepared->is_cursor = is_cursor;
   if (prepared->statement != nullptr) HELIOS_TRY(DescribePrepared(*prepared));
+  catalog_.NoteParameters(prepared->description.parameter_types);
   return prepared;
 }
 

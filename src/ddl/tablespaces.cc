@@ -1,7 +1,9 @@
 #include "ddl/tablespaces.h"
 
 #include <optional>
+#include <vector>
 
+#include "base/hash.h"
 #include "session/access/built_ins.h"
 #include "session/known_tablespaces.h"
 #include "session/session_catalog.h"
@@ -53,6 +55,20 @@ Result<uint32_t> Enter(SessionCatalog& catalog, const Tablespace& tablespace,
   return tablespace.group;
 }
 
+// For a table that nobody has placed.
+Result<uint32_t> ChooseGroup(const EngineOptions& options, const catalog::Table& table) {
+  const uint32_t chosen = options.data_groups->ForNewTable();
+  if (chosen != 0 || !options.keeps_tables_in_data_groups) return chosen;
+  const std::vector<uint32_t> groups = options.data_groups->ForNewShards();
+  if (groups.empty()) {
+    return Error(ErrorCode::kObjectNotInPrerequisiteState)
+        .Message("there is no data group for table \"{}\"", table.name)
+        .Hint("Start a server with --roles storage.");
+  }
+  // By a hash, so that SQL servers need not agree on whose turn it is.
+  return groups[HashBytes(table.name) % groups.size()];
+}
+
 }  // namespace
 
 Result<uint32_t> GroupOfNewTable(SessionCatalog& catalog, const std::string& name,
@@ -71,7 +87,7 @@ Result<uint32_t> GroupOfNewTable(SessionCatalog& catalog, const std::string& nam
   if (wanted.has_value() && wanted->group != 0) return Enter(catalog, *wanted, table);
   if (wanted.has_value() && is_partitioned) return NoDefaultForPartitioned();
   if (options.data_groups == nullptr || table.temporary || is_partitioned) return uint32_t{0};
-  return options.data_groups->ForNewTable();
+  return ChooseGroup(options, table);
 }
 
 Result<uint32_t> GroupToMoveTo(SessionCatalog& catalog, const std::string& name,
@@ -79,6 +95,12 @@ Result<uint32_t> GroupToMoveTo(SessionCatalog& catalog, const std::string& name,
   HELIOS_TRY(const Tablespace wanted, FindForTables(catalog, name));
   // A table of pg_default stays where it is, which may be a group without a name.
   if (wanted.oid == TablespaceOf(OptionsOf(catalog), table.group).oid) return table.group;
+  const bool has_rows = table.table_kind != catalog::TableKind::kPartitioned;
+  if (wanted.group == 0 && has_rows && OptionsOf(catalog).keeps_tables_in_data_groups) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("tables cannot be moved to tablespace \"{}\"", wanted.name)
+        .Detail("Group 0 of this cluster keeps metadata alone.");
+  }
   return Enter(catalog, wanted, table);
 }
 

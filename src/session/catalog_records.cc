@@ -65,6 +65,90 @@ Oid DatabaseOf(std::string_view key) {
   return database;
 }
 
+// The object that the key of a record names. None: the record is of another kind.
+std::optional<Oid> ObjectOf(std::string_view key) {
+  if (key.empty() || key.front() < '0' || key.front() > '9') return std::nullopt;
+  const std::vector<uint32_t> numbers = ParseNumbers(key.substr(key.find('/') + 1));
+  return numbers.size() == 1 ? std::optional(numbers.front()) : std::nullopt;
+}
+
+// The records of one commit, on their way into the catalogs.
+class RecordEditor {
+ public:
+  explicit RecordEditor(const Catalogs& before) : before_(before), next_(before) {}
+
+  // False: the record cannot be applied by itself.
+  Result<bool> Add(const hidb::CatalogRecord& record) {
+    if (record.key.starts_with(kDroppedPrefix)) {
+      HELIOS_TRY(ReadDropped(record.key, record.value.value_or("0"), &next_));
+      if (record.value.has_value()) return true;
+      next_.dropped_spaces.erase(ParseNumbers(record.key.substr(kDroppedPrefix.size())).front());
+      return true;
+    }
+    const std::optional<Oid> oid = ObjectOf(record.key);
+    if (!oid.has_value()) return false;
+    ObjectPtr object;
+    if (record.value.has_value()) {
+      HELIOS_TRY(object, catalog::DecodeObject(*record.value));
+    }
+    const catalog::Object* const known =
+        object != nullptr ? object.get() : before_.databases.begin()->second->Find(*oid);
+    if (known == nullptr || !catalog::IsShared(*known)) {
+      return Change(DatabaseOf(record.key), *oid, object);
+    }
+    const bool is_database = known->kind() == catalog::ObjectKind::kDatabase;
+    if (is_database && (object == nullptr || !before_.databases.contains(*oid))) return false;
+    for (const auto& [database, snapshot] : before_.databases) Change(database, *oid, object);
+    return true;
+  }
+
+  Catalogs Finish() && {
+    ++next_.version;
+    for (auto& [database, editor] : editors_) {
+      next_.databases[database] = editor.Finish(next_.version);
+    }
+    return std::move(next_);
+  }
+
+ private:
+  // `object` null: it is removed. A name may go from one object to another in any order.
+  bool Change(Oid database, Oid oid, const ObjectPtr& object) {
+    const std::shared_ptr<const catalog::Snapshot> snapshot = before_.Find(database);
+    if (snapshot == nullptr) return false;
+    auto editor = editors_.find(database);
+    if (editor == editors_.end()) editor = editors_.try_emplace(database, snapshot).first;
+    if (object == nullptr) {
+      editor->second.Remove(oid);
+    } else {
+      editor->second.Put(object);
+    }
+    return true;
+  }
+
+  const Catalogs& before_;
+  Catalogs next_;
+  std::map<Oid, catalog::Editor> editors_;
+};
+
+// `decoded`, made as a change of `before`.
+std::shared_ptr<const catalog::Snapshot> AsChangeOf(
+    const std::shared_ptr<const catalog::Snapshot>& before, const catalog::Snapshot& decoded) {
+  catalog::Editor editor(before);
+  bool has_changed = false;
+  for (const auto& [oid, object] : before->objects()) {
+    if (decoded.Find(oid) != nullptr) continue;
+    editor.Remove(oid);
+    has_changed = true;
+  }
+  for (const auto& [oid, object] : decoded.objects()) {
+    const catalog::Object* const old = before->Find(oid);
+    if (old != nullptr && catalog::EncodeObject(*old) == catalog::EncodeObject(*object)) continue;
+    editor.Put(object);
+    has_changed = true;
+  }
+  return has_changed ? editor.Finish(decoded.version()) : before;
+}
+
 }  // namespace
 
 std::shared_ptr<const catalog::Snapshot> Catalogs::Find(Oid database) const {
@@ -133,6 +217,24 @@ Result<Catalogs> DecodeCatalogs(const std::vector<hidb::CatalogRecord>& records,
     catalogs.databases[database] = editor.Finish(version);
   }
   return catalogs;
+}
+
+Result<std::optional<Catalogs>> ApplyRecords(const Catalogs& before,
+                                             const std::vector<hidb::CatalogRecord>& records) {
+  RecordEditor editor(before);
+  for (const hidb::CatalogRecord& record : records) {
+    HELIOS_TRY(const bool is_applied, editor.Add(record));
+    if (!is_applied) return std::optional<Catalogs>();
+  }
+  return std::optional(std::move(editor).Finish());
+}
+
+Catalogs KeepUnchanged(const Catalogs& before, Catalogs decoded) {
+  for (auto& [database, snapshot] : decoded.databases) {
+    const std::shared_ptr<const catalog::Snapshot> old = before.Find(database);
+    if (old != nullptr) snapshot = AsChangeOf(old, *snapshot);
+  }
+  return decoded;
 }
 
 }  // namespace helios::compute

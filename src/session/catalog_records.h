@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,5 +38,14 @@ hidb::CatalogRecord RemovalOfDropped(hidb::SpaceId space);
 
 // What the records hold, with the predefined roles. XX001 when one cannot be read.
 Result<Catalogs> DecodeCatalogs(const std::vector<hidb::CatalogRecord>& records, uint64_t version);
+
+// The next two keep objects that have not changed, and so the snapshots of untouched databases.
+// Transactions with DDL of their own tell by their addresses whether others have changed them.
+
+// `before` with the records of the next commit. None: only DecodeCatalogs can read one of them.
+Result<std::optional<Catalogs>> ApplyRecords(const Catalogs& before,
+                                             const std::vector<hidb::CatalogRecord>& records);
+// `decoded` with the objects of `before` wherever they are equal.
+Catalogs KeepUnchanged(const Catalogs& before, Catalogs decoded);
 
 }  // namespace helios::compute

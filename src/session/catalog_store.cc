@@ -5,6 +5,7 @@
 
 #include "catalog/databases.h"
 #include "catalog/object_kinds.h"
+#include "hidb/groups.h"
 #include "session/first_catalog.h"
 #include "session/large_objects/spaces.h"
 #include "session/merge_indexes.h"
@@ -132,6 +133,18 @@ Result<Catalogs> Apply(const CatalogChanges& changes, const catalog::Snapshot& b
   return next;
 }
 
+// Before anybody sees `next`.
+void PlaceChanged(const Catalogs& before, Catalogs next, hidb::DataGroups& groups) {
+  std::vector<hidb::SpaceId> erased;
+  for (const auto& [space, left] : before.dropped_spaces) {
+    if (!next.dropped_spaces.contains(space)) erased.push_back(space);
+  }
+  if (!erased.empty()) groups.Remove(erased);
+  // Whoever erases them places them, group by group, and may be at it now.
+  next.dropped_spaces.clear();
+  PlaceSpaces(next, groups);
+}
+
 // Frees what is in a database that goes.
 void AddRemovals(const catalog::Snapshot& database, hidb::CommitRequest* request) {
   for (const auto& [oid, object] : database.objects()) {
@@ -193,11 +206,40 @@ std::shared_ptr<const Catalogs> CatalogStore::Newest() const {
     std::lock_guard lock(mutex_);
     if (current_->version >= storage_.CatalogVersion()) return current_;
   }
-  // A commit has released its locks and is about to replace the catalogs.
+  // A commit has released its locks and is about to replace the catalogs, or was another server's.
   std::lock_guard commit_lock(commit_mutex_);
-  if (storage_.is_follower()) Reload();
+  // Whoever must not go on with old catalogs calls TakeNews.
+  static_cast<void>(ReloadIfBehind().ok());
   std::lock_guard lock(mutex_);
   return current_;
+}
+
+Status CatalogStore::AskForNews() const {
+  HELIOS_TRY(storage_.across_groups().AskLeader());
+  return TakeNews();
+}
+
+Status CatalogStore::TakeNews() const {
+  {
+    const std::lock_guard lock(mutex_);
+    if (current_->version >= storage_.CatalogVersion()) return Status::Ok();
+  }
+  const std::lock_guard commit_lock(commit_mutex_);
+  return ReloadIfBehind();
+}
+
+// A lock on a row, because those on tables hold in one database only. Without it, a commit would
+// have to begin anew when another server was faster, and its branches may be prepared by then.
+Status CatalogStore::LockAgainstOthers(TxnId txn) {
+  if (groups_ == nullptr) return Status::Ok();
+  constexpr hidb::SpaceId kNoTable = 1;
+  const std::string key = "catalog";
+  hidb::RowLockRequest request;
+  request.txn = txn;
+  request.space = kNoTable;
+  request.keys = {&key, 1};
+  request.snapshot = kTimestampMax;
+  return storage_.LockRows(request).status();
 }
 
 bool CatalogStore::Refresh(Oid database, Seen* seen) const {
@@ -255,10 +297,12 @@ Result<std::shared_ptr<const catalog::Snapshot>> CatalogStore::Rebase(
 
 Result<Timestamp> CatalogStore::Commit(const CatalogChanges& changes, const catalog::Snapshot& base,
                                        hidb::CommitRequest request) {
+  HELIOS_TRY(LockAgainstOthers(request.txn));
   committing_.fetch_add(1);
   const auto done = [this](void*) { committing_.fetch_sub(1); };
   const std::unique_ptr<void, decltype(done)> count(this, done);
   std::lock_guard commit_lock(commit_mutex_);
+  HELIOS_TRY(ReloadIfBehind());
   std::shared_ptr<const Catalogs> current;
   {
     std::lock_guard lock(mutex_);
@@ -313,7 +357,17 @@ void CatalogStore::ListDropped(hidb::CommitRequest* request, Catalogs* next) con
 }
 
 Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces, uint32_t group) {
+  const TxnId txn = storage_.BeginTransaction(0);
+  Status status = LockAgainstOthers(txn);
+  if (status.ok()) status = CommitForgetting(txn, spaces, group);
+  if (!status.ok()) storage_.Abort(txn);
+  return status;
+}
+
+Status CatalogStore::CommitForgetting(TxnId txn, std::span<const hidb::SpaceId> spaces,
+                                      uint32_t group) {
   const std::lock_guard commit_lock(commit_mutex_);
+  HELIOS_TRY(ReloadIfBehind());
   Catalogs next;
   {
     const std::lock_guard lock(mutex_);
@@ -332,12 +386,9 @@ Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces, uint32
     next.dropped_spaces.erase(space);
     erased.push_back(space);
   }
-  request.txn = storage_.BeginTransaction(0);
+  request.txn = txn;
   request.base_catalog_version = next.version++;
-  if (const Result<Timestamp> committed = storage_.Commit(request); !committed.ok()) {
-    storage_.Abort(request.txn);
-    return committed.status();
-  }
+  HELIOS_TRY(storage_.Commit(request));
   groups_->Remove(erased);
   const std::lock_guard lock(mutex_);
   current_ = std::make_shared<const Catalogs>(std::move(next));
@@ -347,6 +398,12 @@ Status CatalogStore::ForgetDropped(std::span<const hidb::SpaceId> spaces, uint32
 std::shared_ptr<const catalog::Snapshot> CatalogStore::WithoutLaterIndexes(
     std::shared_ptr<const catalog::Snapshot> snapshot, Timestamp timestamp) const {
   std::vector<Oid> later;
+  // Only a snapshot that another server has exported can be so old.
+  if (timestamp < loaded_at_) {
+    for (const auto& [oid, object] : snapshot->objects()) {
+      if (object->kind() == catalog::ObjectKind::kIndex) later.push_back(oid);
+    }
+  }
   {
     std::lock_guard lock(mutex_);
     for (auto at = ready_indexes_.upper_bound(timestamp); at != ready_indexes_.end(); ++at) {
@@ -356,34 +413,75 @@ std::shared_ptr<const catalog::Snapshot> CatalogStore::WithoutLaterIndexes(
   return MarkAsBuilding(std::move(snapshot), later);
 }
 
-Result<std::shared_ptr<const Catalogs>> CatalogStore::Read() const {
+Result<hidb::CatalogNews> CatalogStore::ReadNews(uint64_t known_version) const {
+  const bool is_follower = storage_.is_follower();
+  if (groups_ != nullptr && !is_follower)
+    return storage_.across_groups().ReadCatalog(known_version);
   // Asked first: what comes in between is read again.
-  const uint64_t version = storage_.CatalogVersion();
-  HELIOS_TRY(const std::vector<hidb::CatalogRecord> records, storage_.LoadCatalog());
-  HELIOS_TRY(Catalogs catalogs, DecodeCatalogs(records, version));
+  hidb::CatalogNews news{.version = storage_.CatalogVersion(), .is_whole = true};
+  hidb::CatalogCommit& all = news.commits.emplace_back();
+  HELIOS_TRY(all.records, storage_.LoadCatalog());
+  if (known_version == 0) return news;
+  // Afterwards: it shows the entries of all indexes that are ready.
+  HELIOS_TRY(const std::unique_ptr<hidb::SnapshotLease> newest, storage_.AcquireSnapshot());
+  all.timestamp = newest->timestamp();
+  return news;
+}
+
+Result<std::shared_ptr<const Catalogs>> CatalogStore::Read() {
+  HELIOS_TRY(const hidb::CatalogNews news, ReadNews(0));
+  HELIOS_CHECK(news.is_whole);
+  HELIOS_TRY(Catalogs catalogs, DecodeCatalogs(news.commits.front().records, news.version));
+  if (is_remote_) loaded_at_ = news.commits.front().timestamp;
   // Before anybody sees them.
   if (groups_ != nullptr) PlaceSpaces(catalogs, *groups_);
   return std::make_shared<const Catalogs>(std::move(catalogs));
 }
 
-// Requires: commit_mutex_ is held. What cannot be read leaves the catalogs as they were.
-void CatalogStore::Reload() const {
-  const auto read = Read();
-  if (!read.ok()) return;
-  // Afterwards: it shows the entries of all indexes that are ready.
-  const auto newest = storage_.AcquireSnapshot();
-  if (!newest.ok()) return;
-  const std::lock_guard lock(mutex_);
-  if ((*read)->version <= current_->version) return;
-  for (const auto& [database, snapshot] : (*read)->databases) {
-    const SnapshotPtr before = current_->Find(database);
-    if (before == nullptr) continue;
-    for (const auto& [oid, object] : snapshot->objects()) {
-      if (!BecameReady(*before, *object)) continue;
-      ready_indexes_.emplace((*newest)->timestamp(), ReadyIndex{database, oid});
+Status CatalogStore::ReloadIfBehind() const {
+  // Else nobody but this object commits.
+  if (groups_ == nullptr && !storage_.is_follower()) return Status::Ok();
+  std::shared_ptr<const Catalogs> before;
+  {
+    const std::lock_guard lock(mutex_);
+    before = current_;
+  }
+  return before->version < storage_.CatalogVersion() ? Reload(*before) : Status::Ok();
+}
+
+Status CatalogStore::Reload(const Catalogs& before) const {
+  HELIOS_TRY(hidb::CatalogNews news, ReadNews(before.version));
+  Catalogs next = before;
+  std::multimap<Timestamp, ReadyIndex> ready;
+  const auto step = [&](Catalogs after, Timestamp timestamp) {
+    for (const auto& [database, snapshot] : after.databases) {
+      const SnapshotPtr old = next.Find(database);
+      if (old == nullptr || old == snapshot) continue;
+      for (const auto& object : DiffSnapshots(*old, *snapshot).put) {
+        if (BecameReady(*old, *object)) ready.emplace(timestamp, ReadyIndex{database, object->oid});
+      }
+    }
+    next = std::move(after);
+  };
+  for (size_t index = 0; !news.is_whole && index < news.commits.size(); ++index) {
+    HELIOS_TRY(std::optional<Catalogs> after, ApplyRecords(next, news.commits[index].records));
+    if (after.has_value()) {
+      step(*std::move(after), news.commits[index].timestamp);
+    } else {
+      HELIOS_TRY(news, ReadNews(0));
     }
   }
-  current_ = *read;
+  if (news.is_whole) {
+    HELIOS_TRY(Catalogs all, DecodeCatalogs(news.commits.front().records, news.version));
+    // A standby has no transactions with DDL.
+    if (!storage_.is_follower()) all = KeepUnchanged(next, std::move(all));
+    step(std::move(all), news.commits.front().timestamp);
+  }
+  if (groups_ != nullptr) PlaceChanged(before, next, *groups_);
+  const std::lock_guard lock(mutex_);
+  ready_indexes_.merge(ready);
+  current_ = std::make_shared<const Catalogs>(std::move(next));
+  return Status::Ok();
 }
 
 Status CatalogStore::Load(const std::function<Result<std::string>()>& first_password) {

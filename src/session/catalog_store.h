@@ -17,6 +17,10 @@
 #include "session/catalog_records.h"
 #include "sys/mutex.h"
 
+namespace helios::hidb {
+struct CatalogNews;
+}
+
 namespace helios::compute {
 
 // What a transaction's DDL did: the difference between two snapshots.
@@ -46,15 +50,24 @@ class CatalogStore {
   using SnapshotPtr = std::shared_ptr<const catalog::Snapshot>;
 
   // `groups` learns where the spaces of tables lie. Null: all lie in one group.
-  explicit CatalogStore(hidb::StorageService& storage, hidb::DataGroups* groups = nullptr)
-      : storage_(storage), groups_(groups) {}
+  // `is_remote`: storage tells of the commits of other servers only with its answers.
+  explicit CatalogStore(hidb::StorageService& storage, hidb::DataGroups* groups = nullptr,
+                        bool is_remote = false)
+      : storage_(storage), groups_(groups), is_remote_(is_remote) {}
 
   // Reads every record. An empty catalog is bootstrapped with the superuser's password verifier.
   // One of a release with a single database gets the others.
   Status Load(const std::function<Result<std::string>()>& first_password);
 
-  // The functions below show the newest commit: who was granted a lock that DDL held sees what the
-  // DDL did.
+  // Afterwards, this shows all that any server had committed before the call. It takes a call over
+  // the network if storage is remote, and nothing otherwise.
+  Status CatchUp() const { return is_remote_ ? AskForNews() : Status::Ok(); }
+  // The same for all that storage has told of so far: an error if that cannot be read.
+  Status TakeNews() const;
+  bool is_remote() const { return is_remote_; }
+
+  // The functions below show the newest commit that storage has told of: who was granted a lock
+  // that DDL held sees what the DDL did.
 
   // Null: there is no such database.
   SnapshotPtr Current(Oid database) const { return Newest()->Find(database); }
@@ -101,12 +114,22 @@ class CatalogStore {
   // Writes the first records of databases, with those of `shared`, and reads all anew.
   Status AddDatabases(const std::vector<std::shared_ptr<const catalog::Object>>& shared);
   // What storage has now.
-  Result<std::shared_ptr<const Catalogs>> Read() const;
+  Result<std::shared_ptr<const Catalogs>> Read();
+  Result<hidb::CatalogNews> ReadNews(uint64_t known_version) const;
+  Status CommitForgetting(TxnId txn, std::span<const hidb::SpaceId> spaces, uint32_t group);
   void ListDropped(hidb::CommitRequest* request, Catalogs* next) const;
-  void Reload() const;
+  Status AskForNews() const;
+  // Keeps other servers from changing the catalog until the transaction ends.
+  Status LockAgainstOthers(TxnId txn);
+  // Requires of the next two: commit_mutex_ is held. After an error, the catalogs are as they were.
+  Status ReloadIfBehind() const;
+  Status Reload(const Catalogs& before) const;
 
   hidb::StorageService& storage_;
   hidb::DataGroups* const groups_;
+  const bool is_remote_;
+  // Of a remote catalog: nobody knows here which indexes became ready before this moment.
+  Timestamp loaded_at_ = 0;
   mutable sys::Mutex mutex_;  // Guards current_ and ready_indexes_: held briefly.
   // Readers change both where another node commits.
   mutable std::shared_ptr<const Catalogs> current_;

@@ -10,7 +10,7 @@ EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& sc
       storage(*options_in.storage),
       clock(*options_in.clock),
       memory("server", options_in.memory_limit_bytes),
-      catalog(*options_in.storage, options_in.data_groups),
+      catalog(*options_in.storage, options_in.data_groups, options_in.has_remote_catalog),
       workers(options_in.thread_count > 1 ? options_in.thread_count - 1 : 0),
       deadlines(*options_in.clock),
       start_unix_us(options_in.clock->UnixMicros()),

@@ -33,6 +33,11 @@ struct EngineOptions {
   // Where tables may lie, beside the group that this server belongs to. Outlives the engine; null:
   // nowhere else.
   hidb::DataGroups* data_groups = nullptr;
+  // Another server leads group 0. This one asks it for changes of the catalog, and leaves to it
+  // what is done in the background for all.
+  bool has_remote_catalog = false;
+  // Group 0 takes no tables of users, but for temporary ones.
+  bool keeps_tables_in_data_groups = false;
   // The system tables and functions of the dialects that sessions speak; never null.
   const SystemLibrary* library = nullptr;
   exec::SpillArea* spill = nullptr;  // Outlives the engine; null: queries that must spill fail.

@@ -211,6 +211,25 @@ Status SessionCatalog::CheckPrivileges(const std::vector<sql::plan::PrivilegeNee
   return Status::Ok();
 }
 
+Status SessionCatalog::CatchUp() {
+  const CatalogStore& store = state_.core().catalog;
+  if (!store.is_remote()) return Status::Ok();
+  owes_catch_up_ = false;
+  HELIOS_TRY(store.CatchUp());
+  return Rebase();
+}
+
+void SessionCatalog::NoteParameters(std::span<const Oid> types) {
+  if (!state_.core().catalog.is_remote()) return;
+  namespace oid = type_oid;
+  constexpr Oid kPlain[] = {kInvalidOid,   oid::kBool,      oid::kBytea,  oid::kInt2,
+                            oid::kInt4,    oid::kInt8,      oid::kFloat4, oid::kFloat8,
+                            oid::kNumeric, oid::kText,      oid::kBpchar, oid::kVarchar,
+                            oid::kDate,    oid::kTimestamp, oid::kUuid,   oid::kTimestamptz,
+                            oid::kJson,    oid::kJsonb,     oid::kUnknown};
+  for (const Oid type : types) has_names_in_parameters_ |= std::ranges::count(kPlain, type) == 0;
+}
+
 Result<Oid> SessionCatalog::NewOid() {
   HELIOS_TRY(const uint32_t oid, state_.storage().AllocateOids(1));
   return Oid{oid};
@@ -289,7 +308,12 @@ Status SessionCatalog::LockTable(hidb::SpaceId object, hidb::TableLockMode mode,
   options.canceled = &state_.canceled();
   options.relation = name;
   HELIOS_TRY(state_.storage().LockTable(txn.id(), object, mode, options));
-  state_.core().catalog.AwaitCommits();
+  CatalogStore& store = state_.core().catalog;
+  store.AwaitCommits();
+  if (store.is_remote()) {
+    HELIOS_TRY(store.TakeNews());
+    owes_catch_up_ = false;
+  }
   // A statement that finds no row gives back all locks since it began to look, also those of
   // functions that it has called.
   const bool is_inside =

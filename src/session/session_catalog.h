@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,6 +57,17 @@ class SessionCatalog {
   // 42501 unless the current role, or the one that a need names, has all these privileges.
   Status CheckPrivileges(const std::vector<sql::plan::PrivilegeNeed>& needs);
 
+  // --- other SQL servers. Nothing of this costs anything where group 0 is here.
+  // Current() shows afterwards what they had committed before the call. Errors as of Rebase.
+  Status CatchUp();
+  // For a statement that has a plan already: its first lock on a table will bring the news.
+  void DeferCatchUp() { owes_catch_up_ = state_.core().catalog.is_remote(); }
+  // CatchUp, unless that lock was taken meanwhile.
+  Status CatchUpIfDeferred() { return owes_catch_up_ ? CatchUp() : Status::Ok(); }
+  // A statement has parameters of these types. The text of some, as of an enum, names objects.
+  void NoteParameters(std::span<const Oid> types);
+  bool has_names_in_parameters() const { return has_names_in_parameters_; }
+
   // --- changing
   Result<Oid> NewOid();
   // Replaces the transaction's own catalog by the result of a DDL statement, which began from
@@ -105,6 +117,9 @@ class SessionCatalog {
   SessionState& state_;
   CatalogStore::Seen shared_;  // The last time, by this statement or transaction.
   std::vector<std::shared_ptr<const catalog::Snapshot>> seen_;  // By this statement.
+
+  bool owes_catch_up_ = false;
+  bool has_names_in_parameters_ = false;
 
   Oid temporary_schema_ = kInvalidOid;
   std::vector<std::shared_ptr<const catalog::Object>> temporary_objects_;  // The schema too.

@@ -187,6 +187,7 @@ Status QueryRunner::EnsurePlan(PreparedStatement& prepared, bool may_change_resu
     catalog_.Lookup();
     return Status::Ok();
   }
+  HELIOS_TRY(catalog_.CatchUpIfDeferred());
   if (prepared.is_known) {
     return Error(ErrorCode::kStalePlan).Message("the plan of a known statement is out of date");
   }
@@ -231,6 +232,7 @@ Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const std::function<Result<
     for (const sql::plan::TableLockNeed& need : plan->locks) {
       HELIOS_TRY(catalog_.LockTable(need.object, need.mode, need.name));
     }
+    HELIOS_TRY(catalog_.CatchUpIfDeferred());
     HELIOS_TRY(catalog_.Rebase());
     const catalog::Snapshot* const now = &catalog_.Glance();
     // Any DDL gives a new catalog, so that a session that keeps making tables would starve this
