@@ -16,10 +16,16 @@ Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const std::str
                                  const GroupAddresses& groups, const RegisterData& register_data) {
   const uint32_t group = question.group;
   if (!question.cluster.empty() && question.cluster != cluster) {
+    if (group == kNoGroup) {
+      return ConfigError()
+          .Message("another cluster answers at the addresses of --cluster than before")
+          .Hint("Compare --cluster with the servers that this one was started for.");
+    }
     return ConfigError()
         .Message("the data of g{} belong to another cluster", group)
         .Hint("Compare --cluster with the servers that these data were made for.");
   }
+  if (group == kNoGroup) return ClusterAnswer{.cluster = cluster, .groups = groups};
   const auto listed = groups.find(group);
   if (listed == groups.end()) {
     return ConfigError()

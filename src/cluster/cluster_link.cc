@@ -14,6 +14,7 @@
 #include "cluster/membership.h"
 #include "cluster/storage_carrier.h"
 #include "cluster/timing.h"
+#include "hidb/remote_storage.h"
 #include "sys/clock.h"
 #include "sys/log.h"
 #include "sys/metrics.h"
@@ -261,7 +262,7 @@ void ClusterLink::OpenStorage(hidb::StorageService& storage) {
     leads_ = !storage.is_follower();
     name.cluster = file_.cluster;
   }
-  if (storage.is_follower()) return;
+  if (storage.is_follower() || options_.group == kNoGroup) return;
   door_.Open(storage,
              {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_});
 }
@@ -287,7 +288,7 @@ Status ClusterLink::status() const {
 // --- the other groups
 
 Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
-  if (group == options_.group) {
+  if (group == (options_.group == kNoGroup ? 0 : options_.group)) {
     const sys::MutexLock lock(mutex_);
     if (storage_ != nullptr) return storage_;
     return Error(ErrorCode::kCannotConnectNow).Message("the storage is starting up");
@@ -300,8 +301,21 @@ Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
     const sys::MutexLock lock(mutex_);
     const auto shown = is_reachable_.find(group);
     if (shown != is_reachable_.end()) shown->second = false;
+    return storage;
   }
-  return storage;
+  if (options_.protocol_version_min == 0) return storage;
+  const auto& remote = dynamic_cast<const hidb::RemoteStorage&>(**storage);
+  if (remote.protocol_version() >= options_.protocol_version_min) return storage;
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("{} is too old for a server with the role compute", GroupTitle(group))
+      .Hint("Update its servers.");
+}
+
+StorageCarrier::Options ClusterLink::WayToFirstGroup() const {
+  const sys::MutexLock lock(mutex_);
+  return {.name = {.cluster = file_.cluster, .group = 0},
+          .addresses = options_.groups.at(0),
+          .tls = tls_.get()};
 }
 
 // A server that hangs keeps its connections, so somebody has to ask it something.

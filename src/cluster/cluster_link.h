@@ -13,6 +13,7 @@
 #include "cluster/cluster_file.h"
 #include "cluster/placement_service.h"
 #include "cluster/remote_groups.h"
+#include "cluster/storage_carrier.h"
 #include "cluster/storage_door.h"
 #include "cluster/storage_frames.h"
 #include "hidb/groups.h"
@@ -25,7 +26,7 @@ namespace helios::cluster {
 
 struct ClusterOptions {
   std::string directory;  // Of the data.
-  uint32_t group = 0;     // That this server belongs to.
+  uint32_t group = 0;     // That this server belongs to, or kNoGroup.
   // Of group 0: the servers of each data group. Of a data group: those of group 0.
   GroupAddresses groups;
   std::string lost_data;    // Of a data group: as ClusterQuestion::lost.
@@ -35,6 +36,8 @@ struct ClusterOptions {
   placement::Settings placement;  // Of group 0.
   // Of a group on a machine: shared with the machine, which keeps the addresses in it current.
   std::shared_ptr<RemoteGroups> remotes;
+  // Data groups that speak an older version of the protocol to storage are not used.
+  uint32_t protocol_version_min = 0;
 };
 
 // The way from this server to the other groups of its cluster, and theirs to its storage. It stays
@@ -56,7 +59,7 @@ class ClusterLink final : public hidb::Groups {
   // F0000: it may not. 08006, 57P03: nobody says so now.
   Status Identify();
   // `storage` serves this server, and, if it leads its group, others too. Requires: Identify was
-  // OK.
+  // OK. For a server without a group it stands for group 0.
   void OpenStorage(hidb::StorageService& storage);
   // Nobody uses the storage after it. Nothing if it is closed.
   void CloseStorage();
@@ -66,6 +69,8 @@ class ClusterLink final : public hidb::Groups {
   // Of other groups, also when this server leads no more. 08006 with the group's name when nobody
   // answers there.
   Result<hidb::StorageService*> Find(hidb::GroupId group) override;
+  // For connections of one's own. Requires: Identify was OK, and this server is not of group 0.
+  StorageCarrier::Options WayToFirstGroup() const;
 
   // Has `on_groups` called with all known groups: now, and whenever they may have changed. It must
   // not call the link. Null: nobody is called any more.

@@ -257,6 +257,7 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::FindLeader() {
     }
     if (leader_ != address) ++leader_change_count_;
     leader_ = address;
+    has_connected_ = true;
     is_leader_silent_ = false;
     failure_ = Status::Ok();
     return channel;
@@ -269,8 +270,9 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Greet(const std::string& a
   const int64_t deadline_us = DeadlineAfter(kConnectTimeoutUs);
   HELIOS_TRY(std::unique_ptr<rpc::Channel> channel,
              rpc::Channel::Connect(address, options_.tls, deadline_us));
-  const StorageGreeting greeting{
+  StorageGreeting greeting{
       .cluster = options_.name.cluster, .group = options_.name.group, .sender = sender_};
+  if (options_.has_lease) greeting.lease = has_connected_ ? Lease::kGoesOn : Lease::kBegins;
   HELIOS_TRY(const rpc::Frame answer,
              Ask(*channel, FrameKind::kStorageGreeting, Encode(greeting), deadline_us));
   if (answer.kind != static_cast<uint8_t>(FrameKind::kRedirect)) return channel;

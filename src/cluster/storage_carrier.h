@@ -31,6 +31,7 @@ class StorageCarrier final : public hidb::Carrier {
     hidb::GroupName name;
     std::vector<std::string> addresses;    // Of its servers.
     const sys::TlsContext* tls = nullptr;  // Outlives the carrier; null: in clear.
+    bool has_lease = false;  // Requires then: the first request is answered before others are sent.
   };
   explicit StorageCarrier(Options options);
   ~StorageCarrier() override;
@@ -65,6 +66,7 @@ class StorageCarrier final : public hidb::Carrier {
   const bool is_on_machines_;
   const std::string sender_;
   std::atomic<uint64_t> loss_count_{0};
+  std::atomic<bool> has_connected_{false};
   mutable sys::Mutex mutex_;
   std::vector<std::string> addresses_ HELIOS_GUARDED_BY(mutex_);
   std::vector<std::unique_ptr<rpc::Channel>> idle_ HELIOS_GUARDED_BY(mutex_);

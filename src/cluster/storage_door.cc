@@ -39,6 +39,7 @@ class StorageDoor::Connection final : public hidb::AnswerSink {
         const std::lock_guard lock(mutex_);
         is_serving_ = true;
         written_us_ = MonotonicUs();
+        peer->heard_us.store(written_us_, std::memory_order_relaxed);
       }
       if (!door.BeginRequest(request->body)) break;
       peer->served->Serve(request->body, *this);
@@ -196,10 +197,15 @@ Status StorageDoor::Admit(const rpc::Frame& greeting, Connection* connection) {
         .Message("this server belongs to group {} of another cluster, or to another group",
                  name_.group);
   }
+  if (from.lease == Lease::kGoesOn && !peers_.contains(from.sender)) {
+    return Error(ErrorCode::kConnectionFailure).Message("the lease of this server has ended");
+  }
   std::shared_ptr<Peer>& peer = peers_[from.sender];
   if (peer == nullptr) {
     peer = std::make_shared<Peer>();
     peer->served = host_->Admit();
+    peer->has_lease = from.lease != Lease::kNone;
+    peer->heard_us = MonotonicUs();
   }
   ++peer->connection_count;
   connection->peer = peer;
@@ -228,11 +234,18 @@ void StorageDoor::Run() {
 void StorageDoor::ReleaseAbsent(int64_t now_us) {
   for (auto entry = peers_.begin(); entry != peers_.end();) {
     const std::shared_ptr<Peer> peer = entry->second;
-    if (peer->connection_count > 0 || now_us < peer->left_us + kAbsenceUsMax) {
+    const bool is_present =
+        peer->has_lease ? now_us < peer->heard_us.load(std::memory_order_relaxed) + kLeaseUs
+                        : peer->connection_count > 0 || now_us < peer->left_us + kAbsenceUsMax;
+    if (is_present) {
       ++entry;
       continue;
     }
     entry = peers_.erase(entry);
+    // A server that hangs reads no answers, and who writes them would wait for ever.
+    for (Connection* connection : connections_) {
+      if (connection->peer == peer) connection->Shutdown();
+    }
     // Elsewhere: it waits for requests that still run, and others need their signs.
     (void)releases_->Submit([peer] { peer->served->Leave(); }, /*urgent=*/true);
     sys::Log(sys::LogLevel::kInfo, "another server is gone: what it held here is released");

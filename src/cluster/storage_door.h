@@ -18,7 +18,8 @@
 namespace helios::cluster {
 
 // Lets other servers of the cluster in at the storage of this one, while it leads its group. What a
-// server held there is released 3 s after its last connection has ended.
+// server held there is released 3 s after its last connection has ended. A server with a lease
+// loses it 3 s after its last request, even if its connections stand.
 //
 // Thread safety: all calls, from any thread; Open and Close one at a time.
 class StorageDoor {
@@ -50,6 +51,8 @@ class StorageDoor {
     std::unique_ptr<hidb::StoragePeer> served;
     size_t connection_count = 0;
     int64_t left_us = 0;  // When the last one ended.
+    bool has_lease = false;
+    std::atomic<int64_t> heard_us{0};  // When its last request came.
   };
   class Connection;
   enum class Admission : uint8_t { kAll, kKnownTransactions, kNone };

@@ -48,6 +48,7 @@ std::string Encode(const StorageGreeting& greeting) {
   AppendLengthPrefixed(&bytes, greeting.cluster);
   AppendVarint(&bytes, greeting.group);
   AppendLengthPrefixed(&bytes, greeting.sender);
+  AppendVarint(&bytes, static_cast<uint64_t>(greeting.lease));
   return bytes;
 }
 
@@ -57,6 +58,13 @@ Result<StorageGreeting> DecodeStorageGreeting(std::string_view bytes) {
   HELIOS_TRY(greeting.cluster, TakeText(&reader));
   HELIOS_TRY(greeting.group, TakeGroup(&reader));
   HELIOS_TRY(greeting.sender, TakeText(&reader));
+  // Servers of earlier releases have nothing more to say.
+  if (reader.empty()) return greeting;
+  HELIOS_TRY(const uint64_t lease, reader.Varint());
+  if (lease > static_cast<uint64_t>(Lease::kGoesOn)) {
+    return Error(ErrorCode::kProtocolViolation).Message("a greeting has an unknown kind of lease");
+  }
+  greeting.lease = static_cast<Lease>(lease);
   return greeting;
 }
 

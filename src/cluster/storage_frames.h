@@ -14,11 +14,27 @@ namespace helios::cluster {
 
 // Frames between the groups of a cluster (docs/formats/replication.md).
 
+// What a server says of its group if it has none: it only runs SQL, for example.
+inline constexpr uint32_t kNoGroup = UINT32_MAX;
+
+// Whether what the sender holds at storage is a lease: it ends kLeaseUs after its last request.
+enum class Lease : uint8_t {
+  kNone,
+  kBegins,
+  kGoesOn,  // The connection is refused if the lease has ended, or was another leader's.
+};
+
+inline constexpr int64_t kLeaseUs = 3'000'000;
+// From this version of the protocol to storage on, group 0 gives leases, and data groups commit
+// nothing of a server that has lost its lease.
+inline constexpr uint32_t kSqlServersVersion = 3;
+
 // Begins a connection for requests to the storage of a group.
 struct StorageGreeting {
   std::string cluster;
   uint32_t group = 0;
   std::string sender;  // Random. All connections of one sender share what it holds at storage.
+  Lease lease = Lease::kNone;
 };
 
 // A data group introduces itself to group 0.

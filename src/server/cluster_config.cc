@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "rpc/channel.h"
+#include "server/roles.h"
 #include "sys/files.h"
 #include "sys/net.h"
 
@@ -106,6 +107,8 @@ Result<std::map<uint32_t, std::vector<std::string>>> ParseDataGroups(std::string
 
 Status CheckCluster(ServerConfig* config) {
   if (config->only_stores) return CheckStorageRole(config);
+  if (config->only_computes) return CheckComputeRole(*config);
+  if (config->only_metadata) HELIOS_TRY(CheckMetadataRole(config));
   if (!config->lost_data.empty()) {
     return Invalid().Message("--lost-data is for servers with --roles storage");
   }
@@ -121,9 +124,22 @@ bool IsMember(const ServerConfig& config) {
 }
 
 Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig& config) {
+  if (config.only_computes) {
+    if (config.group_secret_file.empty() && !std::ranges::all_of(config.cluster, IsLocal)) {
+      return Invalid()
+          .Message("a cluster over a network needs --group-secret-file")
+          .Hint("All servers of the cluster have the same file, readable by the server alone.");
+    }
+    return cluster::ClusterLink::Open({.directory = config.data_dir,
+                                       .group = cluster::kNoGroup,
+                                       .groups = {{0, config.cluster}},
+                                       .secret_file = config.group_secret_file,
+                                       .protocol_version_min = cluster::kSqlServersVersion});
+  }
   // A directory that belongs to a cluster does so whatever the options say: tables in other groups
   // would look empty.
-  const bool has_groups = config.only_stores || !config.data_groups.empty() ||
+  const bool has_groups = config.only_stores || config.only_metadata ||
+                          !config.data_groups.empty() ||
                           sys::PathExists(config.data_dir + "/CLUSTER");
   if (!has_groups) return std::unique_ptr<cluster::ClusterLink>();
   cluster::ClusterOptions options{.directory = config.data_dir,

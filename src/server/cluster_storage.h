@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cluster/cluster_link.h"
+#include "cluster/first_group_lease.h"
 #include "hidb/data_groups.h"
 #include "router/router.h"
 #include "router/space_map.h"
@@ -23,16 +24,18 @@ class ClusterStorage {
 
   // `first` is this server's own storage, for which the link was asked to Identify.
   Status Open(hidb::StorageService& first) {
-    link_.OpenStorage(first);
-    link_.FollowGroups([this](const cluster::GroupAddresses& groups) {
-      std::vector<hidb::DataGroup> list;
-      for (const auto& [id, addresses] : groups) {
-        if (id != 0) list.push_back({id, "g" + std::to_string(id)});
-      }
-      spaces_.SetList(std::move(list));
-    });
-    HELIOS_TRY(router_, router::Router::Open({.groups = &link_, .spaces = &spaces_}));
-    return Status::Ok();
+    router::RouterOptions options;
+    if (!first.is_follower()) {
+      // Other SQL servers may begin transactions before the router is there.
+      HELIOS_TRY(const hidb::LeaderState leader, first.across_groups().AskLeader());
+      options.first_txn = leader.first_txn;
+    }
+    return OpenRouter(first, std::move(options));
+  }
+  // The same where group 0 is on other servers.
+  Status Open(cluster::FirstGroupLease& lease) {
+    return OpenRouter(lease.storage(), {.first_txn = lease.leader().first_txn,
+                                        .check_lease = [&lease] { return lease.Check(); }});
   }
   // Requires: no engine uses it any more. Afterwards nobody uses `first`.
   void Close() {
@@ -46,6 +49,21 @@ class ClusterStorage {
   hidb::DataGroups& groups() { return spaces_; }
 
  private:
+  Status OpenRouter(hidb::StorageService& first, router::RouterOptions options) {
+    link_.OpenStorage(first);
+    link_.FollowGroups([this](const cluster::GroupAddresses& groups) {
+      std::vector<hidb::DataGroup> list;
+      for (const auto& [id, addresses] : groups) {
+        if (id != 0) list.push_back({id, "g" + std::to_string(id)});
+      }
+      spaces_.SetList(std::move(list));
+    });
+    options.groups = &link_;
+    options.spaces = &spaces_;
+    HELIOS_TRY(router_, router::Router::Open(options));
+    return Status::Ok();
+  }
+
   cluster::ClusterLink& link_;
   router::SpaceMap spaces_;
   std::unique_ptr<router::Router> router_;

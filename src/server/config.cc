@@ -7,6 +7,7 @@
 #include "base/ascii.h"
 #include "rpc/channel.h"
 #include "server/cluster_config.h"
+#include "server/roles.h"
 #include "sys/files.h"
 #include "sys/machine.h"
 #include "sys/net.h"
@@ -89,22 +90,6 @@ Status SetSocketDirs(std::string_view text, ServerConfig* config) {
   return Status::Ok();
 }
 
-Status SetRoles(std::string_view text, ServerConfig* config) {
-  const std::vector<std::string> roles = SplitList(text);
-  config->only_stores = roles == std::vector<std::string>{"storage"};
-  for (const std::string& role : roles) {
-    if (role == "embedded" || config->only_stores) continue;
-    if (role == "compute" || role == "storage" || role == "metadata" || role == "witness") {
-      return Invalid()
-          .Message("this version cannot run role \"{}\" {}", role,
-                   role == "storage" ? "beside others" : "by itself")
-          .Hint("Leave roles out, and one process plays all of them. \"storage\" stands alone.");
-    }
-    return Invalid().Message("unknown role \"{}\"", role);
-  }
-  return Status::Ok();
-}
-
 Status SetCount(std::string_view text, uint64_t minimum, uint64_t maximum, uint64_t* to) {
   HELIOS_TRY(const uint64_t number, ParseNumber(text));
   if (number < minimum || number > maximum) {
@@ -157,7 +142,7 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          return Status::Ok();
        }},
       {"roles", "--roles", "LIST",
-       "Roles to play: storage, for a data group; without it all of them, in one process",
+       "Role to play: storage, compute or metadata; without it all of them, in one process",
        SetRoles},
       {"ports.pg", "--pg-port", "PORT",
        "PostgreSQL protocol: 0 for any free port, off for none "
@@ -241,7 +226,7 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          return Status::Ok();
        }},
       {"cluster.servers", "--cluster", "LIST",
-       "Addresses (host:port) of the servers that run SQL; with --roles storage",
+       "Addresses (host:port) of the servers of group 0; with --roles storage or compute",
        [](Text text, ServerConfig* c) {
          c->cluster = SplitList(text);
          for (const std::string& address : c->cluster) HELIOS_TRY(rpc::ParseAddress(address));
@@ -509,7 +494,8 @@ Status CheckGroup(const ServerConfig& config) {
         "--witness beside --group-join says that this server is one, and repeats --group-self");
   }
   if (members.empty()) {
-    const bool has_groups = config.only_stores || !config.data_groups.empty();
+    const bool has_groups =
+        config.only_stores || config.only_metadata || !config.data_groups.empty();
     if (config.group_witness.empty() && (has_groups || config.group_self.empty())) {
       return Status::Ok();
     }
@@ -567,7 +553,7 @@ Status FinishConfig(ServerConfig* config) {
     config->usual_socket_dirs = UsualSocketDirs();
   }
   const bool has_port = config->pg.is_open || config->mysql.is_open || config->http.is_open;
-  if (!has_port && !config->only_stores) {
+  if (!has_port && HasClients(*config)) {
     return Invalid().Message("every port is off: nobody could connect");
   }
   if (config->auth == AuthSetting::kTrust) {

@@ -53,8 +53,10 @@ struct ServerConfig {
   std::string group_replace;  // Whose place it takes; empty: nobody's.
   uint64_t group_log_bytes = uint64_t{1} << 30;
   bool only_stores = false;          // The role storage, without SQL.
+  bool only_computes = false;        // The role compute: SQL, without data.
+  bool only_metadata = false;        // The role metadata: group 0 without clients and their tables.
   uint32_t group = 0;                // The data group that this server belongs to; 0: it runs SQL.
-  std::vector<std::string> cluster;  // Of a data group: the addresses of the servers that run SQL.
+  std::vector<std::string> cluster;  // Of a server outside of group 0: the addresses of that.
   std::string lost_data;  // Of a data group: the name of data that it had and that are gone.
   std::map<uint32_t, std::vector<std::string>> data_groups;  // Of those: addresses, by number.
   AuthSetting auth = AuthSetting::kScram;

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "cluster/first_group_lease.h"
 #include "compute/engine.h"
 #include "dialect/mysql/library.h"
 #include "dialect/pg/library.h"
@@ -41,6 +42,8 @@ namespace {
 constexpr uint64_t kStoragePercent = 45;
 constexpr uint64_t kLockPercent = 5;
 constexpr uint64_t kLockBytesMax = uint64_t{1} << 30;
+// Without storage, queries get so much. The rest is for messages, and for what nobody counts.
+constexpr uint64_t kComputePercent = 85;
 
 class Embedded final : public EmbeddedNode {
  public:
@@ -53,6 +56,7 @@ class Embedded final : public EmbeddedNode {
 
   Status Open(const ServerConfig& config, uint16_t pg_port, WriteState* writes,
               cluster::ClusterLink* cluster, const OpenStorage& open_storage) {
+    pg_port_ = pg_port;
     const uint64_t percent_bytes = config.memory_limit_bytes / 100;
     const uint64_t lock_bytes = std::min(percent_bytes * kLockPercent, kLockBytesMax);
     const uint64_t storage_bytes = StorageBytes(config);
@@ -62,6 +66,7 @@ class Embedded final : public EmbeddedNode {
     node_options.memory_bytes = storage_bytes;
     node_options.lock_memory_bytes = lock_bytes;
     node_options.is_archived = config.archive.is_on();
+    node_options.keeps_only_metadata = config.only_metadata;
     if (cluster != nullptr) {
       HELIOS_TRY(cluster->Identify());
       node_options.groups = cluster;
@@ -83,40 +88,44 @@ class Embedded final : public EmbeddedNode {
       cluster_storage_ = std::make_unique<ClusterStorage>(*cluster, DataGroupsOf(config));
       HELIOS_TRY(cluster_storage_->Open(*node_));
     }
-    pg_port_ = pg_port;
-    HELIOS_TRY(Configure(config));
-    HELIOS_TRY(hidb::StorageService* const storage, ConnectStorage(through_bytes));
     compute::EngineOptions options;
-    options.storage = storage;
-    if (groups_ != nullptr) options.data_groups = &groups_->tables();
-    if (cluster_storage_ != nullptr) options.data_groups = &cluster_storage_->groups();
-    options.library = &library_;
-    options.spill = spill_.get();
+    HELIOS_TRY(options.storage, ConnectStorage(through_bytes));
+    options.keeps_tables_in_data_groups = config.only_metadata;
     options.memory_limit_bytes = config.memory_limit_bytes - storage_bytes - lock_bytes;
-    options.thread_count = config.thread_count;
-    options.session_count_max = config.connection_count_max;
-    options.reserved_session_count = config.reserved_connection_count;
-    HELIOS_TRY(watchers_.Open(config, &options));
-    options.settings = settings_;
-    options.ask_for_reload = &sys::ServerSignals::AskForReload;
     options.first_password = [&config] { return FirstPassword(config); };
     OfferBackups(config, &options);
     if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
-    options.read_server_view = [this](std::string_view view) {
-      if (view == "helios_encryption") return EncryptionRows(encryption_.get());
-      if (view == "helios_alerts") return AlertRows(sys::Metrics());
-      if (view == "pg_stat_archiver") return archive_->PgStatArchiverRows();
-      if (view == "helios_archive") return archive_->ArchiveRows();
-      if (view == "helios_vector_indexes") return VectorIndexRows(*node_);
-      return std::vector<compute::ServerViewRow>();
-    };
-    HELIOS_TRY(engine_, compute::CreateEngine(std::move(options)));
+    HELIOS_TRY(OpenEngine(config, std::move(options)));
     // Not earlier: the first base copy of new data has to hold their first catalog.
     HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
     watch_.emplace(*node_, config.data_dir, writes);
     return Status::Ok();
   }
+
+  // For the role compute.
+  Status OpenWithoutData(const ServerConfig& config, uint16_t pg_port,
+                         cluster::ClusterLink& cluster) {
+    pg_port_ = pg_port;
+    encryption_ = config.encryption;
+    HELIOS_TRY(cluster.Identify());
+    HELIOS_TRY(lease_, cluster::FirstGroupLease::Open(cluster.WayToFirstGroup()));
+    HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill",
+                                            /*encrypts=*/config.encryption != nullptr));
+    cluster_storage_ = std::make_unique<ClusterStorage>(cluster, DataGroupsOf(config));
+    HELIOS_TRY(cluster_storage_->Open(*lease_));
+    compute::EngineOptions options;
+    options.storage = &cluster_storage_->storage();
+    options.has_remote_catalog = true;
+    options.keeps_tables_in_data_groups = lease_->leader().keeps_only_metadata;
+    options.memory_limit_bytes = config.memory_limit_bytes / 100 * kComputePercent;
+    options.first_password = []() -> Result<std::string> {
+      return Error(ErrorCode::kCannotConnectNow).Message("group 0 has no catalog yet");
+    };
+    return OpenEngine(config, std::move(options));
+  }
+
+  Status status() const override { return lease_ == nullptr ? Status::Ok() : lease_->status(); }
 
   compute::Engine* engine() override { return engine_.get(); }
 
@@ -136,6 +145,32 @@ class Embedded final : public EmbeddedNode {
   }
 
  private:
+  // `options` has what depends on the roles.
+  Status OpenEngine(const ServerConfig& config, compute::EngineOptions options) {
+    HELIOS_TRY(Configure(config));
+    if (groups_ != nullptr) options.data_groups = &groups_->tables();
+    if (cluster_storage_ != nullptr) options.data_groups = &cluster_storage_->groups();
+    options.library = &library_;
+    options.spill = spill_.get();
+    options.thread_count = config.thread_count;
+    options.session_count_max = config.connection_count_max;
+    options.reserved_session_count = config.reserved_connection_count;
+    HELIOS_TRY(watchers_.Open(config, &options));
+    options.settings = settings_;
+    options.ask_for_reload = &sys::ServerSignals::AskForReload;
+    options.read_server_view = [this](std::string_view view) {
+      if (view == "helios_encryption") return EncryptionRows(encryption_.get());
+      if (view == "helios_alerts") return AlertRows(sys::Metrics());
+      if (node_ == nullptr) return std::vector<compute::ServerViewRow>();
+      if (view == "pg_stat_archiver") return archive_->PgStatArchiverRows();
+      if (view == "helios_archive") return archive_->ArchiveRows();
+      if (view == "helios_vector_indexes") return VectorIndexRows(*node_);
+      return std::vector<compute::ServerViewRow>();
+    };
+    HELIOS_TRY(engine_, compute::CreateEngine(std::move(options)));
+    return Status::Ok();
+  }
+
   void OfferBackups(const ServerConfig& config, compute::EngineOptions* options) {
     if (config.archive.is_on()) {
       options->archive_now = [this](bool with_base, const std::function<bool()>& is_canceled) {
@@ -199,6 +234,7 @@ class Embedded final : public EmbeddedNode {
   std::unique_ptr<LocalGroups> groups_;      // Null but in tests.
   std::unique_ptr<storage::Node> node_;
   std::unique_ptr<ArchiveService> archive_;
+  std::unique_ptr<cluster::FirstGroupLease> lease_;  // Instead of the node, with the role compute.
   std::unique_ptr<ClusterStorage> cluster_storage_;  // Null: there are no other groups.
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.
@@ -224,7 +260,8 @@ Result<std::unique_ptr<EmbeddedNode>> EmbeddedNode::Open(const ServerConfig& con
                                                          const OpenStorage& open_storage) {
   if (config.only_stores) return OpenStorageOnly(config, writes, *cluster, open_storage);
   auto node = std::make_unique<Embedded>();
-  HELIOS_TRY(node->Open(config, pg_port, writes, cluster, open_storage));
+  HELIOS_TRY(config.only_computes ? node->OpenWithoutData(config, pg_port, *cluster)
+                                  : node->Open(config, pg_port, writes, cluster, open_storage));
   return std::unique_ptr<EmbeddedNode>(std::move(node));
 }
 

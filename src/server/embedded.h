@@ -13,7 +13,8 @@
 namespace helios::server {
 
 // The roles of this process: the storage node under the data directory and, unless the server only
-// stores, the engine above it. They are joined by direct calls.
+// stores, the engine above it. They are joined by direct calls. With the role compute there is no
+// node, and the engine stands on a lease at group 0.
 //
 // Lifetime: closed by the destructor, engine first; nobody may hold a session by then.
 class EmbeddedNode {
@@ -21,6 +22,8 @@ class EmbeddedNode {
   virtual ~EmbeddedNode() = default;
   // Null: this server only stores.
   virtual compute::Engine* engine() = 0;
+  // Of a server with the role compute: OK, or why its engine is of no use any more.
+  virtual Status status() const { return Status::Ok(); }
   // Gives sessions the parameters that `config` has for them now. Nothing changes on error.
   virtual Status Configure(const ServerConfig& config) = 0;
 

@@ -33,6 +33,11 @@ Status MemberHost::Configure(const ServerConfig& config) {
   return node_ == nullptr ? Status::Ok() : node_->Configure(config);
 }
 
+Status MemberHost::EngineStatus() {
+  const sys::MutexLock lock(mutex_);
+  return node_ == nullptr ? Status::Ok() : node_->status();
+}
+
 Status MemberHost::OpenEngine(const OpenStorage& open_storage) {
   {
     const sys::MutexLock lock(mutex_);

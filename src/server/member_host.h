@@ -20,7 +20,7 @@ namespace helios::server {
 cluster::GroupOptions GroupOptionsOf(const ServerConfig& config);
 
 // The engine of a server that belongs to a group. A new one is opened each time that the server
-// begins to lead or to follow.
+// begins to lead or to follow. A server with the role compute has one for each of its leases.
 //
 // Thread safety: Configure, from any thread; the others as cluster::Host says. Lifetime: longer
 // than the group's node.
@@ -44,6 +44,9 @@ class MemberHost final : public cluster::Host {
   // Gives the parameters of `config` to sessions, those of later engines included. Nothing changes
   // on error.
   Status Configure(const ServerConfig& config);
+
+  // As EmbeddedNode::status; OK between two roles.
+  Status EngineStatus();
 
   Status OpenEngine(const OpenStorage& open_storage) override;
   void Refuse(const Status& reason) override;

@@ -15,6 +15,7 @@
 #include "protocol/http/server.h"
 #include "server/client_ports.h"
 #include "server/cluster_config.h"
+#include "server/compute_role.h"
 #include "server/directory_checks.h"
 #include "server/embedded.h"
 #include "server/encryption_report.h"
@@ -58,6 +59,10 @@ class RunningServer {
   explicit RunningServer(const ServerConfig& config) : config_(config) {}
 
   Status Start() {
+    if (config_.only_computes) {
+      HELIOS_TRY(config_.data_dir, sys::CreateTemporaryDirectory("heliosdb-compute-"));
+      has_temporary_directory_ = true;
+    }
     // First of all: without its key, nothing in the directory may change.
     HELIOS_TRY(config_.encryption, OpenEncryptionOfData(config_.keys, config_.data_dir));
     encryption_metrics_.emplace(config_.encryption);
@@ -78,6 +83,12 @@ class RunningServer {
         protocol::ConnectionRunner::Options{.thread_count_max = config_.active_session_count_max});
     StartHttp(std::move(http_sockets));
     HELIOS_TRY(cluster_, OpenClusterLink(config_));
+    if (config_.only_computes) {
+      ListenToClients();
+      host_ = std::make_unique<MemberHost>(config_, MakeMemberServer(clients_.pg_port()));
+      joining_ = sys::Thread("compute", [this] { RunComputeRole(*host_, is_stopping_); });
+      return Status::Ok();
+    }
     if (IsMember(config_)) {
       // Clients are told to wait, or to go elsewhere.
       ListenToClients();
@@ -129,7 +140,10 @@ class RunningServer {
   }
 
   void Banner() const {
-    fmt::print("{}\nData in {}\n", VersionText(), config_.data_dir);
+    fmt::print("{}\n{} in {}\n", VersionText(),
+               config_.only_computes ? "Runs SQL, without data. Temporary files" : "Data",
+               config_.data_dir);
+    if (config_.only_metadata) fmt::print("Keeps the metadata of a cluster, without clients\n");
     if (is_member_) fmt::print("A member of a group: the log says which part it plays\n");
     if (config_.only_stores) fmt::print("Stores for data group g{}, without SQL\n", config_.group);
     if (const std::string examples = clients_.Examples(); !examples.empty()) {
@@ -186,6 +200,7 @@ class RunningServer {
     group.reset();
     if (runner_ != nullptr) runner_->Stop();
     node_.reset();
+    if (config_.only_computes && host_ != nullptr) host_->CloseEngine();
     if (http_ != nullptr) http_->StopListening();
     if (http_runner_ != nullptr) {
       http_runner_->AskAllToEnd(Status::Ok());
@@ -194,6 +209,7 @@ class RunningServer {
     }
     if (reactor_ != nullptr) reactor_->Stop();
     http_.reset();
+    if (has_temporary_directory_) (void)sys::RemoveTree(config_.data_dir).ok();
   }
 
   int64_t shutdown_grace_us() const { return config_.shutdown_grace_us; }
@@ -375,6 +391,8 @@ class RunningServer {
               readiness.write_obstacle = group_->WriteObstacle();
             }
             readiness.facts += group_->HealthFields();
+          }
+          if (group_ != nullptr || config_.only_computes) {
             // A witness never lets anybody in, and a copy whose part in the group changes not until
             // the change is over.
             const Status open = ServingStatus();
@@ -427,6 +445,7 @@ class RunningServer {
 
   ServerConfig config_;  // Changes under group_mutex_.
   std::optional<EncryptionMetrics> encryption_metrics_;
+  bool has_temporary_directory_ = false;  // Instead of a data directory.
   std::unique_ptr<sys::FileLock> lock_;
   std::unique_ptr<sys::TlsContext> tls_, http_tls_;
   protocol::LoginRules login_rules_;

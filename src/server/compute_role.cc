@@ -1,0 +1,70 @@
+#include "server/compute_role.h"
+
+#include <cstdint>
+#include <string>
+
+#include "cluster/timing.h"
+#include "storage/node.h"
+#include "sys/clock.h"
+#include "sys/log.h"
+#include "sys/metrics.h"
+
+namespace helios::server {
+namespace {
+
+constexpr int64_t kLookIntervalUs = sys::kMicrosPerSecond / 20;
+
+void RefuseClients(MemberHost& host, const Status& problem) {
+  host.Refuse(Error(ErrorCode::kCannotConnectNow)
+                  .Message("the server is waiting for group 0")
+                  .Detail("{}", problem.info().detail.empty() ? problem.info().message
+                                                              : problem.info().detail));
+}
+
+// False: the server stops.
+bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
+  std::string last_problem;
+  for (; !is_stopping; cluster::Pause(kLookIntervalUs)) {
+    const Status opened = host.OpenEngine(storage::OpenNode);
+    if (opened.ok()) return true;
+    // Each of these says that group 0 has no leader now, or is getting another one.
+    const bool is_passing = opened.Is(ErrorCode::kConnectionFailure) ||
+                            opened.Is(ErrorCode::kCannotConnectNow) ||
+                            opened.Is(ErrorCode::kAdminShutdown);
+    if (!is_passing) {
+      host.Fail(opened);
+      return false;
+    }
+    RefuseClients(host, opened);
+    if (last_problem == opened.info().message) continue;
+    last_problem = opened.info().message;
+    sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
+  }
+  return false;
+}
+
+}  // namespace
+
+void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
+  sys::Counter& lost_count = sys::Metrics().AddCounter(
+      "heliosdb_leases_lost_total", "How often this SQL server has lost its lease at group 0");
+  while (AwaitEngine(host, is_stopping)) {
+    host.OnReady();
+    sys::Log(sys::LogLevel::kInfo, "this server has a lease at group 0, and runs SQL");
+    Status lost;
+    for (; lost.ok(); lost = host.EngineStatus()) {
+      if (is_stopping) return;
+      cluster::Pause(kLookIntervalUs);
+    }
+    RefuseClients(host, lost);
+    lost_count.Add();
+    sys::Log(sys::LogLevel::kWarning, "the lease at group 0 has ended: all sessions end",
+             {{"reason", lost.ToString()}});
+    host.EndSessions(Error(ErrorCode::kAdminShutdown)
+                         .Message("terminating connection: this server has lost group 0")
+                         .Hint("Connect again, to this server or to another one."));
+    host.CloseEngine();
+  }
+}
+
+}  // namespace helios::server
