@@ -23,7 +23,7 @@ LEVELS = [
     ["sys", "types"],
     ["textsearch"],
     ["catalog", "expr", "files", "kv", "rpc", "ann", "telemetry", "placement"],
-    ["hidb"],
+    ["hidb", "hub"],
     ["raft", "column", "txn"],
     ["sql"],
     ["exec", "pl"],

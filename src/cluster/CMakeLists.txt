@@ -1,1 +1,1 @@
-helios_module(NAME cluster DEPS base sys kv rpc placement hidb raft storage)
+helios_module(NAME cluster DEPS base sys kv rpc placement hidb hub raft storage)

@@ -29,6 +29,11 @@ constexpr int64_t kFirstFrameTimeoutUs = 10 * sys::kMicrosPerSecond;
 // A server that is stopped may end a connection like this, but not so often in a row.
 constexpr int kSilentEndsMax = 20;
 
+static_assert(static_cast<int>(FrameKind::kHubGreeting) ==
+              static_cast<int>(hub::FrameKind::kGreeting));
+static_assert(static_cast<int>(FrameKind::kRedirect) ==
+              static_cast<int>(hub::FrameKind::kRedirect));
+
 Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 
 }  // namespace
@@ -80,6 +85,8 @@ void ClusterLink::Serve(const rpc::Frame& first, rpc::Channel& channel) {
   switch (static_cast<FrameKind>(first.kind)) {
     case FrameKind::kStorageGreeting:
       return door_.Serve(first, channel);
+    case FrameKind::kHubGreeting:
+      return hub_.Serve(first, channel);
     case FrameKind::kClusterQuestion:
       return AnswerQuestion(first, channel);
     case FrameKind::kMachineReport:

@@ -17,6 +17,7 @@
 #include "cluster/storage_door.h"
 #include "cluster/storage_frames.h"
 #include "hidb/groups.h"
+#include "hub/host.h"
 #include "rpc/acceptor.h"
 #include "sys/mutex.h"
 #include "sys/thread.h"
@@ -78,6 +79,8 @@ class ClusterLink final : public hidb::Groups {
   // As the leader of group 0 sees them.
   Result<placement::Overview> DescribeMachines();
   StorageDoor& door() { return door_; }
+  // Where SQL servers join, once the engine of the leader of group 0 has opened it.
+  hub::Host& hub_host() { return hub_; }
 
  private:
   explicit ClusterLink(ClusterOptions options);
@@ -109,6 +112,7 @@ class ClusterLink final : public hidb::Groups {
   // So often in a row, group 0 has closed the connection instead of an answer.
   std::atomic<int> silent_end_count_{0};
   StorageDoor door_;
+  hub::Host hub_;
   std::unique_ptr<rpc::Acceptor> acceptor_;  // Null on a member, whose GroupNode has it.
   sys::CondVar stopping_;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;

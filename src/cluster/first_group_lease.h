@@ -38,14 +38,14 @@ class FirstGroupLease {
   // OK if the leader has released nothing of this server so far. It takes a call only if no answer
   // has come for long.
   Status Check();
+  // Gives the lease up. Returns what status says from now on.
+  Status End(const Status& cause);
 
  private:
   class WatchedCarrier;
   class WatchedExchange;
 
   FirstGroupLease() = default;
-  // Returns what status says from now on.
-  Status End(const Status& cause);
   void Renew();
 
   CallMetrics calls_{"g0"};

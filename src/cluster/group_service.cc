@@ -28,7 +28,8 @@ void GroupNode::ServeChannel(rpc::Channel& channel) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
     return;
   }
-  if (kind == FrameKind::kClusterQuestion || kind == FrameKind::kStorageGreeting) {
+  if (kind == FrameKind::kClusterQuestion || kind == FrameKind::kStorageGreeting ||
+      kind == FrameKind::kHubGreeting) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
     return;
   }

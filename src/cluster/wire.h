@@ -47,6 +47,8 @@ enum class FrameKind : uint8_t {
   kOrders = 25,
   kClusterCommand = 26,  // Answer: kOverview.
   kOverview = 27,
+
+  kHubGreeting = 45,  // From a SQL server to the leader of group 0. hub/frames.h has 46 to 50.
 };
 
 // The first byte of the answer to a handshake, from servers that understand long records in parts.

@@ -8,8 +8,9 @@
 #include "session/access/password.h"
 #include "session/access/privileges.h"
 #include "session/engine_core.h"
+#include "session/servers/all_servers.h"
+#include "session/servers/session_hub.h"
 #include "session/space_eraser.h"
-#include "session/transactions/prepared_transactions.h"
 #include "session/watching/audit_events.h"
 #include "types/datetime/epoch.h"
 
@@ -23,7 +24,7 @@ class EngineImpl : public Engine {
 
   Status Load() {
     HELIOS_TRY(core_.catalog.Load(core_.options.first_password));
-    HELIOS_TRY(RestorePreparedLocks(core_));
+    HELIOS_TRY(core_.hub->Start());
     if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
     if (core_.options.data_groups != nullptr) eraser_ = std::make_unique<SpaceEraser>(core_);
@@ -91,7 +92,8 @@ class EngineImpl : public Engine {
   }
 
   void CancelSession(int32_t process_id, uint32_t secret_key) override {
-    core_.sessions.Cancel(process_id, secret_key);
+    // The protocol has no answer to such a request.
+    (void)CancelWithKey(core_, process_id, secret_key).ok();
   }
 
   uint32_t SecretKey(const Session& session) const override {

@@ -8,6 +8,8 @@
 #include "compute/system_library.h"
 #include "session/access/privileges.h"
 #include "session/acting_as.h"
+#include "session/servers/all_servers.h"
+#include "session/servers/session_hub.h"
 #include "session/settings/connection_timeouts.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/stored_settings.h"
@@ -62,7 +64,7 @@ Status CheckAccess(EngineCore& core, const catalog::Snapshot& snapshot, const ca
   }
   const int32_t database_limit = ConnectionLimitOf(database);
   if (user.connection_limit < 0 && database_limit < 0) return Status::Ok();
-  const std::vector<Activity> sessions = core.sessions.Activities();
+  HELIOS_TRY(const std::vector<Activity> sessions, ListActivities(core));
   const auto there = std::ranges::count_if(sessions, [&database](const Activity& session) {
     return session.database_oid == database.oid && !session.user.empty();
   });
@@ -98,11 +100,11 @@ SessionImpl::~SessionImpl() {
   LogDisconnection(state_);
   portals_.CloseAll();
   if (state_.has_txn()) block_.Rollback();
-  state_.core().advisory_locks.UnlockSession(state_.process_id());
+  state_.core().hub->UnlockSession(state_.process_id());
   catalog_.FreeTemporaryTables();
   state_.core().sessions.Remove(&state_);
   if (state_.database_oid() != kInvalidOid && !state_.is_background()) {
-    state_.core().databases.Leave(state_.database_oid());
+    state_.core().hub->LeaveDatabase(state_.database_oid());
   }
 }
 
@@ -112,7 +114,7 @@ Result<std::shared_ptr<const catalog::Snapshot>> SessionImpl::EnterDatabase() {
   const std::shared_ptr<const catalog::Snapshot> shared = core.catalog.Shared();
   const catalog::Database* database = shared->FindDatabase(name);
   if (database == nullptr) return NoDatabase(name);
-  if (!state_.is_background()) HELIOS_TRY(core.databases.Enter(database->oid));
+  if (!state_.is_background()) HELIOS_TRY(core.hub->EnterDatabase(database->oid));
   state_.set_database(database->oid);
   // Whoever has kept sessions out may have dropped or renamed it.
   std::shared_ptr<const catalog::Snapshot> own = core.catalog.Current(database->oid);
@@ -141,6 +143,8 @@ Status SessionImpl::Open() {
   const size_t reserved_count = user->superuser ? core.options.reserved_session_count : 0;
   HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max + reserved_count,
                                options.process_id));
+  // The sessions may have been told to end before this one was among them.
+  HELIOS_TRY(core.hub->CheckLease());
   HELIOS_TRY(AuditLogin(state_));
   if (!state_.is_background()) ++state_.counts().sessions;
   if (state_.storage().is_follower()) settings.SetInternal("in_hot_standby", "on", false);

@@ -3,6 +3,7 @@
 #include "ddl/databases.h"
 
 #include <algorithm>
+#include <memory>
 
 #include "catalog/databases.h"
 #include "ddl/ddl_editor.h"
@@ -13,6 +14,8 @@
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
 #include "session/access/role_limits.h"
+#include "session/servers/all_servers.h"
+#include "session/servers/session_hub.h"
 #include "session/session_parts.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/setting_value.h"
@@ -140,7 +143,8 @@ Status TerminateOthers(SessionCatalog& catalog, Oid database) {
                  snapshot->FindDatabase(database)->name)
         .Detail("{}", DescribeUses(0, prepared_count));
   }
-  for (const Activity& session : core.sessions.Activities()) {
+  HELIOS_TRY(const std::vector<Activity> sessions, ListActivities(core));
+  for (const Activity& session : sessions) {
     if (session.database_oid != database || catalog.state().IsSuperuser()) continue;
     if (session.user.empty()) continue;  // The server's own: it analyses a table.
     if (RoleOrNobody(*snapshot, session.role).superuser) {
@@ -155,8 +159,12 @@ Status TerminateOthers(SessionCatalog& catalog, Oid database) {
               "pg_signal_backend");
     }
   }
-  core.sessions.TerminateIn(database, catalog.state().process_id());
-  return Status::Ok();
+  return TerminateSessionsIn(core, database, catalog.state().process_id());
+}
+
+Result<std::unique_ptr<DatabaseClaim>> ClaimForChange(SessionState& state, Oid database) {
+  return state.core().hub->ClaimDatabase(database, DatabaseUses::Purpose::kChange,
+                                         state.canceled());
 }
 
 }  // namespace
@@ -173,7 +181,7 @@ Status RequireCreateDatabase(SessionCatalog& catalog, std::string_view message) 
   return Error(ErrorCode::kInsufficientPrivilege).Message("{}", message);
 }
 
-Status RequireNoOthers(SessionCatalog& catalog, DatabaseUses::Claim& claim, Oid database,
+Status RequireNoOthers(SessionCatalog& catalog, DatabaseClaim& claim, Oid database,
                        const std::string& what) {
   const size_t own_count = database == catalog.state().database_oid() ? 1 : 0;
   HELIOS_TRY(const size_t count, claim.CountOthers(own_count, catalog.state().canceled()));
@@ -262,9 +270,8 @@ Status RenameDatabase(SessionCatalog& catalog, const ast::RenameStatement& state
   if (oid == catalog.state().database_oid()) {
     return Error(ErrorCode::kFeatureNotSupported).Message("current database cannot be renamed");
   }
-  DatabaseUses::Claim claim(catalog.state().core().databases, oid, DatabaseUses::Purpose::kChange);
-  HELIOS_TRY(claim.Take(catalog.state().canceled()));
-  HELIOS_TRY(RequireNoOthers(catalog, claim, oid, fmt::format("database \"{}\"", name)));
+  HELIOS_TRY(const std::unique_ptr<DatabaseClaim> claim, ClaimForChange(catalog.state(), oid));
+  HELIOS_TRY(RequireNoOthers(catalog, *claim, oid, fmt::format("database \"{}\"", name)));
   DdlEditor editor(catalog);
   auto copy = editor.Copy<catalog::Database>(oid);
   copy->name = statement.new_name;
@@ -292,11 +299,9 @@ Status RunDropDatabase(SessionParts& session, const ast::DropDatabaseStatement& 
   if (oid == catalog.state().database_oid()) {
     return Error(ErrorCode::kObjectInUse).Message("cannot drop the currently open database");
   }
-  EngineCore& core = catalog.state().core();
-  DatabaseUses::Claim claim(core.databases, oid, DatabaseUses::Purpose::kChange);
-  HELIOS_TRY(claim.Take(catalog.state().canceled()));
+  HELIOS_TRY(const std::unique_ptr<DatabaseClaim> claim, ClaimForChange(catalog.state(), oid));
   if (!statement.options.empty()) HELIOS_TRY(TerminateOthers(catalog, oid));  // FORCE
-  HELIOS_TRY(RequireNoOthers(catalog, claim, oid, fmt::format("database \"{}\"", statement.name)));
+  HELIOS_TRY(RequireNoOthers(catalog, *claim, oid, fmt::format("database \"{}\"", statement.name)));
   // Another session may have dropped it while this one waited.
   HELIOS_TRY(FindDatabase(catalog, statement.name));
   DdlEditor editor(catalog);
@@ -305,8 +310,7 @@ Status RunDropDatabase(SessionParts& session, const ast::DropDatabaseStatement& 
   // Here, not at the end of the message: the claim ends with this statement.
   HELIOS_TRY(session.block().Commit());
   session.block().EnsureTransaction();
-  core.databases.ForgetCounts(oid);
-  core.usage.Forget(oid);
+  ForgetCounts(catalog.state().core(), oid);
   return Status::Ok();
 }
 

@@ -5,12 +5,12 @@
 #include <string_view>
 #include <vector>
 
-#include "session/database_uses.h"
 #include "session/session_catalog.h"
 #include "sql/ast/object.h"
 
 namespace helios::compute {
 
+class DatabaseClaim;
 class SessionParts;
 
 // ALTER DATABASE with options; SET and OWNER TO are statements of their own.
@@ -22,7 +22,7 @@ Result<const catalog::Database*> FindDatabase(SessionCatalog& catalog, const std
 // 42501 with this message unless the current role may make databases.
 Status RequireCreateDatabase(SessionCatalog& catalog, std::string_view message);
 // 55006 when sessions beside this one use the claimed database. `what`: how the error begins.
-Status RequireNoOthers(SessionCatalog& catalog, DatabaseUses::Claim& claim, Oid database,
+Status RequireNoOthers(SessionCatalog& catalog, DatabaseClaim& claim, Oid database,
                        const std::string& what);
 
 // Option lists of CREATE and ALTER DATABASE.

@@ -1,2 +1,2 @@
-helios_module(NAME session DEPS base sys types textsearch files catalog expr hidb sql exec telemetry
+helios_module(NAME session DEPS base sys types textsearch files catalog expr hidb hub sql exec telemetry
               TEST_DEPS storage)

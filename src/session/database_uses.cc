@@ -25,7 +25,7 @@ void DatabaseUses::ForgetIfUnused(Oid database) {
   if (found != uses_.end() && found->second.is_unused()) uses_.erase(found);
 }
 
-Status DatabaseUses::Enter(Oid database) {
+Status DatabaseUses::Enter(Oid database, const std::atomic<bool>* canceled) {
   const int64_t deadline_us = NowMicros() + kEnterWaitUsMax;
   sys::MutexLock lock(mutex_);
   while (true) {
@@ -39,7 +39,8 @@ Status DatabaseUses::Enter(Oid database) {
       return Error(ErrorCode::kCannotConnectNow)
           .Message("the database is being copied or changed by another session");
     }
-    (void)changed_.WaitUntil(lock, deadline_us);
+    if (canceled != nullptr && canceled->load()) return Canceled();
+    (void)changed_.WaitUntil(lock, std::min(deadline_us, NowMicros() + kCancelCheckUs));
   }
 }
 

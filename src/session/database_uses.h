@@ -29,8 +29,8 @@ struct DatabaseCounts {
 // Thread safety: all calls, from any thread.
 class DatabaseUses {
  public:
-  // A session begins to use the database. 57P03 when a claim on it lasts too long.
-  Status Enter(Oid database);
+  // A session begins to use the database. 57P03 when a claim on it lasts too long. 57014.
+  Status Enter(Oid database, const std::atomic<bool>* canceled = nullptr);
   void Leave(Oid database);
 
   // Made at zero when there are none.

@@ -1,5 +1,6 @@
 #include "session/engine_core.h"
 
+#include "session/servers/session_hub.h"
 #include "session/watching/statement_statistics.h"
 
 namespace helios::compute {
@@ -14,7 +15,8 @@ EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& sc
       workers(options_in.thread_count > 1 ? options_in.thread_count - 1 : 0),
       deadlines(*options_in.clock),
       start_unix_us(options_in.clock->UnixMicros()),
-      statement_statistics(std::make_unique<StatementStatistics>(start_unix_us)) {}
+      statement_statistics(std::make_unique<StatementStatistics>(start_unix_us)),
+      hub(MakeSessionHub(*this)) {}
 
 EngineCore::~EngineCore() = default;
 

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -33,6 +34,7 @@
 
 namespace helios::compute {
 
+class SessionHub;
 class SessionState;
 class StatementStatistics;
 
@@ -62,6 +64,8 @@ struct Activity {
 // Thread safety: all calls, from any thread.
 class SessionRegistry {
  public:
+  // Process ids have the number of this server. Requires: none was given yet.
+  void SetServer(uint32_t server);
   // Gives the session its secret key and its process id, which is `wanted` unless that is 0 or
   // taken. 53300 when there are too many.
   Status Add(SessionState* session, size_t session_count_max, int32_t wanted = 0);
@@ -76,6 +80,8 @@ class SessionRegistry {
   bool TerminateByPid(int32_t process_id);
   // The same for all sessions of a database but one.
   void TerminateIn(Oid database, int32_t except);
+  // Ends the sessions that `is_meant` chooses. It must not call the registry.
+  void TerminateIf(const std::function<bool(SessionState&)>& is_meant, const Status& reason);
   // The role of a session, or kInvalidOid.
   Oid RoleOf(int32_t process_id);
   std::vector<Activity> Activities();
@@ -89,10 +95,12 @@ class SessionRegistry {
 
   sys::Mutex mutex_;
   std::map<int32_t, SessionState*> sessions_;
-  int32_t next_process_id_ = 1000;
+  uint32_t server_ = 0;
+  uint32_t process_count_ = 0;  // Ids that were tried so far.
 };
 
-// What all sessions share. Built once; the parts are safe from any thread.
+// What all sessions of this server share. Built once; the parts are safe from any thread. What
+// concerns the sessions of other SQL servers too goes through `hub`, or servers/all_servers.h.
 struct EngineCore {
   // `schemas_in` outlives it.
   EngineCore(const EngineOptions& options_in, const SchemaServices& schemas_in);
@@ -120,7 +128,8 @@ struct EngineCore {
   RelationUsage usage;
   const std::unique_ptr<StatementStatistics> statement_statistics;
 
-  LockWaitWatch lock_waits{*this};  // Looks at all of the above.
+  const std::unique_ptr<SessionHub> hub;  // Uses all of the above.
+  LockWaitWatch lock_waits{*this};        // Looks at all of the above.
 };
 
 }  // namespace helios::compute

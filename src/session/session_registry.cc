@@ -1,4 +1,5 @@
 #include "session/engine_core.h"
+#include "session/servers/session_hub.h"
 #include "session/session_state.h"
 #include "sys/crypto.h"
 #include "sys/randomness.h"
@@ -14,11 +15,20 @@ Status TerminatedByCommand() {
 
 }  // namespace
 
+void SessionRegistry::SetServer(uint32_t server) {
+  std::lock_guard lock(mutex_);
+  server_ = server;
+}
+
 int32_t SessionRegistry::NextProcessId() {
-  while (sessions_.find(next_process_id_) != sessions_.end()) ++next_process_id_;
-  const int32_t process_id = next_process_id_++;
-  if (next_process_id_ < 1000) next_process_id_ = 1000;  // After an overflow.
-  return process_id;
+  constexpr uint32_t kFirst = 1000;
+  constexpr uint32_t kCount = (uint32_t{1} << kProcessIdBits) - kFirst;
+  while (true) {
+    const auto process_id =
+        static_cast<int32_t>((server_ << kProcessIdBits) + kFirst + process_count_);
+    process_count_ = (process_count_ + 1) % kCount;
+    if (!sessions_.contains(process_id)) return process_id;
+  }
 }
 
 int32_t SessionRegistry::Reserve() {
@@ -31,7 +41,9 @@ Status SessionRegistry::Add(SessionState* session, size_t session_count_max, int
   if (sessions_.size() >= session_count_max) {
     return Error(ErrorCode::kTooManyConnections).Message("sorry, too many clients already");
   }
-  const bool is_free = wanted > 0 && sessions_.find(wanted) == sessions_.end();
+  // An earlier engine of this server may have reserved it, under another number.
+  const bool is_free =
+      wanted > 0 && ServerOfProcess(wanted) == server_ && !sessions_.contains(wanted);
   const int32_t process_id = is_free ? wanted : NextProcessId();
   session->set_identity(process_id, sys::SecureRandom32());
   sessions_[process_id] = session;
@@ -73,10 +85,17 @@ bool SessionRegistry::TerminateByPid(int32_t process_id) {
 }
 
 void SessionRegistry::TerminateIn(Oid database, int32_t except) {
+  const auto is_there = [&](SessionState& session) {
+    return session.process_id() != except && session.database_oid() == database;
+  };
+  TerminateIf(is_there, TerminatedByCommand());
+}
+
+void SessionRegistry::TerminateIf(const std::function<bool(SessionState&)>& is_meant,
+                                  const Status& reason) {
   std::lock_guard lock(mutex_);
   for (const auto& [process_id, session] : sessions_) {
-    if (process_id == except || session->database_oid() != database) continue;
-    session->Terminate(TerminatedByCommand());
+    if (is_meant(*session)) session->Terminate(reason);
   }
 }
 

@@ -114,6 +114,8 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   void ShowUpTo(Timestamp complete);
   // Up to where all commits are visible.
   Timestamp shown() const { return oracle_->visible(); }
+  // A lease at the timestamp of a snapshot in use. Null: none is that old any more.
+  std::unique_ptr<hidb::SnapshotLease> HoldSnapshot(Timestamp timestamp);
   // The oldest moment that somebody may read at, now or later.
   Timestamp Watermark() const;
 

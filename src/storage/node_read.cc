@@ -121,6 +121,23 @@ class Lease final : public hidb::SnapshotLease {
   const Options options_;
 };
 
+// Of a snapshot that somebody else has taken.
+class LaterLease final : public hidb::SnapshotLease {
+ public:
+  LaterLease(txn::SnapshotRegistry& registry, Timestamp timestamp)
+      : registry_(registry), is_held_(registry.AcquireAt(&entry_, timestamp)) {}
+  ~LaterLease() override {
+    if (is_held_) registry_.Release(&entry_);
+  }
+  Timestamp timestamp() const override { return entry_.timestamp(); }
+  bool is_held() const { return is_held_; }
+
+ private:
+  txn::SnapshotRegistry& registry_;
+  txn::SnapshotRegistry::Entry entry_;
+  const bool is_held_;
+};
+
 // The rows of a snapshot that nobody else keeps.
 class LeasedStream final : public hidb::ScanStream {
  public:
@@ -141,6 +158,11 @@ class LeasedStream final : public hidb::ScanStream {
 
 std::unique_ptr<hidb::SnapshotLease> Node::LeaseOf(hidb::SnapshotHorizon horizon) {
   return std::make_unique<Lease>(*snapshots_, horizon, Lease::Options{});
+}
+
+std::unique_ptr<hidb::SnapshotLease> Node::HoldSnapshot(Timestamp timestamp) {
+  auto lease = std::make_unique<LaterLease>(*snapshots_, timestamp);
+  return lease->is_held() ? std::move(lease) : nullptr;
 }
 
 Result<std::unique_ptr<hidb::SnapshotLease>> Node::AcquireSnapshot(hidb::SnapshotHorizon horizon) {

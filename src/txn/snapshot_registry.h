@@ -44,6 +44,20 @@ class SnapshotRegistry {
   void AcquireShared(Entry* entry, hidb::SnapshotHorizon horizon) {
     Acquire(entry, horizon, /*is_shared=*/true);
   }
+  // Registers `entry` at a timestamp of the past. False: it is older than all snapshots in use.
+  bool AcquireAt(Entry* entry, Timestamp timestamp) {
+    const sys::MutexLock lock(mutex_);
+    HELIOS_CHECK(entry->next_ == nullptr);
+    const bool is_kept = std::ranges::any_of(heads_, [timestamp](const Entry& head) {
+      return head.next_ != &head && head.next_->timestamp_ <= timestamp;
+    });
+    if (!is_kept) return false;
+    Entry* later = heads_.back().next_;
+    while (later != &heads_.back() && later->timestamp_ < timestamp) later = later->next_;
+    entry->timestamp_ = timestamp;
+    InsertBefore(*later, entry);
+    return true;
+  }
   void Release(Entry* entry) {
     const sys::MutexLock lock(mutex_);
     HELIOS_CHECK(entry->next_ != nullptr);
@@ -88,18 +102,21 @@ class SnapshotRegistry {
     HELIOS_CHECK(entry->next_ == nullptr);
     Entry& head = heads_[(is_durable ? 0 : 1) + (is_shared ? 2 : 0)];
     entry->timestamp_ = is_shared ? NewestShared(horizon) : Newest(horizon);
-    entry->previous_ = head.previous_;
-    entry->next_ = &head;
-    head.previous_->next_ = entry;
-    head.previous_ = entry;
+    InsertBefore(head, entry);
+  }
+  void InsertBefore(Entry& next, Entry* entry) HELIOS_REQUIRES(mutex_) {
+    entry->previous_ = next.previous_;
+    entry->next_ = &next;
+    next.previous_->next_ = entry;
+    next.previous_ = entry;
     ++count_;
   }
 
   TimestampOracle& oracle_;
   mutable sys::Mutex mutex_;
   // Of the lists, each in the order of timestamps: by horizon, durable first, then those of shared
-  // snapshots.
-  std::array<Entry, 4> heads_ HELIOS_GUARDED_BY(mutex_);
+  // snapshots, then that of AcquireAt.
+  std::array<Entry, 5> heads_ HELIOS_GUARDED_BY(mutex_);
   size_t count_ HELIOS_GUARDED_BY(mutex_) = 0;
 };
 

@@ -13,6 +13,8 @@
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
 #include "session/queries/fields.h"
+#include "session/servers/all_servers.h"
+#include "session/servers/session_hub.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/setting_value.h"
 #include "session/transactions/isolation.h"
@@ -135,7 +137,7 @@ Status ImportSnapshot(SessionImpl& session, const std::string& name) {
             "REPEATABLE READ");
   }
   HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> lease,
-             session.state().core().exported_snapshots.Find(name, session.state().database_oid()));
+             FindExportedSnapshot(session.state().core(), name, session.state().database_oid()));
   txn.AdoptSnapshot(std::move(lease));
   // Plans that were made before may use indexes which became ready after the snapshot, and which
   // lack its rows. Under a generation that the settings never had, all plans are made anew.
@@ -269,7 +271,7 @@ Status RunDiscard(SessionImpl& session, const ast::DiscardStatement& statement, 
   HELIOS_TRY(ResetSetting(session.catalog(), "session_authorization"));
   session.state().settings().ResetAll();
   session.statements().clear();
-  session.state().core().advisory_locks.UnlockSession(session.process_id());
+  session.state().core().hub->UnlockSession(session.process_id());
   session.state().txn().listens.emplace_back("", false);
   session.sequences() = {};
   return DropTemporaryObjects(session.runner());

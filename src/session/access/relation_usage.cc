@@ -26,10 +26,15 @@ std::shared_ptr<RelationCounts> RelationUsage::Of(Key key) {
   return counts;
 }
 
-std::shared_ptr<const RelationCounts> RelationUsage::Find(Oid database, Oid relation) const {
+std::map<Oid, std::shared_ptr<RelationCounts>> RelationUsage::List(
+    Oid database, std::optional<Oid> relation) const {
   std::lock_guard lock(mutex_);
-  const auto found = counts_.find({database, relation});
-  return found == counts_.end() ? nullptr : found->second;
+  std::map<Oid, std::shared_ptr<RelationCounts>> listed;
+  const auto end = counts_.upper_bound({database, relation.value_or(~Oid{0})});
+  for (auto at = counts_.lower_bound({database, relation.value_or(0)}); at != end; ++at) {
+    listed.emplace(at->first.second, at->second);
+  }
+  return listed;
 }
 
 void RelationUsage::Forget(Oid database) {

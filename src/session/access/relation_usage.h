@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -50,8 +51,9 @@ class PlanUsage {
 class RelationUsage {
  public:
   PlanUsage Of(const sql::plan::Plan& plan, const catalog::Snapshot& snapshot);
-  // Null: nothing was counted.
-  std::shared_ptr<const RelationCounts> Find(Oid database, Oid relation) const;
+  // Those of one relation, or without it, of all. Relations that no plan has used are missing.
+  std::map<Oid, std::shared_ptr<RelationCounts>> List(Oid database,
+                                                      std::optional<Oid> relation) const;
   // The database is gone.
   void Forget(Oid database);
 

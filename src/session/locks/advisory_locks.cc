@@ -134,18 +134,30 @@ void AdvisoryLocks::DropIfUnused(std::map<Key, Holders>::iterator lock, int32_t 
   if (lock->second.empty()) locks_.erase(lock);
 }
 
-void AdvisoryLocks::UnlockSession(int32_t process_id) {
-  if (!is_used_.load(std::memory_order_relaxed)) return;
+bool AdvisoryLocks::UnlockSession(int32_t process_id) {
+  if (!is_used_.load(std::memory_order_relaxed)) return false;
+  bool had_any = false;
   const std::lock_guard lock(mutex_);
   for (auto entry = locks_.begin(); entry != locks_.end();) {
     const auto next = std::next(entry);
     const auto holder = entry->second.find(process_id);
     if (holder != entry->second.end()) {
+      had_any |= holder->second.session_shared > 0 || holder->second.session_exclusive > 0;
       holder->second.session_shared = holder->second.session_exclusive = 0;
       DropIfUnused(entry, process_id);
     }
     entry = next;
   }
+  released_.notify_all();
+  return had_any;
+}
+
+void AdvisoryLocks::ReleaseIf(const std::function<bool(int32_t process_id)>& is_gone) {
+  const auto is_of_gone = [&is_gone](const auto& entry) { return is_gone(entry.first); };
+  const std::lock_guard lock(mutex_);
+  std::erase_if(grants_, is_of_gone);
+  for (auto& [key, holders] : locks_) std::erase_if(holders, is_of_gone);
+  std::erase_if(locks_, [](const auto& entry) { return entry.second.empty(); });
   released_.notify_all();
 }
 

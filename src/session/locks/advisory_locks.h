@@ -42,7 +42,10 @@ class AdvisoryLocks {
   Result<bool> Lock(int32_t process_id, const Request& request);
   // Gives back one of the session's own; false: there is none.
   bool Unlock(int32_t process_id, const Key& key, bool shared);
-  void UnlockSession(int32_t process_id);
+  // The same for all of them.
+  bool UnlockSession(int32_t process_id);
+  // All locks of the processes that `is_gone` chooses, also those of their transactions.
+  void ReleaseIf(const std::function<bool(int32_t process_id)>& is_gone);
   // How many its transaction holds, and the release of those that came after a mark: for
   // savepoints. 0: of all, at the transaction's end.
   size_t Mark(int32_t process_id);
@@ -60,6 +63,8 @@ class AdvisoryLocks {
   // Takes them for a transaction that was prepared before the start.
   void Restore(TxnId prepared, const std::vector<Grant>& grants);
   void ReleasePrepared(TxnId prepared);
+  // Those that hold any.
+  std::vector<TxnId> ListPrepared();
 
   // For pg_locks, and for the search for deadlocks. The process ids of prepared transactions are
   // negative, and 0 where they are in the way of others.

@@ -74,4 +74,11 @@ void AdvisoryLocks::ReleasePrepared(TxnId prepared) {
   ReleaseTransactionTo(owner, 0);
 }
 
+std::vector<TxnId> AdvisoryLocks::ListPrepared() {
+  const std::lock_guard lock(mutex_);
+  std::vector<TxnId> listed;
+  for (const auto& [txn, process_id] : prepared_) listed.emplace_back(txn);
+  return listed;
+}
+
 }  // namespace helios::compute

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 namespace helios::compute {
 
@@ -30,6 +31,12 @@ Result<std::shared_ptr<hidb::SnapshotLease>> ExportedSnapshots::Find(const std::
         .Message("cannot import a snapshot from a different database");
   }
   return lease;
+}
+
+int32_t ExportedSnapshots::ExporterOf(const std::string& name) {
+  int32_t process_id = 0;  // Stays so unless the name begins with a number.
+  std::from_chars(name.data(), name.data() + name.size(), process_id, /*base=*/16);
+  return process_id;
 }
 
 bool ExportedSnapshots::IsExported(const std::shared_ptr<hidb::SnapshotLease>& lease) {

@@ -23,6 +23,9 @@ class ExportedSnapshots {
   // 22023: no transaction keeps a snapshot of this name. 0A000: one of another database does.
   Result<std::shared_ptr<hidb::SnapshotLease>> Find(const std::string& name, Oid database);
 
+  // The process that a name is of; 0: it is no such name.
+  static int32_t ExporterOf(const std::string& name);
+
   // Whether others may still ask for this one.
   bool IsExported(const std::shared_ptr<hidb::SnapshotLease>& lease);
 

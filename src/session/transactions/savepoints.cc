@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "session/servers/session_hub.h"
+
 namespace helios::compute {
 
 void AddSavepoint(SessionState& state, std::string name) {
@@ -28,8 +30,7 @@ void RollbackToSavepoint(SessionState& state, Portals& portals, size_t index, bo
   state.settings().RollbackTo(savepoint.settings_mark);
   state.RestoreRoles(savepoint.roles);
   if (!keeps_locks) {
-    state.core().advisory_locks.ReleaseTransactionTo(state.process_id(),
-                                                     savepoint.advisory_lock_mark);
+    state.core().hub->ReleaseTransactionTo(state.process_id(), savepoint.advisory_lock_mark);
   }
   txn.RollbackToSavepoint(index, keeps_locks);
   txn.read_only = state.settings().Bool("transaction_read_only") || state.storage().is_follower();

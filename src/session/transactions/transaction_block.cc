@@ -6,6 +6,7 @@
 
 #include "catalog/objects.h"
 #include "session/queries/portal_rows.h"
+#include "session/servers/session_hub.h"
 #include "session/transactions/isolation.h"
 #include "session/transactions/savepoints.h"
 #include "session/watching/statement_run.h"
@@ -300,12 +301,13 @@ Status TransactionBlock::Commit() {
   }
   const TraceSpan span(state_, "commit");
   const AsClient client(state_);
-  std::optional<NotificationOrder::Commit> order;
-  const Result<Timestamp> committed = CommitWrites(&order);
+  std::unique_ptr<NotifyingCommit> notifying;
+  const Result<Timestamp> committed = CommitWrites(&notifying);
   if (!committed.ok()) {
     // If it has taken place all the same, others use the tables that it has made.
     if (committed.status().Is(ErrorCode::kStatementCompletionUnknown)) {
       state_.txn().new_places.Keep();
+      if (notifying != nullptr) notifying->Doubt();
     }
     Status status = state_.cancellation().Explain(committed.status());
     Rollback();
@@ -313,24 +315,17 @@ Status TransactionBlock::Commit() {
   }
   Transaction& txn = state_.txn();
   txn.MarkFinished();
-  std::vector<Notification> notifications;
-  for (const PendingNotify& notify : txn.notifies) {
-    notifications.push_back({state_.process_id(), notify.channel, notify.payload});
-  }
   if (!txn.listens.empty()) state_.inbox().Apply(txn.listens);
   if (txn.role_change.has_value()) state_.RestoreRoles(txn.role_change->lasting);
   portals_.CloseAtCommit();
   state_.settings().Commit();
   Finish();
   state_.counts().commits.fetch_add(1, std::memory_order_relaxed);
-  if (order.has_value()) {
-    order->Deliver(*committed,
-                   [&] { state_.core().sessions.Deliver(state_.database_oid(), notifications); });
-  }
+  if (notifying != nullptr) notifying->Deliver(*committed);
   return Status::Ok();
 }
 
-Result<Timestamp> TransactionBlock::CommitWrites(std::optional<NotificationOrder::Commit>* order) {
+Result<Timestamp> TransactionBlock::CommitWrites(std::unique_ptr<NotifyingCommit>* notifying) {
   Transaction& txn = state_.txn();
   // Functions in the queries of cursors may write what is to be checked, and make more cursors.
   while (true) {
@@ -343,7 +338,16 @@ Result<Timestamp> TransactionBlock::CommitWrites(std::optional<NotificationOrder
         [this](Portal& cursor) { return KeepRows(runner_, cursor, UINT64_MAX); }));
   }
   HELIOS_TRY(EndTemporaryTables());
-  if (!txn.notifies.empty()) order->emplace(state_.core().notifications);
+  SessionHub& hub = *state_.core().hub;
+  // Others may have the session's advisory locks by now, and its snapshot may be collected.
+  HELIOS_TRY(hub.CheckLease());
+  if (!txn.notifies.empty()) {
+    std::vector<Notification> notifications;
+    for (const PendingNotify& notify : txn.notifies) {
+      notifications.push_back({state_.process_id(), notify.channel, notify.payload});
+    }
+    HELIOS_TRY(*notifying, hub.BeginNotifying(state_.database_oid(), std::move(notifications)));
+  }
   if (!txn.has_id() && txn.catalog == nullptr) return Timestamp{0};
   hidb::CommitRequest request;
   request.txn = txn.id();
@@ -426,7 +430,7 @@ void TransactionBlock::Rollback() {
 
 void TransactionBlock::Finish() {
   state_.set_txn(nullptr);
-  state_.core().advisory_locks.ReleaseTransactionTo(state_.process_id(), 0);
+  state_.core().hub->ReleaseTransactionTo(state_.process_id(), 0);
   kind_ = Kind::kNone;
   state_.settings().in_transaction = false;
 }
@@ -451,7 +455,7 @@ void TransactionBlock::FailStatement() {
   const bool has_savepoint = !txn.savepoints.empty();
   portals_.FailSince(has_savepoint ? txn.savepoints.back().first_command : 0);
   txn.ReleaseFailed();
-  state_.core().advisory_locks.ReleaseTransactionTo(
+  state_.core().hub->ReleaseTransactionTo(
       state_.process_id(), has_savepoint ? txn.savepoints.back().advisory_lock_mark : 0);
 }
 

@@ -1,11 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "session/notification_order.h"
 #include "session/queries/portals.h"
 #include "session/queries/query_runner.h"
 #include "session/session_catalog.h"
@@ -13,6 +13,8 @@
 #include "sql/ast/utility.h"
 
 namespace helios::compute {
+
+class NotifyingCommit;
 
 // Begins and ends a session's transactions: blocks from BEGIN to COMMIT with their modes and
 // savepoints, and the implicit transaction around one message or one simple query. Ending one also
@@ -98,7 +100,7 @@ class TransactionBlock {
   Result<size_t> FindSavepoint(const std::string& name);
   // All that may fail when a transaction commits. 0: it had nothing to write. Sets `order` if there
   // are notifications.
-  Result<Timestamp> CommitWrites(std::optional<NotificationOrder::Commit>* order);
+  Result<Timestamp> CommitWrites(std::unique_ptr<NotifyingCommit>* notifying);
   // All that may fail when a transaction is prepared.
   Status PrepareWrites(const std::string& gid);
   // 0A000 for what only the session knows, and could not leave behind.

@@ -7,6 +7,7 @@
 #include "catalog/objects.h"
 #include "hidb/prepared.h"
 #include "session/catalog_store.h"
+#include "session/servers/session_hub.h"
 #include "session/transactions/prepared_transactions.h"
 #include "session/transactions/transaction_block.h"
 
@@ -120,12 +121,14 @@ Status TransactionBlock::PrepareWrites(const std::string& gid) {
     return CannotPrepare("changed the schema, or truncated a table");
   }
 
-  AdvisoryLocks& advisory_locks = state_.core().advisory_locks;
+  SessionHub& hub = *state_.core().hub;
+  HELIOS_TRY(hub.CheckLease());
   PreparedNote note{.owner = state_.role(),
                     .database = state_.database_oid(),
                     .prepared_us = state_.NowMicros(),
                     .advisory_locks = {}};
-  HELIOS_TRY(note.advisory_locks, advisory_locks.HeldByTransaction(state_.process_id()));
+  HELIOS_TRY(note.advisory_locks,
+             state_.core().advisory_locks.HeldByTransaction(state_.process_id()));
   hidb::PrepareRequest request;
   request.txn = txn.id();
   request.owner = SessionState::LockOwner(/*process_id=*/0, state_.database_oid());
@@ -138,9 +141,9 @@ Status TransactionBlock::PrepareWrites(const std::string& gid) {
     request.snapshot = txn.snapshot_timestamp();
   }
   // Before others can end it: they release these locks.
-  advisory_locks.HandOver(state_.process_id(), request.txn);
+  HELIOS_TRY(hub.HandOver(state_.process_id(), request.txn));
   Status status = state_.storage().prepared().Prepare(request);
-  if (!status.ok()) advisory_locks.ReleasePrepared(request.txn);
+  if (!status.ok()) hub.ReleasePrepared(request.txn);
   return status;
 }
 

@@ -2,6 +2,7 @@
 
 #include "compute/session_impl.h"
 #include "dialect/pg/functions/session_call.h"
+#include "session/servers/session_hub.h"
 
 namespace helios::compute {
 namespace {
@@ -21,25 +22,20 @@ template <bool kTry, bool kTransaction, bool kShared>
 Status Lock(SessionCall& call) {
   // A lock of the transaction needs one that ends.
   if (kTransaction) call.session.block().EnsureTransaction();
-  EngineCore& core = call.state.core();
-  const int32_t process_id = call.state.process_id();
-  HELIOS_TRY(
-      const bool locked,
-      core.advisory_locks.Lock(
-          process_id, {.key = KeyOf(call),
-                       .shared = kShared,
-                       .of_transaction = kTransaction,
-                       .wait = !kTry,
-                       .timeout_us = call.state.settings().run().lock_timeout_us,
-                       .canceled = &call.state.canceled(),
-                       .is_in_circle = [&] { return IsInCircle(ReadWaits(core), process_id); }}));
+  const AdvisoryLocks::Request request{.key = KeyOf(call),
+                                       .shared = kShared,
+                                       .of_transaction = kTransaction,
+                                       .wait = !kTry,
+                                       .timeout_us = call.state.settings().run().lock_timeout_us,
+                                       .canceled = &call.state.canceled()};
+  HELIOS_TRY(const bool locked, call.state.core().hub->Lock(call.state.process_id(), request));
   return kTry ? call.ReturnBool(locked) : call.ReturnVoid();
 }
 
 template <bool kShared>
 Status Unlock(SessionCall& call) {
   const bool unlocked =
-      call.state.core().advisory_locks.Unlock(call.state.process_id(), KeyOf(call), kShared);
+      call.state.core().hub->Unlock(call.state.process_id(), KeyOf(call), kShared);
   if (!unlocked) {
     call.state.SendNotice(
         Notice::Severity::kWarning, "01000",
@@ -49,7 +45,7 @@ Status Unlock(SessionCall& call) {
 }
 
 Status UnlockAll(SessionCall& call) {
-  call.state.core().advisory_locks.UnlockSession(call.state.process_id());
+  call.state.core().hub->UnlockSession(call.state.process_id());
   return call.ReturnVoid();
 }
 

@@ -12,6 +12,7 @@
 #include "dialect/pg/functions/session_call.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
+#include "session/servers/all_servers.h"
 #include "sys/mutex.h"
 #include "types/array.h"
 #include "types/datetime/datetime.h"
@@ -29,7 +30,7 @@ constexpr int64_t kSleepStepMicros = 10000;
 Status BackendPid(SessionCall& call) { return call.ReturnInt4(call.state.process_id()); }
 
 Status RequireSignalRight(SessionCall& call, int32_t process_id, std::string_view verb) {
-  const Oid other = call.state.core().sessions.RoleOf(process_id);
+  HELIOS_TRY(const Oid other, FindRoleOfSession(call.state.core(), process_id));
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   if (other == kInvalidOid || call.state.IsSuperuser()) return Status::Ok();
   if (RoleOrNobody(*snapshot, other).superuser) {
@@ -49,7 +50,7 @@ Status RequireSignalRight(SessionCall& call, int32_t process_id, std::string_vie
 Status CancelBackend(SessionCall& call) {
   const int32_t pid = call.As<int32_t>(0);
   HELIOS_TRY(RequireSignalRight(call, pid, "query is being canceled"));
-  const bool found = call.state.core().sessions.CancelByPid(pid);
+  HELIOS_TRY(const bool found, CancelSession(call.state.core(), pid));
   if (!found) {
     call.state.SendNotice(Notice::Severity::kWarning, "01000",
                           fmt::format("PID {} is not a PostgreSQL backend process", pid));
@@ -60,7 +61,7 @@ Status CancelBackend(SessionCall& call) {
 Status TerminateBackend(SessionCall& call) {
   const int32_t pid = call.As<int32_t>(0);
   HELIOS_TRY(RequireSignalRight(call, pid, "process is being terminated"));
-  const bool found = call.state.core().sessions.TerminateByPid(pid);
+  HELIOS_TRY(const bool found, TerminateSession(call.state.core(), pid));
   if (!found) {
     call.state.SendNotice(Notice::Severity::kWarning, "01000",
                           fmt::format("PID {} is not a PostgreSQL backend process", pid));

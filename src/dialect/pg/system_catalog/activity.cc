@@ -1,11 +1,13 @@
 // What sessions do now: pg_stat_activity, prepared statements and cursors.
 
 #include <algorithm>
+#include <vector>
 
 #include "compute/session_impl.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
+#include "session/servers/all_servers.h"
 #include "types/array.h"
 #include "types/net.h"
 
@@ -24,7 +26,8 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
   const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
-  for (const Activity& activity : catalog.state().core().sessions.Activities()) {
+  HELIOS_TRY(const std::vector<Activity> sessions, ListActivities(catalog.state().core()));
+  for (const Activity& activity : sessions) {
     rows.Set("datid", activity.database_oid);
     rows.Set("datname", activity.database);
     rows.Set("pid", activity.process_id);
@@ -64,19 +67,19 @@ Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
   const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
-  for (const Activity& activity : catalog.state().core().sessions.Activities()) {
-    if (activity.user.empty() || (!sees_all && !own.contains(activity.role))) continue;
-    const sys::Encryption& encryption = activity.encryption;
-    rows.Set("pid", activity.process_id);
+  HELIOS_TRY(const std::vector<EncryptionRow> clients, ListEncryptions(catalog.state().core()));
+  for (const EncryptionRow& encryption : clients) {
+    if (!sees_all && !own.contains(encryption.role)) continue;
+    rows.Set("pid", encryption.process_id);
     rows.Set("ssl", !encryption.version.empty());
     if (!encryption.version.empty()) {
       rows.Set("version", encryption.version);
       rows.Set("cipher", encryption.cipher);
       rows.Set("bits", encryption.key_bits);
     }
-    if (encryption.client != nullptr && encryption.client->problem.empty()) {
-      rows.Set("client_dn", encryption.client->subject);
-      rows.Set("issuer_dn", encryption.client->issuer);
+    if (encryption.subject.has_value()) {
+      rows.Set("client_dn", *encryption.subject);
+      rows.Set("issuer_dn", encryption.issuer);
     }
     rows.End();
   }
@@ -84,14 +87,12 @@ Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows) {
 }
 
 Status FillPgStatProgressCreateIndex(SessionCatalog& catalog, SystemRowBuilder& rows) {
-  const std::vector<Activity> sessions = catalog.state().core().sessions.Activities();
+  HELIOS_TRY(const std::vector<IndexBuildRow> builds, ListIndexBuilds(catalog.state().core()));
   rows.CountFromZero();
-  for (const IndexBuilds::Build& build : catalog.state().core().index_builds.List()) {
-    const auto builder = std::ranges::find(sessions, build.process_id, &Activity::process_id);
-    if (builder == sessions.end()) continue;  // It has ended meanwhile.
+  for (const IndexBuildRow& build : builds) {
     rows.Set("pid", build.process_id);
-    rows.Set("datid", builder->database_oid);
-    rows.Set("datname", builder->database);
+    rows.Set("datid", build.database_oid);
+    rows.Set("datname", build.database);
     rows.Set("relid", build.table);
     rows.Set("index_relid", build.index);
     rows.Set("command", build.command);

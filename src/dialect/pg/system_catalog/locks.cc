@@ -3,8 +3,10 @@
 // transaction.
 
 #include <set>
+#include <vector>
 
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "session/servers/session_hub.h"
 #include "session/session_catalog.h"
 
 namespace helios::compute {
@@ -80,9 +82,9 @@ Status FillPgLocks(SessionCatalog& catalog, SystemRowBuilder& rows) {
              state.blockers.empty());
     }
   }
-  for (const AdvisoryLocks::State& state : catalog.state().core().advisory_locks.List()) {
-    AddAdvisory(rows, state);
-  }
+  HELIOS_TRY(const std::vector<AdvisoryLocks::State> advisory,
+             catalog.state().core().hub->ListLocks());
+  for (const AdvisoryLocks::State& state : advisory) AddAdvisory(rows, state);
   return Status::Ok();
 }
 

@@ -1,10 +1,12 @@
 #include "dialect/pg/system_catalog/progress.h"
 
 #include <set>
+#include <vector>
 
 #include "exec/progress.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
+#include "session/servers/all_servers.h"
 
 namespace helios::compute {
 
@@ -12,11 +14,12 @@ Status FillProgress(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
   const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
-  for (const Activity& activity : catalog.state().core().sessions.Activities()) {
-    if (activity.progress == nullptr || (!sees_all && !own.contains(activity.role))) continue;
+  HELIOS_TRY(const std::vector<ProgressRow> plans, ListProgress(catalog.state().core()));
+  for (const ProgressRow& plan : plans) {
+    if (!sees_all && !own.contains(plan.role)) continue;
     size_t number = 0;
-    for (const exec::Progress::Step& step : activity.progress->Read(catalog.state().storage())) {
-      rows.Set("pid", activity.process_id);
+    for (const exec::Progress::Step& step : plan.steps) {
+      rows.Set("pid", plan.process_id);
       rows.Set("step", ++number);
       if (step.parent.has_value()) rows.Set("parent_step", *step.parent + 1);
       rows.Set("name", step.name);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <vector>
 
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
+#include "session/servers/all_servers.h"
 #include "session/watching/statement_statistics.h"
 #include "types/datetime/epoch.h"
 #include "types/io.h"
@@ -36,16 +38,14 @@ Status FillPgStatStatements(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const auto& columns = rows.table().columns;
   const auto wal_bytes = std::ranges::find(columns, "wal_bytes", &catalog::SystemColumn::name);
   rows.CountFromZero();
-  for (const auto& totals : catalog.state().core().statement_statistics->List()) {
-    const StatementTotals::Sums sums = totals->Read();
-    if (sums.call_count == 0) continue;
-    const StatementKey& key = totals->key();
+  HELIOS_TRY(const std::vector<StatementRow> statements, SumStatements(catalog.state().core()));
+  for (const auto& [key, text, sums] : statements) {
     rows.Set("userid", key.role);
     rows.Set("dbid", key.database);
     rows.Set("toplevel", key.is_top_level);
     if (visible.Has(key.role)) {
       rows.Set("queryid", key.shape_id);
-      rows.Set("query", totals->text());
+      rows.Set("query", text);
     } else {
       rows.SetNull("queryid");
       rows.Set("query", "<insufficient privilege>");
@@ -67,7 +67,7 @@ Status FillPgStatStatements(SessionCatalog& catalog, SystemRowBuilder& rows) {
 }
 
 Status FillPgStatStatementsInfo(SessionCatalog& catalog, SystemRowBuilder& rows) {
-  const StatementStatistics::Facts facts = catalog.state().core().statement_statistics->facts();
+  HELIOS_TRY(const StatementStatistics::Facts facts, SumStatementFacts(catalog.state().core()));
   rows.Set("dealloc", facts.round_count);
   rows.Set("stats_reset", facts.reset_unix_us - kSqlEpochUnixMicros);
   rows.Set("dropped", facts.dropped_count);
@@ -78,7 +78,8 @@ Status FillPgStatStatementsInfo(SessionCatalog& catalog, SystemRowBuilder& rows)
 Status FillSlowStatements(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const VisibleRoles visible(*snapshot, catalog.role());
-  for (const SlowStatement& run : catalog.state().core().statement_statistics->ListSlow()) {
+  HELIOS_TRY(const std::vector<SlowStatement> runs, ListSlowStatements(catalog.state().core()));
+  for (const SlowStatement& run : runs) {
     if (!visible.Has(run.key.role)) continue;
     rows.Set("id", run.id);
     rows.Set("pid", run.process_id);

@@ -1,9 +1,11 @@
-// pg_stat_* and pg_statio_*: what the server has counted since it started (relation_usage.h).
+// pg_stat_* and pg_statio_*: what the servers have counted since they started (relation_usage.h).
 // Blocks and rows read are not counted: their columns are 0.
 
-#include <algorithm>
+#include <map>
+#include <vector>
 
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "session/servers/all_servers.h"
 
 namespace helios::compute {
 
@@ -44,29 +46,34 @@ void ForEachIndex(const catalog::Snapshot& snapshot, SystemRowBuilder& rows, Vis
   ForEachObject(snapshot, rows.Wanted("indexrelid"), add);
 }
 
+// Of the relation that the statement names in `column`, or of all.
+Result<std::map<Oid, RelationSums>> SumCounts(SessionCatalog& catalog, const SystemRowBuilder& rows,
+                                              std::string_view column) {
+  SessionState& state = catalog.state();
+  return SumRelationCounts(state.core(), state.database_oid(), rows.Wanted(column));
+}
+
 }  // namespace
 
 Status FillPgStatUserTables(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
-  static const RelationCounts kNothing;
+  HELIOS_TRY(auto sums, SumCounts(catalog, rows, "relid"));
   rows.CountFromZero();
   ForEachStoredTable(*snapshot, rows, [&](const catalog::Table& table) {
-    const std::shared_ptr<const RelationCounts> found =
-        catalog.state().core().usage.Find(snapshot->database(), table.oid);
-    const RelationCounts& counts = found == nullptr ? kNothing : *found;
+    const RelationSums& counts = sums[table.oid];
     rows.Set("relid", table.oid);
     rows.Set("schemaname", SchemaName(*snapshot, table.schema));
     rows.Set("relname", table.name);
-    rows.Set("seq_scan", counts.whole_scans.load(std::memory_order_relaxed));
+    rows.Set("seq_scan", counts.whole_scans);
     if (table.indexes.empty()) {
       rows.SetNull("idx_scan");
       rows.SetNull("idx_tup_fetch");
     } else {
-      rows.Set("idx_scan", counts.key_scans.load(std::memory_order_relaxed));
+      rows.Set("idx_scan", counts.key_scans);
     }
-    rows.Set("n_tup_ins", counts.inserted.load(std::memory_order_relaxed));
-    rows.Set("n_tup_upd", counts.updated.load(std::memory_order_relaxed));
-    rows.Set("n_tup_del", counts.deleted.load(std::memory_order_relaxed));
+    rows.Set("n_tup_ins", counts.inserted);
+    rows.Set("n_tup_upd", counts.updated);
+    rows.Set("n_tup_del", counts.deleted);
     if (rows.Reads("n_live_tup")) {
       rows.Set("n_live_tup", catalog.state().storage().Statistics(table.storage_id).row_count);
     }
@@ -76,10 +83,9 @@ Status FillPgStatUserTables(SessionCatalog& catalog, SystemRowBuilder& rows) {
 }
 
 Status FillPgStatUserIndexes(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  HELIOS_TRY(auto sums, SumCounts(catalog, rows, "indexrelid"));
   ForEachIndex(*catalog.Current(), rows, [&](const catalog::Index& index) {
-    const std::shared_ptr<const RelationCounts> counts =
-        catalog.state().core().usage.Find(catalog.state().database_oid(), index.oid);
-    if (counts != nullptr) rows.Set("idx_scan", counts->key_scans.load());
+    rows.Set("idx_scan", sums[index.oid].key_scans);
     rows.End();
   });
   return Status::Ok();
@@ -116,24 +122,27 @@ Status FillPgStatioSequences(SessionCatalog& catalog, SystemRowBuilder& rows) {
 }
 
 Status FillPgStatDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
-  EngineCore& core = catalog.state().core();
-  const std::vector<Activity> sessions = core.sessions.Activities();
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  std::vector<Oid> databases;
+  for (const auto& [oid, object] : snapshot->objects()) {
+    if (object->kind() == ObjectKind::kDatabase) databases.push_back(oid);
+  }
+  HELIOS_TRY(auto sums, SumDatabaseCounts(catalog.state().core(), databases));
   rows.CountFromZero();
-  for (const auto& [oid, object] : catalog.Current()->objects()) {
-    if (object->kind() != ObjectKind::kDatabase) continue;
-    const std::shared_ptr<const DatabaseCounts> counts = core.databases.CountsOf(oid);
+  for (const Oid oid : databases) {
+    const DatabaseSums& counts = sums[oid];
     rows.Set("datid", oid);
-    rows.Set("datname", object->name);
-    rows.Set("numbackends", std::ranges::count(sessions, oid, &Activity::database_oid));
-    rows.Set("xact_commit", counts->commits.load());
-    rows.Set("xact_rollback", counts->rollbacks.load());
-    rows.Set("tup_returned", counts->returned_rows.load());
-    rows.Set("tup_fetched", counts->returned_rows.load());
-    rows.Set("tup_inserted", counts->inserted_rows.load());
-    rows.Set("tup_updated", counts->updated_rows.load());
-    rows.Set("tup_deleted", counts->deleted_rows.load());
-    rows.Set("deadlocks", counts->deadlocks.load());
-    rows.Set("sessions", counts->sessions.load());
+    rows.Set("datname", snapshot->Find(oid)->name);
+    rows.Set("numbackends", counts.backends);
+    rows.Set("xact_commit", counts.commits);
+    rows.Set("xact_rollback", counts.rollbacks);
+    rows.Set("tup_returned", counts.returned_rows);
+    rows.Set("tup_fetched", counts.returned_rows);
+    rows.Set("tup_inserted", counts.inserted_rows);
+    rows.Set("tup_updated", counts.updated_rows);
+    rows.Set("tup_deleted", counts.deleted_rows);
+    rows.Set("deadlocks", counts.deadlocks);
+    rows.Set("sessions", counts.sessions);
     rows.End();
   }
   return Status::Ok();

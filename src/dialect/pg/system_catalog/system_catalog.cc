@@ -12,6 +12,7 @@
 #include "dialect/pg/system_catalog/large_objects.h"
 #include "dialect/pg/system_catalog/progress.h"
 #include "dialect/pg/system_catalog/ranges.h"
+#include "dialect/pg/system_catalog/sql_servers.h"
 #include "dialect/pg/system_catalog/statement_views.h"
 #include "dialect/pg/system_catalog/text_search.h"
 #include "session/access/privileges.h"
@@ -83,6 +84,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_stat_activity", FillPgStatActivity},
       {"pg_stat_statements", FillPgStatStatements},
       {"pg_stat_statements_info", FillPgStatStatementsInfo},
+      {"helios_sql_servers", FillSqlServers},
       {"helios_slow_statements", FillSlowStatements},
       {"helios_alerts", FillFromServerForMonitors},
       {"helios_machines", FillFromServerForMonitors},

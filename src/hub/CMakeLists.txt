@@ -1,0 +1,1 @@
+helios_module(NAME hub DEPS base sys rpc)
