@@ -36,7 +36,7 @@ Status Send(rpc::Channel& channel, FrameKind kind, std::string_view body) {
 bool IsKeyFile(std::string_view name) { return name.substr(1) == sys::KeyRing::kFileName; }
 
 Status SendFile(rpc::Channel& channel, const std::string& root, const std::string& name,
-                const sys::KeyRing* keys) {
+                const sys::KeyRing* keys, const CopyPacer& pace) {
   if (IsKeyFile(name)) return Status::Ok();
   HELIOS_TRY(const auto file, sys::CipherFile::OpenForRead(root + name, keys));
   HELIOS_TRY(Send(channel, FrameKind::kFile, name));
@@ -45,18 +45,19 @@ Status SendFile(rpc::Channel& channel, const std::string& root, const std::strin
     part.resize(std::min<uint64_t>(kPartBytes, file->size() - at));
     HELIOS_TRY(file->ReadAt(at, part.size(), part.data()));
     HELIOS_TRY(Send(channel, FrameKind::kFileBytes, part));
+    if (pace != nullptr) HELIOS_TRY(pace(part.size()));
   }
   return Status::Ok();
 }
 
 // Sends all files below root + name. The receiver gets their names without `root`.
 Status SendTree(rpc::Channel& channel, const std::string& root, const std::string& name,
-                const sys::KeyRing* keys) {
+                const sys::KeyRing* keys, const CopyPacer& pace) {
   HELIOS_TRY(const bool is_directory, sys::IsDirectory(root + name));
-  if (!is_directory) return SendFile(channel, root, name, keys);
+  if (!is_directory) return SendFile(channel, root, name, keys, pace);
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(root + name));
   for (const std::string& inner : names) {
-    HELIOS_TRY(SendTree(channel, root, name + "/" + inner, keys));
+    HELIOS_TRY(SendTree(channel, root, name + "/" + inner, keys, pace));
   }
   return Status::Ok();
 }
@@ -76,18 +77,18 @@ Status MakeParents(const std::string& root, std::string_view name) {
 }  // namespace
 
 Status SendCopy(kv::KvStore& store, const std::string& directory, const kv::Encryption* encryption,
-                rpc::Channel& channel) {
+                rpc::Channel& channel, const CopyPacer& pace) {
   HELIOS_TRY(sys::RemoveTree(Outgoing(directory)));
   HELIOS_TRY(store.TakeBackup({.directory = Outgoing(directory)}));
   HELIOS_TRY(const auto keys, kv::LoadKeys(Outgoing(directory), encryption));
-  const Status sent = SendTree(channel, Outgoing(directory), "", keys.get());
+  const Status sent = SendTree(channel, Outgoing(directory), "", keys.get(), pace);
   (void)sys::RemoveTree(Outgoing(directory)).ok();
   HELIOS_TRY(sent);
   return Send(channel, FrameKind::kDone, "");
 }
 
 Status FetchCopy(rpc::Channel& channel, const std::string& directory,
-                 const kv::Encryption* encryption) {
+                 const kv::Encryption* encryption, const CopyPacer& pace) {
   const std::string incoming = Incoming(directory);
   HELIOS_TRY(sys::RemoveTree(incoming));
   HELIOS_TRY(sys::CreateDirectory(incoming));
@@ -102,6 +103,7 @@ Status FetchCopy(rpc::Channel& channel, const std::string& directory,
       HELIOS_TRY(file, sys::CipherFile::Create(incoming + "/backup" + frame.body, keys.get()));
     } else if (frame.kind == static_cast<uint8_t>(FrameKind::kFileBytes) && file != nullptr) {
       HELIOS_TRY(file->Append(frame.body));
+      if (pace != nullptr) HELIOS_TRY(pace(frame.body.size()));
     } else {
       return Error(ErrorCode::kProtocolViolation).Message("a copy of the data was broken off");
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -24,12 +25,15 @@ namespace helios::cluster {
 // Each member has keys of its own, or none: `encryption` may be null. The sender decrypts the files
 // as it sends them, and the receiver encrypts them before they reach its disk.
 
+// As GroupOptions::pace; null: at full speed.
+using CopyPacer = std::function<Status(size_t byte_count)>;
+
 // Answers kFetchCopy. `directory` is the sender's data directory.
 Status SendCopy(kv::KvStore& store, const std::string& directory, const kv::Encryption* encryption,
-                rpc::Channel& channel);
+                rpc::Channel& channel, const CopyPacer& pace = nullptr);
 // Fetches a copy and stores it beside the data in `directory`.
 Status FetchCopy(rpc::Channel& channel, const std::string& directory,
-                 const kv::Encryption* encryption);
+                 const kv::Encryption* encryption, const CopyPacer& pace = nullptr);
 // The newest entry that is applied in the copy. Requires: FetchCopy was OK.
 Result<raft::Position> ReadCopyEnd(const std::string& directory,
                                    const std::shared_ptr<kv::Encryption>& encryption);

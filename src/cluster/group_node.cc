@@ -8,6 +8,7 @@
 #include "cluster/joining.h"
 #include "cluster/timing.h"
 #include "cluster/wire.h"
+#include "rpc/routes.h"
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/metrics.h"
@@ -23,6 +24,8 @@ constexpr int64_t kCheckIntervalUs = sys::kMicrosPerSecond / 10;
 constexpr int64_t kReleasePauseUs = 1'000;
 // Within this time a member that comes back hears from its leader, or that it has been replaced.
 constexpr int64_t kFirstWordUs = 2 * sys::kMicrosPerSecond;
+// A machine has many logs, and each travels with the copies of its group.
+constexpr uint64_t kMachineLogBytesMin = uint64_t{8} << 20;
 // Where the log begins in a group whose founder brought data along.
 constexpr raft::Position kBehindData{1, 1};
 
@@ -50,12 +53,12 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
     self_ = stored.own().address;
     const sys::MutexLock lock(membership_mutex_);
     membership_ = std::move(stored);
-  } else if (is_joining) {
+  } else if (is_joining || options_.routes != nullptr) {
     self_ = options_.self;
   } else {
     HELIOS_TRY(self_, FindOwnAddress(options_));
   }
-  HELIOS_TRY(const rpc::Address own, rpc::ParseAddress(self_));
+  HELIOS_TRY(const rpc::Address own, rpc::ParseAddress(rpc::WithoutRoute(self_)));
   if (tls_ == nullptr && !sys::IsLoopbackHost(own.host)) {
     return ConfigError()
         .Message("a group over a network needs --group-secret-file")
@@ -68,16 +71,15 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
     newer_membership_ = std::move(newer);
     has_event_ = true;
   });
-  HELIOS_TRY(acceptor_, rpc::Acceptor::Open(self_, tls_.get(), [this](rpc::Channel& channel) {
-               ServeChannel(channel);
-             }));
+  HELIOS_TRY(Listen());
   if (is_joining) {
-    HELIOS_TRY(Membership joined, JoinGroup({.group_member = options_.join,
+    HELIOS_TRY(Membership joined, JoinGroup({.group_members = options_.join,
                                              .self = self_,
                                              .directory = options_.directory,
                                              .is_witness = !options_.witness.empty(),
                                              .tls = tls_.get(),
-                                             .encryption = options_.encryption},
+                                             .encryption = options_.encryption,
+                                             .pace = options_.pace},
                                             stop));
     const sys::MutexLock lock(membership_mutex_);
     membership_ = std::move(joined);
@@ -102,7 +104,18 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
   AddMetrics();
   thread_ = sys::Thread("group role", [this] { Run(); });
   if (is_witness()) host_.OnReady();
-  if (is_joining) HELIOS_TRY(BecomeVoter(membership(), options_.replace, tls_.get(), stop));
+  // On a machine, the leader gives it its vote: Steer.
+  if (!is_joining || options_.routes != nullptr) return Status::Ok();
+  return BecomeVoter(membership(), options_.replace, tls_.get(), stop);
+}
+
+Status GroupNode::Listen() {
+  const auto serve = [this](rpc::Channel& channel) { ServeChannel(channel); };
+  if (options_.routes != nullptr) {
+    options_.routes->Add(options_.route, serve);
+    return Status::Ok();
+  }
+  HELIOS_TRY(acceptor_, rpc::Acceptor::Open(self_, tls_.get(), serve));
   return Status::Ok();
 }
 
@@ -177,6 +190,7 @@ Status GroupNode::OpenReplication() {
   options.witnesses = known.Ids(/*only_witnesses=*/true);
   options.seed = sys::SecureRandom64();
   options.log_bytes_max = options_.log_bytes;
+  if (options_.routes != nullptr) options.log_bytes_min = kMachineLogBytesMin;
   options.log_bytes_min = std::min(options.log_bytes_min, options.log_bytes_max / 4);
   options.send = [this](raft::Message message) { transport_->Send(message); };
   options.knows_parts = [this] { return transport_->AllKnowParts(); };
@@ -221,11 +235,12 @@ GroupNode::~GroupNode() {
   changed_.notify_all();
   thread_.Join();
   // So the others need not wait until they miss their leader.
-  if (const auto open = replication(); open != nullptr) {
+  if (const auto open = replication(); open != nullptr && membership().members.size() > 1) {
     (void)open->member->GiveLead(DeadlineAfter(kTransferTimeoutUs));
   }
   sys::Metrics().RemoveCallbacks(this);
   if (acceptor_ != nullptr) acceptor_->Stop();
+  if (options_.routes != nullptr) options_.routes->Remove(options_.route);
   CloseReplication();
   transport_.reset();
 }
@@ -355,7 +370,7 @@ void GroupNode::ChangeRole(const raft::MemberStatus& status) {
   has_engine_ = true;
   host_.OnReady();
   sys::Log(sys::LogLevel::kInfo, leads_ ? "this server leads its group" : "this server follows",
-           {{"term", term_}});
+           {{"term", term_}, {"member", self_}});
 }
 
 void GroupNode::CloseEngine(const Status& reason) {
@@ -375,7 +390,7 @@ void GroupNode::CopyData(raft::MemberId leader) {
   const auto fetch = [&]() -> Result<raft::Position> {
     HELIOS_TRY(const auto channel,
                rpc::Channel::Connect(from->address, tls_.get(), DeadlineAfter(kCopyTimeoutUs)));
-    HELIOS_TRY(FetchCopy(*channel, options_.directory, options_.encryption.get()));
+    HELIOS_TRY(FetchCopy(*channel, options_.directory, options_.encryption.get(), options_.pace));
     return ReadCopyEnd(options_.directory, options_.encryption);
   };
   const auto copy_end = fetch();

@@ -13,6 +13,7 @@
 #include "cluster/membership.h"
 #include "cluster/transport.h"
 #include "hidb/replication.h"
+#include "placement/messages.h"
 #include "raft/member.h"
 #include "rpc/acceptor.h"
 #include "storage/data_store.h"
@@ -46,6 +47,23 @@ class GroupNode {
   // Why this server takes no writes; empty: it does.
   std::string WriteObstacle() const;
 
+  // --- of a member on a machine (group_steering.cc). Members are named by their machines.
+  // Fills in what the group knows. Calls come one at a time.
+  void Report(placement::CopyReport* report);
+  // As raft::MemberStatus counts them, since the data were opened.
+  struct Proposals {
+    uint64_t count = 0;
+    uint64_t us = 0;
+  };
+  Proposals proposals() const;
+  // At the leader: takes the next step so that `add` votes and `remove` is no member. Either may be
+  // empty. True: the next step is to hand the lead over. Calls come one at a time.
+  Result<bool> Steer(const std::string& add, const std::string& remove);
+  // Whether this member leads, and another one could at once.
+  bool HasSuccessor() const;
+  // True: this member leads no more. `successor` may be empty.
+  bool HandOver(const std::string& successor);
+
  private:
   // The data, and what replicates them. All of it is opened anew when a copy replaces the data.
   struct Replication {
@@ -62,6 +80,8 @@ class GroupNode {
 
   GroupNode(const GroupOptions& options, Host& host);
   Status Start(const std::atomic<bool>& stop);
+  Status Listen();
+  std::string AddressOn(const std::string& machine) const;
   Status BootstrapGroup(const std::atomic<bool>& stop);
   Status OpenReplication();
   Status BeginLog(kv::KvStore& store) const;
@@ -102,8 +122,9 @@ class GroupNode {
   std::string self_;                      // This server's address.
   std::atomic<bool> is_witness_{false};
 
-  // Locked in this order: copy_mutex_, membership_mutex_, mutex_.
-  sys::Mutex copy_mutex_;  // Held while a copy is sent.
+  // Locked in this order: copy_mutex_ or change_mutex_, membership_mutex_, mutex_.
+  sys::Mutex change_mutex_;  // Held while the next membership is made from the present one.
+  sys::Mutex copy_mutex_;    // Held while a copy is sent.
   mutable sys::Mutex membership_mutex_;
   Membership membership_ HELIOS_GUARDED_BY(membership_mutex_);
   mutable sys::Mutex mutex_;
@@ -132,8 +153,12 @@ class GroupNode {
   int64_t next_broadcast_us_ = 0;
   int64_t started_us_ = 0;
 
+  // The end of the log at the last Report, and at the last Steer: who has that has caught up.
+  uint64_t reported_end_ = 0;
+  uint64_t steered_end_ = 0;
+
   std::unique_ptr<Transport> transport_;
-  std::unique_ptr<rpc::Acceptor> acceptor_;
+  std::unique_ptr<rpc::Acceptor> acceptor_;  // Null on a machine.
   sys::Thread thread_;
 };
 

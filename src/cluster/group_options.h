@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,10 @@
 namespace helios::kv {
 class Encryption;
 }  // namespace helios::kv
+
+namespace helios::rpc {
+class Routes;
+}  // namespace helios::rpc
 
 namespace helios::cluster {
 
@@ -22,12 +27,18 @@ struct GroupOptions {
   std::string self;              // This server's address. Empty: the one that it can listen on.
   std::optional<uint16_t> port;  // Of that address.
   std::string secret_file;       // Empty: no encryption, for a group on one machine only.
-  std::string join;              // Address of any member of a group that this server shall join.
-  std::string replace;           // Address of the member that it replaces there; empty: none.
-  bool has_catalog = true;       // False in a data group.
+  std::string join;  // Addresses, with commas, of members of a group that this server shall join.
+  std::string replace;      // Address of the member that it replaces there; empty: none.
+  bool has_catalog = true;  // False in a data group.
   uint64_t log_bytes = uint64_t{1} << 30;      // Kept for members that are away.
   size_t storage_bytes = 0;                    // Memory for caches and write buffers.
   std::shared_ptr<kv::Encryption> encryption;  // Of this server's files. Null: they are plain.
+
+  // --- of a member on a machine, whose addresses end in the route
+  rpc::Routes* routes = nullptr;  // Of the machine's port; they outlive the member.
+  std::string route;              // The name of the group.
+  // Gets the size of each part of a copy of the data, and may wait. An error ends the copying.
+  std::function<Status(size_t byte_count)> pace;
 };
 
 }  // namespace helios::cluster

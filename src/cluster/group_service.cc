@@ -165,8 +165,8 @@ void GroupNode::ServeCopy(rpc::Channel& channel) {
   if (open == nullptr || is_witness()) return;
   // The receiver gets from the log what comes after the copy.
   open->member->KeepLogFrom(std::max<uint64_t>(open->member->status().applied.index, 1));
-  const Status sent =
-      SendCopy(open->data->store(), options_.directory, options_.encryption.get(), channel);
+  const Status sent = SendCopy(open->data->store(), options_.directory, options_.encryption.get(),
+                               channel, options_.pace);
   {
     const sys::MutexLock lock(mutex_);
     log_is_kept_until_us_ = MonotonicUs() + kCatchUpUs;
@@ -211,7 +211,8 @@ Result<rpc::Frame> GroupNode::AnswerJoin(const rpc::Frame& question, raft::Membe
 
 Result<rpc::Frame> GroupNode::AddMember(const std::string& address, bool is_witness,
                                         raft::Member& member) {
-  HELIOS_TRY(rpc::ParseAddress(address));
+  HELIOS_TRY(rpc::ParseAddress(rpc::WithoutRoute(address)));
+  const sys::MutexLock changing(change_mutex_);
   const Membership now = membership();
   const GroupMember* const known = now.FindByAddress(address);
   bool has_voted = false;

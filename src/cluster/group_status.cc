@@ -61,11 +61,14 @@ std::string GroupNode::WriteObstacle() const {
 }
 
 void GroupNode::AddMetrics() {
-  const auto add = [this](const char* name, const char* help, auto value) {
-    sys::Metrics().AddCallback(name, help, this, [this, value]() -> double {
+  sys::MetricLabels labels;
+  if (!options_.route.empty()) labels.emplace_back("group", options_.route);
+  const auto add = [this, &labels](const char* name, const char* help, auto value) {
+    const auto read = [this, value]() -> double {
       const std::shared_ptr<Replication> open = replication();
       return open == nullptr ? 0 : static_cast<double>(value(open->member->status()));
-    });
+    };
+    sys::Metrics().AddCallback(name, help, this, read, labels);
   };
   using Status = const raft::MemberStatus&;
   add("heliosdb_group_leads", "1 while this server leads its group",
@@ -73,7 +76,7 @@ void GroupNode::AddMetrics() {
   add("heliosdb_group_has_leader", "1 while this server knows of a leader",
       [](Status status) { return status.leader != 0 ? 1 : 0; });
   add("heliosdb_group_degraded", "1 while commits go on without a second copy of the data",
-      [](Status status) { return status.is_degraded ? 1 : 0; });
+      [](Status status) { return status.is_degraded && !status.peers.empty() ? 1 : 0; });
   add("heliosdb_group_term", "Rises with each election", [](Status status) { return status.term; });
   add("heliosdb_group_written_position", "Newest record of the shared log here",
       [](Status status) { return status.last.index; });
@@ -85,7 +88,8 @@ void GroupNode::AddMetrics() {
         for (const raft::MemberStatus::Peer& peer : status.peers) {
           if (!peer.is_witness) copied = std::max(copied, peer.matched);
         }
-        return status.role == raft::Role::kLeader ? status.last.index - copied : 0;
+        const bool has_copies = status.role == raft::Role::kLeader && !status.peers.empty();
+        return has_copies ? status.last.index - copied : 0;
       });
 }
 

@@ -1,5 +1,7 @@
 #include "cluster/joining.h"
 
+#include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "cluster/data_copy.h"
@@ -42,8 +44,11 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
   HELIOS_TRY(
       storage::DataStore::Open({.directory = request.directory, .encryption = request.encryption})
           .status());
-  std::string leader = request.group_member;
+  std::string_view untried;
   while (!stop.load()) {
+    if (untried.empty()) untried = request.group_members;
+    std::string leader(untried.substr(0, untried.find(',')));
+    untried.remove_prefix(std::min(leader.size() + 1, untried.size()));
     const auto join = [&]() -> Result<Membership> {
       HELIOS_TRY(
           const rpc::Frame answer,
@@ -57,7 +62,7 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
       sys::Log(sys::LogLevel::kInfo, "copying the data of the group", {{"from", leader}});
       HELIOS_TRY(const auto channel,
                  rpc::Channel::Connect(leader, request.tls, DeadlineAfter(kAskTimeoutUs)));
-      HELIOS_TRY(FetchCopy(*channel, request.directory, request.encryption.get()));
+      HELIOS_TRY(FetchCopy(*channel, request.directory, request.encryption.get(), request.pace));
       HELIOS_TRY(ScheduleCopy(request.directory, {}));
       HELIOS_TRY(membership.Store(request.directory));
       return membership;
@@ -66,7 +71,6 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
     if (joined.ok() || joined.status().Is(ErrorCode::kConfigFileError)) return joined;
     sys::Log(sys::LogLevel::kInfo, "waiting for the group",
              {{"reason", joined.status().info().message}});
-    leader = request.group_member;
     Pause(kPauseUs);
   }
   return Stopped();

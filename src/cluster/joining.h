@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/status.h"
+#include "cluster/data_copy.h"
 #include "cluster/membership.h"
 #include "kv/open.h"
 #include "sys/tls.h"
@@ -14,12 +15,13 @@ namespace helios::cluster {
 // How a server gets into a group that exists already. It becomes a member first and copies the
 // data. It votes only after that, since until then it could not replace anybody.
 struct JoinRequest {
-  std::string group_member;  // The address of any member. It knows the leader.
-  std::string self;          // This server's address, for the other members.
-  std::string directory;     // Holds no data yet.
-  bool is_witness = false;   // Then it copies no data.
+  std::string group_members;  // Addresses with commas between them. Any member knows the leader.
+  std::string self;           // This server's address, for the other members.
+  std::string directory;      // Holds no data yet.
+  bool is_witness = false;    // Then it copies no data.
   const sys::TlsContext* tls = nullptr;
   std::shared_ptr<kv::Encryption> encryption;  // Of this server's files. Null: they are plain.
+  CopyPacer pace;
 };
 
 // Makes this server a member and copies the data. Tries again until `stop` turns true. F0000: the
