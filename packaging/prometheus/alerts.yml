@@ -40,6 +40,11 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "A member is missing: one more loss stops the group."}
+      - alert: HeliosDBMachineDown
+        expr: heliosdb_cluster_machines_down > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A machine of the cluster does not report."}
       - alert: HeliosDBDiskFills
         expr: heliosdb_storage_free_disk_bytes < 0.1 * heliosdb_storage_disk_bytes
         for: 5m

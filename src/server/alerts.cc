@@ -30,6 +30,8 @@ constexpr AlertRule kAlertRules[] = {
      "Commits have waited for the archive for more than a minute."},
     {"HeliosDBGroupDegraded", "warning", "heliosdb_group_degraded", '>', 0, "",
      "A member is missing: one more loss stops the group."},
+    {"HeliosDBMachineDown", "warning", "heliosdb_cluster_machines_down", '>', 0, "",
+     "A machine of the cluster does not report."},
     {"HeliosDBDiskFills", "warning", "heliosdb_storage_free_disk_bytes", '<', 0.1,
      "heliosdb_storage_disk_bytes", "Less than a tenth of the disk is free."},
     {"HeliosDBOldSnapshot", "warning", "heliosdb_storage_oldest_snapshot_age_seconds", '>', 3600,

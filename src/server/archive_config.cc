@@ -71,10 +71,10 @@ Status CheckArchive(ServerConfig* config) {
     }
     return Status::Ok();
   }
-  const bool has_groups =
-      config->only_stores || config->only_metadata || !config->data_groups.empty() ||
-      sys::PathExists(config->data_dir + "/CLUSTER") || std::getenv("HELIOSDB_GROUPS") != nullptr ||
-      std::getenv("HELIOSDB_SHARDS") != nullptr;
+  const bool has_groups = config->only_stores || HasDataGroups(*config) ||
+                          sys::PathExists(config->data_dir + "/CLUSTER") ||
+                          std::getenv("HELIOSDB_GROUPS") != nullptr ||
+                          std::getenv("HELIOSDB_SHARDS") != nullptr;
   if (has_groups) {
     return Error(ErrorCode::kConfigFileError)
         .Message("an archive is not supported in a cluster with data groups")

@@ -24,10 +24,10 @@ constexpr std::string_view kSettingsOfSql[] = {
     "socket_dir", "unix_socket_permissions", "auth.", "tls.", "threads", "limits.", "settings"};
 
 Status CheckStorageRole(ServerConfig* config) {
-  if (config->group == 0 || config->cluster.empty()) {
+  if (config->cluster.empty()) {
     return Invalid()
-        .Message("the role storage needs --group and --cluster")
-        .Hint("As in: --roles storage --group g2 --cluster db1:7432, where db1 runs SQL.");
+        .Message("the role storage needs --cluster")
+        .Hint("As in: --roles storage --cluster db1:7432, where db1 belongs to group 0.");
   }
   if (!config->data_groups.empty()) {
     return Invalid().Message("--data-group is for the servers that run SQL, not for data groups");
@@ -106,6 +106,7 @@ Result<std::map<uint32_t, std::vector<std::string>>> ParseDataGroups(std::string
 }
 
 Status CheckCluster(ServerConfig* config) {
+  HELIOS_TRY(CheckMachine(config));
   if (config->only_stores) return CheckStorageRole(config);
   if (config->only_computes) return CheckComputeRole(*config);
   if (config->only_metadata) HELIOS_TRY(CheckMetadataRole(config));
@@ -123,6 +124,15 @@ bool IsMember(const ServerConfig& config) {
          sys::PathExists(config.data_dir + "/GROUP");
 }
 
+Result<std::string> ReachableAddress(const ServerConfig& config,
+                                     const std::vector<std::string>& others) {
+  std::string address = OwnAddress(config);
+  if (!IsLocal(address) || std::ranges::all_of(others, IsLocal)) return address;
+  return Invalid()
+      .Message("{} cannot reach this server at {}", fmt::join(others, ","), address)
+      .Hint("--group-self says what its address is for other servers, as db1:7432.");
+}
+
 Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig& config) {
   if (config.only_computes) {
     if (config.group_secret_file.empty() && !std::ranges::all_of(config.cluster, IsLocal)) {
@@ -138,23 +148,20 @@ Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig
   }
   // A directory that belongs to a cluster does so whatever the options say: tables in other groups
   // would look empty.
-  const bool has_groups = config.only_stores || config.only_metadata ||
-                          !config.data_groups.empty() ||
-                          sys::PathExists(config.data_dir + "/CLUSTER");
+  const bool has_groups =
+      config.only_stores || HasDataGroups(config) || sys::PathExists(config.data_dir + "/CLUSTER");
   if (!has_groups) return std::unique_ptr<cluster::ClusterLink>();
   cluster::ClusterOptions options{.directory = config.data_dir,
                                   .group = config.group,
                                   .groups = config.data_groups,
                                   .lost_data = config.lost_data,
-                                  .secret_file = config.group_secret_file};
+                                  .secret_file = config.group_secret_file,
+                                  .placement = config.machine.placement};
   if (config.only_stores) options.groups = {{0, config.cluster}};
   if (!IsMember(config)) {
     options.address = OwnAddress(config);
     for (const auto& [group, servers] : options.groups) {
-      if (!IsLocal(options.address) || std::ranges::all_of(servers, IsLocal)) continue;
-      return Invalid()
-          .Message("{} cannot reach this server at {}", fmt::join(servers, ","), options.address)
-          .Hint("--group-self says what its address is for other servers, as db1:7432.");
+      HELIOS_TRY(ReachableAddress(config, servers));
     }
   }
   return cluster::ClusterLink::Open(std::move(options));

@@ -23,6 +23,9 @@ Status CheckCluster(ServerConfig* config);
 
 // Whether other servers hold the same data as this one.
 bool IsMember(const ServerConfig& config);
+// Of a server that is no member of a group with copies. F0000 if `others` could not reach it there.
+Result<std::string> ReachableAddress(const ServerConfig& config,
+                                     const std::vector<std::string>& others);
 // The way to the other groups. Null: there are none.
 Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig& config);
 // The data groups as SQL names them.

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "server/backup_command.h"
+#include "server/cluster_command.h"
 #include "server/config.h"
 #include "server/demo/demo.h"
 #include "server/start.h"
@@ -167,7 +168,8 @@ int Refuse(const CLI::App& app, const CLI::ParseError& failure) {
 
 int RefuseCommand(std::string_view command) {
   std::string hint =
-      "The commands are start, sql, demo, backup, restore and version; see heliosdb --help.";
+      "The commands are start, sql, demo, backup, restore, cluster and version; see heliosdb "
+      "--help.";
   constexpr std::string_view kSignals[] = {"stop", "restart", "reload", "status"};
   if (std::ranges::find(kSignals, command) != std::end(kSignals)) {
     hint +=
@@ -185,6 +187,8 @@ int RunCommandLine(int argc, char** argv) {
   // The shell reads its options itself: they are those of psql.
   if (argc > 1 && std::string_view(argv[1]) == "sql") return shell::ShellMain(argc - 1, argv + 1);
   if (argc > 1 && std::string_view(argv[1]) == "backup") return Backup(argc - 1, argv + 1);
+  if (argc > 1 && std::string_view(argv[1]) == "cluster")
+    return RunClusterCommand(argc - 1, argv + 1);
   constexpr std::string_view kCommands[] = {"start", "sql", "demo", "backup", "restore", "version"};
   if (argc > 1 && argv[1][0] != '-' &&
       std::ranges::find(kCommands, std::string_view(argv[1])) == std::end(kCommands)) {
@@ -204,6 +208,7 @@ int RunCommandLine(int argc, char** argv) {
       app.add_subcommand("restore", "Make a data directory from a backup or an archive");
   RestoreOrder order;
   AddRestoreOptions(restore, &order);
+  app.add_subcommand("cluster", "Show and change a cluster's machines (heliosdb cluster --help)");
   CLI::App* const version = app.add_subcommand("version", "Print the version");
   std::map<std::string, std::vector<std::string>> texts;
   AddSettings(start, &texts);

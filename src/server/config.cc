@@ -403,6 +403,7 @@ const std::vector<Setting>& AllSettings() {
     std::vector<Setting> all = MakeSettings();
     AddWatchSettings(&all);
     std::ranges::copy(LoginSettings(), std::back_inserter(all));
+    AddMachineSettings(&all);
     AddArchiveSettings(&all);
     AddEncryptionSettings(&all);
     return all;
@@ -494,8 +495,7 @@ Status CheckGroup(const ServerConfig& config) {
         "--witness beside --group-join says that this server is one, and repeats --group-self");
   }
   if (members.empty()) {
-    const bool has_groups =
-        config.only_stores || config.only_metadata || !config.data_groups.empty();
+    const bool has_groups = config.only_stores || HasDataGroups(config);
     if (config.group_witness.empty() && (has_groups || config.group_self.empty())) {
       return Status::Ok();
     }

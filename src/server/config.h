@@ -12,6 +12,7 @@
 #include "server/archive_config.h"
 #include "server/encryption_config.h"
 #include "server/login_config.h"
+#include "server/machine_config.h"
 #include "server/watch_config.h"
 #include "session/settings/server_settings.h"
 #include "sys/log.h"
@@ -59,6 +60,7 @@ struct ServerConfig {
   std::vector<std::string> cluster;  // Of a server outside of group 0: the addresses of that.
   std::string lost_data;  // Of a data group: the name of data that it had and that are gone.
   std::map<uint32_t, std::vector<std::string>> data_groups;  // Of those: addresses, by number.
+  MachineConfig machine;
   AuthSetting auth = AuthSetting::kScram;
   LoginConfig logins;
   std::string superuser_password_file;

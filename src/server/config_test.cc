@@ -152,7 +152,7 @@ TEST(Config, OptionErrors) {
   EXPECT_EQ(OptionError("--oracle-port", "1521"),
             "--oracle-port: this version does not serve the Oracle protocol");
   EXPECT_EQ(OptionError("--oracle-port", "off"), "");
-  EXPECT_EQ(OptionError("--roles", "storage"), "the role storage needs --group and --cluster");
+  EXPECT_EQ(OptionError("--roles", "storage"), "the role storage needs --cluster");
   EXPECT_EQ(OptionError("--roles", "king"), "--roles: unknown role \"king\"");
   EXPECT_EQ(OptionError("--auth", "md5"), "--auth: \"md5\" is not one of: scram, trust");
   EXPECT_EQ(OptionError("--threads", "0"), "--threads: 0 is not between 1 and 1024");

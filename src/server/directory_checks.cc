@@ -49,7 +49,19 @@ Status DescribeStart(Status status, const std::string& directory) {
 // A directory without data of ours may hold what a first start that was interrupted left there, a
 // certificate and a password put there for it, and nothing else: it is somebody else's.
 Status RefuseForeignDirectory(const ServerConfig& config) {
-  if (sys::PathExists(config.data_dir + "/FORMAT")) return Status::Ok();
+  const bool has_store = sys::PathExists(config.data_dir + "/FORMAT");
+  const bool has_groups = sys::PathExists(config.data_dir + "/groups");
+  if (config.machine.is_machine && has_store) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("data directory \"{}\" is not that of a machine", config.data_dir)
+        .Hint("A server of one data group needs --group. A new machine needs an empty directory.");
+  }
+  if (!config.machine.is_machine && sys::PathExists(config.data_dir + "/MACHINE")) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("data directory \"{}\" is that of a machine", config.data_dir)
+        .Hint("Start it with --roles storage and --cluster, and without --group.");
+  }
+  if (has_store || (has_groups && config.machine.is_machine)) return Status::Ok();
   static constexpr std::string_view kOwnNames[] = {
       "CLUSTER",    "FORMAT",           "GROUP", "LOCK",       "heliosdb.pid",
       "incoming",   "initial_password", "kv",    "lost+found", "outgoing",

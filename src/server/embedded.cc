@@ -26,6 +26,7 @@
 #include "server/first_password.h"
 #include "server/hub_options.h"
 #include "server/local_groups.h"
+#include "server/machine_views.h"
 #include "server/spill_directory.h"
 #include "server/storage_metrics.h"
 #include "server/storage_only.h"
@@ -48,6 +49,7 @@ constexpr uint64_t kComputePercent = 85;
 
 class Embedded final : public EmbeddedNode {
  public:
+  explicit Embedded(cluster::ClusterLink* link) : link_(link) {}
   ~Embedded() override {
     engine_.reset();
     through_bytes_.reset();
@@ -165,6 +167,7 @@ class Embedded final : public EmbeddedNode {
     options.read_server_view = [this](std::string_view view) {
       if (view == "helios_encryption") return EncryptionRows(encryption_.get());
       if (view == "helios_alerts") return AlertRows(sys::Metrics());
+      if (view == "helios_machines" || view == "helios_copies") return MachineViewRows(view, link_);
       if (node_ == nullptr) return std::vector<compute::ServerViewRow>();
       if (view == "pg_stat_archiver") return archive_->PgStatArchiverRows();
       if (view == "helios_archive") return archive_->ArchiveRows();
@@ -230,6 +233,7 @@ class Embedded final : public EmbeddedNode {
     return through_bytes_.get();
   }
 
+  cluster::ClusterLink* const link_;  // Null: there are no other groups.
   // Closed in reverse: the engine, then what it stands on.
   std::shared_ptr<kv::Encryption> encryption_;  // Null: files are plain.
   std::unique_ptr<SpillDirectory> spill_;
@@ -263,7 +267,7 @@ Result<std::unique_ptr<EmbeddedNode>> EmbeddedNode::Open(const ServerConfig& con
                                                          cluster::ClusterLink* cluster,
                                                          const OpenStorage& open_storage) {
   if (config.only_stores) return OpenStorageOnly(config, writes, *cluster, open_storage);
-  auto node = std::make_unique<Embedded>();
+  auto node = std::make_unique<Embedded>(cluster);
   HELIOS_TRY(config.only_computes ? node->OpenWithoutData(config, pg_port, *cluster)
                                   : node->Open(config, pg_port, writes, cluster, open_storage));
   return std::unique_ptr<EmbeddedNode>(std::move(node));

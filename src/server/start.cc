@@ -21,6 +21,7 @@
 #include "server/encryption_report.h"
 #include "server/engine_switch.h"
 #include "server/first_password.h"
+#include "server/machine.h"
 #include "server/member_host.h"
 #include "server/process_metrics.h"
 #include "server/service_doors.h"
@@ -82,6 +83,11 @@ class RunningServer {
         *reactor_,
         protocol::ConnectionRunner::Options{.thread_count_max = config_.active_session_count_max});
     StartHttp(std::move(http_sockets));
+    if (config_.machine.is_machine) {
+      const MemberHost::Server server = MakeMemberServer(/*pg_port=*/0);
+      HELIOS_TRY(machine_, Machine::Open(config_, {server.on_ready, server.fail}));
+      return Status::Ok();
+    }
     HELIOS_TRY(cluster_, OpenClusterLink(config_));
     if (config_.only_computes) {
       ListenToClients();
@@ -145,7 +151,8 @@ class RunningServer {
                config_.data_dir);
     if (config_.only_metadata) fmt::print("Keeps the metadata of a cluster, without clients\n");
     if (is_member_) fmt::print("A member of a group: the log says which part it plays\n");
-    if (config_.only_stores) fmt::print("Stores for data group g{}, without SQL\n", config_.group);
+    if (config_.machine.is_machine) fmt::print("A machine: holds the groups that it is given\n");
+    if (config_.group != 0) fmt::print("Stores for data group g{}, without SQL\n", config_.group);
     if (const std::string examples = clients_.Examples(); !examples.empty()) {
       fmt::print("\n{}", examples);
       if (config_.auth == AuthSetting::kTrust) {
@@ -198,6 +205,7 @@ class RunningServer {
       group = std::move(group_);
     }
     group.reset();
+    machine_.reset();
     if (runner_ != nullptr) runner_->Stop();
     node_.reset();
     if (config_.only_computes && host_ != nullptr) host_->CloseEngine();
@@ -383,7 +391,7 @@ class RunningServer {
               .is_ready = phase == Phase::kServing,
               .reason = std::string(kReasons[static_cast<size_t>(phase)]),
               .write_obstacle = std::string(writes_.Obstacle())};
-          if (config_.only_stores)
+          if (config_.group != 0)
             readiness.facts = fmt::format(",\"group\":\"g{}\"", config_.group);
           const std::lock_guard lock(group_mutex_);
           if (group_ != nullptr) {
@@ -471,6 +479,7 @@ class RunningServer {
   std::unique_ptr<MemberHost> host_;  // Outlives group_.
   std::mutex group_mutex_;
   std::unique_ptr<cluster::GroupNode> group_;  // Guarded by group_mutex_.
+  std::unique_ptr<Machine> machine_;
   sys::Thread joining_;
 };
 

@@ -11,22 +11,25 @@
 namespace helios::server {
 
 StorageMetrics::StorageMetrics(const storage::Node& node, const SpillDirectory& spill,
-                               const WriteState& writes, const std::string& directory)
-    : node_(node) {
+                               const WriteState& writes, const std::string& directory,
+                               sys::MetricLabels labels)
+    : node_(node), labels_(std::move(labels)) {
   AddNodeMetrics();
   AddCounter("heliosdb_spilled_bytes", "Bytes that queries wrote to disk for want of memory",
              [&spill] { return static_cast<double>(spill.spilled_bytes()); });
-  sys::Metrics().AddCallback("heliosdb_storage_writable",
-                             "1 while writes are taken, 0 when the disk is full or broken", this,
-                             [&writes] { return writes.Obstacle().empty() ? 1 : 0; });
+  sys::Metrics().AddCallback(
+      "heliosdb_storage_writable", "1 while writes are taken, 0 when the disk is full or broken",
+      this, [&writes] { return writes.Obstacle().empty() ? 1 : 0; }, labels_);
   sys::Metrics().AddCallback(
       "heliosdb_storage_disk_bytes", "Size of the disk where the data directory lies", this,
-      [directory] { return static_cast<double>(sys::DiskBytes(directory)); });
-  sys::Metrics().AddCallback("heliosdb_storage_free_disk_bytes",
-                             "Free space where the data directory lies", this, [directory] {
-                               const auto free = sys::FreeDiskBytes(directory);
-                               return free.ok() ? static_cast<double>(*free) : 0;
-                             });
+      [directory] { return static_cast<double>(sys::DiskBytes(directory)); }, labels_);
+  sys::Metrics().AddCallback(
+      "heliosdb_storage_free_disk_bytes", "Free space where the data directory lies", this,
+      [directory] {
+        const auto free = sys::FreeDiskBytes(directory);
+        return free.ok() ? static_cast<double>(*free) : 0;
+      },
+      labels_);
 }
 
 StorageMetrics::~StorageMetrics() { sys::Metrics().RemoveCallbacks(this); }
@@ -42,14 +45,14 @@ std::function<double()> StorageMetrics::ReadingOf(NodeValue value) {
 }
 
 void StorageMetrics::AddGauge(const char* name, const char* help, NodeValue value) {
-  sys::Metrics().AddCallback(name, help, this, ReadingOf(value));
+  sys::Metrics().AddCallback(name, help, this, ReadingOf(value), labels_);
 }
 
 // Under its own name, and under the one without _total that dashboards may know: a gauge.
 void StorageMetrics::AddCounter(const std::string& name, const char* help,
                                 std::function<double()> value) {
-  sys::Metrics().AddCounterCallback(name + "_total", help, this, value);
-  sys::Metrics().AddCallback(name, fmt::format("The same as {}_total", name), this, value);
+  sys::Metrics().AddCounterCallback(name + "_total", help, this, value, labels_);
+  sys::Metrics().AddCallback(name, fmt::format("The same as {}_total", name), this, value, labels_);
 }
 
 void StorageMetrics::AddCounter(const std::string& name, const char* help, NodeValue value) {

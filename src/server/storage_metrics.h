@@ -9,6 +9,7 @@
 #include "server/storage_watch.h"
 #include "session/server_views.h"
 #include "storage/node.h"
+#include "sys/metrics.h"
 
 namespace helios::server {
 
@@ -19,7 +20,7 @@ namespace helios::server {
 class StorageMetrics {
  public:
   StorageMetrics(const storage::Node& node, const SpillDirectory& spill, const WriteState& writes,
-                 const std::string& directory);
+                 const std::string& directory, sys::MetricLabels labels = {});
   ~StorageMetrics();
   StorageMetrics(const StorageMetrics&) = delete;
 
@@ -32,6 +33,7 @@ class StorageMetrics {
   void AddNodeMetrics();
 
   const storage::Node& node_;
+  const sys::MetricLabels labels_;
   bool has_reader_ = false;
   storage::NodeMetrics read_;  // As of the last look; guarded by the registry's lock.
 };

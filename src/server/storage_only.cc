@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
+#include <utility>
 
 #include "exec/step_executor.h"
 #include "exec/worker_pool.h"
@@ -47,7 +49,9 @@ class StorageOnly final : public EmbeddedNode {
             std::clamp(percent_bytes * kOperatorPercent, kOperatorBytesMin, kOperatorBytesMax)});
     options.steps = &*steps_;
     HELIOS_TRY(node_, open_storage(options));
-    metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
+    sys::MetricLabels labels;
+    if (config.machine.is_machine) labels.emplace_back("group", "g" + std::to_string(config.group));
+    metrics_.emplace(*node_, *spill_, *writes, config.data_dir, std::move(labels));
     watch_.emplace(*node_, config.data_dir, writes);
     cluster_.OpenStorage(*node_);
     return Status::Ok();

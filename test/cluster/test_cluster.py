@@ -269,7 +269,7 @@ STORAGE = ["--roles", "storage", "--group", "g2", "--cluster", "127.0.0.1:7001"]
 @pytest.mark.parametrize(
     ("options", "sentence"),
     [
-        (["--roles", "storage"], "the role storage needs --group and --cluster"),
+        (["--roles", "storage"], "the role storage needs --cluster"),
         (["--group", "g2"], "--group and --cluster are for servers with --roles storage"),
         (["--lost-data", "x"], "--lost-data is for servers with --roles storage"),
         ([*STORAGE, "--pg-port", "7002"], "a server with the role storage serves no SQL"),

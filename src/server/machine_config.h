@@ -1,0 +1,27 @@
+// The settings of machines, and of the groups on them (docs/cluster.md).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+#include "placement/settings.h"
+
+namespace helios::server {
+
+struct MachineConfig {
+  bool is_machine = false;  // The role storage without --group.
+  std::string zone;
+  placement::Settings placement;  // Of group 0.
+};
+
+struct Setting;
+struct ServerConfig;
+void AddMachineSettings(std::vector<Setting>* settings);
+// Finds out whether the server is a machine. F0000 for a setting that would say nothing to it, or
+// to a server that is none.
+Status CheckMachine(ServerConfig* config);
+// Whether the settings make the server one of group 0 in a cluster.
+bool HasDataGroups(const ServerConfig& config);
+
+}  // namespace helios::server
