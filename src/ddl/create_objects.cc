@@ -7,6 +7,7 @@
 #include "ddl/handlers.h"
 #include "ddl/index_build.h"
 #include "ddl/partition_parts.h"
+#include "ddl/shard_moves.h"
 #include "ddl/stored_composites.h"
 #include "ddl/table_builder.h"
 #include "ddl/table_options.h"
@@ -104,6 +105,7 @@ Status RunCreateIndex(SessionParts& session, const ast::CreateIndexStatement& st
   if (online) {
     guard.emplace(session.state());
     HELIOS_TRY(guard->Lock(session.catalog(), table_oid, table->name));
+    HELIOS_TRY(RequireNoMove(*session.catalog().Current()->FindTable(table_oid)));
   } else {
     // Writers wait until the index is there: it is built in this transaction.
     HELIOS_TRY(session.catalog().LockRelation(table_oid, hidb::TableLockMode::kShare, table->name));

@@ -41,6 +41,9 @@ Result<ObjectPtr> CopyOf(SessionCatalog& catalog, const ObjectPtr& object) {
     case catalog::ObjectKind::kTable: {
       auto table = std::make_shared<catalog::Table>(static_cast<const catalog::Table&>(*object));
       HELIOS_TRY(table->storage_id, catalog.NewOid());
+      if (table->shard_move.is_under_way()) {
+        table->shard_groups = std::exchange(table->shard_move.next_groups, {});
+      }
       // Each row is written with all its columns.
       for (catalog::Column& column : table->columns) column.missing_text.reset();
       return ObjectPtr(std::move(table));

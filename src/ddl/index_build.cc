@@ -12,6 +12,7 @@
 #include "catalog/vector_opclasses.h"
 #include "ddl/ddl_editor.h"
 #include "ddl/own_query.h"
+#include "ddl/shard_moves.h"
 #include "exec/backfill.h"
 #include "exec/insert_stream.h"
 #include "expr/evaluator.h"
@@ -238,6 +239,7 @@ Status BuildIndexes(QueryRunner& runner, Oid table_oid, const std::vector<Oid>& 
     }
   }
   if (positions.empty()) return Status::Ok();
+  HELIOS_TRY(RequireNoMove(table));
   for (const size_t position : positions) {
     HELIOS_TRY(CheckVectorMemory(runner.catalog(), table, owned.second->indexes[position]));
   }

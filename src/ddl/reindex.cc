@@ -10,6 +10,7 @@
 #include "ddl/ddl_editor.h"
 #include "ddl/handlers.h"
 #include "ddl/index_build.h"
+#include "ddl/shard_moves.h"
 #include "ddl/tablespaces.h"
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
@@ -111,6 +112,7 @@ Status RebuildOnline(SessionParts& session, Oid table_oid, Oid index_oid) {
   TableGuard guard(session.state());
   HELIOS_TRY(guard.Lock(session.catalog(), table_oid, name));
   if (session.catalog().Current()->FindIndex(index_oid) == nullptr) return Status::Ok();
+  HELIOS_TRY(RequireNoMove(*session.catalog().Current()->FindTable(table_oid)));
   HELIOS_TRY(const Oid twin_oid, AddTwin(session.catalog(), table_oid, index_oid));
   HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> before,
              session.state().storage().AcquireSnapshot());

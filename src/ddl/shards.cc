@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "catalog/partition_tree.h"
 #include "catalog/shards.h"
+#include "ddl/shard_moves.h"
 #include "ddl/tablespaces.h"
 #include "session/known_tablespaces.h"
 #include "session/session_catalog.h"
@@ -53,25 +54,31 @@ size_t FirstGroup(const catalog::Table& table, const TypeLookup& types, size_t g
 }
 
 Status SpreadShards(SessionCatalog& catalog, uint32_t count, catalog::Table* table) {
-  const EngineOptions& options = catalog.state().core().options;
-  std::vector<uint32_t> groups;
-  if (options.data_groups != nullptr) groups = options.data_groups->ForNewShards();
-  if (groups.empty()) groups = {0};
+  const std::vector<uint32_t> groups = GroupsInTurn(catalog, *table);
   for (const uint32_t group : groups) {
     const bool is_there =
         std::ranges::find(table->shard_groups, group) != table->shard_groups.end();
     if (!is_there) HELIOS_TRY(RequireGroup(catalog, group));
   }
-  const size_t first = FirstGroup(*table, catalog.Lookup(), groups.size());
   table->group = 0;
   table->shard_groups.clear();
   for (uint32_t shard = 0; shard < count; ++shard) {
-    table->shard_groups.push_back(groups[(first + shard) % groups.size()]);
+    table->shard_groups.push_back(groups[shard % groups.size()]);
   }
   return Status::Ok();
 }
 
 }  // namespace
+
+std::vector<uint32_t> GroupsInTurn(SessionCatalog& catalog, const catalog::Table& table) {
+  hidb::DataGroups* const data_groups = catalog.state().core().options.data_groups;
+  std::vector<uint32_t> groups;
+  if (data_groups != nullptr) groups = data_groups->ForNewShards();
+  if (groups.empty()) groups = {0};
+  const size_t first = FirstGroup(table, catalog.Lookup(), groups.size());
+  std::ranges::rotate(groups, groups.begin() + static_cast<ptrdiff_t>(first));
+  return groups;
+}
 
 Result<std::optional<std::string>> ReadShardOption(const std::string& name,
                                                    const std::string& value) {
@@ -143,12 +150,18 @@ Status PlaceRowsAnew(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   const bool has_same_key =
       key == sql::ShardKeyOf(before) && std::ranges::all_of(key, has_its_type);
   if (asks || table->group != before.group || (is_spread && !has_same_key)) {
-    return PlaceRows(catalog, snapshot, table);
+    HELIOS_TRY(PlaceRows(catalog, snapshot, table));
+    // Then all rows are written anew, whatever has moved before.
+    if (table->shard_groups != before.shard_groups || before.shard_move.is_under_way()) {
+      table->shard_move = {};
+    }
+    return Status::Ok();
   }
   return sql::CheckShardKey(*table, snapshot, catalog.Lookup());
 }
 
 bool MovesRows(const catalog::Table& before, const catalog::Table& after) {
+  if (before.shard_move != after.shard_move) return true;
   const std::optional<uint32_t> group = catalog::OnlyGroupOf(after);
   if (group.has_value() || catalog::OnlyGroupOf(before).has_value()) {
     return group != catalog::OnlyGroupOf(before);

@@ -17,7 +17,9 @@ void BindSteps(ScanRequest* request) {
     auto right = std::make_shared<ScanRequest>(*join->right);
     right->view = request->view;
     right->view.takes_newer = false;
-    right->view.part.shards = right->table->shards;
+    // Where all shards lie in one group, the table on the left need not have any.
+    const std::shared_ptr<const ShardMap>& shards = right->table->shards;
+    right->view.part.shards = shards != nullptr && shards->Groups().size() > 1 ? shards : nullptr;
     right->context = request->context;
     BindSteps(right.get());
     join->right = std::move(right);

@@ -89,11 +89,17 @@ class SlotFinder {
 }  // namespace
 
 std::vector<GroupRanges> ReachOf(const hidb::ScanRequest& request, const hidb::ShardMap& shards) {
-  if (request.slot.has_value()) return {{shards.GroupOfSlot(*request.slot), request.ranges}};
+  if (request.view.part.shards != nullptr) return {{request.view.part.group, request.ranges}};
+  const Timestamp snapshot = request.view.timestamp;
   std::vector<GroupRanges> reach;
-  for (const hidb::GroupId group : shards.Groups()) reach.push_back({group, {}});
+  for (const hidb::GroupId group : request.slot.has_value()
+                                       ? shards.GroupsAt(snapshot, *request.slot)
+                                       : shards.GroupsAt(snapshot)) {
+    reach.push_back({group, {}});
+  }
   // Searches have no ranges, and go everywhere.
-  if (request.ranges.empty() || reach.size() == 1) {
+  if (request.ranges.empty() || reach.size() == 1 || request.slot.has_value() ||
+      snapshot < shards.settled_at) {
     for (GroupRanges& one : reach) one.ranges = request.ranges;
     return reach;
   }
@@ -102,8 +108,9 @@ std::vector<GroupRanges> ReachOf(const hidb::ScanRequest& request, const hidb::S
   for (const hidb::KeyRange& range : request.ranges) {
     const std::optional<hidb::Slot> slot = finder.Find(range, shards);
     for (GroupRanges& one : reach) {
-      if (slot.has_value() && one.group != shards.GroupOfSlot(*slot)) continue;
-      one.ranges.push_back(range);
+      const bool may_have = !slot.has_value() || one.group == shards.GroupOfSlot(*slot) ||
+                            (shards.is_moving() && one.group == shards.NextGroupOfSlot(*slot));
+      if (may_have) one.ranges.push_back(range);
     }
   }
   std::erase_if(reach, [](const GroupRanges& one) { return one.ranges.empty(); });

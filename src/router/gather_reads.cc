@@ -8,6 +8,7 @@
 #include "router/gather.h"
 #include "router/gather_merge.h"
 #include "router/gather_reach.h"
+#include "router/internal/moving_shards.h"
 #include "router/router.h"
 #include "sys/mutex.h"
 
@@ -17,11 +18,40 @@ namespace {
 // The keys that one group is asked for, and its answer.
 struct GroupKeys {
   hidb::GetRequest request;
+  std::vector<size_t> places;  // Where its keys are in the caller's request.
   Chunk rows;
   std::vector<bool> found;
-  size_t next_key = 0;  // For reading the answer.
-  size_t next_row = 0;
+
+  void Add(const std::string& key, size_t place) {
+    request.row_keys.push_back(key);
+    places.push_back(place);
+  }
 };
+
+// The rows that were found, in the order of the caller's keys. A row that the reader has written
+// may come from several groups: then that counts which `groups` names for its key.
+std::vector<RowRun> RowsInOrder(std::map<hidb::GroupId, GroupKeys>& parts,
+                                const std::vector<hidb::GroupId>& groups,
+                                std::vector<bool>* found) {
+  found->assign(groups.size(), false);
+  std::vector<RowRun> runs(groups.size());
+  for (auto& [group, part] : parts) {
+    size_t row = 0;
+    for (size_t i = 0; i < part.places.size(); ++i) {
+      if (!part.found[i]) continue;
+      const size_t place = part.places[i];
+      if (!(*found)[place] || groups[place] == group) runs[place] = {&part.rows, row, 1};
+      (*found)[place] = true;
+      ++row;
+    }
+  }
+  size_t count = 0;
+  for (size_t place = 0; place < runs.size(); ++place) {
+    if ((*found)[place]) runs[count++] = runs[place];
+  }
+  runs.resize(count);
+  return runs;
+}
 
 }  // namespace
 
@@ -41,21 +71,36 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::ScanShards(hidb::ScanRequest r
 
 Status Router::GetFromShards(const hidb::GetRequest& request, const hidb::ShardMap& shards,
                              Chunk* out, std::vector<bool>* found) {
-  std::vector<hidb::GroupId> groups;  // By key.
+  std::vector<hidb::GroupId> groups;  // By key: where its writes go.
   groups.reserve(request.row_keys.size());
   for (const std::string& key : request.row_keys) {
-    groups.push_back(shards.GroupOfSlot(shards.SlotOfRow(key)));
+    groups.push_back(shards.NextGroupOfSlot(shards.SlotOfRow(key)));
   }
+  const bool are_settled = AreSettled(shards, request.row_keys, request.view.timestamp);
   const bool is_one = std::ranges::adjacent_find(groups, std::not_equal_to()) == groups.end();
-  if (is_one) {
+  if (is_one && (are_settled || groups.empty())) {
     const hidb::GroupId group = groups.empty() ? shards.groups[0] : groups[0];
     HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
     return service->Get(request, out, found);
   }
+  // Half of a commit must not show. The newest state is for one who has the locks on the rows. But
+  // weak locks keep no row from moving.
+  hidb::ReadView view = request.view;
+  view.takes_newer = false;
+  std::unique_ptr<hidb::SnapshotLease> moment;
+  if (!are_settled) {
+    HELIOS_TRY(moment, FixMoment(first_, &view));
+  }
   std::map<hidb::GroupId, GroupKeys> parts;
   for (size_t i = 0; i < groups.size(); ++i) {
-    GroupKeys& part = parts[groups[i]];
-    part.request.row_keys.push_back(request.row_keys[i]);
+    const std::string& key = request.row_keys[i];
+    if (are_settled) {
+      parts[groups[i]].Add(key, i);
+      continue;
+    }
+    for (const hidb::GroupId group : shards.GroupsAt(view.timestamp, shards.SlotOfRow(key))) {
+      parts[group].Add(key, i);
+    }
   }
   std::vector<hidb::GroupId> asked;
   for (auto& [group, part] : parts) {
@@ -63,23 +108,14 @@ Status Router::GetFromShards(const hidb::GetRequest& request, const hidb::ShardM
     part.request.table = request.table;
     part.request.columns = request.columns;
     part.request.unread_columns = request.unread_columns;
-    part.request.view = request.view;
-    // Half of a commit must not show. The newest state is for one who has the locks on the rows.
-    part.request.view.takes_newer = false;
+    part.request.view = view;
   }
   HELIOS_TRY(OnEach(asked, [&](hidb::GroupId group) -> Status {
     GroupKeys& part = parts.find(group)->second;
     HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
     return service->Get(part.request, &part.rows, &part.found);
   }));
-  found->assign(groups.size(), false);
-  std::vector<RowRun> runs;
-  for (size_t i = 0; i < groups.size(); ++i) {
-    GroupKeys& part = parts.find(groups[i])->second;
-    if (!part.found[part.next_key++]) continue;
-    (*found)[i] = true;
-    runs.push_back({&part.rows, part.next_row++, 1});
-  }
+  const std::vector<RowRun> runs = RowsInOrder(parts, groups, found);
   // Without rows, any of the answers has the right columns.
   *out =
       runs.empty() ? std::move(parts.begin()->second.rows) : JoinRuns(runs, request.columns.size());
@@ -107,7 +143,7 @@ Result<std::vector<hidb::KeyRange>> Router::SplitShards(const hidb::ShardMap& sh
 std::optional<hidb::SpaceStatistics> Router::SumStatistics(hidb::SpaceId space) {
   sys::Mutex mutex;
   hidb::SpaceStatistics sum;  // Guarded by the mutex.
-  const Status status = OnEach(spaces_.GroupsOf(space), [&](hidb::GroupId group) -> Status {
+  const Status status = OnEach(GroupsWithRows(spaces_, space), [&](hidb::GroupId group) -> Status {
     HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
     const hidb::SpaceStatistics own = service->Statistics(space);
     const sys::MutexLock lock(mutex);

@@ -9,6 +9,7 @@
 #include "router/internal/group_gate.h"
 #include "router/internal/kept_answers.h"
 #include "router/internal/long_waits.h"
+#include "router/internal/moving_shards.h"
 #include "router/internal/share.h"
 #include "router/internal/transactions.h"
 
@@ -136,6 +137,9 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::Scan(hidb::ScanRequest request
 
 Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest request) {
   HELIOS_CHECK(request.table != nullptr);
+  if (request.steps != nullptr && !MayRunSteps(request, spaces_)) {
+    return std::unique_ptr<hidb::ScanStream>();
+  }
   const SpaceMap::Home home = spaces_.Locate(request.table->space);
   if (home.shards != nullptr) return ScanShards(std::move(request), home.shards->shards);
   HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
@@ -191,7 +195,7 @@ hidb::SpaceStatistics Router::Statistics(hidb::SpaceId space) {
 
 std::vector<hidb::GroupStatistics> Router::StatisticsByGroup(hidb::SpaceId space) {
   std::vector<hidb::GroupStatistics> parts;
-  for (const hidb::GroupId group : spaces_.GroupsOf(space)) {
+  for (const hidb::GroupId group : GroupsWithRows(spaces_, space)) {
     const Result<hidb::StorageService*> service = group == 0 ? &first_ : gate_->Find(group);
     if (service.ok()) parts.push_back({group, (*service)->Statistics(space)});
   }
@@ -199,7 +203,7 @@ std::vector<hidb::GroupStatistics> Router::StatisticsByGroup(hidb::SpaceId space
 }
 
 Status Router::MakeSegments(const std::shared_ptr<const hidb::TableLayout>& table) {
-  return OnEach(spaces_.GroupsOf(table->space), [&](hidb::GroupId group) -> Status {
+  return OnEach(GroupsWithRows(spaces_, table->space), [&](hidb::GroupId group) -> Status {
     HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
     return service->MakeSegments(table);
   });
@@ -207,7 +211,7 @@ Status Router::MakeSegments(const std::shared_ptr<const hidb::TableLayout>& tabl
 
 std::vector<hidb::SegmentState> Router::ListSegments(hidb::SpaceId table) {
   std::vector<hidb::SegmentState> segments;
-  for (const hidb::GroupId group : spaces_.GroupsOf(table)) {
+  for (const hidb::GroupId group : GroupsWithRows(spaces_, table)) {
     const Result<hidb::StorageService*> service = ReachGroup(group);
     if (!service.ok()) continue;
     std::ranges::move((*service)->ListSegments(table), std::back_inserter(segments));

@@ -6,6 +6,8 @@
 //    are claimed in turn.
 // 2. A second round looks for the other values in all groups. Each may show its newest state:
 //    whoever moves a row to another group has the locks on its values too.
+//
+// While shards move, the second round looks for all keys, and at one moment.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -97,17 +99,20 @@ class SearchPlaces {
            const hidb::KeySearch& search, size_t number) {
     auto place = std::ranges::find_if(places_, [&](const GroupSearch& one) {
       if (one.group != group || (one.shards == nullptr) != (shards == nullptr)) return false;
-      return one.shards == shards || one.shards->groups == shards->groups;
+      return one.shards == shards || (one.shards->groups == shards->groups &&
+                                      one.shards->next_groups == shards->next_groups);
     });
     if (place == places_.end()) place = places_.insert(places_.end(), GroupSearch{group, shards});
     place->searches.push_back(search);
     place->numbers.push_back(number);
   }
-  // `only`: the group that alone can have the key. None: all are asked.
-  void Add(const ShardedSpace& space, std::optional<hidb::GroupId> only,
+  // `only`: the group that alone can have the key, unless shards move. None: all are asked.
+  void Add(const ShardedSpace& space, std::optional<hidb::GroupId> only, Timestamp snapshot,
            const hidb::KeySearch& search, size_t number) {
-    if (only.has_value()) return Add(*only, space.shards, search, number);
-    const std::vector<hidb::GroupId> groups = space.shards->Groups();
+    if (only.has_value() && space.shards->IsSettledAt(snapshot)) {
+      return Add(*only, space.shards, search, number);
+    }
+    const std::vector<hidb::GroupId> groups = space.shards->GroupsAt(snapshot);
     for (const hidb::GroupId group : groups) Add(group, space.shards, search, number);
     are_in_one_ = are_in_one_ && groups.size() == 1;
   }
@@ -153,7 +158,8 @@ Result<std::optional<hidb::TakenKeys>> Router::ClaimFree(
   std::vector<hidb::KeyClaim> wide(claims.begin(), claims.end());
   std::vector<hidb::KeyClaim> local = wide;
   for (size_t claim = 0; claim < claims.size(); ++claim) {
-    const bool is_local = SpaceOf(claims[claim], spaces_)->keys() != nullptr;
+    const bool is_local =
+        !shards->is_moving() && SpaceOf(claims[claim], spaces_)->keys() != nullptr;
     (is_local ? wide : local)[claim].only_locks = true;
   }
   std::vector<ClaimShare> shares = DivideClaims(claims, spaces_);
@@ -194,19 +200,27 @@ Result<hidb::TakenKeys> Router::FindTaken(std::span<const hidb::KeyClaim> claims
                                           const hidb::ReadView& view) {
   SearchPlaces searches;
   std::vector<std::pair<size_t, size_t>> keys;  // Claims, and what they ask for.
+  bool is_moving = false;
   for (size_t claim = 0; claim < claims.size(); ++claim) {
     if (claims[claim].only_locks) continue;
     const std::shared_ptr<const ShardedSpace> space = SpaceOf(claims[claim], spaces_);
+    is_moving = is_moving || space->shards->is_moving();
     for (size_t i = 0; i < claims[claim].keys.size(); ++i) {
       const std::string& key = claims[claim].keys[i];
       std::optional<hidb::GroupId> only;
       if (space->keys() != nullptr) only = GroupOfLock(*space, key);
-      searches.Add(*space, only, {claims[claim].space, {key, KeyPrefixEnd(key)}}, keys.size());
+      searches.Add(*space, only, view.timestamp, {claims[claim].space, {key, KeyPrefixEnd(key)}},
+                   keys.size());
       keys.emplace_back(claim, i);
     }
   }
+  std::unique_ptr<hidb::SnapshotLease> lease;
+  hidb::ReadView moment = view;
+  if (is_moving) {
+    HELIOS_TRY(lease, FixMoment(first_, &moment));
+  }
   HELIOS_TRY(const std::vector<std::optional<std::string>> found,
-             AskForFirst(searches.places(), keys.size(), view));
+             AskForFirst(searches.places(), keys.size(), moment));
   hidb::TakenKeys taken{claims.size(), {}};
   for (size_t i = 0; i < found.size(); ++i) {
     const auto& [claim, key] = keys[i];
@@ -231,7 +245,7 @@ Result<std::vector<std::optional<std::string>>> Router::FindFirst(
     if (const hidb::ShardMap* const keys = home.shards->keys()) {
       only = GroupOfRows(searches[i].range, *keys);
     }
-    places.Add(*home.shards, only, searches[i], i);
+    places.Add(*home.shards, only, view.timestamp, searches[i], i);
   }
   std::unique_ptr<hidb::SnapshotLease> lease;
   hidb::ReadView moment = view;

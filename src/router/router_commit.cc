@@ -10,6 +10,7 @@
 #include "base/check.h"
 #include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
+#include "router/internal/moving_shards.h"
 #include "router/internal/share.h"
 #include "router/internal/transactions.h"
 #include "router/router.h"
@@ -32,13 +33,13 @@ bool IsLost(const Status& status) {
 
 // Whether all that was read in a space lies in the group. Of a range in a sharded table nobody
 // knows.
-bool HasReadOnlyIn(hidb::GroupId group, const hidb::ReadSet& reads, hidb::SpaceId space,
+bool HasReadOnlyIn(hidb::GroupId group, const hidb::CommitRequest& request, hidb::SpaceId space,
                    const SpaceMap::Home& home) {
   if (home.shards == nullptr) return home.group == group;
   const hidb::ShardMap& shards = *home.shards->shards;
-  if (shards.Groups().size() == 1) return shards.groups[0] == group;
-  const std::optional<std::vector<std::string>> keys = reads.KeysIn(space);
-  return home.shards->has_rows && keys.has_value() &&
+  if (shards.GroupsAt(request.snapshot).size() == 1) return shards.groups[0] == group;
+  const std::optional<std::vector<std::string>> keys = request.reads->KeysIn(space);
+  return home.shards->has_rows && keys.has_value() && AreSettled(shards, *keys, request.snapshot) &&
          std::ranges::all_of(*keys, [&](const std::string& key) {
            return shards.GroupOfSlot(shards.SlotOfRow(key)) == group;
          });
@@ -79,7 +80,7 @@ Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
     for (const hidb::GroupId group : groups) shares[group].dropped_spaces.push_back(space);
   }
   for (const hidb::DroppedColumn& dropped : request.dropped_columns) {
-    for (const hidb::GroupId group : spaces_.GroupsOf(dropped.table)) {
+    for (const hidb::GroupId group : GroupsWithRows(spaces_, dropped.table)) {
       shares[group].dropped_columns.push_back(dropped);
     }
   }
@@ -103,6 +104,7 @@ Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
   }
   if (parts.empty()) return divided;
   HELIOS_TRY(DivideFinal(*request.writes, spaces_, counts, &parts));
+  CountMovedRows(*request.writes, spaces_, gather_.find, &parts);
   for (Share& share : divided) {
     if (share.has_writes()) share.writes = std::move(parts.at(share.group));
   }
@@ -117,10 +119,20 @@ Status Router::CheckSerializable(const hidb::CommitRequest& request,
   }
   const hidb::GroupId group = shares.front().group;
   const auto is_read_there = [&](hidb::SpaceId space) {
-    return HasReadOnlyIn(group, *request.reads, space, spaces_.Locate(space));
+    return HasReadOnlyIn(group, request, space, spaces_.Locate(space));
   };
   if (shares.size() == 1 && std::ranges::all_of(request.reads->Spaces(), is_read_there)) {
     return Status::Ok();
+  }
+  const auto moves = [&](hidb::SpaceId space) {
+    const std::shared_ptr<const ShardedSpace> sharded = spaces_.FindShards(space);
+    return sharded != nullptr && !sharded->shards->IsSettledAt(request.snapshot);
+  };
+  if (std::ranges::any_of(request.reads->Spaces(), moves) ||
+      std::ranges::any_of(request.writes->Spaces(), moves)) {
+    return Error(ErrorCode::kSerializationFailure)
+        .Message("could not serialize access due to a move of shards")
+        .Hint("The transaction might succeed if retried after the move.");
   }
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("SERIALIZABLE is not supported for transactions over several groups")

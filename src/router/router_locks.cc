@@ -16,6 +16,7 @@
 #include "router/internal/group_gate.h"
 #include "router/internal/lock_places.h"
 #include "router/internal/long_waits.h"
+#include "router/internal/moving_shards.h"
 #include "router/internal/transactions.h"
 #include "router/router.h"
 
@@ -71,6 +72,13 @@ void NoteOutcomes(const std::vector<LockShare>& shares,
   }
 }
 
+// Whether a move of the table's shards has ended since the request's snapshot.
+bool IsBeforeMove(const hidb::RowLockRequest& request, const SpaceMap& spaces) {
+  if (request.snapshot == kTimestampMax) return false;
+  const std::shared_ptr<const ShardedSpace> space = spaces.FindShards(request.space);
+  return space != nullptr && request.snapshot < space->shards->settled_at;
+}
+
 }  // namespace
 
 // The group's service, once the group knows the transaction.
@@ -97,6 +105,14 @@ std::optional<hidb::GroupId> Router::GroupOfLocks(const hidb::RowLockRequest& re
 }
 
 Result<std::vector<hidb::RowLockOutcome>> Router::LockRows(const hidb::RowLockRequest& request) {
+  if (IsBeforeMove(request, spaces_)) {
+    // The groups that have the locks now do not know what has happened to the rows elsewhere.
+    hidb::RowLockRequest plain = request;
+    plain.snapshot = kTimestampMax;
+    HELIOS_TRY(std::vector<hidb::RowLockOutcome> outcomes, LockRows(plain));
+    for (hidb::RowLockOutcome& outcome : outcomes) outcome.changed = !outcome.skipped;
+    return outcomes;
+  }
   Transaction* const txn = transactions_->Find(request.txn);
   std::vector<hidb::GroupId> groups;
   const std::optional<hidb::GroupId> only = GroupOfLocks(request, &groups);
@@ -171,7 +187,12 @@ Status Router::LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetReque
                           hidb::LockedRows* out) {
   Transaction* const txn = transactions_->Find(lock.txn);
   std::vector<hidb::GroupId> groups;
-  const std::optional<hidb::GroupId> only = GroupOfLocks(lock, &groups);
+  std::optional<hidb::GroupId> only = GroupOfLocks(lock, &groups);
+  // The rows may lie elsewhere than their locks.
+  if (const auto space = groups.empty() ? nullptr : spaces_.FindShards(lock.space)) {
+    const Timestamp oldest = std::min(lock.snapshot, read.view.timestamp);
+    if (!AreSettled(*space->shards, lock.keys, oldest)) only.reset();
+  }
   if (txn == nullptr || (only == 0 && txn->joined.empty())) {
     return first_.LockAndGet(lock, read, out);
   }

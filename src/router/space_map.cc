@@ -25,7 +25,9 @@ hidb::GroupId SpaceMap::Find(hidb::SpaceId space) const { return Locate(space).g
 
 std::vector<uint32_t> SpaceMap::GroupsOf(hidb::SpaceId space) const {
   const Home home = Locate(space);
-  return home.shards == nullptr ? std::vector{home.group} : home.shards->shards->Groups();
+  if (home.shards == nullptr) return {home.group};
+  const hidb::ShardMap& shards = *home.shards->shards;
+  return shards.past_groups.empty() ? shards.Groups() : shards.past_groups;
 }
 
 std::vector<hidb::GroupId> SpaceMap::ListUsed() const {
@@ -70,6 +72,11 @@ void SpaceMap::Place(std::span<const hidb::SpaceId> spaces, hidb::GroupId group)
 void SpaceMap::PlaceShards(std::span<const hidb::ShardedSpaces> tables) {
   Update([&](Homes& homes) {
     for (const hidb::ShardedSpaces& table : tables) {
+      const auto known = homes.find(table.rows);
+      const bool is_outdated =
+          known != homes.end() && known->second.shards != nullptr &&
+          known->second.shards->shards->change_count > table.shards->change_count;
+      if (is_outdated) continue;
       const auto make = [&table](bool has_rows, std::shared_ptr<const hidb::ShardMap> values) {
         return std::make_shared<const ShardedSpace>(
             ShardedSpace{table.shards, has_rows, std::move(values)});

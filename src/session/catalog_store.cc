@@ -9,6 +9,7 @@
 #include "session/first_catalog.h"
 #include "session/large_objects/spaces.h"
 #include "session/merge_indexes.h"
+#include "session/moved_places.h"
 #include "session/settings/stored_settings.h"
 #include "session/space_places.h"
 
@@ -324,6 +325,7 @@ Result<Timestamp> CatalogStore::Commit(const CatalogChanges& changes, const cata
   request.base_catalog_version = current->version;
   HELIOS_TRY(const Timestamp timestamp, storage_.Commit(request));
   const SnapshotPtr before = current->Find(own);
+  if (groups_ != nullptr && before != nullptr) PlaceMoved(*before, next.Find(own), *groups_);
   std::lock_guard lock(mutex_);
   for (const auto& object : changes.put) {
     // In a new database nobody has read before.

@@ -8,6 +8,7 @@
 #include "catalog/shards.h"
 #include "catalog/type_lookup.h"
 #include "session/catalog_store.h"
+#include "session/moved_places.h"
 #include "sql/stored/shard_key.h"
 
 namespace helios::compute {
@@ -17,7 +18,10 @@ namespace {
 // Spaces of a table and its indexes that have no place yet.
 class Unplaced {
  public:
-  explicit Unplaced(hidb::DataGroups& groups) : groups_(groups) {}
+  // `is_committed`: so are the catalogs. Then the maps of tables whose shards have moved take the
+  // place of older ones.
+  Unplaced(hidb::DataGroups& groups, bool is_committed)
+      : groups_(groups), is_committed_(is_committed) {}
 
   // `snapshot` has the object.
   void Add(const std::shared_ptr<const catalog::Snapshot>& snapshot,
@@ -65,7 +69,9 @@ class Unplaced {
   void AddShards(const std::shared_ptr<const catalog::Snapshot>& snapshot,
                  const catalog::Table& table, const catalog::Index* index, hidb::SpaceId space) {
     // A materialized view without rows has no entries either.
-    if (table.storage_id == 0 || groups_.GroupsOf(space).size() > 1) return;
+    if (table.storage_id == 0) return;
+    const bool may_be_newer = is_committed_ && table.shard_move.change_count > 0;
+    if (!may_be_newer && groups_.GroupsOf(space).size() > 1) return;
     const catalog::CatalogTypeLookup types(snapshot, {});
     Sharded& parts = sharded_[table.storage_id];
     if (parts.spaces.shards == nullptr) {
@@ -83,19 +89,42 @@ class Unplaced {
   }
 
   hidb::DataGroups& groups_;
+  const bool is_committed_;
   std::map<uint32_t, std::vector<hidb::SpaceId>> by_group_;
   std::map<hidb::SpaceId, Sharded> sharded_;  // By the space of the rows.
 };
 
+// The table if a move of its shards has begun or ended since `before`, else null.
+const catalog::Table* AsMoved(const catalog::Snapshot& before, const catalog::Object& object) {
+  const catalog::Table* const old = before.FindTable(object.oid);
+  if (old == nullptr) return nullptr;
+  const auto& table = static_cast<const catalog::Table&>(object);
+  const bool has_moved = old->storage_id == table.storage_id &&
+                         old->shard_move.change_count != table.shard_move.change_count;
+  return has_moved ? &table : nullptr;
+}
+
 }  // namespace
 
 void PlaceSpaces(const Catalogs& catalogs, hidb::DataGroups& groups) {
-  Unplaced unplaced(groups);
+  Unplaced unplaced(groups, /*is_committed=*/true);
   for (const auto& [database, snapshot] : catalogs.databases) {
     for (const auto& [oid, object] : snapshot->objects()) unplaced.Add(snapshot, *object);
   }
   // They are erased group by group.
   for (const auto& [space, left] : catalogs.dropped_spaces) unplaced.Add(space, left.front());
+  unplaced.Place();
+}
+
+void PlaceMoved(const catalog::Snapshot& before,
+                const std::shared_ptr<const catalog::Snapshot>& after, hidb::DataGroups& groups) {
+  Unplaced unplaced(groups, /*is_committed=*/true);
+  for (const auto& object : DiffSnapshots(before, *after).put) {
+    const catalog::Table* const table = AsMoved(before, *object);
+    if (table == nullptr) continue;
+    unplaced.Add(after, *table);
+    for (const Oid index : table->indexes) unplaced.Add(after, *after->FindIndex(index));
+  }
   unplaced.Place();
 }
 
@@ -108,8 +137,11 @@ NewPlaces::~NewPlaces() {
 void NewPlaces::Add(const catalog::Snapshot& before,
                     const std::shared_ptr<const catalog::Snapshot>& after,
                     hidb::DataGroups& groups) {
-  Unplaced unplaced(groups);
-  for (const auto& object : DiffSnapshots(before, *after).put) unplaced.Add(after, *object);
+  Unplaced unplaced(groups, /*is_committed=*/false);
+  for (const auto& object : DiffSnapshots(before, *after).put) {
+    // Its spaces are in use, and keep their places until the commit.
+    if (AsMoved(before, *object) == nullptr) unplaced.Add(after, *object);
+  }
   const std::vector<hidb::SpaceId> placed = unplaced.Place();
   if (placed.empty()) return;
   groups_ = &groups;

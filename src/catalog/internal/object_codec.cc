@@ -14,7 +14,6 @@
 #include "catalog/partition.h"
 #include "catalog/policy.h"
 #include "catalog/routine.h"
-#include "catalog/shards.h"
 #include "catalog/trigger.h"
 #include "types/bytea.h"
 
@@ -522,24 +521,6 @@ Status Corrupt(std::string_view bytes, std::string_view why) {
   return Error(ErrorCode::kDataCorrupted)
       .Message("malformed catalog record: {}", why)
       .Detail("The record starts with \"{}\".", bytes.substr(0, 60));
-}
-
-// A table that is spread has the same space in all of its groups.
-bool AreShardsSound(const json& record) {
-  const auto shards = record.find("shards");
-  const size_t next_count = record.value("next_groups", json::array()).size();
-  const bool has_moved = !record.value("past_groups", json::array()).empty();
-  if (has_moved && (shards == record.end() || !record.value("spread", false))) return false;
-  if (!has_moved && (next_count > 0 || record.contains("settled_at"))) return false;
-  if (next_count > kShardCountMax) return false;
-  if (shards == record.end()) return true;
-  if (shards->size() > kShardCountMax) return false;
-  if (shards->size() > 1 && !record.value("spread", false)) return false;
-  const auto space_of = [](const json& shard) { return shard.value("space", uint32_t{0}); };
-  for (const json& shard : *shards) {
-    if (space_of(shard) != space_of(shards->front())) return false;
-  }
-  return true;
 }
 
 }  // namespace

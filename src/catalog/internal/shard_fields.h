@@ -3,9 +3,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <nlohmann/json.hpp>
 #include <vector>
 
 #include "catalog/objects.h"
+#include "catalog/shards.h"
 
 namespace helios::catalog {
 
@@ -49,6 +51,25 @@ void ShardFields(Io& io, Table& table) {
   if (group != table.group) table.group = group;
   if (space != table.storage_id) table.storage_id = space;
   if (shard_groups != table.shard_groups) table.shard_groups = std::move(shard_groups);
+}
+
+// A table that is spread has the same space in all of its groups.
+inline bool AreShardsSound(const nlohmann::json& record) {
+  using nlohmann::json;
+  const auto shards = record.find("shards");
+  const size_t next_count = record.value("next_groups", json::array()).size();
+  const bool has_moved = !record.value("past_groups", json::array()).empty();
+  if (has_moved && (shards == record.end() || !record.value("spread", false))) return false;
+  if (!has_moved && (next_count > 0 || record.contains("settled_at"))) return false;
+  if (next_count > kShardCountMax) return false;
+  if (shards == record.end()) return true;
+  if (shards->size() > kShardCountMax) return false;
+  if (shards->size() > 1 && !record.value("spread", false)) return false;
+  const auto space_of = [](const json& shard) { return shard.value("space", uint32_t{0}); };
+  for (const json& shard : *shards) {
+    if (space_of(shard) != space_of(shards->front())) return false;
+  }
+  return true;
 }
 
 }  // namespace helios::catalog

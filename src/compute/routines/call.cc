@@ -4,6 +4,8 @@
 #include "compute/routines/routine_runner.h"
 #include "compute/session_impl.h"
 #include "compute/statements/handlers.h"
+#include "ddl/shard_procedures.h"
+#include "expr/evaluator.h"
 #include "session/queries/fields.h"
 #include "sql/dialect/mysql/errors.h"
 #include "sql/dialect/mysql/program.h"
@@ -20,6 +22,7 @@ Result<StatementDescription> DescribeCall(SessionImpl& session, const ast::CallS
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
   StatementDescription description;
   description.parameter_types = std::move(call.parameter_types);
+  if (call.procedure == nullptr) return description;  // Built-in ones have no outputs.
   // MySQL's clients hear of each result when it comes.
   if (call.procedure->fields.empty() || context.rules->AssignsArguments()) return description;
   description.fields.emplace();
@@ -86,6 +89,19 @@ Result<Chunk> TakeOutputs(SessionImpl& session, const sql::ProcedureCall& call,
   return row;
 }
 
+Status CallBuiltIn(SessionImpl& session, const ast::FunctionCall& written,
+                   const sql::ProcedureCall& call, const Portal& portal) {
+  std::vector<Value> arguments;
+  {
+    expr::EvalContext context = session.runner().MakeEvalContext();
+    context.parameters = portal.parameters;
+    for (const expr::ExprPtr& argument : call.arguments) {
+      HELIOS_TRY(arguments.emplace_back(), expr::EvaluateConstant(*argument, context));
+    }
+  }
+  return CallShardProcedure(session, written.name.back(), arguments);
+}
+
 }  // namespace
 
 Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const Portal& portal,
@@ -99,6 +115,9 @@ Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const 
   HELIOS_TRY(const sql::ProcedureCall call,
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
   HELIOS_TRY(session.catalog().CheckPrivileges(call.privileges));
+  if (call.procedure == nullptr) {
+    return CallBuiltIn(session, ast::As<ast::FunctionCall>(*statement.call), call, portal);
+  }
   const bool is_of_mysql = prepared.rules->AssignsArguments();
   if (is_of_mysql) HELIOS_TRY(CheckOutputs(call));
 

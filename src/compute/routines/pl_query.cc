@@ -295,6 +295,7 @@ Status PlQuery::TakeOutputs(const pl::Scope& scope) {
   context.rules = prepared_->rules;
   HELIOS_TRY(const sql::ProcedureCall call,
              sql::BindProcedureCall(ast::As<ast::FunctionCall>(*statement.call), context));
+  if (call.procedure == nullptr) return Status::Ok();  // Built-in ones have no outputs.
   const catalog::Routine& routine = call.procedure->routine();
   for (size_t i = 0; i < routine.arguments.size(); ++i) {
     if (!routine.arguments[i].is_output()) continue;

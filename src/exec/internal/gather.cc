@@ -33,7 +33,7 @@ class Gather : public UnaryOperator {
     if (gather_.groups.size() == 1) return std::optional(gather_.groups[0]);
     const plan::ScanNode& scan = ScanOf(*gather_.children[0]);
     HELIOS_TRY(const std::optional<hidb::Slot> slot, SlotOf(query_, scan));
-    if (!slot.has_value()) return std::optional<uint32_t>();
+    if (!slot.has_value() || scan.layout->shards->is_moving()) return std::optional<uint32_t>();
     return std::optional<uint32_t>(scan.layout->shards->GroupOfSlot(*slot));
   }
 

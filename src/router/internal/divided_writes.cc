@@ -17,26 +17,39 @@ class Places {
   explicit Places(const SpaceMap& spaces) : spaces_(spaces) {}
 
   hidb::GroupId Find(hidb::SpaceId space, hidb::Slot slot) {
+    const SpaceMap::Home& home = Locate(space);
+    return home.shards == nullptr ? home.group : home.shards->shards->NextGroupOfSlot(slot);
+  }
+
+  // Adds the write to the part of its group. In a group that its slot leaves, it deletes the key.
+  Status Add(hidb::SpaceId space, hidb::Slot slot, std::string_view key,
+             const std::optional<std::string>& value, hidb::CommandId command, WriteParts* parts) {
+    const hidb::GroupId group = Find(space, slot);
+    hidb::WriteSet& to = *parts->at(group);
+    HELIOS_TRY(value.has_value() ? to.Put(space, key, *value, command)
+                                 : to.Delete(space, key, command));
+    const ShardedSpace* const sharded = Locate(space).shards.get();
+    if (sharded == nullptr || !sharded->shards->is_moving()) return Status::Ok();
+    const hidb::GroupId left = sharded->shards->GroupOfSlot(slot);
+    return left == group ? Status::Ok() : parts->at(left)->Delete(space, key, command);
+  }
+
+ private:
+  const SpaceMap::Home& Locate(hidb::SpaceId space) {
     if (home_ == nullptr || space != space_) {
       const auto [found, is_new] = homes_.try_emplace(space);
       if (is_new) found->second = spaces_.Locate(space);
       home_ = &found->second;
       space_ = space;
     }
-    return home_->shards == nullptr ? home_->group : home_->shards->shards->GroupOfSlot(slot);
+    return *home_;
   }
 
- private:
   const SpaceMap& spaces_;
   std::map<hidb::SpaceId, SpaceMap::Home> homes_;
   hidb::SpaceId space_ = 0;
   const SpaceMap::Home* home_ = nullptr;  // Of `space_`.
 };
-
-Status AddWrite(hidb::SpaceId space, std::string_view key, const std::optional<std::string>& value,
-                hidb::CommandId command, hidb::WriteSet& to) {
-  return value.has_value() ? to.Put(space, key, *value, command) : to.Delete(space, key, command);
-}
 
 // Each group gets a part of the change that is as large as its part of the writes. The parts add up
 // to the whole.
@@ -65,7 +78,12 @@ std::set<hidb::GroupId> WrittenGroups(const hidb::WriteSet& writes, const SpaceM
       groups.insert(home.group);
       continue;
     }
-    const std::vector<hidb::GroupId>& group_of_shard = home.shards->shards->groups;
+    const hidb::ShardMap& shards = *home.shards->shards;
+    if (shards.is_moving()) {
+      writes.ForEachSlot(space, [&](hidb::Slot slot) { groups.insert(shards.GroupOfSlot(slot)); });
+    }
+    const std::vector<hidb::GroupId>& group_of_shard =
+        shards.is_moving() ? shards.next_groups : shards.groups;
     std::vector<uint64_t> by_shard(group_of_shard.size(), 0);
     writes.ForEachSlot(space, [&by_shard](hidb::Slot slot) {
       ++by_shard[hidb::ShardOfSlot(slot, static_cast<uint32_t>(by_shard.size()))];
@@ -92,7 +110,7 @@ Status DivideFinal(const hidb::WriteSet& writes, const SpaceMap& spaces, const W
   writes.ForEachWithSlot([&](hidb::SpaceId space, hidb::Slot slot, std::string_view key,
                              const std::optional<std::string>& value) {
     if (!status.ok()) return;
-    status = AddWrite(space, key, value, command, *parts->at(places.Find(space, slot)));
+    status = places.Add(space, slot, key, value, command, parts);
   });
   HELIOS_TRY(std::move(status));
   for (const auto& [table, delta] : writes.RowCountDeltas()) {
@@ -112,7 +130,7 @@ Status DivideBuffered(const hidb::WriteSet& writes, const SpaceMap& spaces, Writ
     command.ForEachWithSlot([&](hidb::SpaceId space, hidb::Slot slot, std::string_view key,
                                 const std::optional<std::string>& value) {
       if (!status.ok()) return;
-      status = AddWrite(space, key, value, command.command(), *parts->at(places.Find(space, slot)));
+      status = places.Add(space, slot, key, value, command.command(), parts);
     });
   }
   return status;

@@ -60,6 +60,17 @@ Status RefuseOutsideOfKey(const catalog::Table& table, const std::vector<int16_t
             JoinNames(table, longer), JoinNames(table, table.primary_key));
 }
 
+// Without the columns that lead to slots.
+std::shared_ptr<hidb::ShardMap> MapOfPlaces(const catalog::Table& table) {
+  auto map = std::make_shared<hidb::ShardMap>();
+  map->groups = table.shard_groups;
+  map->next_groups = table.shard_move.next_groups;
+  map->past_groups = table.shard_move.past_groups;
+  map->settled_at = table.shard_move.settled_at;
+  map->change_count = table.shard_move.change_count;
+  return map;
+}
+
 }  // namespace
 
 Result<std::string> ReadShardKey(std::string_view text, const catalog::Table& table) {
@@ -127,8 +138,7 @@ std::string ShowShardKey(const catalog::Table& table) {
 std::shared_ptr<const hidb::ShardMap> MakeShardMap(const catalog::Table& table,
                                                    const TypeLookup& types) {
   if (catalog::OnlyGroupOf(table).has_value()) return nullptr;
-  auto map = std::make_shared<hidb::ShardMap>();
-  map->groups = table.shard_groups;
+  const std::shared_ptr<hidb::ShardMap> map = MapOfPlaces(table);
   for (const int16_t number : table.primary_key) {
     const SqlType type = table.FindColumn(number)->type;
     map->row_key.emplace_back(plan::WithoutDomains(type, types), PhysicalTypeOf(type.oid, &types),
@@ -149,8 +159,7 @@ std::shared_ptr<const hidb::ShardMap> MakeValueMap(const catalog::Table& table,
                                                    const TypeLookup& types) {
   const std::vector<int16_t> shard_key = ShardKeyOf(table);
   if (!index.unique || shard_key.empty()) return nullptr;
-  auto map = std::make_shared<hidb::ShardMap>();
-  map->groups = table.shard_groups;
+  const std::shared_ptr<hidb::ShardMap> map = MapOfPlaces(table);
   std::vector<int16_t> plain;  // By part: the column whose value it is, as in row keys; else 0.
   for (const catalog::IndexKey& key : index.keys) {
     const bool has_key = KeyCollation(snapshot, table, index, key) != nullptr;

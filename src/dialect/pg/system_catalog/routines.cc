@@ -15,6 +15,7 @@
 #include "expr/function_registry.h"
 #include "session/access/built_ins.h"
 #include "session/session_type_lookup.h"
+#include "sql/built_in_procedures.h"
 
 namespace helios::compute {
 
@@ -150,7 +151,7 @@ Status FillPgProc(SessionCatalog& catalog, SystemRowBuilder& rows) {
   for (const expr::ScalarFunction* function : expr::AllScalarFunctions()) {
     ProcRow row{function->oid,
                 function->name,
-                'f',
+                sql::IsBuiltInProcedure(function->oid) ? 'p' : 'f',
                 function->strict,
                 false,
                 static_cast<char>(function->volatility),

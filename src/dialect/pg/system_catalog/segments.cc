@@ -130,13 +130,24 @@ Status FillShards(SessionCatalog& catalog, SystemRowBuilder& rows) {
         // A table that is not spread is one shard.
         std::vector<uint32_t> groups = table.shard_groups;
         if (groups.empty()) groups.push_back(table.group);
-        for (size_t shard = 0; shard < groups.size(); ++shard) {
+        const bool is_moving = table.shard_move.is_under_way();
+        const std::vector<uint32_t>& next = is_moving ? table.shard_move.next_groups : groups;
+        // A shard may come or go with the move.
+        const auto set_place = [&](const auto& column, const std::vector<uint32_t>& places,
+                                   size_t shard) {
+          if (shard >= places.size()) return rows.SetNull(column);
+          rows.Set(column, TablespaceOf(catalog.state().core().options, places[shard]).name);
+        };
+        for (size_t shard = 0; shard < std::max(groups.size(), next.size()); ++shard) {
           rows.Set("relid", table.oid);
           rows.Set("schemaname", schema);
           rows.Set("relname", table.name);
           rows.Set("shard", static_cast<int32_t>(shard));
-          rows.Set("tablespace", TablespaceOf(catalog.state().core().options, groups[shard]).name);
-          const auto size = std::ranges::find(sizes, groups[shard], &hidb::GroupStatistics::group);
+          set_place("tablespace", groups, shard);
+          rows.Set("is_moving", is_moving);
+          set_place("next_tablespace", next, shard);
+          const uint32_t group = shard < groups.size() ? groups[shard] : next[shard];
+          const auto size = std::ranges::find(sizes, group, &hidb::GroupStatistics::group);
           if (size == sizes.end()) {
             rows.SetNull("group_rows");
             rows.SetNull("group_bytes");

@@ -97,6 +97,8 @@ Status OutsideWriter::BeginUpdate(const Chunk& old_rows, const std::vector<std::
   for (Column& column : columns_) {
     if (column.new_stored) column.kept = column.had;
   }
+  // A row that goes to another group takes its values along.
+  if (layout_->shards != nullptr && layout_->shards->is_moving()) return Status::Ok();
   return KeepUnchanged(old_rows, keys, new_rows);
 }
 

@@ -354,7 +354,7 @@ Result<std::vector<TableWriter::EntryChange>> TableWriter::ChangesOf(const Chunk
                                                                      bool keys_change) {
   std::vector<EntryChange> changes;
   for (const auto& index : indexes_) {
-    if (!keys_change && index->GivesSame(old_rows, new_rows)) continue;
+    if (!keys_change && !is_moving() && index->GivesSame(old_rows, new_rows)) continue;
     EntryChange& change = changes.emplace_back(EntryChange{*index});
     HELIOS_TRY(index->Encode(old_rows, &change.before));
     HELIOS_TRY(index->Encode(new_rows, &change.after));
@@ -365,7 +365,7 @@ Result<std::vector<TableWriter::EntryChange>> TableWriter::ChangesOf(const Chunk
 Status TableWriter::ExchangeEntries(const EntryChange& change, const Rivals& rivals, size_t row,
                                     const std::string& old_key, const std::string& new_key) {
   const IndexEncoder& index = change.index;
-  const bool moves = new_key != old_key;
+  const bool moves = new_key != old_key || is_moving();
   const bool had = change.before.Has(row);
   const bool has = change.after.Has(row);
   if (index.target().layout->inverted && had && has && !moves) {
@@ -390,6 +390,9 @@ Status TableWriter::ExchangeEntries(const EntryChange& change, const Rivals& riv
 
 Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>& old_keys,
                            const Chunk& new_rows, const StoredColumns& stored) {
+  if (is_moving() && !stored.old_rows.empty()) {
+    return UpdateWhole(old_rows, old_keys, new_rows, stored);
+  }
   const size_t count = old_keys.size();
   std::vector<std::string> new_keys = old_keys;
   HELIOS_TRY(const bool keys_change, ChangeRowKeys(old_rows, new_rows, &new_keys));

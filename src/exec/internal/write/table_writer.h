@@ -133,6 +133,9 @@ class TableWriter {
   // Transition tables are to show a row that moves to another partition as deleted and inserted.
   virtual void ShowMovesApart() {}
 
+  // Writes locked rows as they are, so that they go where their shards are moving. Nothing is
+  // checked, and no trigger fires. `writers`: the xmin of each, which it keeps.
+  Status WriteAnew(const Chunk& rows, const std::vector<std::string>& keys, const Vector& writers);
   // Writes one index entry, without looking whether it is free.
   Status PutEntry(const IndexEncoder& index, const std::string& parts, const std::string& key);
 
@@ -159,6 +162,12 @@ class TableWriter {
   hidb::Slot SlotOf(const std::string& row_key) const {
     return hidb::SlotOfRow(target_.layout->shards, row_key);
   }
+  // While shards move, an update writes all that a row has (docs/adr/0070-rows-move-by-writes.md).
+  bool is_moving() const {
+    return target_.layout->shards != nullptr && target_.layout->shards->is_moving();
+  }
+  Status UpdateWhole(Chunk old_rows, const std::vector<std::string>& keys, Chunk new_rows,
+                     const StoredColumns& stored);
   Status PutRow(const Chunk& rows, size_t row, const std::string& key);
   // All of Delete but what foreign keys want.
   Status TakeAway(const Chunk& old_rows, const std::vector<std::string>& keys,

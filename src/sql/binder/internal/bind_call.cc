@@ -10,6 +10,7 @@
 #include "sql/binder/internal/inline_routine.h"
 #include "sql/binder/internal/stored_names.h"
 #include "sql/binder/internal/whole_row.h"
+#include "sql/built_in_procedures.h"
 #include "sql/plan/walk.h"
 #include "sql/resolve/database_names.h"
 #include "sql/stored/extension_functions.h"
@@ -197,7 +198,9 @@ Result<ResolvedCall> CallBinder::ResolveProcedure() {
 Status CallBinder::CheckKind(const Callable& callable,
                              const std::vector<CallArgument>& arguments) const {
   const bool is_procedure =
-      callable.routine != nullptr && callable.routine->routine().is_procedure();
+      callable.routine != nullptr
+          ? callable.routine->routine().is_procedure()
+          : callable.scalar != nullptr && IsBuiltInProcedure(callable.scalar->oid);
   if (is_procedure == is_procedure_) return Status::Ok();
   return Error(ErrorCode::kWrongObjectType)
       .Message("{} is {} procedure", context_.resolver().Signature(call_.name.back(), arguments),

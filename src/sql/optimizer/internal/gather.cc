@@ -141,6 +141,11 @@ uint32_t PositionOf(const expr::ExprPtr& expression) {
   return expr::As<expr::ColumnExpr>(*expression).index;
 }
 
+// Whether rows with equal shard keys may lie in two groups.
+bool IsMoving(const plan::ScanNode* scan) {
+  return scan->layout->shards != nullptr && scan->layout->shards->is_moving();
+}
+
 // Whether only rows of one group match each other: the join holds the shard keys equal.
 bool JoinsByShardKey(const plan::JoinNode& join) {
   // Each pair of columns that must be equal.
@@ -197,6 +202,7 @@ bool GroupsByShardKey(const plan::AggregateNode& aggregate) {
   std::vector<const plan::ScanNode*> deciding;
   AddDeciding(*aggregate.children[0], &deciding);
   return std::ranges::any_of(deciding, [&grouped](const plan::ScanNode* scan) {
+    if (IsMoving(scan)) return false;
     const std::vector<uint32_t>& key = scan->layout->shard_columns;
     return !key.empty() && std::ranges::all_of(key, [&](uint32_t column) {
       return std::ranges::find(grouped, ColumnOrigin(scan, column)) != grouped.end();
@@ -275,6 +281,7 @@ class Gatherer {
                        NodePtr& node) {
     // Whichever group it is: all wanted rows lie in one.
     const bool has_one_key =
+        std::ranges::none_of(scans, IsMoving) &&
         std::ranges::all_of(scans, [](const auto* scan) { return !scan->shard_key.empty(); }) &&
         (scans.size() == 1 || IsSpread(*node->children[0]));
     const bool is_one = groups.size() == 1 || has_one_key;
@@ -300,6 +307,7 @@ class Gatherer {
   // The same for several tables, of which equal shard keys lie in the same group. None: they do
   // not.
   std::vector<uint32_t> GroupsOf(std::span<const plan::ScanNode* const> scans) const {
+    if (scans.size() > 1 && std::ranges::any_of(scans, IsMoving)) return {};
     std::vector<uint32_t> groups = GroupsOf(*scans[0]);
     const hidb::ShardMap* const shards = scans[0]->layout->shards.get();
     for (const plan::ScanNode* const scan : scans) {
