@@ -2,10 +2,13 @@
 
 #include <span>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "exec/executor.h"
-#include "exec/internal/steps.h"
+#include "exec/internal/exchange/board.h"
+#include "exec/internal/exchange/group_run.h"
+#include "exec/internal/step_plan.h"
 #include "hidb/scan_columns.h"
 #include "sql/plan/plan.h"
 
@@ -31,31 +34,62 @@ Chunk CopyOf(const Chunk& rows, std::span<const hidb::TypeForm> columns) {
 
 class SteppedRows final : public hidb::ScanStream {
  public:
-  SteppedRows(std::unique_ptr<Execution> execution, std::vector<hidb::TypeForm> columns)
-      : execution_(std::move(execution)), columns_(std::move(columns)) {}
+  SteppedRows(std::unique_ptr<GroupRun> run, std::unique_ptr<Execution> execution,
+              std::vector<hidb::TypeForm> columns)
+      : run_(std::move(run)), execution_(std::move(execution)), columns_(std::move(columns)) {}
 
   Status Next(Chunk* out) override {
     Chunk rows;
     *out = Chunk();
-    HELIOS_TRY(execution_->Next(&rows));
+    // After an error there are no operators any more that could take part in exchanges.
+    if (Status status = execution_->Next(&rows); !status.ok()) {
+      has_begun_ = true;
+      return status;
+    }
+    if (run_ != nullptr && !std::exchange(has_begun_, true)) HELIOS_TRY(run_->Finish());
     if (rows.row_count() > 0) *out = CopyOf(rows, columns_);
     return Status::Ok();
   }
 
+  std::vector<hidb::GroupReport> group_reports() const override {
+    return run_ != nullptr ? run_->reports() : std::vector<hidb::GroupReport>();
+  }
+
  private:
+  const std::unique_ptr<GroupRun> run_;  // Null: no rows are exchanged.
   const std::unique_ptr<Execution> execution_;
   const std::vector<hidb::TypeForm> columns_;
+  bool has_begun_ = false;
 };
 
 }  // namespace
 
+StepExecutor::StepExecutor(Options options)
+    : options_(options), board_(std::make_shared<Board>()) {}
+
 Result<std::unique_ptr<hidb::ScanStream>> StepExecutor::Run(hidb::StorageService& storage,
-                                                            hidb::ScanRequest request) {
+                                                            hidb::ScanRequest request,
+                                                            hidb::Groups* groups) {
+  const Board::Name name(request.steps->run, request.steps->group);
+  if (const auto* const fetch = std::get_if<hidb::FetchStep>(&request.steps->list.front())) {
+    return board_->Fetch(name, fetch->exchange, fetch->receiver, request.context->canceled);
+  }
+  std::unique_ptr<GroupRun> run;
+  if (const size_t exchange_count = hidb::ListExchanges(request).size(); exchange_count > 0) {
+    if (groups == nullptr) return std::unique_ptr<hidb::ScanStream>();
+    HELIOS_TRY(run, GroupRun::Begin({.name = name,
+                                     .board = board_,
+                                     .groups = groups,
+                                     .context = request.context,
+                                     .shelves = {.memory = request.context->memory,
+                                                 .spill = options_.spill,
+                                                 .memory_bytes = options_.operator_memory_bytes},
+                                     .exchange_count = exchange_count}));
+  }
   ExecutionContext context;
   context.storage = &storage;
   context.settings = *request.context;
   context.settings.subplan_runner = nullptr;
-  context.parameters.assign(request.context->parameters.begin(), request.context->parameters.end());
   context.memory = request.context->memory;
   context.canceled = request.context->canceled;
   context.spill = options_.spill;
@@ -63,8 +97,8 @@ Result<std::unique_ptr<hidb::ScanStream>> StepExecutor::Run(hidb::StorageService
   context.operator_memory_bytes = options_.operator_memory_bytes;
   std::vector<hidb::TypeForm> columns = hidb::OutputOf(request);
   HELIOS_TRY(std::unique_ptr<Execution> execution,
-             Execution::Start(PlanOf(std::move(request)), std::move(context)));
-  return std::make_unique<SteppedRows>(std::move(execution), std::move(columns));
+             Execution::Start(PlanOf(request, run.get()), std::move(context)));
+  return std::make_unique<SteppedRows>(std::move(run), std::move(execution), std::move(columns));
 }
 
 }  // namespace helios::exec

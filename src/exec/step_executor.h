@@ -8,10 +8,11 @@
 
 namespace helios::exec {
 
+class Board;
 class SpillArea;
 class WorkerPool;
 
-// Carries out the steps of scans with the operators that run plans.
+// Carries out the steps of scans with the operators that run plans. Several groups may share one.
 //
 // Thread safety: all calls, from any thread. Lifetime: its streams need only what the options name.
 class StepExecutor final : public hidb::StepRunner {
@@ -21,13 +22,15 @@ class StepExecutor final : public hidb::StepRunner {
     SpillArea* spill = nullptr;     // Null: over the limit is 53200.
     size_t operator_memory_bytes = size_t{256} << 20;
   };
-  explicit StepExecutor(Options options) : options_(options) {}
+  explicit StepExecutor(Options options);
 
   Result<std::unique_ptr<hidb::ScanStream>> Run(hidb::StorageService& storage,
-                                                hidb::ScanRequest request) override;
+                                                hidb::ScanRequest request,
+                                                hidb::Groups* groups) override;
 
  private:
   const Options options_;
+  const std::shared_ptr<Board> board_;  // Shared with the streams.
 };
 
 }  // namespace helios::exec

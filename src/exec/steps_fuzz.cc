@@ -5,9 +5,10 @@
 #include <cstring>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 #include "exec/executor.h"
-#include "exec/internal/steps.h"
+#include "exec/internal/step_plan.h"
 #include "exec/spill.h"
 #include "hidb/fragment.h"
 #include "hidb/scan_columns.h"
@@ -36,6 +37,12 @@ plan::NodePtr RowsOf(const hidb::ScanRequest& request) {
   return values;
 }
 
+void ReplaceScans(plan::NodePtr& node) {
+  for (plan::NodePtr& child : node->children) ReplaceScans(child);
+  if (node->kind == plan::NodeKind::kScan)
+    node = RowsOf(*static_cast<plan::ScanNode&>(*node).given);
+}
+
 }  // namespace
 }  // namespace helios::exec
 
@@ -46,15 +53,17 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const auto fragment = hidb::DecodeFragment(bytes, &memory, /*canceled=*/nullptr);
   if (!fragment.ok()) return 0;
   const hidb::ScanRequest& request = (*fragment)->request();
-  if (request.steps == nullptr) return 0;
+  if (request.steps == nullptr || std::holds_alternative<hidb::FetchStep>(request.steps->list[0])) {
+    return 0;
+  }
   exec::MemorySpillArea spill;
   exec::ExecutionContext context;
   context.settings = *request.context;
-  context.parameters.assign(request.context->parameters.begin(), request.context->parameters.end());
   context.memory = &memory;
   context.spill = &spill;
-  auto execution = exec::Execution::Start(exec::PlanOver(exec::RowsOf(request), *request.steps),
-                                          std::move(context));
+  const auto plan = exec::PlanOf(request, /*run=*/nullptr);
+  exec::ReplaceScans(plan->root);
+  auto execution = exec::Execution::Start(plan, std::move(context));
   if (!execution.ok()) return 0;
   Chunk rows;
   while ((*execution)->Next(&rows).ok() && rows.row_count() > 0) {

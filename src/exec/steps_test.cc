@@ -186,7 +186,7 @@ TEST_F(StepsTest, WhatStorageCannotDoIsDoneHere) {
   request.any_order = true;
   EXPECT_EQ(plain->Scan(request).value(), nullptr);
   // Over no rows it has an answer all the same.
-  const auto rows = steps_.Run(*plain, request).value();
+  const auto rows = steps_.Run(*plain, request, /*groups=*/nullptr).value();
   Chunk chunk;
   ASSERT_TRUE(rows->Next(&chunk).ok());
   ASSERT_EQ(chunk.row_count(), 1u);

@@ -84,6 +84,7 @@ class Answer final : public FragmentAnswer {
       group->set_row_count(report.row_count);
       group->set_byte_count(report.byte_count);
       group->set_call_us(static_cast<uint64_t>(report.call_us));
+      group->set_exchange(report.exchange);
     }
     for (const std::unique_ptr<RowFilter>& filter : fragment_->row_filters()) {
       message->add_filtered_counts(filter == nullptr ? 0 : filter->dropped_count());

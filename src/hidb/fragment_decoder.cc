@@ -8,6 +8,7 @@
 #include "hidb/internal/entry_query_codec.h"
 #include "hidb/internal/expression_decoder.h"
 #include "hidb/internal/layout_codec.h"
+#include "hidb/internal/run_codec.h"
 #include "hidb/internal/sent_types.h"
 #include "hidb/internal/step_codec.h"
 #include "hidb/internal/value_codec.h"
@@ -26,7 +27,10 @@ constexpr uint32_t kVersion = 1;
 
 class Fragment final : public ReceivedFragment {
  public:
-  Fragment(MemoryTracker* memory, const std::atomic<bool>* canceled) : view_(memory) {
+  // `outer` has this one within a step, and owns it. Both know the same types then, since the steps
+  // of both become one plan.
+  Fragment(MemoryTracker* memory, const std::atomic<bool>* canceled, Fragment* outer)
+      : types_(outer != nullptr ? outer->types_ : own_types_), view_(memory) {
     context_.memory = memory;
     context_.canceled = canceled;
   }
@@ -37,7 +41,13 @@ class Fragment final : public ReceivedFragment {
     return row_filters_;
   }
 
-  Status Decode(const PredicatePushdownRequest& message) {
+  Status Decode(std::string_view bytes) {
+    // A join has another request within.
+    HELIOS_TRY(CheckStack());
+    PredicatePushdownRequest message;
+    if (!message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
+      return Malformed("request");
+    }
     if (message.version() != kVersion) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("storage does not know requests of version {}", message.version())
@@ -77,7 +87,10 @@ class Fragment final : public ReceivedFragment {
     format.now_us = from.now_us();
     context_.transaction_start_us = from.transaction_start_us();
     context_.statement_start_us = from.statement_start_us();
-    for (const messages::UserType& type : from.types()) HELIOS_TRY(types_.Add(type));
+    const bool is_inner = &types_ != &own_types_;
+    for (const messages::UserType& type : from.types()) {
+      if (!is_inner || types_.FindUserType(type.oid()) == nullptr) HELIOS_TRY(types_.Add(type));
+    }
     HELIOS_TRY(types_.CheckDomains());
     format.lookup = &types_;
     return Status::Ok();
@@ -183,9 +196,9 @@ class Fragment final : public ReceivedFragment {
   }
 
   // Another scan, which has its own surroundings.
-  Result<std::shared_ptr<const ScanRequest>> DecodeOther(std::string_view bytes) const {
-    HELIOS_TRY(std::shared_ptr<const ReceivedFragment> other,
-               DecodeFragment(bytes, context_.memory, context_.canceled));
+  Result<std::shared_ptr<const ScanRequest>> DecodeOther(std::string_view bytes) {
+    auto other = std::make_shared<Fragment>(context_.memory, context_.canceled, this);
+    HELIOS_TRY(other->Decode(bytes));
     const ScanRequest* const request = &other->request();
     const bool reads_same_state = request->view.timestamp == request_.view.timestamp;
     if (other->lists_rows() || !reads_same_state) return Malformed("join");
@@ -225,7 +238,8 @@ class Fragment final : public ReceivedFragment {
     return Status::Ok();
   }
 
-  SentTypes types_;
+  SentTypes own_types_;
+  SentTypes& types_;
   std::vector<Value> parameters_;
   expr::EvalContext context_;
   ReceivedView view_;
@@ -240,14 +254,9 @@ class Fragment final : public ReceivedFragment {
 Result<std::unique_ptr<ReceivedFragment>> DecodeFragment(std::string_view bytes,
                                                          MemoryTracker* memory,
                                                          const std::atomic<bool>* canceled) {
-  // A join has another request within.
-  HELIOS_TRY(CheckStack());
-  PredicatePushdownRequest message;
-  if (!message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-    return Malformed("request");
-  }
-  auto fragment = std::make_unique<Fragment>(memory, canceled);
-  HELIOS_TRY(fragment->Decode(message));
+  auto fragment = std::make_unique<Fragment>(memory, canceled, /*outer=*/nullptr);
+  HELIOS_TRY(fragment->Decode(bytes));
+  HELIOS_TRY(CheckNestedSteps(fragment->request()));
   return std::unique_ptr<ReceivedFragment>(std::move(fragment));
 }
 

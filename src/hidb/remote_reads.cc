@@ -14,6 +14,9 @@
 namespace helios::hidb {
 namespace {
 
+// Of the protocol: older servers exchange no rows.
+constexpr uint32_t kRunVersionMin = 3;
+
 class RemoteLease final : public SnapshotLease {
  public:
   RemoteLease(Requester& requester, uint64_t number, Timestamp timestamp)
@@ -42,6 +45,8 @@ Result<std::unique_ptr<SnapshotLease>> RemoteStorage::AcquireSnapshot(SnapshotHo
 }
 
 Result<std::unique_ptr<ScanStream>> RemoteStorage::Scan(ScanRequest request) {
+  const bool is_of_run = request.steps != nullptr && !request.steps->run.empty();
+  if (is_of_run && requester_->version() < kRunVersionMin) return std::unique_ptr<ScanStream>();
   HELIOS_TRY(SentFragment sent, EncodeFragment(request));
   if (sent.bytes.empty()) return std::unique_ptr<ScanStream>();
   messages::Request message = requester_->NewRequest();

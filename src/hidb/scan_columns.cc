@@ -49,6 +49,8 @@ std::vector<TypeForm> ColumnsBehind(const ScanStep& step, std::vector<TypeForm> 
   if (const auto* join = std::get_if<JoinStep>(&step)) {
     return ColumnsBehind(*join, std::move(input));
   }
+  if (const auto* rows = std::get_if<RowsStep>(&step)) return rows->columns;
+  if (const auto* fetch = std::get_if<FetchStep>(&step)) return fetch->columns;
   if (const auto* project = std::get_if<ProjectStep>(&step)) {
     for (const StepExpr& expression : project->expressions) columns.push_back(FormOf(expression));
     return columns;

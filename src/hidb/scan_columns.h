@@ -9,12 +9,6 @@
 
 namespace helios::hidb {
 
-// A type together with how its values lie.
-struct TypeForm {
-  SqlType type;
-  PhysicalType physical = PhysicalType::kVarlen;
-};
-
 // Those that its filter and its first step look at, in their order: the columns of the request,
 // then the row key, the version and the order key if they are asked for. Requires: the request's
 // positions are those of its table.

@@ -116,6 +116,7 @@ void RowFetcher::State::Keep(Source& source, HeldRows fetched, Status status, in
   if (source.stream != nullptr) {
     report.segments = source.stream->segment_report();
     report.nearest = source.stream->nearest_report();
+    report.exchanges = source.stream->group_reports();
   }
   for (const hidb::RowFilter* const filter : source.scan.row_filters) {
     report.dropped_counts.push_back(filter == nullptr ? 0 : filter->dropped_count());
@@ -250,25 +251,30 @@ Status RowFetcher::Receive(std::optional<size_t> wanted, HeldRows* out) {
 }
 
 Result<bool> RowFetcher::AwaitOpen() {
-  for (size_t scan = 0; scan < state_->sources.size();) {
+  while (true) {
     HELIOS_TRY(CheckCanceled());
+    std::optional<size_t> idle;
     {
       sys::MutexLock lock(state_->mutex);
-      Source& source = state_->sources[scan];
-      if (source.opening == Opening::kRefused) return false;
-      if (source.opening == Opening::kOpen || source.has_ended) {
-        ++scan;
-        continue;
+      bool are_open = true;
+      // All are looked at each time: one may wait for another that has failed.
+      for (size_t scan = 0; scan < state_->sources.size(); ++scan) {
+        const Source& source = state_->sources[scan];
+        if (source.opening == Opening::kRefused) return false;
+        if (source.has_ended && !source.end.ok()) return true;
+        if (source.opening == Opening::kOpen) continue;
+        are_open = false;
+        if (source.call == Call::kNone && !idle.has_value()) idle = scan;
       }
-      if (source.call != Call::kNone) {
+      if (are_open) return true;
+      if (!idle.has_value()) {
         (void)state_->changed.WaitUntil(lock, sys::DeadlineAfter(kPollInterval));
         continue;
       }
-      source.call = Call::kUnderWay;
+      state_->sources[*idle].call = Call::kUnderWay;
     }
-    FetchHere(scan);
+    FetchHere(*idle);
   }
-  return true;
 }
 
 bool RowFetcher::IsReady(size_t scan) const {

@@ -21,6 +21,7 @@ namespace helios::router {
 // What came of one scan so far.
 struct FetchReport {
   hidb::GroupReport calls;
+  std::vector<hidb::GroupReport> exchanges;  // What the group got from others.
   hidb::SegmentReport segments;
   std::optional<hidb::NearestReport> nearest;
   std::vector<uint64_t> dropped_counts;  // By row filter.
@@ -55,8 +56,8 @@ class RowFetcher {
   ~RowFetcher();
   RowFetcher(const RowFetcher&) = delete;
 
-  // Waits until all scans are open, or have failed. False: storage cannot do what one of them asks
-  // for, and it has no rows.
+  // Waits until all scans are open, or one has failed. False: storage cannot do what one of them
+  // asks for, and it has no rows.
   Result<bool> AwaitOpen();
   // The next rows of a scan; none: its end. 57014 once the reader is canceled.
   Status Next(size_t scan, HeldRows* out);

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "base/check.h"
+#include "hidb/scan_steps.h"
+#include "router/gather_run.h"
 #include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
 #include "router/internal/kept_answers.h"
@@ -137,6 +139,9 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::Scan(hidb::ScanRequest request
 
 Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest request) {
   HELIOS_CHECK(request.table != nullptr);
+  if (request.steps != nullptr && !request.steps->groups.empty()) {
+    return GatherRun(gather_, spaces_, first_, std::move(request));
+  }
   if (request.steps != nullptr && !MayRunSteps(request, spaces_)) {
     return std::unique_ptr<hidb::ScanStream>();
   }

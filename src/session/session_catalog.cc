@@ -178,6 +178,9 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   context.settings.enable_hashjoin = settings.Bool("enable_hashjoin");
   context.settings.enable_nestloop_index = settings.Bool("enable_nestloop");
   context.settings.enable_indexscan = settings.Bool("enable_indexscan");
+  context.settings.enable_broadcast = settings.Bool("enable_broadcast");
+  context.settings.enable_repartition = settings.Bool("enable_repartition");
+  context.settings.enable_gathered_join = settings.Bool("enable_gathered_join");
   context.settings.enable_optimizer = settings.Bool("enable_optimizer");
   context.settings.join_collapse_limit = static_cast<int>(settings.Integer("join_collapse_limit"));
   return context;

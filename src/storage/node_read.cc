@@ -182,7 +182,7 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::Scan(hidb::ScanRequest request) 
   HELIOS_CHECK(request.table != nullptr);
   if (request.steps != nullptr) {
     if (options_.steps == nullptr) return std::unique_ptr<hidb::ScanStream>();
-    return options_.steps->Run(*this, std::move(request));
+    return options_.steps->Run(*this, std::move(request), options_.groups);
   }
   if (options_.groups == nullptr) return ScanHere(std::move(request));
   // An entry of an index mostly comes with a change of its row, but for those of a new index.

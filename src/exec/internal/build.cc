@@ -98,7 +98,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     case NodeKind::kSort:
       return MakeSort(query, NodeAs<plan::SortNode>(node));
     case NodeKind::kGather:
-      return MakeGather(query, NodeAs<plan::GatherNode>(node));
+      return MakeGather(query, NodeAs<plan::GatherNode>(node), group);
     case NodeKind::kWithCte:
       return MakeWithCte(query, NodeAs<plan::WithCteNode>(node));
     case NodeKind::kCteScan:

@@ -3,8 +3,11 @@
 
 #include <optional>
 
+#include "exec/internal/exchange/group_run.h"
+#include "exec/internal/exchange/run_gather.h"
 #include "exec/internal/operators.h"
 #include "exec/internal/scan.h"
+#include "exec/internal/step_plan.h"
 #include "exec/internal/steps.h"
 #include "hidb/scan_steps.h"
 #include "hidb/shards.h"
@@ -59,8 +62,20 @@ class Gather : public UnaryOperator {
 
 }  // namespace
 
-Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node) {
+Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node,
+                               ParallelGroup* group) {
+  if (const auto* const rows = dynamic_cast<const GivenRowsNode*>(&node)) {
+    return MakeGivenRows(query, *rows);
+  }
+  if (const auto* const exchange = dynamic_cast<const RunExchangeNode*>(&node)) {
+    return MakeRunExchange(query, *exchange, group);
+  }
   const plan::Node& top = *node.children[0];
+  if (const plan::ExchangeNode* const exchange = plan::AsExchange(node)) {
+    if (exchange->way == plan::ExchangeNode::Way::kGather) return MakeRunGather(query, *exchange);
+    // The groups have refused the run, and all rows are here.
+    return BuildOperator(query, top, group);
+  }
   const plan::ScanNode& scan = ScanOf(top);
   HELIOS_TRY(OperatorPtr stepped,
              MakeSteppedScan(query, scan, [&query, &top] { return StepsOf(query, top); }));

@@ -33,7 +33,8 @@ Result<OperatorPtr> MakeHashJoin(QueryState& query, const plan::JoinNode& node,
 OperatorPtr MakeApply(QueryState& query, const plan::ApplyNode& node, OperatorPtr left,
                       OperatorPtr right);
 // Hands the child to storage as the steps of its scan.
-Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node);
+Result<OperatorPtr> MakeGather(QueryState& query, const plan::GatherNode& node,
+                               ParallelGroup* group);
 OperatorPtr MakeSetOperation(QueryState& query, const plan::SetOperationNode& node,
                              std::vector<OperatorPtr> children);
 OperatorPtr MakeSharedAppend(QueryState& query, const plan::SetOperationNode& node,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "exec/internal/exchange/group_run.h"
 #include "exec/worker_pool.h"
 #include "expr/any_thread.h"
 #include "hidb/storage_service.h"
@@ -82,6 +83,12 @@ bool IsParallelSafe(const plan::Node& node) {
       const auto is_built_in = [](const auto& call) { return call.function->oid < kFirstUserOid; };
       return !aggregate.groups.empty() && std::ranges::all_of(aggregate.calls, is_built_in) &&
              HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
+    }
+    case plan::NodeKind::kGather: {
+      if (dynamic_cast<const RunExchangeNode*>(&node) != nullptr) return true;
+      const plan::ExchangeNode* const exchange = plan::AsExchange(node);
+      return exchange != nullptr && exchange->way != plan::ExchangeNode::Way::kGather &&
+             IsParallelSafe(*node.children[0]);
     }
     default:
       return false;

@@ -11,6 +11,7 @@
 #include "exec/internal/parallel.h"
 #include "exec/internal/top_rows.h"
 #include "exec/step_executor.h"
+#include "hidb/row_filters.h"
 #include "hidb/scan_steps.h"
 #include "hidb/storage_service.h"
 #include "hidb/vector_values.h"
@@ -33,6 +34,12 @@ struct Reach {
   const plan::ScanNode::JoinKeys* looked_up = nullptr;
 };
 
+// Whether the keys of a join may take the place of the request's ranges.
+bool ReadsWholeTable(const hidb::ScanRequest& request) {
+  return request.index == nullptr && request.ranges.size() == 1 &&
+         request.ranges[0].begin.empty() && request.ranges[0].end.empty();
+}
+
 // What no thread has taken yet.
 struct Morsels : SharedState {
   void Reset() override {
@@ -53,6 +60,11 @@ struct Morsels : SharedState {
   size_t next = 0;
 };
 
+// Filters that stand for those of joins, and need none of their state.
+struct SummarizedWork : hidb::PartialWork {
+  std::vector<std::unique_ptr<hidb::RowFilter>> owned;
+};
+
 class ScanOperator : public Operator {
  public:
   // `make_steps`: storage carries out what it gives, and the rows have the columns of the last
@@ -66,11 +78,10 @@ class ScanOperator : public Operator {
     }
     for (const plan::ScanNode::JoinKeys& keys : node.join_keys) {
       const auto join = query.joins_above.find(keys.join);
-      // It runs in storage, too.
-      if (join == query.joins_above.end() && make_steps_ != nullptr) continue;
-      HELIOS_CHECK(join != query.joins_above.end());
-      const bool is_long = keys.drops_rows && node.layout->shards == nullptr &&
-                           ScannedRows(query, node) >= query.context.parallel_rows_min;
+      if (join == query.joins_above.end()) continue;  // It runs in data groups.
+      const bool is_near = node.layout->shards == nullptr || node.given != nullptr;
+      const bool is_long =
+          keys.drops_rows && is_near && ScannedRows(query, node) >= query.context.parallel_rows_min;
       for (size_t only = 0; keys.columns.size() > 1 && is_long && only < keys.columns.size();
            ++only) {
         filters_.push_back(std::make_unique<JoinKeyFilter>(query, node, keys, join->second, only));
@@ -83,12 +94,22 @@ class ScanOperator : public Operator {
     }
   }
 
+  // It outlives the operator.
   Result<hidb::ScanRequest> Request() {
+    auto work = std::make_shared<SummarizedWork>();
+    for (const auto& filter : filters_) {
+      filter->Start();
+      std::unique_ptr<hidb::RowFilter> copy = hidb::MakeRowFilter(filter->Summarize());
+      if (copy == nullptr) continue;
+      work->row_filters.push_back(copy.get());
+      work->owned.push_back(std::move(copy));
+    }
     HELIOS_TRY(slot_, SlotOf(query_, scan_));
     HELIOS_TRY(Reach reach, FindReach());
     hidb::ScanRequest request = MakeRequest();
     request.index = std::move(reach.index);
     request.ranges = std::move(reach.ranges);
+    request.work = work->owned.empty() ? nullptr : std::move(work);
     return request;
   }
 
@@ -111,8 +132,6 @@ class ScanOperator : public Operator {
     for (size_t i = 0; i < filters_.size(); ++i) work_->row_filters[i] = filters_[i].get();
     if (make_steps_ != nullptr) {
       HELIOS_TRY(steps_, make_steps_());
-    } else if (scan_.given != nullptr) {
-      steps_ = scan_.given->steps;
     }
     HELIOS_TRY(slot_, SlotOf(query_, scan_));
     if (morsels_ != nullptr) return OpenShared();
@@ -248,7 +267,7 @@ class ScanOperator : public Operator {
 
   // By the keys of a join above, where there are few, else by the scan's own bounds.
   Result<Reach> FindReach() {
-    if (scan_.given != nullptr) return GivenReach();
+    if (scan_.given != nullptr && !ReadsWholeTable(*scan_.given)) return GivenReach();
     if (scan_.entries != nullptr) return FindEntries();
     Reach reach{.index = scan_.index};
     double least_part = 0;
@@ -293,7 +312,7 @@ class ScanOperator : public Operator {
     }
     const uint64_t rows_max = reach.looked_up->lookup_rows_max * kSampledKeys / key_count;
     request.limit = rows_max + 1;
-    request.view = query_.StatementView();
+    request.view = scan_.given != nullptr ? scan_.given->view : query_.StatementView();
     request.context = &query_.eval;
     HELIOS_TRY(const std::unique_ptr<hidb::ScanStream> rows,
                query_.context.storage->Scan(std::move(request)));
@@ -335,7 +354,8 @@ class ScanOperator : public Operator {
     StepExecutor executor({.workers = query_.context.workers,
                            .spill = query_.context.spill,
                            .operator_memory_bytes = query_.context.operator_memory_bytes});
-    HELIOS_TRY(stream_, executor.Run(*query_.context.storage, std::move(request)));
+    HELIOS_TRY(stream_,
+               executor.Run(*query_.context.storage, std::move(request), /*groups=*/nullptr));
     return Status::Ok();
   }
 
@@ -518,7 +538,7 @@ void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,
 
 Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& node) {
   HELIOS_TRY(RequirePopulated(node));
-  // It never opens, and knows no join.
+  // It never opens.
   const MakeSteps none = [] { return std::shared_ptr<const hidb::ScanSteps>(); };
   return ScanOperator(query, node, /*group=*/nullptr, none).Request();
 }

@@ -41,7 +41,8 @@ struct GivenMorsel {
 // The group's copies of the scan read these and nothing else, once they are opened anew.
 void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,
                  ParallelGroup& group);
-// What storage is asked for the scan now, for a join that runs there.
+// What storage is asked for the scan now, for a join that runs there. The keys of the joins in
+// `query.joins_above` go along.
 Result<hidb::ScanRequest> RequestOf(QueryState& query, const plan::ScanNode& node);
 
 }  // namespace helios::exec

@@ -1,13 +1,16 @@
 #include "exec/internal/steps.h"
 
+#include <algorithm>
+#include <ranges>
 #include <utility>
 #include <vector>
 
 #include "base/check.h"
 #include "exec/internal/parallel.h"
 #include "exec/internal/scan.h"
-#include "hidb/scan_columns.h"
 #include "hidb/scan_steps.h"
+#include "hidb/shards.h"
+#include "hidb/write_set.h"
 #include "sql/plan/node.h"
 
 namespace helios::exec {
@@ -17,16 +20,83 @@ using expr::ExprPtr;
 using hidb::StepExpr;
 using plan::NodeKind;
 
-// --- from a plan
+// Whether a request begins with the node's rows.
+bool IsLeaf(const plan::Node& node) { return node.kind == NodeKind::kScan || plan::IsSend(node); }
+
+const plan::Node& LeafOf(const plan::Node& part) {
+  return IsLeaf(part) ? part : LeafOf(*part.children[0]);
+}
+
+// Adds the leaves in the order of hidb::ListScans, each with whether the keys of `join` may drop
+// its rows. Rows that go to other groups afterwards need keys that are those of all groups.
+void AddLeaves(const plan::Node& node, const plan::JoinNode& join, bool may_drop,
+               std::vector<std::pair<const plan::Node*, bool>>* leaves) {
+  if (IsLeaf(node)) {
+    leaves->emplace_back(&node, may_drop);
+    return;
+  }
+  if (const plan::ExchangeNode* const exchange = plan::AsExchange(node)) {
+    const plan::ExchangeNode* const right = plan::AsExchange(*join.children[1]);
+    may_drop = may_drop && right != nullptr && right->keys.empty() &&
+               std::ranges::includes(right->groups, exchange->senders);
+  }
+  for (const plan::NodePtr& child : node.children) AddLeaves(*child, join, may_drop, leaves);
+}
+
+void AddExchangeNodes(const plan::Node& node, std::vector<const plan::ExchangeNode*>* exchanges) {
+  if (IsLeaf(node)) return;
+  for (const plan::NodePtr& child : node.children | std::views::reverse) {
+    AddExchangeNodes(*child, exchanges);
+  }
+  if (const plan::ExchangeNode* const exchange = plan::AsExchange(node)) {
+    exchanges->push_back(exchange);
+  }
+}
 
 class StepMaker {
  public:
-  explicit StepMaker(QueryState& query) : query_(query), plan_(query.plan) {}
+  // `sent` is null outside of a run.
+  StepMaker(QueryState& query, const plan::Node& top, const SentRows* sent)
+      : query_(query), plan_(query.plan), exchanges_(ListExchangeNodes(top)), sent_(sent) {}
 
+  // What the nodes from the leaf up to `top` do.
+  Result<std::shared_ptr<hidb::ScanSteps>> MakeSteps(const plan::Node& top) const {
+    std::vector<const plan::Node*> nodes;
+    const plan::Node* leaf = &top;
+    for (; !IsLeaf(*leaf); leaf = leaf->children[0].get()) nodes.push_back(leaf);
+    if (leaf->kind != NodeKind::kScan) nodes.push_back(leaf);
+    auto steps = std::make_shared<hidb::ScanSteps>();
+    for (const plan::Node* const node : nodes | std::views::reverse) {
+      HELIOS_TRY(hidb::ScanStep step, Make(*node));
+      steps->list.push_back(std::move(step));
+    }
+    if (leaf->kind == NodeKind::kScan) {
+      steps->read_row_count = static_cast<uint64_t>(ScannedRows(query_, ScanOf(*leaf)));
+    }
+    return steps;
+  }
+
+  // The request for the leaf, with these steps if there are any.
+  Result<hidb::ScanRequest> MakeRequest(const plan::Node& leaf,
+                                        std::shared_ptr<hidb::ScanSteps> steps) const {
+    if (leaf.kind != NodeKind::kScan) {
+      hidb::ScanRequest request = hidb::RequestWithoutTable(std::move(steps));
+      request.view = query_.StatementView();
+      request.context = &query_.eval;
+      return request;
+    }
+    HELIOS_TRY(hidb::ScanRequest request, RequestOf(query_, ScanOf(leaf)));
+    if (!steps->list.empty()) request.steps = std::move(steps);
+    return request;
+  }
+
+ private:
   Result<hidb::ScanStep> Make(const plan::Node& node) const {
     switch (node.kind) {
       case NodeKind::kJoin:
         return Make(static_cast<const plan::JoinNode&>(node));
+      case NodeKind::kGather:
+        return Make(*plan::AsExchange(node));
       case NodeKind::kFilter:
         return hidb::FilterStep{Share(static_cast<const plan::FilterNode&>(node).predicate)};
       case NodeKind::kProject:
@@ -45,7 +115,6 @@ class StepMaker {
     }
   }
 
- private:
   StepExpr Share(const ExprPtr& expression) const { return {plan_, expression.get()}; }
   std::vector<StepExpr> Share(const std::vector<ExprPtr>& expressions) const {
     std::vector<StepExpr> shared;
@@ -75,11 +144,60 @@ class StepMaker {
     step.condition = Share(node.condition);
     step.null_aware = node.null_aware;
     const plan::Node& right = *node.children[1];
-    HELIOS_TRY(hidb::ScanRequest request, RequestOf(query_, ScanOf(right)));
-    if (right.kind != NodeKind::kScan) {
-      HELIOS_TRY(request.steps, StepsOf(query_, right));
-    }
+    HELIOS_TRY(std::shared_ptr<hidb::ScanSteps> steps, MakeSteps(right));
+    HELIOS_TRY(hidb::ScanRequest request, MakeRequest(LeafOf(right), std::move(steps)));
     step.right = std::make_shared<const hidb::ScanRequest>(std::move(request));
+    std::vector<std::pair<const plan::Node*, bool>> leaves;
+    AddLeaves(*node.children[0], node, /*may_drop=*/true, &leaves);
+    for (uint32_t i = 0; i < leaves.size(); ++i) {
+      const auto [leaf, may_drop] = leaves[i];
+      if (leaf->kind != NodeKind::kScan || !may_drop) continue;
+      for (const plan::ScanNode::JoinKeys& keys : ScanOf(*leaf).join_keys) {
+        if (keys.join == &node) AddKeyUse(ScanOf(*leaf), i, keys, &step);
+      }
+    }
+    return step;
+  }
+
+  void AddKeyUse(const plan::ScanNode& scan, uint32_t number, const plan::ScanNode::JoinKeys& keys,
+                 hidb::JoinStep* join) const {
+    hidb::JoinStep::KeyUse use{.scan = number, .columns = keys.columns};
+    const bool fits = std::ranges::all_of(keys.columns, [&](const auto& pair) {
+      const hidb::ColumnLayout& column = scan.layout->columns[scan.columns[pair.second]];
+      return hidb::IsKeyOf(*join->keys[pair.first].right, {column.type, column.physical});
+    });
+    if (!fits) return;
+    use.drops_rows = keys.drops_rows || keys.expects_lookup;
+    // A request has only those of the transaction's writes that its own way of reading meets.
+    const hidb::WriteSet* const writes = query_.context.writes;
+    const bool lacks_writes = keys.index != nullptr && writes != nullptr &&
+                              writes->Capture().buffer->HasWrites(keys.index->space);
+    if (scan.bounds.empty() && !lacks_writes && query_.context.reads == nullptr) {
+      // Each group looks for all keys, and would read only its own part of the table.
+      const size_t group_count =
+          scan.layout->shards == nullptr ? 1 : scan.layout->shards->Groups().size();
+      use.lookup = keys.lookup;
+      use.index = keys.index;
+      use.lookup_keys_max = keys.lookup_keys_max / group_count;
+      use.lookup_rows_max = keys.lookup_rows_max / group_count;
+      if (!hidb::CanLookUp(*join, use, *scan.layout)) use.lookup.clear();
+    }
+    if (use.lookup.empty()) use.index = nullptr;
+    if (use.drops_rows || !use.lookup.empty()) join->key_uses.push_back(std::move(use));
+  }
+
+  hidb::ScanStep Make(const plan::ExchangeNode& node) const {
+    if (node.is_between_groups()) {
+      const auto position = std::ranges::find(exchanges_, &node) - exchanges_.begin();
+      return hidb::ExchangeStep{.number = static_cast<uint32_t>(position + 1),
+                                .senders = node.senders,
+                                .receivers = node.keys.empty() ? node.groups : node.shards,
+                                .keys = Share(node.keys)};
+    }
+    hidb::RowsStep step{.chunks = sent_->at(&node), .receivers = node.groups};
+    for (size_t i = 0; i < node.types.size(); ++i) {
+      step.columns.push_back({node.types[i], PhysicalOf(node, i)});
+    }
     return step;
   }
 
@@ -101,136 +219,30 @@ class StepMaker {
     step.grouping_sets = node.grouping_sets;
     step.determined_groups = node.determined_groups;
     step.grouping_calls = node.grouping_calls;
+    step.follows_key = node.follows_key;
     return step;
   }
 
   QueryState& query_;
   const std::shared_ptr<const plan::Plan>& plan_;
+  const std::vector<const plan::ExchangeNode*> exchanges_;
+  const SentRows* const sent_;
 };
 
-// --- to a plan
-
-ExprPtr Own(const StepExpr& expression) {
-  return expression == nullptr ? nullptr : expression->Clone();
-}
-std::vector<ExprPtr> Own(const std::vector<StepExpr>& expressions) {
-  std::vector<ExprPtr> own;
-  own.reserve(expressions.size());
-  for (const StepExpr& expression : expressions) own.push_back(Own(expression));
-  return own;
-}
-std::vector<plan::SortKey> Own(const std::vector<hidb::StepSortKey>& keys) {
-  std::vector<plan::SortKey> own;
-  own.reserve(keys.size());
-  for (const hidb::StepSortKey& key : keys) {
-    own.push_back({Own(key.expression), key.order.descending, key.order.nulls_first});
-  }
-  return own;
-}
-
-plan::NodePtr NodeOf(const hidb::FilterStep& step) {
-  auto node = std::make_unique<plan::FilterNode>();
-  node->predicate = Own(step.condition);
-  return node;
-}
-plan::NodePtr NodeOf(const hidb::ProjectStep& step) {
-  auto node = std::make_unique<plan::ProjectNode>();
-  node->expressions = Own(step.expressions);
-  return node;
-}
-plan::NodePtr NodeOf(const hidb::AggregateStep& step) {
-  auto node = std::make_unique<plan::AggregateNode>();
-  node->groups = Own(step.groups);
-  for (const hidb::AggregateStep::Call& from : step.calls) {
-    plan::AggregateNode::Call& call = node->calls.emplace_back();
-    call.function = from.function;
-    call.arguments = Own(from.arguments);
-    call.order_by = Own(from.order_by);
-    call.filter = Own(from.filter);
-    call.distinct = from.distinct;
-    call.direct_argument_count = from.direct_argument_count;
-    call.type = from.type;
-  }
-  node->grouping_sets = step.grouping_sets;
-  node->determined_groups = step.determined_groups;
-  node->grouping_calls = step.grouping_calls;
-  return node;
-}
-plan::NodePtr NodeOf(const hidb::SortStep& step) {
-  auto node = std::make_unique<plan::SortNode>();
-  node->keys = Own(step.keys);
-  node->limit_hint = Own(step.row_count);
-  return node;
-}
-plan::NodePtr NodeOf(const hidb::JoinStep& step) {
-  auto node = std::make_unique<plan::JoinNode>();
-  node->join_type = static_cast<plan::JoinType>(step.type);
-  for (const hidb::JoinStep::Key& key : step.keys) {
-    node->keys.push_back({Own(key.left), Own(key.right), key.null_safe});
-  }
-  node->condition = Own(step.condition);
-  node->null_aware = step.null_aware;
-  return node;
-}
-plan::NodePtr NodeOf(const hidb::LimitStep& step) {
-  auto node = std::make_unique<plan::LimitNode>();
-  node->limit = Own(step.row_count);
-  node->offset = Own(step.offset);
-  return node;
-}
-
-void GiveColumns(const std::vector<hidb::TypeForm>& columns, plan::Node* node) {
-  for (const hidb::TypeForm& column : columns) {
-    node->types.push_back(column.type);
-    node->physicals.push_back(column.physical);
-  }
-}
-
-plan::NodePtr ScanFor(std::shared_ptr<const hidb::ScanRequest> request, uint64_t read_row_count) {
-  auto scan = std::make_unique<plan::ScanNode>();
-  scan->layout = request->table;
-  scan->columns = request->columns;
-  scan->filter = request->filter;
-  scan->limit = request->limit;
-  scan->estimated_rows = static_cast<double>(read_row_count);
-  // One stream at a time may ask the filters of operators that are elsewhere, or do steps.
-  scan->ordered = !request->any_order || request->entries != nullptr || request->work != nullptr ||
-                  request->steps != nullptr;
-  scan->given = std::move(request);
-  return scan;
-}
-
-// Lets the scan that feeds the left side leave out rows that the join would drop.
-void SendKeys(const plan::JoinNode& join) {
-  if (!plan::DropsUnmatchedLeft(join.join_type)) return;
-  // Keys of the join, by number, and the columns that are compared with them.
-  std::vector<std::pair<uint32_t, uint32_t>> columns;
-  for (uint32_t key = 0; key < join.keys.size(); ++key) {
-    const expr::Expr& left = *join.keys[key].left;
-    if (left.kind != expr::ExprKind::kColumn || join.keys[key].null_safe) continue;
-    columns.emplace_back(key, expr::As<expr::ColumnExpr>(left).index);
-  }
-  plan::Node* node = join.children[0].get();
-  while (node->kind == NodeKind::kFilter || node->kind == NodeKind::kProject) {
-    if (node->kind == NodeKind::kProject) {
-      const auto& expressions = static_cast<const plan::ProjectNode&>(*node).expressions;
-      std::erase_if(columns, [&](const auto& column) {
-        return expressions[column.second]->kind != expr::ExprKind::kColumn;
-      });
-      for (auto& column : columns) {
-        column.second = expr::As<expr::ColumnExpr>(*expressions[column.second]).index;
-      }
+// Leaves the columns that somebody reads, and NULL in the place of the others.
+hidb::ProjectStep DropUnused(const plan::ExchangeNode& node) {
+  hidb::ProjectStep step;
+  for (uint32_t i = 0; i < node.types.size(); ++i) {
+    ExprPtr column = std::make_unique<expr::ColumnExpr>(i, node.types[i]);
+    if (node.IsUnused(i)) {
+      Value null = Value::Null(node.types[i]);
+      null.SetPhysical(PhysicalOf(node, i));
+      column = std::make_unique<expr::ConstantExpr>(std::move(null));
     }
-    node = node->children[0].get();
+    column->physical = PhysicalOf(node, i);
+    step.expressions.emplace_back(std::move(column));
   }
-  if (node->kind != NodeKind::kScan) return;
-  auto& scan = static_cast<plan::ScanNode&>(*node);
-  std::erase_if(columns, [&](const auto& column) {
-    return column.second >= scan.columns.size() ||
-           scan.types[column.second].oid != join.keys[column.first].right->type.oid;
-  });
-  if (columns.empty() || scan.limit != 0 || scan.ordered) return;
-  scan.join_keys.push_back({.join = &join, .columns = std::move(columns), .drops_rows = true});
+  return step;
 }
 
 }  // namespace
@@ -242,54 +254,27 @@ const plan::ScanNode& ScanOf(const plan::Node& part) {
 }
 
 Result<std::shared_ptr<const hidb::ScanSteps>> StepsOf(QueryState& query, const plan::Node& top) {
-  std::vector<const plan::Node*> nodes;
-  for (const plan::Node* node = &top; node->kind != NodeKind::kScan;
-       node = node->children[0].get()) {
-    nodes.push_back(node);
-  }
-  auto steps = std::make_shared<hidb::ScanSteps>();
-  const StepMaker maker(query);
-  for (auto node = nodes.rbegin(); node != nodes.rend(); ++node) {
-    HELIOS_TRY(hidb::ScanStep step, maker.Make(**node));
-    steps->list.push_back(std::move(step));
-  }
-  steps->read_row_count = static_cast<uint64_t>(ScannedRows(query, ScanOf(top)));
-  return std::shared_ptr<const hidb::ScanSteps>(std::move(steps));
+  HELIOS_TRY(std::shared_ptr<const hidb::ScanSteps> steps,
+             StepMaker(query, top, /*sent=*/nullptr).MakeSteps(top));
+  return steps;
 }
 
-std::shared_ptr<const plan::Plan> PlanOf(hidb::ScanRequest request) {
-  const std::shared_ptr<const hidb::ScanSteps> steps = std::exchange(request.steps, nullptr);
-  const auto parameter_count = static_cast<uint32_t>(request.context->parameters.size());
-  const std::vector<hidb::TypeForm> columns = hidb::ColumnsOf(request);
-  plan::NodePtr scan =
-      ScanFor(std::make_shared<const hidb::ScanRequest>(std::move(request)), steps->read_row_count);
-  GiveColumns(columns, scan.get());
-  std::shared_ptr<plan::Plan> plan = PlanOver(std::move(scan), *steps);
-  plan->statement_parameter_count = plan->slot_count = parameter_count;
-  return plan;
+std::vector<const plan::ExchangeNode*> ListExchangeNodes(const plan::Node& top) {
+  std::vector<const plan::ExchangeNode*> exchanges;
+  AddExchangeNodes(top, &exchanges);
+  return exchanges;
 }
 
-std::shared_ptr<plan::Plan> PlanOver(plan::NodePtr source, const hidb::ScanSteps& steps) {
-  auto plan = std::make_shared<plan::Plan>();
-  std::vector<hidb::TypeForm> columns;
-  columns.reserve(source->types.size());
-  for (size_t i = 0; i < source->types.size(); ++i) {
-    columns.push_back({source->types[i], source->physicals[i]});
+Result<hidb::ScanRequest> RequestOfRun(QueryState& query, const plan::ExchangeNode& gather,
+                                       const SentRows& sent) {
+  const plan::Node& top = *gather.children[0];
+  const StepMaker maker(query, top, &sent);
+  HELIOS_TRY(std::shared_ptr<hidb::ScanSteps> steps, maker.MakeSteps(top));
+  if (std::find(gather.is_unused.begin(), gather.is_unused.end(), true) != gather.is_unused.end()) {
+    steps->list.emplace_back(DropUnused(gather));
   }
-  plan->root = std::move(source);
-  for (const hidb::ScanStep& step : steps.list) {
-    plan::NodePtr node = std::visit([](const auto& one) { return NodeOf(one); }, step);
-    columns = hidb::ColumnsBehind(step, std::move(columns));
-    GiveColumns(columns, node.get());
-    node->children.push_back(std::move(plan->root));
-    if (const auto* join = std::get_if<hidb::JoinStep>(&step)) {
-      node->children.push_back(ScanFor(join->right, /*read_row_count=*/0));
-      GiveColumns(hidb::OutputOf(*join->right), node->children.back().get());
-      SendKeys(static_cast<const plan::JoinNode&>(*node));
-    }
-    plan->root = std::move(node);
-  }
-  return plan;
+  steps->groups = gather.groups;
+  return maker.MakeRequest(LeafOf(top), std::move(steps));
 }
 
 }  // namespace helios::exec

@@ -1,11 +1,14 @@
-// Parts of plans as the steps of a scan (hidb/scan_steps.h), and back.
+// Parts of plans as the steps of a scan (hidb/scan_steps.h). step_plan.h has the way back.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <vector>
 
 #include "exec/internal/operator.h"
 #include "hidb/scan.h"
 #include "hidb/scan_steps.h"
+#include "sql/plan/exchange_node.h"
 #include "sql/plan/plan.h"
 #include "sql/plan/source_nodes.h"
 
@@ -19,9 +22,13 @@ const sql::plan::ScanNode& ScanOf(const sql::plan::Node& part);
 Result<std::shared_ptr<const hidb::ScanSteps>> StepsOf(QueryState& query,
                                                        const sql::plan::Node& top);
 
-// A plan that carries out the request. Requires: it has steps.
-std::shared_ptr<const sql::plan::Plan> PlanOf(hidb::ScanRequest request);
-// A plan that does the steps to the rows of `source`.
-std::shared_ptr<sql::plan::Plan> PlanOver(sql::plan::NodePtr source, const hidb::ScanSteps& steps);
+// The exchanges between groups at and below the node, in the order of hidb::ListExchanges.
+std::vector<const plan::ExchangeNode*> ListExchangeNodes(const plan::Node& top);
+
+// The rows of those nodes of a run that send them from the SQL server.
+using SentRows = std::map<const plan::ExchangeNode*, std::vector<Chunk>>;
+// What storage is asked for the run below `gather`.
+Result<hidb::ScanRequest> RequestOfRun(QueryState& query, const plan::ExchangeNode& gather,
+                                       const SentRows& sent);
 
 }  // namespace helios::exec

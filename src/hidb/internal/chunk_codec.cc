@@ -42,6 +42,10 @@ void EncodeValues(const Vector& vector, size_t count, messages::Column* out) {
     return;
   }
   const size_t width = PhysicalWidth(vector.physical());
+  if (vector.kind() == VectorKind::kFlat && vector.validity().AllValid()) {
+    values->assign(vector.RawData(), count * width);
+    return;
+  }
   values->resize(count * width);
   for (size_t row = 0; row < count; ++row) {
     // What lies in the place of a NULL is nobody's business.

@@ -121,7 +121,8 @@ class ReceivedRows final : public ScanStream {
       groups_.push_back({.group = group.group(),
                          .row_count = group.row_count(),
                          .byte_count = group.byte_count(),
-                         .call_us = static_cast<int64_t>(group.call_us())});
+                         .call_us = static_cast<int64_t>(group.call_us()),
+                         .exchange = group.exchange()});
     }
     if (static_cast<size_t>(message.filtered_counts_size()) != dropped_counts_.size()) {
       return Malformed("answer");

@@ -1,14 +1,18 @@
 #include "hidb/internal/step_codec.h"
 
 #include <algorithm>
+#include <functional>
 #include <unordered_map>
 #include <utility>
 
 #include "expr/function_registry.h"
+#include "expr/split_aggregate.h"
 #include "hidb/fragment.h"
 #include "hidb/internal/expression_check.h"
 #include "hidb/internal/expression_decoder.h"
+#include "hidb/internal/run_codec.h"
 #include "hidb/internal/value_codec.h"
+#include "types/codec/key_codec.h"
 
 namespace helios::hidb {
 namespace {
@@ -29,6 +33,15 @@ const expr::AggregateFunction* FindAggregate(Oid oid) {
   }();
   const auto found = functions->find(oid);
   return found == functions->end() ? nullptr : found->second;
+}
+
+// An aggregate whose partial results this one merges; null: there is none.
+const expr::AggregateFunction* FindMerged(const expr::AggregateFunction* merge) {
+  for (const expr::AggregateFunction* function : expr::AllAggregates()) {
+    const expr::SplitAggregate* const split = expr::FindSplit(*function);
+    if (split != nullptr && split->merge == merge) return function;
+  }
+  return nullptr;
 }
 
 // --- to a message; false: only compute can do it
@@ -60,6 +73,7 @@ class StepEncoder {
     to->mutable_determined_groups()->Add(step.determined_groups.begin(),
                                          step.determined_groups.end());
     AddPositions(step.grouping_calls, to->mutable_masks());
+    to->set_follows_key(step.follows_key);
     return true;
   }
   bool Add(const SortStep& step, messages::Step* out) {
@@ -90,6 +104,25 @@ class StepEncoder {
     }
     to->set_null_aware(step.null_aware);
     to->set_right(right->bytes);
+    for (const JoinStep::KeyUse& use : step.key_uses) EncodeKeyUse(use, to->add_key_uses());
+    return true;
+  }
+  bool Add(const ExchangeStep& step, messages::Step* out) {
+    messages::Step::Exchange* const to = out->mutable_exchange();
+    to->set_number(step.number);
+    to->mutable_senders()->Add(step.senders.begin(), step.senders.end());
+    to->mutable_receivers()->Add(step.receivers.begin(), step.receivers.end());
+    AddTypes(columns_);
+    return std::ranges::all_of(step.keys,
+                               [&](const StepExpr& key) { return Add(key, to->add_keys()); });
+  }
+  bool Add(const RowsStep& step, messages::Step* out) {
+    AddTypes(step.columns);
+    EncodeRows(step, out->mutable_rows());
+    return true;
+  }
+  bool Add(const FetchStep& step, messages::Step* out) {
+    EncodeFetch(step, out->mutable_fetch());
     return true;
   }
   bool Add(const LimitStep& step, messages::Step* out) {
@@ -104,6 +137,9 @@ class StepEncoder {
   bool Add(const StepExpr& expression, messages::Expression* out) {
     return encoder_.Encode(*expression, columns_, out);
   }
+  void AddTypes(std::span<const TypeForm> columns) {
+    for (const TypeForm& column : columns) encoder_.AddType(column.type.oid);
+  }
   bool AddKeys(const std::vector<StepSortKey>& keys,
                google::protobuf::RepeatedPtrField<messages::SortKey>* out) {
     for (const StepSortKey& key : keys) {
@@ -115,11 +151,14 @@ class StepEncoder {
     return true;
   }
   bool AddCall(const AggregateStep::Call& call, messages::Aggregation::Call* out) {
-    if (FindAggregate(call.function->oid) != call.function || !IsSound(call, lookup_) ||
+    out->set_merges(call.function->oid == kInvalidOid);
+    const expr::AggregateFunction* const named =
+        out->merges() ? FindMerged(call.function) : call.function;
+    if (named == nullptr || FindAggregate(named->oid) != named || !IsSound(call, lookup_) ||
         encoder_.ShowsNames(call)) {
       return false;
     }
-    out->set_function(call.function->oid);
+    out->set_function(named->oid);
     for (const StepExpr& argument : call.arguments) {
       if (!Add(argument, out->add_arguments())) return false;
     }
@@ -185,7 +224,13 @@ class StepDecoder {
       }
       case messages::Step::kJoin:
         return DecodeJoin(from.join());
-      default:
+      case messages::Step::kExchange:
+        return DecodeExchange(from.exchange());
+      case messages::Step::kRows:
+        return DecodeRows(from.rows(), source_.lookup);
+      case messages::Step::kFetch:
+        return DecodeFetch(from.fetch());
+      case messages::Step::KIND_NOT_SET:
         break;
     }
     return Malformed("step");
@@ -226,6 +271,22 @@ class StepDecoder {
     return Status::Ok();
   }
 
+  Result<ScanStep> DecodeExchange(const messages::Step::Exchange& from) const {
+    ExchangeStep step;
+    step.number = from.number();
+    step.senders.assign(from.senders().begin(), from.senders().end());
+    step.receivers.assign(from.receivers().begin(), from.receivers().end());
+    HELIOS_TRY(DecodeAll(from.keys(), &step.keys));
+    const auto is_key = [](const StepExpr& key) { return IsKeyType(key->type.oid, key->physical); };
+    const bool senders_ascend =
+        std::ranges::adjacent_find(step.senders, std::greater_equal()) == step.senders.end();
+    if (step.receivers.empty() || step.receivers.size() > UINT16_MAX || !senders_ascend ||
+        !std::ranges::all_of(step.keys, is_key)) {
+      return Malformed("exchange");
+    }
+    return step;
+  }
+
   Result<ScanStep> DecodeJoin(const messages::Step::Join& from) const {
     JoinStep step;
     HELIOS_TRY(step.type, ToEnum(from.type(), JoinStep::Type::kRightAnti));
@@ -243,6 +304,9 @@ class StepDecoder {
       step.keys.push_back(std::move(key));
     }
     if (step.keys.empty()) return Malformed("join");
+    for (const messages::Step::Join::KeyUse& use : from.key_uses()) {
+      HELIOS_TRY(step.key_uses.emplace_back(), DecodeKeyUse(use));
+    }
     const bool may_know_nulls =
         step.type == JoinStep::Type::kAnti || step.type == JoinStep::Type::kMark;
     step.null_aware = from.null_aware();
@@ -264,6 +328,11 @@ class StepDecoder {
       return Error(ErrorCode::kUndefinedFunction)
           .Message("storage has no aggregate with OID {}", from.function())
           .Hint("All servers must run the same release.");
+    }
+    if (from.merges()) {
+      const expr::SplitAggregate* const split = expr::FindSplit(*call.function);
+      if (split == nullptr) return Malformed("aggregate");
+      call.function = split->merge;
     }
     HELIOS_TRY(DecodeAll(from.arguments(), &call.arguments));
     HELIOS_TRY(DecodeKeys(from.order_by(), &call.order_by));
@@ -295,6 +364,7 @@ class StepDecoder {
     HELIOS_TRY(DecodePositions(from.masks(), group_count, &step.grouping_calls));
     step.determined_groups.assign(from.determined_groups().begin(), from.determined_groups().end());
     if (!step.determined_groups.empty() && !MayDetermine(step)) return Malformed("group");
+    step.follows_key = from.follows_key();
     return step;
   }
   // Whether determined groups are a part of the one set of all groups, and leave others.
@@ -345,6 +415,8 @@ bool EncodeSteps(const ScanSteps& steps, std::vector<TypeForm> columns, Expressi
     columns = ColumnsBehind(step, std::move(columns));
   }
   out->set_read_row_count(steps.read_row_count);
+  out->set_run(steps.run);
+  out->set_run_group(steps.group);
   return true;
 }
 
@@ -360,6 +432,8 @@ Result<std::shared_ptr<const ScanSteps>> DecodeSteps(
     steps->list.push_back(std::move(step));
   }
   steps->read_row_count = request.read_row_count();
+  steps->run = request.run();
+  steps->group = request.run_group();
   return std::shared_ptr<const ScanSteps>(std::move(steps));
 }
 

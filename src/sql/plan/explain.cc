@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "sql/plan/exchange_node.h"
 #include "sql/plan/internal/describe.h"
 
 namespace helios::sql::plan {
@@ -48,15 +49,31 @@ bool IsAnalyze(const ExplainOptions& options) {
   return options.execution_us >= 0 && options.actual != nullptr;
 }
 
+// The node that is shown as one with the projections and filters above it.
+const Node& Unfolded(const Node& node) {
+  const bool is_folded = node.kind == NodeKind::kProject || node.kind == NodeKind::kFilter;
+  return is_folded ? Unfolded(*node.children[0]) : node;
+}
+
+// Whether the children of a node run in data groups, where nothing is measured.
+bool RunElsewhere(const Node& node, bool runs_elsewhere) {
+  const Node& shown = Unfolded(node);
+  return shown.kind == NodeKind::kGather ? !IsSend(shown) : runs_elsewhere;
+}
+
+// Of a node that runs elsewhere: what each group has received by it.
+std::vector<GroupActuals> ReceivedAt(const Node& node, const ExplainOptions& options) {
+  const Node& shown = Unfolded(node);
+  if (!IsAnalyze(options) || AsExchange(shown) == nullptr) return {};
+  return options.actual(shown).groups;
+}
+
 // What was measured at a node. It is shown as one with the projections and filters above it, but
 // what it kept, spilled and searched stands below them.
 NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
   NodeActuals actuals = options.actual(node);
-  const Node* below = &node;
-  while (below->kind == NodeKind::kProject || below->kind == NodeKind::kFilter) {
-    below = below->children[0].get();
-  }
-  if (below->kind == NodeKind::kGather) {
+  const Node* below = &Unfolded(node);
+  if (below->kind == NodeKind::kGather && AsExchange(*below) == nullptr) {
     if (below != &node) actuals.groups = options.actual(*below).groups;
     // Of several groups the scan below knows.
     while (below->kind != NodeKind::kScan) below = below->children[0].get();
@@ -124,6 +141,8 @@ class TextWriter {
     if (IsAnalyze(options_) && !runs_elsewhere_) {
       actual = MeasuredAt(*words.measured, options_);
       line += Actual(actual);
+    } else {
+      actual.groups = ReceivedAt(node, options_);
     }
     lines_.push_back(std::move(line));
     const std::string pad(static_cast<size_t>(below), ' ');
@@ -154,8 +173,7 @@ class TextWriter {
     for (uint32_t subplan : words.subplans) {
       Write(*plan_.subplans[subplan], below, fmt::format("SubPlan {}", subplan + 1));
     }
-    const bool is_gather = words.type == "Gather";
-    const bool runs_elsewhere = std::exchange(runs_elsewhere_, runs_elsewhere_ || is_gather);
+    const bool runs_elsewhere = std::exchange(runs_elsewhere_, RunElsewhere(node, runs_elsewhere_));
     const bool with = node.kind == NodeKind::kWithCte;
     for (size_t i = words.children.size(); i-- > 0 && with;) {
       if (i > 0) Write(*words.children[i], below, fmt::format("CTE {}", CteName(node, i - 1)));
@@ -236,10 +254,14 @@ class JsonWriter {
       add("Plan Rows", fmt::format("{:.0f}", ShownRows(*words.counted)));
       add("Plan Width", std::to_string(WidthOf(*words.counted)));
     }
-    if (IsAnalyze(options_) && !runs_elsewhere_) AddActuals(*words.measured, add);
+    if (IsAnalyze(options_) && !runs_elsewhere_) {
+      AddActuals(*words.measured, add);
+    } else if (const auto groups = ReceivedAt(node, options_); !groups.empty()) {
+      add("Groups", TextOf(groups));
+    }
     for (const auto& [name, values] : words.properties) {
       const bool list = name.ends_with("Key") || name == "Output" || name.ends_with("Indexes") ||
-                        name == "Data Groups";
+                        name == "Data Groups" || name == "From" || name == "To";
       if (!list) {
         add(name, Quote(Join(values)));
         continue;
@@ -253,8 +275,7 @@ class JsonWriter {
       plans.push_back(Write(*plan_.subplans[subplan], indent + 4, "SubPlan",
                             fmt::format("SubPlan {}", subplan + 1)));
     }
-    const bool is_gather = words.type == "Gather";
-    const bool runs_elsewhere = std::exchange(runs_elsewhere_, runs_elsewhere_ || is_gather);
+    const bool runs_elsewhere = std::exchange(runs_elsewhere_, RunElsewhere(node, runs_elsewhere_));
     for (size_t i = 0; i < words.children.size(); ++i) {
       plans.push_back(Write(*words.children[i], indent + 4, i == 0 ? "Outer" : "Inner", ""));
     }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sql/plan/exchange_node.h"
 #include "sql/plan/internal/describe.h"
 
 namespace helios::sql::plan {
@@ -28,9 +29,10 @@ void AddShownStep(const Plan& plan, const ShownColumns& columns, ShownStep step,
     step.bottom = step.bottom->children[0].get();
   }
   const NodeKind kind = step.bottom->kind;
-  const ShownStep below{.parent = steps->size(),
-                        .is_repeated = step.is_repeated,
-                        .is_elsewhere = step.is_elsewhere || kind == NodeKind::kGather};
+  const ShownStep below{
+      .parent = steps->size(),
+      .is_repeated = step.is_repeated,
+      .is_elsewhere = kind == NodeKind::kGather ? !IsSend(*step.bottom) : step.is_elsewhere};
   steps->push_back(std::move(step));
   const auto add = [&](const Node* node, bool is_repeated) {
     ShownStep child = below;

@@ -136,6 +136,24 @@ inline constexpr double kRepeatedJoinGrowthMin = 3;
 // --- tables in several data groups
 // With more groups of GROUP BY than this part of the rows, all rows travel instead.
 inline constexpr double kGroupPartMax = 0.5;
+// What it costs to take rows to another server: to copy one, to find its receiver, to send a byte
+// and receive it, to make a call.
+inline constexpr double kPackRowCost = 1;
+inline constexpr double kSplitRowCost = 2;
+inline constexpr double kSentByteCost = 0.4;
+inline constexpr double kCallCost = 10'000;
+// Several groups make a plan and wait for each other. Short statements are better off without.
+inline constexpr double kRunStartCost = 50'000;
+inline constexpr double kGroupRowCost = 2;  // A row that an aggregate takes.
+// Work counts so many times on the SQL server: it cannot share it, and all statements need it.
+inline constexpr double kServerWeight = 1.5;
+inline constexpr double kDisabledCost = 1e13;  // Of what a setting has switched off.
+inline constexpr double kNumericBytes = 10;
+inline constexpr double kStringBytes = 32;
+inline constexpr double kSentBytesMax = 16 << 20;  // Of rows that go along with a request.
+inline constexpr double kKeptPartMin = 1e-4;       // Of a scan's rows, by the keys of one join.
+// A LIMIT of less than this part of the rows ends a join early, which an exchange would prevent.
+inline constexpr double kEarlyStopPartMax = 0.25;
 
 // --- costs that EXPLAIN shows, in its own unit
 inline constexpr double kShownRowCost = 0.01;

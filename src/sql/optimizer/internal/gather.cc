@@ -4,7 +4,11 @@
 // Where a table is spread over several groups, some nodes are divided: each group sums up its own
 // rows or finds its own first ones, and the node itself makes the whole of that.
 //
+// Joins of tables that lie otherwise are left to run_planner.h, which knows what they cost.
+//
 // It works on finished plans, where columns are positions.
+
+#include "sql/optimizer/internal/gather.h"
 
 #include <algorithm>
 #include <optional>
@@ -18,6 +22,7 @@
 #include "sql/optimizer/internal/column_origin.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/passes.h"
+#include "sql/optimizer/internal/run_planner.h"
 #include "sql/optimizer/internal/shard_key.h"
 #include "sql/optimizer/internal/split_aggregate.h"
 #include "sql/plan/node.h"
@@ -74,40 +79,11 @@ bool IsKnown(const expr::AggregateFunction& function) {
 }
 
 bool CanTravel(const plan::Node& node) {
-  switch (node.kind) {
-    case NodeKind::kScan: {
-      const auto& scan = static_cast<const plan::ScanNode&>(node);
-      // Rows that a join looks up by their keys are few.
-      const bool is_looked_up = std::ranges::any_of(
-          scan.join_keys, [](const plan::ScanNode::JoinKeys& keys) { return keys.expects_lookup; });
-      if (scan.nearest.has_value() || scan.entries != nullptr || !scan.unread_columns.empty() ||
-          is_looked_up) {
-        return false;
-      }
-      break;
-    }
-    case NodeKind::kJoin:
-      if (AsJoin(node).keeps_order) return false;
-      break;
-    case NodeKind::kFilter:
-      if (static_cast<const plan::FilterNode&>(node).once) return false;
-      break;
-    case NodeKind::kAggregate:
-      if (!std::ranges::all_of(AsAggregate(node).calls,
-                               [](const auto& call) { return IsKnown(*call.function); })) {
-        return false;
-      }
-      break;
-    case NodeKind::kSort:
-      if (static_cast<const plan::SortNode&>(node).first_key_ascends) return false;
-      break;
-    case NodeKind::kLimit:
-      if (static_cast<const plan::LimitNode&>(node).with_ties) return false;
-      break;
-    default:
-      break;
-  }
-  return HasOnlyKnownExpressions(node) &&
+  // Rows that a join looks up by their keys are few.
+  const bool is_looked_up = node.kind == NodeKind::kScan &&
+                            std::ranges::any_of(static_cast<const plan::ScanNode&>(node).join_keys,
+                                                &plan::ScanNode::JoinKeys::expects_lookup);
+  return !is_looked_up && CanTravelAlone(node) &&
          std::ranges::all_of(node.children, [](const NodePtr& one) { return CanTravel(*one); });
 }
 
@@ -243,14 +219,6 @@ bool IsSpread(const plan::Node& part) {
   }
 }
 
-void TakeColumns(const plan::Node& from, plan::Node* to) {
-  to->types = from.types;
-  to->physicals = from.physicals;
-  to->names = from.names;
-  to->estimated_rows = from.estimated_rows;
-  to->estimated_cost = from.estimated_cost;
-}
-
 NodePtr GatherFrom(std::vector<uint32_t> groups, NodePtr part) {
   auto gather = std::make_unique<plan::GatherNode>();
   gather->groups = std::move(groups);
@@ -259,9 +227,41 @@ NodePtr GatherFrom(std::vector<uint32_t> groups, NodePtr part) {
   return gather;
 }
 
+// The first rows of all are among the first of each.
+NodePtr FirstOfSort(plan::SortNode& sort) {
+  if (sort.limit_hint == nullptr) return nullptr;
+  auto first = std::make_unique<plan::SortNode>();
+  for (const plan::SortKey& key : sort.keys) {
+    first->keys.push_back({key.expression->Clone(), key.descending, key.nulls_first});
+  }
+  first->limit_hint = sort.limit_hint->Clone();
+  TakeColumns(sort, first.get());
+  first->children = std::move(sort.children);
+  sort.children.clear();
+  return first;
+}
+NodePtr FirstOfLimit(plan::LimitNode& limit) {
+  expr::ExprPtr rows = RowsWanted(limit);
+  if (rows == nullptr) return nullptr;
+  auto first = std::make_unique<plan::LimitNode>();
+  first->limit = std::move(rows);
+  TakeColumns(limit, first.get());
+  first->children = std::move(limit.children);
+  limit.children.clear();
+  return first;
+}
+
+// Whether a run may be of use: it has a join or an aggregate.
+bool JoinsOrGroups(const plan::Node& node) {
+  return node.kind == NodeKind::kJoin || node.kind == NodeKind::kAggregate ||
+         std::ranges::any_of(node.children, [](const NodePtr& one) { return JoinsOrGroups(*one); });
+}
+
 class Gatherer {
  public:
-  explicit Gatherer(const catalog::Snapshot& snapshot) : snapshot_(snapshot) {}
+  // `runs` has studied the tree. Null: there are none in it.
+  Gatherer(const catalog::Snapshot& snapshot, const RunPlanner* runs)
+      : snapshot_(snapshot), runs_(runs) {}
 
   void Visit(NodePtr& node) {
     std::vector<const plan::ScanNode*> scans;
@@ -271,6 +271,11 @@ class Gatherer {
           scans, [this](const plan::ScanNode* scan) { return GroupsOf(*scan).empty(); });
       if (are_here) return;
       if (!groups.empty() && SendPart(std::move(groups), scans, node)) return;
+    }
+    std::vector<NodePtr*> sent;
+    if (runs_ != nullptr && runs_->MakeRun(node, &sent)) {
+      for (NodePtr* const part : sent) Visit(*part);
+      return;
     }
     for (NodePtr& child : node->children) Visit(child);
   }
@@ -322,19 +327,16 @@ class Gatherer {
   // Has each group do a part of the node's work, of which the node makes the whole. False: it gets
   // all rows.
   static bool Divide(plan::Node& node, const std::vector<uint32_t>& groups) {
-    NodePtr part;
     if (node.kind == NodeKind::kScan || !CanTravel(node) || !IsSpread(*node.children[0])) {
       return false;
     }
-    if (node.kind == NodeKind::kAggregate) {
-      // Where most rows are groups of their own, two aggregates are one too many.
-      if (node.estimated_rows > kGroupPartMax * node.children[0]->estimated_rows) return false;
-      part = TakePartialAggregate(static_cast<plan::AggregateNode&>(node));
-    } else if (node.kind == NodeKind::kSort) {
-      part = FirstOfSort(static_cast<plan::SortNode&>(node));
-    } else if (node.kind == NodeKind::kLimit && !IsOrdered(*node.children[0])) {
-      part = FirstOfLimit(static_cast<plan::LimitNode&>(node));
+    // Where most rows are groups of their own, two aggregates are one too many.
+    if (node.kind == NodeKind::kAggregate &&
+        node.estimated_rows > kGroupPartMax * node.children[0]->estimated_rows) {
+      return false;
     }
+    if (node.kind == NodeKind::kLimit && IsOrdered(*node.children[0])) return false;
+    NodePtr part = TakePart(node);
     if (part == nullptr) return false;
     node.children.push_back(GatherFrom(groups, std::move(part)));
     return true;
@@ -346,34 +348,65 @@ class Gatherer {
     return IsOrdered(*node.children[0]);
   }
 
-  // The first rows of all are among the first of each.
-  static NodePtr FirstOfSort(plan::SortNode& sort) {
-    if (sort.limit_hint == nullptr) return nullptr;
-    auto first = std::make_unique<plan::SortNode>();
-    for (const plan::SortKey& key : sort.keys) {
-      first->keys.push_back({key.expression->Clone(), key.descending, key.nulls_first});
-    }
-    first->limit_hint = sort.limit_hint->Clone();
-    TakeColumns(sort, first.get());
-    first->children = std::move(sort.children);
-    sort.children.clear();
-    return first;
-  }
-  static NodePtr FirstOfLimit(plan::LimitNode& limit) {
-    expr::ExprPtr rows = RowsWanted(limit);
-    if (rows == nullptr) return nullptr;
-    auto first = std::make_unique<plan::LimitNode>();
-    first->limit = std::move(rows);
-    TakeColumns(limit, first.get());
-    first->children = std::move(limit.children);
-    limit.children.clear();
-    return first;
-  }
-
   const catalog::Snapshot& snapshot_;
+  const RunPlanner* const runs_;
 };
 
 }  // namespace
+
+bool CanTravelAlone(const plan::Node& node) {
+  switch (node.kind) {
+    case NodeKind::kScan: {
+      const auto& scan = static_cast<const plan::ScanNode&>(node);
+      if (scan.nearest.has_value() || scan.entries != nullptr || !scan.unread_columns.empty()) {
+        return false;
+      }
+      break;
+    }
+    case NodeKind::kJoin:
+      if (AsJoin(node).keeps_order) return false;
+      break;
+    case NodeKind::kFilter:
+      if (static_cast<const plan::FilterNode&>(node).once) return false;
+      break;
+    case NodeKind::kAggregate:
+      if (!std::ranges::all_of(AsAggregate(node).calls,
+                               [](const auto& call) { return IsKnown(*call.function); })) {
+        return false;
+      }
+      break;
+    case NodeKind::kSort:
+      if (static_cast<const plan::SortNode&>(node).first_key_ascends) return false;
+      break;
+    case NodeKind::kLimit:
+      if (static_cast<const plan::LimitNode&>(node).with_ties) return false;
+      break;
+    default:
+      break;
+  }
+  return HasOnlyKnownExpressions(node);
+}
+
+NodePtr TakePart(plan::Node& node) {
+  switch (node.kind) {
+    case NodeKind::kAggregate:
+      return TakePartialAggregate(static_cast<plan::AggregateNode&>(node));
+    case NodeKind::kSort:
+      return FirstOfSort(static_cast<plan::SortNode&>(node));
+    case NodeKind::kLimit:
+      return FirstOfLimit(static_cast<plan::LimitNode&>(node));
+    default:
+      return nullptr;
+  }
+}
+
+void TakeColumns(const plan::Node& from, plan::Node* to) {
+  to->types = from.types;
+  to->physicals = from.physicals;
+  to->names = from.names;
+  to->estimated_rows = from.estimated_rows;
+  to->estimated_cost = from.estimated_cost;
+}
 
 bool ReadsDataGroups(const plan::Node& node, const PassContext& context) {
   if (node.kind == NodeKind::kScan) {
@@ -388,10 +421,14 @@ bool ReadsDataGroups(const plan::Node& node, const PassContext& context) {
 
 void GatherFromGroups(PassContext& context) {
   if (context.plan.point.has_value()) return;
-  Gatherer gatherer(*context.planner.snapshot);
-  const auto visit = [&gatherer](NodePtr& tree) {
+  const auto visit = [&context](NodePtr& tree) {
     FindShardKeys(*tree);
-    gatherer.Visit(tree);
+    std::optional<RunPlanner> runs;
+    if (JoinsOrGroups(*tree) && ReadsDataGroups(*tree, context)) {
+      // EXISTS stops at the first row.
+      runs.emplace(context).Study(*tree, /*may_stop=*/tree != context.plan.root);
+    }
+    Gatherer(*context.planner.snapshot, runs.has_value() ? &*runs : nullptr).Visit(tree);
   };
   visit(context.plan.root);
   for (NodePtr& subplan : context.plan.subplans) {

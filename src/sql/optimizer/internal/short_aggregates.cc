@@ -13,6 +13,7 @@
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/passes.h"
 #include "sql/optimizer/internal/split_aggregate.h"
+#include "sql/plan/exchange_node.h"
 
 namespace helios::sql::optimizer {
 namespace {
@@ -35,14 +36,16 @@ plan::ScanNode* FindScanByKey(plan::Node* node) {
   const bool may_read_index =
       scan->index != nullptr ||
       std::ranges::any_of(scan->join_keys, [](const auto& keys) { return keys.index != nullptr; });
-  const bool is_by_key = scan->layout->sort_key.empty() && scan->layout->shards == nullptr;
-  return is_by_key && !may_read_index ? scan : nullptr;
+  return scan->layout->sort_key.empty() && !may_read_index ? scan : nullptr;
 }
 
-void FollowKey(AggregateNode& aggregate) {
+// The SQL server would have to merge the rows of a sharded table. A data group has its own in
+// order.
+void FollowKey(AggregateNode& aggregate, bool is_in_groups) {
   plan::Node& input = *aggregate.children[0];
   plan::ScanNode* const scan = FindScanByKey(&input);
-  if (scan == nullptr || !HasOneSet(aggregate) || input.estimated_rows < kRunInputRowsMin ||
+  if (scan == nullptr || (scan->layout->shards != nullptr && !is_in_groups)) return;
+  if (!HasOneSet(aggregate) || input.estimated_rows < kRunInputRowsMin ||
       input.estimated_rows > aggregate.estimated_rows * kRunRowsMax) {
     return;
   }
@@ -89,13 +92,14 @@ void GroupFinestFirst(AggregateNode& aggregate) {
   }
 }
 
-void Visit(plan::Node& node) {
-  if (node.kind == NodeKind::kGather) return;
-  for (const plan::NodePtr& child : node.children) Visit(*child);
-  if (node.kind == NodeKind::kLimit) LimitGroups(static_cast<plan::LimitNode&>(node));
+void Visit(plan::Node& node, bool is_in_groups = false) {
+  const bool are_in_groups = node.kind == NodeKind::kGather ? !plan::IsSend(node) : is_in_groups;
+  for (const plan::NodePtr& child : node.children) Visit(*child, are_in_groups);
+  if (node.kind == NodeKind::kLimit && !is_in_groups)
+    LimitGroups(static_cast<plan::LimitNode&>(node));
   if (node.kind != NodeKind::kAggregate) return;
-  FollowKey(static_cast<AggregateNode&>(node));
-  GroupFinestFirst(static_cast<AggregateNode&>(node));
+  FollowKey(static_cast<AggregateNode&>(node), is_in_groups);
+  if (!is_in_groups) GroupFinestFirst(static_cast<AggregateNode&>(node));
 }
 
 }  // namespace

@@ -94,10 +94,13 @@ void AddColumn(SqlType type, PhysicalType physical, std::string name, plan::Node
 
 }  // namespace
 
+bool CanSplit(const AggregateNode& aggregate) {
+  return std::ranges::all_of(aggregate.calls,
+                             [](const auto& call) { return FindSplit(call) != nullptr; });
+}
+
 plan::NodePtr TakePartialAggregate(AggregateNode& aggregate) {
-  for (const AggregateNode::Call& call : aggregate.calls) {
-    if (FindSplit(call) == nullptr) return nullptr;
-  }
+  if (!CanSplit(aggregate)) return nullptr;
   auto partial = std::make_unique<AggregateNode>();
   partial->phase = AggregateNode::Phase::kPartial;
   partial->estimated_rows = aggregate.estimated_rows;

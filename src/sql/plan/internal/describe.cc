@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sql/plan/entry_search.h"
+#include "sql/plan/exchange_node.h"
 #include "sql/plan/explain.h"
 #include "sql/plan/file_scan_node.h"
 #include "sql/plan/walk.h"
@@ -308,10 +309,31 @@ void DescribeSet(const SetOperationNode& node, NodeDescription* out) {
   out->label = out->type;
 }
 
-void DescribeGather(const GatherNode& gather, NodeDescription* out) {
-  out->type = out->label = "Gather";
+std::vector<std::string> GroupNames(const std::vector<uint32_t>& groups) {
   std::vector<std::string> names;
-  for (const uint32_t group : gather.groups) names.push_back(GroupName(group));
+  names.reserve(groups.size());
+  for (const uint32_t group : groups) names.push_back(GroupName(group));
+  return names;
+}
+
+void DescribeExchange(const ShownColumns& columns, const ExchangeNode& exchange,
+                      NodeDescription* out) {
+  out->type = out->label = exchange.keys.empty() ? "Broadcast" : "Repartition";
+  std::vector<std::string> keys;
+  for (const expr::ExprPtr& key : exchange.keys) keys.push_back(columns.Text(exchange, *key));
+  if (!keys.empty()) out->properties.push_back({"Partition Key", std::move(keys)});
+  out->properties.push_back({"From", IsSend(exchange) ? std::vector<std::string>{"SQL server"}
+                                                      : GroupNames(exchange.senders)});
+  out->properties.push_back({"To", GroupNames(exchange.groups)});
+}
+
+void DescribeGather(const ShownColumns& columns, const GatherNode& gather, NodeDescription* out) {
+  const ExchangeNode* const exchange = AsExchange(gather);
+  if (exchange != nullptr && exchange->way != ExchangeNode::Way::kGather) {
+    return DescribeExchange(columns, *exchange, out);
+  }
+  out->type = out->label = "Gather";
+  std::vector<std::string> names = GroupNames(gather.groups);
   out->properties.push_back({names.size() == 1 ? "Data Group" : "Data Groups", std::move(names)});
 }
 
@@ -387,7 +409,7 @@ void DescribeNode(const ShownColumns& columns, const Node& node, NodeDescription
     case NodeKind::kLockRows:
       return plain("LockRows");
     case NodeKind::kGather:
-      return DescribeGather(static_cast<const GatherNode&>(node), out);
+      return DescribeGather(columns, static_cast<const GatherNode&>(node), out);
     case NodeKind::kInsert:
     case NodeKind::kUpdate:
     case NodeKind::kDelete:
