@@ -140,6 +140,27 @@ TEST_F(OracleTest, OldestSnapshotIsKnown) {
   EXPECT_EQ(registry.count(), 0u);
 }
 
+TEST_F(OracleTest, ASnapshotOfThePastCanBeHeldOnlyWhileAnotherKeepsIt) {
+  TimestampOracle oracle = Make();
+  SnapshotRegistry registry(oracle);
+  oracle.Publish(oracle.Begin().value());
+  SnapshotRegistry::Entry exported;
+  registry.Acquire(&exported, hidb::SnapshotHorizon::kDurable);
+  const Timestamp then = exported.timestamp();
+  oracle.Publish(oracle.Begin().value());
+  SnapshotRegistry::Entry later;
+  SnapshotRegistry::Entry imported;
+  EXPECT_FALSE(registry.AcquireAt(&imported, then - 1));
+  ASSERT_TRUE(registry.AcquireAt(&later, oracle.visible()));
+  ASSERT_TRUE(registry.AcquireAt(&imported, then));
+  registry.Release(&exported);
+  EXPECT_EQ(registry.Oldest(), then);
+  registry.Release(&imported);
+  EXPECT_FALSE(registry.AcquireAt(&imported, then));
+  registry.Release(&later);
+  EXPECT_EQ(registry.count(), 0u);
+}
+
 // A snapshot of what is stored is ahead of those of what is durable that come after it.
 TEST_F(OracleTest, OldestSnapshotIsThatOfEitherHorizon) {
   TimestampOracle oracle = Make();

@@ -1,0 +1,45 @@
+// Any bytes as a message between SQL servers: they are refused, or are read again as they were.
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "base/check.h"
+#include "hub/codec.h"
+#include "hub/frames.h"
+#include "session/servers/calls.h"
+#include "session/servers/questions.h"
+
+namespace {
+
+using namespace helios;  // NOLINT: a fuzzer of these messages.
+
+template <typename Message>
+void Check(std::string_view bytes) {
+  const Result<Message> read = hub::Decode<Message>(bytes);
+  if (!read.ok()) return;
+  const std::string written = hub::Encode(*read);
+  const Result<Message> again = hub::Decode<Message>(written);
+  HELIOS_CHECK(again.ok() && hub::Encode(*again) == written);
+}
+
+template <typename... Requests>
+void CheckWithReplies(std::string_view bytes, const std::variant<Requests...>& /*kinds*/) {
+  Check<std::variant<Requests...>>(bytes);
+  (Check<typename Requests::Reply>(bytes), ...);
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  const std::string_view bytes(reinterpret_cast<const char*>(data), size);
+  Check<hub::Greeting>(bytes);
+  Check<hub::Sign>(bytes);
+  Check<hub::Call>(bytes);
+  Check<hub::Answer>(bytes);
+  CheckWithReplies(bytes, compute::hub_call::Any());
+  CheckWithReplies(bytes, compute::question::Any());
+  return 0;
+}
