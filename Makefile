@@ -5,7 +5,7 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
-        bench-operations clean
+        bench-operations bench-growth bench-processes clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -31,10 +31,11 @@ group-demo: ## Run three servers with the same data and kill the leader under lo
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) scripts/group-demo
 
-cluster-demo: ## Run tables in two data groups and kill a server while money moves between them
+cluster-demo: ## Kill a server, add a machine and take one out, while money moves between groups
 	@scripts/bootstrap demo
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) scripts/cluster-demo
+	@$(PYTHON) bench/cluster/growth.py --megabytes 100
 
 test: ## Install, build and run every test that CI runs
 	@scripts/bootstrap test
@@ -139,6 +140,16 @@ bench-cluster: ## Print the speed of tables in one, two and three data groups be
 	@scripts/bootstrap bench-tpch
 	@$(MAKE) --no-print-directory build
 	@.venv-tpch/bin/python bench/cluster/run.py $(ARGS)
+
+bench-growth: ## Print what clients notice while a machine joins a cluster and another one leaves
+	@scripts/bootstrap demo
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/cluster/growth.py $(ARGS)
+
+bench-processes: ## Print what each process takes in clusters of up to 30 machines
+	@scripts/bootstrap demo
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/cluster/processes.py $(ARGS)
 
 bench-ann: ## Print the speed of vector search beside hnswlib, FAISS and usearch
 	@scripts/bootstrap bench-ann
