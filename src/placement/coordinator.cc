@@ -211,7 +211,10 @@ void Coordinator::FollowLeader(Group* group) const {
   if (move.is_under_way()) {
     const bool has_new = seen.Find(move.to.machine) != nullptr && seen.version > group->version;
     const bool has_old = move.from != move.to.machine && seen.Find(move.from) != nullptr;
-    const bool has_ended = has_new ? !has_old : move.is_canceled;
+    // The copy was not lost: the machine's report was older than its folder.
+    const bool is_needless = move.from == move.to.machine &&
+                             std::ranges::all_of(report.members, &MemberReport::is_current);
+    const bool has_ended = has_new ? !has_old : move.is_canceled || is_needless;
     if (!has_ended) return;
     sys::Log(sys::LogLevel::kInfo, has_new ? "a copy has moved" : "a move is given up",
              {{"group", Name(*group)}, {"from", move.from}, {"to", move.to.machine}});
