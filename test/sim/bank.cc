@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 #include "base/codec.h"
 #include "base/memory.h"
@@ -21,6 +22,8 @@ constexpr uint64_t kLists = 2;     // In each group.
 constexpr uint64_t kLengths = 100;
 constexpr uint64_t kEntries = 1'000;
 constexpr uint64_t kEntriesMax = 1'000'000;  // In a list.
+// Behind the lists: the tally, then a row for each transaction that has added to it.
+constexpr uint64_t kTally = kEntries + kLists * kEntriesMax;
 constexpr int64_t kLockTimeoutUs = 2 * sys::kMicrosPerSecond;
 
 hidb::SpaceId SpaceOf(hidb::GroupId group) { return 20'000 + group; }
@@ -238,6 +241,17 @@ Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept) {
   return work.Commit();
 }
 
+Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group) {
+  Work work(storage);
+  HELIOS_TRY(storage.LockTable(work.txn(), SpaceOf(group), hidb::TableLockMode::kExclusive,
+                               {.timeout_us = kLockTimeoutUs}));
+  HELIOS_TRY(const std::vector<int64_t> tally, work.Read(group, {KeyOf(kTally)}));
+  if (fibers.Chance(2)) fibers.Sleep(static_cast<int64_t>(fibers.Random() % 10'000));
+  HELIOS_TRY(work.Put(group, KeyOf(kTally), tally.empty() ? 1 : tally[0] + 1));
+  HELIOS_TRY(work.Put(group, KeyOf(kTally + work.txn().value()), 0));
+  return work.Commit();
+}
+
 Result<BankState> ReadBank(hidb::StorageService& storage) {
   HELIOS_TRY(const auto snapshot, storage.AcquireSnapshot());
   BankState state;
@@ -246,6 +260,13 @@ Result<BankState> ReadBank(hidb::StorageService& storage) {
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
     std::map<uint64_t, int64_t> rows;
     HELIOS_TRY(AddRows(storage, group, AllRows(), snapshot->timestamp(), &rows));
+    if (const auto tally = rows.find(kTally); tally != rows.end()) {
+      const int64_t count = std::distance(tally, rows.end()) - 1;
+      if (count != tally->second) {
+        state.problem = fmt::format("group {} has counted {} of {}", group, tally->second, count);
+      }
+      rows.erase(tally, rows.end());
+    }
     state.is_open |= !rows.empty();
     HELIOS_TRY(Search(storage, group, snapshot->timestamp(), rows, &state.problem));
     int64_t length_sum = 0;
@@ -285,6 +306,8 @@ Status LockBank(hidb::StorageService& storage) {
   for (uint64_t account = 0; account < kAccounts; ++account) keys.push_back(KeyOf(account));
   for (uint64_t list = 0; list < kLists; ++list) keys.push_back(KeyOf(kLengths + list));
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
+    HELIOS_TRY(storage.LockTable(work.txn(), SpaceOf(group), hidb::TableLockMode::kExclusive,
+                                 {.timeout_us = kLockTimeoutUs}));
     HELIOS_TRY(work.Lock(group, keys));
   }
   return Status::Ok();

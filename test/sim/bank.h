@@ -38,6 +38,10 @@ Payment DrawPayment(Fibers& fibers, uint64_t number);
 // `kept` gets the transaction once storage has promised to know its outcome.
 Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept);
 
+// Adds one to the tally of a data group, with a row for each time. Nothing but a lock on the table
+// keeps others away, as it does for DDL.
+Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group);
+
 // As one snapshot shows it.
 struct BankState {
   bool is_open = false;

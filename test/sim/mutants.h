@@ -21,10 +21,14 @@ enum class Mutant : uint8_t {
   kEarlyDraw,    // A commit draws its timestamp before the last group has prepared.
   kBlindReader,  // Readers ignore prepared writes.
   kLostBranch,   // The record of a decision leaves a participant out.
+  // --- between SQL servers
+  kNoFence,       // A data group commits without asking whether the transaction has its locks.
+  kHastyRelease,  // Group 0 releases locks on tables while a data group commits their transaction.
 };
-inline constexpr std::array<std::string_view, 11> kMutantNames = {
-    "none",       "lying-disk", "eager-witness", "slow-clock",   "lost-record", "hasty-answer",
-    "missed-cut", "untold",     "early-draw",    "blind-reader", "lost-branch"};
+inline constexpr std::array<std::string_view, 13> kMutantNames = {
+    "none",         "lying-disk", "eager-witness", "slow-clock", "lost-record",
+    "hasty-answer", "missed-cut", "untold",        "early-draw", "blind-reader",
+    "lost-branch",  "no-fence",   "hasty-release"};
 inline constexpr Mutant kFirstBetweenGroups = Mutant::kEarlyDraw;
 
 }  // namespace helios::sim

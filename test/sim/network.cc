@@ -23,6 +23,16 @@ Error Unreachable(hidb::GroupId group) {
   return Error(ErrorCode::kConnectionFailure).Message("group {} does not answer", group);
 }
 
+bool UsesLease(const Server& from, hidb::GroupId to) {
+  return from.group == kSqlMachine && to == 0;
+}
+
+bool NamesCommits(const std::string& request) {
+  hidb::messages::Request message;
+  HELIOS_CHECK(message.ParseFromString(request));
+  return !message.draw_timestamps().commits().empty();
+}
+
 }  // namespace
 
 // A request and its answers. Shared by both sides, of which either may vanish.
@@ -52,7 +62,7 @@ class Network::Answers final : public hidb::AnswerSink {
 
 class Network::Reply final : public hidb::Exchange {
  public:
-  Reply(Network& network, const Server& from, const Server& to, std::shared_ptr<Call> call)
+  Reply(Network& network, Server& from, const Server& to, std::shared_ptr<Call> call)
       : network_(network), from_(from), to_(to), call_(std::move(call)) {}
   Result<std::string> Next() override {
     const auto is_over = [this] {
@@ -61,6 +71,7 @@ class Network::Reply final : public hidb::Exchange {
     (void)network_.fibers_.Wait(is_over, sys::kNoDeadline);
     if (call_->answers.empty()) {
       call_->is_broken = true;
+      from_.has_lost_lease |= UsesLease(from_, to_.group);
       return Unreachable(to_.group);
     }
     std::string answer = std::move(call_->answers.front());
@@ -70,7 +81,7 @@ class Network::Reply final : public hidb::Exchange {
 
  private:
   Network& network_;
-  const Server& from_;
+  Server& from_;
   const Server& to_;
   const std::shared_ptr<Call> call_;
 };
@@ -80,6 +91,11 @@ class Network::Way final : public hidb::Carrier {
   Way(Network& network, Server* from, hidb::GroupId to) : network_(network), from_(from), to_(to) {}
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
     Server* const server = network_.Reach(*from_, to_);
+    if (UsesLease(*from_, to_)) {
+      if (from_->lessor == nullptr) from_->lessor = server;
+      from_->has_lost_lease |= server == nullptr || server != from_->lessor;
+      if (from_->has_lost_lease) return Unreachable(to_);
+    }
     if (server == nullptr) return Unreachable(to_);
     const auto call = std::make_shared<Call>();
     network_.Carry(from_, server, std::move(request), call);
@@ -132,23 +148,34 @@ void Network::Open(Server* server, hidb::StorageService* storage) {
 }
 
 void Network::End(hidb::GroupId group) {
-  const Server* const gone = std::exchange(servers_[group], nullptr);
+  Server* const gone = std::exchange(servers_[group], nullptr);
   if (gone != nullptr) Release(*gone);
 }
 
-void Network::Release(const Server& absent) {
+void Network::Release(Server& absent) {
   for (Server* const server : servers_) {
-    if (server == nullptr || !server->peers.contains(absent.number)) continue;
-    const auto leave = [this, server, number = absent.number] {
-      // Its machine may have crashed as well.
-      if (servers_[server->group] != server) return;
-      fibers_.StartOn(static_cast<int>(server->group), "release", [server, number] {
-        const auto peer = server->peers.extract(number);
-        if (!peer.empty()) peer.mapped()->Leave();
-      });
-    };
+    // The first request of a server with a lease may still be on its way.
+    const bool is_lessor = server != nullptr && server == absent.lessor;
+    if (server == nullptr || (!is_lessor && !server->peers.contains(absent.number))) continue;
     fibers_.At(fibers_.MonotonicMicros() + static_cast<int64_t>(fibers_.Random() % kAbsenceUsMax),
-               leave);
+               [this, server, &absent] { ReleaseAt(server, &absent); });
+  }
+}
+
+void Network::ReleaseAt(Server* server, Server* absent) {
+  // Its machine may have crashed as well.
+  if (servers_[server->group] != server) return;
+  absent->is_released |= server == absent->lessor;
+  fibers_.StartOn(static_cast<int>(server->group), "release", [server, number = absent->number] {
+    const auto peer = server->peers.extract(number);
+    if (!peer.empty()) peer.mapped()->Leave();
+  });
+}
+
+void Network::EndLease() {
+  Server* const tenant = servers_[kSqlMachine];
+  if (tenant != nullptr && tenant->lessor != nullptr && tenant->lessor == servers_[0]) {
+    ReleaseAt(servers_[0], tenant);
   }
 }
 
@@ -177,16 +204,24 @@ void Network::Carry(Server* from, Server* to, std::string request,
     const auto known_us = static_cast<int64_t>(fibers_.Random() % kStrayUsMax);
     fibers_.At(fibers_.MonotonicMicros() + known_us, [call] { call->is_broken = true; });
   }
-  if (Mutate(*to, &request, call.get())) delay_us += 5 * kMs;
+  if (Mutate(*from, *to, &request, call.get())) delay_us += 5 * kMs;
   fibers_.StartOn(static_cast<int>(to->group), "serve",
                   [this, from, to, delay_us, request = std::move(request), call] {
                     fibers_.Sleep(delay_us);
                     if (!IsConnected(*from, *to) && fibers_.Chance(2)) return;
+                    if (UsesLease(*from, to->group) && from->is_released) {
+                      call->is_broken = true;
+                      return;
+                    }
                     std::shared_ptr<hidb::StoragePeer>& known = to->peers[from->number];
                     if (known == nullptr) known = to->host->Admit();
                     const std::shared_ptr<hidb::StoragePeer> peer = known;
                     Answers answers(*this, *from, *to, call);
                     peer->Serve(request, answers);
+                    if (ends_lease_at_draw_ && NamesCommits(request)) {
+                      ends_lease_at_draw_ = false;
+                      EndLease();
+                    }
                   });
 }
 
@@ -200,7 +235,7 @@ void Network::CutBranch(const std::string& request) {
   if (servers_[group] != nullptr) Release(*servers_[group]);
 }
 
-bool Network::Mutate(const Server& to, std::string* request, Call* call) {
+bool Network::Mutate(const Server& from, const Server& to, std::string* request, Call* call) {
   if (mutant_ < kFirstBetweenGroups) return false;
   hidb::messages::Request message;
   hidb::messages::Answer answer;
@@ -212,10 +247,18 @@ bool Network::Mutate(const Server& to, std::string* request, Call* call) {
     *request = message.SerializeAsString();
     return false;
   }
+  if (mutant_ == Mutant::kNoFence && message.has_draw_timestamps()) {
+    message.mutable_draw_timestamps()->clear_commits();
+    *request = message.SerializeAsString();
+    return false;
+  }
+  const bool is_blind = mutant_ == Mutant::kBlindReader && message.ask_outcome().reader() != 0;
+  const bool is_hasty =
+      mutant_ == Mutant::kHastyRelease && from.group == 0 && message.has_ask_outcome();
   if (mutant_ == Mutant::kEarlyDraw && message.has_prepare_branch()) {
     const auto& branches = message.prepare_branch().branches();
     if (*branches.rbegin() != to.group) return false;
-  } else if (mutant_ == Mutant::kBlindReader && message.ask_outcome().reader() != 0) {
+  } else if (is_blind || is_hasty) {
     answer.mutable_decision()->set_outcome(
         static_cast<uint32_t>(hidb::Decision::Outcome::kUndecided));
   } else {

@@ -15,6 +15,10 @@
 namespace helios::sim {
 
 inline constexpr hidb::GroupId kGroupCount = 3;
+// Runs SQL beside group 0, and has no data. Where machines go by the number of their group, this is
+// its number.
+inline constexpr hidb::GroupId kSqlMachine = kGroupCount;
+inline constexpr hidb::GroupId kMachineCount = kGroupCount + 1;
 
 // A server's process, as others reach it: each group has one machine, whose number is the group's.
 struct Server {
@@ -24,6 +28,10 @@ struct Server {
   std::unique_ptr<hidb::StorageHost> host;
   MemoryTracker memory{"requests of other groups", 0};
   std::map<uint64_t, std::shared_ptr<hidb::StoragePeer>> peers;  // By the numbers of their servers.
+  // Of a server on kSqlMachine, as in cluster/first_group_lease.h.
+  const Server* lessor = nullptr;  // The leader of group 0 that it has reached first.
+  bool is_released = false;        // That has given it up.
+  bool has_lost_lease = false;     // It knows so, or has missed an answer.
 };
 
 // Carries the messages between groups. They take their time, answers get lost, and whole groups are
@@ -48,7 +56,11 @@ class Network {
   // One of so many answers is lost; 0: none.
   void SetLoss(uint64_t loss) { loss_ = loss; }
   // Others have heard nothing of the server for too long: they release what it holds.
-  void Release(const Server& absent);
+  void Release(Server& absent);
+  // Group 0 gives the server on kSqlMachine up, which goes on as after a pause.
+  void EndLease();
+  // The same when group 0 next lets a data group commit something.
+  void EndLeaseAtDraw() { ends_lease_at_draw_ = true; }
 
  private:
   struct Call;
@@ -62,14 +74,16 @@ class Network {
   bool IsConnected(const Server& from, const Server& to) const;
   void Carry(Server* from, Server* to, std::string request, const std::shared_ptr<Call>& call);
   void CutBranch(const std::string& request);
+  void ReleaseAt(Server* server, Server* absent);
   // Changes what the mutant makes wrong. True: the answer is written already.
-  bool Mutate(const Server& to, std::string* request, Call* call);
+  bool Mutate(const Server& from, const Server& to, std::string* request, Call* call);
 
   Fibers& fibers_;
   const Mutant mutant_;
-  std::array<Server*, kGroupCount> servers_{};  // Null while the machine is down.
-  std::array<bool, kGroupCount> is_away_{};
+  std::array<Server*, kMachineCount> servers_{};  // Null while the machine is down.
+  std::array<bool, kMachineCount> is_away_{};
   bool cuts_at_decision_ = false;
+  bool ends_lease_at_draw_ = false;
   uint64_t loss_ = 0;
 };
 

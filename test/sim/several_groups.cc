@@ -46,8 +46,9 @@ void SeveralGroups::Start(hidb::GroupId group) {
   process->server.number = ++start_count_;
   process->server.group = group;
   network_.Start(&process->server);
-  fibers_.StartOn(static_cast<int>(group), "server",
-                  [this, &machine, process] { Serve(machine, process); });
+  fibers_.StartOn(static_cast<int>(group), "server", [this, &machine, process] {
+    process->server.group == kSqlMachine ? ServeSql(machine, process) : Serve(machine, process);
+  });
 }
 
 void SeveralGroups::Crash(hidb::GroupId group) {
@@ -79,25 +80,53 @@ void SeveralGroups::Serve(Machine& machine, Process* process) {
       fibers_.Sleep(10 * kMs);
     }
   }
+  const TxnId first_txn = process->node->ListOpenTransactions().next;
   network_.Open(&process->server, process->node.get());
-  if (process->server.group == 0) {
-    router::RouterOptions routes;
-    routes.groups = process->groups.get();
-    routes.spaces = &spaces_;
-    routes.clock = machine.clock.get();
-    routes.deadlock_patience_us = 100 * kMs;
-    routes.outcome_patience_us = 300 * kMs;
-    routes.run_beside = [this](std::function<void()> task) {
-      fibers_.Start("beside", std::move(task));
-      return true;
-    };
-    Result<std::unique_ptr<router::Router>> router = router::Router::Open(routes);
-    if (!router.ok()) return Fail(router.status().info().message);
-    process->router = std::move(*router);
-  }
+  if (process->server.group == 0) OpenRouter(machine, process, first_txn);
   while (true) {
     fibers_.Sleep((is_night_ ? 5'000 : 100) * kMs);
     process->node->RunMaintenance();
+  }
+}
+
+// As the role compute: each lease has a process of its own here.
+void SeveralGroups::ServeSql(Machine& machine, Process* process) {
+  process->groups = network_.GroupsOf(&process->server);
+  const Result<hidb::StorageService*> first = process->groups->Find(0);
+  if (first.ok()) {
+    const Result<hidb::LeaderState> leader = (*first)->across_groups().AskLeader();
+    if (leader.ok()) OpenRouter(machine, process, leader->first_txn);
+  }
+  if (process->router != nullptr) {
+    (void)fibers_.Wait([process] { return process->server.has_lost_lease; }, sys::kNoDeadline);
+  }
+  // Its sessions go on for a while.
+  const uint64_t pause_ms = is_night_ ? 5'000 : 1 + fibers_.Random() % 30;
+  fibers_.At(fibers_.MonotonicMicros() + static_cast<int64_t>(pause_ms) * kMs,
+             [this, &machine, process] {
+               if (machine.process != process) return;
+               Crash(kSqlMachine);
+               Start(kSqlMachine);
+             });
+}
+
+void SeveralGroups::OpenRouter(Machine& machine, Process* process, TxnId first_txn) {
+  router::RouterOptions routes;
+  routes.groups = process->groups.get();
+  routes.spaces = &spaces_;
+  routes.clock = machine.clock.get();
+  routes.first_txn = first_txn;
+  routes.deadlock_patience_us = 100 * kMs;
+  routes.outcome_patience_us = 300 * kMs;
+  routes.run_beside = [this](std::function<void()> task) {
+    fibers_.Start("beside", std::move(task));
+    return true;
+  };
+  Result<std::unique_ptr<router::Router>> router = router::Router::Open(routes);
+  if (router.ok()) {
+    process->router = std::move(*router);
+  } else if (process->server.group == 0) {
+    Fail(router.status().info().message);
   }
 }
 
@@ -105,10 +134,10 @@ void SeveralGroups::Serve(Machine& machine, Process* process) {
 
 void SeveralGroups::Disturb() {
   if (is_calm_) return;
-  const auto group = static_cast<hidb::GroupId>(fibers_.Random() % kGroupCount);
+  const auto group = static_cast<hidb::GroupId>(fibers_.Random() % kMachineCount);
   const int64_t now_us = fibers_.MonotonicMicros();
   const int64_t lasts_us = static_cast<int64_t>(fibers_.Random() % 150) * kMs;
-  switch (fibers_.Random() % 4) {
+  switch (fibers_.Random() % 6) {
     case 0:
     case 1:
       Crash(group);
@@ -117,6 +146,12 @@ void SeveralGroups::Disturb() {
     case 2:
       network_.SetAway(group, true);
       fibers_.At(now_us + lasts_us, [this, group] { network_.SetAway(group, false); });
+      break;
+    case 3:
+      network_.EndLease();
+      break;
+    case 4:
+      network_.EndLeaseAtDraw();
       break;
     default:
       network_.SetLoss(fibers_.Chance(3) ? 0 : 5 + fibers_.Random() % 50);
@@ -137,7 +172,7 @@ void SeveralGroups::Heal() {
   is_calm_ = true;
   is_night_ = false;
   network_.SetLoss(0);
-  for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
+  for (hidb::GroupId group = 0; group < kMachineCount; ++group) {
     network_.SetAway(group, false);
     Start(group);
   }
@@ -145,17 +180,18 @@ void SeveralGroups::Heal() {
 
 // --- clients
 
-bool SeveralGroups::RunSession(const std::function<void(router::Router& router)>& work) {
-  Process* const process = machines_[0].process;
+bool SeveralGroups::RunSession(const std::function<void(router::Router& router)>& work,
+                               hidb::GroupId machine) {
+  Process* const process = machines_[machine].process;
   if (process == nullptr || process->router == nullptr) return false;
   const auto is_done = std::make_shared<bool>(false);
-  fibers_.StartOn(0, "session", [process, is_done, work] {
+  fibers_.StartOn(static_cast<int>(machine), "session", [process, is_done, work] {
     work(*process->router);
     *is_done = true;
   });
-  (void)fibers_.Wait(
-      [this, process, is_done] { return *is_done || machines_[0].process != process; },
-      sys::kNoDeadline);
+  (void)fibers_.Wait([this, machine, process,
+                      is_done] { return *is_done || machines_[machine].process != process; },
+                     sys::kNoDeadline);
   return *is_done;
 }
 
@@ -167,6 +203,11 @@ void SeveralGroups::RunClient() {
       (void)RunSession([this](router::Router& router) { is_open_ |= OpenBank(router).ok(); });
     } else if (fibers_.Chance(3)) {
       Look();
+    } else if (fibers_.Chance(3)) {
+      const hidb::GroupId group = fibers_.Chance(4) ? 2 : 1;
+      (void)RunSession(
+          [this, group](router::Router& router) { (void)Count(router, fibers_, group).ok(); },
+          ChooseSqlServer());
     } else {
       PayOnce();
     }
@@ -178,15 +219,17 @@ void SeveralGroups::PayOnce() {
   const uint64_t number = attempts_.size() + 1;
   Attempt* const attempt = &attempts_[number];
   const Payment payment = DrawPayment(fibers_, number);
-  (void)RunSession([this, number, attempt, payment](router::Router& router) {
-    const Status status = Pay(router, payment, &attempt->kept);
-    if (status.ok()) {
-      attempt->state = Attempt::State::kAcknowledged;
-      acknowledged_.insert(number);
-    } else if (!status.Is(ErrorCode::kStatementCompletionUnknown)) {
-      attempt->state = Attempt::State::kRefused;
-    }
-  });
+  (void)RunSession(
+      [this, number, attempt, payment](router::Router& router) {
+        const Status status = Pay(router, payment, &attempt->kept);
+        if (status.ok()) {
+          attempt->state = Attempt::State::kAcknowledged;
+          acknowledged_.insert(number);
+        } else if (!status.Is(ErrorCode::kStatementCompletionUnknown)) {
+          attempt->state = Attempt::State::kRefused;
+        }
+      },
+      ChooseSqlServer());
   AskOutcome(attempt);
 }
 
@@ -205,10 +248,12 @@ void SeveralGroups::AskOutcome(Attempt* attempt) {
 }
 
 void SeveralGroups::Look() {
-  (void)RunSession([this, before = acknowledged_](router::Router& router) {
-    const Result<BankState> state = ReadBank(router);
-    if (state.ok()) Compare(*state, before);
-  });
+  (void)RunSession(
+      [this, before = acknowledged_](router::Router& router) {
+        const Result<BankState> state = ReadBank(router);
+        if (state.ok()) Compare(*state, before);
+      },
+      ChooseSqlServer());
 }
 
 void SeveralGroups::Compare(const BankState& state, const std::set<uint64_t>& acknowledged) {
@@ -229,7 +274,7 @@ void SeveralGroups::Await(const std::function<bool()>& is_reached, std::string_v
 }
 
 std::string SeveralGroups::Run() {
-  for (hidb::GroupId group = 0; group < kGroupCount; ++group) Start(group);
+  for (hidb::GroupId group = 0; group < kMachineCount; ++group) Start(group);
   client_count_ = kClientCount;
   for (int client = 0; client < kClientCount; ++client) {
     fibers_.StartOn(-1, "client", [this] { RunClient(); });

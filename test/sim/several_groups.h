@@ -18,8 +18,9 @@
 
 namespace helios::sim {
 
-// Group 0 and two data groups, each one machine with its disk and clock, the router over them, and
-// clients whose transactions reach several. Machines crash, groups are away, answers get lost.
+// Group 0 and two data groups, each one machine with its disk and clock. One router over them runs
+// in group 0, another on a machine without data. Clients of both have transactions that reach
+// several groups. Machines crash, groups are away, answers get lost, and leases end.
 class SeveralGroups {
  public:
   SeveralGroups(uint64_t seed, Mutant mutant);
@@ -29,7 +30,7 @@ class SeveralGroups {
   std::string Run();
 
  private:
-  static constexpr int kClientCount = 4;
+  static constexpr int kClientCount = 6;
 
   // A server's process. It is never destroyed when its machine crashes.
   struct Process {
@@ -37,7 +38,7 @@ class SeveralGroups {
     std::unique_ptr<storage::DataStore> data;
     std::unique_ptr<hidb::Groups> groups;
     std::unique_ptr<storage::Node> node;
-    std::unique_ptr<router::Router> router;  // Of group 0.
+    std::unique_ptr<router::Router> router;  // Of group 0, and of kSqlMachine.
   };
   struct Machine {
     std::unique_ptr<Disk> disk;
@@ -56,13 +57,17 @@ class SeveralGroups {
   void Start(hidb::GroupId group);
   void Crash(hidb::GroupId group);
   void Serve(Machine& machine, Process* process);
+  void ServeSql(Machine& machine, Process* process);
+  void OpenRouter(Machine& machine, Process* process, TxnId first_txn);
   void Disturb();
   // A group is away for longer than others remember what they do not have to.
   void LiveThroughNight();
   void Heal();
 
   // False: the session died with its server, or there was none.
-  bool RunSession(const std::function<void(router::Router& router)>& work);
+  bool RunSession(const std::function<void(router::Router& router)>& work,
+                  hidb::GroupId machine = 0);
+  hidb::GroupId ChooseSqlServer() { return fibers_.Chance(2) ? 0 : kSqlMachine; }
   void RunClient();
   void PayOnce();
   void AskOutcome(Attempt* attempt);
@@ -74,7 +79,7 @@ class SeveralGroups {
   Fibers fibers_;
   Network network_;
   router::SpaceMap spaces_;
-  std::array<Machine, kGroupCount> machines_;
+  std::array<Machine, kMachineCount> machines_;
   std::string problem_;
   uint64_t start_count_ = 0;
   bool is_open_ = false;   // The accounts are there.
