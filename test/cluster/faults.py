@@ -33,7 +33,7 @@ from collections.abc import Callable
 import psycopg
 from cluster.clients import ALL_LISTS, load_cluster, set_up
 from cluster.servers import Servers
-from group.clients import ACCOUNT_COUNT, ACCOUNT_START, BODY_SIZES, Keys, Work
+from group.clients import ACCOUNT_COUNT, ACCOUNT_START, BODY_SIZES, Keys, Load, Work
 from group.failover import compare, follow_transfers, read_journal, report_pauses
 from group.history import Outcome, check
 from harness.group import MEMBER_COUNT, Member
@@ -74,7 +74,7 @@ class Trial:
     def run_round(self) -> tuple[str, list[str]]:
         """What happened in a line, and what was wrong."""
         level = self._random.choice(LEVELS)
-        load = load_cluster(self._servers.dsn, level, self._keys, self._random)
+        load = self._load(level)
         load.start()
         # The moment of the strike is the point of the test, so these are waits by the clock.
         time.sleep(self._random.uniform(*BEFORE_SECONDS))
@@ -97,6 +97,9 @@ class Trial:
         self._servers.stop()
         self._servers.start()
         return self._check([], "READ COMMITTED")
+
+    def _load(self, level: str) -> Load:
+        return load_cluster(self._servers.dsn, level, self._keys, self._random)
 
     def _strike(self) -> tuple[str, str]:
         """Strikes one group or two, and heals them. Says of what kind that was, and what it did."""
@@ -199,12 +202,17 @@ def read_content(sql: Member) -> tuple[Lists, dict[int, int]]:
 def run(rounds: int, seed: int, counts: tuple[int, ...] = SERVERS, *, with_network: bool = False) -> tuple[int, int]:
     """Prints what happens; returns how many rounds passed and failed. A broken cluster ends the run."""
     print(f"seed {seed}", flush=True)
-    passed = failed = 0
     network = Network(sum(counts)) if with_network else None
     servers = Servers(list(counts), network)
+    return run_rounds(servers, lambda: Trial(servers, network, random.Random(seed)), rounds)
+
+
+def run_rounds(servers: Servers, make_trial: Callable[[], Trial], rounds: int) -> tuple[int, int]:
+    """Starts the servers, and closes them at the end."""
+    passed = failed = 0
     servers.start()
     try:
-        trial = Trial(servers, network, random.Random(seed))
+        trial = make_trial()
         is_broken = False
         while passed + failed < rounds and not is_broken:
             number = passed + failed + 1

@@ -99,7 +99,7 @@ class Servers:
         for group in self.groups:
             group.await_whole()
         for number in range(1, len(self.groups)):
-            await_reachable(self.sql, f"g{number}")
+            await_reachable(self.groups[0].await_leader(), f"g{number}")
 
     def stop(self) -> None:
         """Stops all servers as an operator would; their data stay."""
@@ -115,9 +115,10 @@ class Servers:
     def keep_logs(self) -> Path:
         """Copies the servers' logs to a folder that stays."""
         folder = Path(tempfile.mkdtemp(prefix="heliosdb-logs-"))
-        for number, group in enumerate(self.groups):
-            for member in group.members:
-                shutil.copy(member.log_path, folder / f"g{number}-{member.name}.log")
+        numbers = {member: number for number, group in enumerate(self.groups) for member in group.members}
+        for member in self.members:
+            group = f"g{numbers[member]}-" if member in numbers else ""
+            shutil.copy(member.log_path, folder / f"{group}{member.name}.log")
         return folder
 
     def _end(self, end: Callable[[Alone | Group], None]) -> None:

@@ -63,6 +63,8 @@ class Member:
 
     # One with the role storage does not.
     serves_sql = True
+    # One with the role compute has not.
+    has_data = True
 
     def __init__(self, name: str, home: Path, host: Host, options: list[str], password: str) -> None:
         self.name = name
@@ -112,14 +114,16 @@ class Member:
             # next, so that the process is the server.
             self._process = subprocess.Popen(
                 [*self.host.prefix, "setpriv", "--pdeathsig", "KILL", str(self.binary), "start"]
-                + ["--data-dir", str(self.data_dir), "--listen", listen]
-                + ["--hidb-port", str(self.hidb_port)]
+                + ["--listen", listen]
+                + (["--data-dir", str(self.data_dir), "--hidb-port", str(self.hidb_port)] if self.has_data else [])
                 + (["--pg-port", str(self.info.port), "--socket-dir", ""] if self.serves_sql else [])
                 + ["--http-port", str(self.http_port), "--ready-file", str(self.ready_path)]
                 + [*self.options, *self.group_options]
                 + encryption.wanted_options(self.home, self.options),
                 stdout=log,
                 stderr=log,
+                # What a killed server without data leaves behind goes with the test's folder.
+                env=None if self.has_data else {**os.environ, "TMPDIR": str(self.home)},
                 start_new_session=True,
             )
 
@@ -206,6 +210,12 @@ class StorageMember(Member):
     """One server of a data group."""
 
     serves_sql = False
+
+
+class ComputeMember(Member):
+    """A server that only runs SQL."""
+
+    has_data = False
 
 
 class Group:

@@ -28,7 +28,7 @@ def is_refusal(result: Result) -> bool:
     """
     error = result.error
     return (
-        "HELIOSDB_GROUPS" in os.environ
+        ("HELIOSDB_GROUPS" in os.environ or "HELIOSDB_COMPUTE" in os.environ)
         and error is not None
         and error.sqlstate == "0A000"
         and any(refusal in error.message for refusal in _REFUSALS)

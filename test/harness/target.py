@@ -3,6 +3,7 @@
 import argparse
 import contextlib
 import dataclasses
+import os
 import time
 from collections.abc import Callable, Iterator
 from typing import Protocol
@@ -113,7 +114,8 @@ def make_server(
 
     `prepared_count_max`: how many transactions may be prepared at a time.
     """
-    # Imported here because both modules build on ConnInfo.
+    # Imported here because these modules build on ConnInfo.
+    from harness.compute import ComputeServer
     from harness.helios import HeliosServer
     from harness.paths import pgvector_bin
     from harness.postgres import PostgresServer
@@ -127,6 +129,10 @@ def make_server(
         )
     # Earlier releases do not know the option.
     options = ["--max-prepared-transactions", str(prepared_count_max)] if prepared_count_max else []
+    if "HELIOSDB_COMPUTE" in os.environ:
+        if auth != "trust":
+            raise ValueError("HELIOSDB_COMPUTE is for runners that log in without a password")
+        return ComputeServer(int(os.environ["HELIOSDB_COMPUTE"]), options)
     return HeliosServer(auth=auth, options=options)
 
 

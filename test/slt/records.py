@@ -3,7 +3,7 @@
 The format is SQLite's, with three additions for our own files (`test/sql`):
 
 * `skipif groups` leaves out a record where HELIOSDB_GROUPS is set, `skipif shards` where HELIOSDB_SHARDS
-  is set too.
+  is set too. Where HELIOSDB_COMPUTE is set, `skipif groups` and `skipif compute` do.
 * `statement error 23505` wants exactly that SQLSTATE.
 * A result block may hold one line per row with tabs between the columns, instead of one line per
   value.
@@ -19,6 +19,7 @@ ENGINES = frozenset(
     {"postgresql"}
     # Tables lie in several groups: each in one of them, or all of them in several.
     | ({"groups"} if "HELIOSDB_GROUPS" in os.environ else set())
+    | ({"groups", "compute"} if "HELIOSDB_COMPUTE" in os.environ else set())
     | ({"shards"} if "HELIOSDB_SHARDS" in os.environ else set())
 )
 # Whether the next record is for the engines that the word names, or for all others.
