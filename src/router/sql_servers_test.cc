@@ -90,6 +90,39 @@ TEST_F(SqlServersTest, ADataGroupRefusesASnapshotThatWasReleased) {
                   .Is(ErrorCode::kSerializationFailure));
 }
 
+TEST_F(SqlServersTest, RowsDoNotCountOnceTheLeaseHasEnded) {
+  Status lease;
+  const std::unique_ptr<Router> router = Router::Open({.groups = &cluster_,
+                                                       .spaces = &cluster_.spaces(),
+                                                       .check_lease = [&lease] { return lease; }})
+                                             .value();
+  TestTransaction txn(*router);
+  const hidb::KeySearch search{TestCluster::TableOf(1), {}};
+  const hidb::ReadView newest{.timestamp = kTimestampMax};
+  for (const bool has_lease : {true, false}) {
+    if (!has_lease) lease = Error(ErrorCode::kConnectionFailure).Message("it has ended");
+    EXPECT_EQ(txn.Read(1, "a").ok(), has_lease);
+    EXPECT_EQ(ReadAll(*router, 1, kTimestampMax).ok(), has_lease);
+    EXPECT_EQ(router->Exists(search.space, {}, newest, nullptr).ok(), has_lease);
+    EXPECT_EQ(router->FindFirst({&search, 1}, newest).ok(), has_lease);
+  }
+}
+
+TEST_F(SqlServersTest, TemporaryTablesGoWithTheirServer) {
+  MemoryTracker memory("test", 0);
+  auto remote = hidb::StorageThroughBytes(cluster_.node(0), &memory).value();
+  {
+    TestTransaction txn(*remote);
+    ASSERT_TRUE(txn.Put(0, "a", 1).ok());
+    const hidb::CommitRequest request{
+        .txn = txn.id(), .writes = &txn.writes(), .temporary_spaces = {TestCluster::TableOf(0)}};
+    ASSERT_TRUE(remote->Commit(request).ok());
+  }
+  EXPECT_EQ(ReadAll(cluster_.router(), 0, kTimestampMax).value().size(), 1u);
+  remote.reset();
+  EXPECT_EQ(ReadAll(cluster_.router(), 0, kTimestampMax).value().size(), 0u);
+}
+
 TEST_F(SqlServersTest, GroupZeroTellsTheCommitsToItsCatalogThatItStillHas) {
   hidb::StorageService& first = cluster_.node(0);
   const auto commit = [&](const std::string& key, size_t byte_count) {

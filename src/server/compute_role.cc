@@ -13,6 +13,8 @@ namespace helios::server {
 namespace {
 
 constexpr int64_t kLookIntervalUs = sys::kMicrosPerSecond / 20;
+// After an error of a leader, at which each attempt may begin a lease.
+constexpr int64_t kRetryPauseUs = sys::kMicrosPerSecond / 5;
 
 void RefuseClients(MemberHost& host, const Status& problem) {
   host.Refuse(Error(ErrorCode::kCannotConnectNow)
@@ -27,15 +29,9 @@ bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
   for (; !is_stopping; cluster::Pause(kLookIntervalUs)) {
     const Status opened = host.OpenEngine(storage::OpenNode);
     if (opened.ok()) return true;
-    // Each of these says that group 0 has no leader now, or is getting another one.
-    const bool is_passing = opened.Is(ErrorCode::kConnectionFailure) ||
-                            opened.Is(ErrorCode::kCannotConnectNow) ||
-                            opened.Is(ErrorCode::kAdminShutdown);
-    if (!is_passing) {
-      host.Fail(opened);
-      return false;
-    }
+    // Where waiting cannot help, the host has told the server to stop.
     RefuseClients(host, opened);
+    if (!opened.Is(ErrorCode::kConnectionFailure)) cluster::Pause(kRetryPauseUs);
     if (last_problem == opened.info().message) continue;
     last_problem = opened.info().message;
     sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
