@@ -15,7 +15,7 @@ foreach(module base ann/distance sys types textsearch files pl catalog expr kv a
                sql exec storage meta session ddl compute dialect/pg dialect/mysql dialect/warehouse
                protocol/common protocol/testing protocol/pg protocol/mysql protocol/http protocol/gateway
                protocol/console protocol/databricks protocol/pinecone protocol/snowflake
-               shell archive cluster router server/demo server)
+               shell archive backup cluster router server/demo server)
   if(EXISTS "${CMAKE_SOURCE_DIR}/src/${module}/CMakeLists.txt")
     add_subdirectory("src/${module}")
   endif()

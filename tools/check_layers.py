@@ -35,7 +35,7 @@ LEVELS = [
     ["protocol/http"],
     ["protocol/gateway"],
     ["protocol/*", "shell"],
-    ["archive", "cluster", "router"],
+    ["archive", "backup", "cluster", "router"],
     ["server"],
 ]
 

@@ -9,7 +9,7 @@ helios_module(NAME server
               DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/pg dialect/mysql
                    protocol/common protocol/pg protocol/mysql protocol/http protocol/gateway
                    protocol/console protocol/databricks protocol/pinecone protocol/snowflake
-                   shell archive cluster router server/demo
+                   shell archive backup cluster router server/demo
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 
 # Asked for at each build, since a commit changes no file. Only this source is compiled again.

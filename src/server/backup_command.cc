@@ -7,7 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "backup/manifest.h"
 #include "server/archive_command.h"
+#include "server/cluster_restore.h"
 #include "server/start.h"
 #include "shell/shell.h"
 #include "storage/backup.h"
@@ -21,7 +23,8 @@ constexpr const char* kBackupHelp =
     "Backs up a running server: a whole, checked copy of all data while they are in use\n"
     "Usage: heliosdb backup DIR [--keep N] [CONNECTION OPTIONS]\n\n"
     "DIR is a directory of the server's machine that the server may write to: empty, new, or with\n"
-    "earlier backups. Files that these have are not copied again.\n\n"
+    "earlier backups. Files that these have are not copied again. In a cluster, all machines\n"
+    "must have this directory at the same path: each group writes its own part.\n\n"
     "Options:\n"
     "  --keep N    Remove older backups than the newest N\n"
     "  -h, --help  Print this help message and exit\n"
@@ -71,14 +74,21 @@ Status RestoreOrList(const RestoreOrder& order) {
         .Message("no data directory is named")
         .Hint("heliosdb restore BACKUPS --data-dir DIR makes one at DIR.");
   }
+  const bool is_cluster = backup::IsClusterDirectory(order.backups);
+  if (!is_cluster && !(order.group.empty() && order.groups.empty() && order.merges.empty())) {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("\"{}\" holds no backups of a cluster", order.backups)
+        .Hint("--group, --groups and --merge are only for those.");
+  }
   if (archive::MayBeArchive({.url = order.backups})) return RestoreFromArchive(order);
   const archive::Location& store = order.store;
-  if (order.until.has_value() || order.is_verify ||
+  if (order.until.has_value() || (order.is_verify && !is_cluster) ||
       !(store.endpoint + store.region + store.credentials_file + store.authorities_file).empty()) {
     return Error(ErrorCode::kConfigFileError)
         .Message("\"{}\" is no archive", order.backups)
         .Hint("--to, --verify and --archive-... are for what heliosdb start --archive writes.");
   }
+  if (is_cluster) return RestoreFromCluster(order);
   return order.is_list ? List(order) : RestoreTo(order);
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "archive/location.h"
 #include "kv/backup.h"
@@ -20,8 +21,13 @@ struct RestoreOrder {
   std::string data_dir;
   uint32_t number = 0;  // 0: the newest.
   bool is_list = false;
+  bool is_verify = false;  // For an archive, or a cluster.
+  // For a cluster: the one group that the directory gets, or the groups of a machine. Neither: all
+  // become one single server.
+  std::string group;
+  std::vector<std::string> groups;
+  std::vector<std::string> merges;  // "g3=g1"
   // For an archive.
-  bool is_verify = false;
   std::optional<std::string> until;
   archive::Location store;  // Its URL is `backups`.
   EncryptionConfig keys;

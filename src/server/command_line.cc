@@ -101,8 +101,27 @@ void AddRestoreOptions(CLI::App* command, RestoreOrder* order) {
                        "Of an archive: the moment, as '2026-03-01 09:13:59Z' (default: the newest)")
           ->type_name("TIME")
           ->excludes("--list");
-  command->add_flag("--verify", order->is_verify, "Only read and check all of an archive")
+  command
+      ->add_flag("--verify", order->is_verify,
+                 "Only read and check all of an archive, or of a cluster's backups")
       ->excludes(until, "--data-dir", "--backup");
+  command
+      ->add_option("--group", order->group,
+                   "Of a cluster: only this group, as g0 or g2 (default: all become one server)")
+      ->type_name("NAME")
+      ->excludes("--list", "--verify");
+  command
+      ->add_option("--groups", order->groups,
+                   "Of a cluster: these data groups, or all, for one machine")
+      ->type_name("NAME,...")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->excludes("--list", "--verify", "--group");
+  command->add_option("--merge", order->merges, "Of a cluster: g3=g1 puts the tables of g3 into g1")
+      ->type_name("FROM=TO,...")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->excludes("--list", "--verify");
   archive::Location& store = order->store;
   command->add_option("--archive-endpoint", store.endpoint, "The store that speaks S3")
       ->type_name("URL");

@@ -19,7 +19,7 @@
 #include "hidb/local_carrier.h"
 #include "server/alerts.h"
 #include "server/archive_service.h"
-#include "server/backup_command.h"
+#include "server/backup_offer.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
 #include "server/encryption_report.h"
@@ -97,7 +97,7 @@ class Embedded final : public EmbeddedNode {
     options.memory_limit_bytes = config.memory_limit_bytes - storage_bytes - lock_bytes;
     options.first_password = [&config] { return FirstPassword(config); };
     options.hub = OfferHub(config, pg_port, cluster, *node_);
-    OfferBackups(config, &options);
+    OfferBackups(config, node_options.groups, &options);
     if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
     HELIOS_TRY(OpenEngine(config, std::move(options)));
     // Not earlier: the first base copy of new data has to hold their first catalog.
@@ -128,6 +128,7 @@ class Embedded final : public EmbeddedNode {
     options.first_password = []() -> Result<std::string> {
       return Error(ErrorCode::kCannotConnectNow).Message("group 0 has no catalog yet");
     };
+    OfferBackups(config, &cluster, &options);
     return OpenEngine(config, std::move(options));
   }
 
@@ -178,19 +179,20 @@ class Embedded final : public EmbeddedNode {
     return Status::Ok();
   }
 
-  void OfferBackups(const ServerConfig& config, compute::EngineOptions* options) {
+  void OfferBackups(const ServerConfig& config, hidb::Groups* groups,
+                    compute::EngineOptions* options) {
     if (config.archive.is_on()) {
       options->archive_now = [this](bool with_base, const std::function<bool()>& is_canceled) {
         return archive_->ArchiveNow(with_base, is_canceled);
       };
     }
-    options->take_backup = [this](const compute::BackupOrder& order) -> Result<std::string> {
-      HELIOS_TRY(const kv::Backup taken, node_->TakeBackup({.directory = order.directory,
-                                                            .note = {},
-                                                            .keep_count = order.keep_count,
-                                                            .is_canceled = order.is_canceled}));
-      archive_->NoteBackup();
-      return DescribeTaken(taken, order.directory);
+    BackupSources sources{.node = node_.get(), .groups = groups};
+    if (groups_ != nullptr) sources.data_groups = &groups_->tables();
+    if (cluster_storage_ != nullptr) sources.data_groups = &cluster_storage_->groups();
+    options->take_backup = [this, sources](const compute::BackupOrder& order) {
+      Result<std::string> told = TakeOrderedBackup(sources, order);
+      if (told.ok() && archive_ != nullptr) archive_->NoteBackup();
+      return told;
     };
   }
 

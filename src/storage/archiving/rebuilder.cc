@@ -39,21 +39,22 @@ Rebuilder::~Rebuilder() {
   static_cast<void>(sys::RemoveTree(work_path_).ok());
 }
 
+Status Rebuilder::Put(kv::Family family, std::string_view key, std::string_view value) {
+  if (family != file_family_ || file_bytes_ >= kRebuiltFileBytes) HELIOS_TRY(EndFile());
+  if (file_ == nullptr) {
+    file_ = dynamic_cast<kv::TableLoader&>(data_->store()).BeginLoad();
+    file_family_ = family;
+    HELIOS_TRY(file_->BeginFile(file_family_));
+  }
+  file_bytes_ += key.size() + value.size();
+  return file_->Put(key, value);
+}
+
 Status Rebuilder::AddPart(std::string_view part) {
   HELIOS_TRY(const Record record, Record::Decode(part));
-  const auto add = [this](const Operation& operation) -> Status {
-    if (operation.family != file_family_ || file_bytes_ >= kRebuiltFileBytes) HELIOS_TRY(EndFile());
-    if (file_ == nullptr) {
-      file_ = dynamic_cast<kv::TableLoader&>(data_->store()).BeginLoad();
-      file_family_ = operation.family;
-      HELIOS_TRY(file_->BeginFile(file_family_));
-    }
-    file_bytes_ += operation.key.size() + operation.value.size();
-    return file_->Put(operation.key, operation.value);
-  };
   Status status;
   HELIOS_TRY(record.ForEach([&](const Operation& operation) {
-    if (status.ok()) status = add(operation);
+    if (status.ok()) status = Put(operation.family, operation.key, operation.value);
   }));
   return status;
 }

@@ -24,8 +24,13 @@ class Rebuilder {
 
   // All parts come first, in their order.
   Status AddPart(std::string_view part);
+  // One key, as if a part had it. Requires: the keys of a family ascend.
+  Status Put(kv::Family family, std::string_view key, std::string_view value);
   Status AddRecord(std::string_view record);
   Status Finish();
+
+  // Others may keep files below it. They go with Finish, or with this object.
+  const std::string& work_path() const { return work_path_; }
 
  private:
   Rebuilder() = default;

@@ -2,38 +2,11 @@
 // helios_archive_sync() and helios_archive_base(): the archive gets what it lacks, now.
 // helios_rotate_key(): a new key for the data on disk.
 
-#include "catalog/objects.h"
-#include "catalog/shards.h"
 #include "compute/statements/handlers.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/known_tablespaces.h"
 
 namespace helios::compute {
 namespace {
-
-// A backup holds what lies with this server. Without the rows of data groups it could not be
-// restored.
-Status RequireAllHere(SessionCall& call) {
-  const std::shared_ptr<const Catalogs> catalogs = call.state.core().catalog.Newest();
-  for (const auto& [database, snapshot] : catalogs->databases) {
-    for (const auto& [oid, object] : snapshot->objects()) {
-      if (object->kind() != catalog::ObjectKind::kTable) continue;
-      const auto& table = static_cast<const catalog::Table&>(*object);
-      if (!catalog::LiesElsewhere(table)) continue;
-      const std::string place =
-          table.shard_groups.empty()
-              ? fmt::format("lies in tablespace \"{}\"",
-                            TablespaceOf(call.state.core().options, table.group).name)
-              : "has shards in data groups";
-      return Error(ErrorCode::kFeatureNotSupported)
-          .Message(
-              "backups are not supported while tables lie outside of tablespace \"pg_default\"")
-          .Detail("Table \"{}\" of database \"{}\" {}.", object->name,
-                  snapshot->FindDatabase(database)->name, place);
-    }
-  }
-  return Status::Ok();
-}
 
 Status RotateDataKey(SessionCall& call) {
   if (!call.state.IsSuperuser()) {
@@ -57,7 +30,6 @@ Status TakeBackup(SessionCall& call) {
   if (take == nullptr) {
     return Error(ErrorCode::kFeatureNotSupported).Message("this server takes no backups");
   }
-  HELIOS_TRY(RequireAllHere(call));
   const std::string directory = call.Text(0);
   if (!directory.starts_with('/')) {
     return Error(ErrorCode::kInvalidParameterValue)

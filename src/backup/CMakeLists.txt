@@ -1,0 +1,1 @@
+helios_module(NAME backup DEPS base sys catalog kv hidb session storage)
