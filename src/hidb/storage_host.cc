@@ -76,7 +76,7 @@ class ServedPeer final : public StoragePeer {
  private:
   Status Check(std::string_view bytes, const Request& request) const {
     if (request.has_greeting()) return CheckName(request);
-    if (request.version() < kProtocolVersionMin || request.version() > kProtocolVersionMax) {
+    if (request.version() < kProtocolVersionMin || request.version() > OfferedVersionMax()) {
       return UnknownVersion(request.version(), request.version());
     }
     HELIOS_TRY(CheckFields(bytes, request.call_case()));
@@ -100,7 +100,7 @@ class ServedPeer final : public StoragePeer {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("the servers speak no common version of the protocol to storage")
         .Detail("Compute speaks the versions {} to {}, storage {} to {}.", from, to,
-                kProtocolVersionMin, kProtocolVersionMax)
+                kProtocolVersionMin, OfferedVersionMax())
         .Hint("Update the servers one release at a time.");
   }
 
@@ -165,7 +165,7 @@ class ServedPeer final : public StoragePeer {
     const Request& request = call.request;
     if (request.has_greeting()) {
       const messages::Greeting& greeting = request.greeting();
-      const uint32_t version = std::min(greeting.version_max(), kProtocolVersionMax);
+      const uint32_t version = std::min(greeting.version_max(), OfferedVersionMax());
       if (version < std::max(greeting.version_min(), kProtocolVersionMin)) {
         return UnknownVersion(greeting.version_min(), greeting.version_max());
       }

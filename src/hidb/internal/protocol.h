@@ -9,4 +9,8 @@ namespace helios::hidb {
 inline constexpr uint32_t kProtocolVersionMin = 2;
 inline constexpr uint32_t kProtocolVersionMax = 3;
 
+// The newest version that this server offers. Tests of upgrades make it pose as an earlier release:
+// HELIOSDB_TEST_STORAGE_PROTOCOL=2.
+uint32_t OfferedVersionMax();
+
 }  // namespace helios::hidb

@@ -61,10 +61,10 @@ Requester::Requester(std::unique_ptr<Carrier> carrier, Options options)
 Status Requester::Greet() {
   messages::Request request = NewRequest();
   request.mutable_greeting()->set_version_min(kProtocolVersionMin);
-  request.mutable_greeting()->set_version_max(kProtocolVersionMax);
+  request.mutable_greeting()->set_version_max(OfferedVersionMax());
   HELIOS_TRY(const messages::Answer answer, Ask(request));
   const messages::Welcome& welcome = answer.welcome();
-  if (welcome.version() < kProtocolVersionMin || welcome.version() > kProtocolVersionMax) {
+  if (welcome.version() < kProtocolVersionMin || welcome.version() > OfferedVersionMax()) {
     return MissingResult();
   }
   version_ = welcome.version();
