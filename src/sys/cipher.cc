@@ -9,6 +9,7 @@
 #include "base/check.h"
 #include "sys/crypto.h"
 #include "sys/randomness.h"
+#include "sys/sealing.h"
 
 namespace helios::sys {
 namespace {
@@ -96,28 +97,41 @@ void CipherKey::ApplyStream(uint64_t offset, const char* from, size_t byte_count
 }
 
 void CipherKey::SealOnce(std::string_view bytes, std::string_view context, std::string* out) const {
-  AesRun run(GaloisMode(), *this, {}, AesRun::Way::kEncrypt);
-  run.Add(context, nullptr);
   const size_t begin = out->size();
-  out->resize(begin + bytes.size() + kTagBytes);
-  run.Add(bytes, out->data() + begin);
-  HELIOS_CHECK(run.Finish());
-  char* const tag = out->data() + begin + bytes.size();
-  HELIOS_CHECK(EVP_CIPHER_CTX_ctrl(run.get(), EVP_CTRL_AEAD_GET_TAG, kTagBytes, tag) == 1);
+  out->reserve(begin + bytes.size() + kTagBytes);
+  out->resize(begin + bytes.size());
+  const SealTag tag = SealTo(*this, bytes, context, out->data() + begin);
+  out->append(tag.data(), tag.size());
 }
 
 bool CipherKey::Unseal(std::string_view sealed, std::string_view context, std::string* out) const {
   if (sealed.size() < kTagBytes) return false;
-  std::string tag(sealed.substr(sealed.size() - kTagBytes));
+  SealTag tag;
+  std::ranges::copy(sealed.substr(sealed.size() - kTagBytes), tag.begin());
   sealed.remove_suffix(kTagBytes);
-  AesRun run(GaloisMode(), *this, {}, AesRun::Way::kDecrypt);
-  run.Add(context, nullptr);
   out->resize(sealed.size());
-  run.Add(sealed, out->data());
-  HELIOS_CHECK(EVP_CIPHER_CTX_ctrl(run.get(), EVP_CTRL_AEAD_SET_TAG, kTagBytes, tag.data()) == 1);
-  if (run.Finish()) return true;
+  if (UnsealTo(*this, sealed, context, tag, out->data())) return true;
   Wipe(out);
   return false;
+}
+
+SealTag SealTo(const CipherKey& key, std::string_view bytes, std::string_view context, char* to) {
+  AesRun run(GaloisMode(), key, {}, AesRun::Way::kEncrypt);
+  run.Add(context, nullptr);
+  run.Add(bytes, to);
+  HELIOS_CHECK(run.Finish());
+  SealTag tag;
+  HELIOS_CHECK(EVP_CIPHER_CTX_ctrl(run.get(), EVP_CTRL_AEAD_GET_TAG, tag.size(), tag.data()) == 1);
+  return tag;
+}
+
+bool UnsealTo(const CipherKey& key, std::string_view sealed, std::string_view context, SealTag tag,
+              char* to) {
+  AesRun run(GaloisMode(), key, {}, AesRun::Way::kDecrypt);
+  run.Add(context, nullptr);
+  run.Add(sealed, to);
+  HELIOS_CHECK(EVP_CIPHER_CTX_ctrl(run.get(), EVP_CTRL_AEAD_SET_TAG, tag.size(), tag.data()) == 1);
+  return run.Finish();
 }
 
 void Wipe(std::string* secret) {

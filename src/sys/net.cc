@@ -16,6 +16,7 @@
 #include <memory>
 
 #include "sys/internal/poll_wait.h"
+#include "sys/peer.h"
 
 namespace helios::sys {
 namespace {
@@ -127,6 +128,13 @@ Result<ListeningSocket> ListenOne(const addrinfo& info, std::string_view host, u
 
 void FileDescriptor::Close() {
   if (fd_ >= 0) close(std::exchange(fd_, -1));
+}
+
+PeerAddress RemoteAddress(const Socket& socket) {
+  sockaddr_storage address = {};
+  socklen_t length = sizeof(address);
+  if (getpeername(socket.fd(), reinterpret_cast<sockaddr*>(&address), &length) != 0) return {};
+  return DescribePeer(address);
 }
 
 PeerAddress Socket::LocalAddress() const {
