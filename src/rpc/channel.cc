@@ -7,6 +7,8 @@
 
 #include "base/codec.h"
 #include "base/crc32c.h"
+#include "rpc/internal/bulk.h"
+#include "rpc/internal/carrier_metrics.h"
 
 namespace helios::rpc {
 namespace {
@@ -15,12 +17,12 @@ constexpr std::string_view kMagic = "HeliosDB";
 constexpr size_t kPrefaceBytes = 12;
 // Length, kind, checksum.
 constexpr size_t kHeaderBytes = 9;
-constexpr uint32_t kBodyBytesMax = uint32_t{256} << 20;
 constexpr size_t kReadBytes = 1 << 20;
 constexpr size_t kBufferBytes = 64 << 10;
 
 // By the newest version that they speak, from 1 on. A new version adds its line.
-constexpr std::string_view kReleasesByVersion[] = {"HeliosDB 0.1.0 to 0.2.0"};
+constexpr std::string_view kReleasesByVersion[] = {"HeliosDB 0.1.0, or an early 0.2.0",
+                                                   "HeliosDB 0.2.0"};
 static_assert(std::size(kReleasesByVersion) == kProtocolVersions.newest);
 
 std::string_view ReleasesOf(uint32_t newest_version) {
@@ -113,6 +115,10 @@ Result<std::unique_ptr<Channel>> Channel::Accept(sys::Socket socket, const sys::
   return channel;
 }
 
+Channel::Channel(sys::Socket socket) : socket_(std::move(socket)) {}
+
+Channel::~Channel() = default;
+
 Status Channel::Open(const sys::TlsContext* tls, bool is_client, int64_t deadline_us) {
   if (tls == nullptr) {
     stream_ = std::make_unique<sys::PlainStream>(socket_.fd());
@@ -134,6 +140,9 @@ Status Channel::Open(const sys::TlsContext* tls, bool is_client, int64_t deadlin
   if (std::string_view(theirs, kMagic.size()) != kMagic) return Foreign("is no HeliosDB server");
   HELIOS_TRY(version_,
              AgreeOnVersion(OfferedVersions(), LoadLittleEndian<uint32_t>(theirs + kMagic.size())));
+  if (version_ >= internal::kFirstVersionWithFabric) {
+    HELIOS_TRY(bulk_, internal::Bulk::Agree(*this, deadline_us));
+  }
   return Status::Ok();
 }
 
@@ -167,7 +176,13 @@ Status Channel::ReadExactly(char* to, size_t byte_count, int64_t deadline_us) {
   return Status::Ok();
 }
 
+bool Channel::HasInput() const { return bulk_ != nullptr ? bulk_->HasInput() : HasSocketInput(); }
+
 Result<bool> Channel::AwaitInput(int64_t deadline_us) {
+  return bulk_ != nullptr ? bulk_->AwaitInput(deadline_us) : AwaitSocket(deadline_us);
+}
+
+Result<bool> Channel::AwaitSocket(int64_t deadline_us) {
   if (begin_ != end_) return true;
   if (buffer_ == nullptr) buffer_ = std::make_unique_for_overwrite<char[]>(kBufferBytes);
   HELIOS_TRY(const sys::ReadResult read, stream_->Read(buffer_.get(), kBufferBytes, deadline_us));
@@ -185,7 +200,23 @@ void Channel::AppendFrame(uint8_t kind, std::string_view body, std::string* to) 
   to->append(body);
 }
 
+Status Channel::WriteFrames(std::string_view frames, int64_t deadline_us) {
+  internal::SocketMetrics().sent_bytes.Add(frames.size());
+  return stream_->Write(frames, deadline_us);
+}
+
+Result<size_t> Channel::WriteSome(std::string_view frames) {
+  HELIOS_TRY(const size_t byte_count, stream_->WriteSome(frames));
+  internal::SocketMetrics().sent_bytes.Add(byte_count);
+  return byte_count;
+}
+
 Status Channel::Write(uint8_t kind, std::string_view body, int64_t deadline_us) {
+  return bulk_ != nullptr ? bulk_->Write(kind, body, deadline_us)
+                          : WriteToSocket(kind, body, deadline_us);
+}
+
+Status Channel::WriteToSocket(uint8_t kind, std::string_view body, int64_t deadline_us) {
   std::string bytes;
   bytes.reserve(kHeaderBytes + body.size());
   AppendFrame(kind, body, &bytes);
@@ -193,10 +224,15 @@ Status Channel::Write(uint8_t kind, std::string_view body, int64_t deadline_us) 
 }
 
 Result<Frame> Channel::Read(int64_t deadline_us) {
+  return bulk_ != nullptr ? bulk_->Read(deadline_us) : ReadFromSocket(deadline_us);
+}
+
+Result<Frame> Channel::ReadFromSocket(int64_t deadline_us) {
   char header[kHeaderBytes];
   HELIOS_TRY(ReadExactly(header, sizeof(header), deadline_us));
   const auto byte_count = LoadLittleEndian<uint32_t>(header);
-  if (byte_count > kBodyBytesMax) return Foreign("has sent a message of impossible length");
+  if (byte_count > internal::kBodyBytesMax)
+    return Foreign("has sent a message of impossible length");
   Frame frame{.kind = static_cast<uint8_t>(header[4])};
   // Grows with what really comes.
   while (frame.body.size() < byte_count) {
@@ -208,6 +244,7 @@ Result<Frame> Channel::Read(int64_t deadline_us) {
   if (LoadLittleEndian<uint32_t>(header + 5) != Crc32c(frame.body)) {
     return Foreign("has sent a message that fails its checksum");
   }
+  internal::SocketMetrics().received_bytes.Add(kHeaderBytes + byte_count);
   return frame;
 }
 

@@ -11,6 +11,9 @@
 #include "sys/tls.h"
 
 namespace helios::rpc {
+namespace internal {
+class Bulk;
+}  // namespace internal
 
 // Versions of the protocol between servers, both ends included.
 struct VersionRange {
@@ -18,7 +21,7 @@ struct VersionRange {
   uint16_t newest = 0;
 };
 // What servers of this release speak to each other.
-inline constexpr VersionRange kProtocolVersions{1, 1};
+inline constexpr VersionRange kProtocolVersions{1, 2};
 
 // A range as four bytes. Version 0.1.0 sends 1, and accepts nothing else: that is the range 1 to 1.
 uint32_t EncodeVersions(VersionRange range);
@@ -35,9 +38,10 @@ struct Frame {
   std::string body;
 };
 
-// Frames both ways between two servers, on one connection (docs/formats/replication.md).
+// Frames both ways between two servers, on one connection (docs/formats/replication.md). Large
+// frames that Write takes may travel over the process's fabric (fabric.h). All keep their order.
 //
-// Thread safety: one thread reads while another writes only without TLS; Shutdown, any thread.
+// Thread safety: one thread at a time; Shutdown, any thread.
 class Channel {
  public:
   // `address` is "host:port" or "host:port/route"; `tls` null: in clear. 08006 when nobody answers
@@ -46,6 +50,8 @@ class Channel {
                                                   const sys::TlsContext* tls, int64_t deadline_us);
   static Result<std::unique_ptr<Channel>> Accept(sys::Socket socket, const sys::TlsContext* tls,
                                                  int64_t deadline_us);
+  // May wait until the other side has fetched the large frames that were written last.
+  ~Channel();
 
   Status Write(uint8_t kind, std::string_view body, int64_t deadline_us);
   Result<Frame> Read(int64_t deadline_us);
@@ -53,26 +59,32 @@ class Channel {
   // has ended.
   Result<bool> AwaitInput(int64_t deadline_us);
   // Whether Read has something to begin with: a frame, or the end of the connection.
-  bool HasInput() const {
-    return begin_ != end_ || stream_->HasBufferedBytes() || socket_.HasInput();
-  }
+  bool HasInput() const;
 
   // For callers that write several frames at once, or cannot wait.
   static void AppendFrame(uint8_t kind, std::string_view body, std::string* to);
-  Status WriteFrames(std::string_view frames, int64_t deadline_us) {
-    return stream_->Write(frames, deadline_us);
-  }
-  // Writes as much as there is room for, and returns how much. The rest must be written next.
-  Result<size_t> WriteSome(std::string_view frames) { return stream_->WriteSome(frames); }
+  Status WriteFrames(std::string_view frames, int64_t deadline_us);
+  // Writes as much as there is room for, and returns how much. The rest must be written before
+  // anything else is written or read.
+  Result<size_t> WriteSome(std::string_view frames);
   // What both sides speak.
   uint16_t version() const { return version_; }
   // Ends reads and writes that wait.
   void Shutdown() { socket_.Shutdown(); }
 
  private:
-  explicit Channel(sys::Socket socket) : socket_(std::move(socket)) {}
+  friend class internal::Bulk;
+
+  explicit Channel(sys::Socket socket);
   Status Open(const sys::TlsContext* tls, bool is_client, int64_t deadline_us);
   Status ReadExactly(char* to, size_t byte_count, int64_t deadline_us);
+  // Write, Read, AwaitInput and HasInput for the socket alone.
+  Status WriteToSocket(uint8_t kind, std::string_view body, int64_t deadline_us);
+  Result<Frame> ReadFromSocket(int64_t deadline_us);
+  Result<bool> AwaitSocket(int64_t deadline_us);
+  bool HasSocketInput() const {
+    return begin_ != end_ || stream_->HasBufferedBytes() || socket_.HasInput();
+  }
 
   sys::Socket socket_;
   std::unique_ptr<sys::Stream> stream_;
@@ -81,6 +93,7 @@ class Channel {
   std::unique_ptr<char[]> buffer_;
   size_t begin_ = 0;
   size_t end_ = 0;
+  std::unique_ptr<internal::Bulk> bulk_;  // Null: the two sides have no fabric in common.
 };
 
 // "host:port", "[::1]:port". F0000 for anything else.

@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "rpc/channel.h"
+#include "rpc/fabric.h"
 #include "server/cluster_config.h"
 #include "server/roles.h"
 #include "sys/files.h"
@@ -224,6 +225,12 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        [](Text text, ServerConfig* c) {
          HELIOS_TRY(c->group, ParseGroupName(text));
          return Status::Ok();
+       }},
+      {"cluster.fabric", "--fabric", "LIST",
+       "What carries bulk data between servers: auto, off, or some of shm, verbs and tcp",
+       [](Text text, ServerConfig* c) {
+         c->fabric = text;
+         return rpc::ParseProviders(text).status();
        }},
       {"cluster.servers", "--cluster", "LIST",
        "Addresses (host:port) of the servers of group 0; with --roles storage or compute",

@@ -61,6 +61,7 @@ struct ServerConfig {
   std::string lost_data;  // Of a data group: the name of data that it had and that are gone.
   std::map<uint32_t, std::vector<std::string>> data_groups;  // Of those: addresses, by number.
   MachineConfig machine;
+  std::string fabric = "auto";  // As rpc::ParseProviders takes it.
   AuthSetting auth = AuthSetting::kScram;
   LoginConfig logins;
   std::string superuser_password_file;

@@ -13,6 +13,7 @@
 #include "protocol/common/connection.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/server.h"
+#include "rpc/fabric.h"
 #include "server/client_ports.h"
 #include "server/cluster_config.h"
 #include "server/compute_role.h"
@@ -501,6 +502,7 @@ int StartServer(const ServerConfig& config) {
     return kExitUsage;
   }
   sys::StartCrypto();
+  const rpc::Fabric fabric({.providers = rpc::ParseProviders(config.fabric).value()});
   RunningServer server(config);
   const Status started = DescribeStart(server.Start(), config.data_dir);
   if (!started.ok()) {

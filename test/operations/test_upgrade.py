@@ -100,7 +100,7 @@ def test_a_group_changes_its_release_forth_and_back(request: pytest.FixtureReque
 
 
 def test_members_speak_the_newest_version_in_common_and_name_who_is_too_old() -> None:
-    with Group(hosts=[speaking("1-3"), speaking("1-2"), Host()]) as group, under_load(group) as writers:
+    with Group(hosts=[speaking("1-3"), speaking("1-2"), speaking("1-1")]) as group, under_load(group) as writers:
         first, second, witness = group.members
 
         def await_log(member: Member, *parts: str) -> None:

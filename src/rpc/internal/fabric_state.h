@@ -1,0 +1,76 @@
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "base/status.h"
+#include "rpc/fabric.h"
+#include "rpc/internal/bulk_frames.h"
+#include "sys/metrics.h"
+#include "sys/mutex.h"
+#include "sys/thread.h"
+
+namespace helios::rpc::internal {
+
+// What the channels of a process have in common: the library, the count of lanes, and the peers
+// with which lanes have failed. Its thread loads the library and closes idle lanes.
+//
+// Thread safety: all calls, from any thread.
+class FabricState {
+ public:
+  explicit FabricState(const Fabric::Options& options);
+  // That of the process's Fabric; null without one.
+  static std::shared_ptr<FabricState> Current();
+  static void SetCurrent(std::shared_ptr<FabricState> state);
+
+  const Fabric::Options& options() const { return options_; }
+  const Hello& hello() const { return hello_; }
+
+  Status Load();
+  // Ends the thread. No lane is opened afterwards.
+  void Stop();
+
+  // Whether a lane to this process may be tried now. The first call begins to load the library.
+  bool MayOpenLane(const std::string& process);
+  // Logs the cause, and leaves this process to its sockets for a while.
+  void NoteFailure(const std::string& process, const std::string& host, Provider provider,
+                   const Status& cause);
+
+  struct ReturnPermit {
+    void operator()(FabricState* state) const;
+  };
+  // The right to hold the buffer of one lane.
+  using Permit = std::unique_ptr<FabricState, ReturnPermit>;
+  // Null: too many lanes are open.
+  Permit TakePermit();
+
+  // Calls `close_idle` now and then while any lane is open, until `owner` is removed. It must not
+  // wait, or call the two functions here.
+  void AddSweeper(const void* owner, std::function<void()> close_idle);
+  void RemoveSweeper(const void* owner);
+
+ private:
+  void Run();
+
+  const Fabric::Options options_;
+  const Hello hello_;
+  sys::Gauge& lane_gauge_;
+  sys::Counter& failure_counter_;
+  std::atomic<int> lane_count_ = 0;
+  std::atomic<bool> is_loaded_ = false;
+
+  sys::Mutex mutex_;
+  sys::CondVar changed_;
+  bool is_started_ HELIOS_GUARDED_BY(mutex_) = false;
+  bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
+  std::map<std::string, int64_t> avoided_until_us_ HELIOS_GUARDED_BY(mutex_);
+  sys::Mutex sweep_mutex_;
+  std::map<const void*, std::function<void()>> sweepers_ HELIOS_GUARDED_BY(sweep_mutex_);
+  sys::Thread thread_;
+};
+
+}  // namespace helios::rpc::internal
