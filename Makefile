@@ -5,7 +5,7 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
-        bench-operations bench-growth bench-processes clean
+        bench-operations bench-growth bench-processes bench-fabric clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -150,6 +150,12 @@ bench-processes: ## Print what each process takes in clusters of up to 30 machin
 	@scripts/bootstrap demo
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/cluster/processes.py $(ARGS)
+
+bench-fabric: ## Print latency and throughput of each carrier between servers, beside TCP and fi_pingpong
+	@scripts/bootstrap build
+	@scripts/configure release
+	@cmake --build --preset release --target carrier_bench
+	@python3 bench/fabric/run.py $(ARGS)
 
 bench-ann: ## Print the speed of vector search beside hnswlib, FAISS and usearch
 	@scripts/bootstrap bench-ann
