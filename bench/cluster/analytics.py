@@ -4,9 +4,11 @@ import dataclasses
 import statistics
 import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 import psycopg
+from calls import read_bytes
 from sides import Side, name_of
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tpc"))
@@ -17,6 +19,11 @@ from results import Rows, find_difference
 PIECE_BYTES = 1 << 20
 # Of a query. One that reaches it counts as that long, and as a failure.
 SECONDS_MAX = 300.0
+# Each query runs once to fill the caches. Then the one of so many runs counts that took the least processor time.
+REPEATS = 2
+# After a load, servers are at rest once they take less than this part of a processor.
+REST_SHARE_MAX = 0.05
+REST_SECONDS_MAX = 600.0
 # Orders lie with their lines, and parts with who supplies them. Tables without one stay whole.
 SHARD_KEYS = {
     "customer": "c_custkey",
@@ -27,15 +34,27 @@ SHARD_KEYS = {
 }
 
 
+@dataclasses.dataclass(frozen=True)
+class Cost:
+    """Of one run of a query."""
+
+    seconds: float
+    sql_cpu_seconds: float
+    data_cpu_seconds: float
+    byte_count: int | None  # Between the servers. None: nothing here can count them.
+
+    @property
+    def cpu_seconds(self) -> float:
+        return self.sql_cpu_seconds + self.data_cpu_seconds
+
+
 @dataclasses.dataclass
 class Outcome:
     """Of one side."""
 
     load_seconds: float
-    seconds: dict[int, float] = dataclasses.field(default_factory=dict)
+    costs: dict[int, Cost] = dataclasses.field(default_factory=dict)
     results: dict[int, Rows] = dataclasses.field(default_factory=dict)
-    # Processor time for all queries: of the server for SQL, and of the data groups.
-    cpu_seconds: tuple[float, float] = (0.0, 0.0)
     problems: list[str] = dataclasses.field(default_factory=list)
 
 
@@ -52,29 +71,45 @@ def load(connection: psycopg.Connection, benchmark: Benchmark, files: dict[str, 
     connection.execute("VACUUM ANALYZE")
 
 
+def await_rest(side: Side) -> None:
+    """Compaction after a load would count as the work of queries."""
+    deadline = time.monotonic() + REST_SECONDS_MAX
+    while time.monotonic() < deadline:
+        before = sum(side.cpu_seconds())
+        time.sleep(1.0)
+        if sum(side.cpu_seconds()) - before < REST_SHARE_MAX:
+            return
+
+
+def measure(side: Side, connection: psycopg.Connection, sql: str) -> Cost:
+    sent_before = read_bytes(side) if side.data else None
+    sql_before, data_before = side.cpu_seconds()
+    started = time.perf_counter()
+    connection.execute(sql).fetchall()
+    seconds = time.perf_counter() - started
+    sql_after, data_after = side.cpu_seconds()
+    sent = None if sent_before is None else (read_bytes(side) or 0) - sent_before
+    return Cost(seconds, sql_after - sql_before, data_after - data_before, sent)
+
+
 def run(side: Side, benchmark: Benchmark, files: dict[str, Path]) -> Outcome:
-    """Each query runs twice, and the second time counts: the first one fills the caches."""
     started = time.perf_counter()
     with psycopg.connect(side.info.dsn, autocommit=True) as connection:
         load(connection, benchmark, files)
         outcome = Outcome(time.perf_counter() - started)
+        await_rest(side)
         connection.execute(f"SET statement_timeout = {int(SECONDS_MAX * 1000)}")
         with side.limited():
             for number, sql in benchmark.queries.items():
                 try:
-                    connection.execute(sql).fetchall()
-                    before = side.cpu_seconds()
-                    started = time.perf_counter()
                     outcome.results[number] = connection.execute(sql).fetchall()
-                    outcome.seconds[number] = time.perf_counter() - started
+                    costs = [measure(side, connection, sql) for _ in range(REPEATS)]
                 except psycopg.Error as error:
                     outcome.problems.append(f"{side.name}: query {number} fails: {str(error).splitlines()[0]}")
                     if connection.closed:
                         return outcome
                     continue
-                spent = zip(before, side.cpu_seconds(), outcome.cpu_seconds, strict=True)
-                sql_seconds, data_seconds = (total + after - earlier for earlier, after, total in spent)
-                outcome.cpu_seconds = sql_seconds, data_seconds
+                outcome.costs[number] = min(costs, key=lambda cost: cost.cpu_seconds)
     return outcome
 
 
@@ -90,25 +125,41 @@ def compare(outcomes: dict[int, Outcome]) -> list[str]:
     return problems
 
 
-def report(outcomes: dict[int, Outcome]) -> None:
-    def line(title: str, cells: list[str]) -> None:
-        print(f"{title:<28}" + "".join(f"{cell:>12}" for cell in cells))
+def print_line(title: str, cells: list[str]) -> None:
+    print(f"{title:<28}" + "".join(f"{cell:>12}" for cell in cells))
 
-    line("\nTPC-H, s", [name_of(group_count) for group_count in outcomes])
-    numbers = sorted({number for outcome in outcomes.values() for number in outcome.seconds})
-    for number in numbers:
-        times = [outcome.seconds.get(number) for outcome in outcomes.values()]
-        line(f"query {number}", ["–" if time is None else f"{time:.3f}" for time in times])
-    alone = outcomes[0].seconds
-    ratios = [
-        [outcome.seconds[number] / alone[number] for number in outcome.seconds.keys() & alone.keys()]
+
+def print_by_query(title: str, outcomes: dict[int, Outcome], figure: Callable[[Cost], float | None]) -> None:
+    """A line for each query, and one for their sum."""
+    print()
+    print_line(title, [name_of(group_count) for group_count in outcomes])
+    sides = [{number: figure(cost) for number, cost in outcome.costs.items()} for outcome in outcomes.values()]
+    for number in sorted({number for side in sides for number in side}):
+        figures = [side.get(number) for side in sides]
+        print_line(f"query {number}", ["–" if one is None else f"{one:.3f}" for one in figures])
+    known = [[one for one in side.values() if one is not None] for side in sides]
+    print_line("all queries", [f"{sum(some):.3f}" if some else "–" for some in known])
+
+
+def report(outcomes: dict[int, Outcome]) -> None:
+    alone = outcomes[0].costs
+    # Of each side: its costs beside those of the embedded server, for the queries that both have answered.
+    pairs = [
+        [(outcome.costs[number], alone[number]) for number in outcome.costs.keys() & alone.keys()]
         for outcome in outcomes.values()
     ]
-    line("geometric mean, as a ratio", [f"{statistics.geometric_mean(some):.2f}" if some else "–" for some in ratios])
-    spent = [outcome.cpu_seconds for outcome in outcomes.values()]
-    line("CPU for SQL", [f"{sql:.1f}" for sql, _ in spent])
-    line("CPU in data groups", [f"{data:.1f}" for _, data in spent])
-    line("loading", [f"{outcome.load_seconds:.1f}" for outcome in outcomes.values()])
+    print_by_query("TPC-H, s", outcomes, lambda cost: cost.seconds)
+    ratios = [[own.seconds / other.seconds for own, other in some] for some in pairs]
+    print_line("geometric mean, as a ratio", [f"{statistics.geometric_mean(one):.2f}" if one else "–" for one in ratios])
+    print_line("loading", [f"{outcome.load_seconds:.1f}" for outcome in outcomes.values()])
+
+    print_by_query("processor time, s", outcomes, lambda cost: cost.cpu_seconds)
+    costs = [outcome.costs.values() for outcome in outcomes.values()]
+    print_line("of that, for SQL", [f"{sum(cost.sql_cpu_seconds for cost in some):.3f}" for some in costs])
+    sums = [(sum(own.cpu_seconds for own, _ in some), sum(other.cpu_seconds for _, other in some)) for some in pairs]
+    print_line("as a ratio", [f"{own / other:.2f}" if other else "–" for own, other in sums])
+
+    print_by_query("MB between servers", outcomes, lambda cost: None if cost.byte_count is None else cost.byte_count / 1e6)
 
 
 def make_benchmark() -> Benchmark:

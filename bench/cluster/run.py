@@ -2,6 +2,7 @@
 
     make bench-cluster
     make bench-cluster ARGS="--scale 0.02 --seconds 5 --only reads,tpcb"
+    make bench-cluster ARGS="--only tpch --groups 3 --scale 3 --share 0"
 
 Each data group is a server of its own with an equal share of the processors, whatever the number of groups
 is: so a further group adds power, as a further machine would. The workloads run one after the other, and
@@ -41,7 +42,7 @@ def run_rates(name: str, arguments: argparse.Namespace) -> list[str]:
     workload = rates.WORKLOADS[name]
     found: dict[str, rates.Rate] = {}
     problems = []
-    for group_count in GROUP_COUNTS:
+    for group_count in (0, *arguments.groups):
         side_name = name_of(group_count)
         print(f"{name}: {side_name} …", flush=True)
         try:
@@ -64,7 +65,7 @@ def run_analytics(arguments: argparse.Namespace) -> list[str]:
     files = benchmark.make_files(f"{arguments.scale:g}")
     outcomes = {}
     problems = []
-    for group_count in GROUP_COUNTS:
+    for group_count in (0, *arguments.groups):
         print(f"tpch: {name_of(group_count)} …", flush=True)
         try:
             with running(group_count, arguments.share) as side:
@@ -80,7 +81,7 @@ def run_analytics(arguments: argparse.Namespace) -> list[str]:
 def run_calls(arguments: argparse.Namespace) -> list[str]:
     costs = {}
     problems = []
-    for group_count in GROUP_COUNTS[1:]:
+    for group_count in arguments.groups:
         print(f"calls: {name_of(group_count)} …", flush=True)
         try:
             with running(group_count, arguments.share) as side:
@@ -101,6 +102,9 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--scale", type=float, default=0.1, help="of the data; 1: TPC-H's gigabyte")
     parser.add_argument("--seconds", type=int, default=15, help="length of a pgbench run")
     parser.add_argument("--only", default=",".join(RUNS), help="workloads, separated by commas")
+    parser.add_argument(
+        "--groups", type=int, nargs="+", default=GROUP_COUNTS, help="numbers of data groups beside the embedded server"
+    )
     parser.add_argument("--clients", type=int, default=8)
     parser.add_argument(
         "--share", type=float, default=SHARE_DEFAULT, help="processors for each data group; 0: no limit"
@@ -109,7 +113,7 @@ def parse_arguments() -> argparse.Namespace:
     arguments.only = arguments.only.split(",")
     if set(arguments.only) - RUNS.keys():
         parser.error(f"the workloads are {', '.join(RUNS)}")
-    if arguments.scale <= 0 or arguments.seconds < 1 or arguments.clients < 1 or arguments.share < 0:
+    if arguments.scale <= 0 or arguments.seconds < 1 or min(arguments.clients, *arguments.groups) < 1 or arguments.share < 0:
         parser.error("numbers must be above 0, and --share at least 0")
     return arguments
 

@@ -12,7 +12,7 @@ from harness.process_time import cpu_seconds
 from harness.target import ConnInfo
 from shares import Share
 
-GROUP_COUNTS = (0, 1, 2, 3)
+GROUP_COUNTS = (1, 2, 3)
 MEMORY_LIMIT = "2GB"
 # Three data groups leave half of the processors to the server for SQL and its clients.
 SHARE_DEFAULT = (os.cpu_count() or 1) / 6

@@ -2,6 +2,7 @@
 
     random_run.py                            those of CI
     random_run.py --seed 7 --count 100000    others
+    random_run.py --off enable_broadcast     with a setting of HeliosDB switched off
 """
 
 import argparse
@@ -29,12 +30,15 @@ def main() -> int:
     add_target_option(parser)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--count", type=int, default=3000, help="statements and transactions")
+    parser.add_argument("--off", nargs="*", default=[], metavar="SETTING", help="of HeliosDB, to switch off")
     arguments = parser.parse_args()
     generator = Generator(arguments.seed)
     agreed = differing = 0
     with contextlib.ExitStack() as stack:
         reference = open_session(stack.enter_context(running("pg")).info)
         ours = open_session(stack.enter_context(running(arguments.target)).info)
+        for setting in arguments.off:
+            ours.query(f"SET {setting} = off")
         for _ in range(arguments.count):
             for sql in generator.statements():
                 wanted, got = (session.try_query(sql)[-1] for session in (reference, ours))
