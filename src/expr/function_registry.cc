@@ -44,14 +44,14 @@ constexpr ProcRow kProcs[] = {
     {8997, "helios_estimate", "helios_estimate", "25 701", type_oid::kRecord, "sv-r", 1,
      "query,confidence", "answer 23,share_read 701,is_exact 16,elapsed_ms 701,result 114", "0.95"},
     // Procedures: sql/built_in_procedures.h.
-    {8950, "helios_move_shard", "helios_move_shard", "2205 23 19", type_oid::kVoid, "-v--", 0,
+    {8950, "helios_move_shard", "helios_move_shard", "2205 23 19", type_oid::kVoid, "-v-p", 0,
      "relation,shard,target", "", ""},
-    {8951, "helios_set_shards", "helios_set_shards", "2205 23", type_oid::kVoid, "-v--", 0,
+    {8951, "helios_set_shards", "helios_set_shards", "2205 23", type_oid::kVoid, "-v-p", 0,
      "relation,shards", "", ""},
-    {8952, "helios_rebalance_shards", "helios_rebalance_shards", "2205", type_oid::kVoid, "-v--", 1,
+    {8952, "helios_rebalance_shards", "helios_rebalance_shards", "2205", type_oid::kVoid, "-v-p", 1,
      "relation", "", "NULL"},
     {8953, "helios_place_shards_like", "helios_place_shards_like", "2205 2205", type_oid::kVoid,
-     "-v--", 0, "relation,model", "", ""},
+     "-v-p", 0, "relation,model", "", ""},
     {8975, "helios_archive_sync", "helios_archive_sync", "", type_oid::kText, "sv--", 0, "", "",
      ""},
     {8976, "helios_archive_base", "helios_archive_base", "", type_oid::kText, "sv--", 0, "", "",
@@ -256,7 +256,8 @@ void Registry::AddFunctions() {
   static constexpr KernelEntry kSession = {"", CallSession};
   for (const ProcRow& row : kProcs) {
     const bool is_session = IsSessionFunction(row.name);
-    if (!known_names[row.name] && !is_session) continue;
+    const bool is_procedure = row.flags[3] == 'p';  // CALL runs it, and needs no kernel.
+    if (!known_names[row.name] && !is_session && !is_procedure) continue;
     const auto start = starts.find(row.key);
     // json_to_record is no set but gives columns as one.
     if (row.flags[3] == 'r' || start != starts.end()) {
