@@ -55,26 +55,40 @@ Planner::Planner(const Map& map, const Survey& survey, uint32_t copy_count)
   }
   usual_bytes_ = std::max(usual_bytes_, kUsualBytesMin);
   usual_calls_ = std::max(usual_calls_, kUsualCallsMin);
-  for (const Group& group : map.groups) {
-    std::vector<Member> members = group.members;
-    if (const Move& move = group.move; move.is_under_way()) {
-      members = Without(std::move(members), move.from);
-      members.push_back(move.to);
-      ++burdens_[move.from].move_count;
-      ++burdens_[move.to.machine].move_count;
-      if (!move.to.is_witness) {
-        burdens_[move.to.machine].arriving_bytes += survey.BytesOf(group.number);
-      }
-    }
-    for (const Member& member : members) {
-      Burden& burden = burdens_[member.machine];
-      if (member.is_witness) {
-        ++burden.witness_count;
-      } else {
-        burden.weight += WeightOf(group.number);
-      }
+  for (const Group& group : map.groups) AddBurdens(group);
+  for (const Machine& machine : map.machines) AddMachine(machine);
+}
+
+void Planner::AddBurdens(const Group& group) {
+  std::vector<Member> members = group.members;
+  if (const Move& move = group.move; move.is_under_way()) {
+    members = Without(std::move(members), move.from);
+    members.push_back(move.to);
+    if (!move.from.empty()) ++burdens_[move.from].move_count;
+    Burden& target = burdens_[move.to.machine];
+    if (move.to.machine != move.from) ++target.move_count;
+    if (!move.to.is_witness) target.arriving_bytes += survey_.BytesOf(group.number);
+  }
+  for (const Member& member : members) {
+    Burden& burden = burdens_[member.machine];
+    if (member.is_witness) {
+      ++burden.witness_count;
+    } else {
+      burden.weight += WeightOf(group.number);
     }
   }
+}
+
+void Planner::AddMachine(const Machine& machine) {
+  Burden& burden = burdens_[machine.address];
+  burden.zone = machine.zone.empty() ? machine.address : machine.zone;
+  burden.is_drained = machine.state != MachineState::kServing;
+  const MachineReport* const report = survey_.Up(machine.address);
+  burden.is_available = !burden.is_drained && report != nullptr && !report->is_stopping;
+  if (!burden.is_available) return;
+  zones_.insert(burden.zone);
+  weight_min_ = std::min(weight_min_, burden.weight);
+  witness_count_min_ = std::min(witness_count_min_, burden.witness_count);
 }
 
 double Planner::WeightOf(uint32_t group) const {
@@ -83,16 +97,13 @@ double Planner::WeightOf(uint32_t group) const {
 }
 
 const Planner::Burden& Planner::BurdenOf(const std::string& machine) const {
-  static constexpr Burden kNone;
+  static const Burden kNone;
   const auto found = burdens_.find(machine);
   return found == burdens_.end() ? kNone : found->second;
 }
 
 bool Planner::IsAvailable(const std::string& machine) const {
-  const Machine* const known = map_.FindMachine(machine);
-  const MachineReport* const report = survey_.Up(machine);
-  return known != nullptr && known->state == MachineState::kServing && report != nullptr &&
-         !report->is_stopping;
+  return BurdenOf(machine).is_available;
 }
 
 // A copy takes twice its bytes while it arrives.
@@ -108,9 +119,7 @@ size_t Planner::Spread(const std::vector<Member>& members) const {
   std::set<std::string_view> zones;
   std::set<std::string_view> zones_with_rows;
   for (const Member& member : members) {
-    const Machine* const machine = map_.FindMachine(member.machine);
-    const std::string& zone =
-        machine == nullptr || machine->zone.empty() ? member.machine : machine->zone;
+    const std::string& zone = BurdenOf(member.machine).zone;
     zones.insert(zone);
     if (!member.is_witness) zones_with_rows.insert(zone);
   }
@@ -153,8 +162,7 @@ std::vector<Member> Planner::PlanGroup(uint32_t number, const std::string& seed)
 }
 
 std::string Planner::ReasonToLeave(const Group& group, const Member& member) const {
-  const Machine* const machine = map_.FindMachine(member.machine);
-  if (machine == nullptr || machine->state != MachineState::kServing) return "it is drained";
+  if (BurdenOf(member.machine).is_drained) return "it is drained";
   if (survey_.IsLost(member.machine)) return "it is lost";
   const MachineReport* const report = survey_.Up(member.machine);
   const bool is_full = report != nullptr && !member.is_witness &&
@@ -196,8 +204,20 @@ std::optional<Planner::NextMove> Planner::PlanRepair(const Group& group) const {
   return NextMove{group.number, move, "the group has too few members"};
 }
 
+bool Planner::MayImprove(const Group& group, const Member& member) const {
+  const Burden& from = BurdenOf(member.machine);
+  const bool shares_zone = std::ranges::any_of(group.members, [&](const Member& other) {
+    return &other != &member && BurdenOf(other.machine).zone == from.zone;
+  });
+  if (shares_zone && zones_.size() > 1) return true;
+  if (zones_.empty()) return false;
+  if (member.is_witness) return from.witness_count > witness_count_min_ + 1;
+  return from.weight - weight_min_ >= kGapMin * WeightOf(group.number);
+}
+
 std::optional<std::pair<double, Planner::NextMove>> Planner::PlanImprovement(
     const Group& group, const Member& member) const {
+  if (!MayImprove(group, member)) return std::nullopt;
   std::vector<Member> after = Without(group.members, member.machine);
   const Move move{member.machine, {FindPlace(group, after, member.is_witness), member.is_witness}};
   if (!CanBegin(group, move)) return std::nullopt;

@@ -1,9 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "placement/map.h"
@@ -44,8 +47,13 @@ class Planner {
     size_t witness_count = 0;
     size_t move_count = 0;  // From it and to it.
     uint64_t arriving_bytes = 0;
+    std::string zone;
+    bool is_drained = false;
+    bool is_available = false;  // It may get copies.
   };
 
+  void AddBurdens(const Group& group);
+  void AddMachine(const Machine& machine);
   double WeightOf(uint32_t group) const;
   const Burden& BurdenOf(const std::string& machine) const;
   bool IsAvailable(const std::string& machine) const;
@@ -56,6 +64,8 @@ class Planner {
   std::string ReasonToLeave(const Group& group, const Member& member) const;
   bool CanBegin(const Group& group, const Move& move) const;
   std::optional<NextMove> PlanRepair(const Group& group) const;
+  // False, without a look at each machine: no other place would be better for the member.
+  bool MayImprove(const Group& group, const Member& member) const;
   // With how much the move improves the cluster.
   std::optional<std::pair<double, NextMove>> PlanImprovement(const Group& group,
                                                              const Member& member) const;
@@ -66,6 +76,10 @@ class Planner {
   double usual_bytes_ = 0;  // Of a group.
   double usual_calls_ = 0;
   std::map<std::string, Burden> burdens_;
+  // Of the machines that may get copies.
+  std::set<std::string> zones_;
+  double weight_min_ = std::numeric_limits<double>::max();
+  size_t witness_count_min_ = std::numeric_limits<size_t>::max();
 };
 
 }  // namespace helios::placement
