@@ -234,8 +234,8 @@ GroupNode::~GroupNode() {
   }
   changed_.notify_all();
   thread_.Join();
-  // So the others need not wait until they miss their leader.
-  if (const auto open = replication(); open != nullptr && membership().members.size() > 1) {
+  // So the others need not wait until they miss their leader. A machine has tried that before.
+  if (const auto open = replication(); open != nullptr && options_.routes == nullptr) {
     (void)open->member->GiveLead(DeadlineAfter(kTransferTimeoutUs));
   }
   sys::Metrics().RemoveCallbacks(this);
