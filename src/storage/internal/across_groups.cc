@@ -354,7 +354,8 @@ void AcrossGroups::RunMaintenance() {
     HELIOS_TRY(hidb::StorageService* const service, environment_.groups->Find(group));
     return service->across_groups().OldestBranch();
   };
-  static_cast<void>(environment_.decisions.Forget(before, oldest_branch).ok());
+  const Timestamp visible = environment_.oracle.visible();
+  static_cast<void>(environment_.decisions.Forget(before, visible, oldest_branch).ok());
 }
 
 }  // namespace helios::storage

@@ -90,9 +90,8 @@ Result<std::optional<Timestamp>> Decisions::Find(TxnId txn) const {
 // They lie in the order of transactions, which is nearly that of time. One that must stay keeps
 // those behind it for a while. Each is deleted by its key: an older transaction may commit
 // meanwhile.
-Status Decisions::Forget(Timestamp before,
+Status Decisions::Forget(Timestamp before, Timestamp visible,
                          const std::function<Result<TxnId>(hidb::GroupId)>& oldest_branch) {
-  std::map<hidb::GroupId, TxnId> oldest;
   uint64_t sought_from = sought_from_;
   const std::unique_ptr<kv::WriteBatch> batch = log_.NewBatch();
   const auto iterator = store_.NewIterator(
@@ -105,11 +104,12 @@ Status Decisions::Forget(Timestamp before,
     if (record.timestamp >= before || batch->operation_count() == kForgottenCountMax) break;
     bool has_branch = false;
     for (const hidb::GroupId group : record.branches) {
-      if (!oldest.contains(group)) {
+      OldestBranch& oldest = oldest_branches_[group];
+      if (oldest.known_up_to < record.timestamp || oldest.txn.value() <= txn) {
         HELIOS_TRY(const TxnId first, oldest_branch(group));
-        oldest.emplace(group, first);
+        oldest = {first, visible};
       }
-      has_branch |= oldest.at(group).value() <= txn;
+      has_branch |= oldest.txn.value() <= txn;
     }
     if (has_branch) break;
     batch->Delete(kv::Family::kLocal, iterator->key());

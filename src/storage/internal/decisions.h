@@ -35,8 +35,9 @@ class Decisions {
   Result<std::optional<Timestamp>> Find(TxnId txn) const;
 
   // Deletes decisions from before `before` that nobody asks for any more. `oldest_branch` says of a
-  // group below which transaction all branches have ended.
-  Status Forget(Timestamp before, const std::function<Result<TxnId>(hidb::GroupId)>& oldest_branch);
+  // group below which transaction all branches have ended. All commits up to `visible` are there.
+  Status Forget(Timestamp before, Timestamp visible,
+                const std::function<Result<TxnId>(hidb::GroupId)>& oldest_branch);
 
  private:
   kv::KvStore& store_;
@@ -48,6 +49,13 @@ class Decisions {
   std::atomic<size_t> open_count_{0};
   // Where Forget goes on, which one thread calls. A few older ones may stay until the next start.
   uint64_t sought_from_ = 0;
+  // A group's last answer to Forget. It holds for the decisions that were made by then, since their
+  // branches were prepared before. Without it, each group would ask all others each time.
+  struct OldestBranch {
+    TxnId txn;
+    Timestamp known_up_to = 0;
+  };
+  std::map<hidb::GroupId, OldestBranch> oldest_branches_;
 };
 
 }  // namespace helios::storage
