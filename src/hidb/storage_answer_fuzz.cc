@@ -5,6 +5,7 @@
 #include <string>
 
 #include "envelope.pb.h"
+#include "hidb/groups.h"
 #include "hidb/internal/protocol.h"
 #include "hidb/local_carrier.h"
 #include "hidb/prepared.h"
@@ -96,6 +97,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   static_cast<void>(storage.OutcomeOf(txn).ok());
   static_cast<void>(storage.ReadSequence(1, {}).ok());
   static_cast<void>(storage.LoadCatalog().ok());
+  static_cast<void>(storage.across_groups().AskLeader().ok());
+  static_cast<void>(storage.across_groups().ReadCatalog(1).ok());
+  static_cast<void>(storage.across_groups().DrawTimestamps({.group = 1, .commits = {txn}}).ok());
   static_cast<void>(storage.Replication());
   return 0;
 }

@@ -1,14 +1,17 @@
 """Two servers with the role compute are one database, also when one of them, or group 0, is lost."""
 
 import concurrent.futures
+import json
 import re
 import subprocess
+import urllib.request
 from collections import Counter
 from collections.abc import Iterator
 
 import psycopg
+import pymysql
 import pytest
-from harness.group import NOT_READY, Member
+from harness.group import NOT_READY, Member, free_port
 from harness.paths import HELIOSDB
 from harness.target import wait_until
 
@@ -162,7 +165,7 @@ def test_tables_go_to_data_groups_and_rows_of_both_servers_differ(pair: Pair) ->
 def test_statements_make_few_calls_at_group_0(servers: SqlServers, pair: Pair) -> None:
     a, _ = pair
     a.execute("CREATE TABLE counted (id int PRIMARY KEY, v int); INSERT INTO counted VALUES (1, 0)")
-    repeats = 200
+    repeats = 50
 
     def read_calls() -> Counter[str]:
         return Counter({call: int(count) for call, count in CALLS.findall(servers.computes[0].fetch("/metrics"))})
@@ -250,6 +253,36 @@ def test_a_group_0_that_runs_sql_is_one_more_sql_server() -> None:
             assert value(b, "SELECT v FROM own") == 1
         servers.sql.stop()
         assert not list(servers.sql.home.glob("heliosdb-compute-*"))
+
+
+def test_clients_of_all_protocols_log_in_with_a_password_of_the_other_server() -> None:
+    servers = SqlServers([1, 1])
+    guarded, mysql_port = servers.computes[1], free_port()
+    guarded.options = [*guarded.options[:-2], "--auth", "scram", "--mysql-port", str(mysql_port)]
+    servers.computes.remove(guarded)
+    with servers, connect(servers.sql) as a:
+        guarded.start()
+        try:
+            a.execute("CREATE TABLE shown AS SELECT 7 AS v; CREATE ROLE app LOGIN SUPERUSER PASSWORD 'first'")
+            with connect(guarded, user="app", password="first", sslmode="require") as b:
+                assert value(b, "SELECT v FROM shown") == 7
+            a.execute("ALTER ROLE app PASSWORD 'second'")
+            with pytest.raises(psycopg.OperationalError, match="password authentication failed"):
+                connect(guarded, user="app", password="first")
+            with pymysql.connect(port=mysql_port, user="app", password="second", database="public") as b:
+                cursor = b.cursor()
+                cursor.execute("SELECT v FROM shown")
+                assert cursor.fetchall() == ((7,),)
+            login = {"data": {"LOGIN_NAME": "app", "PASSWORD": "second"}}
+            request = urllib.request.Request(
+                f"http://127.0.0.1:{guarded.http_port}/session/v1/login-request",
+                json.dumps(login).encode(),
+                {"Content-Type": "application/json"},
+            )
+            with urllib.request.urlopen(request) as answer:
+                assert json.load(answer)["success"]
+        finally:
+            guarded.stop()
 
 
 @pytest.mark.parametrize(

@@ -1,16 +1,34 @@
-"""A server with the role compute, and the cluster behind it, for runners that know one server.
+"""Two servers with the role compute, and the cluster behind them, for runners that know one server.
 
-`HELIOSDB_COMPUTE=2` in the environment has them use it, with so many data groups.
+`HELIOSDB_COMPUTE=2` in the environment has them use these, with so many data groups. Their connections go to
+both servers in turn, so the sessions of a test meet over the cluster.
 """
 
 import contextlib
+import dataclasses
+import itertools
 import shutil
 import tempfile
 from pathlib import Path
 
 from harness.group import ComputeMember, Host, Member, StorageMember
+from harness.target import ConnInfo
+from harness.wire import Connection
 
 MEMORY_LIMIT = "1GB"
+
+_turns = itertools.count()
+
+
+@dataclasses.dataclass(frozen=True)
+class TwoPorts(ConnInfo):
+    """Every other connection of a process goes to the second port."""
+
+    second_port: int = 0
+
+    def connect(self, **parameters: str) -> Connection:
+        port = (self.port, self.second_port)[next(_turns) % 2]
+        return Connection.open(self.host, port, self.user, self.database, self.password, parameters)
 
 
 class ComputeServer:
@@ -27,9 +45,9 @@ class ComputeServer:
             first.options += ["--data-group", f"{name}={group.address}"]
             self._members.append(group)
         options = ["--roles", "compute", "--cluster", first.address, "--auth", "trust", *options]
-        self._sql = self._make(ComputeMember, "sql", options)
-        self._members.append(self._sql)
-        self.info = self._sql.info
+        self._sql, other = (self._make(ComputeMember, name, options) for name in ("sql-1", "sql-2"))
+        self._members += [self._sql, other]
+        self.info: ConnInfo = TwoPorts(**dataclasses.asdict(self._sql.info), second_port=other.info.port)
 
     @property
     def pid(self) -> int:
