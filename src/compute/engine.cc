@@ -64,7 +64,12 @@ class EngineImpl : public Engine {
 
   Result<std::unique_ptr<Session>> OpenSession(const SessionOptions& options,
                                                SessionObserver& observer) override {
-    HELIOS_TRY(core_.catalog.CatchUp());
+    if (const Status caught_up = core_.catalog.CatchUp(); !caught_up.ok()) {
+      // Only after this code do clients try the next server.
+      return Error(ErrorCode::kCannotConnectNow)
+          .Message("the server is waiting for group 0")
+          .Detail("{}", caught_up.info().message);
+    }
     auto session = std::make_unique<SessionImpl>(core_, observer, options);
     if (Status opened = session->Open(); !opened.ok()) {
       NoteRefusedLogin(options, opened);
