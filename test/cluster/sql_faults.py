@@ -17,11 +17,12 @@ import threading
 import time
 
 import psycopg
-from cluster import faults
 from cluster.clients import CLIENT_COUNT, SpreadClient
 from cluster.sql_servers import SqlServers
 from group.clients import Load, Task, Work
 from group.history import Outcome
+
+from cluster import faults
 
 SERVERS = (3, 1, 1, 1)
 # Between two changes of the schema, so that the others get their turn.

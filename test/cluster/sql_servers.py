@@ -70,7 +70,9 @@ class SqlServers(Servers):
             return super()._make_group(number, hosts, options)
         role = ["--roles", "metadata"]
         if len(hosts) > 1:
-            return Group(hosts=hosts, memory_limit=MEMORY_LIMIT, options=options, storage_options=role, has_witness=False)
+            return Group(
+                hosts=hosts, memory_limit=MEMORY_LIMIT, has_witness=False, options=options, storage_options=role
+            )
         options = ["--memory-limit", MEMORY_LIMIT, *options, *role]
         return Alone(StorageMember("server", self.home / "g0", hosts[0], options, ""))
 

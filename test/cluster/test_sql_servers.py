@@ -11,11 +11,10 @@ from collections.abc import Iterator
 import psycopg
 import pymysql
 import pytest
+from cluster.sql_servers import SqlServers, await_serving
 from harness.group import NOT_READY, Member, free_port
 from harness.paths import HELIOSDB
 from harness.target import wait_until
-
-from cluster.sql_servers import SqlServers, await_serving
 
 SECONDS_MAX = 30.0
 CALLS = re.compile(r'heliosdb_remote_call_seconds_count\{group="g0",call="(\w+)"\} (\d+)')

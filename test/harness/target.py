@@ -115,10 +115,10 @@ def make_server(
     `prepared_count_max`: how many transactions may be prepared at a time.
     """
     # Imported here because these modules build on ConnInfo.
-    from harness.compute import ComputeServer
-    from harness.helios import HeliosServer
-    from harness.paths import pgvector_bin
-    from harness.postgres import PostgresServer
+    from harness.compute import ComputeServer  # noqa: PLC0415
+    from harness.helios import HeliosServer  # noqa: PLC0415
+    from harness.paths import pgvector_bin  # noqa: PLC0415
+    from harness.postgres import PostgresServer  # noqa: PLC0415
 
     settings = {"max_prepared_transactions": str(prepared_count_max)}
     if target == "pg":
