@@ -68,6 +68,18 @@ Status SpreadShards(SessionCatalog& catalog, uint32_t count, catalog::Table* tab
   return Status::Ok();
 }
 
+// For a table without shards that nobody has placed, where group 0 keeps no rows.
+Result<uint32_t> ChooseGroup(const EngineOptions& options, const catalog::Table& table) {
+  const std::vector<uint32_t> groups = options.data_groups->ForNewShards();
+  if (groups.empty()) {
+    return Error(ErrorCode::kObjectNotInPrerequisiteState)
+        .Message("there is no data group for table \"{}\"", table.name)
+        .Hint("Start a server with --roles storage.");
+  }
+  // By a hash, so that SQL servers need not agree on whose turn it is.
+  return groups[HashBytes(table.name) % groups.size()];
+}
+
 }  // namespace
 
 std::vector<uint32_t> GroupsInTurn(SessionCatalog& catalog, const catalog::Table& table) {
@@ -136,6 +148,11 @@ Status PlaceRows(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   } else {
     table->shard_groups.clear();
   }
+  const bool has_rows = !table->temporary && table->table_kind != catalog::TableKind::kPartitioned;
+  if (options.keeps_tables_in_data_groups && options.data_groups != nullptr && has_rows &&
+      !catalog::LiesElsewhere(*table)) {
+    HELIOS_TRY(table->group, ChooseGroup(options, *table));
+  }
   return Status::Ok();
 }
 
@@ -150,6 +167,12 @@ Status PlaceRowsAnew(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   const bool has_same_key =
       key == sql::ShardKeyOf(before) && std::ranges::all_of(key, has_its_type);
   if (asks || table->group != before.group || (is_spread && !has_same_key)) {
+    // Where each table has a data group, that says nothing of its shards.
+    const EngineOptions& options = catalog.state().core().options;
+    if (asks && options.keeps_tables_in_data_groups && table->group == before.group &&
+        ShardCountOf(*table, options) > 0) {
+      table->group = 0;
+    }
     HELIOS_TRY(PlaceRows(catalog, snapshot, table));
     // Then all rows are written anew, whatever has moved before.
     if (table->shard_groups != before.shard_groups || before.shard_move.is_under_way()) {

@@ -3,7 +3,6 @@
 #include <optional>
 #include <vector>
 
-#include "base/hash.h"
 #include "session/access/built_ins.h"
 #include "session/known_tablespaces.h"
 #include "session/session_catalog.h"
@@ -55,20 +54,6 @@ Result<uint32_t> Enter(SessionCatalog& catalog, const Tablespace& tablespace,
   return tablespace.group;
 }
 
-// For a table that nobody has placed.
-Result<uint32_t> ChooseGroup(const EngineOptions& options, const catalog::Table& table) {
-  const uint32_t chosen = options.data_groups->ForNewTable();
-  if (chosen != 0 || !options.keeps_tables_in_data_groups) return chosen;
-  const std::vector<uint32_t> groups = options.data_groups->ForNewShards();
-  if (groups.empty()) {
-    return Error(ErrorCode::kObjectNotInPrerequisiteState)
-        .Message("there is no data group for table \"{}\"", table.name)
-        .Hint("Start a server with --roles storage.");
-  }
-  // By a hash, so that SQL servers need not agree on whose turn it is.
-  return groups[HashBytes(table.name) % groups.size()];
-}
-
 }  // namespace
 
 Result<uint32_t> GroupOfNewTable(SessionCatalog& catalog, const std::string& name,
@@ -87,7 +72,7 @@ Result<uint32_t> GroupOfNewTable(SessionCatalog& catalog, const std::string& nam
   if (wanted.has_value() && wanted->group != 0) return Enter(catalog, *wanted, table);
   if (wanted.has_value() && is_partitioned) return NoDefaultForPartitioned();
   if (options.data_groups == nullptr || table.temporary || is_partitioned) return uint32_t{0};
-  return ChooseGroup(options, table);
+  return options.data_groups->ForNewTable();
 }
 
 Result<uint32_t> GroupToMoveTo(SessionCatalog& catalog, const std::string& name,
