@@ -51,7 +51,7 @@ class StorageCarrier::ChannelExchange final : public hidb::Exchange {
         heard_us_(MonotonicUs()) {}
 
   Result<std::string> Next() override {
-    const bool has_copies = carrier_.options_.addresses.size() > 1 && !carrier_.is_on_machines_;
+    const bool has_copies = carrier_.options_.addresses.size() > 1;
     const int64_t silence_us_max = has_copies ? kLeaderSilenceUsMax : kSilenceUsMax;
     while (channel_ != nullptr) {
       const auto has_input = channel_->AwaitInput(heard_us_ + silence_us_max);
