@@ -28,8 +28,9 @@ class Fabric {
  public:
   struct Options {
     ProviderSet providers = 0;
-    // A connection gets a lane once it has sent so many bytes in large frames.
-    uint64_t warm_up_bytes = uint64_t{4} << 20;
+    // A connection gets a lane once it has sent so many bytes in large frames. A lane saves on
+    // as many about what it costs to open.
+    uint64_t warm_up_bytes = uint64_t{32} << 20;
     // A lane that has carried nothing for so long is closed.
     int64_t idle_us = 10'000'000;
     // Of lanes that hold a buffer. Further connections use their sockets.

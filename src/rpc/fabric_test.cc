@@ -267,19 +267,23 @@ TEST_P(FabricTest, IdleLanesCloseAndOpenAgain) {
   }
 }
 
-TEST_P(FabricTest, WaitingTakesNoProcessorAndLeavesNoFiles) {
+TEST_P(FabricTest, AnIdleLaneTakesNoProcessorFilesOrSignals) {
   Start();
   const auto channel = Connect();
   EXPECT_GT(Echo(*channel, kWindowBytes), 0u);
   const std::clock_t start = std::clock();
   EXPECT_FALSE(channel->AwaitInput(After(100'000)).value());
   EXPECT_LT(std::clock() - start, CLOCKS_PER_SEC / 50);
-  const sys::FileDescriptor file(open("/proc/self/maps", O_RDONLY));
+  const sys::FileDescriptor file(open("/proc/self/smaps", O_RDONLY));
   std::string maps;
-  for (char byte = 0; read(file.get(), &byte, 1) == 1;) maps += byte;
+  std::array<char, 4096> bytes;
+  for (ssize_t size = 0; (size = read(file.get(), bytes.data(), bytes.size())) > 0;) {
+    maps.append(bytes.data(), size);
+  }
   int mapped_count = 0;
   for (size_t at = 0; (at = maps.find("/dev/shm/heliosdb-", at)) != maps.npos; ++at) {
     ++mapped_count;
+    EXPECT_LT(std::stoi(maps.substr(maps.find("Rss:", at) + 4, 30)), 500) << "kB";
     EXPECT_FALSE(sys::PathExists(maps.substr(at, maps.find_first_of(" \n", at) - at)));
   }
   EXPECT_TRUE(provider_ != Provider::kShm || mapped_count >= 4) << mapped_count;

@@ -1,6 +1,6 @@
 """Real servers move large answers and commits over each provider of libfabric, and survive a kill."""
 
-import hashlib
+import random
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -10,11 +10,10 @@ from harness.cluster import Cluster
 from harness.group import Host, Member
 from harness.target import wait_until
 
-ROW_COUNT = 6000
 SECONDS_MAX = 60.0
-# 6 MB, in values that stay in their rows.
-FILL = f"INSERT INTO wide SELECT g, repeat(md5(g::text), 32) FROM generate_series(1, {ROW_COUNT}) g"
-ROWS = [(number, hashlib.md5(str(number).encode()).hexdigest() * 32) for number in range(1, ROW_COUNT + 1)]
+# Few rows, because a lane opens only after 32 MB. Random values are not compressed.
+ROWS = [(number, random.Random(number).randbytes(500_000)) for number in range(24)]
+TABLE_BYTES = sum(len(value) for _, value in ROWS)
 
 
 def carried(member: Member, carrier: str, direction: str) -> float:
@@ -35,15 +34,18 @@ def make_cluster(fabric: str) -> Cluster:
 
 
 def fill(cluster: Cluster) -> None:
-    with psycopg.connect(cluster.dsn, autocommit=True) as connection:
-        connection.execute("CREATE TABLE IF NOT EXISTS wide (id int PRIMARY KEY, filler text) TABLESPACE g1")
+    with psycopg.connect(cluster.dsn, autocommit=True, sslmode="disable") as connection:
+        connection.execute("CREATE TABLE IF NOT EXISTS wide (id int PRIMARY KEY, filler bytea) TABLESPACE g1")
         connection.execute("TRUNCATE wide")
-        connection.execute(FILL)
+        with connection.cursor().copy("COPY wide FROM STDIN (FORMAT binary)") as copy:
+            copy.set_types(["int4", "bytea"])
+            for row in ROWS:
+                copy.write_row(row)
 
 
 def scan(cluster: Cluster) -> None:
-    with psycopg.connect(cluster.dsn, autocommit=True) as connection:
-        assert sorted(connection.execute("SELECT * FROM wide").fetchall()) == ROWS
+    with psycopg.connect(cluster.dsn, autocommit=True, sslmode="disable") as connection:
+        assert sorted(connection.execute("SELECT * FROM wide", binary=True).fetchall()) == ROWS
 
 
 def scan_until_carried(cluster: Cluster, provider: str) -> None:
@@ -52,16 +54,16 @@ def scan_until_carried(cluster: Cluster, provider: str) -> None:
 
     def is_carried() -> bool:
         scan(cluster)
-        return carried(cluster.sql, provider, "received") > before + ROW_COUNT * 1024
+        return carried(cluster.sql, provider, "received") >= before + TABLE_BYTES
 
     wait_until(is_carried, SECONDS_MAX, f"answers over {provider}")
 
 
 def stream(cluster: Cluster) -> Iterator[tuple]:
     """Far more rows from the data group than all buffers hold."""
-    with psycopg.connect(cluster.dsn, autocommit=True) as connection:
+    with psycopg.connect(cluster.dsn, autocommit=True, sslmode="disable") as connection:
         for _ in range(1000):
-            yield from connection.cursor().stream("SELECT * FROM wide")
+            yield from connection.cursor().stream("SELECT * FROM wide", binary=True)
 
 
 @pytest.mark.parametrize("provider", ["shm", "tcp"])
@@ -95,5 +97,5 @@ def test_a_server_of_an_older_release_gets_all_over_its_socket() -> None:
     with cluster:
         fill(cluster)
         scan(cluster)
-        assert carried(cluster.sql, "socket", "received") > ROW_COUNT * 1024
+        assert carried(cluster.sql, "socket", "received") > TABLE_BYTES
         assert not any(map(has_library, cluster.members))

@@ -27,6 +27,7 @@
 #include "sys/files.h"
 #include "sys/mutex.h"
 #include "sys/randomness.h"
+#include "sys/zero_pages.h"
 
 namespace helios::rpc::internal {
 namespace {
@@ -71,7 +72,10 @@ Status OpenEndpoint(const std::string& name, Endpoint* endpoint) {
     return fi_av_open(endpoint->domain.get(), &table, out, nullptr);
   }));
   HELIOS_TRY(CheckCall("fi_ep_bind", fi_ep_bind(endpoint->ep.get(), &endpoint->peers->fid, 0)));
-  return CheckCall("fi_enable", fi_enable(endpoint->ep.get()));
+  HELIOS_TRY(CheckCall("fi_enable", fi_enable(endpoint->ep.get())));
+  // The provider has filled 7 MB of the file with zeros, and never uses them.
+  sys::FreeZeroPages(PathOf(name));
+  return Status::Ok();
 }
 
 Result<fi_addr_t> MapPeer(const Endpoint& endpoint, std::string_view name) {
