@@ -1,1 +1,1 @@
-helios_module(NAME backup DEPS base sys catalog kv hidb session storage)
+helios_module(NAME backup DEPS base sys catalog kv hidb sql session storage)

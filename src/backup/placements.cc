@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "catalog/objects.h"
+#include "catalog/shards.h"
 #include "session/catalog_records.h"
 #include "session/large_objects/spaces.h"
+#include "sql/stored/shard_key.h"
 
 namespace helios::backup {
 namespace {
@@ -81,6 +83,8 @@ class PlacementFinder {
     if (table.storage_id == 0) return;
     storage::MergedSpace& space = found_.spaces[table.storage_id];
     space = {.has_rows = true, .groups = GroupsWithRows(table)};
+    space.ids_have_slots = table.primary_key.empty() && !sql::ShardKeyOf(table).empty() &&
+                           !catalog::OnlyGroupOf(table).has_value();
     for (const catalog::Column& column : table.columns) {
       if (column.dropped) space.dropped_columns.insert(static_cast<uint16_t>(column.number));
     }

@@ -45,8 +45,9 @@ constexpr int64_t kQueueMicrosMax = 800'000;
 // So long a step is tried again while a group is away, or elects a leader.
 constexpr int64_t kPatienceMicros = 10 * sys::kMicrosPerSecond;
 constexpr std::chrono::milliseconds kRetryInterval(100);
-// Group 0 counts the row ids of a spread table. Those that one group gave before lie below this.
-constexpr int64_t kSpreadRowIdMin = int64_t{1} << 46;
+// Group 0 counts the row ids of a spread table. It begins so far above one that the table's group
+// gives now: other SQL servers may have taken later ones.
+constexpr int64_t kSpreadRowIdGap = int64_t{1} << 46;
 
 bool MayPass(const Status& status) {
   return status.Is(ErrorCode::kSerializationFailure) || status.Is(ErrorCode::kDeadlockDetected) ||
@@ -200,9 +201,11 @@ class Mover {
     } else {
       if (catalog::OnlyGroupOf(before).has_value() && before.primary_key.empty() &&
           before.storage_id != 0) {
-        HELIOS_TRY(session_.state().storage().SetSequence(
-            before.storage_id,
-            {.last_value = kSpreadRowIdMin, .is_called = true, .only_forward = true}));
+        hidb::StorageService& storage = session_.state().storage();
+        HELIOS_TRY(const uint64_t given, storage.AllocateRowIds(before.storage_id, 1));
+        const int64_t last = static_cast<int64_t>(given) + kSpreadRowIdGap;
+        HELIOS_TRY(storage.SetSequence(
+            before.storage_id, {.last_value = last, .is_called = true, .only_forward = true}));
       }
       table->shard_groups = PlacesOf(before);
       catalog::ShardMove& move = table->shard_move;

@@ -15,6 +15,7 @@
 #include "base/codec.h"
 #include "hidb/outside_values.h"
 #include "hidb/posting_list.h"
+#include "hidb/shards.h"
 #include "storage/archiving/rebuilder.h"
 #include "storage/backups/unpacked_part.h"
 #include "storage/internal/local_keys.h"
@@ -256,12 +257,12 @@ class PartMerger {
     for (const auto& [space, merged] : plan_.spaces) {
       if (!merged.has_rows) continue;
       // Group 0 has counted the rows of a table in several groups by a sequence. One group counts
-      // them itself.
+      // them itself, and takes the count for the whole id.
       uint64_t next_id = 0;
       const auto counted = first_cut_.records.find(LocalKey(kSequencePrefix, space));
       if (counted != first_cut_.records.end()) {
         HELIOS_TRY(const uint64_t last_id, ByteReader(counted->second).LittleEndian<uint64_t>());
-        next_id = last_id + 1;
+        next_id = (last_id + 1) << (merged.ids_have_slots ? 8 * sizeof(hidb::Slot) : 0);
       }
       HELIOS_TRY(AddBound(LocalKey(kRowIdPrefix, space), next_id));
     }

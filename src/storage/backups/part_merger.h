@@ -18,6 +18,8 @@ namespace helios::storage {
 // A space that the new directory gets.
 struct MergedSpace {
   bool has_rows = false;  // Else the entries of an index.
+  // Its row ids are a count with a slot behind it (docs/formats/shards.md).
+  bool ids_have_slots = false;
   // Whose parts have keys of it. No key is in two of them.
   std::set<uint32_t> groups;
   std::set<uint16_t> dropped_columns;
