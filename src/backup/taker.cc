@@ -5,6 +5,7 @@
 // 4. Have the groups write their parts, side by side.
 // 5. Write the manifest. Only now the backup exists.
 // 6. Remove the oldest manifests, and then the parts that no manifest names.
+// If a group changes its leader in step 4, another attempt begins at step 1.
 #include "backup/taker.h"
 
 #include <fmt/core.h>
@@ -26,6 +27,7 @@
 #include "sys/crypto.h"
 #include "sys/deadline.h"
 #include "sys/files.h"
+#include "sys/log.h"
 #include "sys/mutex.h"
 #include "sys/randomness.h"
 #include "sys/thread.h"
@@ -35,6 +37,29 @@ namespace {
 
 constexpr std::chrono::milliseconds kCancelLookInterval(50);
 constexpr size_t kAttemptBytes = 16;
+constexpr int kAttemptCountMax = 3;
+// So long a group may need for another leader.
+constexpr std::chrono::seconds kAttemptPause(2);
+
+// Whether a group that changes its leader may say so.
+bool MayPass(const Status& status) {
+  return status.Is(ErrorCode::kConnectionFailure) || status.Is(ErrorCode::kCannotConnectNow) ||
+         status.Is(ErrorCode::kAdminShutdown) || status.Is(ErrorCode::kQueryCanceled) ||
+         status.Is(ErrorCode::kObjectNotInPrerequisiteState) || status.Is(ErrorCode::kObjectInUse);
+}
+
+bool IsCanceled(const TakeRequest& request) {
+  return request.is_canceled != nullptr && request.is_canceled();
+}
+
+void PauseUnlessCanceled(const TakeRequest& request) {
+  sys::Mutex mutex;
+  sys::CondVar nothing;
+  sys::MutexLock lock(mutex);
+  for (auto left = kAttemptPause / kCancelLookInterval; left > 0 && !IsCanceled(request); --left) {
+    static_cast<void>(nothing.WaitUntil(lock, sys::DeadlineAfter(kCancelLookInterval)));
+  }
+}
 
 // Adding to somebody else's files would mix the two for good.
 Status RefuseForeign(const std::string& directory) {
@@ -83,6 +108,7 @@ class Attempt {
     HELIOS_TRY(hidb::StorageService* const first, groups_.Find(0));
     HELIOS_TRY(const std::unique_ptr<hidb::SnapshotLease> snapshot, first->AcquireSnapshot());
     HELIOS_TRY(Manifest manifest, HoldAndMark(*first));
+    has_reached_all_ = true;
     HELIOS_TRY(OnEachHeld([&](uint32_t group, hidb::BackupParts& parts) -> Status {
       // It has lost its last table just now.
       if (!manifest.parts.contains(group)) return parts.End(attempt_, std::nullopt);
@@ -94,6 +120,15 @@ class Attempt {
     HELIOS_TRY(sys::WriteFileAtomically(ManifestPath(attempt_.directory, manifest.number),
                                         EncodeManifest(manifest)));
     return manifest;
+  }
+
+  bool has_reached_all() const { return has_reached_all_; }
+  // Instead of End. The parts stay, so that the next attempt need not copy their files again.
+  void GiveWay() {
+    // A hold ends by itself too.
+    static_cast<void>(OnEachHeld([this](uint32_t, hidb::BackupParts& parts) {
+                        return parts.End(attempt_, std::nullopt);
+                      }).ok());
   }
 
   // After Take, whatever its result. Goes on after an error, and returns the first one.
@@ -161,7 +196,7 @@ class Attempt {
     }
     sys::MutexLock lock(mutex);
     while (running_count > 0) {
-      if (result.ok() && !stops_.load() && request_.is_canceled && request_.is_canceled()) {
+      if (result.ok() && !stops_.load() && IsCanceled(request_)) {
         result = Canceled();
       }
       if (!result.ok()) stops_.store(true);
@@ -208,6 +243,7 @@ class Attempt {
   const TakeRequest& request_;
   const hidb::BackupAttempt attempt_;
   std::set<uint32_t> held_;  // The groups that were asked to hold it.
+  bool has_reached_all_ = false;
   std::atomic<bool> stops_{false};
 };
 
@@ -215,11 +251,21 @@ class Attempt {
 
 Result<Taken> TakeBackup(hidb::Groups& groups, const TakeRequest& request) {
   HELIOS_TRY(const std::unique_ptr<sys::FileLock> lock, LockDirectory(request.directory));
-  Attempt attempt(groups, request);
-  Result<Manifest> manifest = attempt.Take();
-  Status pruning = attempt.End(manifest.ok() ? request.keep_count : 0);
-  HELIOS_TRY(manifest.status());
-  return Taken{std::move(*manifest), std::move(pruning)};
+  for (int count = 1;; ++count) {
+    Attempt attempt(groups, request);
+    Result<Manifest> manifest = attempt.Take();
+    if (count < kAttemptCountMax && attempt.has_reached_all() && MayPass(manifest.status()) &&
+        !IsCanceled(request)) {
+      sys::Log(sys::LogLevel::kWarning, "the backup begins again",
+               {{"directory", request.directory}, {"reason", manifest.status().info().message}});
+      attempt.GiveWay();
+      PauseUnlessCanceled(request);
+      continue;
+    }
+    Status pruning = attempt.End(manifest.ok() ? request.keep_count : 0);
+    HELIOS_TRY(manifest.status());
+    return Taken{std::move(*manifest), std::move(pruning)};
+  }
 }
 
 }  // namespace helios::backup
