@@ -3,6 +3,7 @@
 import contextlib
 import dataclasses
 import errno
+import fcntl
 import itertools
 import os
 import re
@@ -18,6 +19,7 @@ import pytest
 from harness import encryption, ledger
 from harness.cluster import Cluster
 from harness.group import Host
+from harness.machines import MachineCluster, Shape
 from harness.paths import HELIOSDB
 from harness.target import wait_until
 
@@ -45,6 +47,13 @@ INSERT INTO cold SELECT g, g % 1000 FROM generate_series(1, 20000) g;
 VACUUM cold;
 CREATE TABLE note (line text) TABLESPACE g3;
 INSERT INTO note VALUES ('first'), ('second');
+CREATE TABLE keyed (client int) WITH (shards = 6, shard_key = 'client');
+INSERT INTO keyed SELECT generate_series(1, 20);
+CREATE TABLE drifted (n int) TABLESPACE g2;
+CALL helios_set_shards('drifted', 2);
+INSERT INTO drifted SELECT generate_series(1, 20);
+CALL helios_move_shard('drifted', 0, 'g1');
+CALL helios_move_shard('drifted', 1, 'g1');
 CREATE TABLE by_year (year int) PARTITION BY LIST (year) TABLESPACE g3;
 SELECT lo_from_bytea(4711, 'large');
 """
@@ -60,6 +69,7 @@ QUERIES = (
     "SELECT count(*), md5(string_agg(body, '' ORDER BY id)) FROM item",
     "SELECT count(*), sum(v), sum(id) FROM cold",
     "SELECT line FROM note ORDER BY 1",
+    "SELECT (SELECT sum(client) FROM keyed), (SELECT sum(n) FROM drifted)",
     "SELECT lo_get(4711)",
 )
 # Each round leaves one table whose name and rows tell the round.
@@ -72,7 +82,7 @@ DROP TABLE IF EXISTS round{old};
 COMMIT"""
 
 
-def connect(cluster: Cluster) -> psycopg.Connection:
+def connect(cluster: Cluster | MachineCluster) -> psycopg.Connection:
     return psycopg.connect(cluster.dsn, autocommit=True)
 
 
@@ -97,7 +107,7 @@ def listed(backups: Path, *options: str) -> list[int]:
     return [int(line.split()[0]) for line in done.stdout.splitlines()]
 
 
-def back_up(cluster: Cluster, backups: Path, keep: int = 0) -> str:
+def back_up(cluster: Cluster | MachineCluster, backups: Path, keep: int = 0) -> str:
     with connect(cluster) as connection:
         [(told,)] = connection.execute("SELECT helios_backup(%s, %s)", [str(backups), keep]).fetchall()
     return told
@@ -178,7 +188,7 @@ def source() -> Iterator[Source]:
         yield source
 
 
-def check_and_go_on(cluster: Cluster, source: Source, number: int) -> None:
+def check_and_go_on(cluster: Cluster | MachineCluster, source: Source, number: int) -> None:
     with connect(cluster) as connection:
         before = ledger.check(connection)
         assert before >= source.acknowledged[number]
@@ -212,6 +222,10 @@ def test_all_groups_become_one_single_server(source: Source) -> None:
     with restored(source.backups, (), "--backup", "1") as cluster:
         check_and_go_on(cluster, source, 1)
         assert tablespace_of(cluster, "account3") is None
+        with connect(cluster) as connection:
+            # Rows come in the order of their ids, which had slots in the cluster.
+            connection.execute("INSERT INTO keyed VALUES (0)")
+            assert connection.execute("SELECT client FROM keyed").fetchall()[-1] == (0,)
 
 
 def test_groups_are_merged_into_fewer(source: Source) -> None:
@@ -224,6 +238,11 @@ def test_the_same_groups_become_a_new_cluster_that_takes_only_its_own_data(sourc
     with restored(source.backups, BANKS[1:]) as cluster:
         check_and_go_on(cluster, source, 2)
         assert (cluster.sql.data_dir / "CLUSTER").read_text() != (source.cluster.sql.data_dir / "CLUSTER").read_text()
+        with connect(cluster) as connection:
+            # It has come into one group, which gives its row ids now, and leaves that again.
+            connection.execute("CALL helios_set_shards('drifted', 3)")
+            connection.execute("INSERT INTO drifted SELECT generate_series(21, 2000)")
+            assert connection.execute("SELECT count(*) FROM drifted").fetchone() == (2000,)
         member = cluster.groups["g2"]
         member.stop()
         shutil.rmtree(member.data_dir)
@@ -231,6 +250,24 @@ def test_the_same_groups_become_a_new_cluster_that_takes_only_its_own_data(sourc
         member.launch()
         assert member.await_exit() != 0
         assert "g2 comes with other data than it had" in member.log_tail()
+
+
+def test_machines_take_the_groups_and_a_server_without_storage_backs_them_up(source: Source, tmp_path: Path) -> None:
+    cluster = MachineCluster(Shape(machine_count=3, group_count=3, metadata_count=1, sql_count=1))
+    restore(source.backups, cluster.first[0].data_dir, "--group", "g0")
+    restore(source.backups, cluster.machines[0].data_dir, "--groups", "g1,g3")
+    restore(source.backups, cluster.machines[1].data_dir, "--groups", "g2")
+    with cluster, connect(cluster) as connection:
+        check_and_go_on(cluster, source, 2)
+        expected = answers(connection)
+        with ledger.transfers(cluster.dsn, len(BANKS), first_number=2 * 10**9) as load, ThreadPoolExecutor() as pool:
+            acknowledged = set(load.acknowledged.copy())
+            move = pool.submit(connection.execute, "CALL helios_set_shards('item', 11)")
+            back_up(cluster, tmp_path / "backups")
+            move.result()
+    with restored(tmp_path / "backups", ()) as single, connect(single) as connection:
+        assert ledger.check(connection) >= acknowledged | source.acknowledged[2]
+        assert answers(connection) == expected
 
 
 def test_a_later_backup_copies_only_new_files(source: Source) -> None:
@@ -337,6 +374,22 @@ def test_a_group_that_is_killed_leaves_no_backup(source: Source, tmp_path: Path)
     assert listed(backups) == [2, 3]
     assert [len(list((backups / f"g{group}" / "meta").iterdir())) for group in range(4)] == [2] * 4
     assert heliosdb("restore", backups, "--verify").stdout.endswith("All backups are whole.\n")
+
+
+def test_a_backup_begins_again_while_a_former_leader_still_writes(source: Source, tmp_path: Path) -> None:
+    cluster, backups = source.cluster, tmp_path / "backups"
+    back_up(cluster, backups)
+
+    def retry_count() -> int:
+        return cluster.sql.log_path.read_text().count("the backup begins again")
+
+    before = retry_count()
+    with ThreadPoolExecutor() as pool, (backups / "g1.lock").open() as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        backup = pool.submit(back_up, cluster, backups)
+        wait_until(lambda: retry_count() > before, SECONDS_MAX, "another attempt")
+    assert backup.result().startswith("backup 2 ")
+    assert listed(backups) == [1, 2]
 
 
 def flip_a_bit(path: Path) -> None:
