@@ -45,6 +45,16 @@ bool HasReadOnlyIn(hidb::GroupId group, const hidb::CommitRequest& request, hidb
          });
 }
 
+// A group on another machine hears of a transaction only with its first call there. One that is to
+// decide must know it before any branch is prepared. Otherwise it would tell whoever meets a branch
+// that the transaction was rolled back, and commit it afterwards.
+Status MakeKnown(TxnId txn, hidb::StorageService& group) {
+  // The highest mark says that an answer was lost.
+  const uint64_t mark = group.LockMark(txn);
+  if (mark > 0 && mark < UINT64_MAX) return Status::Ok();
+  return group.LockRows({.txn = txn, .snapshot = kTimestampMax}).status();
+}
+
 void Pause(std::chrono::milliseconds duration) {
   sys::Mutex mutex;
   sys::CondVar never;
@@ -202,6 +212,10 @@ Status Router::PrepareShares(Transaction* txn, const Share& decider, std::span<S
     if (share.group != decider.group && share.group != 0) branches.push_back(share.group);
   }
   if (branches.empty()) return Status::Ok();
+  if (decider.group != 0) {
+    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(decider.group));
+    HELIOS_TRY(MakeKnown(txn->id, *service));
+  }
   txn->may_be_prepared = true;
   return OnEach(branches, [&](hidb::GroupId group) -> Status {
     Share& share = *std::ranges::find(shares, group, &Share::group);
