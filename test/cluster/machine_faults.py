@@ -13,12 +13,13 @@ import shutil
 import sys
 import time
 
-from cluster import faults
 from cluster.sql_faults import SqlTrial
 from cluster.sql_servers import await_serving
 from harness.group import Member
 from harness.machines import MachineCluster, Shape
 from psycopg.conninfo import make_conninfo
+
+from cluster import faults
 
 SHAPE = Shape(machine_count=4, group_count=4, metadata_count=3, sql_count=2)
 # So long the moves have run when the strike comes.
