@@ -12,6 +12,7 @@ namespace {
 
 // So many keys travel as a list of hashes.
 constexpr size_t kListedHashesMax = 1024;
+constexpr size_t kSortedHashesMax = 16 * kListedHashesMax;
 // Of a Bloom filter: a key has this many bits of one word. With 12 bits for each key in all, about
 // one in fifty other keys seems to be there.
 constexpr int kBloomBits = 4;
@@ -90,8 +91,11 @@ bool RangesMeet(const Value& least, const Value& greatest, const Value& other_le
 }
 
 void AddHashes(std::vector<uint64_t> hashes, KeySummary* summary) {
-  std::ranges::sort(hashes);
-  hashes.erase(std::unique(hashes.begin(), hashes.end()), hashes.end());
+  // Repeated keys among many only make the filter larger than it need be.
+  if (hashes.size() <= kSortedHashesMax) {
+    std::ranges::sort(hashes);
+    hashes.erase(std::unique(hashes.begin(), hashes.end()), hashes.end());
+  }
   if (hashes.size() <= kListedHashesMax) {
     summary->hashes = std::move(hashes);
     return;
@@ -126,12 +130,17 @@ void KeyFilter::Select(std::span<const Vector> values, size_t row_count, Selecti
     EncodeNumbers(row_count, &key);  // The other side has hashed them so.
     HashVector(key, row_count, hashes, i > 0);
   }
-  out->clear();
+  out->resize(row_count);
+  SelectionIndex* const rows = out->data();
+  size_t count = 0;
   for (size_t row = 0; row < row_count; ++row) {
-    const auto is_null = [row](const Vector& value) { return value.IsNull(row); };
-    if (Has(hashes[row]) && std::ranges::none_of(values, is_null)) {
-      out->push_back(static_cast<SelectionIndex>(row));
-    }
+    rows[count] = static_cast<SelectionIndex>(row);
+    count += Has(hashes[row]) ? 1 : 0;
+  }
+  out->resize(count);
+  for (const Vector& value : values) {
+    if (value.validity().AllValid()) continue;
+    std::erase_if(*out, [&value](SelectionIndex row) { return value.IsNull(row); });
   }
   seen_count_ += row_count;
   passed_count_ += out->size();

@@ -161,6 +161,7 @@ void JoinKeyFilter::Start() {
   some_keys_ = nullptr;
   numbers_ = table_ != nullptr ? table_->numbers() : nullptr;
   bounds_.reset();
+  summary_.reset();
   seen_rows_ = passed_rows_ = paused_rows_ = 0;
   if (table_ != nullptr && columns_.size() < table_->key_count()) {
     const auto row_count = static_cast<double>(table_->row_count());
@@ -294,7 +295,8 @@ bool JoinKeyFilter::MaySelect(const Value& least, const Value& greatest, bool) {
 
 hidb::RowFilterSummary JoinKeyFilter::Summarize() const {
   if (table_ == nullptr || has_one_of_several_) return {};
-  hidb::KeySummary summary;
+  if (summary_.has_value()) return *summary_;
+  hidb::KeySummary& summary = summary_.emplace();
   summary.columns = columns_;
   std::tie(summary.least, summary.greatest) = FindBounds();
   std::vector<uint64_t> hashes;

@@ -65,8 +65,9 @@ class JoinKeyFilter final : public hidb::RowFilter {
   const HashBits* some_keys_ = nullptr;  // Of build_, if it looks at some of the keys only.
   const NumberBits* numbers_ = nullptr;  // Of build_. Null: not known, or of no use.
   bool has_asked_numbers_ = false;
-  std::optional<std::pair<Value, Value>> bounds_;  // Found when first asked for.
-  uint64_t seen_rows_ = 0;                         // Of the present trial.
+  std::optional<std::pair<Value, Value>> bounds_;    // Found when first asked for.
+  mutable std::optional<hidb::KeySummary> summary_;  // The same. Each morsel's request has it.
+  uint64_t seen_rows_ = 0;                           // Of the present trial.
   uint64_t passed_rows_ = 0;
   uint64_t paused_rows_ = 0;  // That still pass unseen.
 };
