@@ -2,9 +2,14 @@
 
 #include <gtest/gtest.h>
 
+#include "envelope.pb.h"
 #include "expr/function_registry.h"
 #include "fragment.pb.h"
 #include "hidb/fragment.h"
+#include "hidb/internal/fake_storage.h"
+#include "hidb/local_carrier.h"
+#include "hidb/remote_storage.h"
+#include "hidb/row_slots.h"
 #include "hidb/scan_columns.h"
 
 namespace helios::hidb {
@@ -226,6 +231,96 @@ TEST_F(StepCodecTest, WhatDoesNotFitIsRefused) {
   EXPECT_TRUE(refuses([](auto& message) {
     for (int i = 0; i < 100; ++i) *message.add_steps() = message.steps(1);
   }));
+}
+
+// The table, repartitioned by its number, and joined with one row that comes along.
+class RunCodecTest : public StepCodecTest {
+ protected:
+  RunCodecTest() {
+    RowsStep rows{.columns = {{kInt4, PhysicalType::kInt32}}};
+    rows.chunks.emplace_back().AddColumn(Value::Int4(5).ToConstant());
+    rows.chunks[0].SetRowCount(1);
+    ScanRequest right = RequestWithoutTable(std::make_shared<ScanSteps>(ScanSteps{.list = {rows}}));
+    right.view = request_.view;
+    JoinStep join{.keys = {{Column(0, kInt4), Column(0, kInt4)}}};
+    join.right = std::make_shared<const ScanRequest>(std::move(right));
+    join.key_uses = {{.scan = 0, .columns = {{0, 0}}, .drops_rows = true}};
+    const ExchangeStep exchange{
+        .number = 1, .senders = {1, 2}, .receivers = {2, 1, 2}, .keys = {Column(0, kInt4)}};
+    request_.steps =
+        std::make_shared<ScanSteps>(ScanSteps{.list = {exchange, join}, .run = "name", .group = 2});
+  }
+};
+
+TEST_F(RunCodecTest, ArrivesAsItWas) {
+  const std::string bytes = Encode();
+  const auto received = Decode(bytes).value();
+  const ScanSteps& steps = *received->request().steps;
+  EXPECT_EQ(steps.run, "name");
+  EXPECT_EQ(std::get<ExchangeStep>(steps.list[0]).receivers, (std::vector<uint32_t>{2, 1, 2}));
+  const ScanRequest& right = *std::get<JoinStep>(steps.list[1]).right;
+  EXPECT_EQ(std::get<RowsStep>(right.steps->list[0]).chunks.at(0).column(0).At<int32_t>(0), 5);
+  EXPECT_EQ(EncodeFragment(received->request()).value().bytes, bytes);
+}
+
+TEST_F(RunCodecTest, WhatDoesNotFitIsRefused) {
+  using Message = PredicatePushdownRequest;
+  const auto exchange = [](Message& m) { return m.mutable_steps(0)->mutable_exchange(); };
+  const auto use = [](Message& m) {
+    return m.mutable_steps(1)->mutable_join()->mutable_key_uses(0);
+  };
+  const std::function<void(Message&)> changes[] = {
+      [&](Message& m) { m.clear_run(); },
+      [&](Message& m) { exchange(m)->set_number(2); },
+      [&](Message& m) { exchange(m)->clear_receivers(); },
+      [&](Message& m) { exchange(m)->add_senders(1); },
+      [&](Message& m) { use(m)->set_scan(1); },
+      [&](Message& m) { use(m)->set_keys(0, 1); },
+      [&](Message& m) { use(m)->set_columns(0, 1); },  // A text.
+      [&](Message& m) { use(m)->add_lookup(0); },      // The table has no primary key.
+      [&](Message& m) { m.add_steps()->mutable_rows(); },
+      [&](Message& m) { m.add_steps()->mutable_fetch(); },
+  };
+  for (size_t i = 0; i < std::size(changes); ++i) {
+    EXPECT_TRUE(StatusOf(changes[i]).Is(ErrorCode::kDataCorrupted)) << i;
+  }
+}
+
+// Greets as a server does that speaks no more than version 2.
+class OlderCarrier final : public Carrier {
+ public:
+  explicit OlderCarrier(std::unique_ptr<StoragePeer> peer) : carrier_(std::move(peer)) {}
+  Result<std::unique_ptr<Exchange>> Send(std::string bytes) override {
+    messages::Request request;
+    EXPECT_TRUE(request.ParseFromString(bytes));
+    EXPECT_FALSE(request.has_scan());
+    if (request.has_greeting()) request.mutable_greeting()->set_version_max(2);
+    return carrier_.Send(request.SerializeAsString());
+  }
+
+ private:
+  LocalCarrier carrier_;
+};
+
+TEST_F(RunCodecTest, IsNotSentToAnOlderServer) {
+  FakeStorage storage;
+  StorageHost host(storage, {.memory = &memory_});
+  const auto remote = RemoteStorage::Open(std::make_unique<OlderCarrier>(host.Admit()),
+                                          {.run_beside = &RunNothingBeside})
+                          .value();
+  EXPECT_EQ(remote->Scan(request_).value(), nullptr);
+}
+
+TEST(RowSlotsTest, AreThoseThatTheFormatLists) {
+  for (const Value& value : {Value::Int4(1'000'000), Value::Int8(1'000'000)}) {
+    Chunk keys;
+    keys.AddColumn(value.ToConstant());
+    keys.SetRowCount(1);
+    const KeyColumn column(value.type());
+    Slot slot = 0;
+    ASSERT_TRUE(FindSlots({&column, 1}, keys, &slot).ok());
+    EXPECT_EQ(slot, 39285);
+  }
 }
 
 }  // namespace

@@ -249,6 +249,18 @@ TEST_P(RowFetcherThreadsTest, AGroupThatDoesNotAnswerHoldsNobodyUp) {
   EXPECT_EQ(held.rows.column(0).At<int64_t>(0), 1);
 }
 
+// The groups of a run wait for each other, also for one of an older release.
+TEST_P(RowFetcherThreadsTest, AGroupThatWaitsToOpenHidesNoRefusal) {
+  FakeGroups groups{{}, {.refuses = true}};
+  std::vector<RowFetcher::Scan> scans = groups.Scans();
+  scans[0].open =
+      [](const std::atomic<bool>* canceled) -> Result<std::unique_ptr<hidb::ScanStream>> {
+    while (!canceled->load()) std::this_thread::yield();
+    return Canceled();
+  };
+  EXPECT_FALSE(RowFetcher(std::move(scans), Options()).AwaitOpen().value());
+}
+
 TEST_P(RowFetcherThreadsTest, ACanceledReaderStopsWaitingAndEndsAllCalls) {
   FakeGroups groups{{.is_stuck = true}, {.is_stuck = true}};
   {
