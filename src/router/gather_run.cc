@@ -191,12 +191,9 @@ Result<std::unique_ptr<hidb::ScanStream>> GatherRun(const GatherEnvironment& env
                                                     hidb::ScanRequest request) {
   HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixMoment(first, &request.view));
   const bool has_exchanges = !hidb::ListExchanges(request).empty();
-  const auto reads_table = [](const hidb::ScanRequest* scan) { return hidb::ReadsTable(*scan); };
-  if (has_exchanges || !std::ranges::all_of(hidb::ListScans(request), reads_table)) {
-    auto steps = std::make_shared<hidb::ScanSteps>(*request.steps);
-    steps->run = sys::SecureRandomBytes(kRunNameBytes);
-    request.steps = std::move(steps);
-  }
+  auto steps = std::make_shared<hidb::ScanSteps>(*request.steps);
+  steps->run = sys::SecureRandomBytes(kRunNameBytes);
+  request.steps = std::move(steps);
   GroupRequests groups;
   for (const hidb::GroupId group : request.steps->groups) {
     GroupRequest& one = *groups.emplace_back(std::make_shared<GroupRequest>());

@@ -23,6 +23,7 @@ namespace {
 
 // About as many rows as a morsel has when a scan is cut for several threads.
 constexpr double kMorselRows = 60000;
+constexpr double kFarMorselRows = 240000;  // Of a sharded table, in each group.
 
 // What a scan reads this time: of an index (null: by row key) these ranges.
 struct Reach {
@@ -79,9 +80,8 @@ class ScanOperator : public Operator {
     for (const plan::ScanNode::JoinKeys& keys : node.join_keys) {
       const auto join = query.joins_above.find(keys.join);
       if (join == query.joins_above.end()) continue;  // It runs in data groups.
-      const bool is_near = node.layout->shards == nullptr || node.given != nullptr;
-      const bool is_long =
-          keys.drops_rows && is_near && ScannedRows(query, node) >= query.context.parallel_rows_min;
+      const bool is_long = keys.drops_rows && !IsFar() &&
+                           ScannedRows(query, node) >= query.context.parallel_rows_min;
       for (size_t only = 0; keys.columns.size() > 1 && is_long && only < keys.columns.size();
            ++only) {
         filters_.push_back(std::make_unique<JoinKeyFilter>(query, node, keys, join->second, only));
@@ -388,6 +388,10 @@ class ScanOperator : public Operator {
     return request;
   }
 
+  // Whether the rows come from several other servers.
+  bool IsFar() const { return scan_.layout->shards != nullptr && scan_.given == nullptr; }
+  size_t MorselCountMin() const { return worker_count_ * (IsFar() ? 1 : 4); }
+
   Status OpenShared() {
     std::lock_guard lock(morsels_->mutex);
     if (morsels_->opened) return Status::Ok();
@@ -403,8 +407,11 @@ class ScanOperator : public Operator {
     }
     const hidb::SpaceId space = reach.index != nullptr ? reach.index->space : scan_.layout->space;
     const double rows = std::max(ScannedRows(query_, scan_), 1.0);
-    const size_t parts =
-        std::max<size_t>(static_cast<size_t>(rows / kMorselRows), worker_count_ * 4);
+    // Each morsel of a table in data groups takes a call at each, with the keys of the joins above.
+    const double morsel_rows =
+        IsFar() ? kFarMorselRows * static_cast<double>(scan_.layout->shards->Groups().size())
+                : kMorselRows;
+    const size_t parts = std::max(static_cast<size_t>(rows / morsel_rows), MorselCountMin());
     for (const hidb::KeyRange& range : reach.ranges) {
       HELIOS_TRY(std::vector<hidb::KeyRange> cut,
                  query_.context.storage->SplitRange(
@@ -417,7 +424,7 @@ class ScanOperator : public Operator {
 
   // Many small ranges: neighbours stay together.
   void ShareOut(std::vector<hidb::KeyRange> ranges) {
-    const size_t part_ranges = ranges.size() / (worker_count_ * 4) + 1;
+    const size_t part_ranges = ranges.size() / MorselCountMin() + 1;
     for (size_t first = 0; first < ranges.size(); first += part_ranges) {
       const size_t count = std::min(part_ranges, ranges.size() - first);
       const auto begin = std::make_move_iterator(ranges.begin() + static_cast<ptrdiff_t>(first));

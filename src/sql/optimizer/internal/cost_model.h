@@ -142,6 +142,13 @@ inline constexpr double kPackRowCost = 1;
 inline constexpr double kSplitRowCost = 2;
 inline constexpr double kSentByteCost = 0.4;
 inline constexpr double kCallCost = 10'000;
+// A scan of so many rows is cut into parts: each group gets some calls, and one for so many rows.
+inline constexpr double kSharedScanRowsMin = 50'000;
+inline constexpr double kSharedScanCalls = 4;
+inline constexpr double kRowsOfCall = 240'000;
+// The keys of a join on the SQL server reach a scan as hashes: each of its rows is hashed too.
+inline constexpr double kSentKeyCost = 6;
+inline constexpr double kHashedRowCost = 1;
 // Several groups make a plan and wait for each other. Short statements are better off without.
 inline constexpr double kRunStartCost = 50'000;
 inline constexpr double kGroupRowCost = 2;  // A row that an aggregate takes.

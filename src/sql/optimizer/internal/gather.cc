@@ -75,7 +75,14 @@ bool HasOnlyKnownExpressions(const plan::Node& node) {
 }
 
 bool IsKnown(const expr::AggregateFunction& function) {
-  return function.oid != kInvalidOid && function.oid < kFirstUserOid && !function.is_hypothetical;
+  return function.oid < kFirstUserOid && !function.is_hypothetical;
+}
+
+// Calls that merge partial results have no OID. Only servers that know runs can name them.
+bool Merges(const plan::Node& node) {
+  return node.kind == NodeKind::kAggregate &&
+         std::ranges::any_of(AsAggregate(node).calls,
+                             [](const auto& call) { return call.function->oid == kInvalidOid; });
 }
 
 bool CanTravel(const plan::Node& node) {
@@ -83,7 +90,7 @@ bool CanTravel(const plan::Node& node) {
   const bool is_looked_up = node.kind == NodeKind::kScan &&
                             std::ranges::any_of(static_cast<const plan::ScanNode&>(node).join_keys,
                                                 &plan::ScanNode::JoinKeys::expects_lookup);
-  return !is_looked_up && CanTravelAlone(node) &&
+  return !is_looked_up && !Merges(node) && CanTravelAlone(node) &&
          std::ranges::all_of(node.children, [](const NodePtr& one) { return CanTravel(*one); });
 }
 

@@ -182,6 +182,20 @@ bool TryToGroup(AggregateNode& aggregate, size_t child, PassContext& context,
   return true;
 }
 
+// Whether the inner side of an outer join is a table whose rows have to go to other groups: the
+// join does not look at its shard key.
+bool MustTravel(const plan::JoinNode& join, const plan::Node& side, PassContext& context) {
+  if (side.kind != NodeKind::kScan) return false;
+  const auto& scan = static_cast<const plan::ScanNode&>(side);
+  IdSet used;
+  plan::CollectIds(*join.condition, context.plan.subplans, &used);
+  for (size_t i = 0; i < scan.columns.size(); ++i) {
+    const bool is_in_key = std::ranges::count(scan.layout->shard_columns, scan.columns[i]) > 0;
+    if (is_in_key && used.contains(scan.ids[i])) return false;
+  }
+  return scan.layout->shards != nullptr;
+}
+
 }  // namespace
 
 void GroupBelowJoins(plan::Node& node, PassContext& context, Estimator& estimator) {
@@ -193,10 +207,18 @@ void GroupBelowJoins(plan::Node& node, PassContext& context, Estimator& estimato
                            join.join_type == JoinType::kLeft || join.join_type == JoinType::kRight;
   if (!gives_pairs || join.condition == nullptr || aggregate.calls.empty() ||
       join.estimated_rows * 2 < kEarlyGroupingRowsMin || HasEffects(node) ||
-      ReadsDataGroups(node, context) || expr::ContainsSubplan(*join.condition) ||
+      expr::ContainsSubplan(*join.condition) ||
       std::ranges::any_of(aggregate.groups,
                           [](const ExprPtr& one) { return expr::ContainsSubplan(*one); }) ||
       !plan::OuterIds(*join.children[1], context.plan.subplans).empty()) {
+    return;
+  }
+  if (ReadsDataGroups(node, context)) {
+    // A join that data groups can run in place, or by a broadcast, stays whole.
+    const size_t side = join.join_type == JoinType::kLeft ? 1 : 0;
+    if (join.join_type != JoinType::kInner && MustTravel(join, *join.children[side], context)) {
+      TryToGroup(aggregate, side, context, estimator);
+    }
     return;
   }
   if (!TryToGroup(aggregate, 0, context, estimator)) TryToGroup(aggregate, 1, context, estimator);

@@ -68,6 +68,7 @@ void RunCost::Add(const RunCost& other) {
     own.here += saving.here;
     own.below_exchange += saving.below_exchange;
     own.on_server += saving.on_server;
+    own.sent_keys += saving.sent_keys;
   }
 }
 
@@ -83,7 +84,7 @@ void RunCost::CrossServer() {
 void RunCost::Settle(const plan::Node* join, Keys keys) {
   const auto found = savings_.find(join);
   if (found == savings_.end()) return;
-  if (keys != Keys::kOnServer) total_ += found->second.on_server;
+  total_ += keys == Keys::kOnServer ? found->second.sent_keys : found->second.on_server;
   if (keys == Keys::kOfOneGroup) total_ += found->second.below_exchange;
   savings_.erase(found);
 }

@@ -35,6 +35,8 @@ class RunCost {
   void AddSending(const Flow& rows, double copy_count);
   // Without the keys of `join` there is so much more to pay.
   void AddSaving(const plan::Node* join, double amount) { savings_[join].here += amount; }
+  // So much more is to pay if `join` runs on the SQL server, and sends its keys to a scan.
+  void AddForSentKeys(const plan::Node* join, double amount) { savings_[join].sent_keys += amount; }
   void Add(const RunCost& other);
 
   // All that was added so far lies below an exchange between groups.
@@ -50,6 +52,7 @@ class RunCost {
     double here = 0;
     double below_exchange = 0;
     double on_server = 0;
+    double sent_keys = 0;
   };
   double total_ = 0;
   std::map<const plan::Node*, Saving> savings_;  // By join.

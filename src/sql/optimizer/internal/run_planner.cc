@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "hidb/shards.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/gather.h"
 #include "sql/optimizer/internal/passes.h"
@@ -51,6 +52,16 @@ bool HasRowsOfWriter(const plan::Node& node) {
   }
   const auto& scan = static_cast<const plan::ScanNode&>(node);
   return scan.with_row_key || !scan.unread_columns.empty();
+}
+
+// Of a scan whose rows go to the SQL server. Threads there share a long one, and ask for its parts.
+double CountCalls(const plan::ScanNode& scan, double table_rows) {
+  const bool asks_one = scan.layout->shards == nullptr || !scan.shard_key.empty();
+  const double group_count =
+      asks_one ? 1 : static_cast<double>(scan.layout->shards->Groups().size());
+  const double read_rows = table_rows * scan.bound_selectivity;
+  return read_rows < kSharedScanRowsMin ? group_count
+                                        : group_count * kSharedScanCalls + read_rows / kRowsOfCall;
 }
 
 // The cheapest ones, each with another spread.
@@ -196,7 +207,13 @@ RunCost RunPlanner::CostOfScan(const plan::ScanNode& scan, const Flow& flow) {
   RunCost cost;
   cost.AddForRows(flow, kOutputCost);
   for (const plan::ScanNode::JoinKeys& keys : scan.join_keys) {
-    if (keys.expects_lookup) cost.AddSaving(keys.join, ScanCost(estimator_.TableRows(scan)));
+    const double key_count = keys.join->children[1]->estimated_rows;
+    if (keys.expects_lookup) {
+      cost.AddSaving(keys.join, ScanCost(estimator_.TableRows(scan)));
+    } else if (keys.drops_rows && ReadsDataGroups(scan, context_)) {
+      cost.AddForSentKeys(keys.join,
+                          key_count * kSentKeyCost + scan.estimated_rows * kHashedRowCost);
+    }
   }
   return cost;
 }
@@ -204,9 +221,10 @@ RunCost RunPlanner::CostOfScan(const plan::ScanNode& scan, const Flow& flow) {
 RunCost RunPlanner::CostAtServer(const plan::Node& node, const Choice& choice) {
   RunCost cost;
   if (node.kind == NodeKind::kScan) {
-    cost = CostOfScan(static_cast<const plan::ScanNode&>(node), choice.flow);
+    const auto& scan = static_cast<const plan::ScanNode&>(node);
+    cost = CostOfScan(scan, choice.flow);
     if (choice.reads_groups) {
-      cost.AddFixed(kCallCost);
+      cost.AddFixed(CountCalls(scan, estimator_.TableRows(scan)) * kCallCost);
       cost.AddSending(choice.flow, /*copy_count=*/1);
     }
     return cost;
