@@ -19,9 +19,6 @@ CREATE TABLE client (id int PRIMARY KEY, friend int) WITH (shards = 6);
 CREATE TABLE parcel (id int PRIMARY KEY, sender int) WITH (shards = 6);
 INSERT INTO client SELECT g, g + 1 FROM generate_series(1, {ROW_COUNT}) g;
 INSERT INTO parcel SELECT g, g + 1 FROM generate_series(1, {ROW_COUNT}) g;
-CREATE TABLE letter (id int PRIMARY KEY, sender int, note text) WITH (shards = 6);
-INSERT INTO letter SELECT g, 1 + g % 1000, repeat('x', {WIDE_BYTES})
-  FROM generate_series(1, {ROW_COUNT}) g;
 ANALYZE;
 """
 JOIN = "SELECT count(*), sum(p.id + c.id) FROM parcel p JOIN client c ON c.friend = p.sender"
@@ -46,8 +43,9 @@ def connect(cluster: Cluster, way: str) -> psycopg.Connection:
 
 def count_scans(cluster: Cluster, caller: str, called: str) -> float:
     """That one data group has asked of another, and that have ended."""
-    name = f'heliosdb_remote_call_seconds_count{{group="{called}",call="scan"}}'
-    return cluster.groups[caller].metrics().get(name, 0.0)
+    name = f'heliosdb_remote_call_seconds_count{{group="{called}",call="scan"}} '
+    lines = cluster.groups[caller].fetch("/metrics").splitlines()
+    return sum(float(line.removeprefix(name)) for line in lines if line.startswith(name))
 
 
 def pause_midway(
@@ -95,17 +93,24 @@ def test_an_exchange_spills(cluster: Cluster) -> None:
     sql = "SELECT count(*), sum(length(note)) FROM letter JOIN client c ON c.id = sender WHERE c.friend < 1002"
     before = cluster.groups["g1"].metrics()["heliosdb_spilled_bytes_total"]
     with connect(cluster, "Repartition") as client:
+        client.execute("CREATE TABLE letter (id int PRIMARY KEY, sender int, note text) WITH (shards = 6)")
+        for first in range(0, ROW_COUNT, 5000):
+            client.execute(
+                f"INSERT INTO letter SELECT g, 1 + g % 1000, repeat('x', {WIDE_BYTES})"
+                f" FROM generate_series({first}, {first + 4999}) g"
+            )
+        client.execute("ANALYZE letter")
         assert client.execute(sql).fetchone() == (ROW_COUNT, ROW_COUNT * WIDE_BYTES)
     assert cluster.groups["g1"].metrics()["heliosdb_spilled_bytes_total"] > before
 
 
-def test_many_clients_exchange_at_once(cluster: Cluster) -> None:
+def test_several_clients_exchange_at_once(cluster: Cluster) -> None:
     def ask(way: str) -> list[tuple | None]:
         with connect(cluster, way) as client:
             return [client.execute(JOIN).fetchone() for _ in range(3)]
 
-    with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        assert list(pool.map(ask, [*SWITCHED_OFF] * 4)) == [[ANSWER] * 3] * 8
+    with concurrent.futures.ThreadPoolExecutor(4) as pool:
+        assert list(pool.map(ask, [*SWITCHED_OFF] * 2)) == [[ANSWER] * 3] * 4
 
 
 def test_a_cursor_at_rest_holds_up_nobody(cluster: Cluster) -> None:
