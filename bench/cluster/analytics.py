@@ -1,6 +1,7 @@
 """TPC-H on sharded tables: the same queries on all sides, whose results must be equal."""
 
 import dataclasses
+import re
 import statistics
 import sys
 import time
@@ -8,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import psycopg
-from calls import read_bytes
+from harness.group import Member
 from sides import Side, name_of
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "tpc"))
@@ -24,6 +25,7 @@ REPEATS = 2
 # After a load, servers are at rest once they take less than this part of a processor.
 REST_SHARE_MAX = 0.05
 REST_SECONDS_MAX = 600.0
+SENT = re.compile(r'^heliosdb_carrier_bytes_total\{[^}]*direction="sent"[^}]*\} (\S+)$', re.MULTILINE)
 # Orders lie with their lines, and parts with who supplies them. Tables without one stay whole.
 SHARD_KEYS = {
     "customer": "c_custkey",
@@ -41,7 +43,7 @@ class Cost:
     seconds: float
     sql_cpu_seconds: float
     data_cpu_seconds: float
-    byte_count: int | None  # Between the servers. None: nothing here can count them.
+    byte_count: int  # Between the servers.
 
     @property
     def cpu_seconds(self) -> float:
@@ -81,14 +83,20 @@ def await_rest(side: Side) -> None:
             return
 
 
+def read_bytes(side: Side) -> int:
+    """That the servers have sent each other so far, by all carriers."""
+    members = [server for server in (side.sql, *side.data) if isinstance(server, Member)]
+    return sum(int(float(count)) for member in members for count in SENT.findall(member.fetch("/metrics")))
+
+
 def measure(side: Side, connection: psycopg.Connection, sql: str) -> Cost:
-    sent_before = read_bytes(side) if side.data else None
+    sent_before = read_bytes(side)
     sql_before, data_before = side.cpu_seconds()
     started = time.perf_counter()
     connection.execute(sql).fetchall()
     seconds = time.perf_counter() - started
     sql_after, data_after = side.cpu_seconds()
-    sent = None if sent_before is None else (read_bytes(side) or 0) - sent_before
+    sent = read_bytes(side) - sent_before
     return Cost(seconds, sql_after - sql_before, data_after - data_before, sent)
 
 
@@ -129,7 +137,7 @@ def print_line(title: str, cells: list[str]) -> None:
     print(f"{title:<28}" + "".join(f"{cell:>12}" for cell in cells))
 
 
-def print_by_query(title: str, outcomes: dict[int, Outcome], figure: Callable[[Cost], float | None]) -> None:
+def print_by_query(title: str, outcomes: dict[int, Outcome], figure: Callable[[Cost], float]) -> None:
     """A line for each query, and one for their sum."""
     print()
     print_line(title, [name_of(group_count) for group_count in outcomes])
@@ -137,8 +145,7 @@ def print_by_query(title: str, outcomes: dict[int, Outcome], figure: Callable[[C
     for number in sorted({number for side in sides for number in side}):
         figures = [side.get(number) for side in sides]
         print_line(f"query {number}", ["–" if one is None else f"{one:.3f}" for one in figures])
-    known = [[one for one in side.values() if one is not None] for side in sides]
-    print_line("all queries", [f"{sum(some):.3f}" if some else "–" for some in known])
+    print_line("all queries", [f"{sum(side.values()):.3f}" for side in sides])
 
 
 def report(outcomes: dict[int, Outcome]) -> None:
@@ -159,7 +166,7 @@ def report(outcomes: dict[int, Outcome]) -> None:
     sums = [(sum(own.cpu_seconds for own, _ in some), sum(other.cpu_seconds for _, other in some)) for some in pairs]
     print_line("as a ratio", [f"{own / other:.2f}" if other else "–" for own, other in sums])
 
-    print_by_query("MB between servers", outcomes, lambda cost: None if cost.byte_count is None else cost.byte_count / 1e6)
+    print_by_query("MB between servers", outcomes, lambda cost: cost.byte_count / 1e6)
 
 
 def make_benchmark() -> Benchmark:

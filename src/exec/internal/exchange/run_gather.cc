@@ -147,7 +147,9 @@ class RunGather : public Operator {
   }
   void Note(const plan::Node& node, const hidb::GroupReport& report) {
     const sys::MutexLock lock(query_.stats_mutex);
-    AddReports({report}, &query_.stats[&node].groups);
+    std::vector<hidb::GroupReport>& reports = query_.stats[&node].groups;
+    AddReports({report}, &reports);
+    std::ranges::sort(reports, {}, &hidb::GroupReport::group);
   }
 
   const plan::ExchangeNode& gather_;
