@@ -157,7 +157,8 @@ def report(outcomes: dict[int, Outcome]) -> None:
     ]
     print_by_query("TPC-H, s", outcomes, lambda cost: cost.seconds)
     ratios = [[own.seconds / other.seconds for own, other in some] for some in pairs]
-    print_line("geometric mean, as a ratio", [f"{statistics.geometric_mean(one):.2f}" if one else "–" for one in ratios])
+    means = [f"{statistics.geometric_mean(some):.2f}" if some else "–" for some in ratios]
+    print_line("geometric mean, as a ratio", means)
     print_line("loading", [f"{outcome.load_seconds:.1f}" for outcome in outcomes.values()])
 
     print_by_query("processor time, s", outcomes, lambda cost: cost.cpu_seconds)

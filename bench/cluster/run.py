@@ -113,7 +113,8 @@ def parse_arguments() -> argparse.Namespace:
     arguments.only = arguments.only.split(",")
     if set(arguments.only) - RUNS.keys():
         parser.error(f"the workloads are {', '.join(RUNS)}")
-    if arguments.scale <= 0 or arguments.seconds < 1 or min(arguments.clients, *arguments.groups) < 1 or arguments.share < 0:
+    counts = (arguments.seconds, arguments.clients, *arguments.groups)
+    if arguments.scale <= 0 or min(counts) < 1 or arguments.share < 0:
         parser.error("numbers must be above 0, and --share at least 0")
     return arguments
 
