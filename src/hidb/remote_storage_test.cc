@@ -443,7 +443,9 @@ TEST_F(RemoteStorageTest, AScanOfASlotTellsWhichGroupsHadItsRows) {
   EXPECT_EQ(storage_.slot, request.slot);
 }
 
-TEST_F(RemoteStorageTest, ASnapshotLivesAsLongAsItsLease) {
+TEST_F(RemoteStorageTest, ASnapshotLivesAsLongAsItsLeaseOrThatOfAnotherServer) {
+  auto& others = static_cast<FakeBranches&>(storage_.across_groups());
+  others.keeps_snapshots = false;
   ScanRequest request;
   request.table = table_;
   request.columns = {0};
@@ -457,6 +459,8 @@ TEST_F(RemoteStorageTest, ASnapshotLivesAsLongAsItsLease) {
   }
   EXPECT_EQ(storage_.lease_count, 0);
   EXPECT_TRUE(remote_->Scan(request).value()->Next(&rows).Is(ErrorCode::kSerializationFailure));
+  others.keeps_snapshots = true;
+  EXPECT_TRUE(remote_->Scan(request).value()->Next(&rows).ok());
 }
 
 TEST_F(RemoteStorageTest, StorageReleasesWhatAPeerHeldThatIsGone) {

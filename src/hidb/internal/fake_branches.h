@@ -62,6 +62,12 @@ class FakeBranches final : public GroupTransactions {
     HELIOS_TRY(Note("oldest branch"));
     return TxnId(30);
   }
+  Status CheckSnapshot(Timestamp) override {
+    if (keeps_snapshots) return Status::Ok();
+    return Error(ErrorCode::kSerializationFailure).Message("the snapshot is lost");
+  }
+
+  bool keeps_snapshots = true;  // Those that the server which asks does not hold itself.
 
  private:
   template <typename... Args>

@@ -60,16 +60,13 @@ void PeerHoldings::AddSnapshot(uint64_t number, std::unique_ptr<SnapshotLease> l
 }
 
 Status PeerHoldings::CheckView(Timestamp timestamp) {
-  if (timestamp == kTimestampMax || !keeps_snapshots_) return CheckAfterRead(timestamp);
-  const sys::MutexLock lock(mutex_);
-  if (!snapshot_times_.empty() && *snapshot_times_.begin() <= timestamp) return Status::Ok();
-  return Error(ErrorCode::kSerializationFailure)
-      .Message("the transaction's snapshot is lost, because another server leads the group now")
-      .Hint("The transaction might succeed if retried.");
-}
-
-Status PeerHoldings::CheckAfterRead(Timestamp timestamp) {
-  return keeps_snapshots_ ? Status::Ok() : storage_.across_groups().CheckSnapshot(timestamp);
+  if (keeps_snapshots_) {
+    if (timestamp == kTimestampMax) return Status::Ok();
+    const sys::MutexLock lock(mutex_);
+    if (!snapshot_times_.empty() && *snapshot_times_.begin() <= timestamp) return Status::Ok();
+  }
+  // Others keep it: group 0 for data groups, and its hub for a server that has imported it.
+  return storage_.across_groups().CheckSnapshot(timestamp);
 }
 
 // --- scans

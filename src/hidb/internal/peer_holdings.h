@@ -40,10 +40,9 @@ class PeerHoldings {
 
   // --- snapshots
   void AddSnapshot(uint64_t number, std::unique_ptr<SnapshotLease> lease);
-  // 40001 if no snapshot of the server keeps what is seen at this moment.
+  // 40001 if no snapshot keeps what is seen at this moment. To be asked before a read and after it:
+  // a snapshot that is not held here may be released meanwhile.
   Status CheckView(Timestamp timestamp);
-  // The same after a read in a data group: group 0 may have released the snapshot meanwhile.
-  Status CheckAfterRead(Timestamp timestamp);
 
   // --- scans
   struct OpenScan {

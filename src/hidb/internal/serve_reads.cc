@@ -26,7 +26,7 @@ Status ServePart(ServedCall& call, PeerHoldings::OpenScan& scan) {
   for (size_t count = 1;; ++count) {
     messages::Answer answer;
     answer.set_rows(scan.answer->Next());
-    HELIOS_TRY(call.held.CheckAfterRead(scan.snapshot));
+    HELIOS_TRY(call.held.CheckView(scan.snapshot));
     byte_count += answer.rows().size();
     if (scan.answer->has_ended() || count >= scan.part_size || byte_count >= kPartBytesMax) {
       call.last = std::move(answer);
@@ -84,7 +84,7 @@ Status ServeGet(ServedCall& call) {
   Chunk rows;
   std::vector<bool> found;
   HELIOS_TRY(call.storage.Get(received.request(), &rows, &found));
-  HELIOS_TRY(call.held.CheckAfterRead(received.request().view.timestamp));
+  HELIOS_TRY(call.held.CheckView(received.request().view.timestamp));
   EncodeFound(rows, found, call.last.mutable_found_rows());
   return Status::Ok();
 }
@@ -101,7 +101,7 @@ Status ServeExists(ServedCall& call) {
   HELIOS_TRY(call.held.CheckView(view.view().timestamp));
   HELIOS_TRY(const std::vector<std::optional<std::string>> found,
              call.storage.FindFirst(searches, view.view()));
-  HELIOS_TRY(call.held.CheckAfterRead(view.view().timestamp));
+  HELIOS_TRY(call.held.CheckView(view.view().timestamp));
   messages::Existence* const out = call.last.mutable_existence();
   for (const std::optional<std::string>& key : found) {
     messages::Existence::Found* const to = out->add_found();

@@ -56,7 +56,7 @@ Status ServeLockAndGet(ServedCall& call) {
              DecodeRowLocks(from.lock(), call.txn(), read.row_keys, call.canceled.get()));
   LockedRows locked;
   HELIOS_TRY(call.storage.LockAndGet(lock, read, &locked));
-  HELIOS_TRY(call.held.CheckAfterRead(read.view.timestamp));
+  HELIOS_TRY(call.held.CheckView(read.view.timestamp));
   messages::LockedRows* const out = call.last.mutable_locked_rows();
   EncodeOutcomes(locked.outcomes, out->mutable_locks());
   EncodeFound(locked.rows, locked.found, out->mutable_rows());
@@ -74,7 +74,7 @@ Status ServeClaimKeys(ServedCall& call) {
              DecodeRowLocks(from.lock(), call.txn(), /*keys=*/{}, call.canceled.get()));
   HELIOS_TRY(const TakenKeys taken,
              call.storage.ClaimKeys(std::move(lock), received.claims(), received.view()));
-  if (reads) HELIOS_TRY(call.held.CheckAfterRead(received.view().timestamp));
+  if (reads) HELIOS_TRY(call.held.CheckView(received.view().timestamp));
   EncodeTaken(taken, call.last.mutable_taken_keys());
   return Status::Ok();
 }

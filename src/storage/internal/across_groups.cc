@@ -71,7 +71,9 @@ Result<hidb::TimestampBlock> AcrossGroups::DrawTimestamps(const hidb::TimestampR
 
 Status AcrossGroups::CheckSnapshot(Timestamp snapshot) {
   const GroupClock* const clock = environment_.group_clock;
-  if (clock == nullptr || snapshot >= clock->watermark()) return Status::Ok();
+  if (clock == nullptr && is_data_group()) return Status::Ok();
+  const Timestamp oldest = clock == nullptr ? environment_.oldest_snapshot() : clock->watermark();
+  if (snapshot >= oldest) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
       .Message("the transaction's snapshot is lost")
       .Detail("Group 0 has another leader, or has not heard from the SQL server for too long.")
