@@ -139,7 +139,7 @@ Status ClusterLink::Identify() {
                                                     .members = members,
                                                     .lost = options_.lost_data}));
     file.cluster = answer.cluster;
-    groups.merge(answer.groups);
+    groups = std::move(answer.groups);
   }
   HELIOS_TRY(file.Store(options_.directory));
   {
@@ -175,7 +175,7 @@ Status ClusterLink::NotFirstGroup() const {
 }
 
 Result<ClusterAnswer> ClusterLink::AskFirstGroup(const ClusterQuestion& question) {
-  const std::vector<std::string>& servers = options_.groups.at(0);
+  std::vector<std::string> servers = WayToFirstGroup().addresses;
   std::deque<std::string> candidates(servers.begin(), servers.end());
   std::set<std::string> asked;
   Status problem = Error(ErrorCode::kConnectionFailure).Message("nobody leads group 0 now");
@@ -191,7 +191,11 @@ Result<ClusterAnswer> ClusterLink::AskFirstGroup(const ClusterQuestion& question
       continue;
     }
     if (answer->kind == static_cast<uint8_t>(FrameKind::kClusterAnswer)) {
-      return DecodeClusterAnswer(answer->body);
+      HELIOS_TRY(ClusterAnswer decoded, DecodeClusterAnswer(answer->body));
+      // The leader first: each connection to a server that hangs would cost its whole timeout.
+      std::ranges::rotate(servers, std::ranges::find(servers, address));
+      decoded.groups[0] = std::move(servers);
+      return decoded;
     }
     if (!answer->body.empty()) candidates.push_front(answer->body);
   }
@@ -319,9 +323,10 @@ Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
 }
 
 StorageCarrier::Options ClusterLink::WayToFirstGroup() const {
+  const GroupAddresses known = remotes_->addresses();
   const sys::MutexLock lock(mutex_);
   return {.name = {.cluster = file_.cluster, .group = 0},
-          .addresses = options_.groups.at(0),
+          .addresses = known.contains(0) ? known.at(0) : options_.groups.at(0),
           .tls = tls_.get()};
 }
 
