@@ -13,8 +13,8 @@ ROW_BYTES = 1_000
 ROWS_OF_STATEMENT = 20_000
 CALM_SECONDS = 8
 BAR_WIDTH = 50
-# Random digits, which compression can only halve.
-FILLER = "(SELECT string_agg(md5(random()::text || g), '') FROM generate_series(1, 31))"
+# Digits of hashes, which compression can only halve.
+FILLER = "(SELECT string_agg(md5(g || '-' || part), '') FROM generate_series(1, 31) part)"
 
 
 def title(text: str) -> None:
