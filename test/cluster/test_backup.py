@@ -315,14 +315,16 @@ def test_what_happens_behind_the_timestamp_is_not_in_the_backup(source: Source, 
     tables = [f"{kind}{bank}" for kind in ("dropped", "emptied", "narrowed", "loaded") for bank in (0, 1)]
     contents = "SELECT count(*), sum(length(body)) FROM {}"
     with connect(cluster) as connection, connect(cluster) as loader:
+        # First: rows that have reached a table file would outlast their erasure for a while.
+        back_up(cluster, backups)
         for table in tables:
-            connection.execute(f"CREATE TABLE {table} (id int PRIMARY KEY, body text) TABLESPACE {BANKS[int(table[-1])]}")
+            tablespace = BANKS[int(table[-1])]
+            connection.execute(f"CREATE TABLE {table} (id int PRIMARY KEY, body text) TABLESPACE {tablespace}")
             connection.execute(f"INSERT INTO {table} SELECT g, repeat('x', 5000) FROM generate_series(1, 5) g")
         connection.execute("CREATE SEQUENCE counter START 500; SELECT nextval('counter')")
         connection.execute("CREATE TABLE moved (LIKE cold INCLUDING ALL) WITH (storage_format = 'HCC')")
         connection.execute("INSERT INTO moved SELECT * FROM cold")
         connection.execute("VACUUM moved")
-        back_up(cluster, backups)
         # The large object has all writes staged: they lie in the stores, below the backup's timestamp.
         loader.execute("BEGIN")
         for table in ("loaded0", "loaded1"):
@@ -354,6 +356,36 @@ def test_what_happens_behind_the_timestamp_is_not_in_the_backup(source: Source, 
         )
         assert connection.execute("SELECT nextval('counter') > 500").fetchone() == (True,)
         assert connection.execute("SELECT count(*) FROM moved JOIN cold USING (id, v)").fetchone() == (20000,)
+
+
+def test_a_branch_that_has_not_heard_of_its_commit_is_in_the_backup(source: Source, tmp_path: Path) -> None:
+    cluster = source.cluster
+    decider, branch = cluster.groups["g1"], cluster.groups["g2"]
+    counts = "SELECT (SELECT count(*) FROM decided), (SELECT count(*) FROM prepared)"
+
+    def prepare_count() -> list[str]:
+        return re.findall(r'_count{(?=.*"g2").*"prepare_branch".*', cluster.sql.fetch("/metrics"))
+
+    with connect(cluster) as connection, ThreadPoolExecutor() as pool:
+        connection.execute("CREATE TABLE decided (id int PRIMARY KEY) TABLESPACE g1")
+        connection.execute("CREATE TABLE prepared (id int PRIMARY KEY) TABLESPACE g2")
+        connection.execute("BEGIN; INSERT INTO decided SELECT generate_series(1, 9); INSERT INTO prepared VALUES (1)")
+        before = prepare_count()
+        decider.pause()
+        try:
+            commit = pool.submit(connection.execute, "COMMIT")
+            wait_until(lambda: prepare_count() != before, SECONDS_MAX, "a prepared branch")
+            branch.kill()
+        finally:
+            decider.resume()
+        # On a slow machine, the commit may give up the group that was paused.
+        outcomes = [(9, 1)] if commit.exception() is None else [(9, 1), (0, 0)]
+    branch.start()
+    for name in ("g1", "g2"):
+        cluster.await_reachable(name)
+    back_up(cluster, tmp_path / "backups")
+    with restored(tmp_path / "backups", ()) as single, connect(single) as connection:
+        assert connection.execute(counts).fetchone() in outcomes
 
 
 def test_a_group_that_is_killed_leaves_no_backup(source: Source, tmp_path: Path) -> None:

@@ -20,7 +20,7 @@ def set_up(connection: psycopg.Connection, tablespaces: tuple[str, ...]) -> None
     """One table of accounts in each tablespace, and a journal in all data groups."""
     for number, tablespace in enumerate(tablespaces):
         connection.execute(f"CREATE TABLE account{number} (id int PRIMARY KEY, balance int) TABLESPACE {tablespace}")
-        connection.execute(f"INSERT INTO account{number} SELECT g, {BALANCE} FROM generate_series(1, {ACCOUNT_COUNT}) g")
+        connection.execute(f"INSERT INTO account{number} SELECT generate_series(1, {ACCOUNT_COUNT}), {BALANCE}")
     parts = (f"SELECT {number} AS bank, * FROM account{number}" for number in range(len(tablespaces)))
     connection.execute(f"CREATE VIEW account AS {' UNION ALL '.join(parts)}")
     # Without a primary key, so that its rows have ids.

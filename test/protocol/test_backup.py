@@ -105,7 +105,7 @@ def test_what_cannot_be(written: HeliosServer, tmp_path: Path) -> None:
     refused = run("restore", tmp_path / "backups", "--data-dir", tmp_path / "other")
     assert "is not empty" in refused.stderr
     assert "has no backup 7" in run("restore", tmp_path / "backups", "--data-dir", tmp_path / "new", "--backup", "7").stderr
-    damaged = max((tmp_path / "backups").glob("**/shared_checksum/*"), key=lambda path: path.stat().st_size)
+    damaged = max(tmp_path.glob("backups/**/shared_checksum/*"), key=lambda path: path.stat().st_size)
     data = bytearray(damaged.read_bytes())
     data[len(data) // 2] ^= 1
     damaged.write_bytes(data)
