@@ -215,6 +215,22 @@ void SeveralGroups::RunClient() {
   --client_count_;
 }
 
+void SeveralGroups::RunMover() {
+  while (!is_over_) {
+    const uint64_t pause_ms = is_night_ ? 10'000 : 10;
+    fibers_.Sleep(static_cast<int64_t>(fibers_.Random() % (pause_ms * kMs)));
+    if (fibers_.Chance(5)) {
+      // Without its lease, that server may read what it likes. But it must commit nothing.
+      (void)RunSession([this](router::Router& router) { (void)moving_.Pay(router).ok(); },
+                       kSqlMachine);
+    } else {
+      (void)RunSession([this](router::Router& router) { moving_.Act(router); });
+    }
+    if (!moving_.problem().empty()) Fail(moving_.problem());
+  }
+  --client_count_;
+}
+
 void SeveralGroups::PayOnce() {
   const uint64_t number = attempts_.size() + 1;
   Attempt* const attempt = &attempts_[number];
@@ -275,7 +291,10 @@ void SeveralGroups::Await(const std::function<bool()>& is_reached, std::string_v
 
 std::string SeveralGroups::Run() {
   for (hidb::GroupId group = 0; group < kMachineCount; ++group) Start(group);
-  client_count_ = kClientCount;
+  client_count_ = kClientCount + kMoverCount;
+  for (int mover = 0; mover < kMoverCount; ++mover) {
+    fibers_.StartOn(-1, "mover", [this] { RunMover(); });
+  }
   for (int client = 0; client < kClientCount; ++client) {
     fibers_.StartOn(-1, "client", [this] { RunClient(); });
   }

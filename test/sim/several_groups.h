@@ -14,6 +14,7 @@
 #include "test/sim/bank.h"
 #include "test/sim/crashing_store.h"
 #include "test/sim/fibers.h"
+#include "test/sim/moving_table.h"
 #include "test/sim/network.h"
 
 namespace helios::sim {
@@ -31,6 +32,7 @@ class SeveralGroups {
 
  private:
   static constexpr int kClientCount = 6;
+  static constexpr int kMoverCount = 3;  // Further clients, of the table whose shards move.
 
   // A server's process. It is never destroyed when its machine crashes.
   struct Process {
@@ -69,6 +71,7 @@ class SeveralGroups {
                   hidb::GroupId machine = 0);
   hidb::GroupId ChooseSqlServer() { return fibers_.Chance(2) ? 0 : kSqlMachine; }
   void RunClient();
+  void RunMover();
   void PayOnce();
   void AskOutcome(Attempt* attempt);
   void Look();
@@ -79,6 +82,7 @@ class SeveralGroups {
   Fibers fibers_;
   Network network_;
   router::SpaceMap spaces_;
+  MovingTable moving_{fibers_, spaces_};
   std::array<Machine, kMachineCount> machines_;
   std::string problem_;
   uint64_t start_count_ = 0;
