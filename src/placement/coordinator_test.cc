@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <random>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "placement/testing/played_cluster.h"
+#include "sys/randomness.h"
 
 namespace helios::placement {
 namespace {
@@ -169,7 +169,7 @@ TEST(Coordinator, AGroupWithKnownDataIsFoundedOnlyFromThem) {
 TEST(Coordinator, AnyOrderOfMishapsEndsWithWholeGroups) {
   for (uint64_t seed = 0; seed < 40; ++seed) {
     SCOPED_TRACE(seed);
-    std::mt19937_64 random(seed);
+    sys::Random random(seed);
     const Settings settings{.group_count = 5,
                             .copy_count = static_cast<uint32_t>(1 + seed % 3),
                             .repair_after_us = 8 * sys::kMicrosPerSecond};
@@ -179,8 +179,8 @@ TEST(Coordinator, AnyOrderOfMishapsEndsWithWholeGroups) {
     ASSERT_EQ(cluster.Settle(), "");
     cluster.DelayOrders(seed);
     for (int round = 0; round < 25; ++round) {
-      const std::string& name = names[random() % names.size()];
-      switch (random() % 6) {
+      const std::string& name = names[random.Below(names.size())];
+      switch (random.Below(6)) {
         case 0:
           static_cast<void>(cluster.Obey({Kind::kDrain, name}).ok());
           break;
@@ -196,7 +196,7 @@ TEST(Coordinator, AnyOrderOfMishapsEndsWithWholeGroups) {
         default:
           cluster.machine(name).is_running = true;
       }
-      cluster.Run(static_cast<int64_t>(random() % (6 * sys::kMicrosPerSecond)));
+      cluster.Run(static_cast<int64_t>(random.Below(6 * sys::kMicrosPerSecond)));
     }
     for (const std::string& name : names) {
       cluster.machine(name).is_running = true;

@@ -6,7 +6,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <random>
 #include <set>
 #include <string>
 #include <utility>
@@ -15,6 +14,7 @@
 #include "placement/codec.h"
 #include "placement/coordinator.h"
 #include "sys/clock.h"
+#include "sys/randomness.h"
 
 namespace helios::placement {
 
@@ -116,11 +116,13 @@ class PlayedCluster final : private MapStore {
   }
 
   MachineReport MakeReport(const PlayedMachine& played) {
-    MachineReport report{
-        .machine = played.machine, .disk_bytes = uint64_t{1} << 40, .free_bytes = played.free_bytes};
+    MachineReport report{.machine = played.machine,
+                         .disk_bytes = uint64_t{1} << 40,
+                         .free_bytes = played.free_bytes};
     for (const uint32_t number : played.seeds) report.copies.push_back({number, /*is_seed=*/true});
     for (const auto& [number, version] : played.folders) {
-      CopyReport& copy = report.copies.emplace_back(CopyReport{.group = number, .version = version});
+      CopyReport& copy =
+          report.copies.emplace_back(CopyReport{.group = number, .version = version});
       const PlayedGroup& own = group(number);
       if (own.leader != played.machine.address) continue;
       copy.version = own.version;
@@ -140,7 +142,7 @@ class PlayedCluster final : private MapStore {
       if (!answer.ok()) return;
       played->delayed = Decode<Orders>(Encode(*answer)).value();
     }
-    if (random_.has_value() && (*random_)() % 3 != 0) return;
+    if (random_.has_value() && random_->Below(3) != 0) return;
     const Orders orders = *std::exchange(played->delayed, std::nullopt);
     for (const CopyOrder& order : orders.copies) CarryOut(order, played);
     for (const uint32_t number : orders.erased) {
@@ -193,7 +195,7 @@ class PlayedCluster final : private MapStore {
   std::unique_ptr<Coordinator> coordinator_;
   std::map<std::string, PlayedMachine> machines_;
   std::map<uint32_t, PlayedGroup> groups_;
-  std::optional<std::mt19937_64> random_;
+  std::optional<sys::Random> random_;
   int name_count_ = 0;
   int move_count_ = 0;
 };
