@@ -7,6 +7,7 @@ import subprocess
 import urllib.request
 from collections import Counter
 from collections.abc import Iterator
+from pathlib import Path
 
 import psycopg
 import pymysql
@@ -40,6 +41,20 @@ def pair(servers: SqlServers) -> Iterator[Pair]:
 
 def connect(member: Member, **options: str) -> psycopg.Connection:
     return psycopg.connect(member.info.dsn, autocommit=True, **options)
+
+
+def pause_whole(member: Member) -> None:
+    """Returns once all threads stand: some run on for a moment after the signal."""
+    member.pause()
+    tasks = Path(f"/proc/{member.pid}/task")
+
+    def stands() -> bool:
+        try:
+            return all("\nState:\tT" in status.read_text() for status in tasks.glob("*/status"))
+        except OSError:
+            return False  # A thread has ended.
+
+    wait_until(stands, SECONDS_MAX, f"{member.name} to stand still")
 
 
 def value(connection: psycopg.Connection, sql: str, *parameters: object) -> object:
@@ -192,7 +207,7 @@ def test_locks_of_a_lost_server_end_and_its_writes_never_come(servers: SqlServer
     lost = servers.computes[0]
     a.execute(f"CREATE TABLE held_{strike} (id int PRIMARY KEY, v int); INSERT INTO held_{strike} VALUES (1, 0)")
     a.execute(f"BEGIN; UPDATE held_{strike} SET v = -1; INSERT INTO held_{strike} VALUES (2, -1)")
-    lost.kill() if strike == "kill" else lost.pause()
+    lost.kill() if strike == "kill" else pause_whole(lost)
     try:
         # It waits in the socket, and comes before the server has found out anything.
         a.pgconn.send_query(b"COMMIT")
