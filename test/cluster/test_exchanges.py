@@ -32,6 +32,13 @@ def cluster() -> Iterator[Cluster]:
     with Cluster(("g1", "g2", "g3"), memory_limit=MEMORY_LIMIT) as cluster:
         with psycopg.connect(cluster.dsn, autocommit=True) as connection:
             connection.execute(SETUP)
+
+            def knows_sizes() -> bool:
+                """The SQL server keeps the sizes of tables for a moment."""
+                plan = connection.execute("EXPLAIN SELECT FROM client, parcel", prepare=False).fetchall()
+                return all(f"rows={ROW_COUNT} " in line for (line,) in plan if "Scan" in line)
+
+            wait_until(knows_sizes, WAIT_SECONDS_MAX, "the sizes of the tables")
         yield cluster
 
 

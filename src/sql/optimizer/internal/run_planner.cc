@@ -268,7 +268,11 @@ void RunPlanner::ChooseRun(const plan::Node& node, Choice* choice) const {
     result.row_count = static_cast<double>(count.value_or(kUsualLimit));
   }
   for (const RunWayPtr& way : input.ways) {
-    const Flow partial = PartialFlow(result, input.flow, way->spread.groups.size());
+    Flow partial = PartialFlow(result, input.flow, way->spread.groups.size());
+    // One row from each group is always right: far more rows may come than were estimated.
+    if (is_aggregate && static_cast<const plan::AggregateNode&>(node).groups.empty()) {
+      partial.row_count = 0;
+    }
     RunCost cost = CostOfGathering(*way, partial);
     if (is_aggregate) {
       cost.AddForRows(input.flow, kGroupRowCost);
