@@ -145,12 +145,12 @@ class FakeStorage final : public StorageService {
     static_cast<void>(Note("release {} {}", txn.value(), mark).ok());
   }
   Result<Timestamp> Commit(const CommitRequest& request) override {
-    HELIOS_TRY(Note("commit {} [{}] {} {} {} {} {} {} {} {}", request.txn.value(),
-                    CallText(*request.writes), request.catalog.size(), request.base_catalog_version,
-                    fmt::join(request.dropped_spaces, ","),
-                    fmt::join(request.temporary_spaces, ","), request.dropped_columns.size(),
-                    request.durable, request.reads != nullptr && request.reads->Covers(1, "r"),
-                    request.snapshot));
+    HELIOS_TRY(Note(
+        "commit {} [{}] {} {} {} {} {} {} {} {}", request.txn.value(),
+        request.writes == nullptr ? "" : CallText(*request.writes), request.catalog.size(),
+        request.base_catalog_version, fmt::join(request.dropped_spaces, ","),
+        fmt::join(request.temporary_spaces, ","), request.dropped_columns.size(), request.durable,
+        request.reads != nullptr && request.reads->Covers(1, "r"), request.snapshot));
     return Timestamp{15};
   }
   void Abort(TxnId txn) override {
