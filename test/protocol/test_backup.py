@@ -25,7 +25,9 @@ def written(target: str) -> Iterator[HeliosServer]:
     with server.info.connect() as connection:
         connection.query("CREATE TABLE account (id int PRIMARY KEY, balance int)")
         connection.query(f"INSERT INTO account SELECT g, 100 FROM generate_series(1, {ACCOUNT_COUNT}) g")
-        connection.query("CREATE TABLE document AS SELECT g AS id, repeat(md5(g::text), 500) AS body FROM generate_series(1, 300) g")
+        connection.query(
+            "CREATE TABLE document AS SELECT g AS id, repeat(md5(g::text), 500) AS body FROM generate_series(1, 300) g"
+        )
     mover = threading.Thread(target=move_money, args=(server, ended))
     mover.start()
     try:
@@ -49,7 +51,7 @@ def move_money(server: HeliosServer, ended: threading.Event) -> None:
 
 
 def run(*words: str | Path) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([str(HELIOSDB), *map(str, words)], capture_output=True, text=True, timeout=120)
+    return subprocess.run([str(HELIOSDB), *map(str, words)], capture_output=True, text=True, timeout=120, check=False)
 
 
 def back_up(server: Server, directory: Path, *options: str) -> str:
@@ -104,7 +106,8 @@ def test_what_cannot_be(written: HeliosServer, tmp_path: Path) -> None:
     back_up(written, tmp_path / "backups")
     refused = run("restore", tmp_path / "backups", "--data-dir", tmp_path / "other")
     assert "is not empty" in refused.stderr
-    assert "has no backup 7" in run("restore", tmp_path / "backups", "--data-dir", tmp_path / "new", "--backup", "7").stderr
+    missing = run("restore", tmp_path / "backups", "--data-dir", tmp_path / "new", "--backup", "7")
+    assert "has no backup 7" in missing.stderr
     damaged = max(tmp_path.glob("backups/**/shared_checksum/*"), key=lambda path: path.stat().st_size)
     data = bytearray(damaged.read_bytes())
     data[len(data) // 2] ^= 1
@@ -117,6 +120,7 @@ def test_what_cannot_be(written: HeliosServer, tmp_path: Path) -> None:
 def test_only_a_superuser_takes_one(written: HeliosServer, tmp_path: Path) -> None:
     with written.info.connect() as connection:
         connection.query("CREATE ROLE clerk LOGIN")
-    refused = run("backup", tmp_path / "b", "-h", written.info.host, "-p", str(written.info.port), "-U", "clerk", "-d", "helios")
+    address = ["-h", written.info.host, "-p", str(written.info.port)]
+    refused = run("backup", tmp_path / "b", *address, "-U", "clerk", "-d", "helios")
     assert "must be superuser" in refused.stderr
     assert not (tmp_path / "b").exists()
