@@ -9,8 +9,16 @@
 namespace helios::placement {
 namespace {
 
-bool IsCurrent(const Survey::Leader* leader, const std::string& machine) {
-  return leader != nullptr &&
+bool IsUp(const Survey& survey, const std::string& machine) {
+  const MachineReport* const report = survey.Up(machine);
+  return report != nullptr && !report->is_stopping;
+}
+
+// The machine has to say so too: a leader misses a restart that is quick enough.
+bool IsCurrent(const Survey& survey, uint32_t group, const std::string& machine) {
+  const Survey::Leader* const leader = survey.LeaderOf(group);
+  const CopyReport* const own = IsUp(survey, machine) ? survey.Up(machine)->Find(group) : nullptr;
+  return leader != nullptr && own != nullptr && own->problem.empty() &&
          std::ranges::any_of(leader->report.members, [&machine](const MemberReport& seen) {
            return seen.member.machine == machine && seen.votes && seen.is_current;
          });
@@ -27,7 +35,7 @@ CopyOverview DescribeCopy(const Group& group, const Member& member, const Survey
     copy.calls_per_second = report->calls_per_second;
     copy.problem = report->problem;
   }
-  if (survey.Up(member.machine) == nullptr) {
+  if (!IsUp(survey, member.machine)) {
     copy.state = "down";
   } else if (group.version == 0) {
     copy.state = "founding";
@@ -36,7 +44,7 @@ CopyOverview DescribeCopy(const Group& group, const Member& member, const Survey
   } else if (group.move.from == member.machine) {
     copy.state = "leaving";
   } else {
-    copy.state = IsCurrent(leader, member.machine) ? "current" : "behind";
+    copy.state = IsCurrent(survey, group.number, member.machine) ? "current" : "behind";
   }
   return copy;
 }
@@ -49,7 +57,7 @@ Overview MakeOverview(const Map& map, const Survey& survey) {
   for (const Group& group : map.groups) {
     const Survey::Leader* const leader = survey.LeaderOf(group.number);
     const auto is_current = [&](const Member& member) {
-      return IsCurrent(leader, member.machine) && survey.Up(member.machine) != nullptr;
+      return IsCurrent(survey, group.number, member.machine);
     };
     if (leader == nullptr) {
       ++overview.leaderless_count;
@@ -73,7 +81,7 @@ Overview MakeOverview(const Map& map, const Survey& survey) {
     if (machine.state == MachineState::kRemoved) continue;
     MachineOverview& shown = overview.machines.emplace_back(std::move(machines[machine.address]));
     shown.machine = machine;
-    shown.is_up = survey.Up(machine.address) != nullptr;
+    shown.is_up = IsUp(survey, machine.address);
     if (const MachineReport* const report = survey.Last(machine.address); report != nullptr) {
       shown.release = report->release;
       shown.free_bytes = report->free_bytes;

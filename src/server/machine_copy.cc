@@ -272,6 +272,7 @@ placement::CopyReport MachineCopy::Report() {
     const Result<bool> is_member = cluster::Membership::Load(config_.data_dir, &stored);
     if (is_member.ok() && *is_member) report.version = stored.version;
     report.is_seed = IsSeed();
+    report.problem = "it is not open yet";
   }
   lock.Unlock();
   const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
@@ -292,7 +293,8 @@ placement::CopyReport MachineCopy::Report() {
   counted_us_ = now_us;
   report.calls_per_second = static_cast<uint64_t>(calls_per_second_);
   const sys::MutexLock problem_lock(mutex_);
-  report.problem = problem_.empty() ? std::string(writes_.Obstacle()) : problem_;
+  if (!problem_.empty()) report.problem = problem_;
+  if (report.problem.empty() && metrics.has_value()) report.problem = writes_.Obstacle();
   return report;
 }
 

@@ -95,6 +95,8 @@ def test_groups_with_one_copy_move_too() -> None:
             cluster.make_machine().start()
             assert "drained" in cluster.change("drain", old.address)
             old.stop()
+            assert "heliosdb_cluster_machines_down 0" in cluster.sql.fetch("/metrics").splitlines()
+            assert cluster.command("add", old.address, "--no-wait").stdout.count(" down ") == 1
             await_more(transfers)
         assert (dict(transfers.failed), transfers.problems()) == ({}, [])
         # Its tables would be lost to a server that takes the directory for an empty one.
@@ -106,7 +108,7 @@ def test_groups_with_one_copy_move_too() -> None:
             (["drain", "127.0.0.1:1"], 1, "has no machine"),
             (["drain", "nowhere"], 2, "host:port"),
             (["grow"], 2, "list, add, drain, remove and wait"),
-            (["add", old.address, "--timeout", "1ms"], 1, "not done after 1ms"),
+            (["add", "127.0.0.1:1", "--timeout", "1ms"], 1, "not done after 1ms"),
         ]:
             done = cluster.command(*arguments)
             assert (done.returncode, message in done.stderr) == (code, True), done.stderr
