@@ -26,6 +26,26 @@ bool IsServing(const Machine& machine) { return machine.state == MachineState::k
 
 std::string Name(const Group& group) { return fmt::format("g{}", group.number); }
 
+// Whether the group's leader counts the machine among the members.
+bool IsListed(const Survey::Leader* leader, const std::string& machine) {
+  return leader != nullptr &&
+         std::ranges::any_of(leader->report.members, [&machine](const MemberReport& seen) {
+           return seen.member.machine == machine;
+         });
+}
+
+// The member that a whole group has too many; empty: none. It is the same whoever leads.
+std::string FindSurplus(const CopyReport& report, uint32_t copy_count) {
+  if (report.members.size() <= MemberCount(copy_count)) return "";
+  std::vector<std::string> copies;
+  std::vector<std::string> witnesses;
+  for (const MemberReport& seen : report.members) {
+    if (!seen.votes || !seen.is_current) return "";
+    (seen.member.is_witness ? witnesses : copies).push_back(seen.member.machine);
+  }
+  return witnesses.size() > MemberCount(copy_count) - copy_count ? witnesses.back() : copies.back();
+}
+
 }  // namespace
 
 Coordinator::Coordinator(Options options)
@@ -126,7 +146,8 @@ Result<Orders> Coordinator::TakeReport(MachineReport report) {
                 .copy_bytes_per_second = settings.copy_bytes_per_second};
   for (const Group& group : map_.groups) {
     const CopyReport* const copy = report.Find(group.number);
-    if (group.Uses(address)) {
+    // A late order may have made it a member, and even the leader.
+    if (group.Uses(address) || IsListed(survey_.LeaderOf(group.number), address)) {
       orders.copies.push_back(OrderFor(group, report));
     } else if (copy != nullptr && !copy->is_seed && copy->version <= group.version) {
       // A newer list of members may have the machine, and the leader's report of it is to come.
@@ -140,23 +161,26 @@ CopyOrder Coordinator::OrderFor(const Group& group, const MachineReport& report)
   const std::string& address = report.machine.address;
   const Move& move = group.move;
   const bool arrives = move.to.machine == address;
-  CopyOrder order{.group = group.number,
-                  .is_witness = arrives ? move.to.is_witness : group.Find(address)->is_witness};
+  const Member* const member = arrives ? &move.to : group.Find(address);
+  CopyOrder order{.group = group.number, .is_witness = member != nullptr && member->is_witness};
   if (group.version == 0 || (arrives && !move.is_canceled)) {
     order.kind = group.version == 0 ? CopyOrder::Kind::kFound : CopyOrder::Kind::kJoin;
     order.members = group.members;
   }
   const Survey::Leader* const leader = survey_.LeaderOf(group.number);
   if (leader == nullptr || leader->machine != address) return order;
+  // It has joined after its move was canceled. No other move can end while it is there.
+  for (const MemberReport& seen : leader->report.members) {
+    if (seen.votes || group.Uses(seen.member.machine)) continue;
+    order.remove = seen.member.machine;
+    return order;
+  }
   if (move.is_under_way()) {
     order.add = move.is_canceled ? move.from : move.to.machine;
     order.remove = move.is_canceled ? move.to.machine : move.from;
     return order;
   }
-  // It has joined after its move was canceled.
-  for (const MemberReport& seen : leader->report.members) {
-    if (!seen.votes && !group.Uses(seen.member.machine)) order.remove = seen.member.machine;
-  }
+  order.remove = FindSurplus(leader->report, options_.settings.copy_count);
   if (const auto found = successors_.find(group.number); found != successors_.end()) {
     order.successor = found->second;
   }
@@ -191,16 +215,23 @@ Status Coordinator::Step() {
 
 // The group itself knows its members. The map follows when the group has ended a change.
 void Coordinator::FollowLeader(Group* group) const {
+  const Survey::Leader* const leader = survey_.LeaderOf(group->number);
   Move& move = group->move;
   if (move.is_under_way() && move.from != move.to.machine) {
     const Machine* const target = map_.FindMachine(move.to.machine);
-    if (!IsServing(*target) || survey_.SilentUs(target->address) > kTargetSilenceUsMax) {
+    // A late order may have taken it out again. It joins anew once its folder is erased.
+    const MachineReport* const last = survey_.Last(target->address);
+    const CopyReport* const copy = last == nullptr ? nullptr : last->Find(group->number);
+    const bool is_expelled = copy != nullptr && copy->version > 0 && leader != nullptr &&
+                             leader->report.version > copy->version &&
+                             !IsListed(leader, target->address);
+    if (is_expelled || !IsServing(*target) ||
+        survey_.SilentUs(target->address) > kTargetSilenceUsMax) {
       move.is_canceled = true;
     }
   } else if (move.is_under_way() && survey_.SilentUs(move.from) > kTargetSilenceUsMax) {
     move = {};
   }
-  const Survey::Leader* const leader = survey_.LeaderOf(group->number);
   if (leader == nullptr) return;
   const CopyReport& report = leader->report;
   const bool is_settled =
@@ -337,9 +368,12 @@ std::string Coordinator::Pending(const Overview& overview) const {
   const auto is_leaving = [](const Machine& machine) {
     return machine.state == MachineState::kLeaving;
   };
-  const auto is_new = [](const Group& group) { return group.version == 0; };
+  const auto will_change = [this](const Group& group) {
+    return group.version == 0 || group.members.size() > MemberCount(options_.settings.copy_count);
+  };
   const bool plans = stepped_us_ < newest_machine_us_ + kGatheringUs ||
-                     planner.PlanMove().has_value() || std::ranges::any_of(map_.groups, is_new) ||
+                     planner.PlanMove().has_value() ||
+                     std::ranges::any_of(map_.groups, will_change) ||
                      std::ranges::any_of(map_.machines, is_leaving);
   if (plans) return "the next step is being planned";
   return planner.PlanLeaders().empty() ? "" : "leaders are handing over";

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <numeric>
 #include <set>
 #include <string>
 #include <vector>
@@ -140,7 +141,7 @@ TEST(Coordinator, AMachineWithAnEmptyDiskGetsItsCopiesBack) {
   EXPECT_EQ(cluster.machine("a").folders.size(), 6);
 }
 
-TEST(Coordinator, GroupsWithOneCopyGrowWhenMoreAreWanted) {
+TEST(Coordinator, GroupsGetAsManyMembersAsAreWanted) {
   PlayedCluster cluster({.group_count = 3, .copy_count = 1});
   cluster.Start({"a", "b", "c"});
   ASSERT_EQ(cluster.Settle(), "");
@@ -150,6 +151,9 @@ TEST(Coordinator, GroupsWithOneCopyGrowWhenMoreAreWanted) {
     EXPECT_EQ(group.members.size(), 3);
     EXPECT_EQ(std::ranges::count_if(group.members, &Member::is_witness), 1);
   }
+  cluster.Restart({.group_count = 3, .copy_count = 1});
+  ASSERT_EQ(cluster.Settle(), "");
+  EXPECT_THAT(CopyCounts(cluster), Each(1));
 }
 
 TEST(Coordinator, AGroupWithKnownDataIsFoundedOnlyFromThem) {
@@ -167,7 +171,11 @@ TEST(Coordinator, AGroupWithKnownDataIsFoundedOnlyFromThem) {
 
 // PlayedCluster fails the test when the folder of a voter is erased.
 TEST(Coordinator, AnyOrderOfMishapsEndsWithWholeGroups) {
-  for (uint64_t seed = 0; seed < 40; ++seed) {
+  // With the last one, a late order expels the target of the next move.
+  std::vector<uint64_t> seeds(40);
+  std::iota(seeds.begin(), seeds.end(), 0);
+  seeds.push_back(181);
+  for (const uint64_t seed : seeds) {
     SCOPED_TRACE(seed);
     sys::Random random(seed);
     const Settings settings{.group_count = 5,
