@@ -56,8 +56,14 @@ TEST_F(GatherTest, JoinsGetGroupsInsteadOfRows) {
   const std::string plan =
       Explain("SELECT * FROM here JOIN (SELECT k, count(*) n FROM t GROUP BY k) x ON here.k = x.k");
   EXPECT_NE(plan.find("->  Gather\n"), std::string::npos) << plan;
-  const std::string above = Explain("SELECT count(*) FROM here JOIN t ON here.k = t.k");
-  EXPECT_EQ(above.find("Gather"), std::string::npos) << above;
+}
+
+TEST_F(GatherTest, ATableOfTheSqlServerGoesToTheGroupOnlyIfThatIsCheaper) {
+  const char* const sql = "SELECT count(*) FROM here JOIN t ON here.k = t.k";
+  catalog_.SetRowCount("here", 100);
+  EXPECT_NE(Explain(sql).find("From: SQL server"), std::string::npos) << Explain(sql);
+  catalog_.SetRowCount("here", 10'000'000);
+  EXPECT_EQ(Explain(sql).find("Gather"), std::string::npos) << Explain(sql);
 }
 
 TEST_F(GatherTest, TablesInOneGroupAreJoinedThere) {
