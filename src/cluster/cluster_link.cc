@@ -193,7 +193,7 @@ Result<ClusterAnswer> ClusterLink::AskFirstGroup(const ClusterQuestion& question
     if (answer->kind == static_cast<uint8_t>(FrameKind::kClusterAnswer)) {
       HELIOS_TRY(ClusterAnswer decoded, DecodeClusterAnswer(answer->body));
       // The leader first: each connection to a server that hangs would cost its whole timeout.
-      std::ranges::rotate(servers, std::ranges::find(servers, address));
+      std::rotate(servers.begin(), std::ranges::find(servers, address), servers.end());
       decoded.groups[0] = std::move(servers);
       return decoded;
     }

@@ -88,7 +88,7 @@ std::vector<uint32_t> GroupsInTurn(SessionCatalog& catalog, const catalog::Table
   if (data_groups != nullptr) groups = data_groups->ForNewShards();
   if (groups.empty()) groups = {0};
   const size_t first = FirstGroup(table, catalog.Lookup(), groups.size());
-  std::ranges::rotate(groups, groups.begin() + static_cast<ptrdiff_t>(first));
+  std::rotate(groups.begin(), groups.begin() + static_cast<ptrdiff_t>(first), groups.end());
   return groups;
 }
 

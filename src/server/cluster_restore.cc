@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <memory>
-#include <ranges>
 #include <set>
 #include <string>
 #include <string_view>
@@ -161,9 +160,11 @@ Status ListAndCheck(const RestoreOrder& order, const kv::Encryption* encryption)
                             ? backup::CheckParts(order.backups, *manifest, check, encryption)
                             : manifest.status();
     if (flaw.ok()) {
+      std::vector<uint32_t> groups;
+      for (const auto& [group, part] : manifest->parts) groups.push_back(group);
       fmt::print("{:>6}  {:%Y-%m-%d %H:%M:%S} UTC  {:>9}, {} of it new  {}\n", number,
                  fmt::gmtime(manifest->taken_at_s), SizeText(manifest->byte_count()),
-                 SizeText(manifest->new_byte_count()), NamesOf(std::views::keys(manifest->parts)));
+                 SizeText(manifest->new_byte_count()), NamesOf(groups));
       continue;
     }
     if (flaw.Is(ErrorCode::kConfigFileError)) return flaw;  // A key is missing.

@@ -89,7 +89,7 @@ class NodeMaker {
     node->keys = Own(step.keys);
     node->shards = node->groups = step.receivers;
     std::ranges::sort(node->groups);
-    node->groups.erase(std::ranges::unique(node->groups).begin(), node->groups.end());
+    node->groups.erase(std::unique(node->groups.begin(), node->groups.end()), node->groups.end());
     return node;
   }
   static plan::NodePtr NodeOf(const hidb::RowsStep& step) {

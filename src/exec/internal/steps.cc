@@ -1,7 +1,6 @@
 #include "exec/internal/steps.h"
 
 #include <algorithm>
-#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -45,8 +44,8 @@ void AddLeaves(const plan::Node& node, const plan::JoinNode& join, bool may_drop
 
 void AddExchangeNodes(const plan::Node& node, std::vector<const plan::ExchangeNode*>* exchanges) {
   if (IsLeaf(node)) return;
-  for (const plan::NodePtr& child : node.children | std::views::reverse) {
-    AddExchangeNodes(*child, exchanges);
+  for (size_t i = node.children.size(); i > 0; --i) {
+    AddExchangeNodes(*node.children[i - 1], exchanges);
   }
   if (const plan::ExchangeNode* const exchange = plan::AsExchange(node)) {
     exchanges->push_back(exchange);
@@ -66,8 +65,8 @@ class StepMaker {
     for (; !IsLeaf(*leaf); leaf = leaf->children[0].get()) nodes.push_back(leaf);
     if (leaf->kind != NodeKind::kScan) nodes.push_back(leaf);
     auto steps = std::make_shared<hidb::ScanSteps>();
-    for (const plan::Node* const node : nodes | std::views::reverse) {
-      HELIOS_TRY(hidb::ScanStep step, Make(*node));
+    for (size_t i = nodes.size(); i > 0; --i) {
+      HELIOS_TRY(hidb::ScanStep step, Make(*nodes[i - 1]));
       steps->list.push_back(std::move(step));
     }
     if (leaf->kind == NodeKind::kScan) {

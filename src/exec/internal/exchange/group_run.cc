@@ -128,7 +128,7 @@ Status GroupRun::Receive(Exchange& exchange) {
   hidb::GroupReport report{.group = group_, .exchange = node.number};
   // Each receiver begins with the sender behind it, so that not all ask the same one.
   std::vector<uint32_t> senders = node.senders;
-  std::ranges::rotate(senders, std::ranges::upper_bound(senders, group_));
+  std::rotate(senders.begin(), std::ranges::upper_bound(senders, group_), senders.end());
   for (const uint32_t sender : senders) {
     if (sender != group_) HELIOS_TRY(FetchFrom(sender, exchange, &report));
   }

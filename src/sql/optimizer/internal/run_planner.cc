@@ -93,7 +93,8 @@ std::unique_ptr<ExchangeNode> PutAbove(NodePtr child, ExchangeNode::Way way,
   exchange->way = way;
   exchange->groups = std::move(groups);
   std::ranges::sort(exchange->groups);
-  exchange->groups.erase(std::ranges::unique(exchange->groups).begin(), exchange->groups.end());
+  exchange->groups.erase(std::unique(exchange->groups.begin(), exchange->groups.end()),
+                         exchange->groups.end());
   TakeColumns(*child, exchange.get());
   exchange->children.push_back(std::move(child));
   return exchange;

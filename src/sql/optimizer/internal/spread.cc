@@ -131,7 +131,7 @@ Spread SpreadBy(const plan::Node& input, std::span<const expr::Expr* const> keys
                 const std::vector<uint32_t>& shards) {
   Spread spread{.groups = shards, .shards = shards, .keys = {}};
   std::ranges::sort(spread.groups);
-  spread.groups.erase(std::ranges::unique(spread.groups).begin(), spread.groups.end());
+  spread.groups.erase(std::unique(spread.groups.begin(), spread.groups.end()), spread.groups.end());
   Spread::Key key;
   for (const expr::Expr* const expression : keys) {
     const std::optional<uint32_t> column = ColumnOf(input, *expression);
