@@ -19,6 +19,8 @@ def test_examples(database: ConnInfo, tmp_path: Path) -> None:
             result = connection.query(statement.sql)[0]
             if result.columns:
                 answers.append([row[0] for row in result.text_rows()])
+    # No shard moves on a single server.
+    assert answers.pop(3) == []
     backup = answers.pop(5)
     assert backup[0].startswith("backup 1 in ")
     assert answers[:4] == [["DE"], ["1"], ["pg_default"], ["HCC"]]
