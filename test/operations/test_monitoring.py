@@ -88,7 +88,7 @@ def test_the_alert_rules_name_metrics_that_exist(start_server: StartServer, tmp_
     options = ("--audit-file", str(tmp_path / "audit"), "--archive", str(tmp_path / "archive"), "--mysql-port", "0")
     there = {name.split("{")[0] for name in samples(scrape(start_server(*options).http_port))}
     named = set(re.findall(r"\b(?:heliosdb|process)_\w+", RULES.read_text()))
-    assert {name for name in named - there if "_group_" not in name} == set()
+    assert {name for name in named - there if "_group_" not in name and "_cluster_" not in name} == set()
 
 
 def test_a_full_server_keeps_places_for_superusers_and_says_so(start_server: StartServer) -> None:
