@@ -1,6 +1,7 @@
 """A fourth machine joins under load and takes its share; then another one is drained and leaves."""
 
 import argparse
+import contextlib
 import sys
 import time
 from collections import Counter
@@ -11,6 +12,7 @@ from harness.transfers import SETUP, Transfers
 
 ROW_BYTES = 1_000
 ROWS_OF_STATEMENT = 20_000
+ATTEMPTS_MAX = 5
 CALM_SECONDS = 8
 BAR_WIDTH = 50
 # Digits of hashes, which compression can only halve.
@@ -21,15 +23,22 @@ def title(text: str) -> None:
     print(f"\n\033[1m== {text}\033[0m", flush=True)
 
 
+def insert_documents(connection: psycopg.Connection, first: int) -> None:
+    """Repeats the statement, as any loader has to, when a group has changed its leader."""
+    statement = f"INSERT INTO document SELECT g, {FILLER} FROM generate_series(%s::int, %s::int) g"
+    for _ in range(ATTEMPTS_MAX - 1):
+        with contextlib.suppress(psycopg.errors.SerializationFailure):
+            connection.execute(statement, (first, first + ROWS_OF_STATEMENT - 1))
+            return
+    connection.execute(statement, (first, first + ROWS_OF_STATEMENT - 1))
+
+
 def load(cluster: MachineCluster, megabytes: int) -> None:
     with psycopg.connect(cluster.dsn, autocommit=True) as connection:
         connection.execute(SETUP)
         connection.execute("CREATE TABLE document (id bigint PRIMARY KEY, body text) WITH (shards = 48)")
         for first in range(0, megabytes * 2**20 // ROW_BYTES, ROWS_OF_STATEMENT):
-            connection.execute(
-                f"INSERT INTO document SELECT g, {FILLER} FROM generate_series(%s::int, %s::int) g",
-                (first, first + ROWS_OF_STATEMENT - 1),
-            )
+            insert_documents(connection, first)
     cluster.await_whole()
 
 
