@@ -181,9 +181,9 @@ CopyOrder Coordinator::OrderFor(const Group& group, const MachineReport& report)
     return order;
   }
   order.remove = FindSurplus(leader->report, options_.settings.copy_count);
-  if (const auto found = successors_.find(group.number); found != successors_.end()) {
-    order.successor = found->second;
-  }
+  // The plan may be older than the hand-over. The successor would then give the lead back.
+  const auto found = successors_.find(group.number);
+  if (found != successors_.end() && found->second != address) order.successor = found->second;
   return order;
 }
 

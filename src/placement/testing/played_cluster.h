@@ -178,6 +178,7 @@ class PlayedCluster final : private MapStore {
 
   void Steer(const CopyOrder& order, PlayedGroup* group) {
     if (!order.successor.empty()) {
+      EXPECT_NE(order.successor, group->leader);
       group->leader = order.successor;
       ++group->term;
     }
