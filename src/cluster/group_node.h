@@ -96,7 +96,7 @@ class GroupNode {
   void ServeMessages(const Handshake& handshake, rpc::Channel& channel);
   void ReceiveMessages(const Handshake& handshake, rpc::Channel& channel);
   Status Admit(const Handshake& handshake);
-  void ServeCopy(rpc::Channel& channel);
+  void ServeCopy(const rpc::Frame& request, rpc::Channel& channel);
   bool RedirectToLeader(rpc::Channel& channel) const;
   void ServeJoin(const rpc::Frame& question, rpc::Channel& channel);
   Result<rpc::Frame> AnswerJoin(const rpc::Frame& question, raft::Member& member);

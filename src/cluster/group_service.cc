@@ -46,7 +46,7 @@ void GroupNode::ServeChannel(rpc::Channel& channel) {
     return;
   }
   if (kind == FrameKind::kFetchCopy) {
-    ServeCopy(channel);
+    ServeCopy(*first, channel);
     return;
   }
   if (kind == FrameKind::kJoin || kind == FrameKind::kJoinAsWitness ||
@@ -155,7 +155,7 @@ void GroupNode::ReceiveMessages(const Handshake& handshake, rpc::Channel& channe
   }
 }
 
-void GroupNode::ServeCopy(rpc::Channel& channel) {
+void GroupNode::ServeCopy(const rpc::Frame& request, rpc::Channel& channel) {
   // One copy at a time, since all use the same directory for their files.
   const sys::MutexLock copying(copy_mutex_);
   // The receiver sends nothing more. So this is the end of the connection: either the receiver has
@@ -165,8 +165,8 @@ void GroupNode::ServeCopy(rpc::Channel& channel) {
   if (open == nullptr || is_witness()) return;
   // The receiver gets from the log what comes after the copy.
   open->member->KeepLogFrom(std::max<uint64_t>(open->member->status().applied.index, 1));
-  const Status sent = SendCopy(open->data->store(), options_.directory, options_.encryption.get(),
-                               channel, options_.pace);
+  const Status sent = SendCopy(request.body, open->data->store(), options_.directory,
+                               options_.encryption.get(), channel, options_.pace);
   {
     const sys::MutexLock lock(mutex_);
     log_is_kept_until_us_ = MonotonicUs() + kCatchUpUs;

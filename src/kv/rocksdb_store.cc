@@ -12,6 +12,7 @@
 #include "kv/internal/log_end.h"
 #include "kv/internal/log_inventory.h"
 #include "kv/internal/rocksdb_backup.h"
+#include "kv/internal/rocksdb_checkpoint.h"
 #include "kv/internal/rocksdb_iterator.h"
 #include "kv/internal/rocksdb_load.h"
 #include "kv/internal/rocksdb_options.h"
@@ -64,7 +65,7 @@ Status CompletionUnknown(const std::string& cause) {
       .Hint("The disk failed to store the log. Restart the server, then look at the data.");
 }
 
-class RocksStore final : public KvStore, public TableLoader, public Freezer {
+class RocksStore final : public KvStore, public TableLoader, public Freezer, public Checkpointer {
  public:
   RocksStore(RocksDbOptions options, TunedOptions tuned)
       : options_(std::move(options)), tuned_(std::move(tuned)) {}
@@ -92,6 +93,10 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer {
                    std::unordered_set<std::string>* done) override;
   Result<Backup> TakeBackup(const BackupRequest& request) override {
     return kv::TakeBackup(db_.get(), request, tuned_.cipher, options_.encryption.get());
+  }
+  Result<Checkpoint> MakeCheckpoint(const std::string& directory) override {
+    return kv::MakeCheckpoint(*db_, tuned_.cipher == nullptr ? nullptr : tuned_.cipher->ring(),
+                              directory);
   }
   std::unique_ptr<TableLoad> BeginLoad() override {
     return MakeTableLoad(db_.get(), handles_, options_.directory);
