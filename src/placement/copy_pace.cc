@@ -10,6 +10,8 @@ namespace {
 
 // A copy that never ended would leave its group with too few members.
 constexpr double kShareMin = 1.0 / 8;
+// Beside commits, a copy begins so, before it is known what it costs them.
+constexpr double kShareFirst = 1.0 / 4;
 constexpr double kShareStep = 1.0 / 8;
 constexpr double kSlowdownMax = 1.5;
 // Of the newest observation in the usual time of a commit.
@@ -33,6 +35,7 @@ void CopyPace::Observe(uint64_t commit_count, uint64_t commit_us) {
   }
   share_ = std::min(share_ + kShareStep, 1.0);
   if (has_copied || commit_count == 0) return;
+  share_ = kShareFirst;
   usual_commit_us_ += (usual_commit_us_ == 0 ? 1 : kNewestWeight) * (mean_us - usual_commit_us_);
 }
 

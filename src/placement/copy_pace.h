@@ -6,9 +6,9 @@
 
 namespace helios::placement {
 
-// How fast the copies of groups leave and reach one machine. The rate halves whenever commits take
-// much longer than they did without copying, down to an eighth of the limit. Then it rises again in
-// steps.
+// How fast the copies of groups leave and reach one machine. Beside commits the rate begins at a
+// quarter of the limit, and rises in steps. It halves whenever commits take much longer than they
+// did without copying, down to an eighth.
 //
 // Thread safety: all calls, from any thread.
 class CopyPace {

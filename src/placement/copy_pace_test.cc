@@ -25,6 +25,8 @@ TEST(CopyPace, CopiesYieldToSlowCommitsButGoOn) {
     pace.Observe(1, commit_us);
     return pace.bytes_per_second();
   };
+  EXPECT_EQ(pace.bytes_per_second(), kLimit / 4);
+  for (int i = 0; i < 5; ++i) EXPECT_LT(copy_beside(1'200), kLimit);
   EXPECT_EQ(copy_beside(1'200), kLimit);
   EXPECT_EQ(copy_beside(3'000), kLimit / 2);
   for (int i = 0; i < 20; ++i) copy_beside(3'000);
@@ -39,7 +41,7 @@ TEST(CopyPace, SlowCommitsWithoutCopyingBecomeTheUsual) {
   for (int i = 0; i < 100; ++i) pace.Observe(1, 5'000);
   pace.Take(1, 0);
   pace.Observe(1, 5'000);
-  EXPECT_EQ(pace.bytes_per_second(), kLimit);
+  EXPECT_GT(pace.bytes_per_second(), kLimit / 4);
 }
 
 }  // namespace
