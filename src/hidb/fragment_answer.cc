@@ -1,8 +1,10 @@
 #include "hidb/fragment_answer.h"
 
+#include <optional>
 #include <utility>
 
 #include "hidb/internal/chunk_codec.h"
+#include "hidb/internal/chunk_joiner.h"
 #include "hidb/partial_work.h"
 
 namespace helios::hidb {
@@ -20,7 +22,7 @@ class Answer final : public FragmentAnswer {
     messages::FilteredResultSet message;
     message.Swap(&first_);
     Chunk chunk;
-    if (status_.ok()) status_ = stream_->Next(&chunk);
+    if (status_.ok()) status_ = joiner_.has_value() ? joiner_->Next(&chunk) : stream_->Next(&chunk);
     if (!status_.ok()) {
       has_ended_ = true;
       EncodeError(status_, message.mutable_error());
@@ -37,9 +39,15 @@ class Answer final : public FragmentAnswer {
   Status Start(StorageService& storage) {
     if (fragment_->lists_rows()) HELIOS_TRY(ListRows(storage));
     HELIOS_TRY(stream_, storage.Scan(fragment_->request()));
-    if (stream_ != nullptr) return Status::Ok();
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("this server cannot carry out the steps of a scan");
+    if (stream_ == nullptr) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("this server cannot carry out the steps of a scan");
+    }
+    // Each further chunk of a search costs a wider search.
+    if (!fragment_->request().nearest.has_value()) {
+      joiner_.emplace(*stream_, /*is_read_whole=*/fragment_->request().steps != nullptr);
+    }
+    return Status::Ok();
   }
 
   // Reads the entries once more, for the keys alone: the scan itself gives no rows that its filter
@@ -93,6 +101,7 @@ class Answer final : public FragmentAnswer {
 
   const std::unique_ptr<ReceivedFragment> fragment_;
   std::unique_ptr<ScanStream> stream_;
+  std::optional<ChunkJoiner> joiner_;
   messages::FilteredResultSet first_;  // What goes along with the first rows.
   ChunkEncoder encoder_;
   bool has_ended_ = false;

@@ -4,25 +4,14 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string_view>
 #include <vector>
 
 #include "base/memory.h"
+#include "hidb/row_runs.h"
 #include "types/vector.h"
 
 namespace helios::router {
-
-// Rows of one chunk that follow each other.
-struct RowRun {
-  const Chunk* rows = nullptr;
-  size_t first = 0;
-  size_t count = 0;
-};
-
-// The first `column_count` columns of all runs, one run behind the other. Long strings are shared.
-// Requires: at least one row and at most kVectorRowsMax, and columns that lie alike in all chunks.
-Chunk JoinRuns(std::span<const RowRun> runs, size_t column_count);
 
 // A chunk that waits to be read, and the memory that it is counted by.
 struct HeldRows {
@@ -78,7 +67,7 @@ class RowMerger {
   std::vector<Source> sources_;
   std::vector<size_t> missing_;
   std::vector<Head> heads_;  // In the order of the merge; of all sources that have an input.
-  std::vector<RowRun> runs_;
+  std::vector<hidb::RowRun> runs_;
   size_t row_count_ = 0;
   // Inputs without further rows, which `runs_` point into.
   std::vector<std::unique_ptr<HeldRows>> finished_;

@@ -152,8 +152,9 @@ TEST(JoinRunsTest, StringsOutliveTheirChunks) {
   {
     const HeldRows left = Rows({"left"});
     const HeldRows right = Rows({"right one", "right two"});
-    const std::vector<RowRun> runs = {{&right.rows, 1, 1}, {&left.rows, 0, 1}, {&right.rows, 0, 1}};
-    joined = JoinRuns(runs, 2);
+    const std::vector<hidb::RowRun> runs = {
+        {&right.rows, 1, 1}, {&left.rows, 0, 1}, {&right.rows, 0, 1}};
+    joined = hidb::JoinRuns(runs, 2);
   }
   ASSERT_EQ(joined.row_count(), 3u);
   EXPECT_EQ(joined.column(1).View(0), "what belongs to right two");
@@ -169,8 +170,8 @@ TEST(JoinRunsTest, OneValueMayStandForAllRowsOfAChunk) {
   others.AddColumn(Vector({type_oid::kInt8}));
   others.column(0).Set<int64_t>(0, 7);
   others.SetRowCount(1);
-  const std::vector<RowRun> runs = {{&others, 0, 1}, {&same, 1, 3}};
-  const Chunk joined = JoinRuns(runs, 1);
+  const std::vector<hidb::RowRun> runs = {{&others, 0, 1}, {&same, 1, 3}};
+  const Chunk joined = hidb::JoinRuns(runs, 1);
   ASSERT_EQ(joined.row_count(), 4u);
   EXPECT_EQ(joined.column(0).At<int64_t>(0), 7);
   for (size_t row = 1; row < 4; ++row) EXPECT_TRUE(joined.column(0).IsNull(row));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "hidb/row_runs.h"
 #include "hidb/scan_steps.h"
 #include "router/gather.h"
 #include "router/gather_merge.h"
@@ -30,11 +31,11 @@ struct GroupKeys {
 
 // The rows that were found, in the order of the caller's keys. A row that the reader has written
 // may come from several groups: then that counts which `groups` names for its key.
-std::vector<RowRun> RowsInOrder(std::map<hidb::GroupId, GroupKeys>& parts,
-                                const std::vector<hidb::GroupId>& groups,
-                                std::vector<bool>* found) {
+std::vector<hidb::RowRun> RowsInOrder(std::map<hidb::GroupId, GroupKeys>& parts,
+                                      const std::vector<hidb::GroupId>& groups,
+                                      std::vector<bool>* found) {
   found->assign(groups.size(), false);
-  std::vector<RowRun> runs(groups.size());
+  std::vector<hidb::RowRun> runs(groups.size());
   for (auto& [group, part] : parts) {
     size_t row = 0;
     for (size_t i = 0; i < part.places.size(); ++i) {
@@ -115,10 +116,10 @@ Status Router::GetFromShards(const hidb::GetRequest& request, const hidb::ShardM
     HELIOS_TRY(hidb::StorageService* const service, ReachGroup(group));
     return service->Get(part.request, &part.rows, &part.found);
   }));
-  const std::vector<RowRun> runs = RowsInOrder(parts, groups, found);
+  const std::vector<hidb::RowRun> runs = RowsInOrder(parts, groups, found);
   // Without rows, any of the answers has the right columns.
-  *out =
-      runs.empty() ? std::move(parts.begin()->second.rows) : JoinRuns(runs, request.columns.size());
+  *out = runs.empty() ? std::move(parts.begin()->second.rows)
+                      : hidb::JoinRuns(runs, request.columns.size());
   return Status::Ok();
 }
 
