@@ -136,12 +136,16 @@ inline constexpr double kRepeatedJoinGrowthMin = 3;
 // --- tables in several data groups
 // With more groups of GROUP BY than this part of the rows, all rows travel instead.
 inline constexpr double kGroupPartMax = 0.5;
+// The part that is counted on where that number is a guess.
+inline constexpr double kGuessedGroupPartMax = 0.25;
 // What it costs to take rows to another server: to copy one, to find its receiver, to send a byte
 // and receive it, to make a call.
 inline constexpr double kPackRowCost = 1;
 inline constexpr double kSplitRowCost = 2;
 inline constexpr double kSentByteCost = 0.4;
 inline constexpr double kCallCost = 10'000;
+// Of a byte where joins are ordered. Keys of other joins leave out many of the rows counted there.
+inline constexpr double kOrderedSentByteCost = 0.1;
 // A scan of so many rows is cut into parts: each group gets some calls, and one for so many rows.
 inline constexpr double kSharedScanRowsMin = 50'000;
 inline constexpr double kSharedScanCalls = 4;

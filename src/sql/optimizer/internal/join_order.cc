@@ -70,6 +70,45 @@ double JoinOrder::JoinRows(double left, double right, uint64_t left_set, uint64_
   return std::max(left * right * estimator_.JoinSelectivity(conjuncts, left, right), 1.0);
 }
 
+double JoinOrder::TravelCost(uint64_t left, uint64_t right, JoinSite* joined) {
+  if (!travel_.is_needed()) return 0;
+  std::vector<JoinTravel::Equality> equalities;
+  for (const Edge& edge : edges_) {
+    if (edge.first_relation == 0 || (edge.relations & left) == 0 || (edge.relations & right) == 0) {
+      continue;
+    }
+    auto& [left_id, right_id] = equalities.emplace_back(edge.columns);
+    if ((edge.first_relation & left) == 0) std::swap(left_id, right_id);
+  }
+  const Entry& a = At(left);
+  const Entry& b = At(right);
+  return JoinTravel::CostOf({a.site, a.rows}, {b.site, b.rows}, equalities, joined);
+}
+
+JoinOrder::Edge JoinOrder::MakeEdge(ExprPtr conjunct) const {
+  Edge edge;
+  edge.is_equality = conjunct->kind == expr::ExprKind::kFunction &&
+                     expr::As<expr::FunctionExpr>(*conjunct).operator_name == "=";
+  const bool has_columns = edge.is_equality && conjunct->children.size() == 2 &&
+                           std::ranges::all_of(conjunct->children, [](const ExprPtr& one) {
+                             return one->kind == expr::ExprKind::kColumn;
+                           });
+  if (has_columns) {
+    edge.columns = {expr::As<expr::ColumnExpr>(*conjunct->children[0]).index,
+                    expr::As<expr::ColumnExpr>(*conjunct->children[1]).index};
+  }
+  IdSet used;
+  plan::CollectIds(*conjunct, context_.plan.subplans, &used);
+  for (size_t i = 0; i < leaves_.size(); ++i) {
+    for (uint32_t id : leaves_[i]->ids) {
+      if (used.contains(id)) edge.relations |= uint64_t{1} << i;
+      if (has_columns && id == edge.columns.first) edge.first_relation = uint64_t{1} << i;
+    }
+  }
+  edge.conjunct = std::move(conjunct);
+  return edge;
+}
+
 void JoinOrder::SearchAll(size_t count) {
   const uint64_t all = (uint64_t{1} << count) - 1;
   for (uint64_t set = 1; set <= all; ++set) {
@@ -86,9 +125,11 @@ void JoinOrder::SearchAll(size_t count) {
         const size_t key_count = CountKeys(left, right);
         if (!a.valid || !b.valid || (key_count > 0) != want_connected) continue;
         const double rows = JoinRows(a.rows, b.rows, left, right);
-        const double cost = a.cost + b.cost + CostOf(a.rows, b.rows, rows, key_count);
+        JoinSite site;
+        const double cost = a.cost + b.cost + CostOf(a.rows, b.rows, rows, key_count) +
+                            TravelCost(left, right, &site);
         if (best.valid && best.cost <= cost) continue;
-        best = {rows, cost, left, right, true};
+        best = {rows, cost, left, right, true, std::move(site)};
       }
       if (best.valid) break;  // Cross products only where nothing connects.
     }
@@ -110,9 +151,11 @@ void JoinOrder::SearchGreedy(size_t count) {
           const Entry& a = At(parts[i]);
           const Entry& b = At(parts[j]);
           const double rows = JoinRows(a.rows, b.rows, parts[i], parts[j]);
-          const double cost = CostOf(a.rows, b.rows, rows, key_count);
+          JoinSite site;
+          const double cost =
+              CostOf(a.rows, b.rows, rows, key_count) + TravelCost(parts[i], parts[j], &site);
           if (best.valid && best.cost <= cost) continue;
-          best = {rows, cost, parts[i], parts[j], true};
+          best = {rows, cost, parts[i], parts[j], true, std::move(site)};
           first = i;
           second = j;
         }
@@ -275,22 +318,10 @@ void JoinOrder::Visit(NodePtr& node) {
     node = BuildChain(std::move(conjuncts));
     return;
   }
-  for (ExprPtr& conjunct : conjuncts) {
-    IdSet used;
-    plan::CollectIds(*conjunct, context_.plan.subplans, &used);
-    Edge edge;
-    for (size_t i = 0; i < count; ++i) {
-      for (uint32_t id : leaves_[i]->ids) {
-        if (used.contains(id)) edge.relations |= uint64_t{1} << i;
-      }
-    }
-    edge.is_equality = conjunct->kind == expr::ExprKind::kFunction &&
-                       expr::As<expr::FunctionExpr>(*conjunct).operator_name == "=";
-    edge.conjunct = std::move(conjunct);
-    edges_.push_back(std::move(edge));
-  }
+  for (ExprPtr& conjunct : conjuncts) edges_.push_back(MakeEdge(std::move(conjunct)));
   for (size_t i = 0; i < count; ++i) {
-    At(uint64_t{1} << i) = {leaves_[i]->estimated_rows, 0, 0, 0, true};
+    Entry& leaf = At(uint64_t{1} << i) = {.rows = leaves_[i]->estimated_rows, .valid = true};
+    if (travel_.is_needed()) leaf.site = travel_.SiteOf(*leaves_[i]);
   }
   if (count <=
       static_cast<size_t>(std::clamp(context_.planner.settings.join_collapse_limit, 1, 12))) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sql/optimizer/internal/estimate.h"
+#include "sql/optimizer/internal/join_travel.h"
 #include "sql/optimizer/optimizer.h"
 #include "sql/plan/node.h"
 #include "sql/plan/walk.h"
@@ -15,7 +16,7 @@ namespace helios::sql::optimizer {
 class JoinOrder {
  public:
   JoinOrder(PassContext& context, Estimator& estimator)
-      : context_(context), estimator_(estimator) {}
+      : context_(context), estimator_(estimator), travel_(context) {}
   // Reorders below `node`. Requires: estimates of the tree are filled.
   void Visit(plan::NodePtr& node);
 
@@ -24,12 +25,16 @@ class JoinOrder {
     expr::ExprPtr conjunct;
     uint64_t relations = 0;  // Bits of the relations that it uses.
     bool is_equality = false;
+    // Of an equality of two columns: their ids, and the bit of the first one's relation.
+    JoinTravel::Equality columns;
+    uint64_t first_relation = 0;
   };
   struct Entry {
     double rows = 0;
     double cost = 0;
     uint64_t left = 0, right = 0;  // 0: a single relation.
     bool valid = false;
+    JoinSite site;
   };
 
   bool Flatten(plan::NodePtr& node, std::vector<plan::NodePtr>* leaves,
@@ -39,6 +44,9 @@ class JoinOrder {
   // Equalities between the sets, which a hash join can use. Without one, each pair of rows is
   // looked at.
   size_t CountKeys(uint64_t left, uint64_t right) const;
+  // What it costs to bring the rows of both sets together.
+  double TravelCost(uint64_t left, uint64_t right, JoinSite* joined);
+  Edge MakeEdge(expr::ExprPtr conjunct) const;
   void SearchAll(size_t count);
   void SearchGreedy(size_t count);
   plan::NodePtr Build(uint64_t set);
@@ -49,6 +57,7 @@ class JoinOrder {
 
   PassContext& context_;
   Estimator& estimator_;
+  const JoinTravel travel_;
   std::vector<plan::NodePtr> leaves_;
   std::vector<Edge> edges_;
   std::unordered_map<uint64_t, Entry> table_;

@@ -59,7 +59,8 @@ Status Optimize(PassContext& context) {
     each_tree([&](plan::NodePtr& tree) { ShareSums(tree, context); });
     FlattenTrees(context, estimator);
     ShareEqualInputs(context, estimator);
-    each_tree([&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
+    JoinOrder join_order(context, estimator);
+    each_tree([&](plan::NodePtr& tree) { join_order.Visit(tree); });
     each_tree([&](plan::NodePtr& tree) { GroupBelowJoins(*tree, context, estimator); });
     EstimateTrees(plan, estimator);
     AccessPaths paths(context, estimator);
@@ -86,7 +87,8 @@ Status OptimizeEstimate(PassContext& context) {
   Estimator estimator(context);
   SimplifyTrees(context);
   FlattenTrees(context, estimator);
-  ForEachTree(plan, [&](plan::NodePtr& tree) { JoinOrder(context, estimator).Visit(tree); });
+  JoinOrder join_order(context, estimator);
+  ForEachTree(plan, [&](plan::NodePtr& tree) { join_order.Visit(tree); });
   EstimateTrees(plan, estimator);
   HELIOS_TRY(PutLargeTableFirst(context));
   ForEachTree(plan, [&](plan::NodePtr& tree) { DropBarriers(tree); });

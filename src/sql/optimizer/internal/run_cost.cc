@@ -9,11 +9,6 @@
 namespace helios::sql::optimizer {
 namespace {
 
-double BytesOf(SqlType type, PhysicalType physical) {
-  if (physical != PhysicalType::kVarlen) return static_cast<double>(PhysicalWidth(physical));
-  return type.oid == type_oid::kNumeric ? kNumericBytes : kStringBytes;
-}
-
 double KeptPart(const plan::ScanNode& scan, const plan::ScanNode::JoinKeys& keys,
                 Estimator& estimator) {
   const auto& join = static_cast<const plan::JoinNode&>(*keys.join);
@@ -32,6 +27,11 @@ double KeptPart(const plan::ScanNode& scan, const plan::ScanNode::JoinKeys& keys
 
 }  // namespace
 
+double SentBytesOf(SqlType type, PhysicalType physical) {
+  if (physical != PhysicalType::kVarlen) return static_cast<double>(PhysicalWidth(physical));
+  return type.oid == type_oid::kNumeric ? kNumericBytes : kStringBytes;
+}
+
 Flow FlowOf(const plan::Node& node, const Used& used, std::map<const plan::Node*, double> below,
             Estimator& estimator) {
   Flow flow{.row_count = node.estimated_rows, .kept_parts = std::move(below)};
@@ -46,9 +46,15 @@ Flow FlowOf(const plan::Node& node, const Used& used, std::map<const plan::Node*
   for (const auto& [join, part] : flow.kept_parts) flow.row_count *= part;
   flow.row_count = std::max(flow.row_count, 1.0);
   for (size_t i = 0; i < node.physicals.size(); ++i) {
-    if (used[i]) flow.row_bytes += BytesOf(node.types[i], node.physicals[i]);
+    if (used[i]) flow.row_bytes += SentBytesOf(node.types[i], node.physicals[i]);
   }
   return flow;
+}
+
+double RunCost::TotalBelowRun() const {
+  double total = total_;
+  for (const auto& [join, saving] : savings_) total += saving.on_server;
+  return total;
 }
 
 void RunCost::AddForRows(const Flow& rows, double for_each) {

@@ -19,6 +19,9 @@ struct Flow {
   double byte_count() const { return row_count * row_bytes; }
 };
 
+// Of a value that goes to another server.
+double SentBytesOf(SqlType type, PhysicalType physical);
+
 // `below` has the kept parts of all children.
 Flow FlowOf(const plan::Node& node, const Used& used, std::map<const plan::Node*, double> below,
             Estimator& estimator);
@@ -28,6 +31,8 @@ Flow FlowOf(const plan::Node& node, const Used& used, std::map<const plan::Node*
 class RunCost {
  public:
   double total() const { return total_; }
+  // With what there is to pay if the joins above run in data groups too.
+  double TotalBelowRun() const;
 
   void AddFixed(double amount) { total_ += amount; }
   void AddForRows(const Flow& rows, double for_each);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "hidb/shards.h"
+#include "sql/optimizer/internal/column_origin.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/gather.h"
 #include "sql/optimizer/internal/passes.h"
@@ -66,7 +67,7 @@ double CountCalls(const plan::ScanNode& scan, double table_rows) {
 
 // The cheapest ones, each with another spread.
 std::vector<RunWayPtr> KeepBest(std::vector<RunWay> ways) {
-  std::ranges::stable_sort(ways, {}, [](const RunWay& way) { return way.cost.total(); });
+  std::ranges::stable_sort(ways, {}, [](const RunWay& way) { return way.cost.TotalBelowRun(); });
   std::vector<RunWayPtr> best;
   for (RunWay& way : ways) {
     const auto is_alike = [&way](const RunWayPtr& other) { return other->spread == way.spread; };
@@ -74,6 +75,14 @@ std::vector<RunWayPtr> KeepBest(std::vector<RunWay> ways) {
     best.push_back(std::make_shared<const RunWay>(std::move(way)));
   }
   return best;
+}
+
+// Whether the number of its groups is a guess: no statistics tell of a computed value.
+bool HasComputedGroup(const plan::AggregateNode& aggregate) {
+  for (uint32_t i = 0; i < aggregate.groups.size(); ++i) {
+    if (!OriginOf(aggregate, i).has_value()) return true;
+  }
+  return false;
 }
 
 // Of a run whose groups give these rows.
@@ -209,11 +218,15 @@ RunCost RunPlanner::CostOfScan(const plan::ScanNode& scan, const Flow& flow) {
   cost.AddForRows(flow, kOutputCost);
   for (const plan::ScanNode::JoinKeys& keys : scan.join_keys) {
     const double key_count = keys.join->children[1]->estimated_rows;
+    double hashed_part = 1;
     if (keys.expects_lookup) {
       cost.AddSaving(keys.join, ScanCost(estimator_.TableRows(scan)));
-    } else if (keys.drops_rows && ReadsDataGroups(scan, context_)) {
-      cost.AddForSentKeys(keys.join,
-                          key_count * kSentKeyCost + scan.estimated_rows * kHashedRowCost);
+      // The nearer the keys come to their limit, the likelier the scan reads all rows after all.
+      hashed_part = std::min(1.0, key_count / static_cast<double>(keys.lookup_keys_max + 1));
+    }
+    if ((keys.drops_rows || keys.expects_lookup) && ReadsDataGroups(scan, context_)) {
+      cost.AddForSentKeys(
+          keys.join, key_count * kSentKeyCost + hashed_part * scan.estimated_rows * kHashedRowCost);
     }
   }
   return cost;
@@ -273,6 +286,10 @@ void RunPlanner::ChooseRun(const plan::Node& node, Choice* choice) const {
     // One row from each group is always right: far more rows may come than were estimated.
     if (is_aggregate && static_cast<const plan::AggregateNode&>(node).groups.empty()) {
       partial.row_count = 0;
+    }
+    // A partial aggregate in vain costs less than all rows sent in vain.
+    if (is_aggregate && HasComputedGroup(static_cast<const plan::AggregateNode&>(node))) {
+      partial.row_count = std::min(partial.row_count, input.flow.row_count * kGuessedGroupPartMax);
     }
     RunCost cost = CostOfGathering(*way, partial);
     if (is_aggregate) {
