@@ -318,6 +318,9 @@ Status Node::Recover() {
       },
       group_clock_.get());
   snapshots_ = std::make_unique<txn::SnapshotRegistry>(*oracle_);
+  // Snapshots outlive the leader of a data group. Memory knows nothing of the commits since.
+  row_cache_->Clear(bound);
+  validator_->ForgetUpTo(bound);
   if (options_.is_follower) {
     // The store may have newer versions than readers are shown yet: what they find is not the
     // newest until they read behind all of that.

@@ -42,6 +42,11 @@ bool CommitValidator::IsRefused(const hidb::CommitRequest& request, const Commit
          });
 }
 
+void CommitValidator::ForgetUpTo(Timestamp timestamp) {
+  const sys::MutexLock lock(mutex_);
+  forgotten_ = std::max(forgotten_, timestamp);
+}
+
 void CommitValidator::ForgetOld(Timestamp oldest) {
   while (!commits_.empty() && commits_.front().timestamp <= oldest) ForgetOldest();
 }

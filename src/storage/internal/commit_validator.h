@@ -36,6 +36,9 @@ class CommitValidator {
   explicit CommitValidator(std::function<Timestamp()> oldest_snapshot)
       : oldest_snapshot_(std::move(oldest_snapshot)) {}
 
+  // Commits up to `timestamp` were validated elsewhere. So older snapshots are refused.
+  void ForgetUpTo(Timestamp timestamp);
+
   // Validates a commit and begins its timestamp, in one step. So the order of validation is the
   // order of timestamps, and a snapshot with a commit has all that were validated before it.
   // Refuses with 40001.
@@ -80,7 +83,7 @@ class CommitValidator {
   std::deque<Commit> commits_ HELIOS_GUARDED_BY(mutex_);
   size_t key_bytes_ HELIOS_GUARDED_BY(mutex_) = 0;                   // Of all of them.
   std::map<uint64_t, Prepared> prepared_ HELIOS_GUARDED_BY(mutex_);  // By transaction.
-  // The newest commit that was forgotten for its memory.
+  // The newest commit that was forgotten for its memory, or never known.
   Timestamp forgotten_ HELIOS_GUARDED_BY(mutex_) = 0;
 };
 
