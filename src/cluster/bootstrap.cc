@@ -7,13 +7,15 @@
 
 #include "cluster/cluster_file.h"
 #include "cluster/timing.h"
+#include "rpc/backoff.h"
 #include "sys/log.h"
 
 namespace helios::cluster {
 namespace {
 
 constexpr int64_t kAskTimeoutUs = 2 * sys::kMicrosPerSecond;
-constexpr int64_t kPauseUs = sys::kMicrosPerSecond / 10;
+constexpr int64_t kPauseUs = sys::kMicrosPerSecond / 20;
+constexpr int64_t kAskPauseUsMax = 3 * sys::kMicrosPerSecond;
 
 Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 
@@ -99,34 +101,42 @@ void Bootstrap::LogMissing(const std::string& address, const Status& reason) {
 Result<Membership> Bootstrap::Run(const std::atomic<bool>& stop) {
   sys::Log(sys::LogLevel::kInfo, "waiting for all members of the new group",
            {{"members", fmt::format("{}", fmt::join(own_.members, ","))}});
-  while (!stop.load()) {
+  for (int64_t ask_us = 0; !stop.load(); Pause(kPauseUs)) {
     {
       const sys::MutexLock lock(mutex_);
       if (!membership_.group.empty()) return membership_;
     }
-    HELIOS_TRY(const std::vector<BootstrapView> others, AskAll());
-    if (others.size() + 1 == own_.members.size()) {
-      if (std::ranges::count_if(others, &BootstrapView::has_data) + (own_.has_data ? 1 : 0) > 1) {
-        return ConfigError()
-            .Message("more than one server of the new group has data")
-            .Hint("Keep the directory whose data the group shall have, and empty the others.");
-      }
-      if (IsFounder(others)) return FoundGroup(others);
-      const bool is_late = std::ranges::any_of(others, [](const BootstrapView& view) {
-        return !view.group.empty() && view.log_end > 0;
-      });
-      if (is_late) {
-        return ConfigError()
-            .Message("the group is there already, and {} has an empty data directory", own_.self)
-            .Hint("Have it join as a new member: --group-join with the address of another one.");
-      }
-    }
-    Pause(kPauseUs);
+    const int64_t begun_us = MonotonicUs();
+    if (begun_us < ask_us) continue;
+    HELIOS_TRY(std::optional<Membership> founded, TryToFound());
+    if (founded.has_value()) return *std::move(founded);
+    ask_us = DeadlineAfter(rpc::BackoffUs(MonotonicUs() - begun_us, kAskPauseUsMax));
   }
   return Error(ErrorCode::kAdminShutdown).Message("the server was told to stop");
 }
 
-Result<Membership> Bootstrap::FoundGroup(const std::vector<BootstrapView>& others) {
+Result<std::optional<Membership>> Bootstrap::TryToFound() {
+  HELIOS_TRY(const std::vector<BootstrapView> others, AskAll());
+  if (others.size() + 1 != own_.members.size()) return std::optional<Membership>();
+  // Those whom it has told already may have begun, and look as if they had data.
+  if (!drawn_name_.empty()) return TellAll(others);
+  if (std::ranges::count_if(others, &BootstrapView::has_data) + (own_.has_data ? 1 : 0) > 1) {
+    return ConfigError()
+        .Message("more than one server of the new group has data")
+        .Hint("Keep the directory whose data the group shall have, and empty the others.");
+  }
+  if (IsFounder(others)) return FoundGroup(others);
+  const bool is_late = std::ranges::any_of(
+      others, [](const BootstrapView& view) { return !view.group.empty() && view.log_end > 0; });
+  // The founder may have told this server while it asked the others.
+  const sys::MutexLock lock(mutex_);
+  if (!is_late || !membership_.group.empty()) return std::optional<Membership>();
+  return ConfigError()
+      .Message("the group is there already, and {} has an empty data directory", own_.self)
+      .Hint("Have it join as a new member: --group-join with the address of another one.");
+}
+
+Result<std::optional<Membership>> Bootstrap::FoundGroup(const std::vector<BootstrapView>& others) {
   std::string group;
   for (const BootstrapView& view : others) {
     if (view.group.empty()) continue;
@@ -137,16 +147,28 @@ Result<Membership> Bootstrap::FoundGroup(const std::vector<BootstrapView>& other
     }
     group = view.group;  // This server was interrupted when it founded the group.
   }
-  if (group.empty()) group = NameOfData(directory_);
-  for (const BootstrapView& view : others) {
+  drawn_name_ = group.empty() ? NameOfData(directory_) : group;
+  return TellAll(others);
+}
+
+Result<std::optional<Membership>> Bootstrap::TellAll(const std::vector<BootstrapView>& others) {
+  const auto tell = [&](const std::string& address) -> Status {
     const int64_t deadline_us = DeadlineAfter(kAskTimeoutUs);
-    HELIOS_TRY(const auto channel, rpc::Channel::Connect(view.self, tls_, deadline_us));
-    HELIOS_TRY(Ask(*channel, FrameKind::kBootstrapped,
-                   MembershipFor(group, view.self, own_.has_data).Encode(), deadline_us));
+    HELIOS_TRY(const auto channel, rpc::Channel::Connect(address, tls_, deadline_us));
+    return Ask(*channel, FrameKind::kBootstrapped,
+               MembershipFor(drawn_name_, address, own_.has_data).Encode(), deadline_us)
+        .status();
+  };
+  for (const BootstrapView& view : others) {
+    const Status told = tell(view.self);
+    if (told.Is(ErrorCode::kConfigFileError)) return told;
+    if (told.ok()) continue;
+    LogMissing(view.self, told);
+    return std::optional<Membership>();
   }
-  Membership membership = MembershipFor(group, own_.self, own_.has_data);
+  Membership membership = MembershipFor(drawn_name_, own_.self, own_.has_data);
   HELIOS_TRY(membership.Store(directory_));
-  return membership;
+  return std::optional(std::move(membership));
 }
 
 void Bootstrap::Serve(const rpc::Frame& question, rpc::Channel& channel) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,13 +48,18 @@ class Bootstrap {
   Result<std::vector<BootstrapView>> AskAll();
   // Logs which server the group waits for, and why, once for each reason.
   void LogMissing(const std::string& address, const Status& reason);
-  Result<Membership> FoundGroup(const std::vector<BootstrapView>& others);
+  // None: this server is not the founder, or another one has not answered.
+  Result<std::optional<Membership>> TryToFound();
+  Result<std::optional<Membership>> FoundGroup(const std::vector<BootstrapView>& others);
+  Result<std::optional<Membership>> TellAll(const std::vector<BootstrapView>& others);
   Membership MembershipFor(std::string_view group, std::string_view self, bool has_data) const;
 
   const BootstrapView own_;
   const std::string directory_;
   const sys::TlsContext* const tls_;
   std::string missing_;  // What LogMissing has logged last. Of the thread in Run.
+  // The same in each attempt: a server that has not answered one may still take its name.
+  std::string drawn_name_;
   sys::Mutex mutex_;
   // Names no group until this server belongs to one.
   Membership membership_ HELIOS_GUARDED_BY(mutex_);

@@ -14,9 +14,9 @@
 #include "cluster/timing.h"
 #include "hidb/remote_storage.h"
 #include "rpc/acceptor.h"
+#include "rpc/testing/free_address.h"
 #include "storage/node.h"
 #include "sys/clock.h"
-#include "sys/net.h"
 #include "sys/thread.h"
 
 namespace helios::cluster {
@@ -26,14 +26,9 @@ constexpr hidb::SpaceId kTable = 20'000;
 
 int64_t Soon() { return DeadlineAfter(20 * sys::kMicrosPerSecond); }
 
-std::string FreeAddress() {
-  auto sockets = sys::ListenTcp("127.0.0.1", 0);
-  return "127.0.0.1:" + std::to_string(sockets.value().front().port());
-}
-
 class StorageDoorTest : public testing::Test {
  protected:
-  StorageDoorTest() : address_(FreeAddress()) {
+  StorageDoorTest() : address_(rpc::FreeAddress()) {
     // As every server does: connections may end while somebody writes.
     std::signal(SIGPIPE, SIG_IGN);
     storage::NodeOptions options;
