@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "rpc/backoff.h"
 #include "sys/clock.h"
 #include "sys/log.h"
 
@@ -15,7 +16,8 @@ constexpr size_t kSentAtOnceBytesMax = 64 << 10;
 constexpr size_t kWrittenBytesMin = 256 << 10;
 constexpr int64_t kConnectTimeoutUs = sys::kMicrosPerSecond;
 constexpr int64_t kWriteTimeoutUs = 10 * sys::kMicrosPerSecond;
-constexpr std::chrono::milliseconds kPause(100);
+// A member that is back waits so long at most for its leader.
+constexpr int64_t kPauseUsMax = sys::kMicrosPerSecond;
 
 int64_t After(int64_t us) { return sys::SystemClock().MonotonicMicros() + us; }
 
@@ -83,7 +85,9 @@ void Link::Run() {
     if (channel_ != nullptr && channel_->HasInput()) Close();
     if (channel_ == nullptr) {
       output.bytes.clear();
+      const int64_t begun_us = After(0);
       if (const Status status = Connect(); !status.ok()) {
+        const std::chrono::microseconds pause(BackoffUs(After(0) - begun_us, kPauseUsMax));
         // Once is no news: it may be starting, or tell what has changed.
         if (++failure_count > 1 && status.info().message != last_problem) {
           sys::Log(sys::LogLevel::kWarning, "another member cannot be reached",
@@ -91,7 +95,7 @@ void Link::Run() {
           last_problem = status.info().message;
         }
         std::unique_lock lock(mutex_);
-        (void)changed_.wait_for(lock, kPause, [this] { return is_stopping_; });
+        (void)changed_.wait_for(lock, pause, [this] { return is_stopping_; });
         continue;
       }
       last_problem.clear();

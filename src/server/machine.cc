@@ -14,6 +14,7 @@
 #include "cluster/timing.h"
 #include "placement/codec.h"
 #include "rpc/acceptor.h"
+#include "rpc/backoff.h"
 #include "server/cluster_config.h"
 #include "server/machine_copy.h"
 #include "server/version.h"
@@ -29,6 +30,7 @@ namespace helios::server {
 namespace {
 
 constexpr int64_t kReportIntervalUs = sys::kMicrosPerSecond / 4;
+constexpr int64_t kRetryPauseUsMax = 2 * sys::kMicrosPerSecond;
 constexpr int64_t kStopPauseUs = sys::kMicrosPerSecond / 100;
 
 // The file MACHINE. It has the form of the file CLUSTER, with group 0 for none.
@@ -98,6 +100,7 @@ class RunningMachine final : public Machine {
   void Run() {
     std::string last_problem;
     while (!is_stopping_) {
+      const int64_t begun_us = cluster::MonotonicUs();
       const Status status = Exchange();
       if (status.Is(ErrorCode::kConfigFileError)) {
         callbacks_.fail(status);
@@ -107,7 +110,9 @@ class RunningMachine final : public Machine {
       if (std::exchange(last_problem, problem) != problem && !status.ok()) {
         sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", problem}});
       }
-      cluster::Pause(kReportIntervalUs);
+      const int64_t backoff_us =
+          status.ok() ? 0 : rpc::BackoffUs(cluster::MonotonicUs() - begun_us, kRetryPauseUsMax);
+      cluster::Pause(std::max(kReportIntervalUs, backoff_us));
     }
     // The coordinator is to send no leads here meanwhile.
     if (last_problem.empty()) static_cast<void>(coordinator_->Report(MakeReport()).ok());
