@@ -44,6 +44,7 @@ struct ServerConfig {
   PortSetting pg = {true, 5432};
   PortSetting mysql;
   bool mysql_local_infile = false;  // Whether LOAD DATA LOCAL is allowed.
+  PortSetting tds;                  // SQL Server's protocol.
   PortSetting http = {true, 8080};
   PortSetting hidb;  // Says which of the group's members this server is; closed: nothing is said.
   std::vector<std::string> group_members;  // Addresses; empty: this server is alone.
