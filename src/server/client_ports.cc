@@ -71,6 +71,13 @@ Status ClientPorts::OpenUnixSockets(const ServerConfig& config) {
   return Status::Ok();
 }
 
+Status ClientPorts::Port::Open(const ServerConfig& config, PortSetting setting,
+                               std::string_view option) {
+  HELIOS_TRY(sockets, OpenPort(config, setting, option, &host));
+  if (!sockets.empty()) number = sockets.front().port();
+  return Status::Ok();
+}
+
 Status ClientPorts::Open(const ServerConfig& config) {
   HELIOS_TRY(pg_sockets_, OpenPort(config, config.pg, "--pg-port", &pg_host_));
   auto mysql = OpenPort(config, config.mysql, "--mysql-port", &mysql_host_);
@@ -85,6 +92,9 @@ Status ClientPorts::Open(const ServerConfig& config) {
   }
   if (!pg_sockets_.empty()) pg_port_ = pg_sockets_.front().port();
   if (!mysql_sockets_.empty()) mysql_port_ = mysql_sockets_.front().port();
+  HELIOS_TRY(tds_port_.Open(config, config.tds, "--tds-port"));
+  HELIOS_TRY(db2_port_.Open(config, config.db2, "--db2-port"));
+  HELIOS_TRY(any_port_.Open(config, config.any, "--any-port"));
   return OpenUnixSockets(config);
 }
 
@@ -130,9 +140,13 @@ void ClientPorts::StopListening() {
 
 std::string ClientPorts::Numbers() const {
   std::string numbers;
-  if (pg_port_ != 0) numbers += fmt::format("\"pg\": {}", pg_port_);
-  if (mysql_port_ != 0) {
-    numbers += fmt::format("{}\"mysql\": {}", numbers.empty() ? "" : ", ", mysql_port_);
+  const std::pair<std::string_view, uint16_t> ports[] = {{"pg", pg_port_},
+                                                         {"mysql", mysql_port_},
+                                                         {"tds", tds_port_.number},
+                                                         {"db2", db2_port_.number},
+                                                         {"any", any_port_.number}};
+  for (const auto& [name, port] : ports) {
+    if (port != 0) numbers += fmt::format("{}\"{}\": {}", numbers.empty() ? "" : ", ", name, port);
   }
   return numbers;
 }

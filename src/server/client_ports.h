@@ -56,6 +56,15 @@ class ClientPorts {
   std::string Examples() const;
 
  private:
+  // A TCP port that is closed unless the configuration names it.
+  struct Port {
+    std::vector<sys::ListeningSocket> sockets;  // Until Listen.
+    uint16_t number = 0;                        // 0: closed.
+    std::string host;                           // The first address that is served.
+
+    Status Open(const ServerConfig& config, PortSetting setting, std::string_view option);
+  };
+
   // Beside the TCP ports of the protocols, as far as the configuration wants them.
   Status OpenUnixSockets(const ServerConfig& config);
   Status OpenUnixSocket(const ServerConfig& config, const std::string& path,
@@ -64,6 +73,7 @@ class ClientPorts {
   std::vector<sys::ListeningSocket> pg_sockets_, mysql_sockets_;  // Until Listen.
   uint16_t pg_port_ = 0, mysql_port_ = 0;
   std::string pg_host_, mysql_host_;  // The first addresses that are served.
+  Port tds_port_, db2_port_, any_port_;
   std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;

@@ -34,11 +34,11 @@ Status CheckStorageRole(ServerConfig* config) {
   }
   const auto pg = config->given.find("ports.pg");
   const bool wants_pg = pg != config->given.end() && config->pg.is_open;
-  if (wants_pg || config->mysql.is_open) {
+  if (wants_pg || !OtherSqlPortOption(*config).empty()) {
     return Invalid()
         .Message("a server with the role storage serves no SQL")
         .Hint("Leave {} out. Clients connect to the servers of --cluster.",
-              wants_pg ? "--pg-port" : "--mysql-port");
+              wants_pg ? "--pg-port" : OtherSqlPortOption(*config));
   }
   for (const auto& [key, text] : config->given) {
     const auto begins = [&key = key](std::string_view name) { return key.starts_with(name); };

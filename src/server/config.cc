@@ -50,7 +50,13 @@ Result<PortSetting> ParsePort(std::string_view text, uint16_t usual = 0) {
   return PortSetting{true, static_cast<uint16_t>(*number)};
 }
 
-constexpr uint16_t kMySqlPort = 3306;
+constexpr uint16_t kMySqlPort = 3306, kTdsPort = 1433, kDb2Port = 50000;
+
+template <PortSetting ServerConfig::*Field, uint16_t Usual = 0>
+Status SetPort(std::string_view text, ServerConfig* config) {
+  HELIOS_TRY(config->*Field, ParsePort(text, Usual));
+  return Status::Ok();
+}
 
 // A port of a protocol that this version does not speak.
 Status RefusePort(std::string_view text, std::string_view protocol) {
@@ -148,35 +154,29 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
       {"ports.pg", "--pg-port", "PORT",
        "PostgreSQL protocol: 0 for any free port, off for none "
        "(default 5432)",
-       [](Text text, ServerConfig* c) {
-         HELIOS_TRY(c->pg, ParsePort(text));
-         return Status::Ok();
-       }},
+       SetPort<&ServerConfig::pg>},
       {"ports.http", "--http-port", "PORT",
        "HTTP: metrics, health, and clients of Snowflake, Databricks and Pinecone (default 8080)",
-       [](Text text, ServerConfig* c) {
-         HELIOS_TRY(c->http, ParsePort(text));
-         return Status::Ok();
-       }},
+       SetPort<&ServerConfig::http>},
       {"ports.mysql", "--mysql-port", "PORT",
        "MySQL protocol: 0 for any free port, off for none (default 3306 beside the default "
        "--pg-port, else off)",
-       [](Text text, ServerConfig* c) {
-         HELIOS_TRY(c->mysql, ParsePort(text, kMySqlPort));
-         return Status::Ok();
-       }},
-      {"ports.sqlserver", "--sqlserver-port", "PORT", "SQL Server protocol: only off",
-       [](Text text, ServerConfig*) { return RefusePort(text, "SQL Server"); }},
+       SetPort<&ServerConfig::mysql, kMySqlPort>},
+      {"ports.tds", "--tds-port", "PORT", "TDS, for SQL Server's clients: on is 1433 (default off)",
+       SetPort<&ServerConfig::tds, kTdsPort>},
+      {"ports.sqlserver", "--sqlserver-port", "PORT", "Another name of --tds-port",
+       SetPort<&ServerConfig::tds, kTdsPort>},
       {"ports.oracle", "--oracle-port", "PORT", "Oracle protocol: only off",
        [](Text text, ServerConfig*) { return RefusePort(text, "Oracle"); }},
-      {"ports.db2", "--db2-port", "PORT", "DB2 protocol: only off",
-       [](Text text, ServerConfig*) { return RefusePort(text, "DB2"); }},
+      {"ports.db2", "--db2-port", "PORT",
+       "DRDA, for open clients of DB2: on is 50000 (default off)",
+       SetPort<&ServerConfig::db2, kDb2Port>},
+      {"ports.any", "--any-port", "PORT",
+       "One port for the clients of all protocols but MySQL's (default off)",
+       SetPort<&ServerConfig::any>},
       {"ports.hidb", "--hidb-port", "PORT",
        "Between servers of a group: the port of this one's address in --group-members",
-       [](Text text, ServerConfig* c) {
-         HELIOS_TRY(c->hidb, ParsePort(text));
-         return Status::Ok();
-       }},
+       SetPort<&ServerConfig::hidb>},
       {"group.members", "--group-members", "LIST",
        "Addresses (host:port) of the servers that hold the same data, this one included",
        [](Text text, ServerConfig* c) {
@@ -535,6 +535,13 @@ Status CheckGroup(const ServerConfig& config) {
 
 }  // namespace
 
+std::string_view OtherSqlPortOption(const ServerConfig& config) {
+  if (config.mysql.is_open) return "--mysql-port";
+  if (config.tds.is_open) return "--tds-port";
+  if (config.db2.is_open) return "--db2-port";
+  return config.any.is_open ? "--any-port" : "";
+}
+
 Status FinishConfig(ServerConfig* config) {
   if (config->memory_limit_bytes == 0) {
     config->memory_limit_bytes = sys::MachineMemoryBytes() / 100 * 60;
@@ -559,7 +566,8 @@ Status FinishConfig(ServerConfig* config) {
   if (!config->given.contains("socket_dir") && config->pg.is_open && config->pg.port != 0) {
     config->usual_socket_dirs = UsualSocketDirs();
   }
-  const bool has_port = config->pg.is_open || config->mysql.is_open || config->http.is_open;
+  const bool has_port =
+      config->pg.is_open || config->http.is_open || !OtherSqlPortOption(*config).empty();
   if (!has_port && HasClients(*config)) {
     return Invalid().Message("every port is off: nobody could connect");
   }

@@ -45,6 +45,8 @@ struct ServerConfig {
   PortSetting mysql;
   bool mysql_local_infile = false;  // Whether LOAD DATA LOCAL is allowed.
   PortSetting tds;                  // SQL Server's protocol.
+  PortSetting db2;
+  PortSetting any;  // For each protocol whose client speaks first.
   PortSetting http = {true, 8080};
   PortSetting hidb;  // Says which of the group's members this server is; closed: nothing is said.
   std::vector<std::string> group_members;  // Addresses; empty: this server is alone.
@@ -116,6 +118,9 @@ Result<ServerConfig> MakeConfig(const SettingTexts& options);
 Status ApplyToml(std::string_view text, std::string_view file_name, ServerConfig* config);
 // Checks what concerns more than one setting, and fills in what depends on the machine.
 Status FinishConfig(ServerConfig* config);
+
+// The option of an open port for SQL other than PostgreSQL's; empty: there is none.
+std::string_view OtherSqlPortOption(const ServerConfig& config);
 
 // "a, b": the parts between commas, without blanks around them.
 std::vector<std::string> SplitList(std::string_view text);

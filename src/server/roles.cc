@@ -76,11 +76,11 @@ Status CheckComputeRole(const ServerConfig& config) {
 
 Status CheckMetadataRole(ServerConfig* config) {
   const bool wants_pg = config->given.contains("ports.pg") && config->pg.is_open;
-  if (wants_pg || config->mysql.is_open) {
+  if (wants_pg || !OtherSqlPortOption(*config).empty()) {
     return Invalid()
         .Message("a server with the role metadata serves no SQL")
         .Hint("Leave {} out. Clients connect to servers with --roles compute.",
-              wants_pg ? "--pg-port" : "--mysql-port");
+              wants_pg ? "--pg-port" : OtherSqlPortOption(*config));
   }
   constexpr std::string_view kOfClients[] = {
       "socket_dir", "unix_socket_permissions", "auth.method", "ldap.", "oidc.", "tls.", "mysql."};

@@ -36,6 +36,9 @@ class HeliosServer:
         self.data_dir = data_dir or self._home / "data"
         self.http_port = 0
         self.mysql_port = 0
+        self.tds_port = 0
+        self.db2_port = 0
+        self.any_port = 0
         self.info = ConnInfo("127.0.0.1", 0, USER, "", DATABASE)
 
     @property
@@ -74,6 +77,9 @@ class HeliosServer:
         ports = json.loads(self.ready_path.read_text())["ports"]
         self.http_port = ports.get("http", 0)
         self.mysql_port = ports.get("mysql", 0)
+        self.tds_port = ports.get("tds", 0)
+        self.db2_port = ports.get("db2", 0)
+        self.any_port = ports.get("any", 0)
         password = ""
         if self._auth == "scram":
             password = (self.data_dir / "initial_password").read_text().strip()

@@ -10,6 +10,11 @@ void Connection::Abort() {
   if (state_ != State::kClosed) socket_.Shutdown();
 }
 
+sys::Socket Connection::ReleaseSocket() {
+  const std::lock_guard lock(mutex_);
+  return std::move(socket_);
+}
+
 void Connection::Wake() {
   const std::lock_guard lock(mutex_);
   switch (state_) {

@@ -59,6 +59,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
  protected:
   const sys::Socket& socket() const { return socket_; }
   void DiscardReceived() { socket_.DiscardReceived(); }
+  // For another connection that goes on with it. Requires: Serve runs, and returns Close next.
+  sys::Socket ReleaseSocket();
 
  private:
   friend class ConnectionRunner;
