@@ -49,6 +49,22 @@ void SessionConnection::CloseSession() {
   session_.reset();
 }
 
+Status SessionConnection::SwapSession(compute::Engine& engine,
+                                      const compute::SessionOptions& options) {
+  HELIOS_TRY(auto opened, engine.OpenSession(options, *this));
+  {
+    const std::lock_guard lock(end_mutex_);
+    cancelable_ = opened.get();
+  }
+  session_ = std::move(opened);
+  return Status::Ok();
+}
+
+void SessionConnection::InterruptSession() {
+  const std::lock_guard lock(end_mutex_);
+  if (cancelable_ != nullptr) cancelable_->Cancel();
+}
+
 Status SessionConnection::EndReason() {
   const std::lock_guard lock(end_mutex_);
   return end_reason_;

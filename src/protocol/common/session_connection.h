@@ -28,6 +28,11 @@ class SessionConnection : public Connection, public compute::SessionObserver {
   Status OpenSession(compute::Engine& engine, const compute::SessionOptions& options);
   // Rolls back what is open. Whatever the protocol holds of the session has to go before.
   void CloseSession();
+  // Opens another session, and only then closes the present one, which stays after an error.
+  Status SwapSession(compute::Engine& engine, const compute::SessionOptions& options);
+  // For a client that cancels its statement and still reads the answer: unlike CancelStatement, it
+  // leaves is_canceled() as it is. Any thread.
+  void InterruptSession();
 
   // Whether somebody wants the connection to end.
   bool is_ending() const { return is_ending_; }
