@@ -15,6 +15,7 @@
 #include "sys/internal/client_certificates.h"
 #include "sys/internal/poll_wait.h"
 #include "sys/randomness.h"
+#include "sys/tls_accept.h"
 
 namespace helios::sys {
 namespace {
@@ -55,6 +56,8 @@ struct TlsContext::Impl {
   std::string end_point;
   std::string alpn;  // Each name behind its length.
   std::string key;   // Made of the secret that both sides know; else empty.
+
+  static std::shared_ptr<const Impl> Of(const TlsContext& context) { return context.Current(); }
 };
 
 namespace {
@@ -104,6 +107,19 @@ class TlsStream final : public Stream {
       if (outcome == ReadOutcome::kTimeout) return ConnectionError("shake hands with", ETIMEDOUT);
       if (outcome == ReadOutcome::kEnd) return ConnectionError("shake hands with", ECONNRESET);
     }
+  }
+
+  Status HandshakeAs(const AcceptOptions& options, int64_t deadline_us) {
+    std::string alpn = static_cast<char>(options.alpn_protocol.size()) + options.alpn_protocol;
+    SSL_set_app_data(ssl_.get(), &alpn);
+    if (options.carrier != nullptr) {
+      SSL_set_max_proto_version(ssl_.get(), TLS1_2_VERSION);
+      below_ = options.carrier;
+    }
+    Status status = Handshake(deadline_us);
+    below_ = &socket_;
+    SSL_set_app_data(ssl_.get(), nullptr);
+    return status;
   }
 
   // A peer that closes without a goodbye has ended too: the protocols above see whether something
@@ -206,7 +222,7 @@ class TlsStream final : public Stream {
   static int TakeOutput(BIO* bio, const char* bytes, size_t byte_count, size_t* sent_bytes) {
     auto& self = *static_cast<TlsStream*>(BIO_get_data(bio));
     BIO_clear_retry_flags(bio);
-    const Result<size_t> sent = self.socket_.WriteSome({bytes, byte_count});
+    const Result<size_t> sent = self.below_->WriteSome({bytes, byte_count});
     *sent_bytes = sent.ok() ? *sent : 0;
     if (!sent.ok()) {
       self.send_error_ = sent.status();
@@ -222,7 +238,7 @@ class TlsStream final : public Stream {
     if (input_ == nullptr) input_ = std::make_unique_for_overwrite<char[]>(kInputBytes);
     socket_.WaitLike(*this);
     if (!may_wake) socket_.SetWakeEvent(nullptr);
-    HELIOS_TRY(const ReadResult read, socket_.Read(input_.get(), kInputBytes, deadline_us));
+    HELIOS_TRY(const ReadResult read, below_->Read(input_.get(), kInputBytes, deadline_us));
     begin_ = 0;
     end_ = read.byte_count;
     return read.outcome;
@@ -260,6 +276,7 @@ class TlsStream final : public Stream {
   }
 
   PlainStream socket_;
+  Stream* below_ = &socket_;       // Another one only during a handshake that has a carrier.
   std::unique_ptr<char[]> input_;  // Encrypted. OpenSSL has not seen what is in [begin_, end_).
   size_t begin_ = 0;
   size_t end_ = 0;
@@ -319,9 +336,11 @@ unsigned int GiveKeyAsServer(SSL* ssl, const char* name, unsigned char* key,
   return name == kKeyName ? GiveKey(ssl, key, key_bytes_max) : 0;
 }
 
-int SelectAlpn(SSL*, const unsigned char** out, unsigned char* out_bytes, const unsigned char* in,
-               unsigned int in_bytes, void* argument) {
-  const auto& ours = *static_cast<const std::string*>(argument);
+int SelectAlpn(SSL* ssl, const unsigned char** out, unsigned char* out_bytes,
+               const unsigned char* in, unsigned int in_bytes, void* argument) {
+  const void* const of_handshake = SSL_get_app_data(ssl);
+  const auto& ours =
+      *static_cast<const std::string*>(of_handshake != nullptr ? of_handshake : argument);
   unsigned char* chosen = nullptr;
   const int code =
       SSL_select_next_proto(&chosen, out_bytes, reinterpret_cast<const unsigned char*>(ours.data()),
@@ -329,6 +348,18 @@ int SelectAlpn(SSL*, const unsigned char** out, unsigned char* out_bytes, const 
   if (code != OPENSSL_NPN_NEGOTIATED) return SSL_TLSEXT_ERR_ALERT_FATAL;
   *out = chosen;
   return SSL_TLSEXT_ERR_OK;
+}
+
+// Before its handshake.
+Result<std::unique_ptr<TlsStream>> NewTlsStream(int fd, bool is_client,
+                                                std::shared_ptr<const TlsContext::Impl> impl) {
+  SslPtr ssl(SSL_new(impl->context.get()));
+  BioPtr bio(BIO_new(TlsStream::BioMethod()));
+  if (ssl == nullptr || bio == nullptr) {
+    return Error(ErrorCode::kOutOfMemory).Message("out of memory");
+  }
+  is_client ? SSL_set_connect_state(ssl.get()) : SSL_set_accept_state(ssl.get());
+  return std::make_unique<TlsStream>(fd, std::move(ssl), std::move(bio), std::move(impl));
 }
 
 }  // namespace
@@ -411,15 +442,15 @@ Result<std::unique_ptr<Stream>> TlsContext::Connect(int fd, int64_t deadline_us)
 
 Result<std::unique_ptr<Stream>> TlsContext::Shake(int fd, bool is_client,
                                                   int64_t deadline_us) const {
-  std::shared_ptr<const Impl> impl = Current();
-  SslPtr ssl(SSL_new(impl->context.get()));
-  BioPtr bio(BIO_new(TlsStream::BioMethod()));
-  if (ssl == nullptr || bio == nullptr) {
-    return Error(ErrorCode::kOutOfMemory).Message("out of memory");
-  }
-  is_client ? SSL_set_connect_state(ssl.get()) : SSL_set_accept_state(ssl.get());
-  auto stream = std::make_unique<TlsStream>(fd, std::move(ssl), std::move(bio), std::move(impl));
+  HELIOS_TRY(auto stream, NewTlsStream(fd, is_client, Current()));
   HELIOS_TRY(stream->Handshake(deadline_us));
+  return std::unique_ptr<Stream>(std::move(stream));
+}
+
+Result<std::unique_ptr<Stream>> AcceptTls(const TlsContext& context, int fd,
+                                          const AcceptOptions& options, int64_t deadline_us) {
+  HELIOS_TRY(auto stream, NewTlsStream(fd, /*is_client=*/false, TlsContext::Impl::Of(context)));
+  HELIOS_TRY(stream->HandshakeAs(options, deadline_us));
   return std::unique_ptr<Stream>(std::move(stream));
 }
 
