@@ -102,7 +102,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
   const bool trusts = config.auth == AuthSetting::kTrust;
   const bool requires_tls = config.tls == TlsSetting::kRequired;
   const auto check_ready = [&engines = services.engines] { return engines.status(); };
-  if (!pg_sockets_.empty()) {
+  if (!pg_sockets_.empty() || config.any.is_open) {
     protocol::pg::ServerOptions options;
     options.auth = trusts ? protocol::pg::AuthMethod::kTrust : protocol::pg::AuthMethod::kScram;
     options.login_rules = &services.login_rules;
@@ -114,7 +114,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     options.login_timeout_us = config.login_timeout_us;
     options.check_ready = check_ready;
     pg_ = std::make_unique<protocol::pg::Server>(services.engines, services.runner, options);
-    pg_->Listen(services.reactor, std::move(pg_sockets_));
+    if (!pg_sockets_.empty()) pg_->Listen(services.reactor, std::move(pg_sockets_));
   }
   if (!mysql_sockets_.empty()) {
     protocol::mysql::ServerOptions options;
@@ -129,11 +129,22 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     mysql_ = std::make_unique<protocol::mysql::Server>(services.engines, services.runner, options);
     mysql_->Listen(services.reactor, std::move(mysql_sockets_));
   }
+  if (config.any.is_open) ListenToAny(config, services);
+}
+
+void ClientPorts::ListenToAny(const ServerConfig& config, const Services& services) {
+  using protocol::any::Protocol;
+  any_ = std::make_unique<protocol::any::Server>(services.runner, services.tls);
+  any_->AddDoor(Protocol::kPostgreSql, services.runner, *pg_);
+  any_->AddDoor(Protocol::kHttp, services.http_runner, services.http);
+  any_->Listen(services.reactor, std::move(any_port_.sockets),
+               {.login_timeout_us = config.login_timeout_us});
 }
 
 void ClientPorts::StopListening() {
   // While the sockets are ours: later the names may be another server's.
   socket_files_.clear();
+  if (any_ != nullptr) any_->StopListening();
   if (pg_ != nullptr) pg_->StopListening();
   if (mysql_ != nullptr) mysql_->StopListening();
 }
@@ -167,6 +178,10 @@ std::string ClientPorts::Examples() const {
   if (mysql_port_ != 0) {
     examples +=
         fmt::format("  mysql -h {} -P {} -u helios -p\n", host_of(mysql_host_), mysql_port_);
+  }
+  if (any_port_.number != 0) {
+    examples += fmt::format("  {}:{} serves the clients of all protocols but MySQL's\n",
+                            host_of(any_port_.host), any_port_.number);
   }
   return examples;
 }

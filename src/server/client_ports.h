@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "base/status.h"
+#include "protocol/any/server.h"
 #include "protocol/common/connection.h"
+#include "protocol/http/server.h"
 #include "protocol/mysql/server.h"
 #include "protocol/pg/server.h"
 #include "server/config.h"
@@ -33,8 +35,8 @@ class ClientPorts {
  public:
   // Takes the ports, at which nobody is served yet: one that is taken should not cost a recovery.
   Status Open(const ServerConfig& config);
-  // The port that was got; 0: the protocol is closed.
-  uint16_t pg_port() const { return pg_port_; }
+  // Where PostgreSQL's clients are served; 0: nowhere.
+  uint16_t pg_port() const { return pg_port_ != 0 ? pg_port_ : any_port_.number; }
   // The directories in which that protocol has got a Unix socket.
   const std::vector<std::string>& pg_socket_dirs() const { return pg_socket_dirs_; }
 
@@ -45,6 +47,8 @@ class ClientPorts {
     sys::Reactor& reactor;
     const sys::TlsContext* tls;  // Null: no encryption.
     const protocol::LoginRules& login_rules;
+    protocol::http::Server& http;
+    protocol::ConnectionRunner& http_runner;
   };
   void Listen(const ServerConfig& config, const Services& services);
   // Accepts nobody any more, and removes the files of Unix sockets.
@@ -65,6 +69,8 @@ class ClientPorts {
     Status Open(const ServerConfig& config, PortSetting setting, std::string_view option);
   };
 
+  // Requires: the servers of the other protocols are there.
+  void ListenToAny(const ServerConfig& config, const Services& services);
   // Beside the TCP ports of the protocols, as far as the configuration wants them.
   Status OpenUnixSockets(const ServerConfig& config);
   Status OpenUnixSocket(const ServerConfig& config, const std::string& path,
@@ -77,6 +83,7 @@ class ClientPorts {
   std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;
+  std::unique_ptr<protocol::any::Server> any_;
   std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.
 };
 

@@ -434,7 +434,9 @@ class RunningServer {
                               .runner = *runner_,
                               .reactor = *reactor_,
                               .tls = tls_.get(),
-                              .login_rules = login_rules_});
+                              .login_rules = login_rules_,
+                              .http = *http_,
+                              .http_runner = *http_runner_});
   }
 
   Status WriteReadyFile() const {

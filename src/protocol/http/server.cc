@@ -32,8 +32,17 @@ class HttpConnection final : public Connection, private DialogueHost {
         local_(socket().LocalAddress()),
         ticket_(std::move(ticket)) {}
 
+  // Requires: nobody runs the connection yet.
+  void ComeFromSharedPort(Decrypted decrypted) {
+    is_of_shared_port_ = true;
+    stream_ = std::move(decrypted.stream);
+    opening_ = std::move(decrypted.first_bytes);
+  }
+  // Bytes that have been read already would wake nobody.
+  bool ServerSpeaksFirst() const override { return !opening_.empty(); }
+
   Next Serve(Reason reason, sys::WakeEvent& wake) override {
-    if (reason != Reason::kReadable || is_ending_) return Finish();
+    if (reason == Reason::kTimeout || reason == Reason::kWoken || is_ending_) return Finish();
     if (stream_ == nullptr && !OpenStream()) return Finish();
     stream_->SetWakeEvent(&wake);
     const bool goes_on = ServeRequests();
@@ -75,6 +84,7 @@ class HttpConnection final : public Connection, private DialogueHost {
   // Answers what has arrived; false when the connection is over.
   bool ServeRequests() {
     deadline_us_ = NowUs() + server_.options_.request_timeout_us;
+    if (dialogue_ == nullptr && !Feed({})) return false;
     char piece[64 * 1024];
     while (true) {
       const bool waits = dialogue_ == nullptr || dialogue_->has_partial();
@@ -113,7 +123,11 @@ class HttpConnection final : public Connection, private DialogueHost {
     server_.requests_.Add();
     Locate(&request);
     const Route* route = server_.router_.Find(request);
-    if (route == nullptr || !route->is_for_clients) {
+    const bool is_for_drivers = route != nullptr && route->is_for_clients && !route->serves_pages;
+    if (is_of_shared_port_ && !is_for_drivers) {
+      // Who stayed would keep a ticket that the logins of all protocols need.
+      send(PlainAnswer(404), is_client_ && !is_ending_);
+    } else if (route == nullptr || !route->is_for_clients) {
       Response response = server_.Handle(route, std::move(request));
       send(std::move(response), !is_ending_);
     } else {
@@ -146,6 +160,7 @@ class HttpConnection final : public Connection, private DialogueHost {
   const sys::PeerAddress peer_, local_;
   Admission::Ticket ticket_;
   bool is_client_ = false;
+  bool is_of_shared_port_ = false;
   std::unique_ptr<sys::Stream> stream_;  // Null until the first byte; the next until the fourth.
   std::unique_ptr<Dialogue> dialogue_;
   std::string opening_;
@@ -215,6 +230,15 @@ void Server::StopListening() {
 std::shared_ptr<Connection> Server::NewConnection(sys::ListeningSocket::Accepted accepted,
                                                   Admission::Ticket ticket) {
   return std::make_shared<HttpConnection>(*this, std::move(accepted), std::move(ticket));
+}
+
+std::shared_ptr<Connection> Server::NewConnection(sys::ListeningSocket::Accepted accepted,
+                                                  Admission::Ticket ticket,
+                                                  int64_t /*login_deadline_us*/,
+                                                  Decrypted decrypted) {
+  auto connection = std::make_shared<HttpConnection>(*this, std::move(accepted), std::move(ticket));
+  connection->ComeFromSharedPort(std::move(decrypted));
+  return connection;
 }
 
 }  // namespace helios::protocol::http

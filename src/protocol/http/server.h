@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocol/common/connection.h"
+#include "protocol/common/decrypted.h"
 #include "protocol/common/listener.h"
 #include "protocol/http/router.h"
 #include "sys/metrics.h"
@@ -49,6 +50,10 @@ class Server {
   // A connection that nobody runs yet.
   std::shared_ptr<Connection> NewConnection(sys::ListeningSocket::Accepted accepted,
                                             Admission::Ticket ticket);
+  // The same for a port that other protocols share. Operators' pages and web pages are not there.
+  std::shared_ptr<Connection> NewConnection(sys::ListeningSocket::Accepted accepted,
+                                            Admission::Ticket ticket, int64_t login_deadline_us,
+                                            Decrypted decrypted);
 
  private:
   friend class HttpConnection;

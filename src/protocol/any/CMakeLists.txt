@@ -1,0 +1,1 @@
+helios_module(NAME protocol/any DEPS base sys protocol/common)
