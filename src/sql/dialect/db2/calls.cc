@@ -1,0 +1,196 @@
+// DB2's functions and special registers, written out in PostgreSQL's words. Views and defaults
+// therefore keep their meaning. A function that is not named here is PostgreSQL's of that name.
+#include <fmt/format.h>
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "base/ascii.h"
+#include "sql/deparse/deparse.h"
+#include "sql/dialect/db2/readers.h"
+#include "sql/dialect/warehouse/catalog_queries.h"
+#include "sql/dialect/warehouse/readers.h"
+
+namespace helios::sql::dialect::db2 {
+namespace {
+
+struct Spelling {
+  std::string_view name;
+  size_t argument_count;
+  std::string_view text;  // `#1` stands for the first argument. Empty: the function is refused.
+};
+
+constexpr Spelling kSpellings[] = {
+    {"ucase", 1, "upper(#1)"},
+    {"lcase", 1, "lower(#1)"},
+    {"concat", 2, "#1 || #2"},
+    // The blanks of a CHAR count.
+    {"length", 1, "length(#1 || '')"},
+    {"locate", 2, "strpos(#2, #1)"},
+    {"locate", 3,
+     "CASE strpos(substr(#2, #3), #1) WHEN 0 THEN 0 ELSE strpos(substr(#2, #3), #1) + #3 - 1 END"},
+    {"posstr", 2, "strpos(#1, #2)"},
+    {"nullif", 2, "NULLIF(#1, #2)"},
+    {"log", 1, "ln(#1)"},
+    {"rand", 0, "random()"},
+    {"truncate", 2, "trunc(#1::numeric, #2)"},
+    {"year", 1, "extract(year FROM #1::date)::int4"},
+    {"quarter", 1, "extract(quarter FROM #1::date)::int4"},
+    {"month", 1, "extract(month FROM #1::date)::int4"},
+    {"day", 1, "extract(day FROM #1::date)::int4"},
+    {"dayofyear", 1, "extract(doy FROM #1::date)::int4"},
+    {"dayofweek", 1, "extract(dow FROM #1::date)::int4 + 1"},
+    {"days", 1, "date_mi(#1::date, '0001-01-01'::date) + 1"},
+    {"hour", 1, "extract(hour FROM #1::time)::int4"},
+    {"minute", 1, "extract(minute FROM #1::time)::int4"},
+    {"second", 1, "floor(extract(second FROM #1::time))::int4"},
+    {"timestamp", 2, "#1::date + #2::time"},
+    {"translate", 3, {}},
+    {"identity_val_local", 0, "NULLIF(mysql.last_insert_id(), 0)::numeric(31,0)"},
+};
+
+// Functions that are casts.
+constexpr std::pair<std::string_view, std::string_view> kCastNames[] = {
+    {"smallint", "int2"},       {"int", "int4"},     {"integer", "int4"},
+    {"bigint", "int8"},         {"real", "float4"},  {"double", "float8"},
+    {"date", "date"},           {"time", "time(0)"}, {"varchar", "text"},
+    {"timestamp", "timestamp"}, {"blob", "bytea"}};
+
+ast::ExprPtr SpellOut(Parser& parser, const Spelling& spelling, const ast::FunctionCall& call) {
+  if (spelling.text.empty()) parser.Refuse("the function " + AsciiUpper(spelling.name));
+  std::string text;
+  for (size_t i = 0; i < spelling.text.size(); ++i) {
+    if (spelling.text[i] == '#') {
+      text += ExprText(parser, *call.args[spelling.text[++i] - '1']);
+    } else {
+      text += spelling.text[i];
+    }
+  }
+  if (parser.has_failed()) return MakeNull(call.location);
+  return warehouse::MakeExpression(parser, text);
+}
+
+// The average of integers has no fraction.
+ast::ExprPtr SpellAverage(Parser& parser, ast::FunctionCall& call) {
+  const std::string average = ExprText(parser, call);
+  call.name = {"min"};
+  return warehouse::MakeExpression(parser,
+                                   fmt::format("CASE WHEN pg_typeof({0})::oid IN (20, 21, 23) THEN "
+                                               "trunc({1}::numeric) ELSE {1} END",
+                                               ExprText(parser, call), average));
+}
+
+// DECIMAL(value, precision, scale). Null: the digits are no constants.
+ast::ExprPtr SpellDecimal(Parser& parser, ast::FunctionCall& call) {
+  int32_t digits[2] = {0, 0};
+  if (call.args.size() < 2 || call.args.size() > 3) return nullptr;
+  for (size_t i = 1; i < call.args.size(); ++i) {
+    const auto* const constant = ast::TryAs<ast::Constant>(call.args[i].get());
+    if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kInteger)
+      return nullptr;
+    digits[i - 1] = constant->int_value;
+  }
+  return MakeDb2Cast(parser, std::move(call.args[0]), DecimalText(digits[0], digits[1]));
+}
+
+// Null: it is PostgreSQL's function.
+ast::ExprPtr SpellCall(Parser& parser, const std::string& name, ast::FunctionCall& call) {
+  using enum TypeText::Kind;
+  if (name == "avg") return SpellAverage(parser, call);
+  if (call.distinct || call.star || call.over != nullptr) return nullptr;
+  if (name == "coalesce" || name == "value" || name == "nvl") {
+    if (call.args.empty()) return nullptr;
+    auto coalesce = Make<ast::Coalesce>(call.location);
+    coalesce->args = std::move(call.args);
+    return coalesce;
+  }
+  if (name == "decimal" || name == "dec") return SpellDecimal(parser, call);
+  for (const Spelling& spelling : kSpellings) {
+    if (spelling.name == name && spelling.argument_count == call.args.size()) {
+      return SpellOut(parser, spelling, call);
+    }
+  }
+  for (const auto& [function, type] : kCastNames) {
+    if (function != name || call.args.size() != 1) continue;
+    const TypeText::Kind kind = type.starts_with("int")    ? kInteger
+                                : type.starts_with("time") ? kMoment
+                                                           : kOther;
+    return MakeDb2Cast(parser, std::move(call.args[0]), {fmt::format("pg_catalog.{}", type), kind});
+  }
+  if (name == "char") parser.Refuse("the function CHAR", call.location);
+  return nullptr;
+}
+
+// TRIM([LEADING | TRAILING | BOTH] [character] FROM text), behind its parenthesis.
+ast::ExprPtr ReadTrimRest(Parser& parser, int location) {
+  const char* const name = parser.Take(Word::kLeading)    ? "ltrim"
+                           : parser.Take(Word::kTrailing) ? "rtrim"
+                                                          : "btrim";
+  parser.Take(Word::kBoth);
+  ast::ExprList args;
+  if (!parser.Is(Word::kFrom)) args.push_back(ReadExpr(parser));
+  if (parser.Take(Word::kFrom)) args.insert(args.begin(), ReadExpr(parser));
+  parser.Expect(Word::kRightParen);
+  return MakeCall({"pg_catalog", name}, location, std::move(args));
+}
+
+std::string TextOfRegister(const std::string& name) {
+  if (name == "date") return "CURRENT_DATE";
+  if (name == "time") return "date_trunc('second', statement_timestamp())::time(0)";
+  // DB2's clock moves on within a transaction.
+  if (name == "timestamp") return "statement_timestamp()::timestamp";
+  if (name == "user") return ShownName("SESSION_USER");
+  if (name == "schema" || name == "sqlid") return ShownName("current_schema()");
+  if (name == "server") return ShownName("current_database()");
+  if (name == "isolation") {
+    return "CASE current_setting('default_transaction_isolation') WHEN 'serializable' THEN 'RR' "
+           "WHEN 'repeatable read' THEN 'RS' WHEN 'read committed' THEN 'CS' ELSE 'UR' END";
+  }
+  const std::string setting = SettingOfRegister(name);
+  return setting.empty() ? "" : fmt::format("COALESCE(current_setting('{}', true), '')", setting);
+}
+
+}  // namespace
+
+std::string ExprText(Parser& parser, const ast::Expr& expr) {
+  if (parser.has_failed()) return "NULL";
+  // Copies of copies grow exponentially: CopyOf refuses large ones.
+  return "(" + Deparse(*warehouse::CopyOf(parser, expr)) + ")";
+}
+
+ast::ExprPtr ReadDb2Call(Parser& parser, ast::NameList name, int location) {
+  if (name.size() == 2 && (name[0] == "sysibm" || name[0] == "sysfun")) name.erase(name.begin());
+  const std::string plain_name = name.size() == 1 ? name[0] : "";
+  if (plain_name == "trim") return ReadTrimRest(parser, location);
+  ast::ExprPtr call = ReadCall(parser, std::move(name), location);
+  auto& function = ast::As<ast::FunctionCall>(*call);
+  if (plain_name == "count_big") function.name = {"count"};
+  // These are of the whole population.
+  if (plain_name == "stddev") function.name = {"stddev_pop"};
+  if (plain_name == "variance") function.name = {"var_pop"};
+  ast::ExprPtr spelled = SpellCall(parser, plain_name, function);
+  return spelled != nullptr ? std::move(spelled) : std::move(call);
+}
+
+std::string SettingOfRegister(std::string_view name) {
+  if (name == "client_applname") return "application_name";
+  const bool is_kept = name == "client_wrkstnname" || name == "client_userid" ||
+                       name == "client_acctng" || name == "lc_ctype";
+  return is_kept ? fmt::format("db2.{}", name) : "";
+}
+
+ast::ExprPtr ReadRegister(Parser& parser, const Prefix&) {
+  constexpr std::string_view kJoined = "current_";
+  const int location = parser.location();
+  parser.Take(Word::kCurrent);
+  parser.Take("locale");
+  std::string name = parser.ReadLabel();
+  if (name.starts_with(kJoined)) name.erase(0, kJoined.size());
+  const std::string text = TextOfRegister(name);
+  if (text.empty()) parser.Refuse("the register CURRENT " + AsciiUpper(name), location);
+  if (parser.has_failed()) return MakeNull(location);
+  return warehouse::MakeExpression(parser, text);
+}
+
+}  // namespace helios::sql::dialect::db2
