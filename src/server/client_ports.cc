@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "server/version.h"
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/machine.h"
@@ -129,7 +130,22 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     mysql_ = std::make_unique<protocol::mysql::Server>(services.engines, services.runner, options);
     mysql_->Listen(services.reactor, std::move(mysql_sockets_));
   }
+  if (config.db2.is_open || config.any.is_open) ListenToDrda(config, services);
   if (config.any.is_open) ListenToAny(config, services);
+}
+
+void ClientPorts::ListenToDrda(const ServerConfig& config, const Services& services) {
+  drda_ = std::make_unique<protocol::drda::Server>(
+      services.engines, services.runner,
+      protocol::drda::ServerOptions{
+          .trusts = config.auth == AuthSetting::kTrust,
+          .login_rules = &services.login_rules,
+          .tls = services.tls,
+          .require_tls = config.tls == TlsSetting::kRequired,
+          .version = kSourceVersion,
+          .check_ready = [&engines = services.engines] { return engines.status(); },
+          .login_timeout_us = config.login_timeout_us});
+  if (db2_port_.number != 0) drda_->Listen(services.reactor, std::move(db2_port_.sockets));
 }
 
 void ClientPorts::ListenToAny(const ServerConfig& config, const Services& services) {
@@ -137,6 +153,7 @@ void ClientPorts::ListenToAny(const ServerConfig& config, const Services& servic
   any_ = std::make_unique<protocol::any::Server>(services.runner, services.tls);
   any_->AddDoor(Protocol::kPostgreSql, services.runner, *pg_);
   any_->AddDoor(Protocol::kHttp, services.http_runner, services.http);
+  any_->AddDoor(Protocol::kDrda, services.runner, *drda_);
   any_->Listen(services.reactor, std::move(any_port_.sockets),
                {.login_timeout_us = config.login_timeout_us});
 }
@@ -145,6 +162,7 @@ void ClientPorts::StopListening() {
   // While the sockets are ours: later the names may be another server's.
   socket_files_.clear();
   if (any_ != nullptr) any_->StopListening();
+  if (drda_ != nullptr) drda_->StopListening();
   if (pg_ != nullptr) pg_->StopListening();
   if (mysql_ != nullptr) mysql_->StopListening();
 }
@@ -178,6 +196,10 @@ std::string ClientPorts::Examples() const {
   if (mysql_port_ != 0) {
     examples +=
         fmt::format("  mysql -h {} -P {} -u helios -p\n", host_of(mysql_host_), mysql_port_);
+  }
+  if (db2_port_.number != 0) {
+    examples += fmt::format("  jdbc:derby://{}:{}/helios;user=helios\n", host_of(db2_port_.host),
+                            db2_port_.number);
   }
   if (any_port_.number != 0) {
     examples += fmt::format("  {}:{} serves the clients of all protocols but MySQL's\n",

@@ -8,6 +8,7 @@
 #include "base/status.h"
 #include "protocol/any/server.h"
 #include "protocol/common/connection.h"
+#include "protocol/drda/server.h"
 #include "protocol/http/server.h"
 #include "protocol/mysql/server.h"
 #include "protocol/pg/server.h"
@@ -69,6 +70,7 @@ class ClientPorts {
     Status Open(const ServerConfig& config, PortSetting setting, std::string_view option);
   };
 
+  void ListenToDrda(const ServerConfig& config, const Services& services);
   // Requires: the servers of the other protocols are there.
   void ListenToAny(const ServerConfig& config, const Services& services);
   // Beside the TCP ports of the protocols, as far as the configuration wants them.
@@ -83,6 +85,7 @@ class ClientPorts {
   std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;
+  std::unique_ptr<protocol::drda::Server> drda_;
   std::unique_ptr<protocol::any::Server> any_;
   std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.
 };

@@ -114,6 +114,19 @@ def mysql(target: str) -> Iterator[HeliosServer]:
 
 
 @pytest.fixture(scope="session")
+def db2(target: str) -> Iterator[HeliosServer]:
+    """Speaks DRDA on its own port and on the shared one, and wants passwords."""
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks DRDA")
+    server = HeliosServer(auth="scram", options=["--db2-port", "0", "--any-port", "0"])
+    try:
+        server.start()
+        yield server
+    finally:
+        server.close()
+
+
+@pytest.fixture(scope="session")
 def mariadb() -> Iterator[MariaDbServer]:
     server = MariaDbServer()
     try:
