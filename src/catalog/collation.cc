@@ -24,9 +24,12 @@ struct MySqlCollation {
   const char* locale;
 };
 constexpr MySqlCollation kMySqlCollations[] = {
-    {"utf8mb4_0900_ai_ci", "mysql-ai-ci"},         {"utf8mb4_0900_as_ci", "mysql-as-ci"},
-    {"utf8mb4_general_ci", "mysql-ai-ci-pad"},     {"utf8mb4_unicode_ci", "mysql-ai-ci-pad"},
+    {"utf8mb4_0900_ai_ci", "mysql-ai-ci"},
+    {"utf8mb4_0900_as_ci", "mysql-as-ci"},
+    {"utf8mb4_general_ci", "mysql-ai-ci-pad"},
+    {"utf8mb4_unicode_ci", "mysql-ai-ci-pad"},
     {"utf8mb4_unicode_520_ci", "mysql-ai-ci-pad"},
+    {"sql_latin1_general_cp1_ci_as", "mysql-as-ci-pad"},  // That of T-SQL.
 };
 
 Collation MakePredefined(Oid oid, std::string name, char provider, std::string locale) {

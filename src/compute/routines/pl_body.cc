@@ -15,6 +15,7 @@
 #include "pl/routine.h"
 #include "sql/dialect/mysql/mysql.h"
 #include "sql/dialect/mysql/program.h"
+#include "sql/dialect/tsql/tsql.h"
 #include "sql/plan/write_nodes.h"
 #include "types/record.h"
 #include "types/record_field.h"
@@ -304,7 +305,10 @@ Result<std::unique_ptr<RoutineBody>> MakePlBody(SessionImpl& session, RoutineSha
   }
   HELIOS_TRY(std::shared_ptr<const pl::Program> program,
              pl::Parse(shape.routine().body, SignatureOf(session, shape)));
-  return std::make_unique<PlBody>(session, std::move(shape), std::move(program));
+  const bool is_tsql = shape.routine().body.starts_with(sql::dialect::tsql::kRoutineMark);
+  auto body = std::make_unique<PlBody>(session, std::move(shape), std::move(program));
+  if (is_tsql) body->dialect = &sql::TSql();
+  return body;
 }
 
 namespace {

@@ -8,6 +8,7 @@
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
 #include "expr/internal/text_search_functions.h"
+#include "expr/internal/tsql_families.h"
 #include "expr/internal/warehouse_families.h"
 
 namespace helios::expr {
@@ -67,6 +68,8 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       WarehouseFormatKernels(),
       WarehouseJsonKernels(),
       WarehouseArrayKernels(),
+      TSqlConversionKernels(),
+      TSqlTextKernels(),
   };
   return kFamilies;
 }

@@ -3,6 +3,7 @@
 #include "sql/dialect/databricks/databricks.h"
 #include "sql/dialect/mysql/rules.h"
 #include "sql/dialect/snowflake/snowflake.h"
+#include "sql/dialect/tsql/tsql.h"
 #include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql {
@@ -10,6 +11,7 @@ namespace helios::sql {
 const binder::Rules& RulesOfView(const catalog::Table& view) {
   if (view.options.contains(kSnowflakeQueryOption)) return Snowflake().rules(Modes());
   if (view.options.contains(kDatabricksQueryOption)) return Databricks().rules(Modes());
+  if (view.options.contains(dialect::tsql::kViewOption)) return dialect::tsql::RulesOf();
   return view.options.contains(kMySqlQueryOption) ? mysql::RulesOf(Modes())
                                                   : binder::PostgreSqlRules();
 }

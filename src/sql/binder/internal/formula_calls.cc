@@ -8,6 +8,7 @@
 #include "sql/binder/internal/target_list.h"
 #include "sql/dialect/databricks/databricks.h"
 #include "sql/dialect/snowflake/snowflake.h"
+#include "sql/dialect/tsql/tsql.h"
 
 namespace helios::sql::binder {
 
@@ -136,7 +137,8 @@ const FormulaRules* FormulasOfCall(const ast::FunctionCall& call) {
   if (call.name.size() != 2 || !call.name[0].starts_with("pg_") || call.name[0] == "pg_catalog") {
     return nullptr;
   }
-  for (const Rules* rules : {&dialect::snowflake::RulesOf(), &dialect::databricks::RulesOf()}) {
+  for (const Rules* rules : {&dialect::snowflake::RulesOf(), &dialect::databricks::RulesOf(),
+                             &dialect::tsql::RulesOf()}) {
     const FormulaRules* const formulas = FormulaRulesOf(*rules);
     if (formulas->schema() == call.name[0]) return formulas;
   }

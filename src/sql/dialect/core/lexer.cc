@@ -32,6 +32,10 @@ constexpr bool IsHexDigit(char c) {
   return IsDigit(c) || (AsciiLower(c) >= 'a' && AsciiLower(c) <= 'f');
 }
 constexpr bool IsBit(char c) { return c == '0' || c == '1'; }
+// Where names stand in brackets, # is a letter: #orders is a temporary table.
+constexpr bool IsNumberSign(const Lexis& lexis, char c) {
+  return c == '#' && lexis.name_begin == '[';
+}
 
 }  // namespace
 
@@ -117,7 +121,8 @@ bool Lexer::SkipBlanks() {
 void Lexer::ReadWord(Token* token) {
   const size_t begin = at_;
   uint32_t hash = 0;
-  for (; at_ < text_.size() && IsNamePart(text_[at_]); ++at_) {
+  for (; at_ < text_.size() && (IsNamePart(text_[at_]) || IsNumberSign(lexis_, text_[at_]));
+       ++at_) {
     hash = AddToWordHash(hash, text_[at_]);
   }
   token->kind = TokenKind::kWord;
@@ -385,7 +390,7 @@ void Lexer::Next(Token* token) {
     // It is a number in another base.
   } else if (IsDigit(c) || (c == '.' && IsDigit(At(1)) && !is_behind_name_)) {
     ReadNumber(token);
-  } else if (IsNamePart(c)) {
+  } else if (IsNamePart(c) || IsNumberSign(lexis_, c)) {
     ReadWord(token);
   } else if (c == '@') {
     ReadVariable(token);
