@@ -1,0 +1,178 @@
+// Runs CREATE, ALTER, DROP and sp_rename on the objects that their names mean.
+#include "base/ascii.h"
+#include "dialect/tsql/internal/objects.h"
+#include "sql/ast/object.h"
+#include "sql/ast/util.h"
+#include "sql/deparse/deparse.h"
+#include "sql/dialect/tsql/tsql.h"
+#include "types/text.h"
+
+namespace helios::tsql {
+
+namespace {
+
+using syntax::Definition;
+
+// Where a new object goes. For ALTER it is the one that is there, and has a kind.
+Result<StoredObject> PlaceOf(Link& link, const Definition& definition, std::string_view kind) {
+  const ast::RelationName& name = definition.name;
+  HELIOS_TRY(std::optional<StoredObject> old, FindObject(link, name));
+  if (old.has_value() &&
+      (definition.creation == Definition::Creation::kCreate || old->kind != kind)) {
+    return syntax::Numbered(
+        2714, fmt::format("There is already an object named '{}' in the database.", name.name));
+  }
+  if (old.has_value()) return std::move(*old);
+  if (definition.creation == Definition::Creation::kAlter) {
+    return syntax::Numbered(208, fmt::format("Invalid object name '{}'.", name.name));
+  }
+  StoredObject place{.name = name.name};
+  if (name.schema.empty()) return place;
+  HELIOS_TRY(place.schema, FindSchema(link, name.schema));
+  if (!place.schema.empty()) return place;
+  return syntax::Numbered(2760, fmt::format("The schema \"{}\" does not exist.", name.schema));
+}
+
+Status CreateView(Link& link, const Definition& definition, std::string_view text) {
+  HELIOS_TRY(const StoredObject place, PlaceOf(link, definition, "VIEW"));
+  auto view = std::make_unique<ast::CreateViewStatement>();
+  view->relation = {.schema = place.schema, .name = place.name};
+  view->columns = definition.parts;
+  view->query = ast::Clone(*definition.query);
+  view->or_replace = !place.kind.empty();
+  view->options.push_back({.name = syntax::kViewOption,
+                           .value_kind = ast::OptionValueKind::kString,
+                           .text = definition.rest});
+  RowSink nothing;
+  return link.Run(std::move(view), text, nothing);
+}
+
+// Of a schema or a database. Empty: there is none.
+Result<std::string> FindContainer(Link& link, const Definition& definition) {
+  const std::string& name = definition.name.name;
+  if (definition.object == "DATABASE") return FindDatabase(link, name);
+  return FindSchema(link, EqualsIgnoringCase(name, "dbo") ? syntax::kDboSchema : name);
+}
+bool IsContainer(const Definition& definition) {
+  return definition.object == "SCHEMA" || definition.object == "DATABASE";
+}
+
+Result<std::string> ScriptOfNewObject(Link& link, const Definition& definition) {
+  if (IsContainer(definition)) {
+    // The engine refuses a name that is taken.
+    HELIOS_TRY(const std::string taken, FindContainer(link, definition));
+    return fmt::format("CREATE {} {}", definition.object,
+                       QuoteIdentifier(taken.empty() ? definition.name.name : taken));
+  }
+  HELIOS_TRY(const StoredObject place, PlaceOf(link, definition, definition.object));
+  const std::string made =
+      fmt::format("{} {}{}", definition.object, place.Quoted(), definition.rest);
+  if (place.kind.empty()) return "CREATE " + made;
+  if (place.kind == "PROCEDURE") return "CREATE OR REPLACE " + made;
+  // With other parameters it would be a second function.
+  return fmt::format("DROP FUNCTION {}; CREATE {}", place.Quoted(), made);
+}
+
+Result<std::string> ScriptOfDrop(Link& link, const Definition& definition) {
+  std::string name;
+  if (IsContainer(definition)) {
+    HELIOS_TRY(name, FindContainer(link, definition));
+    if (!name.empty()) name = QuoteIdentifier(name);
+  } else {
+    HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, definition.name));
+    if (object.has_value()) name = object->Quoted();
+  }
+  if (!name.empty()) return fmt::format("DROP {} {}", definition.object, name);
+  if (definition.if_exists) return std::string();
+  return syntax::Numbered(3701, fmt::format("Cannot drop the {} '{}', because it does not exist.",
+                                            AsciiLower(definition.object), definition.name.name));
+}
+
+Result<std::string> ScriptOf(Link& link, const Definition& definition) {
+  using enum Definition::Kind;
+  const Definition::Kind kind = definition.kind;
+  if (kind == kCreateTable) {
+    HELIOS_TRY(StoredObject place, PlaceOf(link, definition, "TABLE"));
+    return ScriptOfNewTable(link, definition, std::move(place));
+  }
+  if (kind == kCreateObject || kind == kCreateRoutine) return ScriptOfNewObject(link, definition);
+  if (kind == kDropObject) return ScriptOfDrop(link, definition);
+  if (kind != kTruncate && kind != kGrant) return ScriptOfAlteration(link, definition);
+  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, definition.name));
+  if (!object.has_value()) {
+    return syntax::Numbered(kind == kGrant ? 15151 : 4701,
+                            fmt::format("Cannot find the object \"{}\".", definition.name.name));
+  }
+  if (kind == kTruncate) return fmt::format("TRUNCATE {} RESTART IDENTITY", object->Quoted());
+  return fmt::format("{} ON {} {}{}", definition.object,
+                     object->kind == "VIEW" ? "TABLE" : object->kind, object->Quoted(),
+                     definition.rest);
+}
+
+// What the table keeps under the name of a column follows it.
+std::string ScriptOfRenamedColumn(const StoredTable& table, const std::string& column,
+                                  const std::string& new_name) {
+  const std::string alter = "ALTER TABLE " + table.Quoted();
+  std::string script =
+      fmt::format("{} RENAME {} TO {};", alter, QuoteIdentifier(column), QuoteIdentifier(new_name));
+  if (const auto kept = table.options.find(DefaultOption(column)); kept != table.options.end()) {
+    script +=
+        fmt::format("{0} RESET ({1}); {0} SET ({2} = {3});", alter, QuoteIdentifier(kept->first),
+                    QuoteIdentifier(DefaultOption(new_name)), sql::QuoteLiteral(kept->second));
+  }
+  if (const std::string check = table.FindConstraint("tinyint$" + column); !check.empty()) {
+    script += fmt::format("{} RENAME CONSTRAINT {} TO {};", alter, QuoteIdentifier(check),
+                          QuoteIdentifier("tinyint$" + new_name));
+  }
+  return script;
+}
+
+// Empty: there is no such part. In `name`, the part stands where a table would.
+Result<std::string> ScriptOfRenamedPart(Link& link, const std::string& written,
+                                        const std::string& new_name, const std::string& kind) {
+  // A table's name with its schema and a column looks like one with a database.
+  const size_t dot =
+      written.rfind('.', written.ends_with(']') ? written.rfind('[') : written.size());
+  if (dot == std::string::npos) return std::string();
+  HELIOS_TRY(const ast::RelationName owner, syntax::ReadObjectName(written.substr(0, dot), ""));
+  std::string part = written.substr(dot + 1);
+  if (part.starts_with('[') && part.ends_with(']')) part = part.substr(1, part.size() - 2);
+  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, owner));
+  if (!object.has_value()) return std::string();
+  HELIOS_TRY(const StoredTable table, FindTable(link, owner));
+  const StoredColumn* const column = table.FindColumn(part);
+  if (kind != "index" && column != nullptr)
+    return ScriptOfRenamedColumn(table, column->name, new_name);
+  const std::string index = table.FindIndex(part);
+  if (kind == "column" || index.empty()) return std::string();
+  return fmt::format("ALTER INDEX {} RENAME TO {}", sql::QuoteQualifiedName({table.schema, index}),
+                     QuoteIdentifier(new_name));
+}
+
+}  // namespace
+
+Status RunDefinition(Link& link, const Definition& definition, std::string_view text) {
+  if (definition.kind == Definition::Kind::kCreateView) return CreateView(link, definition, text);
+  HELIOS_TRY(const std::string script, ScriptOf(link, definition));
+  return link.ExecuteAll(script, text);
+}
+
+Status Rename(Link& link, const std::string& database, const std::string& written,
+              const std::string& new_name, const std::string& kind) {
+  std::string script;
+  if (kind != "object") {
+    HELIOS_TRY(script, ScriptOfRenamedPart(link, written, new_name, kind));
+  }
+  if (script.empty() && (kind.empty() || kind == "object")) {
+    HELIOS_TRY(const ast::RelationName name, syntax::ReadObjectName(written, database));
+    HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, name));
+    if (object.has_value()) {
+      script = fmt::format("ALTER {} {} RENAME TO {}", object->kind, object->Quoted(),
+                           QuoteIdentifier(new_name));
+    }
+  }
+  if (!script.empty()) return link.ExecuteAll(script, script);
+  return syntax::Numbered(15248, fmt::format("No table, column or index is called '{}'.", written));
+}
+
+}  // namespace helios::tsql

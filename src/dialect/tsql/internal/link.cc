@@ -1,0 +1,86 @@
+#include "dialect/tsql/internal/link.h"
+
+#include "sql/ast/utility.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/parser/parser.h"
+
+namespace helios::tsql {
+
+Row RowAt(const Chunk& rows, size_t index) {
+  Row row;
+  row.reserve(rows.column_count());
+  for (const Vector& column : rows.columns()) row.push_back(Value::FromVector(column, index));
+  return row;
+}
+
+RowSink::Take Collect(std::vector<Row>* rows) {
+  return [rows, bytes = size_t{0}](const Chunk& chunk) mutable -> Status {
+    constexpr size_t kBytesMax = size_t{64} << 20;
+    for (size_t i = 0; i < chunk.row_count(); ++i) {
+      for (const Value& value : rows->emplace_back(RowAt(chunk, i))) {
+        const bool has_bytes = !value.is_null() && value.physical() == PhysicalType::kVarlen;
+        bytes += sizeof(Value) + (has_bytes ? value.bytes().size() : 0);
+      }
+      if (bytes > kBytesMax) {
+        return Error(ErrorCode::kProgramLimitExceeded)
+            .Message("the rows of a cursor or an assignment may take at most {} bytes", kBytesMax);
+      }
+    }
+    return Status::Ok();
+  };
+}
+
+Status Link::Run(const compute::PreparedPtr& prepared, Row parameters, RowSink& sink,
+                 const Bound& bound) {
+  compute::PortalPtr portal;
+  Status status = session().Bind(prepared, std::move(parameters), &portal);
+  if (status.ok()) {
+    if (bound) bound(session().DescribePortal(*portal));
+    const Result<compute::ExecuteOutcome> outcome = session().Execute(*portal, 0, sink);
+    if (!outcome.ok()) status = outcome.status();
+  }
+  portal = nullptr;
+  Status ended = EndStatement();
+  return status.ok() ? std::move(ended) : std::move(status);
+}
+
+Status Link::Run(ast::StatementPtr statement, std::string_view text, RowSink& sink) {
+  HELIOS_TRY(const compute::PreparedPtr prepared,
+             session().Prepare(std::move(statement), std::string(text), {}));
+  return Run(prepared, {}, sink);
+}
+
+Status Link::EndStatement() {
+  RowSink nothing;
+  return session().EndMessage(nothing);
+}
+
+Status Link::Execute(std::string_view statement) {
+  RowSink nothing;
+  return session().ExecuteSimple(statement, nothing);
+}
+
+Status Link::ExecuteAll(const std::string& statements, std::string_view text) {
+  HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(statements));
+  RowSink nothing;
+  if (parts.empty()) return Status::Ok();
+  if (parts.size() == 1) return Run(std::move(parts[0].statement), text, nothing);
+  auto series = std::make_unique<ast::SeriesStatement>();
+  for (sql::RawStatement& part : parts) series->parts.push_back(std::move(part.statement));
+  return Run(std::move(series), text, nothing);
+}
+
+Result<std::vector<Row>> Link::Query(const std::string& query) {
+  HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(query));
+  HELIOS_CHECK(parts.size() == 1);
+  std::unique_ptr<ast::SelectStatement> outer =
+      sql::dialect::SelectFrom(std::unique_ptr<ast::SelectStatement>(
+          &ast::As<ast::SelectStatement>(*parts[0].statement.release())));
+  ast::As<ast::FromSubquery>(*outer->from[0]).of_server = true;
+  std::vector<Row> rows;
+  RowSink sink(Collect(&rows));
+  HELIOS_TRY(Run(std::move(outer), query, sink));
+  return rows;
+}
+
+}  // namespace helios::tsql
