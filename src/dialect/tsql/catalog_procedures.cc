@@ -204,6 +204,12 @@ constexpr std::string_view kRowIdentityBody = R"(SELECT CAST(1 AS smallint) AS S
  AND (@table_owner IS NULL OR s.name = @table_owner)
  AND (@qualifier IS NULL OR @qualifier = DB_NAME()) ORDER BY ic.key_ordinal)";
 
+// For bulk loads. Texts travel as UTF-16, so the collation only has to be one that drivers know.
+constexpr std::string_view kCollationsBody = R"(SELECT c.column_id AS colid, c.name AS name,
+ CAST(CASE WHEN c.collation_name IS NOT NULL THEN 0x0904D00034 END AS binary(5)) AS tds_collation,
+ c.collation_name AS [collation] FROM sys.columns c WHERE c.object_id = OBJECT_ID(@object)
+ ORDER BY c.column_id)";
+
 std::string FilledIn(std::string_view text, std::string_view later = {}) {
   return fmt::format(fmt::runtime(text), fmt::arg("types", kOdbcTypes), fmt::arg("code", kCode),
                      fmt::arg("is_number", kIsNumber), fmt::arg("radix", kRadix),
@@ -234,6 +240,7 @@ ProceduresByName MakeCatalogProcedures() {
       {"sp_columns_100",
        {columns + "@NameScope int = 0, " + version,
         FilledIn(kColumnsBody, FilledIn(kLaterColumns))}},
+      {"sp_tablecollations", {"@object nvarchar(4000)", FilledIn(kCollationsBody)}},
       {"sp_pkeys", {table, FilledIn(kPrimaryKeyBody)}},
       {"sp_fkeys",
        {"@pktable_name nvarchar(128) = NULL, @pktable_owner nvarchar(128) = NULL, "
@@ -250,10 +257,10 @@ ProceduresByName MakeCatalogProcedures() {
         "@nullable char(1) = 'U', @ODBCVer int = 2",
         FilledIn(kRowIdentityBody)}}};
   // Drivers add the version of the server that they were made for.
-  for (const std::string name :
-       {"sp_datatype_info", "sp_columns", "sp_statistics", "sp_special_columns"}) {
-    all.emplace(name + "_90", all.at(name));
-    all.emplace(name + "_100", all.at(name));
+  for (const char* const name : {"sp_datatype_info", "sp_columns", "sp_statistics",
+                                 "sp_special_columns", "sp_tablecollations"}) {
+    all.emplace(fmt::format("{}_90", name), all.at(name));
+    all.emplace(fmt::format("{}_100", name), all.at(name));
   }
   return all;
 }
