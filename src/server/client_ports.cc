@@ -130,6 +130,7 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     mysql_ = std::make_unique<protocol::mysql::Server>(services.engines, services.runner, options);
     mysql_->Listen(services.reactor, std::move(mysql_sockets_));
   }
+  if (config.tds.is_open || config.any.is_open) ListenToTds(config, services);
   if (config.db2.is_open || config.any.is_open) ListenToDrda(config, services);
   if (config.any.is_open) ListenToAny(config, services);
 }
@@ -148,10 +149,24 @@ void ClientPorts::ListenToDrda(const ServerConfig& config, const Services& servi
   if (db2_port_.number != 0) drda_->Listen(services.reactor, std::move(db2_port_.sockets));
 }
 
+void ClientPorts::ListenToTds(const ServerConfig& config, const Services& services) {
+  tds_ = std::make_unique<protocol::tds::Server>(
+      services.engines, services.runner, services.reactor,
+      protocol::tds::ServerOptions{
+          .trusts = config.auth == AuthSetting::kTrust,
+          .login_rules = &services.login_rules,
+          .tls = services.tls,
+          .require_tls = config.tls == TlsSetting::kRequired,
+          .check_ready = [&engines = services.engines] { return engines.status(); },
+          .login_timeout_us = config.login_timeout_us});
+  if (!tds_port_.sockets.empty()) tds_->Listen(std::move(tds_port_.sockets));
+}
+
 void ClientPorts::ListenToAny(const ServerConfig& config, const Services& services) {
   using protocol::any::Protocol;
   any_ = std::make_unique<protocol::any::Server>(services.runner, services.tls);
   any_->AddDoor(Protocol::kPostgreSql, services.runner, *pg_);
+  any_->AddDoor(Protocol::kTds, services.runner, *tds_);
   any_->AddDoor(Protocol::kHttp, services.http_runner, services.http);
   any_->AddDoor(Protocol::kDrda, services.runner, *drda_);
   any_->Listen(services.reactor, std::move(any_port_.sockets),
@@ -165,6 +180,7 @@ void ClientPorts::StopListening() {
   if (drda_ != nullptr) drda_->StopListening();
   if (pg_ != nullptr) pg_->StopListening();
   if (mysql_ != nullptr) mysql_->StopListening();
+  if (tds_ != nullptr) tds_->StopListening();
 }
 
 std::string ClientPorts::Numbers() const {
@@ -196,6 +212,10 @@ std::string ClientPorts::Examples() const {
   if (mysql_port_ != 0) {
     examples +=
         fmt::format("  mysql -h {} -P {} -u helios -p\n", host_of(mysql_host_), mysql_port_);
+  }
+  if (tds_port_.number != 0) {
+    examples +=
+        fmt::format("  tsql -H {} -p {} -U helios\n", host_of(tds_port_.host), tds_port_.number);
   }
   if (db2_port_.number != 0) {
     examples += fmt::format("  jdbc:derby://{}:{}/helios;user=helios\n", host_of(db2_port_.host),

@@ -12,6 +12,7 @@
 #include "protocol/http/server.h"
 #include "protocol/mysql/server.h"
 #include "protocol/pg/server.h"
+#include "protocol/tds/server.h"
 #include "server/config.h"
 #include "server/engine_switch.h"
 #include "sys/net.h"
@@ -73,6 +74,7 @@ class ClientPorts {
   void ListenToDrda(const ServerConfig& config, const Services& services);
   // Requires: the servers of the other protocols are there.
   void ListenToAny(const ServerConfig& config, const Services& services);
+  void ListenToTds(const ServerConfig& config, const Services& services);
   // Beside the TCP ports of the protocols, as far as the configuration wants them.
   Status OpenUnixSockets(const ServerConfig& config);
   Status OpenUnixSocket(const ServerConfig& config, const std::string& path,
@@ -85,6 +87,7 @@ class ClientPorts {
   std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;
+  std::unique_ptr<protocol::tds::Server> tds_;
   std::unique_ptr<protocol::drda::Server> drda_;
   std::unique_ptr<protocol::any::Server> any_;
   std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.
