@@ -16,6 +16,7 @@ import pymysql
 from harness.certificates import Issued
 from harness.helios import HeliosServer
 from harness.target import wait_until
+from harness.tds_wire import Wire, login_message
 
 SECONDS_MAX = 30.0
 STATEMENTS = "/api/2.0/sql/statements"
@@ -33,7 +34,7 @@ class Doors:
     def __init__(self, start_server: Callable[..., HeliosServer], folder: Path, config: str) -> None:
         self._config = folder / "heliosdb.toml"
         self._config.write_text(config)
-        self.server = start_server("--config", str(self._config), "--mysql-port", "0", auth="scram")
+        self.server = start_server("--config", str(self._config), "--mysql-port", "0", "--tds-port", "0", auth="scram")
 
     def admin(self, statement: str) -> list[tuple]:
         with psycopg.connect(self.server.info.dsn, autocommit=True) as connection:
@@ -75,6 +76,11 @@ class Doors:
             cursor.execute("SELECT current_user()")
             return cursor.fetchall()[0][0].split("@")[0]
 
+    def sql_server(self, user: str, secret: str = "", shown: Issued | None = None) -> str:
+        with Wire(self.server.tds_port, _client_context(shown)) as wire:
+            answer = wire.log_in(login_message(user, secret))
+        return f"refused: {answer.texts}" if answer.errors else user
+
     def databricks(self, user: str, secret: str = "", shown: Issued | None = None, database: str = "helios") -> str:
         """Without a user, the secret is a bearer token."""
         body = {"statement": "SELECT current_user()", "catalog": database}
@@ -103,7 +109,7 @@ class Doors:
 
     def everywhere(self, user: str, secret: str = "", shown: Issued | None = None) -> set[str]:
         """What the doors that take a name say; of a refusal only this word."""
-        doors = (self.postgres, self.mysql, self.databricks, self.snowflake, self.console)
+        doors = (self.postgres, self.mysql, self.sql_server, self.databricks, self.snowflake, self.console)
         return {door(user, secret, shown).split(":")[0] for door in doors}
 
     def _ask(self, path: str, body: dict | str, headers: dict[str, str], shown: Issued | None) -> tuple[int, dict]:

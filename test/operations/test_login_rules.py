@@ -118,7 +118,7 @@ def test_the_audit_log_has_each_refusal_once_and_each_method(start_server: Start
     assert doors.everywhere("bob", "stored") == {doors.databricks("", token)} == {"bob"}
 
     lines = [json.loads(line) for line in audit.read_text().splitlines()]
-    assert [line["user"] for line in lines if line["event"] == "login_refused"] == ["bob"] * 5 + ["ann"] * 5
+    assert [line["user"] for line in lines if line["event"] == "login_refused"] == ["bob"] * 6 + ["ann"] * 6
     methods = {(line["user"], line["method"]) for line in lines if line["event"] == "login"}
     assert methods == {("helios", "password"), ("ann", "certificate"), ("bob", "password"), ("bob", "token")}
 

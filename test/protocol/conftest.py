@@ -19,6 +19,7 @@ from harness.postgres import PostgresServer
 from harness.target import ConnInfo, Server, make_server
 from harness.wire import Connection
 from mysql_database import Database, new_database
+from tds_site import KINDS, Site, new_site
 from vector_space import Space
 
 _schema_numbers = itertools.count(1)
@@ -154,6 +155,26 @@ def module_db(mysql_port: int) -> Iterator[Database]:
     """The same for all tests of a file."""
     with new_database(mysql_port) as database:
         yield database
+
+
+@pytest.fixture(scope="session")
+def tds_site(target: str) -> Iterator[Site]:
+    """Speaks SQL Server's protocol too, and wants passwords."""
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks both protocols")
+    with new_site() as site:
+        site.run(KINDS, "CREATE TABLE items (id int PRIMARY KEY, name nvarchar(20) NOT NULL)")
+        site.admin("CREATE VIEW numbers AS SELECT n FROM generate_series(1, 10000) n")
+        site.admin("CREATE VIEW slow AS SELECT 1 AS n FROM pg_sleep(100)")
+        site.admin("CREATE VIEW endless AS SELECT generate_series(1, 2000000000) AS n")
+        yield site
+
+
+@pytest.fixture
+def tds(tds_site: Site) -> Site:
+    """The same, with empty tables."""
+    tds_site.admin("DELETE FROM kinds; DELETE FROM items")
+    return tds_site
 
 
 @pytest.fixture(scope="session")
