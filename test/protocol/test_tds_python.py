@@ -166,11 +166,11 @@ def test_print_comes_as_a_message(connection: Connection) -> None:
 @pytest.mark.parametrize("driver", ["pytds"])
 def test_a_procedure_gives_rows_outputs_and_its_code(tds: Site, connection: Connection) -> None:
     tds.run(
-        "CREATE PROCEDURE doubled @n int, @twice int OUTPUT, @word nvarchar(max) OUTPUT AS "
+        "CREATE PROCEDURE doubled @twice int OUTPUT, @word nvarchar(max) OUTPUT, @n int AS "
         "BEGIN SELECT @n AS n; SET @twice = 2 * @n; SET @word = N'ä'; RETURN 7; END"
     )
     cursor = connection.cursor()
-    cursor.callproc("dbo.doubled", (21, pytds.output(param_type=int), pytds.output(param_type="nvarchar(max)")))
+    cursor.callproc("dbo.doubled", (pytds.output(param_type=int), pytds.output(param_type="nvarchar(max)"), 21))
     assert cursor.fetchall() == [(21,)]
     assert cursor.get_proc_outputs() == [42, "ä"]
     assert cursor.get_proc_return_status() == 7

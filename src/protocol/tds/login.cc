@@ -174,7 +174,9 @@ Status TdsConnection::Welcome(const Login& login) {
         {.number = 5703, .text = fmt::format("The language is {}: there is no other.", kLanguage)},
         &out);
   }
-  AppendLoginAck(std::min(login.version, kVersion74), &out);
+  // TDS 8 is 7.4 behind TLS. Its own number is lower, and drivers take that for an old server.
+  AppendLoginAck(login.version == kVersion80 ? kVersion74 : std::min(login.version, kVersion74),
+                 &out);
   AppendChange(Change::kPacketBytes, std::to_string(packet_bytes),
                std::to_string(kPacketBytesUsual), &out);
   AppendDone({}, &out);
