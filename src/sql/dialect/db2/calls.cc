@@ -2,12 +2,15 @@
 // therefore keep their meaning. A function that is not named here is PostgreSQL's of that name.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/ascii.h"
-#include "sql/deparse/deparse.h"
+#include "sql/ast/util.h"
+#include "sql/dialect/db2/db2.h"
 #include "sql/dialect/db2/readers.h"
 #include "sql/dialect/warehouse/catalog_queries.h"
 #include "sql/dialect/warehouse/readers.h"
@@ -18,34 +21,36 @@ namespace {
 struct Spelling {
   std::string_view name;
   size_t argument_count;
-  std::string_view text;  // `#1` stands for the first argument. Empty: the function is refused.
+  std::string_view text;  // `$1` stands for the first argument. Empty: the function is refused.
 };
 
 constexpr Spelling kSpellings[] = {
-    {"ucase", 1, "upper(#1)"},
-    {"lcase", 1, "lower(#1)"},
-    {"concat", 2, "#1 || #2"},
+    {"ucase", 1, "upper($1)"},
+    {"lcase", 1, "lower($1)"},
+    {"concat", 2, "$1 || $2"},
     // The blanks of a CHAR count.
-    {"length", 1, "length(#1 || '')"},
-    {"locate", 2, "strpos(#2, #1)"},
+    {"length", 1, "length($1 || '')"},
+    {"locate", 2, "strpos($2, $1)"},
     {"locate", 3,
-     "CASE strpos(substr(#2, #3), #1) WHEN 0 THEN 0 ELSE strpos(substr(#2, #3), #1) + #3 - 1 END"},
-    {"posstr", 2, "strpos(#1, #2)"},
-    {"nullif", 2, "NULLIF(#1, #2)"},
-    {"log", 1, "ln(#1)"},
+     "CASE strpos(substr($2, $3), $1) WHEN 0 THEN 0 ELSE strpos(substr($2, $3), $1) + $3 - 1 END"},
+    {"posstr", 2, "strpos($1, $2)"},
+    {"nullif", 2, "NULLIF($1, $2)"},
+    {"log", 1, "ln($1)"},
     {"rand", 0, "random()"},
-    {"truncate", 2, "trunc(#1::numeric, #2)"},
-    {"year", 1, "extract(year FROM #1::date)::int4"},
-    {"quarter", 1, "extract(quarter FROM #1::date)::int4"},
-    {"month", 1, "extract(month FROM #1::date)::int4"},
-    {"day", 1, "extract(day FROM #1::date)::int4"},
-    {"dayofyear", 1, "extract(doy FROM #1::date)::int4"},
-    {"dayofweek", 1, "extract(dow FROM #1::date)::int4 + 1"},
-    {"days", 1, "date_mi(#1::date, '0001-01-01'::date) + 1"},
-    {"hour", 1, "extract(hour FROM #1::time)::int4"},
-    {"minute", 1, "extract(minute FROM #1::time)::int4"},
-    {"second", 1, "floor(extract(second FROM #1::time))::int4"},
-    {"timestamp", 2, "#1::date + #2::time"},
+    {"strip", 1, "btrim($1)"},
+    {"round", 2, "round($1::numeric, $2)"},
+    {"truncate", 2, "trunc($1::numeric, $2)"},
+    {"year", 1, "extract(year FROM $1::date)::int4"},
+    {"quarter", 1, "extract(quarter FROM $1::date)::int4"},
+    {"month", 1, "extract(month FROM $1::date)::int4"},
+    {"day", 1, "extract(day FROM $1::date)::int4"},
+    {"dayofyear", 1, "extract(doy FROM $1::date)::int4"},
+    {"dayofweek", 1, "extract(dow FROM $1::date)::int4 + 1"},
+    {"days", 1, "date_mi($1::date, '0001-01-01'::date) + 1"},
+    {"hour", 1, "extract(hour FROM $1::time)::int4"},
+    {"minute", 1, "extract(minute FROM $1::time)::int4"},
+    {"second", 1, "floor(extract(second FROM $1::time))::int4"},
+    {"timestamp", 2, "$1::date + $2::time"},
     {"translate", 3, {}},
     {"identity_val_local", 0, "NULLIF(mysql.last_insert_id(), 0)::numeric(31,0)"},
 };
@@ -57,28 +62,31 @@ constexpr std::pair<std::string_view, std::string_view> kCastNames[] = {
     {"date", "date"},           {"time", "time(0)"}, {"varchar", "text"},
     {"timestamp", "timestamp"}, {"blob", "bytea"}};
 
-ast::ExprPtr SpellOut(Parser& parser, const Spelling& spelling, const ast::FunctionCall& call) {
-  if (spelling.text.empty()) parser.Refuse("the function " + AsciiUpper(spelling.name));
-  std::string text;
-  for (size_t i = 0; i < spelling.text.size(); ++i) {
-    if (spelling.text[i] == '#') {
-      text += ExprText(parser, *call.args[spelling.text[++i] - '1']);
-    } else {
-      text += spelling.text[i];
-    }
+// Copies of copies grow exponentially. CopyOf bounds their nodes, and this their literals.
+ast::ExprPtr CopyArgument(Parser& parser, const ast::Expr& argument) {
+  constexpr size_t kLiteralBytesMax = size_t{1} << 20;
+  size_t byte_count = 0;
+  ast::ExprPtr copy = warehouse::CopyOf(parser, argument);
+  ast::WalkExprs(std::as_const(*copy), [&byte_count](const ast::Expr& part) {
+    if (const auto* constant = ast::TryAs<ast::Constant>(&part))
+      byte_count += constant->text.size();
+    return ast::WalkStep::kDescend;
+  });
+  if (byte_count > kLiteralBytesMax) {
+    parser.Fail(Error(ErrorCode::kStatementTooComplex).Message("expression is too complex"));
   }
-  if (parser.has_failed()) return MakeNull(call.location);
-  return warehouse::MakeExpression(parser, text);
+  return copy;
 }
 
 // The average of integers has no fraction.
 ast::ExprPtr SpellAverage(Parser& parser, ast::FunctionCall& call) {
-  const std::string average = ExprText(parser, call);
+  ast::ExprList calls;
+  calls.push_back(CopyArgument(parser, call));
   call.name = {"min"};
-  return warehouse::MakeExpression(parser,
-                                   fmt::format("CASE WHEN pg_typeof({0})::oid IN (20, 21, 23) THEN "
-                                               "trunc({1}::numeric) ELSE {1} END",
-                                               ExprText(parser, call), average));
+  calls.push_back(CopyArgument(parser, call));
+  return SpellOut(
+      parser, "CASE WHEN pg_typeof($2)::oid IN (20, 21, 23) THEN trunc($1::numeric) ELSE $1 END",
+      std::move(calls));
 }
 
 // DECIMAL(value, precision, scale). Null: the digits are no constants.
@@ -94,6 +102,13 @@ ast::ExprPtr SpellDecimal(Parser& parser, ast::FunctionCall& call) {
   return MakeDb2Cast(parser, std::move(call.args[0]), DecimalText(digits[0], digits[1]));
 }
 
+bool TakesMoments(std::string_view name) {
+  return std::ranges::any_of(kSpellings, [name](const Spelling& spelling) {
+    return spelling.name == name && (spelling.text.find("$1::date") != std::string_view::npos ||
+                                     spelling.text.find("$1::time") != std::string_view::npos);
+  });
+}
+
 // Null: it is PostgreSQL's function.
 ast::ExprPtr SpellCall(Parser& parser, const std::string& name, ast::FunctionCall& call) {
   using enum TypeText::Kind;
@@ -105,17 +120,23 @@ ast::ExprPtr SpellCall(Parser& parser, const std::string& name, ast::FunctionCal
     coalesce->args = std::move(call.args);
     return coalesce;
   }
+  // The functions of dates and times take DB2's spelling of them.
+  for (const ast::ExprPtr& argument : call.args) {
+    auto* const constant = ast::TryAs<ast::Constant>(argument.get());
+    if (constant != nullptr && TakesMoments(name)) constant->text = WithIsoTime(constant->text);
+  }
   if (name == "decimal" || name == "dec") return SpellDecimal(parser, call);
   for (const Spelling& spelling : kSpellings) {
     if (spelling.name == name && spelling.argument_count == call.args.size()) {
-      return SpellOut(parser, spelling, call);
+      if (spelling.text.empty()) parser.Refuse("the function " + AsciiUpper(name), call.location);
+      return SpellOut(parser, std::string(spelling.text), std::move(call.args));
     }
   }
   for (const auto& [function, type] : kCastNames) {
     if (function != name || call.args.size() != 1) continue;
-    const TypeText::Kind kind = type.starts_with("int")    ? kInteger
-                                : type.starts_with("time") ? kMoment
-                                                           : kOther;
+    const TypeText::Kind kind = type.starts_with("int")                      ? kInteger
+                                : type.starts_with("time") || type == "date" ? kMoment
+                                                                             : kOther;
     return MakeDb2Cast(parser, std::move(call.args[0]), {fmt::format("pg_catalog.{}", type), kind});
   }
   if (name == "char") parser.Refuse("the function CHAR", call.location);
@@ -153,10 +174,24 @@ std::string TextOfRegister(const std::string& name) {
 
 }  // namespace
 
-std::string ExprText(Parser& parser, const ast::Expr& expr) {
-  if (parser.has_failed()) return "NULL";
-  // Copies of copies grow exponentially: CopyOf refuses large ones.
-  return "(" + Deparse(*warehouse::CopyOf(parser, expr)) + ")";
+ast::ExprPtr SpellOut(Parser& parser, const std::string& text, ast::ExprList arguments) {
+  // No text is deeper.
+  constexpr int kTextHeight = 6;
+  for (int i = 0; i < kTextHeight; ++i) parser.AddHeight();
+  if (parser.has_failed()) return MakeNull(parser.location());
+  ast::ExprPtr tree = warehouse::MakeExpression(parser, text);
+  std::vector<int> uses(arguments.size());
+  for (size_t at = text.find('$'); at != std::string::npos; at = text.find('$', at + 1)) {
+    ++uses[text[at + 1] - '1'];
+  }
+  ast::ReplaceExprs(tree, [&](ast::Expr& part) -> ast::ExprPtr {
+    const auto* const parameter = ast::TryAs<ast::Parameter>(&part);
+    if (parameter == nullptr) return nullptr;
+    ast::ExprPtr& argument = arguments[parameter->number - 1];
+    return --uses[parameter->number - 1] == 0 ? std::move(argument)
+                                              : CopyArgument(parser, *argument);
+  });
+  return tree;
 }
 
 ast::ExprPtr ReadDb2Call(Parser& parser, ast::NameList name, int location) {

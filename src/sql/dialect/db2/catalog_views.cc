@@ -142,6 +142,9 @@ std::string ShownName(std::string_view stored) {
 }
 
 ast::FromPtr ReadCatalogView(Parser& parser) {
+  if (parser.Is(TokenKind::kWord) && parser.IsAhead(Word::kTable)) {
+    parser.Refuse(AsciiUpper(parser.token().text) + " TABLE");
+  }
   if ((!parser.Is("sysibm") && !parser.Is("syscat")) || !parser.IsAhead(Word::kDot)) return nullptr;
   const ast::RelationName relation = parser.ReadRelation();
   const std::string full_name = relation.schema + "." + relation.name;

@@ -26,7 +26,7 @@ inline constexpr int32_t kDecimalDigitsMax = 31;
 const Syntax& SyntaxOf();
 const binder::Rules& RulesOf();
 
-// DB2's 2024-02-29-13.14.15.5 and 13.14.15 as PostgreSQL reads them. Other texts stay.
+// DB2's 2024-02-29-13.14.15.5, 13.14.15 and 29.02.2024 as PostgreSQL reads them. Other texts stay.
 std::string WithIsoTime(std::string_view text);
 
 }  // namespace dialect::db2

@@ -33,6 +33,10 @@ std::string JoinItems(Parser& parser, const Read& read) {
   return " (" + text + ")";
 }
 
+std::string ExprText(Parser& parser, const ast::Expr& expr) {
+  return parser.has_failed() ? "" : " (" + Deparse(expr) + ")";
+}
+
 std::string ReadQueryText(Parser& parser) {
   const auto query = ReadQuery(parser);
   return parser.has_failed() ? "" : Deparse(*query);

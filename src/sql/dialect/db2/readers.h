@@ -26,8 +26,8 @@ ast::ExprPtr MakeDb2Cast(Parser& parser, ast::ExprPtr value, const TypeText& typ
 
 // --- calls.cc
 
-// The expression in PostgreSQL's words, in parentheses.
-std::string ExprText(Parser& parser, const ast::Expr& expr);
+// An expression of PostgreSQL, with the arguments in the place of $1 to $9.
+ast::ExprPtr SpellOut(Parser& parser, const std::string& text, ast::ExprList arguments);
 ast::ExprPtr ReadDb2Call(Parser& parser, ast::NameList name, int location);
 // CURRENT DATE, CURRENT_SCHEMA, USER and the other special registers.
 ast::ExprPtr ReadRegister(Parser& parser, const Prefix& prefix);

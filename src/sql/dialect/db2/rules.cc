@@ -40,6 +40,13 @@ Status KeepBlanks(binder::TypeRules& types, expr::ExprPtr* value) {
 
 class Db2Rules final : public binder::Rules {
  public:
+  // A number with an exponent is a DOUBLE.
+  Oid LiteralType(const ast::Constant& literal) const override {
+    const bool has_exponent = literal.constant_kind == ast::ConstantKind::kFloat &&
+                              literal.text.find_first_of("eE") != std::string::npos;
+    return has_exponent ? Oid{type_oid::kFloat8} : Rules::LiteralType(literal);
+  }
+
   Status AdaptOperands(binder::TypeRules& types, std::string_view name, expr::ExprPtr* left,
                        expr::ExprPtr* right) const override {
     if (left == nullptr || *left == nullptr) return Status::Ok();

@@ -96,6 +96,7 @@ ast::StatementPtr ReadSetRegister(Parser& parser) {
                              "SET default_transaction_isolation = " + ReadIsolation(parser));
   }
   if (name == "schema" || name == "current_schema" || name == "sqlid") {
+    if (parser.Take(Word::kUser)) return StatementOfScript(parser, "SET search_path = '$user'");
     const std::string schema =
         parser.Is(TokenKind::kText) ? SwapCase(parser.ReadText()) : parser.ReadName();
     return StatementOfScript(parser, "SET search_path = " + QuoteLiteral(schema));

@@ -9,7 +9,6 @@
 #include "base/ascii.h"
 #include "sql/dialect/db2/db2.h"
 #include "sql/dialect/db2/readers.h"
-#include "sql/dialect/warehouse/catalog_queries.h"
 
 namespace helios::sql::dialect::db2 {
 namespace {
@@ -124,17 +123,22 @@ ast::ExprPtr MakeDb2Cast(Parser& parser, ast::ExprPtr value, const TypeText& typ
   using enum TypeText::Kind;
   auto* const constant = ast::TryAs<ast::Constant>(value.get());
   if (type.kind == kMoment && constant != nullptr) constant->text = WithIsoTime(constant->text);
-  std::string text = ExprText(parser, *value);
+  std::string text = "$1";
   // A parameter gets the type of its cast.
   const bool is_plain = type.kind == kInteger && value->kind == ast::ExprKind::kParameter;
   if ((type.kind == kInteger || type.kind == kDecimal) && !is_plain) {
     text = fmt::format("pg_catalog.trunc({}::pg_catalog.numeric, {})", text, type.scale);
   }
-  return warehouse::MakeExpression(parser, fmt::format("CAST({} AS {})", text, type.text));
+  ast::ExprList arguments;
+  arguments.push_back(std::move(value));
+  return SpellOut(parser, fmt::format("CAST({} AS {})", text, type.text), std::move(arguments));
 }
 
 std::string WithIsoTime(std::string_view text) {
   constexpr size_t kDateBytes = 10, kTimeBytes = 8;
+  if (text.size() == kDateBytes && text[2] == '.' && text[5] == '.' && IsDigits(text.substr(6))) {
+    return fmt::format("{}-{}-{}", text.substr(6), text.substr(3, 2), text.substr(0, 2));
+  }
   std::string iso(text);
   const bool has_date = text.size() > kDateBytes && text[4] == '-' && text[kDateBytes] == '-';
   const size_t at = has_date ? kDateBytes + 1 : 0;
