@@ -58,6 +58,7 @@ def test_logins_by_both_ports_with_and_without_tls(db2: HeliosServer, pg: psycop
             options = {"port": port, "use_ssl": tls, "ssl_client_cert_path": certificate}
             with connect(db2, user="CLERK", password="Grüße!", database="HELIOS", **options) as other:
                 assert ask(other, query) == [("CLERK", "HELIOS", tls)]
+                assert other.secmec == 9
                 assert error_of(other, "SELECT * FROM pg_authid").startswith("-551 42501")
 
 
@@ -176,6 +177,7 @@ def test_errors_have_the_numbers_of_db2_and_undo_one_statement(link: drda.Connec
         ("CREATE TRIGGER t", "CREATE TRIGGER"),
         ("GRANT SELECT ON t TO u", "GRANT"),
         ("CALL p()", "CALL"),
+        ("SELECT * FROM FINAL TABLE (INSERT INTO t VALUES 1)", "FINAL TABLE"),
     ],
 )
 def test_what_is_missing_is_refused_by_name(link: drda.Connection, sql: str, name: str) -> None:
@@ -190,10 +192,25 @@ def test_what_db2_has_beyond_derby(link: drda.Connection) -> None:
     assert ask(link, f"VALUES ({calls}, CONCAT('a', NULL))") == [(2, 5, 3, 1, Decimal("1.2"), None)]
     assert ask(link, "SELECT VARIANCE(a), COUNT_BIG(*) FROM (VALUES 1, 3) t(a)") == [(1, 2)]
     assert ask(link, "VALUES CURRENT CLIENT_WRKSTNNAME") == [(socket.gethostname(),)]
+    assert ask(link, "VALUES (STRIP(' a '), ROUND(1.26E0, 1))") == [("a", Decimal("1.3"))]
     ask(link, "CREATE TABLE py_listed (id INT NOT NULL, price DECIMAL(8,2))")
     assert ask(link, "SELECT tabschema, type FROM syscat.tables WHERE tabname = 'PY_LISTED'") == [("PUBLIC", "T")]
     columns = "SELECT colname, colno, typename, scale, nulls FROM syscat.columns WHERE tabname = ? ORDER BY 2"
     assert ask(link, columns, "PY_LISTED") == [("ID", 0, "INTEGER", 0, "N"), ("PRICE", 1, "DECIMAL", 2, "Y")]
+    ask(link, "CREATE SCHEMA helios")
+    ask(link, "SET SCHEMA USER")
+    assert ask(link, "VALUES CURRENT SCHEMA") == [("HELIOS",)]
+
+
+def test_calls_that_repeat_their_arguments_have_a_bound(link: drda.Connection) -> None:
+    assert ask(link, "VALUES LOCATE(?, ?, LOCATE(?, ?, ?))", "a", "aba", "b", "abb", 1) == [(3,)]
+    assert "too complex" in error_of(link, "VALUES " + "LOCATE('a', 'b', " * 30 + "1" + ")" * 30)
+
+
+def test_a_statement_that_pydrda_frames_wrongly_is_an_error(db2: HeliosServer) -> None:
+    other = connect(db2)
+    assert "malformed length" in error_of(other, f"VALUES '{'x' * 33000}'")
+    other.sock.close()
 
 
 def test_a_client_that_vanishes_or_is_terminated_loses_its_work(db2: HeliosServer, pg: psycopg.Connection) -> None:

@@ -70,6 +70,7 @@ enum class CodePoint : uint16_t {
   kPassword = 0x11a1,
   kSecmec = 0x11a2,
   kSecchkcd = 0x11a4,
+  kSectkn = 0x11dc,
   kMgrlvlls = 0x1404,
   kQryprctyp = 0x2102,
   kRdbnam = 0x2110,

@@ -11,6 +11,7 @@
 #include "protocol/drda/sqlca.h"
 #include "protocol/drda/texts.h"
 #include "protocol/drda/values.h"
+#include "sys/des_exchange.h"
 #include "types/io.h"
 
 namespace helios::protocol::drda {
@@ -152,6 +153,18 @@ TEST(Dss, RepliesSayWhatFollowsThem) {
 TEST(Texts, EbcdicIsCodePage500) {
   EXPECT_EQ(ToEbcdic("Ab 1[!"), Hex("c1 82 40 f1 4a 4f"));
   EXPECT_EQ(FromEbcdic(Hex("c1 82 dc 59")), "Abüß");
+}
+
+TEST(Texts, AnEncryptedLoginNeedsATokenOfTheGroupAndWholeBlocks) {
+  for (const std::string& token :
+       {std::string(31, 'x'), std::string(32, '\xff'), std::string(31, '\0') + '\1'}) {
+    EXPECT_FALSE(sys::DesExchange::Begin(token).has_value());
+  }
+  const auto exchange = sys::DesExchange::Begin(std::string(32, 'x'));
+  ASSERT_TRUE(exchange.has_value());
+  EXPECT_NE(exchange->token(), sys::DesExchange::Begin(std::string(32, 'x'))->token());
+  EXPECT_FALSE(exchange->Decrypt("").has_value());
+  EXPECT_FALSE(exchange->Decrypt("1234567").has_value());
 }
 
 TEST(Values, AStatementIsOneOfTwoTexts) {

@@ -113,6 +113,8 @@ bool DrdaConnection::AnswerCommands() {
                {{"client", peer_.ToString()}, {"reason", taken.status().info().message}});
       Reply(CodePoint::kSyntaxrm, Severity::kError,
             EncodeNumber(CodePoint::kSynerrcd, kWrongLength, 1));
+      // pydrda takes only this for an error.
+      if (session() != nullptr) SendSqlca(SqlcaOf(taken.status()));
       is_over_ = true;
     } else if (!taken->has_value()) {
       return true;

@@ -10,6 +10,7 @@
 #include "protocol/drda/own_statements.h"
 #include "protocol/drda/texts.h"
 #include "protocol/drda/values.h"
+#include "sys/des_exchange.h"
 #include "types/text.h"
 
 namespace helios::protocol::drda {
@@ -54,6 +55,9 @@ void DecodeAll(std::string_view bytes) {
   DecodeData({{CodePoint::kSqldta, sqldta}, {CodePoint::kExtdta, std::string(bytes)}});
   if (const auto own = ReadOwnStatement(bytes); own.ok()) {
     (void)QueryOfCall(*own, std::vector<WireValue>(own->parameter_count())).ok();
+  }
+  if (const auto exchange = sys::DesExchange::Begin(bytes.substr(0, 32))) {
+    exchange->Decrypt(bytes.substr(32));
   }
   HELIOS_CHECK(Utf8Length(FromEbcdic(bytes)) == bytes.size());
 }

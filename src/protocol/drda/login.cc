@@ -17,7 +17,7 @@ namespace {
 constexpr uint16_t kUtf8 = 1208, kUtf16 = 1200;
 constexpr uint16_t kNewerSqlam = 10;
 // SECMEC
-constexpr uint16_t kUserAndPassword = 3, kUserAlone = 4;
+constexpr uint16_t kUserAndPassword = 3, kUserAlone = 4, kBothEncrypted = 9;
 // SECCHKCD
 constexpr uint8_t kNoSuchMechanism = 0x01, kOtherRefusal = 0x0a, kWrongUserOrPassword = 0x0f;
 // Of a command with its large objects.
@@ -128,17 +128,21 @@ Status DrdaConnection::RequirePrivacy() const {
   if (stream_->is_encrypted() || (is_local && !server_.options().require_tls)) return Status::Ok();
   return Error(ErrorCode::kInvalidAuthorization)
       .Message("connection requires encryption")
-      .Hint("Connect with TLS: the password is sent as it is.");
+      .Hint("Connect with TLS: DRDA cannot keep a password secret by itself.");
 }
 
 void DrdaConnection::ChooseMechanism(const Command& command) {
   using enum CodePoint;
   if (const std::string* const name = FindObject(command.parameters, kRdbnam))
     sent_database_ = *name;
-  // Another mechanism is answered with the one that there is, and the client may ask again.
+  // Another mechanism is answered with the plain one, and the client may ask again.
   const uint64_t wanted = command.Number(kSecmec);
-  const bool is_known = wanted == kUserAndPassword || wanted == kUserAlone;
+  const std::string* const token = FindObject(command.parameters, kSectkn);
+  exchange_.reset();
+  if (wanted == kBothEncrypted && token != nullptr) exchange_ = sys::DesExchange::Begin(*token);
+  const bool is_known = wanted == kUserAndPassword || wanted == kUserAlone || exchange_.has_value();
   std::string parameters = EncodeNumber(kSecmec, is_known ? wanted : kUserAndPassword, 2);
+  if (exchange_.has_value()) parameters += EncodeObject(kSectkn, exchange_->token());
   if (is_known) stage_ = Stage::kAccsec;
   // So that the client keeps its password to itself. One that goes on is refused by SECCHK.
   if (const Status privacy = RequirePrivacy(); is_known && !privacy.ok()) {
@@ -149,9 +153,24 @@ void DrdaConnection::ChooseMechanism(const Command& command) {
   replies_.AddReply(kAccsecrd, parameters);
 }
 
+void DrdaConnection::ReadCredentials(const Command& command, std::string* user,
+                                     std::string* password) const {
+  if (!exchange_.has_value()) {
+    *user = ReadText(command, CodePoint::kUsrid);
+    *password = ReadText(command, CodePoint::kPassword);
+    return;
+  }
+  std::string* next = user;
+  for (const Object& parameter : command.parameters) {
+    if (parameter.code_point != CodePoint::kSectkn) continue;
+    const std::string bytes = exchange_->Decrypt(parameter.data).value_or("");
+    *std::exchange(next, password) = speaks_utf8_ ? bytes : FromEbcdic(bytes);
+  }
+}
+
 Status DrdaConnection::Authenticate(const Command& command) {
-  const std::string user = ReadText(command, CodePoint::kUsrid);
-  const std::string password = ReadText(command, CodePoint::kPassword);
+  std::string user, password;
+  ReadCredentials(command, &user, &password);
   const std::string database = ReadText(command, CodePoint::kRdbnam);
   HELIOS_TRY(ValidateUtf8(user + " " + database));
   const size_t name_bytes = std::min(database.find(';'), database.size());

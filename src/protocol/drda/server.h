@@ -20,7 +20,7 @@ struct ServerOptions {
   bool trusts = false;                      // Clients that no rule is for need no password.
   const LoginRules* login_rules = nullptr;  // Outlive the server. Null: none.
   const sys::TlsContext* tls = nullptr;     // Null: no encryption on offer.
-  // Otherwise only of clients on other machines, since passwords come as they are.
+  // Otherwise only of clients on other machines, since DRDA cannot protect passwords.
   bool require_tls = false;
   std::string version;  // Of HeliosDB.
   // Why nobody can log in now, asked before a client proves who it is; empty: everybody can.

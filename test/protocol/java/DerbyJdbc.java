@@ -141,7 +141,7 @@ public class DerbyJdbc {
     Parts.check(ask("VALUES (" + "1, ".repeat(999) + "2)"), "1,".repeat(999) + "2");
     ResultSet failing = link.createStatement().executeQuery("SELECT 1 / (9000 - g) FROM generate_series(1, 9000) t(g)");
     Parts.check(refusal(() -> show(failing)).getSQLState(), "22012");
-    Parts.check(ask("VALUES 1"), "1");
+    Parts.check(ask("SELECT * FROM (WITH one(a) AS (VALUES 1) SELECT a FROM one) t"), "1");
   }
 
   static void largeObjects() throws Exception {
@@ -174,6 +174,10 @@ public class DerbyJdbc {
       link.setAutoCommit(false);
       run("INSERT INTO ledger VALUES (1, 0)");
       refusal(() -> run("INSERT INTO ledger VALUES (2, 0), (1, 0)"));
+      ResultSet open = link.createStatement().executeQuery("SELECT g FROM generate_series(1, 20000) t(g)");
+      refusal(() -> link.prepareStatement("SELECT nothing"));
+      refusal(() -> run("INSERT INTO ledger VALUES (1, 0)"));
+      Parts.check(show(open).endsWith(" 19999 20000"), true);
       Savepoint savepoint = link.setSavepoint();
       run("INSERT INTO ledger VALUES (3, 0)");
       link.rollback(savepoint);

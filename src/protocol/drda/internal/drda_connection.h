@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "protocol/drda/own_statements.h"
 #include "protocol/drda/server.h"
 #include "protocol/drda/sqlca.h"
+#include "sys/des_exchange.h"
 
 namespace helios::protocol::drda {
 
@@ -72,6 +74,8 @@ class DrdaConnection final : public SessionConnection {
   void CheckUser(const Command& command);
   void AccessDatabase(const Command& command);
   Status RequirePrivacy() const;
+  // Empty where they are missing, or cannot be decrypted.
+  void ReadCredentials(const Command& command, std::string* user, std::string* password) const;
   Status Authenticate(const Command& command);
   Status BeginSession(const Command& command);
   // Empty if the parameter is missing.
@@ -131,8 +135,9 @@ class DrdaConnection final : public SessionConnection {
   Stage stage_ = Stage::kNew;
   ClientForm form_;
   bool has_agreed_on_utf8_ = false;
-  bool speaks_utf8_ = false;   // In parameters. Else EBCDIC.
-  std::string sent_database_;  // As the client has last written it.
+  bool speaks_utf8_ = false;                  // In parameters. Else EBCDIC.
+  std::string sent_database_;                 // As the client has last written it.
+  std::optional<sys::DesExchange> exchange_;  // None: user and password come as they are.
   compute::SessionOptions client_;
   Status refusal_;  // Of the login, until ACCRDB can be answered with it.
 
