@@ -1,9 +1,10 @@
 """pydrda, and DRDA's bytes by hand."""
 
 import contextlib
-import datetime
+import datetime as dt
 import socket
 import struct
+import urllib.request
 from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
@@ -73,10 +74,12 @@ def test_refused_logins(db2: HeliosServer, options: dict[str, str], sqlcode: int
 
 
 @pytest.mark.usefixtures("db2")
-def test_rules_required_tls_the_deadline_and_a_stop(tmp_path: Path) -> None:
+def test_rules_tls_audit_metrics_the_deadline_and_a_stop(tmp_path: Path) -> None:
     config = tmp_path / "heliosdb.toml"
     config.write_text(rule("reject", databases=["postgres"]))
-    server = HeliosServer(auth="scram", options=["--db2-port", "0", "--tls", "required", "--config", str(config)])
+    audit = tmp_path / "audit.json"
+    options = ["--db2-port", "0", "--tls", "required", "--config", str(config), "--audit-file", str(audit)]
+    server = HeliosServer(auth="scram", options=options)
     with contextlib.closing(server):
         server.start()
         tls = {"use_ssl": True, "ssl_client_cert_path": str(server.data_dir / "server.crt")}
@@ -86,7 +89,11 @@ def test_rules_required_tls_the_deadline_and_a_stop(tmp_path: Path) -> None:
             connect(server, database="postgres", **tls)
         idle = connect(server, **tls)
         ask(idle, "CREATE TABLE unfinished (a INT)")
+        with urllib.request.urlopen(f"http://127.0.0.1:{server.http_port}/metrics") as page:
+            metrics = page.read().decode().splitlines()
+        assert {"heliosdb_drda_connections 1", "heliosdb_drda_authentication_failures_total 2"} <= set(metrics)
         server.stop()
+        assert "requires encryption" in audit.read_text() and "a rule of the server rejects" in audit.read_text()
         assert "canceling the statements" not in server.log_path.read_text()
         server.set_options(["--db2-port", "0", "--login-timeout", "200ms"])
         server.restart()
@@ -101,7 +108,7 @@ def test_values_go_in_and_come_back_through_two_doors(link: drda.Connection, pg:
     )
     values = (
         True, -2, 2**31 - 1, -(2**63), 0.5, 1e-300, Decimal("-0.125"), "grüße 😀", "long", b"\0\xff",
-        datetime.date(2024, 2, 29), datetime.time(1, 2, 3), datetime.datetime(2024, 2, 29, 1, 2, 3, 4),  # noqa: DTZ001
+        dt.date(2024, 2, 29), dt.time(1, 2, 3), dt.datetime(2024, 2, 29, 1, 2, 3, 4),  # noqa: DTZ001
     )
     nulls = (None,) * len(values)
     for row in (values, nulls):
