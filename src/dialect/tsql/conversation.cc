@@ -167,7 +167,7 @@ Status Interpreter::InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* coun
   for (bool has_more = true; has_more;) {
     auto insert = std::make_unique<ast::InsertStatement>();
     insert->relation = bulk.step.table;
-    insert->overriding = ast::Overriding::kSystem;
+    if (bulk.step.gives_identities) insert->overriding = ast::Overriding::kSystem;
     for (const std::string& name : bulk.step.columns) insert->columns.push_back({.name = name});
     insert->source = std::make_unique<ast::SelectStatement>();
     Row parameters, row;
@@ -204,24 +204,29 @@ Status Interpreter::InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* coun
   return Status::Ok();
 }
 
+Result<Interpreter::Flow> Interpreter::InsertAll(const Bulk& bulk, RowSource& rows) {
+  HELIOS_TRY(transactions_.BeforeStatement());
+  const bool is_inside = transactions_.count() > 0;
+  HELIOS_TRY(link_.Execute(is_inside ? "SAVEPOINT \"(bulk)\"" : "BEGIN"));
+  uint64_t count = 0;
+  if (Status status = InsertRows(bulk, rows, &count); !status.ok()) {
+    // The engine may have rolled back more than that already.
+    static_cast<void>(link_.Execute(is_inside ? "ROLLBACK TO \"(bulk)\"" : "ROLLBACK").ok());
+    return status;
+  }
+  HELIOS_TRY(link_.Execute(is_inside ? "RELEASE \"(bulk)\"" : "COMMIT"));
+  row_count_ = count;
+  // A bulk load belongs to no step. Its client needs the count whatever NOCOUNT says.
+  HELIOS_TRY(frame_->step == nullptr
+                 ? Told(sink_->OnDone({.command = Command::kInsert, .row_count = count}))
+                 : TellDone(Command::kInsert, count));
+  return Flow::kOn;
+}
+
 Result<Outcome> Interpreter::InsertBulk(RowSource& rows, BatchSink& sink) {
   HELIOS_CHECK(bulk_.has_value());
   const Bulk bulk = *bulk_;
-  return Serve(sink, [&](Outcome*) -> Result<Flow> {
-    HELIOS_TRY(transactions_.BeforeStatement());
-    const bool is_inside = transactions_.count() > 0;
-    HELIOS_TRY(link_.Execute(is_inside ? "SAVEPOINT \"(bulk)\"" : "BEGIN"));
-    uint64_t count = 0;
-    if (Status status = InsertRows(bulk, rows, &count); !status.ok()) {
-      // The engine may have rolled back more than that already.
-      static_cast<void>(link_.Execute(is_inside ? "ROLLBACK TO \"(bulk)\"" : "ROLLBACK").ok());
-      return status;
-    }
-    HELIOS_TRY(link_.Execute(is_inside ? "RELEASE \"(bulk)\"" : "COMMIT"));
-    row_count_ = count;
-    HELIOS_TRY(Told(sink_->OnDone({.command = Command::kInsert, .row_count = count})));
-    return Flow::kOn;
-  });
+  return Serve(sink, [&](Outcome*) { return InsertAll(bulk, rows); });
 }
 
 }  // namespace helios::tsql

@@ -97,6 +97,11 @@ class Interpreter final : public Conversation {
   Status Told(Status status);
   Status TellDone(Command command, std::optional<uint64_t> row_count, bool has_failed = false);
   Status InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* count);
+  // All rows or none, and an OnDone.
+  Result<Flow> InsertAll(const Bulk& bulk, RowSource& rows);
+
+  // --- insert_results.cc
+  Result<Flow> InsertResults(const syntax::Step& step);
 
   // --- steps.cc
   Result<Flow> Run(Frame& frame);

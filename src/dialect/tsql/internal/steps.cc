@@ -78,7 +78,9 @@ Result<Interpreter::Flow> Interpreter::Run(Frame& frame) {
     }
     frame.step = &steps[frame.next++];
     Result<Flow> flow =
-        std::visit([this](const auto& action) { return Do(action); }, frame.step->action);
+        frame.step->into.has_value()
+            ? InsertResults(*frame.step)
+            : std::visit([this](const auto& action) { return Do(action); }, frame.step->action);
     if (!flow.ok()) flow = Fail(flow.status());
     if (!flow.ok()) return flow;
     if (*flow == Flow::kThrow && catcher_ == &frame) {

@@ -106,6 +106,7 @@ struct BulkStep {
   ast::RelationName table;
   ast::NameList columns;
   bool keeps_nulls = false;  // Else a NULL stands for the column's default.
+  bool gives_identities = true;
 };
 
 struct Step {
@@ -115,9 +116,10 @@ struct Step {
                CursorStep, BulkStep, Definition>
       action;
   int line = 1;
-  size_t begin = 0, end = 0;  // Bytes of the text.
-  size_t handler = kNone;     // The first step of the CATCH that takes its errors.
-  size_t in_catch = kNone;    // The first step of the CATCH that it stands in.
+  size_t begin = 0, end = 0;          // Bytes of the text.
+  size_t handler = kNone;             // The first step of the CATCH that takes its errors.
+  size_t in_catch = kNone;            // The first step of the CATCH that it stands in.
+  std::optional<BulkStep> into = {};  // Of INSERT … EXEC: where the results of the call go.
 };
 
 struct Parameter {

@@ -35,6 +35,7 @@ struct Reader : Parser {
   size_t assignment_count = 0;
   size_t copy_count = 0;  // Of whole queries.
   bool uses_tables = false;
+  bool inserts_results = false;  // An INSERT has been read up to its EXEC.
   // What hints have asked for. The SELECT that has their tables takes them.
   std::vector<ast::LockingClause> locks;
 };

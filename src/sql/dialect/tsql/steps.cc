@@ -232,12 +232,7 @@ class StepReader {
       if (!parser_.Take("delay")) RefuseWord(parser_, "WAITFOR");
       Add(ValueStep{Kind::kWait, Value(ReadPlainValue(parser_))});
     } else if (parser_.Take("exec") || parser_.Take(Word::kExecute)) {
-      if (parser_.Is(Word::kAs)) parser_.Refuse("EXECUTE AS");
-      if (parser_.Is(Word::kLeftParen)) {
-        Add(ValueStep{Kind::kExecuteText, Value(ReadExpr(parser_, power::kOperand))});
-      } else {
-        Add(ReadProcedureCall(parser_));
-      }
+      ReadExecute();
     } else {
       return false;
     }
@@ -289,6 +284,24 @@ class StepReader {
 
   // --- statements of the engine
 
+  // Behind its word.
+  void ReadExecute() {
+    if (parser_.Is(Word::kAs)) parser_.Refuse("EXECUTE AS");
+    if (parser_.Is(Word::kLeftParen)) {
+      Add(ValueStep{ValueStep::Kind::kExecuteText, Value(ReadExpr(parser_, power::kOperand))});
+    } else {
+      Add(ReadProcedureCall(parser_));
+    }
+  }
+
+  void ReadInsertedResults(const ast::InsertStatement& insert) {
+    BulkStep into{.table = insert.relation, .keeps_nulls = true};
+    for (const ast::AssignmentTarget& column : insert.columns) into.columns.push_back(column.name);
+    parser_.Advance();
+    ReadExecute();
+    steps_.back().into = std::move(into);
+  }
+
   void ReadQueryOrWrite() {
     std::unique_ptr<ast::WithClause> with = ReadWith(parser_);
     RunStep run;
@@ -300,6 +313,9 @@ class StepReader {
                  : parser_.Is("delete") ? kDelete
                                         : kMerge;
       statement = ReadWrite(parser_, std::move(with));
+      if (std::exchange(parser_.inserts_results, false)) {
+        return ReadInsertedResults(ast::As<ast::InsertStatement>(*statement));
+      }
       if (parser_.assignment_count > 0) parser_.FailBefore();
     } else {
       if (!parser_.Is(Word::kSelect) && !parser_.Is(Word::kLeftParen)) parser_.Fail();

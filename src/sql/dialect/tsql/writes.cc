@@ -88,7 +88,13 @@ ast::StatementPtr ReadInsert(Parser& parser, std::unique_ptr<ast::WithClause> wi
   insert->columns = ReadColumnList(parser);
   Output output = ReadOutput(parser);
   insert->returning = std::move(output.items);
-  if (IsAnyOf(parser, {"exec", "execute"})) parser.Refuse("INSERT with the rows of EXECUTE");
+  if (IsAnyOf(parser, {"exec", "execute"})) {
+    if (top != nullptr || insert->with != nullptr || !insert->returning.empty()) {
+      parser.Refuse("INSERT with EXECUTE and with TOP, WITH or OUTPUT");
+    }
+    ReaderOf(parser).inserts_results = true;
+    return insert;
+  }
   if (!parser.Take(Word::kDefault, Word::kValues)) {
     insert->source = parser.Is(Word::kValues) ? ReadRows(parser) : ReadQuery(parser);
     if (top != nullptr) {
