@@ -110,7 +110,7 @@ def ask(connection: Connection, statement: str, *arguments: object) -> Rows:
 
 @contextlib.contextmanager
 def new_site(*options: str) -> Iterator[Site]:
-    server = HeliosServer(auth="scram", options=["--tds-port", "0", *options])
+    server = HeliosServer(auth="scram", options=["--tds-port", "0", "--any-port", "0", *options])
     try:
         server.start()
         site = Site(server)

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from decimal import Decimal
 from typing import Any
 
+import drda
 import psycopg
 import pymssql
 import pymysql
@@ -58,6 +59,8 @@ def by_cursor(connection: Any, statement: str) -> tuple[list[object], list[tuple
             cursor.execute(statement)
         except psycopg.Error as error:
             raise RefusedError(error.sqlstate) from error
+        except drda.OperationalError as error:
+            raise RefusedError(error.sqlcode) from error
         except (pymysql.Error, pymssql.Error) as error:
             raise RefusedError(error.args[0]) from error
         types = [column[1] for column in cursor.description or ()]
@@ -76,6 +79,11 @@ def mysql(server: HeliosServer, statement: str) -> tuple[list[object], list[tupl
 
 def sql_server(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
     return by_cursor(pymssql.connect(HOST, "helios", "any", port=str(server.tds_port)), statement)
+
+
+def db2(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
+    connection = drda.connect(host=HOST, port=server.db2_port, database="helios", user="helios", password="any")
+    return by_cursor(connection, statement)
 
 
 def snowflake(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
@@ -102,6 +110,7 @@ DOORS = {
     "postgres": Door(postgres, [23, 1700, 1082, 1043], TYPED, "23505", "42P01"),
     "mysql": Door(mysql, [3, 246, 10, 253], TYPED, 1062, 1146),
     "sql_server": Door(sql_server, [pymssql.NUMBER, pymssql.DECIMAL, pymssql.BINARY, pymssql.STRING], TYPED, 2627, 208),
+    "db2": Door(db2, [497, 485, 385, 449], TYPED, -803, -204),
     "snowflake": Door(
         snowflake, ["fixed", "fixed", "date", "text"], ("7", "12.50", "19782", "grüße"), "200001", "002003"
     ),
@@ -121,7 +130,7 @@ def written(target: str) -> Iterator[HeliosServer]:
     """Each protocol has written a row with its name."""
     if target != "helios":
         pytest.skip("only HeliosDB speaks all protocols")
-    server = HeliosServer(options=["--mysql-port", "0", "--tds-port", "0"])
+    server = HeliosServer(options=["--mysql-port", "0", "--tds-port", "0", "--db2-port", "0"])
     try:
         server.start()
         place = {"serverless": {"cloud": "aws", "region": "us-east-1"}}

@@ -131,6 +131,15 @@ def test_the_client_chooses_what_is_encrypted(
         assert tds.admin(f"SELECT version FROM pg_stat_ssl WHERE pid = {process_id}") == [(version,)]
 
 
+@pytest.mark.parametrize("encryption", ["no", "yes", "strict"])
+def test_the_port_for_all_protocols_serves_them_too(tds: Site, encryption: str) -> None:
+    options = {"Server": f"127.0.0.1,{tds.server.any_port}", "Encrypt": encryption}
+    if encryption == "strict":
+        options["ServerCertificate"] = tds.certificate()
+    with contextlib.closing(tds.connect("microsoft", **options)) as connection:
+        assert ask(connection, "SELECT @@TRANCOUNT") == [(0,)]
+
+
 @pytest.mark.parametrize("driver", ["freetds", "microsoft"])
 def test_a_timeout_cancels_the_statement(tds: Site, connection: Connection) -> None:
     connection.timeout = 1
@@ -225,7 +234,8 @@ def test_odbc_finds_tables_columns_and_keys(connection: Connection) -> None:
         ("room", 2, 0, "stands_on"),
     ]
     assert [row.column_name for row in cursor.statistics("shelves", unique=True)] == ["place", "room"]
-    assert [row.column_name for row in cursor.rowIdColumns("books")] == ["id"]
+    # With Microsoft's driver, pyodbc's rowIdColumns does not send the name of the table.
+    assert [row.COLUMN_NAME for row in connection.execute("EXEC sp_special_columns_100 'books'")] == ["id"]
     assert [row.type_name for row in cursor.getTypeInfo(pyodbc.SQL_TYPE_TIMESTAMP)][:2] == ["datetime2", "datetime"]
 
 

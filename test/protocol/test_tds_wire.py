@@ -158,6 +158,16 @@ def test_a_bulk_load_that_fails_leaves_no_row(tds: Site, last: bytes, status: in
         assert wire.ask("SELECT id FROM items").rows == []
 
 
+def test_the_results_of_a_procedure_go_into_a_table(tds: Site) -> None:
+    with tds.wire() as wire:
+        wire.ask("CREATE TABLE #got (id int IDENTITY, n int UNIQUE)")
+        answer = wire.ask("INSERT INTO #got EXEC ('SELECT 7; SELECT n FROM numbers WHERE n > 7'); SELECT @@ROWCOUNT")
+        assert (answer.texts, answer.rows) == ([], [(9994,)])
+        assert wire.ask("INSERT #got (n) EXEC sp_executesql N'SELECT -n FROM numbers; SELECT 7'").errors == [2627]
+        assert wire.ask("INSERT #got (n) EXEC ('SELECT 1; SELECT 1 / 0')").errors == [8134]
+        assert wire.ask("SELECT count(*), min(n) FROM #got").rows == [(9994, 7)]
+
+
 def test_a_bulk_load_needs_its_statement(tds: Site) -> None:
     with tds.wire() as wire:
         wire.send(w.BULK_LOAD, BULK_COLUMNS, status=0)

@@ -142,6 +142,10 @@ public final class SqlServerJdbc {
     Parts.check(rows.getInt("COLUMN_SIZE"), 20);
     rows = about.getPrimaryKeys(null, "dbo", "items");
     Parts.check(rows.next() ? rows.getString("COLUMN_NAME") : null, "id");
+    statement.execute("CREATE TABLE jdbc_notes (item int REFERENCES items (id) ON DELETE CASCADE)");
+    rows = about.getImportedKeys(null, "dbo", "jdbc_notes");
+    Parts.check(rows.next() ? rows.getString("PKTABLE_NAME") : null, "items");
+    Parts.check(rows.getInt("DELETE_RULE"), DatabaseMetaData.importedKeyCascade);
   }
 
   public static void main(String[] arguments) {
