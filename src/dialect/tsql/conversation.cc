@@ -46,7 +46,8 @@ Status Interpreter::TellDone(Command command, std::optional<uint64_t> row_count,
 
 Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view parameters,
                                    bool is_procedure) {
-  constexpr size_t kKeptBytesMax = 512 << 10;
+  // What a view of `sys` is worth as a text.
+  constexpr size_t kKeptBytesMax = 512 << 10, kExpansionBytes = 8 << 10;
   const bool is_kept = text.size() + parameters.size() <= kKeptTextBytesMax;
   std::string key;
   if (is_kept) {
@@ -66,7 +67,7 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
   }
   auto batch = std::make_shared<const Batch>(std::move(*program));
   if (!is_kept) return batch;
-  batch_bytes_ += key.size();
+  batch_bytes_ += key.size() + batch->program.expansion_count * kExpansionBytes;
   if (batch_bytes_ > kKeptBytesMax) {
     batches_.clear();
     batch_bytes_ = key.size();

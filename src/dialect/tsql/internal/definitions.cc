@@ -3,8 +3,11 @@
 #include "dialect/tsql/internal/objects.h"
 #include "sql/ast/object.h"
 #include "sql/ast/util.h"
+#include "sql/ast/utility.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/tsql/tsql.h"
+#include "sql/parser/parser.h"
+#include "types/io.h"
 #include "types/text.h"
 
 namespace helios::tsql {
@@ -44,7 +47,14 @@ Status CreateView(Link& link, const Definition& definition, std::string_view tex
                            .value_kind = ast::OptionValueKind::kString,
                            .text = definition.rest});
   RowSink nothing;
-  return link.Run(std::move(view), text, nothing);
+  Status status = link.Run(ast::Clone(*view), text, nothing);
+  if (!view->or_replace || !status.Is(ErrorCode::kInvalidTableDefinition)) return status;
+  // The engine replaces only a view that keeps its columns.
+  HELIOS_TRY(std::vector<sql::RawStatement> drop, sql::Parse("DROP VIEW " + place.Quoted()));
+  auto series = std::make_unique<ast::SeriesStatement>();
+  series->parts.push_back(std::move(drop[0].statement));
+  series->parts.push_back(std::move(view));
+  return link.Run(std::move(series), text, nothing);
 }
 
 // Of a schema or a database. Empty: there is none.
@@ -57,6 +67,21 @@ bool IsContainer(const Definition& definition) {
   return definition.object == "SCHEMA" || definition.object == "DATABASE";
 }
 
+// " (id integer, name text)"; empty without a query.
+Result<std::string> ColumnsOfQuery(Link& link, const std::string& query) {
+  if (query.empty()) return std::string();
+  HELIOS_TRY(const compute::PreparedPtr prepared, link.session().Prepare(query, {}));
+  HELIOS_TRY(link.EndStatement());
+  std::string list;
+  for (const compute::FieldDescription& field : *prepared->description.fields) {
+    if (field.name == syntax::kNoColumnName)
+      return syntax::Numbered(4514, "A function needs a name for each column.");
+    list += fmt::format("{}{} {}", list.empty() ? " (" : ", ", QuoteIdentifier(field.name),
+                        FormatType(field.type, link.session().text_format().lookup));
+  }
+  return list + ")";
+}
+
 Result<std::string> ScriptOfNewObject(Link& link, const Definition& definition) {
   if (IsContainer(definition)) {
     // The engine refuses a name that is taken.
@@ -65,8 +90,9 @@ Result<std::string> ScriptOfNewObject(Link& link, const Definition& definition) 
                        QuoteIdentifier(taken.empty() ? definition.name.name : taken));
   }
   HELIOS_TRY(const StoredObject place, PlaceOf(link, definition, definition.object));
-  const std::string made =
-      fmt::format("{} {}{}", definition.object, place.Quoted(), definition.rest);
+  HELIOS_TRY(const std::string columns, ColumnsOfQuery(link, definition.sample));
+  const std::string made = fmt::format("{} {}{}{}{}", definition.object, place.Quoted(),
+                                       definition.rest, columns, definition.body);
   if (place.kind.empty()) return "CREATE " + made;
   if (place.kind == "PROCEDURE") return "CREATE OR REPLACE " + made;
   // With other parameters it would be a second function.

@@ -71,15 +71,21 @@ Status Link::ExecuteAll(const std::string& statements, std::string_view text) {
 }
 
 Result<std::vector<Row>> Link::Query(const std::string& query) {
-  HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(query));
-  HELIOS_CHECK(parts.size() == 1);
-  std::unique_ptr<ast::SelectStatement> outer =
-      sql::dialect::SelectFrom(std::unique_ptr<ast::SelectStatement>(
-          &ast::As<ast::SelectStatement>(*parts[0].statement.release())));
-  ast::As<ast::FromSubquery>(*outer->from[0]).of_server = true;
+  constexpr size_t kKeptQueriesMax = 32;
+  if (!queries_.contains(query)) {
+    HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(query));
+    HELIOS_CHECK(parts.size() == 1);
+    std::unique_ptr<ast::SelectStatement> outer =
+        sql::dialect::SelectFrom(std::unique_ptr<ast::SelectStatement>(
+            &ast::As<ast::SelectStatement>(*parts[0].statement.release())));
+    ast::As<ast::FromSubquery>(*outer->from[0]).of_server = true;
+    HELIOS_TRY(compute::PreparedPtr prepared, session().Prepare(std::move(outer), query, {}));
+    if (queries_.size() >= kKeptQueriesMax) queries_.clear();
+    queries_.emplace(query, std::move(prepared));
+  }
   std::vector<Row> rows;
   RowSink sink(Collect(&rows));
-  HELIOS_TRY(Run(std::move(outer), query, sink));
+  HELIOS_TRY(Run(queries_.at(query), {}, sink));
   return rows;
 }
 

@@ -82,8 +82,12 @@ class Link {
   // A query over the catalog, under PostgreSQL's rules.
   Result<std::vector<Row>> Query(const std::string& query);
 
+  // Before the session is replaced.
+  void ForgetQueries() { queries_.clear(); }
+
  private:
   SessionHost& host_;
+  std::map<std::string, compute::PreparedPtr> queries_;  // Each EXEC asks for its procedure.
 };
 
 // Empty for NULL. Requires: a text.

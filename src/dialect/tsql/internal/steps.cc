@@ -290,6 +290,7 @@ Status Interpreter::Use(const std::string& database) {
               "is not committed");
     }
     plans_.clear();
+    link_.ForgetQueries();
     HELIOS_TRY(link_.host().ReplaceSession(stored));
     database_ = stored;
     batches_.clear();

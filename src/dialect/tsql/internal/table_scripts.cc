@@ -165,16 +165,21 @@ class TableScript {
   }
 
   // What the engine's type does not tell.
-  void NoteType(const std::string& name, const DataType& type) {
+  void NoteType(const std::string& name, const ColumnSpec& column) {
+    const DataType& type = *column.type;
     if (type.kind == TypeKind::kTinyInt) {
       Later(fmt::format("ADD CONSTRAINT {} CHECK ({} BETWEEN 0 AND 255)",
                         QuoteIdentifier(RangeCheckName(name)), QuoteIdentifier(name)));
     }
     const DataType usual = syntax::DataTypeOf(syntax::StoredType(type));
     const bool looks_old = type.kind == TypeKind::kDateTime2 && type.scale == 3;
-    if (usual.kind == type.kind && usual.length == type.length && !looks_old) return;
+    if (usual.kind == type.kind && usual.length == type.length && !looks_old &&
+        !column.is_called_numeric)
+      return;
     Later(fmt::format("ALTER {} SET (declared_type = {})", QuoteIdentifier(name),
-                      QuoteLiteral(syntax::TextOf(type))));
+                      QuoteLiteral(column.is_called_numeric
+                                       ? fmt::format("numeric({},{})", type.precision, type.scale)
+                                       : syntax::TextOf(type))));
   }
 
   Result<std::string> ColumnText(const ColumnSpec& column) {
@@ -190,7 +195,7 @@ class TableScript {
                          is_text ? " COLLATE " : "", is_text ? syntax::kCollation : "", value,
                          nulls);
     }
-    NoteType(column.name, *column.type);
+    NoteType(column.name, column);
     std::string text = fmt::format("{} {}{}", name, TypeText(column), nulls);
     if (column.is_identity) {
       text += fmt::format(" GENERATED ALWAYS AS IDENTITY (START WITH {0} INCREMENT BY {1} {2} {0})",
@@ -225,7 +230,7 @@ class TableScript {
       Later(fmt::format("ALTER {} {} NOT NULL", name,
                         changed.is_nullable.value_or(true) ? "DROP" : "SET"));
     }
-    NoteType(column->name, *changed.type);
+    NoteType(column->name, changed);
     return Status::Ok();
   }
 

@@ -32,10 +32,10 @@ constexpr bool IsHexDigit(char c) {
   return IsDigit(c) || (AsciiLower(c) >= 'a' && AsciiLower(c) <= 'f');
 }
 constexpr bool IsBit(char c) { return c == '0' || c == '1'; }
-// Where names stand in brackets, # is a letter: #orders is a temporary table.
-constexpr bool IsNumberSign(const Lexis& lexis, char c) {
-  return c == '#' && lexis.name_begin == '[';
-}
+// Only T-SQL has names in brackets. It also has $12.50, and 0x without digits.
+constexpr bool HasBrackets(const Lexis& lexis) { return lexis.name_begin == '['; }
+// A letter of T-SQL: #orders is a temporary table.
+constexpr bool IsNumberSign(const Lexis& lexis, char c) { return c == '#' && HasBrackets(lexis); }
 
 }  // namespace
 
@@ -143,7 +143,8 @@ bool Lexer::ReadDigits(Token* token) {
   while (end < text_.size() && is_digit(text_[end])) ++end;
   const std::string_view digits = text_.substr(at_ + 2, end - at_ - 2);
   const bool ends = is_quoted ? end < text_.size() && text_[end] == '\''
-                              : !digits.empty() && (end == text_.size() || !IsNamePart(text_[end]));
+                              : (!digits.empty() || HasBrackets(lexis_)) &&
+                                    (end == text_.size() || !IsNamePart(text_[end]));
   if (is_prefixed && !ends) return false;
   // x'123' has half a byte too little.
   const bool is_whole = ends && (!is_quoted || !is_hex || digits.size() % 2 == 0);
@@ -377,6 +378,10 @@ void Lexer::Next(Token* token) {
     ReadWord(token);
   } else if (has_rare_tokens_ && ReadRareToken(token)) {
     // It has been read.
+  } else if (HasBrackets(lexis_) && c == '$' && IsDigit(At(1))) {
+    ++at_;
+    ReadNumber(token);
+    token->kind = TokenKind::kSuffixedNumber;  // Money: $12.50.
   } else if (holds_text || (AsciiLower(c) == 'n' && At(1) == '\'')) {
     token->kind = holds_text ? TokenKind::kText : TokenKind::kNationalText;
     if (!holds_text) ++at_;

@@ -135,6 +135,7 @@ struct Program {
   std::vector<Parameter> parameters;
   std::map<std::string, DataType> variables;  // The parameters too.
   std::vector<Step> steps;
+  size_t expansion_count = 0;  // Of few words that became large trees: sys.columns, OBJECT_ID.
 };
 
 // `parameters`: "@a int, @b nvarchar(9) OUTPUT". `database`: the one that the batch begins in.

@@ -66,7 +66,7 @@ ast::ExprPtr MakeLookUp(Parser& parser, const std::string& text, const std::stri
     return MakeNull(location);
   }
   ast::ExprPtr result = Substitute(parser, std::move(*tree), std::move(arguments));
-  auto table = MakeServerTable(parser, rows, "(catalog)", location);
+  auto table = MakeCatalogTable(parser, rows, "(catalog)", location);
   if (parser.has_failed()) return MakeNull(location);
   const size_t count = ast::As<ast::SelectStatement>(*table->query).targets.size();
   for (size_t i = 0; i < count; ++i) table->alias->columns.push_back(fmt::format("({})", i));
@@ -76,6 +76,15 @@ ast::ExprPtr MakeLookUp(Parser& parser, const std::string& text, const std::stri
 }
 
 }  // namespace
+
+std::unique_ptr<ast::FromSubquery> MakeCatalogTable(Parser& parser, const std::string& query,
+                                                    std::string alias, int location) {
+  constexpr size_t kTablesMax = 1000;
+  if (++ReaderOf(parser).program.expansion_count > kTablesMax) {
+    parser.Refuse("a batch that looks into the catalog in more than 1000 places", location);
+  }
+  return MakeServerTable(parser, parser.has_failed() ? "" : query, std::move(alias), location);
+}
 
 bool IsCatalogCall(std::string_view name) {
   return std::ranges::find(kLookUps, name, &LookUp::name) != std::end(kLookUps);

@@ -20,8 +20,9 @@ struct StoredExpr {
 
 struct ColumnSpec {
   std::string name;
-  std::optional<DataType> type;  // None: the column is computed.
-  std::string collation;         // Of the engine. Empty: the usual one.
+  std::optional<DataType> type;    // None: the column is computed.
+  bool is_called_numeric = false;  // And not decimal.
+  std::string collation;           // Of the engine. Empty: the usual one.
   std::optional<bool> is_nullable;
   bool is_identity = false;
   int64_t seed = 1, increment = 1;
@@ -73,7 +74,9 @@ struct Definition {
   std::vector<KeySpec> keys;
   ast::NameList parts;      // What is dropped, or the columns of a view.
   ast::StatementPtr query;  // Of a view.
-  std::string rest;         // PostgreSQL's text behind the name. Of a view: its definition.
+  std::string sample;  // Of a function that gives a table: a query with the types of its columns.
+  std::string body;    // Of a routine: from LANGUAGE on.
+  std::string rest;    // PostgreSQL's text behind the name. Of a view: its definition.
 };
 
 // As PostgreSQL's text has it: "pg_catalog.varchar(20)".

@@ -137,6 +137,8 @@ void ReadColumn(Parser& parser, Definition* table) {
     column.value = ReadStored(parser, power::kTerm);
     parser.Take("persisted");
   } else {
+    column.is_called_numeric =
+        parser.Is("numeric") || EqualsIgnoringCase(parser.token().value, "numeric");
     column.type = ReadDataType(parser, 1);
   }
   while (!parser.AtEnd()) {

@@ -254,6 +254,11 @@ ast::ExprPtr ReadSpecial(Parser& parser) {
   const int location = parser.location();
   if (parser.Is(TokenKind::kSystemVariable)) return ReadServerValue(parser);
   if (parser.Is(TokenKind::kVariable)) return MakeVariable(parser, ReadVariable(parser), location);
+  if (parser.Is(TokenKind::kSuffixedNumber)) {
+    ast::ExprPtr amount = MakeText(std::string(parser.token().text.substr(1)), location);
+    parser.Advance();
+    return MakeConversion(std::move(amount), {TypeKind::kMoney});
+  }
   if (!parser.Is(TokenKind::kHex)) parser.Fail();
   const std::string digits = parser.token().value;
   parser.Advance();
@@ -279,8 +284,7 @@ ast::ExprPtr ReadAssigned(Parser& parser, ast::ExprPtr old) {
 
 ast::ExprPtr ReadPlainValue(Parser& parser) {
   const int location = parser.location();
-  if (parser.IsName() && !parser.Is("0x")) return MakeText(parser.ReadName(), location);
-  if (parser.Take("0x")) return MakeCast(MakeText("", location), "bytea", location);
+  if (parser.IsName()) return MakeText(parser.ReadName(), location);
   return ReadExpr(parser, power::kSign);
 }
 

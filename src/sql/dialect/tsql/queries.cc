@@ -3,7 +3,6 @@
 
 #include "base/ascii.h"
 #include "sql/ast/util.h"
-#include "sql/dialect/core/scripts.h"
 #include "sql/dialect/tsql/readers.h"
 #include "sql/dialect/warehouse/readers.h"
 #include "types/text.h"
@@ -43,8 +42,9 @@ std::string ReadColumnAlias(Parser& parser) {
 ast::ExprPtr ReadItemValue(Parser& parser) {
   const int location = parser.location();
   if (parser.Take(Word::kStar)) return warehouse::MakeStar("", location);
-  if (parser.Is(TokenKind::kWord) && parser.token().text.starts_with('$')) {
-    parser.Refuse("a literal of money, or a column that begins with $");
+  if (IsAnyOf(parser, {"system_user", "session_user"})) {
+    parser.Advance();
+    return ReadInfixes(parser, MakeOwn("suser_name", location));
   }
   if (IsText(parser) && parser.Ahead().kind == TokenKind::kText) {
     ast::ExprPtr text = MakeText(parser.token().value, location);
@@ -61,6 +61,10 @@ ast::ExprPtr ReadItemValue(Parser& parser) {
 
 void ReadItem(Parser& parser, ast::SelectStatement* select) {
   const Parser::Level level(parser);
+  constexpr size_t kItemsMax = 4096;
+  if (select->targets.size() == kItemsMax) {
+    FailWith(parser, 1056, "The select list has too many elements.", parser.location());
+  }
   ast::TargetItem& item = select->targets.emplace_back();
   item.location = parser.location();
   if (parser.Is(TokenKind::kVariable) && IsBeforeAssignment(parser)) {
@@ -210,7 +214,7 @@ ast::FromPtr ReadSystemView(Parser& parser, const ast::RelationName& name) {
   const std::string whole = (is_old ? "sys" : schema) + "." + view;
   std::string query = QueryOfSystemView(whole, name.catalog == "tempdb");
   if (query.empty()) parser.Refuse(fmt::format("the view {}", whole), name.location);
-  std::unique_ptr<ast::FromSubquery> table = MakeServerTable(parser, query, view, name.location);
+  std::unique_ptr<ast::FromSubquery> table = MakeCatalogTable(parser, query, view, name.location);
   if (view == "dm_exec_sessions") {
     // Only the conversation knows the level by T-SQL's names.
     auto outer = warehouse::SelectAllOf(std::move(table));
@@ -278,6 +282,9 @@ ast::FromPtr ReadPivot(Parser& parser, ast::FromPtr item) {
   query->targets[0].expr =
       MakeCall({binder::kWarehouseSchema, binder::kColumnsCall}, location, std::move(others));
   for (std::string& value : parser.ReadNameList()) {
+    constexpr size_t kValuesMax = 1000;
+    if (++ReaderOf(parser).program.expansion_count > kValuesMax)
+      parser.Refuse("PIVOT with so many values");
     ast::ExprPtr cell = warehouse::CopyOf(parser, *aggregate);
     warehouse::ForEachAggregate(*cell, [&](ast::FunctionCall& call) {
       warehouse::AddFilter(call, MakeOperator({"="}, warehouse::CopyOf(parser, *key),

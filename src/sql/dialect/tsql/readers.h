@@ -98,6 +98,9 @@ bool IsCatalogCall(std::string_view name);
 // Null: none of them takes these arguments, and the arguments are still there.
 ast::ExprPtr MakeCatalogCall(Parser& parser, std::string_view name, ast::ExprList* arguments,
                              int location);
+// The query over the catalog as a table. A batch may have only so many.
+std::unique_ptr<ast::FromSubquery> MakeCatalogTable(Parser& parser, const std::string& query,
+                                                    std::string alias, int location);
 // fn_listextendedproperty
 ast::FromPtr MakePropertyList(Parser& parser, ast::ExprList arguments, int location);
 

@@ -107,30 +107,46 @@ std::string ScalarCode(Parser& parser, const DataType& result) {
   return code + "RETURN NULL; END LOOP; END";
 }
 
+// Behind RETURNS TABLE. Gives the code.
+std::string ReadTableCode(Parser& parser, Definition* definition) {
+  parser.Expect(Word::kReturn);
+  const Sql query = TakeSql(parser, ReadQueryStatement(parser));
+  if (parser.has_failed()) return "";
+  std::string nulls;
+  for (const Parameter& parameter : ReaderOf(parser).program.parameters) {
+    nulls += fmt::format(", NULL::{} AS {}", StoredTypeText(parameter.type),
+                         QuoteIdentifier(parameter.name));
+  }
+  const std::string text = Deparse(*WithNames(query), kOnOneLine);
+  definition->sample = fmt::format("SELECT q.* FROM (SELECT 1{}) p, LATERAL ({}) q", nulls, text);
+  return fmt::format("#variable_conflict use_column\nBEGIN RETURN QUERY {}; END", text);
+}
+
 void ReadFunction(Parser& parser, size_t begin, Definition* definition) {
   definition->name = ReadTableName(parser);
   parser.Expect(Word::kLeftParen);
   ReadParameters(parser);
   parser.Expect(Word::kRightParen);
   parser.Expect("returns");
-  if (parser.Is(Word::kTable) || parser.Is(TokenKind::kVariable)) {
-    parser.Refuse("a function that returns a table");
-  }
-  const DataType result = ReadDataType(parser, 1);
+  if (parser.Is(TokenKind::kVariable)) parser.Refuse("a function that fills a table variable");
+  const bool gives_table = parser.Take(Word::kTable);
+  const DataType result = gives_table ? DataType() : ReadDataType(parser, 1);
   if (parser.Take(Word::kWith) && !parser.Take("schemabinding")) {
     RefuseWord(parser, "a function WITH");
   }
   parser.Take(Word::kAs);
   ReaderOf(parser).is_stored = true;
-  ReadSteps(parser);
-  if (parser.has_failed()) return;
+  if (!gives_table) ReadSteps(parser);
+  const std::string code =
+      gives_table ? ReadTableCode(parser, definition) : ScalarCode(parser, result);
   std::string list;
   for (const Parameter& parameter : ReaderOf(parser).program.parameters) {
     list += fmt::format("{}{} {}", list.empty() ? "" : ", ", QuoteIdentifier(parameter.name),
                         StoredTypeText(parameter.type));
   }
-  definition->rest = fmt::format("({}) RETURNS {} STABLE{}", list, StoredTypeText(result),
-                                 BodyText(parser.TextSince(begin), ScalarCode(parser, result)));
+  definition->rest =
+      fmt::format("({}) RETURNS {}", list, gives_table ? "TABLE" : StoredTypeText(result));
+  definition->body = " STABLE" + BodyText(parser.TextSince(begin), code);
 }
 
 }  // namespace
@@ -194,9 +210,10 @@ void ReadRoutine(Parser& parser, size_t begin, Definition* definition) {
     ReadFunction(parser, begin, definition);
   } else {
     definition->name = ReadProcedureRest(parser);
-    definition->rest = "()" + BodyText(parser.TextSince(begin),
-                                       "BEGIN RAISE feature_not_supported USING MESSAGE = "
-                                       "'only T-SQL can call this procedure'; END");
+    definition->rest = "()";
+    definition->body = BodyText(parser.TextSince(begin),
+                                "BEGIN RAISE feature_not_supported USING MESSAGE = "
+                                "'only T-SQL can call this procedure'; END");
   }
   reader.is_stored = false;
   reader.program = Program();

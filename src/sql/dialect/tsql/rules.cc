@@ -6,6 +6,7 @@
 #include "catalog/objects.h"
 #include "sql/ast/dml.h"
 #include "sql/ast/util.h"
+#include "sql/dialect/core/expressions.h"
 #include "sql/dialect/tsql/formulas.h"
 #include "sql/dialect/tsql/tsql.h"
 #include "sql/planner.h"
@@ -82,6 +83,56 @@ void ForEachOpenInsert(Statement& statement, const Visit& visit) {
   for (auto& table : insert->with->tables) {
     ForEachOpenInsert(static_cast<Statement&>(*table.query), visit);
   }
+}
+
+// Joins the table with the chosen rows by its primary key, which is looked up. By ctid, all of the
+// table would be read. False: the statement is another one, or there is no such key.
+template <typename Change>
+bool JoinByKey(Change* change, std::vector<ast::FromPtr>& from,
+               const catalog::CatalogTypeLookup& lookup) {
+  const catalog::Table* const table = FindWrittenTable(change->relation, lookup);
+  auto* const rows = from.size() == 1 ? ast::TryAs<ast::FromSubquery>(from[0].get()) : nullptr;
+  if (table == nullptr || table->primary_key.empty() || rows == nullptr) return false;
+  std::vector<ast::TargetItem>& items = ast::As<ast::SelectStatement>(*rows->query).targets;
+  const auto* const place =
+      items.empty() ? nullptr : ast::TryAs<ast::ColumnRef>(items[0].expr.get());
+  if (place == nullptr || place->names.size() != 2 || place->names[1] != "ctid") return false;
+  const std::string source = place->names[0];
+  items.erase(items.begin());
+  change->where = nullptr;
+  for (const int16_t number : table->primary_key) {
+    const std::string& column = table->FindColumn(number)->name;
+    const std::string carried = fmt::format("(key {})", number);
+    items.push_back({MakeColumn({source, column}, -1), carried});
+    ast::ExprPtr is_same = MakeOperator({"="}, MakeColumn({kTargetAlias, column}, -1),
+                                        MakeColumn({rows->alias->name, carried}, -1), -1);
+    change->where =
+        change->where == nullptr
+            ? std::move(is_same)
+            : MakeBoolean(ast::BooleanOp::kAnd, std::move(change->where), std::move(is_same), -1);
+  }
+  return true;
+}
+
+template <typename Change>
+bool IsJoinedChange(const ast::Statement& statement) {
+  const auto* const change = ast::TryAs<Change>(&statement);
+  return change != nullptr && change->alias != nullptr && change->alias->name == kTargetAlias;
+}
+
+// Null: the statement stays.
+ast::StatementPtr JoinedByKey(const ast::Statement& statement,
+                              const catalog::CatalogTypeLookup& lookup) {
+  if (!IsJoinedChange<ast::UpdateStatement>(statement) &&
+      !IsJoinedChange<ast::DeleteStatement>(statement)) {
+    return nullptr;
+  }
+  ast::StatementPtr copy = ast::Clone(statement);
+  auto* const update = ast::TryAs<ast::UpdateStatement>(copy.get());
+  auto* const removal = ast::TryAs<ast::DeleteStatement>(copy.get());
+  const bool is_joined = update != nullptr ? JoinByKey(update, update->from, lookup)
+                                           : JoinByKey(removal, removal->using_items, lookup);
+  return is_joined ? std::move(copy) : nullptr;
 }
 
 class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
@@ -179,6 +230,7 @@ class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
 
   Result<ast::StatementPtr> Rewrite(const ast::Statement& statement,
                                     const PlannerContext& context) const override {
+    if (ast::StatementPtr joined = JoinedByKey(statement, *context.lookup)) return joined;
     bool is_open = false;
     ForEachOpenInsert(statement, [&is_open](const auto&, const auto&) { is_open = true; });
     if (!is_open) return ast::StatementPtr();

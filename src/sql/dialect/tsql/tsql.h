@@ -30,6 +30,9 @@ inline constexpr char kDefaultOptionPrefix[] = "tsql_default_";
 // Begins the body of a routine. Comments with its definition follow, and it has T-SQL's rules.
 inline constexpr std::string_view kRoutineMark = "--T-SQL\n";
 
+// Of the table in an UPDATE or DELETE that is joined by ctid with the query that chooses its rows.
+inline constexpr char kTargetAlias[] = "(target)";
+
 // They live for ever.
 const binder::Rules& RulesOf();
 

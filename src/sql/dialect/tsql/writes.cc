@@ -15,7 +15,7 @@ namespace helios::sql::dialect::tsql {
 
 namespace {
 
-constexpr char kTargetAlias[] = "(target)", kChosenAlias[] = "(chosen)", kRowKey[] = "(row)";
+constexpr char kChosenAlias[] = "(chosen)", kRowKey[] = "(row)";
 
 struct Output {
   std::vector<ast::TargetItem> items;
