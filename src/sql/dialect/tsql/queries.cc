@@ -141,7 +141,22 @@ void ReadRowsWord(Parser& parser) {
   if (!parser.Take(Word::kRows)) parser.Expect(Word::kRow);
 }
 
+// ORDER BY behind UNION may name a column as the first SELECT does, with its table.
+void SortByFirstItems(ast::SelectStatement* both) {
+  const ast::SelectStatement* first = both;
+  while (first->left != nullptr) first = first->left.get();
+  for (ast::SortItem& item : both->order_by) {
+    auto* const column = ast::TryAs<ast::ColumnRef>(item.expr.get());
+    if (column == nullptr || column->names.size() < 2) continue;
+    const auto same = std::ranges::find_if(first->targets, [column](const ast::TargetItem& target) {
+      return ast::Equal(*target.expr, *column);
+    });
+    column->names = {same != first->targets.end() ? same->name : column->names.back()};
+  }
+}
+
 void ReadQueryEnd(Parser& parser, ast::SelectStatement* select) {
+  if (select->op != ast::SetOperation::kNone) SortByFirstItems(select);
   if (!select->order_by.empty() && parser.Take(Word::kOffset)) {
     if (select->limit != nullptr) parser.FailBefore();
     select->offset = ReadExpr(parser);
