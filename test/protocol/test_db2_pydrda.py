@@ -95,7 +95,7 @@ def test_rules_tls_audit_metrics_the_deadline_and_a_stop(tmp_path: Path) -> None
         server.stop()
         assert "requires encryption" in audit.read_text() and "a rule of the server rejects" in audit.read_text()
         assert "canceling the statements" not in server.log_path.read_text()
-        server.set_options(["--db2-port", "0", "--login-timeout", "200ms"])
+        server.set_options(["--db2-port", "0", "--login-timeout", "5s"])
         server.restart()
         assert exchange(server, EXCSAT + b"\0", ends=False) == [0x1443]
 

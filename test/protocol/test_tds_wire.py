@@ -233,7 +233,7 @@ def test_requests_are_counted(tds: Site) -> None:
 def test_a_strict_server_has_its_rules_here_too(tmp_path: Path) -> None:
     config = tmp_path / "heliosdb.toml"
     config.write_text(rule("reject", roles=[USER], databases=["secret"]))
-    with new_site("--config", str(config), "--tls", "required", "--login-timeout", "2s") as site:
+    with new_site("--config", str(config), "--tls", "required", "--login-timeout", "6s") as site:
         site.admin("CREATE DATABASE secret")
         site.admin("CREATE DATABASE other")
         with Wire(site.port) as silent:

@@ -25,7 +25,8 @@ const connected = (options, work) => async () => {
   const connection = new Connection({
     server: "localhost",
     authentication: { type: "default", options: { userName: address.user, password: process.env.DB_PASSWORD } },
-    options: { port: address.port, trustServerCertificate: true, ...options },
+    // No timeouts: after a cancel, the client first reads all rows that are on their way.
+    options: { port: address.port, trustServerCertificate: true, cancelTimeout: 0, requestTimeout: 0, ...options },
   });
   await settled((done) => connection.connect(done));
   const batch = (text) => send(text, (request) => connection.execSqlBatch(request));
