@@ -408,11 +408,15 @@ TEST_F(RemoteStorageTest, AScanComesInPartsAndEndsWithItsReader) {
   request.view = {.timestamp = kTimestampMax};
   auto stream = remote_->Scan(request).value();
   Chunk rows;
-  for (int32_t i = 1; i <= 1000; ++i) {
+  size_t message_count = 0;
+  for (int32_t wanted = 1; wanted <= 1000; ++message_count) {
     ASSERT_TRUE(stream->Next(&rows).ok());
-    ASSERT_EQ(rows.row_count(), 1u);
-    ASSERT_EQ(rows.column(0).At<int32_t>(0), i);
+    ASSERT_GT(rows.row_count(), 0U);
+    for (size_t row = 0; row < rows.row_count(); ++row) {
+      ASSERT_EQ(rows.column(0).At<int32_t>(row), wanted++);
+    }
   }
+  EXPECT_LT(message_count, 50U);  // Small chunks are joined.
   ASSERT_TRUE(stream->Next(&rows).ok());
   EXPECT_EQ(rows.row_count(), 0u);
   EXPECT_EQ(storage_.stream_count, 0);
