@@ -4,11 +4,10 @@
     run.py --corpus              the public corpus in shared/data
     run.py --corpus --match evidence
 
-Files run in parallel, each in a schema of its own. One that creates an extension gets a database of
-its own, because a database has each extension in one schema only. Files named alone_* run after all
-others, one by one: they look at column segments, which are not made while others write large
-transactions. Some folders of the corpus hold records on which PostgreSQL 15 itself disagrees with the
-file: for them the expectation is what a PostgreSQL 15 beside the target does.
+Files run in parallel, each in a database of its own, so that none sees another's tables in the catalog.
+Files named alone_* run after all others, one by one: they look at column segments, which are not made
+while others write large transactions. Some folders of the corpus hold records on which PostgreSQL 15
+itself disagrees with the file: for them the expectation is what a PostgreSQL 15 beside the target does.
 """
 
 import argparse
@@ -124,8 +123,7 @@ def make_database(info: ConnInfo, name: str) -> ConnInfo:
 
 def run_one(path: Path, info: ConnInfo, reference: ConnInfo | None, schema: str) -> FileReport:
     started = time.monotonic()
-    if b"CREATE EXTENSION" in path.read_bytes():
-        info = make_database(info, schema)
+    info = make_database(info, schema)
     if needs_reference(path) and reference is not None:
         report = run_file_against(path, info, reference, schema)
     else:
