@@ -75,7 +75,12 @@ def running(group_count: int, share: float) -> Iterator[Side]:
                 shares.append(Share(member.name))
                 member.host = dataclasses.replace(member.host, prefix=shares[-1].prefix)
         with cluster:
-            yield Side(group_count, cluster.sql, tuple(cluster.groups.values()), tuple(shares), share)
+            try:
+                yield Side(group_count, cluster.sql, tuple(cluster.groups.values()), tuple(shares), share)
+            except Exception:
+                for member in (cluster.sql, *cluster.groups.values()):
+                    print(f"The log of {member.name} ends with:\n{member.log_tail()}", flush=True)
+                raise
     finally:
         for one in shares:
             one.remove()
