@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -123,8 +124,9 @@ std::vector<Neighbor> BruteForce(const VectorSource& vectors, uint32_t count,
     all.push_back(
         {ordinal, static_cast<float>(ExactDistance(query, vectors.Get(ordinal), metric))});
   }
-  std::sort(all.begin(), all.end(), IsNearer);
-  if (all.size() > k) all.resize(k);
+  const size_t kept = std::min(k, all.size());
+  std::partial_sort(all.begin(), all.begin() + static_cast<ptrdiff_t>(kept), all.end(), IsNearer);
+  all.resize(kept);
   return all;
 }
 
