@@ -17,9 +17,9 @@
 #include "hub/host.h"
 #include "hub/link.h"
 #include "rpc/acceptor.h"
+#include "rpc/testing/free_address.h"
 #include "sys/clock.h"
 #include "sys/mutex.h"
-#include "sys/net.h"
 #include "sys/thread.h"
 
 namespace helios::hub {
@@ -39,11 +39,6 @@ bool Eventually(const std::function<bool()>& holds) {
     (void)never.WaitUntil(lock, NowUs() + 1000);
   }
   return holds();
-}
-
-std::string FreeAddress() {
-  auto sockets = sys::ListenTcp("127.0.0.1", 0);
-  return "127.0.0.1:" + std::to_string(sockets.value().front().port());
 }
 
 struct Counts {

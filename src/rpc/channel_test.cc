@@ -12,6 +12,7 @@
 
 #include "rpc/acceptor.h"
 #include "rpc/link.h"
+#include "rpc/testing/free_address.h"
 #include "sys/clock.h"
 #include "sys/semaphore.h"
 
@@ -19,11 +20,6 @@ namespace helios::rpc {
 namespace {
 
 int64_t Soon() { return sys::SystemClock().MonotonicMicros() + 20 * sys::kMicrosPerSecond; }
-
-std::string FreeAddress() {
-  auto sockets = sys::ListenTcp("127.0.0.1", 0);
-  return "127.0.0.1:" + std::to_string(sockets.value().front().port());
-}
 
 class ChannelTest : public testing::TestWithParam<bool> {
  protected:
