@@ -1,8 +1,10 @@
 #include "rpc/acceptor.h"
 
+#include <optional>
 #include <utility>
 
 #include "sys/clock.h"
+#include "sys/peer.h"
 
 namespace helios::rpc {
 namespace {
@@ -10,6 +12,12 @@ namespace {
 constexpr int64_t kGreetingTimeoutUs = 5 * sys::kMicrosPerSecond;
 constexpr sys::KeepaliveOptions kKeepalive{
     .idle_seconds = 1, .interval_seconds = 1, .count = 3, .user_timeout_ms = 3'000};
+// The kernel's timeout also ends a connection whose reader lives, but takes nothing for so long. So
+// the acceptor counts packets instead: the other machine sends a probe each second while it waits.
+constexpr sys::KeepaliveOptions kProbesAlone{
+    .idle_seconds = 1, .interval_seconds = 1, .count = 3, .user_timeout_ms = 0};
+constexpr int64_t kLookIntervalUs = sys::kMicrosPerSecond / 2;
+constexpr int kSilentLookCountMax = 6;
 // Without descriptors the queue stays readable: look again after a while instead of spinning.
 constexpr int64_t kExhaustedPauseUs = 100'000;
 // Each connection keeps its thread, and whoever waited for one would hold up those that serve it.
@@ -36,6 +44,7 @@ Result<std::unique_ptr<Acceptor>> Acceptor::Open(std::string_view address,
         Place{.socket = std::move(socket), .watch = acceptor->reactor_.NewWatch()}));
     acceptor->Await(acceptor->places_.back().get());
   }
+  acceptor->EndSilentConnections();
   return acceptor;
 }
 
@@ -62,16 +71,33 @@ void Acceptor::Await(Place* place) {
 
 void Acceptor::Serve(sys::Socket socket) {
   const int64_t deadline_us = sys::SystemClock().MonotonicMicros() + kGreetingTimeoutUs;
+  const int fd = socket.fd();
+  if (sys::CountReceivedPackets(fd).has_value()) socket.SetKeepalive(kProbesAlone);
   const auto channel = Channel::Accept(std::move(socket), tls_, deadline_us);
   if (!channel.ok()) return;
   {
     const std::lock_guard lock(mutex_);
     if (is_stopping_) return;
-    channels_.insert(channel->get());
+    channels_.emplace(channel->get(), Pulse{.fd = fd});
   }
   handler_(**channel);
   const std::lock_guard lock(mutex_);
   channels_.erase(channel->get());
+}
+
+void Acceptor::EndSilentConnections() {
+  {
+    const std::lock_guard lock(mutex_);
+    for (auto& [channel, pulse] : channels_) {
+      const std::optional<uint32_t> count = sys::CountReceivedPackets(pulse.fd);
+      if (!count.has_value()) continue;
+      const bool is_silent = *count == std::exchange(pulse.packet_count, *count);
+      pulse.silent_look_count = is_silent ? pulse.silent_look_count + 1 : 0;
+      if (pulse.silent_look_count == kSilentLookCountMax) channel->Shutdown();
+    }
+  }
+  reactor_.PostAt(sys::SystemClock().MonotonicMicros() + kLookIntervalUs,
+                  [this] { EndSilentConnections(); });
 }
 
 void Acceptor::Stop() {
@@ -79,7 +105,7 @@ void Acceptor::Stop() {
   {
     const std::lock_guard lock(mutex_);
     is_stopping_ = true;
-    for (Channel* channel : channels_) channel->Shutdown();
+    for (const auto& [channel, pulse] : channels_) channel->Shutdown();
   }
   pool_.Stop();
   places_.clear();

@@ -1,9 +1,10 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
-#include <unordered_set>
+#include <unordered_map>
 #include <vector>
 
 #include "base/status.h"
@@ -15,7 +16,8 @@
 
 namespace helios::rpc {
 
-// Takes connections of other servers, each on a thread of its own.
+// Takes connections of other servers, each on a thread of its own. It ends a connection whose other
+// machine has been silent for 3 s. A server that only reads slowly keeps its connection.
 //
 // Thread safety: all calls, from any thread; Stop not from a handler.
 class Acceptor {
@@ -35,14 +37,21 @@ class Acceptor {
     sys::ListeningSocket socket;
     std::unique_ptr<sys::Reactor::Watch> watch;
   };
+  // What has come on a connection.
+  struct Pulse {
+    int fd = -1;
+    uint32_t packet_count = 0;
+    int silent_look_count = 0;
+  };
   Acceptor(const sys::TlsContext* tls, Handler handler);
   void Await(Place* place);
   void Serve(sys::Socket socket);
+  void EndSilentConnections();
 
   const sys::TlsContext* const tls_;
   const Handler handler_;
   sys::Mutex mutex_;
-  std::unordered_set<Channel*> channels_;  // Guarded by mutex_, as is the next.
+  std::unordered_map<Channel*, Pulse> channels_;  // Guarded by mutex_, as is the next.
   bool is_stopping_ = false;
   std::vector<std::unique_ptr<Place>> places_;
   sys::ElasticPool pool_;

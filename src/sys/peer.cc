@@ -2,7 +2,10 @@
 
 #include <fcntl.h>
 #include <fmt/core.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -28,6 +31,18 @@ PeerWait AwaitBesidePeer(int fd, const Socket& socket, int64_t deadline_us) {
     if (count > 0) return fds[0].revents != 0 ? PeerWait::kEnded : PeerWait::kReadable;
     HELIOS_CHECK(errno == EINTR || errno == ENOMEM);
   }
+}
+
+std::optional<uint32_t> CountReceivedPackets(int fd) {
+  // The kernel's tcp_info up to tcpi_segs_in. The C library's ends before that field, and the two
+  // headers cannot be included together.
+  std::array<uint32_t, 36> info = {};
+  socklen_t length = sizeof(info);
+  // The handshake has brought some, so 0 comes from a system that does not count.
+  if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, info.data(), &length) != 0 || info.back() == 0) {
+    return std::nullopt;
+  }
+  return info.back();
 }
 
 std::string NeighbourhoodName() {

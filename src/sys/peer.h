@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "sys/net.h"
@@ -15,6 +16,10 @@ enum class PeerWait : uint8_t { kReadable, kEnded, kTimeout };
 // Waits until `fd` (-1: none) can be read, or until either side has ended the connection of
 // `socket`. Unread bytes in the socket change nothing.
 PeerWait AwaitBesidePeer(int fd, const Socket& socket, int64_t deadline_us);
+
+// How many packets have come on the TCP connection `fd`, also probes and acknowledgements. The
+// number wraps. Nothing if the system does not tell.
+std::optional<uint32_t> CountReceivedPackets(int fd);
 
 // Equal in processes that can share memory: they have the same kernel, numbers of processes, user
 // and /dev/shm. Empty if the system does not tell.
