@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/common/password_check.h"
 #include "sys/log.h"
 
 namespace helios::protocol {
@@ -126,6 +127,16 @@ Status Gatekeeper::Prove(LoginMethod method, const SessionOptions& client,
   HELIOS_TRY(const std::string owner, FindTokenOwner(client, secret));
   if (owner == client.user) return Status::Ok();
   return ConcealReason(method, client, WrongProof(fmt::format("the token is for \"{}\"", owner)));
+}
+
+Status Gatekeeper::CheckStoredPassword(std::string_view user, std::string_view password) const {
+  const std::optional<compute::ScramVerifier> found = engine_.FindScramVerifier(user);
+  const compute::ScramVerifier stored = found.value_or(compute::ScramVerifier{.salt = "none"});
+  const bool matches = MatchesPassword(
+      {stored.iterations, stored.salt, stored.stored_key, stored.server_key}, password);
+  if (matches && found.has_value()) return Status::Ok();
+  return Error(ErrorCode::kInvalidPassword)
+      .Message("password authentication failed for user \"{}\"", user);
 }
 
 Result<std::string> Gatekeeper::FindTokenOwner(const SessionOptions& client,

@@ -13,8 +13,8 @@ namespace helios::protocol {
 // For SessionOptions::authentication.
 std::string_view NameOf(LoginMethod method);
 
-// Decides for all protocols how a client must prove who it is, and checks each proof that is not
-// stored in the catalog (ADR 65). A `client` needs its user, database, host and encryption.
+// Decides for all protocols how a client must prove who it is, and checks each proof that is no
+// exchange of one protocol (ADR 65). A `client` needs its user, database, host and encryption.
 //
 // Errors are fit for the client: the reason of a refusal goes to the server's log alone.
 //
@@ -34,9 +34,12 @@ class Gatekeeper {
   // `read_secret` asks the client for its password or token. It is only called where the method
   // needs that and nobody can listen; its errors pass. 28P01: the proof is wrong. 28000: the client
   // is rejected, or needs TLS. 57P03: the directory or provider is away.
-  // Requires: the method is not kStored, which each protocol checks in its own way.
+  // Requires: the method is not kStored, for which there is CheckStoredPassword.
   Status Prove(LoginMethod method, const compute::SessionOptions& client,
                const std::function<Result<std::string>()>& read_secret) const;
+  // For a password that has come in clear. 28P01: it is wrong. An unknown user gets the same
+  // answer, after the same time.
+  Status CheckStoredPassword(std::string_view user, std::string_view password) const;
   // The role that a token of the provider stands for. Errors as of Prove. The rules are not asked.
   Result<std::string> FindTokenOwner(const compute::SessionOptions& client,
                                      std::string_view token) const;

@@ -81,6 +81,16 @@ TEST(TokenProvider, KeysComeByHttpsOrFromLoopback) {
   }
 }
 
+TEST_F(GatekeeperTest, AnUnknownUserLooksLikeAWrongPassword) {
+  const Status unknown = gatekeeper_.CheckStoredPassword("ann", "wrong");
+  engine_.AddUser("ann", "secret");
+  EXPECT_TRUE(gatekeeper_.CheckStoredPassword("ann", "secret").ok());
+  const Status wrong = gatekeeper_.CheckStoredPassword("ann", "wrong");
+  ASSERT_TRUE(wrong.Is(ErrorCode::kInvalidPassword));
+  ASSERT_TRUE(unknown.Is(ErrorCode::kInvalidPassword));
+  EXPECT_EQ(unknown.info().message, wrong.info().message);
+}
+
 TEST(AddressRange, TakesNumbersAlone) {
   for (const char* text : {"", "db1", "10.0.0/8", "10.0.0.0/33", "10.0.0.0/", "::/129", "1"}) {
     EXPECT_FALSE(sys::AddressRange::Parse(text).has_value()) << text;

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/ascii.h"
-#include "protocol/common/password_check.h"
 #include "protocol/drda/internal/drda_connection.h"
 #include "protocol/drda/texts.h"
 #include "sql/dialect/db2/db2.h"
@@ -188,15 +187,7 @@ Status DrdaConnection::Authenticate(const Command& command) {
     return server_.gatekeeper().Prove(method, client_,
                                       [&]() -> Result<std::string> { return password; });
   }
-  // Unknown users go the same way, so that a client cannot tell.
-  const auto found = server_.engine().FindScramVerifier(client_.user);
-  ScramServer::Verifier verifier = MakeMockVerifier(client_.user, server_.mock_secret());
-  if (found.has_value()) {
-    verifier = {found->iterations, found->salt, found->stored_key, found->server_key};
-  }
-  if (MatchesPassword(verifier, password) && found.has_value()) return Status::Ok();
-  return Error(ErrorCode::kInvalidPassword)
-      .Message("password authentication failed for user \"{}\"", client_.user);
+  return server_.gatekeeper().CheckStoredPassword(client_.user, password);
 }
 
 void DrdaConnection::CheckUser(const Command& command) {

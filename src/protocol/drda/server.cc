@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "protocol/drda/internal/drda_connection.h"
-#include "sys/randomness.h"
 
 namespace helios::protocol::drda {
 
@@ -26,10 +25,7 @@ ServerMetrics::ServerMetrics()
 }
 
 Server::Server(compute::Engine& engine, ConnectionRunner& runner, ServerOptions options)
-    : engine_(engine),
-      runner_(runner),
-      options_(std::move(options)),
-      mock_secret_(sys::SecureRandomBytes(32)) {}
+    : engine_(engine), runner_(runner), options_(std::move(options)) {}
 
 void Server::Listen(sys::Reactor& reactor, std::vector<sys::ListeningSocket> sockets) {
   listener_ = std::make_unique<Listener>(

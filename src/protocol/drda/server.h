@@ -62,8 +62,6 @@ class Server {
   const ServerOptions& options() const { return options_; }
   const Gatekeeper& gatekeeper() const { return gatekeeper_; }
   const ServerMetrics& metrics() const { return metrics_; }
-  // Secret of this process, for users without a password.
-  const std::string& mock_secret() const { return mock_secret_; }
 
  private:
   compute::Engine& engine_;
@@ -71,7 +69,6 @@ class Server {
   const ServerOptions options_;
   const Gatekeeper gatekeeper_{engine_, options_.trusts, options_.login_rules};
   const ServerMetrics metrics_;
-  const std::string mock_secret_;
   std::unique_ptr<Listener> listener_;
 };
 

@@ -1,6 +1,5 @@
 #include "protocol/gateway/logins.h"
 
-#include "protocol/common/password_check.h"
 #include "sys/metrics.h"
 
 namespace helios::protocol::gateway {
@@ -41,18 +40,6 @@ Logins::Attempt::Attempt(const http::Request& request, std::string_view user, Tr
   client.database.clear();
 }
 
-bool Logins::HasStoredPassword(std::string_view user, std::string_view password) const {
-  // An unknown user takes as long as a known one.
-  const std::optional<compute::ScramVerifier> found = engine_.FindScramVerifier(user);
-  const compute::ScramVerifier stored = found.value_or(compute::ScramVerifier{.salt = "none"});
-  const bool matches = MatchesPassword({.iterations = stored.iterations,
-                                        .salt = stored.salt,
-                                        .stored_key = stored.stored_key,
-                                        .server_key = stored.server_key},
-                                       password);
-  return matches && found.has_value();
-}
-
 void Logins::TryMethod(LoginMethod method, std::string_view secret, Attempt* attempt) const {
   Status proved = gatekeeper_.Prove(
       method, attempt->client, [secret]() -> Result<std::string> { return std::string(secret); });
@@ -70,7 +57,7 @@ Result<Identity> Logins::ByPassword(const http::Request& request, std::string_vi
   const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
   if (methods.Has(LoginMethod::kStored) || methods.Has(LoginMethod::kTrust)) {
     if (engine_.FindTokenOwner(password) == user) identity.token = password;
-    if (!identity.token.empty() || HasStoredPassword(user, password)) {
+    if (!identity.token.empty() || gatekeeper_.CheckStoredPassword(user, password).ok()) {
       identity.proofs.Add(LoginMethod::kStored);
     }
   }

@@ -71,7 +71,6 @@ class Logins {
     Identity identity;
     Status problem;  // Of a proof that has failed.
   };
-  bool HasStoredPassword(std::string_view user, std::string_view password) const;
   void TryMethod(LoginMethod method, std::string_view secret, Attempt* attempt) const;
   // Adds the proofs that need no secret, and decides.
   Result<Identity> Conclude(Attempt attempt) const;

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "base/ascii.h"
-#include "protocol/common/password_check.h"
 #include "protocol/tds/internal/tds_connection.h"
 #include "protocol/tds/tokens.h"
 #include "sys/log.h"
@@ -114,22 +113,13 @@ Status TdsConnection::Authenticate(const Login& login, const sys::Encryption& of
   }
   method_ = server_.gatekeeper().MethodFor(client_);
   client_.authentication = NameOf(method_);
-  if (method_ == LoginMethod::kStored) return CheckStoredPassword(login);
+  if (method_ == LoginMethod::kStored) {
+    return server_.gatekeeper().CheckStoredPassword(login.user, login.password);
+  }
   compute::SessionOptions proving = client_;
   proving.encryption = of_login;
   return server_.gatekeeper().Prove(method_, proving,
                                     [&login]() -> Result<std::string> { return login.password; });
-}
-
-Status TdsConnection::CheckStoredPassword(const Login& login) {
-  const auto found = server_.engine().FindScramVerifier(login.user);
-  // Unknown users take as long, so that a client cannot tell.
-  ScramServer::Verifier verifier = MakeMockVerifier(login.user, server_.mock_secret());
-  if (found.has_value()) {
-    verifier = {found->iterations, found->salt, found->stored_key, found->server_key};
-  }
-  if (MatchesPassword(verifier, login.password) && found.has_value()) return Status::Ok();
-  return Error(ErrorCode::kInvalidPassword).Message("password authentication failed");
 }
 
 Status TdsConnection::CheckRules(const compute::SessionOptions& client) const {

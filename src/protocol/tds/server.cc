@@ -5,7 +5,6 @@
 #include "protocol/tds/channel.h"
 #include "protocol/tds/internal/tds_connection.h"
 #include "protocol/tds/tokens.h"
-#include "sys/randomness.h"
 
 namespace helios::protocol::tds {
 namespace {
@@ -40,11 +39,7 @@ ServerMetrics::ServerMetrics()
 
 Server::Server(compute::Engine& engine, ConnectionRunner& runner, sys::Reactor& reactor,
                ServerOptions options)
-    : engine_(engine),
-      runner_(runner),
-      reactor_(reactor),
-      options_(std::move(options)),
-      mock_secret_(sys::SecureRandomBytes(32)) {}
+    : engine_(engine), runner_(runner), reactor_(reactor), options_(std::move(options)) {}
 
 Server::~Server() { StopListening(); }
 

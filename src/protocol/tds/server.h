@@ -67,8 +67,6 @@ class Server {
   const Gatekeeper& gatekeeper() const { return gatekeeper_; }
   const ServerMetrics& metrics() const { return metrics_; }
   AttentionWatch& attention_watch() { return attention_watch_; }
-  // Secret of this process, for users without a password.
-  const std::string& mock_secret() const { return mock_secret_; }
 
  private:
   compute::Engine& engine_;
@@ -77,7 +75,6 @@ class Server {
   const ServerOptions options_;
   const Gatekeeper gatekeeper_{engine_, options_.trusts, options_.login_rules};
   const ServerMetrics metrics_;
-  const std::string mock_secret_;
   AttentionWatch attention_watch_{reactor_};
   std::unique_ptr<Listener> listener_;
 };

@@ -55,7 +55,6 @@ class TdsConnection final : public SessionConnection,
   Status AnswerPrelogin(std::string_view message);
   Status LogIn(std::string_view message);
   Status Authenticate(const Login& login, const sys::Encryption& of_login);
-  Status CheckStoredPassword(const Login& login);
   // Whether the proof of the login is one that the rules accept for this database.
   Status CheckRules(const compute::SessionOptions& client) const;
   // In the database of the login.
