@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "protocol/common/attention_watch.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
-#include "protocol/tds/attention_watch.h"
 #include "session/session.h"
 #include "sys/metrics.h"
 #include "sys/tls.h"

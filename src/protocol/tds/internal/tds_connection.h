@@ -8,9 +8,9 @@
 #include <string_view>
 
 #include "dialect/tsql/conversation.h"
+#include "protocol/common/attention_watch.h"
 #include "protocol/common/listener.h"
 #include "protocol/common/session_connection.h"
-#include "protocol/tds/attention_watch.h"
 #include "protocol/tds/channel.h"
 #include "protocol/tds/login_messages.h"
 #include "protocol/tds/procedures.h"

@@ -1,4 +1,4 @@
-#include "protocol/tds/attention_watch.h"
+#include "protocol/common/attention_watch.h"
 
 #include <mutex>
 #include <unordered_map>
@@ -6,7 +6,7 @@
 
 #include "sys/clock.h"
 
-namespace helios::protocol::tds {
+namespace helios::protocol {
 
 struct AttentionWatch::State {
   explicit State(sys::Reactor& its_reactor) : reactor(its_reactor) {}
@@ -42,4 +42,4 @@ void AttentionWatch::Remove(Watched* watched) {
   state_->running.erase(watched);
 }
 
-}  // namespace helios::protocol::tds
+}  // namespace helios::protocol

@@ -5,11 +5,11 @@
 
 #include "sys/reactor.h"
 
-namespace helios::protocol::tds {
+namespace helios::protocol {
 
-// A client cancels a request over the connection on which it runs, where nobody reads meanwhile.
-// So the reactor's thread looks at the requests that run, at intervals. A short request costs no
-// system call, and a server without requests does not tick.
+// In some protocols a client cancels a request over the connection on which it runs, where nobody
+// reads meanwhile. So the reactor's thread looks at the requests that run, at intervals. A short
+// request costs no system call, and a server without requests does not tick.
 //
 // Thread safety: all calls, from any thread. Lifetime: the reactor outlives it.
 class AttentionWatch {
@@ -36,4 +36,4 @@ class AttentionWatch {
   const std::shared_ptr<State> state_;
 };
 
-}  // namespace helios::protocol::tds
+}  // namespace helios::protocol
