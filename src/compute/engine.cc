@@ -5,6 +5,7 @@
 #include "compute/session_impl.h"
 #include "ddl/schema_services.h"
 #include "session/access/access_tokens.h"
+#include "session/access/oracle_verifiers.h"
 #include "session/access/password.h"
 #include "session/access/privileges.h"
 #include "session/engine_core.h"
@@ -18,7 +19,7 @@ namespace helios::compute {
 
 namespace {
 
-class EngineImpl : public Engine {
+class EngineImpl : public Engine, public OracleVerifiers {
  public:
   explicit EngineImpl(const EngineOptions& options) : core_(options, OwnSchemaServices()) {}
 
@@ -31,13 +32,21 @@ class EngineImpl : public Engine {
     return Status::Ok();
   }
 
-  std::optional<ScramVerifier> FindScramVerifier(std::string_view user) override {
+  // As it is stored. Empty: there is none, or it has expired.
+  std::string PasswordOf(std::string_view user) {
     const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* role = snapshot->FindRole(user);
-    if (role == nullptr || role->password.empty()) return std::nullopt;
     // Infinity is the largest number.
-    if (role->valid_until_us.value_or(INT64_MAX) < NowUs()) return std::nullopt;
-    return ParseScramVerifier(role->password);
+    if (role == nullptr || role->valid_until_us.value_or(INT64_MAX) < NowUs()) return {};
+    return role->password;
+  }
+
+  std::optional<sys::O5logonVerifier> FindOracleVerifier(std::string_view user) override {
+    return ParseOracleVerifier(PasswordOf(user));
+  }
+
+  std::optional<ScramVerifier> FindScramVerifier(std::string_view user) override {
+    return ParseScramVerifier(PasswordOf(user));
   }
 
   std::optional<std::string> FindTokenOwner(std::string_view token) override {

@@ -45,6 +45,7 @@ struct ServerConfig {
   PortSetting mysql;
   bool mysql_local_infile = false;  // Whether LOAD DATA LOCAL is allowed.
   PortSetting tds;                  // SQL Server's protocol.
+  PortSetting oracle;
   PortSetting db2;
   PortSetting any;  // For each protocol whose client speaks first.
   PortSetting http = {true, 8080};

@@ -25,6 +25,12 @@ std::optional<compute::ScramVerifier> EngineSwitch::FindScramVerifier(std::strin
   return engine_ == nullptr ? std::nullopt : engine_->FindScramVerifier(user);
 }
 
+std::optional<sys::O5logonVerifier> EngineSwitch::FindOracleVerifier(std::string_view user) {
+  const std::shared_lock lock(mutex_);
+  auto* const verifiers = dynamic_cast<compute::OracleVerifiers*>(engine_);
+  return verifiers == nullptr ? std::nullopt : verifiers->FindOracleVerifier(user);
+}
+
 std::optional<std::string> EngineSwitch::FindTokenOwner(std::string_view token) {
   const std::shared_lock lock(mutex_);
   return engine_ == nullptr ? std::nullopt : engine_->FindTokenOwner(token);

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "session/access/oracle_verifiers.h"
 #include "session/session.h"
 
 namespace helios::server {
@@ -15,7 +16,7 @@ namespace helios::server {
 // its ports stay open. Protocols know only this one.
 //
 // Thread safety: all calls, from any thread.
-class EngineSwitch final : public compute::Engine {
+class EngineSwitch final : public compute::Engine, public compute::OracleVerifiers {
  public:
   // New sessions go there. It outlives the connections that were there at Close: some may be about
   // to open a session.
@@ -26,6 +27,7 @@ class EngineSwitch final : public compute::Engine {
   Status status() const;
 
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
+  std::optional<sys::O5logonVerifier> FindOracleVerifier(std::string_view user) override;
   std::optional<std::string> FindTokenOwner(std::string_view token) override;
   std::string FindRoleSetting(std::string_view user, std::string_view name) override;
   bool IsMemberOf(std::string_view user, std::string_view group) override;

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::string_view kPrefix = "SCRAM-SHA-256$";
 constexpr std::string_view kNativePrefix = " *";
+constexpr std::string_view kOraclePrefix = " O:";
 constexpr size_t kNativeKeyBytes = 20;
 constexpr uint32_t kIterations = 4096;
 constexpr size_t kSaltBytes = 16;
@@ -42,14 +43,31 @@ std::string MakeScramVerifier(std::string_view password, bool with_native_key) {
   std::string verifier = std::string(kPrefix) + std::to_string(kIterations) + ":" +
                          sys::Base64Encode(salt) + "$" + sys::Base64Encode(stored_key) + ":" +
                          sys::Base64Encode(server_key);
-  if (!with_native_key) return verifier;
-  const std::string native_key = *sys::Digest("sha1", *sys::Digest("sha1", password));
-  return verifier.append(kNativePrefix).append(AsciiUpper(sys::HexEncode(native_key)));
+  if (with_native_key) {
+    const std::string native_key = *sys::Digest("sha1", *sys::Digest("sha1", password));
+    verifier.append(kNativePrefix).append(AsciiUpper(sys::HexEncode(native_key)));
+  }
+  const auto oracle = sys::O5logonVerifier::Make(
+      password, sys::SecureRandomBytes(sys::O5logonVerifier::kSaltBytes));
+  return verifier.append(kOraclePrefix).append(sys::HexEncode(oracle.salt + oracle.key));
+}
+
+std::optional<sys::O5logonVerifier> ParseOracleVerifier(std::string_view text) {
+  using Verifier = sys::O5logonVerifier;
+  const size_t begin = text.find(kOraclePrefix);
+  if (begin == std::string_view::npos) return std::nullopt;
+  const std::string bytes = HexDecode(text.substr(begin + kOraclePrefix.size()));
+  if (bytes.size() != Verifier::kSaltBytes + Verifier::kKeyBytes) return std::nullopt;
+  return Verifier{bytes.substr(0, Verifier::kSaltBytes), bytes.substr(Verifier::kSaltBytes)};
+}
+
+std::string_view WithoutOracleVerifier(std::string_view text) {
+  return ParseOracleVerifier(text).has_value() ? text.substr(0, text.find(kOraclePrefix)) : text;
 }
 
 std::optional<ScramVerifier> ParseScramVerifier(std::string_view text) {
   if (!text.starts_with(kPrefix)) return std::nullopt;
-  text.remove_prefix(kPrefix.size());
+  text = WithoutOracleVerifier(text).substr(kPrefix.size());
   std::string native_key;
   if (const size_t native = text.find(kNativePrefix); native != std::string_view::npos) {
     native_key = HexDecode(text.substr(native + kNativePrefix.size()));

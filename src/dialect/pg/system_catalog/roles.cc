@@ -2,6 +2,7 @@
 
 #include "ddl/role_edit.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "session/access/password.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
 #include "session/access/role_share.h"
@@ -39,7 +40,7 @@ Status FillPgAuthid(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("rolreplication", role.replication);
     rows.Set("rolbypassrls", role.bypass_rls);
     rows.Set("rolconnlimit", role.connection_limit);
-    rows.SetOrNull("rolpassword", role.password);
+    rows.SetOrNull("rolpassword", std::string(WithoutOracleVerifier(role.password)));
     rows.SetOrNull("rolvaliduntil", role.valid_until_us.value_or(0));
     rows.End();
   });
