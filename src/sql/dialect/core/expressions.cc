@@ -33,6 +33,7 @@ ast::ExprPtr ReadTexts(Parser& parser) {
     text += parser.token().value;
     parser.Advance();
   } while (parser.Is(TokenKind::kText));
+  if (text.empty() && parser.syntax().hooks.empty_text_is_null) return MakeNull(location);
   return MakeText(std::move(text), location);
 }
 
@@ -105,6 +106,7 @@ ast::ExprList ReadExprs(Parser& parser) {
 
 ast::ExprPtr ReadNamed(Parser& parser, bool may_be_star) {
   const int location = parser.location();
+  const bool is_quoted = parser.Is(TokenKind::kName);
   auto column = Make<ast::ColumnRef>(location);
   column->names.push_back(parser.ReadName());
   while (parser.Take(Word::kDot)) {
@@ -119,6 +121,8 @@ ast::ExprPtr ReadNamed(Parser& parser, bool may_be_star) {
     ast::ExprPtr other =
         make != nullptr && column->names.size() > 1 ? make(column->names, location) : nullptr;
     if (other != nullptr) return other;
+    const auto read_end = parser.syntax().hooks.read_column_end;
+    if (read_end != nullptr) return read_end(parser, std::move(column), is_quoted);
     return column;
   }
   parser.AddHeight();

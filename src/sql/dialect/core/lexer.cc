@@ -34,8 +34,24 @@ constexpr bool IsHexDigit(char c) {
 constexpr bool IsBit(char c) { return c == '0' || c == '1'; }
 // Only T-SQL has names in brackets. It also has $12.50, and 0x without digits.
 constexpr bool HasBrackets(const Lexis& lexis) { return lexis.name_begin == '['; }
-// A letter of T-SQL: #orders is a temporary table.
-constexpr bool IsNumberSign(const Lexis& lexis, char c) { return c == '#' && HasBrackets(lexis); }
+// A letter of T-SQL, where #orders is a temporary table, and of Oracle.
+constexpr bool IsNumberSign(const Lexis& lexis, char c) {
+  return c == '#' && (HasBrackets(lexis) || lexis.has_oracle_tokens);
+}
+
+// Oracle's q'[…]' or nq'[…]' at the start of `text`. Gives its length; 0: none is there.
+size_t ReadDelimitedText(std::string_view text, Token* token) {
+  constexpr std::string_view kOpening = "[({<", kClosing = "])}>";
+  const size_t at = AsciiLower(text[0]) == 'n' ? 1 : 0;
+  if (text.size() < at + 3 || AsciiLower(text[at]) != 'q' || text[at + 1] != '\'') return 0;
+  const size_t pair = kOpening.find(text[at + 2]);
+  const char closing[] = {pair == std::string_view::npos ? text[at + 2] : kClosing[pair], '\''};
+  const size_t end = text.find(std::string_view(closing, 2), at + 3);
+  const bool is_whole = end != std::string_view::npos && static_cast<uint8_t>(closing[0]) < 128;
+  token->kind = is_whole ? TokenKind::kText : TokenKind::kBad;
+  if (is_whole) token->value = text.substr(at + 3, end - at - 3);
+  return is_whole ? end + 2 : text.size();
+}
 
 }  // namespace
 
@@ -161,7 +177,7 @@ void Lexer::ReadNumber(Token* token) {
   };
   skip_digits();
   token->kind = TokenKind::kInteger;
-  if (At(0) == '.') {
+  if (At(0) == '.' && !(lexis_.has_oracle_tokens && At(1) == '.')) {
     ++at_;
     token->kind = TokenKind::kDecimal;
     skip_digits();
@@ -316,6 +332,11 @@ void Lexer::ReadLocation(Token* token) {
 }
 
 bool Lexer::ReadRareToken(Token* token) {
+  if (lexis_.has_oracle_tokens) {
+    const size_t length = ReadDelimitedText(text_.substr(at_), token);
+    at_ += length;
+    return length > 0;
+  }
   const char c = At(0);
   const bool is_raw =
       lexis_.has_raw_texts && AsciiLower(c) == 'r' && (At(1) == '\'' || At(1) == '"');

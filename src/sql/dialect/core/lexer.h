@@ -47,6 +47,7 @@ struct Lexis {
   bool has_stages = false;            // @stage/path is a kStage, and file:///path a kText.
   bool has_raw_texts = false;         // r'\d'
   bool has_number_suffixes = false;   // 5L, 2.5BD
+  bool has_oracle_tokens = false;     // q'[it's]', part#, and 1..5 as three tokens.
 };
 
 enum class TokenKind : uint8_t {
@@ -126,7 +127,8 @@ class Lexer {
   const TextMap map_;
   const bool is_utf8_;  // Else only texts behind _binary may hold other bytes.
   const bool has_rare_tokens_ = lexis_.has_dollar_texts || lexis_.has_dollar_variables ||
-                                lexis_.has_stages || lexis_.has_raw_texts;
+                                lexis_.has_stages || lexis_.has_raw_texts ||
+                                lexis_.has_oracle_tokens;
   size_t at_ = 0;
   int version_comments_ = 0;    // Of those that are read, the ones that are open.
   bool is_behind_dot_ = false;  // Of a name: any word and any digits are one there.

@@ -109,8 +109,12 @@ SelectPtr ReadSelect(Parser& parser) {
   });
   const auto read_into = parser.syntax().hooks.read_into;
   if (parser.Is(Word::kInto) && read_into != nullptr) read_into(parser, select.get());
-  if (parser.Take(Word::kFrom) && !parser.Take(Word::kDual)) select->from = ReadFromList(parser);
+  const Hooks& hooks = parser.syntax().hooks;
+  if (parser.Take(Word::kFrom) && (hooks.dual_is_table || !parser.Take(Word::kDual))) {
+    select->from = ReadFromList(parser);
+  }
   if (parser.Take(Word::kWhere)) select->where = ReadExpr(parser);
+  if (hooks.read_filter_end != nullptr) hooks.read_filter_end(parser, select.get());
   if (parser.Is(Word::kGroup)) ReadGroupBy(parser, select.get());
   if (parser.Take(Word::kHaving)) select->having = ReadExpr(parser);
   ReadWindowClause(parser, select.get());
@@ -166,7 +170,12 @@ bool BeginsEnd(const Parser& parser) {
 
 // `is_whole`: the query was one in parentheses, whose end is its own.
 SelectPtr ReadEnd(Parser& parser, SelectPtr query, bool is_whole) {
-  if (!BeginsEnd(parser)) return query;
+  const auto finish = [&parser](ast::SelectStatement* read) {
+    if (const auto own = parser.syntax().hooks.finish_query) own(parser, read);
+  };
+  const bool has_end = BeginsEnd(parser);
+  if (!has_end || query->op != ast::SetOperation::kNone) finish(query.get());
+  if (!has_end) return query;
   if (is_whole && HasEnd(*query)) query = SelectFrom(std::move(query));
   std::vector<ast::SortItem> order = ReadOptionalOrderBy(parser);
   // The result of a set operation is sorted by its columns alone.
@@ -178,6 +187,7 @@ SelectPtr ReadEnd(Parser& parser, SelectPtr query, bool is_whole) {
   if (!order.empty()) query->order_by = std::move(order);
   const auto read_end = parser.syntax().hooks.read_query_end;
   if (read_end != nullptr) read_end(parser, query.get());
+  finish(query.get());
   return query;
 }
 

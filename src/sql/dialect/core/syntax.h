@@ -99,6 +99,16 @@ struct Hooks {
   bool (*read_join)(Parser& parser, ast::FromPtr* left) = nullptr;
   // Sees each WITH when it has been read.
   void (*finish_with)(ast::WithClause* with) = nullptr;
+  // Between WHERE and GROUP BY: CONNECT BY.
+  void (*read_filter_end)(Parser& parser, ast::SelectStatement* select) = nullptr;
+  // Sees each query when its last clause has been read, perhaps more than once.
+  void (*finish_query)(Parser& parser, ast::SelectStatement* query) = nullptr;
+  // Behind a name without a parenthesis. Gives what the name stands for: ROWNUM, a(+).
+  ast::ExprPtr (*read_column_end)(Parser& parser, std::unique_ptr<ast::ColumnRef> column,
+                                  bool is_quoted) = nullptr;
+  // DUAL is left to read_from_item. Else FROM DUAL is the same as no FROM.
+  bool dual_is_table = false;
+  bool empty_text_is_null = false;
 };
 
 struct Syntax {

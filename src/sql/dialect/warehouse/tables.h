@@ -26,6 +26,7 @@ struct Flavor {
 
 // The shared tables with a dialect's own. An entry of the dialect replaces a shared one.
 struct JoinedTables {
+  JoinedTables() = default;
   explicit JoinedTables(const Syntax::Tables& own);
 
   std::vector<Word> all_signs, all_reserved, all_clause_words;
@@ -36,6 +37,10 @@ struct JoinedTables {
 // Thread safety: any thread. Lifetime: the dialect's statements outlive it.
 struct FlavoredSyntax : private JoinedTables, Syntax {
   FlavoredSyntax(const Syntax::Tables& own, const Hooks& own_hooks, const Flavor& own_flavor);
+  // For a dialect that calls the shared readers, and has none of the shared words.
+  struct Alone {};
+  FlavoredSyntax(Alone, const Syntax::Tables& own, const Hooks& own_hooks, const Flavor& own_flavor)
+      : Syntax(own, own_hooks), flavor(own_flavor) {}
 
   const Flavor flavor;
 };
