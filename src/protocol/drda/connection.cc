@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/common/open_stream.h"
 #include "protocol/drda/internal/drda_connection.h"
 #include "sys/log.h"
 
@@ -45,24 +46,12 @@ bool DrdaConnection::IsIdle() const {
          session()->transaction_status() == compute::TransactionStatus::kIdle;
 }
 
-bool DrdaConnection::OpenStream() {
-  constexpr char kTlsHandshakeByte = 0x16;
-  auto plain = std::make_unique<sys::PlainStream>(socket().fd());
-  char first = 0;
-  const auto peeked = plain->Peek(&first, 1, login_deadline_us_);
-  if (!peeked.ok() || peeked->outcome != sys::ReadOutcome::kBytes) return false;
-  if (first != kTlsHandshakeByte) {
-    stream_ = std::move(plain);
-  } else if (const sys::TlsContext* const tls = server_.options().tls) {
-    auto encrypted = tls->Accept(socket().fd(), login_deadline_us_);
-    if (encrypted.ok()) stream_ = std::move(encrypted).value();
-  }
-  return stream_ != nullptr;
-}
-
 Connection::Next DrdaConnection::Serve(Reason reason, sys::WakeEvent& wake) {
   Next next = Close();
-  if (stream_ != nullptr || (reason == Reason::kReadable && OpenStream())) {
+  if (stream_ == nullptr && reason == Reason::kReadable) {
+    stream_ = OpenStream(socket().fd(), server_.options().tls, login_deadline_us_);
+  }
+  if (stream_ != nullptr) {
     stream_->SetGiveUpFlag(&is_canceled());
     stream_->SetWakeEvent(&wake);
     next = ServeCommands(wake);

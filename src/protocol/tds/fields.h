@@ -11,6 +11,7 @@
 
 #include "base/codec.h"
 #include "base/status.h"
+#include "protocol/common/utf16.h"
 
 namespace helios::protocol::tds {
 
@@ -20,12 +21,6 @@ inline constexpr size_t kRequestBytesMax = size_t{256} << 20;
 // 08P01.
 Status Malformed(std::string_view what);
 
-// 22021 for half of a surrogate pair and for U+0000, 08P01 for half of a unit.
-Result<std::string> DecodeUtf16(std::string_view bytes);
-// Bytes that are not UTF-8 become U+FFFD.
-void AppendUtf16(std::string_view text, std::string* out);
-// The units of 16 bits that a valid text takes.
-size_t Utf16Length(std::string_view text);
 // Behind a count of units in one byte, or in two. A text is cut to fit, between characters.
 void AppendShortText(std::string_view text, std::string* out);
 void AppendLongText(std::string_view text, size_t unit_count_max, std::string* out);

@@ -53,7 +53,6 @@ class DrdaConnection final : public SessionConnection {
   };
 
   // --- connection.cc
-  bool OpenStream();
   Next ServeCommands(sys::WakeEvent& wake);
   // Answers the commands that are whole. False: the connection is over.
   bool AnswerCommands();
