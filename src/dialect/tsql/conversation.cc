@@ -25,11 +25,17 @@ std::unique_ptr<Conversation> Conversation::Open(SessionHost& host, std::string 
 
 Interpreter::Interpreter(SessionHost& host, std::string database, std::string home)
     : link_(host),
-      transactions_(
-          link_, options_,
-          [this](TransactionChange change) { return Told(sink_->OnTransaction(change)); }),
+      transactions_(link_, options_,
+                    [this](TransactionChange change) { return OnTransaction(change); }),
       database_(std::move(database)),
       home_(std::move(home)) {}
+
+Status Interpreter::OnTransaction(TransactionChange change) {
+  if (options_.closes_cursors && change != TransactionChange::kBegin) {
+    for (auto& [name, cursor] : cursors_) cursor.rows.reset();
+  }
+  return Told(sink_->OnTransaction(change));
+}
 
 Status Interpreter::Told(Status status) {
   if (!status.ok() && fatal_.ok()) fatal_ = status;

@@ -64,7 +64,10 @@ Result<Interpreter::Flow> Interpreter::InsertResults(const syntax::Step& step) {
   HELIOS_TRY(transactions_.CheckWritable());
   KeptResults results(*sink_);
   BatchSink* const client = std::exchange(sink_, &results);
+  // TEXTSIZE is for what the client gets.
+  const int32_t text_bytes_max = std::exchange(options_.text_bytes_max, -1);
   Result<Flow> flow = std::visit([this](const auto& action) { return Do(action); }, step.action);
+  options_.text_bytes_max = text_bytes_max;
   sink_ = client;
   if (!flow.ok() || *flow != Flow::kOn || results.has_failed()) return flow;
   Bulk bulk{.step = *step.into};

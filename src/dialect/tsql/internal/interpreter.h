@@ -93,6 +93,7 @@ class Interpreter final : public Conversation {
   // Errors have the line in `error_line_`.
   Result<BatchPtr> Read(std::string_view text, std::string_view parameters,
                         bool is_procedure = false);
+  Status OnTransaction(TransactionChange change);
   // An error of the sink ends the request.
   Status Told(Status status);
   Status TellDone(Command command, std::optional<uint64_t> row_count, bool has_failed = false);
@@ -120,6 +121,8 @@ class Interpreter final : public Conversation {
   std::string_view TextOfStep() const;
   Result<compute::PreparedPtr> PrepareSql(const syntax::Sql& sql, Row* parameters);
   Status RunSql(const syntax::Sql& sql, RowSink& sink, const Link::Bound& bound = nullptr);
+  // Whether the transaction and the options let the statement run. It may begin a transaction.
+  Status BeforeRun(const syntax::RunStep& step);
   // The one row of a query of values.
   Result<Row> Evaluate(const syntax::Sql& sql);
   std::vector<Column> ColumnsOf(const std::vector<compute::FieldDescription>& fields,

@@ -36,7 +36,8 @@ Status Link::Run(const compute::PreparedPtr& prepared, Row parameters, RowSink& 
   Status status = session().Bind(prepared, std::move(parameters), &portal);
   if (status.ok()) {
     if (bound) bound(session().DescribePortal(*portal));
-    const Result<compute::ExecuteOutcome> outcome = session().Execute(*portal, 0, sink);
+    const Result<compute::ExecuteOutcome> outcome =
+        session().Execute(*portal, sink.row_limit(), sink);
     if (!outcome.ok()) status = outcome.status();
   }
   portal = nullptr;

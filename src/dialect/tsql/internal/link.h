@@ -25,12 +25,19 @@ using Row = std::vector<Value>;
 class RowSink : public compute::ResultSink {
  public:
   using Take = std::function<Status(const Chunk&)>;
-  explicit RowSink(Take take = nullptr) : take_(std::move(take)) {}
+  // With a `row_limit` above 0, a query is left after so many rows, and has no facts.
+  explicit RowSink(Take take = nullptr, int32_t row_limit = 0)
+      : take_(std::move(take)), row_limit_(row_limit) {}
 
   const compute::StatementFacts& facts() const { return facts_; }
+  int32_t row_limit() const { return row_limit_; }
+  uint64_t row_count() const { return row_count_; }
 
   Status OnFields(std::span<const compute::FieldDescription>) override { return Status::Ok(); }
-  Status OnRows(const Chunk& rows) override { return take_ ? take_(rows) : Status::Ok(); }
+  Status OnRows(const Chunk& rows) override {
+    row_count_ += rows.row_count();
+    return take_ ? take_(rows) : Status::Ok();
+  }
   Status OnComplete(const compute::StatementFacts& facts) override {
     facts_ = facts;
     return Status::Ok();
@@ -50,6 +57,8 @@ class RowSink : public compute::ResultSink {
   }
 
   const Take take_;
+  const int32_t row_limit_;
+  uint64_t row_count_ = 0;
   compute::StatementFacts facts_;
 };
 

@@ -4,6 +4,7 @@
 #include "base/ascii.h"
 #include "dialect/tsql/internal/interpreter.h"
 #include "dialect/tsql/internal/objects.h"
+#include "dialect/tsql/internal/text_size.h"
 #include "sql/ast/table.h"
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
@@ -48,7 +49,8 @@ bool KeepsNotNull(const ast::Statement* statement) {
 class TellingSink final : public RowSink {
  public:
   using Tell = std::function<Status(const Message&)>;
-  TellingSink(Take take, Tell tell) : RowSink(std::move(take)), tell_(std::move(tell)) {}
+  TellingSink(Take take, int32_t row_limit, Tell tell)
+      : RowSink(std::move(take), row_limit), tell_(std::move(tell)) {}
   Status OnNotice(const compute::Notice& notice) override {
     return tell_({.text = notice.info.message});
   }
@@ -146,6 +148,19 @@ void Interpreter::NoteTable(const ast::RelationName& table) {
     frame_->tables.push_back(table.name);
 }
 
+Status Interpreter::BeforeRun(const syntax::RunStep& step) {
+  using enum ast::StatementKind;
+  const ast::StatementKind kind = step.sql.statement->kind;
+  if (options_.row_limit > 0 &&
+      (CommandOf(step.kind) != Command::kSelect || kind == kCreateTableAs)) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("a write under SET ROWCOUNT is not supported");
+  }
+  if (!step.uses_tables) return Status::Ok();
+  HELIOS_TRY(transactions_.BeforeStatement());
+  return kind == kSelect ? Status::Ok() : transactions_.CheckWritable();
+}
+
 Result<Interpreter::Flow> Interpreter::Do(const syntax::RunStep& step) {
   const ast::Statement* const statement = step.sql.statement.get();
   if (options_.is_format_only) {
@@ -157,10 +172,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::RunStep& step) {
     HELIOS_TRY(TellDone(CommandOf(step.kind), 0));
     return Flow::kOn;
   }
-  if (step.uses_tables) HELIOS_TRY(transactions_.BeforeStatement());
-  if (step.uses_tables && statement->kind != ast::StatementKind::kSelect) {
-    HELIOS_TRY(transactions_.CheckWritable());
-  }
+  HELIOS_TRY(BeforeRun(step));
   // The columns wait for the first rows: some drivers notice an error only if no result has begun.
   std::optional<std::vector<Column>> columns;
   const auto begin_result = [&] {
@@ -170,11 +182,16 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::RunStep& step) {
   TellingSink sink(
       [&](const Chunk& rows) -> Status {
         HELIOS_TRY(begin_result());
-        Status sent = sink_->OnRows(rows);
+        const int32_t bytes_max = options_.text_bytes_max;
+        const bool cuts = bytes_max > 0 && bytes_max < INT32_MAX && columns.has_value();
+        Status sent =
+            cuts ? sink_->OnRows(CutLongValues(rows, *columns, static_cast<size_t>(bytes_max)))
+                 : sink_->OnRows(rows);
         // A value that the client's type cannot hold is an error of this statement alone.
         const bool is_of_value = !sent.ok() && SqlState(sent.code()).starts_with("22");
         return is_of_value ? std::move(sent) : Told(std::move(sent));
       },
+      options_.row_limit,
       [this](const Message& message) { return Told(sink_->OnMessage(message)); });
   HELIOS_TRY(RunSql(step.sql, sink, [&](const std::vector<compute::FieldDescription>* fields) {
     if (fields != nullptr) columns = ColumnsOf(*fields, statement);
@@ -187,7 +204,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::RunStep& step) {
   if (const auto* const made = ast::TryAs<ast::CreateTableAsStatement>(statement)) {
     NoteTable(made->relation);
   }
-  row_count_ = facts.affected_rows.value_or(facts.returned_rows);
+  row_count_ = facts.affected_rows.value_or(sink.row_count());
   error_number_ = 0;
   // To drivers, a SELECT without a result has no count.
   const bool is_into = statement->kind == ast::StatementKind::kCreateTableAs;
@@ -201,9 +218,9 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::AssignStep& step) {
   RowSink sink(!step.for_each_row.empty() ? Collect(&rows) : [&rows](const Chunk& chunk) {
     if (chunk.row_count() > 0) rows = {RowAt(chunk, chunk.row_count() - 1)};
     return Status::Ok();
-  });
+  }, options_.row_limit);
   HELIOS_TRY(RunSql(step.sql, sink));
-  if (step.needs_one_row && sink.facts().returned_rows > 1) {
+  if (step.needs_one_row && sink.row_count() > 1) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("a SELECT that builds up a variable over groups or sub-selects is not supported");
   }
@@ -217,7 +234,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::AssignStep& step) {
       HELIOS_TRY(frame_->Set(step.variables[i], computed.empty() ? row[i] : computed[0]));
     }
   }
-  row_count_ = sink.facts().returned_rows;
+  row_count_ = sink.row_count();
   error_number_ = 0;
   return Flow::kOn;
 }
@@ -264,7 +281,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
                link_.session().Prepare(ast::Clone(*cursor.query->statement),
                                        std::string(TextOfStep()), types));
     std::vector<Row> rows;
-    RowSink sink(Collect(&rows));
+    RowSink sink(Collect(&rows), options_.row_limit);
     HELIOS_TRY(link_.Run(query, cursor.parameters, sink));
     cursor.rows = std::move(rows);
     cursor.next = 0;

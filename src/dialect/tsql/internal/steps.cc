@@ -42,7 +42,7 @@ Value PartOfError(const std::string& name, const Message* error) {
 int32_t BitsOf(const Options& options) {
   constexpr int32_t kAlways = 8 | 16 | 32 | 64 | 256 | 1024 | 4096;
   return kAlways | (options.begins_transactions ? 2 : 0) | (options.counts_rows ? 0 : 512) |
-         (options.aborts_transaction ? 16384 : 0);
+         (options.closes_cursors ? 4 : 0) | (options.aborts_transaction ? 16384 : 0);
 }
 
 }  // namespace
@@ -189,6 +189,7 @@ Value Interpreter::ValueOf(const std::string& parameter) const {
       {"@@nestlevel", frame_->depth},
       {"@@datefirst", options_.date_first},
       {"@@lock_timeout", options_.lock_timeout_ms},
+      {"@@textsize", options_.text_bytes_max},
       {"@@options", BitsOf(options_)},
       {"@@isolation", options_.isolation},
       {"@@xact_state", transactions_.is_doomed() ? -1 : std::min(transactions_.count(), 1)},
@@ -309,6 +310,10 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::OptionStep& step) {
   if (step.option == Option::kAbortsTransaction) options_.aborts_transaction = is_on;
   if (step.option == Option::kImplicitTransactions) options_.begins_transactions = is_on;
   if (step.option == Option::kFormatOnly) options_.is_format_only = is_on;
+  if (step.option == Option::kClosesCursors) options_.closes_cursors = is_on;
+  if (step.option == Option::kRowLimit) options_.row_limit = number;
+  // 0 stands for SQL Server's default.
+  if (step.option == Option::kTextSize) options_.text_bytes_max = is_on ? number : 4096;
   if (step.option == Option::kDateFirst) options_.date_first = number;
   if (step.option == Option::kLockTimeout) options_.lock_timeout_ms = number;
   if (step.option == Option::kIsolation) options_.isolation = number;

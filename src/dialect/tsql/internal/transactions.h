@@ -15,6 +15,9 @@ struct Options {
   bool aborts_transaction = false;
   bool begins_transactions = false;
   bool is_format_only = false;
+  bool closes_cursors = false;  // When a transaction ends.
+  int32_t row_limit = 0;        // Of each query. 0: none.
+  int32_t text_bytes_max = -1;  // Of values of the types with MAX in results. -1: no limit.
   int32_t date_first = 7;
   int32_t lock_timeout_ms = -1;
   int32_t isolation = 2;        // As sys.dm_exec_sessions numbers the levels.

@@ -84,6 +84,9 @@ struct OptionStep {
     kAbortsTransaction,
     kImplicitTransactions,
     kFormatOnly,
+    kClosesCursors,
+    kRowLimit,
+    kTextSize,
     kDateFirst,
     kLockTimeout,
     kIsolation,  // As sys.dm_exec_sessions numbers the levels.

@@ -131,7 +131,6 @@ ast::ExprPtr ReadServerValue(Parser& parser) {
   if (name == "@@language") return MakeText("us_english", location);
   if (name == "@@langid") return MakeInteger(0, location);
   if (name == "@@max_precision") return MakeInteger(38, location);
-  if (name == "@@textsize") return MakeInteger(INT32_MAX, location);
   if (name == "@@microsoftversion") return MakeInteger(16 << 24 | 1000, location);
   if (!TypeOfSessionValue(name).has_value()) parser.Refuse(AsciiUpper(name), location);
   return MakeVariable(parser, name, location);
@@ -203,7 +202,7 @@ std::optional<DataType> TypeOfSessionValue(std::string_view name) {
   constexpr std::string_view kNumbers[] = {
       "@@rowcount",   "@@trancount",      "@@error",       "@@fetch_status", "@@nestlevel",
       "@@datefirst",  "@@lock_timeout",   "@@options",     "@@xact_state",   "@@error_number",
-      "@@error_line", "@@error_severity", "@@error_state", "@@isolation",
+      "@@error_line", "@@error_severity", "@@error_state", "@@isolation",    "@@textsize",
   };
   if (std::ranges::find(kNumbers, name) != std::end(kNumbers)) return DataType{TypeKind::kInt};
   if (name == "@@rowcount_big") return DataType{TypeKind::kBigInt};

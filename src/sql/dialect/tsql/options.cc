@@ -34,6 +34,7 @@ void AddSwitch(Parser& parser, const std::string& name, bool is_on, int location
       {"implicit_transactions", Option::kImplicitTransactions},
       {"ansi_defaults", Option::kImplicitTransactions},
       {"fmtonly", Option::kFormatOnly},
+      {"cursor_close_on_commit", Option::kClosesCursors},
   };
   constexpr std::string_view kAlwaysOn[] = {"ansi_nulls",        "ansi_padding",
                                             "ansi_warnings",     "ansi_null_dflt_on",
@@ -47,8 +48,8 @@ void AddSwitch(Parser& parser, const std::string& name, bool is_on, int location
     steps->push_back({known->second, is_on});
     return;
   }
-  // ANSI_WARNINGS makes ARITHABORT moot, and drivers set the other one for their own cursors.
-  if (name == "arithabort" || name == "cursor_close_on_commit") return;
+  // While ANSI_WARNINGS is on, both values mean the same in SQL Server too.
+  if (name == "arithabort") return;
   const std::span<const std::string_view> as_it_is =
       is_on ? std::span<const std::string_view>(kAlwaysOn) : kAlwaysOff;
   if (std::ranges::find(as_it_is, name) != as_it_is.end()) return;
@@ -74,6 +75,11 @@ std::vector<OptionStep> ReadOptions(Parser& parser) {
     return {{Option::kIsolation, ReadIsolationLevel(parser)}};
   }
   if (parser.Take("lock_timeout")) return {{Option::kLockTimeout, ReadSignedNumber(parser)}};
+  if (parser.Take("textsize")) return {{Option::kTextSize, ReadSignedNumber(parser)}};
+  if (parser.Take("rowcount")) {
+    if (!parser.Is(TokenKind::kInteger)) parser.Refuse("SET ROWCOUNT without a number", location);
+    return {{Option::kRowLimit, parser.ReadWholeNumber()}};
+  }
   if (parser.Take("datefirst")) {
     const int64_t day = parser.ReadWholeNumber();
     if (day < 1 || day > 7) FailWith(parser, 2742, "SET DATEFIRST is out of range.", location);
@@ -89,13 +95,6 @@ std::vector<OptionStep> ReadOptions(Parser& parser) {
   } else if (parser.Take("dateformat")) {
     // Both read a year of four digits wherever it stands, and the month before the day.
     ExpectSetting(parser, "DATEFORMAT", {"mdy", "ymd"});
-  } else if (parser.Take("textsize")) {
-    // Drivers set it to lift a limit. Values are never cut here.
-    ReadSignedNumber(parser);
-  } else if (parser.Take("rowcount")) {
-    if (!parser.Is(TokenKind::kInteger) || parser.ReadWholeNumber() != 0) {
-      parser.Refuse("SET ROWCOUNT with a limit", location);
-    }
   } else {
     ast::NameList names;
     ReadList(parser, [&] { names.push_back(ReadLowerWord(parser)); });
