@@ -6,30 +6,6 @@
 
 namespace helios::tsql {
 
-Row RowAt(const Chunk& rows, size_t index) {
-  Row row;
-  row.reserve(rows.column_count());
-  for (const Vector& column : rows.columns()) row.push_back(Value::FromVector(column, index));
-  return row;
-}
-
-RowSink::Take Collect(std::vector<Row>* rows) {
-  return [rows, bytes = size_t{0}](const Chunk& chunk) mutable -> Status {
-    constexpr size_t kBytesMax = size_t{64} << 20;
-    for (size_t i = 0; i < chunk.row_count(); ++i) {
-      for (const Value& value : rows->emplace_back(RowAt(chunk, i))) {
-        const bool has_bytes = !value.is_null() && value.physical() == PhysicalType::kVarlen;
-        bytes += sizeof(Value) + (has_bytes ? value.bytes().size() : 0);
-      }
-      if (bytes > kBytesMax) {
-        return Error(ErrorCode::kProgramLimitExceeded)
-            .Message("the rows of a cursor or an assignment may take at most {} bytes", kBytesMax);
-      }
-    }
-    return Status::Ok();
-  };
-}
-
 Status Link::Run(const compute::PreparedPtr& prepared, Row parameters, RowSink& sink,
                  const Bound& bound) {
   compute::PortalPtr portal;

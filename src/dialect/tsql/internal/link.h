@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "dialect/tsql/conversation.h"
+#include "session/taking_sink.h"
 #include "sql/dialect/tsql/batch.h"
 
 namespace helios::tsql {
@@ -18,54 +19,30 @@ namespace ast = sql::ast;
 namespace syntax = sql::dialect::tsql;
 
 using Row = std::vector<Value>;
+using compute::Collect;
+using compute::RowAt;
 
-// Takes the result of one statement, and drops what `take` does not get.
+// Counts the rows that it takes.
 //
 // Thread safety: none.
-class RowSink : public compute::ResultSink {
+class RowSink : public compute::TakingSink {
  public:
-  using Take = std::function<Status(const Chunk&)>;
   // With a `row_limit` above 0, a query is left after so many rows, and has no facts.
   explicit RowSink(Take take = nullptr, int32_t row_limit = 0)
-      : take_(std::move(take)), row_limit_(row_limit) {}
+      : TakingSink(std::move(take)), row_limit_(row_limit) {}
 
-  const compute::StatementFacts& facts() const { return facts_; }
   int32_t row_limit() const { return row_limit_; }
   uint64_t row_count() const { return row_count_; }
 
-  Status OnFields(std::span<const compute::FieldDescription>) override { return Status::Ok(); }
   Status OnRows(const Chunk& rows) override {
     row_count_ += rows.row_count();
-    return take_ ? take_(rows) : Status::Ok();
+    return TakingSink::OnRows(rows);
   }
-  Status OnComplete(const compute::StatementFacts& facts) override {
-    facts_ = facts;
-    return Status::Ok();
-  }
-  Status OnEmptyQuery() override { return Status::Ok(); }
-  Status OnNotice(const compute::Notice&) override { return Status::Ok(); }
-  // T-SQL has no COPY.
-  Status OnCopyIn(const compute::CopyFormat&) override { return NoCopy(); }
-  Result<bool> ReadCopyData(std::string*) override { return NoCopy(); }
-  Status OnCopyOut(const compute::CopyFormat&) override { return NoCopy(); }
-  Status OnCopyData(std::string_view) override { return NoCopy(); }
-  Status OnCopyOutDone() override { return NoCopy(); }
 
  private:
-  static Status NoCopy() {
-    return Error(ErrorCode::kFeatureNotSupported).Message("COPY is not supported in T-SQL");
-  }
-
-  const Take take_;
   const int32_t row_limit_;
   uint64_t row_count_ = 0;
-  compute::StatementFacts facts_;
 };
-
-Row RowAt(const Chunk& rows, size_t index);
-// Appends the rows that it gets. 54000 when they take more than a session may keep outside the
-// engine.
-RowSink::Take Collect(std::vector<Row>* rows);
 
 // Thread safety: none. Lifetime: the host outlives it.
 class Link {

@@ -8,6 +8,7 @@
 #include "base/ascii.h"
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
+#include "sql/dialect/core/routine_source.h"
 #include "sql/dialect/tsql/readers.h"
 #include "types/text.h"
 
@@ -18,12 +19,7 @@ namespace {
 constexpr DeparseOptions kOnOneLine = {.multiline = false};
 
 std::string BodyText(std::string_view definition, std::string_view code) {
-  std::string body = std::string(kRoutineMark) + "--";
-  for (const char c : definition) {
-    body += c;
-    if (c == '\n' || c == '\r') body += "--";
-  }
-  return " LANGUAGE plpgsql AS " + QuoteLiteral(fmt::format("{}\n{}", body, code));
+  return " LANGUAGE plpgsql AS " + QuoteLiteral(BodyWithSource(kRoutineMark, definition, code));
 }
 
 std::string TypeOfVariable(const DataType& type) {
@@ -151,17 +147,7 @@ void ReadFunction(Parser& parser, size_t begin, Definition* definition) {
 
 }  // namespace
 
-std::string DefinitionInBody(std::string_view body) {
-  std::string definition;
-  if (!body.starts_with(kRoutineMark)) return definition;
-  body.remove_prefix(kRoutineMark.size());
-  while (body.starts_with("--")) {
-    const size_t end = std::min(body.find_first_of("\r\n"), body.size() - 1) + 1;
-    definition += body.substr(2, end - 2);
-    body.remove_prefix(end);
-  }
-  return definition;
-}
+std::string DefinitionInBody(std::string_view body) { return SourceInBody(kRoutineMark, body); }
 
 void ReadParameters(Parser& parser) {
   if (!parser.Is(TokenKind::kVariable)) return;
