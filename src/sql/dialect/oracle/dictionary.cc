@@ -1,0 +1,93 @@
+#include "sql/dialect/oracle/dictionary.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+#include "base/ascii.h"
+#include "sql/dialect/core/queries.h"
+#include "sql/dialect/core/scripts.h"
+#include "sql/dialect/warehouse/catalog_queries.h"
+
+namespace helios::sql::dialect::oracle {
+namespace {
+
+struct DictionaryView {
+  std::string_view name;
+  std::string_view query;
+};
+constexpr DictionaryView kDictionary[] = {
+#define HELIOS_VIEW(name, query) {name, query},
+#include "sql/dialect/oracle/dictionary.def"
+#undef HELIOS_VIEW
+};
+
+// Empty: there is none.
+std::string_view FindDictionaryQuery(std::string_view name) {
+  const auto* const view = std::ranges::find(kDictionary, name, &DictionaryView::name);
+  return view == std::end(kDictionary) ? std::string_view() : view->query;
+}
+
+std::string ExpandDictionaryQuery(std::string_view query, bool is_of_user) {
+  std::string text;
+  for (size_t open = 0; (open = query.find('{')) != std::string_view::npos;) {
+    const size_t close = query.find('}', open);
+    const std::string_view part = query.substr(open + 1, close - open - 1);
+    const std::string_view operand = part.substr(part.find(' ') + 1);
+    text += query.substr(0, open);
+    query.remove_prefix(close + 1);
+    if (part.starts_with("name ")) {
+      text += "(" + warehouse::Shown({.is_snowflake = true}, operand) + ")::varchar(128)";
+    } else if (part.starts_with("all ")) {
+      text += is_of_user ? "" : operand;
+    } else if (part.starts_with("plain ")) {
+      text += fmt::format(
+          R"(regexp_replace({}, '(''[^'']*'')|pg_oracle\.|::(character varying|double precision|)"
+          R"(timestamp with(out)? time zone|\w+)(\([0-9,]+\))?', '\1', 'g')::varchar(4000))",
+          operand);
+    } else if (part == "scope") {
+      text += is_of_user ? "nspname = current_schema()" : "true";
+    } else {
+      text += "(" + ExpandDictionaryQuery(FindDictionaryQuery(part), is_of_user) + ")";
+    }
+  }
+  return text.append(query);
+}
+
+// Empty: the name is none of a view.
+std::string QueryOfDictionaryView(const std::string& name) {
+  for (const std::string_view prefix : {"all_", "dba_", "user_"}) {
+    if (!name.starts_with(prefix)) continue;
+    return ExpandDictionaryQuery(FindDictionaryQuery("all_" + name.substr(prefix.size())),
+                                 prefix == "user_");
+  }
+  // The others with a name of one word are parts of views.
+  if (!name.contains('_') && !name.contains('$')) return "";
+  return ExpandDictionaryQuery(FindDictionaryQuery(name), /*is_of_user=*/false);
+}
+
+}  // namespace
+
+ast::FromPtr ReadDictionaryView(Parser& parser) {
+  if (!parser.Is(TokenKind::kWord)) return nullptr;
+  const bool has_schema = parser.IsAhead(Word::kDot);
+  if (has_schema && !parser.Is("sys")) return nullptr;
+  std::string name = AsciiLower(parser.token().text);
+  if (has_schema) {
+    Parser ahead = parser;
+    name = ahead.ReadNames().back();
+  }
+  const int location = parser.location();
+  const std::string query = QueryOfDictionaryView(name);
+  if (query.empty()) {
+    if (name.starts_with("v$")) parser.Refuse("the view " + AsciiUpper(name));
+    return nullptr;
+  }
+  parser.ReadNames();
+  auto table = MakeServerTable(parser, query, name, location);
+  if (auto alias = ReadOptionalAlias(parser)) table->alias = std::move(alias);
+  return table;
+}
+
+}  // namespace helios::sql::dialect::oracle
