@@ -11,6 +11,7 @@
 #include "sql/binder/internal/stored_names.h"
 #include "sql/binder/internal/whole_row.h"
 #include "sql/resolve/database_names.h"
+#include "sql/resolve/formula_rules.h"
 #include "sql/stored/collation_keys.h"
 #include "sql/stored/warehouse_tables.h"
 #include "types/codec/row_codec.h"
@@ -409,6 +410,10 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
   parameter.number = static_cast<int>(variable.slot) + 1;
   parameter.location = location;
   HELIOS_TRY(ExprPtr value, BindParameter(context_, parameter));
+  // Formulas tell dates with a time from timestamps by their digits.
+  if (variable.type.oid == type_oid::kTimestamp && FormulaRulesOf(context_.rules()) != nullptr) {
+    value->type.typmod = variable.type.typmod;
+  }
   if (!variable.fields.empty()) columns_.records().SetParameter(variable.slot, variable.fields);
   context_.has_collate() |= HasCollation(context_.snapshot(), variable);
   if (variable.field.has_value()) {

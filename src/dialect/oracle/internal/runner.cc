@@ -1,0 +1,208 @@
+#include "dialect/oracle/internal/runner.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "base/stack.h"
+#include "dialect/oracle/internal/frame.h"
+#include "sql/dialect/core/lexer.h"
+#include "sql/dialect/oracle/errors.h"
+
+namespace helios::oracle {
+namespace {
+
+using RequestKind = plsql::Request::Kind;
+using sql::dialect::SwapCase;
+using sql::dialect::oracle::Numbered;
+
+constexpr size_t kCachedCountMax = 64;
+constexpr int kNestingMax = 200;
+
+// Of the routines with the name $2 in the schema $1, or else in the search path.
+constexpr char kRoutineQuery[] =
+    "SELECT n.nspname::text, p.prosrc, n.nspname IS DISTINCT FROM current_schema()"
+    " FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace"
+    " WHERE p.proname = $2::name AND CASE $1 WHEN '' THEN n.nspname = ANY (current_schemas(false))"
+    " ELSE n.nspname = $1 END AND has_schema_privilege(n.oid, 'USAGE')"
+    " AND has_function_privilege(p.oid, 'EXECUTE')"
+    " ORDER BY array_position(current_schemas(false), n.nspname) LIMIT 1";
+
+}  // namespace
+
+ReadStatement::ReadStatement(std::string text, plsql::Request request)
+    : text_(std::move(text)),
+      request_kind_(request.kind),
+      definition_(std::move(request.definition)),
+      unit_(std::move(request.program)) {
+  const plsql::Program& program = unit_.program;
+  const size_t returning_count = program.body.targets.size();
+  for (size_t i = 0; i < program.binds.size(); ++i) {
+    placeholders_.push_back({SwapCase(program.variables[program.binds[i]].name),
+                             i + returning_count >= program.binds.size()});
+  }
+}
+
+StatementKind ReadStatement::kind() const {
+  if (request_kind_ == RequestKind::kBlock) return StatementKind::kBlock;
+  if (request_kind_ == RequestKind::kDefinition) return StatementKind::kOther;
+  switch (unit_.program.sqls[unit_.program.body.value].kind) {
+    case plsql::SqlKind::kQuery:
+      return StatementKind::kQuery;
+    case plsql::SqlKind::kInsert:
+      return StatementKind::kInsert;
+    case plsql::SqlKind::kUpdate:
+      return StatementKind::kUpdate;
+    case plsql::SqlKind::kDelete:
+      return StatementKind::kDelete;
+    case plsql::SqlKind::kMerge:
+      return StatementKind::kMerge;
+    default:
+      return StatementKind::kOther;
+  }
+}
+
+Result<Value> FitToBind(Link& link, Value value, const Bind& bind) {
+  HELIOS_TRY(value, link.Convert(std::move(value), bind.value.type()));
+  const bool has_length = IsText(value.type().oid) || value.type().oid == type_oid::kBytea;
+  if (has_length && !value.is_null() && bind.bytes_max > 0 &&
+      value.bytes().size() > bind.bytes_max) {
+    return ValueError("character string buffer too small");
+  }
+  return value;
+}
+
+Result<std::unique_ptr<ReadStatement>> Runner::Read(std::string_view text) {
+  HELIOS_TRY(plsql::Request request, plsql::ReadRequest(text));
+  return std::make_unique<ReadStatement>(std::string(text), std::move(request));
+}
+
+Result<std::vector<Column>> Runner::Describe(ReadStatement& statement) {
+  if (statement.kind() >= StatementKind::kBlock) return std::vector<Column>();
+  Unit& unit = statement.unit();
+  const plsql::SqlId id = unit.program.body.value;
+  const plsql::Sql& sql = unit.program.sqls[id];
+  HELIOS_TRY(const std::vector<compute::FieldDescription> fields,
+             link_.Describe({sql, unit.plans[id], Row(sql.inputs.size(), TextOrNull(""))}));
+  if (statement.kind() != StatementKind::kQuery) return std::vector<Column>();
+  return ColumnsOf(link_.transaction().session(), fields);
+}
+
+Result<Outcome> Runner::ExecuteSql(Unit& unit, std::span<Bind> binds) {
+  const plsql::SqlId id = unit.program.body.value;
+  Call call{unit.program.sqls[id], unit.plans[id]};
+  const std::span<Bind> outputs = binds.subspan(call.sql.inputs.size());
+  for (const Bind& bind : binds.first(call.sql.inputs.size())) {
+    if (bind.is_cursor) return Numbered(932, "inconsistent datatypes: SQL takes no REF CURSOR");
+    call.values.push_back(bind.value);
+  }
+  if (call.sql.kind == plsql::SqlKind::kQuery) {
+    HELIOS_TRY(std::shared_ptr<Rows> rows, link_.Open(std::move(call)));
+    return Outcome{.cursor = std::move(rows)};
+  }
+  if (call.sql.kind >= plsql::SqlKind::kOfSession) found_.clear();
+  std::vector<Row> returned;
+  Outcome outcome;
+  const auto change = [&]() -> Status {
+    HELIOS_TRY(outcome.row_count, link_.Change(std::move(call), &returned));
+    for (Row& row : returned) {
+      HELIOS_TRY(CheckValueCount(row.size(), outputs.size()));
+      for (size_t i = 0; i < row.size(); ++i) {
+        HELIOS_TRY(Value value, FitToBind(link_, std::move(row[i]), outputs[i]));
+        outputs[i].returned.push_back(std::move(value));
+      }
+    }
+    return Status::Ok();
+  };
+  // A value that does not fit its bind undoes the write.
+  HELIOS_TRY(outputs.empty() ? change() : link_.transaction().Atomically(change));
+  return outcome;
+}
+
+Status Runner::ExecuteBlock(ReadStatement& statement, std::span<Bind> binds) {
+  return link_.transaction().Atomically([&] {
+    Frame frame(*this, statement.unit(), statement.text());
+    return frame.RunAnonymous(binds);
+  });
+}
+
+Result<Outcome> Runner::Execute(ReadStatement& statement, std::span<Bind> binds) {
+  if (depth_ == 0) found_.clear();
+  if (binds.size() != statement.placeholders().size()) {
+    return binds.size() < statement.placeholders().size()
+               ? Numbered(1008, "not all variables bound")
+               : Numbered(1006, "bind variable does not exist");
+  }
+  for (Bind& bind : binds) {
+    const Oid type = bind.value.type().oid;
+    const bool has_length = IsText(type) || type == type_oid::kBytea;
+    if (type == kInvalidOid) bind.value = TextOrNull("");
+    if (has_length && !bind.value.is_null() && bind.value.bytes().empty()) {
+      bind.value = Value::Null(bind.value.type());
+    }
+    bind.is_output = false;
+    bind.returned.clear();
+  }
+  switch (statement.request_kind()) {
+    case RequestKind::kSql:
+      return ExecuteSql(statement.unit(), binds);
+    case RequestKind::kBlock:
+      HELIOS_TRY(ExecuteBlock(statement, binds));
+      return Outcome{.row_count = 1};
+    case RequestKind::kDefinition:
+      found_.clear();
+      HELIOS_TRY(RunDefinition(link_, statement.definition(), statement.text()));
+  }
+  return Outcome();
+}
+
+Status Runner::CheckInterrupts() const {
+  if (!is_interrupted_ || !is_interrupted_()) return Status::Ok();
+  return Error(ErrorCode::kQueryCanceled).Message("canceling statement due to user request");
+}
+
+Result<std::optional<Routine>> Runner::FindRoutine(const ast::NameList& names) {
+  if (names.empty() || names.size() > 2) return std::optional<Routine>();
+  ast::NameList key = names;
+  key.push_back(link_.transaction().session().GetSetting("search_path"));
+  if (const auto known = found_.find(key); known != found_.end()) return known->second;
+  HELIOS_TRY(const std::vector<Row> rows,
+             link_.Query(kRoutineQuery, {names.size() == 2 ? names[0] : "", names.back()}));
+  if (rows.empty()) return found_[key];
+  const std::string& schema = rows[0][0].bytes();
+  const std::string body = rows[0][1].is_null() ? "" : rows[0][1].bytes();
+  const std::string name = SwapCase(schema) + "." + SwapCase(names.back());
+  if (routines_.size() == kCachedCountMax) routines_.clear();
+  std::shared_ptr<Unit>& unit = routines_[name + '\0' + body];
+  if (unit == nullptr) {
+    HELIOS_TRY(std::optional<plsql::Program> program, plsql::ReadStoredRoutine(body));
+    if (program.has_value()) {
+      unit = std::make_shared<Unit>(std::move(*program));
+      unit->name = name;
+    }
+  }
+  return found_[key] = Routine{unit, rows[0][2].As<uint8_t>() != 0 ? schema : ""};
+}
+
+Result<std::shared_ptr<ReadStatement>> Runner::ReadDynamic(const std::string& text) {
+  constexpr size_t kCachedBytesMax = 16 << 10;
+  if (const auto known = dynamic_.find(text); known != dynamic_.end()) return known->second;
+  HELIOS_TRY(std::shared_ptr<ReadStatement> statement, Read(text));
+  if (dynamic_.size() == kCachedCountMax) dynamic_.clear();
+  if (text.size() <= kCachedBytesMax) dynamic_[text] = statement;
+  return statement;
+}
+
+Status Runner::Nest(const std::function<Status()>& run) {
+  if (depth_ == kNestingMax || StackIsLow()) {
+    return Numbered(
+        36, fmt::format("maximum number of recursive SQL levels ({}) exceeded", kNestingMax));
+  }
+  ++depth_;
+  Status status = run();
+  --depth_;
+  return status;
+}
+
+}  // namespace helios::oracle

@@ -1,0 +1,31 @@
+// What a program needs that runs on top of a session, beside the interface of protocols.
+//
+// Thread safety: that of the session. Requires, for each call: Engine::OpenSession has made it.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+#include "session/session.h"
+#include "sql/variables.h"
+
+namespace helios::compute {
+
+struct ProgramNames {
+  sql::VariableNames variables;
+  // What the columns of a query are converted to, as by an assignment. Empty: they stay.
+  std::vector<SqlType> result_types = {};
+};
+
+// As Session::Prepare, for a query or a write in which names may stand for parameters. Each
+// parameter has its type.
+Result<PreparedPtr> PrepareInProgram(Session& session, sql::ast::StatementPtr statement,
+                                     std::string text, std::span<const Oid> parameter_types,
+                                     ProgramNames names);
+
+// Whether the open transaction has written or locked a row. A query may, through its functions.
+bool HasWritten(Session& session);
+
+}  // namespace helios::compute
