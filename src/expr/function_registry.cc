@@ -35,6 +35,7 @@ constexpr ProcRow kProcs[] = {
 #include "expr/tables/generated/functions.def"
 #include "expr/tables/mysql_expressions.def"
 #include "expr/tables/mysql_functions.def"
+#include "expr/tables/oracle_functions.def"
 #include "expr/tables/tsql_functions.def"
 #include "expr/tables/warehouse_functions.def"
 #undef HELIOS_PROC

@@ -4,6 +4,7 @@
 #include "expr/internal/geometry_functions.h"
 #include "expr/internal/money.h"
 #include "expr/internal/mysql_families.h"
+#include "expr/internal/oracle_families.h"
 #include "expr/internal/range_functions.h"
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
@@ -70,6 +71,9 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       WarehouseArrayKernels(),
       TSqlConversionKernels(),
       TSqlTextKernels(),
+      OracleNumberKernels(),
+      OracleMomentKernels(),
+      OracleTextKernels(),
   };
   return kFamilies;
 }
