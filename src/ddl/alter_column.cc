@@ -418,7 +418,7 @@ Status TableAlteration::SetStorage(const ast::AlterCommand& command) {
 
 Status TableAlteration::AddIdentity(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
-  if (!IsIntegerType(column->type.oid)) {
+  if (!IsIntegerType(column->type.oid) && column->type.oid != type_oid::kNumeric) {
     return Error(ErrorCode::kInvalidParameterValue)
         .Message("identity column type must be smallint, integer, or bigint");
   }

@@ -80,6 +80,7 @@ Result<std::string> TableAlteration::ConversionTo(const SqlType& type,
 
 // The sequence of an identity column counts as far as its column's type goes.
 Status TableAlteration::ChangeIdentityType(const catalog::Column& column, const SqlType& type) {
+  if (type.oid == type_oid::kNumeric && column.type.oid == type.oid) return Status::Ok();
   if (!IsIntegerType(type.oid)) {
     return Error(ErrorCode::kInvalidParameterValue)
         .Message("identity column type must be smallint, integer, or bigint");

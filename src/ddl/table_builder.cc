@@ -149,7 +149,8 @@ Status TableBuilder::ApplyColumnConstraint(const ast::Constraint& constraint, si
       }
       return SetDefault(index, *constraint.expr);
     case ast::ConstraintKind::kIdentity:
-      if (!IsIntegerType(column.type.oid)) {
+      // Oracle's keys are numerics, and its foreign keys could not refer to a bigint.
+      if (!IsIntegerType(column.type.oid) && column.type.oid != type_oid::kNumeric) {
         return Error(ErrorCode::kInvalidParameterValue)
             .Message("identity column type must be smallint, integer, or bigint");
       }
@@ -214,12 +215,13 @@ Status TableBuilder::AddSequence(size_t index, const std::vector<ast::Option>& o
   for (const ast::Option& option : options) {
     if (option.name == "sequence_name" && !option.list.empty()) sequence->name = option.list.back();
   }
-  sequence->type = column.type.oid;
+  const Oid type = IsIntegerType(column.type.oid) ? column.type.oid : Oid{type_oid::kInt8};
+  sequence->type = type;
   if (sequence->type == type_oid::kInt4) sequence->maximum = INT32_MAX;
   if (sequence->type == type_oid::kInt2) sequence->maximum = INT16_MAX;
   std::optional<int64_t> restart;
   HELIOS_TRY(ApplySequenceOptions(catalog_, options, sequence.get(), true, &restart));
-  sequence->type = column.type.oid;
+  sequence->type = type;
   sequence->owned_by_table = table_->oid;
   sequence->owned_by_column = column.number;
   sequence->identity = identity;
