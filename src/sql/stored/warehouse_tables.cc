@@ -2,20 +2,23 @@
 
 #include "catalog/objects.h"
 #include "catalog/type_lookup.h"
+#include "sql/dialect/oracle/oracle.h"
 #include "sql/dialect/tsql/tsql.h"
 
 namespace helios::sql {
 
 bool IsWarehouseOption(std::string_view name) {
   return name == kSnowflakeQueryOption || name == kDatabricksQueryOption ||
-         name == kTemporaryInOption || name == kTransientOption ||
-         name.starts_with(kPropertyPrefix) || name.starts_with(dialect::tsql::kOptionPrefix);
+         name == dialect::oracle::kViewOption || name == kTemporaryInOption ||
+         name == kTransientOption || name.starts_with(kPropertyPrefix) ||
+         name.starts_with(dialect::tsql::kOptionPrefix);
 }
 
 bool BindsLate(const catalog::Table& view) {
   return view.table_kind == catalog::TableKind::kView &&
          (view.options.contains(kSnowflakeQueryOption) ||
           view.options.contains(kDatabricksQueryOption) ||
+          view.options.contains(dialect::oracle::kViewOption) ||
           view.options.contains(dialect::tsql::kViewOption));
 }
 

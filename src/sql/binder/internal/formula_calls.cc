@@ -7,6 +7,7 @@
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/dialect/databricks/databricks.h"
+#include "sql/dialect/oracle/oracle.h"
 #include "sql/dialect/snowflake/snowflake.h"
 #include "sql/dialect/tsql/tsql.h"
 
@@ -138,7 +139,7 @@ const FormulaRules* FormulasOfCall(const ast::FunctionCall& call) {
     return nullptr;
   }
   for (const Rules* rules : {&dialect::snowflake::RulesOf(), &dialect::databricks::RulesOf(),
-                             &dialect::tsql::RulesOf()}) {
+                             &dialect::tsql::RulesOf(), &dialect::oracle::RulesOf()}) {
     const FormulaRules* const formulas = FormulaRulesOf(*rules);
     if (formulas->schema() == call.name[0]) return formulas;
   }

@@ -7,6 +7,7 @@
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/part_assigner.h"
 #include "sql/binder/internal/target_list.h"
+#include "sql/dialect/oracle/oracle.h"
 #include "sql/stored/table_expr.h"
 
 namespace helios::sql::binder {
@@ -79,6 +80,14 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
     const int location = value->location;
     const Rules& rules = context_.assignment_rules();
     HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
+    if (column.declared_type.ends_with(dialect::oracle::kOnNullMark)) {
+      auto given_or_default = std::make_unique<expr::CoalesceExpr>(column.type);
+      given_or_default->children.push_back(std::move(*slot));
+      HELIOS_TRY(ExprPtr fallback, targets_.DefaultOf(target_, columns_[i]));
+      given_or_default->children.push_back(std::move(fallback));
+      *slot = types.Typed(std::move(given_or_default));
+      return Status::Ok();
+    }
     if (column.identity == catalog::Identity::kNone) {
       if (!column.not_null || !replaces_nulls_) return Status::Ok();
       HELIOS_TRY(*slot, rules.ReplaceNull(types, std::move(*slot), column));

@@ -12,7 +12,8 @@ using SelectPtr = std::unique_ptr<ast::SelectStatement>;
 
 // How strongly set operations bind; 0: there is none here.
 int PowerOfSetOperation(const Parser& parser) {
-  if (parser.Is(Word::kIntersect)) return 2;
+  // To Oracle all bind alike.
+  if (parser.Is(Word::kIntersect)) return parser.lexis().has_oracle_tokens ? 1 : 2;
   const bool is_minus = parser.Is(Word::kSetMinus) && !parser.IsAlias();
   return parser.Is(Word::kUnion) || parser.Is(Word::kExcept) || is_minus ? 1 : 0;
 }
