@@ -15,6 +15,7 @@
 #include "pl/routine.h"
 #include "sql/dialect/mysql/mysql.h"
 #include "sql/dialect/mysql/program.h"
+#include "sql/dialect/oracle/plsql/stored.h"
 #include "sql/dialect/tsql/tsql.h"
 #include "sql/plan/write_nodes.h"
 #include "types/record.h"
@@ -306,8 +307,10 @@ Result<std::unique_ptr<RoutineBody>> MakePlBody(SessionImpl& session, RoutineSha
   HELIOS_TRY(std::shared_ptr<const pl::Program> program,
              pl::Parse(shape.routine().body, SignatureOf(session, shape)));
   const bool is_tsql = shape.routine().body.starts_with(sql::dialect::tsql::kRoutineMark);
+  const bool is_plsql = shape.routine().body.starts_with(sql::dialect::plsql::kRoutineMark);
   auto body = std::make_unique<PlBody>(session, std::move(shape), std::move(program));
   if (is_tsql) body->dialect = &sql::TSql();
+  if (is_plsql) body->dialect = &sql::dialect::plsql::StoredDialect();
   return body;
 }
 
