@@ -76,6 +76,7 @@ groups:
           rate(heliosdb_pg_authentication_failures_total[5m]) > 1
           or rate(heliosdb_mysql_authentication_failures_total[5m]) > 1
           or rate(heliosdb_tds_authentication_failures_total[5m]) > 1
+          or rate(heliosdb_oracle_authentication_failures_total[5m]) > 1
           or rate(heliosdb_drda_authentication_failures_total[5m]) > 1
           or rate(heliosdb_http_authentication_failures_total[5m]) > 1
         for: 5m

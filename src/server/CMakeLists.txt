@@ -9,7 +9,7 @@ helios_module(NAME server
               DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/pg dialect/mysql
                    protocol/common protocol/pg protocol/mysql protocol/tds protocol/http protocol/gateway
                    protocol/console protocol/databricks protocol/pinecone protocol/snowflake
-                   protocol/any protocol/drda
+                   protocol/any protocol/drda protocol/oracle
                    shell archive backup cluster router server/demo
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 

@@ -94,6 +94,7 @@ Status ClientPorts::Open(const ServerConfig& config) {
   if (!pg_sockets_.empty()) pg_port_ = pg_sockets_.front().port();
   if (!mysql_sockets_.empty()) mysql_port_ = mysql_sockets_.front().port();
   HELIOS_TRY(tds_port_.Open(config, config.tds, "--tds-port"));
+  HELIOS_TRY(oracle_port_.Open(config, config.oracle, "--oracle-port"));
   HELIOS_TRY(db2_port_.Open(config, config.db2, "--db2-port"));
   HELIOS_TRY(any_port_.Open(config, config.any, "--any-port"));
   return OpenUnixSockets(config);
@@ -131,8 +132,23 @@ void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
     mysql_->Listen(services.reactor, std::move(mysql_sockets_));
   }
   if (config.tds.is_open || config.any.is_open) ListenToTds(config, services);
+  if (config.oracle.is_open || config.any.is_open) ListenToOracle(config, services);
   if (config.db2.is_open || config.any.is_open) ListenToDrda(config, services);
   if (config.any.is_open) ListenToAny(config, services);
+}
+
+void ClientPorts::ListenToOracle(const ServerConfig& config, const Services& services) {
+  oracle_ = std::make_unique<protocol::oracle::Server>(
+      services.engines, services.engines, services.runner, services.reactor,
+      protocol::oracle::ServerOptions{
+          .trusts = config.auth == AuthSetting::kTrust,
+          .login_rules = &services.login_rules,
+          .tls = services.tls,
+          .require_tls = config.tls == TlsSetting::kRequired,
+          .version = kSourceVersion,
+          .check_ready = [&engines = services.engines] { return engines.status(); },
+          .login_timeout_us = config.login_timeout_us});
+  if (oracle_port_.number != 0) oracle_->Listen(std::move(oracle_port_.sockets));
 }
 
 void ClientPorts::ListenToDrda(const ServerConfig& config, const Services& services) {
@@ -168,6 +184,7 @@ void ClientPorts::ListenToAny(const ServerConfig& config, const Services& servic
   any_->AddDoor(Protocol::kPostgreSql, services.runner, *pg_);
   any_->AddDoor(Protocol::kTds, services.runner, *tds_);
   any_->AddDoor(Protocol::kHttp, services.http_runner, services.http);
+  any_->AddDoor(Protocol::kOracle, services.runner, *oracle_);
   any_->AddDoor(Protocol::kDrda, services.runner, *drda_);
   any_->Listen(services.reactor, std::move(any_port_.sockets),
                {.login_timeout_us = config.login_timeout_us});
@@ -177,6 +194,7 @@ void ClientPorts::StopListening() {
   // While the sockets are ours: later the names may be another server's.
   socket_files_.clear();
   if (any_ != nullptr) any_->StopListening();
+  if (oracle_ != nullptr) oracle_->StopListening();
   if (drda_ != nullptr) drda_->StopListening();
   if (pg_ != nullptr) pg_->StopListening();
   if (mysql_ != nullptr) mysql_->StopListening();
@@ -185,11 +203,10 @@ void ClientPorts::StopListening() {
 
 std::string ClientPorts::Numbers() const {
   std::string numbers;
-  const std::pair<std::string_view, uint16_t> ports[] = {{"pg", pg_port_},
-                                                         {"mysql", mysql_port_},
-                                                         {"tds", tds_port_.number},
-                                                         {"db2", db2_port_.number},
-                                                         {"any", any_port_.number}};
+  const std::pair<std::string_view, uint16_t> ports[] = {
+      {"pg", pg_port_},          {"mysql", mysql_port_},
+      {"tds", tds_port_.number}, {"oracle", oracle_port_.number},
+      {"db2", db2_port_.number}, {"any", any_port_.number}};
   for (const auto& [name, port] : ports) {
     if (port != 0) numbers += fmt::format("{}\"{}\": {}", numbers.empty() ? "" : ", ", name, port);
   }
@@ -216,6 +233,10 @@ std::string ClientPorts::Examples() const {
   if (tds_port_.number != 0) {
     examples +=
         fmt::format("  tsql -H {} -p {} -U helios\n", host_of(tds_port_.host), tds_port_.number);
+  }
+  if (oracle_port_.number != 0) {
+    examples += fmt::format("  jdbc:oracle:thin:@{}:{}/helios\n", host_of(oracle_port_.host),
+                            oracle_port_.number);
   }
   if (db2_port_.number != 0) {
     examples += fmt::format("  jdbc:derby://{}:{}/helios;user=helios\n", host_of(db2_port_.host),

@@ -11,6 +11,7 @@
 #include "protocol/drda/server.h"
 #include "protocol/http/server.h"
 #include "protocol/mysql/server.h"
+#include "protocol/oracle/server.h"
 #include "protocol/pg/server.h"
 #include "protocol/tds/server.h"
 #include "server/config.h"
@@ -71,6 +72,7 @@ class ClientPorts {
     Status Open(const ServerConfig& config, PortSetting setting, std::string_view option);
   };
 
+  void ListenToOracle(const ServerConfig& config, const Services& services);
   void ListenToDrda(const ServerConfig& config, const Services& services);
   // Requires: the servers of the other protocols are there.
   void ListenToAny(const ServerConfig& config, const Services& services);
@@ -83,11 +85,12 @@ class ClientPorts {
   std::vector<sys::ListeningSocket> pg_sockets_, mysql_sockets_;  // Until Listen.
   uint16_t pg_port_ = 0, mysql_port_ = 0;
   std::string pg_host_, mysql_host_;  // The first addresses that are served.
-  Port tds_port_, db2_port_, any_port_;
+  Port tds_port_, oracle_port_, db2_port_, any_port_;
   std::vector<std::string> pg_socket_dirs_;
   std::unique_ptr<protocol::pg::Server> pg_;
   std::unique_ptr<protocol::mysql::Server> mysql_;
   std::unique_ptr<protocol::tds::Server> tds_;
+  std::unique_ptr<protocol::oracle::Server> oracle_;
   std::unique_ptr<protocol::drda::Server> drda_;
   std::unique_ptr<protocol::any::Server> any_;
   std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.

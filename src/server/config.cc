@@ -50,20 +50,12 @@ Result<PortSetting> ParsePort(std::string_view text, uint16_t usual = 0) {
   return PortSetting{true, static_cast<uint16_t>(*number)};
 }
 
-constexpr uint16_t kMySqlPort = 3306, kTdsPort = 1433, kDb2Port = 50000;
+constexpr uint16_t kMySqlPort = 3306, kTdsPort = 1433, kOraclePort = 1521, kDb2Port = 50000;
 
 template <PortSetting ServerConfig::*Field, uint16_t Usual = 0>
 Status SetPort(std::string_view text, ServerConfig* config) {
   HELIOS_TRY(config->*Field, ParsePort(text, Usual));
   return Status::Ok();
-}
-
-// A port of a protocol that this version does not speak.
-Status RefusePort(std::string_view text, std::string_view protocol) {
-  if (text == "off") return Status::Ok();
-  return Invalid()
-      .Message("this version does not serve the {} protocol", protocol)
-      .Hint("Leave the port out, or set it to off.");
 }
 
 // "0770", "770": octal, as chmod has it.
@@ -166,8 +158,9 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        SetPort<&ServerConfig::tds, kTdsPort>},
       {"ports.sqlserver", "--sqlserver-port", "PORT", "Another name of --tds-port",
        SetPort<&ServerConfig::tds, kTdsPort>},
-      {"ports.oracle", "--oracle-port", "PORT", "Oracle protocol: only off",
-       [](Text text, ServerConfig*) { return RefusePort(text, "Oracle"); }},
+      {"ports.oracle", "--oracle-port", "PORT",
+       "For the thin drivers of Oracle: on is 1521 (default off)",
+       SetPort<&ServerConfig::oracle, kOraclePort>},
       {"ports.db2", "--db2-port", "PORT",
        "DRDA, for open clients of DB2: on is 50000 (default off)",
        SetPort<&ServerConfig::db2, kDb2Port>},
@@ -538,6 +531,7 @@ Status CheckGroup(const ServerConfig& config) {
 std::string_view OtherSqlPortOption(const ServerConfig& config) {
   if (config.mysql.is_open) return "--mysql-port";
   if (config.tds.is_open) return "--tds-port";
+  if (config.oracle.is_open) return "--oracle-port";
   if (config.db2.is_open) return "--db2-port";
   return config.any.is_open ? "--any-port" : "";
 }

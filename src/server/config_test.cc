@@ -103,8 +103,6 @@ TEST(Config, FileErrorsNameTheLine) {
   EXPECT_EQ(TomlError("threads = 1.5"),
             "x.toml, line 1: threads: expected a text, a number or a list of them");
   EXPECT_TRUE(TomlError("x = ").starts_with("x.toml, line 1: "));
-  EXPECT_EQ(TomlError("[ports]\noracle = 1521"),
-            "x.toml, line 2: ports.oracle: this version does not serve the Oracle protocol");
   EXPECT_EQ(TomlError("[settings]\nwork_mm = 1"),
             "x.toml, line 2: work_mm: unrecognized configuration parameter \"work_mm\"");
   EXPECT_EQ(TomlError("[settings]\nport = 1"),
@@ -149,9 +147,7 @@ TEST(Config, OptionsWinOverTheFile) {
 
 TEST(Config, OptionErrors) {
   EXPECT_EQ(OptionError("--pg-port", "x"), "--pg-port: \"x\" is not a port (0 to 65535, or off)");
-  EXPECT_EQ(OptionError("--oracle-port", "1521"),
-            "--oracle-port: this version does not serve the Oracle protocol");
-  EXPECT_EQ(OptionError("--oracle-port", "off"), "");
+  EXPECT_EQ(OptionError("--oracle-port", "on"), "");
   EXPECT_EQ(OptionError("--roles", "storage"), "the role storage needs --cluster");
   EXPECT_EQ(OptionError("--roles", "king"), "--roles: unknown role \"king\"");
   EXPECT_EQ(OptionError("--auth", "md5"), "--auth: \"md5\" is not one of: scram, trust");

@@ -2,12 +2,13 @@
 //
 //   xx xx d0 xx xx xx xx xx 10 41   DRDA: a DSS that holds EXCSAT
 //   00 00 xx xx, then 00 or 04 d2   PostgreSQL: a length, then a version or a request
+//   0x xx 00 00 01                  Oracle: a short length, no checksum, CONNECT
 //   12 or 10, then 00 or 01         TDS: PRELOGIN or LOGIN7
 //   16 03                           TLS: the names of ALPN in the ClientHello decide
 //   capital letters and a blank     HTTP/1, and the preface of HTTP/2
 //
 // DRDA comes first, because its length may look like any of the others. Their third byte is never
-// d0: it is a letter, a version of TLS, or the high byte of a small length.
+// d0: it is a letter, a version of TLS, zero, or the high byte of a small length.
 #include "protocol/any/classify.h"
 
 #include <algorithm>
@@ -127,6 +128,10 @@ Verdict Classify(std::string_view first_bytes) {
     // A client that asks for TLS sends these eight, and waits.
     if (bytes.size() < 8) return Needs(8);
     return If(bytes[4] == 0 || bytes.substr(4, 2) == "\x04\xd2", Protocol::kPostgreSql);
+  }
+  if (static_cast<uint8_t>(bytes[0]) < 0x10 && bytes[2] == 0) {
+    if (bytes.size() < 8) return Needs(8);
+    return If(bytes[3] == 0 && bytes[4] == 1, Protocol::kOracle);
   }
   if (bytes[0] == '\x12' || bytes[0] == '\x10') {
     if (bytes.size() < 8) return Needs(8);

@@ -12,6 +12,7 @@ enum class Protocol : uint8_t {
   kHttp,  // Both versions.
   kTds,
   kDrda,
+  kOracle,
   kNamelessTls,  // TLS without a known name in ALPN: only what is inside can tell.
   kUnknown,
   kUndecided,

@@ -55,6 +55,12 @@ TEST(Classify, AMethodAndABlankTellHttp) {
 
 TEST(Classify, AHeaderTellsTds) { EXPECT_EQ(Decide("\x12\x01\0\x3a\0\0\0\0"s), Protocol::kTds); }
 
+TEST(Classify, AConnectPacketTellsOracle) {
+  EXPECT_EQ(Decide("\0\x4a\0\0\x01\0\0\0"s), Protocol::kOracle);
+  EXPECT_EQ(Decide("\x01\x12\0\0\x01\0\0\0"s), Protocol::kOracle);
+  EXPECT_EQ(Decide("\0\x4a\0\0\x06\0\0\0"s), Protocol::kUnknown);
+}
+
 TEST(Classify, TheLengthOfDrdaMayLookLikeOtherProtocols) {
   for (const std::string& length : {"\0\x7e"s, "\x12\x01"s, "\x16\x03"s, "GE"s}) {
     EXPECT_EQ(Decide(length + "\xd0\x41\0\x01\0\x78\x10\x41"s), Protocol::kDrda);

@@ -12,7 +12,7 @@ import { DiskTile } from './storage.js';
 const ARCHIVE_TONES = { archiving: 'good', failing: 'bad', broken: 'bad', following: '' };
 const HEALTH = { ready: ['Healthy', 'good'], 'read-only': ['Read-only', 'warn'] };
 
-const ofWires = (name) => ['pg', 'mysql', 'drda'].map((wire) => `heliosdb_${wire}_${name}`);
+const ofWires = (name) => ['pg', 'mysql', 'oracle', 'drda'].map((wire) => `heliosdb_${wire}_${name}`);
 const rate = (...names) => (_, growth, seconds) => growth(...names) / seconds;
 const CHARTS = [
   ['Statements a second', compact, rate(...ofWires('statements_total'))],

@@ -1,0 +1,222 @@
+// The steps of a call, in their order: parse, describe or execute, define, fetch, commit.
+#include "protocol/oracle/statements.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sql/dialect/oracle/errors.h"
+#include "types/text.h"
+
+namespace helios::protocol::oracle {
+namespace {
+
+using helios::oracle::StatementKind;
+
+constexpr size_t kRowErrorCountMax = 65535;
+
+Status NoSuchCursor() { return sql::dialect::oracle::Numbered(1001, "invalid cursor"); }
+
+// Whether the rows of an array behind this error may still be executed.
+bool ConcernsOneRow(const Status& error) {
+  const std::string_view state = SqlState(error.code());
+  return state.starts_with("22") || state.starts_with("23") || state.starts_with("44") ||
+         state.starts_with("P0");
+}
+
+}  // namespace
+
+Result<Statements::Request> Statements::Read(Function function, Reader& reader) {
+  using sql::dialect::oracle::Numbered;
+  Request request{.call = DecodeStatementCall(function, reader, form_)};
+  HELIOS_TRY(reader.status());
+  StatementCall& call = request.call;
+  const helios::oracle::Statement* statement = nullptr;
+  if (call.text.has_value()) {
+    if (call.text->ends_with('\0')) call.text->pop_back();
+    HELIOS_TRY(ValidateUtf8(*call.text));
+    HELIOS_TRY(request.statement, conversation_.Prepare(*call.text));
+    statement = request.statement.get();
+  } else {
+    const auto found = cursors_.find(call.cursor_id);
+    if (found == cursors_.end()) return NoSuchCursor();
+    statement = found->second.statement.get();
+    if (call.binds.empty() && call.executes) call.binds = found->second.binds;
+  }
+  // A REF CURSOR has been executed by its block.
+  if (statement == nullptr) call.executes = call.describes = false;
+  if (!call.executes) return request;
+  const std::vector<helios::oracle::Placeholder>& placeholders = statement->placeholders();
+  if (call.binds.size() < placeholders.size()) return Numbered(1008, "not all variables bound");
+  if (call.binds.size() > placeholders.size())
+    return Numbered(1006, "bind variable does not exist");
+  std::vector<bool> is_sent(placeholders.size());
+  for (size_t i = 0; i < is_sent.size(); ++i) is_sent[i] = !placeholders[i].is_returning;
+  if (statement->kind() == StatementKind::kQuery) call.execution_count = 1;
+  request.values =
+      BindRows::Decode(reader, call.binds, is_sent, statement->kind() == StatementKind::kBlock,
+                       call.execution_count);
+  HELIOS_TRY(reader.status());
+  return request;
+}
+
+Result<uint32_t> Statements::OpenCursor() {
+  constexpr uint32_t kIdMax = 32767;
+  if (cursors_.size() >= kCursorCountMax) {
+    return sql::dialect::oracle::Numbered(
+        1000, fmt::format("maximum open cursors exceeded ({})", kCursorCountMax));
+  }
+  // An id comes again as late as possible, so that a stale one finds nothing.
+  do {
+    last_cursor_id_ = last_cursor_id_ % kIdMax + 1;
+  } while (!cursors_.try_emplace(last_cursor_id_).second);
+  return last_cursor_id_;
+}
+
+void Statements::DropRows(uint32_t cursor_id) {
+  if (const auto found = cursors_.find(cursor_id); found != cursors_.end()) {
+    found->second.rows.reset();
+  }
+}
+
+Status Statements::Run(Request request, Ending* ending) {
+  const StatementCall& call = request.call;
+  ending->cursor_id = call.cursor_id;
+  const bool is_new = !cursors_.contains(call.cursor_id);
+  if (is_new) {
+    ending->cursor_id = 0;
+    HELIOS_TRY(ending->cursor_id, OpenCursor());
+  }
+  Cursor& cursor = cursors_.at(ending->cursor_id);
+  if (request.statement != nullptr) {
+    cursor.rows.reset();
+    cursor = {.statement = std::move(request.statement)};
+  }
+  if (!call.binds.empty()) cursor.binds = call.binds;
+  const bool was_in_transaction = conversation_.is_in_transaction();
+  Status status = RunSteps(request, cursor, ending);
+  if (call.commits && conversation_.is_in_transaction()) {
+    if (status.ok() && ending->row_errors.empty()) {
+      status = conversation_.Commit();
+    } else if (!was_in_transaction && ending->row_count == 0) {
+      // A client with autocommit would never end this empty transaction.
+      (void)conversation_.Rollback().ok();
+    }
+  }
+  // Not every driver closes a cursor of which it has only heard with an error.
+  if (!status.ok() && is_new) Close(std::exchange(ending->cursor_id, 0));
+  return status;
+}
+
+Status Statements::RunSteps(const Request& request, Cursor& cursor, Ending* ending) {
+  const StatementCall& call = request.call;
+  const bool is_query =
+      cursor.statement == nullptr || cursor.statement->kind() == StatementKind::kQuery;
+  if (call.executes && !is_query) return ExecuteRows(request, cursor, ending);
+  bool is_described = false;
+  if (call.executes) {
+    HELIOS_TRY(ExecuteQuery(request, cursor, &is_described));
+  } else if (call.text.has_value() || call.describes) {
+    HELIOS_TRY(const auto columns, conversation_.Describe(*cursor.statement));
+    if (is_query) SendDescription(cursor, DescribeColumns(columns));
+  }
+  if (!call.defines.empty()) HELIOS_TRY(Define(cursor, call.defines));
+  // A client that has just learnt of LOBs first says how it wants them.
+  const bool awaits_defines = is_described && call.defines.empty() &&
+                              std::ranges::any_of(cursor.formats, [](const WireFormat& format) {
+                                return format.is_lob() || format.is_long();
+                              });
+  if (call.fetch_count > 0 && !awaits_defines) HELIOS_TRY(Fetch(cursor, call.fetch_count, ending));
+  if (call.text.has_value()) AppendExecutionFacts(ending->cursor_id, nullptr, &host_.answer());
+  return Status::Ok();
+}
+
+Result<std::vector<helios::oracle::Bind>> Statements::BindsOf(const Cursor& cursor,
+                                                              const BindRows& values,
+                                                              size_t row) const {
+  std::vector<helios::oracle::Bind> binds(cursor.binds.size());
+  for (size_t i = 0; i < binds.size(); ++i) {
+    const WireFormat& format = cursor.binds[i];
+    const std::string_view bytes = values.At(row, i);
+    helios::oracle::Bind& bind = binds[i];
+    bind.is_cursor = format.type == WireType::kCursor;
+    if (format.is_lob() && !bytes.empty()) {
+      HELIOS_TRY(bind.value, lobs_.ValueOf(bytes));
+    } else {
+      HELIOS_TRY(bind.value, DecodeValue(format, bind.is_cursor ? "" : bytes));
+    }
+    const bool has_room = format.type == WireType::kVarchar || format.type == WireType::kChar ||
+                          format.type == WireType::kRaw;
+    // A unit of UTF-16 may take three bytes in the engine.
+    if (has_room)
+      bind.bytes_max = format.bytes_max + (format.is_national ? format.bytes_max / 2 : 0);
+  }
+  return binds;
+}
+
+Status Statements::ExecuteQuery(const Request& request, Cursor& cursor, bool* is_described) {
+  cursor.rows.reset();
+  cursor.is_exhausted = false;
+  cursor.fetched_count = 0;
+  HELIOS_TRY(auto binds, BindsOf(cursor, request.values, 0));
+  HELIOS_TRY(helios::oracle::Outcome outcome, conversation_.Execute(*cursor.statement, binds));
+  cursor.rows = std::move(outcome.cursor);
+  if (cursor.rows == nullptr) return NoSuchCursor();
+  // The types change with those of the binds, and with the tables.
+  std::vector<WireColumn> columns = DescribeColumns(cursor.rows->columns());
+  *is_described = request.call.describes || columns != cursor.columns;
+  if (*is_described) SendDescription(cursor, std::move(columns));
+  return Status::Ok();
+}
+
+Result<uint64_t> Statements::ExecuteRow(const Cursor& cursor, const BindRows& values, size_t row) {
+  HELIOS_TRY(host_.CheckInterruption());
+  HELIOS_TRY(auto binds, BindsOf(cursor, values, row));
+  HELIOS_TRY(const helios::oracle::Outcome outcome,
+             conversation_.Execute(*cursor.statement, binds));
+  const size_t begin = host_.answer().size();
+  if (Status appended = AppendOutputs(cursor, binds, values, row); !appended.ok()) {
+    host_.answer().resize(begin);
+    return appended;
+  }
+  HELIOS_TRY(host_.SendSome());
+  return outcome.row_count;
+}
+
+Status Statements::ExecuteRows(const Request& request, Cursor& cursor, Ending* ending) {
+  constexpr int32_t kErrorsInArray = 24381;
+  const StatementCall& call = request.call;
+  const StatementKind kind = cursor.statement->kind();
+  const bool is_change = kind != StatementKind::kBlock && kind != StatementKind::kOther;
+  cursor.counts_rows = call.counts_rows.value_or(cursor.counts_rows);
+  std::vector<uint64_t> counts;
+  Status status;
+  for (uint32_t row = 0; row < call.execution_count; ++row) {
+    const Result<uint64_t> count = ExecuteRow(cursor, request.values, row);
+    if (!count.ok()) {
+      if (!call.collects_errors || !is_change || !ConcernsOneRow(count.status()) ||
+          ending->row_errors.size() == kRowErrorCountMax) {
+        status = count.status();
+        break;
+      }
+      ending->row_errors.push_back({row, helios::oracle::MessageOf(count.status())});
+      // RETURNING has given no rows. Clients count the executions by these messages.
+      const std::vector<helios::oracle::Bind> none(cursor.binds.size());
+      HELIOS_TRY(AppendOutputs(cursor, none, request.values, row));
+    }
+    ending->row_count += count.ok() ? *count : 0;
+    if (cursor.counts_rows) counts.push_back(count.ok() ? *count : 0);
+  }
+  if (!ending->row_errors.empty()) {
+    ending->error = {.number = kErrorsInArray, .text = "ORA-24381: error(s) in array DML"};
+  }
+  if (cursor.counts_rows || (status.ok() && call.text.has_value())) {
+    const bool is_kept = status.ok() || ending->cursor_id == call.cursor_id;
+    AppendExecutionFacts(is_kept ? ending->cursor_id : 0, cursor.counts_rows ? &counts : nullptr,
+                         &host_.answer());
+  }
+  return status;
+}
+
+}  // namespace helios::protocol::oracle
