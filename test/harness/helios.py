@@ -37,6 +37,7 @@ class HeliosServer:
         self.http_port = 0
         self.mysql_port = 0
         self.tds_port = 0
+        self.oracle_port = 0
         self.db2_port = 0
         self.any_port = 0
         self.info = ConnInfo("127.0.0.1", 0, USER, "", DATABASE)
@@ -78,6 +79,7 @@ class HeliosServer:
         self.http_port = ports.get("http", 0)
         self.mysql_port = ports.get("mysql", 0)
         self.tds_port = ports.get("tds", 0)
+        self.oracle_port = ports.get("oracle", 0)
         self.db2_port = ports.get("db2", 0)
         self.any_port = ports.get("any", 0)
         password = ""

@@ -19,6 +19,7 @@ from harness.postgres import PostgresServer
 from harness.target import ConnInfo, Server, make_server
 from harness.wire import Connection
 from mysql_database import Database, new_database
+from oracle_site import OracleSite, new_oracle_site
 from tds_site import KINDS, Site, new_site
 from vector_space import Space
 
@@ -175,6 +176,15 @@ def tds(tds_site: Site) -> Site:
     """The same, with empty tables."""
     tds_site.admin("DELETE FROM kinds; DELETE FROM items")
     return tds_site
+
+
+@pytest.fixture(scope="session")
+def oracle_site(target: str) -> Iterator[OracleSite]:
+    """Speaks Oracle's protocol too, and wants passwords."""
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks both protocols")
+    with new_oracle_site() as site:
+        yield site
 
 
 @pytest.fixture(scope="session")

@@ -1,28 +1,21 @@
 """A server that speaks TDS, and the ways in which Python's drivers connect to it."""
 
 import contextlib
-import dataclasses
 import importlib.util
-import os
 import platform
-import shutil
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import psycopg
 import pymssql
 import pyodbc
 import pytds
+from door_site import HOST, PASSWORD, USER, DoorSite, Rows
 from harness.helios import HeliosServer
-from harness.target import wait_until
 from harness.tds_wire import Wire, login_message
 
-HOST, USER, PASSWORD = "127.0.0.1", "app", "Grüße-1"
 # Whatever the driver has for it.
 Connection = Any
-Rows = list[tuple[object, ...]]
 
 KINDS = """CREATE TABLE kinds (id int PRIMARY KEY, flag bit, tiny tinyint, small smallint, big bigint,
   price decimal(30,10), cash money, single real, wide float, day date, clock time(6), moment datetime2(6),
@@ -39,26 +32,10 @@ def microsoft_driver() -> str:
     return str(next((folder / machine / "lib").glob("libmsodbcsql-*")))
 
 
-@dataclasses.dataclass(frozen=True)
-class Site:
-    server: HeliosServer
-
+class Site(DoorSite):
     @property
     def port(self) -> int:
         return int(self.server.tds_port)
-
-    def certificate(self) -> str:
-        """Drivers tell its format by the end of its name."""
-        return str(shutil.copy(self.server.data_dir / "server.crt", self.server.log_path.with_name("server.pem")))
-
-    def admin(self, statement: str) -> Rows:
-        """Over PostgreSQL's protocol."""
-        with psycopg.connect(self.server.info.dsn, autocommit=True) as connection:
-            cursor = connection.execute(statement.encode())
-            return cursor.fetchall() if cursor.description else []
-
-    def await_count(self, source: str, count: int) -> None:
-        wait_until(lambda: self.admin(f"SELECT count(*) FROM {source}") == [(count,)], 30, source)
 
     def odbc_options(self, **options: str) -> str:
         usual = {"Server": f"{HOST},{self.port}", "UID": USER, "PWD": PASSWORD, "TrustServerCertificate": "yes"}
@@ -87,14 +64,6 @@ class Site:
         with self.wire() as wire:
             for statement in statements:
                 assert wire.ask(statement).texts == []
-
-    def run_parts(self, *command: str | Path) -> dict[str, str]:
-        """For a program that prints a line for each of its parts: the name, a tab, and "ok" or what went wrong."""
-        address = {"DB_HOST": HOST, "DB_PORT": str(self.port), "DB_USER": USER, "DB_PASSWORD": PASSWORD}
-        variables = os.environ | address | {"DB_CERTIFICATE": self.certificate(), "TZ": "UTC", "LC_ALL": "C.UTF-8"}
-        done = subprocess.run(command, env=variables, capture_output=True, text=True, check=False, timeout=100)
-        assert done.returncode == 0, done.stdout[-4000:] + done.stderr[-8000:]
-        return dict(line.split("\t", 1) for line in done.stdout.splitlines() if "\t" in line)
 
 
 def ask(connection: Connection, statement: str, *arguments: object) -> Rows:

@@ -12,6 +12,7 @@ from decimal import Decimal
 from typing import Any
 
 import drda
+import oracledb
 import psycopg
 import pymssql
 import pymysql
@@ -61,6 +62,8 @@ def by_cursor(connection: Any, statement: str) -> tuple[list[object], list[tuple
             raise RefusedError(error.sqlstate) from error
         except drda.OperationalError as error:
             raise RefusedError(error.sqlcode) from error
+        except oracledb.Error as error:
+            raise RefusedError(error.args[0].code) from error
         except (pymysql.Error, pymssql.Error) as error:
             raise RefusedError(error.args[0]) from error
         types = [column[1] for column in cursor.description or ()]
@@ -79,6 +82,15 @@ def mysql(server: HeliosServer, statement: str) -> tuple[list[object], list[tupl
 
 def sql_server(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
     return by_cursor(pymssql.connect(HOST, "helios", "any", port=str(server.tds_port)), statement)
+
+
+def oracle(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
+    """A trusted user gives its name as the password. A column of the type text is a CLOB."""
+    connection = oracledb.connect(f"helios/helios@{HOST}:{server.oracle_port}/helios")
+    connection.outputtypehandler = lambda cursor, column: (
+        cursor.var(oracledb.DB_TYPE_LONG, arraysize=cursor.arraysize) if column.type is oracledb.CLOB else None
+    )
+    return by_cursor(connection, statement.replace("'2024-02-29'", "DATE '2024-02-29'"))
 
 
 def db2(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
@@ -110,6 +122,13 @@ DOORS = {
     "postgres": Door(postgres, [23, 1700, 1082, 1043], TYPED, "23505", "42P01"),
     "mysql": Door(mysql, [3, 246, 10, 253], TYPED, 1062, 1146),
     "sql_server": Door(sql_server, [pymssql.NUMBER, pymssql.DECIMAL, pymssql.BINARY, pymssql.STRING], TYPED, 2627, 208),
+    "oracle": Door(
+        oracle,
+        [oracledb.DB_TYPE_NUMBER, oracledb.DB_TYPE_NUMBER, oracledb.DB_TYPE_DATE, oracledb.DB_TYPE_VARCHAR],
+        (7, 12.5, dt.datetime.combine(DAY, dt.time()), "grüße"),
+        1,
+        942,
+    ),
     "db2": Door(db2, [497, 485, 385, 449], TYPED, -803, -204),
     "snowflake": Door(
         snowflake, ["fixed", "fixed", "date", "text"], ("7", "12.50", "19782", "grüße"), "200001", "002003"
@@ -130,7 +149,7 @@ def written(target: str) -> Iterator[HeliosServer]:
     """Each protocol has written a row with its name."""
     if target != "helios":
         pytest.skip("only HeliosDB speaks all protocols")
-    server = HeliosServer(options=["--mysql-port", "0", "--tds-port", "0", "--db2-port", "0"])
+    server = HeliosServer(options=["--mysql-port", "0", "--tds-port", "0", "--oracle-port", "0", "--db2-port", "0"])
     try:
         server.start()
         place = {"serverless": {"cloud": "aws", "region": "us-east-1"}}

@@ -12,6 +12,7 @@ import threading
 from collections.abc import Iterator
 
 import asyncpg
+import oracledb
 import psycopg
 import psycopg2
 import pytest
@@ -136,6 +137,17 @@ def test_pgjdbc_begins_with_tls(shared: HeliosServer) -> None:
         [*command, url, "helios", shared.info.password, query], capture_output=True, text=True, timeout=110, check=False
     )
     assert done.stdout == "true\n", done.stderr
+
+
+@pytest.mark.parametrize("protocol", ["tcp", "tcps"])
+def test_oracledb_keeps_its_encryption(shared: HeliosServer, protocol: str) -> None:
+    address = f"{protocol}://127.0.0.1:{shared.any_port}/helios?ssl_server_dn_match=false"
+    with (
+        oracledb.connect(address, user="helios", password=shared.info.password, ssl_context=client_context()) as link,
+        psycopg.connect(shared.info.dsn) as watcher,
+    ):
+        found = watcher.execute("SELECT ssl FROM pg_stat_ssl WHERE pid = %s", [link.session_id]).fetchall()
+        assert found == [(protocol == "tcps",)]
 
 
 @pytest.mark.parametrize("alpn", [None, (), ("http/1.1",)])

@@ -1,0 +1,166 @@
+// go-ora works with the tables of the fixture oracle_site.
+// Prints a line for each part: its name, a tab, and "ok" or what went wrong.
+package main
+
+import (
+	"bytes"
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"reflect"
+	"strconv"
+	"strings"
+	"time"
+
+	ora "github.com/sijms/go-ora/v2"
+	"github.com/sijms/go-ora/v2/network"
+)
+
+const insert = "INSERT INTO items VALUES (:1, :2)"
+
+func must[T any](value T, err error) T {
+	check(err, nil)
+	return value
+}
+
+func check(found, wanted any) {
+	if !reflect.DeepEqual(found, wanted) {
+		panic(fmt.Sprintf("found %.300v, wanted %.300v", found, wanted))
+	}
+}
+
+func errorNumber(_ sql.Result, err error) int {
+	var known *network.OracleError
+	if !errors.As(err, &known) {
+		panic(fmt.Sprintf("no error of the server: %v", err))
+	}
+	return known.ErrCode
+}
+
+func part(name string, options map[string]string, work func(*sql.DB)) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			fmt.Printf("%s\t%q\n", name, fmt.Sprint(problem))
+		}
+	}()
+	port := must(strconv.Atoi(os.Getenv("DB_PORT")))
+	url := ora.BuildUrl(os.Getenv("DB_HOST"), port, "helios", os.Getenv("DB_USER"), os.Getenv("DB_PASSWORD"), options)
+	db := must(sql.Open("oracle", url))
+	db.SetMaxOpenConns(1)
+	defer db.Close()
+	check(db.Ping(), nil)
+	must(db.Exec("DELETE FROM items"))
+	must(db.Exec("DELETE FROM kinds"))
+	work(db)
+	fmt.Printf("%s\tok\n", name)
+}
+
+func roundTrip(db *sql.DB) {
+	moment := time.Date(2024, 2, 29, 1, 2, 3, 4000, time.FixedZone("", 3600))
+	names := "id, amount, price, name, zoned, moment, code"
+	done := must(db.Exec("INSERT INTO kinds ("+names+") VALUES (:1, :2, :3, :4, :5, :6, :7)",
+		1, int64(1)<<62, -12.5, ora.NVarChar("grüße"), moment, moment, nil))
+	check(must(done.RowsAffected()), int64(1))
+	var id, amount int64
+	var price float64
+	var name string
+	var zoned, plain time.Time
+	var code sql.NullString
+	check(db.QueryRow("SELECT "+names+" FROM kinds WHERE id = :id", sql.Named("id", 1)).Scan(
+		&id, &amount, &price, &name, &zoned, &plain, &code), nil)
+	check([]any{id, amount, price, name, zoned.UTC(), plain.UTC(), code.Valid},
+		[]any{int64(1), int64(1) << 62, -12.5, "grüße", moment.UTC(), moment.UTC(), false})
+}
+
+func fetch(db *sql.DB) {
+	query := must(db.Prepare("SELECT n FROM numbers WHERE n <= :1 ORDER BY n"))
+	defer query.Close()
+	for _, count := range []int{10000, 0, 25, 3} {
+		rows, last := must(query.Query(count)), 0
+		for rows.Next() {
+			wanted := last + 1
+			check(rows.Scan(&last), nil)
+			check(last, wanted)
+		}
+		check([]any{rows.Err(), last}, []any{nil, count})
+	}
+}
+
+func arrays(db *sql.DB) {
+	load := must(db.Prepare(insert))
+	defer load.Close()
+	for _, first := range []int{1, 4} {
+		check(must(must(load.Exec([]int{first, first + 1, first + 2}, []string{"a", "b", "c"})).RowsAffected()), int64(3))
+	}
+	check(errorNumber(db.Exec(insert, []int{8, 1}, []string{"a", "b"})), 1)
+}
+
+func lobs(db *sql.DB) {
+	story, picture := strings.Repeat("ä€", 50000), bytes.Repeat([]byte{0, 255, 7}, 50000)
+	statement := "INSERT INTO kinds (story, id, picture) VALUES (:1, :2, :3)"
+	must(db.Exec(statement, story, 1, picture))
+	must(db.Exec(statement, ora.Clob{String: story, Valid: true}, 2, ora.Blob{Data: picture}))
+	for _, id := range []int{1, 2} {
+		var foundStory string
+		var foundPicture []byte
+		check(db.QueryRow("SELECT story, picture FROM kinds WHERE id = :1", id).Scan(&foundStory, &foundPicture), nil)
+		check([]bool{foundStory == story, bytes.Equal(foundPicture, picture)}, []bool{true, true})
+	}
+}
+
+func outputs(db *sql.DB) {
+	var name string
+	must(db.Exec(insert+" RETURNING name INTO :3", 1, "ä", ora.Out{Dest: &name, Size: 20}))
+	check(name, "ä")
+	block := must(db.Prepare("BEGIN :1 := :2; END;"))
+	defer block.Close()
+	for _, given := range []int{1, 2} {
+		var found int
+		must(block.Exec(sql.Out{Dest: &found}, given))
+		check(found, given)
+	}
+	var cursor ora.RefCursor
+	must(db.Exec("BEGIN OPEN :1 FOR SELECT id, name FROM items; END;", sql.Out{Dest: &cursor}))
+	rows, id := must(cursor.Query()), 0
+	check([]any{rows.Next_(), rows.Scan(&id, &name)}, []any{true, nil})
+	check([]any{id, rows.Next_()}, []any{1, false})
+}
+
+func transactions(db *sql.DB) {
+	for id, end := range []func(*sql.Tx) error{(*sql.Tx).Rollback, (*sql.Tx).Commit} {
+		work := must(db.Begin())
+		must(work.Exec(insert, id, "a"))
+		check(errorNumber(work.Exec(insert, id, "a")), 1)
+		check(errorNumber(work.Exec("SELEKT :1", 1)), 900)
+		check(end(work), nil)
+	}
+	var first int
+	check(db.QueryRow("SELECT MIN(id) FROM items").Scan(&first), nil)
+	check(first, 1)
+}
+
+func cancel(db *sql.DB) {
+	link := must(db.Conn(context.Background()))
+	defer link.Close()
+	limited, stop := context.WithCancel(context.Background())
+	time.AfterFunc(300*time.Millisecond, stop)
+	if _, err := link.QueryContext(limited, "SELECT n FROM slow"); !errors.Is(err, context.Canceled) {
+		check(errorNumber(nil, err), 1013)
+	}
+	link.Close()
+	check(db.Ping(), nil)
+}
+
+func main() {
+	part("types", nil, roundTrip)
+	part("tls", map[string]string{"SSL": "true", "SSL VERIFY": "false"}, roundTrip)
+	part("fetch", nil, fetch)
+	part("arrays", nil, arrays)
+	part("lobs", nil, lobs)
+	part("locators", map[string]string{"LOB FETCH": "stream"}, lobs)
+	part("outputs", nil, outputs)
+	part("transactions", nil, transactions)
+	part("timeout", nil, cancel)
+}
