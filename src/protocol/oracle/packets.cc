@@ -99,7 +99,7 @@ void AppendAccept(const Connect& connect, std::string* out) {
   out->append(8, '\0');
   AppendBigEndian(connect.packet_bytes, 4, out);
   AppendBigEndian(connect.packet_bytes, 4, out);
-  AppendByte(0, out);  // No compression.
+  out->append(5, '\0');  // No compression, and no further flags.
 }
 
 void AppendRefuse(int32_t error_number, std::string* out) {
