@@ -23,6 +23,7 @@ roles = ["banned"]
 method = "reject"
 [[auth.rules]]
 roles = ["trusted"]
+addresses = ["127.0.0.1/32"]
 method = "trust"
 """
 
@@ -42,7 +43,7 @@ def aes(key: bytes) -> Cipher[modes.CBC]:
 def execute(statement: bytes) -> bytes:
     """Parses and executes without binds, and fetches a billion rows."""
     head = b"\3\x5e\1" + number(0x8061) + b"\0\1" + number(len(statement)) + b"\1" + number(13) + bytes(3)
-    return head + number(10**9) + bytes(25) + bytes([len(statement)]) + statement + bytes(13)
+    return head + number(10**9) + bytes(26) + bytes([len(statement)]) + statement + bytes(13)
 
 
 class Wire(socket.socket):

@@ -14,17 +14,18 @@ constexpr size_t kValueCountMax = size_t{16} << 20;
 
 // Options of kExecute.
 constexpr uint64_t kParses = 0x1, kExecutes = 0x20, kFetches = 0x40, kCommits = 0x100,
-                   kDescribes = 0x20000, kCollectsErrors = 0x80000;
+                   kIsSql = 0x8000, kDescribes = 0x20000, kCollectsErrors = 0x80000;
 // Its further numbers, and the flags among them.
 constexpr size_t kCountIndex = 1, kIsQueryIndex = 7, kFlagsIndex = 9, kNumberCountMax = 32;
 constexpr uint64_t kScrolls = 0x2, kCountsRows = 0x4000;
 
-WireFormat DecodeFormat(Reader& reader) {
-  constexpr uint8_t kIsArray = 0x40, kNationalForm = 2;
+WireFormat DecodeFormat(Reader& reader, ClientForm form) {
+  constexpr uint8_t kIsArray = 0x40, kHasNoValue = 0x80, kNationalForm = 2;
   constexpr uint64_t kWantsLobSize = 0x2000000;
   WireFormat format{.type = static_cast<WireType>(reader.Byte())};
   const uint8_t flags = reader.Byte();
-  reader.Skip("pp");  // Precision and scale.
+  format.has_no_value = (flags & kHasNoValue) != 0;
+  reader.Skip(form.is_newer ? "pp" : "pn");  // Precision and scale.
   format.bytes_max = reader.NumberUpTo(UINT32_MAX);
   const uint64_t element_count = reader.Number();
   format.wants_lob_size = (reader.Number() & kWantsLobSize) != 0;
@@ -42,9 +43,9 @@ WireFormat DecodeFormat(Reader& reader) {
   return format;
 }
 
-std::vector<WireFormat> DecodeFormats(Reader& reader, size_t count) {
+std::vector<WireFormat> DecodeFormats(Reader& reader, ClientForm form, size_t count) {
   std::vector<WireFormat> formats;
-  while (formats.size() < count && reader.ok()) formats.push_back(DecodeFormat(reader));
+  while (formats.size() < count && reader.ok()) formats.push_back(DecodeFormat(reader, form));
   return formats;
 }
 
@@ -54,7 +55,8 @@ StatementCall DecodeExecute(Reader& reader, ClientForm form) {
                      .describes = (options & kDescribes) != 0,
                      .executes = (options & kExecutes) != 0,
                      .commits = (options & kCommits) != 0,
-                     .collects_errors = (options & kCollectsErrors) != 0};
+                     .collects_errors = (options & kCollectsErrors) != 0,
+                     .sends_returning = (options & kIsSql) == 0};
   reader.Pointer();
   const size_t text_bytes = reader.NumberUpTo(UINT32_MAX);
   reader.Pointer();
@@ -82,8 +84,18 @@ StatementCall DecodeExecute(Reader& reader, ClientForm form) {
   } else if (call.text.has_value() && call.executes && numbers[kIsQueryIndex] != 0) {
     call.fetch_count = rows_ahead;
   }
-  call.binds = DecodeFormats(reader, bind_count);
-  call.defines = DecodeFormats(reader, define_count);
+  call.binds = DecodeFormats(reader, form, bind_count);
+  call.defines = DecodeFormats(reader, form, define_count);
+  return call;
+}
+
+StatementCall DecodeDescribe(Reader& reader, ClientForm form) {
+  reader.Byte();  // Which facts are wanted.
+  StatementCall call{.function = Function::kDescribe, .cursor_id = reader.NumberUpTo(kCursorIdMax)};
+  reader.Pointer();
+  const size_t text_bytes = reader.NumberUpTo(UINT32_MAX);
+  reader.Skip("npp");
+  if (text_bytes > 0) call.text = reader.Characters(text_bytes, form);
   return call;
 }
 
@@ -102,7 +114,8 @@ void DecodeBindValue(Reader& reader, const WireFormat& format, std::string* out)
 StatementCall DecodeStatementCall(Function function, Reader& reader, ClientForm form) {
   constexpr uint64_t kCommitsAgain = 1;
   if (function == Function::kExecute) return DecodeExecute(reader, form);
-  StatementCall call{.cursor_id = reader.NumberUpTo(kCursorIdMax)};
+  if (function == Function::kDescribe) return DecodeDescribe(reader, form);
+  StatementCall call{.function = function, .cursor_id = reader.NumberUpTo(kCursorIdMax)};
   const uint32_t count = reader.NumberUpTo(UINT32_MAX);
   (function == Function::kExecuteAgain ? call.execution_count : call.fetch_count) =
       std::max(count, 1U);

@@ -26,6 +26,7 @@ enum class Function : uint8_t {
   kExecuteAgainAndFetch = 78,
   kExecute = 94,
   kLob = 96,
+  kDescribe = 98,
   kCloseCursors = 105,
   kAuthenticate = 115,
   kSessionKey = 118,
@@ -35,14 +36,16 @@ enum class Function : uint8_t {
   kSetSchema = 152,
 };
 
-// The four functions that parse, execute or fetch.
+// The functions that parse, describe, execute or fetch.
 struct StatementCall {
+  Function function = Function::kExecute;
   uint32_t cursor_id = 0;  // 0: a new one.
   std::optional<std::string> text;
   bool describes = false;
   bool executes = false;
   bool commits = false;
   bool collects_errors = false;     // The rows behind one that fails are executed too.
+  bool sends_returning = false;     // A NULL comes for each bind behind RETURNING.
   std::optional<bool> counts_rows;  // Of each execution. None: as the cursor did last.
   uint32_t execution_count = 1;     // Unless it is a query.
   uint32_t fetch_count = 0;

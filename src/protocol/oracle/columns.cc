@@ -109,7 +109,7 @@ void AppendColumn(const WireColumn& column, size_t index, ClientForm form, std::
   AppendByte(static_cast<uint8_t>(column.format.type), out);
   AppendByte(0, out);
   AppendByte(static_cast<uint8_t>(column.precision), out);
-  if (form.has_raw_scale) {
+  if (form.is_newer) {
     AppendByte(static_cast<uint8_t>(column.scale), out);
   } else {
     AppendSigned(column.scale, out);
@@ -149,6 +149,12 @@ void AppendColumns(std::span<const WireColumn> columns, ClientForm form, std::st
   if (!columns.empty()) AppendByte(1, out);
   for (size_t i = 0; i < columns.size(); ++i) AppendColumn(columns[i], i, form, out);
   out->append(6, '\0');  // The date, and what clients with a cache of results need.
+}
+
+void AppendColumnsAlone(std::span<const WireColumn> columns, ClientForm form, std::string* out) {
+  AppendType(MessageType::kParameters, out);
+  AppendNumber(columns.size(), out);
+  for (size_t i = 0; i < columns.size(); ++i) AppendColumn(columns[i], i, form, out);
 }
 
 }  // namespace helios::protocol::oracle

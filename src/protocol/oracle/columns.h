@@ -28,5 +28,7 @@ std::vector<WireColumn> DescribeColumns(std::span<const helios::oracle::Column> 
 
 // Without the type of a message: the value of a REF CURSOR has it too.
 void AppendColumns(std::span<const WireColumn> columns, ClientForm form, std::string* out);
+// The whole answer to Function::kDescribe, but for its ending.
+void AppendColumnsAlone(std::span<const WireColumn> columns, ClientForm form, std::string* out);
 
 }  // namespace helios::protocol::oracle

@@ -12,7 +12,8 @@ namespace {
 
 bool IsStatementCall(Function function) {
   return function == Function::kExecute || function == Function::kExecuteAgain ||
-         function == Function::kExecuteAgainAndFetch || function == Function::kFetch;
+         function == Function::kExecuteAgainAndFetch || function == Function::kFetch ||
+         function == Function::kDescribe;
 }
 
 Status UnknownFunction(Function function) {

@@ -124,7 +124,7 @@ ClientForm AnswerDataTypes(Reader& reader, std::string* out) {
     reader.Fail(Unsupported("a character set other than AL32UTF8"));
   }
   reader.Raw(2);
-  ClientForm form{.counts_texts = (reader.Byte() & kCountsTexts) != 0, .has_raw_scale = false};
+  ClientForm form{.counts_texts = (reader.Byte() & kCountsTexts) != 0, .is_newer = false};
   const std::string compiled = reader.Bytes();
   const std::string running = reader.Bytes();
   if (CapabilityAt(compiled, kFieldVersion) < kOurFieldVersion ||
@@ -141,7 +141,7 @@ ClientForm AnswerDataTypes(Reader& reader, std::string* out) {
   // Some clients first repeat the national character set.
   if (type != kFirstType) type = reader.BigEndian16();
   for (; type != 0; type = reader.BigEndian16()) {
-    form.has_raw_scale |= type == kNewerColumnType;
+    form.is_newer |= type == kNewerColumnType;
     AppendBigEndian(type, 2, out);
     // Pairs of a type and its representation, in the order of the client's liking.
     bool is_first = true;

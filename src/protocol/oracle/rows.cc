@@ -18,11 +18,11 @@ void AppendRowHeader(MessageType type, size_t column_count, size_t row_count, st
   out->append(3, '\0');  // No value is left out for being that of the row before.
 }
 
-void AppendDirections(std::span<const helios::oracle::Bind> binds, std::string* out) {
+void AppendDirections(const std::vector<bool>& are_outputs, std::string* out) {
   // No bind is only an output: a client would leave its value out of later executions.
   constexpr uint8_t kIn = 0x20, kInAndOut = 0x30;
-  AppendRowHeader(MessageType::kDirections, binds.size(), 1, out);
-  for (const helios::oracle::Bind& bind : binds) AppendByte(bind.is_output ? kInAndOut : kIn, out);
+  AppendRowHeader(MessageType::kDirections, are_outputs.size(), 1, out);
+  for (const bool is_output : are_outputs) AppendByte(is_output ? kInAndOut : kIn, out);
 }
 
 }  // namespace
@@ -144,15 +144,25 @@ Status Statements::AppendRefCursor(const helios::oracle::CursorPtr& rows, std::s
   return Status::Ok();
 }
 
-Status Statements::AppendOutputs(const Cursor& cursor, std::span<const helios::oracle::Bind> binds,
+Status Statements::AppendOutputs(Cursor& cursor, std::span<const helios::oracle::Bind> binds,
                                  const BindRows& values, size_t row) {
   std::string& out = host_.answer();
   const bool is_block = cursor.statement->kind() == helios::oracle::StatementKind::kBlock;
-  if (is_block && row == 0 && !binds.empty()) AppendDirections(binds, &out);
+  if (is_block && !binds.empty()) {
+    // An execution that assigns nothing to an output gives back what has come.
+    bool is_news = row == 0;
+    cursor.is_output.resize(binds.size());
+    for (size_t i = 0; i < binds.size(); ++i) {
+      if (!binds[i].is_output || cursor.is_output[i]) continue;
+      cursor.is_output[i] = is_news = true;
+    }
+    if (is_news) AppendDirections(cursor.is_output, &out);
+  }
   bool has_begun = false;
   for (size_t i = 0; i < binds.size(); ++i) {
     const helios::oracle::Bind& bind = binds[i];
-    if (is_block ? !bind.is_output : !cursor.statement->placeholders()[i].is_returning) continue;
+    if (is_block ? !cursor.is_output[i] : !cursor.statement->placeholders()[i].is_returning)
+      continue;
     if (!std::exchange(has_begun, true)) AppendType(MessageType::kRow, &out);
     if (!is_block) {
       AppendNumber(bind.returned.size(), &out);

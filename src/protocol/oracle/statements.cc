@@ -51,14 +51,47 @@ Result<Statements::Request> Statements::Read(Function function, Reader& reader) 
   if (call.binds.size() < placeholders.size()) return Numbered(1008, "not all variables bound");
   if (call.binds.size() > placeholders.size())
     return Numbered(1006, "bind variable does not exist");
-  std::vector<bool> is_sent(placeholders.size());
-  for (size_t i = 0; i < is_sent.size(); ++i) is_sent[i] = !placeholders[i].is_returning;
+  const std::vector<bool> is_sent = FindSent(call, *statement);
   if (statement->kind() == StatementKind::kQuery) call.execution_count = 1;
   request.values =
       BindRows::Decode(reader, call.binds, is_sent, statement->kind() == StatementKind::kBlock,
                        call.execution_count);
   HELIOS_TRY(reader.status());
   return request;
+}
+
+std::vector<bool> Statements::FindSent(const StatementCall& call,
+                                       const helios::oracle::Statement& statement) const {
+  const std::vector<helios::oracle::Placeholder>& placeholders = statement.placeholders();
+  std::vector<bool> is_sent(placeholders.size());
+  for (size_t i = 0; i < is_sent.size(); ++i) {
+    is_sent[i] =
+        !call.binds[i].has_no_value && (!placeholders[i].is_returning || call.sends_returning);
+  }
+  if (call.function == Function::kExecuteAgain && !form_.is_newer) {
+    // The driver leaves out what its application has declared as OUT, and does not say which.
+    const std::vector<bool>& is_only_output = cursors_.at(call.cursor_id).is_only_output;
+    for (size_t i = 0; i < std::min(is_only_output.size(), is_sent.size()); ++i) {
+      if (is_only_output[i]) is_sent[i] = false;
+    }
+  }
+  return is_sent;
+}
+
+Status Statements::DescribeAlone(const Request& request) {
+  helios::oracle::Statement* statement = request.statement.get();
+  std::vector<WireColumn> columns;
+  if (statement == nullptr) {
+    const Cursor& cursor = cursors_.at(request.call.cursor_id);
+    columns = cursor.columns;
+    statement = cursor.statement.get();
+  }
+  if (columns.empty() && statement != nullptr) {
+    HELIOS_TRY(const auto described, conversation_.Describe(*statement));
+    columns = DescribeColumns(described);
+  }
+  AppendColumnsAlone(columns, form_, &host_.answer());
+  return Status::Ok();
 }
 
 Result<uint32_t> Statements::OpenCursor() {
@@ -83,6 +116,7 @@ void Statements::DropRows(uint32_t cursor_id) {
 Status Statements::Run(Request request, Ending* ending) {
   const StatementCall& call = request.call;
   ending->cursor_id = call.cursor_id;
+  if (call.function == Function::kDescribe) return DescribeAlone(request);
   const bool is_new = !cursors_.contains(call.cursor_id);
   if (is_new) {
     ending->cursor_id = 0;
@@ -105,7 +139,9 @@ Status Statements::Run(Request request, Ending* ending) {
     }
   }
   // Not every driver closes a cursor of which it has only heard with an error.
-  if (!status.ok() && is_new) Close(std::exchange(ending->cursor_id, 0));
+  // Newer ones would execute it again without saying whether they still want counts of rows.
+  const bool is_forgotten = !status.ok() || (form_.is_newer && cursor.counts_rows);
+  if (is_new && is_forgotten) Close(std::exchange(ending->cursor_id, 0));
   return status;
 }
 
@@ -170,7 +206,8 @@ Status Statements::ExecuteQuery(const Request& request, Cursor& cursor, bool* is
   return Status::Ok();
 }
 
-Result<uint64_t> Statements::ExecuteRow(const Cursor& cursor, const BindRows& values, size_t row) {
+Result<uint64_t> Statements::ExecuteRow(const Request& request, Cursor& cursor, size_t row) {
+  const BindRows& values = request.values;
   HELIOS_TRY(host_.CheckInterruption());
   HELIOS_TRY(auto binds, BindsOf(cursor, values, row));
   HELIOS_TRY(const helios::oracle::Outcome outcome,
@@ -179,6 +216,12 @@ Result<uint64_t> Statements::ExecuteRow(const Cursor& cursor, const BindRows& va
   if (Status appended = AppendOutputs(cursor, binds, values, row); !appended.ok()) {
     host_.answer().resize(begin);
     return appended;
+  }
+  if (request.call.function == Function::kExecute) {
+    cursor.is_only_output = cursor.is_output;
+    for (size_t i = 0; i < cursor.is_only_output.size(); ++i) {
+      if (!values.At(row, i).empty()) cursor.is_only_output[i] = false;
+    }
   }
   HELIOS_TRY(host_.SendSome());
   return outcome.row_count;
@@ -193,7 +236,7 @@ Status Statements::ExecuteRows(const Request& request, Cursor& cursor, Ending* e
   std::vector<uint64_t> counts;
   Status status;
   for (uint32_t row = 0; row < call.execution_count; ++row) {
-    const Result<uint64_t> count = ExecuteRow(cursor, request.values, row);
+    const Result<uint64_t> count = ExecuteRow(request, cursor, row);
     if (!count.ok()) {
       if (!call.collects_errors || !is_change || !ConcernsOneRow(count.status()) ||
           ending->row_errors.size() == kRowErrorCountMax) {

@@ -59,6 +59,8 @@ class Statements {
   struct Cursor {
     helios::oracle::StatementPtr statement;  // Null: it is a REF CURSOR.
     std::vector<WireFormat> binds;
+    std::vector<bool> is_output;       // Of each bind of a block: an execution has assigned to it.
+    std::vector<bool> is_only_output;  // And it came as NULL with its format.
     bool counts_rows = false;
     std::vector<WireColumn> columns;  // As the client has last heard of them.
     std::vector<WireFormat> formats;  // In which it wants them.
@@ -68,13 +70,17 @@ class Statements {
   };
 
   // --- statements.cc
+  // For each placeholder, whether values come for it.
+  std::vector<bool> FindSent(const StatementCall& call,
+                             const helios::oracle::Statement& statement) const;
   Result<uint32_t> OpenCursor();
+  Status DescribeAlone(const Request& request);
   Status RunSteps(const Request& request, Cursor& cursor, Ending* ending);
   Result<std::vector<helios::oracle::Bind>> BindsOf(const Cursor& cursor, const BindRows& values,
                                                     size_t row) const;
   Status ExecuteQuery(const Request& request, Cursor& cursor, bool* is_described);
   Status ExecuteRows(const Request& request, Cursor& cursor, Ending* ending);
-  Result<uint64_t> ExecuteRow(const Cursor& cursor, const BindRows& values, size_t row);
+  Result<uint64_t> ExecuteRow(const Request& request, Cursor& cursor, size_t row);
 
   // --- rows.cc
   void SendDescription(Cursor& cursor, std::vector<WireColumn> columns);
@@ -87,7 +93,7 @@ class Statements {
                      std::string_view sent);
   Status AppendOutput(const WireFormat& format, const Value& value, std::string_view sent);
   Status AppendRefCursor(const helios::oracle::CursorPtr& rows, std::string_view sent);
-  Status AppendOutputs(const Cursor& cursor, std::span<const helios::oracle::Bind> binds,
+  Status AppendOutputs(Cursor& cursor, std::span<const helios::oracle::Bind> binds,
                        const BindRows& values, size_t row);
 
   Host& host_;

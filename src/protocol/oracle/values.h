@@ -45,6 +45,7 @@ inline constexpr uint32_t kInlineBytesMax = 32767;
 struct WireFormat {
   WireType type = WireType::kVarchar;
   uint32_t bytes_max = 0;
+  bool has_no_value = false;     // Of a bind: the client says that it sends none.
   bool is_national = false;      // Texts are UTF-16.
   bool wants_lob_size = false;   // Before a locator,
   uint32_t lob_units_ahead = 0;  // and so much of its contents.

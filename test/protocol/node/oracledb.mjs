@@ -24,7 +24,7 @@ const connected = (work, options = {}) => async () => {
 async function roundTrip(link, rows) {
   const names = "id, price, wide, name, day, moment, zoned";
   const moment = new Date(Date.UTC(2024, 1, 29, 1, 2, 3, 456));
-  const row = [1, -12.5, 1e300, "grüße 🍎".repeat(900), new Date(Date.UTC(1999, 11, 31, 23, 59, 59)), moment, moment];
+  const row = [1, -12.5, 1e300, "grüße 🍎".repeat(600), new Date(Date.UTC(1999, 11, 31, 23, 59, 59)), moment, moment];
   const types = { 2: oracledb.DB_TYPE_BINARY_DOUBLE, 3: oracledb.DB_TYPE_NVARCHAR, 6: oracledb.DB_TYPE_TIMESTAMP_TZ };
   const insert = `INSERT INTO kinds (${names}) VALUES (:1, :2, :3, :4, :5, :6, :7)`;
   assert.equal((await link.execute(insert, row.map((val, i) => ({ val, type: types[i] })))).rowsAffected, 1);
@@ -52,7 +52,7 @@ await runParts({
   arrays: connected(async (link) => {
     const done = await link.executeMany(INSERT, [[1, "a"], [1, "b"], [2, "c"]], { batchErrors: true, dmlRowCounts: true });
     assert.deepEqual([done.rowsAffected, done.dmlRowCounts], [2, [1, 0, 1]]);
-    assert.deepEqual(done.batchErrors.map((error) => [error.offset, error.errorNum]), [[1, 1]]);
+    assert.deepEqual(done.batchErrors.map((error) => [error.offset, error.message.slice(0, 9)]), [[1, "ORA-00001"]]);
     for (let round = 0; round < 2; round++) {
       const changed = await link.executeMany("UPDATE items SET name = 'x' WHERE id < :1", [[2], [9]], { dmlRowCounts: true });
       assert.deepEqual(changed.dmlRowCounts, [1, 2]);

@@ -27,7 +27,7 @@ func must[T any](value T, err error) T {
 
 func check(found, wanted any) {
 	if !reflect.DeepEqual(found, wanted) {
-		panic(fmt.Sprintf("found %.300v, wanted %.300v", found, wanted))
+		panic(fmt.Sprintf("found %v, wanted %v", found, wanted))
 	}
 }
 
