@@ -3,6 +3,10 @@
 #include <memory>
 #include <utility>
 
+#include "catalog/object_kinds.h"
+#include "catalog/objects.h"
+#include "catalog/routine.h"
+#include "session/access/privileges.h"
 #include "session/access/schema_usage.h"
 #include "session/session_parts.h"
 #include "session/watching/audit_events.h"
@@ -30,6 +34,33 @@ Result<PreparedPtr> PrepareInProgram(Session& session, sql::ast::StatementPtr st
   session.LogError(status, prepared.text);
   session.AbortStatement();
   return status;
+}
+
+Result<std::optional<RoutineSource>> FindRoutineSource(Session& session, std::string_view schema,
+                                                       std::string_view name) {
+  SessionCatalog& seen = dynamic_cast<SessionParts&>(session).catalog();
+  HELIOS_TRY(seen.CatchUp());
+  const catalog::CatalogTypeLookup& lookup = seen.Lookup();
+  const catalog::Snapshot& snapshot = lookup.snapshot();
+  std::vector<Oid> path = lookup.search_path();
+  std::erase(path, seen.temporary_schema());
+  const Oid current = path.empty() ? kInvalidOid : path.front();
+  if (!schema.empty()) {
+    const catalog::Schema* const named = lookup.SchemaNamed(schema);
+    path = {named == nullptr ? kInvalidOid : named->oid};
+  }
+  const auto may = [&](const catalog::Object& object, catalog::Privilege privilege) {
+    return HasPrivilege(snapshot, seen.role(), object, catalog::MaskOf(privilege));
+  };
+  for (const Oid oid : path) {
+    const catalog::Schema* const home = snapshot.FindSchema(oid);
+    if (home == nullptr || !may(*home, catalog::Privilege::kUsage)) continue;
+    for (const catalog::Routine* const routine : snapshot.FindRoutines(oid, name)) {
+      if (!may(*routine, catalog::Privilege::kExecute)) continue;
+      return std::optional(RoutineSource{home->name, routine->body, oid == current});
+    }
+  }
+  return std::optional<RoutineSource>();
 }
 
 bool HasWritten(Session& session) {

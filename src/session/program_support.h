@@ -3,8 +3,10 @@
 // Thread safety: that of the session. Requires, for each call: Engine::OpenSession has made it.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/status.h"
@@ -24,6 +26,15 @@ struct ProgramNames {
 Result<PreparedPtr> PrepareInProgram(Session& session, sql::ast::StatementPtr statement,
                                      std::string text, std::span<const Oid> parameter_types,
                                      ProgramNames names);
+
+struct RoutineSource {
+  std::string schema;
+  std::string body;
+  bool is_in_current_schema = false;
+};
+// Of the first routine with this name that the session may run. `schema` empty: in the search path.
+Result<std::optional<RoutineSource>> FindRoutineSource(Session& session, std::string_view schema,
+                                                       std::string_view name);
 
 // Whether the open transaction has written or locked a row. A query may, through its functions.
 bool HasWritten(Session& session);

@@ -7,6 +7,7 @@
 
 #include "base/stack.h"
 #include "dialect/oracle/internal/frame.h"
+#include "session/program_support.h"
 #include "sql/dialect/core/lexer.h"
 #include "sql/dialect/oracle/errors.h"
 
@@ -19,15 +20,6 @@ using sql::dialect::oracle::Numbered;
 
 constexpr size_t kCachedCountMax = 64;
 constexpr int kNestingMax = 200;
-
-// Of the routines with the name $2 in the schema $1, or else in the search path.
-constexpr char kRoutineQuery[] =
-    "SELECT n.nspname::text, p.prosrc, n.nspname IS DISTINCT FROM current_schema()"
-    " FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace"
-    " WHERE p.proname = $2::name AND CASE $1 WHEN '' THEN n.nspname = ANY (current_schemas(false))"
-    " ELSE n.nspname = $1 END AND has_schema_privilege(n.oid, 'USAGE')"
-    " AND has_function_privilege(p.oid, 'EXECUTE')"
-    " ORDER BY array_position(current_schemas(false), n.nspname) LIMIT 1";
 
 }  // namespace
 
@@ -167,11 +159,11 @@ Result<std::optional<Routine>> Runner::FindRoutine(const ast::NameList& names) {
   ast::NameList key = names;
   key.push_back(link_.transaction().session().GetSetting("search_path"));
   if (const auto known = found_.find(key); known != found_.end()) return known->second;
-  HELIOS_TRY(const std::vector<Row> rows,
-             link_.Query(kRoutineQuery, {names.size() == 2 ? names[0] : "", names.back()}));
-  if (rows.empty()) return found_[key];
-  const std::string& schema = rows[0][0].bytes();
-  const std::string body = rows[0][1].is_null() ? "" : rows[0][1].bytes();
+  HELIOS_TRY(const std::optional<compute::RoutineSource> source,
+             compute::FindRoutineSource(link_.transaction().session(),
+                                        names.size() == 2 ? names[0] : "", names.back()));
+  if (!source.has_value()) return found_[key];
+  const auto& [schema, body, is_in_current_schema] = *source;
   const std::string name = SwapCase(schema) + "." + SwapCase(names.back());
   if (routines_.size() == kCachedCountMax) routines_.clear();
   std::shared_ptr<Unit>& unit = routines_[name + '\0' + body];
@@ -182,7 +174,7 @@ Result<std::optional<Routine>> Runner::FindRoutine(const ast::NameList& names) {
       unit->name = name;
     }
   }
-  return found_[key] = Routine{unit, rows[0][2].As<uint8_t>() != 0 ? schema : ""};
+  return found_[key] = Routine{unit, is_in_current_schema ? "" : schema};
 }
 
 Result<std::shared_ptr<ReadStatement>> Runner::ReadDynamic(const std::string& text) {

@@ -115,6 +115,8 @@ Status Transaction::Control(const ast::Statement& statement, std::string_view te
   } else {
     // SET TRANSACTION must be the first statement, and queries do not count.
     if (!is_open() && !IsIdle()) HELIOS_TRY(Finish(/*commits=*/true));
+    // The session would end a transaction at once that has only a SET.
+    if (IsIdle()) HELIOS_TRY(Run(std::make_unique<ast::TransactionStatement>(), "BEGIN"));
     HELIOS_TRY(Run(ast::Clone(statement), text));
   }
   is_pinned_ = true;

@@ -314,9 +314,12 @@ class PlPgSqlWriter {
         restored += fmt::format("{} := \"(kept {})\".f1; ", target, i);
       }
     }
-    return fmt::format("DECLARE {}BEGIN FETCH {} INTO {}; {}IF NOT found THEN {}END IF; END;",
-                       saved, NameOf(step.variables[0]), WritePlaces(step.targets),
-                       NoteRow(step.variables[0], "found"), restored);
+    // FOUND may be a variable of the program.
+    return fmt::format(
+        "DECLARE \"(count)\" bigint; {}BEGIN FETCH {} INTO {}; GET DIAGNOSTICS \"(count)\" = "
+        "ROW_COUNT; {}IF \"(count)\" = 0 THEN {}END IF; END;",
+        saved, NameOf(step.variables[0]), WritePlaces(step.targets),
+        NoteRow(step.variables[0], "\"(count)\" > 0"), restored);
   }
 
   std::string WriteRaise(const Step& step) const {
