@@ -61,7 +61,8 @@ def test_each_type_goes_in_and_comes_back(link: Link) -> None:
 def test_numbers_keep_their_digits(link: Link) -> None:
     cursor = link.cursor()
     for text in ("0", "-1", "100", "0.01", "-0.001", "99.99", "1E+125", "-1E-129", "9" * 38, "-1." + "23" * 18):
-        assert cursor.execute("SELECT :1 FROM dual", [Decimal(text)], fetch_decimals=True).fetchone() == (Decimal(text),)
+        cursor.execute("SELECT :1 FROM dual", [Decimal(text)], fetch_decimals=True)
+        assert cursor.fetchone() == (Decimal(text),)
 
 
 def test_a_statement_is_described_again_when_its_binds_change_their_type(link: Link) -> None:
