@@ -85,8 +85,9 @@ def sql_server(server: HeliosServer, statement: str) -> tuple[list[object], list
 
 
 def oracle(server: HeliosServer, statement: str) -> tuple[list[object], list[tuple[object, ...]]]:
-    """A trusted user gives its name as the password. A column of the type text is a CLOB."""
-    connection = oracledb.connect(f"helios/helios@{HOST}:{server.oracle_port}/helios")
+    """Its driver needs the password even where users are trusted. A column of the type text is a CLOB."""
+    password = (server.data_dir / "initial_password").read_text().strip()
+    connection = oracledb.connect(f"{HOST}:{server.oracle_port}/helios", user="helios", password=password)
     connection.outputtypehandler = lambda cursor, column: (
         cursor.var(oracledb.DB_TYPE_LONG, arraysize=cursor.arraysize) if column.type is oracledb.CLOB else None
     )

@@ -23,7 +23,8 @@ class SharedPort(OracleSite):
 
 @pytest.fixture(scope="module")
 def node(oracle_site: OracleSite) -> dict[str, str]:
-    return SharedPort(oracle_site.server).run_parts("node", HERE / "node" / "oracledb.mjs")
+    trust = f"NODE_EXTRA_CA_CERTS={oracle_site.certificate()}"
+    return SharedPort(oracle_site.server).run_parts("env", trust, "node", HERE / "node" / "oracledb.mjs")
 
 
 @pytest.mark.parametrize("part", [*PARTS, "pool"])

@@ -25,7 +25,7 @@ WireFormat DecodeFormat(Reader& reader, ClientForm form) {
   WireFormat format{.type = static_cast<WireType>(reader.Byte())};
   const uint8_t flags = reader.Byte();
   format.has_no_value = (flags & kHasNoValue) != 0;
-  reader.Skip(form.is_newer ? "pp" : "pn");  // Precision and scale.
+  reader.Skip(form.has_raw_scale ? "pp" : "pn");  // Precision and scale.
   format.bytes_max = reader.NumberUpTo(UINT32_MAX);
   const uint64_t element_count = reader.Number();
   format.wants_lob_size = (reader.Number() & kWantsLobSize) != 0;

@@ -30,6 +30,7 @@ enum class Function : uint8_t {
   kCloseCursors = 105,
   kAuthenticate = 115,
   kSessionKey = 118,
+  kDescribeObject = 119,
   kCancelCursors = 120,
   kSetTags = 135,
   kPing = 147,

@@ -109,7 +109,7 @@ void AppendColumn(const WireColumn& column, size_t index, ClientForm form, std::
   AppendByte(static_cast<uint8_t>(column.format.type), out);
   AppendByte(0, out);
   AppendByte(static_cast<uint8_t>(column.precision), out);
-  if (form.is_newer) {
+  if (form.has_raw_scale) {
     AppendByte(static_cast<uint8_t>(column.scale), out);
   } else {
     AppendSigned(column.scale, out);

@@ -18,6 +18,8 @@ bool IsStatementCall(Function function) {
 
 Status UnknownFunction(Function function) {
   if (function == Function::kAuthenticate) return Unsupported("changing a password by the driver");
+  if (function == Function::kDescribeObject)
+    return Unsupported("describing an object, as for generated keys of JDBC,");
   return Unsupported(fmt::format("the function {} of the protocol", static_cast<int>(function)));
 }
 
@@ -134,7 +136,8 @@ Status OracleConnection::TakePiggyback(Function function, Reader& reader) {
 Status OracleConnection::ApplySettings() {
   for (const auto& [name, value] : std::exchange(new_settings_, {})) {
     HELIOS_TRY(ValidateUtf8(value));
-    // An empty text would be NULL, which gives a setting its default.
+    // An empty text is NULL, which resets a setting. That fails for one that was never set.
+    if (value == session()->GetSetting(name)) continue;
     HELIOS_TRY(RunQuietly(*conversation_, "SELECT set_config(:1, :2, FALSE) FROM dual",
                           {{.value = Value::Text(name)}, {.value = Value::Text(value)}}));
   }

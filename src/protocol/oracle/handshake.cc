@@ -118,13 +118,13 @@ void AnswerProtocol(Reader& reader, std::string* out) {
 
 ClientForm AnswerDataTypes(Reader& reader, std::string* out) {
   constexpr uint8_t kCountsTexts = 2, kSendsZoneVersion = 2;
-  constexpr uint16_t kFirstType = 1, kNewerColumnType = 646;
+  constexpr uint16_t kFirstType = 1, kSignedByte = 27, kRawForm = 10;
   const uint16_t swapped = reader.BigEndian16();
   if (static_cast<uint16_t>(swapped << 8 | swapped >> 8) != kUtf8Charset) {
     reader.Fail(Unsupported("a character set other than AL32UTF8"));
   }
   reader.Raw(2);
-  ClientForm form{.counts_texts = (reader.Byte() & kCountsTexts) != 0, .is_newer = false};
+  ClientForm form{.counts_texts = (reader.Byte() & kCountsTexts) != 0, .has_raw_scale = false};
   const std::string compiled = reader.Bytes();
   const std::string running = reader.Bytes();
   if (CapabilityAt(compiled, kFieldVersion) < kOurFieldVersion ||
@@ -141,13 +141,13 @@ ClientForm AnswerDataTypes(Reader& reader, std::string* out) {
   // Some clients first repeat the national character set.
   if (type != kFirstType) type = reader.BigEndian16();
   for (; type != 0; type = reader.BigEndian16()) {
-    form.is_newer |= type == kNewerColumnType;
     AppendBigEndian(type, 2, out);
     // Pairs of a type and its representation, in the order of the client's liking.
     bool is_first = true;
     while (const uint16_t sent_as = reader.BigEndian16()) {
       const uint16_t representation = reader.BigEndian16();
       if (std::exchange(is_first, false)) {
+        if (type == kSignedByte) form.has_raw_scale = representation == kRawForm;
         AppendBigEndian(uint32_t{sent_as} << 16 | representation, 4, out);
       }
     }

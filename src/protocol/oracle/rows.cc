@@ -18,11 +18,11 @@ void AppendRowHeader(MessageType type, size_t column_count, size_t row_count, st
   out->append(3, '\0');  // No value is left out for being that of the row before.
 }
 
-void AppendDirections(const std::vector<bool>& are_outputs, std::string* out) {
-  // No bind is only an output: a client would leave its value out of later executions.
-  constexpr uint8_t kIn = 0x20, kInAndOut = 0x30;
+constexpr uint8_t kOut = 0x10, kIn = 0x20, kInAndOut = 0x30;
+
+void AppendDirections(const std::vector<bool>& are_outputs, uint8_t of_outputs, std::string* out) {
   AppendRowHeader(MessageType::kDirections, are_outputs.size(), 1, out);
-  for (const bool is_output : are_outputs) AppendByte(is_output ? kInAndOut : kIn, out);
+  for (const bool is_output : are_outputs) AppendByte(is_output ? of_outputs : kIn, out);
 }
 
 }  // namespace
@@ -39,6 +39,16 @@ void Statements::SendDescription(Cursor& cursor, std::vector<WireColumn> columns
   AppendBytes("", &out);  // A key for the client's cache of results.
   AppendColumns(columns, form_, &out);
   Adopt(cursor, std::move(columns));
+}
+
+void Statements::SendReturningDirections(const Cursor& cursor) {
+  std::vector<bool> are_returning(cursor.binds.size());
+  for (size_t i = 0; i < are_returning.size(); ++i) {
+    are_returning[i] = cursor.statement->placeholders()[i].is_returning;
+  }
+  if (std::ranges::count(are_returning, true) > 0) {
+    AppendDirections(are_returning, kOut, &host_.answer());
+  }
 }
 
 Status Statements::Define(Cursor& cursor, std::span<const WireFormat> defines) {
@@ -109,6 +119,11 @@ Status Statements::AppendValue(const WireFormat& format, const Vector& values, s
       return lobs_.AppendValue(format, std::exchange(scratch_, {}), sent, &host_.answer());
     }
   }
+  if (scratch_.size() > std::max(format.bytes_max, kInlineBytesMax) && !format.is_long() &&
+      form_.cuts_long_texts()) {
+    return sql::dialect::oracle::Numbered(1489,
+                                          "a value is too long for VARCHAR2 or RAW in this driver");
+  }
   AppendBytes(scratch_, &host_.answer());
   return Status::Ok();
 }
@@ -156,7 +171,8 @@ Status Statements::AppendOutputs(Cursor& cursor, std::span<const helios::oracle:
       if (!binds[i].is_output || cursor.is_output[i]) continue;
       cursor.is_output[i] = is_news = true;
     }
-    if (is_news) AppendDirections(cursor.is_output, &out);
+    // None is only an output: a client would leave its value out of later executions.
+    if (is_news) AppendDirections(cursor.is_output, kInAndOut, &out);
   }
   bool has_begun = false;
   for (size_t i = 0; i < binds.size(); ++i) {

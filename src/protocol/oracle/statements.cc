@@ -68,7 +68,7 @@ std::vector<bool> Statements::FindSent(const StatementCall& call,
     is_sent[i] =
         !call.binds[i].has_no_value && (!placeholders[i].is_returning || call.sends_returning);
   }
-  if (call.function == Function::kExecuteAgain && !form_.is_newer) {
+  if (call.function == Function::kExecuteAgain && !form_.obeys_directions()) {
     // The driver leaves out what its application has declared as OUT, and does not say which.
     const std::vector<bool>& is_only_output = cursors_.at(call.cursor_id).is_only_output;
     for (size_t i = 0; i < std::min(is_only_output.size(), is_sent.size()); ++i) {
@@ -139,8 +139,9 @@ Status Statements::Run(Request request, Ending* ending) {
     }
   }
   // Not every driver closes a cursor of which it has only heard with an error.
-  // Newer ones would execute it again without saying whether they still want counts of rows.
-  const bool is_forgotten = !status.ok() || (form_.is_newer && cursor.counts_rows);
+  // Some would execute it again without saying whether they still want counts of rows.
+  const bool is_forgotten =
+      !status.ok() || (form_.parses_again_without_cursor() && cursor.counts_rows);
   if (is_new && is_forgotten) Close(std::exchange(ending->cursor_id, 0));
   return status;
 }
@@ -233,6 +234,7 @@ Status Statements::ExecuteRows(const Request& request, Cursor& cursor, Ending* e
   const StatementKind kind = cursor.statement->kind();
   const bool is_change = kind != StatementKind::kBlock && kind != StatementKind::kOther;
   cursor.counts_rows = call.counts_rows.value_or(cursor.counts_rows);
+  if (is_change && call.sends_returning) SendReturningDirections(cursor);
   std::vector<uint64_t> counts;
   Status status;
   for (uint32_t row = 0; row < call.execution_count; ++row) {
@@ -259,6 +261,8 @@ Status Statements::ExecuteRows(const Request& request, Cursor& cursor, Ending* e
     AppendExecutionFacts(is_kept ? ending->cursor_id : 0, cursor.counts_rows ? &counts : nullptr,
                          &host_.answer());
   }
+  // Drivers ask anew for each call that collects errors.
+  if (call.collects_errors) cursor.counts_rows = false;
   return status;
 }
 

@@ -84,6 +84,7 @@ class Statements {
 
   // --- rows.cc
   void SendDescription(Cursor& cursor, std::vector<WireColumn> columns);
+  void SendReturningDirections(const Cursor& cursor);
   static void Adopt(Cursor& cursor, std::vector<WireColumn> columns);
   static Status Define(Cursor& cursor, std::span<const WireFormat> defines);
   Status Fetch(Cursor& cursor, uint32_t row_count, Ending* ending);

@@ -39,9 +39,13 @@ inline constexpr uint16_t kUtf8Charset = 873, kUtf16Charset = 2000;
 struct ClientForm {
   // The user's name and SQL have a length of their own before them.
   bool counts_texts = true;
-  // It knows the description of columns that release 12.2 has added. There a scale is one byte, and
-  // not a number. Such drivers also obey the directions of binds when they execute again.
-  bool is_newer = true;
+  // A signed byte, as the scale of a column, is one byte. Otherwise it is a number.
+  bool has_raw_scale = true;
+
+  // What else is known of the two families of drivers that this tells apart.
+  bool obeys_directions() const { return has_raw_scale; }
+  bool parses_again_without_cursor() const { return has_raw_scale; }
+  bool cuts_long_texts() const { return !has_raw_scale; }
 };
 
 // 08P01.

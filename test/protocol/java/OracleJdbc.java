@@ -94,6 +94,8 @@ public final class OracleJdbc {
       for (ResultSet rows = query.executeQuery(); rows.next(); ) Parts.check(rows.getInt(1), ++last);
       Parts.check(last, count);
     }
+    String tooLong = "SELECT RPAD('x', 30000) || RPAD('y', 30000) FROM dual";
+    Parts.check(Parts.failure(SQLException.class, () -> first(link, tooLong)).getErrorCode(), 1489);
     for (int i = 0; i < 1100; i++) first(link, "SELECT 1 FROM dual").getStatement().close();
   }
 

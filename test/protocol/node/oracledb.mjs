@@ -1,7 +1,6 @@
 // node-oracledb, in its thin mode, works with the tables of the fixture oracle_site.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import oracledb from "oracledb";
 import { address, runParts } from "./mysql/parts.mjs";
@@ -35,11 +34,7 @@ async function roundTrip(link, rows) {
 
 await runParts({
   types: connected(roundTrip),
-  tls: connected(roundTrip, {
-    connectString: `tcps://${login.connectString}`,
-    walletContent: readFileSync(process.env.DB_CERTIFICATE, "utf8"),
-    sslServerDNMatch: false,
-  }),
+  tls: connected(roundTrip, { connectString: `tcps://${login.connectString}`, sslServerDNMatch: false }),
 
   fetch: connected(async (link, rows) => {
     for (const count of [10000, 0, 100, 2]) {
