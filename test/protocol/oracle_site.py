@@ -1,6 +1,7 @@
 """A server that speaks Oracle's protocol, with the tables that the tests of all drivers use."""
 
 import contextlib
+import secrets
 import ssl
 from collections.abc import Iterator
 from typing import Any
@@ -52,3 +53,14 @@ def new_oracle_site(*options: str) -> Iterator[OracleSite]:
         yield site
     finally:
         server.close()
+
+
+@contextlib.contextmanager
+def new_schema_user(site: OracleSite) -> Iterator[str]:
+    """A user without special rights, who owns a schema of the same name."""
+    name = f"u{secrets.token_hex(4)}"
+    site.admin(f"CREATE ROLE {name} LOGIN PASSWORD '{PASSWORD}'; CREATE SCHEMA {name} AUTHORIZATION {name}")
+    try:
+        yield name
+    finally:
+        site.admin(f"DROP SCHEMA {name} CASCADE")

@@ -109,6 +109,10 @@ Result<Datum> Frame::FindTransactionId(const Step& call) {
 }
 
 Status Frame::Assign(const Step& step) {
+  // JDBC's getTypeInfo asks how long a VARCHAR2 may be.
+  if (step.routine == ast::NameList{"private_jdbc", "get_max_string_size"}) {
+    return Store(step.targets[0], {.value = Value::Int4(32'767)});
+  }
   if (step.routine == ast::NameList{"dbms_transaction", "local_transaction_id"}) {
     HELIOS_TRY(Datum id, FindTransactionId(step));
     return Store(step.targets[0], std::move(id));

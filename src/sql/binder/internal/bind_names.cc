@@ -410,8 +410,11 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
   parameter.number = static_cast<int>(variable.slot) + 1;
   parameter.location = location;
   HELIOS_TRY(ExprPtr value, BindParameter(context_, parameter));
-  // Formulas tell dates with a time from timestamps by their digits.
-  if (variable.type.oid == type_oid::kTimestamp && FormulaRulesOf(context_.rules()) != nullptr) {
+  // Formulas tell dates with a time from timestamps by their digits, and pad texts to their length.
+  const bool needs_typmod =
+      !variable.field.has_value() &&
+      (variable.type.oid == type_oid::kTimestamp || variable.type.oid == type_oid::kBpchar);
+  if (needs_typmod && FormulaRulesOf(context_.rules()) != nullptr) {
     value->type.typmod = variable.type.typmod;
   }
   if (!variable.fields.empty()) columns_.records().SetParameter(variable.slot, variable.fields);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "base/ascii.h"
+#include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/core/scripts.h"
 #include "sql/dialect/warehouse/catalog_queries.h"
@@ -29,6 +30,21 @@ std::string_view FindDictionaryQuery(std::string_view name) {
   return view == std::end(kDictionary) ? std::string_view() : view->query;
 }
 
+// An expression of the catalog as Oracle's door reads it. Each pattern passes over texts in quotes.
+std::string WithoutCasts(std::string_view expression) {
+  constexpr std::string_view kPatterns[] = {
+      R"('(-?[0-9.]+)'::(?:integer|bigint|numeric)|('[^']*'))",
+      R"(pg_oracle\._(sysdate|systimestamp)\(\)|('[^']*'))",
+      R"(pg_oracle\.([a-z])|('[^']*'))",
+      R"(('[^']*')|("[^"]*")|::(?:character varying|double precision|\w+)(?:\([0-9,]+\))?(?: with(?:out)? time zone)?)",
+  };
+  std::string text(expression);
+  for (const std::string_view pattern : kPatterns) {
+    text = fmt::format(R"(regexp_replace({}, {}, '\1\2', 'g'))", text, QuoteLiteral(pattern));
+  }
+  return text + "::varchar(4000)";
+}
+
 std::string ExpandDictionaryQuery(std::string_view query, bool is_of_user) {
   std::string text;
   for (size_t open = 0; (open = query.find('{')) != std::string_view::npos;) {
@@ -42,10 +58,7 @@ std::string ExpandDictionaryQuery(std::string_view query, bool is_of_user) {
     } else if (part.starts_with("all ")) {
       text += is_of_user ? "" : operand;
     } else if (part.starts_with("plain ")) {
-      text += fmt::format(
-          R"(regexp_replace({}, '(''[^'']*'')|pg_oracle\.|::(character varying|double precision|)"
-          R"(timestamp with(out)? time zone|\w+)(\([0-9,]+\))?', '\1', 'g')::varchar(4000))",
-          operand);
+      text += WithoutCasts(operand);
     } else if (part == "scope") {
       text += is_of_user ? "nspname = current_schema()" : "true";
     } else {

@@ -5,8 +5,12 @@
 #include <utility>
 
 #include "catalog/collation.h"
+#include "catalog/routine.h"
+#include "expr/routine_call.h"
 #include "sql/dialect/oracle/formulas.h"
 #include "sql/dialect/oracle/oracle.h"
+#include "sql/dialect/oracle/plsql/stored.h"
+#include "sql/planner.h"
 #include "sql/resolve/expr_rules.h"
 
 namespace helios::sql::dialect::oracle {
@@ -86,6 +90,16 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
                           type.oid == t::kNumeric;
     if (is_exact) return {t::kNumeric};
     return type.oid == t::kVarchar || type.oid == t::kText ? SqlType{t::kVarchar} : type;
+  }
+
+  Result<ExprPtr> FinishCall(TypeRules&, const PlannerContext& context,
+                             ExprPtr call) const override {
+    if (call->type.oid != t::kTimestamp) return call;
+    const auto* const own = dynamic_cast<const expr::RoutineCallExpr*>(call.get());
+    const catalog::Routine* const routine =
+        own == nullptr ? nullptr : context.snapshot->FindRoutine(own->function->oid);
+    if (routine != nullptr && routine->body.contains(plsql::kDateResult)) call->type = kDateType;
+    return call;
   }
 
   bool AssignsArguments() const override { return true; }

@@ -220,6 +220,10 @@ SqlId Reader::AddSql(SqlKind kind, ast::StatementPtr statement, std::string_view
     const ast::NameList& binds = parser_.parameter_names();
     if (parameter != nullptr && std::cmp_less_equal(parameter->number, binds.size())) {
       parameter->number = add({{FindBind(binds[parameter->number - 1])}}) + 1;
+    } else if (const auto* const call = ast::TryAs<ast::FunctionCall>(&part)) {
+      if (call->name == ast::NameList{"updating"} || call->name == ast::NameList{"sqlerrm"}) {
+        parser_.Refuse(AsciiUpper(call->name[0]) + " with an argument", part.location);
+      }
     } else if (column != nullptr && !column->star) {
       if (const auto place = Resolve(column->names)) add({*place, column->names});
     }

@@ -154,7 +154,7 @@ void Reader::ReadRoutine() {
   program_.parameters = ReadOptionalParameters();
   if (is_function) {
     parser_.Expect("return");
-    Variable result{.name = "(result)"};
+    Variable result{.name = std::string(parser_.Is("date") ? kDateResult : "(result)")};
     ReadTypeOf(&result);
     program_.result = Add(std::move(result));
   }
@@ -217,7 +217,8 @@ void Reader::ReadTrigger(Definition* definition) {
   parser_.Take("declare");
   ReadBlock(&program_.body);
   if (parser_.has_failed()) return;
-  Result<std::string> routine = WriteTrigger(program_, condition, parser_.TextSince(begin));
+  Result<std::string> routine =
+      WriteTrigger(program_, condition, fmt::format("{};", parser_.TextSince(begin)));
   if (!routine.ok()) return parser_.Fail(std::move(routine).status());
   definition->routine = std::move(*routine);
   const std::string_view timing = is_before ? "BEFORE" : is_instead ? "INSTEAD OF" : "AFTER";
@@ -242,7 +243,7 @@ void Reader::ReadDefinition(Definition* definition) {
   ReadRoutine();
   if (parser_.has_failed()) return;
   definition->name = program_.name;
-  definition->routine = WriteRoutine(program_, parser_.TextSince(begin));
+  definition->routine = WriteRoutine(program_, fmt::format("{};", parser_.TextSince(begin)));
 }
 
 Status Reader::ErrorOfPlSql() const {

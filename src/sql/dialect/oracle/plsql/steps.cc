@@ -239,6 +239,12 @@ void Reader::ReadRaise(Step* step) {
 
 void Reader::ReadSqlStep(Step* step) {
   step->kind = Step::Kind::kSql;
+  // The parser of SQL would take BULK for an alias.
+  for (Parser ahead = parser_; !ahead.AtEnd() && !ahead.Is(Word::kSemicolon); ahead.Advance()) {
+    if (ahead.Is("bulk") && EqualsIgnoringCase(ahead.Ahead().text, "collect")) {
+      parser_.Refuse("BULK COLLECT", ahead.location());
+    }
+  }
   step->value = ReadSql();
   step->targets = TakeInto(step->location);
   if (program_.sqls[step->value].kind == SqlKind::kQuery && step->targets.empty()) {

@@ -12,6 +12,10 @@ namespace helios::sql::dialect::plsql {
 // The body of such a routine begins so, and goes on with its definition as comments.
 inline constexpr std::string_view kRoutineMark = "--PL/SQL\n";
 
+// The catalog keeps no digits of a result's type, which tell a DATE from a TIMESTAMP. So a function
+// that returns a DATE has this name for its result.
+inline constexpr std::string_view kDateResult = "(date result)";
+
 // Reads PostgreSQL's text, and has Oracle's rules. Lifetime: for ever.
 const Dialect& StoredDialect();
 

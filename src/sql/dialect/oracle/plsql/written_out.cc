@@ -29,6 +29,12 @@ struct Effects {
   size_t writes = 0;
 };
 
+// PL/pgSQL has reserved words that SQL has not.
+std::string QuoteVariable(std::string_view name) {
+  const std::string quoted = QuoteIdentifier(name);
+  return quoted.starts_with('"') ? quoted : '"' + quoted + '"';
+}
+
 bool IsOfPackage(const Step& call, std::string_view package) {
   return call.routine.size() > 1 && call.routine[call.routine.size() - 2] == package;
 }
@@ -87,7 +93,7 @@ class PlPgSqlWriter {
 
  private:
   std::string NameOf(VariableId id, std::string_view attribute = {}) const {
-    return QuoteIdentifier(program_.variables[id].name + std::string(attribute));
+    return QuoteVariable(program_.variables[id].name + std::string(attribute));
   }
   std::string WritePlaces(const std::vector<Place>& places) const {
     std::string list;
@@ -232,7 +238,7 @@ class PlPgSqlWriter {
   }
 
   std::string WriteBlock(const Step& block, bool has_label) {
-    std::string text = has_label ? fmt::format("<<{}>> ", QuoteIdentifier(block.label)) : "";
+    std::string text = has_label ? fmt::format("<<{}>> ", QuoteVariable(block.label)) : "";
     text += "DECLARE ";
     for (const VariableId id : block.variables) text += Declare(id);
     text += "BEGIN " + WriteSteps(block.steps);
@@ -261,7 +267,7 @@ class PlPgSqlWriter {
 
   std::string WriteLoop(const Step& step) {
     labels_[step.loop] =
-        QuoteIdentifier(step.label.empty() ? fmt::format("(loop {})", step.loop) : step.label);
+        QuoteVariable(step.label.empty() ? fmt::format("(loop {})", step.loop) : step.label);
     const auto loop = [&](const std::string& head, const std::string& first = "") {
       return fmt::format("<<{}>> {} LOOP {}{}END LOOP;", labels_[step.loop], head, first,
                          WriteSteps(step.steps));
@@ -454,28 +460,36 @@ Status ErrorOfException(int32_t number) {
 std::string WriteRoutine(const Program& program, std::string_view source) {
   const bool is_function = program.result != kNone;
   PlPgSqlWriter writer(program, is_function ? "" : "RETURN;");
-  std::string list, first;
+  std::string list, variables, first;
+  std::string modes(program.parameters.size(), 'i');  // For ALL_ARGUMENTS.
   // Only the last parameters can have defaults there.
   bool may_have_default = true;
   for (size_t i = program.parameters.size(); i-- > 0;) {
     const Variable& parameter = program.variables[program.parameters[i]];
-    const std::string name = QuoteIdentifier(parameter.name);
+    const std::string name = QuoteVariable(parameter.name);
     const bool is_output = parameter.mode != Mode::kIn;
+    if (is_output) modes[i] = parameter.mode == Mode::kOut ? 'o' : 'b';
     writer.WriteType(parameter);
     if (is_function && is_output) writer.Refuse("an OUT parameter");
     if (parameter.mode == Mode::kOut) first += name + " := NULL; ";
+    // The head keeps no digits, without which a TIMESTAMP would count as a DATE.
+    const std::string& type = parameter.type_text;
+    const bool is_timestamp = type.contains("timestamp") && !type.contains("(0)");
+    if (is_timestamp && is_output) writer.Refuse("an OUT parameter that is a TIMESTAMP");
+    if (!is_output && (is_timestamp || type.ends_with("%TYPE"))) {
+      variables += fmt::format("{0} {1} := {0}; ", name, type);
+    }
     may_have_default &= parameter.initial != kNone;
     list = fmt::format("{}{} {}{}{}{}", is_output && !is_function ? "INOUT " : "", name,
                        TypeInHead(parameter),
                        may_have_default ? " DEFAULT " + writer.WriteValue(parameter.initial) : "",
                        list.empty() ? "" : ", ", list);
   }
-  std::string result;
   if (is_function) {
     const Variable& variable = program.variables[program.result];
-    result = fmt::format("{} {};", QuoteIdentifier(variable.name), writer.WriteType(variable));
+    variables += fmt::format("{} {};", QuoteIdentifier(variable.name), writer.WriteType(variable));
   }
-  std::string code = writer.WriteBody(result, first);
+  std::string code = writer.WriteBody(variables, first);
   if (!writer.refused().empty()) {
     code =
         fmt::format("BEGIN RAISE feature_not_supported USING MESSAGE = {}; END",
@@ -485,7 +499,7 @@ std::string WriteRoutine(const Program& program, std::string_view source) {
   }
   return fmt::format("({}){}{}", list,
                      is_function ? " RETURNS " + TypeInHead(program.variables[program.result]) : "",
-                     LanguageAndBody(source, code));
+                     LanguageAndBody(source, fmt::format("{}\n/* modes: {} */", code, modes)));
 }
 
 Result<std::string> WriteTrigger(const Program& program, SqlId condition, std::string_view source) {
