@@ -27,7 +27,7 @@ class Author(Base):
     name: orm.Mapped[str] = orm.mapped_column(sa.String(30), comment="in full")
     state: orm.Mapped[str] = orm.mapped_column(sa.String(9), server_default="new")
     since: orm.Mapped[dt.datetime] = orm.mapped_column(server_default=sa.text("SYSDATE"))
-    rank: orm.Mapped[int] = orm.mapped_column(sa.CheckConstraint("rank * 2 < 9"), server_default=sa.text("-1"))
+    rank: orm.Mapped[int] = orm.mapped_column(sa.CheckConstraint("(rank + 1) * ABS(rank) < 9"), server_default=sa.text("-1"))
     books: orm.Mapped[list["Book"]] = orm.relationship(cascade="all, delete-orphan", order_by="Book.id")
 
 
@@ -106,6 +106,7 @@ def test_reflection_finds_what_was_created(engine: sa.Engine) -> None:
         ("one_name", ["name"])
     ]
     assert inspector.get_check_constraints("books") == [{"name": "has_price", "sqltext": "price > 0"}]
+    assert inspector.get_check_constraints("authors")[0]["sqltext"] == "((rank + 1) * abs(rank)) < 9"
     # The reflected tables can be created again.
     metadata = sa.MetaData()
     metadata.reflect(engine)

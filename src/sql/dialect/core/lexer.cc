@@ -189,7 +189,7 @@ void Lexer::ReadNumber(Token* token) {
     skip_digits();
   }
   if (lexis_.has_number_suffixes && ReadSuffix(token)) return;
-  if (token->kind != TokenKind::kInteger || !IsNamePart(At(0))) return;
+  if (token->kind != TokenKind::kInteger || !IsNamePart(At(0)) || lexis_.has_oracle_tokens) return;
   at_ = begin;  // Names may begin with digits.
   ReadWord(token);
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "base/ascii.h"
 #include "sql/deparse/deparse.h"
@@ -30,6 +31,26 @@ std::string_view FindDictionaryQuery(std::string_view name) {
   return view == std::end(kDictionary) ? std::string_view() : view->query;
 }
 
+// Writes the formulas of arithmetic as operators again, up to four inside of each other.
+std::string WithOperators(std::string_view expression) {
+  constexpr int kDepth = 4;
+  constexpr std::pair<std::string_view, std::string_view> kOperators[] = {
+      {"add", "+"}, {"subtract", "-"}, {"multiply", "*"}, {"divide", "/"}, {"concat", "||"}};
+  std::string inside = "[^()]*";
+  for (int i = 0; i < kDepth; ++i) inside = fmt::format(R"((?:'[^']*'|[^()']|\({}\))*)", inside);
+  const std::string operand = fmt::format(R"(((?:'[^']*'|[^(),']|\({}\))*))", inside);
+  const std::string call = QuoteLiteral(
+      fmt::format(R"(pg_oracle\._(add|subtract|multiply|divide|concat)\({0}, {0}\))", operand));
+  std::string text(expression);
+  for (int i = 0; i < kDepth; ++i) {
+    text = fmt::format(R"(regexp_replace({}, {}, '(\2 <op \1> \3)', 'g'))", text, call);
+  }
+  for (const auto& [name, sign] : kOperators) {
+    text = fmt::format("replace({}, '<op {}>', '{}')", text, name, sign);
+  }
+  return text;
+}
+
 // An expression of the catalog as Oracle's door reads it. Each pattern passes over texts in quotes.
 std::string WithoutCasts(std::string_view expression) {
   constexpr std::string_view kPatterns[] = {
@@ -38,7 +59,7 @@ std::string WithoutCasts(std::string_view expression) {
       R"(pg_oracle\.([a-z])|('[^']*'))",
       R"(('[^']*')|("[^"]*")|::(?:character varying|double precision|\w+)(?:\([0-9,]+\))?(?: with(?:out)? time zone)?)",
   };
-  std::string text(expression);
+  std::string text = WithOperators(expression);
   for (const std::string_view pattern : kPatterns) {
     text = fmt::format(R"(regexp_replace({}, {}, '\1\2', 'g'))", text, QuoteLiteral(pattern));
   }
