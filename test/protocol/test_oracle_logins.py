@@ -236,6 +236,11 @@ def test_garbage_and_wrong_lengths_end_their_own_connection(oracle_site: OracleS
     with Wire(oracle_site.port) as wire:
         wire.greet()
         assert b"ORA-03137" in wire.call(execute(b"DELETE FROM items"))
+    with Wire(oracle_site.port) as wire:
+        wire.greet()
+        for _ in range(63):
+            wire.put(DATA, b"\0\0\1")
+        assert b"ORA-03137" in wire.call(b"\1")
     for message in (b"\x63", PING + b"\0", b"\3\5\1\x09" + bytes(10), b"\x11\x69\1\1\4\xff\xff\xff\xff"):
         with Wire(oracle_site.port) as wire:
             wire.log_in()

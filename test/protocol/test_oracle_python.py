@@ -71,6 +71,12 @@ def test_a_statement_is_described_again_when_its_binds_change_their_type(link: L
     assert link.cursor().execute("SELECT :a + :b + :a FROM dual", a=1, b=10).fetchall() == [(12,)]
 
 
+def test_the_first_row_tells_the_kind_of_a_computed_interval(link: Link) -> None:
+    query = "SELECT NUMTOYMINTERVAL(n, 'MONTH'), NUMTODSINTERVAL(n, 'DAY') FROM numbers WHERE n <= :1 ORDER BY n"
+    for count in (1, 0, 11):
+        assert ask(link, query, count) == [((0, n), dt.timedelta(n)) for n in range(1, count + 1)]
+
+
 def test_arrays_with_counts_and_errors(link: Link) -> None:
     cursor = link.cursor()
     cursor.executemany(INSERT, [(n, f"item {n}") for n in range(2000)])
@@ -249,6 +255,10 @@ def test_out_binds_and_ref_cursors(link: Link) -> None:
             source.setvalue(0, given)
             cursor.execute("BEGIN :1 := :2; END;", [target, source])
             assert target.getvalue() == given
+    doubled = cursor.var(int, arraysize=3)
+    cursor.setinputsizes(None, doubled)
+    cursor.executemany("BEGIN IF :1 <> 2 THEN :2 := :1 * 2; END IF; END;", [(1,), (2,), (3,)])
+    assert doubled.values == [2, None, 6]
     story = cursor.var(oracledb.DB_TYPE_CLOB)
     cursor.execute("BEGIN :1 := :2; END;", [story, "é" * 40_000])
     assert story.getvalue().read() == "é" * 40_000

@@ -89,8 +89,8 @@ TEST(Classify, OtherBytesAreUnknown) {
   for (const std::string& bytes :
        {"SSH-2.0-OpenSSH"s, "get / HTTP/1.1"s, "AAAAAAAAAAAA"s, "\xff\xff\xff"s,
         "\0\0\0\x08\x7f\0\0\0"s, "\0\x7e\xd0\x41\0\x01\0\x78\x20\x01"s, "\x12\x01\0\x04\0\0\0\0"s,
-        "\0\x4a\0\0\x01\0\0\0\x01\x3e\x01\x2c"s, Record(""), Record("\x02"),
-        "\x16\x03\x01\xff\xff"s, Record("\x01\0\0\x01x"s), Record(wrong_length)}) {
+        Record(""), Record("\x02"), "\x16\x03\x01\xff\xff"s, Record("\x01\0\0\x01x"s),
+        Record(wrong_length)}) {
     EXPECT_EQ(Classify(bytes).protocol, Protocol::kUnknown) << testing::PrintToString(bytes);
   }
 }

@@ -14,7 +14,7 @@
 namespace helios::protocol::oracle {
 namespace {
 
-constexpr size_t kLoginMessageBytesMax = size_t{16} << 10;
+constexpr size_t kLoginMessageBytesMax = size_t{16} << 10, kLoginPacketCountMax = 64;
 constexpr size_t kLobBytesMax = size_t{256} << 20;
 constexpr int32_t kNoSuchService = 12514, kNoSuchSid = 12505;
 
@@ -115,7 +115,9 @@ void OracleConnection::AnswerLoginMessage() {
   }
   if (status.ok()) status = reader.Finish();
   if (!status.ok()) answer_.clear();
-  if (reader.is_short() && message_.size() < kLoginMessageBytesMax) return;
+  const bool has_room =
+      ++login_packet_count_ < kLoginPacketCountMax && message_.size() < kLoginMessageBytesMax;
+  if (reader.is_short() && has_room) return;
   message_.clear();
   if (!status.ok()) Refuse(status);
   SendAnswer();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/oracle/first_row.h"
 #include "sql/dialect/oracle/errors.h"
 #include "types/text.h"
 
@@ -130,6 +131,7 @@ Status Statements::Run(Request request, Ending* ending) {
   if (!call.binds.empty()) cursor.binds = call.binds;
   const bool was_in_transaction = conversation_.is_in_transaction();
   Status status = RunSteps(request, cursor, ending);
+  const bool has_run = status.ok();
   if (call.commits && conversation_.is_in_transaction()) {
     if (status.ok() && ending->row_errors.empty()) {
       status = conversation_.Commit();
@@ -140,8 +142,7 @@ Status Statements::Run(Request request, Ending* ending) {
   }
   // Not every driver closes a cursor of which it has only heard with an error.
   // Some would execute it again without saying whether they still want counts of rows.
-  const bool is_forgotten =
-      !status.ok() || (form_.parses_again_without_cursor() && cursor.counts_rows);
+  const bool is_forgotten = !has_run || (form_.parses_again_without_cursor() && cursor.counts_rows);
   if (is_new && is_forgotten) Close(std::exchange(ending->cursor_id, 0));
   return status;
 }
@@ -198,10 +199,10 @@ Status Statements::ExecuteQuery(const Request& request, Cursor& cursor, bool* is
   cursor.fetched_count = 0;
   HELIOS_TRY(auto binds, BindsOf(cursor, request.values, 0));
   HELIOS_TRY(helios::oracle::Outcome outcome, conversation_.Execute(*cursor.statement, binds));
-  cursor.rows = std::move(outcome.cursor);
-  if (cursor.rows == nullptr) return NoSuchCursor();
+  if (outcome.cursor == nullptr) return NoSuchCursor();
   // The types change with those of the binds, and with the tables.
-  std::vector<WireColumn> columns = DescribeColumns(cursor.rows->columns());
+  HELIOS_TRY(std::vector<WireColumn> columns, DescribeByFirstRow(&outcome.cursor));
+  cursor.rows = std::move(outcome.cursor);
   *is_described = request.call.describes || columns != cursor.columns;
   if (*is_described) SendDescription(cursor, std::move(columns));
   return Status::Ok();

@@ -146,9 +146,13 @@ public final class OracleJdbc {
   static void outputs(Connection link) throws Exception {
     OraclePreparedStatement insert = (OraclePreparedStatement) bound(link, INSERT + " RETURNING name INTO ?", 1, "ä");
     insert.registerReturnParameter(3, Types.VARCHAR);
-    insert.executeUpdate();
-    ResultSet returned = insert.getReturnResultSet();
-    Parts.check(new Object[] {returned.next(), returned.getString(1)}, new Object[] {true, "ä"});
+    for (String given : new String[] {"ä", "b", "longer"}) {
+      insert.setInt(1, given.charAt(0));
+      insert.setString(2, given);
+      insert.executeUpdate();
+      ResultSet returned = insert.getReturnResultSet();
+      Parts.check(new Object[] {returned.next(), returned.getString(1)}, new Object[] {true, given});
+    }
     CallableStatement block = link.prepareCall("BEGIN ? := ?; END;");
     block.registerOutParameter(1, Types.VARCHAR);
     for (String given : new String[] {"ä", null, "b"}) {
@@ -156,7 +160,7 @@ public final class OracleJdbc {
       block.execute();
       Parts.check(block.getString(1), given);
     }
-    CallableStatement open = link.prepareCall("BEGIN OPEN ? FOR SELECT id, name FROM items; END;");
+    CallableStatement open = link.prepareCall("BEGIN OPEN ? FOR SELECT id, name FROM items WHERE id = 228; END;");
     open.registerOutParameter(1, Types.REF_CURSOR);
     open.execute();
     ResultSet rows = open.getObject(1, ResultSet.class);
@@ -171,6 +175,12 @@ public final class OracleJdbc {
     bound(link, INSERT, 4, "a").executeUpdate();
     Parts.check(Parts.failure(SQLException.class, bound(link, INSERT, 4, "a")::execute).getErrorCode(), 1);
     Parts.check(Parts.failure(SQLException.class, bound(link, "SELEKT ?", 1)::execute).getErrorCode(), 900);
+    PreparedStatement again = bound(link, INSERT, 4, "a");
+    for (int key : new int[] {5, 6}) {
+      Parts.check(Parts.failure(SQLException.class, again::execute).getErrorCode(), 1);
+      again.setInt(1, key);
+      Parts.check(again.executeUpdate(), 1);
+    }
     link.rollback();
     Parts.check(first(link, "SELECT SUM(id) FROM items").getInt(1), 3);
   }

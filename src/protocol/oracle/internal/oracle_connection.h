@@ -101,6 +101,7 @@ class OracleConnection final : public SessionConnection,
   sys::KeepaliveOptions keepalive_;  // As the socket has it.
 
   Stage stage_ = Stage::kNew;
+  size_t login_packet_count_ = 0;
   Connect connect_;
   bool names_sid_ = false;  // In the place of a service.
   ClientForm form_;

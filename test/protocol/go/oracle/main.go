@@ -112,8 +112,12 @@ func lobs(db *sql.DB) {
 
 func outputs(db *sql.DB) {
 	var name string
-	must(db.Exec(insert+" RETURNING name INTO :3", 1, "ä", ora.Out{Dest: &name, Size: 20}))
-	check(name, "ä")
+	returning := must(db.Prepare(insert + " RETURNING name INTO :3"))
+	defer returning.Close()
+	for id, given := range []string{"ä", "b", "longer"} {
+		must(returning.Exec(id+1, given, ora.Out{Dest: &name, Size: 20}))
+		check(name, given)
+	}
 	block := must(db.Prepare("BEGIN :1 := :2; END;"))
 	defer block.Close()
 	for _, given := range []int{1, 2} {
@@ -122,7 +126,7 @@ func outputs(db *sql.DB) {
 		check(found, given)
 	}
 	var cursor ora.RefCursor
-	must(db.Exec("BEGIN OPEN :1 FOR SELECT id, name FROM items; END;", sql.Out{Dest: &cursor}))
+	must(db.Exec("BEGIN OPEN :1 FOR SELECT id, name FROM items WHERE id = 1; END;", sql.Out{Dest: &cursor}))
 	rows, id := must(cursor.Query()), 0
 	check([]any{rows.Next_(), rows.Scan(&id, &name)}, []any{true, nil})
 	check([]any{id, rows.Next_()}, []any{1, false})
@@ -135,6 +139,12 @@ func transactions(db *sql.DB) {
 		check(errorNumber(work.Exec(insert, id, "a")), 1)
 		check(errorNumber(work.Exec("SELEKT :1", 1)), 900)
 		check(end(work), nil)
+	}
+	again := must(db.Prepare(insert))
+	defer again.Close()
+	for _, id := range []int{1, 2} {
+		check(errorNumber(again.Exec(id, "a")), 1)
+		must(again.Exec(id+1, "a"))
 	}
 	var first int
 	check(db.QueryRow("SELECT MIN(id) FROM items").Scan(&first), nil)
