@@ -86,7 +86,7 @@ def test_the_alert_rules_are_valid_and_fire() -> None:
 
 def test_the_alert_rules_name_metrics_that_exist(start_server: StartServer, tmp_path: Path) -> None:
     options = ("--audit-file", str(tmp_path / "audit"), "--archive", str(tmp_path / "archive"), "--mysql-port", "0")
-    server = start_server(*options, "--tds-port", "0", "--db2-port", "0")
+    server = start_server(*options, "--tds-port", "0", "--oracle-port", "0", "--db2-port", "0")
     there = {name.split("{")[0] for name in samples(scrape(server.http_port))}
     named = set(re.findall(r"\b(?:heliosdb|process)_\w+", RULES.read_text()))
     assert {name for name in named - there if "_group_" not in name and "_cluster_" not in name} == set()
