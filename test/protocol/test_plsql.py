@@ -6,6 +6,7 @@ The answers are model-written, from Oracle's documentation: no such server has c
 """
 
 import concurrent.futures
+import contextlib
 import datetime as dt
 import re
 from collections.abc import Iterator
@@ -141,6 +142,21 @@ def test_drivers_call_routines_with_ref_cursors(connection: oracledb.Connection)
     connection.commit()
     assert found.fetchall() == [("b",), ("c",)]
     assert [n for (n,) in numbers] == list(range(1, 501))
+
+
+def test_all_cursors_together_keep_a_bounded_amount_over_a_commit(connection: oracledb.Connection) -> None:
+    def rows_after_commit(cursor_count: int) -> int:
+        with contextlib.ExitStack() as stack:
+            cursors = [stack.enter_context(connection.cursor()) for _ in range(cursor_count)]
+            for cursor in cursors:
+                cursor.execute("SELECT RPAD(LEVEL, 4000, 'x') FROM DUAL CONNECT BY LEVEL <= 10000")
+            ask(connection, "DELETE FROM items")
+            connection.commit()
+            return sum(1 for cursor in cursors for _ in cursor)
+
+    with pytest.raises(oracledb.DatabaseError, match="cursors of a session may keep at most"):
+        rows_after_commit(2)
+    assert rows_after_commit(1) == 10000
 
 
 def test_an_error_names_its_routines_and_lines(connection: oracledb.Connection, user: str) -> None:

@@ -50,6 +50,7 @@ Result<Arguments> Frame::Match(const Step& call, const ast::NameList& names) {
 Result<Arguments> Frame::Pass(const Step& call, Frame& callee,
                               std::span<const plsql::VariableId> parameters) {
   ast::NameList names;
+  names.reserve(parameters.size());
   for (const plsql::VariableId id : parameters) names.push_back(callee.program_.variables[id].name);
   HELIOS_TRY(Arguments arguments, Match(call, names));
   for (size_t i = 0; i < parameters.size(); ++i) {
@@ -109,9 +110,9 @@ Result<Datum> Frame::FindTransactionId(const Step& call) {
 }
 
 Status Frame::Assign(const Step& step) {
-  // JDBC's getTypeInfo asks how long a VARCHAR2 may be.
+  // JDBC's getTypeInfo asks whether a VARCHAR2 may have 32,767 bytes.
   if (step.routine == ast::NameList{"private_jdbc", "get_max_string_size"}) {
-    return Store(step.targets[0], {.value = Value::Int4(32'767)});
+    return Store(step.targets[0], {.value = Value::Text("EXTENDED")});
   }
   if (step.routine == ast::NameList{"dbms_transaction", "local_transaction_id"}) {
     HELIOS_TRY(Datum id, FindTransactionId(step));

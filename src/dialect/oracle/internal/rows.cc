@@ -11,6 +11,8 @@ namespace helios::oracle {
 namespace {
 
 constexpr size_t kRowsAhead = 64;
+// The first rows of a cursor may be larger than those that it holds over a commit.
+constexpr size_t kAheadBytesMax = size_t{1} << 30;
 
 }  // namespace
 
@@ -42,6 +44,7 @@ Rows::Rows(Transaction& transaction, compute::PortalPtr portal)
 }
 
 Rows::~Rows() {
+  while (!kept_.empty()) TakeKept();
   if (portal_ == nullptr) return;
   LetGo();
   if (!is_of_client_) return;
@@ -78,11 +81,11 @@ void Rows::Read(size_t row_count_max, const Take& take) {
 void Rows::ReadAhead(size_t row_count_max) {
   Read(row_count_max, [this](const Chunk& rows) -> Status {
     for (size_t i = 0; i < rows.row_count(); ++i) {
-      kept_bytes_ += compute::BytesOfRow(kept_.emplace_back(compute::RowAt(rows, i)));
-      // A few rows may be as large as they like: the client has to get them somehow.
-      if (kept_bytes_ <= compute::kKeptRowBytesMax || kept_.size() <= kRowsAhead) continue;
+      transaction_.kept_bytes() += compute::BytesOfRow(kept_.emplace_back(compute::RowAt(rows, i)));
+      const size_t limit = kept_.size() <= kRowsAhead ? kAheadBytesMax : compute::kKeptRowBytesMax;
+      if (transaction_.kept_bytes() <= limit) continue;
       return Error(ErrorCode::kProgramLimitExceeded)
-          .Message("a cursor may keep at most {} bytes of rows", compute::kKeptRowBytesMax)
+          .Message("the cursors of a session may keep at most {} bytes of rows", limit)
           .Hint("Fetch its rows before the transaction ends.");
     }
     return Status::Ok();
@@ -96,7 +99,7 @@ void Rows::Hold() {
 Row Rows::TakeKept() {
   Row row = std::move(kept_.front());
   kept_.pop_front();
-  kept_bytes_ -= compute::BytesOfRow(row);
+  transaction_.kept_bytes() -= compute::BytesOfRow(row);
   return row;
 }
 
@@ -119,7 +122,7 @@ Result<bool> Rows::Fetch(size_t row_count_max, const Take& take) {
     const Chunk chunk = TakeChunk(row_count_max);
     row_count_max -= chunk.row_count();
     if (Status taken = take(chunk); !taken.ok()) {
-      kept_.clear();
+      while (!kept_.empty()) TakeKept();
       LetGo();
       error_ = std::move(taken);
       break;

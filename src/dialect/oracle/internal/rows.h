@@ -51,7 +51,6 @@ class Rows final : public Cursor {
   compute::PortalPtr portal_;  // Null: it has given all, or has failed.
   std::vector<Column> columns_;
   std::deque<Row> kept_;
-  size_t kept_bytes_ = 0;
   Status error_;  // Comes behind the kept rows.
   int64_t row_count_ = 0;
   bool is_of_client_ = false;

@@ -55,6 +55,8 @@ class Transaction {
   // Cursors that still read from the session.
   void Watch(Rows* rows) { reading_.insert(rows); }
   void Forget(Rows* rows) { reading_.erase(rows); }
+  // What the rows take that all cursors keep in memory.
+  size_t& kept_bytes() { return kept_bytes_; }
 
  private:
   struct Savepoint {
@@ -80,6 +82,7 @@ class Transaction {
   Output output_;
   bool is_pinned_ = false;
   std::set<Rows*> reading_;
+  size_t kept_bytes_ = 0;
   std::vector<Savepoint> savepoints_;  // As the session has them.
   uint64_t savepoint_count_ = 0;
   std::vector<Change> changes_;  // Of the session, in its open transaction.

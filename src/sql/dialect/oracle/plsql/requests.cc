@@ -276,6 +276,7 @@ Result<Request> Reader::ReadWhole() {
   if (request.kind == Request::Kind::kBlock) {
     // The parser has numbered them as they came, also those that no tree has kept.
     std::vector<VariableId> binds;
+    binds.reserve(parser_.parameter_names().size());
     for (const std::string& name : parser_.parameter_names()) binds.push_back(FindBind(name));
     program_.binds = std::move(binds);
   }
