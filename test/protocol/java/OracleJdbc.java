@@ -201,6 +201,46 @@ public final class OracleJdbc {
     Parts.check(Parts.failure(SQLException.class, () -> source("localhost:%s/helios").getConnection("a", "b")).getErrorCode(), 1017);
   }
 
+  /** The named columns of all rows, in one text. */
+  static String listed(ResultSet rows, String... columns) throws SQLException {
+    StringBuilder text = new StringBuilder();
+    while (rows.next()) {
+      for (String column : columns) text.append(rows.getString(column)).append(' ');
+    }
+    return text.toString().trim();
+  }
+
+  static void dictionary(Connection link) throws Exception {
+    Statement plain = link.createStatement();
+    plain.execute("CREATE TABLE parts (item NUMBER(9) CONSTRAINT of_item REFERENCES items, label VARCHAR2(7))");
+    try {
+      plain.execute("CREATE INDEX by_label ON parts (label)");
+      plain.execute("GRANT SELECT ON parts TO PUBLIC");
+      plain.execute("CREATE OR REPLACE PROCEDURE twice (a NUMBER, b OUT VARCHAR2) IS BEGIN b := a * 2; END;");
+      DatabaseMetaData meta = link.getMetaData();
+      Parts.check(listed(meta.getSchemas(null, "PUB%"), "TABLE_SCHEM"), "PUBLIC");
+      Parts.check(listed(meta.getTables(null, "PUBLIC", "PAR%", null), "TABLE_NAME", "TABLE_TYPE"), "PARTS TABLE");
+      Parts.check(listed(meta.getColumns(null, "PUBLIC", "PARTS", "%"), "COLUMN_NAME", "TYPE_NAME", "COLUMN_SIZE"),
+          "ITEM NUMBER 9 LABEL VARCHAR2 7");
+      Parts.check(listed(meta.getPrimaryKeys(null, "PUBLIC", "ITEMS"), "COLUMN_NAME"), "ID");
+      Parts.check(listed(meta.getImportedKeys(null, "PUBLIC", "PARTS"), "FK_NAME", "PKTABLE_NAME"), "OF_ITEM ITEMS");
+      Parts.check(listed(meta.getExportedKeys(null, "PUBLIC", "ITEMS"), "FKCOLUMN_NAME"), "ITEM");
+      Parts.check(listed(meta.getIndexInfo(null, "PUBLIC", "PARTS", false, true), "INDEX_NAME"), "null BY_LABEL");
+      Parts.check(listed(meta.getTablePrivileges(null, "PUBLIC", "PARTS"), "GRANTEE", "PRIVILEGE"), "PUBLIC SELECT");
+      Parts.check(listed(meta.getProcedures(null, "PUBLIC", "TWICE"), "PROCEDURE_NAME"), "TWICE");
+      Parts.check(listed(meta.getProcedureColumns(null, "PUBLIC", "TWICE", "%"), "COLUMN_NAME", "COLUMN_TYPE"),
+          "A 1 B 4");
+      Parts.check(listed(meta.getTypeInfo(), "TYPE_NAME", "PRECISION").contains("VARCHAR2 32767"), true);
+      CallableStatement call = link.prepareCall("{call twice(?, ?)}");
+      call.setInt(1, 21);
+      call.registerOutParameter(2, Types.VARCHAR);
+      call.execute();
+      Parts.check(call.getString(2), "42");
+    } finally {
+      plain.execute("DROP TABLE parts");
+    }
+  }
+
   public static void main(String[] arguments) {
     part("types", OracleJdbc::types);
     part("tls", OracleJdbc::tls);
@@ -210,6 +250,7 @@ public final class OracleJdbc {
     part("outputs", OracleJdbc::outputs);
     part("transactions", OracleJdbc::transactions);
     part("timeout", OracleJdbc::timeout);
+    part("dictionary", OracleJdbc::dictionary);
     part("logins", OracleJdbc::logins);
   }
 }
