@@ -128,6 +128,16 @@ WHERE object_name IN ('RAISE_PRICES', 'COUNTED') ORDER BY object_name, position
 CREATE TRIGGER t BEFORE UPDATE ON products BEGIN IF UPDATING('PRICE') THEN NULL; END IF; END;
 > refused: UPDATING with an argument
 
+CREATE FUNCTION price_of (id NUMBER) RETURN NUMBER IS
+  price NUMBER;
+BEGIN
+  SELECT price INTO price_of.price FROM products WHERE id = price_of.id;
+  RETURN price;
+END;
+
+SELECT price_of(10) FROM DUAL
+> -1
+
 CREATE PROCEDURE endless IS BEGIN endless; END;
 
 BEGIN endless; END;

@@ -70,7 +70,7 @@ class PlPgSqlWriter {
 
   // `variables` and `first`: declarations and statements before the program's own.
   std::string WriteBody(std::string_view variables, std::string_view first) {
-    const std::string body = WriteBlock(program_.body, /*has_label=*/false);
+    const std::string body = WriteBlock(program_.body);
     return fmt::format(
         "#variable_conflict use_column\nDECLARE sqlcode integer := 0; sqlerrm text := 'ORA-0000: "
         "normal, successful completion'; {}{}\nBEGIN {}{}\n{} END",
@@ -237,8 +237,9 @@ class PlPgSqlWriter {
         CaseOfStates(false), CaseOfStates(true), value_errors, kUserException, choice);
   }
 
-  std::string WriteBlock(const Step& block, bool has_label) {
-    std::string text = has_label ? fmt::format("<<{}>> ", QuoteVariable(block.label)) : "";
+  std::string WriteBlock(const Step& block) {
+    std::string text =
+        block.label.empty() ? "" : fmt::format("<<{}>> ", QuoteVariable(block.label));
     text += "DECLARE ";
     for (const VariableId id : block.variables) text += Declare(id);
     text += "BEGIN " + WriteSteps(block.steps);
@@ -372,7 +373,7 @@ class PlPgSqlWriter {
     using enum Step::Kind;
     switch (step.kind) {
       case kBlock:
-        return WriteBlock(step, !step.label.empty());
+        return WriteBlock(step);
       case kAssign:
         return WriteAssignment(step);
       case kIf:
