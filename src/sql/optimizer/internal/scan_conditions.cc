@@ -86,17 +86,21 @@ ExprPtr ValueFor(const expr::Expr& value, SqlType type, PhysicalType physical) {
   return cast;
 }
 
-// The bigint that the expression makes a numeric of; null: it is something else.
-const expr::Expr* WidenedBigint(const expr::Expr& expr) {
-  const bool is_one = expr.kind == ExprKind::kCast && expr.type == SqlType{t::kNumeric} &&
-                      expr.children[0]->type.oid == t::kInt8;
+// The integer that the expression makes a numeric of, to compare it with the value; null: it is
+// something else. Shorter ones than bigint count beside a parameter: Oracle's are all numerics.
+const expr::Expr* WidenedInteger(const expr::Expr& expr, const expr::Expr& value) {
+  if (expr.kind != ExprKind::kCast || expr.type != SqlType{t::kNumeric}) return nullptr;
+  const Oid type = expr.children[0]->type.oid;
+  const bool is_one =
+      type == t::kInt8 || (IsIntegerType(type) && value.kind == ExprKind::kParameter);
   return is_one ? expr.children[0].get() : nullptr;
 }
 
-// The only bigint that may be equal to the numeric.
-ExprPtr NearestBigint(const expr::Expr& value) {
+// The only integer of the type that may be equal to the numeric.
+ExprPtr NearestInteger(const expr::Expr& value, Oid type) {
+  const int64_t largest = type == t::kInt8 ? INT64_MAX : type == t::kInt4 ? INT32_MAX : INT16_MAX;
   ExprPtr bounded = value.Clone();
-  for (const int64_t bound : {INT64_MIN, INT64_MAX}) {
+  for (const int64_t bound : {-largest - 1, largest}) {
     auto choice = std::make_unique<expr::MinMaxExpr>(SqlType{t::kNumeric}, /*greatest=*/bound < 0);
     choice->children.push_back(std::move(bounded));
     choice->children.push_back(std::make_unique<expr::ConstantExpr>(
@@ -104,8 +108,8 @@ ExprPtr NearestBigint(const expr::Expr& value) {
     bounded = std::move(choice);
   }
   auto cast =
-      std::make_unique<expr::CastExpr>(SqlType{t::kInt8}, expr::CastExpr::Method::kFunction, false);
-  cast->function = expr::FindCast(t::kNumeric, t::kInt8)->function;
+      std::make_unique<expr::CastExpr>(SqlType{type}, expr::CastExpr::Method::kFunction, false);
+  cast->function = expr::FindCast(t::kNumeric, type)->function;
   cast->children.push_back(std::move(bounded));
   return cast;
 }
@@ -169,11 +173,11 @@ void ConditionFinder::AddComparison(const expr::Expr& conjunct) {
       // char(n) compares without trailing blanks only as char(n).
       if (layout.type.oid == t::kBpchar && part.type.oid != t::kBpchar) continue;
       condition.value = ValueFor(value, layout.type, layout.physical);
-    } else if (const expr::Expr* const whole = WidenedBigint(part);
+    } else if (const expr::Expr* const whole = WidenedInteger(part, value);
                whole != nullptr && op == "=" && ColumnOf(*whole).has_value()) {
       // MySQL's BIGINT UNSIGNED is a numeric, but a bigint where it counts rows.
       condition.column = *ColumnOf(*whole);
-      condition.value = NearestBigint(value);
+      condition.value = NearestInteger(value, whole->type.oid);
       condition.exact = false;
     } else {
       condition.part = &part;
