@@ -116,7 +116,9 @@ Status SelectBinder::BindHaving() {
 }
 
 Status SelectBinder::BindClauses() {
-  const bool sees_items = FormulaRulesOf(types_.rules()) != nullptr;
+  // Where HAVING does not see the items, WHERE does not either: the name may be an outer query's.
+  const bool sees_items =
+      FormulaRulesOf(types_.rules()) != nullptr && types_.rules().HavingSeesAliases();
   const Temporarily items(scope_.aliases, sees_items ? &std::as_const(targets_) : scope_.aliases);
   scope_.clause = Clause::kSelect;
   HELIOS_TRY(TargetListBinder(context_, scope_).Bind(select_.targets, &targets_));
