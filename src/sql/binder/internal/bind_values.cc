@@ -3,6 +3,7 @@
 
 #include "sql/binder/internal/calls.h"
 #include "sql/binder/internal/select_binder.h"
+#include "sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
@@ -159,6 +160,13 @@ Result<std::vector<SqlType>> SelectBinder::CommonTypes(const BoundQuery& left,
                                     columns_[right.columns[i].id].type};
     const std::vector<int> locations{-1, TargetLocation(*select_.right, i)};
     HELIOS_TRY(const Oid common, types_.CommonType(pair, locations, operation));
+    // To some dialects the digits of a timestamp tell its type, which a NULL must not change.
+    const size_t typed = pair[0].oid == t::kUnknown ? 1 : 0;
+    if (common == t::kTimestamp && pair[1 - typed].oid == t::kUnknown &&
+        ExprRulesOf(types_.rules()) != nullptr) {
+      types.push_back(pair[typed]);
+      continue;
+    }
     const bool same = pair[0] == pair[1] && pair[0].oid == common;
     types.push_back({common, same ? pair[0].typmod : -1});
   }

@@ -80,7 +80,7 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
     const int location = value->location;
     const Rules& rules = context_.assignment_rules();
     HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
-    if (column.declared_type.ends_with(dialect::oracle::kOnNullMark)) {
+    if (column.not_null && column.declared_type.ends_with(dialect::oracle::kOnNullMark)) {
       auto given_or_default = std::make_unique<expr::CoalesceExpr>(column.type);
       given_or_default->children.push_back(std::move(*slot));
       HELIOS_TRY(ExprPtr fallback, targets_.DefaultOf(target_, columns_[i]));

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -111,7 +113,36 @@ void ReadLockingClause(Parser& parser, ast::SelectStatement* select) {
   }
 }
 
+// An alias may be a part of what ORDER BY sorts by, and comes before a column of its name.
+void ExpandAliasesInOrder(Parser& parser, ast::SelectStatement* select) {
+  for (ast::SortItem& item : select->order_by) {
+    const bool is_item = std::ranges::any_of(select->targets, [&item](const ast::TargetItem& one) {
+      return ast::Equal(*one.expr, *item.expr);
+    });
+    if (is_item || item.expr->kind == ast::ExprKind::kColumnRef) continue;
+    std::set<const ast::Expr*> closed;
+    warehouse::ForEachAggregate(*item.expr,
+                                [&closed](ast::FunctionCall& call) { closed.insert(&call); });
+    std::map<const ast::Expr*, const ast::Expr*> aliases;
+    ast::WalkExprs(*item.expr, [&](ast::Expr& part) {
+      const auto* const column = ast::TryAs<ast::ColumnRef>(&part);
+      if (column != nullptr && column->names.size() == 1) {
+        const auto named =
+            std::ranges::find(select->targets, column->names[0], &ast::TargetItem::name);
+        if (named != select->targets.end()) aliases[&part] = named->expr.get();
+      }
+      const bool is_closed = closed.contains(&part) || part.kind == ast::ExprKind::kSubquery;
+      return is_closed ? ast::WalkStep::kSkip : ast::WalkStep::kDescend;
+    });
+    ast::ReplaceExprs(item.expr, [&](ast::Expr& part) -> ast::ExprPtr {
+      const auto alias = aliases.extract(&part);
+      return alias.empty() ? nullptr : warehouse::CopyOf(parser, *alias.mapped());
+    });
+  }
+}
+
 void ReadRowLimitAndLock(Parser& parser, ast::SelectStatement* select) {
+  ExpandAliasesInOrder(parser, select);
   const auto take_rows = [&] { return parser.Take(Word::kRow) || parser.Take(Word::kRows); };
   if (parser.Take(Word::kOffset)) {
     select->offset = ReadCountOfRows(parser);
@@ -172,6 +203,12 @@ ast::FromPtr ReadPivots(Parser& parser, ast::FromPtr item) {
     const std::string name = NameOfItem(*item);
     item = ReadDual(parser, item->location);
     ast::As<ast::FromSubquery>(*item).alias->name = name;
+  }
+  // The parser trusts the marks that it has made.
+  if (const auto* const function = ast::TryAs<ast::FromFunction>(item.get())) {
+    const auto* const call = ast::TryAs<ast::FunctionCall>(function->functions[0].call.get());
+    if (call != nullptr && call->name[0] == kFormulaSchema)
+      parser.Refuse("a call in the schema pg_oracle");
   }
   while (parser.Is(Word::kPivot) || parser.Is(Word::kUnpivot)) {
     const auto read = parser.Is(Word::kPivot) ? warehouse::ReadPivot : warehouse::ReadUnpivot;

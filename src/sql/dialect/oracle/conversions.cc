@@ -51,12 +51,20 @@ ExprPtr SessionFormatOf(const TypeRules& types, SqlType type) {
 
 Result<ExprPtr> ToText(TypeRules& types, ExprPtr value) {
   constexpr int32_t kTypmodOffset = 4;
+  value = WithoutVarchar(std::move(value));
   const SqlType type = IsDate(*value) ? kDateType : types.BaseType(value->type);
   const Kind kind = KindOf(types, *value);
   if (kind == Kind::kInterval) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("an interval as a text is not supported")
         .Hint("Take its parts with EXTRACT.");
+  }
+  if (value->type == SqlType{t::kBpchar}) {
+    // Its length is not known, and PostgreSQL's cast would drop its blanks.
+    auto same = std::make_unique<expr::CastExpr>(SqlType{t::kText}, expr::CastExpr::Method::kBinary,
+                                                 /*is_explicit_in=*/false);
+    same->children.push_back(std::move(value));
+    return ExprPtr(std::move(same));
   }
   const Oid plain = kind == Kind::kFloat                    ? Oid{t::kFloat8}
                     : HasDate(kind) && kind != Kind::kZoned ? Oid{t::kTimestamp}
@@ -105,6 +113,13 @@ bool IsText(const TypeRules& types, const expr::Expr& value) {
 bool IsDate(const expr::Expr& value) {
   return value.type.oid == t::kDate || value.type == kDateType ||
          (value.type == SqlType{t::kTimestamp} && value.kind == expr::ExprKind::kParameter);
+}
+
+ExprPtr WithoutVarchar(ExprPtr value) {
+  const bool is_relabeled = value->kind == expr::ExprKind::kCast &&
+                            value->type == SqlType{t::kVarchar} &&
+                            value->children[0]->type.oid == t::kText;
+  return std::move(is_relabeled ? value->children[0] : value);
 }
 
 Result<ExprPtr> ReadMoment(TypeRules& types, ExprPtr text, ExprPtr format, Oid target) {

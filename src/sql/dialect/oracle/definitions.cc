@@ -46,10 +46,12 @@ ast::StatementPtr DefinitionOf(Parser& parser, const std::string& script,
 }
 
 // The query follows Oracle's rules, so it stays a tree.
-ast::StatementPtr ReadTableOfQuery(Parser& parser, ast::RelationName table, bool if_not_exists) {
+ast::StatementPtr ReadTableOfQuery(Parser& parser, ast::RelationName table, ast::NameList columns,
+                                   bool if_not_exists) {
   auto create = Make<ast::CreateTableAsStatement>(table.location);
   create->relation = std::move(table);
   create->if_not_exists = if_not_exists;
+  create->columns = std::move(columns);
   create->query = ReadQuery(parser);
   Series series(parser);
   series.AddMain(std::move(create));
@@ -60,16 +62,23 @@ ast::StatementPtr ReadNewTable(Parser& parser) {
   const bool if_not_exists = TakeIfNotExists(parser);
   ast::RelationName table = parser.ReadRelation();
   std::vector<std::string> elements;
+  ast::NameList names;  // Of the columns of a query.
   ColumnNotes notes;
   if (parser.Is(Word::kLeftParen)) {
-    ReadListInParentheses(parser, [&] { elements.push_back(ReadTableElement(parser, &notes)); });
+    ReadListInParentheses(parser, [&] {
+      if (parser.IsAhead(Word::kComma) || parser.IsAhead(Word::kRightParen)) {
+        names.push_back(parser.ReadName());
+      } else {
+        elements.push_back(ReadTableElement(parser, &notes));
+      }
+    });
   }
   SkipStorageOptions(parser);
   if (elements.empty() && parser.Take(Word::kAs)) {
-    return ReadTableOfQuery(parser, std::move(table), if_not_exists);
+    return ReadTableOfQuery(parser, std::move(table), std::move(names), if_not_exists);
   }
   if (!warehouse::AtStatementEnd(parser)) return RefuseWord(parser, "this CREATE TABLE with");
-  if (elements.empty()) parser.Fail();
+  if (elements.empty() || !names.empty()) parser.Fail();
   return DefinitionOf(parser,
                       fmt::format("CREATE TABLE {}{} ({})", if_not_exists ? "IF NOT EXISTS " : "",
                                   QuoteRelation(table), WithCommas(elements)),
@@ -85,10 +94,11 @@ ast::StatementPtr ReadNewIndex(Parser& parser, bool is_unique) {
   script += " ON " + ReadQuotedObject(parser);
   std::vector<std::string> keys;
   ReadListInParentheses(parser, [&] {
-    const ast::ExprPtr key = ReadExpr(parser);
+    ast::ExprPtr key = ReadExpr(parser);
     const auto* const column = ast::TryAs<ast::ColumnRef>(key.get());
-    keys.push_back(column != nullptr ? QuoteIdentifier(column->names.back())
-                                     : TextOfExpr(parser, *key));
+    keys.push_back(column != nullptr
+                       ? QuoteIdentifier(column->names.back())
+                       : TextOfExpr(parser, *MakeFormula("_key", -1, std::move(key))));
     if (!parser.Take(Word::kAsc) && parser.Take(Word::kDesc)) keys.back() += " DESC";
   });
   SkipStorageOptions(parser);

@@ -38,7 +38,7 @@ ast::ExprPtr MakePseudocolumn(const ast::NameList& names, int location) {
   if (last == "rowid") {
     ast::NameList place = names;
     place.back() = "ctid";
-    return MakeFormula("rawtohex", location, MakeColumn(std::move(place), location));
+    return MakeFormula("_rowid", location, MakeColumn(std::move(place), location));
   }
   if (names == ast::NameList{"dbms_random", "value"}) {
     return MakeFormula("dbms_random_value", location);

@@ -199,6 +199,7 @@ Result<ExprPtr> MakeOwnCall(FormulaBinder& binder, std::string_view name, Operan
     return ReadMoment(types, std::move(arguments[0]), std::move(arguments[1]),
                       name == "_read_zoned" ? t::kTimestamptz : t::kTimestamp);
   }
+  if (name == "_key") return WithoutVarchar(std::move(arguments[0]));
   if (name == "decode") return MakeDecode(binder, std::move(arguments));
   if (name.starts_with('_')) return MakeSumOrProduct(binder, name, std::move(arguments));
   return MakeChoice(binder, name, std::move(arguments));

@@ -26,6 +26,8 @@ inline Kind KindOf(const binder::TypeRules& types, const expr::Expr& value) {
 bool IsText(const binder::TypeRules& types, const expr::Expr& value);
 // A DATE, or a parameter that may be one: its type has no modifier to tell.
 bool IsDate(const expr::Expr& value);
+// The text that a formula has given as a varchar. An index over the formula has it so.
+expr::ExprPtr WithoutVarchar(expr::ExprPtr value);
 // As Oracle converts unasked. Of the modifier only that of a DATE counts.
 Result<expr::ExprPtr> Convert(binder::TypeRules& types, expr::ExprPtr value, SqlType target);
 // A number stays what it is.

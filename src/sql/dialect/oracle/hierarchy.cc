@@ -175,16 +175,11 @@ class HierarchyWriter {
   }
 
   void AddLoopCheck() {
-    auto keys = Make<ast::Row>(-1);
-    keys->explicit_row = true;
+    auto keys = Make<ast::Row>(-1), root_keys = Make<ast::Row>(-1);
+    keys->explicit_row = root_keys->explicit_row = true;
     for (const Column& column : columns_) {
       if (std::ranges::count(keys_, column.name) == 0) continue;
       keys->fields.push_back(CopyOf(parser_, *column.of_child));
-    }
-    auto root_keys = Make<ast::Row>(-1);
-    root_keys->explicit_row = true;
-    for (const Column& column : columns_) {
-      if (std::ranges::count(keys_, column.name) == 0) continue;
       root_keys->fields.push_back(CopyOf(parser_, *column.of_root));
     }
     const ast::ExprPtr key = MakeCast(std::move(keys), "text", -1);

@@ -36,6 +36,15 @@ Status YieldText(TypeRules& types, const expr::Expr& other, ExprPtr* value) {
   return Status::Ok();
 }
 
+// Drivers bind all texts as VARCHAR2. A CHAR that had to be converted to that would lose its index.
+Status YieldParameter(TypeRules& types, const expr::Expr& other, ExprPtr* value) {
+  if ((*value)->kind == expr::ExprKind::kParameter && other.type.oid == t::kBpchar &&
+      IsText(types, **value)) {
+    HELIOS_TRY(*value, types.Cast(std::move(*value), {t::kBpchar}, -1));
+  }
+  return Status::Ok();
+}
+
 class OracleRules final : public binder::FormulaRules, public binder::ExprRules {
  public:
   std::string_view schema() const override { return kFormulaSchema; }
@@ -44,7 +53,9 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
                        ExprPtr* right) const override {
     if (left == nullptr) {
       if (KindOf(types, **right) == Kind::kInterval) return Status::Ok();
-      HELIOS_TRY(*right, ToNumber(types, std::move(*right)));
+      HELIOS_TRY(*right, KindOf(types, **right) == Kind::kInteger
+                             ? Convert(types, std::move(*right), {t::kNumeric})
+                             : ToNumber(types, std::move(*right)));
       return Status::Ok();
     }
     constexpr std::string_view kComparisons[] = {"=", "<>", "<", "<=", ">", ">="};
@@ -54,6 +65,10 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
         IsText(types, **left) && IsText(types, **right)) {
       HELIOS_TRY(*left, types.Cast(std::move(*left), {t::kBpchar}, -1));
     }
+    *left = WithoutVarchar(std::move(*left));
+    *right = WithoutVarchar(std::move(*right));
+    HELIOS_TRY(YieldParameter(types, **right, left));
+    HELIOS_TRY(YieldParameter(types, **left, right));
     HELIOS_TRY(YieldText(types, **right, left));
     return YieldText(types, **left, right);
   }
