@@ -163,8 +163,11 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attinhcount", row.inherited_count);
   rows.Set("attcollation", collation);
   if (!row.declared_type.empty()) {
-    rows.Set("attoptions", std::vector<std::string>{
-                               fmt::format("{}={}", sql::kDeclaredTypeOption, row.declared_type)});
+    // pg_dump writes the option as it stands here, and raw(4) is no word.
+    std::string quoted = "'";
+    for (const char c : row.declared_type) quoted.append(c == '\'' ? 2 : 1, c);
+    rows.Set("attoptions",
+             std::vector<std::string>{fmt::format("{}={}'", sql::kDeclaredTypeOption, quoted)});
   }
   if (row.acl != nullptr && row.acl->has_value()) {
     rows.Set("attacl", AclItems(snapshot, **row.acl));
