@@ -86,7 +86,7 @@ struct NumberModel {
   std::string fraction;  // 9 and 0.
   Sign sign = Sign::kMinus;
   bool has_point = false;
-  bool has_currency = false;
+  size_t currency_width = 0;  // Of $, or of L, which leaves room for a longer sign.
   bool is_trimmed = false;
   bool is_hex = false;
 };
@@ -109,7 +109,7 @@ Result<NumberModel> ReadNumberModel(std::string_view format) {
                : take("MI", true) ? kTrailingMinus
                : take("PR", true) ? kBrackets
                                   : kMinus;
-  model.has_currency = take("$", false) || take("L", false);
+  model.currency_width = take("$", false) ? 1 : take("L", false) ? 10 : 0;
   model.is_hex = rest.ends_with('X');
   for (const char c : rest) {
     if (c == '0' || c == (model.is_hex ? 'X' : '9')) {
@@ -167,12 +167,12 @@ Result<std::string> WriteOracleNumber(const Numeric& given, std::string_view for
   }
   HELIOS_TRY(const NumberModel model, ReadNumberModel(format));
   const size_t width = model.whole.size() + model.fraction.size() + (model.has_point ? 1 : 0) +
-                       (model.has_currency ? 1 : 0) + (model.sign == kBrackets ? 2 : 1);
+                       model.currency_width + (model.sign == kBrackets ? 2 : 1);
   if (!given.is_finite()) return std::string(width, '#');
   const std::optional<std::string> digits = DigitsInModel(
       given.Round(static_cast<int32_t>(model.fraction.size())), model, format.ends_with('x'));
   if (!digits.has_value()) return std::string(width, '#');
-  std::string text = (model.has_currency ? "$" : "") + *digits;
+  std::string text = (model.currency_width > 0 ? "$" : "") + *digits;
   const bool is_negative = given.Sign() < 0;
   const std::string blank = model.is_trimmed ? "" : " ", sign = is_negative ? "-" : "+";
   if (model.sign == kLeading || (model.sign == kMinus && is_negative)) text = sign + text;
@@ -216,8 +216,9 @@ Result<Numeric> ReadOracleNumber(std::string_view text, std::string_view format)
   text = text.substr(begin, text.find_last_not_of(' ') + 1 - begin);
   if (model.is_hex) return text.size() > model.whole.size() ? InvalidNumber() : ReadHexNumber(text);
   const bool is_negative = TakeSignOfModel(model.sign, &text);
-  if (model.has_currency != text.starts_with('$')) return InvalidNumber();
-  text.remove_prefix(model.has_currency ? 1 : 0);
+  const bool has_currency = model.currency_width > 0;
+  if (has_currency != text.starts_with('$')) return InvalidNumber();
+  text.remove_prefix(has_currency ? 1 : 0);
   const std::string_view whole = text.substr(0, text.find('.'));
   const std::string_view fraction = text.substr(whole.size());
   if (whole.size() > model.whole.size() ||

@@ -46,7 +46,10 @@ COMMENT ON TABLE names IS 'a view'
 DROP TABLE parents
 > error 2449
 DROP TABLE parents CASCADE CONSTRAINTS PURGE
-CREATE TABLE parents (name, n) AS SELECT 'new', 7 / 2 FROM dual
+CREATE TABLE parents (name, n) AS SELECT MAX('new'), 7 / 2 FROM dual
+SELECT data_type FROM user_tab_columns WHERE table_name = 'PARENTS' ORDER BY column_id
+> VARCHAR2
+> NUMBER
 SELECT * FROM names
 > new
 RENAME parents TO elders

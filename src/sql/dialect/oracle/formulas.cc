@@ -249,7 +249,8 @@ Result<ExprPtr> MakeFormulaCall(FormulaBinder& binder, std::string_view name, Op
                ConvertToKind(types, formula.ParameterAt(i).kind, std::move(arguments[i])));
   }
   if (formula.row.text.empty()) return MakeOwnCall(binder, name, std::move(arguments));
-  if (formula.row.text == "$1" && name.starts_with('_')) return std::move(arguments[0]);
+  if (formula.row.text == "$1" && name.starts_with('_') && name != "_picked")
+    return std::move(arguments[0]);
   if (formula.tree == nullptr) return FormulasOf().Read(formula.row.text, -1).status();
   HELIOS_TRY(ExprPtr call, binder.Bind(*formula.tree, arguments));
   // To Oracle's clients the type text is a CLOB.

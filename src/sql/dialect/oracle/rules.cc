@@ -142,7 +142,6 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
     constexpr std::string_view kPicks[] = {"min",  "max",         "lag",        "lead",     "first",
                                            "last", "first_value", "last_value", "nth_value"};
     const bool picks = !arguments.empty() && std::ranges::find(kPicks, name) != std::end(kPicks);
-    if (picks && result == t::kText) return {t::kVarchar};
     return picks && result == t::kTimestamp && IsDate(*arguments[0]) ? kDateType : SqlType{result};
   }
 };
