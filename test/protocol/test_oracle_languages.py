@@ -54,6 +54,6 @@ def jdbc(oracle_site: OracleSite) -> dict[str, str]:
     return SharedPort(oracle_site.server).run_parts("java", *QUICK_START, "-cp", f"{classes}:{jars}", "OracleJdbc")
 
 
-@pytest.mark.parametrize("part", [*PARTS, "dictionary", "logins"])
+@pytest.mark.parametrize("part", [*PARTS, "dictionary", "keys", "logins"])
 def test_jdbc(jdbc: dict[str, str], part: str) -> None:
     assert jdbc[part] == "ok"

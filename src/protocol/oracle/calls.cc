@@ -99,6 +99,18 @@ StatementCall DecodeDescribe(Reader& reader, ClientForm form) {
   return call;
 }
 
+// A table has the columns of a query for all of it, which is only described.
+StatementCall DecodeDescribeObject(Reader& reader, ClientForm form) {
+  constexpr uint32_t kNameBytesMax = 1024;
+  constexpr uint8_t kView = 2;  // Before it come any kind, and a table.
+  reader.Pointer();
+  const size_t name_bytes = reader.NumberUpTo(kNameBytesMax);
+  if (reader.Byte() > kView) reader.Fail(Unsupported("describing what is no table or view"));
+  reader.Skip("npn");
+  return {.function = Function::kDescribeObject,
+          .text = "SELECT * FROM " + reader.Characters(name_bytes, form)};
+}
+
 void DecodeBindValue(Reader& reader, const WireFormat& format, std::string* out) {
   if (format.type == WireType::kCursor) {
     if (reader.Number() != 0) AppendBigEndian(reader.NumberUpTo(kCursorIdMax), 2, out);
@@ -115,6 +127,7 @@ StatementCall DecodeStatementCall(Function function, Reader& reader, ClientForm 
   constexpr uint64_t kCommitsAgain = 1;
   if (function == Function::kExecute) return DecodeExecute(reader, form);
   if (function == Function::kDescribe) return DecodeDescribe(reader, form);
+  if (function == Function::kDescribeObject) return DecodeDescribeObject(reader, form);
   StatementCall call{.function = function, .cursor_id = reader.NumberUpTo(kCursorIdMax)};
   const uint32_t count = reader.NumberUpTo(UINT32_MAX);
   (function == Function::kExecuteAgain ? call.execution_count : call.fetch_count) =

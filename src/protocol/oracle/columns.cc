@@ -128,6 +128,28 @@ void AppendColumn(const WireColumn& column, size_t index, ClientForm form, std::
   AppendNumber(0, out);
 }
 
+// The description of an object has a place for each kind of part. Each place begins with a number
+// that says whether the part is there. The places of a list and of a column come in this order.
+constexpr size_t kPlacesBeforeList = 3, kPlacesBeforeColumn = 10, kPlaceCount = 24;
+
+void AppendColumnOfTable(const WireColumn& column, std::string* out) {
+  const bool is_text = BindTypeOf(column.format.type).oid == type_oid::kText;
+  out->append(kPlacesBeforeColumn, '\0');
+  AppendNumber(1, out);
+  AppendByte(1, out);
+  AppendNumber(column.format.bytes_max, out);
+  AppendNumber(static_cast<uint8_t>(column.format.type), out);
+  AppendText(column.name, out);
+  AppendByte(static_cast<uint8_t>(column.precision), out);
+  AppendByte(static_cast<uint8_t>(column.scale), out);
+  AppendByte(column.is_nullable ? 1 : 0, out);
+  out->append(3, '\0');  // Schema, name and id of an object's type.
+  AppendNumber(is_text ? kUtf8Charset : 0, out);
+  AppendByte(is_text ? 1 : 0, out);
+  out->append(9, '\0');  // Facts that the driver skips.
+  out->append(kPlaceCount - kPlacesBeforeColumn - 1, '\0');
+}
+
 }  // namespace
 
 std::vector<WireColumn> DescribeColumns(std::span<const helios::oracle::Column> columns) {
@@ -155,6 +177,24 @@ void AppendColumnsAlone(std::span<const WireColumn> columns, ClientForm form, st
   AppendType(MessageType::kParameters, out);
   AppendNumber(columns.size(), out);
   for (size_t i = 0; i < columns.size(); ++i) AppendColumn(columns[i], i, form, out);
+}
+
+void AppendTable(std::span<const WireColumn> columns, std::string* out) {
+  constexpr uint8_t kTable = 1;
+  AppendType(MessageType::kParameters, out);
+  AppendNumber(1, out);
+  // The first place has the header, with the kind of the object.
+  AppendNumber(1, out);
+  AppendByte(1, out);
+  AppendByte(kTable, out);
+  out->append(5, '\0');  // Its names and numbers.
+  out->append(kPlacesBeforeList - 1, '\0');
+  AppendNumber(1, out);
+  out->append(2, '\1');
+  AppendNumber(columns.size(), out);
+  AppendByte(1, out);
+  for (const WireColumn& column : columns) AppendColumnOfTable(column, out);
+  out->append(kPlaceCount - kPlacesBeforeList - 1, '\0');
 }
 
 }  // namespace helios::protocol::oracle

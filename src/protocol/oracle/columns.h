@@ -30,5 +30,7 @@ std::vector<WireColumn> DescribeColumns(std::span<const helios::oracle::Column> 
 void AppendColumns(std::span<const WireColumn> columns, ClientForm form, std::string* out);
 // The whole answer to Function::kDescribe, but for its ending.
 void AppendColumnsAlone(std::span<const WireColumn> columns, ClientForm form, std::string* out);
+// The same for Function::kDescribeObject, which JDBC calls for generated keys.
+void AppendTable(std::span<const WireColumn> columns, std::string* out);
 
 }  // namespace helios::protocol::oracle

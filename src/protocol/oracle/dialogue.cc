@@ -13,13 +13,11 @@ namespace {
 bool IsStatementCall(Function function) {
   return function == Function::kExecute || function == Function::kExecuteAgain ||
          function == Function::kExecuteAgainAndFetch || function == Function::kFetch ||
-         function == Function::kDescribe;
+         function == Function::kDescribe || function == Function::kDescribeObject;
 }
 
 Status UnknownFunction(Function function) {
   if (function == Function::kAuthenticate) return Unsupported("changing a password by the driver");
-  if (function == Function::kDescribeObject)
-    return Unsupported("describing an object, as for generated keys of JDBC,");
   return Unsupported(fmt::format("the function {} of the protocol", static_cast<int>(function)));
 }
 

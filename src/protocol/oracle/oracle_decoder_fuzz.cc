@@ -72,7 +72,7 @@ void DecodeAll(const std::string& bytes) {
   const uint8_t choice = reader.Byte();
   const ClientForm form{.counts_texts = choice < 128};
   std::string out;
-  switch (choice % 9) {
+  switch (choice % 10) {
     case 0:
       return AnswerNetworkServices(reader, &out);
     case 1:
@@ -89,6 +89,8 @@ void DecodeAll(const std::string& bytes) {
       return (void)DecodeCursorIds(reader);
     case 7:
       return (void)DecodeTags(reader, form);
+    case 8:
+      return (void)DecodeStatementCall(Function::kDescribeObject, reader, form);
     default:
       const WireFormat format{.type = static_cast<WireType>(reader.Byte()),
                               .is_national = choice > 127};

@@ -91,7 +91,11 @@ Status Statements::DescribeAlone(const Request& request) {
     HELIOS_TRY(const auto described, conversation_.Describe(*statement));
     columns = DescribeColumns(described);
   }
-  AppendColumnsAlone(columns, form_, &host_.answer());
+  if (request.call.function == Function::kDescribeObject) {
+    AppendTable(columns, &host_.answer());
+  } else {
+    AppendColumnsAlone(columns, form_, &host_.answer());
+  }
   return Status::Ok();
 }
 
@@ -117,7 +121,9 @@ void Statements::DropRows(uint32_t cursor_id) {
 Status Statements::Run(Request request, Ending* ending) {
   const StatementCall& call = request.call;
   ending->cursor_id = call.cursor_id;
-  if (call.function == Function::kDescribe) return DescribeAlone(request);
+  if (call.function == Function::kDescribe || call.function == Function::kDescribeObject) {
+    return DescribeAlone(request);
+  }
   const bool is_new = !cursors_.contains(call.cursor_id);
   if (is_new) {
     ending->cursor_id = 0;
