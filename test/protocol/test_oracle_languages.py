@@ -39,7 +39,7 @@ def go(oracle_site: OracleSite) -> dict[str, str]:
     return SharedPort(oracle_site.server).run_parts(program)
 
 
-@pytest.mark.parametrize("part", [*PARTS, "locators"])
+@pytest.mark.parametrize("part", [*PARTS, "locators", "null_at_first"])
 def test_go(go: dict[str, str], part: str) -> None:
     assert go[part] == "ok"
 

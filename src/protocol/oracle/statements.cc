@@ -52,7 +52,11 @@ Result<Statements::Request> Statements::Read(Function function, Reader& reader) 
   if (call.binds.size() < placeholders.size()) return Numbered(1008, "not all variables bound");
   if (call.binds.size() > placeholders.size())
     return Numbered(1006, "bind variable does not exist");
-  const std::vector<bool> is_sent = FindSent(call, *statement);
+  std::vector<bool> is_sent = FindSent(call, *statement);
+  if (function == Function::kExecuteAgain && !form_.obeys_directions() &&
+      statement->kind() == StatementKind::kBlock && call.execution_count == 1) {
+    HELIOS_TRY(FindSentByCount(call, reader, &is_sent));
+  }
   if (statement->kind() == StatementKind::kQuery) call.execution_count = 1;
   request.values =
       BindRows::Decode(reader, call.binds, is_sent, statement->kind() == StatementKind::kBlock,
@@ -77,6 +81,31 @@ std::vector<bool> Statements::FindSent(const StatementCall& call,
     }
   }
   return is_sent;
+}
+
+Status Statements::FindSentByCount(const StatementCall& call, Reader reader,
+                                   std::vector<bool>* is_sent) const {
+  // An IN OUT bind that came as NULL looked like an OUT bind, but now it has a value.
+  const std::vector<bool>& is_only_output = cursors_.at(call.cursor_id).is_only_output;
+  std::vector<size_t> doubtful;
+  for (size_t i = 0; i < std::min(is_only_output.size(), is_sent->size()); ++i) {
+    if (is_only_output[i] && call.binds[i].type != WireType::kCursor) doubtful.push_back(i);
+  }
+  if (doubtful.empty()) return Status::Ok();
+  const auto has_more = [&reader] { return reader.ok() && !Reader(reader).Finish().ok(); };
+  BindRows::Decode(reader, call.binds, *is_sent, true, 1);
+  if (!has_more()) return reader.status();
+  if (std::ranges::count(*is_sent, true) == 0) reader.Expect(MessageType::kRow);
+  size_t further_count = 0;
+  for (; further_count <= doubtful.size() && has_more(); ++further_count) reader.Bytes();
+  HELIOS_TRY(reader.status());
+  const bool has_lobs = std::ranges::any_of(call.binds, &WireFormat::is_lob);
+  if (further_count != doubtful.size() || has_lobs) {
+    return Unsupported(
+        "executing a block again whose IN OUT bind was NULL, beside an OUT bind or a LOB,");
+  }
+  for (const size_t i : doubtful) (*is_sent)[i] = true;
+  return Status::Ok();
 }
 
 Status Statements::DescribeAlone(const Request& request) {

@@ -73,6 +73,9 @@ class Statements {
   // For each placeholder, whether values come for it.
   std::vector<bool> FindSent(const StatementCall& call,
                              const helios::oracle::Statement& statement) const;
+  // Corrects `is_sent` by the number of values that have come. `reader` stands before them.
+  Status FindSentByCount(const StatementCall& call, Reader reader,
+                         std::vector<bool>* is_sent) const;
   Result<uint32_t> OpenCursor();
   Status DescribeAlone(const Request& request);
   Status RunSteps(const Request& request, Cursor& cursor, Ending* ending);

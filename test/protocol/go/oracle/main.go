@@ -132,6 +132,33 @@ func outputs(db *sql.DB) {
 	check([]any{id, rows.Next_()}, []any{1, false})
 }
 
+// The driver sends IN OUT binds again, leaves OUT binds out, and does not say which are which.
+func nullAtFirst(db *sql.DB) {
+	add := must(db.Prepare("BEGIN :1 := NVL(:1, 100) + :2; END;"))
+	defer add.Close()
+	for _, given := range []sql.NullInt64{{}, {Int64: 5, Valid: true}, {}} {
+		wanted := map[bool]int64{false: 101, true: 6}[given.Valid]
+		must(add.Exec(sql.Out{Dest: &given, In: true}, 1))
+		check(given.Int64, wanted)
+	}
+	grow := must(db.Prepare("BEGIN :1 := :1 || 'x'; END;"))
+	defer grow.Close()
+	var text sql.NullString
+	for _, wanted := range []string{"x", "xx", "xxx"} {
+		must(grow.Exec(ora.Out{Dest: &text, Size: 20, In: true}))
+		check(text.String, wanted)
+	}
+	const both = "BEGIN :1 := 7; :2 := NVL(:2, 0) + 1; END;"
+	mixed := must(db.Prepare(both))
+	defer mixed.Close()
+	var out, sum sql.NullInt64
+	binds := []any{sql.Out{Dest: &out}, sql.Out{Dest: &sum, In: true}}
+	must(mixed.Exec(binds...))
+	check(errorNumber(mixed.Exec(binds...)), 3115)
+	must(db.Exec(both, binds...))
+	check([]int64{out.Int64, sum.Int64}, []int64{7, 2})
+}
+
 func transactions(db *sql.DB) {
 	for id, end := range []func(*sql.Tx) error{(*sql.Tx).Rollback, (*sql.Tx).Commit} {
 		work := must(db.Begin())
@@ -171,6 +198,7 @@ func main() {
 	part("lobs", nil, lobs)
 	part("locators", map[string]string{"LOB FETCH": "stream"}, lobs)
 	part("outputs", nil, outputs)
+	part("null_at_first", nil, nullAtFirst)
 	part("transactions", nil, transactions)
 	part("timeout", nil, cancel)
 }
