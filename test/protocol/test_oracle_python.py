@@ -95,6 +95,28 @@ def test_arrays_with_counts_and_errors(link: Link) -> None:
     assert ask(link, "SELECT id FROM items WHERE id < 9 ORDER BY id") == [(1,), (3,), (4,)]
 
 
+def test_counts_are_switched_for_a_cached_statement(link: Link) -> None:
+    cursor, update = link.cursor(), "UPDATE items SET name = 'x' WHERE id < :1"
+    cursor.executemany(INSERT, [(n, "a") for n in range(9)])
+    cursor.execute(update, [1])
+    for n, counts in enumerate([True, False, True, True, False, False, True]):
+        cursor.executemany(update, [(n,), (2,)], arraydmlrowcounts=counts)
+        assert cursor.rowcount == n + 2
+        if counts:
+            assert cursor.getarraydmlrowcounts() == [n, 2]
+
+
+def test_a_kept_statement_follows_its_table(link: Link) -> None:
+    insert = "INSERT INTO moving VALUES (:1)"
+    for kind, value in [("NUMBER", 1), ("VARCHAR2(9)", "a")]:
+        with fails(942):
+            ask(link, insert, value)
+        ask(link, f"CREATE TABLE moving (x {kind})")
+        ask(link, insert, value)
+        assert ask(link, "SELECT x FROM moving") == [(value,)]
+        ask(link, "DROP TABLE moving")
+
+
 @pytest.mark.parametrize(("ahead", "at_once"), [(0, 7000), (2, 100), (10000, 1), (10001, 1)])
 def test_fetch_and_execute_again(link: Link, ahead: int, at_once: int) -> None:
     cursor = link.cursor()

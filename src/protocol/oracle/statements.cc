@@ -26,6 +26,11 @@ bool ConcernsOneRow(const Status& error) {
          state.starts_with("P0");
 }
 
+bool IsChange(StatementKind kind) {
+  return kind != StatementKind::kQuery && kind != StatementKind::kBlock &&
+         kind != StatementKind::kOther;
+}
+
 }  // namespace
 
 Result<Statements::Request> Statements::Read(Function function, Reader& reader) {
@@ -37,7 +42,7 @@ Result<Statements::Request> Statements::Read(Function function, Reader& reader) 
   if (call.text.has_value()) {
     if (call.text->ends_with('\0')) call.text->pop_back();
     HELIOS_TRY(ValidateUtf8(*call.text));
-    HELIOS_TRY(request.statement, conversation_.Prepare(*call.text));
+    HELIOS_TRY(request.statement, Prepare(*call.text));
     statement = request.statement.get();
   } else {
     const auto found = cursors_.find(call.cursor_id);
@@ -128,6 +133,20 @@ Status Statements::DescribeAlone(const Request& request) {
   return Status::Ok();
 }
 
+Result<helios::oracle::StatementPtr> Statements::Prepare(const std::string& text) {
+  if (auto parked = parked_.extract(text); !parked.empty()) return std::move(parked.mapped());
+  return conversation_.Prepare(text);
+}
+
+void Statements::Park(uint32_t cursor_id, const std::string& text) {
+  constexpr size_t kParkedCountMax = 128, kParkedBytesMax = 64 << 10;
+  if (text.size() <= kParkedBytesMax) {
+    if (parked_.size() == kParkedCountMax) parked_.clear();
+    parked_[text] = std::move(cursors_.at(cursor_id).statement);
+  }
+  Close(cursor_id);
+}
+
 Result<uint32_t> Statements::OpenCursor() {
   constexpr uint32_t kIdMax = 32767;
   if (cursors_.size() >= kCursorCountMax) {
@@ -175,10 +194,15 @@ Status Statements::Run(Request request, Ending* ending) {
       (void)conversation_.Rollback().ok();
     }
   }
-  // Not every driver closes a cursor of which it has only heard with an error.
-  // Some would execute it again without saying whether they still want counts of rows.
-  const bool is_forgotten = !has_run || (form_.parses_again_without_cursor() && cursor.counts_rows);
-  if (is_new && is_forgotten) Close(std::exchange(ending->cursor_id, 0));
+  if (!is_new) return status;
+  if (form_.parses_again_without_cursor() && call.text.has_value() &&
+      (cursor.counts_rows || IsChange(cursor.statement->kind()))) {
+    // With a cursor, the driver would execute again without saying whether it wants counts of rows.
+    Park(std::exchange(ending->cursor_id, 0), *call.text);
+  } else if (!has_run) {
+    // Not every driver closes a cursor of which it has only heard with an error.
+    Close(std::exchange(ending->cursor_id, 0));
+  }
   return status;
 }
 
@@ -267,8 +291,7 @@ Result<uint64_t> Statements::ExecuteRow(const Request& request, Cursor& cursor, 
 Status Statements::ExecuteRows(const Request& request, Cursor& cursor, Ending* ending) {
   constexpr int32_t kErrorsInArray = 24381;
   const StatementCall& call = request.call;
-  const StatementKind kind = cursor.statement->kind();
-  const bool is_change = kind != StatementKind::kBlock && kind != StatementKind::kOther;
+  const bool is_change = IsChange(cursor.statement->kind());
   cursor.counts_rows = call.counts_rows.value_or(cursor.counts_rows);
   if (is_change && call.sends_returning) SendReturningDirections(cursor);
   std::vector<uint64_t> counts;

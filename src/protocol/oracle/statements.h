@@ -76,6 +76,9 @@ class Statements {
   // Corrects `is_sent` by the number of values that have come. `reader` stands before them.
   Status FindSentByCount(const StatementCall& call, Reader reader,
                          std::vector<bool>* is_sent) const;
+  Result<helios::oracle::StatementPtr> Prepare(const std::string& text);
+  // Closes the cursor, and keeps its statement for the next call with that text.
+  void Park(uint32_t cursor_id, const std::string& text);
   Result<uint32_t> OpenCursor();
   Status DescribeAlone(const Request& request);
   Status RunSteps(const Request& request, Cursor& cursor, Ending* ending);
@@ -105,6 +108,7 @@ class Statements {
   Lobs& lobs_;
   const ClientForm form_;
   std::map<uint32_t, Cursor> cursors_;
+  std::map<std::string, helios::oracle::StatementPtr> parked_;  // By their texts.
   uint32_t last_cursor_id_ = 0;
   std::string scratch_;  // One value.
 };

@@ -53,6 +53,10 @@ await runParts({
       assert.deepEqual(changed.dmlRowCounts, [1, 2]);
     }
     assert.equal((await link.execute("UPDATE items SET name = 'x' WHERE id < :1", [2])).rowsAffected, 1);
+    for (const dmlRowCounts of [false, true, false, false, true]) {
+      const changed = await link.executeMany("UPDATE items SET name = 'y' WHERE id < :1", [[2], [9]], { dmlRowCounts });
+      assert.deepEqual([changed.rowsAffected, changed.dmlRowCounts], [3, dmlRowCounts ? [1, 2] : undefined]);
+    }
   }),
 
   lobs: connected(async (link, rows) => {
