@@ -117,6 +117,13 @@ def test_a_kept_statement_follows_its_table(link: Link) -> None:
         ask(link, "DROP TABLE moving")
 
 
+def test_object_types_are_refused_by_name(link: Link) -> None:
+    for name in ("POINT", "ITEMS%ROWTYPE"):
+        with pytest.raises(oracledb.DatabaseError, match="ORA-03115: .*object type"):
+            link.gettype(name)
+    assert ask(link, "SELECT 1 FROM dual") == [(1,)]
+
+
 @pytest.mark.parametrize(("ahead", "at_once"), [(0, 7000), (2, 100), (10000, 1), (10001, 1)])
 def test_fetch_and_execute_again(link: Link, ahead: int, at_once: int) -> None:
     cursor = link.cursor()

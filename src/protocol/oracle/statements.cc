@@ -31,6 +31,12 @@ bool IsChange(StatementKind kind) {
          kind != StatementKind::kOther;
 }
 
+// The protocol has no call for it: drivers send a block.
+bool AsksForObjectType(const helios::oracle::Statement& statement, std::string_view text) {
+  return statement.kind() == StatementKind::kBlock &&
+         text.find(":ret_val := dbms_pickler.get_type_shape(") != std::string_view::npos;
+}
+
 }  // namespace
 
 Result<Statements::Request> Statements::Read(Function function, Reader& reader) {
@@ -44,6 +50,9 @@ Result<Statements::Request> Statements::Read(Function function, Reader& reader) 
     HELIOS_TRY(ValidateUtf8(*call.text));
     HELIOS_TRY(request.statement, Prepare(*call.text));
     statement = request.statement.get();
+    if (AsksForObjectType(*statement, *call.text)) {
+      return Unsupported("looking up an object type, as by gettype or getDbObjectClass,");
+    }
   } else {
     const auto found = cursors_.find(call.cursor_id);
     if (found == cursors_.end()) return NoSuchCursor();
