@@ -121,6 +121,19 @@ TEST(OracleCalls, LongValuesComeLastAndReturnedOnesNever) {
   EXPECT_EQ(rows.At(1, 0), "c");
 }
 
+TEST(OracleCalls, ATableIsDescribedByAQuery) {
+  const auto text_of = [](const std::string& digits) {
+    const std::string message = FromHex(digits);
+    Reader reader(message);
+    const StatementCall call =
+        DecodeStatementCall(Function::kDescribeObject, reader, {.counts_texts = false});
+    return reader.Finish().ok() ? call.text.value_or("") : "refused";
+  };
+  EXPECT_EQ(text_of("01 0102 00 00 00 010e 6162"), "SELECT * FROM ab");
+  EXPECT_EQ(text_of("01 0103 00 00 00 010e 6162"), "refused");
+  EXPECT_EQ(text_of("01 0102 03 00 00 010e 6162"), "refused");
+}
+
 TEST(OracleLobs, OldCopiesMakeRoomAndThoseOfTheClientDoNot) {
   Lobs lobs(1000);
   const auto copy = [&lobs] {

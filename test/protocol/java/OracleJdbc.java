@@ -245,7 +245,7 @@ public final class OracleJdbc {
   static String keysOf(Statement statement) throws SQLException {
     StringBuilder text = new StringBuilder();
     for (ResultSet rows = statement.getGeneratedKeys(); rows.next(); ) {
-      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) text.append(rows.getObject(i)).append(' ');
+      for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) text.append(rows.getString(i)).append(' ');
     }
     return text.toString().trim();
   }
@@ -261,17 +261,20 @@ public final class OracleJdbc {
         named.setString(1, "a");
         Parts.check(new Object[] {named.executeUpdate(), keysOf(named)}, new Object[] {1, id});
       }
+      named.executeUpdate();
+      ResultSet key = named.getGeneratedKeys();
+      Parts.check(new Object[] {key.next(), key.getObject(1), key.getLong(1)}, new Object[] {true, new BigDecimal(3), 3L});
       for (String label : new String[] {"b", "c"}) {
         named.setString(1, label);
         named.addBatch();
       }
-      Parts.check(new Object[] {named.executeBatch(), keysOf(named)}, new Object[] {new int[] {1, 1}, "3 4"});
+      Parts.check(new Object[] {named.executeBatch(), keysOf(named)}, new Object[] {new int[] {1, 1}, "4 5"});
       PreparedStatement indexed = link.prepareStatement(insert, new int[] {2, 1, 3});
       indexed.setString(1, "ä");
       indexed.executeUpdate();
-      Parts.check(keysOf(indexed), "ä 5 2024-02-29 00:00:00.0");
+      Parts.check(keysOf(indexed), "ä 6 2024-02-29 00:00:00");
       plain.executeUpdate("INSERT INTO public.\"NOTES\"(label) VALUES ('d')", new String[] {"id"});
-      Parts.check(keysOf(plain), "6");
+      Parts.check(keysOf(plain), "7");
       Parts.check(Parts.failure(SQLException.class,
           () -> plain.executeUpdate("INSERT INTO missing VALUES (1)", new String[] {"ID"})).getErrorCode(), 942);
       PreparedStatement any = link.prepareStatement(insert, Statement.RETURN_GENERATED_KEYS);
