@@ -93,7 +93,11 @@ void Rows::ReadAhead(size_t row_count_max) {
 }
 
 void Rows::Hold() {
-  if (portal_ != nullptr) ReadAhead(0);
+  if (portal_ == nullptr) return;
+  ReadAhead(0);
+  // A cursor that cannot be held leaves the room to the others.
+  if (!error_.Is(ErrorCode::kProgramLimitExceeded)) return;
+  while (!kept_.empty()) TakeKept();
 }
 
 Row Rows::TakeKept() {
