@@ -119,7 +119,7 @@ def test_a_kept_statement_follows_its_table(link: Link) -> None:
 
 def test_object_types_are_refused_by_name(link: Link) -> None:
     for name in ("POINT", "ITEMS%ROWTYPE"):
-        with pytest.raises(oracledb.DatabaseError, match="ORA-03115: .*object type"):
+        with pytest.raises(oracledb.DatabaseError, match=r"ORA-03115: .*object type"):
             link.gettype(name)
     assert ask(link, "SELECT 1 FROM dual") == [(1,)]
 

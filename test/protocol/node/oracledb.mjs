@@ -42,6 +42,7 @@ await runParts({
       assert.deepEqual(found.flat(), Array.from({ length: count }, (_, n) => n + 1));
     }
     assert.equal((await link.getStatementInfo("SELECT n FROM slow")).metaData[0].name, "N");
+    await assert.rejects(link.getDbObjectClass("POINT"), /ORA-03115: .*object type/);
   }),
 
   arrays: connected(async (link) => {
