@@ -27,7 +27,9 @@ class Author(Base):
     name: orm.Mapped[str] = orm.mapped_column(sa.String(30), comment="in full")
     state: orm.Mapped[str] = orm.mapped_column(sa.String(9), server_default="new")
     since: orm.Mapped[dt.datetime] = orm.mapped_column(server_default=sa.text("SYSDATE"))
-    rank: orm.Mapped[int] = orm.mapped_column(sa.CheckConstraint("(rank + 1) * ABS(rank) < 9"), server_default=sa.text("-1"))
+    rank: orm.Mapped[int] = orm.mapped_column(
+        sa.CheckConstraint("(rank + 1) * ABS(rank) < 9"), server_default=sa.text("-1")
+    )
     books: orm.Mapped[list["Book"]] = orm.relationship(cascade="all, delete-orphan", order_by="Book.id")
 
 
@@ -89,7 +91,8 @@ def test_reflection_finds_what_was_created(engine: sa.Engine) -> None:
     assert inspector.default_schema_name in inspector.get_schema_names()
     identity, name, state, since, rank = inspector.get_columns("authors")
     assert (identity["identity"]["start"], identity["identity"]["increment"], identity["nullable"]) == (5, 2, False)
-    assert (name["comment"], state["default"], since["default"], rank["default"]) == ("in full", "'new'", "sysdate", "-1")
+    assert name["comment"] == "in full"
+    assert (state["default"], since["default"], rank["default"]) == ("'new'", "sysdate", "-1")
     assert inspector.get_table_comment("authors") == {"text": "who writes"}
     assert inspector.get_pk_constraint("books")["constrained_columns"] == ["id"]
     (key,) = inspector.get_foreign_keys("books")
