@@ -120,7 +120,7 @@ class HubTest : public testing::Test {
     return channel;
   }
 
-  const std::string address_ = FreeAddress();
+  const std::string address_ = rpc::FreeAddress();
   int64_t lease_us_ = kLongLeaseUs;
   Counts counts_;
   std::unique_ptr<Host> host_;
@@ -247,7 +247,7 @@ TEST_F(HubTest, ClosingEndsAllCallsAndMembersAndLaterOnesJoinAnew) {
 
 TEST_F(HubTest, AMemberFollowsTheWayToTheLeader) {
   Start();
-  const std::string follower = FreeAddress();
+  const std::string follower = rpc::FreeAddress();
   const auto redirects = Accept(follower, [&](const rpc::Frame&, rpc::Channel& channel) {
     (void)Write(channel, FrameKind::kRedirect, address_, Soon()).ok();
   });
