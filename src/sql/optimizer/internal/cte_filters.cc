@@ -35,11 +35,12 @@ std::vector<ExprPtr> CteFilters::FiltersOf(const plan::WithCteNode& with, size_t
     for (const Filters& reader : readers) {
       const auto found = reader.find(position);
       if (found == reader.end()) break;
+      const auto column = body.ids[position];
       std::vector<ExprPtr> copies;
       for (const ExprPtr& conjunct : found->second) {
         copies.push_back(expr::Rewrite(conjunct->Clone(), [&](ExprPtr expr) -> ExprPtr {
           if (expr->kind != expr::ExprKind::kColumn) return expr;
-          return ColumnOf(context_, body.ids[position]);
+          return ColumnOf(context_, column);
         }));
       }
       ExprPtr arm = plan::JoinAnd(std::move(copies));
