@@ -216,7 +216,13 @@ def test_calls_that_repeat_their_arguments_have_a_bound(link: drda.Connection) -
 
 def test_a_statement_that_pydrda_frames_wrongly_is_an_error(db2: HeliosServer) -> None:
     other = connect(db2)
-    assert "malformed length" in error_of(other, f"VALUES '{'x' * 33000}'")
+    # The server answers and closes at once, so the driver may notice that while it still writes.
+    try:
+        error = error_of(other, f"VALUES '{'x' * 33000}'")
+    except ConnectionError:
+        error = None
+    assert error is None or "malformed length" in error
+    assert ask(connect(db2), "VALUES 1") == [(1,)]
     other.sock.close()
 
 
