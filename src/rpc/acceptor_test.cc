@@ -49,6 +49,7 @@ class AcceptorTest : public testing::Test {
 
 TEST_F(AcceptorTest, AReaderMayPauseForLongerThanAMachineMayBeSilent) {
   const auto channel = Channel::Connect(address_, nullptr, Late()).value();
+  // The pause is the input, not a wait for a result: any longer one passes too.
   std::this_thread::sleep_for(std::chrono::seconds(8));
   for (int at = 0; at < kFrameCount; ++at) {
     const auto frame = channel->Read(Late());
