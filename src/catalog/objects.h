@@ -79,6 +79,7 @@ struct Database : Object {
   ObjectKind kind() const override { return ObjectKind::kDatabase; }
   bool is_template = false;  // Whoever may make databases may copy it.
   bool allows_connections = true;
+  bool logs_changes = false;  // It has replication slots, so commits add to the change log.
   int32_t connection_limit = -1;
   std::map<std::string, std::string> settings;
   // For every schema: these stand in for what such objects begin with otherwise.

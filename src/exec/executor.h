@@ -51,6 +51,7 @@ class SystemTableSource {
       std::span<const std::pair<uint32_t, Value>> equal) = 0;
 };
 
+class ChangeListener;
 class DeferredChecks;
 class KeptRun;
 class Progress;
@@ -85,6 +86,7 @@ struct ExecutionContext {
   size_t memory_limit_bytes = 0;    // Of this execution, below the tracker's; 0: no other.
   SystemTableSource* system_tables = nullptr;
   TriggerRunner* triggers = nullptr;  // Null: writing to a table with triggers is 0A000.
+  ChangeListener* changes = nullptr;  // Null: nobody asks which rows change.
   SpillArea* spill = nullptr;         // Null: over the limit is 53200.
   WorkerPool* workers = nullptr;      // Null: one thread.
   const std::atomic<bool>* canceled = nullptr;

@@ -160,6 +160,7 @@ std::map<SpaceId, int64_t> WriteSet::RowCountDeltas() const {
 }
 
 void WriteSet::RollbackTo(CommandId first) {
+  ++rollback_count_;
   std::unique_lock lock(mutex_);
   std::unique_lock buffer_lock(buffer_->mutex_);
   std::map<SpaceId, size_t> undone_counts;

@@ -97,6 +97,7 @@ class WriteSet {
 
   // Takes back every write of commands >= `first`: ROLLBACK TO SAVEPOINT, a failed statement.
   void RollbackTo(CommandId first);
+  uint64_t rollback_count() const { return rollback_count_; }  // For the thread that writes.
   void Clear();
 
   using Visit =
@@ -166,6 +167,7 @@ class WriteSet {
   std::shared_ptr<const StagedList> staged_;
   std::atomic<bool> has_staged_{false};
   size_t bytes_ = 0;
+  uint64_t rollback_count_ = 0;
   MemoryReservation reservation_;
 };
 

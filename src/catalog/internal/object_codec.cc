@@ -300,6 +300,7 @@ template <typename Io>
 void Fields(Io& io, Database& database) {
   io.Field("is_template", database.is_template);
   io.Field("allows_connections", database.allows_connections, true);
+  io.Field("logs_changes", database.logs_changes);
   io.Field("connection_limit", database.connection_limit, -1);
   io.Field("settings", database.settings);
   io.List("default_privileges", database.default_privileges, kDefaultPrivilegesFields);

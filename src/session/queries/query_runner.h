@@ -16,6 +16,7 @@
 
 namespace helios::compute {
 
+class ChangeWriter;
 class QueryThread;
 
 // Plans the queries of a session, takes their locks and runs them.
@@ -90,6 +91,8 @@ class QueryRunner {
   // Takes a snapshot and a command number.
   Result<exec::ExecutionContext> MakeExecutionContext(std::vector<Value> parameters);
   expr::EvalContext MakeEvalContext();
+  // What adds the transaction's changes to the change log.
+  ChangeWriter& changes();
   // Before the snapshot of a statement that may call pg_current_snapshot() is taken.
   void ListOpenTransactions();
   // Where what runs now counts its memory: with the statement that calls it, or the session.
@@ -137,6 +140,7 @@ class QueryRunner {
   expr::SessionServices& functions_;
   exec::TriggerRunner& triggers_;
   exec::SystemTableSource& system_tables_;
+  std::shared_ptr<ChangeWriter> changes_;  // Null until it is asked for.
 };
 
 }  // namespace helios::compute

@@ -168,6 +168,10 @@ class TableWriter {
   }
   Status UpdateWhole(Chunk old_rows, const std::vector<std::string>& keys, Chunk new_rows,
                      const StoredColumns& stored);
+  // Whether an update must read the columns that it would hand on in stored form.
+  bool UpdatesWholeRows();
+  Status NoteDeleted(const Chunk& rows, const std::vector<std::string>& keys,
+                     const StoredColumns& stored);
   Status PutRow(const Chunk& rows, size_t row, const std::string& key);
   // All of Delete but what foreign keys want.
   Status TakeAway(const Chunk& old_rows, const std::vector<std::string>& keys,
