@@ -1,5 +1,6 @@
 #include "catalog/object_kinds.h"
 
+#include "catalog/publication.h"
 #include "catalog/statistics_object.h"
 
 namespace helios::catalog {
@@ -33,6 +34,8 @@ Oid TableOf(const Object& object) {
       return static_cast<const Sequence&>(object).owned_by_table;
     case ObjectKind::kStatistics:
       return static_cast<const StatisticsObject&>(object).table;
+    case ObjectKind::kPublishedTable:
+      return static_cast<const PublishedTable&>(object).table;
     default:
       return kInvalidOid;
   }

@@ -158,6 +158,21 @@ inline constexpr auto kObjectKinds = std::to_array<KindTraits>({
      .catalog_name = "pg_statistic_ext",
      .scope = NameScope::kSchema,
      .has_texts = true},
+    {.kind = ObjectKind::kPublication,
+     .name = "publication",
+     .catalog = 6104,
+     .catalog_name = "pg_publication"},
+    {.kind = ObjectKind::kPublishedTable,
+     .name = "publication relation",
+     .catalog = 6106,
+     .catalog_name = "pg_publication_rel",
+     .has_owner = false,
+     .has_texts = true},
+    {.kind = ObjectKind::kPublishedSchema,
+     .name = "publication namespace",
+     .catalog = 6237,
+     .catalog_name = "pg_publication_namespace",
+     .has_owner = false},
 });
 
 constexpr const KindTraits& TraitsOf(ObjectKind kind) {

@@ -13,6 +13,7 @@
 #include "catalog/access_token.h"
 #include "catalog/acl.h"
 #include "catalog/constraint.h"
+#include "catalog/object_kind.h"
 #include "catalog/shard_move.h"
 #include "types/type.h"
 
@@ -23,23 +24,6 @@ struct PartitionBound;    // partition.h
 struct PartitionKey;      // partition.h
 struct Policy;            // policy.h
 struct Trigger;           // trigger.h
-
-enum class ObjectKind : uint8_t {
-  kRole,
-  kDatabase,
-  kSchema,
-  kTable,  // Also views.
-  kIndex,
-  kSequence,
-  kType,  // Enums and domains.
-  kExtension,
-  kRoutine,       // Functions and procedures of users: catalog/routine.h.
-  kCast,          // catalog/cast.h
-  kCollation,     // catalog/collation.h
-  kEventTrigger,  // catalog/event_trigger.h
-  kOperator,      // catalog/user_operator.h
-  kStatistics,    // Extended ones: catalog/statistics_object.h
-};
 
 // What every object has. Objects are immutable once in a snapshot.
 struct Object {
@@ -121,6 +105,9 @@ enum class TableKind : char {
   kPartitioned = 'p',  // It holds no rows itself.
 };
 
+// What tells a subscriber which row has changed: PostgreSQL's letters in pg_class.relreplident.
+enum class ReplicaIdentity : char { kDefault = 'd', kNothing = 'n', kFull = 'f', kIndex = 'i' };
+
 // A table or a view.
 struct Table : Object {
   Table();  // Like the next three in objects.cc, where the types of all members are known.
@@ -158,6 +145,8 @@ struct Table : Object {
   std::map<std::string, std::string> options;  // WITH (...)
   std::vector<int16_t> primary_key;  // By attnum, in key order. Empty: a hidden row id is the key.
   uint64_t analyzed_rows = 0;        // How many there were when ANALYZE looked.
+  ReplicaIdentity replica_identity = ReplicaIdentity::kDefault;
+  Oid identity_index = kInvalidOid;  // Of kIndex; it may have been dropped.
 
   // The live column of this name, or null.
   const Column* FindColumn(std::string_view column_name) const;

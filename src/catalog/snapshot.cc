@@ -9,6 +9,7 @@
 #include "catalog/internal/system_tables.h"
 #include "catalog/object_kinds.h"
 #include "catalog/policy.h"
+#include "catalog/publication.h"
 #include "catalog/routine.h"
 #include "catalog/statistics_object.h"
 #include "catalog/trigger.h"
@@ -30,6 +31,18 @@ std::string_view SignatureOf(const Object& object) {
     return static_cast<const UserOperator&>(object).signature;
   }
   return static_cast<const Routine&>(object).signature;
+}
+
+// Nothing for other objects than publications and their members.
+std::vector<Oid> UsedByPublishing(const Object& object) {
+  if (object.kind() == ObjectKind::kPublication) return {kPgPublication};
+  if (object.kind() == ObjectKind::kPublishedTable) {
+    const auto& entry = static_cast<const PublishedTable&>(object);
+    return {entry.publication, entry.table};
+  }
+  if (object.kind() != ObjectKind::kPublishedSchema) return {};
+  const auto& entry = static_cast<const PublishedSchema&>(object);
+  return {entry.publication, entry.published};
 }
 
 // What UsersOf finds the object by; an OID may come more than once.
@@ -109,6 +122,8 @@ std::vector<Oid> UsedBy(const Object& object) {
     used = UsedByOperator(static_cast<const UserOperator&>(object));
   } else if (object.kind() == ObjectKind::kStatistics) {
     used = {kPgStatisticExt, static_cast<const StatisticsObject&>(object).table};
+  } else {
+    used = UsedByPublishing(object);
   }
   return used;
 }

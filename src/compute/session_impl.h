@@ -20,6 +20,7 @@
 namespace helios::compute {
 
 class RoutineRunner;
+class ReplicationCommands;
 
 // The session behind every protocol: takes the statements of a client, and owns the parts that do
 // the work.
@@ -35,6 +36,8 @@ class SessionImpl : public Session,
 
   // --- Session
   Status ExecuteSimple(std::string_view sql, ResultSink& sink) override;
+  Status ExecuteReplication(std::string_view text, ResultSink& sink,
+                            ReplicationClient& client) override;
   Result<PreparedPtr> Prepare(std::string_view sql, std::span<const Oid> parameter_types) override;
   Result<PreparedPtr> Prepare(sql::ast::StatementPtr statement, std::string text,
                               std::span<const Oid> parameter_types) override;
@@ -144,6 +147,8 @@ class SessionImpl : public Session,
   KnownStatements known_;   // Of simple queries.
   KnownStatements parsed_;  // Of texts that are prepared, with the types that clients declare.
   std::unique_ptr<RoutineRunner> routines_;
+  // Null unless this is a replication connection. Shared with nobody; its type is not known here.
+  std::shared_ptr<ReplicationCommands> replication_;
   // The last statement of this message, if it is traced: the commit at the end belongs to it.
   std::optional<telemetry::SpanContext> traced_;
 };

@@ -19,7 +19,8 @@ const KindActions& ActionsOf(catalog::ObjectKind kind) {
   static constexpr auto kRows = std::to_array<const KindActions*>(
       {&kRoleActions, &kDatabaseActions, &kSchemaActions, &kTableActions, &kIndexActions,
        &kSequenceActions, &kTypeActions, &kExtensionActions, &kRoutineActions, &kCastActions,
-       &kCollationActions, &kEventTriggerActions, &kOperatorActions, &kStatisticsActions});
+       &kCollationActions, &kEventTriggerActions, &kOperatorActions, &kStatisticsActions,
+       &kPublicationActions, &kPublishedTableActions, &kPublishedSchemaActions});
   static_assert(kRows.size() == catalog::kObjectKinds.size(), "a kind has no row");
   return *kRows[static_cast<size_t>(kind)];
 }

@@ -60,6 +60,10 @@ extern const KindActions kCollationActions;     // collations.cc
 extern const KindActions kEventTriggerActions;  // event_triggers.cc
 extern const KindActions kOperatorActions;      // operators.cc
 extern const KindActions kStatisticsActions;    // statistics_objects.cc
+// publication_actions.cc
+extern const KindActions kPublicationActions;
+extern const KindActions kPublishedTableActions;
+extern const KindActions kPublishedSchemaActions;
 
 const KindActions& ActionsOf(catalog::ObjectKind kind);
 

@@ -37,6 +37,7 @@ namespace helios::compute {
 class SessionHub;
 class SessionState;
 class StatementStatistics;
+struct SenderProgress;
 
 // What pg_stat_activity shows of a session; guarded by SessionRegistry's lock.
 struct Activity {
@@ -57,6 +58,8 @@ struct Activity {
   std::string query;
   // Of the plan that runs, which shares it. Null: none does, or it is that of a point statement.
   std::shared_ptr<const exec::Progress> progress;
+  // Shared with a replication connection. Null: the session is none.
+  std::shared_ptr<const SenderProgress> sender;
 };
 
 // The sessions of this engine: for cancel requests, notifications and pg_stat_activity.

@@ -40,6 +40,7 @@ constexpr TypeRow kTypes[] = {
     {ObjectType::kEventTrigger, HELIOS_WORD("EVENT TRIGGER"), ObjectKind::kEventTrigger},
     {ObjectType::kOperator, HELIOS_WORD("OPERATOR"), ObjectKind::kOperator},
     {ObjectType::kStatistics, HELIOS_WORD("STATISTICS"), ObjectKind::kStatistics},
+    {ObjectType::kPublication, HELIOS_WORD("PUBLICATION"), ObjectKind::kPublication},
     // Parts of objects.
     {ObjectType::kColumn, HELIOS_WORD("TABLE"), {}},
     {ObjectType::kTableConstraint, HELIOS_WORD("TABLE"), {}},

@@ -18,7 +18,9 @@ std::vector<ObjectType> AllTypes() {
 }
 
 TEST(ObjectTypesTest, SqlHasAWordForEachKindOfTheCatalog) {
-  std::set<catalog::ObjectKind> named;
+  // SQL names these through their publication.
+  std::set<catalog::ObjectKind> named = {catalog::ObjectKind::kPublishedTable,
+                                         catalog::ObjectKind::kPublishedSchema};
   for (const ObjectType type : AllTypes()) {
     const std::optional<catalog::ObjectKind> kind = KindOf(type);
     if (!kind.has_value()) continue;

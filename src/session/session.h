@@ -13,6 +13,7 @@
 #include "base/status.h"
 #include "session/policy.h"
 #include "session/result.h"
+#include "session/scram_verifier.h"
 #include "sys/encryption.h"
 #include "sys/net.h"
 #include "types/text_format.h"
@@ -23,6 +24,8 @@ class Dialect;
 }
 
 namespace helios::compute {
+
+class ReplicationClient;  // replication_client.h
 
 struct Notification {
   int32_t sender_pid = 0;
@@ -83,6 +86,10 @@ class Session {
   // Runs a text of one or more statements. The error of the failing one is returned, not sent to
   // the sink.
   virtual Status ExecuteSimple(std::string_view sql, ResultSink& sink) = 0;
+  // The same for a replication connection, whose text may also be a command of its own.
+  virtual Status ExecuteReplication(std::string_view text, ResultSink& sink, ReplicationClient&) {
+    return ExecuteSimple(text, sink);
+  }
 
   // --- prepared statements and portals: objects in the hands of the caller
   // `parameter_types`: those that the client declares; others are inferred.
@@ -186,20 +193,11 @@ struct SessionOptions {
   std::string authentication;
   // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
   std::vector<std::pair<std::string, std::string>> settings;
-
+  bool is_replication =
+      false;  // The client asks for changes, which takes the attribute REPLICATION.
   SessionPolicy policy;
   // From Engine::NewProcessId, for a client that has heard it already. 0: it gets one now.
   int32_t process_id = 0;
-};
-
-// What is kept of a role's password, for SCRAM-SHA-256 (RFC 5802, RFC 7677).
-struct ScramVerifier {
-  uint32_t iterations = 4096;
-  std::string salt;        // Raw bytes.
-  std::string stored_key;  // 32 raw bytes.
-  std::string server_key;  // 32 raw bytes.
-  // For MySQL's older clients: the SHA-1 of the password's SHA-1. Empty: it is not kept.
-  std::string native_key;
 };
 
 // The compute role as protocols see it. Thread safety: all calls, from any thread.

@@ -199,6 +199,11 @@ void SessionState::ShowProgress(std::shared_ptr<const exec::Progress> progress) 
   activity_.progress.swap(progress);
 }
 
+void SessionState::ShowSender(std::shared_ptr<const SenderProgress> sender) {
+  const sys::MutexLock lock(mutex_);
+  activity_.sender.swap(sender);
+}
+
 Activity SessionState::GetActivity() const {
   const sys::MutexLock lock(mutex_);
   return activity_;

@@ -187,6 +187,8 @@ class SessionState {
   void ShowActivity(Oid role);
   // Others see how far this plan has come, until the next call or EndStatement. Null: none runs.
   void ShowProgress(std::shared_ptr<const exec::Progress> progress);
+  // Others see the session as a replication connection.
+  void ShowSender(std::shared_ptr<const SenderProgress> sender);
   Activity GetActivity() const;
 
  private:

@@ -5,6 +5,7 @@
 #include "sql/ast/cast.h"
 #include "sql/ast/collation.h"
 #include "sql/ast/event_trigger.h"
+#include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"
 
 namespace helios::compute {
@@ -183,6 +184,10 @@ std::string_view DiscardName(ast::DiscardTarget target) {
 
 std::string_view StatementName(const ast::Statement& statement) {
   switch (statement.kind) {
+    case StatementKind::kPublication:
+      return ast::As<ast::PublicationStatement>(statement).action == ast::PublicationAction::kCreate
+                 ? "CREATE PUBLICATION"
+                 : "ALTER PUBLICATION";
     case StatementKind::kCreateStatistics:
       return "CREATE STATISTICS";
     case StatementKind::kAlterStatistics:

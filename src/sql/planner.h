@@ -95,6 +95,7 @@ enum class ExpressionPurpose : uint8_t {
   kPolicy,
   kTriggerWhen,  // Columns are those of the old row, then those of the new one.
   kStatistics,   // Of extended statistics.
+  kRowFilter,    // Of a table in a publication.
 };
 
 // What a domain's conditions call the value.

@@ -7,6 +7,7 @@
 
 #include "base/check.h"
 #include "catalog/index_methods.h"
+#include "catalog/internal/publication_fields.h"
 #include "catalog/internal/shard_fields.h"
 #include "catalog/internal/small_object_fields.h"
 #include "catalog/object_kinds.h"
@@ -357,6 +358,7 @@ void Fields(Io& io, Table& table) {
   PartitionFields(io, table);
   io.Field("inherits", table.inherits);
   io.Field("analyzed_rows", table.analyzed_rows);
+  IdentityFields(io, table);
 }
 
 // Inverted indexes are written as such. Records that say `gin` come from releases that made btrees
@@ -509,6 +511,9 @@ constexpr RecordKind kRecordKinds[] = {
     KindOf<EventTrigger>(ObjectKind::kEventTrigger, "event_trigger"),
     KindOf<UserOperator>(ObjectKind::kOperator, "operator"),
     KindOf<StatisticsObject>(ObjectKind::kStatistics, "statistics"),
+    KindOf<Publication>(ObjectKind::kPublication, "publication"),
+    KindOf<PublishedTable>(ObjectKind::kPublishedTable, "published_table"),
+    KindOf<PublishedSchema>(ObjectKind::kPublishedSchema, "published_schema"),
 };
 static_assert(std::size(kRecordKinds) == kObjectKinds.size(), "a kind has no records");
 

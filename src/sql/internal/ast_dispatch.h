@@ -8,6 +8,7 @@
 #include "sql/ast/collation.h"
 #include "sql/ast/event_trigger.h"
 #include "sql/ast/operator.h"
+#include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"
 
 namespace helios::sql::ast {

@@ -47,6 +47,8 @@ Clause ClauseOf(ExpressionPurpose purpose) {
       return Clause::kTriggerWhen;
     case ExpressionPurpose::kStatistics:
       return Clause::kStatistics;
+    case ExpressionPurpose::kRowFilter:
+      return Clause::kWhere;
   }
   return Clause::kNone;
 }
@@ -305,6 +307,11 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
     }
     case ExpressionPurpose::kIndexPredicate: {
       HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "WHERE"));
+      break;
+    }
+    case ExpressionPurpose::kRowFilter: {
+      HELIOS_TRY(result.expr,
+                 binding.types().CoerceBoolean(std::move(result.expr), "PUBLICATION WHERE"));
       break;
     }
     case ExpressionPurpose::kPolicy: {

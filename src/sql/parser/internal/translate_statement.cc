@@ -67,6 +67,9 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
       return CreateTableAs(*node->create_table_as_stmt);
     case PG_QUERY__NODE__NODE_INDEX_STMT:
       return CreateIndex(*node->index_stmt);
+    case PG_QUERY__NODE__NODE_CREATE_PUBLICATION_STMT:
+    case PG_QUERY__NODE__NODE_ALTER_PUBLICATION_STMT:
+      return Publication(node);
     default:
       break;
   }
