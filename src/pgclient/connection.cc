@@ -141,6 +141,18 @@ bool Connection::used_password() const { return PQconnectionUsedPassword(connect
 int Connection::server_version() const { return PQserverVersion(connection_); }
 int Connection::backend_pid() const { return PQbackendPID(connection_); }
 
+Options Connection::EffectiveOptions() const {
+  Options options;
+  PQconninfoOption* const all = PQconninfo(connection_);
+  for (const PQconninfoOption* one = all; one != nullptr && one->keyword != nullptr; ++one) {
+    const bool is_password = std::string_view(one->keyword) == "password";
+    const char* const value = is_password ? PQpass(connection_) : one->val;
+    if (value != nullptr && *value != '\0') options.emplace_back(one->keyword, value);
+  }
+  PQconninfoFree(all);
+  return options;
+}
+
 std::string_view Connection::ReportedSetting(const char* name) const {
   const char* value = PQparameterStatus(connection_, name);
   return value == nullptr ? "" : value;

@@ -52,6 +52,9 @@ class Connection {
   // As in 150004.
   int server_version() const;
   int backend_pid() const;
+  // The options in effect, with those that the environment, a service file or a password file gave.
+  // Requires: !is_broken().
+  Options EffectiveOptions() const;
   // A setting that the server reports, such as "TimeZone"; empty if it does not.
   std::string_view ReportedSetting(const char* name) const;
   enum class TransactionState : uint8_t { kIdle, kOpen, kFailed, kUnknown };
