@@ -32,6 +32,7 @@ struct ChangedTable {
   std::string name;
   char replica_identity = 'd';         // As pg_class.relreplident.
   std::vector<ChangedColumn> columns;  // By number, without dropped ones.
+  std::string routes;  // What its publications said then: catalog::EncodeTableRoutes.
 };
 // One reader gives the same pointer for as long as a table's definition stays the same.
 using ChangedTablePtr = std::shared_ptr<const ChangedTable>;
