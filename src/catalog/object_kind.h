@@ -14,6 +14,9 @@ enum class ObjectKind : uint8_t {
   kSequence,
   kType,  // Enums and domains.
   kExtension,
+  kWrapper,  // Foreign-data wrappers: catalog/foreign_data.h, like the next two.
+  kServer,
+  kUserMapping,
   kRoutine,       // Functions and procedures of users: catalog/routine.h.
   kCast,          // catalog/cast.h
   kCollation,     // catalog/collation.h

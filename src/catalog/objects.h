@@ -13,6 +13,7 @@
 #include "catalog/access_token.h"
 #include "catalog/acl.h"
 #include "catalog/constraint.h"
+#include "catalog/index_key.h"
 #include "catalog/object_kind.h"
 #include "catalog/shard_move.h"
 #include "types/type.h"
@@ -96,6 +97,7 @@ struct Column {
   std::optional<Acl> acl;
   std::shared_ptr<const ColumnStatistics> statistics;  // Null: nobody has analysed the table.
   std::string declared_type;  // Another dialect's name, where `type` does not tell: "OBJECT".
+  std::vector<std::string> foreign_options;  // Of a foreign table: catalog/foreign_data.h.
 };
 
 enum class TableKind : char {
@@ -103,6 +105,7 @@ enum class TableKind : char {
   kView = 'v',
   kMaterializedView = 'm',
   kPartitioned = 'p',  // It holds no rows itself.
+  kForeign = 'f',      // Its rows lie in another database, or in a file.
 };
 
 // What tells a subscriber which row has changed: PostgreSQL's letters in pg_class.relreplident.
@@ -143,6 +146,8 @@ struct Table : Object {
   std::string view_sql;            // The view's SELECT, names qualified.
   std::vector<Oid> depends_on;     // Views: tables, views, types and sequences that they use.
   std::map<std::string, std::string> options;  // WITH (...)
+  Oid foreign_server = kInvalidOid;            // kForeign
+  std::vector<std::string> foreign_options;
   std::vector<int16_t> primary_key;  // By attnum, in key order. Empty: a hidden row id is the key.
   uint64_t analyzed_rows = 0;        // How many there were when ANALYZE looked.
   ReplicaIdentity replica_identity = ReplicaIdentity::kDefault;
@@ -153,16 +158,6 @@ struct Table : Object {
   const Column* FindColumn(int16_t number) const;
   const Constraint* FindConstraint(std::string_view constraint_name) const;
   const Constraint* PrimaryKey() const;
-};
-
-struct IndexKey {
-  int16_t column = 0;          // attnum; 0: an expression
-  std::string expression_sql;  // When column is 0.
-  SqlType type;
-  bool descending = false;
-  bool nulls_first = false;
-  Oid collation = kInvalidOid;
-  std::string opclass;  // When named other than the default.
 };
 
 inline constexpr char kDefaultIndexMethod[] = "btree";  // Of those in index_methods.h.

@@ -6,6 +6,7 @@
 #include "catalog/collation.h"
 #include "catalog/derived_data.h"
 #include "catalog/event_trigger.h"
+#include "catalog/foreign_data.h"
 #include "catalog/internal/system_tables.h"
 #include "catalog/object_kinds.h"
 #include "catalog/policy.h"
@@ -47,7 +48,7 @@ std::vector<Oid> UsedByPublishing(const Object& object) {
 
 // What UsersOf finds the object by; an OID may come more than once.
 std::vector<Oid> UsedBy(const Object& object) {
-  std::vector<Oid> used;
+  std::vector<Oid> used = UsedByForeignObject(object);
   const auto add_collation = [&used](Oid collation) {
     if (collation >= kFirstUserOid) used.push_back(collation);
   };
@@ -70,6 +71,7 @@ std::vector<Oid> UsedBy(const Object& object) {
   if (object.kind() == ObjectKind::kTable) {
     const auto& table = static_cast<const Table&>(object);
     used = table.depends_on;
+    if (table.foreign_server != kInvalidOid) used.push_back(table.foreign_server);
     if (table.partition_of != kInvalidOid) used.push_back(table.partition_of);
     std::ranges::copy_if(table.inherits, std::back_inserter(used),
                          [](Oid parent) { return parent != kInvalidOid; });

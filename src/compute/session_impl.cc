@@ -8,6 +8,7 @@
 #include "compute/system_library.h"
 #include "session/access/privileges.h"
 #include "session/acting_as.h"
+#include "session/foreign_links.h"
 #include "session/servers/all_servers.h"
 #include "session/servers/session_hub.h"
 #include "session/settings/connection_timeouts.h"

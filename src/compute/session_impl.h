@@ -147,6 +147,7 @@ class SessionImpl : public Session,
   KnownStatements known_;   // Of simple queries.
   KnownStatements parsed_;  // Of texts that are prepared, with the types that clients declare.
   std::unique_ptr<RoutineRunner> routines_;
+  std::unique_ptr<ForeignLinks> foreign_links_;
   // Null unless this is a replication connection. Shared with nobody; its type is not known here.
   std::shared_ptr<ReplicationCommands> replication_;
   // The last statement of this message, if it is traced: the commit at the end belongs to it.

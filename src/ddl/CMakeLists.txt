@@ -1,1 +1,1 @@
-helios_module(NAME ddl DEPS base sys types textsearch catalog expr hidb sql exec session)
+helios_module(NAME ddl DEPS base sys types textsearch catalog expr pgclient hidb sql exec session)

@@ -30,6 +30,7 @@ Status NotSupported(std::string_view what) {
 
 Status CheckSupported(const ast::CreateTableStatement& statement) {
   if (statement.of_type != nullptr) return NotSupported("CREATE TABLE OF");
+  if (!statement.server.empty()) return NotSupported("CREATE FOREIGN TABLE");
   return Status::Ok();
 }
 

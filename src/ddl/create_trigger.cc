@@ -45,6 +45,15 @@ Status CheckKind(const Statement& statement, const catalog::Table& table) {
       }
       if (statement.on_truncate) return refuse("view", "Views cannot have TRUNCATE triggers.");
       return Status::Ok();
+    case catalog::TableKind::kForeign:
+      if (is_instead || statement.on_truncate || statement.constraint) {
+        return refuse("foreign table", fmt::format("Foreign tables cannot have {} triggers.",
+                                                   is_instead              ? "INSTEAD OF"
+                                                   : statement.on_truncate ? "TRUNCATE"
+                                                                           : "constraint"));
+      }
+      if (!HasTransitionTables(statement)) return Status::Ok();
+      return refuse("foreign table", "Triggers on foreign tables cannot have transition tables.");
     case catalog::TableKind::kTable:
     case catalog::TableKind::kPartitioned:
       break;

@@ -46,14 +46,17 @@ struct KindActions {
                           const catalog::Object& object, std::vector<Dependent>* dependents);
 };
 
-extern const KindActions kRoleActions;          // roles.cc
-extern const KindActions kDatabaseActions;      // databases.cc
-extern const KindActions kSchemaActions;        // schemas.cc
-extern const KindActions kTableActions;         // relations.cc
-extern const KindActions kIndexActions;         // relations.cc
-extern const KindActions kSequenceActions;      // relations.cc
-extern const KindActions kTypeActions;          // types.cc
-extern const KindActions kExtensionActions;     // extensions.cc
+extern const KindActions kRoleActions;       // roles.cc
+extern const KindActions kDatabaseActions;   // databases.cc
+extern const KindActions kSchemaActions;     // schemas.cc
+extern const KindActions kTableActions;      // relations.cc
+extern const KindActions kIndexActions;      // relations.cc
+extern const KindActions kSequenceActions;   // relations.cc
+extern const KindActions kTypeActions;       // types.cc
+extern const KindActions kExtensionActions;  // extensions.cc
+extern const KindActions kWrapperActions;    // foreign_data.cc, like the next two
+extern const KindActions kServerActions;
+extern const KindActions kUserMappingActions;
 extern const KindActions kRoutineActions;       // routine_actions.cc
 extern const KindActions kCastActions;          // casts.cc
 extern const KindActions kCollationActions;     // collations.cc

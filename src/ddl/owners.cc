@@ -195,6 +195,8 @@ Status RunReassignOwned(SessionCatalog& catalog, const ast::ReassignOwnedStateme
   HELIOS_TRY(ReassignLargeObjects(catalog, roles, owner_oid));
   DdlEditor editor(catalog);
   for (const Oid oid : OwnedBy(editor.current(), roles)) {
+    // It says who the role is elsewhere: nobody may inherit that.
+    if (editor.current().Find(oid)->kind() == ObjectKind::kUserMapping) continue;
     HELIOS_TRY(CheckNewOwner(*editor.current().Find(oid), *editor.current().FindRole(owner_oid)));
     ChangeOwnerWithParts(editor, oid, owner_oid);
   }

@@ -53,6 +53,7 @@ class SystemTableSource {
 
 class ChangeListener;
 class DeferredChecks;
+class ForeignAccess;
 class KeptRun;
 class Progress;
 class SpillArea;
@@ -85,6 +86,8 @@ struct ExecutionContext {
   MemoryTracker* memory = nullptr;  // Null: nothing is counted.
   size_t memory_limit_bytes = 0;    // Of this execution, below the tracker's; 0: no other.
   SystemTableSource* system_tables = nullptr;
+  ForeignAccess* foreign = nullptr;   // Null: foreign tables are 0A000.
+  Oid role = kInvalidOid;             // The current one, whose user mappings count.
   TriggerRunner* triggers = nullptr;  // Null: writing to a table with triggers is 0A000.
   ChangeListener* changes = nullptr;  // Null: nobody asks which rows change.
   SpillArea* spill = nullptr;         // Null: over the limit is 53200.

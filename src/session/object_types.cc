@@ -35,6 +35,9 @@ constexpr TypeRow kTypes[] = {
     {ObjectType::kRoutine, HELIOS_WORD("ROUTINE"), ObjectKind::kRoutine},
     {ObjectType::kAggregate, HELIOS_WORD("AGGREGATE"), ObjectKind::kRoutine},
     {ObjectType::kExtension, HELIOS_WORD("EXTENSION"), ObjectKind::kExtension},
+    {ObjectType::kForeignTable, HELIOS_WORD("FOREIGN TABLE"), ObjectKind::kTable},
+    {ObjectType::kForeignDataWrapper, HELIOS_WORD("FOREIGN DATA WRAPPER"), ObjectKind::kWrapper},
+    {ObjectType::kForeignServer, HELIOS_WORD("SERVER"), ObjectKind::kServer},
     {ObjectType::kCast, HELIOS_WORD("CAST"), ObjectKind::kCast},
     {ObjectType::kCollation, HELIOS_WORD("COLLATION"), ObjectKind::kCollation},
     {ObjectType::kEventTrigger, HELIOS_WORD("EVENT TRIGGER"), ObjectKind::kEventTrigger},
@@ -50,7 +53,6 @@ constexpr TypeRow kTypes[] = {
     {ObjectType::kRule, HELIOS_WORD("RULE"), {}},
     {ObjectType::kPolicy, HELIOS_WORD("POLICY"), {}},
     // What has no object in the catalog.
-    {ObjectType::kForeignTable, HELIOS_WORD("FOREIGN TABLE"), {}},
     {ObjectType::kLanguage, HELIOS_WORD("LANGUAGE"), {}},
     {ObjectType::kLargeObject, HELIOS_WORD("LARGE OBJECT"), {}},
 };

@@ -181,6 +181,7 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   context.settings.enable_broadcast = settings.Bool("enable_broadcast");
   context.settings.enable_repartition = settings.Bool("enable_repartition");
   context.settings.enable_gathered_join = settings.Bool("enable_gathered_join");
+  context.settings.enable_foreign_pushdown = settings.Bool("enable_foreign_pushdown");
   context.settings.enable_optimizer = settings.Bool("enable_optimizer");
   context.settings.join_collapse_limit = static_cast<int>(settings.Integer("join_collapse_limit"));
   return context;

@@ -25,6 +25,7 @@
 
 namespace helios::compute {
 
+class ForeignLinks;
 class SchemaEvents;
 class StatementRun;
 
@@ -82,6 +83,8 @@ class SessionState {
   // Of the role that has logged in, whatever the session becomes later. Null: it has no limits.
   RoleShare* role_share() { return role_share_.get(); }
   Inbox& inbox() { return inbox_; }
+  // Its connections to foreign servers; null: it can have none. Not owned.
+  ForeignLinks*& foreign_links() { return foreign_links_; }
   // What random() counts on from.
   std::atomic<uint64_t>& random_state() { return random_state_; }
 
@@ -216,6 +219,7 @@ class SessionState {
 
   std::unique_ptr<Transaction> txn_;  // Null between transactions.
   std::unique_ptr<DialectData> dialect_data_;
+  ForeignLinks* foreign_links_ = nullptr;
 
   Cancellation cancellation_;
   int64_t statement_start_us_ = 0;

@@ -5,6 +5,7 @@
 #include "sql/ast/cast.h"
 #include "sql/ast/collation.h"
 #include "sql/ast/event_trigger.h"
+#include "sql/ast/foreign_data.h"
 #include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"
 
@@ -69,8 +70,6 @@ std::string_view FixedName(StatementKind kind) {
       return "MERGE";
     case StatementKind::kCopy:
       return "COPY";
-    case StatementKind::kCreateTable:
-      return "CREATE TABLE";
     case StatementKind::kCreateIndex:
       return "CREATE INDEX";
     case StatementKind::kCreateSequence:
@@ -103,6 +102,8 @@ std::string_view FixedName(StatementKind kind) {
       return "CREATE AGGREGATE";
     case StatementKind::kCreateExtension:
       return "CREATE EXTENSION";
+    case StatementKind::kImportForeignSchema:
+      return "IMPORT FOREIGN SCHEMA";
     case StatementKind::kCreateDatabase:
       return "CREATE DATABASE";
     case StatementKind::kAlterDatabase:
@@ -166,6 +167,21 @@ std::string_view FixedName(StatementKind kind) {
   }
 }
 
+std::string_view ForeignName(const ast::Statement& statement) {
+  if (const auto* const create = ast::TryAs<ast::CreateTableStatement>(&statement)) {
+    return create->server.empty() ? "CREATE TABLE" : "CREATE FOREIGN TABLE";
+  }
+  // In the order of ForeignAction.
+  constexpr std::string_view kNames[] = {"CREATE FOREIGN DATA WRAPPER",
+                                         "ALTER FOREIGN DATA WRAPPER",
+                                         "CREATE SERVER",
+                                         "ALTER SERVER",
+                                         "CREATE USER MAPPING",
+                                         "ALTER USER MAPPING",
+                                         "DROP USER MAPPING"};
+  return kNames[static_cast<size_t>(ast::As<ast::ForeignDataStatement>(statement).action)];
+}
+
 std::string_view DiscardName(ast::DiscardTarget target) {
   switch (target) {
     case ast::DiscardTarget::kAll:
@@ -204,6 +220,9 @@ std::string_view StatementName(const ast::Statement& statement) {
       const bool reset = set.set == ast::SetKind::kReset || set.set == ast::SetKind::kResetAll;
       return reset ? "RESET" : "SET";
     }
+    case StatementKind::kCreateTable:
+    case StatementKind::kForeignData:
+      return ForeignName(statement);
     case StatementKind::kCreateTableAs:
       return ast::As<ast::CreateTableAsStatement>(statement).materialized_view
                  ? "CREATE MATERIALIZED VIEW"

@@ -30,8 +30,9 @@ struct PlannerSettings {
   bool enable_broadcast = true;
   bool enable_repartition = true;
   bool enable_gathered_join = true;
-  bool enable_optimizer = true;  // Off: the plan as bound, only made runnable.
-  int join_collapse_limit = 10;  // Relations joined by exhaustive search; more: greedily.
+  bool enable_foreign_pushdown = true;  // Off: foreign servers send whole tables.
+  bool enable_optimizer = true;         // Off: the plan as bound, only made runnable.
+  int join_collapse_limit = 10;         // Relations joined by exhaustive search; more: greedily.
 };
 
 // Thread safety: none; one statement at a time.

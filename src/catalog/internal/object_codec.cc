@@ -196,6 +196,7 @@ constexpr auto kColumnFields = [](auto& io, Column& column) {
   io.Field("storage", column.storage);
   io.Optional("missing", column.missing_text);
   io.Field("declared_type", column.declared_type);
+  io.Field("foreign_options", column.foreign_options);
   io.OptionalList("acl", column.acl, kAclFields);
   io.Statistics("statistics", column.statistics);
 };
@@ -354,6 +355,8 @@ void Fields(Io& io, Table& table) {
   io.Field("view_sql", table.view_sql);
   io.Field("depends_on", table.depends_on);
   io.Field("options", table.options);
+  io.Field("foreign_server", table.foreign_server);
+  io.Field("foreign_options", table.foreign_options);
   io.Field("primary_key", table.primary_key);
   PartitionFields(io, table);
   io.Field("inherits", table.inherits);
@@ -505,6 +508,9 @@ constexpr RecordKind kRecordKinds[] = {
     KindOf<Sequence>(ObjectKind::kSequence, "sequence"),
     KindOf<UserType>(ObjectKind::kType, "type"),
     KindOf<Extension>(ObjectKind::kExtension, "extension"),
+    KindOf<Wrapper>(ObjectKind::kWrapper, "wrapper"),
+    KindOf<ForeignServer>(ObjectKind::kServer, "server"),
+    KindOf<UserMapping>(ObjectKind::kUserMapping, "user_mapping"),
     KindOf<Routine>(ObjectKind::kRoutine, "routine"),
     KindOf<Cast>(ObjectKind::kCast, "cast"),
     KindOf<Collation>(ObjectKind::kCollation, "collation"),

@@ -7,6 +7,7 @@
 #include "catalog/cast.h"
 #include "catalog/collation.h"
 #include "catalog/event_trigger.h"
+#include "catalog/foreign_data.h"
 #include "catalog/statistics_object.h"
 #include "catalog/user_operator.h"
 
@@ -26,6 +27,28 @@ void Fields(Io& io, Cast& cast) {
   io.Field("function", cast.function);
   io.Enum("context", cast.context);
   io.Enum("method", cast.method);
+}
+
+template <typename Io>
+void Fields(Io& io, Wrapper& wrapper) {
+  io.Enum("handler", wrapper.handler);
+  io.Enum("validator", wrapper.validator);
+  io.Field("extension", wrapper.extension);
+  io.Field("options", wrapper.options);
+}
+
+template <typename Io>
+void Fields(Io& io, ForeignServer& server) {
+  io.Field("wrapper", server.wrapper);
+  io.Field("type", server.type);
+  io.Field("version", server.version);
+  io.Field("options", server.options);
+}
+
+template <typename Io>
+void Fields(Io& io, UserMapping& mapping) {
+  io.Field("server", mapping.server);
+  io.Field("options", mapping.options);
 }
 
 template <typename Io>

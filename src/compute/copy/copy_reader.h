@@ -8,8 +8,8 @@
 
 #include "base/status.h"
 #include "compute/copy/character_finder.h"
-#include "compute/copy/copy_options.h"
 #include "compute/copy/field_parser.h"
+#include "session/copy_options.h"
 #include "types/text_format.h"
 #include "types/vector.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/status.h"
-#include "compute/copy/copy_options.h"
+#include "session/copy_options.h"
 #include "types/text_format.h"
 #include "types/vector.h"
 

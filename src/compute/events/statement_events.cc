@@ -62,6 +62,8 @@ bool HasEvents(const ast::Statement& statement) {
     case StatementKind::kCreateOperator:
     case StatementKind::kCreateAggregate:
     case StatementKind::kCreateExtension:
+    case StatementKind::kForeignData:
+    case StatementKind::kImportForeignSchema:
     case StatementKind::kCreatePolicy:
     case StatementKind::kAlterDefaultPrivileges:
     case StatementKind::kAlterObjectSchema:

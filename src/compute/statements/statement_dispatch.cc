@@ -9,6 +9,7 @@
 #include "ddl/collations.h"
 #include "ddl/databases.h"
 #include "ddl/event_triggers.h"
+#include "ddl/foreign_data.h"
 #include "ddl/handlers.h"
 #include "ddl/operators.h"
 #include "ddl/policies.h"
@@ -273,6 +274,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, AlterDatabase)
       HELIOS_RUN(*this, DropDatabase)
       HELIOS_RUN(catalog_, CreateExtension)
+      HELIOS_RUN(catalog_, ForeignData)
       HELIOS_RUN(*this, CreateFunction)
       HELIOS_RUN(*this, AlterFunction)
       HELIOS_RUN(catalog_, CreateTrigger)

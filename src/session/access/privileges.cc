@@ -122,6 +122,8 @@ std::string KindName(const catalog::Object& object) {
           return "view";
         case catalog::TableKind::kMaterializedView:
           return "materialized view";
+        case catalog::TableKind::kForeign:
+          return "foreign table";
         case catalog::TableKind::kTable:
         case catalog::TableKind::kPartitioned:
           break;

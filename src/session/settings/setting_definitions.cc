@@ -56,6 +56,7 @@ constexpr SettingDefinition kSettings[] = {
     {"effective_io_concurrency", kInteger, "1", kNone, kUser, false, 0, 1000},
     {"enable_bitmapscan", kBool, "on"},
     {"enable_broadcast", kBool, "on"},
+    {"enable_foreign_pushdown", kBool, "on"},
     {"enable_gathered_join", kBool, "on"},
     {"enable_hashagg", kBool, "on"},
     {"enable_hashjoin", kBool, "on"},

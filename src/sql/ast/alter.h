@@ -51,7 +51,8 @@ enum class AlterAction : uint8_t {
   kNoForceRowSecurity,
   kAttachPartition,
   kDetachPartition,
-  kMoveColumn,  // Behind the column `word`, or to the front: sql/stored/column_order.h.
+  kForeignOptions,  // Of the column `name`, or else of the table.
+  kMoveColumn,      // Behind the column `word`, or to the front: sql/stored/column_order.h.
 };
 
 enum class DropBehavior : uint8_t { kRestrict, kCascade };

@@ -129,9 +129,11 @@ struct ColumnDefinition {
   std::string storage;      // STORAGE word of ALTER; empty when not given.
   std::string compression;  // COMPRESSION word
   std::vector<Constraint> constraints;
+  std::vector<Option> foreign_options;
   int location = -1;
 
-  HELIOS_AST_FIELDS(ColumnDefinition, name, type, collation, storage, compression, constraints)
+  HELIOS_AST_FIELDS(ColumnDefinition, name, type, collation, storage, compression, constraints,
+                    foreign_options)
 };
 
 // LIKE relation INCLUDING ...
@@ -183,10 +185,12 @@ struct CreateTableStatement : StatementOf<StatementKind::kCreateTable> {
   OnCommit on_commit = OnCommit::kNone;
   std::string tablespace;
   std::string access_method;
+  std::string server;  // Of CREATE FOREIGN TABLE, like the next; empty otherwise.
+  std::vector<Option> foreign_options;
 
   HELIOS_AST_FIELDS(CreateTableStatement, relation, if_not_exists, columns, constraints, likes,
                     inherits, partition_of, partition_by, of_type, options, on_commit, tablespace,
-                    access_method)
+                    access_method, server, foreign_options)
 };
 
 // CREATE TABLE AS and CREATE MATERIALIZED VIEW. SELECT INTO stays a SelectStatement with `into`.

@@ -7,6 +7,7 @@
 #include "sql/ast/cast.h"
 #include "sql/ast/collation.h"
 #include "sql/ast/event_trigger.h"
+#include "sql/ast/foreign_data.h"
 #include "sql/ast/operator.h"
 #include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"

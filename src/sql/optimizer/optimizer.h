@@ -30,6 +30,10 @@ Status Optimize(PassContext& context);
 // columns become parameter slots, column ids become positions.
 void FinishPlan(PassContext& context);
 
+// Replaces the scans of foreign tables in a finished plan, with the work above them that their
+// servers can do, by plan::ForeignScanNode. Without it no such plan can run.
+Status AskForeignServers(PassContext& context);
+
 // Tells scans of a finished plan which joins above know the keys that are wanted
 // (ScanNode::join_keys).
 void SendJoinKeys(PassContext& context);

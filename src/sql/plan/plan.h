@@ -96,6 +96,7 @@ struct Plan {
   bool shows_open_transactions = false;
   // Calls functions of users, which may run statements: it cannot simply be run again.
   bool calls_routines = false;
+  bool uses_foreign_tables = false;
   // What the plan's nodes point to and the server does not have for ever: functions of users.
   std::vector<std::shared_ptr<const void>> kept;
   uint64_t catalog_version = 0;

@@ -10,6 +10,7 @@
 #include "expr/expr.h"
 #include "expr/function.h"
 #include "hidb/layout.h"
+#include "hidb/locks.h"
 #include "sql/plan/node_base.h"
 
 namespace helios::catalog {
@@ -22,6 +23,16 @@ struct ScanRequest;
 namespace helios::sql::plan {
 
 struct EntrySearch;  // What is looked for in an inverted index: entry_search.h.
+
+// What a scan of a foreign table must know besides. Such a scan never runs: the optimizer puts a
+// ForeignScanNode in its place.
+struct ForeignRead {
+  Oid role = kInvalidOid;  // Whose user mapping it takes; kInvalidOid: the current role's.
+  std::optional<hidb::RowLockMode> lock;
+  hidb::LockWait wait = hidb::LockWait::kWait;
+  bool is_target = false;   // Of UPDATE or DELETE: the row key must find the row again.
+  bool hides_rows = false;  // Below a barrier: conditions from above must not join its own.
+};
 
 // Reads a table, filtered and limited in storage.
 struct ScanNode : Node {
@@ -102,6 +113,7 @@ struct ScanNode : Node {
   // Of a plan that carries out the steps of a scan for a plan elsewhere: what storage is asked for.
   // It says all that the fields above say. Null in all other plans.
   std::shared_ptr<const hidb::ScanRequest> given;
+  ForeignRead foreign;
 };
 
 // Rows that compute makes itself: pg_catalog, information_schema tables.

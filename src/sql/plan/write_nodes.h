@@ -89,6 +89,7 @@ struct PolicyCheck {
 };
 
 struct PartitionTargets;  // Where the rows of a partitioned table go: partition_targets.h.
+struct ForeignTarget;     // Where those of a foreign table go: foreign_nodes.h.
 
 // A table as writers see it: everything to keep true. All expressions are over the table's columns
 // in layout order.
@@ -107,6 +108,7 @@ struct WriteTarget {
   std::vector<std::pair<uint32_t, expr::ExprPtr>> generated;
   std::vector<TriggerTarget> triggers;  // Those that are not disabled, in the order of their names.
   std::shared_ptr<const PartitionTargets> partitions;  // Null: it has no partitions.
+  std::shared_ptr<const ForeignTarget> foreign;        // Null: it is no foreign table.
 };
 
 // Nodes that change rows have `unread_columns`: columns of the old row whose values nothing looks
@@ -143,6 +145,7 @@ struct InsertNode : Node {
   // table's columns; their ids while the plan is made.
   bool with_system_columns = false;
   std::vector<uint32_t> system_ids;
+  Oid foreign_role = kInvalidOid;  // As ForeignRead::role, in the next two nodes too.
 };
 
 // Child 0: the table's columns in layout order (old values), the row key, then other columns.
@@ -163,6 +166,7 @@ struct UpdateNode : Node {
   // made.
   bool with_new_key = false;
   uint32_t new_key_id = 0;
+  Oid foreign_role = kInvalidOid;
 };
 
 struct DeleteNode : Node {
@@ -171,6 +175,7 @@ struct DeleteNode : Node {
   std::vector<expr::ExprPtr> returning;
   bool has_returning = false;
   std::vector<uint32_t> unread_columns;
+  Oid foreign_role = kInvalidOid;
 };
 
 // Child 0: the table's columns in layout order and the row key, NULLs where no row of the table

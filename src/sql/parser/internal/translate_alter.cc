@@ -57,6 +57,8 @@ constexpr ActionName kActions[] = {
     {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableRule, AlterAction::kDisableRule, ""},
     {PG_QUERY__ALTER_TABLE_TYPE__AT_AddInherit, AlterAction::kInherit, ""},
     {PG_QUERY__ALTER_TABLE_TYPE__AT_DropInherit, AlterAction::kNoInherit, ""},
+    {PG_QUERY__ALTER_TABLE_TYPE__AT_GenericOptions, AlterAction::kForeignOptions, ""},
+    {PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnGenericOptions, AlterAction::kForeignOptions, ""},
     {PG_QUERY__ALTER_TABLE_TYPE__AT_AddOf, AlterAction::kOf, ""},
     {PG_QUERY__ALTER_TABLE_TYPE__AT_DropOf, AlterAction::kNotOf, ""},
     {PG_QUERY__ALTER_TABLE_TYPE__AT_ReplicaIdentity, AlterAction::kReplicaIdentity, ""},

@@ -11,15 +11,11 @@ namespace {
 
 // Statements that are not called as their messages are.
 constexpr std::pair<std::string_view, std::string_view> kStatementWords[] = {
-    {"AlterFdwStmt", "ALTER FOREIGN DATA WRAPPER"},
-    {"AlterForeignServerStmt", "ALTER SERVER"},
     {"AlterOpFamilyStmt", "ALTER OPERATOR FAMILY"},
     {"AlterTSConfigurationStmt", "ALTER TEXT SEARCH CONFIGURATION"},
     {"AlterTSDictionaryStmt", "ALTER TEXT SEARCH DICTIONARY"},
     {"AlterTableSpaceOptionsStmt", "ALTER TABLESPACE"},
     {"CreateAmStmt", "CREATE ACCESS METHOD"},
-    {"CreateFdwStmt", "CREATE FOREIGN DATA WRAPPER"},
-    {"CreateForeignServerStmt", "CREATE SERVER"},
     {"CreateOpClassStmt", "CREATE OPERATOR CLASS"},
     {"CreateOpFamilyStmt", "CREATE OPERATOR FAMILY"},
     {"CreateTableSpaceStmt", "CREATE TABLESPACE"},
@@ -79,6 +75,7 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
   if (StatementPtr statement = ObjectStatement(node)) return statement;
   if (StatementPtr statement = DatabaseStatement(node)) return statement;
   if (StatementPtr statement = TypeStatement(node)) return statement;
+  if (StatementPtr statement = ForeignStatement(node)) return statement;
   if (StatementPtr statement = AccessStatement(node)) return statement;
   if (StatementPtr statement = MaintenanceStatement(node)) return statement;
   // Every case of the union is a message, whose own descriptor has its name.

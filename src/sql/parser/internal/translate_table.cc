@@ -164,6 +164,7 @@ ColumnDefinition Translator::Column(const PgQuery__ColumnDef& node) {
     column.collation = Names(HELIOS_PG_LIST(*node.coll_clause, collname));
   }
   column.compression = pg::Str(node.compression);
+  column.foreign_options = Options(HELIOS_PG_LIST(node, fdwoptions));
   column.constraints = ColumnConstraints(HELIOS_PG_LIST(node, constraints));
   column.location = At(node.location);
   return column;

@@ -130,6 +130,7 @@ class Translator {
 
   // Everything else, by the header of the tree that holds it. Null when the node is none of theirs.
   ast::StatementPtr AlterStatement(const Node* node);        // translate_alter.cc
+  ast::StatementPtr ForeignStatement(const Node* node);      // translate_foreign.cc
   ast::StatementPtr RelationStatement(const Node* node);     // translate_object.cc
   ast::StatementPtr ObjectStatement(const Node* node);       // translate_object.cc
   ast::StatementPtr DatabaseStatement(const Node* node);     // translate_object.cc

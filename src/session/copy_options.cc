@@ -1,4 +1,4 @@
-#include "compute/copy/copy_options.h"
+#include "session/copy_options.h"
 
 #include <optional>
 #include <set>
