@@ -8,6 +8,7 @@
 #include "catalog/shards.h"
 #include "session/catalog_records.h"
 #include "session/large_objects/spaces.h"
+#include "session/subscriptions/positions.h"
 #include "sql/stored/shard_key.h"
 
 namespace helios::backup {
@@ -44,6 +45,7 @@ class PlacementFinder {
   }
 
   Placements Find(const compute::Catalogs& catalogs) {
+    found_.spaces[compute::kSubscriptionSpace] = {.has_rows = true, .groups = {0}};
     for (const auto& [database, snapshot] : catalogs.databases) {
       const auto large_objects = compute::LargeObjectSpaces::Of(database);
       for (const hidb::SpaceId space : {large_objects.objects, large_objects.pages}) {

@@ -26,6 +26,7 @@ enum class ObjectKind : uint8_t {
   kPublication,   // catalog/publication.h, like the next two
   kPublishedTable,
   kPublishedSchema,
+  kSubscription,  // catalog/subscription.h
 };
 
 }  // namespace helios::catalog

@@ -188,6 +188,10 @@ inline constexpr auto kObjectKinds = std::to_array<KindTraits>({
      .catalog = 6237,
      .catalog_name = "pg_publication_namespace",
      .has_owner = false},
+    {.kind = ObjectKind::kSubscription,
+     .name = "subscription",
+     .catalog = 6100,
+     .catalog_name = "pg_subscription"},
 });
 
 constexpr const KindTraits& TraitsOf(ObjectKind kind) {

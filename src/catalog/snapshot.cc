@@ -13,6 +13,7 @@
 #include "catalog/publication.h"
 #include "catalog/routine.h"
 #include "catalog/statistics_object.h"
+#include "catalog/subscription.h"
 #include "catalog/trigger.h"
 #include "catalog/user_operator.h"
 #include "types/range_type.h"
@@ -34,9 +35,10 @@ std::string_view SignatureOf(const Object& object) {
   return static_cast<const Routine&>(object).signature;
 }
 
-// Nothing for other objects than publications and their members.
+// Nothing for other objects than subscriptions, publications and their members.
 std::vector<Oid> UsedByPublishing(const Object& object) {
   if (object.kind() == ObjectKind::kPublication) return {kPgPublication};
+  if (object.kind() == ObjectKind::kSubscription) return {kPgSubscription};
   if (object.kind() == ObjectKind::kPublishedTable) {
     const auto& entry = static_cast<const PublishedTable&>(object);
     return {entry.publication, entry.table};

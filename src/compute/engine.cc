@@ -23,6 +23,8 @@ class EngineImpl : public Engine, public OracleVerifiers {
  public:
   explicit EngineImpl(const EngineOptions& options) : core_(options, OwnSchemaServices()) {}
 
+  EngineCore& core() { return core_; }
+
   Status Load() {
     HELIOS_TRY(core_.catalog.Load(core_.options.first_password));
     HELIOS_TRY(core_.hub->Start());
@@ -131,6 +133,8 @@ class EngineImpl : public Engine, public OracleVerifiers {
 };
 
 }  // namespace
+
+EngineCore& CoreOf(Engine& engine) { return static_cast<EngineImpl&>(engine).core(); }
 
 Result<std::unique_ptr<Engine>> CreateEngine(EngineOptions options) {
   auto engine = std::make_unique<EngineImpl>(options);

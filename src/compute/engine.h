@@ -12,4 +12,8 @@ namespace helios::compute {
 // kDataCorrupted when a catalog record cannot be read.
 Result<std::unique_ptr<Engine>> CreateEngine(EngineOptions options);
 
+struct EngineCore;
+// For work in the background that lives above this module. Requires: CreateEngine made the engine.
+EngineCore& CoreOf(Engine& engine);
+
 }  // namespace helios::compute

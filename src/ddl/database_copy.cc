@@ -152,6 +152,8 @@ Status CopyDatabase(SessionParts& session, const catalog::Snapshot& source,
   editor.Put(std::move(database));
   for (const auto& [unused, object] : source.objects()) {
     if (catalog::IsShared(*object)) continue;
+    // Two databases cannot read from one slot.
+    if (object->kind() == catalog::ObjectKind::kSubscription) continue;
     HELIOS_TRY(ObjectPtr copy, CopyOf(catalog, object));
     editor.Put(std::move(copy));
   }

@@ -9,6 +9,7 @@
 #include "ddl/ddl_editor.h"
 #include "ddl/handlers.h"
 #include "ddl/kind_actions.h"
+#include "ddl/subscriptions.h"
 #include "ddl/tablespaces.h"
 #include "session/access/name_resolution.h"
 #include "session/access/predefined_roles.h"
@@ -299,6 +300,7 @@ Status RunDropDatabase(SessionParts& session, const ast::DropDatabaseStatement& 
   if (oid == catalog.state().database_oid()) {
     return Error(ErrorCode::kObjectInUse).Message("cannot drop the currently open database");
   }
+  HELIOS_TRY(RequireNoSubscriptions(catalog, oid));
   HELIOS_TRY(const std::unique_ptr<DatabaseClaim> claim, ClaimForChange(catalog.state(), oid));
   if (!statement.options.empty()) HELIOS_TRY(TerminateOthers(catalog, oid));  // FORCE
   HELIOS_TRY(RequireNoOthers(catalog, *claim, oid, fmt::format("database \"{}\"", statement.name)));

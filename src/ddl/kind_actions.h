@@ -63,6 +63,7 @@ extern const KindActions kCollationActions;     // collations.cc
 extern const KindActions kEventTriggerActions;  // event_triggers.cc
 extern const KindActions kOperatorActions;      // operators.cc
 extern const KindActions kStatisticsActions;    // statistics_objects.cc
+extern const KindActions kSubscriptionActions;  // subscriptions.cc
 // publication_actions.cc
 extern const KindActions kPublicationActions;
 extern const KindActions kPublishedTableActions;

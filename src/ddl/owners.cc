@@ -211,6 +211,13 @@ Status RunDropOwned(QueryRunner& runner, const ast::DropOwnedStatement& statemen
   DdlEditor editor(runner.catalog());
   std::vector<Oid> targets = OwnedBy(editor.current(), roles);
   std::erase_if(targets, [&](Oid oid) { return editor.current().FindDatabase(oid) != nullptr; });
+  for (const Oid oid : targets) {
+    const catalog::Object& object = *editor.current().Find(oid);
+    if (object.kind() != ObjectKind::kSubscription) continue;
+    return Error(ErrorCode::kDependentObjectsStillExist)
+        .Message("DROP OWNED cannot drop subscription \"{}\"", object.name)
+        .Hint("Use DROP SUBSCRIPTION, which also drops its slot on the publisher.");
+  }
   if (!targets.empty()) {
     HELIOS_TRY(
         DropObjects(runner, editor, targets, statement.behavior == ast::DropBehavior::kCascade));

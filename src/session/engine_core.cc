@@ -1,6 +1,7 @@
 #include "session/engine_core.h"
 
 #include "session/servers/session_hub.h"
+#include "session/subscriptions/board.h"
 #include "session/watching/statement_statistics.h"
 
 namespace helios::compute {
@@ -16,6 +17,7 @@ EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& sc
       deadlines(*options_in.clock),
       start_unix_us(options_in.clock->UnixMicros()),
       statement_statistics(std::make_unique<StatementStatistics>(start_unix_us)),
+      subscriptions(std::make_unique<SubscriptionBoard>()),
       hub(MakeSessionHub(*this)) {}
 
 EngineCore::~EngineCore() = default;

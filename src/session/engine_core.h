@@ -37,6 +37,7 @@ namespace helios::compute {
 class SessionHub;
 class SessionState;
 class StatementStatistics;
+class SubscriptionBoard;
 struct SenderProgress;
 
 // What pg_stat_activity shows of a session; guarded by SessionRegistry's lock.
@@ -130,6 +131,7 @@ struct EngineCore {
   std::atomic<uint64_t> statements{0};  // Begun since the start.
   RelationUsage usage;
   const std::unique_ptr<StatementStatistics> statement_statistics;
+  const std::unique_ptr<SubscriptionBoard> subscriptions;
 
   const std::unique_ptr<SessionHub> hub;  // Uses all of the above.
   LockWaitWatch lock_waits{*this};        // Looks at all of the above.

@@ -44,6 +44,7 @@ constexpr TypeRow kTypes[] = {
     {ObjectType::kOperator, HELIOS_WORD("OPERATOR"), ObjectKind::kOperator},
     {ObjectType::kStatistics, HELIOS_WORD("STATISTICS"), ObjectKind::kStatistics},
     {ObjectType::kPublication, HELIOS_WORD("PUBLICATION"), ObjectKind::kPublication},
+    {ObjectType::kSubscription, HELIOS_WORD("SUBSCRIPTION"), ObjectKind::kSubscription},
     // Parts of objects.
     {ObjectType::kColumn, HELIOS_WORD("TABLE"), {}},
     {ObjectType::kTableConstraint, HELIOS_WORD("TABLE"), {}},

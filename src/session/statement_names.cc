@@ -8,6 +8,7 @@
 #include "sql/ast/foreign_data.h"
 #include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"
+#include "sql/ast/subscription.h"
 
 namespace helios::compute {
 
@@ -182,6 +183,11 @@ std::string_view ForeignName(const ast::Statement& statement) {
   return kNames[static_cast<size_t>(ast::As<ast::ForeignDataStatement>(statement).action)];
 }
 
+std::string_view SubscriptionName(ast::SubscriptionAction action) {
+  if (action == ast::SubscriptionAction::kCreate) return "CREATE SUBSCRIPTION";
+  return action == ast::SubscriptionAction::kDrop ? "DROP SUBSCRIPTION" : "ALTER SUBSCRIPTION";
+}
+
 std::string_view DiscardName(ast::DiscardTarget target) {
   switch (target) {
     case ast::DiscardTarget::kAll:
@@ -204,6 +210,8 @@ std::string_view StatementName(const ast::Statement& statement) {
       return ast::As<ast::PublicationStatement>(statement).action == ast::PublicationAction::kCreate
                  ? "CREATE PUBLICATION"
                  : "ALTER PUBLICATION";
+    case StatementKind::kSubscription:
+      return SubscriptionName(ast::As<ast::SubscriptionStatement>(statement).action);
     case StatementKind::kCreateStatistics:
       return "CREATE STATISTICS";
     case StatementKind::kAlterStatistics:

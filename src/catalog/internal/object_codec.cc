@@ -10,6 +10,7 @@
 #include "catalog/internal/publication_fields.h"
 #include "catalog/internal/shard_fields.h"
 #include "catalog/internal/small_object_fields.h"
+#include "catalog/internal/subscription_fields.h"
 #include "catalog/object_kinds.h"
 #include "catalog/objects.h"
 #include "catalog/partition.h"
@@ -520,6 +521,7 @@ constexpr RecordKind kRecordKinds[] = {
     KindOf<Publication>(ObjectKind::kPublication, "publication"),
     KindOf<PublishedTable>(ObjectKind::kPublishedTable, "published_table"),
     KindOf<PublishedSchema>(ObjectKind::kPublishedSchema, "published_schema"),
+    KindOf<Subscription>(ObjectKind::kSubscription, "subscription"),
 };
 static_assert(std::size(kRecordKinds) == kObjectKinds.size(), "a kind has no records");
 

@@ -65,6 +65,7 @@ bool HasEvents(const ast::Statement& statement) {
     case StatementKind::kForeignData:
     case StatementKind::kImportForeignSchema:
     case StatementKind::kCreatePolicy:
+    case StatementKind::kSubscription:
     case StatementKind::kAlterDefaultPrivileges:
     case StatementKind::kAlterObjectSchema:
     case StatementKind::kDropOwned:

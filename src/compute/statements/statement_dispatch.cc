@@ -14,6 +14,7 @@
 #include "ddl/operators.h"
 #include "ddl/policies.h"
 #include "ddl/statistics_objects.h"
+#include "ddl/subscriptions.h"
 #include "session/access/predefined_roles.h"
 #include "session/statement_names.h"
 #include "sql/ast/util.h"
@@ -282,6 +283,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, CreateCast)
       HELIOS_RUN(catalog_, CreateCollation)
       HELIOS_RUN(catalog_, CreateEventTrigger)
+      HELIOS_RUN(*this, Subscription)
       HELIOS_RUN(catalog_, CreateOperator)
       HELIOS_RUN(catalog_, CreateAggregate)
       HELIOS_RUN(*this, Call, portal, sink, &result)

@@ -7,6 +7,7 @@
 #include "hub/codec.h"
 #include "session/servers/questions.h"
 #include "session/servers/session_hub.h"
+#include "session/subscriptions/board.h"
 
 namespace helios::compute {
 namespace {
@@ -94,6 +95,14 @@ Result<std::vector<ProgressRow>> ListProgress(EngineCore& core) {
 
 Result<std::vector<IndexBuildRow>> ListIndexBuilds(EngineCore& core) {
   return GatherByProcess<IndexBuildRow>(core);
+}
+
+Result<std::vector<SubscriptionActivity>> ListSubscriptionActivities(EngineCore& core) {
+  return Gather(core, question::List<SubscriptionActivity>());
+}
+
+Status ResetSubscriptionCounts(EngineCore& core, Oid subscription) {
+  return AskAll(core, question::ResetSubscription{subscription}).status();
 }
 
 // --- signals

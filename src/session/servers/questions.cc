@@ -203,6 +203,15 @@ hub::Nothing Answer(EngineCore& core, const ForgetCounts& question) {
   return {};
 }
 
+std::vector<SubscriptionActivity> Answer(EngineCore& core, List<SubscriptionActivity>) {
+  return core.subscriptions->List();
+}
+
+hub::Nothing Answer(EngineCore& core, const ResetSubscription& question) {
+  core.subscriptions->ResetCounts(question.subscription, core.clock.UnixMicros());
+  return {};
+}
+
 Result<std::string> AnswerBytes(EngineCore& core, std::string_view question) {
   HELIOS_TRY(const Any any, hub::Decode<Any>(question));
   return std::visit(

@@ -16,6 +16,7 @@
 #include "session/engine_core.h"
 #include "session/servers/all_servers.h"
 #include "session/session.h"
+#include "session/subscriptions/board.h"
 #include "session/watching/statement_statistics.h"
 
 namespace helios::exec {
@@ -72,6 +73,14 @@ auto Fields(hub::Is<DatabaseSums> auto& it) {
 }
 auto Fields(hub::Is<RelationSums> auto& it) {
   return std::tie(it.oid, it.whole_scans, it.key_scans, it.inserted, it.updated, it.deleted);
+}
+auto Fields(hub::Is<SubscriptionWorker> auto& it) {
+  return std::tie(it.process_id, it.table, it.received_lsn, it.send_us, it.receipt_us,
+                  it.reported_lsn, it.reported_us, it.copied_rows);
+}
+auto Fields(hub::Is<SubscriptionActivity> auto& it) {
+  return std::tie(it.subscription, it.workers, it.apply_error_count, it.sync_error_count,
+                  it.reset_us, it.error_sqlstate, it.error_message, it.error_table, it.error_lsn);
 }
 
 namespace question {
@@ -164,12 +173,19 @@ struct ForgetCounts {
 };
 auto Fields(hub::Is<ForgetCounts> auto& it) { return std::tie(it.database); }
 
+struct ResetSubscription {
+  using Reply = hub::Nothing;
+  Oid subscription = kInvalidOid;
+};
+auto Fields(hub::Is<ResetSubscription> auto& it) { return std::tie(it.subscription); }
+
 // The position is the number on the wire: new ones come last.
-using Any = std::variant<List<ServerRow>, List<Activity>, List<EncryptionRow>, List<ProgressRow>,
-                         List<IndexBuildRow>, List<StatementRow>, List<StatementStatistics::Facts>,
-                         List<SlowStatement>, RoleOf, Signal, CancelWithKey, TerminateIn, Notify,
-                         EndListeners, FindSnapshot, ResetStatements, CountDatabases,
-                         CountRelations, ResetCounts, ForgetCounts>;
+using Any =
+    std::variant<List<ServerRow>, List<Activity>, List<EncryptionRow>, List<ProgressRow>,
+                 List<IndexBuildRow>, List<StatementRow>, List<StatementStatistics::Facts>,
+                 List<SlowStatement>, RoleOf, Signal, CancelWithKey, TerminateIn, Notify,
+                 EndListeners, FindSnapshot, ResetStatements, CountDatabases, CountRelations,
+                 ResetCounts, ForgetCounts, List<SubscriptionActivity>, ResetSubscription>;
 
 // This server's reply. Waits for no other SQL server.
 std::vector<ServerRow> Answer(EngineCore& core, List<ServerRow>);
@@ -192,6 +208,8 @@ std::vector<DatabaseSums> Answer(EngineCore& core, const CountDatabases& questio
 std::vector<RelationSums> Answer(EngineCore& core, const CountRelations& question);
 hub::Nothing Answer(EngineCore& core, const ResetCounts& question);
 hub::Nothing Answer(EngineCore& core, const ForgetCounts& question);
+std::vector<SubscriptionActivity> Answer(EngineCore& core, List<SubscriptionActivity>);
+hub::Nothing Answer(EngineCore& core, const ResetSubscription& question);
 // The same in bytes. 08P01 when they are no question.
 Result<std::string> AnswerBytes(EngineCore& core, std::string_view question);
 

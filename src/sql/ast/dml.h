@@ -29,8 +29,10 @@ struct AssignmentTarget {
   std::string name;
   std::vector<IndirectionStep> steps;
   int location = -1;
+  // As OVERRIDING SYSTEM VALUE of INSERT: an identity column takes the value. SQL cannot say so.
+  bool overrides_identity = false;
 
-  HELIOS_AST_FIELDS(AssignmentTarget, name, steps)
+  HELIOS_AST_FIELDS(AssignmentTarget, name, steps, overrides_identity)
 };
 
 // `a = value` (one target) or `(a, b) = value`, where value is a Row or a scalar Subquery.

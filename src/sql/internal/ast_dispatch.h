@@ -11,6 +11,7 @@
 #include "sql/ast/operator.h"
 #include "sql/ast/publication.h"
 #include "sql/ast/statistics.h"
+#include "sql/ast/subscription.h"
 
 namespace helios::sql::ast {
 

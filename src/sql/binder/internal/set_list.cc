@@ -17,10 +17,11 @@ Error ColumnCountMismatch(const ast::Assignment& assignment) {
 }
 }  // namespace
 
-Result<ExprPtr> SetListBinder::BindValue(const ast::Expr& value, ExprPtr bound, uint32_t position) {
+Result<ExprPtr> SetListBinder::BindValue(const ast::Expr& value, ExprPtr bound, uint32_t position,
+                                         bool overrides_identity) {
   const catalog::Column& column = *target_.columns[position];
   if (value.kind == ast::ExprKind::kDefault) return targets_.UpdateDefaultOf(target_, position);
-  if (!column.generated && column.identity != catalog::Identity::kAlways) {
+  if (!column.generated && (overrides_identity || column.identity != catalog::Identity::kAlways)) {
     return bound != nullptr ? std::move(bound) : BindExpr(context_, value, scope_);
   }
   return Error(ErrorCode::kGeneratedAlways)
@@ -69,7 +70,7 @@ Status SetListBinder::BindOne(const ast::AssignmentTarget& name, const ast::Expr
                               ExprPtr bound, Assignments* set) {
   HELIOS_TRY(const uint32_t position, target_.Find(context_.rules(), name, WriteVerb::kUpdate));
   HELIOS_TRY(CheckAssignable(name, value));
-  HELIOS_TRY(bound, BindValue(value, std::move(bound), position));
+  HELIOS_TRY(bound, BindValue(value, std::move(bound), position, name.overrides_identity));
   return Add(name, std::move(bound), set);
 }
 

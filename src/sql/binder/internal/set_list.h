@@ -32,7 +32,8 @@ class SetListBinder {
   // `bound`: the value if it is bound already, or null.
   Status BindOne(const ast::AssignmentTarget& name, const ast::Expr& value, ExprPtr bound,
                  Assignments* set);
-  Result<ExprPtr> BindValue(const ast::Expr& value, ExprPtr bound, uint32_t position);
+  Result<ExprPtr> BindValue(const ast::Expr& value, ExprPtr bound, uint32_t position,
+                            bool overrides_identity);
   Status Add(const ast::AssignmentTarget& name, ExprPtr value, Assignments* set);
 
   BindContext& context_;

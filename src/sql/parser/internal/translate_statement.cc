@@ -66,6 +66,10 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
     case PG_QUERY__NODE__NODE_CREATE_PUBLICATION_STMT:
     case PG_QUERY__NODE__NODE_ALTER_PUBLICATION_STMT:
       return Publication(node);
+    case PG_QUERY__NODE__NODE_CREATE_SUBSCRIPTION_STMT:
+    case PG_QUERY__NODE__NODE_ALTER_SUBSCRIPTION_STMT:
+    case PG_QUERY__NODE__NODE_DROP_SUBSCRIPTION_STMT:
+      return Subscription(node);
     default:
       break;
   }

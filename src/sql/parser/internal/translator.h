@@ -145,7 +145,8 @@ class Translator {
   ast::StatementPtr Define(const PgQuery__DefineStmt& node);
   ast::StatementPtr CreateAggregate(const PgQuery__DefineStmt& node);
   ast::StatementPtr CreateStatistics(const PgQuery__CreateStatsStmt& node);
-  ast::StatementPtr Publication(const Node* node);  // translate_publication.cc
+  ast::StatementPtr Publication(const Node* node);   // translate_publication.cc
+  ast::StatementPtr Subscription(const Node* node);  // translate_subscription.cc
   ast::StatementPtr CreateTrigger(const PgQuery__CreateTrigStmt& node);
   std::unique_ptr<ast::GrantStatement> Grant(const PgQuery__GrantStmt& node);
   ast::StatementPtr Transaction(const PgQuery__TransactionStmt& node);
