@@ -8,6 +8,7 @@
 #include "storage/backup.h"
 #include "storage/backups/part_writer.h"
 #include "storage/internal/across_groups.h"
+#include "storage/internal/change_log.h"
 #include "storage/internal/commit_queue.h"
 #include "storage/internal/commit_validator.h"
 #include "storage/internal/decisions.h"
@@ -98,6 +99,8 @@ Status Node::Open() {
   identifiers_ = std::make_unique<Identifiers>(*store_, *log_);
   sequences_ = std::make_unique<Sequences>(*store_, *log_);
   outcomes_ = std::make_unique<Outcomes>(*store_, *log_);
+  changes_ = std::make_unique<ChangeLog>(*store_, clock_);
+  HELIOS_TRY(changes_->Load());
   decisions_ = std::make_unique<Decisions>(*store_, *log_);
   erasures_ = std::make_unique<Erasures>();
   row_cache_ = std::make_unique<RowCache>(options_.memory_bytes / kRowCacheDivisor);
@@ -432,6 +435,8 @@ void Node::RunMaintenance() {
   if (!options_.is_follower) across_groups_->RunMaintenance();
   const Erasure deferred = part_writer_->TakeDeferred();
   EraseDropped(deferred.spaces, deferred.columns);
+  // After an error, the next round tries again.
+  if (!part_writer_->IsHeld()) static_cast<void>(changes_->Erase(oracle_->visible()).ok());
   SettleStaged();
   const auto stop = [this] {
     const sys::MutexLock lock(maintenance_mutex_);

@@ -140,7 +140,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   void MakeCommitQueue();
   Result<Timestamp> CommitInGroup(const hidb::CommitRequest& request);
   void AppendGroup(std::span<CommitEntry* const> group);
-  Status WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp);
+  Status WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp, uint64_t position);
   void SyncGroup(std::span<CommitEntry* const> group);
   Status AwaitVisible(Timestamp timestamp);
   void NoteStored(const hidb::WriteSet& writes, Timestamp timestamp, bool is_stored);
@@ -197,6 +197,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   std::unique_ptr<CommitValidator> validator_;
   std::unique_ptr<Staging> staging_;
   std::unique_ptr<Outcomes> outcomes_;
+  std::unique_ptr<ChangeLog> changes_;
   std::unique_ptr<PreparedRegistry> prepared_;
   std::unique_ptr<Decisions> decisions_;
   std::unique_ptr<PartWriter> part_writer_;

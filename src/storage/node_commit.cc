@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "base/check.h"
+#include "hidb/change_log.h"
 #include "storage/internal/across_groups.h"
+#include "storage/internal/change_log.h"
 #include "storage/internal/commit_queue.h"
 #include "storage/internal/commit_validator.h"
 #include "storage/internal/decisions.h"
@@ -46,9 +48,11 @@ bool HasWrites(const hidb::CommitRequest& request) {
   return request.writes != nullptr && !request.writes->empty();
 }
 
-// Dropping and truncating is possible on a full disk: it is the way out.
+// Dropping and truncating is possible on a full disk: it is the way out. So is giving up what
+// replication slots hold.
 bool FreesSpace(const hidb::CommitRequest& request) {
-  return !HasWrites(request) && !request.dropped_spaces.empty();
+  if (!HasWrites(request)) return !request.dropped_spaces.empty();
+  return request.writes->Capture().buffer->HasWrites(hidb::kChangeStateSpace);
 }
 
 Status EarlierOneIsLost() {
@@ -101,7 +105,10 @@ Result<Timestamp> Node::CommitHere(const hidb::CommitRequest& request) {
     HELIOS_TRY(FinishUnwritten(request.txn));
     return oracle_->visible();
   }
-  if (!FreesSpace(request)) HELIOS_TRY(log_->WriteStatus());
+  if (Status writable = log_->WriteStatus(); !writable.ok()) {
+    if (!FreesSpace(request)) return writable;
+    return CommitAlone(request);
+  }
   const bool is_short = has_writes && only_writes && request.durable && request.reads == nullptr &&
                         !writes->has_staged() && writes->bytes() <= kGroupedBytesMax;
   return is_short ? CommitInGroup(request) : CommitAlone(request);
@@ -143,7 +150,10 @@ Result<Timestamp> Node::CommitInGroup(const hidb::CommitRequest& request) {
 void Node::AppendGroup(std::span<CommitEntry* const> group) {
   const auto append = [&]() -> Status {
     HELIOS_CHECK(!group.empty());
-    HELIOS_TRY(const Timestamp timestamp, oracle_->Begin());
+    uint64_t width = 0;
+    for (const CommitEntry* entry : group) width += ChangeLog::WidthOf(entry->request.writes);
+    uint64_t position = 0;
+    HELIOS_TRY(const Timestamp timestamp, changes_->Begin(*oracle_, width, &position));
     std::span<CommitEntry* const> written = group;
     std::vector<CommitEntry*> admitted;
     if (group_clock_ != nullptr) {
@@ -154,7 +164,7 @@ void Node::AppendGroup(std::span<CommitEntry* const> group) {
       }
       written = admitted;
     }
-    const Status status = WriteGroup(written, timestamp);
+    const Status status = WriteGroup(written, timestamp, position);
     for (const CommitEntry* entry : written) {
       NoteStored(*entry->request.writes, timestamp, status.ok());
     }
@@ -173,14 +183,17 @@ void Node::AppendGroup(std::span<CommitEntry* const> group) {
 }
 
 // The commits of a group touch different keys, because each holds the locks of its own: one
-// timestamp serves them all.
-Status Node::WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp) {
+// timestamp serves them all. `position`: where they begin in the change log.
+Status Node::WriteGroup(std::span<CommitEntry* const> group, Timestamp timestamp,
+                        uint64_t position) {
   const std::unique_ptr<kv::WriteBatch> batch = log_->NewBatch();
   VersionWriter writer(batch.get());
   for (CommitEntry* entry : group) {
+    const bool has_parts = changes_->AddCommit(entry->request, {timestamp, &position}, batch.get());
     const size_t operations_before = batch->operation_count();
     entry->timestamp = timestamp;
-    entry->deletion_count = writer.AddAll(*entry->request.writes, timestamp);
+    entry->deletion_count =
+        writer.AddAll(*entry->request.writes, timestamp, has_parts ? hidb::kChangePartSpace : 0);
     entry->operation_count = batch->operation_count() - operations_before;
     outcomes_->AddCommit(entry->request.txn, batch.get());
     prepared_->AddCommit(entry->request.txn, batch.get());
@@ -233,7 +246,8 @@ void Node::NoteStored(const hidb::WriteSet& writes, Timestamp timestamp, bool is
   };
   writes.ForEach(
       [&](hidb::SpaceId space, std::string_view key, const std::optional<std::string>& value) {
-        if (hidb::IsOutsideSpace(space)) return;  // Always read from the store.
+        // Always read from the store.
+        if (hidb::IsOutsideSpace(space) || space == hidb::kChangePartSpace) return;
         if (space != last_space || wants_each) note_highest();
         if (space != last_space) wants_each = highest_keys_->WantsEach(space);
         last_space = space;
@@ -255,6 +269,7 @@ struct Node::LoneCommit {
   std::vector<Timestamp> staged = {};
   bool has_buffered = false;
   Timestamp timestamp = 0;
+  uint64_t position = 0;  // In the change log; 0: it has none.
   std::unique_ptr<kv::WriteBatch> batch = nullptr;
   uint64_t deletion_count = 0;
   size_t row_operation_count = 0;
@@ -311,9 +326,10 @@ Status Node::WriteAlone(LoneCommit* commit) {
   const hidb::CommitRequest& request = commit->request;
   if (HasWrites(request)) HELIOS_TRY(StageIfLarge(commit));
   const bool is_validated = HasWrites(request) && request.reads != nullptr;
-  HELIOS_TRY(commit->timestamp,
-             is_validated ? validator_->Begin(request, [this] { return oracle_->Begin(); })
-                          : oracle_->Begin());
+  const auto begin = [&] {
+    return changes_->Begin(*oracle_, ChangeLog::WidthOf(request.writes), &commit->position);
+  };
+  HELIOS_TRY(commit->timestamp, is_validated ? validator_->Begin(request, begin) : begin());
   Status status = group_clock_ == nullptr ? Status::Ok() : group_clock_->CheckCommit(request.txn);
   if (status.ok()) {
     FillBatch(commit);
@@ -347,8 +363,11 @@ void Node::FillBatch(LoneCommit* commit) const {
   HELIOS_CHECK(commit->staged.empty() || commit->staged.back() < commit->timestamp);
   commit->batch = log_->NewBatch();
   kv::WriteBatch* const batch = commit->batch.get();
+  const bool has_parts = changes_->AddCommit(
+      request, {commit->timestamp, &commit->position, !commit->staged.empty()}, batch);
   if (commit->has_buffered) {
-    commit->deletion_count = VersionWriter(batch).AddAll(*request.writes, commit->timestamp);
+    commit->deletion_count = VersionWriter(batch).AddAll(*request.writes, commit->timestamp,
+                                                         has_parts ? hidb::kChangePartSpace : 0);
   }
   commit->row_operation_count = batch->operation_count();
   for (const Timestamp entry : commit->staged) {

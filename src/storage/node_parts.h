@@ -10,6 +10,7 @@ namespace helios::storage {
 
 struct ScanEnvironment;
 class AcrossGroups;
+class ChangeLog;
 class Decisions;
 class GroupClock;
 class StagedRegistry;

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "base/codec.h"
+#include "hidb/change_log.h"
+#include "storage/internal/change_log.h"
 #include "storage/internal/local_keys.h"
 
 namespace helios::storage {
@@ -159,7 +161,15 @@ Status PreparedRegistry::Prepare(const hidb::PrepareRequest& request) {
 Status PreparedRegistry::Store(const hidb::PrepareRequest& request) {
   HELIOS_TRY(environment_.log.WriteStatus());
   hidb::WriteSet& writes = *request.writes;
-  if (writes.bytes() > kBufferedBytesMax) HELIOS_TRY(environment_.stage(request.txn, &writes));
+  if (writes.bytes() > kBufferedBytesMax) {
+    const std::optional<hidb::WriteSet::Write> seal = ChangeLog::FindSeal(&writes);
+    HELIOS_TRY(environment_.stage(request.txn, &writes));
+    // The commit looks for it among the buffered writes.
+    if (seal.has_value() && seal->value.has_value()) {
+      HELIOS_TRY(writes.Put(hidb::kChangePartSpace, seal->key, *seal->value,
+                            writes.staged()->back().command));
+    }
+  }
   PreparedRecord record{.gid = request.gid,
                         .note = request.note,
                         .owner = request.owner,

@@ -50,12 +50,13 @@ class VersionWriter {
     encoder_.Encode(space, key, timestamp, value);
     batch_->Put(FamilyOf(space), encoder_.key(), encoder_.value());
   }
-  // Adds a transaction's final writes; returns how many of them are deletions.
-  uint64_t AddAll(const hidb::WriteSet& writes, Timestamp timestamp) {
+  // Adds a transaction's final writes, but for those in `left_out`. Returns how many are deletions.
+  uint64_t AddAll(const hidb::WriteSet& writes, Timestamp timestamp, hidb::SpaceId left_out = 0) {
     HELIOS_CHECK(timestamp != 0);
     uint64_t deletion_count = 0;
     writes.ForEach(
         [&](hidb::SpaceId space, std::string_view key, const std::optional<std::string>& value) {
+          if (space == left_out) return;
           deletion_count += value ? 0 : 1;
           Add(space, key, timestamp, value);
         });
