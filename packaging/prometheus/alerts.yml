@@ -35,6 +35,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Commits have waited for the archive for more than a minute."}
+      - alert: HeliosDBSlotLost
+        expr: heliosdb_replication_slots_lost > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A replication slot has lost changes: its reader must copy the tables again."
+      - alert: HeliosDBSlotLags
+        expr: heliosdb_replication_slot_lag_bytes > 0.5 * heliosdb_replication_slot_limit_bytes
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A replication slot holds more than half of its limit."}
       - alert: HeliosDBGroupDegraded
         expr: heliosdb_group_degraded > 0
         for: 1m

@@ -8,6 +8,7 @@
 #include "session/access/oracle_verifiers.h"
 #include "session/access/password.h"
 #include "session/access/privileges.h"
+#include "session/changes/log_keeper.h"
 #include "session/engine_core.h"
 #include "session/servers/all_servers.h"
 #include "session/servers/session_hub.h"
@@ -30,6 +31,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
     HELIOS_TRY(core_.hub->Start());
     if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
+    log_keeper_ = std::make_unique<ChangeLogKeeper>(core_);
     if (core_.options.data_groups != nullptr) eraser_ = std::make_unique<SpaceEraser>(core_);
     return Status::Ok();
   }
@@ -127,7 +129,8 @@ class EngineImpl : public Engine, public OracleVerifiers {
   int64_t NowUs() const { return core_.clock.UnixMicros() - kSqlEpochUnixMicros; }
 
   EngineCore core_;
-  // Both are null where the catalog is remote: the leader of group 0 has them.
+  // These are null where the catalog is remote: the leader of group 0 has them.
+  std::unique_ptr<ChangeLogKeeper> log_keeper_;
   std::unique_ptr<StatisticsRefresher> refresher_;
   std::unique_ptr<SpaceEraser> eraser_;  // Also null if all tables lie in one group.
 };

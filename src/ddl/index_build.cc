@@ -159,6 +159,7 @@ Result<uint64_t> FillTable(QueryRunner& runner, std::shared_ptr<const sql::plan:
   runner.state().txn().id();
   HELIOS_TRY(const std::unique_ptr<RowSource> rows, runner.Start(query, parameters));
   HELIOS_TRY(exec::ExecutionContext writing, runner.MakeExecutionContext({}));
+  writing.changes = nullptr;  // The rows of a rewrite are no new ones.
   HELIOS_TRY(std::unique_ptr<exec::InsertStream> writer,
              exec::InsertStream::Open(owned.first, *owned.second, std::move(writing)));
   while (true) {

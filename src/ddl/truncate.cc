@@ -12,6 +12,7 @@
 #include "exec/statement_triggers.h"
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
+#include "session/changes/change_writer.h"
 #include "session/queries/query_runner.h"
 #include "sql/plan/write_nodes.h"
 
@@ -232,6 +233,9 @@ Status RunTruncate(QueryRunner& runner, const ast::TruncateStatement& statement)
   HELIOS_TRY(const std::unique_ptr<Triggers> triggers, Triggers::Make(runner, tables));
   HELIOS_TRY(triggers->Before());
   HELIOS_TRY(Empty(catalog, tables, statement.restart_identity));
+  HELIOS_TRY(runner.changes().NoteTruncate(
+      tables, {.cascades = statement.behavior == ast::DropBehavior::kCascade,
+               .restarts_sequences = statement.restart_identity}));
   return triggers->After();
 }
 

@@ -95,6 +95,7 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
       RangeFunctions(),
       TextSearchFunctions(),
       EventTriggerFunctions(),
+      SlotFunctions(),
       TablefuncFunctions(),
       ServerFileFunctions(),
       WarehouseJsonFunctions(),

@@ -46,6 +46,7 @@ std::span<const TableKernelEntry> JsonPathFunctions();
 std::span<const TableKernelEntry> AclFunctions();
 std::span<const TableKernelEntry> TransactionFunctions();
 std::span<const TableKernelEntry> EventTriggerFunctions();
+std::span<const TableKernelEntry> SlotFunctions();
 std::span<const KernelEntry> DateTimeFieldKernels();
 
 // Functions that only the session can answer, by name; see SessionServices.

@@ -18,6 +18,9 @@ struct ChangedColumn {
   int16_t number = 0;  // attnum
   std::string name;
   SqlType type;
+  // Of its values. A domain has those of its base type. Other types of users have their text,
+  // because the type may be gone when the change is read.
+  SqlType value_type;
   PhysicalType physical = PhysicalType::kInt32;
   bool is_identity = false;  // Part of the replica identity. With FULL, all columns are.
   bool is_key = false;       // Part of the primary key.

@@ -11,6 +11,7 @@
 #include "session/access/role_share.h"
 #include "session/access/row_security.h"
 #include "session/access/schema_usage.h"
+#include "session/changes/change_writer.h"
 #include "session/queries/fields.h"
 #include "session/queries/query_thread.h"
 #include "session/queries/read_snapshot.h"
@@ -501,6 +502,11 @@ MemoryTracker& QueryRunner::memory() {
   return routine == nullptr || routine->memory == nullptr ? state_.memory() : *routine->memory;
 }
 
+ChangeWriter& QueryRunner::changes() {
+  if (changes_ == nullptr) changes_ = std::make_shared<ChangeWriter>(catalog_);
+  return *changes_;
+}
+
 expr::EvalContext QueryRunner::MakeEvalContext() {
   expr::EvalContext context;
   catalog_.Lookup();
@@ -551,6 +557,7 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   context.memory = &memory();
   context.system_tables = &system_tables_;
   context.triggers = &triggers_;
+  if (txn.has_id() && changes().IsWanted()) context.changes = changes_.get();
   context.spill = core.options.spill;
   RoleShare* const share = state_.role_share();
   exec::WorkerPool& workers = share == nullptr ? core.workers : share->workers();

@@ -133,6 +133,8 @@ constexpr SettingDefinition kSettings[] = {
     {"max_parallel_workers", kInteger, "8", kNone, kUser, false, 0, 1024},
     {"max_parallel_workers_per_gather", kInteger, "2", kNone, kUser, false, 0, 1024},
     {"max_prepared_transactions", kInteger, "0", kNone, kServer, false, 0, 262143},
+    {"max_replication_slots", kInteger, "32", kNone, kReload, false, 0, 262143},
+    {"max_slot_wal_keep_size", kInteger, "10485760", kKilobytes, kReload, false, -1, kInt32Max},
     {"max_stack_depth", kInteger, "2048", kKilobytes, kSuperuser, false, 100, kInt32Max},
     {"max_worker_processes", kInteger, "8", kNone, kServer},
     {"min_parallel_table_scan_size", kInteger, "1024", kBlocks, kUser, false, 0, kInt32Max},

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "catalog/objects.h"
+#include "session/changes/change_writer.h"
 #include "session/queries/portal_rows.h"
 #include "session/servers/session_hub.h"
 #include "session/transactions/isolation.h"
@@ -349,6 +350,7 @@ Result<Timestamp> TransactionBlock::CommitWrites(std::unique_ptr<NotifyingCommit
     HELIOS_TRY(*notifying, hub.BeginNotifying(state_.database_oid(), std::move(notifications)));
   }
   if (!txn.has_id() && txn.catalog == nullptr) return Timestamp{0};
+  HELIOS_TRY(runner_.changes().Seal());
   hidb::CommitRequest request;
   request.txn = txn.id();
   request.writes = &txn.writes();

@@ -7,6 +7,7 @@
 #include "catalog/objects.h"
 #include "hidb/prepared.h"
 #include "session/catalog_store.h"
+#include "session/changes/change_writer.h"
 #include "session/servers/session_hub.h"
 #include "session/transactions/prepared_transactions.h"
 #include "session/transactions/transaction_block.h"
@@ -129,6 +130,7 @@ Status TransactionBlock::PrepareWrites(const std::string& gid) {
                     .advisory_locks = {}};
   HELIOS_TRY(note.advisory_locks,
              state_.core().advisory_locks.HeldByTransaction(state_.process_id()));
+  HELIOS_TRY(runner_.changes().Seal());
   hidb::PrepareRequest request;
   request.txn = txn.id();
   request.owner = SessionState::LockOwner(/*process_id=*/0, state_.database_oid());

@@ -1,5 +1,7 @@
 // What tells of the group that this server belongs to, and of transactions that it may have seen.
 #include "dialect/pg/functions/session_call.h"
+#include "dialect/pg/functions/slot_functions.h"
+#include "session/changes/positions.h"
 #include "types/datetime/epoch.h"
 #include "types/lsn.h"
 
@@ -19,18 +21,21 @@ Status NotDuringRecovery(const SessionCall& call) {
 
 Status WrittenPosition(SessionCall& call) {
   if (call.state.storage().is_follower()) return NotDuringRecovery(call);
-  return call.ReturnText(EncodeLsn(call.state.storage().Replication().written));
+  HELIOS_TRY(const hidb::ReplicationState state, ReadPositions(call.state.core()));
+  return call.ReturnText(EncodeLsn(state.written));
 }
 
 // PostgreSQL's NULL where there is nobody to receive from.
 Status ReceivedPosition(SessionCall& call) {
   if (!call.state.storage().is_follower()) return call.ReturnNull();
-  return call.ReturnText(EncodeLsn(call.state.storage().Replication().written));
+  HELIOS_TRY(const hidb::ReplicationState state, ReadPositions(call.state.core()));
+  return call.ReturnText(EncodeLsn(state.written));
 }
 
 Status ReplayedPosition(SessionCall& call) {
   if (!call.state.storage().is_follower()) return call.ReturnNull();
-  return call.ReturnText(EncodeLsn(call.state.storage().Replication().applied));
+  HELIOS_TRY(const hidb::ReplicationState state, ReadPositions(call.state.core()));
+  return call.ReturnText(EncodeLsn(state.applied));
 }
 
 Status ReplayedTime(SessionCall& call) {
@@ -90,6 +95,7 @@ void AddReplicationFunctions(SessionFunctionTable* table) {
                  {"pg_current_xact_id_if_assigned", CurrentTransactionIdIfAssigned},
                  {"txid_status", StatusOfTransaction},
                  {"pg_xact_status", StatusOfTransaction}});
+  AddSlotFunctions(table);
 }
 
 }  // namespace helios::compute

@@ -84,7 +84,10 @@ Status FillPgLocks(SessionCatalog& catalog, SystemRowBuilder& rows) {
   }
   HELIOS_TRY(const std::vector<AdvisoryLocks::State> advisory,
              catalog.state().core().hub->ListLocks());
-  for (const AdvisoryLocks::State& state : advisory) AddAdvisory(rows, state);
+  for (const AdvisoryLocks::State& state : advisory) {
+    // Those of no database guard replication slots.
+    if (state.key.database != kInvalidOid) AddAdvisory(rows, state);
+  }
   return Status::Ok();
 }
 

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "session/changes/positions.h"
 #include "session/session_catalog.h"
 #include "types/datetime/epoch.h"
 #include "types/lsn.h"
@@ -13,8 +14,8 @@ namespace helios::compute {
 // One row for each other member, on the server that leads.
 Status FillPgStatReplication(SessionCatalog& catalog, SystemRowBuilder& rows) {
   int32_t number = 0;
-  for (const hidb::ReplicationState::Member& member :
-       catalog.state().storage().Replication().members) {
+  HELIOS_TRY(const hidb::ReplicationState state, ReadPositions(catalog.state().core()));
+  for (const hidb::ReplicationState::Member& member : state.members) {
     ++number;
     if (!member.is_connected) continue;
     const size_t colon = member.address.rfind(':');

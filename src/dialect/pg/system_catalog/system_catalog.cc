@@ -12,6 +12,7 @@
 #include "dialect/pg/system_catalog/large_objects.h"
 #include "dialect/pg/system_catalog/progress.h"
 #include "dialect/pg/system_catalog/ranges.h"
+#include "dialect/pg/system_catalog/replication_slots.h"
 #include "dialect/pg/system_catalog/sql_servers.h"
 #include "dialect/pg/system_catalog/statement_views.h"
 #include "dialect/pg/system_catalog/text_search.h"
@@ -92,6 +93,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_stat_bgwriter", FillPgStatBgwriter},
       {"pg_stat_ssl", FillPgStatSsl},
       {"pg_stat_progress_create_index", FillPgStatProgressCreateIndex},
+      {"pg_replication_slots", FillPgReplicationSlots},
       {"pg_stat_replication", FillPgStatReplication},
       {"pg_prepared_statements", FillPgPreparedStatements},
       {"pg_prepared_xacts", FillPgPreparedXacts},
@@ -139,7 +141,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_publication_tables",
                                              "pg_replication_origin",
                                              "pg_replication_origin_status",
-                                             "pg_replication_slots",
                                              "pg_rules",
                                              "pg_seclabel",
                                              "pg_seclabels",

@@ -5,6 +5,7 @@
 #include <unordered_map>
 
 #include "base/codec.h"
+#include "exec/change_listener.h"
 #include "exec/internal/scan.h"
 #include "exec/internal/write/exclusion.h"
 #include "exec/internal/write/foreign_keys.h"
@@ -256,6 +257,9 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
   HELIOS_TRY(way == RowLoad::Way::kWriteSet ? PutRows(rows, keys) : load_->Add(rows, keys));
   query_.context.writes->AddRowCount(target_.layout->space, static_cast<int64_t>(keys.size()),
                                      query_.context.write_command());
+  if (query_.context.changes != nullptr) {
+    HELIOS_TRY(query_.context.changes->NoteInsert(target_, rows));
+  }
   if (triggers_ != nullptr) {
     HELIOS_TRY(triggers_->After(catalog::Trigger::kInsert, nullptr, &rows));
   }
@@ -291,6 +295,7 @@ Status TableWriter::TakeAway(const Chunk& old_rows, const std::vector<std::strin
       HELIOS_TRY(DeleteEntries(*indexes_[i], entries[i], row, keys[row]));
     }
   }
+  if (query_.context.changes != nullptr) HELIOS_TRY(NoteDeleted(old_rows, keys, stored));
   outside_.BeginDelete(old_rows, stored);
   for (size_t row = 0; row < keys.size(); ++row) {
     HELIOS_TRY(outside_.Delete(row, keys[row]));
@@ -390,7 +395,7 @@ Status TableWriter::ExchangeEntries(const EntryChange& change, const Rivals& riv
 
 Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>& old_keys,
                            const Chunk& new_rows, const StoredColumns& stored) {
-  if (is_moving() && !stored.old_rows.empty()) {
+  if (!stored.old_rows.empty() && UpdatesWholeRows()) {
     return UpdateWhole(old_rows, old_keys, new_rows, stored);
   }
   const size_t count = old_keys.size();
@@ -452,6 +457,10 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
       HELIOS_TRY(ExchangeEntries(change, rivals, row, old_keys[row], new_keys[row]));
     }
     HELIOS_TRY(PutRow(new_rows, row, new_keys[row]));
+  }
+  if (ChangeListener* const listener = query_.context.changes; listener != nullptr) {
+    HELIOS_TRY(
+        listener->NoteUpdate(target_, {old_rows, stored.old_rows}, {new_rows, stored.new_rows}));
   }
   if (triggers_ != nullptr) {
     HELIOS_TRY(triggers_->After(catalog::Trigger::kUpdate, &old_rows, &new_rows));
