@@ -1,5 +1,7 @@
 #include "catalog/names.h"
 
+#include <algorithm>
+
 #include "base/ascii.h"
 
 namespace helios::catalog {
@@ -10,9 +12,7 @@ bool IsSpace(char c) { return c == ' ' || c == '\t' || c == '\n' || c == '\r' ||
 
 Status Invalid() { return Error(ErrorCode::kInvalidName).Message("invalid name syntax"); }
 
-}  // namespace
-
-Result<std::vector<std::string>> ParseQualifiedName(std::string_view text) {
+Result<std::vector<std::string>> SplitNames(std::string_view text, char separator) {
   std::vector<std::string> parts;
   size_t at = 0;
   const auto skip_space = [&] {
@@ -34,8 +34,8 @@ Result<std::vector<std::string>> ParseQualifiedName(std::string_view text) {
       }
       if (part.empty()) return Invalid();
     } else {
-      // Anything up to the next dot or blank, as in PostgreSQL: 'my-table'::regclass works.
-      while (at < text.size() && text[at] != '.' && !IsSpace(text[at])) {
+      // Anything up to the next separator or blank, as in PostgreSQL: 'my-table'::regclass works.
+      while (at < text.size() && text[at] != separator && !IsSpace(text[at])) {
         part += AsciiLower(text[at++]);
       }
       if (part.empty()) return Invalid();
@@ -43,9 +43,20 @@ Result<std::vector<std::string>> ParseQualifiedName(std::string_view text) {
     parts.push_back(std::move(part));
     skip_space();
     if (at == text.size()) return parts;
-    if (text[at] != '.') return Invalid();
+    if (text[at] != separator) return Invalid();
     ++at;
   }
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> ParseQualifiedName(std::string_view text) {
+  return SplitNames(text, '.');
+}
+
+Result<std::vector<std::string>> ParseNameList(std::string_view text) {
+  if (std::ranges::all_of(text, IsSpace)) return std::vector<std::string>();
+  return SplitNames(text, ',');
 }
 
 }  // namespace helios::catalog

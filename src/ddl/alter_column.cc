@@ -10,7 +10,9 @@
 #include "ddl/index_build.h"
 #include "ddl/own_columns.h"
 #include "ddl/policies.h"
+#include "ddl/publications.h"
 #include "ddl/relations.h"
+#include "ddl/replica_identity.h"
 #include "ddl/stored_composites.h"
 #include "ddl/triggers.h"
 #include "session/queries/query_runner.h"
@@ -279,6 +281,7 @@ Result<std::vector<const catalog::Object*>> TableAlteration::ReadersOf(
     const catalog::Column& column) const {
   std::vector<const catalog::Object*> readers;
   if (before_.FindColumn(column.number) == nullptr) return readers;  // Added by this statement.
+  readers = PublishersOf(editor_.current(), table_->oid, column);
   sql::PlannerContext context = runner_.catalog().MakePlannerContext();
   for (const catalog::Object* object : editor_.current().UsersOf(table_->oid)) {
     const catalog::Table* view = editor_.current().FindTable(object->oid);
@@ -349,6 +352,7 @@ Status TableAlteration::DropNotNull(const ast::AlterCommand& command) {
         .Message("column \"{}\" of relation \"{}\" is an identity column", column->name,
                  table_->name);
   }
+  HELIOS_TRY(CheckNotInIdentityIndex(editor_.current(), *table_, *column));
   column->not_null = false;
   return Status::Ok();
 }

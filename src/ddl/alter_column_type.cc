@@ -103,6 +103,12 @@ Status TableAlteration::CheckReadersOf(const catalog::Column& column) const {
         .Detail("Column \"{}\" is used by generated column \"{}\".", column.name, generated->name);
   }
   HELIOS_TRY(const std::vector<const catalog::Object*> readers, ReadersOf(column));
+  if (!readers.empty() && readers[0]->kind() == catalog::ObjectKind::kPublishedTable) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("cannot alter type of a column used by a publication WHERE clause")
+        .Detail("{} depends on column \"{}\"", DescribeObject(runner_.catalog(), *readers[0]),
+                column.name);
+  }
   if (!readers.empty()) {
     const bool is_view = readers[0]->kind() == catalog::ObjectKind::kTable;
     return Error(ErrorCode::kFeatureNotSupported)

@@ -10,6 +10,7 @@
 #include "ddl/key_triggers.h"
 #include "ddl/partitions.h"
 #include "ddl/policies.h"
+#include "ddl/replica_identity.h"
 #include "ddl/rewrite_reason.h"
 #include "ddl/role_edit.h"
 #include "ddl/shards.h"
@@ -132,13 +133,14 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return MoveTo(command.name);
     case AlterAction::kSetColumnOptions:
       return SetColumnOptions(command);
+    case AlterAction::kReplicaIdentity:
+      return SetReplicaIdentity(editor_.current(), command, table_.get());
     // Hints about a storage that works otherwise: accepted, nothing to do.
     case AlterAction::kSetStatistics:
     case AlterAction::kResetColumnOptions:
     case AlterAction::kSetCompression:
     case AlterAction::kSetLogged:
     case AlterAction::kSetUnlogged:
-    case AlterAction::kReplicaIdentity:
       return Status::Ok();
     default:
       return Error(ErrorCode::kFeatureNotSupported)
@@ -346,6 +348,8 @@ const char* TableAction(const ast::AlterCommand& command) {
     case AlterAction::kEnableTrigger:
     case AlterAction::kDisableTrigger:
       return TriggerAction(command);
+    case AlterAction::kReplicaIdentity:
+      return "REPLICA IDENTITY";
     case AlterAction::kSetTablespace:
       return "SET TABLESPACE";
     default:
@@ -368,7 +372,8 @@ Status CheckRelationKind(const ast::AlterTableStatement& statement, const catalo
   for (const ast::AlterCommand& command : statement.commands) {
     const bool is_default =
         command.action == AlterAction::kSetDefault || command.action == AlterAction::kDropDefault;
-    const bool is_placed = !is_view && command.action == AlterAction::kSetTablespace;
+    const bool is_placed = !is_view && (command.action == AlterAction::kSetTablespace ||
+                                        command.action == AlterAction::kReplicaIdentity);
     const char* action = TableAction(command);
     if (action == nullptr || (is_view && is_default) || is_placed) continue;
     return Error(ErrorCode::kWrongObjectType)

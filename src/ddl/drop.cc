@@ -15,6 +15,7 @@
 #include "ddl/handlers.h"
 #include "ddl/kind_actions.h"
 #include "ddl/policies.h"
+#include "ddl/publications.h"
 #include "ddl/triggers.h"
 #include "ddl/user_ranges.h"
 #include "session/access/name_resolution.h"
@@ -241,6 +242,7 @@ class Dropper {
       if (index->storage_id != 0) freed.push_back(index->storage_id);
       editor_.Put(std::move(table));
     }
+    RemovePublished(editor_, oid);
     editor_.Remove(oid);
     return Status::Ok();
   }

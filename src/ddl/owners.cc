@@ -10,6 +10,7 @@
 #include "ddl/kind_actions.h"
 #include "ddl/large_objects.h"
 #include "ddl/policies.h"
+#include "ddl/publications.h"
 #include "ddl/role_edit.h"
 #include "session/access/name_resolution.h"
 #include "session/access/predefined_roles.h"
@@ -96,7 +97,10 @@ bool HoldsDefaults(const catalog::Snapshot& snapshot, const catalog::Object& obj
 }
 
 // What the kind of the object asks of its owner.
-Status CheckNewOwner(const catalog::Object& object, const catalog::Role& owner) {
+Status CheckNewOwner(SessionCatalog& catalog, const catalog::Object& object,
+                     const catalog::Role& owner) {
+  if (object.kind() == ObjectKind::kPublication)
+    return CheckPublicationOwner(catalog, object, owner);
   const auto check = ActionsOf(object.kind()).check_owner;
   return check == nullptr ? Status::Ok() : check(object, owner);
 }
@@ -169,7 +173,7 @@ Status RunAlterOwner(SessionCatalog& catalog, const ast::AlterOwnerStatement& st
   if (object->owner == owner->oid) return Status::Ok();
   HELIOS_TRY(RequireOwner(catalog, *object));
   HELIOS_TRY(RequireNewOwner(catalog, *object, *owner));
-  HELIOS_TRY(CheckNewOwner(*object, *owner));
+  HELIOS_TRY(CheckNewOwner(catalog, *object, *owner));
   if (object->kind() == ObjectKind::kDatabase) {
     HELIOS_TRY(RequireCreateDatabase(catalog, "permission denied to change owner of database"));
   }
@@ -197,7 +201,8 @@ Status RunReassignOwned(SessionCatalog& catalog, const ast::ReassignOwnedStateme
   for (const Oid oid : OwnedBy(editor.current(), roles)) {
     // It says who the role is elsewhere: nobody may inherit that.
     if (editor.current().Find(oid)->kind() == ObjectKind::kUserMapping) continue;
-    HELIOS_TRY(CheckNewOwner(*editor.current().Find(oid), *editor.current().FindRole(owner_oid)));
+    HELIOS_TRY(
+        CheckNewOwner(catalog, *editor.current().Find(oid), *editor.current().FindRole(owner_oid)));
     ChangeOwnerWithParts(editor, oid, owner_oid);
   }
   editor.Save();

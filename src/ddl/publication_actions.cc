@@ -3,7 +3,9 @@
 #include "catalog/publication.h"
 #include "ddl/ddl_editor.h"
 #include "ddl/kind_actions.h"
+#include "ddl/publications.h"
 #include "session/access/name_resolution.h"
+#include "session/access/privileges.h"
 #include "types/text.h"
 
 namespace helios::compute {
@@ -28,16 +30,6 @@ Status RenamePublication(SessionCatalog& catalog, const ast::RenameStatement& st
   editor.Put(std::move(copy));
   editor.Save();
   return Status::Ok();
-}
-
-// Only superusers may publish tables that they have not named one by one.
-Status CheckPublicationOwner(const catalog::Object& object, const catalog::Role& owner) {
-  if (owner.superuser || !static_cast<const catalog::Publication&>(object).all_tables) {
-    return Status::Ok();
-  }
-  return Error(ErrorCode::kInsufficientPrivilege)
-      .Message("permission denied to change owner of publication \"{}\"", object.name)
-      .Hint("The owner of a FOR ALL TABLES publication must be a superuser.");
 }
 
 std::string NameOrNothing(const catalog::Snapshot& snapshot, Oid oid) {
@@ -77,12 +69,27 @@ std::string DescribeMember(SessionCatalog& catalog, const catalog::Object& objec
 
 }  // namespace
 
+Status CheckPublicationOwner(SessionCatalog& catalog, const catalog::Object& object,
+                             const catalog::Role& owner) {
+  if (owner.superuser || catalog.state().IsSuperuser()) return Status::Ok();
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const catalog::Database& database = *snapshot->FindDatabase(snapshot->database());
+  if (!HasPrivilege(*snapshot, owner.oid, database, catalog::MaskOf(catalog::Privilege::kCreate))) {
+    return PermissionDenied(database);
+  }
+  const bool has_all = static_cast<const catalog::Publication&>(object).all_tables;
+  if (!has_all && catalog::PublishedSchemasOf(*snapshot, object.oid).empty()) return Status::Ok();
+  return Error(ErrorCode::kInsufficientPrivilege)
+      .Message("permission denied to change owner of publication \"{}\"", object.name)
+      .Hint("The owner of a FOR {} publication must be a superuser.",
+            has_all ? "ALL TABLES" : "TABLES IN SCHEMA");
+}
+
 constinit const KindActions kPublicationActions = {
     .kind = catalog::ObjectKind::kPublication,
     .find = FindByName<catalog::ObjectKind::kPublication>,
     .find_dropped = FindDroppedByName<catalog::ObjectKind::kPublication>,
     .rename = RenamePublication,
-    .check_owner = CheckPublicationOwner,
     .require_comment_right = RequireOwner,
     .describe = DescribeByName,
     .identify = IdentifyByName,

@@ -6,6 +6,7 @@
 
 #include "catalog/names.h"
 #include "catalog/object_kinds.h"
+#include "catalog/publication.h"
 #include "catalog/statistics_object.h"
 #include "catalog/user_operator.h"
 #include "ddl/mentioned_names.h"
@@ -445,6 +446,9 @@ Status FollowColumnChange(DdlEditor& editor, const catalog::Table& table,
   own.push_back(table.oid);
   for (const auto* statistics : catalog::StatisticsOf(editor.current(), table.oid)) {
     own.push_back(statistics->oid);
+  }
+  for (const auto* entry : catalog::PublishedTablesOf(editor.current(), table.oid)) {
+    own.push_back(entry->oid);
   }
   for (const Oid oid : own) {
     std::shared_ptr<catalog::Object> copy = editor.CopyObject(oid);

@@ -2,6 +2,7 @@
 
 #include "catalog/partition.h"
 #include "catalog/policy.h"
+#include "catalog/publication.h"
 #include "catalog/routine.h"
 #include "catalog/statistics_object.h"
 #include "catalog/trigger.h"
@@ -57,6 +58,9 @@ void VisitExpressions(catalog::Object& object,
       for (auto& expression : static_cast<catalog::StatisticsObject&>(object).expressions) {
         visit(expression.sql, {});
       }
+      break;
+    case catalog::ObjectKind::kPublishedTable:
+      visit(static_cast<catalog::PublishedTable&>(object).filter_sql, {});
       break;
     case catalog::ObjectKind::kType: {
       auto& type = static_cast<catalog::UserType&>(object);

@@ -54,6 +54,7 @@ bool HasEvents(const ast::Statement& statement) {
     case StatementKind::kAlterDomain:
     case StatementKind::kCreateStatistics:
     case StatementKind::kAlterStatistics:
+    case StatementKind::kPublication:
     case StatementKind::kCreateFunction:
     case StatementKind::kAlterFunction:
     case StatementKind::kCreateTrigger:

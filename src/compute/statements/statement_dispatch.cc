@@ -13,6 +13,7 @@
 #include "ddl/handlers.h"
 #include "ddl/operators.h"
 #include "ddl/policies.h"
+#include "ddl/publications.h"
 #include "ddl/statistics_objects.h"
 #include "ddl/subscriptions.h"
 #include "session/access/predefined_roles.h"
@@ -232,6 +233,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(portals_, CloseCursor)
       HELIOS_RUN(catalog_, CreateStatistics)
       HELIOS_RUN(catalog_, AlterStatistics)
+      HELIOS_RUN(catalog_, Publication)
       HELIOS_RUN(catalog_, Listen)
       HELIOS_RUN(catalog_, Notify)
       HELIOS_RUN(catalog_, Unlisten)

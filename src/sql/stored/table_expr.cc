@@ -156,6 +156,13 @@ Status CheckPurpose(const expr::Expr& expr, ExpressionPurpose purpose,
             .Message("functions in index predicate must be marked IMMUTABLE");
       }
       return Status::Ok();
+    case ExpressionPurpose::kRowFilter:
+      if (expr::CallsRoutines(expr) || IsMutable(expr)) {
+        return Error(ErrorCode::kFeatureNotSupported)
+            .Message("invalid publication WHERE expression")
+            .Detail("User-defined or built-in mutable functions are not allowed.");
+      }
+      return Status::Ok();
     case ExpressionPurpose::kGenerated: {
       if (is_mutable(expr)) {
         return Error(ErrorCode::kInvalidObjectDefinition)

@@ -55,7 +55,9 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("state", activity.state);
     rows.Set("query", activity.query);
     // Of PostgreSQL's names, that of what analyses tables by itself.
-    rows.Set("backend_type", activity.user.empty() ? "autovacuum worker" : "client backend");
+    rows.Set("backend_type", activity.sender != nullptr ? "walsender"
+                             : activity.user.empty()    ? "autovacuum worker"
+                                                        : "client backend");
     rows.End();
   }
   return Status::Ok();

@@ -9,12 +9,14 @@
 #include "catalog/inheritance.h"
 #include "catalog/object_kinds.h"
 #include "catalog/policy.h"
+#include "catalog/publication.h"
 #include "catalog/routine.h"
 #include "catalog/statistics_object.h"
 #include "catalog/user_operator.h"
 #include "catalog/user_ranges.h"
 #include "catalog/vector_opclasses.h"
 #include "ddl/policies.h"
+#include "ddl/publications.h"
 #include "ddl/stored_names.h"
 #include "dialect/pg/system_catalog/access.h"
 #include "dialect/pg/system_catalog/ranges.h"
@@ -140,6 +142,10 @@ class DependencyRows {
     switch (object.kind()) {
       case ObjectKind::kStatistics:
         return AddStatistics(static_cast<const catalog::StatisticsObject&>(object));
+      case ObjectKind::kPublishedTable:
+        return AddPublished(static_cast<const catalog::PublishedTable&>(object));
+      case ObjectKind::kPublishedSchema:
+        return AddPublished(static_cast<const catalog::PublishedSchema&>(object));
       case ObjectKind::kCast:
         return AddCast(static_cast<const catalog::Cast&>(object));
       case ObjectKind::kCollation:
@@ -327,6 +333,21 @@ class DependencyRows {
     if (op.function >= kFirstUserOid) {
       Add(kPgOperatorOid, op.oid, kPgProcOid, op.function, 0, 'n');
     }
+  }
+
+  void AddPublished(const catalog::PublishedTable& entry) {
+    Add(catalog::kPgPublicationRel, entry.oid, catalog::kPgPublication, entry.publication, 0, 'a');
+    Add(catalog::kPgPublicationRel, entry.oid, kPgClassOid, entry.table, 0, 'a');
+    for (const catalog::Column& column : snapshot_->FindTable(entry.table)->columns) {
+      if (std::ranges::count(PublishersOf(*snapshot_, entry.table, column), &entry) == 0) continue;
+      Add(catalog::kPgPublicationRel, entry.oid, kPgClassOid, entry.table, column.number, 'n');
+    }
+  }
+
+  void AddPublished(const catalog::PublishedSchema& entry) {
+    constexpr Oid kCatalog = catalog::kPgPublicationNamespace;
+    Add(kCatalog, entry.oid, catalog::kPgPublication, entry.publication, 0, 'a');
+    Add(kCatalog, entry.oid, kPgNamespaceOid, entry.published, 0, 'a');
   }
 
   void AddStatistics(const catalog::StatisticsObject& object) {

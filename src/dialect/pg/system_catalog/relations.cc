@@ -38,6 +38,7 @@ struct ClassRow {
   bool has_index = false;
   char persistence = 'p';
   char kind = 'r';
+  char replica_identity = 'n';
   int16_t column_count = 0;
   int16_t check_count = 0;
   bool has_rules = false;
@@ -77,7 +78,7 @@ void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowB
   rows.Set("relispopulated", row.populated);
   rows.Set("relrowsecurity", row.has_row_security);
   rows.Set("relforcerowsecurity", row.forces_row_security);
-  rows.Set("relreplident", row.kind == 'r' || row.kind == 'm' || row.kind == 'p' ? 'd' : 'n');
+  rows.Set("relreplident", row.replica_identity);
   rows.Set("relhassubclass", row.has_partitions);
   rows.Set("relispartition", row.is_partition);
   rows.SetOrNull("relpartbound", row.partition_bound);
@@ -250,6 +251,9 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
   row->sort_key = sql::ShowSortKey(table);
   row->shard_key = sql::ShowShardKey(table);
   row->populated = row->kind != 'm' || table.storage_id != 0;
+  if (row->kind == 'r' || row->kind == 'm' || row->kind == 'p') {
+    row->replica_identity = static_cast<char>(table.replica_identity);
+  }
   row->has_row_security = table.has_row_security;
   row->forces_row_security = table.forces_row_security;
   for (const catalog::Constraint& constraint : table.constraints) {

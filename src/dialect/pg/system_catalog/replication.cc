@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "dialect/pg/system_catalog/publications.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
 #include "session/changes/positions.h"
 #include "session/session_catalog.h"
@@ -13,6 +14,7 @@ namespace helios::compute {
 
 // One row for each other member, on the server that leads.
 Status FillPgStatReplication(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  AddSenderRows(catalog, rows);
   int32_t number = 0;
   HELIOS_TRY(const hidb::ReplicationState state, ReadPositions(catalog.state().core()));
   for (const hidb::ReplicationState::Member& member : state.members) {

@@ -11,6 +11,7 @@
 #include "dialect/pg/system_catalog/extended_statistics.h"
 #include "dialect/pg/system_catalog/large_objects.h"
 #include "dialect/pg/system_catalog/progress.h"
+#include "dialect/pg/system_catalog/publications.h"
 #include "dialect/pg/system_catalog/ranges.h"
 #include "dialect/pg/system_catalog/replication_slots.h"
 #include "dialect/pg/system_catalog/sql_servers.h"
@@ -32,6 +33,10 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_constraint", FillPgConstraint},
       {"pg_trigger", FillPgTrigger},
       {"pg_event_trigger", FillPgEventTrigger},
+      {"pg_publication", FillPgPublication},
+      {"pg_publication_namespace", FillPgPublicationNamespace},
+      {"pg_publication_rel", FillPgPublicationRel},
+      {"pg_publication_tables", FillPgPublicationTables},
       {"pg_sequence", FillPgSequence},
       {"helios_sequence_state", FillSequenceState},
       {"helios_segments", FillSegments},
@@ -135,10 +140,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_hba_file_rules",
                                              "pg_ident_file_mappings",
                                              "pg_opfamily",
-                                             "pg_publication",
-                                             "pg_publication_namespace",
-                                             "pg_publication_rel",
-                                             "pg_publication_tables",
                                              "pg_replication_origin",
                                              "pg_replication_origin_status",
                                              "pg_rules",

@@ -80,6 +80,7 @@ void AddIndex(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   rows.Set("indimmediate", immediate);
   rows.Set("indisclustered", table != nullptr && ClusteredIndex(*table) == index.oid);
   rows.Set("indisvalid", ready);
+  rows.Set("indisreplident", table != nullptr && table->identity_index == index.oid);
   rows.Set("indisready", true);
   rows.Set("indislive", true);
   rows.Set("indkey", columns);

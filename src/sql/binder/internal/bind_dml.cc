@@ -11,6 +11,7 @@
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/name_binder.h"
+#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
@@ -243,6 +244,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   NoteReadsIn(*child);
   NoteReads(node->set);
   LockParents(*target.write, &context_.needs());
+  HELIOS_TRY(CheckPublishedWrite(*target.write, &node->set, context_.snapshot()));
   LockChildren(*target.write, &node->set, &context_.needs());
   NeedParents(*target.write, &node->set, context_.snapshot(), &context_.needs());
   NeedChildren(*target.write, &node->set, context_.snapshot(), &context_.needs());
@@ -283,6 +285,7 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   auto node = std::make_unique<plan::DeleteNode>();
   node->target = target.write;
   NoteReadsIn(*child);
+  HELIOS_TRY(CheckPublishedWrite(*target.write, nullptr, context_.snapshot()));
   LockChildren(*target.write, nullptr, &context_.needs());
   NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
   std::vector<ResultColumn> columns;

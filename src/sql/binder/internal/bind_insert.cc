@@ -7,6 +7,7 @@
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/insert_rows.h"
+#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
@@ -213,6 +214,11 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
              targets_.ViewConditions(target, shown_ids_, true, &node->check_option_view));
   if (insert.on_conflict != nullptr) {
     HELIOS_TRY(BindConflict(*insert.on_conflict, target, row_scope, node.get()));
+    if (insert.on_conflict->action != ast::ConflictAction::kNothing) {
+      const bool replaces = insert.on_conflict->action == ast::ConflictAction::kReplace;
+      HELIOS_TRY(
+          CheckPublishedWrite(*target.write, replaces ? nullptr : &node->set, context_.snapshot()));
+    }
     LockChildren(*target.write, &node->set, &context_.needs());
   }
   LockParents(*target.write, &context_.needs());

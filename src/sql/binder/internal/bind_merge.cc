@@ -7,6 +7,7 @@
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/insert_rows.h"
 #include "sql/binder/internal/name_binder.h"
+#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/whole_row.h"
 
@@ -159,6 +160,7 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
     case ast::MergeAction::kDelete:
       action.kind = plan::MergeNode::ActionKind::kDelete;
       needs.AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
+      HELIOS_TRY(CheckPublishedWrite(*target.write, nullptr, context_.snapshot()));
       LockChildren(*target.write, nullptr, &needs);
       NeedChildren(*target.write, nullptr, context_.snapshot(), &needs);
       break;
@@ -167,6 +169,7 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
       SetListBinder list(context_, targets_, target, scan_ids_, scope);
       HELIOS_TRY(list.Bind(when.assignments, nullptr, &action.set));
       LockParents(*target.write, &needs);
+      HELIOS_TRY(CheckPublishedWrite(*target.write, &action.set, context_.snapshot()));
       LockChildren(*target.write, &action.set, &needs);
       NeedParents(*target.write, &action.set, context_.snapshot(), &needs);
       NeedChildren(*target.write, &action.set, context_.snapshot(), &needs);
