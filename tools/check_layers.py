@@ -28,7 +28,7 @@ LEVELS = [
     ["sql"],
     ["exec", "pl"],
     ["session"],
-    ["ddl"],
+    ["ddl", "publisher"],
     ["compute"],
     ["dialect/*", "meta", "storage"],
     ["protocol/common", "protocol/testing"],
@@ -40,7 +40,7 @@ LEVELS = [
 ]
 
 # Modules of these two roles meet only in the contract of `hidb`, whatever their levels.
-ROLES = [["session", "ddl", "compute", "dialect/*"], ["storage", "column", "txn", "kv"]]
+ROLES = [["session", "ddl", "publisher", "compute", "dialect/*"], ["storage", "column", "txn", "kv"]]
 
 # Header prefixes of outside libraries and the modules that may include them.
 OWNERS = {

@@ -4,6 +4,7 @@
 
 #include "base/bounded_work.h"
 #include "catalog/databases.h"
+#include "compute/replication_commands.h"
 #include "compute/routines/routine_runner.h"
 #include "compute/system_library.h"
 #include "session/access/privileges.h"
@@ -146,6 +147,9 @@ Status SessionImpl::Open() {
                                options.process_id));
   // The sessions may have been told to end before this one was among them.
   HELIOS_TRY(core.hub->CheckLease());
+  if (options.is_replication) {
+    HELIOS_TRY(replication_, ReplicationCommands::Open(*this));
+  }
   HELIOS_TRY(AuditLogin(state_));
   if (!state_.is_background()) ++state_.counts().sessions;
   if (state_.storage().is_follower()) settings.SetInternal("in_hot_standby", "on", false);

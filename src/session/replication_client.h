@@ -22,16 +22,16 @@ class ReplicationClient {
   // The message may wait for Flush.
   virtual void Send(std::string_view head, std::string_view data) = 0;
   virtual size_t unsent_bytes() const = 0;
-  // An error if the client has not taken everything by the deadline, on the monotonic clock.
-  virtual Status Flush(int64_t deadline_us) = 0;
+  // Sends as much as the client takes now, and does not wait.
+  virtual Status Flush() = 0;
 
   enum class Reply : uint8_t {
     kNone,     // Nothing has arrived.
     kMessage,  // `message` has it.
     kDone,     // The client wants no more of the stream.
   };
-  // Does not wait.
-  virtual Result<Reply> Receive(std::string* message) = 0;
+  // Waits for `wait_us` at most.
+  virtual Result<Reply> Receive(int64_t wait_us, std::string* message) = 0;
   // After kDone: tells the client that the stream has ended.
   virtual void EndStream() = 0;
 };

@@ -7,6 +7,7 @@
 #include "catalog/partition_tree.h"
 #include "compute/analyze/analyze.h"
 #include "compute/session_impl.h"
+#include "compute/statements/adopted_snapshot.h"
 #include "compute/statements/handlers.h"
 #include "ddl/ddl_editor.h"
 #include "ddl/triggers.h"
@@ -138,11 +139,7 @@ Status ImportSnapshot(SessionImpl& session, const std::string& name) {
   }
   HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> lease,
              FindExportedSnapshot(session.state().core(), name, session.state().database_oid()));
-  txn.AdoptSnapshot(std::move(lease));
-  // Plans that were made before may use indexes which became ready after the snapshot, and which
-  // lack its rows. Under a generation that the settings never had, all plans are made anew.
-  constexpr uint64_t kAdopted = uint64_t{1} << 63;
-  session.state().settings().ReturnTo(kAdopted | txn.id().value());
+  AdoptSnapshot(session.state(), std::move(lease));
   return Status::Ok();
 }
 

@@ -1,5 +1,6 @@
 #include "dialect/pg/library.h"
 
+#include "dialect/pg/functions/publishing_functions.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/set_functions.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
@@ -18,7 +19,10 @@ class Library : public SystemLibrary {
               size_t out_row) const override {
     return CallSessionFunction(session, function, arguments, row, out, out_row);
   }
-  SetFunction FindSetFunction(Oid oid) const override { return compute::FindSetFunction(oid); }
+  SetFunction FindSetFunction(Oid oid) const override {
+    if (const SetFunction found = FindPublishingFunction(oid)) return found;
+    return compute::FindSetFunction(oid);
+  }
 };
 
 }  // namespace

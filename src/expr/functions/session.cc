@@ -144,6 +144,7 @@ constexpr std::string_view kNames[] = {
     "pg_get_indexdef",
     "pg_get_partition_constraintdef",
     "pg_get_partkeydef",
+    "pg_get_replica_identity_index",
     "pg_get_ruledef",
     "pg_get_serial_sequence",
     "pg_get_shmem_allocations",

@@ -5,6 +5,7 @@
 #include "expr/internal/money.h"
 #include "expr/internal/mysql_families.h"
 #include "expr/internal/oracle_families.h"
+#include "expr/internal/publishing.h"
 #include "expr/internal/range_functions.h"
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
@@ -97,6 +98,7 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
       EventTriggerFunctions(),
       SlotFunctions(),
       TablefuncFunctions(),
+      PublishingFunctions(),
       ServerFileFunctions(),
       WarehouseJsonFunctions(),
   };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "base/codec.h"
 #include "protocol/pg/messages.h"
@@ -156,11 +157,25 @@ Result<Channel::Incoming> Channel::ReadStartupPacket(int64_t deadline_us) {
 
 Status Channel::Flush(int64_t deadline_us) {
   if (out_.empty()) return Status::Ok();
-  Status status = stream_->Write(out_, deadline_us);
-  sent_bytes_ += out_.size();
+  Status status = stream_->Write(std::string_view(out_).substr(out_begin_), deadline_us);
+  sent_bytes_ += unsent_bytes();
+  out_begin_ = 0;
   out_.clear();
   if (out_.capacity() > kKeptOutBytes) out_ = std::string();
   return status;
+}
+
+Status Channel::FlushSome() {
+  while (unsent_bytes() > 0) {
+    HELIOS_TRY(const size_t sent, stream_->WriteSome(std::string_view(out_).substr(out_begin_)));
+    if (sent == 0) break;
+    out_begin_ += sent;
+    sent_bytes_ += sent;
+  }
+  if (unsent_bytes() == 0) return Flush();
+  // A large message is not moved for each piece that has gone.
+  if (out_begin_ >= unsent_bytes()) out_.erase(0, std::exchange(out_begin_, 0));
+  return Status::Ok();
 }
 
 void Channel::ReleaseMemory() {

@@ -50,6 +50,9 @@ class Channel {
   // What is to be sent; Flush sends it.
   std::string& out() { return out_; }
   Status Flush(int64_t deadline_us = sys::kNoDeadline);
+  // Sends as much as the client takes now, without waiting.
+  Status FlushSome();
+  size_t unsent_bytes() const { return out_.size() - out_begin_; }
   // Flushes when much is waiting.
   Status FlushIfLarge() { return out_.size() >= kFlushBytes ? Flush() : Status::Ok(); }
   // Gives buffers back while the connection idles. Requires: nothing is buffered.
@@ -81,6 +84,7 @@ class Channel {
   size_t large_bytes_ = 0;  // 0: none is under way.
   char large_type_ = 0;
   std::string out_;
+  size_t out_begin_ = 0;  // What lies before has been sent by FlushSome.
   uint64_t received_bytes_ = 0;
   uint64_t sent_bytes_ = 0;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/pg/copy_both.h"
 #include "sys/log.h"
 #include "types/text.h"
 
@@ -180,8 +181,9 @@ bool PgConnection::SimpleQuery(std::string_view body) {
     unnamed_portal_.reset();
     PgSink sink = MakeSink({});
     changes_are_noted_ = false;
-    status = ToldOutcome(session()->ExecuteSimple(*sql, sink));
-    is_broken_ = sink.is_broken();
+    status = ToldOutcome(is_replication_ ? ExecuteReplication(*sql, sink)
+                                         : session()->ExecuteSimple(*sql, sink));
+    is_broken_ = is_broken_ || sink.is_broken();
     // An error takes settings back.
     changes_are_noted_ = changes_are_noted_ && status.ok();
   } else {
@@ -203,6 +205,15 @@ bool PgConnection::SimpleQuery(std::string_view body) {
   Ready();
   // A client that goes on sending (the rest of a COPY) hears of an error now, not when it is done.
   return status.ok() || channel_.Flush().ok();
+}
+
+Status PgConnection::ExecuteReplication(std::string_view text, PgSink& sink) {
+  CopyBoth client(channel_, *wake_);
+  Status status = session()->ExecuteReplication(text, sink, client);
+  // The client is gone, silent or out of step.
+  is_broken_ = client.has_begun() && (status.Is(ErrorCode::kConnectionFailure) ||
+                                      status.Is(ErrorCode::kProtocolViolation));
+  return status;
 }
 
 bool PgConnection::Sync() {

@@ -8,6 +8,7 @@
 #include "sys/crypto.h"
 #include "sys/log.h"
 #include "sys/randomness.h"
+#include "types/io.h"
 
 namespace helios::protocol::pg {
 namespace {
@@ -37,8 +38,18 @@ Status UnencryptedDataAfter(std::string_view request) {
           "attack.");
 }
 
-bool IsTrue(std::string_view value) {
-  return value == "true" || value == "on" || value == "yes" || value == "1" || value == "database";
+// By the value of the start-up parameter `replication`.
+Result<bool> AsksForChanges(std::string_view value) {
+  if (value == "database") return true;
+  const Result<bool> is_physical = ParseBool(value);
+  if (!is_physical.ok()) {
+    return Error(ErrorCode::kInvalidParameterValue)
+        .Message("invalid value for parameter \"replication\": \"{}\"", value);
+  }
+  if (!*is_physical) return false;
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("physical replication is not supported")
+      .Hint("Connect with replication=database for logical replication.");
 }
 
 }  // namespace
@@ -120,9 +131,8 @@ Status PgConnection::CheckStartup(const StartupPacket& packet, compute::SessionO
     } else if (name == "database") {
       options->database = value;
     } else if (name == "replication") {
-      if (IsTrue(value)) {
-        return Error(ErrorCode::kFeatureNotSupported).Message("replication is not supported");
-      }
+      HELIOS_TRY(is_replication_, AsksForChanges(value));
+      options->is_replication = is_replication_;
     } else if (name == "options") {
       HELIOS_TRY(ParseCommandLineOptions(value, &options->settings));
     } else if (name.starts_with("_pq_.")) {

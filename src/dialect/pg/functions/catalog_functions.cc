@@ -6,6 +6,7 @@
 #include "catalog/names.h"
 #include "catalog/object_kinds.h"
 #include "catalog/policy.h"
+#include "catalog/publication.h"
 #include "catalog/routine.h"
 #include "catalog/vector_opclasses.h"
 #include "catalog/view_triggers.h"
@@ -338,9 +339,7 @@ Status IsColumnUpdatable(SessionCall& call) {
 Status IsPublishable(SessionCall& call) {
   const catalog::Table* table = call.catalog.Current()->FindTable(call.AsOid(0));
   if (table == nullptr) return call.ReturnNull();
-  const bool is_table = table->table_kind == catalog::TableKind::kTable ||
-                        table->table_kind == catalog::TableKind::kPartitioned;
-  return call.ReturnBool(is_table && !table->temporary);
+  return call.ReturnBool(catalog::IsPublishable(*table));
 }
 
 Status MyTempSchema(SessionCall& call) { return call.ReturnOid(call.catalog.temporary_schema()); }

@@ -3,6 +3,7 @@
 #include "base/bounded_work.h"
 #include "compute/session_impl.h"
 #include "dialect/pg/functions/large_object_functions.h"
+#include "dialect/pg/functions/publishing_functions.h"
 #include "dialect/pg/functions/server_functions.h"
 #include "dialect/pg/functions/writer_functions.h"
 
@@ -28,6 +29,7 @@ const SessionFunctionTable& Functions() {
     AddTokenFunctions(&functions);
     AddReplicationFunctions(&functions);
     AddPartitionFunctions(&functions);
+    AddPublishingFunctions(&functions);
     AddStatisticsFunctions(&functions);
     AddEventTriggerFunctions(&functions);
     AddWriterFunctions(&functions);

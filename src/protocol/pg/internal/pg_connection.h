@@ -52,6 +52,7 @@ class PgConnection final : public SessionConnection {
   // Handles one message; false when the connection is over.
   bool Dispatch(char type, std::string_view body);
   bool SimpleQuery(std::string_view body);
+  Status ExecuteReplication(std::string_view text, PgSink& sink);
   bool Sync();
   // Runs one extended-query message.
   bool Extended(char type, std::string_view body);
@@ -121,6 +122,7 @@ class PgConnection final : public SessionConnection {
   // Nothing has happened in the session since its changes were taken.
   bool changes_are_noted_ = false;
   bool has_place_ = false;
+  bool is_replication_ = false;
   bool is_broken_ = false;  // The client is gone or out of step.
   bool skip_until_sync_ = false;
   // Between an extended message and its Sync: answers wait for that, or for Flush.
