@@ -80,6 +80,9 @@ struct BranchRequest {
   WriteSet* writes = nullptr;     // Null: the transaction only holds locks here.
   std::vector<SpaceId> dropped_spaces;
   std::vector<DroppedColumn> dropped_columns;
+  // As in CommitRequest. They are validated now, and hold until the branch ends.
+  const ReadSet* reads = nullptr;
+  Timestamp snapshot = 0;
 };
 
 class BackupParts;

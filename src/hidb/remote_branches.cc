@@ -93,6 +93,7 @@ Status RemoteBranches::Prepare(const BranchRequest& request) {
   for (const DroppedColumn& dropped : request.dropped_columns) {
     EncodeDropped(dropped, to->add_dropped_columns());
   }
+  if (request.reads != nullptr) EncodeReads(*request.reads, request.snapshot, to->mutable_reads());
   HELIOS_TRY(requester_.AskForOutcome(message));
   requester_.transactions().End(request.txn);
   return Status::Ok();

@@ -179,7 +179,8 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   Status CheckSerializable(const hidb::CommitRequest& request, std::span<const Share> shares) const;
   Result<Timestamp> CommitShares(const hidb::CommitRequest& request, Transaction* txn,
                                  std::span<Share> shares);
-  Status PrepareShares(Transaction* txn, const Share& decider, std::span<Share> shares);
+  Status PrepareShares(const hidb::CommitRequest& request, Transaction* txn, const Share& decider,
+                       std::span<Share> shares);
   Result<Timestamp> Decide(const hidb::CommitRequest& request, Transaction* txn,
                            const Share& decider, const std::vector<hidb::GroupId>& branches);
   Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, Status lost);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "hidb/change_log.h"
 #include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
 #include "router/internal/moving_shards.h"
@@ -127,6 +128,12 @@ Status Router::CheckSerializable(const hidb::CommitRequest& request,
   if (request.reads == nullptr || request.writes == nullptr || request.writes->empty()) {
     return Status::Ok();
   }
+  // The change log brings group 0 into a transaction that keeps to a data group otherwise. That
+  // group then validates the reads when it prepares.
+  if (shares.size() == 2 && shares.front().group == 0 &&
+      request.writes->Capture().buffer->HasWrites(hidb::kChangePartSpace)) {
+    shares = shares.subspan(1);
+  }
   const hidb::GroupId group = shares.front().group;
   const auto is_read_there = [&](hidb::SpaceId space) {
     return HasReadOnlyIn(group, request, space, spaces_.Locate(space));
@@ -191,7 +198,7 @@ Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Trans
     static_cast<void>(status.ok());
     return first_.Commit(end);
   }
-  HELIOS_TRY(PrepareShares(txn, *decider, shares));
+  HELIOS_TRY(PrepareShares(request, txn, *decider, shares));
   std::vector<hidb::GroupId> branches;
   for (const Share& share : shares) {
     if (share.group != decider->group && share.group != 0) branches.push_back(share.group);
@@ -204,7 +211,8 @@ Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Trans
 }
 
 // The first phase, in all groups but that which decides, and group 0, which has locks alone then.
-Status Router::PrepareShares(Transaction* txn, const Share& decider, std::span<Share> shares) {
+Status Router::PrepareShares(const hidb::CommitRequest& request, Transaction* txn,
+                             const Share& decider, std::span<Share> shares) {
   std::vector<hidb::GroupId> branches;
   for (const Share& share : shares) {
     // Here, because calls for one transaction come one at a time.
@@ -227,6 +235,10 @@ Status Router::PrepareShares(Transaction* txn, const Share& decider, std::span<S
     branch.writes = share.writes.get();
     branch.dropped_spaces = share.dropped_spaces;
     branch.dropped_columns = share.dropped_columns;
+    if (request.writes != nullptr && !request.writes->empty()) {
+      branch.reads = request.reads;
+      branch.snapshot = request.snapshot;
+    }
     return service->across_groups().Prepare(branch);
   });
 }

@@ -9,6 +9,7 @@
 #include "hidb/internal/served_call.h"
 #include "hidb/internal/state_codec.h"
 #include "hidb/internal/value_codec.h"
+#include "hidb/internal/write_codec.h"
 
 namespace helios::hidb {
 namespace {
@@ -29,6 +30,12 @@ Status ServeBranch(ServedCall& call) {
   for (const messages::CommitRequest::DroppedColumn& dropped : from.dropped_columns()) {
     HELIOS_TRY(const DroppedColumn column, DecodeDropped(dropped));
     request.dropped_columns.push_back(column);
+  }
+  ReadSet reads;
+  if (from.has_reads()) {
+    HELIOS_TRY(DecodeReads(from.reads(), &reads));
+    request.reads = &reads;
+    request.snapshot = from.reads().snapshot();
   }
   HELIOS_TRY(call.storage.across_groups().Prepare(request));
   // From now on it outlives its server.

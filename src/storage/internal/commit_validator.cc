@@ -38,7 +38,9 @@ bool CommitValidator::IsRefused(const hidb::CommitRequest& request, const Commit
     return commit.timestamp > request.snapshot && Conflicts(commit, *request.reads);
   });
   return is_outdated || std::ranges::any_of(prepared_, [&](const auto& entry) {
-           return Conflicts(mine, *entry.second.reads);
+           const Prepared& other = entry.second;
+           return Conflicts(mine, *other.reads) ||
+                  (other.kind == Kind::kBranch && Conflicts(other.writes, *request.reads));
          });
 }
 
@@ -62,18 +64,32 @@ Result<Timestamp> CommitValidator::Begin(
   HELIOS_TRY(mine.timestamp, begin_timestamp());
   HELIOS_CHECK(commits_.empty() || commits_.back().timestamp < mine.timestamp);
   HELIOS_CHECK(forgotten_ < mine.timestamp);
-  key_bytes_ += mine.key_bytes;
-  commits_.push_back(std::move(mine));
-  const Timestamp timestamp = commits_.back().timestamp;
-  while (key_bytes_ > kKeyBytesMax) {
-    forgotten_ = commits_.front().timestamp;
-    ForgetOldest();
-  }
+  const Timestamp timestamp = mine.timestamp;
+  Remember(std::move(mine));
   return timestamp;
 }
 
+void CommitValidator::Remember(Commit commit) {
+  key_bytes_ += commit.key_bytes;
+  const auto later = std::ranges::upper_bound(commits_, commit.timestamp, {}, &Commit::timestamp);
+  commits_.insert(later, std::move(commit));
+  while (key_bytes_ > kKeyBytesMax) {
+    forgotten_ = std::max(forgotten_, commits_.front().timestamp);
+    ForgetOldest();
+  }
+}
+
+void CommitValidator::NoteBranch(TxnId txn, Timestamp timestamp) {
+  const sys::MutexLock lock(mutex_);
+  const auto found = prepared_.find(txn.value());
+  if (found == prepared_.end()) return;
+  Commit commit = found->second.writes;
+  commit.timestamp = timestamp;
+  Remember(std::move(commit));
+}
+
 Status CommitValidator::Prepare(const hidb::CommitRequest& request,
-                                std::shared_ptr<const hidb::ReadSet> reads) {
+                                std::shared_ptr<const hidb::ReadSet> reads, Kind kind) {
   HELIOS_CHECK(request.reads != nullptr);
   Commit mine = WritesOf(request);
   const Timestamp oldest = oldest_snapshot_();
@@ -83,15 +99,15 @@ Status CommitValidator::Prepare(const hidb::CommitRequest& request,
   const bool is_between = std::ranges::any_of(
       prepared_, [&](const auto& entry) { return Conflicts(entry.second.writes, *reads); });
   if (is_between || IsRefused(request, mine)) return Refusal();
-  prepared_.emplace(request.txn.value(), Prepared{std::move(reads), std::move(mine)});
+  prepared_.emplace(request.txn.value(), Prepared{std::move(reads), std::move(mine), kind});
   return Status::Ok();
 }
 
 void CommitValidator::RestorePrepared(const hidb::CommitRequest& request,
-                                      std::shared_ptr<const hidb::ReadSet> reads) {
+                                      std::shared_ptr<const hidb::ReadSet> reads, Kind kind) {
   Commit mine = WritesOf(request);
   const sys::MutexLock lock(mutex_);
-  prepared_.emplace(request.txn.value(), Prepared{std::move(reads), std::move(mine)});
+  prepared_.emplace(request.txn.value(), Prepared{std::move(reads), std::move(mine), kind});
 }
 
 void CommitValidator::EndPrepared(TxnId txn) {

@@ -22,7 +22,8 @@ namespace helios::storage {
 //
 // A prepared transaction is validated when it is prepared, because nothing may refuse its commit
 // later. Until it ends, transactions that write what it has read are refused instead. So its reads
-// are still right at the timestamp of its commit.
+// are still right at the timestamp of its commit. A branch may have that timestamp before this node
+// hears of it. So until it ends, those who have read what it writes are refused too.
 //
 // Memory is bounded: beyond kKeyBytesMax of written keys the oldest commits are forgotten. A
 // transaction with a snapshot before one of those is refused, as if the two were in conflict.
@@ -47,10 +48,14 @@ class CommitValidator {
 
   // Validates a transaction that is being prepared, and remembers it until EndPrepared. Refuses
   // with 40001. Requires: it has writes, and nobody changes `reads` any more.
-  Status Prepare(const hidb::CommitRequest& request, std::shared_ptr<const hidb::ReadSet> reads);
+  enum class Kind : uint8_t { kWhole, kBranch };
+  Status Prepare(const hidb::CommitRequest& request, std::shared_ptr<const hidb::ReadSet> reads,
+                 Kind kind = Kind::kWhole);
   // The same for one that was prepared before a restart.
   void RestorePrepared(const hidb::CommitRequest& request,
-                       std::shared_ptr<const hidb::ReadSet> reads);
+                       std::shared_ptr<const hidb::ReadSet> reads, Kind kind);
+  // Before a branch commits under this timestamp. Nothing for one that is not remembered.
+  void NoteBranch(TxnId txn, Timestamp timestamp);
   // After its commit or rollback; nothing for a transaction that is not remembered.
   void EndPrepared(TxnId txn);
 
@@ -67,12 +72,14 @@ class CommitValidator {
   struct Prepared {
     std::shared_ptr<const hidb::ReadSet> reads;
     Commit writes;  // Without a timestamp.
+    Kind kind = Kind::kWhole;
   };
   static Commit WritesOf(const hidb::CommitRequest& request);
   // Whether others have written what the transaction has read, or it writes what a prepared one
   // has.
   bool IsRefused(const hidb::CommitRequest& request, const Commit& mine) const
       HELIOS_REQUIRES(mutex_);
+  void Remember(Commit commit) HELIOS_REQUIRES(mutex_);
   void ForgetOld(Timestamp oldest) HELIOS_REQUIRES(mutex_);
   void ForgetOldest() HELIOS_REQUIRES(mutex_);
   static bool Conflicts(const Commit& commit, const hidb::ReadSet& reads);

@@ -36,7 +36,17 @@ Status PreparedRegistry::PrepareBranch(const hidb::BranchRequest& request) {
     const sys::MutexLock lock(mutex_);
     AddEntry(request.txn, std::move(entry));
   }
-  if (Status status = Append(request.txn, record, writes); !status.ok()) {
+  Status status;
+  if (request.reads != nullptr) {
+    hidb::CommitRequest commit;
+    commit.txn = request.txn;
+    commit.writes = &writes;
+    commit.reads = request.reads;
+    commit.snapshot = request.snapshot;
+    status = Validate(commit, &record);
+  }
+  if (status.ok()) status = Append(request.txn, record, writes);
+  if (!status.ok()) {
     Forget(request.txn);
     return status;
   }

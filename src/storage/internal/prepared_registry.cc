@@ -72,7 +72,9 @@ Status PreparedRegistry::Restore(TxnId txn, std::string_view bytes,
     staged->insert(staged->end(), timestamps.begin(), timestamps.end());
   }
   if (record.reads != nullptr) {
-    environment_.validator.RestorePrepared(CommitOf(txn, writes, *record.reads), record.reads);
+    using Kind = CommitValidator::Kind;
+    environment_.validator.RestorePrepared(CommitOf(txn, writes, *record.reads), record.reads,
+                                           record.branch ? Kind::kBranch : Kind::kWhole);
   }
   Entry entry{std::move(record.gid), std::move(record.note), State::kPrepared};
   if (record.branch.has_value()) entry.branch = StateOf(*record.branch, writes);
@@ -178,16 +180,23 @@ Status PreparedRegistry::Store(const hidb::PrepareRequest& request) {
                         .branch = std::nullopt};
   // Who writes nothing reads one snapshot, and needs no validation.
   if (request.reads != nullptr && !writes.empty()) {
-    std::string reads;
-    request.reads->Encode(&reads);
-    ByteReader reader(reads);
-    record.reads = std::make_shared<hidb::ReadSet>();
-    HELIOS_TRY(record.reads->Decode(&reader));
-    hidb::CommitRequest commit = CommitOf(request.txn, writes, *record.reads);
+    hidb::CommitRequest commit = CommitOf(request.txn, writes, *request.reads);
     commit.snapshot = request.snapshot;
-    HELIOS_TRY(environment_.validator.Prepare(commit, record.reads));
+    HELIOS_TRY(Validate(commit, &record));
   }
   return Append(request.txn, record, writes);
+}
+
+// Gives the record a copy of the reads, which the validator shares.
+Status PreparedRegistry::Validate(const hidb::CommitRequest& commit, PreparedRecord* record) {
+  std::string reads;
+  commit.reads->Encode(&reads);
+  ByteReader reader(reads);
+  record->reads = std::make_shared<hidb::ReadSet>();
+  HELIOS_TRY(record->reads->Decode(&reader));
+  using Kind = CommitValidator::Kind;
+  return environment_.validator.Prepare(commit, record->reads,
+                                        record->branch ? Kind::kBranch : Kind::kWhole);
 }
 
 Status PreparedRegistry::Append(TxnId txn, const PreparedRecord& record,
@@ -249,6 +258,7 @@ Status PreparedRegistry::CommitStored(TxnId txn, Timestamp timestamp) {
   request.writes = &writes;
   request.reads = record.reads.get();
   if (record.branch.has_value()) {
+    environment_.validator.NoteBranch(txn, timestamp);
     request.dropped_spaces = record.branch->dropped_spaces;
     request.dropped_columns = record.branch->dropped_columns;
   }

@@ -111,6 +111,7 @@ class PreparedRegistry final : public hidb::PreparedTransactions {
   std::shared_ptr<const BranchState> StateOf(const PreparedBranch& branch,
                                              const hidb::WriteSet& writes) const;
   Status Store(const hidb::PrepareRequest& request);
+  Status Validate(const hidb::CommitRequest& commit, PreparedRecord* record);
   Status Append(TxnId txn, const PreparedRecord& record, const hidb::WriteSet& writes);
   Status Restore(TxnId txn, std::string_view bytes, std::vector<Timestamp>* staged);
   Result<std::vector<hidb::PreparedTransaction>> ListStored() const;
