@@ -40,7 +40,7 @@ Lsn NextLogFloor(const LogState& log, uint64_t kept_bytes_max) {
 }
 
 ChangeLogKeeper::ChangeLogKeeper(EngineCore& core)
-    : core_(core), thread_("changes", [this] { Run(); }) {
+    : core_(core), has_measured_(Measure().ok()), thread_("changes", [this] { Run(); }) {
   const auto add = [this](std::string_view name, std::string_view help,
                           const std::atomic<uint64_t>& value) {
     sys::Metrics().AddCallback(name, help, this,
@@ -76,7 +76,7 @@ bool ChangeLogKeeper::Waits() {
 }
 
 void ChangeLogKeeper::Run() {
-  bool has_looked = false;
+  bool has_looked = has_measured_;
   while (Waits()) {
     // Most servers have no slots. The first one changes the catalog.
     if (has_looked && slot_count_ == 0 && log_bytes_ == 0 && !LogsChanges(core_)) continue;
@@ -90,8 +90,7 @@ void ChangeLogKeeper::Run() {
 }
 
 Status ChangeLogKeeper::Look() {
-  HELIOS_TRY(const LogState log, ReadLogState(core_));
-  Measure(log);
+  HELIOS_TRY(const LogState log, Measure());
   if (core_.storage.is_follower()) return Status::Ok();
   if (log.slots.empty() && log.end == log.floor && !LogsChanges(core_)) return Status::Ok();
   if (process_id_ == 0) process_id_ = core_.sessions.Reserve();
@@ -100,7 +99,8 @@ Status ChangeLogKeeper::Look() {
   return EndLogging(log);
 }
 
-void ChangeLogKeeper::Measure(const LogState& log) {
+Result<LogState> ChangeLogKeeper::Measure() {
+  HELIOS_TRY(LogState log, ReadLogState(core_));
   uint64_t lost_count = 0;
   Lsn slowest = log.end;
   for (const StoredSlot& stored : log.slots) {
@@ -114,6 +114,7 @@ void ChangeLogKeeper::Measure(const LogState& log) {
   lost_count_ = lost_count;
   lag_bytes_ = log.end - slowest;
   log_bytes_ = log.end - log.floor;
+  return log;
 }
 
 Status ChangeLogKeeper::RaiseFloor() {

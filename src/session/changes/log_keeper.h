@@ -33,7 +33,8 @@ class ChangeLogKeeper {
   Status RaiseFloor();
   Status RemoveGone(const LogState& log);
   Status EndLogging(const LogState& log);
-  void Measure(const LogState& log);
+  // Reads the state of the log into the metrics.
+  Result<LogState> Measure();
 
   EngineCore& core_;
   int32_t process_id_ = 0;  // For its locks; 0: it has needed none yet.
@@ -45,6 +46,7 @@ class ChangeLogKeeper {
   sys::Mutex mutex_;
   sys::CondVar stopped_;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
+  const bool has_measured_;  // At the start.
   sys::Thread thread_;
 };
 
