@@ -7,7 +7,7 @@ Each round runs every workload on one server and then on the other, and swaps wh
 ratio is that of the medians. Above 1 HeliosDB is faster. The last columns have the server's processor
 time for each operation, which other work on the machine disturbs less; below 1 HeliosDB needs less.
 A second table has short transactions over both protocols of PostgreSQL's clients, a third their
-longest times beside a large DELETE.
+longest times beside a large DELETE. The last one has HeliosDB's TPC-B with a replication slot.
 """
 
 import argparse
@@ -24,6 +24,7 @@ from typing import NamedTuple
 import bulk
 import psycopg
 import short
+import slots
 import tails
 from harness import flights
 from harness.helios import HeliosServer
@@ -42,6 +43,7 @@ SCALE = 10
 QUERY_REPEATS = 5
 SHORT = "short"
 TAILS = "tails"
+SLOTS = "slots"
 
 AGGREGATE = (
     "SELECT carrier, origin, count(*), avg(dep_delay), sum(distance), max(arr_delay) FROM flights "
@@ -191,7 +193,7 @@ def main() -> int:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=float, default=10, help="length of a pgbench run")
     parser.add_argument(
-        "--only", default="", help=f"workloads, separated by commas; {SHORT}, {TAILS}: the other tables"
+        "--only", default="", help=f"workloads, separated by commas; {SHORT}, {TAILS}, {SLOTS}: the other tables"
     )
     parser.add_argument(
         "--target",
@@ -203,8 +205,8 @@ def main() -> int:
     arguments = parser.parse_args()
     names = set(filter(None, arguments.only.split(",")))
     workloads = [w for w in WORKLOADS if not names or w.name in names]
-    if names - {w.name for w in WORKLOADS} - {SHORT, TAILS}:
-        parser.error(f"the workloads are {', '.join(w.name for w in WORKLOADS)}, {SHORT}, {TAILS}")
+    if names - {w.name for w in WORKLOADS} - {SHORT, TAILS, SLOTS}:
+        parser.error(f"the workloads are {', '.join(w.name for w in WORKLOADS)}, {SHORT}, {TAILS}, {SLOTS}")
     reference = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
     ours: Server
     if arguments.target == "pg":
@@ -223,6 +225,8 @@ def main() -> int:
                 short.report(ours, reference, arguments.seconds)
             if not names or TAILS in names:
                 tails.report(ours, reference, arguments.rounds)
+            if arguments.target == "helios" and (not names or SLOTS in names):
+                slots.report(ours, arguments.rounds, arguments.seconds)
     finally:
         ours.close()
         reference.close()
