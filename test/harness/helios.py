@@ -28,7 +28,9 @@ class HeliosServer:
         auth: str = "trust",
         options: list[str] | None = None,
         data_dir: Path | None = None,
+        pg_port: int = 0,
     ) -> None:
+        self._pg_port = pg_port
         self._auth = auth
         self._options = options or []
         self._process: subprocess.Popen | None = None
@@ -66,7 +68,7 @@ class HeliosServer:
                 [
                     *("setpriv", "--pdeathsig", "KILL", str(HELIOSDB), "start"),
                     *("--data-dir", str(self.data_dir), "--listen", "127.0.0.1"),
-                    *("--pg-port", "0", "--http-port", str(http_port), "--auth", self._auth),
+                    *("--pg-port", str(self._pg_port), "--http-port", str(http_port), "--auth", self._auth),
                     *("--ready-file", str(self.ready_path), *self._options),
                     *encryption.wanted_options(self._home, self._options),
                 ],
