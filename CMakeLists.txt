@@ -17,7 +17,7 @@ foreach(module base ann/distance sys types textsearch files pl catalog expr kv a
                protocol/common protocol/testing protocol/pg protocol/mysql protocol/http protocol/gateway
                protocol/console protocol/databricks protocol/pinecone protocol/snowflake
                protocol/any protocol/drda protocol/oracle protocol/tds
-               shell archive backup cluster router server/demo server)
+               shell importer archive backup cluster router server/demo server)
   if(EXISTS "${CMAKE_SOURCE_DIR}/src/${module}/CMakeLists.txt")
     add_subdirectory("src/${module}")
   endif()

@@ -34,7 +34,7 @@ LEVELS = [
     ["protocol/common", "protocol/testing"],
     ["protocol/http"],
     ["protocol/gateway"],
-    ["protocol/*", "shell"],
+    ["protocol/*", "shell", "importer"],
     ["archive", "backup", "cluster", "router"],
     ["server"],
 ]

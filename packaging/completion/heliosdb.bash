@@ -11,10 +11,11 @@ _heliosdb() {
     return
   fi
   case $prev in
-    --data-dir | --socket-dir) _filedir -d; return ;;
+    --data-dir | --socket-dir | --pg-bin) _filedir -d; return ;;
     --config | --*-file | -f | --file | -o | --output) _filedir; return ;;
     --auth) COMPREPLY=($(compgen -W "scram trust" -- "$cur")); return ;;
     --tls) COMPREPLY=($(compgen -W "on off required" -- "$cur")); return ;;
+    --unlogged | --large-objects) COMPREPLY=($(compgen -W "copy skip" -- "$cur")); return ;;
     --log-level) COMPREPLY=($(compgen -W "debug info warning error" -- "$cur")); return ;;
     --log-format) COMPREPLY=($(compgen -W "text json" -- "$cur")); return ;;
   esac

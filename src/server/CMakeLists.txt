@@ -10,7 +10,7 @@ helios_module(NAME server
                    protocol/common protocol/pg protocol/mysql protocol/tds protocol/http protocol/gateway
                    protocol/console protocol/databricks protocol/pinecone protocol/snowflake
                    protocol/any protocol/drda protocol/oracle
-                   shell archive backup cluster router server/demo
+                   shell importer archive backup cluster router server/demo
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 
 # Asked for at each build, since a commit changes no file. Only this source is compiled again.

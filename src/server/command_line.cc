@@ -12,6 +12,7 @@
 #include "server/cluster_command.h"
 #include "server/config.h"
 #include "server/demo/demo.h"
+#include "server/import_command.h"
 #include "server/start.h"
 #include "server/version.h"
 #include "shell/shell.h"
@@ -187,8 +188,8 @@ int Refuse(const CLI::App& app, const CLI::ParseError& failure) {
 
 int RefuseCommand(std::string_view command) {
   std::string hint =
-      "The commands are start, sql, demo, backup, restore, cluster and version; see heliosdb "
-      "--help.";
+      "The commands are start, sql, demo, import, backup, restore, cluster and version; see "
+      "heliosdb --help.";
   constexpr std::string_view kSignals[] = {"stop", "restart", "reload", "status"};
   if (std::ranges::find(kSignals, command) != std::end(kSignals)) {
     hint +=
@@ -208,6 +209,8 @@ int RunCommandLine(int argc, char** argv) {
   if (argc > 1 && std::string_view(argv[1]) == "backup") return Backup(argc - 1, argv + 1);
   if (argc > 1 && std::string_view(argv[1]) == "cluster")
     return RunClusterCommand(argc - 1, argv + 1);
+  if (argc > 1 && std::string_view(argv[1]) == "import")
+    return RunImportCommand(argc - 1, argv + 1);
   constexpr std::string_view kCommands[] = {"start", "sql", "demo", "backup", "restore", "version"};
   if (argc > 1 && argv[1][0] != '-' &&
       std::ranges::find(kCommands, std::string_view(argv[1])) == std::end(kCommands)) {
@@ -222,6 +225,8 @@ int RunCommandLine(int argc, char** argv) {
       app.add_subcommand("demo", "Open the shell on a server of its own with data to try");
   DemoOrder tried;
   AddDemoOptions(demo, &tried);
+  app.add_subcommand("import",
+                     "Move a database from a running PostgreSQL (heliosdb import --help)");
   app.add_subcommand("backup", "Back up a running server (heliosdb backup --help)");
   CLI::App* const restore =
       app.add_subcommand("restore", "Make a data directory from a backup or an archive");

@@ -1,0 +1,1 @@
+helios_module(NAME importer DEPS base sys pgclient)
