@@ -5,7 +5,7 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
-        bench-operations bench-growth bench-processes bench-fabric clean
+        bench-operations bench-growth bench-processes bench-fabric bench-import clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -79,6 +79,11 @@ bench-mysql: ## Print the rates of sysbench as ratios to MariaDB 10.11
 	@scripts/bootstrap test
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/mysql/run.py $(ARGS)
+
+bench-import: ## Print how fast heliosdb import copies, and how long its switch pauses writes
+	@scripts/bootstrap test
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/moving/run.py $(ARGS)
 
 bench-search: ## Print the speed of searches in documents beside PostgreSQL 15
 	@scripts/bootstrap test
