@@ -24,6 +24,8 @@ using compute::SenderProgress;
 constexpr size_t kRoundBytesMax = size_t{128} << 10;
 constexpr size_t kRoundChangesMax = 4096;
 constexpr size_t kRoundRepliesMax = 256;
+// Clients take no longer message than 1 GiB.
+constexpr size_t kMessageBytesMax = (size_t{1} << 30) - 64;
 // Each move of a slot is a commit.
 constexpr int64_t kConfirmPauseUs = 100 * sys::kMicrosPerMilli;
 constexpr int64_t kBlockedPauseUs = 2 * sys::kMicrosPerMilli;
@@ -39,7 +41,11 @@ class Sender {
 
   Status Run(const Command& command) {
     const auto write = [this](const compute::Change& change, std::string_view message,
-                              bool describes) {
+                              bool describes) -> Status {
+      if (message.size() > kMessageBytesMax) {
+        return Error(ErrorCode::kProgramLimitExceeded)
+            .Message("change is too large for one message");
+      }
       // A client must not take the position of a change for done when it has only heard of its
       // table.
       client_.Send(EncodeDataHead(describes ? 0 : change.lsn, state_.NowMicros()), message);

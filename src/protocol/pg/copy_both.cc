@@ -18,6 +18,7 @@ void CopyBoth::Send(std::string_view head, std::string_view data) {
 }
 
 Result<CopyBoth::Reply> CopyBoth::Receive(int64_t wait_us, std::string* message) {
+  HELIOS_TRY(check_end_());
   const int64_t deadline_us = sys::SystemClock().MonotonicMicros() + wait_us;
   HELIOS_TRY(const Channel::Incoming read, channel_.ReadMessage(deadline_us));
   if (read.outcome == Channel::Outcome::kWoken) wake_.Clear();

@@ -1,7 +1,9 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "protocol/pg/channel.h"
 #include "session/replication_client.h"
@@ -13,8 +15,10 @@ namespace helios::protocol::pg {
 // Thread safety: none. Lifetime: one command; what the constructor gets outlives it.
 class CopyBoth final : public compute::ReplicationClient {
  public:
-  // `wake`: what interrupts the channel's reads.
-  CopyBoth(Channel& channel, sys::WakeEvent& wake) : channel_(channel), wake_(wake) {}
+  // `wake` interrupts the channel's reads. `check_end` gives an error once the connection is to
+  // end: a stream has no end of its own to wait for.
+  CopyBoth(Channel& channel, sys::WakeEvent& wake, std::function<Status()> check_end)
+      : channel_(channel), wake_(wake), check_end_(std::move(check_end)) {}
 
   Status BeginStream() override;
   void Send(std::string_view head, std::string_view data) override;
@@ -28,6 +32,7 @@ class CopyBoth final : public compute::ReplicationClient {
  private:
   Channel& channel_;
   sys::WakeEvent& wake_;
+  const std::function<Status()> check_end_;
   bool has_begun_ = false;
 };
 

@@ -208,7 +208,7 @@ bool PgConnection::SimpleQuery(std::string_view body) {
 }
 
 Status PgConnection::ExecuteReplication(std::string_view text, PgSink& sink) {
-  CopyBoth client(channel_, *wake_);
+  CopyBoth client(channel_, *wake_, [this] { return is_ending() ? EndReason() : Status::Ok(); });
   Status status = session()->ExecuteReplication(text, sink, client);
   // The client is gone, silent or out of step.
   is_broken_ = client.has_begun() && (status.Is(ErrorCode::kConnectionFailure) ||
