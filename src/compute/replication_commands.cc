@@ -8,6 +8,7 @@
 #include "session/changes/change_reader.h"
 #include "session/changes/slots.h"
 #include "session/queries/fields.h"
+#include "session/watching/audit_events.h"
 #include "types/lsn.h"
 
 namespace helios::compute {
@@ -79,6 +80,7 @@ Status ReplicationCommands::Run(const Command& command, ResultSink& sink,
       break;
   }
   HELIOS_TRY(RequireNoBlock(session_, "START_REPLICATION"));
+  HELIOS_TRY(AuditCall(session_.state(), "START_REPLICATION"));
   HELIOS_TRY(publisher::StreamChanges(session_.catalog(), command, client, *progress_));
   // Subscribers wait for both.
   HELIOS_TRY(CompleteCommand("COPY 0", sink));

@@ -198,11 +198,22 @@ Status AuditUtility(SessionState& state, const PreparedStatement& prepared) {
 
 Status AuditCall(SessionState& state, std::string_view function) {
   if (AuditLogOf(state) == nullptr) return Status::Ok();
-  static constexpr std::string_view kAudited[] = {
-      "helios_archive_base", "helios_backup", "helios_create_token", "helios_revoke_token",
-      "helios_rotate_key",   "lo_export",     "lo_import",           "pg_cancel_backend",
-      "pg_read_binary_file", "pg_read_file",  "pg_reload_conf",      "pg_stat_statements_reset",
-      "pg_terminate_backend"};
+  static constexpr std::string_view kAudited[] = {"helios_archive_base",
+                                                  "helios_backup",
+                                                  "helios_create_token",
+                                                  "helios_revoke_token",
+                                                  "helios_rotate_key",
+                                                  "lo_export",
+                                                  "lo_import",
+                                                  "pg_cancel_backend",
+                                                  "pg_read_binary_file",
+                                                  "pg_read_file",
+                                                  "pg_reload_conf",
+                                                  "pg_stat_statements_reset",
+                                                  "pg_terminate_backend",
+                                                  "pg_logical_slot_get_changes",
+                                                  "pg_logical_slot_peek_changes",
+                                                  "START_REPLICATION"};
   if (std::ranges::find(kAudited, function) == std::end(kAudited)) return Status::Ok();
   return WriteEvent(state, "call", {{"function", function}});
 }

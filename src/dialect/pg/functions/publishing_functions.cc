@@ -6,6 +6,7 @@
 #include "catalog/publication.h"
 #include "compute/session_impl.h"
 #include "publisher/decoder.h"
+#include "session/watching/audit_events.h"
 #include "types/array.h"
 #include "types/io.h"
 #include "types/lsn.h"
@@ -124,6 +125,8 @@ Result<Lsn> DecodeUpToLimits(const SetCall& call, publisher::Decoder& decoder,
 template <bool confirms>
 Status SlotChanges(const SetCall& call) {
   HELIOS_TRY(CheckMayUseSlots(call.session.state()));
+  HELIOS_TRY(AuditCall(call.session.state(),
+                       confirms ? "pg_logical_slot_get_changes" : "pg_logical_slot_peek_changes"));
   if (call.arguments[0].is_null()) {
     return Error(ErrorCode::kNullNotAllowed).Message("slot name must not be null");
   }
