@@ -45,7 +45,8 @@ class TestDecoding final : public OutputPlugin {
       const std::string time = has_times_ ? " (at " + values_.Time(change.commit_us) + ")" : "";
       return context_.write("COMMIT" + Xid(change) + time, false);
     }
-    if (change.kind != Change::Kind::kMessage || change.is_transactional) HELIOS_TRY(Begin(change));
+    // As in PostgreSQL 15, a transaction with nothing but messages counts as empty.
+    if (change.kind != Change::Kind::kMessage) HELIOS_TRY(Begin(change));
     HELIOS_TRY(const std::string line, Describe(change));
     return context_.write(line, false);
   }

@@ -107,14 +107,16 @@ class JsonByTransaction final : public JsonPlugin {
     }
     head.Add("change", "[");
     has_changes_ = false;
+    // A message outside of a transaction is always whole.
+    is_in_chunks_ = options().writes_in_chunks && change.kind == Change::Kind::kBegin;
     return Append(head.unfinished());
   }
 
   Status SendCommit(const Change&) override {
-    const bool has_lines = options().is_pretty && !options().writes_in_chunks;
+    const bool has_lines = options().is_pretty && !is_in_chunks_;
     HELIOS_TRY(
         Append(std::string(has_lines ? "\n" : "") + (options().is_pretty ? "\t]\n}" : "]}")));
-    return options().writes_in_chunks ? Status::Ok() : Write(std::exchange(text_, {}));
+    return is_in_chunks_ ? Status::Ok() : Write(std::exchange(text_, {}));
   }
 
   Status SendMessage(const Change& change) override {
@@ -179,13 +181,13 @@ class JsonByTransaction final : public JsonPlugin {
 
   Status AddChange(const JsonObject& change) {
     std::string piece;
-    if (options().is_pretty) piece = options().writes_in_chunks ? "\t\t" : "\n\t\t";
+    if (options().is_pretty) piece = is_in_chunks_ ? "\t\t" : "\n\t\t";
     if (std::exchange(has_changes_, true)) piece += ',';
     return Append(piece + change.Finish());
   }
 
   Status Append(const std::string& piece) {
-    if (options().writes_in_chunks) return Write(piece);
+    if (is_in_chunks_) return Write(piece);
     if (text_.size() + piece.size() > kTransactionBytesMax) {
       return Error(ErrorCode::kProgramLimitExceeded)
           .Message("transaction is too large for one message")
@@ -197,6 +199,7 @@ class JsonByTransaction final : public JsonPlugin {
 
   std::string text_;  // Of the transaction so far.
   bool has_changes_ = false;
+  bool is_in_chunks_ = false;
 };
 
 class JsonByChange final : public JsonPlugin {
