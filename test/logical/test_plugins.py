@@ -189,3 +189,19 @@ def test_what_cannot_be_obeyed_is_refused(helios_db: ConnInfo, plugin: str, opti
     with helios_db.connect() as connection:
         call = f"SELECT * FROM pg_logical_slot_get_binary_changes('s', NULL, NULL, {options})"
         assert sqlstate_of(connection, call) == sqlstate
+
+
+def test_wal2json_tells_position_number_and_time_of_a_transaction(helios_db: ConnInfo) -> None:
+    [(end,)] = run(
+        helios_db,
+        "CREATE TABLE t (a int)",
+        "SELECT pg_create_logical_replication_slot('s', 'wal2json')",
+        "INSERT INTO t VALUES (1)",
+        "SELECT pg_current_wal_lsn()",
+    )
+    assert run(
+        helios_db,
+        "SELECT j ->> 'nextlsn', j ->> 'xid' = xid::text, (j ->> 'timestamp')::timestamptz > '2020-01-01', "
+        "j #> '{change,0,columnvalues}' FROM pg_logical_slot_get_changes('s', NULL, NULL, 'include-lsn', '1', "
+        "'include-xids', '1', 'include-timestamp', '1', 'numeric-data-types-as-string', '1'), CAST(data AS jsonb) j",
+    ) == [(end, "t", "t", '["1"]')]
