@@ -79,7 +79,8 @@ Result<std::string> FindPrograms(const std::string& wanted, int major_version) {
   constexpr int kNewerVersionCount = 6;
   std::vector<std::string> directories = {wanted + "/"};
   if (wanted.empty()) {
-    directories = {""};
+    // The same version first: its script has nothing newer than the source has.
+    directories = {fmt::format("/usr/lib/postgresql/{}/bin/", major_version), ""};
     for (int version = major_version; version <= major_version + kNewerVersionCount; ++version) {
       directories.push_back(fmt::format("/usr/lib/postgresql/{}/bin/", version));
       directories.push_back(fmt::format("/usr/pgsql-{}/bin/", version));

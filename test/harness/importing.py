@@ -21,7 +21,9 @@ def import_command(source: ConnInfo, target: ConnInfo, options: Sequence[str]) -
 
 
 def clean_environment() -> dict[str, str]:
-    return {name: value for name, value in os.environ.items() if not name.startswith("PG")}
+    """Without TLS, because a run opens dozens of connections."""
+    kept = {name: value for name, value in os.environ.items() if not name.startswith("PG")}
+    return kept | {"PGSSLMODE": "disable"}
 
 
 class Import:
