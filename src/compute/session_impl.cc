@@ -4,12 +4,12 @@
 
 #include "base/bounded_work.h"
 #include "catalog/databases.h"
+#include "compute/foreign/session_links.h"
 #include "compute/replication_commands.h"
 #include "compute/routines/routine_runner.h"
 #include "compute/system_library.h"
 #include "session/access/privileges.h"
 #include "session/acting_as.h"
-#include "session/foreign_links.h"
 #include "session/servers/all_servers.h"
 #include "session/servers/session_hub.h"
 #include "session/settings/connection_timeouts.h"
@@ -96,7 +96,10 @@ void TakeDefaults(std::string_view owner, const SettingMap& values, Settings* se
 
 SessionImpl::SessionImpl(EngineCore& core, SessionObserver& observer, const SessionOptions& options)
     : SessionParts(core, observer, options, *this, *this, core.options.library->OpenTables(*this)),
-      routines_(std::make_unique<RoutineRunner>(*this)) {}
+      routines_(std::make_unique<RoutineRunner>(*this)),
+      foreign_links_(std::make_unique<SessionLinks>(catalog_)) {
+  state_.foreign_links() = foreign_links_.get();
+}
 
 SessionImpl::~SessionImpl() {
   LogDisconnection(state_);

@@ -21,6 +21,7 @@
 #include "sql/parser/parser.h"
 #include "sql/routines.h"
 #include "sql/stored/column_order.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/named_columns.h"
 #include "sql/stored/view_rules.h"
 #include "sql/stored/warehouse_tables.h"
@@ -76,6 +77,7 @@ std::string TableAlteration::DomainDefault(Oid type) const {
 
 // Decides what the rows that are there get in a new column.
 Status TableAlteration::FillNewColumn(catalog::Column& column) {
+  if (sql::IsForeign(table_.get())) return Status::Ok();
   const bool sequenced = column.sequence != kInvalidOid;
   if (column.generated || sequenced) {
     rewrite_ = true;

@@ -4,6 +4,7 @@
 
 #include "ddl/alter_rules.h"
 #include "ddl/cluster.h"
+#include "ddl/foreign_tables.h"
 #include "ddl/handlers.h"
 #include "ddl/index_build.h"
 #include "ddl/inheritance.h"
@@ -25,6 +26,7 @@
 #include "session/schema_events.h"
 #include "session/session_parts.h"
 #include "sql/deparse/deparse.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/sort_key.h"
 #include "types/text.h"
 
@@ -131,6 +133,8 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return SetClusteredIndex(editor_.current(), command.name, table_.get());
     case AlterAction::kSetTablespace:
       return MoveTo(command.name);
+    case AlterAction::kForeignOptions:
+      return ChangeOptionsOfForeign(runner_.catalog(), command.name, command.options, table_.get());
     case AlterAction::kSetColumnOptions:
       return SetColumnOptions(command);
     case AlterAction::kReplicaIdentity:
@@ -219,6 +223,7 @@ Status TableAlteration::KeepRows() {
   editor_.Save();
   // The rows are in the partitions, which are looked at one by one.
   if (table_->table_kind == catalog::TableKind::kPartitioned) return Status::Ok();
+  if (sql::IsForeign(table_.get())) return Status::Ok();  // Its constraints are taken on trust.
   // Indexes first: the checks are queries, which may use them.
   HELIOS_TRY(BuildIndexes(runner_, table_->oid, builder_.added_indexes()));
   return ValidateConstraints(runner_, table_->oid, to_validate_, new_not_null_);
@@ -364,6 +369,10 @@ Status CheckRelationKind(const ast::AlterTableStatement& statement, const catalo
   }
   if (statement.object_type == ast::ObjectType::kIndex) {
     return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not an index", table.name);
+  }
+  if (sql::IsForeign(&table)) return CheckForeignAlter(statement, table);
+  if (statement.object_type == ast::ObjectType::kForeignTable) {
+    return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not a foreign table", table.name);
   }
   if (table.table_kind == catalog::TableKind::kTable ||
       table.table_kind == catalog::TableKind::kPartitioned) {

@@ -85,10 +85,11 @@ Status RequireNothingWaits(SessionCatalog& catalog, Oid table, bool only) {
 Status RunCreateIndex(SessionParts& session, const ast::CreateIndexStatement& statement) {
   HELIOS_TRY(CheckIndexMethod(session.catalog(), statement));
   HELIOS_TRY(const catalog::Table* table, FindTableOrView(session.catalog(), statement.relation));
-  if (table->table_kind == catalog::TableKind::kView) {
+  if (table->table_kind == catalog::TableKind::kView ||
+      table->table_kind == catalog::TableKind::kForeign) {
     return Error(ErrorCode::kWrongObjectType)
         .Message("cannot create index on relation \"{}\"", table->name)
-        .Detail("This operation is not supported for views.");
+        .Detail("This operation is not supported for {}s.", KindName(*table));
   }
   HELIOS_TRY(RequireOwner(session.catalog(), *table));
   HELIOS_TRY(RequireCreate(session.catalog(), table->schema));

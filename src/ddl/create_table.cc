@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/partition.h"
+#include "ddl/foreign_tables.h"
 #include "ddl/handlers.h"
 #include "ddl/inheritance.h"
 #include "ddl/partition_bounds.h"
@@ -30,7 +31,6 @@ Status NotSupported(std::string_view what) {
 
 Status CheckSupported(const ast::CreateTableStatement& statement) {
   if (statement.of_type != nullptr) return NotSupported("CREATE TABLE OF");
-  if (!statement.server.empty()) return NotSupported("CREATE FOREIGN TABLE");
   return Status::Ok();
 }
 
@@ -67,8 +67,10 @@ Result<std::shared_ptr<catalog::Table>> BeginTable(SessionCatalog& catalog,
   auto table = std::make_shared<catalog::Table>();
   table->temporary = schema == catalog.temporary_schema();
   if (statement.partition_by != nullptr) table->table_kind = catalog::TableKind::kPartitioned;
-  HELIOS_TRY(table->group, GroupOfNewTable(catalog, statement.tablespace, *table,
-                                           catalog.Current()->FindTable(parent)));
+  if (statement.server.empty()) {
+    HELIOS_TRY(table->group, GroupOfNewTable(catalog, statement.tablespace, *table,
+                                             catalog.Current()->FindTable(parent)));
+  }
   HELIOS_TRY(catalog.LockName(schema, statement.relation.name));
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   HELIOS_TRY(RequireFreeTableName(*snapshot, schema, statement.relation.name));
@@ -79,6 +81,7 @@ Result<std::shared_ptr<catalog::Table>> BeginTable(SessionCatalog& catalog,
   HELIOS_TRY(table->owner, OwnerOfNewIn(catalog, schema));
   HELIOS_TRY(SetOnCommit(statement.on_commit, table.get()));
   HELIOS_TRY(SetOptions(statement.options, table.get()));
+  if (!statement.server.empty()) HELIOS_TRY(MakeForeign(catalog, statement, table.get()));
   ApplyDefaultPrivileges(catalog, table.get());
   return table;
 }

@@ -138,7 +138,9 @@ Result<std::vector<DomainColumn>> FindColumns(SessionCatalog& catalog, const Use
   for (const auto& [oid, object] : snapshot->objects()) {
     if (object->kind() != catalog::ObjectKind::kTable) continue;
     const auto& table = static_cast<const catalog::Table&>(*object);
-    if (table.table_kind == catalog::TableKind::kView) continue;
+    if (table.table_kind == catalog::TableKind::kView ||
+        table.table_kind == catalog::TableKind::kForeign)
+      continue;
     for (const catalog::Column& column : table.columns) {
       if (column.dropped) continue;
       if (among(containers, column.type.oid)) {

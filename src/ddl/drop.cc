@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "catalog/foreign_objects.h"
 #include "catalog/names.h"
 #include "catalog/partition_tree.h"
 #include "catalog/statistics_object.h"
@@ -42,6 +43,11 @@ class Dropper {
     if (object == nullptr) return;
     order_.push_back(oid);
     CollectPartitions(*object);
+    if (object->kind() == ObjectKind::kExtension) {  // Its own wrapper goes without a word.
+      for (const catalog::Wrapper* wrapper : catalog::AllOf<catalog::Wrapper>(editor_.current())) {
+        if (wrapper->extension == oid) Collect(wrapper->oid);
+      }
+    }
     // Those of a range type need each other, so that all are known before any is looked at.
     std::vector<Oid> parts = catalog::PartsOfRange(editor_.current(), *object);
     std::erase_if(parts, [this](Oid part) { return !doomed_.insert(part).second; });

@@ -3,7 +3,9 @@
 
 #include "ddl/extensions.h"
 
+#include "catalog/foreign_objects.h"
 #include "ddl/ddl_editor.h"
+#include "ddl/foreign_data.h"
 #include "ddl/handlers.h"
 #include "ddl/kind_actions.h"
 #include "session/access/name_resolution.h"
@@ -17,6 +19,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"btree_gin", "1.3", "support for indexing common datatypes in GIN", ""},
       {"btree_gist", "1.7", "support for indexing common datatypes in GiST", ""},
       {"citext", "1.6", "data type for case-insensitive character strings", ""},
+      {"file_fdw", "1.0", "foreign-data wrapper for flat file access", ""},
       {"fuzzystrmatch", "1.1", "determine similarities and distance between strings", ""},
       {"hstore", "1.8", "data type for storing sets of (key, value) pairs", ""},
       {"ltree", "1.2", "data type for hierarchical tree-like structures", ""},
@@ -24,6 +27,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"pg_trgm", "1.6", "text similarity measurement and index searching based on trigrams", ""},
       {"pgcrypto", "1.3", "cryptographic functions", ""},
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},
+      {"postgres_fdw", "1.1", "foreign-data wrapper for remote PostgreSQL servers", ""},
       {"tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", ""},
       {"unaccent", "1.1", "text search dictionary that removes accents", ""},
       {"vector", "0.8.7", "vector data type and ivfflat and hnsw access methods", ""},
@@ -105,12 +109,24 @@ Status RunCreateExtension(SessionCatalog& catalog, const ast::CreateExtensionSta
   HELIOS_TRY(extension->owner, OwnerOfNew(catalog));
   extension->comments[0] = available->comment;
   DdlEditor editor(catalog);
+  HELIOS_TRY(AddWrapperOf(*extension, editor));
   editor.Put(std::move(extension));
   editor.Save();
   return Status::Ok();
 }
 
 namespace {
+void FindWrappersAndDependents(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
+                               const catalog::Object& extension,
+                               std::vector<Dependent>* dependents) {
+  FindDependentsOfExtension(catalog, snapshot, extension, dependents);
+  for (const catalog::Wrapper* wrapper : catalog::AllOf<catalog::Wrapper>(snapshot)) {
+    if (wrapper->extension == extension.oid || ExtensionOf(snapshot, *wrapper) != extension.oid)
+      continue;
+    dependents->push_back({wrapper->oid, "", 0, false, DescribeObject(catalog, *wrapper)});
+  }
+}
+
 std::string DescribeExtension(SessionCatalog&, const catalog::Object& object) {
   return "extension " + object.name;
 }
@@ -124,7 +140,7 @@ constinit const KindActions kExtensionActions = {
     .require_comment_right = RequireOwner,
     .describe = DescribeExtension,
     .identify = IdentifyByName,
-    .find_dependents = FindDependentsOfExtension,
+    .find_dependents = FindWrappersAndDependents,
 };
 
 }  // namespace helios::compute

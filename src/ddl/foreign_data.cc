@@ -338,14 +338,13 @@ WrapperCode ValidatorOf(const catalog::Snapshot& snapshot, Oid server) {
   return wrapper == nullptr ? WrapperCode::kNone : wrapper->validator;
 }
 
-std::vector<Oid> ExtensionsOf(const catalog::Snapshot& snapshot, const Wrapper& wrapper) {
+Oid ExtensionOf(const catalog::Snapshot& snapshot, const Wrapper& wrapper) {
   // A handler has the validator of its own extension.
   const catalog::WrapperFunction* const function =
       catalog::FindWrapperFunction(wrapper.validator, /*is_handler=*/false);
   const catalog::Extension* const extension =
       function == nullptr ? nullptr : snapshot.FindExtension(function->extension);
-  if (extension == nullptr) return {};
-  return {extension->oid};
+  return extension == nullptr ? kInvalidOid : extension->oid;
 }
 
 constinit const KindActions kWrapperActions = {

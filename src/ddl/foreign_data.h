@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "base/status.h"
 #include "catalog/foreign_data.h"
@@ -23,7 +22,7 @@ Result<const catalog::ForeignServer*> TakeServer(SessionCatalog& catalog, const 
 // What checks the options of the server, its user mappings and its tables.
 catalog::WrapperCode ValidatorOf(const catalog::Snapshot& snapshot, Oid server);
 
-// The extensions whose functions the wrapper names.
-std::vector<Oid> ExtensionsOf(const catalog::Snapshot& snapshot, const catalog::Wrapper& wrapper);
+// The extension whose functions the wrapper names; kInvalidOid: none.
+Oid ExtensionOf(const catalog::Snapshot& snapshot, const catalog::Wrapper& wrapper);
 
 }  // namespace helios::compute

@@ -7,6 +7,7 @@
 #include "ddl/partitions.h"
 #include "exec/transition_tables.h"
 #include "session/access/name_resolution.h"
+#include "sql/stored/foreign_table.h"
 
 namespace helios::compute {
 
@@ -56,6 +57,7 @@ Result<std::vector<Oid>> TakeInherited(SessionCatalog& catalog,
     if (parent.table_kind == catalog::TableKind::kPartitioned) {
       return WrongType().Message("cannot inherit from partitioned table \"{}\"", parent.name);
     }
+    HELIOS_TRY(sql::RefuseForeign(&parent, "inheritance"));
     if (parent.table_kind != catalog::TableKind::kTable) {
       return WrongType().Message("inherited relation \"{}\" is not a table or foreign table",
                                  parent.name);
@@ -78,6 +80,7 @@ Status CheckMayInherit(SessionCatalog& catalog, const catalog::Table& parent,
   if (parent.table_kind == catalog::TableKind::kPartitioned) {
     return WrongType().Message("cannot inherit from partitioned table \"{}\"", parent.name);
   }
+  HELIOS_TRY(sql::RefuseForeign(&parent, "inheritance"));
   if (parent.table_kind != catalog::TableKind::kTable) {
     const bool is_view = parent.table_kind == catalog::TableKind::kView;
     return WrongType()

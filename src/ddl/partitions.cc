@@ -16,6 +16,7 @@
 #include "session/access/privileges.h"
 #include "session/session_parts.h"
 #include "sql/deparse/deparse.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/partitioned_parent.h"
 #include "sql/stored/partitions.h"
 #include "types/text.h"
@@ -122,6 +123,7 @@ Status CheckFits(SessionCatalog& catalog, const catalog::Table& parent,
 Result<const catalog::Table*> FindPartition(SessionCatalog& catalog,
                                             const ast::RelationName& name) {
   HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, name));
+  HELIOS_TRY(sql::RefuseForeign(table, "being a partition"));
   const bool is_table = table->table_kind == catalog::TableKind::kTable ||
                         table->table_kind == catalog::TableKind::kPartitioned;
   if (is_table) return table;

@@ -67,6 +67,7 @@ Result<std::shared_ptr<catalog::Table>> TakeTable(SessionCatalog& catalog,
   }
   if (found->kind() != catalog::ObjectKind::kTable ||
       static_cast<const catalog::Table&>(*found).table_kind == catalog::TableKind::kView ||
+      static_cast<const catalog::Table&>(*found).table_kind == catalog::TableKind::kForeign ||
       static_cast<const catalog::Table&>(*found).table_kind ==
           catalog::TableKind::kMaterializedView) {
     return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not a table", found->name);

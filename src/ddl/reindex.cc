@@ -189,7 +189,8 @@ Result<Work> FindTableWork(SessionCatalog& catalog, const ast::ReindexStatement&
   const auto* table = object->kind() == catalog::ObjectKind::kTable
                           ? static_cast<const catalog::Table*>(object)
                           : nullptr;
-  if (table == nullptr || table->table_kind == catalog::TableKind::kView) {
+  if (table == nullptr || table->table_kind == catalog::TableKind::kView ||
+      table->table_kind == catalog::TableKind::kForeign) {
     return Error(ErrorCode::kWrongObjectType)
         .Message("\"{}\" is not a table or materialized view", object->name);
   }

@@ -23,7 +23,8 @@ using Places = std::vector<uint32_t>;
 
 // Whether the table has rows of its own, and may have them in data groups.
 Status RequireOwnRows(const catalog::Table& table) {
-  if (table.table_kind == catalog::TableKind::kView) {
+  if (table.table_kind == catalog::TableKind::kView ||
+      table.table_kind == catalog::TableKind::kForeign) {
     return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not a table", table.name);
   }
   if (table.table_kind == catalog::TableKind::kPartitioned) {

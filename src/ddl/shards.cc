@@ -132,6 +132,7 @@ void InheritShardOptions(const catalog::Table& above, catalog::Table* partition)
 
 Status PlaceRows(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                  catalog::Table* table) {
+  if (table->table_kind == catalog::TableKind::kForeign) return Status::Ok();
   const EngineOptions& options = catalog.state().core().options;
   // Its columns may all be gone.
   if (sql::ShowShardKey(*table).empty()) table->options.erase(std::string(sql::kShardKeyOption));

@@ -18,6 +18,7 @@
 #include "sql/parser/parser.h"
 #include "sql/plan/walk.h"
 #include "sql/planner.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/stored_expressions.h"
 #include "types/codec/key_codec.h"
 #include "types/text.h"
@@ -250,6 +251,7 @@ Result<const catalog::Table*> FindTarget(SessionCatalog& catalog,
   if (relation->kind() != catalog::ObjectKind::kTable) return WrongKind(*relation);
   const auto& table = static_cast<const catalog::Table&>(*relation);
   if (table.table_kind == catalog::TableKind::kView) return WrongKind(table);
+  HELIOS_TRY(sql::RefuseForeign(&table, "CREATE STATISTICS"));
   HELIOS_TRY(RequireOwner(catalog, table));
   const Oid oid = table.oid;
   HELIOS_TRY(catalog.LockRelation(oid, hidb::TableLockMode::kShareUpdateExclusive, table.name));

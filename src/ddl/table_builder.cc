@@ -6,6 +6,7 @@
 #include "catalog/vector_opclasses.h"
 #include "ddl/collations.h"
 #include "ddl/exclusion.h"
+#include "ddl/foreign_tables.h"
 #include "ddl/index_build.h"
 #include "ddl/own_columns.h"
 #include "ddl/partition_bounds.h"
@@ -112,6 +113,10 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
       HELIOS_TRY(ReplaceDefault(index, ast::ConstraintKind::kDefault));
     }
     HELIOS_TRY(AddSequence(index, {}, /*identity=*/false));
+  }
+  if (!definition.foreign_options.empty()) {
+    HELIOS_TRY(ChangeOptionsOfForeign(catalog_, definition.name, definition.foreign_options,
+                                      table_.get()));
   }
   for (const ast::Constraint& constraint : definition.constraints) {
     HELIOS_TRY(ApplyToColumn(constraint, index));
@@ -274,6 +279,7 @@ Status TableBuilder::FinishConstraints() {
       const bool is_key =
           kind == ast::ConstraintKind::kPrimaryKey || kind == ast::ConstraintKind::kUnique;
       if (is_key != keys) continue;
+      HELIOS_TRY(CheckForeignConstraint(*table_, *item.constraint));
       HELIOS_TRY(CheckNewIndexTablespace(catalog_, item.constraint->tablespace, *table_));
       if (is_key) HELIOS_TRY(AddKey(*item.constraint, item.column));
       if (kind == ast::ConstraintKind::kCheck) HELIOS_TRY(AddCheck(*item.constraint));

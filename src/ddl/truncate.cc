@@ -13,8 +13,10 @@
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
 #include "session/changes/change_writer.h"
+#include "session/foreign_links.h"
 #include "session/queries/query_runner.h"
 #include "sql/plan/write_nodes.h"
+#include "sql/stored/foreign_table.h"
 
 namespace helios::compute {
 
@@ -49,8 +51,11 @@ Result<Tables> FindNamed(SessionCatalog& catalog, const ast::TruncateStatement& 
           .Hint(
               "Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly.");
     }
-    if (table->table_kind != catalog::TableKind::kTable &&
-        table->table_kind != catalog::TableKind::kPartitioned) {
+    if (sql::IsForeign(table)) {
+      HELIOS_TRY(
+          sql::CheckForeignChange(*catalog.Current(), *table, sql::ForeignChange::kTruncate));
+    } else if (table->table_kind != catalog::TableKind::kTable &&
+               table->table_kind != catalog::TableKind::kPartitioned) {
       return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not a table", table->name);
     }
     HELIOS_TRY(CheckPrivilege(catalog, *table));
@@ -138,6 +143,18 @@ Status Empty(SessionCatalog& catalog, const Tables& tables, bool restart_identit
   }
   editor.Save();
   return Status::Ok();
+}
+
+Status EmptyForeign(SessionCatalog& catalog, const Tables& tables,
+                    const ast::TruncateStatement& statement) {
+  std::vector<const catalog::Table*> foreign;
+  for (const Oid oid : tables) {
+    const catalog::Table* const table = catalog.Current()->FindTable(oid);
+    if (sql::IsForeign(table)) foreign.push_back(table);
+  }
+  if (foreign.empty()) return Status::Ok();
+  return catalog.state().foreign_links()->Truncate(
+      foreign, statement.restart_identity, statement.behavior == ast::DropBehavior::kCascade);
 }
 
 // A table that is dropped meanwhile is no error: if the statement names it, FindNamed tells.
@@ -232,6 +249,7 @@ Status RunTruncate(QueryRunner& runner, const ast::TruncateStatement& statement)
   if (statement.restart_identity) HELIOS_TRY(RequireSequences(catalog, tables));
   HELIOS_TRY(const std::unique_ptr<Triggers> triggers, Triggers::Make(runner, tables));
   HELIOS_TRY(triggers->Before());
+  HELIOS_TRY(EmptyForeign(catalog, tables, statement));
   HELIOS_TRY(Empty(catalog, tables, statement.restart_identity));
   HELIOS_TRY(runner.changes().NoteTruncate(
       tables, {.cascades = statement.behavior == ast::DropBehavior::kCascade,

@@ -32,10 +32,11 @@ class ForeignAccess {
                                                           std::span<const Value> parameters) = 0;
 
   // Runs a statement that changes rows of the target at its server, and returns how many. Unless
-  // `returned` is null, it gets the rows of RETURNING, which has all columns of the target. They
-  // must fit one chunk.
+  // `returned` is null, the rows of RETURNING are appended to its flat vectors, which are those of
+  // all columns of the target. More than `row_count_max` changed rows are an error.
   virtual Result<uint64_t> Change(const plan::WriteTarget& target, Oid role, const std::string& sql,
-                                  std::span<const Value> parameters, Chunk* returned) = 0;
+                                  std::span<const Value> parameters, size_t row_count_max,
+                                  Chunk* returned) = 0;
 };
 
 }  // namespace helios::exec

@@ -4,6 +4,7 @@
 
 #include "exec/internal/operator.h"
 #include "exec/internal/write/foreign_keys.h"
+#include "exec/internal/write/foreign_writer.h"
 #include "exec/internal/write/instead_of.h"
 #include "exec/internal/write/single_rows.h"
 #include "exec/internal/write/table_writer.h"
@@ -18,7 +19,11 @@ struct InsertStream::State {
       : query(std::move(plan), std::move(context)),
         owned_writer(MakeTableWriter(query, target)),
         writer(*owned_writer) {
-    writer.BeginInsert(/*keeps_rows=*/false);
+    if (target.foreign != nullptr) {
+      foreign.emplace(query, target, kInvalidOid, HasAfterRowTriggers(target));
+    } else {
+      writer.BeginInsert(/*keeps_rows=*/false);
+    }
     if (HasInsteadOf(target)) instead_of.emplace(query, target);
     has_single_rows = instead_of.has_value() || TriggersSeeWrites(query, target);
     if (!has_single_rows) writer.GroupByPartition();
@@ -28,6 +33,7 @@ struct InsertStream::State {
   const std::unique_ptr<TableWriter> owned_writer;
   TableWriter& writer;
   std::optional<RowTriggers> instead_of;  // Of a view: they do the work.
+  std::optional<ForeignWriter> foreign;
   bool has_single_rows = false;
   std::vector<std::string> row_keys;  // Of the last rows.
 };
@@ -49,7 +55,9 @@ Result<std::unique_ptr<InsertStream>> InsertStream::Open(std::shared_ptr<const p
   return std::unique_ptr<InsertStream>(new InsertStream(std::move(state)));
 }
 
-void InsertStream::KeepRows() { state_->writer.BeginInsert(/*keeps_rows=*/true); }
+void InsertStream::KeepRows() {
+  if (!state_->foreign.has_value()) state_->writer.BeginInsert(/*keeps_rows=*/true);
+}
 
 size_t InsertStream::RowsAtOnce(std::span<const expr::Expr* const> evaluated) {
   const auto sees = [this](const expr::Expr* one) { return SeesWrites(state_->query, *one); };
@@ -71,7 +79,9 @@ Status InsertStream::Append(Chunk* rows) {
 
 Status InsertStream::Prepare(Chunk* rows) {
   HELIOS_TRY(state_->query.CheckCanceled());
-  if (rows->row_count() == 0 || state_->instead_of.has_value()) return Status::Ok();
+  if (rows->row_count() == 0 || state_->instead_of.has_value() || state_->foreign.has_value()) {
+    return Status::Ok();
+  }
   return state_->writer.Prepare(rows);
 }
 
@@ -82,6 +92,12 @@ Status InsertStream::Insert(const Chunk& rows) {
     Chunk given = rows;
     return state_->instead_of->Instead(catalog::Trigger::kInsert, {}, nullptr, &given);
   }
+  if (state_->foreign.has_value()) {
+    Chunk written;
+    HELIOS_TRY(state_->foreign->Insert(rows, /*skips_conflicts=*/false, &written));
+    row_count_ += written.row_count();
+    return Status::Ok();
+  }
   HELIOS_TRY(state_->writer.MakeRowKeys(rows, &state_->row_keys));
   HELIOS_TRY(state_->writer.Insert(rows, state_->row_keys));
   row_count_ += rows.row_count();
@@ -89,6 +105,7 @@ Status InsertStream::Insert(const Chunk& rows) {
 }
 
 std::optional<size_t> InsertStream::FindTakenRow(const Chunk& rows) {
+  if (state_->foreign.has_value()) return std::nullopt;
   TableWriter& writer = state_->writer;
   // In the order of Insert. Entries of the indexes before the one at fault are there already.
   const auto index_count = static_cast<int32_t>(writer.target().indexes.size());

@@ -28,6 +28,10 @@ class ForeignLinks : public exec::ForeignAccess {
   virtual void RollbackToSavepoint(size_t index) = 0;
   virtual void ReleaseSavepoint(size_t index) = 0;
 
+  // Closes the connections to the server, or all if it is kInvalidOid, but for those that the
+  // transaction uses. Returns whether it has closed any.
+  virtual bool Disconnect(Oid server) = 0;
+
   // Empties foreign tables, with one statement for each server.
   virtual Status Truncate(std::span<const catalog::Table* const> tables, bool restarts_identity,
                           bool cascades) = 0;

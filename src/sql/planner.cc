@@ -70,6 +70,9 @@ Result<std::unique_ptr<plan::Plan>> PlanEstimate(const ast::Statement& statement
   optimizer::PassContext passes{*plan, binding.columns().table(), context};
   HELIOS_TRY(BindPlan(statement, binding, passes));
   if (plan->writes) return refuse();
+  if (plan->uses_foreign_tables) {
+    return optimizer::CannotEstimate("a query with foreign tables", "Run the query itself.");
+  }
   if (plan->statement_parameter_count > 0) {
     return optimizer::CannotEstimate("a query with parameters",
                                      "Write their values into its text.");
@@ -91,6 +94,7 @@ Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statemen
   HELIOS_TRY(BindPlan(InnerStatement(statement), binding, passes));
   HELIOS_TRY(optimizer::Optimize(passes));
   optimizer::FinishPlan(passes);
+  if (plan->uses_foreign_tables) HELIOS_TRY(optimizer::AskForeignServers(passes));
   if (context.settings.enable_optimizer) {
     optimizer::SendJoinKeys(passes);
     optimizer::FindDeterminedGroups(passes.plan);

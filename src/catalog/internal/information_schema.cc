@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <span>
 
+#include "catalog/internal/foreign_data_views.h"
 #include "catalog/internal/system_tables.h"
 
 namespace helios::catalog::internal {
@@ -49,28 +50,6 @@ constexpr StandardView kEmptyViews[] = {
      "constraint_catalog constraint_schema constraint_name specific_catalog specific_schema "
      "specific_name",
      nullptr},
-    {"column_options", "table_catalog table_schema table_name column_name option_name option_value",
-     nullptr},
-    {"foreign_data_wrapper_options",
-     "foreign_data_wrapper_catalog foreign_data_wrapper_name option_name option_value", nullptr},
-    {"foreign_data_wrappers",
-     "foreign_data_wrapper_catalog foreign_data_wrapper_name authorization_identifier "
-     "library_name foreign_data_wrapper_language",
-     nullptr},
-    {"foreign_server_options",
-     "foreign_server_catalog foreign_server_name option_name option_value", nullptr},
-    {"foreign_servers",
-     "foreign_server_catalog foreign_server_name foreign_data_wrapper_catalog "
-     "foreign_data_wrapper_name foreign_server_type foreign_server_version "
-     "authorization_identifier",
-     nullptr},
-    {"foreign_table_options",
-     "foreign_table_catalog foreign_table_schema foreign_table_name option_name option_value",
-     nullptr},
-    {"foreign_tables",
-     "foreign_table_catalog foreign_table_schema foreign_table_name foreign_server_catalog "
-     "foreign_server_name",
-     nullptr},
     {"routine_column_usage",
      "specific_catalog specific_schema specific_name routine_catalog routine_schema routine_name "
      "table_catalog table_schema table_name column_name",
@@ -102,12 +81,6 @@ constexpr StandardView kEmptyViews[] = {
     {"triggered_update_columns",
      "trigger_catalog trigger_schema trigger_name event_object_catalog event_object_schema "
      "event_object_table event_object_column",
-     nullptr},
-    {"user_mapping_options",
-     "authorization_identifier foreign_server_catalog foreign_server_name option_name "
-     "option_value",
-     nullptr},
-    {"user_mappings", "authorization_identifier foreign_server_catalog foreign_server_name",
      nullptr},
     {"view_routine_usage",
      "table_catalog table_schema table_name specific_catalog specific_schema specific_name",
@@ -265,6 +238,7 @@ std::vector<SystemTable> InformationSchemaViews() {
   std::vector<SystemTable> views;
   for (const StandardView& text : StandardViews()) views.push_back(MakeView(text));
   for (const StandardView& text : kEmptyViews) views.push_back(MakeView(text));
+  for (const StandardView& text : ForeignDataViews()) views.push_back(MakeView(text));
   for (size_t i = 0; i < views.size(); ++i) views[i].oid = kFirstViewOid + static_cast<Oid>(i);
   return views;
 }

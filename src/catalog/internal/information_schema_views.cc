@@ -27,7 +27,8 @@ constexpr StandardView kViews[] = {
      "table_schema, "
      "c.relname AS table_name, "
      "CASE WHEN n.nspname LIKE 'pg\\_temp\\_%' THEN 'LOCAL TEMPORARY' "
-     "WHEN c.relkind = 'v' THEN 'VIEW' ELSE 'BASE TABLE' END AS table_type, "
+     "WHEN c.relkind = 'v' THEN 'VIEW' WHEN c.relkind = 'f' THEN 'FOREIGN' "
+     "ELSE 'BASE TABLE' END AS table_type, "
      "NULL::text AS self_referencing_column_name, NULL::text AS reference_generation, "
      "NULL::text AS user_defined_type_catalog, NULL::text AS user_defined_type_schema, "
      "NULL::text AS user_defined_type_name, "
@@ -35,7 +36,7 @@ constexpr StandardView kViews[] = {
      "= 8 THEN 'YES' ELSE 'NO' END AS is_insertable_into, "
      "'NO'::text AS is_typed, NULL::text AS commit_action "
      "FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace "
-     "WHERE c.relkind IN ('r', 'v', 'p') AND @uses(c)"},
+     "WHERE c.relkind IN ('r', 'v', 'f', 'p') AND @uses(c)"},
     {"columns",
      "table_catalog table_schema table_name column_name ordinal_position column_default "
      "is_nullable data_type *character_maximum_length *character_octet_length "
@@ -101,7 +102,7 @@ constexpr StandardView kViews[] = {
      "LEFT JOIN pg_catalog.pg_depend dep ON dep.classid = 1259 AND dep.refclassid = 1259 "
      "AND dep.refobjid = a.attrelid AND dep.refobjsubid = a.attnum AND dep.deptype = 'i' "
      "LEFT JOIN pg_catalog.pg_sequence s ON s.seqrelid = dep.objid "
-     "WHERE a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'v', 'p') "
+     "WHERE a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'v', 'f', 'p') "
      "AND (pg_catalog.pg_has_role(c.relowner, 'USAGE') "
      "OR pg_catalog.has_column_privilege(c.oid, a.attnum, 'SELECT, INSERT, UPDATE, REFERENCES'))"},
     {"views",
@@ -271,7 +272,8 @@ constexpr StandardView kViews[] = {
      "CROSS JOIN LATERAL pg_catalog.aclexplode(COALESCE(c.relacl, "
      "pg_catalog.acldefault('r', c.relowner))) AS a "
      "JOIN pg_catalog.pg_roles g ON g.oid = a.grantor "
-     "LEFT JOIN pg_catalog.pg_roles r ON r.oid = a.grantee WHERE c.relkind IN ('r', 'v', 'p')"},
+     "LEFT JOIN pg_catalog.pg_roles r ON r.oid = a.grantee WHERE c.relkind IN ('r', 'v', 'f', "
+     "'p')"},
     {"role_table_grants",
      "grantor grantee table_catalog table_schema table_name privilege_type is_grantable "
      "with_hierarchy",
@@ -359,11 +361,13 @@ constexpr StandardView kViews[] = {
      "is_grantable FROM (SELECT c.relnamespace, c.relname, c.relowner, a.attname, p.* FROM "
      "pg_catalog.pg_class c JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid CROSS JOIN "
      "LATERAL pg_catalog.aclexplode(COALESCE(c.relacl, pg_catalog.acldefault('r', c.relowner))) "
-     "AS p WHERE a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'v', 'p') UNION ALL "
+     "AS p WHERE a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'v', 'f', 'p') UNION "
+     "ALL "
      "SELECT c.relnamespace, c.relname, c.relowner, a.attname, p.* FROM pg_catalog.pg_class c "
      "JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid CROSS JOIN LATERAL "
      "pg_catalog.aclexplode(a.attacl) AS p WHERE a.attnum > 0 AND NOT a.attisdropped AND "
-     "c.relkind IN ('r', 'v', 'p')) AS x JOIN pg_catalog.pg_namespace n ON n.oid = x.relnamespace "
+     "c.relkind IN ('r', 'v', 'f', 'p')) AS x JOIN pg_catalog.pg_namespace n ON n.oid = "
+     "x.relnamespace "
      "JOIN pg_catalog.pg_roles g ON g.oid = x.grantor LEFT JOIN pg_catalog.pg_roles r ON r.oid = "
      "x.grantee WHERE x.privilege_type IN ('SELECT', 'INSERT', 'UPDATE', 'REFERENCES') GROUP BY "
      "1, 2, 3, 4, 5, 6, 7"},
@@ -377,7 +381,7 @@ constexpr StandardView kViews[] = {
      "table_schema, c.relname AS table_name FROM pg_catalog.pg_depend d JOIN "
      "pg_catalog.pg_rewrite r ON r.oid = d.objid JOIN pg_catalog.pg_class v ON v.oid = "
      "r.ev_class AND v.relkind = 'v' JOIN pg_catalog.pg_namespace nv ON nv.oid = v.relnamespace "
-     "JOIN pg_catalog.pg_class c ON c.oid = d.refobjid AND c.relkind IN ('r', 'v', 'p') JOIN "
+     "JOIN pg_catalog.pg_class c ON c.oid = d.refobjid AND c.relkind IN ('r', 'v', 'f', 'p') JOIN "
      "pg_catalog.pg_namespace n ON n.oid = c.relnamespace WHERE d.classid = 2618 AND "
      "d.refclassid = 1259 AND c.oid <> v.oid AND pg_catalog.pg_has_role(c.relowner, 'USAGE')"},
     {"domain_constraints",
@@ -570,7 +574,7 @@ constexpr StandardView kViews[] = {
      "c.relname AS table_name, a.attname AS column_name FROM pg_catalog.pg_depend d JOIN "
      "pg_catalog.pg_rewrite r ON r.oid = d.objid JOIN pg_catalog.pg_class v ON v.oid = r.ev_class "
      "AND v.relkind = 'v' JOIN pg_catalog.pg_namespace nv ON nv.oid = v.relnamespace JOIN "
-     "pg_catalog.pg_class c ON c.oid = d.refobjid AND c.relkind IN ('r', 'v', 'p') JOIN "
+     "pg_catalog.pg_class c ON c.oid = d.refobjid AND c.relkind IN ('r', 'v', 'f', 'p') JOIN "
      "pg_catalog.pg_namespace n ON n.oid = c.relnamespace JOIN pg_catalog.pg_attribute a ON "
      "a.attrelid = c.oid AND a.attnum = d.refobjsubid WHERE d.classid = 2618 AND d.refclassid = "
      "1259 AND pg_catalog.pg_has_role(c.relowner, 'USAGE')"},

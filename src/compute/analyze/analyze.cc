@@ -10,6 +10,10 @@
 #include "compute/analyze/joint_analysis.h"
 #include "compute/analyze/table_sketch.h"
 #include "ddl/ddl_editor.h"
+#include "session/acting_as.h"
+#include "sql/parser/parser.h"
+#include "sql/stored/foreign_table.h"
+#include "types/text.h"
 
 namespace helios::compute {
 namespace {
@@ -46,6 +50,7 @@ class Reader {
   }
 
   Result<Sketch> Read() {
+    if (sql::IsForeign(&table_)) return ReadForeign();
     const uint64_t expected_rows = storage().EstimateRows(table_.storage_id);
     HELIOS_TRY(Sketch sketch, ReadAll(expected_rows));
     if (sketch.row_count() >= expected_rows / 2) return sketch;
@@ -65,6 +70,27 @@ class Reader {
     if (workers_ != nullptr && count > 1) return workers_->Run(count, work);
     for (size_t index = 0; index < count; ++index) HELIOS_TRY(work(index));
     return Status::Ok();
+  }
+
+  // With the user mapping of the table's owner.
+  Result<Sketch> ReadForeign() const {
+    const ActingAs owner(runner_.state(), table_.owner, ActingAs::Kind::kRestricted);
+    const catalog::Schema& schema = *runner_.catalog().Current()->FindSchema(table_.schema);
+    HELIOS_TRY(const std::vector<sql::RawStatement> parsed,
+               sql::Parse(fmt::format("TABLE {}.{}", QuoteIdentifier(schema.name),
+                                      QuoteIdentifier(table_.name))));
+    sql::PlannerContext context = runner_.catalog().MakePlannerContext();
+    HELIOS_TRY(const QueryRunner::PlanPtr plan, runner_.MakePlan(*parsed[0].statement, context));
+    HELIOS_TRY(const std::unique_ptr<RowSource> source, runner_.Start(plan, {}));
+    Sketch sketch;
+    sketch.parts.emplace_back(columns_, /*seed=*/table_.oid, /*expected_rows=*/0);
+    while (true) {
+      Chunk rows;
+      HELIOS_TRY(source->Next(&rows));
+      if (rows.row_count() == 0) return sketch;
+      rows.Flatten();
+      sketch.parts[0].Add(rows);
+    }
   }
 
   Result<Sketch> ReadAll(uint64_t expected_rows) const {
@@ -132,7 +158,9 @@ Status AnalyzeTable(QueryRunner& runner, Oid oid, const std::vector<std::string>
   if (table != nullptr && table->table_kind == catalog::TableKind::kPartitioned) {
     return AnalyzePartitioned(runner, *table, columns);
   }
-  if (table == nullptr || table->storage_id == 0) return Status::Ok();
+  // Only a user's ANALYZE asks a foreign server.
+  const bool is_foreign = sql::IsForeign(table) && lock == AnalyzeLock::kAtOnce;
+  if (table == nullptr || (table->storage_id == 0 && !is_foreign)) return Status::Ok();
   const auto take_lock = [&] {
     return catalog.LockRelation(oid, hidb::TableLockMode::kShareUpdateExclusive, table->name);
   };
@@ -146,10 +174,12 @@ Status AnalyzeTable(QueryRunner& runner, Oid oid, const std::vector<std::string>
   exec::WorkerPool* const workers = lock == AnalyzeLock::kAtOnce ? context.workers : nullptr;
   Reader reader(runner, seen, std::move(context), workers);
   std::optional<Sketch> read;
-  HELIOS_TRY(runner.state().core().long_work.Run([&]() -> Status {
+  const auto read_all = [&]() -> Status {
     HELIOS_TRY(read, reader.Read());
     return Status::Ok();
-  }));
+  };
+  // Others would wait while this one waits for a server.
+  HELIOS_TRY(is_foreign ? read_all() : runner.state().core().long_work.Run(read_all));
   const Sketch& sketch = *read;
   std::vector<std::shared_ptr<const catalog::ColumnStatistics>> statistics(seen.columns.size());
   HELIOS_TRY(reader.ForEachColumn([&](size_t index) {

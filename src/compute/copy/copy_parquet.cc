@@ -96,6 +96,7 @@ Status CopyFromParquet(QueryRunner& runner, const ast::CopyStatement& statement,
   }
   HELIOS_TRY(const catalog::Table* table, FindTableOrView(runner.catalog(), *statement.relation));
   if (table->table_kind != catalog::TableKind::kTable &&
+      table->table_kind != catalog::TableKind::kForeign &&
       table->table_kind != catalog::TableKind::kPartitioned) {
     return Error(ErrorCode::kWrongObjectType)
         .Message("cannot copy to {} \"{}\"", KindName(*table), table->name);

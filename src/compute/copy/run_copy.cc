@@ -17,6 +17,7 @@
 #include "session/watching/audit_events.h"
 #include "sql/parser/parser.h"
 #include "sql/plan/write_nodes.h"
+#include "sql/stored/foreign_table.h"
 #include "sys/files.h"
 #include "types/text.h"
 
@@ -59,6 +60,7 @@ Status CheckFileAccess(SessionCatalog& catalog, const ast::CopyStatement& statem
 
 Status RefuseView(const catalog::Table& table, bool from) {
   if (table.table_kind == catalog::TableKind::kTable) return Status::Ok();
+  if (from && sql::IsForeign(&table)) return Status::Ok();
   if (table.table_kind == catalog::TableKind::kPartitioned) {
     if (from) return Status::Ok();
     return Error(ErrorCode::kWrongObjectType)
@@ -212,6 +214,9 @@ Status CopyFrom(QueryRunner& runner, const ast::CopyStatement& statement,
   HELIOS_TRY(found, FindTableOrView(runner.catalog(), *statement.relation));
   const std::shared_ptr<const catalog::Snapshot> kept = runner.catalog().Current();
   const catalog::Table& table = *found;
+  if (sql::IsForeign(&table)) {
+    HELIOS_TRY(sql::CheckForeignChange(*kept, table, sql::ForeignChange::kInsert));
+  }
   HELIOS_TRY(const CopyTarget target, MakeCopyTarget(runner.catalog(), table, statement, options));
   for (const sql::plan::ReferenceTarget& reference : target.target->references) {
     HELIOS_TRY(runner.catalog().LockTable(reference.parent, hidb::TableLockMode::kRowShare,

@@ -470,6 +470,7 @@ std::vector<Oid> MaintainedTables(QueryRunner& runner) {
   for (const auto& [oid, object] : runner.catalog().Current()->objects()) {
     if (object->kind() != catalog::ObjectKind::kTable) continue;
     const auto& table = static_cast<const catalog::Table&>(*object);
+    if (table.table_kind == catalog::TableKind::kForeign) continue;  // Only when it is named.
     if (MayMaintain(runner.catalog(), table)) tables.push_back(oid);
   }
   return tables;

@@ -1,6 +1,7 @@
 // From a statement that is not planned to its handler.
 
 #include "compute/events/statement_events.h"
+#include "compute/foreign/import_schema.h"
 #include "compute/session_impl.h"
 #include "compute/statements/handlers.h"
 #include "ddl/aggregates.h"
@@ -278,6 +279,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(*this, DropDatabase)
       HELIOS_RUN(catalog_, CreateExtension)
       HELIOS_RUN(catalog_, ForeignData)
+      HELIOS_RUN(runner_, ImportForeignSchema)
       HELIOS_RUN(*this, CreateFunction)
       HELIOS_RUN(*this, AlterFunction)
       HELIOS_RUN(catalog_, CreateTrigger)

@@ -1,9 +1,12 @@
 #include <algorithm>
 
 #include "catalog/snapshot.h"
+#include "exec/foreign_access.h"
 #include "exec/internal/function_rows.h"
 #include "exec/internal/operators.h"
+#include "exec/internal/write/foreign_writer.h"
 #include "exec/internal/write/single_rows.h"
+#include "sql/plan/foreign_nodes.h"
 
 namespace helios::exec {
 namespace {
@@ -16,6 +19,9 @@ class SystemScan : public Operator {
  protected:
   Status DoOpen() override {
     pending_ = Chunk();
+    if (const plan::ForeignScanNode* const foreign = plan::AsForeignScan(scan_)) {
+      return OpenForeign(*foreign);
+    }
     std::vector<std::pair<uint32_t, Value>> equal;
     for (const auto& [column, expression] : scan_.equal_hints) {
       HELIOS_TRY(Value value, expr::EvaluateConstant(*expression, query_.eval));
@@ -51,6 +57,19 @@ class SystemScan : public Operator {
   }
 
  private:
+  Status OpenForeign(const plan::ForeignScanNode& scan) {
+    stream_ = nullptr;
+    std::vector<Value> parameters;
+    for (const expr::ExprPtr& expression : scan.parameters) {
+      HELIOS_TRY(Value value, expr::EvaluateConstant(*expression, query_.eval));
+      parameters.push_back(std::move(value));
+    }
+    HELIOS_TRY(ForeignAccess* const access, ForeignAccessOf(query_));
+    const Oid role = scan.role == kInvalidOid ? query_.context.role : scan.role;
+    HELIOS_TRY(stream_, access->Scan(scan, role, parameters));
+    return Status::Ok();
+  }
+
   const plan::SystemScanNode& scan_;
   const std::vector<PhysicalType> physicals_;
   std::unique_ptr<SystemTableStream> stream_;

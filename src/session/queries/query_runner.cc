@@ -12,6 +12,7 @@
 #include "session/access/row_security.h"
 #include "session/access/schema_usage.h"
 #include "session/changes/change_writer.h"
+#include "session/foreign_links.h"
 #include "session/queries/fields.h"
 #include "session/queries/query_thread.h"
 #include "session/queries/read_snapshot.h"
@@ -556,6 +557,8 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   }
   context.memory = &memory();
   context.system_tables = &system_tables_;
+  context.foreign = state_.foreign_links();
+  context.role = state_.role();
   context.triggers = &triggers_;
   if (txn.has_id() && changes().IsWanted()) context.changes = changes_.get();
   context.spill = core.options.spill;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "session/foreign_links.h"
 #include "session/servers/session_hub.h"
 
 namespace helios::compute {
@@ -20,6 +21,7 @@ void ReleaseSavepoint(SessionState& state, size_t index) {
     txn.read_only = read_only;
     state.settings().SetInternal("transaction_read_only", read_only ? "on" : "off", /*local=*/true);
   }
+  if (ForeignLinks* const links = state.foreign_links()) links->ReleaseSavepoint(index);
   txn.savepoints.resize(index);
 }
 
@@ -32,6 +34,7 @@ void RollbackToSavepoint(SessionState& state, Portals& portals, size_t index, bo
   if (!keeps_locks) {
     state.core().hub->ReleaseTransactionTo(state.process_id(), savepoint.advisory_lock_mark);
   }
+  if (ForeignLinks* const links = state.foreign_links()) links->RollbackToSavepoint(index);
   txn.RollbackToSavepoint(index, keeps_locks);
   txn.read_only = state.settings().Bool("transaction_read_only") || state.storage().is_follower();
 }

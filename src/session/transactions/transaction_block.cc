@@ -6,6 +6,7 @@
 
 #include "catalog/objects.h"
 #include "session/changes/change_writer.h"
+#include "session/foreign_links.h"
 #include "session/queries/portal_rows.h"
 #include "session/servers/session_hub.h"
 #include "session/transactions/isolation.h"
@@ -349,6 +350,8 @@ Result<Timestamp> TransactionBlock::CommitWrites(std::unique_ptr<NotifyingCommit
     }
     HELIOS_TRY(*notifying, hub.BeginNotifying(state_.database_oid(), std::move(notifications)));
   }
+  // First, since a server that refuses can still keep this transaction from committing.
+  if (ForeignLinks* const links = state_.foreign_links()) HELIOS_TRY(links->Commit());
   if (!txn.has_id() && txn.catalog == nullptr) return Timestamp{0};
   HELIOS_TRY(runner_.changes().Seal());
   hidb::CommitRequest request;
@@ -431,6 +434,7 @@ void TransactionBlock::Rollback() {
 }
 
 void TransactionBlock::Finish() {
+  if (ForeignLinks* const links = state_.foreign_links()) links->Rollback();
   state_.set_txn(nullptr);
   state_.core().hub->ReleaseTransactionTo(state_.process_id(), 0);
   kind_ = Kind::kNone;
@@ -457,6 +461,9 @@ void TransactionBlock::FailStatement() {
   const bool has_savepoint = !txn.savepoints.empty();
   portals_.FailSince(has_savepoint ? txn.savepoints.back().first_command : 0);
   txn.ReleaseFailed();
+  if (ForeignLinks* const links = state_.foreign_links()) {
+    has_savepoint ? links->RollbackToSavepoint(txn.savepoints.size() - 1) : links->Rollback();
+  }
   state_.core().hub->ReleaseTransactionTo(
       state_.process_id(), has_savepoint ? txn.savepoints.back().advisory_lock_mark : 0);
 }

@@ -8,6 +8,7 @@
 #include "hidb/prepared.h"
 #include "session/catalog_store.h"
 #include "session/changes/change_writer.h"
+#include "session/foreign_links.h"
 #include "session/servers/session_hub.h"
 #include "session/transactions/prepared_transactions.h"
 #include "session/transactions/transaction_block.h"
@@ -95,6 +96,9 @@ Status TransactionBlock::CheckPreparable() {
   if (uses_temporary) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("cannot PREPARE a transaction that has operated on temporary objects");
+  }
+  if (state_.foreign_links() != nullptr && state_.foreign_links()->has_transactions()) {
+    return CannotPrepare("operated on postgres_fdw foreign tables");
   }
   if (txn.has_snapshot() && state_.core().exported_snapshots.IsExported(txn.lease())) {
     return CannotPrepare("exported snapshots");

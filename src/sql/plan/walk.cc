@@ -5,6 +5,7 @@
 
 #include "sql/plan/entry_search.h"
 #include "sql/plan/file_scan_node.h"
+#include "sql/plan/foreign_nodes.h"
 #include "sql/plan/partition_scan_node.h"
 #include "sql/plan/write_nodes.h"
 
@@ -35,6 +36,7 @@ class ExprLister {
         if (auto* const file = AsFileScan(node)) {
           for (auto& hint : file->hints) One(hint.value);
         }
+        if (auto* const foreign = AsForeignScan(node)) All(foreign->parameters);
         return;
       case NodeKind::kTableFunction:
         for (auto& call : As<TableFunctionNode>(node).calls) {

@@ -11,6 +11,7 @@
 #include "sql/plan/walk.h"
 #include "sql/planner.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/layouts.h"
 #include "sql/stored/partition_targets.h"
 #include "sql/stored/partitioned_parent.h"
@@ -150,6 +151,10 @@ Result<plan::WriteTarget*> TargetBuilder::Make(const catalog::Table& table) {
   HELIOS_TRY(AddTriggers(table, target));
   HELIOS_TRY(AddReferencedBy(table, target));
   HELIOS_TRY(AddPartitions(table, target));
+  if (IsForeign(&table)) {
+    target->foreign = MakeForeignTarget(*context_.snapshot, table);
+    plan_.uses_foreign_tables = true;
+  }
   return target;
 }
 

@@ -23,6 +23,7 @@
 #include "sql/deparse/deparse.h"
 #include "sql/parser/parser.h"
 #include "sql/planner.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/updatable_view.h"
 #include "types/array.h"
 #include "types/io.h"
@@ -270,6 +271,7 @@ Status RelationFilenode(SessionCall& call) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   const catalog::Table* table = snapshot->FindTable(call.AsOid(0));
   if (table != nullptr && table->table_kind == catalog::TableKind::kView) return call.ReturnNull();
+  if (sql::IsForeign(table)) return call.ReturnNull();
   if (table == nullptr && snapshot->FindIndex(call.AsOid(0)) == nullptr) return call.ReturnNull();
   return call.ReturnOid(call.AsOid(0));
 }
@@ -282,6 +284,11 @@ int32_t WritableEvents(SessionCatalog& catalog, const catalog::Table& table, boo
                        const catalog::Column* column, std::vector<Oid> above) {
   constexpr int32_t kAll = kUpdate | kInsert | kDelete;
   if (table.table_kind == catalog::TableKind::kMaterializedView) return 0;
+  if (sql::IsForeign(&table)) {
+    return sql::CheckForeignChange(*catalog.Current(), table, sql::ForeignChange::kUpdate).ok()
+               ? kAll
+               : 0;
+  }
   if (table.table_kind != catalog::TableKind::kView) return kAll;
   int32_t events = 0;
   if (with_triggers) {

@@ -5,6 +5,7 @@
 
 #include "catalog/databases.h"
 #include "catalog/row_security.h"
+#include "ddl/kind_actions.h"
 #include "dialect/pg/functions/session_call.h"
 #include "session/access/built_ins.h"
 #include "session/access/privileges.h"
@@ -321,12 +322,16 @@ Status ParameterPrivilege(SessionCall& call) {
 
 Status ForeignPrivilege(SessionCall& call) {
   HELIOS_TRY(const Question question, Ask(call, 1));
-  HELIOS_TRY(ParsePrivileges(call.Text(question.first + 1), kUsageWords));
-  if (!IsStringType(call.TypeOf(question.first).oid)) return call.ReturnNull();
-  return Error(ErrorCode::kUndefinedObject)
-      .Message("{} \"{}\" does not exist",
-               call.name == "has_server_privilege" ? "server" : "foreign-data wrapper",
-               call.Text(question.first));
+  HELIOS_TRY(const auto wanted, ParsePrivileges(call.Text(question.first + 1), kUsageWords));
+  const ObjectKind kind =
+      call.name == "has_server_privilege" ? ObjectKind::kServer : ObjectKind::kWrapper;
+  const bool is_named = IsStringType(call.TypeOf(question.first).oid);
+  const catalog::Object* const object =
+      is_named ? question.snapshot->FindNamed(kind, kInvalidOid, call.Text(question.first))
+               : question.snapshot->Find(call.AsOid(question.first));
+  if (object != nullptr && object->kind() == kind)
+    return call.ReturnBool(HasAny(question, *object, wanted));
+  return is_named ? NoSuchObject(kind, call.Text(question.first)) : call.ReturnNull();
 }
 
 Status HasRole(SessionCall& call) {

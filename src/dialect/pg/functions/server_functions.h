@@ -10,5 +10,6 @@ namespace helios::compute {
 void AddServerFileFunctions(SessionFunctionTable* table);
 // pg_stat_reset and its kind.
 void AddCounterFunctions(SessionFunctionTable* table);
+void AddForeignFunctions(SessionFunctionTable* table);
 
 }  // namespace helios::compute

@@ -25,6 +25,7 @@ const SessionFunctionTable& Functions() {
     AddLargeObjectFunctions(&functions);
     AddServerFileFunctions(&functions);
     AddCounterFunctions(&functions);
+    AddForeignFunctions(&functions);
     AddBackupFunctions(&functions);
     AddTokenFunctions(&functions);
     AddReplicationFunctions(&functions);

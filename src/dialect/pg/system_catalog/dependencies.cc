@@ -15,6 +15,7 @@
 #include "catalog/user_operator.h"
 #include "catalog/user_ranges.h"
 #include "catalog/vector_opclasses.h"
+#include "ddl/foreign_data.h"
 #include "ddl/policies.h"
 #include "ddl/publications.h"
 #include "ddl/stored_names.h"
@@ -153,6 +154,10 @@ class DependencyRows {
       case ObjectKind::kEventTrigger:
         return Add(catalog::kPgEventTrigger, object.oid, kPgProcOid,
                    static_cast<const catalog::EventTrigger&>(object).function, 0, 'n');
+      case ObjectKind::kWrapper:
+      case ObjectKind::kServer:
+      case ObjectKind::kUserMapping:
+        return AddForeign(object);
       case ObjectKind::kOperator:
         return AddOperator(static_cast<const catalog::UserOperator&>(object));
       case ObjectKind::kExtension:
@@ -287,6 +292,15 @@ class DependencyRows {
     }
   }
 
+  void AddForeign(const catalog::Object& object) {
+    const auto* const wrapper = dynamic_cast<const catalog::Wrapper*>(&object);
+    const Oid on = wrapper == nullptr ? catalog::UsedByForeignObject(object).back()
+                                      : ExtensionOf(*snapshot_, *wrapper);
+    if (on == kInvalidOid) return;
+    const bool is_member = wrapper != nullptr && wrapper->extension == on;
+    Add(ClassOf(object.oid), object.oid, ClassOf(on), on, 0, is_member ? 'e' : 'n');
+  }
+
   void AddCast(const catalog::Cast& cast) {
     for (const Oid type : {cast.source, cast.target}) {
       if (FindType(type) == nullptr) Add(kPgCastOid, cast.oid, kPgTypeOid, type, 0, 'n');
@@ -395,6 +409,9 @@ class DependencyRows {
     Add(kPgTypeOid, row_type, kPgClassOid, table.oid, 0, 'i');
     Add(kPgTypeOid, snapshot_->FindUserType(row_type)->array_oid, kPgTypeOid, row_type, 0, 'i');
     AddColumnTypes(table.oid, table.columns);
+    if (table.foreign_server != kInvalidOid) {
+      Add(kPgClassOid, table.oid, catalog::kPgForeignServer, table.foreign_server, 0, 'n');
+    }
     if (table.partition_of != kInvalidOid) {
       Add(kPgClassOid, table.oid, kPgClassOid, table.partition_of, 0, 'a');
     }

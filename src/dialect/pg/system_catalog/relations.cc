@@ -117,6 +117,7 @@ struct AttributeRow {
   Oid collation = 0;
   char storage = 0;
   std::string_view declared_type;
+  const std::vector<std::string>* foreign_options = nullptr;
   const std::optional<catalog::Acl>* acl = nullptr;
 };
 
@@ -163,6 +164,7 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attislocal", row.is_local);
   rows.Set("attinhcount", row.inherited_count);
   rows.Set("attcollation", collation);
+  if (row.foreign_options != nullptr) rows.SetOrNull("attfdwoptions", *row.foreign_options);
   if (!row.declared_type.empty()) {
     // pg_dump writes the option as it stands here, and raw(4) is no word.
     std::string quoted = "'";
@@ -230,8 +232,10 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
                    ClassRow* row) {
   row->kind = static_cast<char>(table.table_kind);
   row->row_type = catalog::RowTypeOf(table.oid);
-  row->method = row->kind == 'v' || row->kind == 'p' ? 0 : kHeapMethod;
+  row->method = row->kind == 'v' || row->kind == 'p' || row->kind == 'f' ? 0 : kHeapMethod;
   row->storage = table.storage_id;
+  if (row->kind == 'f' && table.analyzed_rows > 0)
+    row->row_count = static_cast<double>(table.analyzed_rows);
   row->tablespace = ShownTablespace(catalog, &table);
   row->has_index = !table.indexes.empty();
   row->column_count = static_cast<int16_t>(table.columns.size());
@@ -350,6 +354,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
     row.has_default = !column.default_sql.empty();
     row.has_missing = column.missing_text.has_value();
     row.declared_type = column.declared_type;
+    if (!column.dropped) row.foreign_options = &column.foreign_options;
     row.identity = column.identity == catalog::Identity::kAlways      ? 'a'
                    : column.identity == catalog::Identity::kByDefault ? 'd'
                                                                       : 0;

@@ -9,6 +9,7 @@
 #include "compute/session_impl.h"
 #include "dialect/pg/system_catalog/access.h"
 #include "dialect/pg/system_catalog/extended_statistics.h"
+#include "dialect/pg/system_catalog/foreign_data.h"
 #include "dialect/pg/system_catalog/large_objects.h"
 #include "dialect/pg/system_catalog/progress.h"
 #include "dialect/pg/system_catalog/publications.h"
@@ -37,6 +38,11 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_publication_namespace", FillPgPublicationNamespace},
       {"pg_publication_rel", FillPgPublicationRel},
       {"pg_publication_tables", FillPgPublicationTables},
+      {"pg_foreign_data_wrapper", FillPgForeignDataWrapper},
+      {"pg_foreign_server", FillPgForeignServer},
+      {"pg_foreign_table", FillPgForeignTable},
+      {"pg_user_mapping", FillPgUserMapping},
+      {"pg_user_mappings", FillPgUserMappings},
       {"pg_sequence", FillPgSequence},
       {"helios_sequence_state", FillSequenceState},
       {"helios_segments", FillSegments},
@@ -134,9 +140,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_config",
                                              "pg_conversion",
                                              "pg_file_settings",
-                                             "pg_foreign_data_wrapper",
-                                             "pg_foreign_server",
-                                             "pg_foreign_table",
                                              "pg_hba_file_rules",
                                              "pg_ident_file_mappings",
                                              "pg_opfamily",
@@ -173,9 +176,7 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_statio_sys_tables",
                                              "pg_subscription",
                                              "pg_subscription_rel",
-                                             "pg_transform",
-                                             "pg_user_mapping",
-                                             "pg_user_mappings"};
+                                             "pg_transform"};
 
 // Its rows are not collected, but read as they are asked for.
 constexpr std::string_view kStreamedTable = "pg_largeobject";

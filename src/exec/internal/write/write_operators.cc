@@ -5,6 +5,7 @@
 
 #include "exec/internal/operators.h"
 #include "exec/internal/write/exclusion.h"
+#include "exec/internal/write/foreign_writer.h"
 #include "exec/internal/write/instead_of.h"
 #include "exec/internal/write/obstacles.h"
 #include "exec/internal/write/writer.h"
@@ -552,14 +553,17 @@ class Delete : public RowChanger {
 }  // namespace
 
 OperatorPtr MakeInsert(QueryState& query, const plan::InsertNode& node, OperatorPtr child) {
+  if (node.target->foreign != nullptr) return MakeForeignWrite(query, node, std::move(child));
   if (HasInsteadOf(*node.target)) return MakeInsteadOf(query, node, std::move(child));
   return std::make_unique<Insert>(query, node, std::move(child));
 }
 OperatorPtr MakeUpdate(QueryState& query, const plan::UpdateNode& node, OperatorPtr child) {
+  if (node.target->foreign != nullptr) return MakeForeignWrite(query, node, std::move(child));
   if (HasInsteadOf(*node.target)) return MakeInsteadOf(query, node, std::move(child));
   return std::make_unique<Update>(query, node, std::move(child));
 }
 OperatorPtr MakeDelete(QueryState& query, const plan::DeleteNode& node, OperatorPtr child) {
+  if (node.target->foreign != nullptr) return MakeForeignWrite(query, node, std::move(child));
   if (HasInsteadOf(*node.target)) return MakeInsteadOf(query, node, std::move(child));
   return std::make_unique<Delete>(query, node, std::move(child));
 }

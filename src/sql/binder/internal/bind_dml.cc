@@ -15,6 +15,7 @@
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
+#include "sql/stored/foreign_table.h"
 
 namespace helios::sql::binder {
 
@@ -77,6 +78,7 @@ NodePtr DmlBinder::ScanTarget(const Target& target, const std::string& alias) {
   base.alias = alias;
   NodePtr node = MakeScan(context_, *target.table, &base);
   scan_ = base.scan;
+  scan_->foreign = {.role = target.WriterFor(context_.needs().role()), .is_target = true};
   for (const ScopeColumn& column : base.columns) scan_ids_.push_back(column.id);
   if (target.tree != nullptr) ReadChildTables(target, columns_, scan_, &scan_ids_);
   row_key_ = base.row_key;
@@ -86,8 +88,7 @@ NodePtr DmlBinder::ScanTarget(const Target& target, const std::string& alias) {
 
 Result<NodePtr> DmlBinder::ShowTarget(const Target& target) {
   Oid& role = context_.needs().role();
-  const Oid reader = target.views.empty() ? role : catalog::ReadsAs(*target.views.back().view);
-  const Temporarily reads(role, reader);
+  const Temporarily reads(role, target.WriterFor(role));
   ScopeRelation shown;
   HELIOS_TRY(NodePtr node, FromBinder(context_, NewScope()).BindView(*target.table, &shown, -1));
   auto project = std::make_unique<plan::ProjectNode>();
@@ -180,6 +181,7 @@ Status DmlBinder::BindCurrentOf(const ast::CurrentOf& current, const Target& tar
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("WHERE CURRENT OF on a view is not implemented");
   }
+  HELIOS_TRY(RefuseForeign(target.table, "WHERE CURRENT OF"));
   auto call = std::make_unique<expr::FunctionExpr>(
       expr::GetInternalFunction(expr::InternalFunction::kCurrentOf), SqlType{t::kBytea, -1});
   const auto add = [&](Value value) {
@@ -239,6 +241,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   HELIOS_TRY(child, Choose(update.chosen, scope, std::move(child)));
   auto node = std::make_unique<plan::UpdateNode>();
   node->target = target.write;
+  node->foreign_role = target.WriterFor(context_.needs().role());
   SetListBinder list(context_, targets_, target, scan_ids_, scope);
   HELIOS_TRY(list.Bind(update.assignments, &child, &node->set));
   NoteReadsIn(*child);
@@ -284,6 +287,7 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   HELIOS_TRY(child, Choose(statement.chosen, scope, std::move(child)));
   auto node = std::make_unique<plan::DeleteNode>();
   node->target = target.write;
+  node->foreign_role = target.WriterFor(context_.needs().role());
   NoteReadsIn(*child);
   HELIOS_TRY(CheckPublishedWrite(*target.write, nullptr, context_.snapshot()));
   LockChildren(*target.write, nullptr, &context_.needs());

@@ -17,6 +17,7 @@
 #include "sql/plan/walk.h"
 #include "sql/stored/collation_keys.h"
 #include "sql/stored/column_order.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql::binder {
@@ -138,6 +139,8 @@ NodePtr MakeScan(BindContext& context, const catalog::Table& table, ScopeRelatio
   scan->table_name = table.name;
   scan->alias = relation->alias;
   scan->layout = BuildTableLayout(table, context.planner());
+  scan->foreign.role = context.needs().role();
+  context.plan().uses_foreign_tables |= IsForeign(&table);
   uint32_t position = 0;
   for (const catalog::Column& column : table.columns) {
     if (column.dropped) continue;
@@ -253,7 +256,8 @@ Result<NodePtr> FromBinder::BindTable(const ast::FromTable& item) {
   }
   if (item.sample != nullptr) {
     const bool has_rows = relation->scan != nullptr || node->kind == plan::NodeKind::kSystemScan;
-    if (!has_rows || (found.system != nullptr && found.system->is_view)) {
+    if (!has_rows || IsForeign(relation->catalog_table) ||
+        (found.system != nullptr && found.system->is_view)) {
       return SampleOfWrongObject(*item.sample);
     }
     HELIOS_TRY(node, BindSample(*item.sample, *relation, std::move(node)));

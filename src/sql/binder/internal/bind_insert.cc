@@ -12,6 +12,7 @@
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/foreign_table.h"
 
 namespace helios::sql::binder {
 
@@ -90,6 +91,9 @@ Status DmlBinder::BindConflict(const ast::OnConflict& conflict, const Target& ta
   node->on_conflict = update    ? OnConflict::kUpdate
                       : replace ? OnConflict::kReplace
                                 : OnConflict::kNothing;
+  if (replace || (update && conflict.any_key)) {
+    HELIOS_TRY(RefuseForeign(target.table, "changing the row that is in the way"));
+  }
   if (conflict.elements.empty() && conflict.constraint.empty()) {
     if (replace) NeedDeletes(target);
     if (!update || conflict.any_key) {
@@ -194,6 +198,7 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   if (width.has_value()) NeedInserts(target, rows.columns(), *width);
   auto node = std::make_unique<plan::InsertNode>();
   node->target = target.write;
+  node->foreign_role = target.WriterFor(context_.needs().role());
   NodePtr source;
   rows.set_replaces_nulls(insert.is_lenient ||
                           (insert.source != nullptr && insert.source->values.size() != 1));

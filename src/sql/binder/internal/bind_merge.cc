@@ -37,6 +37,9 @@ Status CheckMergeTarget(const ast::RelationName& name, const FoundTable& found) 
       case catalog::TableKind::kView:
         kinds = "views";
         break;
+      case catalog::TableKind::kForeign:
+        kinds = "foreign tables";
+        break;
       case catalog::TableKind::kMaterializedView:
         kinds = "materialized views";
         break;

@@ -13,6 +13,7 @@
 #include "sql/resolve/database_names.h"
 #include "sql/resolve/formula_rules.h"
 #include "sql/stored/collation_keys.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/stored/warehouse_tables.h"
 #include "types/codec/row_codec.h"
 #include "types/tid.h"
@@ -248,6 +249,7 @@ Result<ExprPtr> NameBinder::FindSystemColumn(const std::string& name, const Scop
   }
   const catalog::Table* table = relation.catalog_table;
   if (table != nullptr && table->table_kind == catalog::TableKind::kView) return ExprPtr();
+  if (name != "tableoid") HELIOS_TRY(RefuseForeign(table, "the system column " + name));
   // Nobody grants them one by one: they take the privilege on the whole table.
   constexpr int16_t kNoColumnOfItsOwn = -1;
   if (table != nullptr) {

@@ -10,6 +10,7 @@
 #include "sql/binder/internal/select_binder.h"
 #include "sql/binder/internal/with_binder.h"
 #include "sql/plan/walk.h"
+#include "sql/stored/foreign_table.h"
 
 namespace helios::sql::binder {
 
@@ -382,6 +383,12 @@ Status SelectBinder::AddLock(ScopeRelation* relation, const ast::LockingClause& 
                                                             : hidb::LockWait::kNoWait;
   target.table = relation->scan->table;
   target.relation = relation->scan->table_name;
+  if (IsForeign(relation->catalog_table)) {  // Its server locks the rows that it sends.
+    plan::ForeignRead& read = relation->scan->foreign;
+    read.lock = std::max(read.lock.value_or(target.mode), target.mode);
+    read.wait = std::max(read.wait, target.wait);
+    return Status::Ok();
+  }
   for (plan::LockRowsNode::Target& other : lock->targets) {
     if (other.key_id != target.key_id) continue;
     other.mode = std::max(other.mode, target.mode);

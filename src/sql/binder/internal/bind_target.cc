@@ -1,11 +1,13 @@
 #include <algorithm>
 
+#include "catalog/view_options.h"
 #include "sql/ast/dml.h"
 #include "sql/binder/internal/dml_target.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/opened_view.h"
 #include "sql/plan/write_nodes.h"
 #include "sql/stored/column_order.h"
+#include "sql/stored/foreign_table.h"
 #include "sql/transition_tables.h"
 
 namespace helios::sql::binder {
@@ -51,6 +53,10 @@ Status Target::CheckIsColumn(uint32_t position, WriteVerb verb) const {
       .Detail("View columns that are not columns of their base relation are not updatable.");
 }
 
+Oid Target::WriterFor(Oid role) const {
+  return views.empty() ? role : catalog::ReadsAs(*views.back().view);
+}
+
 Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb) {
   if (FindTransitionTable(context_.planner().variables, name) != nullptr) {
     return Error(ErrorCode::kFeatureNotSupported)
@@ -86,6 +92,12 @@ Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb)
         target.table->options.contains(kColumnOrderOption)) {
       target.order = ColumnOrderOf(*target.table);
     }
+  }
+  if (IsForeign(target.table)) {
+    HELIOS_TRY(CheckForeignChange(context_.snapshot(), *target.table,
+                                  verb == WriteVerb::kInsert   ? ForeignChange::kInsert
+                                  : verb == WriteVerb::kUpdate ? ForeignChange::kUpdate
+                                                               : ForeignChange::kDelete));
   }
   context_.needs().AddLock(target.table->oid, target.table->name,
                            hidb::TableLockMode::kRowExclusive);

@@ -46,6 +46,8 @@ struct Target {
   Result<uint32_t> Find(const Rules& rules, const ast::AssignmentTarget& column,
                         WriteVerb verb) const;
   Status CheckIsColumn(uint32_t position, WriteVerb verb) const;
+  // With whose rights the table is written, where `role` writes what the statement names.
+  Oid WriterFor(Oid role) const;
 };
 
 // Opens the target, and binds what its views say of it.

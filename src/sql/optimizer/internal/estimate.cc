@@ -33,6 +33,9 @@ const expr::Expr& Plain(const expr::Expr& expr) {
 double Estimator::TableRows(const plan::ScanNode& scan) {
   if (scan.layout->space != 0) return SpaceRows(scan.layout->space);
   const catalog::Table* table = context_.planner.snapshot->FindTable(scan.table);
+  if (table != nullptr && table->table_kind == catalog::TableKind::kForeign) {
+    return table->analyzed_rows == 0 ? kTableRows : static_cast<double>(table->analyzed_rows);
+  }
   const bool is_plain = table != nullptr && table->table_kind == catalog::TableKind::kTable;
   if (!is_plain && (table == nullptr || table->table_kind != catalog::TableKind::kPartitioned)) {
     return SpaceRows(scan.layout->space);

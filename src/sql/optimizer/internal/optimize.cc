@@ -7,6 +7,7 @@
 #include "sql/optimizer/internal/passes.h"
 #include "sql/optimizer/internal/prune.h"
 #include "sql/optimizer/internal/pushdown.h"
+#include "sql/optimizer/internal/remote_query.h"
 #include "sql/optimizer/optimizer.h"
 
 namespace helios::sql::optimizer {
@@ -63,6 +64,7 @@ Status Optimize(PassContext& context) {
     each_tree([&](plan::NodePtr& tree) { join_order.Visit(tree); });
     each_tree([&](plan::NodePtr& tree) { GroupBelowJoins(*tree, context, estimator); });
     EstimateTrees(plan, estimator);
+    if (plan.uses_foreign_tables) each_tree([](plan::NodePtr& tree) { MarkHiddenScans(*tree); });
     AccessPaths paths(context, estimator);
     each_tree([&](plan::NodePtr& tree) { paths.MakeIndexJoins(tree); });
     each_tree([&](plan::NodePtr& tree) { DropBarriers(tree); });

@@ -122,7 +122,8 @@ bool HasInsteadOf(const plan::WriteTarget& target) {
 }
 
 bool IsSimpleTarget(const plan::WriteTarget& target) {
-  return target.references.empty() && target.referenced_by.empty() && !HasInsteadOf(target) &&
+  return target.foreign == nullptr && target.references.empty() && target.referenced_by.empty() &&
+         !HasInsteadOf(target) &&
          (target.partitions == nullptr ||
           std::ranges::all_of(target.partitions->leaves,
                               [](const plan::PartitionTargets::Leaf& leaf) {

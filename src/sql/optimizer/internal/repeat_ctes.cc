@@ -101,6 +101,7 @@ class TreeCopier {
     scan->alias = from.alias;
     scan->column_names = from.column_names;
     scan->layout = from.layout;
+    scan->foreign = from.foreign;
     scan->columns = from.columns;
     scan->with_writer = from.with_writer;
     scan->with_row_key = from.with_row_key;

@@ -126,6 +126,7 @@ class UnreadMarker {
 }  // namespace
 
 void MarkUnreadColumns(PassContext& context) {
+  if (context.plan.uses_foreign_tables) return;  // Their rows have no stored form.
   UnreadMarker marker(context);
   marker.Visit(*context.plan.root);
 }

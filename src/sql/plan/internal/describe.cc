@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "catalog/foreign_data.h"
 #include "sql/plan/entry_search.h"
 #include "sql/plan/exchange_node.h"
 #include "sql/plan/explain.h"
 #include "sql/plan/file_scan_node.h"
+#include "sql/plan/foreign_nodes.h"
 #include "sql/plan/walk.h"
 #include "sql/plan/write_nodes.h"
 #include "types/text.h"
@@ -418,6 +420,36 @@ void DescribeNode(const ShownColumns& columns, const Node& node, NodeDescription
   }
 }
 
+// What goes to a foreign server, and comes from it.
+void DescribeForeign(const ShownColumns& columns, const Node& node, bool verbose,
+                     NodeDescription* out) {
+  if (verbose && ForeignTargetOf(node) != nullptr && !IsChangedByChild(node)) {
+    out->properties.push_back({"Remote SQL", {RemoteSqlOf(node)}});
+  }
+  const ForeignScanNode* const scan = AsForeignScan(node);
+  if (scan == nullptr) return;
+  out->type = "Foreign Scan";
+  out->label.replace(0, out->label.find(" on "),
+                     !scan->changes_rows               ? "Foreign Scan"
+                     : scan->sql.starts_with("UPDATE") ? "Foreign Update"
+                                                       : "Foreign Delete");
+  if (scan->relations.size() > 1) {
+    out->label = out->type;
+    out->properties.push_back({"Relations", scan->relations});
+  }
+  if (scan->file_table != nullptr) {
+    const auto path = catalog::FindOption(scan->file_table->foreign_options, "filename");
+    out->properties.push_back({"Foreign File", {std::string(path.value_or(""))}});
+    return;
+  }
+  if (!verbose) return;
+  out->properties.push_back({"Remote SQL", {scan->sql}});
+  std::vector<std::string> values;
+  values.reserve(scan->parameters.size());
+  for (const expr::ExprPtr& value : scan->parameters) values.push_back(columns.Text(node, *value));
+  if (!values.empty()) out->properties.push_back({"Remote Parameters", std::move(values)});
+}
+
 void CollectSubplans(const Node& node, std::vector<uint32_t>* out) {
   const auto collect = [&](const expr::Expr& root) {
     expr::Walk(root, [&](const expr::Expr& expr) {
@@ -447,6 +479,7 @@ NodeDescription Describe(const ShownColumns& columns, const Node& node, bool ver
     shown = shown->children[0].get();
   }
   DescribeNode(columns, *shown, &result);
+  DescribeForeign(columns, *shown, verbose, &result);
   CollectSubplans(*shown, &result.subplans);
   result.measured = &node;
   if (verbose && !node.names.empty()) {
