@@ -50,6 +50,10 @@ Result<std::string> DefaultAcl(FunctionCall& call, std::string_view kind, uint32
       owner_rights = "U";
       public_rights = "U";
       break;
+    case 'F':
+    case 'S':
+      owner_rights = "U";
+      break;
     case 'L':
       owner_rights = "rw";
       break;
