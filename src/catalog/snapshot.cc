@@ -126,7 +126,7 @@ std::vector<Oid> UsedBy(const Object& object) {
     used = UsedByOperator(static_cast<const UserOperator&>(object));
   } else if (object.kind() == ObjectKind::kStatistics) {
     used = {kPgStatisticExt, static_cast<const StatisticsObject&>(object).table};
-  } else {
+  } else if (used.empty()) {
     used = UsedByPublishing(object);
   }
   return used;

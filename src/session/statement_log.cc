@@ -199,6 +199,7 @@ std::string StatementForLog(std::string_view text) {
     auto found = std::search(from, text.end(), kWord.begin(), kWord.end(), same);
     if (static_cast<size_t>(found - text.begin()) >= end) break;
     from = found + static_cast<ptrdiff_t>(kWord.size());
+    if (from != text.end() && *from == '"') ++from;  // OPTIONS ("password" 'x')
     // A string follows at once, of whatever kind: 'x', E'x', U&'x', $$x$$. No column has that.
     const auto is_visible = [](char c) { return static_cast<uint8_t>(c) > ' '; };
     auto next = std::find_if(from, text.end(), is_visible);

@@ -90,7 +90,7 @@ def test_cancel_and_timeout_reach_the_server(near: Connection, far: Connection) 
 
 
 def test_a_server_that_stops_does_not_wait_for_others(far: Connection, postgres_db: ConnInfo) -> None:
-    server = HeliosServer()
+    server = HeliosServer(options=["--shutdown-grace", "0s"])
     try:
         server.start()
         with server.info.connect() as connection:
@@ -211,7 +211,7 @@ def test_views_log_in_as_their_owners(helios_db: ConnInfo, helios_server: Helios
             assert error.sqlstate == "08001"
             assert "-secret" not in str(error.fields)
             near.query("ALTER USER MAPPING FOR bob SERVER far OPTIONS (SET password 'bob-secret')")
-            assert sqlstate(near, "CREATE USER MAPPING FOR bob SERVER far OPTIONS (password 'x-secret')")
+            assert sqlstate(near, "CREATE USER MAPPING FOR bob SERVER far OPTIONS (\"password\" 'x-secret')")
             near.query("SET ROLE bob")
             assert rows(near, "SELECT * FROM of_ann a JOIN of_all b ON a.name <> b.name") == [("ann", "bob")]
             near.query("INSERT INTO t_of_ann VALUES (1)")
@@ -248,10 +248,13 @@ def test_psql_and_pg_dump_show_what_they_show_of_postgres(
             )
     commands = "\\des+\n\\deu+\n\\det+\n\\dew+\n\\dE\n\\d t\n"
     assert run_tool("psql", helios_db, "-X", text=commands) == run_tool("psql", twin, "-X", text=commands)
-    dump = run_tool("pg_dump", helios_db)
-    for server in (helios_server.info, postgres_db):
-        restored = new_database(server, "restored_foreign")
-        run_tool("psql", restored, "-X", "-v", "ON_ERROR_STOP=1", text=dump)
-        assert run_tool("psql", restored, "-X", text=commands) == run_tool("psql", twin, "-X", text=commands)
+    # Dumps sort the options, so restored databases are compared with each other.
+    shown = set()
+    ways = [(twin, postgres_db), (helios_db, postgres_db), (helios_db, helios_server.info)]
+    for number, (source, server) in enumerate(ways):
+        restored = new_database(server, f"restored_foreign_{number}")
+        run_tool("psql", restored, "-X", "-v", "ON_ERROR_STOP=1", text=run_tool("pg_dump", source))
+        shown.add(run_tool("psql", restored, "-X", text=commands))
         with restored.connect() as near:
             assert rows(near, "TABLE v") == rows(far, "TABLE t") == [("1",)]
+    assert len(shown) == 1

@@ -260,6 +260,7 @@ constexpr std::string_view kNames[] = {
     "postgres_fdw.postgres_fdw_disconnect_all",
     "postgres_fdw.postgres_fdw_handler",
     "postgres_fdw.postgres_fdw_validator",
+    "postgresql_fdw_validator",
     "row_security_active",
     "session_user",
     "set_config",

@@ -60,6 +60,7 @@ CREATE FOREIGN TABLE filed (a int OPTIONS (force_null 'on')) SERVER fd_files OPT
 CREATE FOREIGN TABLE handless (a int) SERVER fd_any;
 SELECT * FROM handless;
 INSERT INTO handless VALUES (1);
+DROP FOREIGN TABLE handless;
 SELECT * FROM filed;
 INSERT INTO filed VALUES (1);
 UPDATE filed SET a = 1;

@@ -35,6 +35,7 @@ void AddForeignFunctions(SessionFunctionTable* table) {
                  {"postgres_fdw.postgres_fdw_disconnect_all", DisconnectAllServers},
                  {"postgres_fdw.postgres_fdw_handler", RefuseWrapperCall},
                  {"postgres_fdw.postgres_fdw_validator", RefuseWrapperCall},
+                 {"postgresql_fdw_validator", RefuseWrapperCall},
                  {"file_fdw.file_fdw_handler", RefuseWrapperCall},
                  {"file_fdw.file_fdw_validator", RefuseWrapperCall}});
 }

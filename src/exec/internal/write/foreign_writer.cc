@@ -36,7 +36,9 @@ class ForeignWrite : public Writer {
       : Writer(query, node, std::move(child), *node.target, node.returning, node.has_returning),
         event_(event),
         is_done_below_(plan::IsChangedByChild(node)),
-        remote_(query, *node.target, node.foreign_role, plan::NeedsReturnedRows(node)) {}
+        remote_(query, *node.target, node.foreign_role, plan::NeedsReturnedRows(node)) {
+    writes_as_given_ = event == catalog::Trigger::kInsert;  // So that batches are full.
+  }
 
   void SetCheckOption(const expr::Expr* check, const std::string& view) {
     if (check != nullptr) check_option_.emplace(*check, query_.eval);
