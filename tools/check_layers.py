@@ -30,7 +30,7 @@ LEVELS = [
     ["session"],
     ["ddl", "publisher"],
     ["compute"],
-    ["dialect/*", "meta", "storage"],
+    ["dialect/*", "meta", "storage", "subscriber"],
     ["protocol/common", "protocol/testing"],
     ["protocol/http"],
     ["protocol/gateway"],
@@ -40,7 +40,10 @@ LEVELS = [
 ]
 
 # Modules of these two roles meet only in the contract of `hidb`, whatever their levels.
-ROLES = [["session", "ddl", "publisher", "compute", "dialect/*"], ["storage", "column", "txn", "kv"]]
+ROLES = [
+    ["session", "ddl", "publisher", "compute", "dialect/*", "subscriber"],
+    ["storage", "column", "txn", "kv"],
+]
 
 # Header prefixes of outside libraries and the modules that may include them.
 OWNERS = {

@@ -47,6 +47,7 @@ bool IsClosedFunction(Oid function) {
 
 bool IsClosed(const SystemTable& table) {
   static constexpr std::string_view kClosed[] = {"helios_sequence_state",
+                                                 "helios_subscriptions",
                                                  "pg_authid",
                                                  "pg_config",
                                                  "pg_file_settings",

@@ -6,7 +6,7 @@ find_package(tomlplusplus REQUIRED)
 find_package(mimalloc REQUIRED)
 
 helios_module(NAME server
-              DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/pg dialect/mysql
+              DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/pg dialect/mysql subscriber
                    protocol/common protocol/pg protocol/mysql protocol/tds protocol/http protocol/gateway
                    protocol/console protocol/databricks protocol/pinecone protocol/snowflake
                    protocol/any protocol/drda protocol/oracle

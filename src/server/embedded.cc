@@ -32,6 +32,7 @@
 #include "server/storage_only.h"
 #include "server/watchers.h"
 #include "storage/node.h"
+#include "subscriber/launcher.h"
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/machine.h"
@@ -51,6 +52,7 @@ class Embedded final : public EmbeddedNode {
  public:
   explicit Embedded(cluster::ClusterLink* link) : link_(link) {}
   ~Embedded() override {
+    subscriptions_.reset();
     engine_.reset();
     through_bytes_.reset();
     cluster_storage_.reset();
@@ -104,6 +106,7 @@ class Embedded final : public EmbeddedNode {
     HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);
     watch_.emplace(*node_, config.data_dir, writes);
+    subscriptions_ = subscriber::StartLauncher(*engine_);
     return Status::Ok();
   }
 
@@ -251,6 +254,7 @@ class Embedded final : public EmbeddedNode {
   const compute::MySqlLibrary library_{compute::PostgreSqlLibrary()};
   Watchers watchers_;
   std::unique_ptr<compute::Engine> engine_;
+  std::unique_ptr<subscriber::Launcher> subscriptions_;  // Null: another server runs them.
   std::optional<StorageMetrics> metrics_;
   std::optional<StorageWatch> watch_;
   const std::shared_ptr<compute::ServerSettings> settings_ =

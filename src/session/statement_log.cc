@@ -170,6 +170,19 @@ bool DefinesUser(std::string_view text) {
   return lower.find("user", std::min(lower.find("create"), lower.find("alter"))) != lower.npos;
 }
 
+// Where the connection string of CREATE or ALTER SUBSCRIPTION begins; the size if there is none.
+size_t FindConninfo(std::string_view lower) {
+  constexpr std::string_view kWord = "connection";
+  const size_t verb = std::min(lower.find("create"), lower.find("alter"));
+  for (size_t at = lower.find("subscription", verb); (at = lower.find(kWord, at)) != lower.npos;) {
+    at += kWord.size();
+    // A string of whatever kind follows, or a comment.
+    const size_t next = lower.find_first_not_of(" \t\r\n\feu&", at);
+    if (next != lower.npos && std::string_view("'$/-").contains(lower[next])) return at;
+  }
+  return lower.size();
+}
+
 }  // namespace
 
 bool ChangesSchema(const sql::ast::Statement& statement) {
@@ -179,6 +192,7 @@ bool ChangesSchema(const sql::ast::Statement& statement) {
 bool MayHoldSecret(std::string_view text) {
   const std::string lower = AsciiLower(text);
   constexpr std::string_view kWords[] = {"password", "identified", "secret", "crypt"};
+  if (FindConninfo(lower) < lower.size()) return true;
   return std::ranges::any_of(kWords,
                              [&lower](std::string_view word) { return lower.contains(word); });
 }
@@ -188,6 +202,8 @@ std::string StatementForLog(std::string_view text) {
   const auto same = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
   size_t end = text.size();
   const bool defines_user = DefinesUser(text.substr(0, kStatementBytesMax));
+  const std::string start = AsciiLower(text.substr(0, kStatementBytesMax));
+  if (const size_t conninfo = FindConninfo(start); conninfo < start.size()) end = conninfo;
   // MySQL's IDENTIFIED BY 'x'.
   constexpr std::string_view kIdentified = "identified";
   if (defines_user) {

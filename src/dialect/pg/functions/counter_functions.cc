@@ -8,6 +8,7 @@
 #include "session/engine_core.h"
 #include "session/servers/all_servers.h"
 #include "session/session_state.h"
+#include "session/subscriptions/board.h"
 #include "session/watching/statement_statistics.h"
 
 namespace helios::compute {
@@ -34,6 +35,13 @@ Status ResetRelation(SessionCall& call) {
   return call.ReturnVoid();
 }
 
+// NULL stands for all subscriptions.
+Status ResetSubscription(SessionCall& call) {
+  HELIOS_TRY(
+      ResetSubscriptionCounts(call.state.core(), call.IsNull(0) ? kInvalidOid : call.AsOid(0)));
+  return call.ReturnVoid();
+}
+
 // What PostgreSQL counts for all databases together; this server has no such processes.
 Status ResetShared(SessionCall& call) {
   static constexpr std::array<std::string_view, 4> kTargets = {"archiver", "bgwriter",
@@ -54,6 +62,7 @@ void AddCounterFunctions(SessionFunctionTable* table) {
   table->insert({{"pg_stat_reset", ResetDatabase},
                  {"pg_stat_reset_single_table_counters", ResetRelation},
                  {"pg_stat_reset_shared", ResetShared},
+                 {"pg_stat_reset_subscription_stats", ResetSubscription},
                  {"pg_stat_statements_reset", ResetStatementTotals},
                  {"pg_stat_reset_single_function_counters", ResetNothing},
                  {"pg_stat_reset_slru", ResetNothing}});

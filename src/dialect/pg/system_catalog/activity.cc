@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "compute/session_impl.h"
+#include "dialect/pg/system_catalog/subscriptions.h"
 #include "dialect/pg/system_catalog/system_catalog.h"
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
@@ -27,6 +28,7 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::set<Oid> own = EffectiveRoles(*snapshot, catalog.role());
   const bool sees_all = HasPredefinedRole(*snapshot, catalog.role(), kPgReadAllStats);
   HELIOS_TRY(const std::vector<Activity> sessions, ListActivities(catalog.state().core()));
+  HELIOS_TRY(const std::set<int32_t> workers, FindSubscriptionWorkers(catalog));
   for (const Activity& activity : sessions) {
     rows.Set("datid", activity.database_oid);
     rows.Set("datname", activity.database);
@@ -58,6 +60,9 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("backend_type", activity.sender != nullptr ? "walsender"
                              : activity.user.empty()    ? "autovacuum worker"
                                                         : "client backend");
+    if (workers.contains(activity.process_id)) {
+      rows.Set("backend_type", "logical replication worker");
+    }
     rows.End();
   }
   return Status::Ok();

@@ -17,6 +17,7 @@
 #include "dialect/pg/system_catalog/replication_slots.h"
 #include "dialect/pg/system_catalog/sql_servers.h"
 #include "dialect/pg/system_catalog/statement_views.h"
+#include "dialect/pg/system_catalog/subscriptions.h"
 #include "dialect/pg/system_catalog/text_search.h"
 #include "session/access/privileges.h"
 #include "sql/plan/transition_scan_node.h"
@@ -43,6 +44,13 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_foreign_table", FillPgForeignTable},
       {"pg_user_mapping", FillPgUserMapping},
       {"pg_user_mappings", FillPgUserMappings},
+      {"pg_replication_origin", FillPgReplicationOrigin},
+      {"pg_replication_origin_status", FillPgReplicationOriginStatus},
+      {"pg_stat_subscription", FillPgStatSubscription},
+      {"pg_stat_subscription_stats", FillPgStatSubscriptionStats},
+      {"pg_subscription", FillPgSubscription},
+      {"pg_subscription_rel", FillPgSubscriptionRel},
+      {"helios_subscriptions", FillHeliosSubscriptions},
       {"pg_sequence", FillPgSequence},
       {"helios_sequence_state", FillSequenceState},
       {"helios_segments", FillSegments},
@@ -143,8 +151,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_hba_file_rules",
                                              "pg_ident_file_mappings",
                                              "pg_opfamily",
-                                             "pg_replication_origin",
-                                             "pg_replication_origin_status",
                                              "pg_rules",
                                              "pg_seclabel",
                                              "pg_seclabels",
@@ -160,8 +166,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_stat_recovery_prefetch",
                                              "pg_stat_replication_slots",
                                              "pg_stat_slru",
-                                             "pg_stat_subscription",
-                                             "pg_stat_subscription_stats",
                                              "pg_stat_sys_indexes",
                                              "pg_stat_sys_tables",
                                              "pg_stat_user_functions",
@@ -174,8 +178,6 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_statio_sys_indexes",
                                              "pg_statio_sys_sequences",
                                              "pg_statio_sys_tables",
-                                             "pg_subscription",
-                                             "pg_subscription_rel",
                                              "pg_transform"};
 
 // Its rows are not collected, but read as they are asked for.

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <memory>
+#include <string_view>
+
+#include "base/status.h"
+#include "compute/session_impl.h"
+#include "pgclient/connection.h"
+#include "session/subscriptions/board.h"
+#include "subscriber/job.h"
+#include "subscriber/stop_signal.h"
+
+namespace helios::subscriber {
+
+// The local session of one attempt of a worker. It runs as the subscription's owner, as a replica,
+// and with an empty search path. Its end rolls back what is open.
+//
+// Thread safety: none. Lifetime: what the constructor gets outlives it.
+class WorkerSession : private compute::SessionObserver {
+ public:
+  WorkerSession(const Job& job, StopSignal& stop) : job_(job), stop_(stop) {}
+  ~WorkerSession() override;
+
+  // Also shows the worker on the board. `table`: the one that it copies, if any.
+  Status Open(Oid table);
+
+  // The others require that Open has succeeded.
+  compute::SessionImpl& session() { return *session_; }
+  Status Run(std::string_view sql);
+  // Waits for statements that change the subscription, and returns it as it is then. Superseded if
+  // it is gone or disabled. Requires: a transaction.
+  Result<const catalog::Subscription*> LockSubscription();
+  // A connection whose waits end when the session is canceled or terminated.
+  Result<std::unique_ptr<pgclient::Connection>> Connect();
+
+  // What the board shows after the next Show.
+  compute::SubscriptionWorker& shown() { return shown_; }
+  void Show() { job_.core->subscriptions->Show(job_.subscription->oid, shown_); }
+
+  // Whether the error only says that the worker was told to end.
+  bool IsOrderedEnd(const Status& error);
+
+ private:
+  void OnNotification() override {}
+  void OnTerminate(Status) override {}
+
+  const Job& job_;
+  StopSignal& stop_;
+  std::unique_ptr<compute::SessionImpl> session_;
+  compute::SubscriptionWorker shown_;
+};
+
+// For disable_on_error. A failure is logged.
+void DisableSubscription(const Job& job, StopSignal& stop);
+
+}  // namespace helios::subscriber
