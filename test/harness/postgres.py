@@ -125,7 +125,6 @@ class PostgresServer:
                 "--encoding=UTF8",
                 "--locale=C.UTF-8",
                 "--no-sync",
-                "--no-instructions",
             ],
             check=True,
             stdout=subprocess.DEVNULL,
@@ -145,10 +144,12 @@ class PostgresServer:
     def _make_certificate(self) -> None:
         key, certificate = self.data_dir / "server.key", self.data_dir / "server.crt"
         subprocess.run(
-            ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"]
-            + ["-nodes", "-days", "2", "-subj", "/CN=localhost", "-addext"]
-            + ["subjectAltName=DNS:localhost,IP:127.0.0.1"]
-            + ["-keyout", str(key), "-out", str(certificate)],
+            [
+                *("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"),
+                *("-nodes", "-days", "2", "-subj", "/CN=localhost", "-addext"),
+                "subjectAltName=DNS:localhost,IP:127.0.0.1",
+                *("-keyout", str(key), "-out", str(certificate)),
+            ],
             check=True,
             capture_output=True,
         )
@@ -182,8 +183,10 @@ class PostgresServer:
         if self._process is None:
             return
         subprocess.run(
-            [*_run_as_postgres(), str(self.programs / "pg_ctl")]
-            + ["-D", str(self.data_dir), "-m", mode, "-w", "stop"],
+            [
+                *(*_run_as_postgres(), str(self.programs / "pg_ctl")),
+                *("-D", str(self.data_dir), "-m", mode, "-w", "stop"),
+            ],
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             check=False,
@@ -204,9 +207,11 @@ class PostgresStandby(PostgresServer):
         if os.geteuid() == 0:
             shutil.chown(self._home, "postgres", "postgres")
         subprocess.run(
-            [*_run_as_postgres(), str(self.programs / "pg_basebackup")]
-            + [f"--dbname={self._primary.dsn}", f"--pgdata={self.data_dir}"]
-            + ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"],
+            [
+                *(*_run_as_postgres(), str(self.programs / "pg_basebackup")),
+                *(f"--dbname={self._primary.dsn}", f"--pgdata={self.data_dir}"),
+                *("--write-recovery-conf", "--checkpoint=fast", "--no-sync"),
+            ],
             check=True,
             cwd=self._home,
         )

@@ -1,10 +1,13 @@
 """One HeliosDB and one PostgreSQL for the tests of logical replication, and empty databases in them."""
 
 import itertools
+import os
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from harness.helios import HeliosServer
+from harness.paths import POSTGRES_BIN
 from harness.postgres import PostgresServer
 from harness.target import ConnInfo, wait_until
 
@@ -17,6 +20,8 @@ POSTGRES_SETTINGS = {
     "max_worker_processes": "16",
     "max_logical_replication_workers": "10",
     "wal_retrieve_retry_interval": "50ms",
+    # Small transactions are streamed too, where a subscription asks for that.
+    "logical_decoding_work_mem": "64kB",
     # Changes are sent once they are flushed.
     "synchronous_commit": "on",
 }
@@ -34,7 +39,8 @@ def helios_server() -> Iterator[HeliosServer]:
 
 @pytest.fixture(scope="session")
 def postgres_server() -> Iterator[PostgresServer]:
-    server = PostgresServer(settings=POSTGRES_SETTINGS)
+    programs = Path(os.environ.get("HELIOSDB_PUBLISHER_BIN", POSTGRES_BIN))
+    server = PostgresServer(settings=POSTGRES_SETTINGS, programs=programs)
     try:
         server.start()
         yield server
@@ -62,6 +68,12 @@ def _new_database(info: ConnInfo) -> Iterator[ConnInfo]:
 @pytest.fixture
 def helios_db(helios_server: HeliosServer) -> Iterator[ConnInfo]:
     """An empty database, whose slots are dropped at the end."""
+    yield from _new_database(helios_server.info)
+
+
+@pytest.fixture
+def second_helios_db(helios_server: HeliosServer) -> Iterator[ConnInfo]:
+    """Another one on the same server."""
     yield from _new_database(helios_server.info)
 
 
