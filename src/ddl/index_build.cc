@@ -151,7 +151,8 @@ Result<std::pair<std::shared_ptr<const sql::plan::Plan>, const sql::plan::WriteT
   return std::pair(std::shared_ptr<const sql::plan::Plan>(std::move(plan)), target);
 }
 
-// Reads a query, changes its rows by `convert` and adds them to the table.
+// Reads a query and adds its rows to the table. With `convert`, they are those that it had before
+// a rewrite, and so no changes for the log.
 Result<uint64_t> FillTable(QueryRunner& runner, std::shared_ptr<const sql::plan::Plan> query,
                            std::vector<Value> parameters, const catalog::Table& table,
                            const std::function<Status(Chunk*)>& convert) {
@@ -159,13 +160,13 @@ Result<uint64_t> FillTable(QueryRunner& runner, std::shared_ptr<const sql::plan:
   runner.state().txn().id();
   HELIOS_TRY(const std::unique_ptr<RowSource> rows, runner.Start(query, parameters));
   HELIOS_TRY(exec::ExecutionContext writing, runner.MakeExecutionContext({}));
-  writing.changes = nullptr;  // The rows of a rewrite are no new ones.
+  if (convert != nullptr) writing.changes = nullptr;
   HELIOS_TRY(std::unique_ptr<exec::InsertStream> writer,
              exec::InsertStream::Open(owned.first, *owned.second, std::move(writing)));
   while (true) {
     Chunk chunk;
     HELIOS_TRY(rows->Next(&chunk));
-    if (chunk.row_count() > 0) HELIOS_TRY(convert(&chunk));
+    if (chunk.row_count() > 0 && convert != nullptr) HELIOS_TRY(convert(&chunk));
     const ActingAs owner(runner.state(), table.owner, ActingAs::Kind::kRestricted);
     if (chunk.row_count() == 0) return writer->Finish();
     HELIOS_TRY(writer->Append(&chunk));
@@ -376,8 +377,7 @@ Status ValidateConstraints(QueryRunner& runner, Oid table_oid, const std::vector
 
 Result<uint64_t> FillTable(QueryRunner& runner, std::shared_ptr<const sql::plan::Plan> query,
                            std::vector<Value> parameters, const catalog::Table& table) {
-  return FillTable(runner, std::move(query), std::move(parameters), table,
-                   [](Chunk*) { return Status::Ok(); });
+  return FillTable(runner, std::move(query), std::move(parameters), table, nullptr);
 }
 
 Status RewriteRows(QueryRunner& runner, const catalog::Table& before, const catalog::Table& after,
