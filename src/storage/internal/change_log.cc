@@ -19,6 +19,7 @@ namespace {
 constexpr uint64_t kInlineChangeWidthMax = 1 << 20;
 // Behind its changes, a transaction takes positions for its beginning, its commit and its end.
 constexpr uint64_t kChangeFrameWidth = 32;
+constexpr uint64_t kCompactedChangeBytesMin = 4 << 20;
 constexpr hidb::CommandId kAllCommands = UINT32_MAX;
 
 uint64_t WidthOfSeal(const hidb::WriteSet::Write& seal) {
@@ -126,7 +127,7 @@ bool ChangeLog::AddCommit(const hidb::CommitRequest& request, const Place& place
 
 Status ChangeLog::Erase(Timestamp visible) {
   HELIOS_TRY(const uint64_t floor, ReadFloor(visible));
-  if (floor <= erased_) return Status::Ok();
+  if (floor <= erased_) return CompactIfIdle(visible);
   const auto erased_in = [&](hidb::SpaceId space) {
     return std::pair(SpacePrefix(space), SpacePrefix(space) + hidb::PositionKey(floor + 1));
   };
@@ -152,7 +153,22 @@ Status ChangeLog::Erase(Timestamp visible) {
   HELIOS_TRY(store_.Write(batch.get(), /*sync=*/true));
   for (const auto& [begin, end] : ranges) store_.ReclaimRange(kv::Family::kRows, begin, end);
   erased_ = floor;
+  has_erased_files_ = true;
   return Status::Ok();
+}
+
+// Files that have other keys too shrink with the compactions that commits bring. Without commits,
+// they would stay for ever.
+Status ChangeLog::CompactIfIdle(Timestamp visible) {
+  if (std::exchange(visible_before_, visible) != visible || !has_erased_files_) return Status::Ok();
+  has_erased_files_ = false;
+  const std::string begin = SpacePrefix(hidb::kChangePartSpace);
+  const std::string end = SpacePrefix(hidb::kChangeCommitSpace) + hidb::PositionKey(erased_ + 1);
+  const kv::KeyRangeView range{begin, end};
+  if (store_.ApproximateSizes(kv::Family::kRows, {&range, 1})[0] < kCompactedChangeBytesMin) {
+    return Status::Ok();
+  }
+  return store_.CompactRange(kv::Family::kRows, begin, end);
 }
 
 }  // namespace helios::storage

@@ -48,6 +48,7 @@ class ChangeLog {
   Status Erase(Timestamp visible);
 
  private:
+  Status CompactIfIdle(Timestamp visible);
   // 0: there is none.
   Result<uint64_t> ReadFloor(Timestamp visible) const;
 
@@ -55,7 +56,9 @@ class ChangeLog {
   const sys::Clock& clock_;
   sys::Mutex mutex_;  // Before the oracle's.
   uint64_t end_ HELIOS_GUARDED_BY(mutex_) = 0;
-  uint64_t erased_ = 0;  // No transaction is left that ends up to here.
+  uint64_t erased_ = 0;            // No transaction is left that ends up to here.
+  bool has_erased_files_ = false;  // Files may still have what is erased.
+  Timestamp visible_before_ = 0;   // At the last call of Erase.
 };
 
 }  // namespace helios::storage
