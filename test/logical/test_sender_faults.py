@@ -134,8 +134,8 @@ def test_kills_of_the_sender(postgres_db: ConnInfo) -> None:
             for _ in range(SESSION_KILL_COUNT):
                 followed.await_progress()
                 with psycopg.connect(followed.dsn, autocommit=True) as connection:
-                    sql = "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name = 'follower'"
-                    assert connection.execute(sql).fetchall() == [(True,)]
+                    sql = "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name = %s"
+                    assert connection.execute(sql, ["follower"]).fetchall() == [(True,)]
             for _ in range(SERVER_KILL_COUNT):
                 followed.await_progress()
                 server.kill()
