@@ -18,9 +18,10 @@ std::vector<ObjectType> AllTypes() {
 }
 
 TEST(ObjectTypesTest, SqlHasAWordForEachKindOfTheCatalog) {
-  // SQL names these through their publication.
+  // SQL names these through their publication, or through their server.
   std::set<catalog::ObjectKind> named = {catalog::ObjectKind::kPublishedTable,
-                                         catalog::ObjectKind::kPublishedSchema};
+                                         catalog::ObjectKind::kPublishedSchema,
+                                         catalog::ObjectKind::kUserMapping};
   for (const ObjectType type : AllTypes()) {
     const std::optional<catalog::ObjectKind> kind = KindOf(type);
     if (!kind.has_value()) continue;

@@ -155,7 +155,7 @@ def test_bad_options_are_refused(tmp_path: Path, options: list[str]) -> None:
 def test_an_unknown_command_is_named() -> None:
     done = subprocess.run([str(HELIOSDB), "strat"], capture_output=True, text=True, timeout=30, check=False)
     assert done.returncode == 2 and '"strat"' in done.stderr
-    assert "start, sql, demo, backup, restore, cluster and version" in done.stderr
+    assert "start, sql, demo, import, backup, restore, cluster and version" in done.stderr
 
 
 def test_an_option_takes_one_value(tmp_path: Path) -> None:
