@@ -9,6 +9,7 @@
 #include "cluster/timing.h"
 #include "rpc/backoff.h"
 #include "sys/log.h"
+#include "sys/pause.h"
 
 namespace helios::cluster {
 namespace {
@@ -101,7 +102,7 @@ void Bootstrap::LogMissing(const std::string& address, const Status& reason) {
 Result<Membership> Bootstrap::Run(const std::atomic<bool>& stop) {
   sys::Log(sys::LogLevel::kInfo, "waiting for all members of the new group",
            {{"members", fmt::format("{}", fmt::join(own_.members, ","))}});
-  for (int64_t ask_us = 0; !stop.load(); Pause(kPauseUs)) {
+  for (int64_t ask_us = 0; !stop.load(); sys::Pause(kPauseUs)) {
     {
       const sys::MutexLock lock(mutex_);
       if (!membership_.group.empty()) return membership_;

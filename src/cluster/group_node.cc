@@ -13,6 +13,7 @@
 #include "sys/log.h"
 #include "sys/metrics.h"
 #include "sys/net.h"
+#include "sys/pause.h"
 #include "sys/randomness.h"
 
 namespace helios::cluster {
@@ -255,7 +256,7 @@ void GroupNode::CloseReplication() {
   if (closing == nullptr) return;
   (void)closing->member->Stop();
   // Threads that pass on a message, or send a copy, may hold it for another moment.
-  while (closing.use_count() > 1) Pause(kReleasePauseUs);
+  while (closing.use_count() > 1) sys::Pause(kReleasePauseUs);
 }
 
 Membership GroupNode::membership() const {

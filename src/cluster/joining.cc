@@ -11,6 +11,7 @@
 #include "storage/data_store.h"
 #include "sys/clock.h"
 #include "sys/log.h"
+#include "sys/pause.h"
 
 namespace helios::cluster {
 namespace {
@@ -71,7 +72,7 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
     if (joined.ok() || joined.status().Is(ErrorCode::kConfigFileError)) return joined;
     sys::Log(sys::LogLevel::kInfo, "waiting for the group",
              {{"reason", joined.status().info().message}});
-    Pause(kPauseUs);
+    sys::Pause(kPauseUs);
   }
   return Stopped();
 }
@@ -89,7 +90,7 @@ Status BecomeVoter(const Membership& membership, const std::string& replaced,
     if (answer.ok()) return Status::Ok();
     if (answer.status().Is(ErrorCode::kConfigFileError)) return answer.status();
     leader = any;
-    Pause(kPauseUs);
+    sys::Pause(kPauseUs);
   }
   return Stopped();
 }

@@ -12,6 +12,7 @@
 #include "cluster/wire.h"
 #include "sys/clock.h"
 #include "sys/log.h"
+#include "sys/pause.h"
 #include "sys/randomness.h"
 
 namespace helios::cluster {
@@ -203,7 +204,7 @@ Result<std::unique_ptr<rpc::Channel>> StorageCarrier::Connect() {
   int64_t tried_us = started_us;
   Result<std::unique_ptr<rpc::Channel>> channel = FindLeader();
   while (!channel.ok() && waits && MonotonicUs() < started_us + kElectionUsMax) {
-    Pause(kElectionPauseUs + (MonotonicUs() - started_us) / 8);
+    sys::Pause(kElectionPauseUs + (MonotonicUs() - started_us) / 8);
     tried_us = MonotonicUs();
     channel = FindLeader();
   }

@@ -9,6 +9,7 @@
 #include "cluster/wire.h"
 #include "sys/clock.h"
 #include "sys/log.h"
+#include "sys/pause.h"
 
 namespace helios::cluster {
 namespace {
@@ -147,7 +148,7 @@ void StorageDoor::HoldNewTransactions() { SetAdmission(Admission::kKnownTransact
 
 void StorageDoor::TurnAway(int64_t deadline_us) {
   SetAdmission(Admission::kNone);
-  while (serving_count_ > 0 && MonotonicUs() < deadline_us) Pause(kServingPauseUs);
+  while (serving_count_ > 0 && MonotonicUs() < deadline_us) sys::Pause(kServingPauseUs);
 }
 
 void StorageDoor::Resume() { SetAdmission(Admission::kAll); }

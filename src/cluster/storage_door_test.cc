@@ -17,6 +17,7 @@
 #include "rpc/testing/free_address.h"
 #include "storage/node.h"
 #include "sys/clock.h"
+#include "sys/pause.h"
 #include "sys/thread.h"
 
 namespace helios::cluster {
@@ -109,7 +110,7 @@ TEST_F(StorageDoorTest, ClosingEndsWhoWaits) {
   const TxnId txn = waiting->BeginTransaction(2);
   Status locked;
   sys::Thread waiter("waiter", [&] { locked = LockRow(*waiting, txn, "k"); });
-  while (node_->GetMetrics().lock_waits == 0) Pause(1000);
+  while (node_->GetMetrics().lock_waits == 0) sys::Pause(1000);
   door_.Close();
   waiter.Join();
   EXPECT_FALSE(locked.ok());
@@ -129,7 +130,7 @@ TEST_F(StorageDoorTest, AServerThatComesBackIsUsedAgain) {
   EXPECT_FALSE(storage->AllocateOids(1).ok());
   door_.Open(*node_, {.name = name_, .memory = &memory_});
   // Who failed to connect does not try again at once.
-  while (!storage->AllocateOids(1).ok()) Pause(1000);
+  while (!storage->AllocateOids(1).ok()) sys::Pause(1000);
 }
 
 // Goal: an updated server that speaks a newer version is noticed.
@@ -143,7 +144,7 @@ TEST_F(StorageDoorTest, ItIsKnownWhenAnotherProcessMayAnswer) {
   EXPECT_EQ(carrier.loss_count(), 0u);
   door_.Close();
   door_.Open(*node_, {.name = name_, .memory = &memory_});
-  while (!carrier.CheckReachable().ok()) Pause(1000);
+  while (!carrier.CheckReachable().ok()) sys::Pause(1000);
   EXPECT_GT(carrier.loss_count(), 0u);
   EXPECT_TRUE(storage->Greet().ok());
   EXPECT_TRUE(storage->AllocateOids(1).ok());

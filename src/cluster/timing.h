@@ -8,7 +8,4 @@ namespace helios::cluster {
 int64_t MonotonicUs();
 int64_t DeadlineAfter(int64_t us);
 
-// Waits before the next attempt.
-void Pause(int64_t us);
-
 }  // namespace helios::cluster

@@ -17,6 +17,7 @@
 #include "router/router.h"
 #include "sys/deadline.h"
 #include "sys/mutex.h"
+#include "sys/pause.h"
 
 namespace helios::router {
 namespace {
@@ -54,15 +55,6 @@ Status MakeKnown(TxnId txn, hidb::StorageService& group) {
   const uint64_t mark = group.LockMark(txn);
   if (mark > 0 && mark < UINT64_MAX) return Status::Ok();
   return group.LockRows({.txn = txn, .snapshot = kTimestampMax}).status();
-}
-
-void Pause(std::chrono::milliseconds duration) {
-  sys::Mutex mutex;
-  sys::CondVar never;
-  sys::MutexLock lock(mutex);
-  const int64_t deadline_us = sys::DeadlineAfter(duration);
-  while (never.WaitUntil(lock, deadline_us)) {
-  }
 }
 
 }  // namespace
@@ -270,7 +262,7 @@ Result<Timestamp> Router::FindOutcome(Transaction* txn, hidb::GroupId decider, S
   // Group 0 is here: its log is lost, and it will not say more.
   const int64_t deadline_us = clock_.MonotonicMicros() + options_.outcome_patience_us;
   while (decider != 0 && clock_.MonotonicMicros() < deadline_us) {
-    Pause(kOutcomeInterval);
+    sys::Pause(std::chrono::microseconds(kOutcomeInterval).count());
     const Result<hidb::Decision> decision = ask();
     if (!decision.ok() || decision->outcome == Outcome::kUndecided) continue;
     if (decision->outcome == Outcome::kCommitted) return decision->timestamp;

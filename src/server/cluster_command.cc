@@ -18,6 +18,7 @@
 #include "server/start.h"
 #include "sys/clock.h"
 #include "sys/crypto.h"
+#include "sys/pause.h"
 
 namespace helios::server {
 namespace {
@@ -118,7 +119,7 @@ Result<placement::Overview> Send(cluster::LeaderClient& client, const placement:
           .Detail("{}.", overview.status().info().message)
           .Hint("--cluster names its servers, and --group-secret-file has their secret.");
     }
-    cluster::Pause(kLookIntervalUs);
+    sys::Pause(kLookIntervalUs);
   }
 }
 
@@ -145,7 +146,7 @@ Status CarryOut(const ClusterOrder& order, int64_t timeout_us) {
           .Hint("The cluster goes on with it. heliosdb cluster list --copies shows how far it is.");
     }
     if (std::exchange(told, awaited) != awaited) fmt::print(stderr, "waiting: {}\n", awaited);
-    cluster::Pause(kLookIntervalUs);
+    sys::Pause(kLookIntervalUs);
   }
 }
 

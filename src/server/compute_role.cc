@@ -3,11 +3,11 @@
 #include <cstdint>
 #include <string>
 
-#include "cluster/timing.h"
 #include "storage/node.h"
 #include "sys/clock.h"
 #include "sys/log.h"
 #include "sys/metrics.h"
+#include "sys/pause.h"
 
 namespace helios::server {
 namespace {
@@ -26,12 +26,12 @@ void RefuseClients(MemberHost& host, const Status& problem) {
 // False: the server stops.
 bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
   std::string last_problem;
-  for (; !is_stopping; cluster::Pause(kLookIntervalUs)) {
+  for (; !is_stopping; sys::Pause(kLookIntervalUs)) {
     const Status opened = host.OpenEngine(storage::OpenNode);
     if (opened.ok()) return true;
     // Where waiting cannot help, the host has told the server to stop.
     RefuseClients(host, opened);
-    if (!opened.Is(ErrorCode::kConnectionFailure)) cluster::Pause(kRetryPauseUs);
+    if (!opened.Is(ErrorCode::kConnectionFailure)) sys::Pause(kRetryPauseUs);
     if (last_problem == opened.info().message) continue;
     last_problem = opened.info().message;
     sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
@@ -50,7 +50,7 @@ void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
     Status lost;
     for (; lost.ok(); lost = host.EngineStatus()) {
       if (is_stopping) return;
-      cluster::Pause(kLookIntervalUs);
+      sys::Pause(kLookIntervalUs);
     }
     RefuseClients(host, lost);
     lost_count.Add();

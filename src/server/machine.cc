@@ -24,6 +24,7 @@
 #include "sys/machine.h"
 #include "sys/metrics.h"
 #include "sys/net.h"
+#include "sys/pause.h"
 #include "sys/process_usage.h"
 
 namespace helios::server {
@@ -112,13 +113,13 @@ class RunningMachine final : public Machine {
       }
       const int64_t backoff_us =
           status.ok() ? 0 : rpc::BackoffUs(cluster::MonotonicUs() - begun_us, kRetryPauseUsMax);
-      cluster::Pause(std::max(kReportIntervalUs, backoff_us));
+      sys::Pause(std::max(kReportIntervalUs, backoff_us));
     }
     // The coordinator is to send no leads here meanwhile.
     if (last_problem.empty()) static_cast<void>(coordinator_->Report(MakeReport()).ok());
     for (const auto& [group, copy] : copies_) copy->Stop();
     for (const auto& [group, copy] : copies_) {
-      while (!copy->has_ended()) cluster::Pause(kStopPauseUs);
+      while (!copy->has_ended()) sys::Pause(kStopPauseUs);
     }
   }
 

@@ -15,6 +15,7 @@
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/machine.h"
+#include "sys/pause.h"
 
 namespace helios::server {
 namespace {
@@ -161,7 +162,7 @@ Status MachineCopy::Pace(size_t byte_count) {
   while (!is_stopping_ && !is_closing_) {
     const int64_t left_us = until_us - cluster::MonotonicUs();
     if (left_us <= 0) return Status::Ok();
-    cluster::Pause(std::min(left_us, kPacePauseUsMax));
+    sys::Pause(std::min(left_us, kPacePauseUsMax));
   }
   return Error(ErrorCode::kAdminShutdown).Message("the copy is being closed");
 }
@@ -176,7 +177,7 @@ void MachineCopy::HandOver(const std::string& successor) {
   while (cluster::MonotonicUs() < deadline_us) {
     const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
     if (!metrics.has_value() || metrics->active_transactions == 0) break;
-    cluster::Pause(kGracePauseUs);
+    sys::Pause(kGracePauseUs);
   }
   door.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
   if (!member_->HandOver(successor)) door.Resume();

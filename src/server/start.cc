@@ -8,7 +8,6 @@
 
 #include "cluster/cluster_link.h"
 #include "cluster/group_node.h"
-#include "cluster/timing.h"
 #include "kv/encryption.h"
 #include "protocol/common/connection.h"
 #include "protocol/http/operations.h"
@@ -31,6 +30,7 @@
 #include "sys/crypto.h"
 #include "sys/files.h"
 #include "sys/machine.h"
+#include "sys/pause.h"
 #include "sys/process.h"
 
 namespace helios::server {
@@ -340,7 +340,7 @@ class RunningServer {
         last_problem = problem.info().message;
         sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
       }
-      cluster::Pause(kRetryPauseUs);
+      sys::Pause(kRetryPauseUs);
     }
   }
 

@@ -10,8 +10,7 @@
 #include "session/changes/slot_records.h"
 #include "session/servers/session_hub.h"
 #include "session/session_state.h"
-#include "sys/clock.h"
-#include "sys/mutex.h"
+#include "sys/pause.h"
 
 namespace helios::compute {
 
@@ -66,9 +65,7 @@ Result<std::unique_ptr<SlotLock>> TakeForSession(SessionState& state, const Advi
 
 Status PauseUnlessCanceled(SessionState& state) {
   if (state.canceled().load()) return Canceled();
-  sys::Mutex mutex;
-  sys::MutexLock lock(mutex);
-  sys::CondVar().WaitUntil(lock, sys::SystemClock().MonotonicMicros() + ChangeReader::kPauseMicros);
+  sys::Pause(ChangeReader::kPauseMicros);
   return Status::Ok();
 }
 
