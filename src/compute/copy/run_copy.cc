@@ -8,6 +8,7 @@
 #include "compute/copy/copy_output.h"
 #include "compute/copy/copy_parquet.h"
 #include "compute/copy/copy_writer.h"
+#include "compute/copy/file_source.h"
 #include "compute/statements/handlers.h"
 #include "session/access/name_resolution.h"
 #include "session/access/predefined_roles.h"
@@ -18,14 +19,11 @@
 #include "sql/parser/parser.h"
 #include "sql/plan/write_nodes.h"
 #include "sql/stored/foreign_table.h"
-#include "sys/files.h"
 #include "types/text.h"
 
 namespace helios::compute {
 
 namespace {
-
-constexpr size_t kFilePieceBytes = 256 << 10;
 
 Status CheckFileAccess(SessionCatalog& catalog, const ast::CopyStatement& statement) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
@@ -123,38 +121,12 @@ Result<std::vector<bool>> Flags(std::string_view option, const std::vector<std::
 // --- COPY FROM
 
 // Bytes of the client's messages, or of a server file.
-class CopyInput {
- public:
-  static Result<std::unique_ptr<CopyInput>> Open(const ast::CopyStatement& statement, bool binary,
-                                                 size_t column_count, ResultSink& sink) {
-    auto input = std::unique_ptr<CopyInput>(new CopyInput(sink));
-    if (statement.file.empty()) {
-      HELIOS_TRY(sink.OnCopyIn({binary, static_cast<int16_t>(column_count)}));
-    } else {
-      HELIOS_TRY(input->file_, sys::File::OpenForRead(statement.file));
-    }
-    return input;
-  }
-
-  Result<bool> Read(std::string* data) {
-    if (file_ == nullptr) return sink_.ReadCopyData(data);
-    const size_t piece =
-        static_cast<size_t>(std::min<uint64_t>(kFilePieceBytes, file_->size() - offset_));
-    if (piece == 0) return false;
-    const size_t begin = data->size();
-    data->resize(begin + piece);
-    HELIOS_TRY(file_->ReadAt(offset_, piece, data->data() + begin));
-    offset_ += piece;
-    return true;
-  }
-
- private:
-  explicit CopyInput(ResultSink& sink) : sink_(sink) {}
-
-  ResultSink& sink_;
-  std::unique_ptr<sys::File> file_;
-  uint64_t offset_ = 0;
-};
+Result<CopyReader::Source> OpenCopyInput(const ast::CopyStatement& statement, bool binary,
+                                         size_t column_count, ResultSink& sink) {
+  if (!statement.file.empty()) return OpenFileSource(statement.file);
+  HELIOS_TRY(sink.OnCopyIn({binary, static_cast<int16_t>(column_count)}));
+  return CopyReader::Source([&sink](std::string* data) { return sink.ReadCopyData(data); });
+}
 
 Result<CopyTarget> MakeCopyTarget(SessionCatalog& catalog, const catalog::Table& table,
                                   const ast::CopyStatement& statement, const CopyOptions& options) {
@@ -233,13 +205,11 @@ Status CopyFrom(QueryRunner& runner, const ast::CopyStatement& statement,
   HELIOS_TRY(runner.catalog().CheckPrivileges(target.owner->privileges));
   HELIOS_TRY(RefuseCopyTo(runner.catalog(), table));
   HELIOS_TRY(AuditLoad(runner.state(), *kept, table));
-  HELIOS_TRY(
-      const std::unique_ptr<CopyInput> input,
-      CopyInput::Open(statement, options.form == CopyForm::kBinary, target.columns.size(), sink));
+  HELIOS_TRY(CopyReader::Source input, OpenCopyInput(statement, options.form == CopyForm::kBinary,
+                                                     target.columns.size(), sink));
   runner.catalog().Lookup();
   const TextFormat format = runner.state().settings().text_format();
-  CopyReader reader(table.name, options, target.columns, format,
-                    [&input](std::string* data) { return input->Read(data); });
+  CopyReader reader(table.name, options, target.columns, format, std::move(input));
   HELIOS_TRY(const uint64_t rows, LoadRows(runner, target, reader));
   if (const std::optional<CopyAdvice>& advice = reader.advice()) {
     runner.state().SendNotice(Notice::Severity::kWarning, "01000", advice->message, advice->hint);

@@ -1,14 +1,13 @@
 #include "compute/foreign/file_rows.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "catalog/foreign_data.h"
 #include "compute/copy/copy_reader.h"
+#include "compute/copy/file_source.h"
 #include "ddl/foreign_options.h"
-#include "sys/files.h"
 
 namespace helios::compute {
 
@@ -16,14 +15,13 @@ namespace {
 
 class FileStream : public exec::SystemTableStream {
  public:
-  FileStream(SessionState& state, const sql::plan::ForeignScanNode& node,
-             std::unique_ptr<sys::File> file, CopyOptions options, std::vector<CopyColumn> columns)
+  FileStream(SessionState& state, const sql::plan::ForeignScanNode& node, CopyReader::Source file,
+             CopyOptions options, std::vector<CopyColumn> columns)
       : state_(state),
         node_(node),
-        file_(std::move(file)),
         format_(state.settings().text_format()),
         reader_(node.definition.name, std::move(options), std::move(columns), format_,
-                [this](std::string* data) { return Read(data); }) {}
+                std::move(file)) {}
 
   Status Next(Chunk* out) override {
     *out = Chunk();
@@ -43,21 +41,8 @@ class FileStream : public exec::SystemTableStream {
   }
 
  private:
-  Result<bool> Read(std::string* data) {
-    const auto piece =
-        static_cast<size_t>(std::min<uint64_t>(CopyReader::kBatchBytes, file_->size() - offset_));
-    if (piece == 0) return false;
-    const size_t begin = data->size();
-    data->resize(begin + piece);
-    HELIOS_TRY(file_->ReadAt(offset_, piece, data->data() + begin));
-    offset_ += piece;
-    return true;
-  }
-
   SessionState& state_;
   const sql::plan::ForeignScanNode& node_;
-  const std::unique_ptr<sys::File> file_;
-  uint64_t offset_ = 0;
   const TextFormat format_;
   CopyReader reader_;
 };
@@ -86,7 +71,7 @@ Result<std::unique_ptr<exec::SystemTableStream>> OpenFileRows(
     }
   }
   const std::string path(catalog::FindOption(table.foreign_options, "filename").value_or(""));
-  HELIOS_TRY(std::unique_ptr<sys::File> file, sys::File::OpenForRead(path));
+  HELIOS_TRY(CopyReader::Source file, OpenFileSource(path));
   catalog.Lookup();  // For the session's text format.
   return std::unique_ptr<exec::SystemTableStream>(std::make_unique<FileStream>(
       catalog.state(), node, std::move(file), std::move(options), std::move(columns)));
