@@ -185,6 +185,16 @@ def test_others_than_superusers_need_a_server_that_asks_for_a_password(near: Con
     assert rows(near, read) == [("1",)]
 
 
+def test_roles_share_no_login_under_a_mapping_that_names_nobody(near: Connection, far: Connection) -> None:
+    far.query("CREATE USER guest; CREATE VIEW me AS SELECT current_user::text AS name; GRANT SELECT ON me TO guest")
+    near.query(
+        "CREATE ROLE guest; CREATE FOREIGN TABLE me (name text) SERVER far; GRANT SELECT ON me TO guest;"
+        "DROP USER MAPPING FOR helios SERVER far;"
+        "CREATE USER MAPPING FOR PUBLIC SERVER far OPTIONS (password_required 'false')"
+    )
+    assert rows(near, "TABLE me; SET LOCAL ROLE guest; TABLE me") == [("guest",)]
+
+
 def test_views_log_in_as_their_owners(helios_db: ConnInfo, helios_server: HeliosServer) -> None:
     server = PostgresServer(auth="scram")
     try:

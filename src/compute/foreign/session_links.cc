@@ -43,10 +43,12 @@ Result<std::shared_ptr<Link>> SessionLinks::Acquire(Oid server_oid, Oid role_oid
         .Message("user mapping not found for \"{}\"", role.name);
   }
   std::erase_if(links_, [&snapshot](const auto& entry) {
-    return !entry.second.link->has_transaction() && snapshot->Find(entry.first) == nullptr;
+    return !entry.second.link->has_transaction() && snapshot->Find(entry.first.first) == nullptr;
   });
   pgclient::Options options = ConnectionOptions(*server, *mapping, role.name);
-  Entry& entry = links_[mapping->oid];
+  // Under a mapping for PUBLIC that names nobody, each role logs in with its own name.
+  const bool names_user = catalog::FindOption(mapping->options, "user").has_value();
+  Entry& entry = links_[{mapping->oid, names_user ? kInvalidOid : role_oid}];
   // New options count from the next transaction on.
   if (entry.link == nullptr ||
       (!entry.link->has_transaction() && entry.link->options() != options)) {

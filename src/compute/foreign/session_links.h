@@ -4,6 +4,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "compute/foreign/link.h"
 #include "session/foreign_links.h"
@@ -11,7 +12,7 @@
 
 namespace helios::compute {
 
-// The links of a session, one for each user mapping that it has used.
+// The links of a session, one for each user mapping and remote user that it has used.
 //
 // Thread safety: none. Lifetime: `catalog` outlives it.
 class SessionLinks : public ForeignLinks {
@@ -46,7 +47,8 @@ class SessionLinks : public ForeignLinks {
   };
 
   SessionCatalog& catalog_;
-  std::map<Oid, Entry> links_;  // By user mapping.
+  // By user mapping and role. The role is kInvalidOid if the mapping names the remote user.
+  std::map<std::pair<Oid, Oid>, Entry> links_;
 };
 
 }  // namespace helios::compute
