@@ -65,7 +65,9 @@ bool ReportFailure(const Job& job, const Failure& failure) {
   });
   const Metrics& metrics = SubscriberMetrics();
   (failure.is_of_connection ? metrics.lost_connections : metrics.errors).Add();
-  return subscription.disables_on_error && !failure.is_of_connection && !IsRetryable(info.code);
+  const bool may_pass = failure.is_of_connection || IsRetryable(info.code) ||
+                        info.code == ErrorCode::kConfigurationLimitExceeded;
+  return subscription.disables_on_error && !may_pass;
 }
 
 void ClearFailure(const Job& job, Oid table) {

@@ -94,7 +94,6 @@ std::unique_ptr<Launcher> StartLauncher(compute::Engine& engine) {
   compute::EngineCore& core = compute::CoreOf(engine);
   SubscriberMetrics();  // They show from the start.
   if (core.options.has_remote_catalog || core.storage.is_follower()) return nullptr;
-  if (ServerSetting(core, "max_logical_replication_workers") == 0) return nullptr;
   return std::make_unique<CatalogWatcher>(core);
 }
 

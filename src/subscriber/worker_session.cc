@@ -63,9 +63,14 @@ Status WorkerSession::Open(Oid table) {
   HELIOS_TRY(session_->Open());
   HELIOS_TRY(Run("BEGIN"));
   HELIOS_TRY(LockSubscription());
-  shown_.process_id = session_->process_id();
-  shown_.table = table;
-  Show();
+  const compute::SubscriptionWorker worker = {.process_id = session_->process_id(), .table = table};
+  const int64_t count_max = ServerSetting(*job_.core, "max_logical_replication_workers");
+  if (!job_.core->subscriptions->Admit(job_.subscription->oid, worker, count_max)) {
+    return Error(ErrorCode::kConfigurationLimitExceeded)
+        .Message("out of logical replication worker slots")
+        .Detail("max_logical_replication_workers is {}.", count_max);
+  }
+  shown_ = worker;
   SubscriberMetrics().workers.Add(1);
   return Run("COMMIT");
 }

@@ -21,7 +21,8 @@ class WorkerSession : private compute::SessionObserver {
   WorkerSession(const Job& job, StopSignal& stop) : job_(job), stop_(stop) {}
   ~WorkerSession() override;
 
-  // Also shows the worker on the board. `table`: the one that it copies, if any.
+  // Also shows the worker on the board. `table`: the one that it copies, if any. 53400 beyond
+  // max_logical_replication_workers.
   Status Open(Oid table);
 
   // The others require that Open has succeeded.

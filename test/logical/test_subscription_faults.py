@@ -27,6 +27,26 @@ BALANCED = """SELECT (SELECT bbalance FROM pgbench_branches) = (SELECT sum(delta
                  AND (SELECT bbalance FROM pgbench_branches) = (SELECT sum(tbalance) FROM pgbench_tellers)"""
 
 
+def test_a_subscription_waits_for_room_among_the_workers(postgres_db: ConnInfo) -> None:
+    def restart_with(worker_count: int) -> None:
+        server.stop()
+        server.set_options(["--set", f"max_logical_replication_workers={worker_count}"])
+        server.start()
+        pair.target = server.info
+
+    with contextlib.closing(HeliosServer()) as server:
+        pair = Pair(postgres_db, server.info)
+        restart_with(0)
+        pair.both("CREATE TABLE t (a int)")
+        pair.subscribe("disable_on_error = true")
+        pair.write("INSERT INTO t VALUES (1)")
+        pair.await_state("error_sqlstate = '53400' AND error_relid IS NULL")
+        restart_with(1)
+        pair.await_state("error_sqlstate = '53400' AND error_relid = 't'::regclass")
+        restart_with(2)
+        pair.assert_same("t")
+
+
 @contextlib.contextmanager
 def under_load(pair: Pair) -> Iterator[None]:
     """Subscribes while pgbench runs, and compares all tables when it has ended."""

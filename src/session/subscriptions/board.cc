@@ -12,6 +12,18 @@ void SubscriptionBoard::Edit(Oid subscription,
   edit(activity);
 }
 
+bool SubscriptionBoard::Admit(Oid subscription, const SubscriptionWorker& worker,
+                              int64_t worker_count_max) {
+  const sys::MutexLock lock(mutex_);
+  int64_t worker_count = 0;
+  for (const auto& [oid, activity] : activities_) worker_count += std::ssize(activity.workers);
+  if (worker_count >= worker_count_max) return false;
+  SubscriptionActivity& activity = activities_[subscription];
+  activity.subscription = subscription;
+  activity.workers.push_back(worker);
+  return true;
+}
+
 void SubscriptionBoard::Show(Oid subscription, const SubscriptionWorker& worker) {
   Edit(subscription, [&worker](SubscriptionActivity& activity) {
     const auto shown =

@@ -47,6 +47,8 @@ class SubscriptionBoard {
  public:
   // `edit` runs under the board's lock.
   void Edit(Oid subscription, const std::function<void(SubscriptionActivity&)>& edit);
+  // Adds the worker, unless all subscriptions together have so many already.
+  bool Admit(Oid subscription, const SubscriptionWorker& worker, int64_t worker_count_max);
   // Adds the worker, or replaces the one with its process id.
   void Show(Oid subscription, const SubscriptionWorker& worker);
   void Hide(Oid subscription, int32_t process_id);
