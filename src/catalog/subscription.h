@@ -31,6 +31,7 @@ struct Subscription : Object {
   bool is_binary = false;
   bool is_streaming = false;
   bool disables_on_error = false;
+  bool runs_as_owner = false;  // Otherwise each table is written as its own owner.
   std::string synchronous_commit = "off";
   uint64_t skip_lsn = 0;  // Of the commit of a transaction that is left out; 0: none.
   std::vector<SubscribedTable> tables;

@@ -18,10 +18,12 @@ using sql::ast::SubscriptionAction;
 std::vector<std::string_view> SubscriptionParameters(SubscriptionAction action) {
   switch (action) {
     case SubscriptionAction::kCreate:
-      return {"connect", "enabled",   "create_slot", "slot_name",          "copy_data",
-              "binary",  "streaming", "two_phase",   "synchronous_commit", "disable_on_error"};
+      return {"connect",     "enabled",   "create_slot", "slot_name",          "copy_data",
+              "binary",      "streaming", "two_phase",   "synchronous_commit", "disable_on_error",
+              "run_as_owner"};
     case SubscriptionAction::kSetOptions:
-      return {"slot_name", "binary", "streaming", "synchronous_commit", "disable_on_error"};
+      return {"slot_name",          "binary",           "streaming",
+              "synchronous_commit", "disable_on_error", "run_as_owner"};
     case SubscriptionAction::kSetPublications:
     case SubscriptionAction::kAddPublications:
     case SubscriptionAction::kDropPublications:
@@ -81,7 +83,8 @@ Status ReadSubscriptionOption(const sql::ast::Option& option, SubscriptionOption
       {"binary", &options->binary},
       {"streaming", &options->streaming},
       {"two_phase", &options->two_phase},
-      {"disable_on_error", &options->disable_on_error}};
+      {"disable_on_error", &options->disable_on_error},
+      {"run_as_owner", &options->run_as_owner}};
   for (const auto& [name, flag] : flags) {
     if (name != option.name) continue;
     HELIOS_TRY(*flag, ReadSubscriptionFlag(option));

@@ -21,6 +21,7 @@ struct SubscriptionOptions {
   std::optional<bool> streaming;
   std::optional<bool> two_phase;
   std::optional<bool> disable_on_error;
+  std::optional<bool> run_as_owner;
   std::optional<std::string> slot_name;  // Empty: NONE.
   std::optional<std::string> synchronous_commit;
   std::optional<uint64_t> lsn;  // 0: NONE.

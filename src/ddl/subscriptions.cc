@@ -106,6 +106,7 @@ void TakeSubscriptionOptions(const SubscriptionOptions& options, Subscription* s
   subscription->is_streaming = options.streaming.value_or(subscription->is_streaming);
   subscription->disables_on_error =
       options.disable_on_error.value_or(subscription->disables_on_error);
+  subscription->runs_as_owner = options.run_as_owner.value_or(subscription->runs_as_owner);
   subscription->synchronous_commit =
       options.synchronous_commit.value_or(subscription->synchronous_commit);
 }

@@ -128,12 +128,13 @@ Status Feed::Subscribe(const std::string& conninfo, Start start) {
   // An attempt that was cut off may have left the slot.
   HELIOS_TRY(DropSlot());
   // PostgreSQL confirms a change once it is on disk, which otherwise takes up to 600 ms.
-  Status status = to_.Run(
-      fmt::format("CREATE SUBSCRIPTION {0} CONNECTION {1} PUBLICATION {0} {2}", name_,
-                  pgclient::QuoteText(conninfo),
-                  start == Start::kWithCopy
-                      ? ""
-                      : "WITH (enabled = false, copy_data = false, synchronous_commit = local)"));
+  std::string options = "synchronous_commit = local";
+  if (start != Start::kWithCopy) options += ", enabled = false, copy_data = false";
+  // As with pg_restore, rows arrive whatever the tables' owners may do with them.
+  if (to_.is_heliosdb() || to_.major_version() >= 16) options += ", run_as_owner = true";
+  Status status =
+      to_.Run(fmt::format("CREATE SUBSCRIPTION {0} CONNECTION {1} PUBLICATION {0} WITH ({2})",
+                          name_, pgclient::QuoteText(conninfo), options));
   if (!status.ok() && status.info().message.find("could not connect") != std::string::npos) {
     status.mutable_info().hint = fmt::format(
         "The server of the {0} connects to the {1} itself. Name another address with "

@@ -11,13 +11,14 @@ ActingAs::ActingAs(SessionState& state, Oid role, Kind kind)
       settings_generation_(state.settings().generation()) {
   SessionState::Bounds bounds = bounds_;
   (kind == Kind::kDefiner ? bounds.keeps_role : bounds.keeps_session) = true;
+  bounds.settles_checks = kind == Kind::kSettling;
   state.set_bounds(bounds);
   state.RestoreRoles({roles_.first, role});
 }
 
 ActingAs::~ActingAs() {
   Settings& settings = state_.settings();
-  if (kind_ == Kind::kRestricted && settings.Mark() > settings_mark_) {
+  if (kind_ != Kind::kDefiner && settings.Mark() > settings_mark_) {
     settings.RollbackTo(settings_mark_);
     settings.ReturnTo(settings_generation_);
   }

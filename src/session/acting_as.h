@@ -25,6 +25,8 @@ class ActingAs {
     // leave nothing behind in the session: no setting, prepared statement or temporary table, and
     // nothing that waits for the commit.
     kRestricted,
+    // The same for several statements, whose checks may wait. The caller runs those before the end.
+    kSettling,
   };
   ActingAs(SessionState& state, Oid role, Kind kind);
   ~ActingAs();

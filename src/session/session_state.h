@@ -114,6 +114,8 @@ class SessionState {
     bool keeps_role = false;
     // Nothing stays behind in the session (PostgreSQL: "security-restricted operation").
     bool keeps_session = false;
+    // Checks of statements outside of routines may wait all the same: they run before this ends.
+    bool settles_checks = false;
   };
   Bounds bounds() const { return bounds_; }
   void set_bounds(Bounds bounds) { bounds_ = bounds; }

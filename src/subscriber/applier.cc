@@ -5,6 +5,8 @@
 #include <variant>
 #include <vector>
 
+#include "catalog/partition_tree.h"
+#include "catalog/trigger.h"
 #include "ddl/subscriptions.h"
 #include "pgclient/quote.h"
 #include "sys/log.h"
@@ -22,6 +24,16 @@ Status WithContext(Status status, const std::string& context) {
   std::string& own = status.mutable_info().context;
   own += (own.empty() ? "" : "\n") + context;
   return status;
+}
+
+bool FiresOnTruncate(const catalog::Snapshot& snapshot, const catalog::Table& table) {
+  for (const catalog::Table* part : catalog::PartitionTree(snapshot, table)) {
+    for (const catalog::Trigger& trigger : part->triggers) {
+      const bool fires_in_replica = trigger.enabled == 'A' || trigger.enabled == 'R';
+      if (fires_in_replica && (trigger.type & catalog::Trigger::kTruncate) != 0) return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -44,7 +56,7 @@ Status Applier::OpenBatch() {
   if (batch_.is_open) return Status::Ok();
   batch_.is_open = true;
   batch_.start_us = job_.core->clock.MonotonicMicros();
-  return local_.Run("BEGIN");
+  return local_.BeginWriting();
 }
 
 Status Applier::Join() {
@@ -70,6 +82,7 @@ Status Applier::Resolve(Target* target) {
   target->writer.reset();
   target->snapshot = std::move(snapshot);
   target->table = static_cast<const catalog::Table*>(relation);
+  target->role = local_.WriterOf(*target->table);
   const auto& tables = job_.subscription->tables;
   const auto entry = std::ranges::find(tables, relation->oid, &catalog::SubscribedTable::table);
   target->entry = entry == tables.end() ? nullptr : &*entry;
@@ -95,6 +108,7 @@ Result<Applier::Target*> Applier::FindTarget(uint32_t relation) {
 Status Applier::ApplyRow(const RowMessage& change) {
   HELIOS_TRY(Target* const target, FindTarget(change.relation));
   if (target == nullptr) return Status::Ok();
+  HELIOS_TRY(local_.ActAs(target->role));
   if (target->writer == nullptr) {
     HELIOS_TRY(target->writer, TableWriter::Make(local_.session(), target->remote, *target->table));
   }
@@ -103,16 +117,28 @@ Status Applier::ApplyRow(const RowMessage& change) {
   return Status::Ok();
 }
 
+// Tables of several owners may need one statement, for their foreign keys. Only triggers run
+// functions in it, so it runs as the role that those need.
 Status Applier::ApplyTruncate(const TruncateMessage& truncate) {
   std::string tables;
+  std::optional<Oid> role;
   for (const uint32_t relation : truncate.relations) {
     HELIOS_TRY(const Target* const target, FindTarget(relation));
     if (target == nullptr) continue;
+    if (FiresOnTruncate(*target->snapshot, *target->table)) {
+      if (role.value_or(target->role) != target->role) {
+        return Error(ErrorCode::kInsufficientPrivilege)
+            .Message("cannot fire TRUNCATE triggers of tables with different owners")
+            .Detail("That needs a subscription with run_as_owner = true.");
+      }
+      role = target->role;
+    }
     if (!tables.empty()) tables += ", ";
     if (target->table->table_kind != catalog::TableKind::kPartitioned) tables += "ONLY ";
     tables += pgclient::QuoteName(target->remote.schema, target->remote.name);
   }
   if (tables.empty()) return Status::Ok();
+  HELIOS_TRY(local_.ActAs(role.value_or(kInvalidOid)));
   // Never CASCADE: the publisher names all tables that it has emptied.
   return local_.Run(
       fmt::format("TRUNCATE {}{}", tables, truncate.restarts_identity ? " RESTART IDENTITY" : ""));
@@ -152,6 +178,7 @@ Status Applier::Apply(const Message& message) {
 Status Applier::EndSkipping(uint64_t commit_lsn) {
   const catalog::Subscription& subscription = *job_.subscription;
   HELIOS_TRY(OpenBatch());
+  HELIOS_TRY(local_.ActAs(kInvalidOid));
   HELIOS_TRY(const catalog::Subscription* const now, local_.LockSubscription());
   if (now != &subscription) return Superseded();
   HELIOS_TRY(local_.Run(fmt::format("ALTER SUBSCRIPTION {} SKIP (lsn = NONE)",
@@ -200,7 +227,9 @@ Status Applier::Flush() {
                                      move.from, move.to));
   }
   if (!job_.IsCurrent()) return Superseded();
-  if (Status committed = local_.Run("COMMIT"); !committed.ok()) {
+  Status committed = local_.ActAs(kInvalidOid);
+  if (committed.ok()) committed = local_.Run("COMMIT");
+  if (!committed.ok()) {
     return WithContext(std::move(committed), "committing the remote transaction finished at " +
                                                  compute::LsnToText(batch_.last_commit_lsn));
   }

@@ -48,6 +48,7 @@ class Applier {
     // The catalog that the rest was found in. Null: nobody has looked.
     std::shared_ptr<const catalog::Snapshot> snapshot;
     const catalog::Table* table = nullptr;
+    Oid role = kInvalidOid;                           // WorkerSession::WriterOf the table.
     const catalog::SubscribedTable* entry = nullptr;  // Null: the table is not subscribed.
     std::unique_ptr<TableWriter> writer;              // Null until it is needed.
   };

@@ -25,6 +25,7 @@ bool KeepsCopies(const catalog::Subscription& before, const catalog::Subscriptio
   return before.conninfo == now.conninfo && before.slot == now.slot &&
          before.publications == now.publications && before.owner == now.owner &&
          before.disables_on_error == now.disables_on_error &&
+         before.runs_as_owner == now.runs_as_owner &&
          std::ranges::all_of(before.tables, [&numbers](const catalog::SubscribedTable& table) {
            return numbers.contains(table.number);
          });

@@ -139,13 +139,15 @@ class TableCopy {
     HELIOS_TRY(const uint64_t lsn, TakeSnapshot());
     HELIOS_TRY(const CopyStatements statements, MakeCopyStatements(*publisher_, job_, name));
     HELIOS_TRY(publisher_->Query(statements.remote));
-    HELIOS_TRY(local_.Run("BEGIN"));
+    HELIOS_TRY(local_.BeginWriting());
+    HELIOS_TRY(local_.ActAs(local_.WriterOf(*table)));
     CopyFeed feed(*publisher_, local_);
     HELIOS_TRY(local_.session().ExecuteSimple(statements.local, feed));
     // The local COPY may stop at a marker, before it hears how the remote one has ended.
     std::string rest;
     if (!feed.is_at_end()) HELIOS_TRY(feed.ReadCopyData(&rest));
     if (!rest.empty()) return Violation("rows follow the end of a copy");
+    HELIOS_TRY(local_.ActAs(kInvalidOid));
     // The end of the connection would drop the slot too, but the next copy may need its place now.
     HELIOS_TRY(publisher_->Query("COMMIT"));
     HELIOS_TRY(publisher_->Query("DROP_REPLICATION_SLOT " + slot_));

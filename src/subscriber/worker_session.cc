@@ -47,6 +47,7 @@ Result<compute::SessionOptions> WorkerOptions(const Job& job) {
 
 WorkerSession::~WorkerSession() {
   if (session_ == nullptr) return;
+  acting_.reset();
   stop_.Detach(&session_->state());
   session_.reset();
   if (shown_.process_id == 0) return;
@@ -78,6 +79,28 @@ Status WorkerSession::Open(Oid table) {
 Status WorkerSession::Run(std::string_view sql) {
   compute::NoClient sink("a subscription");
   return session_->ExecuteSimple(sql, sink);
+}
+
+Status WorkerSession::BeginWriting() {
+  HELIOS_TRY(Run("BEGIN"));
+  session_->state().txn().deferred.SetAll(true);
+  return Status::Ok();
+}
+
+Oid WorkerSession::WriterOf(const catalog::Table& table) {
+  if (job_.subscription->runs_as_owner) return kInvalidOid;
+  const catalog::Role* const owner = session_->catalog().Current()->FindRole(table.owner);
+  return owner != nullptr && owner->superuser ? kInvalidOid : table.owner;
+}
+
+Status WorkerSession::ActAs(Oid role) {
+  compute::SessionState& state = session_->state();
+  if (role == (acting_.has_value() ? state.role() : kInvalidOid)) return Status::Ok();
+  if (!state.txn().deferred.empty()) HELIOS_TRY(Run("SET CONSTRAINTS ALL IMMEDIATE"));
+  state.txn().deferred.SetAll(true);
+  acting_.reset();
+  if (role != kInvalidOid) acting_.emplace(state, role, compute::ActingAs::Kind::kSettling);
+  return Status::Ok();
 }
 
 Result<const catalog::Subscription*> WorkerSession::LockSubscription() {

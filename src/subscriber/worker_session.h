@@ -1,11 +1,13 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string_view>
 
 #include "base/status.h"
 #include "compute/session_impl.h"
 #include "pgclient/connection.h"
+#include "session/acting_as.h"
 #include "session/subscriptions/board.h"
 #include "subscriber/job.h"
 #include "subscriber/stop_signal.h"
@@ -28,6 +30,15 @@ class WorkerSession : private compute::SessionObserver {
   // The others require that Open has succeeded.
   compute::SessionImpl& session() { return *session_; }
   Status Run(std::string_view sql);
+  // Begins a transaction in which all deferrable constraints wait. One statement of the publisher
+  // arrives as many, between which a key may be there twice.
+  Status BeginWriting();
+  // The role that the table is written as, so that its owner's functions get no more rights than
+  // the owner has. kInvalidOid: the subscription's owner.
+  Oid WriterOf(const catalog::Table& table);
+  // Goes on as that role. If it is another, runs the checks that wait first.
+  // Requires: BeginWriting, and kInvalidOid again before the commit.
+  Status ActAs(Oid role);
   // Waits for statements that change the subscription, and returns it as it is then. Superseded if
   // it is gone or disabled. Requires: a transaction.
   Result<const catalog::Subscription*> LockSubscription();
@@ -48,6 +59,7 @@ class WorkerSession : private compute::SessionObserver {
   const Job& job_;
   StopSignal& stop_;
   std::unique_ptr<compute::SessionImpl> session_;
+  std::optional<compute::ActingAs> acting_;
   compute::SubscriptionWorker shown_;
 };
 

@@ -20,6 +20,7 @@ void Fields(Io& io, Subscription& subscription) {
   io.Field("binary", subscription.is_binary);
   io.Field("streaming", subscription.is_streaming);
   io.Field("disable_on_error", subscription.disables_on_error);
+  io.Field("run_as_owner", subscription.runs_as_owner);
   io.Field("synchronous_commit", subscription.synchronous_commit, std::string("off"));
   io.Field("skip_lsn", subscription.skip_lsn);
   io.List("tables", subscription.tables, kSubscribedTableFields);

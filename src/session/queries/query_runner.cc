@@ -428,7 +428,8 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
   if (run.progress != nullptr) state_.ShowProgress(run.progress);
   // Nothing may wait: it would run with the rights of whoever commits.
   std::optional<exec::DeferredChecks> own_checks;
-  if (state_.bounds().keeps_session) {
+  const bool is_settled = state_.bounds().settles_checks && state_.frames().routine() == nullptr;
+  if (state_.bounds().keeps_session && !is_settled) {
     own_checks.emplace(&memory());
     own_checks->set_modes(state_.txn().deferred.modes());
     context->deferred = &*own_checks;

@@ -193,6 +193,7 @@ Status FillHeliosSubscriptions(SessionCatalog& catalog, SystemRowBuilder& rows) 
     rows.SetOrNull("error", activity.error_message);
     rows.SetOrNull("error_relid", activity.error_table);
     rows.SetOrNull("error_lsn", LsnOrEmpty(activity.error_lsn));
+    rows.Set("run_as_owner", subscription->runs_as_owner);
     rows.End();
   }
   return Status::Ok();
