@@ -176,6 +176,8 @@ Status AddSchemaMember(DdlEditor& editor, const Publication& publication, Oid oi
   entry->published = oid;
   HELIOS_TRY(entry->oid, editor.catalog().NewOid());
   editor.Put(std::move(entry));
+  // A concurrent DROP SCHEMA must not leave the entry behind.
+  editor.Put(editor.CopyObject(oid));
   return Status::Ok();
 }
 
