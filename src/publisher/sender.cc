@@ -9,6 +9,7 @@
 #include <string>
 
 #include "publisher/decoder.h"
+#include "publisher/lag_tracker.h"
 #include "publisher/stream_messages.h"
 #include "session/session_catalog.h"
 #include "sys/clock.h"
@@ -96,6 +97,10 @@ class Sender {
       is_idle = change == nullptr;
       if (is_idle) break;
       HELIOS_TRY(decoder_->Write());
+      if (change->kind != compute::Change::Kind::kCommit) continue;
+      for (LagTracker* lag : {&write_lag_, &flush_lag_, &apply_lag_}) {
+        lag->NoteSent(change->end_lsn, change->commit_us);
+      }
     }
     progress_.sent = decoder_->position();
     if (is_idle) progress_.state = SenderProgress::State::kStreaming;
@@ -115,10 +120,7 @@ class Sender {
       has_asked_ = false;
       HELIOS_TRY(const std::optional<StatusUpdate> status, DecodeReply(message));
       if (!status.has_value()) continue;
-      progress_.written = status->written;
-      progress_.flushed = status->flushed;
-      progress_.applied = status->applied;
-      progress_.reply_us = status->time_us;
+      Show(*status);
       // A client cannot have what was not read yet. A wrong report must not lose it.
       flushed_ = std::max(flushed_, std::min(status->flushed, decoder_->position()));
       owes_reply |= status->wants_reply;
@@ -126,6 +128,20 @@ class Sender {
     // Not for a client that reads nothing: its answers would pile up.
     if (owes_reply && client_.unsent_bytes() < kRoundBytesMax) SendKeepalive(false);
     return false;
+  }
+
+  void Show(const StatusUpdate& status) {
+    // A client says 0 for what it does not tell.
+    const auto measure = [now_us = state_.NowMicros()](LagTracker& lag, compute::Lsn lsn) {
+      return lsn == 0 ? LagTracker::kNoLag : lag.NoteReport(lsn, now_us);
+    };
+    progress_.write_lag_us = measure(write_lag_, status.written);
+    progress_.flush_lag_us = measure(flush_lag_, status.flushed);
+    progress_.apply_lag_us = measure(apply_lag_, status.applied);
+    progress_.written = status.written;
+    progress_.flushed = status.flushed;
+    progress_.applied = status.applied;
+    progress_.reply_us = status.time_us;
   }
 
   Status WatchSilence() {
@@ -165,6 +181,9 @@ class Sender {
   int64_t heard_us_ = 0;
   int64_t confirmed_us_ = 0;
   bool has_asked_ = false;  // For a sign of life, since the last one.
+  LagTracker write_lag_;
+  LagTracker flush_lag_;
+  LagTracker apply_lag_;
 };
 
 }  // namespace

@@ -16,6 +16,10 @@ struct SenderProgress {
   std::atomic<uint64_t> written{0};
   std::atomic<uint64_t> flushed{0};
   std::atomic<uint64_t> applied{0};
+  // From a commit until the client has reported it so. Negative: not known, or nothing was due.
+  std::atomic<int64_t> write_lag_us{-1};
+  std::atomic<int64_t> flush_lag_us{-1};
+  std::atomic<int64_t> apply_lag_us{-1};
   // The client's clock in its last report, since 2000-01-01 UTC. 0: none yet.
   std::atomic<int64_t> reply_us{0};
 };

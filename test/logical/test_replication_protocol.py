@@ -117,6 +117,27 @@ def test_what_was_not_confirmed_comes_again(db: ConnInfo) -> None:
         assert [next_data(connection) for _ in range(3)] == messages[6:]
 
 
+def test_lag_shows_until_the_client_has_had_everything(db: ConnInfo) -> None:
+    lags = "SELECT write_lag > '0', flush_lag > '0', replay_lag > '0' FROM pg_stat_replication"
+    run(db, "INSERT INTO t VALUES (1)")
+    with replication(db, application_name="late") as connection:
+        start_stream(connection, "s")
+        end = [next_data(connection) for _ in range(3)][2][0]
+        for shown in ("t", None):
+            report(connection, end, wants_reply=True)
+            wanted = [(shown,) * 3]
+            wait_for(lambda wanted=wanted: run(db, f"{lags} WHERE application_name = 'late'") == wanted, "the lags")
+
+
+def test_a_schema_is_not_dropped_while_a_publication_takes_it_in(db: ConnInfo) -> None:
+    run(db, "CREATE SCHEMA gone; CREATE PUBLICATION p")
+    with db.connect() as adder:
+        adder.query("BEGIN; ALTER PUBLICATION p ADD TABLES IN SCHEMA gone")
+        run(db, "DROP SCHEMA gone")
+        assert sqlstate_of(adder, "COMMIT") == "40001"
+    assert run(db, "TABLE pg_publication_namespace") == []
+
+
 def test_a_report_beyond_the_stream_loses_nothing(db: ConnInfo) -> None:
     with replication(db) as connection:
         start_stream(connection, "s")

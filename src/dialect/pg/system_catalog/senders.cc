@@ -3,6 +3,7 @@
 #include "dialect/pg/system_catalog/publications.h"
 #include "session/access/predefined_roles.h"
 #include "session/sender_progress.h"
+#include "types/datetime/datetime.h"
 #include "types/datetime/epoch.h"
 #include "types/lsn.h"
 #include "types/net.h"
@@ -25,6 +26,14 @@ void SetSenderDetails(const Activity& activity, SystemRowBuilder& rows) {
   rows.SetOrNull("write_lsn", LsnOrNothing(sender.written));
   rows.SetOrNull("flush_lsn", LsnOrNothing(sender.flushed));
   rows.SetOrNull("replay_lsn", LsnOrNothing(sender.applied));
+  const auto set_lag = [&rows](const auto& column, int64_t lag_us) {
+    Interval lag{};
+    lag.microseconds = lag_us;
+    if (lag_us >= 0) rows.Set(column, lag);
+  };
+  set_lag("write_lag", sender.write_lag_us);
+  set_lag("flush_lag", sender.flush_lag_us);
+  set_lag("replay_lag", sender.apply_lag_us);
   rows.Set("sync_priority", 0);
   rows.Set("sync_state", "async");
   rows.SetOrNull("reply_time", sender.reply_us.load());
