@@ -81,6 +81,8 @@ EVENTS = [
     ("GRANT other TO app", ["role GRANT ROLE"]),
     ("REVOKE ALL ON person FROM auditor", ["role REVOKE"]),
     ("SELECT helios_create_token('t')", ["call helios_create_token"]),
+    ("SELECT pg_create_logical_replication_slot('s', 'wal2json')", []),
+    ("SELECT FROM pg_logical_slot_peek_changes('s', NULL, NULL)", ["call pg_logical_slot_peek_changes"]),
     ("SET log_statement = 'none'; SET audit.file = ''; SET session_replication_role = replica", []),
     ("SET track_activities = off; SET pg_stat_statements.track = 'none'; TABLE pay", ["read pay"]),
 ]

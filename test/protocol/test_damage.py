@@ -339,6 +339,26 @@ def test_dropping_frees_a_full_disk(small_disk: Path, way_out: str) -> None:
         server.close()
 
 
+def test_dropping_a_slot_frees_a_full_disk(small_disk: Path) -> None:
+    filler = "SELECT string_agg(md5(random()::text), '') FROM generate_series(1, 30000)"
+    server = HeliosServer(data_dir=small_disk / "data", options=["--memory-limit", "256MB"])
+    try:
+        server.start()
+        with server.info.connect() as connection:
+            connection.query("CREATE TABLE u (id int)")
+            connection.query("SELECT pg_create_logical_replication_slot('unread', 'pgoutput')")
+            error = None
+            while error is None:
+                error = connection.try_query(f"SELECT pg_logical_emit_message(true, 'f', ({filler}))")[-1].error
+            assert error.sqlstate == "53100", error.fields
+            take_all_but(small_disk, 48 << 20)
+            wait_until(lambda: connection.try_query("INSERT INTO u VALUES (1)")[-1].error is not None, 60, "a refusal")
+            connection.query("SELECT pg_drop_replication_slot('unread')")
+            await_writing(connection, "INSERT INTO u VALUES (2)")
+    finally:
+        server.close()
+
+
 def test_an_undone_load_gives_its_space_back(small_disk: Path) -> None:
     """What does not fit leaves no trace: nobody has to free space for it."""
     server = HeliosServer(data_dir=small_disk / "data", options=["--memory-limit", "256MB"])
