@@ -8,7 +8,7 @@
 namespace helios::subscriber {
 namespace {
 
-using std::string_literals::operator""s;
+using namespace std::string_literals;
 
 std::string Lsn(char low) { return std::string(7, '\0') + low; }
 

@@ -76,6 +76,8 @@ def test_the_subscriber_holds_the_same(helios_db: ConnInfo, postgres_db: ConnInf
 
 
 def test_filters_and_column_lists_hold_for_the_copy_and_for_changes(helios_db: ConnInfo, postgres_db: ConnInfo) -> None:
+    if run(postgres_db, "SELECT current_setting('server_version_num')::int < 150000") == [("t",)]:
+        pytest.skip("the subscriber's first copy knows neither")
     run(postgres_db, "CREATE TABLE parts (id int PRIMARY KEY, v text)")
     run(
         helios_db,

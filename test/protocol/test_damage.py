@@ -70,6 +70,7 @@ def start_and_fail(directory: Path) -> str:
     done = subprocess.run(
         [str(HELIOSDB), "start", "--data-dir", str(directory), "--pg-port", "0", "--http-port", "off"],
         capture_output=True, text=True, timeout=60,
+        check=False,
     )
     assert done.returncode == 1, done.stderr
     return done.stderr
@@ -240,7 +241,9 @@ def small_disk(tmp_path: Path) -> Iterator[Path]:
 
 def resize(where: Path, megabytes: int, how: str = "remount,") -> subprocess.CompletedProcess:
     return subprocess.run(
-        ["mount", "-t", "tmpfs", "-o", f"{how}size={megabytes}m", "tmpfs", str(where)], capture_output=True
+        ["mount", "-t", "tmpfs", "-o", f"{how}size={megabytes}m", "tmpfs", str(where)],
+        capture_output=True,
+        check=False,
     )
 
 
@@ -395,7 +398,7 @@ def test_a_disk_that_another_fills_under_load(small_disk: Path) -> None:
                 await_writing(connection, f"INSERT INTO t VALUES ({-1 - turn}, '')")
                 kept.append(-1 - turn)
             found = {int(row[0]) for row in connection.query("SELECT id FROM t")[0].text_rows()}
-            wanted = {id for first in kept for id in (range(first, first + 500) if first > 0 else (first,))}
+            wanted = {key for first in kept for key in (range(first, first + 500) if first > 0 else (first,))}
             assert found == wanted
         server.kill()
         server.restart()

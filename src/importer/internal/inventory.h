@@ -19,7 +19,7 @@ struct Column {
   std::string type;
   bool is_generated = false;
 
-  auto operator<=>(const Column&) const = default;
+  auto operator<=>(const Column&) const = default;  // NOLINT(modernize-use-nullptr): a 0 is meant.
 };
 
 // A table that has rows of its own: partitions count, their parent does not.
