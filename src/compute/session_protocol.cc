@@ -116,6 +116,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
             .Message("several statements in one text are not allowed")
             .Position(second.location + 1);
       }
+      if (!statements.AtEnd()) block_.set_has_several_statements(true);
       HELIOS_TRY(CheckRunnable(*next.statement));
       HELIOS_TRY(CheckNoParameters(*next.statement));
       HELIOS_TRY(EnsureCurrent(next.statement.get()));
@@ -134,6 +135,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
   };
   Status status = state_.cancellation().Explain(run());
   if (!status.ok()) block_.FailStatement(status);
+  block_.set_has_several_statements(false);
   // Also after an error that has undone its statement alone.
   if (block_.is_implicit()) {
     Status committed = block_.Commit();

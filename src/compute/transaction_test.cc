@@ -147,6 +147,38 @@ TEST_F(TransactionTest, SetLocalEndsWithIt) {
   EXPECT_EQ(client_.Sql("show work_mem"), Rows{"3MB"});
 }
 
+TEST_F(TransactionTest, SeveralStatementsInOneTextObeySetTransaction) {
+  EXPECT_EQ(client_.Sql("set transaction read only; insert into t values (1, 1)"),
+            Rows{"25006 cannot execute INSERT in a read-only transaction"});
+  EXPECT_EQ(client_.Sql("set transaction isolation level serializable; show transaction_isolation"),
+            Rows{"serializable"});
+  EXPECT_EQ(client_.Sql("show transaction_isolation"), Rows{"read committed"});
+  client_.Sql("set default_transaction_isolation = 'repeatable read'");
+  EXPECT_EQ(client_.Sql("set local work_mem = '2MB'; show transaction_isolation"),
+            Rows{"repeatable read"});
+  EXPECT_EQ(client_.Sql("set transaction isolation level serializable; begin; "
+                        "show transaction_isolation; commit"),
+            Rows{"serializable"});
+  EXPECT_EQ(client_.TakeNotices(), Rows{});
+}
+
+TEST_F(TransactionTest, SeveralStatementsInOneTextTakeLocksCursorsAndDeferredConstraints) {
+  client_.Sql("create table u(a int references t deferrable)");
+  EXPECT_EQ(client_.Sql("set constraints all deferred; insert into u values (1); "
+                        "insert into t values (1, 1)"),
+            Rows{});
+  EXPECT_EQ(client_.Sql("lock table t; declare c cursor for select a from u; fetch all from c"),
+            Rows{"1"});
+  EXPECT_EQ(client_.TakeNotices(), Rows{});
+  // All of it ends with the text.
+  EXPECT_EQ(other_.Sql("lock table t nowait; select a from t"), Rows{"1"});
+  EXPECT_EQ(client_.Sql("fetch all from c"), Rows{"34000 cursor \"c\" does not exist"});
+  EXPECT_EQ(client_.Sql("lock table t"),
+            Rows{"25P01 LOCK TABLE can only be used in transaction blocks"});
+  EXPECT_EQ(client_.Sql("lock table t; savepoint s"),
+            Rows{"25P01 SAVEPOINT can only be used in transaction blocks"});
+}
+
 TEST_F(TransactionTest, IsolationLevelsHaveOneNameEverywhere) {
   for (const std::string level :
        {"read uncommitted", "read committed", "repeatable read", "serializable"}) {

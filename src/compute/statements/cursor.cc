@@ -343,7 +343,7 @@ Result<std::optional<std::string>> CurrentRowKey(Portals& portals, const std::st
 Status RunDeclareCursor(SessionImpl& session, const ast::DeclareCursorStatement& statement,
                         const Portal& portal) {
   const bool is_alone =
-      !session.block().is_explicit() && session.state().frames().routine() == nullptr;
+      !session.block().is_any_block() && session.state().frames().routine() == nullptr;
   if (is_alone && !statement.with_hold) {
     return Error(ErrorCode::kNoActiveSqlTransaction)
         .Message("DECLARE CURSOR can only be used in transaction blocks");

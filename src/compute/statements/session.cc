@@ -39,7 +39,9 @@ Status NoBlock(std::string_view what) {
 
 // Whether the transaction ends with the statement. In a routine, others may follow it.
 bool IsAlone(SessionImpl& session) {
-  return session.block().IsAlone() && session.state().frames().routine() == nullptr;
+  const TransactionBlock& block = session.block();
+  return block.IsAlone() && !block.is_implicit_block() &&
+         session.state().frames().routine() == nullptr;
 }
 
 Status SetOne(SessionImpl& session, const ast::SetStatement& statement) {
@@ -121,7 +123,7 @@ Status RunTransaction(SessionImpl& session, const ast::TransactionStatement& sta
 }
 
 Status ImportSnapshot(SessionImpl& session, const std::string& name) {
-  if (!session.block().is_explicit()) {
+  if (!session.block().is_any_block()) {
     session.state().SendNotice(Notice::Severity::kWarning, "25P01",
                                "SET TRANSACTION can only be used in transaction blocks");
     return Status::Ok();
@@ -198,7 +200,7 @@ Status RunShow(SessionImpl& session, const ast::ShowStatement& statement, Utilit
   const SettingDefinition* definition = FindSetting(statement.name);
   std::string_view source = statement.name;
   // Outside a block they are those of the transaction that would begin.
-  if (!session.block().is_explicit() && definition != nullptr) {
+  if (!session.block().is_any_block() && definition != nullptr) {
     const std::string_view name = definition->name;
     if (name == "transaction_isolation") source = "default_transaction_isolation";
     if (name == "transaction_read_only") source = "default_transaction_read_only";

@@ -74,6 +74,11 @@ TransactionStatus TransactionBlock::status() const {
   }
 }
 
+bool TransactionBlock::is_implicit_block() const {
+  return has_several_statements_ && is_implicit() &&
+         state_.policy().implicit_end == SessionPolicy::ImplicitEnd::kMessage;
+}
+
 bool TransactionBlock::UndoesOneStatement() const {
   return state_.policy().error_scope == SessionPolicy::ErrorScope::kStatement;
 }
@@ -132,6 +137,7 @@ void TransactionBlock::Start(int64_t now_us) {
   state_.txn().is_block = is_explicit();
   has_statements_ = false;
   only_sets_ = true;
+  if (is_implicit_block()) TakeDefaultModes();
   const int64_t limit_ms = run.transaction_timeout_ms;
   if (limit_ms <= 0) return;
   state_.txn().deadline.emplace(state_.core().deadlines, limit_ms * 1000, [&state = state_] {
@@ -141,6 +147,16 @@ void TransactionBlock::Start(int64_t now_us) {
 }
 
 // --- modes
+
+void TransactionBlock::TakeDefaultModes() {
+  Settings& settings = state_.settings();
+  if (settings.run().modes_are_default) return;
+  for (const char* mode :
+       {"transaction_isolation", "transaction_read_only", "transaction_deferrable"}) {
+    settings.SetInternal(mode, settings.Raw(std::string("default_") + mode), true);
+  }
+  state_.txn().deferrable = settings.Bool("transaction_deferrable");
+}
 
 Status TransactionBlock::Begin(sql::ast::TransactionModes modes) {
   // What was set for this transaction alone.
@@ -153,16 +169,9 @@ Status TransactionBlock::Begin(sql::ast::TransactionModes modes) {
     return ApplyModes(modes);
   }
   EnsureTransaction();
+  if (!is_implicit_block()) TakeDefaultModes();
   kind_ = Kind::kExplicit;
   state_.txn().is_block = true;
-  Settings& settings = state_.settings();
-  if (!settings.run().modes_are_default) {
-    for (const char* mode :
-         {"transaction_isolation", "transaction_read_only", "transaction_deferrable"}) {
-      settings.SetInternal(mode, settings.Raw(std::string("default_") + mode), true);
-    }
-    state_.txn().deferrable = settings.Bool("transaction_deferrable");
-  }
   return ApplyModes(modes);
 }
 

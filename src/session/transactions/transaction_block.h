@@ -37,7 +37,13 @@ class TransactionBlock {
     return kind_ == Kind::kExplicit || kind_ == Kind::kFailed || kind_ == Kind::kOpen;
   }
   bool is_implicit() const { return kind_ == Kind::kImplicit; }
+  // The one transaction of a text with several statements. It takes what needs a block, such as
+  // SET LOCAL and LOCK TABLE, but no savepoints.
+  bool is_implicit_block() const;
+  bool is_any_block() const { return is_explicit() || is_implicit_block(); }
   bool has_failed() const { return kind_ == Kind::kFailed; }
+  // Whether the client's text that is being run has several statements.
+  void set_has_several_statements(bool has) { has_several_statements_ = has; }
 
   // Whether the running statement is the transaction's only one, as far as an error or a commit on
   // its way would show.
@@ -92,6 +98,8 @@ class TransactionBlock {
 
   bool UndoesOneStatement() const;
   void Start(int64_t now_us);
+  // Sets transaction_isolation and the like to the session's defaults, as a block begins.
+  void TakeDefaultModes();
   Status ApplyIsolation(sql::ast::IsolationLevel level);
   Status ApplyReadOnly(bool read_only);
   Status ApplyDeferrable(bool deferrable);
@@ -119,6 +127,7 @@ class TransactionBlock {
   sql::ast::TransactionModes next_modes_;
   bool has_statements_ = false;  // The transaction has more than the running statement.
   bool only_sets_ = true;        // None of them was anything but a SET.
+  bool has_several_statements_ = false;
 };
 
 }  // namespace helios::compute
