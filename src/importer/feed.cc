@@ -136,10 +136,13 @@ Status Feed::Subscribe(const std::string& conninfo, Start start) {
       to_.Run(fmt::format("CREATE SUBSCRIPTION {0} CONNECTION {1} PUBLICATION {0} WITH ({2})",
                           name_, pgclient::QuoteText(conninfo), options));
   if (!status.ok() && status.info().message.find("could not connect") != std::string::npos) {
+    const bool is_about_certificate =
+        status.info().message.find("certificate") != std::string::npos;
     status.mutable_info().hint = fmt::format(
-        "The server of the {0} connects to the {1} itself. Name another address with "
-        "--{1}-for-{0} 'host=... port=...'.",
-        to_.role(), from_.role());
+        "The server of the {0} connects to the {1} itself. Name {2} with --{1}-for-{0} '{3}'.",
+        to_.role(), from_.role(),
+        is_about_certificate ? "the certificates on its machine" : "another address",
+        is_about_certificate ? "sslrootcert=..." : "host=... port=...");
   }
   return status;
 }

@@ -87,6 +87,8 @@ class PostgresServer:
                 stdout=log,
                 stderr=log,
                 cwd=self._home,
+                # As a subscriber it looks there for certificates, and gives up TLS if it may not.
+                env=os.environ | {"HOME": str(self._home)},
                 start_new_session=True,
             )
         wait_until(self._is_ready, START_SECONDS_MAX, f"PostgreSQL, see {self.log_path}")
