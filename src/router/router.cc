@@ -256,6 +256,8 @@ Result<std::unique_ptr<hidb::BulkLoad>> Router::BeginBulkLoad(
   const SpaceMap::Home home = spaces_.Locate(request.space);
   // Null: the rows go through the write set.
   if (home.group != 0 || home.shards != nullptr) return std::unique_ptr<hidb::BulkLoad>();
+  // Group 0 would stage what is buffered, and take the rows of other groups for its own.
+  if (request.writes->bytes() > 0) HELIOS_TRY(StageWrites(request.txn, request.writes));
   hidb::BulkLoader* const loader = hidb::FindBulkLoader(first_);
   HELIOS_CHECK(loader != nullptr);
   return loader->BeginBulkLoad(request);
