@@ -42,7 +42,10 @@ def metric(server: HeliosServer, name: str) -> float:
 
 
 @pytest.fixture
-def own_server() -> Iterator[HeliosServer]:
+def own_server(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[HeliosServer]:
+    """Its parameter names data groups."""
+    if groups := getattr(request, "param", ""):
+        monkeypatch.setenv("HELIOSDB_GROUPS", groups)
     options = ["--set", f"max_slot_wal_keep_size={LIMIT_BYTES}B", "--max-prepared-transactions", "2"]
     server = HeliosServer(options=[*options, "--memory-limit", "256MB"])
     try:
@@ -247,6 +250,7 @@ def table_file_bytes(data_dir: Path) -> int:
     return total
 
 
+@pytest.mark.parametrize("own_server", ["", "g1,g2"], indirect=True)
 def test_a_slot_that_nobody_reads_holds_no_more_than_its_limit(own_server: HeliosServer) -> None:
     """A second slot keeps up, so that the log goes on after the first is given up."""
     alerts = "SELECT coalesce(array_agg(name::text), '{}') FROM helios_alerts WHERE name LIKE '%Slot%'"

@@ -44,18 +44,20 @@ Result<std::string> BytesOfChangeVersion(std::string_view stored) {
 
 Status ChangeLog::Load() {
   HELIOS_TRY(const uint64_t floor, ReadFloor(kTimestampMax));
-  uint64_t last = 0;
+  HELIOS_TRY(const uint64_t last, ReadLast());
+  const sys::MutexLock lock(mutex_);
+  end_ = std::max({hidb::kFirstChangePosition, floor, last});
+  return Status::Ok();
+}
+
+Result<uint64_t> ChangeLog::ReadLast() const {
   const auto commits =
       store_.NewIterator(kv::Family::kRows, {.lower = SpacePrefix(hidb::kChangeCommitSpace),
                                              .upper = SpaceEnd(hidb::kChangeCommitSpace)});
   commits->SeekToLast();
-  if (commits->Valid()) {
-    HELIOS_TRY(last, hidb::PositionOfKey(KeyInSpace(commits->key())));
-  }
   HELIOS_TRY(commits->status());
-  const sys::MutexLock lock(mutex_);
-  end_ = std::max({hidb::kFirstChangePosition, floor, last});
-  return Status::Ok();
+  if (!commits->Valid()) return uint64_t{0};
+  return hidb::PositionOfKey(KeyInSpace(commits->key()));
 }
 
 Result<uint64_t> ChangeLog::ReadFloor(Timestamp visible) const {
@@ -127,7 +129,7 @@ bool ChangeLog::AddCommit(const hidb::CommitRequest& request, const Place& place
 
 Status ChangeLog::Erase(Timestamp visible) {
   HELIOS_TRY(const uint64_t floor, ReadFloor(visible));
-  if (floor <= erased_) return CompactIfIdle(visible);
+  if (floor <= erased_) return CompactIfIdle();
   const auto erased_in = [&](hidb::SpaceId space) {
     return std::pair(SpacePrefix(space), SpacePrefix(space) + hidb::PositionKey(floor + 1));
   };
@@ -158,9 +160,11 @@ Status ChangeLog::Erase(Timestamp visible) {
 }
 
 // Files that have other keys too shrink with the compactions that commits bring. Without commits,
-// they would stay for ever.
-Status ChangeLog::CompactIfIdle(Timestamp visible) {
-  if (std::exchange(visible_before_, visible) != visible || !has_erased_files_) return Status::Ok();
+// they would stay for ever. Timestamps are no sign of commits: idle data groups draw them too.
+Status ChangeLog::CompactIfIdle() {
+  if (!has_erased_files_) return Status::Ok();
+  HELIOS_TRY(const uint64_t last, ReadLast());
+  if (std::exchange(last_before_, last) != last) return Status::Ok();
   has_erased_files_ = false;
   const std::string begin = SpacePrefix(hidb::kChangePartSpace);
   const std::string end = SpacePrefix(hidb::kChangeCommitSpace) + hidb::PositionKey(erased_ + 1);

@@ -48,7 +48,9 @@ class ChangeLog {
   Status Erase(Timestamp visible);
 
  private:
-  Status CompactIfIdle(Timestamp visible);
+  Status CompactIfIdle();
+  // Where the last stored transaction ends. 0: there is none.
+  Result<uint64_t> ReadLast() const;
   // 0: there is none.
   Result<uint64_t> ReadFloor(Timestamp visible) const;
 
@@ -58,7 +60,7 @@ class ChangeLog {
   uint64_t end_ HELIOS_GUARDED_BY(mutex_) = 0;
   uint64_t erased_ = 0;            // No transaction is left that ends up to here.
   bool has_erased_files_ = false;  // Files may still have what is erased.
-  Timestamp visible_before_ = 0;   // At the last call of Erase.
+  uint64_t last_before_ = 0;       // What ReadLast said to CompactIfIdle the time before.
 };
 
 }  // namespace helios::storage
