@@ -38,9 +38,10 @@ cluster-demo: ## Kill a server, add a machine and take one out, while money move
 	@$(PYTHON) bench/cluster/growth.py --megabytes 100
 
 test: ## Install, build and run every test that CI runs
-	@scripts/bootstrap test
+	@scripts/bootstrap test-packages
 	@scripts/configure release
-	@cmake --build --preset release
+	@# Drivers are downloaded while the compiler works.
+	@printf '%s\n' 'scripts/bootstrap test' 'cmake --build --preset release' | xargs -P 2 -I {} sh -c {}
 	@$(PYTHON) scripts/test
 
 unit: ## Build and test one module: M=exec [FILTER='Sort*'] [PRESET=asan]
