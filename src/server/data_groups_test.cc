@@ -6,6 +6,7 @@
 #include <array>
 #include <atomic>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -23,7 +24,8 @@ namespace {
 using compute::test::Rows;
 using compute::test::TestClient;
 
-// The places of tables. A test can wait until none is left.
+// The places of tables. A test can wait until one is removed. An empty map does not tell that:
+// spaces have no place while they are being erased in group 0.
 class WatchedPlaces final : public hidb::DataGroups {
  public:
   explicit WatchedPlaces(router::SpaceMap& spaces) : spaces_(spaces) {}
@@ -42,17 +44,19 @@ class WatchedPlaces final : public hidb::DataGroups {
   void Remove(std::span<const hidb::SpaceId> spaces) override {
     spaces_.Remove(spaces);
     const sys::MutexLock lock(mutex_);
-    removed_.notify_all();
+    removed_.insert(spaces.begin(), spaces.end());
+    changed_.notify_all();
   }
-  void AwaitNone() {
+  void AwaitRemoval(hidb::SpaceId space) {
     sys::MutexLock lock(mutex_);
-    while (!spaces_.empty()) removed_.Wait(lock);
+    while (!removed_.contains(space)) changed_.Wait(lock);
   }
 
  private:
   router::SpaceMap& spaces_;
   sys::Mutex mutex_;
-  sys::CondVar removed_;
+  sys::CondVar changed_;
+  std::set<hidb::SpaceId> removed_ HELIOS_GUARDED_BY(mutex_);
 };
 
 // Group 0, and the data groups g1 and g2, which may be away.
@@ -109,7 +113,8 @@ class DataGroupsTest : public ::testing::Test, public hidb::Groups {
     EXPECT_TRUE(HasRows(number, groups));
 
     is_away_ = false;
-    places_.AwaitNone();
+    places_.AwaitRemoval(number);
+    EXPECT_TRUE(spaces_.empty());
     for (const uint32_t group : groups) nodes_[group]->RunMaintenance();
     EXPECT_FALSE(HasRows(number, groups));
   }
