@@ -5,6 +5,7 @@
 #include <condition_variable>
 #include <mutex>
 #include <thread>
+#include <unordered_set>
 
 #include "kv/internal/append_space.h"
 #include "kv/internal/test_support.h"
@@ -83,6 +84,21 @@ TEST_F(FullDiskTest, AcceptsWhatFreesSpace) {
   EXPECT_EQ(store_->health(), Health::kDiskFull);
   ASSERT_TRUE(Open(Options(directory_.path())).ok());
   for (const char* key : {"a", "b", "c"}) EXPECT_EQ(GetOne(*store_, key), "(none)") << key;
+}
+
+TEST_F(FullDiskTest, FilteringGetsPastTheFilesThatItSkips) {
+  ASSERT_TRUE(Open(Options(directory_.path())).ok());
+  for (const char* key : {"a", "b", "c", "d"}) {
+    ASSERT_TRUE(PutOne(*store_, key, "1").ok());
+    ASSERT_TRUE(store_->CompactRange(Family::kLocal, key, key).ok());
+  }
+  std::unordered_set<std::string> done;
+  for (const size_t done_count : {1U, 2U, 3U, 3U}) {
+    int left = 1;
+    store_->FilterFiles(
+        Family::kLocal, {"b", "e"}, [&left] { return left-- == 0; }, &done);
+    EXPECT_EQ(done.size(), done_count);
+  }
 }
 
 // What a full disk keeps from being flushed, the next start may have to flush.

@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "kv/freezer.h"
+#include "kv/internal/file_rewrites.h"
 #include "kv/internal/key_keeper.h"
 #include "kv/internal/log_end.h"
 #include "kv/internal/log_inventory.h"
@@ -90,7 +91,9 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer, pub
   Status CompactRange(Family family, std::string_view begin, std::string_view end) override;
   void ReclaimRange(Family family, std::string_view begin, std::string_view end) override;
   void FilterFiles(Family family, const KeyRangeView& range, const std::function<bool()>& stop,
-                   std::unordered_set<std::string>* done) override;
+                   std::unordered_set<std::string>* done) override {
+    FilterEachFile(*db_, Handle(family), range, stop, done);
+  }
   Result<Backup> TakeBackup(const BackupRequest& request) override {
     return kv::TakeBackup(db_.get(), request, tuned_.cipher, options_.encryption.get());
   }
@@ -507,30 +510,6 @@ void RocksStore::DropFiles(Family family, std::string_view begin, std::string_vi
   const sys::MutexLock lock(freeze_mutex_);
   rocksdb::DeleteFilesInRange(db_.get(), Handle(family), &first, &last, /*include_end=*/false)
       .PermitUncheckedError();
-}
-
-void RocksStore::FilterFiles(Family family, const KeyRangeView& range,
-                             const std::function<bool()>& stop,
-                             std::unordered_set<std::string>* done) {
-  const CompactingThread compacting;
-  rocksdb::ColumnFamilyMetaData found;
-  db_->GetColumnFamilyMetaData(Handle(family), &found);
-  for (const rocksdb::LevelMetaData& level : found.levels) {
-    if (level.level == 0) continue;  // They are compacted soon, with all others of their kind.
-    for (const rocksdb::SstFileMetaData& file : level.files) {
-      if (stop()) return;
-      if (file.largestkey < range.begin || file.smallestkey >= range.end) continue;
-      if (done->contains(file.relative_filename)) continue;
-      std::vector<std::string> written;
-      rocksdb::CompactionOptions options;
-      options.compression = rocksdb::kDisableCompressionOption;  // That of the level.
-      const rocksdb::Status status =
-          db_->CompactFiles(options, Handle(family), {file.relative_filename}, level.level,
-                            /*output_path_id=*/-1, &written);
-      if (!status.ok()) continue;
-      for (const std::string& path : written) done->insert(path.substr(path.rfind('/') + 1));
-    }
-  }
 }
 
 Metrics RocksStore::GetMetrics() const {

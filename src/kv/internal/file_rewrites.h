@@ -1,0 +1,20 @@
+// Compactions of chosen files, which give space back on a full disk. They run on the caller's
+// thread and wait for no flush. One that fails, for lack of space too, leaves everything as it was.
+#pragma once
+
+#include <rocksdb/db.h>
+
+#include <functional>
+#include <string>
+#include <unordered_set>
+
+#include "kv/kv_store.h"
+
+namespace helios::kv {
+
+// As KvStore::FilterFiles says. `stop` is asked once before each file that is to be rewritten, so
+// that it can count them.
+void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range,
+                    const std::function<bool()>& stop, std::unordered_set<std::string>* done);
+
+}  // namespace helios::kv
