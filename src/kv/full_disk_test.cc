@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <condition_variable>
 #include <mutex>
+#include <random>
 #include <thread>
 #include <unordered_set>
 
@@ -85,6 +86,38 @@ TEST_F(FullDiskTest, AcceptsWhatFreesSpace) {
   ASSERT_TRUE(Open(Options(directory_.path())).ok());
   for (const char* key : {"a", "b", "c"}) EXPECT_EQ(GetOne(*store_, key), "(none)") << key;
 }
+
+class SharedFileTest : public RocksDbTest, public testing::WithParamInterface<bool> {};
+
+// The file lies in level 0 or in the last one. No compaction is due, and no writes will bring one.
+TEST_P(SharedFileTest, GivesUpWhatIsDroppedOnAFullDisk) {
+  std::mt19937 random(1);
+  std::string value(1 << 20, '\0');
+  std::ranges::generate(value, [&] { return static_cast<char>(random()); });
+  RocksDbOptions options = Options(directory_.path());
+  ASSERT_TRUE(Open(options).ok());
+  ASSERT_TRUE(PutOne(*store_, "a", "before").ok());
+  ASSERT_TRUE(PutOne(*store_, "b", value).ok());
+  ASSERT_TRUE(PutOne(*store_, "c", "behind").ok());
+  ASSERT_TRUE((GetParam() ? store_->CompactRange(Family::kLocal, {}, {}) : store_->Flush()).ok());
+  options.reserved_disk_bytes = uint64_t{1} << 60;
+  ASSERT_TRUE(Open(options).ok());
+  ASSERT_GT(store_->GetMetrics().table_file_bytes, value.size());
+
+  const auto batch = store_->NewBatch();
+  batch->SetFreesSpace();
+  batch->DeleteRange(Family::kLocal, "b", "c");
+  ASSERT_TRUE(store_->Write(batch.get(), true).ok());
+  store_->ReclaimRange(Family::kLocal, "b", "c");
+  // CheckDisk would begin it, and not wait.
+  ASSERT_TRUE(store_->Flush().ok());
+  store_->CheckDisk();
+  EXPECT_LT(store_->ApproximateSizes(Family::kLocal, {{{"a", "z"}}})[0], value.size() / 10);
+  EXPECT_EQ(GetOne(*store_, "a") + GetOne(*store_, "b") + GetOne(*store_, "c"),
+            "before(none)behind");
+}
+
+INSTANTIATE_TEST_SUITE_P(IsCompacted, SharedFileTest, testing::Bool());
 
 TEST_F(FullDiskTest, FilteringGetsPastTheFilesThatItSkips) {
   ASSERT_TRUE(Open(Options(directory_.path())).ok());

@@ -5,6 +5,7 @@
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
+#include <deque>
 
 #include "base/check.h"
 #include "kv/freezer.h"
@@ -145,6 +146,7 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer, pub
   void FitCache();
   bool LacksSpace() const;
   void MakeSpace(uint64_t spare_bytes);
+  void SinkDropped();
   void DropFiles(Family family, std::string_view begin, std::string_view end);
   bool KeepReserve();
   Status CheckFiles() const;
@@ -164,7 +166,7 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer, pub
   };
   sys::Mutex freeze_mutex_;  // Dropping files does not spare what a snapshot sees.
   sys::Mutex dropped_mutex_;
-  std::vector<Dropped> dropped_ HELIOS_GUARDED_BY(dropped_mutex_);  // While the disk is full.
+  std::deque<Dropped> dropped_ HELIOS_GUARDED_BY(dropped_mutex_);  // While the disk is full.
   mutable sys::Mutex stop_mutex_;
   std::string stop_cause_ HELIOS_GUARDED_BY(stop_mutex_);
   std::atomic<size_t> memory_bytes_{options_.memory_bytes};
@@ -415,7 +417,10 @@ void RocksStore::CheckDisk() {
   }
   MakeSpace(*spare);
   // Half as much again, so that the state does not flicker at the border.
-  if (*spare < options_.reserved_disk_bytes + options_.reserved_disk_bytes / 2) return;
+  if (*spare < options_.reserved_disk_bytes + options_.reserved_disk_bytes / 2) {
+    SinkDropped();
+    return;
+  }
   if (!KeepReserve()) return;
   // Cleared first: what fails behind this call stops it again.
   if (tuned_.watch->engine_stopped.exchange(false) && !db_->Resume().ok()) {
@@ -453,6 +458,22 @@ void RocksStore::MakeSpace(uint64_t spare_bytes) {
   options.wait = false;
   options.allow_write_stall = true;
   db_->Flush(options, handles_).PermitUncheckedError();
+}
+
+// RocksDB would not get to it: without writes, no compaction becomes due. The ranges take turns, so
+// that a call is short, and one that never finds room holds up no other.
+void RocksStore::SinkDropped() {
+  constexpr int kCompactionCountMax = 4;
+  int compaction_count = 0;
+  sys::MutexLock lock(dropped_mutex_);
+  for (size_t i = 0; i < dropped_.size() && compaction_count < kCompactionCountMax; ++i) {
+    const Dropped range = dropped_.front();
+    dropped_.pop_front();
+    dropped_.push_back(range);
+    lock.Unlock();
+    if (SinkDeletion(*db_, Handle(range.family), {range.begin, range.end})) ++compaction_count;
+    lock.Lock();
+  }
 }
 
 void RocksStore::Interrupt() {

@@ -264,8 +264,17 @@ def take_all_but(where: Path, byte_count: int) -> None:
     device = os.statvfs(where)
     taken = device.f_bavail * device.f_frsize - byte_count
     if taken > 0:
-        with (where / "taken").open("wb") as file:
-            os.posix_fallocate(file.fileno(), 0, taken)
+        with (where / "taken").open("ab") as file:
+            os.posix_fallocate(file.fileno(), file.tell(), taken)
+
+
+def await_refusal(connection: Connection, where: Path, sql: str) -> None:
+    """Takes space until the server refuses to write: a compaction that ends may give some back."""
+    def is_refused() -> bool:
+        take_all_but(where, 48 << 20)
+        return connection.try_query(sql)[-1].error is not None
+
+    wait_until(is_refused, 60, "a refusal")
 
 
 def insert_until_refused(connection: Connection) -> tuple[list[int], ServerError]:
@@ -329,8 +338,7 @@ def test_dropping_frees_a_full_disk(small_disk: Path, way_out: str) -> None:
             connection.query("CREATE TABLE u (id int); INSERT INTO u VALUES (1)")
             _, error = insert_until_refused(connection)
             assert error.sqlstate == "53100", error.fields
-            take_all_but(small_disk, 48 << 20)
-            wait_until(lambda: connection.try_query("INSERT INTO u VALUES (2)")[-1].error is not None, 60, "a refusal")
+            await_refusal(connection, small_disk, "INSERT INTO u VALUES (2)")
             connection.query(way_out)
             await_writing(connection, "INSERT INTO u VALUES (3)")
         server.kill()
@@ -338,6 +346,23 @@ def test_dropping_frees_a_full_disk(small_disk: Path, way_out: str) -> None:
         with server.info.connect() as connection:
             assert connection.query("SELECT max(id) FROM u")[0].text_rows() == [("3",)]
             connection.query("DROP TABLE IF EXISTS t; CREATE TABLE t (id int)")
+    finally:
+        server.close()
+
+
+def test_dropping_frees_a_table_that_no_compaction_has_met(small_disk: Path) -> None:
+    """With this much memory, its 72 MB lie in two files of level 0."""
+    server = HeliosServer(data_dir=small_disk / "data", options=["--memory-limit", "2GB"])
+    try:
+        server.start()
+        with server.info.connect() as connection:
+            connection.query("CREATE TABLE t (id int, v text); CREATE TABLE u (id int); INSERT INTO u VALUES (1)")
+            for first in range(0, 75_000, 500):
+                connection.query(FILL.format(first=first, last=first + 499))
+            await_refusal(connection, small_disk, "INSERT INTO u VALUES (2)")
+            connection.query("DROP TABLE t")
+            await_writing(connection, "INSERT INTO u VALUES (3)")
+            assert connection.query("SELECT min(id), max(id) FROM u")[0].text_rows() == [("1", "3")]
     finally:
         server.close()
 
@@ -354,8 +379,7 @@ def test_dropping_a_slot_frees_a_full_disk(small_disk: Path) -> None:
             while error is None:
                 error = connection.try_query(f"SELECT pg_logical_emit_message(true, 'f', ({filler}))")[-1].error
             assert error.sqlstate == "53100", error.fields
-            take_all_but(small_disk, 48 << 20)
-            wait_until(lambda: connection.try_query("INSERT INTO u VALUES (1)")[-1].error is not None, 60, "a refusal")
+            await_refusal(connection, small_disk, "INSERT INTO u VALUES (1)")
             connection.query("SELECT pg_drop_replication_slot('unread')")
             await_writing(connection, "INSERT INTO u VALUES (2)")
     finally:

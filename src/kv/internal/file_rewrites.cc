@@ -1,5 +1,8 @@
 #include "kv/internal/file_rewrites.h"
 
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
 #include <vector>
 
 #include "kv/internal/watched_file_system.h"
@@ -24,6 +27,16 @@ rocksdb::CompactionOptions WithCompressionOfLevel() {
   return options;
 }
 
+bool IsFlushed(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family) {
+  const auto is_zero = [&](const std::string& property) {
+    uint64_t count = 0;
+    return db.GetIntProperty(family, property, &count) && count == 0;
+  };
+  // In this order: entries go from the first to the second.
+  return is_zero(rocksdb::DB::Properties::kNumEntriesActiveMemTable) &&
+         is_zero(rocksdb::DB::Properties::kNumImmutableMemTable);
+}
+
 }  // namespace
 
 void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range,
@@ -43,6 +56,24 @@ void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const 
       for (const std::string& path : written) done->insert(path.substr(path.rfind('/') + 1));
     }
   }
+}
+
+bool SinkDeletion(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range) {
+  if (!IsFlushed(db, family)) return false;
+  rocksdb::ColumnFamilyMetaData found;
+  db.GetColumnFamilyMetaData(family, &found);
+  const auto last = std::prev(found.levels.end());
+  const auto from = std::find_if(found.levels.begin(), last, [&range](const auto& level) {
+    return !FilesInRange(level, range).empty();
+  });
+  if (from == last) return false;
+  const auto to =
+      std::find_if(std::next(from), last, [](const auto& level) { return !level.files.empty(); });
+  rocksdb::CompactionOptions options = WithCompressionOfLevel();
+  options.output_file_size_limit = db.GetOptions(family).target_file_size_base;
+  const CompactingThread compacting;
+  db.CompactFiles(options, family, FilesInRange(*from, range), to->level).PermitUncheckedError();
+  return true;
 }
 
 }  // namespace helios::kv
