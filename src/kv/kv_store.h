@@ -157,8 +157,8 @@ class KvStore {
   // Drops whole files in the range at once; a hint after DeleteRange.
   virtual void ReclaimRange(Family family, std::string_view begin, std::string_view end) = 0;
   // Rewrites the files of the range one by one, without the entries that the compaction filter
-  // drops. That needs hardly any space. It is a hint, and ends when `stop` turns true. Files named
-  // in `done` are skipped. The call adds the names of the files that are filtered now.
+  // drops. That needs hardly any space. It is a hint, and leaves out level 0. It skips the files in
+  // `done` and adds those that it filters. `stop` is asked once before each rewrite, and ends it.
   virtual void FilterFiles(Family family, const KeyRangeView& range,
                            const std::function<bool()>& stop,
                            std::unordered_set<std::string>* done) = 0;
@@ -170,7 +170,7 @@ class KvStore {
   // The error that writes get now; OK when serving.
   virtual Status WriteStatus() const = 0;
   // To be called every second or so. Notices when the disk fills up or has space again, and frees
-  // files and memory that were kept for reuse.
+  // files and memory that were kept for reuse. On a full disk it also compacts reclaimed ranges.
   virtual void CheckDisk() = 0;
   // Prepares closing: calls that wait for space or rewrite a range end soon, with an error.
   virtual void Interrupt() = 0;

@@ -45,7 +45,7 @@ void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const 
   rocksdb::ColumnFamilyMetaData found;
   db.GetColumnFamilyMetaData(family, &found);
   for (const rocksdb::LevelMetaData& level : found.levels) {
-    if (level.level == 0) continue;  // They are compacted soon, with all others of their kind.
+    if (level.level == 0) continue;  // They overlap, and are compacted together.
     for (const std::string& name : FilesInRange(level, range)) {
       if (done->contains(name)) continue;
       if (stop()) return;

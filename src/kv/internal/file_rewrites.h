@@ -1,5 +1,7 @@
 // Compactions of chosen files, which give space back on a full disk. They run on the caller's
 // thread and wait for no flush. One that fails, for lack of space too, leaves everything as it was.
+//
+// Thread safety: all calls, from any thread.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -12,8 +14,7 @@
 
 namespace helios::kv {
 
-// As KvStore::FilterFiles says. `stop` is asked once before each file that is to be rewritten, so
-// that it can count them.
+// As KvStore::FilterFiles says.
 void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range,
                     const std::function<bool()>& stop, std::unordered_set<std::string>* done);
 
