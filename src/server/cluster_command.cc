@@ -159,7 +159,7 @@ void AddCommands(CLI::App* app, ClusterOrder* order) {
       {"wait", "Wait until all groups are whole and nothing moves"}};
   for (const auto& [name, help] : kCommands) {
     CLI::App* const command = app->add_subcommand(name, help)->fallthrough();
-    command->callback([order, name] { order->command = name; });
+    command->callback([order, chosen = name] { order->command = chosen; });
     command->add_flag("--copies", order->lists_copies, "Show each member of each group instead");
     if (std::string_view(name) == "list") continue;
     command->add_option("--timeout", order->timeout, "Fail after so long (default: never)")
