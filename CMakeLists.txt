@@ -8,7 +8,9 @@ include(HeliosModule)
 enable_testing()
 find_package(GTest REQUIRED)
 include(HeliosPrecompiled)
+include(HeliosCold)
 include(HeliosBatches)
+include(HeliosRust)
 
 # One line a module, lowest level first (docs/architecture.md).
 foreach(module base ann/distance sys types textsearch files pl catalog expr kv ann rpc telemetry placement pgclient hub hidb column raft txn

@@ -2,11 +2,12 @@
 #
 # A static library from every .cc of the calling folder (and its internal/ and other sub-folders),
 # linked with the modules in DEPS and the outside libraries in LIBS and nothing else. `*_test.cc`
-# become one GoogleTest binary, `*_fuzz.cc` a libFuzzer binary each (with HELIOS_FUZZ), `*_bench.cc`
+# become one GoogleTest binary, `*_fuzz.cc` a libFuzzer binary each (target `fuzzers`), `*_bench.cc`
 # a Google Benchmark binary each. Every header compiles by itself (target `headers`).
 #
 # LIBS are private: a third-party header stays behind its module's own interface.
 add_custom_target(headers)
+add_custom_target(fuzzers)
 
 function(helios_module)
   cmake_parse_arguments(ARG "" "NAME"
@@ -29,7 +30,9 @@ function(helios_module)
   list(FILTER benches INCLUDE REGEX "_bench\\.cc$")
   list(FILTER sources EXCLUDE REGEX "(_test|_fuzz|_bench)\\.cc$")
   list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
+  helios_take_cold(sources cold)
   helios_batch(sources "${ARG_NAME}" library)
+  helios_batch(cold "${ARG_NAME}" cold)
   helios_batch(tests "${ARG_NAME}" test)
 
   set(dependencies "")
@@ -38,14 +41,28 @@ function(helios_module)
     list(APPEND dependencies "${dep}")
   endforeach()
 
-  if(NOT sources)  # A module of tests and their fixtures.
+  set(modules ${ARG_NAME} ${ARG_DEPS})
+  set(kind library)
+  if(sources)
+    set_property(GLOBAL APPEND PROPERTY HELIOS_OPTIMISED_LIBRARIES ${target})
+  elseif(cold)
+    set(kind cold)
+    set(sources ${cold})
+  else()  # A module of tests and their fixtures.
     set(sources ${headers})
   endif()
   add_library(${target} STATIC ${sources})
   target_include_directories(${target} PUBLIC "${CMAKE_SOURCE_DIR}/src")
   target_link_libraries(${target} PUBLIC ${dependencies} PRIVATE ${ARG_LIBS})
-  target_precompile_headers(${target} REUSE_FROM helios_precompiled)
+  helios_compile_as(${target} ${kind} ${modules})
   set_target_properties(${target} PROPERTIES LINKER_LANGUAGE CXX)
+  if(cold AND kind STREQUAL "library")
+    add_library(${target}_cold STATIC ${cold})
+    target_link_libraries(${target}_cold PRIVATE ${target} ${ARG_LIBS})
+    target_link_libraries(${target} PRIVATE ${target}_cold)
+    set_target_properties(${target} PROPERTIES LINK_INTERFACE_MULTIPLICITY 4)  # They call each other.
+    helios_compile_as(${target}_cold cold ${modules})
+  endif()
 
   # Each header by itself: a one-line source per header, never linked.
   set(probes "")
@@ -72,14 +89,15 @@ function(helios_module)
     add_executable(${target}_test ${tests})
     target_link_libraries(${target}_test PRIVATE ${target} ${test_dependencies} ${ARG_LIBS}
                                                  ${ARG_TEST_LIBS} GTest::gmock GTest::gtest_main)
-    target_precompile_headers(${target}_test REUSE_FROM helios_precompiled_test)
-    target_compile_options(${target}_test PRIVATE ${HELIOS_TEST_OPTIONS})
+    helios_compile_as(${target}_test test ${modules})
     add_test(NAME ${target} COMMAND ${target}_test)
   endif()
   if(HELIOS_FUZZ)
     foreach(fuzzer ${fuzzers})
       get_filename_component(name "${fuzzer}" NAME_WE)
-      add_executable(${name} "${fuzzer}")
+      add_executable(${name} EXCLUDE_FROM_ALL "${fuzzer}")
+      add_dependencies(fuzzers ${name})
+      helios_compile_as(${name} library ${modules})
       target_link_libraries(${name} PRIVATE ${target} ${ARG_LIBS})
       target_link_options(${name} PRIVATE -fsanitize=fuzzer)
     endforeach()
@@ -110,7 +128,7 @@ function(helios_messages target)
     set(proto "${CMAKE_CURRENT_SOURCE_DIR}/${name}.proto")
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${proto}")
     list(APPEND protos "${proto}")
-    list(APPEND generated "${messages_dir}/${name}.pb.cc")
+    string(APPEND generated "#include \"${name}.pb.cc\"\n")
     if("${proto}" IS_NEWER_THAN "${messages_dir}/${name}.pb.h")
       set(is_old TRUE)
     endif()
@@ -121,7 +139,8 @@ function(helios_messages target)
                             "--proto_path=${CMAKE_CURRENT_SOURCE_DIR}" ${protos}
                     COMMAND_ERROR_IS_FATAL ANY)
   endif()
-  add_library(${target} STATIC ${generated})
+  file(GENERATE OUTPUT "${messages_dir}/all.cc" CONTENT "${generated}")
+  add_library(${target} STATIC "${messages_dir}/all.cc")
   target_include_directories(${target} SYSTEM PUBLIC "${messages_dir}")
   target_link_libraries(${target} PUBLIC protobuf::libprotobuf-lite)
   target_compile_options(${target} PRIVATE -w)

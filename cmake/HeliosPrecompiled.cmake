@@ -1,26 +1,51 @@
-# Headers that most sources include, compiled once for all modules and once, with GoogleTest, for
-# all tests: GCC takes them only for code of the same kind, which is position independent as
-# libraries are or as programs are. That takes a fifth off a cold build. Every source still
-# includes what it uses: the presets debug and fuzz, and `make check` with them, go without.
-set(HELIOS_COMMON_HEADERS
-    <algorithm> <atomic> <charconv> <cmath> <functional> <map> <memory> <mutex> <optional> <set>
-    <span> <string> <unordered_map> <unordered_set> <vector> <fmt/format.h>
-    # In quotes, CMake would write their whole path, and no two clones could share ccache's work.
-    <base/check.h> <base/status.h>)
+# Headers that most sources of a module include, compiled once for all modules of their kind. Every
+# source still includes what it uses: the presets debug and lint go without.
+#
+# In quotes, CMake would write a header's whole path, and no two clones could share ccache's work.
+set(helios_headers_base
+    <algorithm> <atomic> <charconv> <chrono> <cmath> <deque> <functional> <map> <memory> <mutex>
+    <numeric> <optional> <set> <span> <string> <unordered_map> <unordered_set> <variant> <vector>
+    <fmt/format.h> <base/check.h> <base/status.h>)
+set(helios_headers_values ${helios_headers_base}
+    <base/memory.h> <types/text_format.h> <types/value.h> <types/vector.h>)
+set(helios_headers_plans ${helios_headers_values}
+    <catalog/objects.h> <catalog/snapshot.h> <expr/evaluator.h> <expr/function_registry.h>
+    <hidb/storage_service.h> <sql/ast/dml.h> <sql/ast/expr_forms.h> <sql/plan/plan.h>)
 
-# GoogleTest's macros take twice as long to compile when they are optimised. What is tested is.
-set(HELIOS_TEST_OPTIONS $<$<CONFIG:Release>:-O0>)
-
-set(empty_source "${CMAKE_BINARY_DIR}/precompiled.cc")
-file(GENERATE OUTPUT "${empty_source}" CONTENT "")
+set(helios_empty_source "${CMAKE_BINARY_DIR}/precompiled.cc")
+file(GENERATE OUTPUT "${helios_empty_source}" CONTENT "")
 find_package(fmt REQUIRED)
-foreach(target helios_precompiled helios_precompiled_test)
-  add_library(${target} OBJECT "${empty_source}")
-  target_include_directories(${target} PRIVATE "${CMAKE_SOURCE_DIR}/src")
-  target_link_libraries(${target} PRIVATE fmt::fmt)
-  target_precompile_headers(${target} PRIVATE ${HELIOS_COMMON_HEADERS})
+
+# A precompiled header serves only code with the same options, so each kind has its own. Those that
+# no target asks for are not built.
+foreach(kind library cold test)
+  foreach(headers base values plans)
+    set(target helios_precompiled_${kind}_${headers})
+    add_library(${target} OBJECT EXCLUDE_FROM_ALL "${helios_empty_source}")
+    target_include_directories(${target} PRIVATE "${CMAKE_SOURCE_DIR}/src")
+    target_link_libraries(${target} PRIVATE fmt::fmt)
+    target_compile_options(${target} PRIVATE ${helios_options_${kind}})
+    target_precompile_headers(${target} PRIVATE ${helios_headers_${headers}})
+    if(kind STREQUAL "test")
+      target_link_libraries(${target} PRIVATE GTest::gmock)
+      target_precompile_headers(${target} PRIVATE <gmock/gmock.h> <gtest/gtest.h>)
+    endif()
+  endforeach()
 endforeach()
-set_target_properties(helios_precompiled_test PROPERTIES POSITION_INDEPENDENT_CODE OFF)
-target_compile_options(helios_precompiled_test PRIVATE -fPIE ${HELIOS_TEST_OPTIONS})
-target_link_libraries(helios_precompiled_test PRIVATE GTest::gmock)
-target_precompile_headers(helios_precompiled_test PRIVATE <gmock/gmock.h> <gtest/gtest.h>)
+
+# helios_compile_as(helios_exec library base types catalog sql)
+#
+# Gives a target the options of a kind (library, cold or test), and the largest precompiled header
+# that fits the modules which it uses.
+function(helios_compile_as target kind)
+  set(modules ${ARGN})
+  if("session" IN_LIST modules OR ("sql" IN_LIST modules AND "expr" IN_LIST modules))
+    set(headers plans)
+  elseif("types" IN_LIST modules AND NOT kind STREQUAL "cold")  # Too few cold ones would share it.
+    set(headers values)
+  else()
+    set(headers base)
+  endif()
+  target_compile_options(${target} PRIVATE ${helios_options_${kind}})
+  target_precompile_headers(${target} REUSE_FROM helios_precompiled_${kind}_${headers})
+endfunction()

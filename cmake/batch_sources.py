@@ -1,17 +1,21 @@
 #!/usr/bin/env python3
 """Writes sources that include other sources, so that several are compiled as one.
 
-    batch_sources.py SRC OUT     fills OUT/<module>/ with library-N.cc and test-N.cc
+    batch_sources.py SRC OUT COLD LINES
 
-Most of a source's compile time goes into its headers. A batch includes the headers of all its
-sources first, then the sources. Each source may have names of its own, in anonymous namespaces. The
-batch gives each of them a number, by a macro around the source. That works unless a header declares
-the same name, or the source also uses it for a member. Sources whose names stay and could be mistaken
-go to different batches.
+fills OUT/<module>/ with library-N.cc, cold-N.cc and test-N.cc. The file COLD names the cold sources. The
+sources of a batch have at most LINES lines together.
+
+Much of a source's compile time goes into its headers and their templates. A batch includes the headers
+of all its sources first, then the sources. Each source may have names of its own, in anonymous
+namespaces. The batch gives each of them a number, by a macro around the source. That works unless one
+of its headers has the same name, or the source also uses it for a member. Sources whose names stay and
+could be mistaken go to different batches. So do those that differ in `using namespace`, and those of which
+one includes a header that would hide a name which the other takes from an outer namespace.
 
 A source is compiled alone if the module's CMakeLists.txt names it, since it has options of its own
-then, or if it has directives for the preprocessor besides #include, or `using namespace`. Batches of
-an earlier run are kept as far as they still hold, so that an edit compiles one batch again.
+then, or if its directives for the preprocessor may change a header. Batches of an earlier run are kept
+as far as they still hold, so that an edit compiles one batch again.
 """
 
 import re
@@ -20,15 +24,18 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-BATCH_SOURCES_MAX = 12
-
 NOISE = re.compile(
     r'R"(\w*)\(.*?\)\1"|//[^\n]*|/\*.*?\*/|(?<!include )"(?:\\.|[^"\\\n])*"|(?<!\w)\'(?:\\.|[^\'\\\n])+\'',
     re.DOTALL,
 )
 INCLUDE_HEADER = re.compile(r'^#include (?:<.+>|".+\.h")', re.MULTILINE)
-FAR_REACHING = re.compile(r"^\s*#\s*(?!include\b)\w+|^using namespace (?!std::)", re.MULTILINE)
+FAR_REACHING = re.compile(r"^\s*#\s*(?!include\b|(?:define|undef) HELIOS_|pragma GCC unroll)\w+", re.MULTILINE)
+MACRO = re.compile(r"^#define (\w+)", re.MULTILINE)
+DIRECTIVE = re.compile(r"^#(?:.*\\\n)*.*", re.MULTILINE)
+USED_NAMESPACE = re.compile(r"^using namespace (?!std::)([\w:]+)", re.MULTILINE)
 ANONYMOUS = re.compile(r"\bnamespace\s*\{")
+BRACE = re.compile(r"[{}]")
+SCOPE = re.compile(r"^namespace ([\w:]+) \{|[{}]", re.MULTILINE)
 TEMPLATE = re.compile(r"template\s*<")
 TYPE = re.compile(r"(?:struct|class|enum class|enum|union)\s+(\w+)[^(]*$", re.DOTALL)
 ALIAS = re.compile(r"using\s+(\w+)\s*=")
@@ -40,7 +47,10 @@ MEMBER = re.compile(r"(?:\.|->|::)\s*(\w+)")
 # The formatter begins what stands in a namespace at the first column.
 DECLARATION = re.compile(r"^[A-Za-z_][^\n;{(=]*?\b(\w+)\s*(?:\(|=|;|\{|:(?!:)|$)", re.MULTILINE)
 # What stands where a declaration has its name, and is none, or is a name that GoogleTest looks for.
-NO_NAME = re.compile(r"PrintTo|\d.*|.*_t|bool|char|double|float|int|operator|sizeof|static_assert|(TYPED_)?TEST(_\w+)?|INSTANTIATE_\w+")
+NO_NAME = re.compile(
+    r"PrintTo|\d.*|.*_t|bool|char|double|float|int|operator|sizeof|static_assert|__\w+|HELIOS_\w+"
+    r"|(TYPED_)?TEST(_\w+)?|INSTANTIATE_\w+"
+)
 
 
 @dataclass(frozen=True)
@@ -52,57 +62,100 @@ class Source:
     renamed: frozenset[str]
     kept: frozenset[str]
     brought: dict[str, str]
+    # Headers that must not come before it.
+    hiding: frozenset[str]
+    namespaces: frozenset[str]
+    macros: frozenset[str]
+    line_count: int
     is_alone: bool
+
+
+@cache
+def code_of(path: Path) -> str:
+    return NOISE.sub(" ", path.read_text(encoding="utf-8"))
+
+
+@cache
+def words_of(path: Path) -> frozenset[str]:
+    return frozenset(re.findall(r"\w+", code_of(path)))
+
+
+@cache
+def included_by(root: Path, path: str) -> frozenset[str]:
+    names = re.findall(r'^#include "(.+)"', code_of(root / path), re.MULTILINE)
+    return frozenset(name for name in names if (root / name).exists())
 
 
 class Tree:
     """The headers below a folder, and what they declare."""
 
-    def __init__(self, root: Path) -> None:
+    def __init__(self, root: Path, batch_lines_max: int) -> None:
         self._root = root
-        self.declaring: dict[str, set[str]] = {}
+        self._batch_lines_max = batch_lines_max
+        # For each name, the headers that declare it, each with the namespace.
+        self.declaring: dict[str, dict[str, str]] = {}
         for header in sorted(root.rglob("*.h")):
             path = str(header.relative_to(root))
-            for name in DECLARATION.findall(NOISE.sub(" ", header.read_text(encoding="utf-8"))):
-                self.declaring.setdefault(name, set()).add(path)
+            for namespace, text in by_namespace(code_of(header)):
+                for name in DECLARATION.findall(text):
+                    self.declaring.setdefault(name, {})[path] = namespace
+        self._in_several_namespaces = {
+            name
+            for name, places in self.declaring.items()
+            if len(set(places.values())) > 1 and not name.islower() and not NO_NAME.fullmatch(name)
+        }
 
-    @cache
     def headers_of(self, path: str) -> frozenset[str]:
         """The headers that a file includes, directly or not."""
         found: set[str] = set()
         waiting = [path]
         while waiting:
-            new = self._included_by(waiting.pop()) - found
+            new = included_by(self._root, waiting.pop()) - found
             found |= new
             waiting += new
         return frozenset(found)
 
-    @cache
-    def _included_by(self, path: str) -> frozenset[str]:
-        text = (self._root / path).read_text(encoding="utf-8")
-        names = re.findall(r'^#include "(.+)"', text, re.MULTILINE)
-        return frozenset(name for name in names if (self._root / name).exists())
-
     def read(self, path: Path, cmake: str) -> Source:
-        text = NOISE.sub(" ", path.read_text(encoding="utf-8"))
+        text = code_of(path)
         name = str(path.relative_to(self._root))
         # GoogleTest makes texts of the names of suites. No two sources have the same.
-        own = own_names(text) - set(TEST_SUITE.findall(text))
-        kept = own & (self.declaring.keys() | set(MEMBER.findall(text)))
+        own = own_names(DIRECTIVE.sub("", text)) - set(TEST_SUITE.findall(text))
+        headers = self.headers_of(name)
+        kept = own & set(MEMBER.findall(text))
+        if declared := own & self.declaring.keys():
+            for header in headers:
+                kept |= declared & words_of(self._root / header)
         return Source(
             path=name,
             includes=tuple(line.strip() for line in INCLUDE_HEADER.findall(text)),
-            headers=self.headers_of(name),
-            words=frozenset(re.findall(r"\w+", text)),
+            headers=headers,
+            words=words_of(path),
             renamed=frozenset(own - kept),
             kept=frozenset(kept),
             brought={found["name"]: found["from"] for found in BROUGHT.finditer(text)},
-            is_alone=FAR_REACHING.search(text) is not None or path.name in cmake,
+            hiding=self._hiding_headers(path, headers),
+            namespaces=frozenset(USED_NAMESPACE.findall(text)),
+            macros=frozenset(MACRO.findall(text)),
+            line_count=text.count("\n"),
+            is_alone=FAR_REACHING.search(text) is not None or path.name in re.findall(r"\w+\.cc", cmake),
         )
 
+    def _hiding_headers(self, path: Path, headers: frozenset[str]) -> frozenset[str]:
+        """Those that declare a name of the source's own headers again, in a namespace closer to its code."""
+        homes = {namespace for namespace, _ in by_namespace(code_of(path))}
+        hiding: set[str] = set()
+        for name in words_of(path) & self._in_several_namespaces:
+            for home in homes:
+                depths = {header: len(at) for header, at in self.declaring[name].items() if home.startswith(at)}
+                if own := [depths[header] for header in headers & depths.keys()]:
+                    hiding |= {header for header, depth in depths.items() if depth > max(own)}
+        return frozenset(hiding)
+
     def mistakes(self, source: Source, other: Source) -> bool:
-        """Whether a name that `source` keeps or brings could mean another thing to it or to `other`."""
+        """Whether a name that `source` keeps, brings or uses could mean another thing to it or to `other`."""
         new = other.headers - source.headers
+        if new & source.hiding:
+            return True
         if any(other.brought.get(name, origin) != origin for name, origin in source.brought.items()):
             return True
         return any(
@@ -113,16 +166,36 @@ class Tree:
         )
 
     def fit(self, batch: list[Source], source: Source) -> bool:
-        return len(batch) < BATCH_SOURCES_MAX and not any(
-            self.mistakes(source, other) or self.mistakes(other, source) for other in batch
+        if batch and sum(other.line_count for other in batch) + source.line_count > self._batch_lines_max:
+            return False
+        return not any(
+            source.namespaces != other.namespaces or self.mistakes(source, other) or self.mistakes(other, source)
+            for other in batch
         )
+
+
+def by_namespace(text: str) -> list[tuple[str, str]]:
+    """The pieces of a text, each behind the name of its namespace, such as "helios::sql::"."""
+    pieces = []
+    scopes = [""]
+    begin = 0
+    for found in SCOPE.finditer(text):
+        before = scopes[-1]
+        if found[0] != "}":
+            scopes.append(f"{before}{found[1]}::" if found[1] else before)
+        elif len(scopes) > 1:
+            scopes.pop()
+        if scopes[-1] != before:
+            pieces.append((before, text[begin : found.start()]))
+            begin = found.end()
+    return [*pieces, (scopes[-1], text[begin:])]
 
 
 def own_names(text: str) -> set[str]:
     names = set()
     for opening in ANONYMOUS.finditer(text):
-        for declaration in outline(text, opening.end()).split(";"):
-            declaration = without_template(declaration.strip())
+        for piece in outline(text, opening.end()).split(";"):
+            declaration = without_template(piece.strip())
             found = ALIAS.match(declaration) or TYPE.match(declaration)
             if not found and not declaration.startswith(("using", "namespace")):
                 found = FUNCTION_OR_VALUE.match(declaration)
@@ -147,12 +220,13 @@ def outline(text: str, begin: int) -> str:
     """What stands from `begin` to the brace that closes it, with a semicolon for each inner block."""
     pieces = []
     depth = 1
-    for at in range(begin, len(text)):
+    for brace in BRACE.finditer(text, begin):
+        at = brace.start()
         if text[at] == "{":
             if depth == 1:
                 pieces.append(text[begin:at])
             depth += 1
-        elif text[at] == "}":
+        else:
             depth -= 1
             if depth == 0:
                 pieces.append(text[begin:at])
@@ -168,7 +242,7 @@ def text_of(batch: list[Source]) -> str:
     for number, source in enumerate(batch):
         lines += [f"#define {name} {name}_{number}" for name in sorted(source.renamed)]
         lines.append(f'#include "{source.path}"')
-        lines += [f"#undef {name}" for name in sorted(source.renamed)]
+        lines += [f"#undef {name}" for name in sorted(source.renamed | source.macros)]
     return "\n".join(lines) + "\n"
 
 
@@ -197,9 +271,18 @@ def write(folder: Path, kind: str, sources: list[Source], tree: Tree) -> None:
             path.write_text(text)
 
 
+def kind_of(path: str, cold_patterns: list[str]) -> str:
+    """The last pattern that matches decides, as in HeliosCold.cmake."""
+    if path.endswith("_test.cc"):
+        return "test"
+    matching = [pattern for pattern in cold_patterns if re.match(pattern.removeprefix("!"), path)]
+    return "cold" if matching and not matching[-1].startswith("!") else "library"
+
+
 def main() -> int:
     root, out = Path(sys.argv[1]), Path(sys.argv[2])
-    tree = Tree(root)
+    cold_patterns = re.findall(r"^[^#\n].*", Path(sys.argv[3]).read_text(), re.MULTILINE)
+    tree = Tree(root, int(sys.argv[4]))
     modules: dict[Path, list[Path]] = {}
     for path in sorted(root.rglob("*.cc")):
         if path.name != "main.cc" and not path.stem.endswith(("_fuzz", "_bench")):
@@ -209,8 +292,8 @@ def main() -> int:
         cmake = (module / "CMakeLists.txt").read_text()
         sources = [source for path in paths if not (source := tree.read(path, cmake)).is_alone]
         here = out / module.relative_to(root)
-        write(here, "library", [s for s in sources if not s.path.endswith("_test.cc")], tree)
-        write(here, "test", [s for s in sources if s.path.endswith("_test.cc")], tree)
+        for kind in ("library", "cold", "test"):
+            write(here, kind, [source for source in sources if kind_of(source.path, cold_patterns) == kind], tree)
     return 0
 
 

@@ -15,6 +15,10 @@ case "$output" in
 esac
 
 CCACHE_BASEDIR="$(dirname "$(dirname "$0")")"
+# Clang's precompiled headers name the files of their checkout, so no other one may get them.
+case "$1" in
+  *clang*) CCACHE_BASEDIR="" ;;
+esac
 # No source asks for the time, or for macros of the command line that precompiled headers do not
 # know: ccache caches what uses such headers only when told so. Laxer it must not be: it would keep
 # what was compiled while somebody edited a header as if it were made from the new one.

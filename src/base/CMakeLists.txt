@@ -1,5 +1,6 @@
 find_package(fmt REQUIRED)
-find_package(PkgConfig REQUIRED)
+# It specialises a template that the precompiled headers use.
+set_source_files_properties(fmt_clang.cc PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 helios_module(NAME base LIBS fmt::fmt roaring lz4 zstd z)
 # fmt is the one third-party header that base shows: error messages are formatted everywhere.
 target_link_libraries(helios_base PUBLIC fmt::fmt)

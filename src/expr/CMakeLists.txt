@@ -6,6 +6,4 @@ set_source_files_properties(
   functions/aggregate_values.cc
   PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")
 # Bitwise operators on conditions, so that their loops have no branches; Clang suspects a slip.
-set_property(
-  SOURCE functions/arithmetic.cc functions/casts.cc
-  APPEND PROPERTY COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:Clang>:-Wno-bitwise-instead-of-logical>")
+target_compile_options(helios_expr PRIVATE "$<$<CXX_COMPILER_ID:Clang>:-Wno-bitwise-instead-of-logical>")

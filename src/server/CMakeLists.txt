@@ -26,6 +26,7 @@ if(NOT HELIOS_SANITIZE)
   target_link_options(heliosdb PRIVATE -Wl,--no-as-needed)
   target_link_libraries(heliosdb PRIVATE mimalloc)
 endif()
+helios_prefer_optimised_code(heliosdb)
 target_link_libraries(heliosdb PRIVATE helios_server)
 
 # A package for any Linux brings the libraries along; others find none there and ask the system. The
