@@ -63,7 +63,6 @@ OWNERS = {
     "curl/": ["sys"],
     "ldap.h": ["sys"],
     "openldap.h": ["sys"],
-    "argon2": ["session"],
     "faiss/": ["ann"],
     "roaring": ["base"],
     "lz4": ["column", "files", "base"],
@@ -198,7 +197,7 @@ def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
         for pattern, reason in STYLE_BANS:
             if pattern.search(line):
                 breaches.append(f"{name}:{number}: {reason}")
-        if module != "sys" and not is_test and not name.startswith(UNBANNED):
+        if module != "sys" and not is_test and not path.name.startswith("test_") and not name.startswith(UNBANNED):
             for pattern, instead in BANS:
                 if pattern.search(strip_comment(line)):
                     breaches.append(f"{name}:{number}: outside sys use {instead}")

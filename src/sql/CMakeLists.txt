@@ -7,3 +7,5 @@ foreach(dep files catalog expr hidb)
   endif()
 endforeach()
 helios_module(NAME sql DEPS ${sql_deps} LIBS ${PG_QUERY_LIBRARY} ${PROTOBUF_C_LIBRARY})
+# Where dialect/test_corpus.h looks.
+file(CREATE_LINK "${CMAKE_CURRENT_SOURCE_DIR}/dialect/testdata" "${CMAKE_BINARY_DIR}/dialect_corpus" SYMBOLIC)

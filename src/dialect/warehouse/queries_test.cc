@@ -2,8 +2,6 @@
 // give that answer as a view, to PostgreSQL's clients too, since a view is stored as their text.
 #include <fmt/ranges.h>
 
-#include <filesystem>
-#include <fstream>
 #include <span>
 
 #include "dialect/mysql/library.h"
@@ -11,6 +9,7 @@
 #include "dialect/warehouse/test_dialect.h"
 #include "sql/dialect/databricks/databricks.h"
 #include "sql/dialect/snowflake/snowflake.h"
+#include "sql/dialect/test_corpus.h"
 #include "sql/dialect/warehouse/test_reading.h"
 #include "storage/node.h"
 
@@ -87,20 +86,10 @@ class QueriesTest : public DialectTest {
         "ORDER BY attnum");
   }
 
-  // The statements of a file beside the checkout are read, or refused by name.
   void ReadCorpus(std::string_view name) {
-    const auto root = std::filesystem::path(HELIOS_SOURCE_DIR).parent_path();
-    std::ifstream file(root / "shared/notes/dialects" / name);
-    if (!file) GTEST_SKIP() << "no " << name << " beside the checkout";
-    size_t count = 0;
-    for (std::string line; std::getline(file, line);) {
-      if (line == ";") continue;
-      const Status status = dialect_.ReadOnlyStatement(line, {}).status();
-      EXPECT_TRUE(status.ok() || status.Is(ErrorCode::kFeatureNotSupported))
-          << line << ": " << status.ToString();
-      ++count;
-    }
-    EXPECT_GT(count, 50U);
+    sql::dialect::ReadCorpus(name, [this](std::string_view text) {
+      return dialect_.ReadOnlyStatement(text, {}).status();
+    });
   }
 };
 
@@ -151,8 +140,8 @@ TEST_F(DatabricksQueries, SemiJoinsAreHashed) {
   }
 }
 
-TEST_F(SnowflakeQueries, TheCorpusIsReadOrRefusedByName) { ReadCorpus("snowflake.sql"); }
-TEST_F(DatabricksQueries, TheCorpusIsReadOrRefusedByName) { ReadCorpus("databricks.sql"); }
+TEST_F(SnowflakeQueries, ReadWhatIsNotMarkedAsRefused) { ReadCorpus("snowflake.sql"); }
+TEST_F(DatabricksQueries, ReadWhatIsNotMarkedAsRefused) { ReadCorpus("databricks.sql"); }
 
 TEST_F(SnowflakeQueries, ColumnsAreCalledAsTheyAreWritten) {
   EXPECT_EQ(NamesOf(R"(SELECT ID, COUNT(*), 1 AS "low", 2 "Mixed" FROM orders GROUP BY 1)"),
