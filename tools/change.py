@@ -8,9 +8,9 @@ A change is what the working tree adds to its base, new files included that git 
 base is a state that has landed or was released:
 
 1. On a branch, the commit at which it left `main`: that of the remote `origin`, or else the local one.
-2. On `main` itself, as in a clean clone of it, the newest release: a tag such as v0.2.0. But nothing
-   tells where the last landing began, so that no more than LANDING_COMMITS commits count as new.
-3. HEAD, if the clone knows no older commit. Then only edits count that are not committed.
+2. On `main` itself, as in a clean clone of it, the commit that tools/linted_commit.txt names. All up to
+   that one has passed the linters: `tools/check --record` writes it.
+3. The oldest commit of the clone, if it lacks that one, as a shallow clone may.
 
 A file that was moved counts with the lines that are new in it.
 """
@@ -25,7 +25,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-LANDING_COMMITS = 30
+LINTED_COMMIT = "tools/linted_commit.txt"
 
 HUNK = re.compile(r"@@ -\d+(?:,(\d+))? \+(\d+)(?:,(\d+))? @@")
 
@@ -58,16 +58,11 @@ def find_base(root: Path) -> tuple[str, str]:
             return fork, f"where the branch left {main}"
         if fork:
             break
-    tags = git(root, "for-each-ref", "--format=%(objectname) %(*objectname)", "refs/tags/v[0-9]*") or ""
-    released = set(tags.split())
-    newest_first = ["rev-list", "--first-parent", f"--max-count={LANDING_COMMITS + 1}", "HEAD"]
-    older = (git(root, *newest_first) or "").split()[1:]
-    for commit in older:
-        if commit in released:
-            return commit, "the newest release"
-    if older:
-        return older[-1], f"{len(older)} commits ago"
-    return "HEAD", "no older commit is known, so that only edits count that are not committed"
+    record = root / LINTED_COMMIT
+    if record.exists() and (linted := git(root, "merge-base", "HEAD", record.read_text().strip())):
+        return linted.strip(), "the last commit that was linted"
+    oldest = git(root, "rev-list", "--first-parent", "--max-parents=0", "HEAD") or "HEAD"
+    return oldest.strip(), "the oldest commit of this clone"
 
 
 def read_change(root: Path, base: str | None = None) -> Change:

@@ -1,21 +1,19 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on the C++ that a change touches, tests too. Complaints count on changed lines only.
 
-    tools/lint_cpp.py                     the change that tools/change.py tells, within a budget
+    tools/lint_cpp.py                     the change that tools/change.py tells
     tools/lint_cpp.py --base v0.2.0       the same since another commit
     tools/lint_cpp.py src/txn/txn.cc …    these files, with all of their lines
     tools/lint_cpp.py --all               every source, with all of its lines
 
-The budget counts what clang-tidy has to read, not time, so that each machine looks at the same files.
-Those with the most changed lines come first, and the report names what was left out.
+No file is left out. One that the build does not compile gets the command of its nearest neighbour.
 
 A header is linted through a source that includes nothing else, so that it has to compile by itself.
 Clang's thread-safety analysis counts as a check (.clang-tidy).
 
-A file that passed is remembered in .cache/lint until its changed lines, a header of ours that it
-includes, its command, clang-tidy or its settings change. It then costs nothing, so that the next run
-gets to what this one left out. Each file has a run of its own, because clang-tidy misses unused
-using-declarations in a run over several.
+A file that passed is remembered in ~/.cache/heliosdb/lint, for all checkouts, until its changed lines, a
+header of ours that it includes, its command, clang-tidy or its settings change. Each file has a run of its
+own, because clang-tidy misses unused using-declarations in a run over several.
 
 An error of the compiler fails wherever it is, since clang-tidy then skips what depends on it.
 """
@@ -34,13 +32,9 @@ from pathlib import Path
 
 from change import ROOT, Lines, count, git, read_change
 
-BUILD = ROOT / "build" / "fuzz"
-CACHE = ROOT / ".cache" / "lint"
-TIDY = "clang-tidy-14"
-
-# Headers of others, mostly the standard library's, cost about as much as this many bytes of ours.
-OTHERS_BYTES = 200_000
-BUDGET_BYTES = 20_000_000
+BUILD = ROOT / "build" / "lint"
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "heliosdb" / "lint"
+TIDY = "clang-tidy-19"
 
 
 @dataclass(frozen=True)
@@ -66,9 +60,9 @@ def content(path: Path) -> bytes:
 
 @functools.cache
 def included(path: Path) -> tuple[Path, ...]:
-    """Headers of ours that a file names itself; they are all named from src."""
+    """Headers of ours that a file names itself; they are named from src, or from the root."""
     names = re.findall(rb'^\s*#\s*include\s+"([^"]+)"', content(path), re.MULTILINE)
-    paths = (ROOT / "src" / os.fsdecode(name) for name in names)
+    paths = (home / os.fsdecode(name) for name in names for home in (ROOT / "src", ROOT))
     return tuple(path for path in paths if path.exists())
 
 
@@ -84,12 +78,9 @@ def read_with(path: Path) -> list[Path]:
     return sorted(seen)
 
 
-def work_of(task: Task) -> int:
-    return OTHERS_BYTES + sum(len(content(path)) for path in read_with(ROOT / task.path))
-
-
 def key_of(task: Task, settings: bytes) -> str:
-    digest = hashlib.sha256(settings + task.command.encode() + repr(task.lines).encode())
+    command = task.command.replace(str(ROOT), "")
+    digest = hashlib.sha256(settings + command.encode() + repr(task.lines).encode())
     for path in read_with(ROOT / task.path):
         digest.update(b"\0%b\0" % os.fsencode(path.relative_to(ROOT)))
         digest.update(content(path))
@@ -101,20 +92,6 @@ def compiled_as(path: str) -> Path:
     if not path.endswith(".h"):
         return ROOT / path
     return BUILD / "headers" / (path.removeprefix("src/").replace("/", "_") + ".cc")
-
-
-def choose(tasks: list[Task], budget: int) -> tuple[list[Task], list[Task]]:
-    """The tasks that fit into the budget, the first in any case, and those that are left out."""
-    chosen: list[Task] = []
-    left_out = []
-    for task in tasks:
-        work = work_of(task)
-        if work <= budget or not chosen:
-            budget -= work
-            chosen.append(task)
-        else:
-            left_out.append(task)
-    return chosen, left_out
 
 
 def run(task: Task, passed: Path) -> str | None:
@@ -130,39 +107,31 @@ def run(task: Task, passed: Path) -> str | None:
     return None
 
 
-def lint(tasks: list[Task], budget: int) -> bool:
+def lint(tasks: list[Task]) -> bool:
     """Whether there was nothing to complain of."""
     version = subprocess.run([TIDY, "--version"], capture_output=True, check=True).stdout
     settings = version + (ROOT / ".clang-tidy").read_bytes()
     CACHE.mkdir(parents=True, exist_ok=True)
     passed = {task.path: CACHE / key_of(task, settings) for task in tasks}
     pending = [task for task in tasks if not passed[task.path].exists()]
-    chosen, left_out = choose(pending, budget)
     failures = 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = pool.map(lambda task: run(task, passed[task.path]), chosen)
-        for task, complaints in zip(chosen, results, strict=True):
+        results = pool.map(lambda task: run(task, passed[task.path]), pending)
+        for task, complaints in zip(pending, results, strict=True):
             if complaints is not None:
                 failures += 1
                 print(f"{task.path}:\n{complaints}", flush=True)
-    if left_out:
-        print("left out, because the budget was spent:", *(task.path for task in left_out), sep="\n  ")
-    print(f"files: {len(chosen)} linted, {failures} with complaints, {len(left_out)} left out, "
-          f"{len(tasks) - len(pending)} had passed before")
+    print(f"files: {len(pending)} linted, {failures} with complaints, {len(tasks) - len(pending)} had passed before")
     return failures == 0
 
 
 def tasks_of(lines_of: dict[str, list[Lines] | None]) -> list[Task]:
-    """Names the files that no command compiles, and leaves them out."""
     database = json.loads((BUILD / "compile_commands.json").read_text())
     commands = {Path(entry["file"]): entry["command"] for entry in database}
     tasks = []
     for path, lines in lines_of.items():
         source = compiled_as(path)
-        if source in commands:
-            tasks.append(Task(path, lines, source, commands[source]))
-        else:
-            print(f"left out, because the preset fuzz does not compile it: {path}")
+        tasks.append(Task(path, lines, source if source in commands else ROOT / path, commands.get(source, "")))
     return tasks
 
 
@@ -186,8 +155,8 @@ def main() -> int:
         named: dict[str, list[Lines] | None] = {
             str(path.resolve().relative_to(ROOT)): None for path in arguments.files
         }
-        return 0 if lint(tasks_of(named), sys.maxsize) else 1
-    return 0 if lint(tasks_of(changed(arguments.base)), BUDGET_BYTES) else 1
+        return 0 if lint(tasks_of(named)) else 1
+    return 0 if lint(tasks_of(changed(arguments.base))) else 1
 
 
 if __name__ == "__main__":

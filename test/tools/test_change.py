@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from change import LANDING_COMMITS, read_change
+from change import LINTED_COMMIT, read_change
 from clone import Clone
 
 
@@ -79,31 +79,25 @@ def test_the_settings_of_the_user_do_not_matter(clone: Clone) -> None:
     assert read_change(clone.root).lines == {"a.cc": [(2, 2)]}
 
 
-def test_a_clean_clone_of_main_changes_what_came_since_the_release(clone: Clone, tmp_path: Path) -> None:
+def test_a_clean_clone_of_main_changes_all_since_the_linted_commit(clone: Clone, tmp_path: Path) -> None:
     clone.commit("a.cc", "one")
-    release = clone.commit("a.cc", "one", "two")
-    clone.git("tag", "--annotate", "--message=Release", "v0.1.0")
-    clone.commit("b.cc", "one")
-    clone.git("tag", "nightly")
-    clone.commit("c.cc", "one")
-    clone.git("clone", "--quiet", ".", str(tmp_path / "clean"))
-    change = read_change(tmp_path / "clean")
-    assert (change.base, change.reason) == (release, "the newest release")
-    assert change.lines == {"b.cc": [(1, 1)], "c.cc": [(1, 1)]}
-
-
-def test_the_commit_of_a_release_differs_from_what_came_before(clone: Clone) -> None:
-    first = clone.commit("a.cc", "one")
+    linted = clone.commit("a.cc", "one", "two")
+    clone.commit(LINTED_COMMIT, linted)
     clone.commit("b.cc", "one")
     clone.git("tag", "v0.1.0")
+    for number in range(40):
+        clone.commit("c.cc", f"text {number}")
+    clone.git("clone", "--quiet", ".", str(tmp_path / "clean"))
+    change = read_change(tmp_path / "clean")
+    assert change.base == linted
+    assert change.lines == {"b.cc": [(1, 1)], "c.cc": [(1, 1)], LINTED_COMMIT: [(1, 1)]}
+
+
+def test_all_commits_count_if_the_linted_one_is_unknown(clone: Clone) -> None:
+    first = clone.commit("a.cc", "one")
+    clone.commit("b.cc", "one")
+    clone.commit(LINTED_COMMIT, 40 * "1")
     assert read_change(clone.root).base == first
-
-
-def test_on_main_the_last_commits_count_without_a_release(clone: Clone) -> None:
-    commits = [clone.commit("a.cc", f"text {number}") for number in range(LANDING_COMMITS + 3)]
-    change = read_change(clone.root)
-    assert change.base == commits[2]
-    assert change.reason == f"{LANDING_COMMITS} commits ago"
 
 
 def test_without_an_older_commit_only_open_edits_count(clone: Clone, tmp_path: Path) -> None:

@@ -9,8 +9,6 @@ from clone import Clone
 
 GOOD = "int Twice(int number) { return 2 * number; }"
 BAD = "int Again(int Number) { return Number; }"
-# A comment of this length spends the budget, and costs the compiler nothing.
-LONG_BYTES = 20_000_000
 
 
 class Project(Clone):
@@ -29,19 +27,20 @@ class Project(Clone):
         commands = [
             {
                 "directory": str(self.root),
-                "command": f"clang++-14 -Wall -Werror -I{self.root}/src -c {self.root / source}",
+                "command": f"clang++-19 -Wall -Werror -I{self.root}/src -c {self.root / source}",
                 "file": str(self.root / source),
             }
             for source in sources
         ]
-        self.write("build/fuzz/compile_commands.json", json.dumps(commands))
+        self.write("build/lint/compile_commands.json", json.dumps(commands))
 
     def lint(self) -> subprocess.CompletedProcess[str]:
         return self.run("tools/lint_cpp.py")
 
 
 @pytest.fixture
-def project(tmp_path: Path) -> Project:
+def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Project:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     return Project(tmp_path / "project")
 
 
@@ -65,8 +64,8 @@ def test_new_lines_get_complaints(project: Project) -> None:
 
 
 def test_a_header_is_linted_by_itself(project: Project) -> None:
-    project.compile("src/old.cc", "build/fuzz/headers/new.h.cc")
-    project.write("build/fuzz/headers/new.h.cc", '#include "new.h"')
+    project.compile("src/old.cc", "build/lint/headers/new.h.cc")
+    project.write("build/lint/headers/new.h.cc", '#include "new.h"')
     project.commit("src/new.h", "#pragma once", "inline " + BAD)
     result = project.lint()
     assert result.returncode == 1
@@ -83,19 +82,26 @@ def test_a_file_that_does_not_compile_fails_wherever_the_error_is(project: Proje
     assert "unknown type name 'Unknown'" in result.stdout
 
 
-def test_what_exceeds_the_budget_is_named_and_comes_next_time(project: Project) -> None:
+def test_a_large_change_is_linted_whole(project: Project) -> None:
     project.compile("src/large.cc", "src/small.cc")
-    project.write("src/small.cc", GOOD)
-    project.write("src/large.cc", GOOD, "//" + LONG_BYTES * "x")
-    first = project.lint()
-    assert first.returncode == 0, first.stdout
-    assert "left out, because the budget was spent:\n  src/small.cc" in first.stdout
-    second = project.lint()
-    assert "files: 1 linted, 0 with complaints, 0 left out, 1 had passed before" in second.stdout
-
-
-def test_a_file_without_a_command_is_named(project: Project) -> None:
-    project.write("src/example.cc", BAD)
+    project.write("src/small.cc", BAD)
+    project.write("src/large.cc", GOOD, "//" + 20_000_000 * "x")
     result = project.lint()
-    assert result.returncode == 0
-    assert "left out, because the preset fuzz does not compile it: src/example.cc" in result.stdout
+    assert result.returncode == 1
+    assert "files: 2 linted, 1 with complaints" in result.stdout
+
+
+def test_what_has_passed_is_not_linted_again_in_another_checkout(project: Project, tmp_path: Path) -> None:
+    other = Project(tmp_path / "other")
+    for checkout in (project, other):
+        checkout.commit("src/old.cc", BAD, "", GOOD)
+    assert "files: 1 linted, 0 with complaints" in project.lint().stdout
+    assert "files: 0 linted, 0 with complaints, 1 had passed before" in other.lint().stdout
+
+
+@pytest.mark.parametrize("path", ["src/example.cc", "test/sim/example.h"])
+def test_a_file_without_a_command_is_linted_too(project: Project, path: str) -> None:
+    project.write(path, "inline " + BAD)
+    result = project.lint()
+    assert result.returncode == 1
+    assert "invalid case style for parameter 'Number'" in result.stdout
