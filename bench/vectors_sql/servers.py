@@ -13,13 +13,11 @@ from pathlib import Path
 
 import numpy as np
 from harness.helios import HeliosServer
-from harness.paths import POSTGRES_BIN, ROOT, pgvector_runs
+from harness.paths import POSTGRES_BIN
+from harness.peers import POSTGRESQL_18
 from harness.postgres import PostgresServer
 from harness.target import Server
 from harness.wire import ServerError, frame, parse_fields, parse_row
-from vectors.reference import pgvector_bin
-
-CONDA_BIN = ROOT / ".cache/pgvector/bin"
 
 Array = np.ndarray
 
@@ -41,17 +39,12 @@ INT4, BINARY = 23, 1
 
 
 def postgres_programs() -> Path:
-    """Where a PostgreSQL with pgvector is: the user's, conda-forge's, or the one from PyPI."""
+    """Where a PostgreSQL with pgvector is: the user's, or conda-forge's."""
     if "POSTGRES_BIN" in os.environ:
         return POSTGRES_BIN
-    if (CONDA_BIN / "postgres").exists():
-        return CONDA_BIN
-    if not pgvector_runs():
-        raise SystemExit(
-            "the packaged pgvector needs AVX-512, which this processor lacks;"
-            " install micromamba or set POSTGRES_BIN, as bench/vectors_sql/README.md says"
-        )
-    return pgvector_bin() or POSTGRES_BIN
+    if reason := POSTGRESQL_18.why_missing():
+        raise SystemExit(f"{reason}; or set POSTGRES_BIN")
+    return POSTGRESQL_18.programs()
 
 
 def make_server(name: str) -> Server:

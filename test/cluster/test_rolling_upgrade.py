@@ -1,7 +1,7 @@
 """The servers of a cluster change their protocols one by one, under load, and change them back.
 
 With HELIOSDB_OTHER_BINARY=PATH the cluster begins with that program, and goes back to it. Otherwise
-this program poses as the release before.
+this program poses as a release with older protocols.
 """
 
 import itertools
@@ -16,6 +16,7 @@ from harness.group import Host, Member
 from harness.paths import HELIOSDB
 
 BANKS = ("pg_default", "g1", "g2")
+OTHER_BINARY = os.environ.get("HELIOSDB_OTHER_BINARY")
 EARLIER = Host(prefix=("env", "HELIOSDB_TEST_PROTOCOL=1-1", "HELIOSDB_TEST_STORAGE_PROTOCOL=2"))
 # What clients get while a server is away, and try again after. None: the connection broke.
 RETRIED = {None, "08006", "40001", "40003", "57P01", "57P03"}
@@ -25,9 +26,8 @@ UNION ALL SELECT count(DISTINCT transfer) * 2 - count(*) FROM journal"""
 
 
 def make_earlier(member: Member) -> None:
-    other = os.environ.get("HELIOSDB_OTHER_BINARY")
-    if other:
-        member.binary = Path(other)
+    if OTHER_BINARY:
+        member.binary = Path(OTHER_BINARY)
     else:
         member.host = EARLIER
 
@@ -57,8 +57,9 @@ def test_a_cluster_changes_its_release_forth_and_back(tmp_path: Path) -> None:
                 with psycopg.connect(cluster.dsn, autocommit=True) as connection:
                     assert connection.execute(ALL_GROUPS).fetchall() == [(ledger.ACCOUNT_COUNT,), (0,)]
                     # What version 3 has brought works once all speak it, and is refused until then.
+                    # The last release speaks it.
                     backup = f"SELECT helios_backup('{tmp_path / 'backups'}')"
-                    if step == len(cluster.members):
+                    if OTHER_BINARY or step == len(cluster.members):
                         connection.execute(backup)
                     else:
                         with pytest.raises(psycopg.errors.FeatureNotSupported, match="backups"):

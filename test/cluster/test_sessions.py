@@ -14,7 +14,8 @@ import pymysql
 import pytest
 from cluster.balancer import balance
 from cluster.sql_servers import SqlServers, await_serving
-from harness.group import Member, free_port
+from harness.group import Member
+from harness.ports import free_port
 from harness.target import wait_until
 from psycopg import errors
 from psycopg.conninfo import make_conninfo

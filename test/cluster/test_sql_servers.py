@@ -13,8 +13,9 @@ import psycopg
 import pymysql
 import pytest
 from cluster.sql_servers import SqlServers, await_serving
-from harness.group import NOT_READY, Member, free_port
+from harness.group import NOT_READY, Member
 from harness.paths import HELIOSDB
+from harness.ports import free_port
 from harness.target import wait_until
 
 SECONDS_MAX = 30.0

@@ -11,15 +11,9 @@ replays the work and the moments, though not the interleaving.
 """
 
 import argparse
-import os
 import random
 import sys
 import threading
-
-from vectors.reference import pgvector_bin
-
-if "POSTGRES_BIN" not in os.environ and (found := pgvector_bin()):
-    os.environ["POSTGRES_BIN"] = str(found)
 
 from harness import encryption
 from harness.target import ConnInfo, Server, add_target_option, make_server
@@ -150,7 +144,7 @@ def main() -> int:
         Writer(number, WRITER_COUNT, random.Random(rng.getrandbits(64)), DIMENSIONS, operators)
         for number in range(WRITER_COUNT)
     ]
-    server = make_server(arguments.target, durable=True)
+    server = make_server("pgvector" if arguments.target == "pg" else "helios", durable=True)
     passed = failed = 0
     try:
         server.start()

@@ -8,7 +8,7 @@
 Compared are column names, type OIDs, rows in text form, command tags, SQLSTATEs and the names of
 violated constraints. Rows are compared in order where the statement orders them.
 
-Files named vector_* are compared with a PostgreSQL 16 that has pgvector, error messages included.
+Files named vector_* are compared with a PostgreSQL 18 that has pgvector, error messages included.
 Files named alone_* change what every session meets: they run after all others, one by one.
 """
 
@@ -23,7 +23,6 @@ from pathlib import Path
 
 from compare import describe, outcome
 from harness.groups import HAS_SHARDS, is_refusal
-from harness.paths import pgvector_runs
 from harness.script import split_script
 from harness.target import ConnInfo, Server, add_target_option, running
 from harness.wire import ConnectionLost, Result, ServerError
@@ -79,6 +78,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     add_target_option(parser)
     parser.add_argument("--match", default="", help="only files whose name contains this")
+    parser.add_argument("--reference", choices=("pg", "pgvector"), help="only the files that this one answers")
     parser.add_argument("--messages", action="store_true", help="compare error texts too")
     parser.add_argument("--show", action="store_true", help="print PostgreSQL's answers only")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1)
@@ -86,7 +86,7 @@ def main() -> int:
     files = sorted(
         path
         for path in [*HERE.glob("scripts/*.sql"), *HERE.glob("scripts/*.sessions")]
-        if arguments.match in path.name
+        if arguments.match in path.name and arguments.reference in (None, "pgvector" if has_vectors(path) else "pg")
     )
     if arguments.show:
         for group, with_vectors in group_files(files):
@@ -95,10 +95,6 @@ def main() -> int:
         return 0
     reports = []
     for group, with_vectors in group_files(files):
-        if with_vectors and not pgvector_runs():
-            # Our answers to these are tested by test/vectors and test/protocol everywhere.
-            print(f"{len(group)} files left out: the reference's pgvector needs AVX-512")
-            continue
         with contextlib.ExitStack() as stack:
             options = start_servers(stack, arguments, with_vectors)
             reports += run_all(group, options, arguments.jobs)
@@ -110,10 +106,14 @@ def main() -> int:
     return 1 if differing else 0
 
 
+def has_vectors(path: Path) -> bool:
+    return path.name.startswith("vector_")
+
+
 def group_files(files: list[Path]) -> list[tuple[list[Path], bool]]:
     """The files that any PostgreSQL answers, and those that want pgvector, marked True."""
     groups = [
-        ([path for path in files if path.name.startswith("vector_") == with_vectors], with_vectors)
+        ([path for path in files if has_vectors(path) == with_vectors], with_vectors)
         for with_vectors in (False, True)
     ]
     return [(group, with_vectors) for group, with_vectors in groups if group]

@@ -5,11 +5,9 @@ import dataclasses
 import http.client
 import json
 import os
-import random
 import secrets
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 from pathlib import Path
@@ -18,6 +16,7 @@ from typing import Self
 from harness import encryption
 from harness.helios import DATABASE, START_SECONDS_MAX, STOP_SECONDS_MAX, USER
 from harness.paths import HELIOSDB
+from harness.ports import free_port
 from harness.target import ConnInfo, wait_until
 
 MEMBER_COUNT = 3
@@ -26,10 +25,6 @@ WHOLE_SECONDS_MAX = 60.0
 HTTP_SECONDS_MAX = 2.0
 # How far behind a copy may be that has caught up with a leader under load.
 LAG_RECORDS_MAX = 100
-# Below the ports that Linux gives to outgoing connections: one of those could take the port of a
-# member that is down, which then could not come back.
-PORT_MIN, PORT_MAX = 20_000, 32_000
-
 
 # What a member's health says while it lets nobody in.
 NOT_READY = "not ready"
@@ -41,21 +36,6 @@ class Host:
 
     address: str = "127.0.0.1"
     prefix: tuple[str, ...] = ()
-
-
-# Every port that this process has given out: members are started long after they get theirs.
-_given_ports: set[int] = set()
-
-
-def free_port() -> int:
-    """A port of 127.0.0.1 that nobody listens on, and that the kernel gives to nobody else."""
-    while True:
-        port = random.randrange(PORT_MIN, PORT_MAX)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
-            if port not in _given_ports:
-                _given_ports.add(port)
-                return port
 
 
 class Member:

@@ -9,7 +9,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from harness.postgres import free_port
+from harness.ports import free_port
 from harness.target import ConnInfo, wait_until
 
 MARIADBD = Path(os.environ.get("MARIADBD", "/usr/sbin/mariadbd"))
@@ -60,15 +60,18 @@ class MariaDbServer:
     """
 
     name = "mariadb"
+    own_options: tuple[str, ...] = ()
+    volatile_options: tuple[str, ...] = VOLATILE_OPTIONS
 
     def __init__(self, *, durable: bool = False, options: Sequence[str] = ()) -> None:
-        if not MARIADBD.exists():
-            raise FileNotFoundError(f"{MARIADBD} is missing; run scripts/bootstrap test")
-        self._options = [*BASE_OPTIONS, *(() if durable else VOLATILE_OPTIONS), *options]
+        if not self._program().exists():
+            raise FileNotFoundError(f"{self._program()} is missing; run scripts/bootstrap test")
+        self._options = [*BASE_OPTIONS, *self.own_options, *(() if durable else self.volatile_options), *options]
         self._process: subprocess.Popen[bytes] | None = None
         self._home = Path(tempfile.mkdtemp(prefix="heliosdb-mariadb-"))
         self.mysql_port = free_port()
         self.info = ConnInfo("127.0.0.1", self.mysql_port, USER, "", DATABASE)
+        (self._home / "first.sql").write_text(FIRST_STATEMENTS)
         self._initialise()
 
     @property
@@ -86,10 +89,10 @@ class MariaDbServer:
 
     def start(self) -> None:
         command = [
-            *(str(MARIADBD), "--no-defaults", f"--datadir={self.data_dir}"),
+            *(str(self._program()), "--no-defaults", f"--datadir={self.data_dir}"),
             *(f"--port={self.mysql_port}", f"--socket={self._home / 'socket'}"),
             *(f"--pid-file={self._home / 'pid'}", f"--tmpdir={self._home}"),
-            *(f"--init-file={self._home / 'first.sql'}", *_as_root(), *self._options),
+            *(f"--init-file={self._home / 'first.sql'}", *as_root(), *self._options),
         ]
         with self.log_path.open("ab") as log:
             # No server outlives a test that died.
@@ -100,7 +103,7 @@ class MariaDbServer:
                 cwd=self._home,
                 start_new_session=True,
             )
-        wait_until(self._is_ready, START_SECONDS_MAX, f"MariaDB, see {self.log_path}")
+        wait_until(self._is_ready, START_SECONDS_MAX, f"{self.name}, see {self.log_path}")
 
     def stop(self) -> None:
         self._end(signal.SIGTERM)
@@ -115,8 +118,10 @@ class MariaDbServer:
         self.kill()
         shutil.rmtree(self._home, ignore_errors=True)
 
+    def _program(self) -> Path:
+        return MARIADBD
+
     def _initialise(self) -> None:
-        (self._home / "first.sql").write_text(FIRST_STATEMENTS)
         subprocess.run(
             [
                 *("mariadb-install-db", "--no-defaults", f"--datadir={self.data_dir}"),
@@ -132,7 +137,7 @@ class MariaDbServer:
         """The server greets only once the first statements have run."""
         assert self._process is not None
         if self._process.poll() is not None:
-            raise RuntimeError(f"MariaDB did not start:\n{self.log_path.read_text()}")
+            raise RuntimeError(f"{self.name} did not start:\n{self.log_path.read_text()}")
         try:
             with socket.create_connection((self.info.host, self.mysql_port), 1.0) as probe:
                 return bool(probe.recv(1))
@@ -147,6 +152,6 @@ class MariaDbServer:
         self._process = None
 
 
-def _as_root() -> list[str]:
+def as_root() -> list[str]:
     """MariaDB runs as root only if it is told to."""
     return ["--user=root"] if os.geteuid() == 0 else []

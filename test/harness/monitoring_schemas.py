@@ -34,6 +34,6 @@ def scripts_of(product: str) -> Iterator[str]:
 
 def load(info: ConnInfo, product: str) -> None:
     if not SCHEMAS.exists():
-        raise FileNotFoundError(f"{SCHEMAS} is missing; run scripts/bootstrap test")
+        raise FileNotFoundError(f"{SCHEMAS} is missing; run scripts/bootstrap test-full")
     for script in scripts_of(product):
         run_script(info, script)

@@ -2,12 +2,12 @@
 
 import os
 import shutil
-import socket
 import subprocess
 import tempfile
 from pathlib import Path
 
 from harness.paths import POSTGRES_BIN
+from harness.ports import free_port
 from harness.target import ConnInfo, wait_until
 
 USER = "helios"
@@ -30,12 +30,6 @@ BASE_SETTINGS = {
 }
 # Speed for tests that never crash the server.
 VOLATILE_SETTINGS = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off"}
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 class PostgresServer:

@@ -117,7 +117,7 @@ def make_server(
     # Imported here because these modules build on ConnInfo.
     from harness.compute import ComputeServer  # noqa: PLC0415
     from harness.helios import HeliosServer  # noqa: PLC0415
-    from harness.paths import pgvector_bin  # noqa: PLC0415
+    from harness.peers import POSTGRESQL_18  # noqa: PLC0415
     from harness.postgres import PostgresServer  # noqa: PLC0415
 
     settings = {"max_prepared_transactions": str(prepared_count_max)}
@@ -125,7 +125,7 @@ def make_server(
         return PostgresServer(durable=durable, auth=auth, settings=settings)
     if target == "pgvector":
         return PostgresServer(
-            durable=durable, auth=auth, settings=settings, programs=pgvector_bin()
+            durable=durable, auth=auth, settings=settings, programs=POSTGRESQL_18.programs()
         )
     # Earlier releases do not know the option.
     options = ["--max-prepared-transactions", str(prepared_count_max)] if prepared_count_max else []

@@ -9,7 +9,8 @@ import pytest
 from foreign import add_server, import_public, new_database, remote_sql, rows, sqlstate, value
 from harness.helios import HeliosServer
 from harness.paths import POSTGRES_BIN
-from harness.postgres import PostgresServer, free_port
+from harness.ports import free_port
+from harness.postgres import PostgresServer
 from harness.target import ConnInfo, wait_until
 from harness.wire import Connection
 

@@ -13,7 +13,8 @@ from pathlib import Path
 import psycopg
 import pytest
 from harness.importing import WAIT_SECONDS_MAX, clean_environment, import_command, run_import
-from harness.paths import POSTGRES_BIN, pgvector_bin
+from harness.paths import POSTGRES_BIN
+from harness.peers import POSTGRESQL_18
 from harness.postgres import PostgresServer
 from harness.programs import run_program, run_script
 from harness.target import ConnInfo, wait_until
@@ -223,7 +224,9 @@ def test_a_terminal_asks_for_the_password_shows_a_bar_and_takes_a_key(move: Move
 
 
 def test_postgresql_18_moves_with_its_own_pg_dump(servers: Servers) -> None:
-    programs = pgvector_bin(18)
+    if reason := POSTGRESQL_18.why_missing():
+        pytest.skip(reason)
+    programs = POSTGRESQL_18.programs()
     with contextlib.closing(PostgresServer(settings=SOURCE_SETTINGS, programs=programs)) as newer:
         newer.start()
         target = servers.helios.with_database("from_18")

@@ -10,8 +10,9 @@ from collections.abc import Iterator
 import psycopg
 import pytest
 from cluster.sql_servers import SqlServers
-from harness.group import Group, free_port
+from harness.group import Group
 from harness.helios import HeliosServer
+from harness.ports import free_port
 from harness.target import ConnInfo, wait_until
 
 SECONDS_MAX = 120.0

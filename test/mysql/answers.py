@@ -8,6 +8,7 @@ from collections.abc import Iterator
 import pymysql
 from harness import mariadb
 from harness.helios import USER, HeliosServer
+from harness.mysql import MySqlServer
 from pymysql.constants import FIELD_TYPE
 from pymysql.protocol import FieldDescriptorPacket, MysqlPacket
 
@@ -181,11 +182,11 @@ class Session:
 
 
 @contextlib.contextmanager
-def reference() -> Iterator[Target]:
-    server = mariadb.MariaDbServer(options=[f"--sql-mode={mariadb.SQL_MODE}"])
+def reference(*, is_mariadb: bool = True) -> Iterator[Target]:
+    server = mariadb.MariaDbServer(options=[f"--sql-mode={mariadb.SQL_MODE}"]) if is_mariadb else MySqlServer()
     try:
         server.start()
-        yield Target(server.mysql_port, is_mariadb=True)
+        yield Target(server.mysql_port, is_mariadb)
     finally:
         server.close()
 

@@ -3,6 +3,7 @@
     run.py                      all files
     run.py --match joins        files whose name contains the word; several with commas
     run.py --show               print what MariaDB answers, to write scripts by
+    run.py --reference mysql    compare with MySQL 8.4, also where a script states an answer
 
 Compared are rows as texts, names and broad types of columns, affected rows, insert ids, error
 numbers and SQLSTATEs. Rows are compared in order where the statement orders them.
@@ -25,6 +26,7 @@ from statements import split_script
 
 HERE = Path(__file__).resolve().parent
 KNOWN_DIFFERENCES = HERE / "known_differences.txt"
+KNOWN_FROM_MYSQL = HERE / "known_differences_from_mysql.txt"
 
 
 @dataclasses.dataclass
@@ -40,7 +42,8 @@ class Totals:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("--match", default="", help="only files whose name contains this")
-    parser.add_argument("--show", action="store_true", help="print MariaDB's answers only")
+    parser.add_argument("--show", action="store_true", help="print the reference's answers only")
+    parser.add_argument("--reference", choices=("mariadb", "mysql"), default="mariadb")
     arguments = parser.parse_args()
     files = sorted(
         path
@@ -48,12 +51,14 @@ def main() -> int:
         if any(word in path.name for word in arguments.match.split(","))
     )
     totals = Totals()
-    with reference() as theirs:
+    with reference(is_mariadb=arguments.reference == "mariadb") as theirs:
         if arguments.show:
             for path in files:
                 show(path, theirs)
             return 0
-        known = read_known_differences()
+        known = read_known_differences(KNOWN_DIFFERENCES)
+        if not theirs.is_mariadb:
+            known |= read_known_differences(KNOWN_FROM_MYSQL)
         with helios() as ours:
             for path in files:
                 counts = run_file(path, theirs, ours, known)
@@ -65,15 +70,15 @@ def main() -> int:
     return 1 if totals.failed else 0
 
 
-def read_known_differences() -> frozenset[tuple[str, str]]:
+def read_known_differences(path: Path) -> frozenset[tuple[str, str]]:
     """Pairs of file name and statement; each line is `file | statement | reason`."""
     known = set()
-    for line in KNOWN_DIFFERENCES.read_text().splitlines():
+    for line in path.read_text().splitlines():
         if line.strip() and not line.startswith("#"):
             name, _, rest = line.partition(" | ")
             statement, _, reason = rest.rpartition(" | ")
             if not reason.strip() or not statement:
-                raise ValueError(f"{KNOWN_DIFFERENCES}: no reason in {line!r}")
+                raise ValueError(f"{path}: no reason in {line!r}")
             known.add((name.strip(), statement.strip()))
     return frozenset(known)
 
@@ -94,14 +99,15 @@ def run_file(path: Path, theirs: Target, ours: Target, known: frozenset[tuple[st
         wanted, got = (
             session.ask(statement.sql, is_ordered=statement.is_ordered) for session in sessions
         )
-        if got == wanted if statement.stated is None else got.brief() == statement.stated:
+        stated = statement.stated if theirs.is_mariadb else None
+        if got == wanted if stated is None else got.brief() == stated:
             totals.passed += 1
         elif (path.name, statement.flat) in known:
             totals.skipped += 1
         else:
             totals.failed += 1
             print(f"  {path.name}:{statement.line}: {statement.flat}")
-            print(f"    mysql:   {statement.stated}" if statement.stated else f"    mariadb: {wanted}")
+            print(f"    mysql:   {stated}" if stated else f"    theirs:  {wanted}")
             print(f"    ours:    {got}", flush=True)
     for session in sessions:
         session.close()

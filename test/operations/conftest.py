@@ -6,10 +6,6 @@ import pytest
 from harness.helios import HeliosServer
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--other-binary", help="heliosdb of another release, which upgrades begin with and go back to")
-
-
 @pytest.fixture
 def start_server() -> Iterator[Callable[..., HeliosServer]]:
     """Starts servers with the options given, and closes them when the test is over."""

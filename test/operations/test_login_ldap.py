@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from harness.certificates import Authority
 from harness.doors import SECONDS_MAX, Doors, rule
-from harness.group import free_port
 from harness.helios import HeliosServer
+from harness.ports import free_port
 from harness.target import wait_until
 
 Start = Callable[..., HeliosServer]

@@ -1,17 +1,17 @@
 """Members of a group change their release one by one, under load.
 
-With `--other-binary PATH` the group begins with that program and goes back to it.
+With HELIOSDB_OTHER_BINARY=PATH the group begins with that program and goes back to it.
 """
 
 import contextlib
 import itertools
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import psycopg
-import pytest
 from harness.group import Group, Host, Member
 from harness.paths import HELIOSDB
 from harness.target import wait_until
@@ -89,8 +89,8 @@ def restart_all(group: Group, writers: Writers, change: Callable[[Member], None]
         writers.await_progress()
 
 
-def test_a_group_changes_its_release_forth_and_back(request: pytest.FixtureRequest) -> None:
-    other = Path(request.config.getoption("--other-binary") or HELIOSDB)
+def test_a_group_changes_its_release_forth_and_back() -> None:
+    other = Path(os.environ.get("HELIOSDB_OTHER_BINARY", HELIOSDB))
     group = Group()
     for member in group.members:
         member.binary = other

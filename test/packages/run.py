@@ -12,12 +12,14 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable
 from pathlib import Path
+from typing import TYPE_CHECKING
 
+from harness.paths import BUILD, HELIOSDB, RELEASES, ROOT
 from pip._vendor.packaging.version import Version
 
-from harness.paths import BUILD, HELIOSDB, ROOT, shared_data
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 TOUR = ROOT / "test" / "packages" / "tour.sh"
 PACKAGES = BUILD / "package"
@@ -45,7 +47,7 @@ for machine, libc in (("aarch64", ("glibc", "2.36")), ("x86_64", ("glibc", "2.31
 
 def run(command: list[str], **options: object) -> str:
     done = subprocess.run(
-        command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options
+        command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, **options
     )
     if done.returncode != 0:
         raise RuntimeError(f"{' '.join(command)} ended with {done.returncode}:\n{done.stdout[-3000:]}")
@@ -54,7 +56,7 @@ def run(command: list[str], **options: object) -> str:
 
 def release_directory(target: Path) -> None:
     """The data that an earlier release has left."""
-    archive = next(iter(sorted((shared_data() / "releases").glob("*/*.tar.zst"))))
+    archive = RELEASES / "format-2" / "killed.tar.zst"
     target.mkdir(parents=True)
     unpacked = subprocess.run(["zstd", "-dc", str(archive)], capture_output=True, check=True)
     subprocess.run(["tar", "-x", "-C", str(target)], input=unpacked.stdout, check=True)

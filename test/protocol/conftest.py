@@ -189,7 +189,7 @@ def oracle_site(target: str) -> Iterator[OracleSite]:
 
 @pytest.fixture(scope="session")
 def vector_server(request: pytest.FixtureRequest, target: str) -> Iterator[Server]:
-    """Has the extension vector; with the target pg it is a PostgreSQL 16 that has pgvector."""
+    """Has the extension vector; with the target pg it is a PostgreSQL 18 that has pgvector."""
     own = make_server("pgvector") if target == "pg" else None
     try:
         if own is not None:

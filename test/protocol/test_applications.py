@@ -24,6 +24,7 @@ def run(command: list[str], directory: Path, info: ConnInfo, **more: str) -> str
     done = subprocess.run(
         command, cwd=directory, env=environment, capture_output=True, text=True, timeout=800,
         stdin=subprocess.DEVNULL,
+        check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
@@ -76,7 +77,7 @@ def test_drizzle(info: ConnInfo, drizzle_project: Path) -> None:
 
 def test_dbt(info: ConnInfo, schema: str, tmp_path: Path) -> None:
     if not PYTHON.exists():
-        pytest.fail(f"{PYTHON} is missing; run scripts/bootstrap test")
+        pytest.fail(f"{PYTHON} is missing; run scripts/bootstrap test-full")
     program = HERE / "frameworks" / "dbt_project.py"
     assert run([str(PYTHON), str(program), str(tmp_path), schema], tmp_path, info).endswith("done\n")
 

@@ -7,21 +7,22 @@ from pathlib import Path
 
 import pytest
 from harness.paths import BUILD, TEST
-from harness.target import ConnInfo
+from harness.target import ConnInfo, Server
 
 HERE = TEST / "protocol"
 
 
 def need(command: str) -> None:
     if shutil.which(command) is None:
-        pytest.fail(f"{command} is missing; run scripts/bootstrap test")
+        pytest.fail(f"{command} is missing; run scripts/bootstrap test-full")
 
 
-def run(command: list[str], directory: Path, info: ConnInfo, schema: str) -> str:
+def run(command: list[str], directory: Path, info: ConnInfo) -> str:
     # PGOPTIONS does not reach node-postgres, so programs get the schema as an argument.
     done = subprocess.run(
         command, cwd=directory, env=os.environ | info.environment, capture_output=True, text=True,
         timeout=110,
+        check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
@@ -30,7 +31,7 @@ def run(command: list[str], directory: Path, info: ConnInfo, schema: str) -> str
 @pytest.mark.checklist(19, 9, 13, 23)
 def test_node_postgres(info: ConnInfo, schema: str) -> None:
     need("node")
-    assert run(["node", "session.mjs", schema], HERE / "node", info, schema) == "done\n"
+    assert run(["node", "session.mjs", schema], HERE / "node", info) == "done\n"
 
 
 @pytest.mark.checklist(9, 13, 25)
@@ -39,7 +40,7 @@ def test_pgx(info: ConnInfo, schema: str) -> None:
     program = BUILD / "pgx_session"
     program.parent.mkdir(exist_ok=True)
     subprocess.run(["go", "build", "-o", str(program), "."], cwd=HERE / "go", check=True, timeout=110)
-    assert run([str(program), schema], HERE / "go", info, schema) == "done\n"
+    assert run([str(program), schema], HERE / "go", info) == "done\n"
 
 
 SECTIONS = (
@@ -50,7 +51,7 @@ SECTIONS = (
 
 
 @pytest.fixture(scope="module")
-def jdbc_report(server) -> dict[str, str]:
+def jdbc_report(server: Server) -> dict[str, str]:
     """What each section of the Java program printed."""
     need("javac")
     info = server.info
@@ -65,7 +66,7 @@ def jdbc_report(server) -> dict[str, str]:
     done = subprocess.run(
         ["java", "-cp", f"{classes}:{classpath}", "JdbcSession",
          f"jdbc:postgresql://{info.host}:{info.port}/{info.database}", info.user, info.password, "jdbc"],
-        capture_output=True, text=True, timeout=110,
+        capture_output=True, text=True, timeout=110, check=False,
     )
     report: dict[str, str] = {"": done.stderr}
     name = ""

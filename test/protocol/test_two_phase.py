@@ -108,6 +108,12 @@ def test_large_transactions_survive_a_crash(own: Server) -> None:
         assert connection.execute(wrong).fetchone() == (0,)
 
 
+def withdraw_from_the_other(connection: psycopg.Connection) -> None:
+    connection.execute("SELECT sum(v) FROM account")
+    connection.execute("UPDATE account SET v = v - 100 WHERE id = 2")
+    connection.execute("COMMIT")
+
+
 def test_a_serializable_one_is_committed_in_any_case(own: Server) -> None:
     """Whoever writes what it has read fails instead, before and after a restart."""
     prepare(
@@ -123,9 +129,7 @@ def test_a_serializable_one_is_committed_in_any_case(own: Server) -> None:
         with connect(own) as connection:
             connection.execute("BEGIN ISOLATION LEVEL SERIALIZABLE")
             with pytest.raises(psycopg.errors.SerializationFailure):
-                connection.execute("SELECT sum(v) FROM account")
-                connection.execute("UPDATE account SET v = v - 100 WHERE id = 2")
-                connection.execute("COMMIT")
+                withdraw_from_the_other(connection)
     with connect(own) as connection:
         connection.execute("COMMIT PREPARED 'skewed'")
     assert accounts(own) == [(1, "ann", 0), (2, "bob", 100)]
@@ -195,7 +199,7 @@ def test_psycopg_as_a_transaction_manager(own: Server) -> None:
 
 def test_pgjdbc_as_xa_resource(own: Server) -> None:
     if shutil.which("javac") is None:
-        pytest.fail("javac is missing; run scripts/bootstrap test")
+        pytest.fail("javac is missing; run scripts/bootstrap test-full")
     classes = BUILD / "xa_session"
     classpath = f"{BUILD / 'jdbc'}/*"
     sources = TEST / "protocol" / "java"
@@ -207,11 +211,11 @@ def test_pgjdbc_as_xa_resource(own: Server) -> None:
         info = own.info
         url = f"jdbc:postgresql://{info.host}:{info.port}/{info.database}"
         done = subprocess.run(
-            ["java", "-cp", f"{classes}:{classpath}", "XaSession"]
-            + [url, info.user, info.password, part],
+            ["java", "-cp", f"{classes}:{classpath}", "XaSession", url, info.user, info.password, part],
             capture_output=True,
             text=True,
             timeout=110,
+            check=False,
         )
         assert done.stdout == "done\n", done.stdout + done.stderr
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import psycopg
 import pytest
 from harness.helios import HeliosServer
-from harness.postgres import free_port
+from harness.ports import free_port
 
 
 @pytest.fixture(autouse=True)

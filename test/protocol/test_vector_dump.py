@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from harness.paths import pgvector_bin, pgvector_runs
+from harness.peers import POSTGRESQL_16, POSTGRESQL_18
 from harness.postgres import PostgresServer
 from harness.target import ConnInfo, Server, make_server
 from vector_space import Space
@@ -34,23 +34,23 @@ CONTENT = (
     "SELECT * FROM item ORDER BY id",
     "SELECT * FROM near ORDER BY distance, id LIMIT 5",
     "SELECT * FROM mean ORDER BY kind",
-    "SELECT relname, amname, ARRAY(SELECT unnest(reloptions) ORDER BY 1) FROM pg_class c JOIN pg_am a ON a.oid = relam "
-    "WHERE relnamespace = current_schema::regnamespace AND relkind = 'i' ORDER BY 1",
-    "SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute "
-    "WHERE attrelid = 'item'::regclass AND attnum > 0 ORDER BY attnum",
+    """SELECT relname, amname, ARRAY(SELECT unnest(reloptions) ORDER BY 1) FROM pg_class c JOIN pg_am a ON a.oid = relam
+       WHERE relnamespace = current_schema::regnamespace AND relkind = 'i' ORDER BY 1""",
+    """SELECT attname, format_type(atttypid, atttypmod) FROM pg_attribute
+       WHERE attrelid = 'item'::regclass AND attnum > 0 ORDER BY attnum""",
     "SELECT id FROM item WHERE kind = 'k1' ORDER BY embedding <-> '[20.1,6,0]' LIMIT 3",
     "SELECT last_value, is_called FROM item_id_seq",
 )
 
 
-@pytest.fixture(scope="module", params=[16, 18])
+@pytest.fixture(scope="module", params=[POSTGRESQL_16, POSTGRESQL_18], ids=lambda peer: peer.name)
 def pgvector(request: pytest.FixtureRequest, target: str) -> Iterator[PostgresServer]:
     """PostgreSQL with pgvector; its programs can read every server up to its own version."""
-    if target == "pg" and request.param == 18:
-        pytest.skip("the target is a PostgreSQL 16, which refuses dumps of 18")
-    if not pgvector_runs():
-        pytest.skip("the reference's pgvector needs AVX-512")
-    server = PostgresServer(programs=pgvector_bin(request.param))
+    if target == "pg" and request.param is POSTGRESQL_16:
+        pytest.skip("the target is a PostgreSQL 18, which pg_dump 16 refuses")
+    if reason := request.param.why_missing():
+        pytest.skip(reason)
+    server = PostgresServer(programs=request.param.programs())
     try:
         server.start()
         yield server
@@ -61,7 +61,7 @@ def pgvector(request: pytest.FixtureRequest, target: str) -> Iterator[PostgresSe
 def run(server: PostgresServer, info: ConnInfo, program: str, *arguments: str) -> None:
     done = subprocess.run(
         [str(server.programs / program), *arguments],
-        env=os.environ | info.environment, capture_output=True, text=True, timeout=100,
+        env=os.environ | info.environment, capture_output=True, text=True, timeout=100, check=False,
     )
     assert done.returncode == 0 and not done.stderr, done.stdout + done.stderr
 

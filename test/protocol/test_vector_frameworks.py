@@ -16,12 +16,12 @@ PYTHON = ROOT / ".venv-frameworks" / "bin" / "python"
 @pytest.mark.parametrize("program", ["langchain_store", "langchain_collections", "llama_store"])
 def test_framework(space: Space, program: str) -> None:
     if not PYTHON.exists():
-        pytest.fail(f"{PYTHON} is missing; run scripts/bootstrap test")
+        pytest.fail(f"{PYTHON} is missing; run scripts/bootstrap test-full")
     path = os.pathsep.join([str(TEST), str(FOLDER.parent)])
     done = subprocess.run(
         [str(PYTHON), f"{program}.py", space.info.url, space.schema],
         # Neither may look for a service on the network.
         cwd=FOLDER, env=os.environ | {"PYTHONPATH": path, "LANGSMITH_TRACING": "false"},
-        capture_output=True, text=True, timeout=280,
+        capture_output=True, text=True, timeout=280, check=False,
     )
     assert done.returncode == 0 and done.stdout == "done\n", done.stdout + done.stderr

@@ -14,13 +14,13 @@ HERE = TEST / "protocol"
 
 def need(command: str) -> None:
     if shutil.which(command) is None:
-        pytest.fail(f"{command} is missing; run scripts/bootstrap test")
+        pytest.fail(f"{command} is missing; run scripts/bootstrap test-full")
 
 
 def run(command: list[str], directory: Path, space: Space) -> str:
     done = subprocess.run(
         [*command, space.schema], cwd=directory, env=os.environ | space.info.environment,
-        capture_output=True, text=True, timeout=110,
+        capture_output=True, text=True, timeout=110, check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout

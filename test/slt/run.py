@@ -1,7 +1,7 @@
 """Runs sqllogictest files against HeliosDB or PostgreSQL 15.
 
     run.py PATH...               files or folders
-    run.py --corpus              the public corpus in shared/data
+    run.py --corpus              the public corpus, which lies outside the repository
     run.py --corpus --match evidence
 
 Files run in parallel, each in a database of its own, so that none sees another's tables in the catalog.
@@ -19,7 +19,7 @@ import time
 from pathlib import Path
 
 from execute import FileReport, run_file, run_file_against
-from harness.paths import shared_data
+from harness.corpora import find_sqllogictest, why_sqllogictest_is_missing
 from harness.target import ConnInfo, add_target_option, running
 
 # `evidence` describes SQLite's own behaviour, `index/view` drops views that others need, and
@@ -63,7 +63,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     add_target_option(parser)
     parser.add_argument("paths", nargs="*", type=Path)
-    parser.add_argument("--corpus", action="store_true", help="run the corpus in shared/data")
+    parser.add_argument("--corpus", action="store_true", help="run the public corpus")
     parser.add_argument("--match", default="", help="only files whose path contains this")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1)
     return parser.parse_args()
@@ -72,7 +72,7 @@ def parse_arguments() -> argparse.Namespace:
 def find_files(arguments: argparse.Namespace) -> list[Path]:
     roots = list(arguments.paths)
     if arguments.corpus:
-        roots.append(shared_data() / "sqllogictest")
+        roots.append(find_sqllogictest() or sys.exit(why_sqllogictest_is_missing()))
     files = []
     for root in roots:
         files += [root] if root.is_file() else sorted(root.rglob("*.test"))

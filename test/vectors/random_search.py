@@ -10,15 +10,9 @@ table must hold what the writers committed.
 """
 
 import argparse
-import os
 import random
 import sys
 import threading
-
-from vectors.reference import pgvector_bin
-
-if "POSTGRES_BIN" not in os.environ and (found := pgvector_bin()):
-    os.environ["POSTGRES_BIN"] = str(found)
 
 from harness.target import ConnInfo, add_target_option, running
 from harness.wire import Connection, ConnectionLost, ServerError
@@ -42,7 +36,7 @@ def main() -> int:
     passed = failed = 0
     runs = RUNS if arguments.only is None else RUNS[arguments.only : arguments.only + 1]
     for dimensions, method in runs:
-        with running(arguments.target) as server:
+        with running("pgvector" if arguments.target == "pg" else "helios") as server:
             search_count, problems = run(server.info, dimensions, method, arguments)
         print(
             f"{method}, {dimensions} dimensions: {search_count} searches, {len(problems)} problems",

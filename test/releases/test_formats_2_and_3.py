@@ -1,4 +1,4 @@
-"""Data directories that earlier releases wrote open, and hold what they held. HeliosDB only."""
+"""Data directories of formats 2 and 3 open, and hold what they held."""
 
 import os
 import re
@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from harness.helios import HeliosServer
-from harness.paths import POSTGRES_BIN, shared_data
+from harness.paths import POSTGRES_BIN, RELEASES
 from harness.target import ConnInfo
 
 # After a kill a sequence may go on by as many steps as were set aside for it.
@@ -22,13 +22,8 @@ INCREMENT = re.compile(r"CREATE SEQUENCE (\S+)\n(?: .*\n)*? +INCREMENT BY (-?\d+
 LOADED = re.compile(r'^-- Database "load" dump$.*?^-- Database "', re.MULTILINE | re.DOTALL)
 
 
-def single_database_samples() -> list[Path]:
-    return sorted((shared_data() / "releases" / "format-2").glob("*.tar.zst"))
-
-
-def cluster_samples() -> list[Path]:
-    """Directories with several databases and prepared transactions."""
-    return sorted((shared_data() / "releases" / "format-3" / "samples").glob("*.tar.zst"))
+def samples_of(folder: str) -> list[Path]:
+    return [RELEASES / folder / f"{state}.tar.zst" for state in ("killed", "stopped")]
 
 
 def name_of(archive: Path) -> str:
@@ -71,10 +66,8 @@ def assert_gone_on(found: dict[str, int], released: dict[str, int], steps: dict[
         assert 0 <= skipped <= SEQUENCE_STEPS_MAX
 
 
-@pytest.mark.parametrize("archive", single_database_samples(), ids=name_of)
-def test_a_directory_of_format_2(target: str, tmp_path: Path, archive: Path) -> None:
-    if target == "pg":
-        pytest.skip("about HeliosDB's own files")
+@pytest.mark.parametrize("archive", samples_of("format-2"), ids=name_of)
+def test_a_directory_of_format_2(tmp_path: Path, archive: Path) -> None:
     expected, sequences = shown(unpack(archive, tmp_path))
     server = HeliosServer(data_dir=tmp_path, options=["--memory-limit", "256MB"])
     try:
@@ -114,10 +107,8 @@ def assert_whole_load(info: ConnInfo) -> None:
         assert answer[0].text_rows() == [("t",)]
 
 
-@pytest.mark.parametrize("archive", cluster_samples(), ids=name_of)
-def test_a_directory_of_format_3(target: str, tmp_path: Path, archive: Path) -> None:
-    if target == "pg":
-        pytest.skip("about HeliosDB's own files")
+@pytest.mark.parametrize("archive", samples_of("format-3"), ids=name_of)
+def test_a_directory_of_format_3(tmp_path: Path, archive: Path) -> None:
     is_killed = name_of(archive) == "killed"
 
     def comparable(dump: str) -> tuple[list[str], dict[str, int]]:
