@@ -2,7 +2,7 @@
 
 PYTHON := .venv/bin/python
 
-.PHONY: help build demo group-demo cluster-demo test unit start package check coverage bench-pg bench-group \
+.PHONY: help build demo group-demo cluster-demo test test-full unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
         bench-operations bench-growth bench-processes bench-fabric bench-import clean
@@ -22,6 +22,7 @@ build: ## Build build/release/bin/heliosdb
 	@cmake --build --preset release --target heliosdb
 
 demo: ## Install, build, load the flights of 2013 and take a tour
+	@scripts/estimate
 	@scripts/bootstrap demo
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) scripts/demo
@@ -37,16 +38,18 @@ cluster-demo: ## Kill a server, add a machine and take one out, while money move
 	@$(PYTHON) scripts/cluster-demo
 	@$(PYTHON) bench/cluster/growth.py --megabytes 100
 
-test: ## Install, build and run every test that CI runs
-	@scripts/bootstrap test-packages
+test: ## Install, build and run the first tier of tests, as CI does
+test-full: ## The same with all tests, sanitizers, fuzzers and upgrades from the last release
+test test-full:
+	@scripts/bootstrap $@ --packages
 	@scripts/configure release
 	@# Drivers are downloaded while the compiler works.
-	@printf '%s\n' 'scripts/bootstrap test' 'cmake --build --preset release' | xargs -P 2 -I {} sh -c {}
-	@$(PYTHON) scripts/test
+	@printf '%s\n' 'scripts/bootstrap $@' 'cmake --build --preset release' | xargs -P 2 -I {} sh -c {}
+	@$(PYTHON) scripts/test $(if $(filter test-full,$@),--full) $(ARGS)
 
-unit: ## Build and test one module: M=exec [FILTER='Sort*'] [PRESET=asan]
+unit: ## Build and test one module: M=exec [FILTER='Sort*'] [PRESET=dev]
 ifeq ($(words $(MODULE)),1)
-	@scripts/bootstrap build
+	@scripts/bootstrap $(if $(filter release debug coverage,$(PRESET)),build,clang)
 	@scripts/configure $(PRESET) >/dev/null
 	@cmake --build --preset $(PRESET) --target $(UNIT_TEST)
 	@build/$(PRESET)/bin/$(UNIT_TEST) --gtest_brief=1 --gtest_filter='$(or $(FILTER),*)'
@@ -64,30 +67,30 @@ package: ## Pack the server for Debian and for Python into build/package
 	@scripts/package
 
 check: ## Check the format and the layers, and lint what a change touches
-	@scripts/bootstrap demo
-	@tools/check
+	@scripts/bootstrap check
+	@tools/check $(ARGS)
 
 coverage: ## Print the line coverage of the unit tests, the SQL suites and the drivers' tests
-	@scripts/bootstrap test
+	@scripts/bootstrap test-full
 	@tools/coverage
 
 bench-pg: ## Print HeliosDB's speed as ratios to PostgreSQL 15
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/pg/run.py $(ARGS)
 
 bench-mysql: ## Print the rates of sysbench as ratios to MariaDB 10.11
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/mysql/run.py $(ARGS)
 
 bench-import: ## Print how fast heliosdb import copies, and how long its switch pauses writes
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/moving/run.py $(ARGS)
 
 bench-search: ## Print the speed of searches in documents beside PostgreSQL 15
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/search/run.py $(ARGS)
 
@@ -97,7 +100,7 @@ bench-warehouses: ## Print how fast Snowflake's and Databricks' drivers fill pan
 	@.venv-services/bin/python bench/warehouses/run.py $(ARGS)
 
 bench-operations: ## Print what statistics, archive, audit log, encryption and traces cost
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/operations/run.py $(ARGS)
 
@@ -128,17 +131,17 @@ bench-compression: ## Print the bytes of column segments beside DuckDB and Parqu
 	@.venv-tpch/bin/python bench/compression/run.py $(ARGS)
 
 bench-tpcc: ## Print the rate of TPC-C's transactions beside PostgreSQL 15
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/tpcc/run.py $(ARGS)
 
 bench-htap: ## Print what analytical queries cost the transactions beside them
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/tpcc/htap.py $(ARGS)
 
 bench-group: ## Print what a mirror costs, beside PostgreSQL 15 with a synchronous standby
-	@scripts/bootstrap test
+	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/group/run.py $(ARGS)
 
@@ -158,7 +161,7 @@ bench-processes: ## Print what each process takes in clusters of up to 30 machin
 	@$(PYTHON) bench/cluster/processes.py $(ARGS)
 
 bench-fabric: ## Print latency and throughput of each carrier between servers, beside TCP and fi_pingpong
-	@scripts/bootstrap build
+	@scripts/bootstrap bench-fabric
 	@scripts/configure release
 	@cmake --build --preset release --target carrier_bench
 	@python3 bench/fabric/run.py $(ARGS)
