@@ -218,7 +218,7 @@ constexpr Rule kRules[] = {
 
 Status Refuse(const Rule& rule, const Subject& subject) {
   const ast::Constraint* const constraint = subject.command.constraint.get();
-  const std::string_view referenced = constraint == nullptr ? "" : constraint->referenced.name;
+  const std::string referenced = constraint == nullptr ? "" : constraint->referenced.name;
   return Error(rule.code)
       .Message("{}", fmt::format(fmt::runtime(rule.message), subject.command.name,
                                  subject.table.name, referenced))

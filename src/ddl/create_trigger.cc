@@ -198,7 +198,7 @@ Status SetCondition(SessionCatalog& catalog, const ast::Expr& when, const catalo
 }
 
 Status SetFunction(SessionCatalog& catalog, const ast::NameList& names, Trigger* trigger) {
-  const std::string_view schema = names.size() < 2 ? "" : names[names.size() - 2];
+  const std::string schema = names.size() < 2 ? "" : names[names.size() - 2];
   if (const std::optional<Oid> built_in = FindBuiltInTrigger(schema, names.back())) {
     trigger->function = *built_in;
     return Status::Ok();

@@ -63,6 +63,14 @@ def test_new_lines_get_complaints(project: Project) -> None:
     assert "'Number'" not in result.stdout
 
 
+def test_a_view_of_a_temporary_gets_a_complaint(project: Project) -> None:
+    function = 'char First(const std::string* text) { std::string_view view = text ? *text : "-"; return view[0]; }'
+    project.commit("src/old.cc", "#include <string>", function)
+    result = project.lint()
+    assert result.returncode == 1
+    assert "clang-diagnostic-dangling-gsl" in result.stdout
+
+
 def test_a_header_is_linted_by_itself(project: Project) -> None:
     project.compile("src/old.cc", "build/lint/headers/new.h.cc")
     project.write("build/lint/headers/new.h.cc", '#include "new.h"')
