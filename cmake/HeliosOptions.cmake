@@ -27,6 +27,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   add_compile_options(-Wthread-safety "SHELL:-Xclang -fno-pch-timestamp")
+  # Clang reports what std::stable_sort itself calls. GCC still reports our own calls.
+  add_compile_options(-Wno-deprecated-declarations)
   # GCC defines these itself.
   if(HELIOS_SANITIZE MATCHES address)
     add_compile_definitions(__SANITIZE_ADDRESS__)

@@ -53,7 +53,7 @@ RoutineArgument::Mode ModeOf(ast::ParameterMode mode) {
 class Definition {
  public:
   Definition(SessionParts& session, Routine* routine)
-      : session_(session), catalog_(session.catalog()), routine_(*routine) {}
+      : catalog_(session.catalog()), routine_(*routine) {}
 
   Status Read(const ast::CreateFunctionStatement& statement) {
     if (statement.parameters.size() > kArgumentsMax) {
@@ -352,7 +352,6 @@ class Definition {
 
   const char* Word() const { return routine_.is_procedure() ? "procedure" : "function"; }
 
-  SessionParts& session_;
   SessionCatalog& catalog_;
   Routine& routine_;
 };

@@ -184,7 +184,7 @@ Status Sequences::Set(hidb::SpaceId id, const hidb::SequenceState& state) {
   if (state.only_forward) HELIOS_TRY(Load(id, {.start = state.last_value}).status());
   const std::shared_ptr<Sequence> sequence = Find(id);
   const sys::MutexLock lock(sequence->mutex);
-  const hidb::SequenceState& now = sequence->state;
+  const hidb::SequenceState now = sequence->state;
   if (state.only_forward && now.is_called && now.last_value >= state.last_value) {
     return Status::Ok();
   }
