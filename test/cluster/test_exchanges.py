@@ -48,6 +48,20 @@ def connect(cluster: Cluster, way: str) -> psycopg.Connection:
     return connection
 
 
+def await_exchanges(cluster: Cluster, client: psycopg.Connection) -> None:
+    """Returns once all servers reach g3 again. Each one that waited for it in vain pauses before its next try."""
+
+    def is_answered() -> bool:
+        try:
+            assert client.execute(JOIN).fetchone() == ANSWER
+        except psycopg.errors.ConnectionFailure:
+            return False
+        return True
+
+    cluster.await_reachable("g3")
+    wait_until(is_answered, WAIT_SECONDS_MAX, "the other groups to reach g3")
+
+
 def count_scans(cluster: Cluster, caller: str, called: str) -> float:
     """That one data group has asked of another, and that have ended."""
     name = f'heliosdb_remote_call_seconds_count{{group="{called}",call="scan"}} '
@@ -139,7 +153,7 @@ def test_canceling_ends_groups_that_wait_for_another(cluster: Cluster) -> None:
         # The group may have been given up first, or have been faster than the request to cancel.
         error = answer.exception(WAIT_SECONDS_MAX)
         assert answer.result() == ANSWER if error is None else getattr(error, "sqlstate", "") in ("57014", "08006")
-        cluster.await_reachable("g3")
+        await_exchanges(cluster, client)
         assert client.execute(JOIN).fetchone() == ANSWER
 
 
@@ -153,5 +167,5 @@ def test_a_group_that_dies_midway_fails_the_statement(cluster: Cluster, way: str
         with pytest.raises(psycopg.OperationalError, match="g3"):
             answer.result(WAIT_SECONDS_MAX)
         cluster.groups["g3"].start()
-        cluster.await_reachable("g3")
+        await_exchanges(cluster, client)
         assert client.execute(JOIN).fetchone() == ANSWER
