@@ -1,5 +1,8 @@
 # The sources that cold_sources.txt names form a library of their own in each module.
 set(helios_cold_list "${CMAKE_SOURCE_DIR}/cmake/cold_sources.txt")
+if(HELIOS_SANITIZE)
+  set(helios_cold_list "${CMAKE_SOURCE_DIR}/cmake/cold_sources_sanitized.txt")
+endif()
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${helios_cold_list}")
 file(STRINGS "${helios_cold_list}" helios_cold_patterns REGEX "^[^#]")
 

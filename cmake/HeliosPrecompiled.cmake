@@ -41,7 +41,8 @@ function(helios_compile_as target kind)
   set(modules ${ARGN})
   if("session" IN_LIST modules OR ("sql" IN_LIST modules AND "expr" IN_LIST modules))
     set(headers plans)
-  elseif("types" IN_LIST modules AND NOT kind STREQUAL "cold")  # Too few cold ones would share it.
+  # Without sanitizers, too few cold ones would share it.
+  elseif("types" IN_LIST modules AND (HELIOS_SANITIZE OR NOT kind STREQUAL "cold"))
     set(headers values)
   else()
     set(headers base)
