@@ -87,7 +87,7 @@ Status OutOfMemory() {
 }  // namespace helios
 
 // The allocator of the program. malloc is the C library's, or that of mimalloc where it is linked.
-#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+#ifndef __SANITIZE_THREAD__
 
 namespace {
 

@@ -13,7 +13,7 @@
 // - It calls nothing that must not be left half-way, such as storage, or a statement that is inside
 //   a function. Whoever does so first makes an UnboundedScope.
 //
-// Builds with sanitizers have an allocator of their own. There, only CountSteps looks.
+// ThreadSanitizer has an allocator of its own. There, only CountSteps looks.
 #pragma once
 
 #include <atomic>
@@ -74,6 +74,20 @@ class StepCounter {
  private:
   static constexpr size_t kStepsAtOnce = 64 << 10;
   size_t pending_ = 0;
+};
+
+// While one lives, so many bytes count for the work: for a library that does not allocate by `new`.
+class CountedBytes {
+ public:
+  explicit CountedBytes(size_t bytes) : bytes_(static_cast<int64_t>(bytes)) {
+    internal::work_meter.bytes_left -= bytes_;
+    if (internal::work_meter.bytes_left < 0) internal::LookAtLimits();
+  }
+  ~CountedBytes() { internal::work_meter.freed_bytes += bytes_; }
+  CountedBytes(const CountedBytes&) = delete;
+
+ private:
+  const int64_t bytes_;
 };
 
 // How often this thread has looked at limits: tests find by it which functions can be ended.

@@ -10,7 +10,7 @@ namespace {
 
 constexpr size_t kMegabyte = size_t{1} << 20;
 
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#ifdef __SANITIZE_THREAD__
 constexpr bool kCountsMemory = false;
 #else
 constexpr bool kCountsMemory = true;
