@@ -565,7 +565,10 @@ Status SessionImpl::StartStatement(Portal& portal, ResultSink& sink) {
   HELIOS_TRY(AuditUtility(state_, prepared));
   UtilityResult result;
   HELIOS_TRY(RunOnNewestCatalog(catalog_, portals_, *prepared.statement, [&]() -> Status {
-    HELIOS_TRY(result, RunUtility(*prepared.statement, portal, sink));
+    const bool outer = std::exchange(state_.runs_server_sql(), prepared.statement->is_of_server);
+    Result<UtilityResult> done = RunUtility(*prepared.statement, portal, sink);
+    state_.runs_server_sql() = outer;
+    HELIOS_TRY(result, std::move(done));
     return Status::Ok();
   }));
   portal.facts = result.facts;

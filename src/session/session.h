@@ -98,6 +98,9 @@ class Session {
   // From a tree that the protocol has made itself. `text`: for the log, and for error positions.
   virtual Result<PreparedPtr> Prepare(sql::ast::StatementPtr statement, std::string text,
                                       std::span<const Oid> parameter_types) = 0;
+  // One statement that the protocol has written: see sql::ParseServerSql.
+  Result<PreparedPtr> PrepareServerSql(std::string_view text,
+                                       std::span<const Oid> parameter_types = {});
   // `portal` becomes a new one, and what it was is closed. Null: it is made. An error leaves it as
   // it was, unless its transaction ends.
   virtual Status Bind(const PreparedPtr& prepared, std::vector<Value> parameters,

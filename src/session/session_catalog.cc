@@ -168,6 +168,8 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   }
   const Settings& settings = state_.settings();
   context.role = role();
+  context.is_in_routine = state_.frames().routine() != nullptr;
+  context.is_of_server = state_.runs_server_sql() && !context.is_in_routine;
   context.format = &settings.text_format();
   context.user_variable_type = [&variables = state_.user_variables()](std::string_view name) {
     return variables.TypeOf(name);

@@ -152,6 +152,8 @@ class SessionState {
   int64_t& last_generated_id() { return last_generated_id_; }
   // The statements and routines that are under way inside it.
   Frames& frames() { return frames_; }
+  // It is not planned, and has ast::Statement::is_of_server.
+  bool& runs_server_sql() { return runs_server_sql_; }
   // What event triggers may ask about the innermost statement that has some; null: none has.
   SchemaEvents* events() const { return events_; }
   // Returns what was there.
@@ -232,6 +234,7 @@ class SessionState {
   uint64_t facts_count_ = 0;
   int64_t last_generated_id_ = 0;
   Frames frames_;
+  bool runs_server_sql_ = false;
   SchemaEvents* events_ = nullptr;
   StatementRun* run_ = nullptr;
 

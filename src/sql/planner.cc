@@ -88,6 +88,8 @@ Result<std::unique_ptr<plan::Plan>> PlanEstimate(const ast::Statement& statement
 
 Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statement,
                                                   PlannerContext& context) {
+  const binder::Temporarily of_server(context.is_of_server,
+                                      context.is_of_server || statement.is_of_server);
   auto plan = std::make_unique<plan::Plan>();
   binder::BindContext binding(context, plan.get(), *context.rules);
   optimizer::PassContext passes{*plan, binding.columns().table(), context};

@@ -45,6 +45,8 @@ struct PlannerContext {
   // Row counts; may be empty: a default guess then.
   std::function<uint64_t(hidb::SpaceId)> row_count;
   PlannerSettings settings;
+  bool is_of_server = false;   // As ast::Statement::is_of_server.
+  bool is_in_routine = false;  // The statement is not the client's own.
   // What a client's statement means: those of its dialect. What is not the statement's own text,
   // and all that is going to be stored, is bound under PostgreSQL's. Never null; not owned.
   const binder::Rules* rules = &binder::PostgreSqlRules();

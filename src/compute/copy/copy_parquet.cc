@@ -111,7 +111,7 @@ Status CopyFromParquet(QueryRunner& runner, const ast::CopyStatement& statement,
   for (const std::string& name : names) list += (list.empty() ? "" : ", ") + QuoteIdentifier(name);
   // COPY sets identity columns whatever they say.
   HELIOS_TRY(std::vector<sql::RawStatement> statements,
-             sql::Parse(fmt::format(
+             sql::ParseServerSql(fmt::format(
                  "INSERT INTO {}.{} ({}) OVERRIDING SYSTEM VALUE "
                  "SELECT {} FROM pg_catalog.read_parquet({})",
                  QuoteIdentifier(runner.catalog().Current()->FindSchema(table->schema)->name),

@@ -34,7 +34,10 @@ class FrameScope : public Scope {
 // What a query of EXECUTE sees: its parameters.
 class ParameterScope : public Scope {
  public:
-  explicit ParameterScope(std::span<const Value> values) : values_(values) {}
+  ParameterScope(std::span<const Value> values, bool sees_overloads)
+      : values_(values), sees_overloads_(sees_overloads) {}
+
+  bool sees_overloads() const override { return sees_overloads_; }
 
   Result<std::optional<Reference>> Find(std::span<const std::string>) const override {
     return std::optional<Reference>();
@@ -44,6 +47,7 @@ class ParameterScope : public Scope {
 
  private:
   const std::span<const Value> values_;
+  const bool sees_overloads_;
 };
 
 }  // namespace helios::pl

@@ -60,7 +60,7 @@ Status Frame::Run(const Open& statement) {
     return OpenPrepared(statement.cursor, statement.scroll, statement.query);
   }
   HELIOS_TRY(MadeQuery made, Make(statement.text, statement.parameters));
-  auto query = host_.Prepare(made.text, ParameterScope(made.parameters));
+  auto query = host_.Prepare(made.text, ParameterScope(made.parameters, tree_.sees_overloads));
   if (!query.ok()) return InQuery(made.text, std::move(query).status());
   Status status = OpenQuery(statement.cursor, statement.scroll, **query, made.parameters);
   return status.ok() ? status : InQuery(made.text, std::move(status));

@@ -70,7 +70,8 @@ Result<bool> Frame::RunFirstParts(MadeQuery& made) {
 
 Result<Running> Frame::StartMade(MadeQuery& made) {
   for (int i = 1;; ++i) {
-    auto query = host_.Prepare(made.statement, ParameterScope(made.parameters));
+    auto query =
+        host_.Prepare(made.statement, ParameterScope(made.parameters, tree_.sees_overloads));
     if (!query.ok()) return InQuery(made.text, std::move(query).status());
     made.query = std::move(query).value();
     Running running(made.text, *made.query, nullptr);

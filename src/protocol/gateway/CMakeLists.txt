@@ -1,2 +1,2 @@
-helios_module(NAME protocol/gateway DEPS base sys types expr exec protocol/common protocol/http
+helios_module(NAME protocol/gateway DEPS base sys types expr exec session protocol/common protocol/http
               TEST_DEPS protocol/testing)

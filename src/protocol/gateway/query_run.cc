@@ -94,10 +94,8 @@ Status QueryRun::AllOrNone(const std::function<Status()>& work) {
 Result<ResultPtr> QueryRun::ExecutePostgreSql(std::string_view postgresql, CopySource copy_source) {
   compute::Session& session = *held_.session_;
   ResultWriter writer(session, query_, held_.services_.queries, std::move(copy_source));
-  HELIOS_TRY(sql::ast::StatementPtr statement, sql::PostgreSql().ReadOnlyStatement(postgresql, {}));
   const auto run = [&]() -> Status {
-    HELIOS_TRY(const auto prepared,
-               session.Prepare(std::move(statement), std::string(postgresql), {}));
+    HELIOS_TRY(const auto prepared, session.PrepareServerSql(postgresql));
     compute::PortalPtr portal;
     HELIOS_TRY(session.Bind(prepared, {}, &portal));
     if (const auto* fields = session.DescribePortal(*portal)) HELIOS_TRY(writer.OnFields(*fields));

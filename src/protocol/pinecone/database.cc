@@ -56,7 +56,7 @@ Result<uint64_t> Database::Run(const std::string& sql, Parameters parameters,
   if (found == statements_.end() || now_us - found->second.planned_us >= kKeptUsMax) {
     std::vector<Oid> types;
     for (const Value& value : parameters.values()) types.push_back(value.type().oid);
-    HELIOS_TRY(compute::PreparedPtr prepared, session_.Prepare(sql, types));
+    HELIOS_TRY(compute::PreparedPtr prepared, session_.PrepareServerSql(sql, types));
     if (statements_.size() >= kKeptStatementsMax) statements_.clear();
     found = statements_.insert_or_assign(sql, KnownStatement{std::move(prepared), now_us}).first;
   }
@@ -67,7 +67,7 @@ Result<uint64_t> Database::Run(const std::string& sql, Parameters parameters,
 }
 
 Status Database::RunOnce(const std::string& sql) {
-  HELIOS_TRY(const compute::PreparedPtr prepared, session_.Prepare(sql, {}));
+  HELIOS_TRY(const compute::PreparedPtr prepared, session_.PrepareServerSql(sql));
   return Execute(prepared, {}, nullptr).status();
 }
 

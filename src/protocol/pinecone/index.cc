@@ -340,7 +340,7 @@ std::vector<std::string> Index::Definition() const {
     std::string method = fmt::format("gin ({})", field.column);
     switch (field.kind) {
       case Field::Kind::kDense:
-        columns += fmt::format("{} vector({}), ", field.column, field.dimension_count);
+        columns += fmt::format("{} vector.vector({}), ", field.column, field.dimension_count);
         method = fmt::format("hnsw ({} {})", field.column,
                              kOperatorClasses[static_cast<size_t>(field.metric)]);
         break;

@@ -88,6 +88,7 @@ struct Statement {
 
   const StatementKind kind;
   int location = -1;
+  bool is_of_server = false;  // ParseServerSql has made it.
 
  protected:
   explicit Statement(StatementKind k) : kind(k) {}

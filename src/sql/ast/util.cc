@@ -14,6 +14,7 @@ template <typename T>
 void CopyFields(T& to, const T& from) {
   T::ForEachField([&](auto member) { CopyValue(to.*member, from.*member); });
   if constexpr (requires { to.location; }) to.location = from.location;
+  if constexpr (requires { to.is_of_server; }) to.is_of_server = from.is_of_server;
   if constexpr (requires { to.target_location; }) to.target_location = from.target_location;
 }
 

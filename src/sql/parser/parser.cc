@@ -140,6 +140,12 @@ Result<std::vector<RawStatement>> Parse(std::string_view text, const ParseOption
   return ParsePiece(text, 0, text.size(), map, options);
 }
 
+Result<std::vector<RawStatement>> ParseServerSql(std::string_view text) {
+  HELIOS_TRY(std::vector<RawStatement> statements, Parse(text));
+  for (const RawStatement& one : statements) one.statement->is_of_server = true;
+  return statements;
+}
+
 namespace {
 
 // Moves locations, which count from a prefix put before the text, and drops those inside the

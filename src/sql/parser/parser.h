@@ -33,6 +33,10 @@ struct RawStatement {
 // Thread safety: any thread. The views in the result point into `text`.
 Result<std::vector<RawStatement>> Parse(std::string_view text, const ParseOptions& options = {});
 
+// The same for text that the server has written. It runs with the rights of the session. A name of
+// a built-in function, operator, type or table means that one, whatever users have made.
+Result<std::vector<RawStatement>> ParseServerSql(std::string_view text);
+
 // Identifiers of the text that are cut to 63 bytes, as written, in order.
 std::vector<std::string> FindLongIdentifiers(std::string_view text);
 

@@ -54,6 +54,7 @@ Result<Oid> FindBaseType(const ast::TypeName& type, const PlannerContext& contex
     return status;
   }
   if (is_builtin) {
+    if (context.is_of_server) return builtin->oid;
     const Oid user = context.lookup->FindTypeBeforeBuiltIns(name);
     return user == kInvalidOid ? builtin->oid : user;
   }

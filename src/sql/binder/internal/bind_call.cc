@@ -70,7 +70,11 @@ std::vector<RoutinePtr> CallBinder::RoutinesMeant(BindContext& context,
   if (call.sql_syntax || context.formula_arguments() != nullptr) return {};
   // Text that is stored has the schema of each user's function. Without one it means the server's,
   // whatever users have made since.
-  if (!context.SeesOverloads() && call.name.size() < 2 && IsOfServer(call.name.back())) return {};
+  if (!context.SeesOverloads() && call.name.size() < 2 &&
+      (IsOfServer(call.name.back()) ||
+       ExtensionOfFunction(call.name, context.lookup()) != nullptr)) {
+    return {};
+  }
   return RoutinesWritten(context, call.name);
 }
 

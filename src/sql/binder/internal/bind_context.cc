@@ -31,7 +31,7 @@ uint32_t BindContext::AddSubplan(plan::NodePtr node) {
 
 Result<SqlType> BindContext::ResolveType(const ast::TypeName& type) {
   // Text that is stored has the schema of each user's type: without one it means the server's.
-  const bool is_of_server = types_.names_are_granted() && type.names.size() == 1 &&
+  const bool is_of_server = !SeesOverloads() && type.names.size() == 1 &&
                             FindTypeByName(type.names[0]) != nullptr &&
                             planner_.lookup->FindTypeBeforeBuiltIns(type.names[0]) != kInvalidOid;
   ast::TypeName of_server;

@@ -42,10 +42,11 @@ class BindContext {
   uint32_t AddSubplan(plan::NodePtr node);
 
   TypeRules& types() { return types_; }
-  // Whether users' functions and operators compete with the built-in ones of the same name.
+  // Whether users' objects compete with the built-in ones of the same name.
   bool SeesOverloads() {
     return !types_.names_are_granted() &&
-           (planner_.variables == nullptr || planner_.variables->sees_overloads);
+           (planner_.variables == nullptr ? !planner_.is_of_server
+                                          : planner_.variables->sees_overloads);
   }
   const Resolver& resolver() const { return resolver_; }
   BoundColumns& columns() { return columns_; }

@@ -464,8 +464,9 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
     return result.object != nullptr || result.system != nullptr;
   };
   if (!name.schema.empty()) {
-    // Stored text and PostgreSQL's rely on a qualified name to mean one table.
-    if (&context.rules() != &PostgreSqlRules() && !context.types().names_are_granted()) {
+    // Routines, stored text and PostgreSQL's rely on a qualified name to mean one table.
+    if (&context.rules() != &PostgreSqlRules() && !context.types().names_are_granted() &&
+        !context.planner().is_in_routine) {
       const auto* const hiding = FindTemporaryIn(snapshot, context.lookup().search_path(), name);
       if (hiding != nullptr && look_in(hiding->schema)) return result;
     }
@@ -490,6 +491,7 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
         .Position(PositionOf(name.location))
         .Schema(name.schema);
   }
+  if (!context.SeesOverloads() && look_in(catalog::kPgCatalogSchema)) return result;
   const std::vector<Oid>& path = context.lookup().search_path();
   bool catalog_listed = false;
   for (Oid oid : path) catalog_listed = catalog_listed || oid == catalog::kPgCatalogSchema;

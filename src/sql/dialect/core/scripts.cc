@@ -9,9 +9,15 @@ namespace helios::sql::dialect {
 
 void AppendScript(Parser& parser, const std::string& script,
                   std::vector<ast::StatementPtr>* statements) {
-  auto parsed = Parse(script);
+  auto parsed = ParseServerSql(script);
   if (!parsed.ok()) return parser.Fail(std::move(parsed).status());
-  for (RawStatement& raw : *parsed) statements->push_back(std::move(raw.statement));
+  for (RawStatement& raw : *parsed) {
+    // A definition may hold expressions of the client, which call the client's functions.
+    const ast::StatementKind kind = raw.statement->kind;
+    raw.statement->is_of_server =
+        kind == ast::StatementKind::kSelect || kind == ast::StatementKind::kInsert;
+    statements->push_back(std::move(raw.statement));
+  }
 }
 
 std::string Block(std::string_view variables, std::string_view body) {
