@@ -12,6 +12,7 @@
 
 #include "compute/known_statements.h"
 #include "expr/routine_call.h"
+#include "session/deferred_definitions.h"
 #include "session/queries/fields.h"
 #include "session/session.h"
 #include "session/session_parts.h"
@@ -91,6 +92,7 @@ class SessionImpl : public Session,
 
   // --- what the statement handlers work with, beside the parts
   RoutineRunner& routines() { return *routines_; }
+  DeferredDefinitions& deferred_definitions() { return deferred_definitions_; }
 
   // A statement with what clients are told of it. `types`: of its parameters, as declared.
   Result<std::shared_ptr<PreparedStatement>> MakePrepared(std::string text,
@@ -148,6 +150,7 @@ class SessionImpl : public Session,
   KnownStatements parsed_;  // Of texts that are prepared, with the types that clients declare.
   std::unique_ptr<RoutineRunner> routines_;
   std::unique_ptr<ForeignLinks> foreign_links_;
+  DeferredDefinitions deferred_definitions_{&state_.memory()};
   // Null unless this is a replication connection. Shared with nobody; its type is not known here.
   std::shared_ptr<ReplicationCommands> replication_;
   // The last statement of this message, if it is traced: the commit at the end belongs to it.

@@ -99,8 +99,7 @@ def test_a_trigger_writes_where_its_user_may_not(shop: Database) -> None:
 
 def test_a_caller_gets_no_statement_into_a_definers_procedure(shop: Database) -> None:
     shop.ask("CREATE PROCEDURE loads() SET foreign_key_checks = 1", f"GRANT EXECUTE ON {shop.name}.* TO reader")
-    wanted = b"DELETE FROM parent".hex()
-    ask_as(shop, "reader", f"DO pg_catalog.set_config('mysql.later_keys', '{wanted},', FALSE)", "CALL loads()")
+    ask_as(shop, "reader", "DO mysql.defer('', '', 'DELETE FROM parent')", "CALL loads()")
     assert shop.ask("SELECT * FROM parent") == [(1,)]
 
 

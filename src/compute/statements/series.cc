@@ -35,6 +35,7 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, co
     session.block().EnsureTransaction();
     HELIOS_TRY(session.catalog().Rebase());
   }
+  const uint64_t deferred_mark = session.deferred_definitions().Mark();
   for (size_t i = 0; i < statement.parts.size(); ++i) {
     const std::shared_ptr<const catalog::Snapshot> before = session.catalog().Current();
     const ast::StatementPtr& part = statement.parts[i];
@@ -55,6 +56,7 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, co
                                  status.info().message + ", skipping");
       break;
     }
+    if (!status.ok()) session.deferred_definitions().RollbackTo(deferred_mark);
     HELIOS_TRY(std::move(status));
     const StatementFacts facts = FactsOf(*part, portal, 0);
     if (i != statement.main) continue;

@@ -176,6 +176,28 @@ Status Warn(const Call& call) {
   return call.ReturnNull();
 }
 
+// --- definitions that wait. The first arguments name a table and its parent.
+
+DeferredDefinitions::Key DeferredKey(const Call& call) {
+  return {call.session.state().role(), call.Text(0), call.Text(1)};
+}
+
+Status Defer(const Call& call) {
+  HELIOS_TRY(call.session.deferred_definitions().Add(DeferredKey(call), call.Text(2)));
+  return call.ReturnNull();
+}
+
+Status CountDeferred(const Call& call) {
+  return call.Return(
+      static_cast<int64_t>(call.session.deferred_definitions().Count(DeferredKey(call))));
+}
+
+Status TakeDeferred(const Call& call) {
+  const std::optional<std::string> sql =
+      call.session.deferred_definitions().Take(DeferredKey(call));
+  return sql.has_value() ? call.Return(*sql) : call.ReturnNull();
+}
+
 // --- values
 
 // The value, the type and its modifier, the column's name, and sql::mysql::Fitting.
@@ -278,12 +300,16 @@ Status ShowExpression(const Call& call) {
   return call.Return(sql::mysql::ShowExpression(call.Text(0)));
 }
 
+Status ShowName(const Call& call) { return call.Return(sql::mysql::ShowName(call.Text(0))); }
+
 struct Function {
   std::string_view name;
   Status (*call)(const Call& call);
 };
 constexpr Function kFunctions[] = {
     {"column_fact", TellFact<ColumnFact>},
+    {"defer", Defer},
+    {"deferred_count", CountDeferred},
     {"fit", Fit},
     {"found_rows", FoundRows},
     {"get_lock", GetLock},
@@ -302,10 +328,12 @@ constexpr Function kFunctions[] = {
     {"set_system_variable", SetSystem},
     {"set_user_variable", SetUser},
     {"show_expression", ShowExpression},
+    {"show_name", ShowName},
     {"system_number", SystemNumber},
     {"system_real", SystemReal},
     {"system_text", SystemText},
     {"table_fact", TellFact<TableFact>},
+    {"take_deferred", TakeDeferred},
     {"unlock_tables", UnlockTables},
     {"use_database", UseDatabase},
     {"user_bytes", GetUser},

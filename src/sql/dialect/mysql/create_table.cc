@@ -139,6 +139,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
   }
   SpellKeys(create.get());
   AdaptPrimaryKey(create.get());
+  if (!is_temporary) definition.AddAfter(MakeLaterKeysScript(definition.table().name));
   AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);
 }

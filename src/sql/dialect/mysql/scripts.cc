@@ -205,21 +205,14 @@ namespace {
 
 constexpr std::string_view kChecksAreOff =
     "coalesce(current_setting('mysql.foreign_key_checks', true), '') = 'OFF'";
-// The statements that wait, each in hexadecimal digits and with a comma behind it: names and views
-// may hold any sign.
-constexpr std::string_view kLater = "coalesce(current_setting('mysql.later_keys', true), '')";
 
-std::string InDigits(std::string_view text) {
-  return fmt::format("encode(convert_to({}, 'UTF8'), 'hex')", text);
-}
-
-// With the current database: USE may have named another one by then.
-std::string KeepForLater(std::string_view statement) {
-  return fmt::format("PERFORM set_config('mysql.later_keys', {} || {} || ',' || {} || ',', false);",
-                     kLater,
-                     InDigits("format('SELECT set_config(%L, %L, true)', 'search_path',"
-                              " current_setting('search_path'))"),
-                     InDigits(statement));
+// With the current database: USE may have named another one by then. All three are expressions.
+std::string KeepForLater(std::string_view statement, std::string_view table = "''",
+                         std::string_view parent = "''") {
+  return fmt::format(
+      "PERFORM mysql.defer({}, {}, format('SELECT set_config(%L, %L, true); %s',"
+      " 'search_path', current_setting('search_path'), {}));",
+      table, parent, statement);
 }
 
 }  // namespace
@@ -232,10 +225,9 @@ std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& k
           : fmt::format(
                 "(SELECT left(relname, 54) FROM pg_catalog.pg_class WHERE oid = {0}) || '_ibfk_' ||"
                 " (SELECT coalesce(max(substring(conname FROM '_ibfk_([0-9]{{1,4}})$')::int), 0) +"
-                " cardinality(string_to_array({1}, {2}))"
+                " mysql.deferred_count({1}, '') + 1"
                 " FROM pg_catalog.pg_constraint WHERE conrelid = {0})",
-                own, fmt::format("' ' || {}", kLater),
-                InDigits(QuoteLiteral(fmt::format("ALTER TABLE {} ADD ", table))));
+                own, QuoteLiteral(table));
   ast::NameList parent = {key.referenced.name};
   if (!key.referenced.schema.empty()) parent.insert(parent.begin(), key.referenced.schema);
   // BIGINT UNSIGNED is a numeric, but a bigint where it counts: the key has to be like its parent.
@@ -256,22 +248,25 @@ std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& k
                   " change := change || ' NOT VALID'; BEGIN EXECUTE change;"
                   " EXCEPTION WHEN undefined_table OR invalid_foreign_key OR undefined_column"
                   " OR invalid_schema_name THEN {} END;",
-                  narrow, kChecksAreOff, KeepForLater("change")));
+                  narrow, kChecksAreOff,
+                  KeepForLater("change", QuoteLiteral(table), QuoteLiteral(key.referenced.name))));
 }
 
-std::string MakeLaterKeysScript() {
-  // Anyone can write the setting, so it never runs with the rights of a routine's definer.
+std::string MakeLaterKeysScript(std::string_view parent) {
+  // The parent may get its key by a later statement.
+  const std::string_view on_error = parent.empty()
+                                        ? "WHEN undefined_table THEN NULL; WHEN OTHERS THEN RAISE "
+                                          "WARNING '%: %', change, SQLERRM;"
+                                        : "WHEN OTHERS THEN PERFORM mysql.defer('', '', change);";
   return Block(
-      "change text; path text := current_setting('search_path');",
-      fmt::format("IF NOT {0} AND {1} <> '' AND current_user = session_user THEN"
-                  " FOREACH change IN ARRAY string_to_array({1}, ',') LOOP"
-                  " change := convert_from(decode(change, 'hex'), 'UTF8');"
-                  " BEGIN IF change <> '' THEN EXECUTE change; END IF;"
-                  " EXCEPTION WHEN duplicate_object OR duplicate_table OR undefined_table"
-                  " THEN NULL; WHEN OTHERS THEN RAISE WARNING '%: %', change, SQLERRM; END;"
-                  " END LOOP; PERFORM set_config('mysql.later_keys', '', false),"
-                  " set_config('search_path', path, true); END IF;",
-                  kChecksAreOff, kLater));
+      "change text; path text;",
+      fmt::format("IF {0} THEN FOR i IN 1..mysql.deferred_count('', {1}) LOOP"
+                  " change := mysql.take_deferred('', {1}); path := current_setting('search_path');"
+                  " BEGIN EXECUTE change;"
+                  " EXCEPTION WHEN duplicate_object OR duplicate_table THEN NULL; {2} END;"
+                  " PERFORM set_config('search_path', path, true); END LOOP; END IF;",
+                  parent.empty() ? fmt::format("NOT {}", kChecksAreOff) : "true",
+                  QuoteLiteral(parent), on_error));
 }
 
 std::string KeepDependentsScript(const std::vector<std::string>& tables) {
@@ -282,13 +277,15 @@ std::string KeepDependentsScript(const std::vector<std::string>& tables) {
   }
   const std::string keys = fmt::format(
       "FOR found IN SELECT 'ALTER TABLE ' || conrelid::regclass AS of_table,"
+      " (SELECT relname::text FROM pg_catalog.pg_class WHERE oid = confrelid) AS parent,"
       " quote_ident(conname) AS name, replace(pg_get_constraintdef(oid), ' NOT VALID', '') AS text"
       " FROM pg_catalog.pg_constraint WHERE contype = 'f' AND confrelid IN ({0})"
       " AND conrelid NOT IN (SELECT oid FROM pg_catalog.pg_class WHERE oid IN ({0})) LOOP {1}"
       " EXECUTE found.of_table || ' DROP CONSTRAINT ' || found.name; END LOOP;",
       dropped,
       KeepForLater("found.of_table || ' ADD CONSTRAINT ' || found.name || ' ' || found.text ||"
-                   " ' NOT VALID'"));
+                   " ' NOT VALID'",
+                   "''", "found.parent"));
   // Each is made again behind those that it reads, and for the one who owns it.
   const std::string views = fmt::format(
       "FOR found IN WITH RECURSIVE needing(oid, depth) AS ("

@@ -46,11 +46,11 @@ std::string RenameKeysScript(std::string_view table, std::string_view new_name);
 std::string SetNextNumberScript(std::string_view table, int64_t next);
 
 // --- foreign keys. Dumps make tables in any order, with foreign_key_checks off. A key whose parent
-// is not there waits then until the checks are on again.
+// is not there waits then until the parent is made, or the checks are on again.
 
 std::string AddForeignKeyScript(std::string_view table, const ast::Constraint& key);
-// Makes those that wait. One that does not hold is told by a warning.
-std::string MakeLaterKeysScript();
+// Makes those that wait for this parent. Without one it makes all, and warns of those that fail.
+std::string MakeLaterKeysScript(std::string_view parent = {});
 // Before tables or views are dropped: without the checks, the keys and views that need them wait.
 std::string KeepDependentsScript(const std::vector<std::string>& tables);
 

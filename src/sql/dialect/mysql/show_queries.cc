@@ -170,8 +170,8 @@ SELECT mysql.table_fact({table}, 'name') AS "View",
   'utf8mb4_0900_ai_ci' AS "collation_connection")sql";
 
 constexpr std::string_view kCreateDatabase = R"sql(
-SELECT nspname AS "Database", 'CREATE DATABASE `' || nspname ||
-  '` /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci */' AS "Create Database"
+SELECT nspname AS "Database", 'CREATE DATABASE ' || mysql.show_name(nspname) ||
+  ' /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci */' AS "Create Database"
 FROM pg_catalog.pg_namespace WHERE oid = {schema}::pg_catalog.regnamespace)sql";
 
 constexpr std::string_view kCreateRoutine = R"sql(
