@@ -254,6 +254,13 @@ void SetRowSecurity(ast::AlterAction action, catalog::Table* table) {
   }
 }
 
+Status CopyPolicies(SessionCatalog& catalog, const catalog::Table& from, catalog::Table* table) {
+  table->has_row_security = from.has_row_security;
+  table->forces_row_security = from.forces_row_security;
+  table->policies = from.policies;
+  return from.policies.empty() ? Status::Ok() : UpdateDependencies(catalog, table);
+}
+
 Status ErasePolicy(SessionCatalog& catalog, std::string_view name, catalog::Table* table) {
   std::erase_if(table->policies, [name](const Policy& policy) { return policy.name == name; });
   return UpdateDependencies(catalog, table);

@@ -19,6 +19,8 @@ Status CommentOnPolicy(SessionCatalog& catalog, const sql::ast::CommentStatement
 // ALTER TABLE ... ENABLE ROW LEVEL SECURITY and its like.
 void SetRowSecurity(sql::ast::AlterAction action, catalog::Table* table);
 
+// Gives a table the row security of the one whose name it has taken.
+Status CopyPolicies(SessionCatalog& catalog, const catalog::Table& from, catalog::Table* table);
 // Takes the policy out of its table, with what only it needs of other objects.
 Status ErasePolicy(SessionCatalog& catalog, std::string_view name, catalog::Table* table);
 // The same for one of a role's policies, where the role is the last that it is for. Others lose the

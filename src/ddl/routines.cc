@@ -417,6 +417,33 @@ Status CheckReplacement(SessionCatalog& catalog, const Routine& before, const Ro
   return Status::Ok();
 }
 
+// Where the routine cannot take the place of its namesake, drops that and keeps its owner and
+// grants.
+Result<Oid> ReplaceNamesake(QueryRunner& runner, std::shared_ptr<Routine> routine) {
+  SessionCatalog& catalog = runner.catalog();
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  const auto namesakes = snapshot->FindRoutines(routine->schema, routine->name);
+  const Routine* old = FindSame(*snapshot, routine->schema, *routine);
+  if (namesakes.empty() || (old != nullptr && CheckReplacement(catalog, *old, *routine).ok())) {
+    return SaveRoutine(catalog, std::move(routine), /*or_replace=*/true);
+  }
+  if (old == nullptr && namesakes.size() > 1) {
+    return Error(ErrorCode::kAmbiguousFunction)
+        .Message("function name \"{}\" is not unique", routine->name);
+  }
+  if (old == nullptr) old = namesakes.front();
+  HELIOS_TRY(RequireOwner(catalog, *old));
+  HELIOS_TRY(routine->oid, catalog.NewOid());
+  routine->owner = old->owner;
+  routine->acl = old->acl;
+  routine->comments = old->comments;
+  DdlEditor editor(catalog);
+  HELIOS_TRY(DropObjects(runner, editor, {old->oid}, /*cascade=*/false));
+  editor.Put(routine);
+  editor.Save();
+  return routine->oid;
+}
+
 }  // namespace
 
 Status RequireFreeRoutineName(const catalog::Snapshot& snapshot, Oid schema,
@@ -472,7 +499,9 @@ Status RunCreateFunction(SessionParts& session, const ast::CreateFunctionStateme
     }
   }
   routine->UpdateSignature();
-  HELIOS_TRY(const Oid oid, SaveRoutine(catalog, std::move(routine), statement.or_replace));
+  HELIOS_TRY(const Oid oid, statement.may_change_signature
+                                ? ReplaceNamesake(session.runner(), std::move(routine))
+                                : SaveRoutine(catalog, std::move(routine), statement.or_replace));
   // A body may call its own function, so that it is looked at when that is there.
   if (!catalog.state().settings().Bool("check_function_bodies")) return Status::Ok();
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();

@@ -15,6 +15,7 @@
 #include "ddl/operators.h"
 #include "ddl/policies.h"
 #include "ddl/publications.h"
+#include "ddl/replace.h"
 #include "ddl/statistics_objects.h"
 #include "ddl/subscriptions.h"
 #include "session/access/predefined_roles.h"
@@ -173,6 +174,13 @@ std::string NameOutsideBlocks(const ast::Statement& statement) {
   return std::string(StatementName(statement)) + (is_index ? " CONCURRENTLY" : "");
 }
 
+Status RunRename(QueryRunner& runner, const ast::RenameStatement& statement,
+                 UtilityResult* result) {
+  return statement.replace == ast::RenameStatement::Replace::kNo
+             ? compute::RunRename(runner.catalog(), statement, result)
+             : ReplaceRelation(runner, statement);
+}
+
 // Every commit is durable already; the right is asked all the same.
 Status RunCheckpoint(SessionCatalog& catalog) {
   if (HasPredefinedRole(*catalog.Current(), catalog.role(), kPgCheckpoint)) return Status::Ok();
@@ -260,7 +268,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, CreateDomain)
       HELIOS_RUN(runner_, AlterDomain)
       HELIOS_RUN(runner_, Drop, &result)
-      HELIOS_RUN(catalog_, Rename, &result)
+      HELIOS_RUN(runner_, Rename, &result)
       HELIOS_RUN(catalog_, AlterOwner, &result)
       HELIOS_RUN(catalog_, AlterObjectSchema, &result)
       HELIOS_RUN(catalog_, Comment)

@@ -107,10 +107,7 @@ std::string_view EventOfUtility(const sql::ast::Statement& statement) {
 class AuditMarks {
  public:
   AuditMarks(SessionState& state, const catalog::Snapshot& snapshot)
-      : state_(state), snapshot_(snapshot) {
-    const AuditLog* const log = AuditLogOf(state);
-    if (log != nullptr) auditor_ = snapshot.FindRole(log->options().role);
-  }
+      : state_(state), snapshot_(snapshot), auditor_(FindAuditRole(state, snapshot)) {}
   bool has_any() const { return auditor_ != nullptr; }
 
   bool IsMarked(const std::optional<catalog::Acl>& acl, Oid owner,
@@ -152,7 +149,7 @@ class AuditMarks {
 
   SessionState& state_;
   const catalog::Snapshot& snapshot_;
-  const catalog::Role* auditor_ = nullptr;
+  const catalog::Role* const auditor_;
 };
 
 bool HasLock(const sql::plan::Plan& plan, Oid table, hidb::TableLockMode mode) {
@@ -162,6 +159,11 @@ bool HasLock(const sql::plan::Plan& plan, Oid table, hidb::TableLockMode mode) {
 }
 
 }  // namespace
+
+const catalog::Role* FindAuditRole(SessionState& state, const catalog::Snapshot& snapshot) {
+  const AuditLog* const log = AuditLogOf(state);
+  return log == nullptr ? nullptr : snapshot.FindRole(log->options().role);
+}
 
 Status AuditLogin(SessionState& state) {
   if (AuditLogOf(state) == nullptr) return Status::Ok();

@@ -16,6 +16,9 @@ class AuditLog;
 class SessionState;
 struct PreparedStatement;
 
+// The role whose grants mark tables. Null: there is none.
+const catalog::Role* FindAuditRole(SessionState& state, const catalog::Snapshot& snapshot);
+
 // The session is about to begin.
 Status AuditLogin(SessionState& state);
 // `log` may be null.

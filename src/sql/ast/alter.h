@@ -136,9 +136,11 @@ struct RenameStatement : StatementOf<StatementKind::kRename> {
   std::string new_name;
   DropBehavior behavior = DropBehavior::kRestrict;
   bool if_exists = false;
+  // Of other dialects: a table or view that has the new name goes, and hands on what guards it.
+  enum class Replace : uint8_t { kNo, kWithoutGrants, kWithGrants } replace = Replace::kNo;
 
-  HELIOS_AST_FIELDS(RenameStatement, object_type, relation_type, relation, object, part, new_name,
-                    behavior, if_exists)
+  HELIOS_AST_FIELDS(RenameStatement, replace, object_type, relation_type, relation, object, part,
+                    new_name, behavior, if_exists)
 };
 
 // OWNER TO of what is not a relation; relations have AlterAction::kOwnerTo.

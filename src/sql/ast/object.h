@@ -33,8 +33,10 @@ struct CreateViewStatement : StatementOf<StatementKind::kCreateView> {
   bool or_replace = false;
   std::vector<Option> options;
   ViewCheck check = ViewCheck::kNone;
+  bool may_change_columns = false;  // OR REPLACE of other dialects.
 
-  HELIOS_AST_FIELDS(CreateViewStatement, relation, columns, query, or_replace, options, check)
+  HELIOS_AST_FIELDS(CreateViewStatement, relation, columns, query, or_replace, options, check,
+                    may_change_columns)
 };
 
 struct RefreshViewStatement : StatementOf<StatementKind::kRefreshView> {
@@ -126,9 +128,11 @@ struct CreateFunctionStatement : StatementOf<StatementKind::kCreateFunction> {
   std::vector<StatementPtr> body;  // BEGIN ATOMIC ... END, or one SELECT for RETURN expression.
   bool has_body = false;
   bool returns_expression = false;  // RETURN expression
+  // OR REPLACE of a dialect without overloads: the routine of this name may have other parameters.
+  bool may_change_signature = false;
 
   HELIOS_AST_FIELDS(CreateFunctionStatement, procedure, or_replace, name, parameters, returns,
-                    options, body, has_body, returns_expression)
+                    options, body, has_body, returns_expression, may_change_signature)
 };
 
 struct AlterFunctionStatement : StatementOf<StatementKind::kAlterFunction> {

@@ -24,16 +24,6 @@ constexpr char kExistingQuery[] =
     " FROM pg_proc p JOIN pg_namespace n ON n.oid = p.pronamespace"
     " WHERE p.proname = $2::name AND n.nspname = COALESCE(NULLIF($1, ''), current_schema())";
 
-// The statements that give the routine $2 the owner and the grants of the routine $1.
-constexpr char kRightsQuery[] =
-    "SELECT format('ALTER ROUTINE %s OWNER TO %I; REVOKE ALL ON ROUTINE %1$s FROM PUBLIC;', $2,"
-    " pg_get_userbyid(p.proowner)) || COALESCE((SELECT string_agg(format("
-    "'GRANT EXECUTE ON ROUTINE %s TO %s%s;', $2,"
-    " CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(a.grantee)) END,"
-    " CASE WHEN a.is_grantable THEN ' WITH GRANT OPTION' END), '')"
-    " FROM aclexplode(COALESCE(p.proacl, acldefault('f', p.proowner))) a), '')"
-    " FROM pg_proc p WHERE p.oid = $1::regprocedure";
-
 class Definer {
  public:
   Definer(Link& link, const plsql::Definition& definition, std::string_view text)
@@ -109,19 +99,7 @@ class Definer {
         fmt::format("CREATE OR REPLACE {} {}{}",
                     definition_.object == Object::kProcedure ? "PROCEDURE" : "FUNCTION",
                     QuotedRoutine(), definition_.routine);
-    // In its place where that goes, since views that call it then stay.
-    const Status status = link_.RunScript(script, text_);
-    if (existing_.empty()) return status;
-    if (!status.Is(ErrorCode::kInvalidFunctionDefinition)) {
-      HELIOS_TRY(status);
-      HELIOS_TRY(const std::vector<Row> now, FindExisting());
-      if (now.size() == existing_.size()) return Status::Ok();
-    }
-    HELIOS_TRY(const std::vector<Row> rights,
-               link_.Query(kRightsQuery, {existing_[0][0].bytes(), QuotedRoutine()}));
-    HELIOS_TRY(DropExisting());
-    if (!status.ok()) HELIOS_TRY(link_.RunScript(script, text_));
-    return rights.empty() ? Status::Ok() : link_.RunScript(rights[0][0].bytes(), text_);
+    return link_.RunScript(script, text_);
   }
 
   Status CreateTrigger() {

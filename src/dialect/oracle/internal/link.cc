@@ -275,6 +275,9 @@ Result<std::vector<Row>> Link::Query(const std::string& query,
 Status Link::RunScript(const std::string& script, std::string_view text) {
   HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(script));
   for (sql::RawStatement& part : parts) {
+    if (auto* const routine = ast::TryAs<ast::CreateFunctionStatement>(part.statement.get())) {
+      routine->may_change_signature = routine->or_replace;
+    }
     HELIOS_TRY(transaction_.Run(std::move(part.statement), text));
   }
   return Status::Ok();

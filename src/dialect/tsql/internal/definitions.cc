@@ -42,19 +42,12 @@ Status CreateView(Link& link, const Definition& definition, std::string_view tex
   view->relation = {.schema = place.schema, .name = place.name};
   view->columns = definition.parts;
   view->query = ast::Clone(*definition.query);
-  view->or_replace = !place.kind.empty();
+  view->or_replace = view->may_change_columns = !place.kind.empty();
   view->options.push_back({.name = syntax::kViewOption,
                            .value_kind = ast::OptionValueKind::kString,
                            .text = definition.rest});
   RowSink nothing;
-  Status status = link.Run(ast::Clone(*view), text, nothing);
-  if (!view->or_replace || !status.Is(ErrorCode::kInvalidTableDefinition)) return status;
-  // The engine replaces only a view that keeps its columns.
-  HELIOS_TRY(std::vector<sql::RawStatement> drop, sql::Parse("DROP VIEW " + place.Quoted()));
-  auto series = std::make_unique<ast::SeriesStatement>();
-  series->parts.push_back(std::move(drop[0].statement));
-  series->parts.push_back(std::move(view));
-  return link.Run(std::move(series), text, nothing);
+  return link.Run(std::move(view), text, nothing);
 }
 
 // Of a schema or a database. Empty: there is none.
@@ -93,10 +86,7 @@ Result<std::string> ScriptOfNewObject(Link& link, const Definition& definition) 
   HELIOS_TRY(const std::string columns, ColumnsOfQuery(link, definition.sample));
   const std::string made = fmt::format("{} {}{}{}{}", definition.object, place.Quoted(),
                                        definition.rest, columns, definition.body);
-  if (place.kind.empty()) return "CREATE " + made;
-  if (place.kind == "PROCEDURE") return "CREATE OR REPLACE " + made;
-  // With other parameters it would be a second function.
-  return fmt::format("DROP FUNCTION {}; CREATE {}", place.Quoted(), made);
+  return (place.kind.empty() ? "CREATE " : "CREATE OR REPLACE ") + made;
 }
 
 Result<std::string> ScriptOfDrop(Link& link, const Definition& definition) {

@@ -41,6 +41,9 @@ Status Link::ExecuteAll(const std::string& statements, std::string_view text) {
   HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(statements));
   RowSink nothing;
   if (parts.empty()) return Status::Ok();
+  if (auto* const routine = ast::TryAs<ast::CreateFunctionStatement>(parts[0].statement.get())) {
+    routine->may_change_signature = routine->or_replace;
+  }
   if (parts.size() == 1) return Run(std::move(parts[0].statement), text, nothing);
   auto series = std::make_unique<ast::SeriesStatement>();
   for (sql::RawStatement& part : parts) series->parts.push_back(std::move(part.statement));

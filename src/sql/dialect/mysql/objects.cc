@@ -101,12 +101,11 @@ void ReadViewQuery(Parser& parser, ast::CreateViewStatement* view) {
 ast::StatementPtr ReadView(Parser& parser, const std::string& definer, bool or_replace,
                            int location) {
   auto view = Make<ast::CreateViewStatement>(location);
-  view->or_replace = or_replace;
+  view->or_replace = view->may_change_columns = or_replace;
   ReadViewSecurity(parser, view.get());
   parser.Expect(Word::kView);
   ReadViewQuery(parser, view.get());
   Definition definition(parser, view->relation);
-  if (or_replace) definition.AddBefore(MakeRoomForViewScript(definition.QuotedTable()));
   if (!definer.empty()) {
     definition.AddAfter(SetDefinerScript("VIEW", definition.QuotedTable(), definer));
   }

@@ -117,14 +117,6 @@ std::string DropTablesScript(const std::vector<std::string>& tables) {
                   ListOf(tables, QuoteLiteral)));
 }
 
-std::string MakeRoomForViewScript(std::string_view view) {
-  return Block("", fmt::format("IF EXISTS (SELECT FROM pg_catalog.pg_class"
-                               " WHERE oid = to_regclass({}) AND relkind = 'v' AND relacl IS NULL)"
-                               " THEN DROP VIEW {}; END IF;"
-                               " EXCEPTION WHEN dependent_objects_still_exist THEN NULL;",
-                               QuoteLiteral(view), view));
-}
-
 std::string DropPrimaryKeyScript(std::string_view table) {
   return Block("key text;",
                fmt::format("SELECT conname INTO key FROM pg_catalog.pg_constraint"

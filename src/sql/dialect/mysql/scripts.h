@@ -32,9 +32,6 @@ std::string AllowNullScript(std::string_view table, std::string_view column);
 std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members);
 // DROP TABLE IF EXISTS, for which a view is no table.
 std::string DropTablesScript(const std::vector<std::string>& tables);
-// Before CREATE OR REPLACE VIEW, which PostgreSQL refuses if columns change: drops the view if that
-// loses nothing.
-std::string MakeRoomForViewScript(std::string_view view);
 // A check, a foreign key or a unique key.
 std::string DropConstraintScript(std::string_view table, std::string_view constraint);
 std::string RenameKeyScript(std::string_view table, std::string_view key, std::string_view new_key);

@@ -28,24 +28,8 @@ struct NewRelation {
   std::optional<ast::RelationName> like;
   bool is_clone = false;
 
-  // Whether the old one has to be there while the new one is made.
-  bool NeedsOld() const { return query != nullptr || like.has_value() || options.copies_grants; }
-  ast::RelationName MadeAs() const {
-    return words.or_replace && NeedsOld() ? InterimNameOf(name) : name;
-  }
+  ast::RelationName MadeAs() const { return words.or_replace ? InterimNameOf(name) : name; }
 };
-
-std::string CopyGrantsScript(const ast::RelationName& from, const ast::RelationName& to) {
-  return Block(
-      "one record;",
-      fmt::format("FOR one IN SELECT x.* FROM pg_catalog.pg_class AS c, aclexplode(c.relacl) AS x"
-                  " WHERE c.oid = to_regclass({}) AND x.grantee <> c.relowner LOOP"
-                  " EXECUTE format('GRANT %s ON %s TO %s %s', one.privilege_type, {},"
-                  " CASE one.grantee WHEN 0 THEN 'PUBLIC'"
-                  " ELSE quote_ident(pg_get_userbyid(one.grantee)) END,"
-                  " CASE WHEN one.is_grantable THEN 'WITH GRANT OPTION' END); END LOOP;",
-                  QuoteLiteral(QuoteRelation(from)), QuoteLiteral(QuoteRelation(to))));
-}
 
 // The numbers of a clone's identity columns go on behind those of its rows.
 std::string ContinueNumbersScript(const ast::RelationName& table) {
@@ -78,8 +62,14 @@ std::vector<ast::Option> Place(NewRelation* made) {
   return options;
 }
 
-std::string DropOld(const NewRelation& made) {
-  return fmt::format("DROP {} IF EXISTS {}", made.kind, QuoteObject(made.name));
+ast::StatementPtr MakeReplacement(const NewRelation& made) {
+  using Replace = ast::RenameStatement::Replace;
+  auto rename = Make<ast::RenameStatement>(made.name.location);
+  rename->object_type = made.kind == "VIEW" ? ast::ObjectType::kView : ast::ObjectType::kTable;
+  rename->relation = made.MadeAs();
+  rename->new_name = made.name.name;
+  rename->replace = made.options.copies_grants ? Replace::kWithGrants : Replace::kWithoutGrants;
+  return rename;
 }
 
 // All that follows the statement that makes the object.
@@ -88,11 +78,7 @@ ast::StatementPtr FinishRelation(const NewRelation& made, Series& series) {
   const std::string quoted = fmt::format("{} {}", made.kind, QuoteRelation(interim));
   AddNotes(made.parts.notes, interim, &series);
   AddComment(quoted, made.options.comment, &series);
-  if (interim.name != made.name.name) {
-    if (made.options.copies_grants) series.Add(CopyGrantsScript(made.name, interim));
-    series.Add(DropOld(made));
-    series.Add(fmt::format("ALTER {} RENAME TO {}", quoted, QuoteIdentifier(made.name.name)));
-  }
+  if (made.words.or_replace) series.Add(MakeReplacement(made));
   series.set_may_end_early(made.if_not_exists);
   return series.Take();
 }
@@ -234,7 +220,6 @@ ast::StatementPtr ReadCreateTable(Parser& parser, const System& system, const Cr
   Series series(parser);
   if (parser.has_failed()) return series.Take();
   std::vector<ast::Option> options = Place(&made);
-  if (words.or_replace && !made.NeedsOld()) series.Add(DropOld(made));
   if (is_from_query) {
     series.AddMain(MakeTableFromQuery(&made, std::move(options)));
   } else {
