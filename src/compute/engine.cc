@@ -59,6 +59,12 @@ class EngineImpl : public Engine, public OracleVerifiers {
     return role == nullptr ? std::nullopt : std::optional(role->name);
   }
 
+  std::optional<Oid> FindLoginRole(std::string_view user) override {
+    const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
+    const catalog::Role* role = snapshot->FindRole(user);
+    return role == nullptr || !role->can_login ? std::nullopt : std::optional(role->oid);
+  }
+
   std::string FindRoleSetting(std::string_view user, std::string_view name) override {
     const std::shared_ptr<const catalog::Snapshot> snapshot = Roles();
     const catalog::Role* role = snapshot->FindRole(user);

@@ -25,9 +25,11 @@ namespace helios::compute {
 namespace {
 
 // 28000 when there is no role of this name that may log in.
-Result<const catalog::Role*> FindUser(const catalog::Snapshot& snapshot, const std::string& name) {
+Result<const catalog::Role*> FindUser(const catalog::Snapshot& snapshot,
+                                      const SessionOptions& options) {
+  const std::string& name = options.user;
   const catalog::Role* user = snapshot.FindRole(name);
-  if (user == nullptr) {
+  if (user == nullptr || (options.role != kInvalidOid && user->oid != options.role)) {
     return Error(ErrorCode::kInvalidAuthorization).Message("role \"{}\" does not exist", name);
   }
   if (user->can_login) return user;
@@ -51,7 +53,7 @@ Status CheckHost(const catalog::Role& user, const std::string& host) {
 }
 
 // Whether the role may connect to the database now. Superusers always may, where anybody may.
-Status CheckAccess(EngineCore& core, const catalog::Snapshot& snapshot, const catalog::Role& user,
+Status CheckAccess(const catalog::Snapshot& snapshot, const catalog::Role& user,
                    const catalog::Database& database) {
   if (!database.allows_connections) {
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
@@ -64,9 +66,17 @@ Status CheckAccess(EngineCore& core, const catalog::Snapshot& snapshot, const ca
         .Message("permission denied for database \"{}\"", database.name)
         .Detail("User does not have CONNECT privilege.");
   }
+  return Status::Ok();
+}
+
+Status CheckConnectionLimits(EngineCore& core, const catalog::Role& user,
+                             const catalog::Database& database, int32_t replaced_process_id) {
+  if (user.superuser) return Status::Ok();
   const int32_t database_limit = ConnectionLimitOf(database);
   if (user.connection_limit < 0 && database_limit < 0) return Status::Ok();
-  HELIOS_TRY(const std::vector<Activity> sessions, ListActivities(core));
+  HELIOS_TRY(std::vector<Activity> sessions, ListActivities(core));
+  std::erase_if(sessions,
+                [&](const Activity& session) { return session.process_id == replaced_process_id; });
   const auto there = std::ranges::count_if(sessions, [&database](const Activity& session) {
     return session.database_oid == database.oid && !session.user.empty();
   });
@@ -78,6 +88,16 @@ Status CheckAccess(EngineCore& core, const catalog::Snapshot& snapshot, const ca
   if (user.connection_limit < 0 || count < user.connection_limit) return Status::Ok();
   return Error(ErrorCode::kTooManyConnections)
       .Message("too many connections for role \"{}\"", user.name);
+}
+
+// The later ones count more.
+std::vector<std::pair<std::string, SettingMap>> DefaultsOfLogin(const catalog::Snapshot& snapshot,
+                                                                const catalog::Role& user,
+                                                                const catalog::Database& database) {
+  return {{"all roles", SettingsFor(*catalog::CommonRecord(snapshot), kForAllRoles)},
+          {database.name, SettingsFor(database)},
+          {user.name, user.settings},
+          {user.name, SettingsFor(database, ForRole(user.oid))}};
 }
 
 // What a role or database says for its sessions. A value that is not valid (any more) must not keep
@@ -130,19 +150,18 @@ Result<std::shared_ptr<const catalog::Snapshot>> SessionImpl::EnterDatabase() {
 Status SessionImpl::Open() {
   EngineCore& core = state_.core();
   const SessionOptions& options = state_.options();
-  HELIOS_TRY(FindUser(*core.catalog.Shared(), options.user));
+  HELIOS_TRY(FindUser(*core.catalog.Shared(), options));
   HELIOS_TRY(const std::shared_ptr<const catalog::Snapshot> snapshot, EnterDatabase());
-  HELIOS_TRY(const catalog::Role* user, FindUser(*snapshot, options.user));
+  HELIOS_TRY(const catalog::Role* user, FindUser(*snapshot, options));
   const catalog::Database* database = snapshot->FindDatabase(state_.database_oid());
   HELIOS_TRY(CheckHost(*user, options.client_host));
-  HELIOS_TRY(CheckAccess(core, *snapshot, *user, *database));
+  HELIOS_TRY(CheckAccess(*snapshot, *user, *database));
+  HELIOS_TRY(CheckConnectionLimits(core, *user, *database, options.replaced_process_id));
   Settings& settings = state_.settings();
   settings.FollowServer(*core.options.settings);
-  TakeDefaults("all roles", SettingsFor(*catalog::CommonRecord(*snapshot), kForAllRoles),
-               &settings);
-  TakeDefaults(database->name, SettingsFor(*database), &settings);
-  TakeDefaults(user->name, user->settings, &settings);
-  TakeDefaults(user->name, SettingsFor(*database, ForRole(user->oid)), &settings);
+  login_role_ = user->oid;
+  login_defaults_ = DefaultsOfLogin(*snapshot, *user, *database);
+  for (const auto& [owner, values] : login_defaults_) TakeDefaults(owner, values, &settings);
   state_.SetSessionRole(user->oid, false);
   HELIOS_TRY(TakeStartSettings(catalog_, *user, options.settings));
   const size_t reserved_count = user->superuser ? core.options.reserved_session_count : 0;
@@ -160,6 +179,15 @@ Status SessionImpl::Open() {
   state_.ShowActivity(user->oid);
   LogConnection(state_);
   return Status::Ok();
+}
+
+bool SessionImpl::IsLoginCurrent(const std::string& client_host) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = state_.core().catalog.Shared();
+  const catalog::Role* const user = snapshot->FindRole(login_role_);
+  const catalog::Database* const database = snapshot->FindDatabase(state_.database_oid());
+  return user != nullptr && database != nullptr && user->can_login &&
+         CheckHost(*user, client_host).ok() && CheckAccess(*snapshot, *user, *database).ok() &&
+         DefaultsOfLogin(*snapshot, *user, *database) == login_defaults_;
 }
 
 Status SessionImpl::EnsureCurrent(const sql::ast::Statement* statement) {

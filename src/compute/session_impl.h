@@ -72,6 +72,9 @@ class SessionImpl : public Session,
   void Cancel() override { state_.cancellation().Cancel(); }
   int32_t process_id() const override { return state_.process_id(); }
 
+  Oid login_role() const override { return login_role_; }
+  bool IsLoginCurrent(const std::string& client_host) override;
+
   // --- expr::SessionServices
   Status Call(std::string_view function, std::span<const Vector* const> arguments, size_t row,
               Vector* out, size_t out_row) override;
@@ -146,6 +149,9 @@ class SessionImpl : public Session,
   // 3D000.
   Result<std::shared_ptr<const catalog::Snapshot>> EnterDatabase();
 
+  Oid login_role_ = kInvalidOid;
+  // The settings of role and database at the login, each with the name of whom they are for.
+  std::vector<std::pair<std::string, std::map<std::string, std::string>>> login_defaults_;
   KnownStatements known_;   // Of simple queries.
   KnownStatements parsed_;  // Of texts that are prepared, with the types that clients declare.
   std::unique_ptr<RoutineRunner> routines_;

@@ -36,6 +36,11 @@ std::optional<std::string> EngineSwitch::FindTokenOwner(std::string_view token) 
   return engine_ == nullptr ? std::nullopt : engine_->FindTokenOwner(token);
 }
 
+std::optional<Oid> EngineSwitch::FindLoginRole(std::string_view user) {
+  const std::shared_lock lock(mutex_);
+  return engine_ == nullptr ? std::nullopt : engine_->FindLoginRole(user);
+}
+
 std::string EngineSwitch::FindRoleSetting(std::string_view user, std::string_view name) {
   const std::shared_lock lock(mutex_);
   return engine_ == nullptr ? std::string() : engine_->FindRoleSetting(user, name);

@@ -29,6 +29,7 @@ class EngineSwitch final : public compute::Engine, public compute::OracleVerifie
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
   std::optional<sys::O5logonVerifier> FindOracleVerifier(std::string_view user) override;
   std::optional<std::string> FindTokenOwner(std::string_view token) override;
+  std::optional<Oid> FindLoginRole(std::string_view user) override;
   std::string FindRoleSetting(std::string_view user, std::string_view name) override;
   bool IsMemberOf(std::string_view user, std::string_view group) override;
   Result<std::unique_ptr<compute::Session>> OpenSession(

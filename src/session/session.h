@@ -14,14 +14,11 @@
 #include "session/policy.h"
 #include "session/result.h"
 #include "session/scram_verifier.h"
+#include "session/session_options.h"
 #include "sys/encryption.h"
 #include "sys/net.h"
 #include "types/text_format.h"
 #include "types/value.h"
-
-namespace helios::sql {
-class Dialect;
-}
 
 namespace helios::compute {
 
@@ -162,6 +159,10 @@ class Session {
   virtual void Cancel() = 0;
 
   virtual int32_t process_id() const = 0;
+  // The role that has logged in.
+  virtual Oid login_role() const { return kInvalidOid; }
+  // Whether a new login from this host would be let in, and begin with the same settings.
+  virtual bool IsLoginCurrent(const std::string& /*client_host*/) { return true; }
 
   // --- for the connection and the server's log
   // How the connection is to be watched now. (tcp_keepalives_*, tcp_user_timeout)
@@ -182,27 +183,6 @@ class SessionObserver {
   virtual void OnTerminate(Status reason) = 0;
 };
 
-struct SessionOptions {
-  std::string user;
-  std::string database;
-  // Reads what the client sends, and outlives the session. Null: PostgreSQL's.
-  const sql::Dialect* dialect = nullptr;
-  // Both ends of the connection, hosts in numbers; empty: no TCP connection.
-  std::string client_host, server_host;
-  uint16_t client_port = 0, server_port = 0;
-  sys::Encryption encryption;
-  // How the client has proved itself: "trust", "password", "token", "key pair", "certificate",
-  // "ldap" or "oidc". Empty: a session of the server's own.
-  std::string authentication;
-  // Start-up settings: application_name, client_encoding, DateStyle, TimeZone, options ("-c a=b").
-  std::vector<std::pair<std::string, std::string>> settings;
-  bool is_replication =
-      false;  // The client asks for changes, which takes the attribute REPLICATION.
-  SessionPolicy policy;
-  // From Engine::NewProcessId, for a client that has heard it already. 0: it gets one now.
-  int32_t process_id = 0;
-};
-
 // The compute role as protocols see it. Thread safety: all calls, from any thread.
 class Engine {
  public:
@@ -216,6 +196,8 @@ class Engine {
   virtual std::optional<std::string> FindTokenOwner(std::string_view /*token*/) {
     return std::nullopt;
   }
+  // Absent when the role does not exist or may not log in.
+  virtual std::optional<Oid> FindLoginRole(std::string_view /*user*/) { return std::nullopt; }
   // What ALTER ROLE ... SET has given a role that may log in; empty: nothing.
   virtual std::string FindRoleSetting(std::string_view /*user*/, std::string_view /*name*/) {
     return {};

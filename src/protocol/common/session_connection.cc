@@ -51,7 +51,10 @@ void SessionConnection::CloseSession() {
 
 Status SessionConnection::SwapSession(compute::Engine& engine,
                                       const compute::SessionOptions& options) {
-  HELIOS_TRY(auto opened, engine.OpenSession(options, *this));
+  compute::SessionOptions again = options;
+  again.role = session_->login_role();
+  again.replaced_process_id = session_->process_id();
+  HELIOS_TRY(auto opened, engine.OpenSession(again, *this));
   {
     const std::lock_guard lock(end_mutex_);
     cancelable_ = opened.get();

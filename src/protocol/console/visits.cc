@@ -77,8 +77,14 @@ Result<int64_t> Visit::OpenEditor(const http::Request& request, const std::strin
   compute::SessionOptions options = OptionsFor(request, database);
   gateway::Identity identity = facts_.identity;
   // The logs tell who has really been there.
-  if (role.has_value())
-    options.authentication = "console of " + std::exchange(identity.user, *role);
+  if (role.has_value()) {
+    options.authentication = "console of " + identity.user;
+    Result<gateway::Identity> other = gateway_.logins().ForUser(identity, *role);
+    if (!other.ok()) {
+      return Error(ErrorCode::kInsufficientPrivilege).Message("{}", other.status().info().message);
+    }
+    identity = *std::move(other);
+  }
   options.settings = {{"application_name", role ? options.authentication : "console SQL"}};
   const Result<gateway::SessionPtr> session =
       gateway_.OpenSession(std::move(identity), std::move(options));
@@ -91,10 +97,10 @@ Result<int64_t> Visit::OpenEditor(const http::Request& request, const std::strin
   return last_number_;
 }
 
-std::string Visit::RoleOfEditor(int64_t number) {
+Oid Visit::RoleOfEditor(int64_t number) {
   const std::lock_guard lock(mutex_);
   const auto kept = sessions_.find(number);
-  return (kept == sessions_.end() ? facts_.identity : kept->second.session->identity()).user;
+  return (kept == sessions_.end() ? facts_.identity : kept->second.session->identity()).role;
 }
 
 Result<gateway::SessionPtr> Visit::FindEditor(int64_t number) {

@@ -186,7 +186,7 @@ Result<gateway::SessionPtr> OpenSession(const Caller& caller, const SessionReque
 
 Result<gateway::SessionPtr> FindSession(const Caller& caller, std::string_view key) {
   HELIOS_TRY(gateway::SessionPtr session, caller.gateway.FindSession(key));
-  if (session->note<SessionNote>() == nullptr || session->identity().user != caller.identity.user) {
+  if (session->note<SessionNote>() == nullptr || session->identity().role != caller.identity.role) {
     return Error(ErrorCode::kConnectionFailure).Message("the session is another one's");
   }
   return session;
@@ -197,7 +197,7 @@ void CloseSession(gateway::HeldSession& session) {
 }
 
 gateway::QueryPtr FindOperation(const Caller& caller, std::string_view id) {
-  gateway::QueryPtr query = caller.gateway.queries().Find(id, caller.identity.user);
+  gateway::QueryPtr query = caller.gateway.queries().Find(id, caller.identity.role);
   return query != nullptr && query->note<Operation>() != nullptr ? query : nullptr;
 }
 

@@ -69,12 +69,12 @@ Status Gateway::MakeRoom() {
     SessionPtr idlest;
     int64_t used_us = INT64_MAX;
   };
-  std::map<std::string, Share> shares;
+  std::map<Oid, Share> shares;
   size_t count = 0;
   for (const SessionPtr& session : AllSessions()) {
     const HeldSession::Facts facts = session->facts();
     if (facts.is_ended) continue;
-    Share& share = shares[session->identity().user];
+    Share& share = shares[session->identity().role];
     ++share.count;
     ++count;
     if (facts.is_busy || facts.is_in_transaction || facts.used_us >= share.used_us) continue;
@@ -103,7 +103,7 @@ Result<SessionPtr> Gateway::Open(Identity identity, compute::SessionOptions opti
     // Before the engine is asked, so that EndSessions waits for the answer.
     const std::lock_guard lock(mutex_);
     if (is_lent) {
-      lent_.emplace(std::pair(options.user, options.database), session);
+      lent_.emplace(std::pair(session->identity().role, options.database), session);
     } else {
       sessions_.emplace(session->key(), session);
     }
@@ -151,10 +151,16 @@ Status Gateway::Borrow(const Identity& identity, const compute::SessionOptions& 
   SessionPtr session;
   {
     const std::lock_guard lock(mutex_);
-    const auto range = lent_.equal_range(std::pair(identity.user, options.database));
+    const auto range = lent_.equal_range(std::pair(identity.role, options.database));
     for (auto at = range.first; at != range.second && session == nullptr; ++at) {
       if (at->second->TryTake()) session = at->second;
     }
+  }
+  if (session != nullptr && !session->session_->IsLoginCurrent(options.client_host)) {
+    const SessionPtr stale = std::exchange(session, nullptr);
+    std::unique_lock lock(stale->mutex_);
+    stale->CloseLocked(Error(ErrorCode::kConnectionFailure).Message("the session has ended"));
+    stale->Release(lock);
   }
   if (session == nullptr) {
     HELIOS_TRY(session, Open(identity, std::move(admitted), {}, true));

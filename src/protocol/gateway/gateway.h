@@ -74,8 +74,8 @@ class Gateway {
 
   mutable std::mutex mutex_;  // Guards all below. Taken before a session's.
   std::condition_variable changed_;
-  std::map<std::string, SessionPtr, std::less<>> sessions_;              // By key.
-  std::multimap<std::pair<std::string, std::string>, SessionPtr> lent_;  // By user and database.
+  std::map<std::string, SessionPtr, std::less<>> sessions_;      // By key.
+  std::multimap<std::pair<Oid, std::string>, SessionPtr> lent_;  // By role and database.
   bool is_stopping_ = false;
   sys::Thread watcher_;
 };

@@ -12,7 +12,8 @@ namespace {
 constexpr int64_t kPatienceUs = 60 * sys::kMicrosPerSecond;
 
 Identity Proved(std::string user, std::string token = "") {
-  return {std::move(user), std::move(token), LoginMethods(LoginMethod::kStored)};
+  const Oid role = FakeEngine::RoleOf(user);
+  return {std::move(user), std::move(token), LoginMethods(LoginMethod::kStored), false, role};
 }
 
 class GatewayTest : public ::testing::Test {
@@ -38,7 +39,7 @@ class GatewayTest : public ::testing::Test {
     return query;
   }
   bool IsKept(const QueryPtr& query) {
-    return gateway_->queries().Find(query->id(), query->user()) != nullptr;
+    return gateway_->queries().Find(query->id(), query->role()) != nullptr;
   }
   // A session is busy a moment longer than its query, so time passes until the condition holds.
   void PassTimeUntil(const std::function<bool()>& condition) {
@@ -89,7 +90,7 @@ TEST_F(GatewayTest, TheUserWithMostResultsLosesTheOldest) {
 TEST_F(GatewayTest, AQueryIsFoundByItsUserOrItsSecretUntilItIsOld) {
   Start({.queries = {.unused_us_max = 5 * sys::kMicrosPerSecond}});
   const QueryPtr query = Run(Open(), "series 1");
-  EXPECT_EQ(gateway_->queries().Find(query->id(), "bob"), nullptr);
+  EXPECT_EQ(gateway_->queries().Find(query->id(), Proved("bob").role), nullptr);
   EXPECT_EQ(gateway_->queries().FindBySecret(query->id(), ""), nullptr);
   EXPECT_EQ(gateway_->queries().FindBySecret(query->id(), query->secret()), query);
   clock_.Advance(6 * sys::kMicrosPerSecond);

@@ -29,6 +29,7 @@ HeldSession::~HeldSession() = default;
 
 Status HeldSession::Open(const compute::SessionOptions& options) {
   compute::SessionOptions admitted = options;
+  if (session_ != nullptr) admitted.replaced_process_id = session_->process_id();
   HELIOS_TRY(services_.logins.Admit(identity_, &admitted));
   HELIOS_TRY(std::unique_ptr<compute::Session> opened,
              services_.engine.OpenSession(admitted, *this));
@@ -50,7 +51,7 @@ Result<QueryPtr> HeldSession::Start(Work work, QueryOptions options) {
     return Error(ErrorCode::kConfigurationLimitExceeded)
         .Message("too many queries wait in this session");
   }
-  auto query = std::make_shared<Query>(identity_.user, std::move(options.note));
+  auto query = std::make_shared<Query>(identity_.role, std::move(options.note));
   HELIOS_TRY(services_.queries.Add(query, options.text_bytes));
   if (!options.request_id.empty()) {
     if (requests_.size() == kRememberedRequestsMax) requests_.pop_front();

@@ -1,5 +1,6 @@
 #include "protocol/gateway/logins.h"
 
+#include "sys/log.h"
 #include "sys/metrics.h"
 
 namespace helios::protocol::gateway {
@@ -54,6 +55,8 @@ Result<Identity> Logins::ByPassword(const http::Request& request, std::string_vi
                                     std::string_view password, Try which) const {
   Attempt attempt(request, user, which);
   Identity& identity = attempt.identity;
+  // Before the password is looked at, so that it proves nothing for a later role of this name.
+  identity.role = engine_.FindLoginRole(user).value_or(kInvalidOid);
   const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
   if (methods.Has(LoginMethod::kStored) || methods.Has(LoginMethod::kTrust)) {
     if (engine_.FindTokenOwner(password) == user) identity.token = password;
@@ -108,7 +111,12 @@ Result<Identity> Logins::Conclude(Attempt attempt) const {
   if (methods.Has(LoginMethod::kTrust) && !(options_.trusts && proofs.empty())) {
     proofs.Add(LoginMethod::kTrust);
   }
-  if (proofs.Meets(methods)) return std::move(attempt.identity);
+  if (proofs.Meets(methods)) {
+    if (attempt.identity.role != kInvalidOid) return std::move(attempt.identity);
+    Result<Identity> identity = ForUser(attempt.identity, attempt.identity.user);
+    if (!identity.ok()) NoteRefusal(attempt, identity.status());
+    return identity;
+  }
   if (!proofs.empty() && attempt.problem.ok()) {
     attempt.problem = Error(ErrorCode::kInvalidPassword).Message("the rules want another proof");
   }
@@ -121,7 +129,7 @@ Result<Identity> Logins::Refuse(const Attempt& attempt) const {
     compute::SessionOptions superuser = attempt.client;
     superuser.user = "helios";
     if (gatekeeper_.MethodsFor(superuser).Has(LoginMethod::kTrust)) {
-      return Identity{.user = superuser.user};
+      return ForUser({}, superuser.user);
     }
   }
   const Status wrong =
@@ -129,15 +137,36 @@ Result<Identity> Logins::Refuse(const Attempt& attempt) const {
           .Message("authentication failed: the password or token is wrong, revoked or expired")
           .Hint("SELECT helios_create_token('name') makes a token.");
   const Status& reason = attempt.problem.ok() ? wrong : attempt.problem;
-  if (attempt.which == Try::kLast) {
-    failures_.Add();
-    gatekeeper_.NoteRefusal(attempt.client, reason);
-  }
+  NoteRefusal(attempt, reason);
   return reason.Is(ErrorCode::kInvalidPassword) ? wrong : reason;
+}
+
+void Logins::NoteRefusal(const Attempt& attempt, const Status& reason) const {
+  constexpr size_t kNameBytesMax = 128;
+  if (attempt.which != Try::kLast) return;
+  failures_.Add();
+  gatekeeper_.NoteRefusal(attempt.client, reason);
+  sys::Log(sys::LogLevel::kWarning, "authentication failed",
+           {{"user", attempt.client.user.substr(0, kNameBytesMax)},
+            {"client", attempt.client.client_host},
+            {"protocol", "http"}});
+}
+
+Result<Identity> Logins::ForUser(Identity identity, std::string user) const {
+  const std::optional<Oid> role = engine_.FindLoginRole(user);
+  if (!role.has_value()) {
+    if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
+    return Error(ErrorCode::kInvalidAuthorization)
+        .Message("role \"{}\" does not exist, or is not permitted to log in", user);
+  }
+  identity.role = *role;
+  identity.user = std::move(user);
+  return identity;
 }
 
 Status Logins::Admit(const Identity& identity, compute::SessionOptions* options) const {
   options->user = identity.user;
+  options->role = identity.role;
   const LoginMethod wanted = gatekeeper_.MethodFor(*options);
   std::string_view how = NameOf(wanted);
   if (wanted == LoginMethod::kStored && identity.has_key_pair) how = "key pair";
@@ -151,10 +180,14 @@ Status Logins::Admit(const Identity& identity, compute::SessionOptions* options)
 }
 
 Status Logins::Recheck(const Identity& identity) const {
-  if (identity.token.empty() || engine_.FindTokenOwner(identity.token).has_value()) {
-    return Status::Ok();
-  }
+  const bool token_holds =
+      identity.token.empty() || engine_.FindTokenOwner(identity.token).has_value();
+  if (token_holds && engine_.FindLoginRole(identity.user) == identity.role) return Status::Ok();
   if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
+  if (token_holds) {
+    return Error(ErrorCode::kInvalidPassword)
+        .Message("the role of this session is dropped, renamed or not permitted to log in");
+  }
   return Error(ErrorCode::kInvalidPassword)
       .Message("the access token of this session is revoked or has expired")
       .Hint("Connect again with a new token.");

@@ -21,6 +21,7 @@ struct Identity {
   std::string token;          // The access token that was the proof; empty: it was something else.
   LoginMethods proofs;        // The rules may want another one for each database.
   bool has_key_pair = false;  // That was the stored proof.
+  Oid role = kInvalidOid;     // Whom `user` named then. All that a user keeps here belongs to it.
 };
 
 // Checks what clients of HTTP show. A server that trusts takes what it does not know as the
@@ -56,8 +57,11 @@ class Logins {
   // Before each session is opened or lent: 28000 unless the identity has the proof that the rules
   // want for this database. Fills in the user, and how it has proved itself.
   Status Admit(const Identity& identity, compute::SessionOptions* options) const;
-  // Whether the proof still holds: a token may have been revoked, or have expired.
+  // Whether the proof still holds: a token may be revoked or expired, and the role dropped,
+  // renamed or kept from logging in.
   Status Recheck(const Identity& identity) const;
+  // The identity with its proofs, for another role. 28000 unless that may log in.
+  Result<Identity> ForUser(Identity identity, std::string user) const;
 
   // For proofs that a door checks itself: what ALTER ROLE ... SET has given this user. Empty: the
   // setting or the role is not there, or the role may not log in.
@@ -75,6 +79,7 @@ class Logins {
   // Adds the proofs that need no secret, and decides.
   Result<Identity> Conclude(Attempt attempt) const;
   Result<Identity> Refuse(const Attempt& attempt) const;
+  void NoteRefusal(const Attempt& attempt, const Status& reason) const;
 
   compute::Engine& engine_;
   const Options options_;

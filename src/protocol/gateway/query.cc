@@ -18,10 +18,10 @@ std::string RandomUuid() {
   return text;
 }
 
-Query::Query(std::string user, std::any note)
+Query::Query(Oid role, std::any note)
     : id_(RandomUuid()),
       secret_(sys::HexEncode(sys::SecureRandomBytes(16))),
-      user_(std::move(user)),
+      role_(role),
       note_(std::move(note)) {}
 
 Query::State Query::state() const {

@@ -30,13 +30,13 @@ class Query {
   enum class State : uint8_t { kQueued, kRunning, kSucceeded, kFailed };
 
   // `note`: whatever the door wants to find with the query.
-  Query(std::string user, std::any note);
+  Query(Oid role, std::any note);
 
   // A random UUID in its text form.
   const std::string& id() const { return id_; }
   // 32 random hexadecimal digits, for links that are fetched without a login.
   const std::string& secret() const { return secret_; }
-  const std::string& user() const { return user_; }
+  Oid role() const { return role_; }
   // Null: the query is another door's. The door guards what it changes in its note.
   template <typename Note>
   Note* note() const {
@@ -64,7 +64,8 @@ class Query {
   bool RunIn(compute::Session* session);
   void Finish(Status status);
 
-  const std::string id_, secret_, user_;
+  const std::string id_, secret_;
+  const Oid role_;
   const std::any note_;
   mutable std::mutex mutex_;
   mutable std::condition_variable ended_;

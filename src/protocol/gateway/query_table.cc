@@ -13,16 +13,16 @@ constexpr uint64_t kQueryBytes = 4096;
 }  // namespace
 
 QueryPtr QueryTable::Use(Entries::iterator entry) {
-  Entries& entries = accounts_.find(entry->query->user())->second.entries;
+  Entries& entries = accounts_.find(entry->query->role())->second.entries;
   entries.splice(entries.end(), entries, entry);
   entry->used_us = clock_.MonotonicMicros();
   return entry->query;
 }
 
-QueryPtr QueryTable::Find(std::string_view id, std::string_view user) {
+QueryPtr QueryTable::Find(std::string_view id, Oid role) {
   const std::lock_guard lock(mutex_);
   const auto found = entries_.find(id);
-  if (found == entries_.end() || found->second->query->user() != user) return nullptr;
+  if (found == entries_.end() || found->second->query->role() != role) return nullptr;
   return Use(found->second);
 }
 
@@ -37,7 +37,7 @@ QueryPtr QueryTable::FindBySecret(std::string_view id, std::string_view secret) 
 
 void QueryTable::Remove(Entries::iterator entry, std::vector<QueryPtr>* gone) {
   gone->push_back(entry->query);
-  const auto account = accounts_.find(entry->query->user());
+  const auto account = accounts_.find(entry->query->role());
   for (Room* room : {&used_, &account->second.room}) {
     room->memory_bytes -= entry->room.memory_bytes;
     room->disk_bytes -= entry->room.disk_bytes;
@@ -60,7 +60,7 @@ Status QueryTable::MakeRoom(uint64_t Room::*kind, uint64_t byte_count,
   while (used_.*kind + byte_count > options_.room.*kind) {
     std::optional<Entries::iterator> victim;
     uint64_t largest_share = 0;
-    for (auto& [user, account] : accounts_) {
+    for (auto& [role, account] : accounts_) {
       if (account.room.*kind <= largest_share) continue;
       const auto oldest = std::ranges::find_if(account.entries, [kind](const Entry& entry) {
         return entry.room.*kind > 0 && entry.query->state() >= Query::State::kSucceeded;
@@ -84,7 +84,7 @@ Status QueryTable::MakeRoom(uint64_t Room::*kind, uint64_t byte_count,
 Status QueryTable::Add(QueryPtr query, size_t text_bytes) {
   {
     const std::lock_guard lock(mutex_);
-    Entries& entries = accounts_[query->user()].entries;
+    Entries& entries = accounts_[query->role()].entries;
     entries.push_back({.query = query, .used_us = clock_.MonotonicMicros()});
     entries_.emplace(query->id(), std::prev(entries.end()));
   }
@@ -102,7 +102,7 @@ Status QueryTable::Charge(const Query& query, Room room) {
   if (found == entries_.end()) {
     return Error(ErrorCode::kQueryCanceled).Message("the query is closed");
   }
-  for (Room* sum : {&used_, &accounts_.find(query.user())->second.room, &found->second->room}) {
+  for (Room* sum : {&used_, &accounts_.find(query.role())->second.room, &found->second->room}) {
     sum->memory_bytes += room.memory_bytes;
     sum->disk_bytes += room.disk_bytes;
   }
@@ -116,7 +116,7 @@ void QueryTable::NoteEnd(const Query& query, bool has_results) {
   Use(found->second);
   if (has_results) return;
   const uint64_t freed_bytes = std::exchange(found->second->room.disk_bytes, 0);
-  accounts_.find(query.user())->second.room.disk_bytes -= freed_bytes;
+  accounts_.find(query.role())->second.room.disk_bytes -= freed_bytes;
   used_.disk_bytes -= freed_bytes;
 }
 
@@ -125,7 +125,7 @@ void QueryTable::ForgetUnused() {
   const std::lock_guard lock(mutex_);
   const int64_t oldest_us = clock_.MonotonicMicros() - options_.unused_us_max;
   std::vector<Entries::iterator> unused;
-  for (auto& [user, account] : accounts_) {
+  for (auto& [role, account] : accounts_) {
     for (auto at = account.entries.begin(); at != account.entries.end(); ++at) {
       if (at->used_us >= oldest_us) break;
       if (at->query->state() >= Query::State::kSucceeded) unused.push_back(at);

@@ -31,7 +31,7 @@ class QueryTable {
       : spill_(spill), clock_(clock), options_(options) {}
 
   // Null: there is none, or it is another user's.
-  QueryPtr Find(std::string_view id, std::string_view user);
+  QueryPtr Find(std::string_view id, Oid role);
   // Null: there is none with this secret.
   QueryPtr FindBySecret(std::string_view id, std::string_view secret);
   // Cancels it and deletes its results. Nothing happens if it is forgotten already.
@@ -67,8 +67,8 @@ class QueryTable {
   exec::SpillArea& spill_;
   const sys::Clock& clock_;
   const Options options_;
-  mutable std::mutex mutex_;  // Guards all below. Taken before a query's.
-  std::map<std::string, Account, std::less<>> accounts_;             // By user.
+  mutable std::mutex mutex_;         // Guards all below. Taken before a query's.
+  std::map<Oid, Account> accounts_;  // By role.
   std::unordered_map<std::string_view, Entries::iterator> entries_;  // By id.
   Room used_;
 };

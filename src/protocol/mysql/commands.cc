@@ -371,9 +371,10 @@ bool MySqlConnection::ChangeUser(std::string_view payload) {
 }
 
 bool MySqlConnection::ResetConnection() {
+  const Oid role = session()->login_role();
   Leave();
   login_.database = database_;
-  const Status status = BeginSession(login_);
+  const Status status = BeginSession(login_, role);
   if (!status.ok()) {
     Refuse(status);
     return false;

@@ -264,7 +264,7 @@ compute::SessionOptions MySqlConnection::MakeSessionOptions(const Login& login) 
   return options;
 }
 
-Status MySqlConnection::BeginSession(const Login& login) {
+Status MySqlConnection::BeginSession(const Login& login, Oid role) {
   is_autocommit_ = true;
   mode_bits_ = sql::mysql::DefaultModes().bits;
   takes_several_statements_ = (login.capabilities & kMultiStatements) != 0;
@@ -278,6 +278,7 @@ Status MySqlConnection::BeginSession(const Login& login) {
   charset_.encoding = encoding == nullptr || encoding->is_utf8() ? nullptr : encoding;
   compute::SessionOptions options = MakeSessionOptions(login);
   options.authentication = NameOf(method_);
+  options.role = role;
   HELIOS_TRY(OpenSession(server_.engine(), options));
   server_.metrics().connections.Add(1);
   server_.metrics().connections_total.Add();

@@ -85,12 +85,12 @@ Result<size_t> FoundQuery::AnswerIndex() const {
   return answers().size() - 1;
 }
 
-Result<FoundQuery> FindQuery(Services& services, std::string_view id, std::string_view user) {
+Result<FoundQuery> FindQuery(Services& services, std::string_view id, Oid role) {
   FoundQuery found{.id = AsciiLower(id)};
   const auto of_script = services.script_ids.Find(found.id);
   if (of_script.has_value()) found.statement = of_script->second;
   found.query =
-      services.gateway.queries().Find(of_script.has_value() ? of_script->first : found.id, user);
+      services.gateway.queries().Find(of_script.has_value() ? of_script->first : found.id, role);
   const bool is_ours = found.query != nullptr && found.query->note<Answers>() != nullptr;
   if (is_ours && (!found.statement.has_value() || *found.statement < found.answers().size())) {
     return found;

@@ -300,13 +300,13 @@ Result<Answer> RunCopyInto(const Scope& scope, Parser& parser) {
   HELIOS_TRY(const std::vector<FilePtr> files, ChooseFiles(scope, plan.copy, location));
   HELIOS_TRY(const std::string key, HistoryKeyOf(scope, plan.table));
   StageStore* stages = &scope.services.stages;
-  const std::string& user = scope.state.user();
+  const Oid role = scope.state.role();
   const uint64_t stage_id = location.stage.id;
   std::vector<TextRow> report;
   std::vector<FilePtr> loaded;
   HELIOS_TRY(scope.run.AllOrNone([&]() -> Status {
     for (const FilePtr& file : files) {
-      if (!plan.copy.forces && stages->IsLoaded(user, stage_id, *file, key)) continue;
+      if (!plan.copy.forces && stages->IsLoaded(role, stage_id, *file, key)) continue;
       HELIOS_TRY(const FileOutcome outcome, LoadFile(scope, plan, *file));
       report.push_back(ReportOf(location.ShownName(*file), outcome, plan.copy.on_error));
       if (outcome.errors == 0 || outcome.loaded > 0) loaded.push_back(file);
@@ -315,8 +315,8 @@ Result<Answer> RunCopyInto(const Scope& scope, Parser& parser) {
   }));
   scope.state.work().on_commit.emplace_back([=, purges = plan.copy.purges] {
     for (const FilePtr& file : loaded) {
-      stages->NoteLoaded(user, stage_id, *file, key);
-      if (purges) stages->RemoveFile(user, stage_id, *file);
+      stages->NoteLoaded(role, stage_id, *file, key);
+      if (purges) stages->RemoveFile(role, stage_id, *file);
     }
   });
   return ReportAnswer(scope, report);

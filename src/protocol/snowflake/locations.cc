@@ -86,7 +86,7 @@ Result<Location> FindLocation(const Scope& scope, std::string_view text) {
 Result<std::vector<FilePtr>> FilesAt(const Scope& scope, const Location& location,
                                      const std::string& pattern) {
   std::vector<FilePtr> files =
-      scope.services.stages.Files(scope.state.user(), location.stage.id, location.prefix);
+      scope.services.stages.Files(scope.state.role(), location.stage.id, location.prefix);
   if (pattern.empty()) return files;
   std::vector<FilePtr> chosen;
   const std::string whole = PostgreSqlText("^(?:" + pattern + ")$");

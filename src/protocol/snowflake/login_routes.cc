@@ -98,7 +98,7 @@ Result<gateway::SessionPtr> OpenSession(const std::shared_ptr<Services>& service
   options.settings.emplace_back("application_name", "Snowflake " + driver);
   // JDBC reads Arrow only with options of the JVM, and Node not at all.
   const auto state = std::make_shared<SessionState>(
-      services, identity.user, driver.starts_with("Python"), std::move(parameters));
+      services, identity.user, identity.role, driver.starts_with("Python"), std::move(parameters));
   options.database = NameIn(request, "databaseName");
   if (!options.database.empty()) {
     Result<gateway::SessionPtr> session = services->gateway.OpenSession(identity, options, state);
@@ -233,7 +233,7 @@ http::Response LogOut(const Call& call) {
   if (call.request.Parameter("delete") != "true") return http::PlainAnswer(404);
   call.session.Close(Error(ErrorCode::kConnectionFailure).Message("the client has logged out"));
   // The gateway keeps an ended session for a while, to tell why it has ended.
-  call.services->stages.DropOfSession({call.state.user(), call.state.id()});
+  call.services->stages.DropOfSession({call.state.role(), call.state.id()});
   return Success();
 }
 

@@ -28,7 +28,7 @@ Result<FoundQuery> QueryOfPath(const Call& call, std::string_view action) {
   if (parts.size() != 2 || parts[1] != action || !ValidateUtf8(parts[0]).ok()) {
     return Error(ErrorCode::kFeatureNotSupported).Message("this request is not supported");
   }
-  return FindQuery(*call.services, parts[0], call.state.user());
+  return FindQuery(*call.services, parts[0], call.state.role());
 }
 
 size_t ShownRowsOf(const Answer& answer, size_t page) {
@@ -151,7 +151,7 @@ Result<gateway::QueryPtr> Submit(const Call& call, QueryRequest request) {
   // Wrong values fail the query itself.
   (void)parameters.SetAll(request.parameters, SessionParameters::Origin::kLogin).ok();
   const Result<FoundQuery> canceled =
-      FindQuery(*call.services, QueryToCancel(request), call.state.user());
+      FindQuery(*call.services, QueryToCancel(request), call.state.role());
   if (canceled.ok()) canceled->query->Cancel();
   const auto answers = std::make_shared<Answers>(call.services);
   // The session outlives its work, and the query's note does so too.
@@ -214,7 +214,7 @@ http::Response AwaitResult(const Call& call) {
 http::Response TellStatus(const Call& call) {
   const std::vector<std::string_view> parts = PartsOf(call.request, "/monitoring/queries/");
   const std::string_view id = parts.empty() || !ValidateUtf8(parts[0]).ok() ? "" : parts[0];
-  const std::string status = StatusJsonOf(id, FindQuery(*call.services, id, call.state.user()));
+  const std::string status = StatusJsonOf(id, FindQuery(*call.services, id, call.state.role()));
   return Success(JsonObject().Raw("queries", '[' + status + ']').Finish());
 }
 

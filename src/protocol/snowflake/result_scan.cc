@@ -48,7 +48,7 @@ Result<std::string> ReadQueryId(const Scope& scope, Parser& parser) {
 }
 
 Result<ResultPtr> ResultOfQuery(const Scope& scope, std::string_view id) {
-  HELIOS_TRY(const FoundQuery found, FindQuery(scope.services, id, scope.state.user()));
+  HELIOS_TRY(const FoundQuery found, FindQuery(scope.services, id, scope.state.role()));
   HELIOS_TRY(const size_t index, found.AnswerIndex());
   ResultPtr result = found.answers().at(index).result;
   if (result != nullptr) return result;

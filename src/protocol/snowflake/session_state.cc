@@ -6,17 +6,18 @@
 
 namespace helios::protocol::snowflake {
 
-SessionState::SessionState(std::shared_ptr<Services> services, std::string user, bool prefers_arrow,
-                           SessionParameters parameters)
+SessionState::SessionState(std::shared_ptr<Services> services, std::string user, Oid role,
+                           bool prefers_arrow, SessionParameters parameters)
     : services_(std::move(services)),
       user_(std::move(user)),
+      role_(role),
       // JavaScript's numbers hold 53 bits.
       id_(static_cast<int64_t>(sys::SecureRandom64() >> 12) + 1),
       secret_(sys::SecureRandomBytes(sys::kSha256Bytes)),
       prefers_arrow_(prefers_arrow),
       parameters_(std::move(parameters)) {}
 
-SessionState::~SessionState() { services_->stages.DropOfSession({user_, id_}); }
+SessionState::~SessionState() { services_->stages.DropOfSession({role_, id_}); }
 
 SessionParameters SessionState::parameters() const {
   const std::lock_guard lock(mutex_);

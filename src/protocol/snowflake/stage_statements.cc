@@ -102,7 +102,7 @@ Result<Answer> DropObject(const Scope& scope, const Heading& heading, ObjectKind
         fmt::format("Drop statement executed successfully ({} already dropped).", name));
   }
   HELIOS_TRY(object.status());
-  scope.services.stages.Drop(scope.state.user(), object->id);
+  scope.services.stages.Drop(scope.state.role(), object->id);
   return scope.Say(StatementType::kDdl, name + " successfully dropped.");
 }
 
@@ -163,7 +163,7 @@ Result<Answer> ListOrRemove(const Scope& scope, bool removes, Parser& parser) {
   std::vector<TextRow> rows;
   for (const FilePtr& file : files) {
     if (removes) {
-      scope.services.stages.RemoveFile(scope.state.user(), location.stage.id, *file);
+      scope.services.stages.RemoveFile(scope.state.role(), location.stage.id, *file);
       rows.push_back({location.ShownName(*file), "removed"});
     } else {
       rows.push_back({location.ShownName(*file), std::to_string(file->byte_count), file->md5,

@@ -49,7 +49,7 @@ void StageStore::DropWhere(Account& account, const Predicate& is_dropped) {
 
 Result<bool> StageStore::Create(const Owner& owner, StageObject object, IfExists if_exists) {
   const std::lock_guard lock(mutex_);
-  Account& account = accounts_[owner.user];
+  Account& account = accounts_[owner.role];
   const int64_t session_id = object.is_temporary ? owner.session_id : 0;
   const auto is_same = [&](const Entry& entry) {
     return entry.session_id == session_id && HaveOneName(entry.object, object);
@@ -71,7 +71,7 @@ Result<bool> StageStore::Create(const Owner& owner, StageObject object, IfExists
 
 std::optional<StageObject> StageStore::Find(const Owner& owner, const StageObject& wanted) const {
   const std::lock_guard lock(mutex_);
-  const auto account = accounts_.find(owner.user);
+  const auto account = accounts_.find(owner.role);
   std::optional<StageObject> found;
   if (account == accounts_.end()) return found;
   for (const auto& [id, entry] : account->second.entries) {
@@ -84,7 +84,7 @@ std::optional<StageObject> StageStore::Find(const Owner& owner, const StageObjec
 
 std::vector<StageObject> StageStore::List(const Owner& owner, StageObject::Kind kind) const {
   const std::lock_guard lock(mutex_);
-  const auto account = accounts_.find(owner.user);
+  const auto account = accounts_.find(owner.role);
   std::vector<StageObject> objects;
   if (account == accounts_.end()) return objects;
   for (const auto& [id, entry] : account->second.entries) {
@@ -94,14 +94,14 @@ std::vector<StageObject> StageStore::List(const Owner& owner, StageObject::Kind 
   return objects;
 }
 
-void StageStore::Drop(const std::string& user, uint64_t id) {
+void StageStore::Drop(Oid role, uint64_t id) {
   const std::lock_guard lock(mutex_);
-  DropWhere(accounts_[user], [&](const Entry& entry) { return entry.object.id == id; });
+  DropWhere(accounts_[role], [&](const Entry& entry) { return entry.object.id == id; });
 }
 
 void StageStore::DropOfSession(const Owner& owner) {
   const std::lock_guard lock(mutex_);
-  const auto account = accounts_.find(owner.user);
+  const auto account = accounts_.find(owner.role);
   if (account == accounts_.end()) return;
   DropWhere(account->second,
             [&](const Entry& entry) { return entry.session_id == owner.session_id; });
@@ -137,11 +137,11 @@ Result<FilePtr> StageStore::WriteFile(std::string name, std::string_view bytes) 
   return FilePtr(std::move(file));
 }
 
-Status StageStore::PutFile(const std::string& user, uint64_t stage_id, std::string name,
-                           std::string_view bytes, bool overwrites) {
+Status StageStore::PutFile(Oid role, uint64_t stage_id, std::string name, std::string_view bytes,
+                           bool overwrites) {
   HELIOS_TRY(const FilePtr file, WriteFile(std::move(name), bytes));
   const std::lock_guard lock(mutex_);
-  Account& account = accounts_[user];
+  Account& account = accounts_[role];
   const auto stage = account.entries.find(stage_id);
   if (stage == account.entries.end()) {
     return Error(ErrorCode::kUndefinedObject).Message("the stage has been dropped");
@@ -179,11 +179,10 @@ size_t StageStore::CountUpload(int64_t link_end_us, std::string what) {
   return ++upload_counts_[{link_end_us, std::move(what)}];
 }
 
-std::vector<FilePtr> StageStore::Files(const std::string& user, uint64_t stage_id,
-                                       std::string_view prefix) const {
+std::vector<FilePtr> StageStore::Files(Oid role, uint64_t stage_id, std::string_view prefix) const {
   const std::lock_guard lock(mutex_);
   std::vector<FilePtr> found;
-  const auto account = accounts_.find(user);
+  const auto account = accounts_.find(role);
   if (account == accounts_.end() || !account->second.entries.contains(stage_id)) return found;
   const auto& files = account->second.entries.at(stage_id).files;
   for (auto file = files.lower_bound(prefix);
@@ -193,9 +192,8 @@ std::vector<FilePtr> StageStore::Files(const std::string& user, uint64_t stage_i
   return found;
 }
 
-StageStore::FileEntry* StageStore::FindFile(const std::string& user, uint64_t stage_id,
-                                            const StagedFile& file) {
-  Account& account = accounts_[user];
+StageStore::FileEntry* StageStore::FindFile(Oid role, uint64_t stage_id, const StagedFile& file) {
+  Account& account = accounts_[role];
   const auto stage = account.entries.find(stage_id);
   if (stage == account.entries.end()) return nullptr;
   const auto found = stage->second.files.find(file.name);
@@ -203,24 +201,24 @@ StageStore::FileEntry* StageStore::FindFile(const std::string& user, uint64_t st
   return is_there ? &found->second : nullptr;
 }
 
-void StageStore::RemoveFile(const std::string& user, uint64_t stage_id, const StagedFile& file) {
+void StageStore::RemoveFile(Oid role, uint64_t stage_id, const StagedFile& file) {
   const std::lock_guard lock(mutex_);
-  if (FindFile(user, stage_id, file) == nullptr) return;
-  Account& account = accounts_[user];
+  if (FindFile(role, stage_id, file) == nullptr) return;
+  Account& account = accounts_[role];
   Uncount(account, file);
   account.entries[stage_id].files.erase(std::string(file.name));
 }
 
-void StageStore::NoteLoaded(const std::string& user, uint64_t stage_id, const StagedFile& file,
+void StageStore::NoteLoaded(Oid role, uint64_t stage_id, const StagedFile& file,
                             const std::string& table) {
   const std::lock_guard lock(mutex_);
-  if (FileEntry* entry = FindFile(user, stage_id, file)) entry->loaded_into.insert(table);
+  if (FileEntry* entry = FindFile(role, stage_id, file)) entry->loaded_into.insert(table);
 }
 
-bool StageStore::IsLoaded(const std::string& user, uint64_t stage_id, const StagedFile& file,
+bool StageStore::IsLoaded(Oid role, uint64_t stage_id, const StagedFile& file,
                           const std::string& table) {
   const std::lock_guard lock(mutex_);
-  const FileEntry* entry = FindFile(user, stage_id, file);
+  const FileEntry* entry = FindFile(role, stage_id, file);
   return entry != nullptr && entry->loaded_into.contains(table);
 }
 

@@ -7,6 +7,8 @@
 namespace helios::protocol::snowflake {
 namespace {
 
+constexpr Oid kAnn = 20000, kBob = 20001, kCat = 20002;
+
 // Rows as "a|b;c|NULL;", and an error's message behind them.
 std::string RowsOfText(std::string_view options, std::string_view text) {
   Parser parser = ParserOf(options);
@@ -69,7 +71,7 @@ class SnowflakeStages : public testing::Test {
     EXPECT_TRUE(store_.Create(owner, stage, StageStore::IfExists::kKeep).ok());
     return store_.Find(owner, stage).value_or(stage).id;
   }
-  Status PutBytes(const std::string& user, const char* name, size_t byte_count) {
+  Status PutBytes(Oid user, const char* name, size_t byte_count) {
     return store_.PutFile(user, StageOf({user, 1}), name, std::string(byte_count, 'x'), true);
   }
 
@@ -79,25 +81,25 @@ class SnowflakeStages : public testing::Test {
 };
 
 TEST_F(SnowflakeStages, AUserHasHalfOfTheRoom) {
-  EXPECT_TRUE(PutBytes("ann", "a", 40).ok());
-  EXPECT_TRUE(PutBytes("ann", "b", 11).Is(ErrorCode::kConfigurationLimitExceeded));
-  EXPECT_TRUE(PutBytes("ann", "a", 50).ok());
-  EXPECT_TRUE(PutBytes("bob", "a", 50).ok());
-  EXPECT_TRUE(PutBytes("cat", "a", 1).Is(ErrorCode::kConfigurationLimitExceeded));
+  EXPECT_TRUE(PutBytes(kAnn, "a", 40).ok());
+  EXPECT_TRUE(PutBytes(kAnn, "b", 11).Is(ErrorCode::kConfigurationLimitExceeded));
+  EXPECT_TRUE(PutBytes(kAnn, "a", 50).ok());
+  EXPECT_TRUE(PutBytes(kBob, "a", 50).ok());
+  EXPECT_TRUE(PutBytes(kCat, "a", 1).Is(ErrorCode::kConfigurationLimitExceeded));
   EXPECT_EQ(sys::ListDirectory(directory_)->size(), 2);
   store_.DropIn("d", "s");
   EXPECT_TRUE(sys::ListDirectory(directory_)->empty());
-  EXPECT_TRUE(PutBytes("cat", "a", 50).ok());
+  EXPECT_TRUE(PutBytes(kCat, "a", 50).ok());
 }
 
 TEST_F(SnowflakeStages, ATemporaryStageHidesAnotherInItsSessionAlone) {
-  const uint64_t lasting = StageOf({"ann", 1});
-  const uint64_t temporary = StageOf({"ann", 2}, true);
+  const uint64_t lasting = StageOf({kAnn, 1});
+  const uint64_t temporary = StageOf({kAnn, 2}, true);
   EXPECT_NE(temporary, lasting);
-  EXPECT_EQ(StageOf({"ann", 3}), lasting);
-  EXPECT_TRUE(store_.PutFile("bob", lasting, "a", "", true).Is(ErrorCode::kUndefinedObject));
-  store_.DropOfSession({"ann", 2});
-  EXPECT_TRUE(store_.PutFile("ann", temporary, "a", "", true).Is(ErrorCode::kUndefinedObject));
+  EXPECT_EQ(StageOf({kAnn, 3}), lasting);
+  EXPECT_TRUE(store_.PutFile(kBob, lasting, "a", "", true).Is(ErrorCode::kUndefinedObject));
+  store_.DropOfSession({kAnn, 2});
+  EXPECT_TRUE(store_.PutFile(kAnn, temporary, "a", "", true).Is(ErrorCode::kUndefinedObject));
 }
 
 }  // namespace

@@ -216,7 +216,7 @@ Result<Answer> Describe(const Scope& scope, const Verb& verb, const BoundStateme
 }
 
 Result<Answer> AnswerCancel(const Scope& scope, const std::string& id) {
-  const Result<FoundQuery> found = FindQuery(scope.services, id, scope.state.user());
+  const Result<FoundQuery> found = FindQuery(scope.services, id, scope.state.role());
   // The query has been told already, and ends soon.
   const bool is_canceled = found.ok() && (!found->query->Wait(0) ||
                                           found->query->status().Is(ErrorCode::kQueryCanceled));

@@ -14,7 +14,8 @@ constexpr int64_t kLinkUs = 3600 * sys::kMicrosPerSecond;
 constexpr size_t kFileNameBytesMax = 1024;
 
 struct Link {
-  std::string method, user;
+  std::string method;
+  Oid role = kInvalidOid;
   uint64_t stage_id = 0;
   // For an upload by wildcard, only the directory: not all drivers ask again for each file.
   std::string name;
@@ -26,7 +27,7 @@ struct Link {
 std::string UrlOf(const Scope& scope, const Link& link) {
   const std::string content = JsonObject()
                                   .Text("m", link.method)
-                                  .Text("u", link.user)
+                                  .Number("u", link.role)
                                   .Number("s", link.stage_id)
                                   .Text("n", link.name)
                                   .Bool("o", link.overwrites)
@@ -45,7 +46,7 @@ std::optional<Link> LinkOf(Services& services, const http::Request& request) {
     return ParseInt64(MemberOf(*content, key)).value();
   };
   Link link{.method = TextMemberOf(*content, "m"),
-            .user = TextMemberOf(*content, "u"),
+            .role = static_cast<Oid>(number("u")),
             .stage_id = static_cast<uint64_t>(number("s")),
             .name = TextMemberOf(*content, "n"),
             .overwrites = MemberOf(*content, "o") == "true",
@@ -58,7 +59,7 @@ std::optional<Link> LinkOf(Services& services, const http::Request& request) {
 
 // Null: there is none.
 FilePtr FileNamed(Services& services, const Link& link) {
-  const std::vector<FilePtr> files = services.stages.Files(link.user, link.stage_id, link.name);
+  const std::vector<FilePtr> files = services.stages.Files(link.role, link.stage_id, link.name);
   return files.empty() || files.front()->name != link.name ? nullptr : files.front();
 }
 
@@ -101,7 +102,7 @@ Result<Answer> RunPut(const Scope& scope, Parser& parser) {
   OptionReader reader(ReadOptions(parser), "PUT");
   HELIOS_TRY(FinishReading(parser));
   Link link{.method = "PUT",
-            .user = scope.state.user(),
+            .role = scope.state.role(),
             .overwrites = reader.Bool("OVERWRITE", false),
             .compresses = reader.Bool("AUTO_COMPRESS", true)};
   const int32_t parallel = std::max(reader.Count("PARALLEL", 4), 1);
@@ -150,7 +151,7 @@ Result<Answer> RunGet(const Scope& scope, Parser& parser) {
   for (const FilePtr& file : files) {
     names.push_back(JsonString(file->name));
     urls.push_back(
-        JsonString(UrlOf(scope, {"GET", scope.state.user(), location.stage.id, file->name})));
+        JsonString(UrlOf(scope, {"GET", scope.state.role(), location.stage.id, file->name})));
   }
   Answer answer{.type = StatementType::kGet};
   answer.transfer.Text("command", "DOWNLOAD")
@@ -185,7 +186,7 @@ http::Response TakeFile(Services& services, const http::Request& request) {
     return http::PlainAnswer(412);  // The driver reports it as skipped.
   }
   const Status put =
-      services.stages.PutFile(link->user, link->stage_id, name, request.body, link->overwrites);
+      services.stages.PutFile(link->role, link->stage_id, name, request.body, link->overwrites);
   if (put.ok()) return {};
   // Drivers would repeat an upload that gets 400, 403 or 5xx.
   const int status = put.Is(ErrorCode::kDuplicateFile)     ? 409

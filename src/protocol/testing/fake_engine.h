@@ -128,6 +128,10 @@ class FakeEngine final : public compute::Engine {
   void AddUser(std::string name, std::string_view password, std::string native_key = {});
 
   std::optional<compute::ScramVerifier> FindScramVerifier(std::string_view user) override;
+  static Oid RoleOf(std::string_view user) {
+    return static_cast<Oid>(std::hash<std::string_view>()(user));
+  }
+  std::optional<Oid> FindLoginRole(std::string_view user) override { return RoleOf(user); }
   // Database "missing" does not exist.
   Result<std::unique_ptr<compute::Session>> OpenSession(
       const compute::SessionOptions& options, compute::SessionObserver& observer) override;

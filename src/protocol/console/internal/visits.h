@@ -38,7 +38,7 @@ class Visit {
   Result<int64_t> OpenEditor(const http::Request& request, const std::string& database,
                              const std::optional<std::string>& role);
   // Also of a session that has ended by itself. The login's role, if there is no such editor.
-  std::string RoleOfEditor(int64_t number);
+  Oid RoleOfEditor(int64_t number);
   // 08006, or the reason why it has ended.
   Result<gateway::SessionPtr> FindEditor(int64_t number);
   void CloseEditor(int64_t number);

@@ -53,7 +53,8 @@ class MySqlConnection final : public SessionConnection {
   Result<std::string> ReadProof(const Login& login);
   Result<std::string> ReadPassword();
   void SendAuthData(std::string_view data);
-  Status BeginSession(const Login& login);
+  // `role`: as compute::SessionOptions::role.
+  Status BeginSession(const Login& login, Oid role = kInvalidOid);
   // Tells why a login has failed, which ends the connection.
   void Refuse(const Status& reason);
   compute::SessionOptions MakeSessionOptions(const Login& login) const;

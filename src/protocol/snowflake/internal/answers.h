@@ -98,6 +98,6 @@ struct FoundQuery {
   Result<size_t> AnswerIndex() const;
 };
 // 34000 when this user has none of this id.
-Result<FoundQuery> FindQuery(Services& services, std::string_view id, std::string_view user);
+Result<FoundQuery> FindQuery(Services& services, std::string_view id, Oid role);
 
 }  // namespace helios::protocol::snowflake

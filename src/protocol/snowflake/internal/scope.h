@@ -22,7 +22,7 @@ struct Scope {
   Services& services;
   std::string_view origin;  // Of the request, for links.
 
-  StageStore::Owner owner() const { return {state.user(), state.id()}; }
+  StageStore::Owner owner() const { return {state.role(), state.id()}; }
   bool IsInTransaction() const {
     return run.session().transaction_status() != compute::TransactionStatus::kIdle;
   }

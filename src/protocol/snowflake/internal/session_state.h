@@ -24,13 +24,14 @@ struct Context {
 // Thread safety: the calls from any thread; `work` only from the session's queries.
 class SessionState {
  public:
-  SessionState(std::shared_ptr<Services> services, std::string user, bool prefers_arrow,
+  SessionState(std::shared_ptr<Services> services, std::string user, Oid role, bool prefers_arrow,
                SessionParameters parameters);
   ~SessionState();
   SessionState(const SessionState&) = delete;
 
   int64_t id() const { return id_; }
   const std::string& user() const { return user_; }
+  Oid role() const { return role_; }
   const std::string& secret() const { return secret_; }  // Seals its tokens.
   bool prefers_arrow() const { return prefers_arrow_; }
 
@@ -53,6 +54,7 @@ class SessionState {
  private:
   const std::shared_ptr<Services> services_;
   const std::string user_;
+  const Oid role_;
   const int64_t id_;
   const std::string secret_;
   const bool prefers_arrow_;

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/ids.h"
 #include "protocol/snowflake/internal/options.h"
 #include "sys/cipher.h"
 #include "sys/clock.h"
@@ -60,7 +61,7 @@ class StageStore {
 
   // A temporary object belongs to one session, where it hides another of its name.
   struct Owner {
-    std::string user;
+    Oid role;
     int64_t session_id = 0;
   };
   StageStore(std::string directory, uint64_t byte_count_max, const sys::Clock& clock,
@@ -72,26 +73,23 @@ class StageStore {
   // By the kind and the names of `wanted`.
   std::optional<StageObject> Find(const Owner& owner, const StageObject& wanted) const;
   std::vector<StageObject> List(const Owner& owner, StageObject::Kind kind) const;
-  void Drop(const std::string& user, uint64_t id);
+  void Drop(Oid role, uint64_t id);
   void DropOfSession(const Owner& owner);
   // Of all users. An empty schema: the whole database.
   void DropIn(const std::string& database, const std::string& schema);
 
   // 42704 when the stage has gone, 53400 when there is no room. 58P02 when the name has another
   // content, unless it `overwrites`.
-  Status PutFile(const std::string& user, uint64_t stage_id, std::string name,
-                 std::string_view bytes, bool overwrites);
+  Status PutFile(Oid role, uint64_t stage_id, std::string name, std::string_view bytes,
+                 bool overwrites);
   // How often this has been uploaded by the link that expires then, this time included.
   size_t CountUpload(int64_t link_end_us, std::string what);
   // Those whose names begin so, in the order of their names.
-  std::vector<FilePtr> Files(const std::string& user, uint64_t stage_id,
-                             std::string_view prefix) const;
+  std::vector<FilePtr> Files(Oid role, uint64_t stage_id, std::string_view prefix) const;
   // These three do nothing if the file has been removed or replaced. `table`: any name for it.
-  void RemoveFile(const std::string& user, uint64_t stage_id, const StagedFile& file);
-  void NoteLoaded(const std::string& user, uint64_t stage_id, const StagedFile& file,
-                  const std::string& table);
-  bool IsLoaded(const std::string& user, uint64_t stage_id, const StagedFile& file,
-                const std::string& table);
+  void RemoveFile(Oid role, uint64_t stage_id, const StagedFile& file);
+  void NoteLoaded(Oid role, uint64_t stage_id, const StagedFile& file, const std::string& table);
+  bool IsLoaded(Oid role, uint64_t stage_id, const StagedFile& file, const std::string& table);
 
  private:
   struct FileEntry {
@@ -111,7 +109,7 @@ class StageStore {
 
   Result<FilePtr> WriteFile(std::string name, std::string_view bytes) const;
   // These require the mutex.
-  FileEntry* FindFile(const std::string& user, uint64_t stage_id, const StagedFile& file);
+  FileEntry* FindFile(Oid role, uint64_t stage_id, const StagedFile& file);
   void Uncount(Account& account, const StagedFile& file);
   template <typename Predicate>
   void DropWhere(Account& account, const Predicate& is_dropped);
@@ -120,8 +118,8 @@ class StageStore {
   const uint64_t byte_count_max_;
   const sys::Clock& clock_;
   const bool encrypts_;
-  mutable std::mutex mutex_;                 // Guards all below.
-  std::map<std::string, Account> accounts_;  // By user.
+  mutable std::mutex mutex_;         // Guards all below.
+  std::map<Oid, Account> accounts_;  // By role.
   uint64_t byte_count_ = 0;
   uint64_t last_id_ = 0;
   std::map<std::pair<int64_t, std::string>, size_t> upload_counts_;
