@@ -111,6 +111,7 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
     const std::string value = is_bare ? "true" : option.text;
     if (sql::IsWarehouseOption(name)) {
       // The dialect that reads them gives them their meaning.
+      HELIOS_TRY(sql::CheckWrittenQuery(name, value));
     } else if (table->table_kind == catalog::TableKind::kView) {
       HELIOS_TRY(CheckViewOption(name, value));
     } else if (name == "oids" && value == "false") {

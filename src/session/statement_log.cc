@@ -8,10 +8,12 @@
 #include <vector>
 
 #include "base/ascii.h"
+#include "base/utf8.h"
 #include "session/session_state.h"
 #include "session/statement_names.h"
 #include "sql/ast/maintenance.h"
 #include "sql/ast/utility.h"
+#include "sql/secrets.h"
 #include "sys/log.h"
 
 namespace helios::compute {
@@ -164,23 +166,8 @@ void AddErrorFields(const ErrorInfo& info, std::vector<sys::LogField>* fields) {
   if (info.position > 0) fields->emplace_back("position", info.position);
 }
 
-// Whether CREATE or ALTER, and then USER, stand in the text.
-bool DefinesUser(std::string_view text) {
-  const std::string lower = AsciiLower(text);
-  return lower.find("user", std::min(lower.find("create"), lower.find("alter"))) != lower.npos;
-}
-
-// Where the connection string of CREATE or ALTER SUBSCRIPTION begins; the size if there is none.
-size_t FindConninfo(std::string_view lower) {
-  constexpr std::string_view kWord = "connection";
-  const size_t verb = std::min(lower.find("create"), lower.find("alter"));
-  for (size_t at = lower.find("subscription", verb); (at = lower.find(kWord, at)) != lower.npos;) {
-    at += kWord.size();
-    // A string of whatever kind follows, or a comment.
-    const size_t next = lower.find_first_not_of(" \t\r\n\feu&", at);
-    if (next != lower.npos && std::string_view("'$/-").contains(lower[next])) return at;
-  }
-  return lower.size();
+sql::Quoting QuotingOfClient(const SessionState& state) {
+  return state.dialect().QuotingOf(state.modes());
 }
 
 }  // namespace
@@ -189,55 +176,16 @@ bool ChangesSchema(const sql::ast::Statement& statement) {
   return ClassOf({}, statement) == Statements::kDdl;
 }
 
-bool MayHoldSecret(std::string_view text) {
+bool MayHoldSecret(std::string_view text, const sql::Quoting& quoting) {
   const std::string lower = AsciiLower(text);
-  constexpr std::string_view kWords[] = {"password", "identified", "secret", "crypt"};
-  if (FindConninfo(lower) < lower.size()) return true;
-  return std::ranges::any_of(kWords,
-                             [&lower](std::string_view word) { return lower.contains(word); });
+  return lower.contains("password") || lower.contains("secret") ||
+         sql::FindSecret(text, quoting) < text.size();
 }
 
-std::string StatementForLog(std::string_view text) {
-  constexpr std::string_view kWord = "password";
-  const auto same = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
-  size_t end = text.size();
-  const bool defines_user = DefinesUser(text.substr(0, kStatementBytesMax));
-  const std::string start = AsciiLower(text.substr(0, kStatementBytesMax));
-  if (const size_t conninfo = FindConninfo(start); conninfo < start.size()) end = conninfo;
-  // MySQL's IDENTIFIED BY 'x'.
-  constexpr std::string_view kIdentified = "identified";
-  if (defines_user) {
-    const auto found =
-        std::search(text.begin(), text.end(), kIdentified.begin(), kIdentified.end(), same);
-    end = std::min(end, static_cast<size_t>(found - text.begin()) + kIdentified.size());
-  }
-  for (auto from = text.begin(); from != text.end();) {
-    auto found = std::search(from, text.end(), kWord.begin(), kWord.end(), same);
-    if (static_cast<size_t>(found - text.begin()) >= end) break;
-    from = found + static_cast<ptrdiff_t>(kWord.size());
-    if (from != text.end() && *from == '"') ++from;  // OPTIONS ("password" 'x')
-    // A string follows at once, of whatever kind: 'x', E'x', U&'x', $$x$$. No column has that.
-    const auto is_visible = [](char c) { return static_cast<uint8_t>(c) > ' '; };
-    auto next = std::find_if(from, text.end(), is_visible);
-    // Snowflake's PASSWORD = x, whose value needs no quotes.
-    if (next != text.end() && *next == '=' && defines_user) {
-      end = static_cast<size_t>(from - text.begin());
-      break;
-    }
-    while (next != text.end() &&
-           (*next == 'E' || *next == 'e' || *next == 'U' || *next == 'u' || *next == '&')) {
-      ++next;
-    }
-    if (next == text.end() || (*next != '\'' && *next != '$')) continue;
-    end = static_cast<size_t>(from - text.begin());
-    break;
-  }
-  if (end <= kStatementBytesMax) {
-    return std::string(text.substr(0, end)) + (end < text.size() ? " ..." : "");
-  }
-  end = kStatementBytesMax;
-  // Not inside a character.
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0) == 0x80) --end;
+std::string StatementForLog(std::string_view text, const sql::Quoting& quoting) {
+  size_t end = sql::FindSecret(text.substr(0, kStatementBytesMax), quoting);
+  if (end == text.size()) return std::string(text);
+  while (end > 0 && IsUtf8Continuation(text[end])) --end;
   return std::string(text.substr(0, end)) + " ...";
 }
 
@@ -248,7 +196,8 @@ StatementLog::StatementLog(SessionState& state, const PreparedStatements& prepar
   if (!log.lock_waits) return;
   // Called on another thread: it has all it needs.
   auto tell = [who = state.GetActivity(), prefix = log.line_prefix,
-               statement = StatementForLog(text)](const std::string& holders, int64_t waited_us) {
+               statement = StatementForLog(text, QuotingOfClient(state))](
+                  const std::string& holders, int64_t waited_us) {
     std::vector<sys::LogField> fields = {{"waited_ms", Milliseconds(waited_us)}};
     if (!holders.empty()) {
       fields.emplace_back("holders", holders);
@@ -267,7 +216,8 @@ void StatementLog::Begin(const sql::ast::Statement& statement) {
   if (wanted == Statements::kNone || is_written_) return;
   if (ClassOf(prepared_, statement) > wanted) return;
   is_written_ = true;
-  Write(state_, sys::LogLevel::kLog, "statement", "00000", {{"statement", StatementForLog(text_)}});
+  Write(state_, sys::LogLevel::kLog, "statement", "00000",
+        {{"statement", StatementForLog(text_, QuotingOfClient(state_))}});
 }
 
 void StatementLog::End(const Status& status) {
@@ -279,7 +229,8 @@ void StatementLog::End(const Status& status) {
   const bool is_slow = log.duration_us_min >= 0 && duration_us >= log.duration_us_min;
   if (!is_slow && !log.durations) return;
   std::vector<sys::LogField> fields = {{"duration_ms", Milliseconds(duration_us)}};
-  if (is_slow && !is_written_) fields.emplace_back("statement", StatementForLog(text_));
+  if (is_slow && !is_written_)
+    fields.emplace_back("statement", StatementForLog(text_, QuotingOfClient(state_)));
   Write(state_, sys::LogLevel::kLog, "duration", "00000", fields);
 }
 
@@ -289,11 +240,12 @@ void LogError(SessionState& state, const Status& error, std::string_view stateme
   if (log.messages > LogRank::kError || error.Is(ErrorCode::kConnectionFailure)) return;
   const std::string_view sqlstate = SqlState(error.code());
   std::vector<sys::LogField> fields = {{"sqlstate", sqlstate}};
-  AddErrorFields(error.info(), &fields);
+  const ErrorInfo info = sql::WithoutSecrets(error.info(), statement, QuotingOfClient(state));
+  AddErrorFields(info, &fields);
   if (!statement.empty() && log.error_statements <= LogRank::kError) {
-    fields.emplace_back("statement", StatementForLog(statement));
+    fields.emplace_back("statement", StatementForLog(statement, QuotingOfClient(state)));
   }
-  Write(state, sys::LogLevel::kError, error.info().message, sqlstate, fields);
+  Write(state, sys::LogLevel::kError, info.message, sqlstate, fields);
 }
 
 void LogNotice(SessionState& state, const Notice& notice) {
@@ -301,9 +253,10 @@ void LogNotice(SessionState& state, const Notice& notice) {
                                 LogRank::kWarning};
   if (state.settings().log().messages > kRanks[static_cast<size_t>(notice.severity)]) return;
   std::vector<sys::LogField> fields = {{"sqlstate", notice.sqlstate}};
-  AddErrorFields(notice.info, &fields);
+  const ErrorInfo info = sql::WithoutSecrets(notice.info, "", {});
+  AddErrorFields(info, &fields);
   const bool is_warning = notice.severity == Notice::Severity::kWarning;
-  Write(state, is_warning ? sys::LogLevel::kWarning : sys::LogLevel::kInfo, notice.info.message,
+  Write(state, is_warning ? sys::LogLevel::kWarning : sys::LogLevel::kInfo, info.message,
         notice.sqlstate, fields);
 }
 

@@ -9,6 +9,7 @@
 #include "session/queries/portal.h"
 #include "session/session.h"
 #include "sql/ast/base.h"
+#include "sql/dialect.h"
 
 namespace helios::compute {
 
@@ -46,9 +47,9 @@ void LogDisconnection(SessionState& state);
 // inside.
 bool ChangesSchema(const sql::ast::Statement& statement);
 // Whether the text has a word that often stands beside a password or a key.
-bool MayHoldSecret(std::string_view text);
-// A statement as it may be written: what follows PASSWORD or IDENTIFIED is left out, and so is the
+bool MayHoldSecret(std::string_view text, const sql::Quoting& quoting);
+// A statement as it may be written: all from its first secret on is left out, and so is the
 // end of a very long one.
-std::string StatementForLog(std::string_view text);
+std::string StatementForLog(std::string_view text, const sql::Quoting& quoting);
 
 }  // namespace helios::compute

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sql/dialect/core/lexis.h"
 #include "sql/parser/normalize.h"
 #include "sql/resolve/rules.h"
 #include "sql/statement_source.h"
@@ -23,18 +24,8 @@ struct Modes {
   friend bool operator==(Modes, Modes) = default;
 };
 
-// What begins and ends texts, names and comments, beside what all dialects have.
-struct Quoting {
-  bool has_backslashes = false;          // A backslash in any text takes the next character.
-  bool double_quotes_hold_text = false;  // Else they hold a name.
-  bool has_backticks = false;            // Around names.
-  bool has_dollar_texts = true;
-  bool has_hash_comments = false;
-  bool has_slash_comments = false;
-  bool has_nested_comments = true;
-  bool has_version_comments = false;  // What /*! … */ holds is read.
-  bool dashes_need_blank = false;     // `a--1` subtracts a negative number.
-};
+// How texts, names and comments begin and end. None: as in PostgreSQL.
+using Quoting = std::optional<dialect::Lexis>;
 
 // Thread safety: any thread. Lifetime: for ever.
 class Dialect {
@@ -59,7 +50,7 @@ class Dialect {
   // Names in the text that are cut to the length of identifiers, as written: clients are told.
   virtual std::vector<std::string> FindCutNames(std::string_view text, Modes modes) const = 0;
 
-  // For ShapeOf, which reads texts without parsing them. PostgreSQL's, unless overridden.
+  // For LexemeScanner, which reads texts without parsing them. PostgreSQL's, unless overridden.
   virtual Quoting QuotingOf(Modes /*modes*/) const { return {}; }
 
   // For PlannerContext::rules.

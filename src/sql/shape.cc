@@ -11,134 +11,11 @@
 #include "base/ascii.h"
 #include "base/hash.h"
 #include "base/utf8.h"
+#include "sql/lexemes.h"
+#include "sql/secrets.h"
 
 namespace helios::sql {
 namespace {
-
-enum class Lexeme : uint8_t { kBlank, kComment, kWord, kName, kConstant, kParameter, kSign };
-
-constexpr bool IsDecimalDigit(char c) { return c >= '0' && c <= '9'; }
-constexpr bool BeginsWord(char c) { return IsAsciiLetter(c) || c == '_' || (c & 0x80) != 0; }
-constexpr bool IsSpace(char c) { return static_cast<unsigned char>(c) <= ' '; }
-
-class ShapeScanner {
- public:
-  ShapeScanner(std::string_view text, const Quoting& quoting) : text_(text), quoting_(quoting) {}
-
-  bool AtEnd() const { return at_ >= text_.size(); }
-  // `expects_value`: a minus sign would belong to a number here.
-  Lexeme Next(bool expects_value, std::string_view* token) {
-    const size_t begin = at_;
-    const Lexeme lexeme = Read(expects_value);
-    at_ = std::min(at_, text_.size());
-    *token = text_.substr(begin, at_ - begin);
-    return lexeme;
-  }
-
- private:
-  char At(size_t offset) const { return at_ + offset < text_.size() ? text_[at_ + offset] : '\0'; }
-  template <typename Holds>
-  void SkipWhile(Holds holds) {
-    while (!AtEnd() && holds(text_[at_])) ++at_;
-  }
-
-  Lexeme Read(bool expects_value) {
-    const char c = At(0);
-    if (IsSpace(c)) {
-      SkipWhile(IsSpace);
-      return Lexeme::kBlank;
-    }
-    if (BeginsWord(c)) return ReadWord();
-    if (SkipComment()) return Lexeme::kComment;
-    if (IsDecimalDigit(c) || ((c == '.' || (c == '-' && expects_value)) && IsDecimalDigit(At(1)))) {
-      return ReadNumber();
-    }
-    if (c == '\'' || (c == '"' && quoting_.double_quotes_hold_text)) {
-      SkipQuoted(quoting_.has_backslashes);
-      return Lexeme::kConstant;
-    }
-    if (c == '"' || (c == '`' && quoting_.has_backticks)) {
-      SkipQuoted(/*has_backslashes=*/false);
-      return Lexeme::kName;
-    }
-    if (c == '$' && SkipDollarText()) return Lexeme::kConstant;
-    ++at_;
-    if (c == '$' && IsDecimalDigit(At(0))) {
-      SkipWhile(IsDecimalDigit);
-      return Lexeme::kParameter;
-    }
-    return c == '?' && expects_value ? Lexeme::kParameter : Lexeme::kSign;
-  }
-
-  // A single letter before a quote says what kind of text follows: E'…', x'…', r'…'.
-  Lexeme ReadWord() {
-    if (At(1) == '\'' && std::string_view("bBeEnNrRxX").find(At(0)) != std::string_view::npos) {
-      const char kind = AsciiLower(text_[at_++]);
-      SkipQuoted(kind == 'e' || (kind != 'r' && quoting_.has_backslashes));
-      return Lexeme::kConstant;
-    }
-    SkipWhile([](char c) { return BeginsWord(c) || IsDecimalDigit(c) || c == '$'; });
-    return Lexeme::kWord;
-  }
-
-  Lexeme ReadNumber() {
-    ++at_;
-    while (IsDecimalDigit(At(0)) || IsAsciiLetter(At(0)) || At(0) == '.' || At(0) == '_') {
-      const bool has_sign = AsciiLower(At(0)) == 'e' && (At(1) == '-' || At(1) == '+');
-      at_ += has_sign ? 2 : 1;
-    }
-    return Lexeme::kConstant;
-  }
-
-  void SkipQuoted(bool has_backslashes) {
-    const char quote = text_[at_++];
-    while (!AtEnd()) {
-      const char c = text_[at_++];
-      if ((c == '\\' && has_backslashes) || (c == quote && At(0) == quote)) {
-        ++at_;
-      } else if (c == quote) {
-        return;
-      }
-    }
-  }
-
-  bool SkipDollarText() {
-    if (!quoting_.has_dollar_texts || IsDecimalDigit(At(1))) return false;
-    size_t length = 1;
-    while (BeginsWord(At(length)) || IsDecimalDigit(At(length))) ++length;
-    if (At(length++) != '$') return false;
-    const size_t end = text_.find(text_.substr(at_, length), at_ + length);
-    at_ = end == std::string_view::npos ? text_.size() : end + length;
-    return true;
-  }
-
-  bool SkipComment() {
-    const char c = At(0);
-    if ((c == '-' && At(1) == '-' && (!quoting_.dashes_need_blank || IsSpace(At(2)))) ||
-        (c == '#' && quoting_.has_hash_comments) ||
-        (c == '/' && At(1) == '/' && quoting_.has_slash_comments)) {
-      SkipWhile([](char each) { return each != '\n' && each != '\r'; });
-      return true;
-    }
-    if (c != '/' || At(1) != '*') return false;
-    // Its signs and words are read like all others.
-    if (quoting_.has_version_comments && (At(2) == '!' || (At(2) == 'M' && At(3) == '!')))
-      return false;
-    at_ += 2;
-    for (size_t depth = 1; depth > 0 && !AtEnd();) {
-      const bool ends = At(0) == '*' && At(1) == '/';
-      const bool begins = quoting_.has_nested_comments && At(0) == '/' && At(1) == '*';
-      if (ends) --depth;
-      if (begins) ++depth;
-      at_ += ends || begins ? 2 : 1;
-    }
-    return true;
-  }
-
-  const std::string_view text_;
-  const Quoting& quoting_;
-  size_t at_ = 0;
-};
 
 // Stands for a constant in both texts. The scanner takes this byte for a blank.
 constexpr char kConstantMark = '\0';
@@ -158,10 +35,14 @@ class ShapeWriter {
   bool expects_value() const { return expects_value_; }
 
   void Add(Lexeme lexeme, std::string_view token) {
+    if (secrets_.Sees(lexeme, token)) {
+      if (lexeme == Lexeme::kComment) return AddSpace(" ");
+      lexeme = Lexeme::kConstant;
+    }
     if (lexeme == Lexeme::kBlank || lexeme == Lexeme::kComment) return AddSpace(token);
     if (lexeme == Lexeme::kSign) return AddSign(token[0]);
     if (lexeme == Lexeme::kWord && !StandsForValue(token)) return AddWord(token);
-    if (lexeme == Lexeme::kName ? !FollowsPassword() : IsPartOfSyntax(token)) {
+    if (lexeme == Lexeme::kName || IsPartOfSyntax(token)) {
       key_ += token;
       Show(token);
     } else {
@@ -184,7 +65,7 @@ class ShapeWriter {
     size_t end = std::min(shown_.size(), options_.text_bytes_max);
     // Not inside a character.
     while (is_cut && end > 0 && IsUtf8Continuation(shown_[end])) --end;
-    while (end > 0 && shown_[end - 1] != kConstantMark && IsSpace(shown_[end - 1])) --end;
+    while (end > 0 && shown_[end - 1] != kConstantMark && IsBlankOrControl(shown_[end - 1])) --end;
     for (const char c : std::string_view(shown_).substr(0, end)) {
       if (c == kConstantMark) {
         shape.text += '$';
@@ -218,17 +99,12 @@ class ShapeWriter {
 
   void AddSpace(std::string_view token) {
     if (options_.keeps_comments && token.find(kConstantMark) == std::string_view::npos) {
-      if (!shown_.empty() || !IsSpace(token[0])) Show(token);
+      if (!shown_.empty() || !IsBlankOrControl(token[0])) Show(token);
     } else if (!shown_.empty() && shown_.back() != ' ') {
       Show(" ");
     }
   }
 
-  // Some dialects take a password without quotes, or in those of names.
-  bool FollowsPassword() const {
-    return (key_.starts_with("create ") || key_.starts_with("alter ")) &&
-           (key_.ends_with("password =") || key_.ends_with("identified by "));
-  }
   // The 2 of ORDER BY 2 and of numeric(10,2) is no value.
   bool IsPartOfSyntax(std::string_view token) const {
     const Level& level = levels_.back();
@@ -236,7 +112,6 @@ class ShapeWriter {
     return (is_position || level.has_lengths) && std::ranges::all_of(token, IsDecimalDigit);
   }
   bool StandsForValue(std::string_view word) const {
-    if (FollowsPassword()) return true;
     return levels_.back().is_in_list &&
            (EqualsIgnoringCase(word, "null") || EqualsIgnoringCase(word, "true") ||
             EqualsIgnoringCase(word, "false"));
@@ -320,6 +195,7 @@ class ShapeWriter {
   }
 
   const ShapeOptions& options_;
+  SecretWatch secrets_;
   std::string key_;
   std::string shown_;  // One byte more than is allowed says that it is cut.
   std::vector<Level> levels_{1};
@@ -332,7 +208,7 @@ class ShapeWriter {
 }  // namespace
 
 Shape ShapeOf(std::string_view text, const Quoting& quoting, const ShapeOptions& options) {
-  ShapeScanner scanner(text, quoting);
+  LexemeScanner scanner(text, quoting);
   ShapeWriter writer(options);
   while (!scanner.AtEnd()) {
     std::string_view token;

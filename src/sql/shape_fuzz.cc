@@ -4,16 +4,24 @@
 #include <cstdint>
 
 #include "base/check.h"
+#include "sql/dialect/databricks/databricks.h"
+#include "sql/dialect/mysql/mysql.h"
+#include "sql/dialect/oracle/oracle.h"
+#include "sql/dialect/snowflake/snowflake.h"
+#include "sql/dialect/tsql/tsql.h"
+#include "sql/secrets.h"
 #include "sql/shape.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (size == 0) return 0;
-  const auto has = [flags = data[0]](int bit) { return (flags >> bit & 1) != 0; };
-  const helios::sql::Quoting quoting{has(0), has(1), has(2), has(3),
-                                     has(4), has(5), has(6), has(7)};
+  namespace sql = helios::sql;
+  const std::array dialects = {&sql::PostgreSql(), &sql::MySql(), &sql::Snowflake(),
+                               &sql::Databricks(), &sql::TSql(),  &sql::Oracle()};
+  const sql::Quoting quoting = dialects[data[0] % dialects.size()]->QuotingOf({});
   const std::string_view text(reinterpret_cast<const char*>(data) + 1, size - 1);
-  const helios::sql::Shape cut = ShapeOf(text, quoting, {.text_bytes_max = 16});
+  const helios::sql::Shape cut = sql::ShapeOf(text, quoting, {.text_bytes_max = 16});
   HELIOS_CHECK(cut.text.size() <= 16 * 12 + 4);
-  HELIOS_CHECK(cut.id == ShapeOf(text, quoting, {.keeps_comments = true}).id);
+  HELIOS_CHECK(cut.id == sql::ShapeOf(text, quoting, {.keeps_comments = true}).id);
+  HELIOS_CHECK(sql::FindSecret(text, quoting) <= text.size());
   return 0;
 }

@@ -68,7 +68,7 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
   if (!program.ok()) {
     const size_t end = Utf8Offset(text, std::max(program.status().info().position, 1) - 1);
     error_line_ = static_cast<int32_t>(1 + std::ranges::count(text.substr(0, end), '\n'));
-    link_.session().LogError(program.status(), "");
+    link_.session().LogError(program.status(), text);
     return std::move(program).status();
   }
   auto batch = std::make_shared<const Batch>(std::move(*program));

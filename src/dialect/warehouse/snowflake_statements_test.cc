@@ -220,9 +220,10 @@ TEST_F(SnowflakeStatements, RightsAreGrantedAndCopied) {
 }
 
 TEST(SnowflakeLog, ThePasswordOfAUserIsLeftOut) {
-  EXPECT_EQ(StatementForLog("ALTER USER ann SET PASSWORD = secret"),
+  EXPECT_EQ(StatementForLog("ALTER USER ann SET PASSWORD = secret", sql::Snowflake().QuotingOf({})),
             "ALTER USER ann SET PASSWORD ...");
-  EXPECT_EQ(StatementForLog("SELECT 1 WHERE password = b"), "SELECT 1 WHERE password = b");
+  EXPECT_EQ(StatementForLog("SELECT 1 WHERE password = b", sql::Snowflake().QuotingOf({})),
+            "SELECT 1 WHERE password = b");
 }
 
 TEST_F(SnowflakeStatements, FunctionsAndSequencesAreMade) {

@@ -50,7 +50,7 @@ AuditFields ClientFields(const SessionOptions& client) {
 // A long one loses them too, so that filling does not push out what it does.
 std::string AuditedText(std::string_view event, std::string_view text,
                         const sql::Quoting& quoting) {
-  if (event != "role" && text.size() <= kAuditedTextBytesMax && !MayHoldSecret(text)) {
+  if (event != "role" && text.size() <= kAuditedTextBytesMax && !MayHoldSecret(text, quoting)) {
     return std::string(text);
   }
   return sql::ShapeOf(text, quoting, {.text_bytes_max = kAuditedTextBytesMax}).text;

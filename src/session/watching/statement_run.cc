@@ -145,7 +145,8 @@ void StatementRun::NoteSlow(const Status& status, int64_t duration_us, uint64_t 
   if (!state_.settings().run().track_activities) return;
   const sql::Shape shape =
       sql::ShapeOf(text_, QuotingNow(state_), {.text_bytes_max = kSlowTextBytesMax});
-  const bool keeps_constants = text_.size() <= kSlowTextBytesMax && !MayHoldSecret(text_);
+  const bool keeps_constants =
+      text_.size() <= kSlowTextBytesMax && !MayHoldSecret(text_, QuotingNow(state_));
   state_.core().statement_statistics->AddSlow(
       {.process_id = state_.process_id(),
        .key = {role_, state_.database_oid(), shape.id},

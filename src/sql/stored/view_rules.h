@@ -12,6 +12,9 @@ namespace helios::sql {
 // Among the options of such a view: its query as it was written.
 inline constexpr char kMySqlQueryOption[] = "mysql_query";
 
+// 22023 if the option holds a view's query as it was written, and the value is more than one.
+Status CheckWrittenQuery(std::string_view option, std::string_view value);
+
 // Under which the view's stored text is bound. They live for ever.
 const binder::Rules& RulesOfView(const catalog::Table& view);
 

@@ -68,18 +68,6 @@ Result<std::unique_ptr<StatementSource>> OpenText(std::string_view text, const S
   return std::unique_ptr<StatementSource>(std::move(source));
 }
 
-Quoting QuotingOf(const Lexis& lexis) {
-  return {.has_backslashes = lexis.has_backslashes,
-          .double_quotes_hold_text = lexis.double_quotes_hold_text,
-          .has_backticks = lexis.name_begin == '`',
-          .has_dollar_texts = lexis.has_dollar_texts,
-          .has_hash_comments = lexis.has_hash_comments,
-          .has_slash_comments = lexis.has_slash_comments,
-          .has_nested_comments = lexis.has_nested_comments,
-          .has_version_comments = lexis.version != 0,
-          .dashes_need_blank = lexis.dashes_need_blank};
-}
-
 ast::StatementPtr ReadStatement(Parser& parser) {
   const Parser::Level level(parser);
   const auto read = parser.syntax().RoleOf(parser.token().word).statement;

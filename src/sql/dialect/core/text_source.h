@@ -18,7 +18,4 @@ Result<std::unique_ptr<StatementSource>> OpenText(std::string_view text, const S
 // One statement, without a semicolon. It may be a part of another one.
 ast::StatementPtr ReadStatement(Parser& parser);
 
-// What ShapeOf needs to know of a lexis.
-Quoting QuotingOf(const Lexis& lexis);
-
 }  // namespace helios::sql::dialect

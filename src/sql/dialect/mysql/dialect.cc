@@ -19,9 +19,7 @@ class MySqlDialect final : public Dialect {
   }
   // A name that is too long is an error.
   std::vector<std::string> FindCutNames(std::string_view, Modes) const override { return {}; }
-  Quoting QuotingOf(Modes modes) const override {
-    return dialect::QuotingOf(mysql::LexisOf(modes));
-  }
+  Quoting QuotingOf(Modes modes) const override { return mysql::LexisOf(modes); }
   const binder::Rules& rules(Modes modes) const override { return mysql::RulesOf(modes); }
 };
 

@@ -10,8 +10,10 @@
 #include "catalog/view_options.h"
 #include "sql/ast/util.h"
 #include "sql/dialect/mysql/fit.h"
+#include "sql/dialect/mysql/mysql.h"
 #include "sql/dialect/mysql/readers.h"
 #include "sql/dialect/mysql/shown_expression.h"
+#include "sql/lexemes.h"
 #include "sql/parser/parser.h"
 #include "sql/stored/column_order.h"
 #include "sql/stored/view_rules.h"
@@ -367,7 +369,10 @@ std::string ShownTable::CreateTable(int64_t next_number) const {
 
 std::string ShownTable::ViewQuery() const {
   const auto written = table_.options.find(kMySqlQueryOption);
-  return written == table_.options.end() ? table_.view_sql : written->second;
+  // The owner can set the option to any text, and dumps are made of this.
+  const bool is_sound =
+      written != table_.options.end() && StaysInStatement(written->second, MySql().QuotingOf({}));
+  return is_sound ? written->second : table_.view_sql;
 }
 
 std::string ShownTable::CreateView() const {

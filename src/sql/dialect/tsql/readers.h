@@ -47,6 +47,7 @@ ast::ExprPtr MakeOwn(std::string name, int location, Args... args) {
 }
 
 // --- words.cc
+inline constexpr Lexis kLexis = {.name_begin = '[', .name_end = ']', .has_nested_comments = true};
 const Syntax& SyntaxOf();
 // Whether a reserved word stands here that words.def lacks, such as PRINT.
 bool IsRareKeyword(const Parser& parser);

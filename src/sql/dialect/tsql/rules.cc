@@ -8,6 +8,7 @@
 #include "sql/ast/util.h"
 #include "sql/dialect/core/expressions.h"
 #include "sql/dialect/tsql/formulas.h"
+#include "sql/dialect/tsql/readers.h"
 #include "sql/dialect/tsql/tsql.h"
 #include "sql/planner.h"
 #include "sql/resolve/expr_rules.h"
@@ -258,7 +259,7 @@ class TSqlDialect final : public Dialect {
     return std::nullopt;
   }
   std::vector<std::string> FindCutNames(std::string_view, Modes) const override { return {}; }
-  Quoting QuotingOf(Modes) const override { return {.has_dollar_texts = false}; }
+  Quoting QuotingOf(Modes) const override { return kLexis; }
   const binder::Rules& rules(Modes) const override { return RulesOf(); }
 };
 

@@ -10,7 +10,6 @@ namespace helios::sql::dialect::tsql {
 
 namespace {
 
-constexpr Lexis kLexis = {.name_begin = '[', .name_end = ']', .has_nested_comments = true};
 constexpr std::string_view kNumberMark = "T-SQL error ";
 
 // dbo.orders.id is orders.id: tables have no schema once they stand in FROM.

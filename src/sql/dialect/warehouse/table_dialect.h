@@ -22,7 +22,7 @@ class TableDialect final : public Dialect {
     return std::nullopt;
   }
   std::vector<std::string> FindCutNames(std::string_view, Modes) const override { return {}; }
-  Quoting QuotingOf(Modes) const override { return dialect::QuotingOf(lexis_); }
+  Quoting QuotingOf(Modes) const override { return lexis_; }
   const binder::Rules& rules(Modes) const override { return rules_; }
 
  private:
