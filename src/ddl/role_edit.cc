@@ -7,6 +7,7 @@
 #include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
 #include "session/session_catalog.h"
+#include "session/watching/audit_events.h"
 
 namespace helios::compute {
 
@@ -97,6 +98,7 @@ Status RemoveMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
           fmt::format("role \"{}\" is not a member of role \"{}\"", role->name, group_name));
       continue;
     }
+    HELIOS_TRY(RequireAuditStays(catalog.state(), editor.current(), member));
     std::erase(role->admin_of, group);
     if (!admin_only) std::erase(role->member_of, group);
     editor.Put(std::move(role));

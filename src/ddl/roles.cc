@@ -16,6 +16,7 @@
 #include "session/access/privileges.h"
 #include "session/session_catalog.h"
 #include "session/settings/stored_settings.h"
+#include "session/watching/audit_events.h"
 #include "types/io.h"
 
 namespace helios::compute {
@@ -318,6 +319,7 @@ Status DropOne(SessionCatalog& catalog, DdlEditor& editor, const Role& role) {
     return Error(ErrorCode::kDependentObjectsStillExist)
         .Message("cannot drop role {} because it is required by the database system", role.name);
   }
+  HELIOS_TRY(RequireAuditStays(catalog.state(), editor.current(), role.oid));
   std::string holdings = Holdings(catalog, editor.current(), role.oid);
   HELIOS_TRY(const std::vector<std::string> objects, LargeObjectHoldings(catalog, role.oid));
   HELIOS_TRY(const std::vector<std::string> elsewhere, HoldingsElsewhere(catalog, role.oid));
@@ -469,6 +471,8 @@ Status RenameRole(SessionCatalog& catalog, const ast::RenameStatement& statement
     return Error(ErrorCode::kFeatureNotSupported).Message("current user cannot be renamed");
   }
   HELIOS_TRY(RefuseReserved(*role, "Role names starting with \"pg_\" are reserved."));
+  HELIOS_TRY(
+      RequireAuditStays(catalog.state(), *catalog.Current(), role->oid, /*loses_name=*/true));
   const std::string& new_name = statement.new_name;
   if (new_name.starts_with("pg_")) {
     return Error(ErrorCode::kReservedName)

@@ -56,7 +56,10 @@ Result<std::optional<RoutineSource>> FindRoutineSource(Session& session, std::st
     const catalog::Schema* const home = snapshot.FindSchema(oid);
     if (home == nullptr || !may(*home, catalog::Privilege::kUsage)) continue;
     for (const catalog::Routine* const routine : snapshot.FindRoutines(oid, name)) {
-      if (!may(*routine, catalog::Privilege::kExecute)) continue;
+      if (!may(*routine, catalog::Privilege::kExecute)) {
+        AuditError(seen.state(), PermissionDenied(*routine));
+        continue;
+      }
       return std::optional(RoutineSource{home->name, routine->body, oid == current});
     }
   }

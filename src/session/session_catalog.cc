@@ -114,7 +114,7 @@ const catalog::CatalogTypeLookup& SessionCatalog::Lookup() {
       lookup_ = std::move(same->lookup);
       earlier_lookups_.erase(same);
     } else {
-      lookup_ = std::make_shared<SessionLookup>(snapshot, path, role(), state_.canceled());
+      lookup_ = std::make_shared<SessionLookup>(snapshot, path, role(), state_);
     }
     lookup_generation_ = settings.generation();
     lookup_role_ = role();

@@ -50,6 +50,7 @@ Status CheckFileAccess(SessionCatalog& catalog, const ast::CopyStatement& statem
             "Anyone can COPY to stdout or from stdin. psql's \\copy command also works for "
             "anyone.");
   }
+  HELIOS_TRY(AuditFile(catalog.state(), statement.from ? "COPY FROM" : "COPY TO", statement.file));
   if (!statement.from && statement.file[0] != '/') {
     return Error(ErrorCode::kInvalidName).Message("relative path not allowed for COPY to file");
   }

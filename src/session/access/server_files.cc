@@ -1,6 +1,9 @@
 #include "session/access/server_files.h"
 
+#include "base/bounded_work.h"
 #include "session/access/predefined_roles.h"
+#include "session/session_state.h"
+#include "session/watching/audit_events.h"
 
 namespace helios::compute {
 
@@ -14,7 +17,12 @@ Status SessionLookup::RequireReading() const {
 
 Result<std::shared_ptr<const files::Table>> SessionLookup::OpenFiles(files::Request request) const {
   HELIOS_TRY(RequireReading());
-  request.canceled = &canceled_;
+  const UnboundedScope scope;
+  for (const std::string& path : request.paths) {
+    HELIOS_TRY(AuditFile(
+        state_, request.format == files::Format::kCsv ? "read_csv" : "read_parquet", path));
+  }
+  request.canceled = &state_.canceled();
   return files::OpenTable(request);
 }
 

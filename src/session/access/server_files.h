@@ -10,17 +10,19 @@
 
 namespace helios::compute {
 
+class SessionState;
+
 // What a session finds by name: the catalog's objects, and files on the server.
 //
-// Thread safety: any thread.
+// Thread safety: any thread, but OpenFiles from the session's.
 class SessionLookup : public SessionTypeLookup, public files::Opener {
  public:
-  // `canceled`: of the session's statements; it outlives the object.
+  // `state` outlives the object.
   SessionLookup(std::shared_ptr<const catalog::Snapshot> snapshot, std::vector<Oid> search_path,
-                Oid role, const std::atomic<bool>& canceled)
+                Oid role, SessionState& state)
       : SessionTypeLookup(std::move(snapshot), std::move(search_path), role),
         role_(role),
-        canceled_(canceled) {}
+        state_(state) {}
 
   // 42501 unless the role may read the server's files.
   Status RequireReading() const override;
@@ -29,7 +31,7 @@ class SessionLookup : public SessionTypeLookup, public files::Opener {
 
  private:
   const Oid role_;
-  const std::atomic<bool>& canceled_;
+  SessionState& state_;
 };
 
 }  // namespace helios::compute

@@ -1,5 +1,7 @@
 #include "session/watching/audit_events.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <vector>
 
@@ -10,6 +12,7 @@
 #include "session/statement_names.h"
 #include "session/watching/audit_log.h"
 #include "session/watching/statement_run.h"
+#include "sql/ast/ast.h"
 #include "sql/shape.h"
 
 namespace helios::compute {
@@ -89,6 +92,14 @@ std::string_view EventOfUtility(const sql::ast::Statement& statement) {
     case Kind::kGrantRole:
     case Kind::kAlterDefaultPrivileges:
       return "role";
+    case Kind::kAlterSetting:
+      return sql::ast::As<sql::ast::AlterSettingStatement>(statement).role != nullptr ? "role"
+                                                                                      : "ddl";
+    case Kind::kRename:
+      return sql::ast::As<sql::ast::RenameStatement>(statement).object_type ==
+                     sql::ast::ObjectType::kRole
+                 ? "role"
+                 : "ddl";
     case Kind::kTruncate:
       return "ddl";
     // What these run is audited for itself.
@@ -100,6 +111,40 @@ std::string_view EventOfUtility(const sql::ast::Statement& statement) {
     default:
       return ChangesSchema(statement) ? "ddl" : "";
   }
+}
+
+// Whom a statement about roles or rights changes, and what it gives or takes. The masked text of
+// another dialect may name neither.
+void AddSubjects(const sql::ast::Statement& statement, AuditFields* fields) {
+  namespace ast = sql::ast;
+  ast::NameList roles, objects;
+  const auto add = [&roles](std::span<const ast::RoleName> names) {
+    for (const ast::RoleName& name : names) {
+      roles.push_back(name.role == ast::RoleKind::kNamed         ? name.name
+                      : name.role == ast::RoleKind::kPublic      ? "PUBLIC"
+                      : name.role == ast::RoleKind::kSessionUser ? "SESSION_USER"
+                                                                 : "CURRENT_USER");
+    }
+  };
+  if (const auto* create = ast::TryAs<ast::CreateRoleStatement>(&statement)) {
+    roles = {create->name};
+  } else if (const auto* alter = ast::TryAs<ast::AlterRoleStatement>(&statement)) {
+    add({&alter->role, 1});
+  } else if (const auto* drop = ast::TryAs<ast::DropRoleStatement>(&statement)) {
+    add(drop->roles);
+  } else if (const auto* member = ast::TryAs<ast::GrantRoleStatement>(&statement)) {
+    add(member->grantees);
+    objects = member->roles;
+  } else if (const auto* grant = ast::TryAs<ast::GrantStatement>(&statement)) {
+    add(grant->grantees);
+    for (const ast::ObjectName& object : grant->objects)
+      objects.push_back(fmt::to_string(fmt::join(object.names, ".")));
+  } else if (const auto* later = ast::TryAs<ast::AlterDefaultPrivilegesStatement>(&statement)) {
+    add(later->action->grantees);
+    objects = later->schemas;
+  }
+  if (!roles.empty()) fields->emplace_back("grantee", fmt::to_string(fmt::join(roles, ", ")));
+  if (!objects.empty()) fields->emplace_back("object", fmt::to_string(fmt::join(objects, ", ")));
 }
 
 // Finds what is granted to the audit role, or to a role that it is a member of. Rights of PUBLIC
@@ -165,6 +210,17 @@ const catalog::Role* FindAuditRole(SessionState& state, const catalog::Snapshot&
   return log == nullptr ? nullptr : snapshot.FindRole(log->options().role);
 }
 
+Status RequireAuditStays(SessionState& state, const catalog::Snapshot& snapshot, Oid role,
+                         bool loses_name) {
+  const catalog::Role* const auditor = FindAuditRole(state, snapshot);
+  if (auditor == nullptr || !IsMemberOf(snapshot, auditor->oid, role)) return Status::Ok();
+  if (state.IsSuperuser() && !(loses_name && role == auditor->oid)) return Status::Ok();
+  return Error(ErrorCode::kInsufficientPrivilege)
+      .Message("permission denied: the audit log depends on role \"{}\"",
+               RoleOrNobody(snapshot, role).name)
+      .Hint("The option --audit-role names the role whose grants mark tables.");
+}
+
 Status AuditLogin(SessionState& state) {
   if (AuditLogOf(state) == nullptr) return Status::Ok();
   const SessionOptions& client = state.options();
@@ -189,6 +245,7 @@ Status AuditUtility(SessionState& state, const PreparedStatement& prepared) {
   const std::string_view event = EventOfUtility(*prepared.statement);
   if (event.empty()) return Status::Ok();
   AuditFields fields = {{"command", StatementName(*prepared.statement)}};
+  AddSubjects(*prepared.statement, &fields);
   // The client's text only calls the routine.
   if (const RoutineFrame* const routine = state.frames().routine()) {
     const sql::Quoting quoting =
@@ -218,6 +275,11 @@ Status AuditCall(SessionState& state, std::string_view function) {
                                                   "START_REPLICATION"};
   if (std::ranges::find(kAudited, function) == std::end(kAudited)) return Status::Ok();
   return WriteEvent(state, "call", {{"function", function}});
+}
+
+Status AuditFile(SessionState& state, std::string_view function, std::string_view path) {
+  if (AuditLogOf(state) == nullptr) return Status::Ok();
+  return WriteEvent(state, "call", {{"function", function}, {"file", path}});
 }
 
 // Privileges say which columns are used, and how. Locks tell a write from a row lock, and name the

@@ -18,6 +18,10 @@ struct PreparedStatement;
 
 // The role whose grants mark tables. Null: there is none.
 const catalog::Role* FindAuditRole(SessionState& state, const catalog::Snapshot& snapshot);
+// Before a role is renamed or dropped, or leaves a group. 42501 if tables would lose their marks,
+// unless a superuser asks. Nobody renames the audit role: its grants would stay, and mark nothing.
+Status RequireAuditStays(SessionState& state, const catalog::Snapshot& snapshot, Oid role,
+                         bool loses_name = false);
 
 // The session is about to begin.
 Status AuditLogin(SessionState& state);
@@ -28,6 +32,8 @@ void AuditRefusedLogin(AuditLog* log, const SessionOptions& client, const Status
 Status AuditUtility(SessionState& state, const PreparedStatement& prepared);
 // Before a built-in function runs, if it is one of those for administrators.
 Status AuditCall(SessionState& state, std::string_view function);
+// Before COPY or a table function opens a file of the server.
+Status AuditFile(SessionState& state, std::string_view function, std::string_view path);
 // Before a plan runs, for each table in it that is granted to the audit role.
 Status AuditPlan(SessionState& state, const catalog::Snapshot& snapshot,
                  const sql::plan::Plan& plan);

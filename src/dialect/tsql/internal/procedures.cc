@@ -105,6 +105,9 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
     return syntax::Numbered(2812, fmt::format("Could not find stored procedure '{}'.", written));
   }
   if (!found->may_execute) {
+    link_.session().LogError(Error(ErrorCode::kInsufficientPrivilege)
+                                 .Message("permission denied for procedure {}", found->name),
+                             TextOfStep());
     return syntax::Numbered(
         229, fmt::format("The EXECUTE permission was denied on the object '{}'.", found->name));
   }
