@@ -43,11 +43,8 @@ Status NoDatabase(const std::string& name) {
 
 // MySQL's 'app'@'localhost' is kept out of every port from other machines.
 Status CheckHost(const catalog::Role& user, const std::string& host) {
-  const auto wanted = user.settings.find("mysql.host");
   const bool is_local = host.empty() || sys::IsLoopbackHost(host);
-  if (is_local || wanted == user.settings.end() || wanted->second != "localhost") {
-    return Status::Ok();
-  }
+  if (is_local || !LogsInLocallyOnly(user)) return Status::Ok();
   return Error(ErrorCode::kInvalidAuthorization)
       .Message("role \"{}\" may only log in from the server's own machine", user.name);
 }

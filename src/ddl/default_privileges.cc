@@ -5,6 +5,7 @@
 #include "ddl/acl_edit.h"
 #include "ddl/ddl_editor.h"
 #include "ddl/handlers.h"
+#include "ddl/role_edit.h"
 #include "session/access/name_resolution.h"
 #include "session/object_types.h"
 #include "session/session_catalog.h"
@@ -100,6 +101,7 @@ Status RunAlterDefaultPrivileges(SessionCatalog& catalog,
   std::vector<Oid> schemas;
   for (const std::string& name : statement.schemas) {
     HELIOS_TRY(const catalog::Schema* schema, FindSchemaByName(catalog, name));
+    HELIOS_TRY(RequireGrantOption(catalog, *schema));
     schemas.push_back(schema->oid);
   }
   // They stand in the record of their schema or database: who changes it beside this waits, as when

@@ -9,6 +9,7 @@
 #include "ddl/handlers.h"
 #include "ddl/kind_actions.h"
 #include "ddl/large_objects.h"
+#include "ddl/role_edit.h"
 #include "session/access/built_ins.h"
 #include "session/access/name_resolution.h"
 #include "session/access/routine_names.h"
@@ -400,6 +401,7 @@ Status RunGrant(SessionCatalog& catalog, const ast::GrantStatement& statement, U
   HELIOS_TRY(const std::vector<const catalog::Object*> objects, std::move(found));
   std::vector<Target> targets;
   for (const catalog::Object* object : objects) {
+    HELIOS_TRY(RequireGrantOption(catalog, *object));
     HELIOS_TRY(Target target, MakeTarget(catalog, *object, statement));
     targets.push_back(std::move(target));
   }

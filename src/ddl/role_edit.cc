@@ -204,4 +204,16 @@ void EraseRole(std::optional<catalog::Acl>* acl, Oid role) {
   });
 }
 
+Status RequireGrantOption(SessionCatalog& catalog, const catalog::Object& object) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  if (catalog.state().IsSuperuser() || !IsOwner(*snapshot, catalog.role(), object) ||
+      !RoleOrNobody(*snapshot, object.owner).name.ends_with(".*")) {
+    return Status::Ok();
+  }
+  for (const Oid role : EffectiveRoles(*snapshot, catalog.role())) {
+    if (Contains(RoleOrNobody(*snapshot, role).admin_of, object.owner)) return Status::Ok();
+  }
+  return PermissionDenied(object);
+}
+
 }  // namespace helios::compute

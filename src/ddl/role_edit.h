@@ -41,4 +41,8 @@ void EraseFromDefaults(catalog::Object& object, Oid role);
 // Takes every privilege from and by the role out of the acl.
 void EraseRole(std::optional<catalog::Acl>* acl, Oid role);
 
+// 42501 if the object is part of a database of MySQL, which the current role owns by GRANT ALL
+// without GRANT OPTION.
+Status RequireGrantOption(SessionCatalog& catalog, const catalog::Object& object);
+
 }  // namespace helios::compute

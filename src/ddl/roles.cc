@@ -391,6 +391,7 @@ Status RequireMaySetPassword(SessionCatalog& catalog, const Role& role) {
 
 Status RunAlterRole(SessionCatalog& catalog, const ast::AlterRoleStatement& statement) {
   HELIOS_TRY(CheckNoRepeats(statement.options));
+  if (statement.if_exists && !FindRoleByName(catalog, statement.role).ok()) return Status::Ok();
   HELIOS_TRY(const Role* found, FindRoleByName(catalog, statement.role));
   HELIOS_TRY(RefuseReserved(*found, "Cannot alter reserved roles."));
   DdlEditor editor(catalog);
@@ -425,7 +426,7 @@ Status RunDropRole(SessionCatalog& catalog, const ast::DropRoleStatement& statem
           .Message("cannot use special role specifier in DROP ROLE");
     }
     const Role* role = editor.current().FindRole(name.name);
-    if (role != nullptr) {
+    if (role != nullptr && FindRoleByName(catalog, name).ok()) {
       HELIOS_TRY(DropOne(catalog, editor, *role));
     } else if (statement.if_exists) {
       catalog.state().SendNotice(Notice::Severity::kNotice, "00000",

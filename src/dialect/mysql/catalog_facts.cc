@@ -2,9 +2,12 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "catalog/object_kinds.h"
 #include "catalog/routine.h"
 #include "compute/session_impl.h"
+#include "session/access/predefined_roles.h"
 #include "session/access/privileges.h"
 #include "sql/dialect/mysql/modes.h"
 #include "sql/dialect/mysql/program.h"
@@ -22,6 +25,16 @@ namespace {
 
 Fact Unless(bool is_null, std::string text) {
   return is_null ? std::nullopt : Fact(std::move(text));
+}
+
+bool HasAnyRight(SessionImpl& session, const catalog::Object& object) {
+  using enum catalog::Privilege;
+  const catalog::Snapshot& snapshot = session.catalog().Lookup().snapshot();
+  return std::ranges::any_of(
+      std::array{kSelect, kInsert, kUpdate, kDelete, kReferences, kTrigger, kExecute},
+      [&](catalog::Privilege right) {
+        return HasPrivilege(snapshot, session.state().role(), object, catalog::MaskOf(right));
+      });
 }
 
 // 0: the table counts nothing, or the session's role may not know.
@@ -119,6 +132,7 @@ Result<Fact> TableFact(SessionImpl& session, Oid oid, int32_t, std::string_view 
   HELIOS_TRY(const int64_t next, NextNumberOf(session, *table));
   if (name == "next number") return Unless(next == 0, std::to_string(next));
   if (name != "create") return Fact();
+  if (!HasAnyRight(session, *table)) return PermissionDenied(*table);
   return Fact(table->table_kind == catalog::TableKind::kView ? shown.CreateView()
                                                              : shown.CreateTable(next));
 }
@@ -183,6 +197,13 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
   if (name == "schedule") return Fact(program.schedule);
   if (name == "definer") return Fact(mysql::ShowDefiner(*routine, lookup.snapshot()));
   if (name == "create") {
+    // As in MySQL, whoever may read all may dump routines.
+    if (!HasAnyRight(session, *routine) &&
+        !HasPredefinedRole(lookup.snapshot(), session.state().role(), kPgReadAllData) &&
+        !IsOwner(lookup.snapshot(), session.state().role(),
+                 *lookup.snapshot().Find(routine->schema))) {
+      return PermissionDenied(*routine);
+    }
     return Unless(routine->language != mysql::kProgramLanguage,
                   CreateRoutine(*routine, lookup.snapshot()));
   }

@@ -205,7 +205,11 @@ Result<const catalog::Role*> FindRoleByName(SessionCatalog& catalog,
   }
   const std::string shown = name.role == sql::ast::RoleKind::kPublic ? "public" : name.name;
   const catalog::Role* role = snapshot->FindRole(shown);
-  if (role != nullptr) return role;
+  using Host = sql::ast::RoleName::Host;
+  if (role != nullptr &&
+      (name.host == Host::kNotGiven || (name.host == Host::kLocal) == LogsInLocallyOnly(*role))) {
+    return role;
+  }
   return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", shown);
 }
 

@@ -24,8 +24,9 @@ struct AlterRoleStatement : StatementOf<StatementKind::kAlterRole> {
   RoleName role;
   std::vector<Option> options;
   bool add_members = true;
+  bool if_exists = false;  // Of other dialects.
 
-  HELIOS_AST_FIELDS(AlterRoleStatement, role, options, add_members)
+  HELIOS_AST_FIELDS(AlterRoleStatement, role, options, add_members, if_exists)
 };
 
 struct DropRoleStatement : StatementOf<StatementKind::kDropRole> {
@@ -55,9 +56,11 @@ struct GrantStatement : StatementOf<StatementKind::kGrant> {
   bool grant_option = false;  // WITH GRANT OPTION, or GRANT OPTION FOR.
   std::unique_ptr<RoleName> granted_by;
   DropBehavior behavior = DropBehavior::kRestrict;
+  // Of other dialects, where ALL TABLES are no views.
+  enum class Relations : uint8_t { kAll, kTables, kViews } relations = Relations::kAll;
 
-  HELIOS_AST_FIELDS(GrantStatement, grant, target, object_type, objects, privileges, grantees,
-                    grant_option, granted_by, behavior)
+  HELIOS_AST_FIELDS(GrantStatement, grant, relations, target, object_type, objects, privileges,
+                    grantees, grant_option, granted_by, behavior)
 };
 
 // GRANT role TO role

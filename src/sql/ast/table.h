@@ -58,8 +58,10 @@ struct RoleName {
   RoleKind role = RoleKind::kNamed;
   std::string name;  // kNamed
   int location = -1;
+  // MySQL's part behind the @. It names the role only if that logs in from there.
+  enum class Host : uint8_t { kNotGiven, kLocal, kAny } host = Host::kNotGiven;
 
-  HELIOS_AST_FIELDS(RoleName, role, name)
+  HELIOS_AST_FIELDS(RoleName, role, name, host)
 };
 
 enum class ConstraintKind : uint8_t {

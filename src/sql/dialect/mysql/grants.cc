@@ -25,6 +25,7 @@ constexpr std::string_view kOfAll[] = {"create temporary tables", "lock tables",
 
 struct Privileges {
   bool all = false;
+  bool has_columns = false;
   std::set<std::string, std::less<>> named;
   std::vector<std::string> of_tables;  // As PostgreSQL reads them, with their columns.
 
@@ -55,6 +56,7 @@ void ReadPrivilege(Parser& parser, Privileges* privileges) {
   const auto is_among = [&](std::span<const std::string_view> names) {
     return std::ranges::count(names, name) != 0;
   };
+  privileges->has_columns |= !columns.empty();
   if (is_among(kOfTables)) {
     privileges->of_tables.push_back(name + (columns.empty() ? "" : columns + ")"));
   } else if (!is_among(kOfCreators) && !is_among(kOfOwners) && !is_among(kOfAll) &&
@@ -100,11 +102,18 @@ class Granter {
   Granter(Parser& parser, bool grants, const Privileges& privileges)
       : parser_(parser), grants_(grants), privileges_(privileges) {
     parser.Expect(grants ? Word::kTo : Word::kFrom);
-    dialect::ReadList(parser, [&] { users_.push_back(QuoteIdentifier(ReadUser(parser))); });
+    dialect::ReadList(parser, [&] {
+      users_.push_back(QuoteIdentifier(accounts_.emplace_back(ReadUser(parser)).name));
+    });
     with_option_ = grants && parser.Take(Word::kWith);
     if (with_option_) parser.Expect(Word::kGrant, Word::kOption);
   }
 
+  std::string RequireUsers() const {
+    return FailWhere("account IS NULL", "undefined_object",
+                     "Can't find any matching row in the user table");
+  }
+  std::string RevokeEverything() const;
   std::string OnServer() const;
   std::string OnDatabase(const std::string& database) const;
   std::string OnObject(const Level& level) const;
@@ -117,16 +126,55 @@ class Granter {
                        with_option_ ? fmt::format(" WITH {} OPTION", option) : "");
   }
   std::string Ownership(const std::string& database) const;
+  // Fails if the condition holds for a user, whose OID it calls `account`.
+  std::string FailWhere(std::string_view condition, std::string_view error,
+                        std::string_view message) const;
+  // ALL is one right here, of which no part can be taken.
+  std::string RefusePartOfAll(std::string_view has_all) const {
+    return FailWhere(has_all, "feature_not_supported",
+                     "REVOKE of a part of ALL PRIVILEGES is not supported: revoke ALL, then grant "
+                     "what is to stay");
+  }
 
   Parser& parser_;
   const bool grants_;
   const Privileges& privileges_;
-  std::vector<std::string> users_;
+  std::vector<ast::RoleName> accounts_;
+  std::vector<std::string> users_;  // Their quoted names.
   bool with_option_ = false;
 };
 
+std::string Granter::FailWhere(std::string_view condition, std::string_view error,
+                               std::string_view message) const {
+  std::string script;
+  for (const ast::RoleName& account : accounts_) {
+    script += Block(fmt::format("account oid := {};", OidOfUser(account)),
+                    fmt::format("IF {} THEN RAISE {} USING MESSAGE = {}; END IF;", condition, error,
+                                QuoteLiteral(message)));
+    script += ';';
+  }
+  return script;
+}
+
+std::string Granter::RevokeEverything() const {
+  std::string script = OnServer();
+  for (const ast::RoleName& account : accounts_) {
+    script += Block(
+        "owner text;",
+        fmt::format("FOR owner IN SELECT pg_get_userbyid(roleid) FROM pg_catalog.pg_auth_members"
+                    " WHERE member = {} AND pg_get_userbyid(roleid) LIKE '%.*' LOOP"
+                    " EXECUTE format('REVOKE %I FROM %I', owner, {}); END LOOP;",
+                    OidOfUser(account), QuoteLiteral(account.name)));
+    script += ";" + RevokeAllScript(account, /*is_required=*/true) + ";";
+  }
+  return script;
+}
+
 std::string Granter::OnServer() const {
   std::string script;
+  if (!grants_ && !privileges_.all) {
+    script = RefusePartOfAll("(SELECT rolsuper FROM pg_catalog.pg_roles WHERE oid = account)");
+  }
   if (privileges_.all) {
     for (const std::string& user : users_) {
       script += fmt::format("ALTER ROLE {} {}SUPERUSER;", user, grants_ ? "" : "NO");
@@ -173,9 +221,13 @@ std::string Granter::OnDatabase(const std::string& database) const {
   std::string script;
   if (grants_ && privileges_.AreAnOwners()) return Ownership(database);
   if (privileges_.Has("process") && !privileges_.all) parser_.Refuse("PROCESS on a database");
-  if (!grants_) {
-    // An owner would keep what is taken.
+  if (!grants_ && privileges_.AreAnOwners()) {
     script = Ownership(database);
+  } else if (!grants_) {
+    script =
+        RefusePartOfAll(fmt::format("EXISTS (SELECT FROM pg_catalog.pg_auth_members"
+                                    " WHERE member = account AND pg_get_userbyid(roleid) = {})",
+                                    QuoteLiteral(database + ".*")));
   } else if (privileges_.HasAny(kOfOwners)) {
     script =
         Block("", "RAISE WARNING 'ALTER, DROP and INDEX come only with ALL on a database';") + ";";
@@ -198,6 +250,14 @@ std::string Granter::OnObject(const Level& level) const {
     parser_.Refuse("a privilege that only the owner has");
   }
   std::string script = Statement(fmt::format("{} ON {} {}", list, level.kind, level.object));
+  if (!grants_ && level.kind == "TABLE") {
+    return RefusePartOfAll(
+               fmt::format("EXISTS (SELECT FROM pg_catalog.pg_class WHERE oid = {}::regclass"
+                           " AND pg_has_role(account, relowner, 'USAGE')"
+                           " AND account NOT IN (SELECT grantee FROM aclexplode(relacl)))",
+                           QuoteLiteral(level.object))) +
+           script;
+  }
   if (!grants_) return script;
   const std::string schema =
       level.database.empty() ? "current_schema()" : QuoteLiteral(level.database);
@@ -211,28 +271,47 @@ bool BeginsRoles(Parser& parser) {
   return !parser.Is(TokenKind::kWord) || parser.IsAhead(Word::kTo) || parser.IsAhead(Word::kFrom);
 }
 
+std::string ReadPrivilegeScript(Parser& parser, bool grants) {
+  Privileges privileges;
+  privileges.all = parser.Take(Word::kAll);
+  if (privileges.all) {
+    parser.Take(Word::kPrivileges);
+  } else {
+    dialect::ReadList(parser, [&] { ReadPrivilege(parser, &privileges); });
+  }
+  if (!grants && privileges.all && parser.Take(Word::kComma)) {
+    parser.Expect(Word::kGrant, Word::kOption);
+    const Granter granter(parser, grants, privileges);
+    return granter.RequireUsers() + granter.RevokeEverything();
+  }
+  const auto is_of_all = [](const std::string& name) {
+    return name != "usage" && std::ranges::count(kOfAll, name) > 0;
+  };
+  if (!grants && !privileges.all && std::ranges::all_of(privileges.named, is_of_all)) {
+    parser.Refuse("REVOKE of a privilege that every user has");
+  }
+  parser.Expect(Word::kOn);
+  const Level level = ReadLevel(parser);
+  if (privileges.has_columns && level.object.empty())
+    parser.Refuse("a privilege on columns of all tables");
+  const Granter granter(parser, grants, privileges);
+  return granter.RequireUsers() + (!level.object.empty()     ? granter.OnObject(level)
+                                   : !level.database.empty() ? granter.OnDatabase(level.database)
+                                                             : granter.OnServer());
+}
+
 ast::StatementPtr ReadPrivilegeStatement(Parser& parser, bool grants) {
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->commits = true;
   parser.Advance();
-  Privileges privileges;
   std::string script;
   if (BeginsRoles(parser)) {
-    const std::string role = QuoteIdentifier(ReadUser(parser));
-    script = Granter(parser, grants, privileges).Role(role);
-  } else {
-    privileges.all = parser.Take(Word::kAll);
-    if (privileges.all) {
-      parser.Take(Word::kPrivileges);
-    } else {
-      dialect::ReadList(parser, [&] { ReadPrivilege(parser, &privileges); });
-    }
-    parser.Expect(Word::kOn);
-    const Level level = ReadLevel(parser);
+    const Privileges privileges;
+    const std::string role = QuoteIdentifier(ReadUser(parser).name);
     const Granter granter(parser, grants, privileges);
-    script = !level.object.empty()     ? granter.OnObject(level)
-             : !level.database.empty() ? granter.OnDatabase(level.database)
-                                       : granter.OnServer();
+    script = granter.RequireUsers() + granter.Role(role);
+  } else {
+    script = ReadPrivilegeScript(parser, grants);
   }
   if (!parser.has_failed()) AppendScript(parser, script, &series->parts);
   if (series->parts.empty()) series->parts.push_back(MakePerform(dialect::MakeNull(-1)));

@@ -117,7 +117,7 @@ std::string FindTablesColumn(const ast::Expr* filter, const std::string& schema)
   if (filter == nullptr || !schema.empty()) return name;
   ast::WalkExprs(*filter, [&](const ast::Expr& expr) {
     const auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
-    if (column == nullptr || !column->names.back().starts_with(kPrefix)) {
+    if (column == nullptr || column->star || !column->names.back().starts_with(kPrefix)) {
       return ast::WalkStep::kDescend;
     }
     name = column->names.back();
@@ -183,12 +183,12 @@ ast::StatementPtr ReadShowCreate(Parser& parser, int location) {
 
 ast::StatementPtr ReadShowGrants(Parser& parser, int location) {
   ShowValues values;
-  values["user"] = "current_user";
+  values["user"] = "(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = current_user)";
   if (parser.Take(Word::kFor)) {
     if (parser.Take(Word::kCurrentUser)) {
       if (parser.Take(Word::kLeftParen)) parser.Expect(Word::kRightParen);
     } else {
-      values["user"] = QuoteLiteral(ReadUser(parser));
+      values["user"] = OidOfUser(ReadUser(parser));
     }
   }
   return MakeServerQuery(parser, ShowQuery("grants", values), nullptr, location);

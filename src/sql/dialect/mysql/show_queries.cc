@@ -17,25 +17,36 @@ SELECT mysql.table_fact({table}, 'name') AS "Table",
   mysql.table_fact({table}, 'create') AS "Create Table")sql";
 
 constexpr std::string_view kGrants = R"sql(
-SELECT line AS "Grants" FROM (
-  SELECT 0 AS rank, '' AS place, CASE WHEN rolsuper THEN 'GRANT ALL PRIVILEGES ON *.* TO `' ||
-    rolname || '`@`%` WITH GRANT OPTION' ELSE 'GRANT USAGE ON *.* TO `' || rolname || '`@`%`' END
-    AS line
-  FROM pg_catalog.pg_roles WHERE rolname = {user}
-  UNION ALL
-  SELECT 1, n.nspname || '.' || c.relname, 'GRANT ' ||
-    string_agg(g.privilege_type, ', ' ORDER BY g.privilege_type) || ' ON `' || n.nspname || '`.`' ||
-    c.relname || '` TO `' || r.rolname || '`@`%`'
-  FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
-  CROSS JOIN LATERAL aclexplode(c.relacl) AS g
-  JOIN pg_catalog.pg_roles AS r ON r.oid = g.grantee
-  WHERE r.rolname = {user} AND c.relkind IN ('r', 'p', 'v') AND NOT r.rolsuper
-  GROUP BY n.nspname, c.relname, r.rolname
-  UNION ALL
-  SELECT 1, rolname, 'GRANT ALL PRIVILEGES ON `' || left(rolname, -2) || '`.* TO `' || {user} ||
-    '`@`%`'
-  FROM pg_catalog.pg_roles JOIN pg_catalog.pg_auth_members ON roleid = pg_roles.oid
-  WHERE rolname LIKE '%.*' AND pg_get_userbyid(member) = {user}) AS lines ORDER BY rank, place)sql";
+WITH groups AS (SELECT pg_get_userbyid(roleid)::text AS name, admin_option
+  FROM pg_catalog.pg_auth_members WHERE member = {user}),
+on_server AS (SELECT * FROM (VALUES (1, 'pg_read_all_data', 'SELECT'),
+  (2, 'pg_write_all_data', 'INSERT, UPDATE, DELETE'), (3, 'pg_read_all_stats', 'PROCESS'))
+  AS known (place, name, what) JOIN groups USING (name)),
+objects (kind, space, name, part, acl) AS (
+  SELECT '', relnamespace, mysql.show_name(relname), '', relacl FROM pg_catalog.pg_class
+  WHERE relkind IN ('r', 'p', 'v')
+  UNION ALL SELECT '', relnamespace, mysql.show_name(relname), ' (' || mysql.show_name(attname) || ')', attacl
+  FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_attribute ON attrelid = c.oid WHERE attacl IS NOT NULL
+  UNION ALL SELECT CASE prokind WHEN 'p' THEN 'PROCEDURE ' ELSE 'FUNCTION ' END, pronamespace,
+    mysql.show_name(proname), '', proacl FROM pg_catalog.pg_proc WHERE oid >= 16384
+  UNION ALL SELECT '', defaclnamespace, '*', '', defaclacl FROM pg_catalog.pg_default_acl)
+SELECT 'GRANT ' || CASE WHEN rolsuper THEN 'ALL PRIVILEGES ON *.*' ELSE what END || ' TO ' ||
+  mysql.show_name(rolname) ||
+  CASE WHEN 'mysql.host=localhost' = ANY (rolconfig) THEN '@`localhost`' ELSE '@`%`' END ||
+  CASE WHEN NOT (rolsuper OR passes_on) THEN '' WHEN rank = 3 THEN ' WITH ADMIN OPTION'
+    ELSE ' WITH GRANT OPTION' END AS "Grants"
+FROM pg_catalog.pg_roles, (
+  SELECT 0 AS rank, coalesce(string_agg(what, ', ' ORDER BY place), 'USAGE') || ' ON *.*' AS what,
+    coalesce(bool_or(admin_option), false) AS passes_on FROM on_server
+  UNION ALL SELECT 1, 'ALL PRIVILEGES ON ' || mysql.show_name(left(name, -2)) || '.*', admin_option
+  FROM groups WHERE name LIKE '%.*'
+  UNION ALL SELECT 2, string_agg(privilege_type || part, ', ' ORDER BY privilege_type, part) || ' ON ' ||
+    kind || mysql.show_name(nspname) || '.' || name, is_grantable
+  FROM objects JOIN pg_catalog.pg_namespace AS n ON n.oid = space CROSS JOIN LATERAL aclexplode(acl)
+  WHERE grantee = {user} GROUP BY kind, nspname, name, is_grantable
+  UNION ALL SELECT 3, mysql.show_name(name), admin_option FROM groups
+  WHERE name NOT LIKE '%.*' AND name NOT IN (SELECT name FROM on_server)) AS lines
+WHERE pg_roles.oid = {user} AND (rank = 0 OR NOT rolsuper) ORDER BY rank, what)sql";
 
 constexpr std::string_view kDatabases = R"sql(
 SELECT "SCHEMA_NAME" AS "Database" FROM {schemata} AS s ORDER BY 1)sql";

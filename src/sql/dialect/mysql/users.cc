@@ -52,38 +52,51 @@ void ReadAccountOptions(Parser& parser, std::vector<ast::Option>* options) {
   options->push_back(MakeOption("canlogin", !is_locked));
 }
 
-// Takes all that has been granted to the user, so that it can be dropped. One who owns something
-// stays: its routines would run with the rights of their next owner.
-std::string RevokeAllScript(std::string_view user) {
-  return Block(
-      fmt::format("role oid := (SELECT oid FROM pg_catalog.pg_roles WHERE rolname = {});",
-                  QuoteLiteral(user)),
-      fmt::format("IF role IS NOT NULL AND role NOT IN (SELECT relowner FROM pg_catalog.pg_class"
-                  " UNION ALL SELECT proowner FROM pg_catalog.pg_proc"
-                  " UNION ALL SELECT typowner FROM pg_catalog.pg_type"
-                  " UNION ALL SELECT nspowner FROM pg_catalog.pg_namespace"
-                  " UNION ALL SELECT lomowner FROM pg_catalog.pg_largeobject_metadata)"
-                  " THEN DROP OWNED BY {}; END IF;"
-                  " EXCEPTION WHEN insufficient_privilege THEN NULL;",
-                  QuoteIdentifier(user)));
-}
-
 }  // namespace
 
-std::string ReadUser(Parser& parser, bool* is_local) {
+std::string OidOfUser(const ast::RoleName& user) {
+  using Host = ast::RoleName::Host;
+  const std::string host =
+      user.host == Host::kNotGiven
+          ? ""
+          : fmt::format(" AND coalesce('mysql.host=localhost' = ANY (rolconfig), false) = {}",
+                        user.host == Host::kLocal);
+  return fmt::format("(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = {}{})",
+                     QuoteLiteral(user.name), host);
+}
+
+// An owner keeps its objects: its routines would run with the rights of their next owner.
+std::string RevokeAllScript(const ast::RoleName& user, bool is_required) {
+  return Block(
+      fmt::format("role oid := {};", OidOfUser(user)),
+      fmt::format(
+          "IF role IS NOT NULL AND role NOT IN (SELECT relowner FROM pg_catalog.pg_class"
+          " UNION ALL SELECT proowner FROM pg_catalog.pg_proc"
+          " UNION ALL SELECT typowner FROM pg_catalog.pg_type"
+          " UNION ALL SELECT nspowner FROM pg_catalog.pg_namespace"
+          " UNION ALL SELECT lomowner FROM pg_catalog.pg_largeobject_metadata)"
+          " THEN DROP OWNED BY {}; {}",
+          QuoteIdentifier(user.name),
+          is_required
+              ? "ELSE RAISE feature_not_supported USING MESSAGE ="
+                " 'REVOKE ALL PRIVILEGES from a user who owns objects is not supported'; END IF;"
+              : "END IF; EXCEPTION WHEN insufficient_privilege THEN NULL;"));
+}
+
+ast::RoleName ReadUser(Parser& parser) {
   const int location = parser.location();
   if (parser.Take(Word::kCurrentUser)) {
     if (parser.Take(Word::kLeftParen)) parser.Expect(Word::kRightParen);
     parser.Refuse("CURRENT_USER here", location);
-    return "";
+    return {};
   }
-  std::string name = parser.ReadText();
+  ast::RoleName name{.name = parser.ReadText()};
   // The lexer reads @'%' and @localhost as a variable.
   if (!parser.Is(TokenKind::kVariable)) return name;
   const std::string& host = parser.token().value;
   const bool is_own = host == "localhost" || host == "127.0.0.1" || host == "::1";
   if (!is_own && host != "%") parser.Refuse("a user of some hosts alone");
-  if (is_local != nullptr) *is_local = is_own;
+  name.host = is_own ? ast::RoleName::Host::kLocal : ast::RoleName::Host::kAny;
   parser.Advance();
   return name;
 }
@@ -111,18 +124,19 @@ ast::StatementPtr ReadCreateUser(Parser& parser) {
   dialect::ReadList(parser, [&] {
     auto create = Make<ast::CreateRoleStatement>(parser.location());
     create->if_not_exists = if_not_exists;
-    bool is_local = false;
-    const std::string name = create->name = ReadUser(parser, &is_local);
+    const ast::RoleName user = ReadUser(parser);
+    create->name = user.name;
     create->options.push_back(MakeOption("canlogin", may_log_in));
     ReadPassword(parser, &create->options);
     ReadAccountOptions(parser, &create->options);
     auto steps = Make<ast::SeriesStatement>(create->location);
     steps->may_end_early = if_not_exists;
     steps->parts.push_back(std::move(create));
-    if (is_local) {
-      AppendScript(parser,
-                   fmt::format("ALTER ROLE {} SET mysql.host = localhost", QuoteIdentifier(name)),
-                   &steps->parts);
+    if (user.host == ast::RoleName::Host::kLocal) {
+      AppendScript(
+          parser,
+          fmt::format("ALTER ROLE {} SET mysql.host = localhost", QuoteIdentifier(user.name)),
+          &steps->parts);
     }
     series->parts.push_back(std::move(steps));
   });
@@ -133,9 +147,11 @@ ast::StatementPtr ReadAlterUser(Parser& parser) {
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->commits = true;
   parser.Advance();
+  const bool if_exists = TakeIfExists(parser);
   dialect::ReadList(parser, [&] {
     auto alter = Make<ast::AlterRoleStatement>(parser.location());
-    alter->role.name = ReadUser(parser);
+    alter->if_exists = if_exists;
+    alter->role = ReadUser(parser);
     ReadPassword(parser, &alter->options);
     ReadAccountOptions(parser, &alter->options);
     if (alter->options.empty()) parser.Fail();
@@ -154,8 +170,8 @@ ast::StatementPtr ReadDropUser(Parser& parser) {
     drop->if_exists = true;
   }
   dialect::ReadList(parser, [&] {
-    const std::string& name = drop->roles.emplace_back().name = ReadUser(parser);
-    if (!name.empty()) AppendScript(parser, RevokeAllScript(name), &series->parts);
+    const ast::RoleName& user = drop->roles.emplace_back(ReadUser(parser));
+    if (!user.name.empty()) AppendScript(parser, RevokeAllScript(user, false), &series->parts);
   });
   series->main = series->parts.size();
   series->parts.push_back(std::move(drop));

@@ -6,8 +6,13 @@
 namespace helios::sql::mysql {
 
 // 'app'@'%' or 'app'@'localhost'. Other hosts are refused: the server's configuration says who may
-// come from where. `is_local` may be null.
-std::string ReadUser(Parser& parser, bool* is_local = nullptr);
+// come from where.
+ast::RoleName ReadUser(Parser& parser);
+// A sub-select of the user's OID. It is NULL if there is no such user at that host.
+std::string OidOfUser(const ast::RoleName& user);
+// Takes all that has been granted to the user on objects, unless it owns something.
+// `is_required`: that is an error then.
+std::string RevokeAllScript(const ast::RoleName& user, bool is_required);
 // DEFINER = 'app'@'%'. Empty: it is not there, or names the current user.
 std::string ReadDefiner(Parser& parser);
 
