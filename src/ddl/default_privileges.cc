@@ -57,6 +57,25 @@ Status ChangeDefaults(std::vector<catalog::DefaultPrivileges>& list, const Defau
   return Status::Ok();
 }
 
+// Tables and views have one list of default privileges. `changed`: with the grant in it.
+Status CheckFutureKind(SessionCatalog& catalog, const ast::GrantStatement& action, Oid role,
+                       const catalog::Schema& changed) {
+  using enum ast::GrantStatement::Relations;
+  if (!action.grant || action.relations == kAll) return Status::Ok();
+  if (action.relations == kTables) {
+    catalog.state().SendNotice(Notice::Severity::kWarning, "01000",
+                               "a grant on future tables holds for future views too");
+    return Status::Ok();
+  }
+  const Acl* const before =
+      FindDefaults(catalog.Current()->FindSchema(changed.oid)->default_privileges, role, 'r');
+  const Acl* const after = FindDefaults(changed.default_privileges, role, 'r');
+  if (before != nullptr && after != nullptr && SameAcl(*before, *after)) return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("a grant on future views without the same grant on future tables is not supported")
+      .Hint("Grant on ALL VIEWS once they exist.");
+}
+
 Result<std::vector<Oid>> DefaultRoles(SessionCatalog& catalog,
                                       const std::vector<ast::RoleName>& names) {
   std::vector<Oid> roles;
@@ -118,6 +137,7 @@ Status RunAlterDefaultPrivileges(SessionCatalog& catalog,
     for (const Oid oid : schemas) {
       auto schema = editor.Copy<catalog::Schema>(oid);
       HELIOS_TRY(ChangeDefaults(schema->default_privileges, kind, role, privileges, request, {}));
+      HELIOS_TRY(CheckFutureKind(catalog, action, role, *schema));
       editor.Put(std::move(schema));
     }
     if (!schemas.empty()) continue;

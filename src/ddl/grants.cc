@@ -144,6 +144,12 @@ Result<const catalog::Object*> FindNamed(SessionCatalog& catalog, ObjectType typ
       .Message("privileges on this kind of object are not supported");
 }
 
+bool IsMeant(ast::GrantStatement::Relations relations, const catalog::Table& table) {
+  using enum ast::GrantStatement::Relations;
+  return relations == kAll ||
+         (relations == kViews) == (table.table_kind == catalog::TableKind::kView);
+}
+
 // Every object that the statement names.
 Result<std::vector<const catalog::Object*>> FindObjects(SessionCatalog& catalog,
                                                         const ast::GrantStatement& statement) {
@@ -155,10 +161,11 @@ Result<std::vector<const catalog::Object*>> FindObjects(SessionCatalog& catalog,
     }
     return objects;
   }
-  const auto is_wanted = [type = statement.object_type](const catalog::Object& object) {
+  const auto is_wanted = [&statement, type = statement.object_type](const catalog::Object& object) {
     switch (type) {
       case ObjectType::kTable:
-        return object.kind() == ObjectKind::kTable;
+        return object.kind() == ObjectKind::kTable &&
+               IsMeant(statement.relations, static_cast<const catalog::Table&>(object));
       case ObjectType::kSequence:
         return object.kind() == ObjectKind::kSequence;
       case ObjectType::kRoutine:

@@ -15,6 +15,7 @@ struct Securable {
   std::string quoted;  // The object; with `is_all` or `is_future` its schema.
   bool is_all = false;
   bool is_future = false;
+  ast::GrantStatement::Relations relations = ast::GrantStatement::Relations::kAll;
 };
 
 struct PrivilegeWords {
@@ -57,8 +58,10 @@ ast::NameList ReadPrivilegeNames(Parser& parser) {
 
 // Behind ALL or FUTURE: TABLES IN SCHEMA s.
 void ReadSecurables(Parser& parser, const System& system, Series* series, Securable* on) {
-  if (parser.Take("tables") || parser.Take("views")) {
+  using enum ast::GrantStatement::Relations;
+  if (const bool is_views = parser.Take("views"); is_views || parser.Take("tables")) {
     on->kind = "TABLE";
+    on->relations = is_views ? kViews : kTables;
   } else if (parser.Take("sequences")) {
     on->kind = "SEQUENCE";
   } else if (parser.Take("functions")) {
@@ -120,11 +123,17 @@ void AddGrant(const GrantWords& words, std::string_view privilege, const Securab
   if (on.is_future) {
     series->AddMain(fmt::format("ALTER DEFAULT PRIVILEGES IN SCHEMA {} {} {} ON {}S {}", on.quoted,
                                 words.front, privilege, on.kind, words.back));
+    if (auto* const later = ast::TryAs<ast::AlterDefaultPrivilegesStatement>(series->last())) {
+      later->action->relations = on.relations;
+    }
   }
   if (on.is_future && !on.is_all) return;
   const std::string kind = on.is_all ? fmt::format("ALL {}S IN SCHEMA", on.kind) : on.kind;
   series->AddMain(
       fmt::format("{} {} ON {} {} {}", words.front, privilege, kind, on.quoted, words.back));
+  if (auto* const grant = ast::TryAs<ast::GrantStatement>(series->last())) {
+    grant->relations = on.relations;
+  }
 }
 
 // False: the object has no such privilege here.

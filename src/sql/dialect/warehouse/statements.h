@@ -33,6 +33,8 @@ class Series {
       : parser_(parser), series_(Make<ast::SeriesStatement>(parser.location())) {}
 
   void Add(ast::StatementPtr part) { series_->parts.push_back(std::move(part)); }
+  // Null: there is no part yet.
+  ast::Statement* last() { return series_->parts.empty() ? nullptr : series_->parts.back().get(); }
   void Add(const std::string& script) { AppendScript(parser_, script, &series_->parts); }
   // The part that names the series, and gets its parameters.
   template <typename Part>
