@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <set>
 
+#include "base/stack.h"
 #include "catalog/inheritance.h"
+#include "catalog/object_kinds.h"
 #include "catalog/partition_tree.h"
+#include "catalog/view_options.h"
 #include "compute/analyze/analyze.h"
 #include "compute/session_impl.h"
 #include "compute/statements/adopted_snapshot.h"
@@ -320,20 +323,32 @@ std::vector<catalog::Privilege> RightsToLock(hidb::TableLockMode mode) {
   return rights;
 }
 
-// The table with those that LOCK TABLE reaches through it. 42501 without a right to do so.
-Result<std::vector<const catalog::Table*>> FindTablesToLock(SessionCatalog& catalog,
-                                                            const ast::RelationName& name,
-                                                            hidb::TableLockMode mode) {
-  HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, name));
+// Adds the table with those that LOCK TABLE reaches through it. 42501 without a right to do so.
+// What a view reads takes the rights of its owner, or with security_invoker the current role's.
+Status AddTablesToLock(SessionCatalog& catalog, const catalog::Table& table, Oid role, bool only,
+                       hidb::TableLockMode mode, std::vector<const catalog::Table*>* tables) {
+  HELIOS_TRY(CheckStack());
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const bool may_lock = std::ranges::any_of(RightsToLock(mode), [&](catalog::Privilege right) {
-    return HasPrivilege(*snapshot, catalog.role(), *table,
-                        static_cast<catalog::PrivilegeMask>(right));
+    return HasPrivilege(*snapshot, role, table, catalog::MaskOf(right));
   });
-  if (!may_lock) return PermissionDenied(*table);
-  std::vector<const catalog::Table*> tables = catalog::PartitionTree(*snapshot, *table);
-  if (tables.size() == 1 && !name.only) tables = catalog::InheritanceTree(*snapshot, *table);
-  return tables;
+  if (!may_lock) return PermissionDenied(table);
+  if (std::ranges::count(*tables, &table) > 0) return Status::Ok();
+  std::vector<const catalog::Table*> tree = catalog::PartitionTree(*snapshot, table);
+  if (tree.size() == 1 && !only) tree = catalog::InheritanceTree(*snapshot, table);
+  tables->insert(tables->end(), tree.begin(), tree.end());
+  if (table.table_kind != catalog::TableKind::kView) return Status::Ok();
+  const Oid reader = catalog::ReadsAs(table);
+  for (const Oid oid : table.depends_on) {
+    const catalog::Table* const read = snapshot->FindTable(oid);
+    if (read == nullptr || read->table_kind == catalog::TableKind::kMaterializedView ||
+        read->table_kind == catalog::TableKind::kForeign) {
+      continue;
+    }
+    HELIOS_TRY(AddTablesToLock(catalog, *read, reader == kInvalidOid ? catalog.role() : reader,
+                               false, mode, tables));
+  }
+  return Status::Ok();
 }
 
 // Whoever is waited for may have added tables to the tree, or put another one under the name. So
@@ -344,8 +359,9 @@ Status LockNamed(SessionCatalog& catalog, const ast::RelationName& name, hidb::T
   SessionState& state = catalog.state();
   std::set<Oid> locked;
   for (int round = 0; round < kRoundsMax; ++round) {
-    HELIOS_TRY(const std::vector<const catalog::Table*> tables,
-               FindTablesToLock(catalog, name, mode));
+    HELIOS_TRY(const catalog::Table* const named, FindTableOrView(catalog, name));
+    std::vector<const catalog::Table*> tables;
+    HELIOS_TRY(AddTablesToLock(catalog, *named, catalog.role(), name.only, mode, &tables));
     const size_t count_before = locked.size();
     for (const catalog::Table* table : tables) {
       if (!locked.insert(table->oid).second) continue;
