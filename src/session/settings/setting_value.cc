@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "types/datetime/datetime.h"
+#include "types/text.h"
 
 namespace helios::compute {
 
@@ -48,8 +49,7 @@ Result<std::string> SettingValue(QueryRunner& runner, const ast::SetStatement& s
         !std::all_of(part.begin(), part.end(), [](char c) {
           return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_';
         })) {
-      part = part.find(',') != std::string::npos && statement.args.size() == 1 ? part
-                                                                               : "\"" + part + "\"";
+      part = QuoteIdentifier(part);
     }
     value += (index == 0 ? "" : ", ") + part;
   }

@@ -223,7 +223,8 @@ void ReadCheck(Parser& parser, std::string name, int location,
 
 std::string IndexNameOf(const ast::RelationName& table, std::string_view key) {
   std::string name = fmt::format("{}.{}", table.name, key);
-  if (name.size() <= kNameBytesMax) return name;
+  // The first dot ends the table's part.
+  if (name.size() <= kNameBytesMax && !table.name.contains('.')) return name;
   // Clients see the key's own name, so the table's gives way.
   if (key.size() < kNameBytesMax - 1) {
     const std::string hash = fmt::format("{:016x}", HashBytes(table.name));

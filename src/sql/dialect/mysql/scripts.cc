@@ -173,6 +173,7 @@ std::string RenameKeysScript(std::string_view table, std::string_view new_name) 
                            " JOIN pg_catalog.pg_class AS c ON c.oid = i.indexrelid"
                            " JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace"
                            " WHERE i.indrelid = {0}::pg_catalog.regclass"
+                           " AND strpos({1}, '.') = 0"
                            " AND strpos(c.relname, '.') > 0 AND octet_length({1} ||"
                            " substr(c.relname, strpos(c.relname, '.'))) < 64 LOOP"
                            " EXECUTE format('ALTER INDEX %I.%I RENAME TO %I', found.schema,"
