@@ -33,6 +33,9 @@ struct SessionPolicy {
   // is an error.
   bool results_may_change = false;
   uint64_t dialect_modes = 0;  // sql::Modes::bits
+
+  // A read-only transaction may create and drop temporary tables, which T-SQL's variables are.
+  bool readers_define_temporary_tables = false;
 };
 
 }  // namespace helios::compute

@@ -189,6 +189,14 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   return context;
 }
 
+bool SessionCatalog::WritesOnlyTemporary(const sql::plan::Plan& plan) {
+  return !plan.write_targets.empty() &&
+         std::ranges::all_of(plan.write_targets, [this](const auto& target) {
+           const catalog::Table* const table = Glance().FindTable(target->table);
+           return table != nullptr && table->temporary;
+         });
+}
+
 bool SessionCatalog::SkipsForeignKeys(Oid oid) {
   if (state_.checks_foreign_keys()) return false;
   const catalog::Snapshot& snapshot = Glance();

@@ -50,6 +50,7 @@ class SessionCatalog {
   }
   // Schema OIDs of the search path that exist, the temporary schema first.
   std::vector<Oid> SearchPath();
+  bool WritesOnlyTemporary(const sql::plan::Plan& plan);
   // What planning a statement takes.
   sql::PlannerContext MakePlannerContext();
   // Whether the session has switched off the foreign keys that this table has.

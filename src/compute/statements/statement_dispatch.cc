@@ -60,6 +60,25 @@ bool IsAllowedReadOnly(const ast::Statement& statement) {
   }
 }
 
+bool MayDefineReadOnly(SessionState& state, const ast::Statement& statement) {
+  if (!state.policy().readers_define_temporary_tables || state.storage().is_follower())
+    return false;
+  const auto is_temporary = [](const ast::RelationName& table) {
+    return table.persistence == ast::Persistence::kTemporary || table.schema.starts_with("pg_temp");
+  };
+  if (const auto* create = ast::TryAs<ast::CreateTableStatement>(&statement)) {
+    return is_temporary(create->relation);
+  }
+  if (const auto* alter = ast::TryAs<ast::AlterTableStatement>(&statement)) {
+    return is_temporary(alter->relation);
+  }
+  const auto* const drop = ast::TryAs<ast::DropStatement>(&statement);
+  return drop != nullptr && drop->object_type == ast::ObjectType::kTable &&
+         std::ranges::all_of(drop->objects, [](const ast::ObjectName& table) {
+           return table.names.size() == 2 && table.names[0].starts_with("pg_temp");
+         });
+}
+
 // COMMIT PREPARED and ROLLBACK PREPARED.
 bool EndsPrepared(const ast::Statement& statement) {
   const auto* const transaction = ast::TryAs<ast::TransactionStatement>(&statement);
@@ -192,7 +211,8 @@ Status RunCheckpoint(SessionCatalog& catalog) {
 
 Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-size): a list.
     const ast::Statement& statement, Portal& portal, ResultSink& sink) {
-  if (state_.has_txn() && state_.txn().read_only && !IsAllowedReadOnly(statement)) {
+  if (state_.has_txn() && state_.txn().read_only && !IsAllowedReadOnly(statement) &&
+      !MayDefineReadOnly(state_, statement)) {
     return Error(ErrorCode::kReadOnlySqlTransaction)
         .Message("cannot execute {} in a read-only transaction", StatementName(statement));
   }

@@ -15,6 +15,7 @@ void ConfigureSession(compute::SessionOptions* options) {
   options->policy.implicit_end = compute::SessionPolicy::ImplicitEnd::kStatement;
   options->policy.error_scope = compute::SessionPolicy::ErrorScope::kStatement;
   options->policy.results_may_change = true;
+  options->policy.readers_define_temporary_tables = true;
   options->settings.emplace_back("TimeZone", "UTC");
 }
 

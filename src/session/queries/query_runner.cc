@@ -275,7 +275,9 @@ Status QueryRunner::CheckReadOnly(const sql::ast::Statement& query, const sql::p
     return Error(ErrorCode::kReadOnlySqlTransaction)
         .Message("cannot execute {} in a read-only transaction", what);
   };
-  if (plan.writes) return refuse(StatementName(query));
+  const bool writes_own =
+      !in_pure_routine && !state_.storage().is_follower() && catalog_.WritesOnlyTemporary(plan);
+  if (plan.writes && !writes_own) return refuse(StatementName(query));
   const auto* select = sql::ast::TryAs<sql::ast::SelectStatement>(&query);
   if (select == nullptr || select->locking.empty()) return Status::Ok();
   constexpr std::string_view kNames[] = {"SELECT FOR KEY SHARE", "SELECT FOR SHARE",

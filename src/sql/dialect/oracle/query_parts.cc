@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "sql/dialect/oracle/queries.h"
@@ -105,10 +106,30 @@ std::vector<ast::ExprPtr*> ClausesOf(ast::SelectStatement& select) {
   return all;
 }
 
+namespace {
+
+// Only those columns are carried then, so the query needs no right on others.
+bool NamesEachColumn(ast::SelectStatement& select) {
+  // a and t.a would become two columns, which differ to GROUP BY and DISTINCT.
+  std::set<size_t> name_counts;
+  const auto is_plain = [&name_counts](const ast::Expr& part) {
+    const auto* const column = ast::TryAs<ast::ColumnRef>(&part);
+    if (column != nullptr) name_counts.insert(column->names.size());
+    const bool is_open =
+        part.kind == ast::ExprKind::kSubquery || (column != nullptr && column->star);
+    return is_open || name_counts.size() > 1 ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
+  };
+  return std::ranges::all_of(ClausesOf(select), [&](const ast::ExprPtr* clause) {
+    return ast::WalkExprs(std::as_const(**clause), is_plain);
+  });
+}
+
+}  // namespace
+
 // Several tables have columns of one name, so each column that is named gets a name of its own.
 Carried CarryColumns(Parser& parser, ast::SelectStatement& select, const ast::NameList& hidden,
                      std::string_view what) {
-  if (select.from.size() == 1 && !NameOfItem(*select.from[0]).empty()) {
+  if (select.from.size() == 1 && !NameOfItem(*select.from[0]).empty() && !NamesEachColumn(select)) {
     return CarryAllColumns(select, NameOfItem(*select.from[0]), hidden);
   }
   Carried carried = {.alias = "(rows)"};
