@@ -228,12 +228,13 @@ std::vector<SqlType> TypesOf(const std::vector<ExprPtr>& children) {
 }
 
 EvalNode::EvalNode(const Expr& expr, EvalContext& context) : expr_(expr), context_(context) {
-  const bool may_slice = expr.kind != ExprKind::kFunction && expr.kind != ExprKind::kCast;
-  for (const ExprPtr& child : expr.children) {
-    children_.push_back(Make(*child, context));
-    EvalNode& node = *children_.back();
-    if (may_slice && node.has_children_) CollectColumns(*child, &node.used_columns_);
-  }
+  for (const ExprPtr& child : expr.children) AddChild(*child);
+}
+
+void EvalNode::AddChild(const Expr& child) {
+  const bool may_slice = expr_.kind != ExprKind::kFunction && expr_.kind != ExprKind::kCast;
+  EvalNode& node = *children_.emplace_back(Make(child, context_));
+  if (may_slice && node.has_children_) CollectColumns(child, &node.used_columns_);
 }
 
 Status EvalNode::DoSelect(const Chunk& input, Selection* out) {
@@ -412,6 +413,9 @@ std::unique_ptr<EvalNode> EvalNode::Make(const Expr& expr, EvalContext& context)
     case ExprKind::kSubscript:
     case ExprKind::kSubplan:
       return MakeCompositeNode(expr, context);
+    case ExprKind::kLet:
+    case ExprKind::kLetValue:
+      return MakeLetNode(expr, context);
   }
   HELIOS_CHECK(false && "every kind is listed above");
   return nullptr;

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "expr/function.h"
+#include "expr/let.h"
 #include "types/reg_type.h"
 
 namespace helios::expr {
@@ -38,6 +39,8 @@ template struct ExprBase<RowExpr, ExprKind::kRow>;
 template struct ExprBase<FieldSelectExpr, ExprKind::kFieldSelect>;
 template struct ExprBase<SubscriptExpr, ExprKind::kSubscript>;
 template struct ExprBase<SubplanExpr, ExprKind::kSubplan>;
+template struct ExprBase<LetExpr, ExprKind::kLet>;
+template struct ExprBase<LetValueExpr, ExprKind::kLetValue>;
 
 namespace {
 
@@ -51,6 +54,8 @@ std::vector<uint64_t> Details(const Expr& expr) {
       return {As<ColumnExpr>(expr).index};
     case ExprKind::kParameter:
       return {As<ParameterExpr>(expr).slot};
+    case ExprKind::kLetValue:
+      return {As<LetValueExpr>(expr).index};
     case ExprKind::kFunction:
       return {OidOf(As<FunctionExpr>(expr).function), As<FunctionExpr>(expr).collation};
     case ExprKind::kIsNull:
@@ -206,6 +211,7 @@ bool IsConstantFoldable(const Expr& expr) {
       case ExprKind::kColumn:
       case ExprKind::kParameter:
       case ExprKind::kSubplan:
+      case ExprKind::kLetValue:
         foldable = false;
         break;
       case ExprKind::kFunction:

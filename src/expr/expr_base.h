@@ -32,6 +32,8 @@ enum class ExprKind : uint8_t {
   kFieldSelect,
   kSubscript,
   kSubplan,
+  kLet,
+  kLetValue,
 };
 
 // A bound expression: names resolved, types known, casts explicit. Immutable once built and shared

@@ -2,6 +2,7 @@
 
 #include "expr/expr.h"
 #include "expr/function.h"
+#include "expr/let.h"
 #include "types/io.h"
 
 namespace helios::expr {
@@ -177,6 +178,11 @@ void Print(const Expr& expr, std::string* out) {
           out);
     case ExprKind::kCase:
       return PrintCase(expr, out);
+    case ExprKind::kLet:
+      return PrintWrapped("LET(", expr, ", ", ")", out);
+    case ExprKind::kLetValue:
+      *out += fmt::format("#{}", As<LetValueExpr>(expr).index);
+      return;
     case ExprKind::kCoalesce:
       return PrintWrapped("COALESCE(", expr, ", ", ")", out);
     case ExprKind::kMinMax:

@@ -12,7 +12,7 @@ namespace {
 bool DependsOnRow(const expr::Expr& expression) {
   bool depends = false;
   expr::Walk(expression, [&depends](const expr::Expr& node) {
-    depends |= node.kind == expr::ExprKind::kColumn;
+    depends |= node.kind == expr::ExprKind::kColumn || node.kind == expr::ExprKind::kLetValue;
     return !depends;
   });
   return depends || expr::ContainsVolatile(expression) || expr::ContainsSubplan(expression);

@@ -65,6 +65,11 @@ class EvalNode {
   struct WithoutChildren {};
   EvalNode(const Expr& expr, EvalContext& context, WithoutChildren)
       : expr_(expr), context_(context), has_children_(false) {}
+  // For a node that calls AddChild itself.
+  struct WithOwnChildren {};
+  EvalNode(const Expr& expr, EvalContext& context, WithOwnChildren)
+      : expr_(expr), context_(context) {}
+  void AddChild(const Expr& child);
 
   virtual Status DoEvaluate(const Chunk& input, Vector* out) = 0;
   virtual Status DoBorrow(const Chunk& input, Vector* out) { return DoEvaluate(input, out); }
@@ -178,6 +183,7 @@ std::vector<SqlType> TypesOf(const std::vector<ExprPtr>& children);
 std::unique_ptr<EvalNode> MakeNumberNode(const FunctionExpr& expr, EvalContext& context);
 std::unique_ptr<EvalNode> MakeNumberCastNode(const CastExpr& expr, EvalContext& context);
 std::unique_ptr<EvalNode> MakeLogicNode(const Expr& expr, EvalContext& context);
+std::unique_ptr<EvalNode> MakeLetNode(const Expr& expr, EvalContext& context);
 std::unique_ptr<EvalNode> MakeMembershipNode(const Expr& expr, EvalContext& context);
 std::unique_ptr<EvalNode> MakeCastNode(const CastExpr& expr, EvalContext& context);
 std::unique_ptr<EvalNode> MakeCompositeNode(const Expr& expr, EvalContext& context);

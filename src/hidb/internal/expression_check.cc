@@ -79,6 +79,8 @@ class Checker {
       case ExprKind::kSubscript:
         return CheckSubscript(As<expr::SubscriptExpr>(node));
       case ExprKind::kSubplan:
+      case ExprKind::kLet:
+      case ExprKind::kLetValue:
         return false;
     }
     return false;

@@ -214,6 +214,8 @@ bool ExpressionEncoder::AddDetails(const Expr& node, messages::Node* out) {
       return true;
     }
     case ExprKind::kSubplan:
+    case ExprKind::kLet:
+    case ExprKind::kLetValue:
       return false;
   }
   return false;

@@ -2,6 +2,7 @@
 
 #include "catalog/collation.h"
 #include "catalog/extension_types.h"
+#include "expr/let.h"
 #include "sql/ast/util.h"
 #include "sql/name_rights.h"
 #include "sql/stored/stored_expressions.h"
@@ -75,6 +76,11 @@ void BindContext::NoteRead(uint32_t column, bool in_row) {
     if (notes_ != nullptr && !in_row) notes_->named_columns.emplace(table, number);
     return;
   }
+}
+
+ExprPtr BindContext::Share(ExprPtr whole, std::span<const ExprPtr> operands) const {
+  return formula_arguments_ != nullptr ? std::move(whole)
+                                       : expr::ShareOperands(std::move(whole), operands);
 }
 
 void BindContext::RecordNames() {

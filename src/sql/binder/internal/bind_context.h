@@ -68,6 +68,8 @@ class BindContext {
   // What the parameters stand for while the formula of a dialect is bound. Else null.
   const std::span<const ExprPtr>*& formula_arguments() { return formula_arguments_; }
 
+  // As expr::ShareOperands. Forms inside a formula leave that to the formula as a whole.
+  ExprPtr Share(ExprPtr whole, std::span<const ExprPtr> operands) const;
   // A COLLATE has been bound: operators compare those of their sides.
   bool& has_collate() { return has_collate_; }
 

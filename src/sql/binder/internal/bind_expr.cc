@@ -180,12 +180,22 @@ Result<ExprPtr> ExprBinder::BindLike(const ast::Like& like) {
 }
 
 Result<ExprPtr> ExprBinder::BindBetween(const ast::Between& between) {
-  const auto compare = [&](const char* op, const ast::Expr& bound) -> Result<ExprPtr> {
-    HELIOS_TRY(ExprPtr operand, Bind(*between.operand));
-    HELIOS_TRY(ExprPtr other, Bind(bound));
+  enum Part : uint8_t { kOperand, kLow, kHigh };
+  const std::array written = {between.operand.get(), between.low.get(), between.high.get()};
+  std::array<ExprPtr, 3> parts;
+  const auto copy = [&](Part part) -> Result<ExprPtr> {
+    // A parameter gets its type from its first comparison.
+    if (parts[part] == nullptr || parts[part]->type.oid == t::kUnknown) {
+      HELIOS_TRY(parts[part], Bind(*written[part]));
+    }
+    return parts[part]->Clone();
+  };
+  const auto compare = [&](const char* op, Part bound) -> Result<ExprPtr> {
+    HELIOS_TRY(ExprPtr operand, copy(kOperand));
+    HELIOS_TRY(ExprPtr other, copy(bound));
     return MakeOperator(context_, op, std::move(operand), std::move(other), between.location);
   };
-  const auto range = [&](const ast::Expr& low, const ast::Expr& high) -> Result<ExprPtr> {
+  const auto range = [&](Part low, Part high) -> Result<ExprPtr> {
     HELIOS_TRY(ExprPtr lower, compare(between.negated ? "<" : ">=", low));
     HELIOS_TRY(ExprPtr upper, compare(between.negated ? ">" : "<=", high));
     ExprPtr both;
@@ -197,9 +207,9 @@ Result<ExprPtr> ExprBinder::BindBetween(const ast::Between& between) {
     both->children.push_back(std::move(upper));
     return WithLocation(std::move(both), between.location);
   };
-  HELIOS_TRY(ExprPtr first, range(*between.low, *between.high));
-  if (!between.symmetric) return first;
-  HELIOS_TRY(ExprPtr second, range(*between.high, *between.low));
+  HELIOS_TRY(ExprPtr first, range(kLow, kHigh));
+  if (!between.symmetric) return context_.Share(std::move(first), parts);
+  HELIOS_TRY(ExprPtr second, range(kHigh, kLow));
   ExprPtr either;
   if (between.negated)
     either = std::make_unique<expr::AndExpr>();
@@ -207,7 +217,7 @@ Result<ExprPtr> ExprBinder::BindBetween(const ast::Between& between) {
     either = std::make_unique<expr::OrExpr>();
   either->children.push_back(std::move(first));
   either->children.push_back(std::move(second));
-  return either;
+  return context_.Share(std::move(either), parts);
 }
 
 Result<ExprPtr> ExprBinder::BindQuantified(const ast::Quantified& quantified) {

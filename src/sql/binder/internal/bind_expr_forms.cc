@@ -126,11 +126,15 @@ Result<ExprPtr> ExprBinder::CompareEach(const ast::In& in, ExprPtr operand,
   const std::string op = in.negated ? "<>" : "=";
   ExprPtr result =
       in.negated ? ExprPtr(std::make_unique<expr::AndExpr>()) : std::make_unique<expr::OrExpr>();
+  std::vector<ExprPtr> fields;
   for (size_t i = 0; i < in.items.size(); ++i) {
     ExprPtr comparison;
     const auto* right = left == nullptr ? nullptr : ast::TryAs<ast::Row>(in.items[i].get());
     if (right != nullptr) {
-      HELIOS_TRY(std::vector<ExprPtr> lefts, BindFields(*left));
+      if (fields.empty()) {
+        HELIOS_TRY(fields, BindFields(*left));
+      }
+      std::vector<ExprPtr> lefts = CloneAll(fields);
       HELIOS_TRY(std::vector<ExprPtr> rights, BindFields(*right));
       if (rights.size() != lefts.size()) {
         return Error(ErrorCode::kSyntaxError)
@@ -140,10 +144,12 @@ Result<ExprPtr> ExprBinder::CompareEach(const ast::In& in, ExprPtr operand,
       HELIOS_TRY(comparison,
                  MakeRowComparison(context_, op, std::move(lefts), std::move(rights), in.location));
     } else if (left != nullptr) {
-      HELIOS_TRY(ExprPtr record, Bind(*in.operand));
+      if (operand == nullptr) {
+        HELIOS_TRY(operand, Bind(*in.operand));
+      }
       HELIOS_TRY(ExprPtr item, Bind(*in.items[i]));
       HELIOS_TRY(comparison,
-                 MakeOperator(context_, op, std::move(record), std::move(item), in.location));
+                 MakeOperator(context_, op, operand->Clone(), std::move(item), in.location));
     } else {
       HELIOS_TRY(comparison,
                  MakeOperator(context_, op, operand->Clone(), std::move(items[i]), in.location));
@@ -152,7 +158,8 @@ Result<ExprPtr> ExprBinder::CompareEach(const ast::In& in, ExprPtr operand,
   }
   if (result->children.size() == 1) return std::move(result->children[0]);
   result->location = in.location;
-  return result;
+  fields.push_back(std::move(operand));
+  return context_.Share(std::move(result), fields);
 }
 
 Result<std::vector<ExprPtr>> ExprBinder::BindArms(const ast::ExprList& args,
@@ -211,7 +218,8 @@ Result<ExprPtr> ExprBinder::BindCase(const ast::Case& node) {
   }
   result->children.push_back(std::move(ordered[0]));
   result->physical = types_.Physical(common);
-  return FinishChoice(context_, std::move(result));
+  HELIOS_TRY(ExprPtr choice, Result<ExprPtr>(FinishChoice(context_, std::move(result))));
+  return context_.Share(std::move(choice), {&operand, 1});
 }
 
 Result<ExprPtr> ExprBinder::BindCoalesce(const ast::Coalesce& node) {

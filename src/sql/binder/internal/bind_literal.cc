@@ -46,6 +46,7 @@ Result<ExprPtr> BindConstant(BindContext& context, const ast::Constant& constant
 
 Result<ExprPtr> BindParameter(BindContext& context, const ast::Parameter& parameter) {
   if (const auto* const given = context.formula_arguments()) {
+    HELIOS_CHECK(static_cast<size_t>(parameter.number) <= given->size());
     return (*given)[parameter.number - 1]->Clone();
   }
   if (parameter.number < 1 || parameter.number > 65535) {

@@ -133,8 +133,8 @@ Result<ExprPtr> MakeRowComparison(BindContext& context, const std::string& op,
       result = std::move(less);
       continue;
     }
-    HELIOS_TRY(ExprPtr same, MakeFieldComparison(context, "=", std::move(left[i]),
-                                                 std::move(right[i]), location));
+    HELIOS_TRY(ExprPtr same,
+               MakeFieldComparison(context, "=", left[i]->Clone(), right[i]->Clone(), location));
     auto both = std::make_unique<expr::AndExpr>();
     both->children.push_back(std::move(same));
     both->children.push_back(std::move(result));
@@ -144,7 +144,8 @@ Result<ExprPtr> MakeRowComparison(BindContext& context, const std::string& op,
     either->location = location;
     result = std::move(either);
   }
-  return result;
+  std::ranges::move(right, std::back_inserter(left));
+  return context.Share(std::move(result), left);
 }
 
 Result<std::string> OperatorName(BindContext& context, const ast::NameList& op, int location) {
@@ -295,6 +296,13 @@ Result<plan::SortKey> MakeSortKey(TypeRules& types, ExprPtr expr, const ast::Sor
   key.nulls_first = item.nulls == ast::NullsOrder::kFirst ||
                     (item.nulls == ast::NullsOrder::kDefault && key.descending);
   return key;
+}
+
+std::vector<ExprPtr> CloneAll(std::span<const ExprPtr> values) {
+  std::vector<ExprPtr> copies;
+  copies.reserve(values.size());
+  for (const ExprPtr& value : values) copies.push_back(value->Clone());
+  return copies;
 }
 
 }  // namespace helios::sql::binder

@@ -50,4 +50,6 @@ Status RequireEquality(TypeRules& types, Oid type, int location = -1);
 // The expression as a key of ORDER BY, sorted as `item` says. 42883 for a type without order.
 Result<plan::SortKey> MakeSortKey(TypeRules& types, ExprPtr expr, const ast::SortItem& item);
 
+std::vector<ExprPtr> CloneAll(std::span<const ExprPtr> values);
+
 }  // namespace helios::sql::binder

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "base/stack.h"
+#include "expr/let.h"
 #include "sql/binder/internal/collations.h"
 #include "sql/resolve/expr_rules.h"
 
@@ -155,6 +156,10 @@ Result<Collated> CollationPass::Visit(ExprPtr* slot) {
       return VisitCall(slot);
     case ExprKind::kCase:
       return VisitCase(expr);
+    case ExprKind::kLet:
+      return VisitLet(expr);
+    case ExprKind::kLetValue:
+      return let_values_[As<expr::LetValueExpr>(expr).index];
     case ExprKind::kFieldSelect:
       return VisitField(expr);
     case ExprKind::kSubplan:
@@ -221,6 +226,15 @@ Result<Collated> CollationPass::VisitRow(expr::Expr& row) {
     if (collation != nullptr && catalog::IsLinguistic(*collation)) named.collation = one.collation;
   }
   return named;
+}
+
+Result<Collated> CollationPass::VisitLet(expr::Expr& let) {
+  std::vector<Collated> values(let.children.size());
+  for (size_t i = 1; i < values.size(); ++i) {
+    HELIOS_TRY(values[i], Visit(&let.children[i]));
+  }
+  const Temporarily inside(let_values_, std::move(values));
+  return Visit(&let.children[0]);
 }
 
 // Conditions have no part in what the result is.

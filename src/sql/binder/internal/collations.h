@@ -81,6 +81,7 @@ class CollationPass {
   Result<Collated> VisitCall(ExprPtr* slot);
   Result<Collated> VisitRow(expr::Expr& row);
   Result<Collated> VisitCase(expr::Expr& expr);
+  Result<Collated> VisitLet(expr::Expr& let);
   Result<Collated> VisitField(expr::Expr& expr);
   Result<Collated> VisitSubplan(expr::SubplanExpr& subplan);
   Result<Collated> VisitExtreme(ExprPtr* slot);
@@ -148,6 +149,7 @@ class CollationPass {
   BoundColumns& columns_;
   const catalog::Snapshot& snapshot_;
   const catalog::Table* const table_;
+  std::vector<Collated> let_values_;  // By child of the innermost LetExpr.
   // Of columns that expressions make.
   std::unordered_map<uint32_t, Collated> known_;
   std::unordered_map<uint32_t, std::vector<uint32_t>> cte_ids_, work_ids_;

@@ -15,14 +15,6 @@ namespace helios::sql::binder {
 
 namespace {
 
-Status CheckCopySize(const expr::Expr& value) {
-  constexpr size_t kNodesMax = 5000;
-  size_t count = 0;
-  expr::Walk(value, [&count](const expr::Expr&) { return ++count <= kNodesMax; });
-  if (count <= kNodesMax) return Status::Ok();
-  return Error(ErrorCode::kStatementTooComplex).Message("expression is too complex");
-}
-
 class ScopedFormulaBinder final : public FormulaBinder {
  public:
   ScopedFormulaBinder(BindContext& context, QueryScope& scope) : context_(context), scope_(scope) {}
@@ -31,21 +23,8 @@ class ScopedFormulaBinder final : public FormulaBinder {
   const PlannerContext& planner() override { return context_.planner(); }
 
   Result<ExprPtr> Bind(const ast::Expr& formula, std::span<const ExprPtr> arguments) override {
-    std::vector<int> uses(arguments.size());
-    ast::WalkExprs(formula, [&uses](const ast::Expr& part) {
-      if (const auto* const parameter = ast::TryAs<ast::Parameter>(&part)) {
-        HELIOS_CHECK(static_cast<size_t>(parameter->number) <= uses.size());
-        ++uses[parameter->number - 1];
-      }
-      return ast::WalkStep::kDescend;
-    });
-    for (size_t i = 0; i < uses.size(); ++i) {
-      if (uses[i] > 1) HELIOS_TRY(CheckCopySize(*arguments[i]));
-    }
-    const Temporarily given(context_.formula_arguments(), &std::as_const(arguments));
-    const Temporarily granted(types().names_are_granted(), true);
-    const Temporarily rules(types().stored_rules(), &PostgreSqlRules());
-    return BindExpr(context_, formula, scope_);
+    HELIOS_TRY(ExprPtr bound, BindWithCopies(formula, arguments));
+    return context_.Share(std::move(bound), arguments);
   }
 
   // An aggregate gives one of its values, or an array of them.
@@ -70,6 +49,13 @@ class ScopedFormulaBinder final : public FormulaBinder {
   }
 
  private:
+  Result<ExprPtr> BindWithCopies(const ast::Expr& formula, std::span<const ExprPtr> arguments) {
+    const Temporarily given(context_.formula_arguments(), &std::as_const(arguments));
+    const Temporarily granted(types().names_are_granted(), true);
+    const Temporarily rules(types().stored_rules(), &PostgreSqlRules());
+    return BindExpr(context_, formula, scope_);
+  }
+
   // The first argument of the aggregate or window function that the value is. Null: it is none.
   const expr::Expr* FindAggregated(const expr::Expr& value) const {
     if (value.kind != expr::ExprKind::kColumn) return nullptr;
@@ -202,8 +188,11 @@ Result<ExprPtr> BindOtherName(BindContext& context, const ast::ColumnRef& ref, Q
 }
 
 Result<ExprPtr> CopyIfSmall(const expr::Expr& value) {
-  HELIOS_TRY(CheckCopySize(value));
-  return value.Clone();
+  constexpr size_t kNodesMax = 5000;
+  size_t count = 0;
+  expr::Walk(value, [&count](const expr::Expr&) { return ++count <= kNodesMax; });
+  if (count <= kNodesMax) return value.Clone();
+  return Error(ErrorCode::kStatementTooComplex).Message("expression is too complex");
 }
 
 }  // namespace helios::sql::binder

@@ -1,5 +1,6 @@
 #include "sql/binder/internal/record_shapes.h"
 
+#include "expr/let.h"
 #include "sql/resolve/formula_rules.h"
 #include "sql/routines.h"
 
@@ -28,6 +29,12 @@ const RecordShapes::Fields* RecordShapes::Of(const expr::Expr& record,
 }
 
 const expr::Expr& RecordShapes::SourceOf(const expr::Expr& value) {
+  if (value.kind == ExprKind::kLet) {
+    const expr::Expr& source = SourceOf(expr::BodyOf(value));
+    return source.kind == ExprKind::kLetValue
+               ? SourceOf(*value.children[As<expr::LetValueExpr>(source).index])
+               : source;
+  }
   const size_t count = value.children.size();
   const bool is_case = value.kind == ExprKind::kCase;
   for (size_t i = 0; i < count && (is_case || value.kind == ExprKind::kCoalesce); ++i) {

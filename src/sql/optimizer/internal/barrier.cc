@@ -18,7 +18,8 @@ using plan::NodePtr;
 bool HasColumns(const expr::Expr& root) {
   bool found = false;
   expr::Walk(root, [&found](const expr::Expr& expr) {
-    found |= expr.kind == ExprKind::kColumn || expr.kind == ExprKind::kSubplan;
+    found |= expr.kind == ExprKind::kColumn || expr.kind == ExprKind::kLetValue ||
+             expr.kind == ExprKind::kSubplan;
     return !found;
   });
   return found;

@@ -416,7 +416,8 @@ void Decorrelate::ReplaceInside(ExprPtr& expr, NodePtr& input, Place place) {
     expr = std::move(column);
     return;
   }
-  place.conditional |= expr->kind == ExprKind::kCase || expr->kind == ExprKind::kCoalesce;
+  place.conditional |= expr->kind == ExprKind::kCase || expr->kind == ExprKind::kCoalesce ||
+                       expr->kind == ExprKind::kLet;
   place.only_truth &= expr->kind == ExprKind::kAnd || expr->kind == ExprKind::kOr;
   for (ExprPtr& child : expr->children) ReplaceInside(child, input, place);
 }

@@ -17,7 +17,8 @@ constexpr size_t kArmsMax = 32;
 bool HasColumns(const expr::Expr& expr) {
   bool found = false;
   expr::Walk(expr, [&](const expr::Expr& node) {
-    found = found || node.kind == ExprKind::kColumn || node.kind == ExprKind::kSubplan;
+    found = found || node.kind == ExprKind::kColumn || node.kind == ExprKind::kLetValue ||
+            node.kind == ExprKind::kSubplan;
     return !found;
   });
   return found;
