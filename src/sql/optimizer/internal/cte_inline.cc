@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "base/bounded_work.h"
 #include "sql/optimizer/internal/build_nodes.h"
 #include "sql/optimizer/internal/passes.h"
 #include "sql/plan/walk.h"
@@ -37,6 +38,7 @@ namespace {
 using Uses = std::unordered_map<uint32_t, std::vector<NodePtr*>>;
 
 void CollectUses(NodePtr& node, Uses* uses) {
+  CountSteps(16);
   if (node->kind == NodeKind::kCteScan) {
     (*uses)[static_cast<plan::CteScanNode&>(*node).cte].push_back(&node);
   }

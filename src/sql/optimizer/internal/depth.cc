@@ -35,6 +35,9 @@ class DepthMeter {
       for (size_t i = 0; i < with.cte_indexes.size(); ++i) {
         bodies_[with.cte_indexes[i]] = {with.children[i + 1].get(), kUnknown};
       }
+      // Each body is measured once: nested ones would else take twice the time for each level.
+      for (const uint32_t cte : with.cte_indexes) deepest = std::max(deepest, OfBody(cte));
+      return std::max(deepest, Of(*with.children[0])) + 1;
     }
     if (node.kind == plan::NodeKind::kCteScan) {
       deepest = OfBody(static_cast<const plan::CteScanNode&>(node).cte);
