@@ -110,6 +110,9 @@ class SessionImpl : public Session,
   Status CheckRoutine(Oid routine) override;
 
  private:
+  // One small portal is not worth counting.
+  static constexpr size_t kUncountedPortalBytes = 4 << 10;
+
   Result<UtilityResult> RunUtility(const sql::ast::Statement& statement, Portal& portal,
                                    ResultSink& sink);
   // Runs a client's statement; where the dialect says so, an error undoes what that has done, and
@@ -144,7 +147,8 @@ class SessionImpl : public Session,
   Status EnsureCurrent(const sql::ast::Statement* statement);
   // The same. If it has a plan, news of other SQL servers may wait until that is locked.
   Status EnsureCurrentFor(const PreparedStatement& prepared);
-  void BeginActivity(std::string_view text, ResultSink* sink);
+  // While the result lives, parsing and planning have the session's limits.
+  DefaultLimitsScope BeginActivity(std::string_view text, ResultSink* sink);
   // The catalog of the database that the client named, in which the session works from here on.
   // 3D000.
   Result<std::shared_ptr<const catalog::Snapshot>> EnterDatabase();

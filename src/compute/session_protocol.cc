@@ -31,10 +31,6 @@ namespace {
 // several times over, in trees and constants.
 constexpr size_t kStatementBytes = 12 << 10;
 constexpr size_t kTextCopies = 4;
-// What a name takes beside its letters.
-constexpr size_t kNameBytes = 64;
-// One small portal is not worth counting.
-constexpr size_t kUncountedPortalBytes = 4 << 10;
 
 // Whether the session shows the statement's text when it is over: in pg_prepared_statements and
 // pg_cursors.
@@ -76,13 +72,14 @@ Status SessionImpl::CheckRunnable(const sql::ast::Statement& statement) const {
       .Message("current transaction is aborted, commands ignored until end of transaction block");
 }
 
-void SessionImpl::BeginActivity(std::string_view text, ResultSink* sink) {
+DefaultLimitsScope SessionImpl::BeginActivity(std::string_view text, ResultSink* sink) {
   catalog_.BeginStatement();
   state_.BeginStatement(text, sink);
+  return DefaultLimitsScope(state_.work_limits());
 }
 
 Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
-  BeginActivity(sql, &sink);
+  const DefaultLimitsScope limits = BeginActivity(sql, &sink);
   StatementLog log(state_, statements_, sql);
   const std::string_view trace_parent = FindTraceParent(sql);
   const auto run = [&]() -> Status {
@@ -94,6 +91,8 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
       if (!status.Is(ErrorCode::kStalePlan)) return status;
     }
     const auto begin = [&log](const sql::ast::Statement& each) { log.Begin(each); };
+    // The first statement's time includes reading the text.
+    std::optional<StatementTimer> timer(std::in_place, state_);
     HELIOS_TRY(const std::unique_ptr<sql::StatementSource> text,
                state_.dialect().Open(sql, state_.modes(), begin));
     sql::StatementSource& statements = *text;
@@ -108,7 +107,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
     }
     while (!statements.AtEnd()) {
       // SET statement_timeout holds for the statements behind it; each has the whole time.
-      StatementTimer timer(state_);
+      if (!timer.has_value()) timer.emplace(state_);
       HELIOS_TRY(sql::RawStatement next, statements.Next());
       if (!state_.policy().takes_several_statements && !statements.AtEnd()) {
         HELIOS_TRY(const sql::RawStatement second, statements.Next());
@@ -130,6 +129,7 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
       portal.prepared = std::move(prepared);
       HELIOS_TRY(RunSimpleStatement(std::move(portal),
                                     {next.text, trace_parent, statements.AtEnd()}, sink));
+      timer.reset();
     }
     return Status::Ok();
   };
@@ -215,8 +215,9 @@ Status SessionImpl::RunSimpleStatement(Portal portal, const SimplePlace& place, 
 
 Result<PreparedPtr> SessionImpl::Prepare(std::string_view sql,
                                          std::span<const Oid> parameter_types) {
-  BeginActivity(sql, nullptr);
+  const DefaultLimitsScope limits = BeginActivity(sql, nullptr);
   StatementLog log(state_, statements_, sql);
+  const StatementTimer timer(state_);
   Result<std::shared_ptr<PreparedStatement>> prepared = PrepareText(sql, parameter_types);
   const Status status =
       prepared.ok() ? Status::Ok() : state_.cancellation().Explain(std::move(prepared).status());
@@ -265,7 +266,7 @@ Result<std::shared_ptr<PreparedStatement>> SessionImpl::PrepareText(std::string_
 
 Result<PreparedPtr> SessionImpl::Prepare(sql::ast::StatementPtr statement, std::string text,
                                          std::span<const Oid> parameter_types) {
-  BeginActivity(text, nullptr);
+  const DefaultLimitsScope limits = BeginActivity(text, nullptr);
   StatementLog log(state_, statements_, text);
   const auto prepare = [&]() -> Result<PreparedPtr> {
     HELIOS_TRY(CheckRunnable(*statement));
@@ -350,7 +351,7 @@ Result<ExecuteOutcome> SessionImpl::Execute(PortalHandle& handle, int64_t max_ro
   // The statement may close itself (DEALLOCATE), and its text is needed behind that.
   const std::shared_ptr<PreparedStatement> prepared = open.portal().prepared;
   const bool is_started = open.portal().started;
-  BeginActivity(prepared->text, &sink);
+  const DefaultLimitsScope limits = BeginActivity(prepared->text, &sink);
   StatementTimer timer(state_);
   StatementLog log(state_, statements_, prepared->text);
   StatementRun run(state_, *prepared, prepared->text, FindTraceParent(prepared->text),
@@ -433,62 +434,6 @@ Status SessionImpl::EndMessage(ResultSink& sink) {
   }
   if (!status.ok()) LogError(status, state_.GetActivity().query);
   state_.EndStatement(block_.status());
-  return status;
-}
-
-// --- names
-
-Status SessionImpl::AddName(std::string_view name, std::shared_ptr<PreparedStatement> prepared,
-                            bool from_sql) {
-  if (statements_.find(name) != statements_.end()) {
-    return Error(ErrorCode::kDuplicatePreparedStatement)
-        .Message("prepared statement \"{}\" already exists", name);
-  }
-  NamedStatement named{.statement = std::move(prepared),
-                       .memory = MemoryReservation(&state_.memory()),
-                       .prepared_us = state_.NowMicros(),
-                       .from_sql = from_sql};
-  HELIOS_TRY(named.memory.Resize(sizeof(NamedStatement) + kNameBytes + name.size()));
-  statements_.emplace(name, std::move(named));
-  return Status::Ok();
-}
-
-Status SessionImpl::NameStatement(std::string_view name, PreparedPtr prepared) {
-  const std::string& text = prepared->text;
-  Status status =
-      AddName(name, std::static_pointer_cast<PreparedStatement>(prepared), /*from_sql=*/false);
-  if (status.ok()) return status;
-  LogError(status, text);
-  block_.FailStatement();
-  return status;
-}
-
-PreparedPtr SessionImpl::FindStatement(std::string_view name) {
-  const auto found = statements_.find(name);
-  return found == statements_.end() ? nullptr : found->second.statement;
-}
-
-void SessionImpl::ForgetStatement(std::string_view name) {
-  if (const auto found = statements_.find(name); found != statements_.end()) {
-    statements_.erase(found);
-  }
-}
-
-Status SessionImpl::NamePortal(std::string_view name, PortalPtr portal) {
-  Portal& content = static_cast<OpenPortal&>(*portal).portal();
-  const std::shared_ptr<PreparedStatement> prepared = content.prepared;
-  Status status;
-  // There may be many of these.
-  if (content.own_memory.bytes() == 0) {
-    content.own_memory = MemoryReservation(&state_.memory());
-    status = content.own_memory.Resize(kUncountedPortalBytes);
-  }
-  if (status.ok() && portals_.Name(std::string(name), std::move(portal))) return status;
-  if (status.ok()) {
-    status = Error(ErrorCode::kDuplicateCursor).Message("cursor \"{}\" already exists", name);
-  }
-  LogError(status, prepared->text);
-  block_.FailStatement();
   return status;
 }
 

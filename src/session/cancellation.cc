@@ -10,13 +10,35 @@ void Cancellation::Begin() {
   // Terminate sets the reason first: whichever step it comes between, it is seen here or later.
   if (reason_.load() != Reason::kNone) is_canceled_.store(true);
   is_running_.store(true);
+  if (!is_in_program() || has_program_heard_) return;
+  if (const Reason reason = program_reason_.load(); reason != Reason::kNone) Request(reason);
+}
+
+void Cancellation::End() {
+  is_running_.store(false);
+  has_program_heard_ |= is_canceled_.load();
+}
+
+void Cancellation::BeginProgram() {
+  program_reason_.store(Reason::kNone);
+  has_program_heard_ = false;
+  is_in_program_.store(true);
+}
+
+Status Cancellation::CheckProgram() {
+  const Reason reason = ends_session() ? Reason::kTerminate : program_reason_.load();
+  if (reason == Reason::kNone) return Status::Ok();
+  has_program_heard_ = true;
+  Replace(reason);
+  return Explain(Canceled());
 }
 
 void Cancellation::Cancel() {
-  if (is_running_.load()) Request(Reason::kUser);
+  if (is_running_.load() || is_in_program()) Request(Reason::kUser);
 }
 
 void Cancellation::Request(Reason reason) {
+  program_reason_.store(reason);
   Replace(reason);
   is_canceled_.store(true);
 }

@@ -14,9 +14,16 @@ class Cancellation {
  public:
   // A statement begins. Forgets earlier requests, but not Terminate: nothing runs after that.
   void Begin();
-  void End() { is_running_.store(false); }
+  void End();
+  // A program runs statements one after the other. A request ends the running or the next one, and
+  // then the program. The statements by which that cleans up do run.
+  void BeginProgram();
+  void EndProgram() { is_in_program_.store(false); }
+  bool is_in_program() const { return is_in_program_.load(); }
+  // The error that the program is to end with.
+  Status CheckProgram();
 
-  // Does nothing between statements.
+  // Does nothing between statements, outside a program.
   void Cancel();
   void CancelByTimeout() { Request(Reason::kTimeout); }
   void Terminate() { Request(Reason::kTerminate); }
@@ -37,6 +44,9 @@ class Cancellation {
   std::atomic<bool> is_canceled_{false};
   std::atomic<Reason> reason_{Reason::kNone};
   std::atomic<bool> is_running_{false};
+  std::atomic<bool> is_in_program_{false};
+  std::atomic<Reason> program_reason_{Reason::kNone};
+  bool has_program_heard_ = false;
 };
 
 }  // namespace helios::compute

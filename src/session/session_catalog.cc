@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/bounded_work.h"
 #include "base/hash.h"
 #include "catalog/partition_tree.h"
 #include "session/access/built_ins.h"
@@ -9,6 +10,7 @@
 #include "session/access/schema_usage.h"
 #include "session/access/server_files.h"
 #include "session/snapshot_catalog.h"
+#include "sql/plan/write_nodes.h"
 
 namespace helios::compute {
 
@@ -175,6 +177,7 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
     return variables.TypeOf(name);
   };
   context.row_count = [&storage = state_.storage()](hidb::SpaceId space) {
+    const UnboundedScope scope;
     return storage.EstimateRows(space);
   };
   context.settings.enable_hashjoin = settings.Bool("enable_hashjoin");

@@ -120,6 +120,7 @@ void SessionState::EndStatement(TransactionStatus status) {
   const sys::MutexLock lock(mutex_);
   activity_.state_us = core_.clock.UnixMicros();
   activity_.progress.reset();
+  if (cancellation_.is_in_program()) return;
   switch (status) {
     case TransactionStatus::kInTransaction:
       activity_.state = "idle in transaction";

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/bounded_work.h"
 #include "base/memory.h"
 #include "base/thread_annotations.h"
 #include "session/cancellation.h"
@@ -165,6 +166,7 @@ class SessionState {
   Cancellation& cancellation() { return cancellation_; }
   const Cancellation& cancellation() const { return cancellation_; }
   const std::atomic<bool>& canceled() const { return cancellation_.flag(); }
+  WorkLimits work_limits() { return {&canceled(), &memory_}; }
   // To the client, if it wants notices of this severity, and to the server's log.
   void SendNotice(Notice::Severity severity, std::string sqlstate, std::string message,
                   std::string hint = "");

@@ -1,5 +1,6 @@
 #include "sql/planner.h"
 
+#include "base/bounded_result.h"
 #include "sql/ast/dml.h"
 #include "sql/ast/maintenance.h"
 #include "sql/ast/object.h"
@@ -86,8 +87,10 @@ Result<std::unique_ptr<plan::Plan>> PlanEstimate(const ast::Statement& statement
   return plan;
 }
 
-Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statement,
-                                                  PlannerContext& context) {
+namespace {
+
+Result<std::unique_ptr<plan::Plan>> BindAndOptimize(const ast::Statement& statement,
+                                                    PlannerContext& context) {
   const binder::Temporarily of_server(context.is_of_server,
                                       context.is_of_server || statement.is_of_server);
   auto plan = std::make_unique<plan::Plan>();
@@ -108,6 +111,14 @@ Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statemen
     optimizer::MarkUnusedJoinColumns(passes.plan);
   }
   return plan;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<plan::Plan>> PlanStatement(const ast::Statement& statement,
+                                                  PlannerContext& context) {
+  const binder::Temporarily bounded(context.is_bounded, true);
+  return ComputeBounded({}, [&] { return BindAndOptimize(statement, context); });
 }
 
 }  // namespace helios::sql

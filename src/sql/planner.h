@@ -45,6 +45,7 @@ struct PlannerContext {
   // Row counts; may be empty: a default guess then.
   std::function<uint64_t(hidb::SpaceId)> row_count;
   PlannerSettings settings;
+  bool is_bounded = false;     // Set by planning: it runs inside RunBounded.
   bool is_of_server = false;   // As ast::Statement::is_of_server.
   bool is_in_routine = false;  // The statement is not the client's own.
   // What a client's statement means: those of its dialect. What is not the statement's own text,

@@ -14,6 +14,7 @@ class SessionConversation final : public Conversation {
       : runner_(session, std::move(is_interrupted)), transaction_(runner_.link().transaction()) {}
 
   Result<StatementPtr> Prepare(std::string_view text) override {
+    const compute::ProgramRun run(transaction_.session(), text);
     Result<std::unique_ptr<ReadStatement>> statement = Runner::Read(text);
     if (statement.ok()) return StatementPtr(std::move(*statement));
     transaction_.session().LogError(statement.status(), text);

@@ -1,2 +1,2 @@
-# Of the engine only the interface, session.h, is used.
-helios_module(NAME dialect/tsql DEPS base sys types catalog expr sql)
+# Of the engine only the interface is used: session.h and program_run.h.
+helios_module(NAME dialect/tsql DEPS base sys types catalog expr sql session)

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/bounded_result.h"
 #include "dialect/tsql/internal/interpreter.h"
 #include "sql/ast/dml.h"
 #include "sql/dialect/tsql/tsql.h"
@@ -62,10 +63,11 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
     if (const auto known = batches_.find(key); known != batches_.end()) return known->second;
   }
   // The engine's texts end at a zero byte.
-  Result<syntax::Program> program =
-      text.contains('\0') ? syntax::Numbered(102, "A batch cannot hold the character U+0000.")
-      : is_procedure      ? syntax::ReadProcedure(text, database_)
-                          : syntax::ReadBatch(text, parameters, database_);
+  Result<syntax::Program> program = ComputeBounded({}, [&]() -> Result<syntax::Program> {
+    return text.contains('\0') ? syntax::Numbered(102, "A batch cannot hold the character U+0000.")
+           : is_procedure      ? syntax::ReadProcedure(text, database_)
+                               : syntax::ReadBatch(text, parameters, database_);
+  });
   if (!program.ok()) {
     const size_t end = Utf8Offset(text, std::max(program.status().info().position, 1) - 1);
     error_line_ = static_cast<int32_t>(1 + std::ranges::count(text.substr(0, end), '\n'));
@@ -83,9 +85,10 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
   return batch;
 }
 
-Result<Outcome> Interpreter::Serve(BatchSink& sink,
+Result<Outcome> Interpreter::Serve(std::string_view text, BatchSink& sink,
                                    const std::function<Result<Flow>(Outcome*)>& request) {
   static const auto nothing = std::make_shared<const Batch>(syntax::Program());
+  run_.emplace(link_.session(), text);
   Frame client(nothing, nullptr);
   frame_ = &client;
   sink_ = &sink;
@@ -108,6 +111,7 @@ Result<Outcome> Interpreter::Serve(BatchSink& sink,
     const bool rolls_back = options_.aborts_transaction || transactions_.is_doomed();
     if (rolls_back && transactions_.count() > 0) static_cast<void>(transactions_.Rollback().ok());
   }
+  run_.reset();
   frame_ = nullptr;
   if (!flow.ok()) return std::move(flow).status();
   outcome.has_failed = has_failed_;
@@ -115,7 +119,7 @@ Result<Outcome> Interpreter::Serve(BatchSink& sink,
 }
 
 Result<Outcome> Interpreter::RunBatch(std::string_view text, BatchSink& sink) {
-  return Serve(sink, [&](Outcome*) -> Result<Flow> {
+  return Serve(text, sink, [&](Outcome*) -> Result<Flow> {
     HELIOS_TRY(BatchPtr batch, Read(text, ""));
     Frame frame(std::move(batch), nullptr);
     frame.identity = batch_identity_;
@@ -129,14 +133,14 @@ Result<Outcome> Interpreter::RunBatch(std::string_view text, BatchSink& sink) {
 
 Result<Outcome> Interpreter::CallProcedure(std::string_view name, std::span<Argument> arguments,
                                            BatchSink& sink) {
-  return Serve(sink,
+  return Serve(name, sink,
                [&](Outcome* outcome) { return Call(name, arguments, &outcome->return_code); });
 }
 
 Result<BatchPtr> Interpreter::Prepare(std::string_view text, std::string_view parameters,
                                       BatchSink& sink) {
   BatchPtr batch;
-  HELIOS_TRY(Serve(sink, [&](Outcome*) -> Result<Flow> {
+  HELIOS_TRY(Serve(text, sink, [&](Outcome*) -> Result<Flow> {
     HELIOS_TRY(batch, Read(text, parameters));
     return Flow::kOn;
   }));
@@ -145,7 +149,7 @@ Result<BatchPtr> Interpreter::Prepare(std::string_view text, std::string_view pa
 
 Result<Outcome> Interpreter::Execute(const BatchPtr& batch, std::span<Argument> arguments,
                                      BatchSink& sink) {
-  return Serve(sink,
+  return Serve(batch->program.text, sink,
                [&](Outcome* outcome) { return Enter(batch, arguments, &outcome->return_code); });
 }
 
@@ -234,7 +238,7 @@ Result<Interpreter::Flow> Interpreter::InsertAll(const Bulk& bulk, RowSource& ro
 Result<Outcome> Interpreter::InsertBulk(RowSource& rows, BatchSink& sink) {
   HELIOS_CHECK(bulk_.has_value());
   const Bulk bulk = *bulk_;
-  return Serve(sink, [&](Outcome*) { return InsertAll(bulk, rows); });
+  return Serve("INSERT BULK", sink, [&](Outcome*) { return InsertAll(bulk, rows); });
 }
 
 }  // namespace helios::tsql

@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/bounded_result.h"
 #include "base/stack.h"
 #include "sql/ast/util.h"
+#include "sql/lexemes.h"
 #include "sql/parser/internal/nesting.h"
 #include "sql/parser/internal/parse_error.h"
 #include "sql/parser/internal/parse_piece.h"
@@ -116,11 +118,23 @@ Result<std::vector<RawStatement>> TranslateAll(const PgQuery__ParseResult& tree,
   return statements;
 }
 
-}  // namespace
+// About what libpg_query and protobuf-c allocate for a text. They cannot be stopped half-way, so
+// it is asked for before they begin.
+size_t EstimateParserBytes(std::string_view text) {
+  constexpr size_t kSmallTextBytes = 32 << 10, kBytesPerToken = 200, kCopiesOfText = 4;
+  if (text.size() < kSmallTextBytes) return 0;
+  size_t bytes = kCopiesOfText * text.size();
+  LexemeScanner scanner(text, {});
+  for (std::string_view token; !scanner.AtEnd();) {
+    if (scanner.Next(false, &token) != Lexeme::kBlank) bytes += kBytesPerToken;
+  }
+  return bytes;
+}
 
-Result<std::vector<RawStatement>> ParsePiece(std::string_view text, size_t begin, size_t end,
+Result<std::vector<RawStatement>> RunGrammar(std::string_view text, size_t begin, size_t end,
                                              const TextMap& map, const ParseOptions& options) {
   const std::string_view piece = text.substr(begin, end - begin);
+  const CountedBytes counted(EstimateParserBytes(piece));
   const PgResult result{std::string(piece)};
   if (result.error() != nullptr) {
     const int position = result.error()->cursorpos;
@@ -132,6 +146,13 @@ Result<std::vector<RawStatement>> ParsePiece(std::string_view text, size_t begin
     return Error(ErrorCode::kInternal).Message("could not read the parser's tree");
   }
   return TranslateAll(*tree.get(), piece, begin, map, options);
+}
+
+}  // namespace
+
+Result<std::vector<RawStatement>> ParsePiece(std::string_view text, size_t begin, size_t end,
+                                             const TextMap& map, const ParseOptions& options) {
+  return ComputeBounded({}, [&] { return RunGrammar(text, begin, end, map, options); });
 }
 
 Result<std::vector<RawStatement>> Parse(std::string_view text, const ParseOptions& options) {

@@ -1,4 +1,5 @@
 // CREATE VIEW: what the query gives, and its text with nothing left to the search path.
+#include "base/bounded_result.h"
 #include "sql/ast/util.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/cast_calls.h"
@@ -202,7 +203,7 @@ Result<ViewDefinition> AnalyzeView(const ast::Statement& query,
   binder::BindContext binding(context, &plan, *context.view_rules);
   binding.types().stored_rules() = context.view_rules;
   binding.RecordNames();
-  HELIOS_TRY(binder::BindStatement(binding, *original));
+  HELIOS_TRY(ComputeBounded({}, [&] { return binder::BindStatement(binding, *original); }));
   if (HasTurnedNames(binding.recorded())) {
     TurnNames(binding.recorded(), &original);
     return AnalyzeView(*original, column_names, context);

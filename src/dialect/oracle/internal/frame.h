@@ -33,6 +33,8 @@ class Frame {
  public:
   // `text`: of an anonymous block, for the places of errors.
   Frame(Runner& runner, Unit& unit, std::string_view text);
+  ~Frame() { runner_.CountBytes(-counted_bytes_); }
+  Frame(const Frame&) = delete;
 
   Status RunAnonymous(std::span<Bind> binds);
 
@@ -59,6 +61,8 @@ class Frame {
   Result<std::string> EvaluateText(plsql::SqlId id);
   // None holds.
   Result<bool> Holds(plsql::SqlId id);
+  // Counts the variables anew when enough has been stored to matter.
+  Status NoteStored(const Value& value);
   Status StoreValue(Value value, Value* target);
   Status Store(const plsql::Place& place, Datum datum);
   Status StoreRow(std::span<const plsql::Place> targets, Row row);
@@ -115,7 +119,9 @@ class Frame {
   const plsql::Program& program_;
   const std::string_view text_;
   const uint64_t number_;
-  std::vector<Datum> data_;  // By variable.
+  std::vector<Datum> data_;    // By variable.
+  int64_t counted_bytes_ = 0;  // Of `data_`, as the runner knows them.
+  size_t stored_bytes_ = 0;    // Since they were counted.
   std::span<Bind> binds_;
   const Step* step_;                  // The one that runs, or has failed.
   std::optional<int64_t> row_count_;  // SQL%ROWCOUNT

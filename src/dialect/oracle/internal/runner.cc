@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/bounded_result.h"
 #include "base/stack.h"
 #include "dialect/oracle/internal/frame.h"
 #include "session/program_support.h"
@@ -66,7 +67,7 @@ Result<Value> FitToBind(Link& link, Value value, const Bind& bind) {
 }
 
 Result<std::unique_ptr<ReadStatement>> Runner::Read(std::string_view text) {
-  HELIOS_TRY(plsql::Request request, plsql::ReadRequest(text));
+  HELIOS_TRY(plsql::Request request, ComputeBounded({}, [&] { return plsql::ReadRequest(text); }));
   return std::make_unique<ReadStatement>(std::string(text), std::move(request));
 }
 
@@ -115,7 +116,11 @@ Result<Outcome> Runner::ExecuteSql(Unit& unit, std::span<Bind> binds) {
 Status Runner::ExecuteBlock(ReadStatement& statement, std::span<Bind> binds) {
   return link_.transaction().Atomically([&] {
     Frame frame(*this, statement.unit(), statement.text());
-    return frame.RunAnonymous(binds);
+    if (run_.has_value()) return frame.RunAnonymous(binds);
+    run_.emplace(link_.transaction().session(), statement.text());
+    Status status = frame.RunAnonymous(binds);
+    run_.reset();
+    return status;
   });
 }
 
@@ -149,7 +154,9 @@ Result<Outcome> Runner::Execute(ReadStatement& statement, std::span<Bind> binds)
   return Outcome();
 }
 
-Status Runner::CheckInterrupts() const {
+Status Runner::CheckInterrupts() {
+  HELIOS_TRY(run_->CheckCanceled());
+  HELIOS_TRY(run_->Hold(static_cast<size_t>(held_bytes_)));
   if (!is_interrupted_ || !is_interrupted_()) return Status::Ok();
   return Error(ErrorCode::kQueryCanceled).Message("canceling statement due to user request");
 }

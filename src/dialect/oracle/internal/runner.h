@@ -12,6 +12,7 @@
 
 #include "dialect/oracle/conversation.h"
 #include "dialect/oracle/internal/link.h"
+#include "session/program_run.h"
 
 namespace helios::oracle {
 
@@ -64,7 +65,9 @@ class Runner {
   Result<Outcome> Execute(ReadStatement& statement, std::span<Bind> binds);
 
   // --- for programs
-  Status CheckInterrupts() const;
+  Status CheckInterrupts();
+  // The variables of a frame take so many bytes more, or fewer. CheckInterrupts asks for them.
+  void CountBytes(int64_t change) { held_bytes_ += change; }
   // None: there is none that the user may run.
   Result<std::optional<Routine>> FindRoutine(const ast::NameList& names);
   // The text of EXECUTE IMMEDIATE. Shared with the cache, which may drop it while it runs.
@@ -84,6 +87,8 @@ class Runner {
   std::map<ast::NameList, std::optional<Routine>> found_;
   std::map<std::string, std::shared_ptr<Unit>> routines_;  // By schema and body.
   std::map<std::string, std::shared_ptr<ReadStatement>> dynamic_;
+  std::optional<compute::ProgramRun> run_;  // While a block runs.
+  int64_t held_bytes_ = 0;
   int depth_ = 0;
   uint64_t frame_count_ = 0;
 };

@@ -6,6 +6,7 @@
 
 #include "dialect/oracle/internal/frame.h"
 #include "dialect/oracle/messages.h"
+#include "session/taking_sink.h"
 #include "sql/dialect/core/lexer.h"
 #include "sql/dialect/oracle/errors.h"
 #include "sql/dialect/oracle/plsql/stored.h"
@@ -185,11 +186,25 @@ Result<bool> Frame::Holds(plsql::SqlId id) {
   return !truth.is_null() && truth.As<uint8_t>() != 0;
 }
 
+Status Frame::NoteStored(const Value& value) {
+  constexpr size_t kUncountedBytesMax = 64 << 10;
+  stored_bytes_ += compute::BytesOfRow({&value, 1});
+  if (stored_bytes_ < kUncountedBytesMax) return Status::Ok();
+  stored_bytes_ = 0;
+  int64_t bytes = 0;
+  for (const Datum& datum : data_) {
+    bytes += static_cast<int64_t>(compute::BytesOfRow({&datum.value, 1}) +
+                                  compute::BytesOfRow(datum.fields));
+  }
+  runner_.CountBytes(bytes - std::exchange(counted_bytes_, bytes));
+  return runner_.CheckInterrupts();
+}
+
 Status Frame::StoreValue(Value value, Value* target) {
   Result<Value> converted = link_.Convert(std::move(value), target->type());
   if (converted.ok()) {
     *target = std::move(*converted);
-    return Status::Ok();
+    return NoteStored(*target);
   }
   if (MessageOf(converted.status()).number == 932) return Broken(kWrongType);
   return AsValueError(std::move(converted).status());

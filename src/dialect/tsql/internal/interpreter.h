@@ -11,6 +11,7 @@
 #include "dialect/tsql/internal/link.h"
 #include "dialect/tsql/internal/messages.h"
 #include "dialect/tsql/internal/transactions.h"
+#include "session/program_run.h"
 
 namespace helios::tsql {
 
@@ -32,6 +33,7 @@ struct Frame {
   Frame* const caller;  // Null: the client.
   const int depth;
   std::map<std::string, Value> variables;
+  size_t variable_bytes = 0;
   const syntax::Step* step = nullptr;  // The one that runs.
   size_t next = 0;
   std::map<size_t, Message> caught;  // By the first step of each CATCH.
@@ -39,6 +41,7 @@ struct Frame {
   const Row* row = nullptr;          // That is being assigned.
   std::optional<int64_t> identity;
   int32_t return_code = 0;
+  bool is_abandoned = false;  // No CATCH of it runs any more.
 };
 
 // Thread safety and lifetime: as Conversation.
@@ -80,6 +83,7 @@ class Interpreter final : public Conversation {
     const syntax::Sql* query = nullptr;
     Row parameters;                        // As they were when it was declared.
     std::optional<std::vector<Row>> rows;  // None: it is closed.
+    size_t row_bytes = 0;
     size_t next = 0;
   };
   struct Plan {
@@ -89,7 +93,8 @@ class Interpreter final : public Conversation {
   };
 
   // --- conversation.cc
-  Result<Outcome> Serve(BatchSink& sink, const std::function<Result<Flow>(Outcome*)>& request);
+  Result<Outcome> Serve(std::string_view text, BatchSink& sink,
+                        const std::function<Result<Flow>(Outcome*)>& request);
   // Errors have the line in `error_line_`.
   Result<BatchPtr> Read(std::string_view text, std::string_view parameters,
                         bool is_procedure = false);
@@ -106,7 +111,11 @@ class Interpreter final : public Conversation {
 
   // --- steps.cc
   Result<Flow> Run(Frame& frame);
+  // By all variables and cursors.
+  size_t HeldBytes() const;
   Result<Flow> Fail(const Status& error);
+  // Ends the whole batch with the error.
+  Result<Flow> Abandon(const Status& error);
   Result<Flow> Raise(Message message, Reach reach);
   const Message* CaughtError() const;
   Value ValueOf(const std::string& parameter) const;
@@ -165,6 +174,7 @@ class Interpreter final : public Conversation {
   int32_t fetch_status_ = -1;
 
   // Of the request that is being served.
+  std::optional<compute::ProgramRun> run_;
   BatchSink* sink_ = nullptr;
   Frame* frame_ = nullptr;
   Status fatal_;

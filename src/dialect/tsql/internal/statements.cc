@@ -283,6 +283,8 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
     std::vector<Row> rows;
     RowSink sink(Collect(&rows), options_.row_limit);
     HELIOS_TRY(link_.Run(query, cursor.parameters, sink));
+    cursor.row_bytes = 0;
+    for (const Row& row : rows) cursor.row_bytes += compute::BytesOfRow(row);
     cursor.rows = std::move(rows);
     cursor.next = 0;
   } else if (!cursor.rows.has_value()) {

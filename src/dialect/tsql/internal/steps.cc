@@ -65,8 +65,21 @@ Status Frame::Set(const std::string& variable, const Value& value) {
   if (value.type() == SqlType{type_oid::kTimestamp, 3}) bits |= expr::kTSqlFromDateTime;
   HELIOS_TRY(Value converted, expr::ConvertAsTSql(value, syntax::StoredType(type), bits));
   converted.SetType(syntax::StoredType(type));
-  variables[variable] = std::move(converted);
+  Value& held = variables[variable];
+  variable_bytes += compute::BytesOfRow({&converted, 1}) - compute::BytesOfRow({&held, 1});
+  held = std::move(converted);
   return Status::Ok();
+}
+
+size_t Interpreter::HeldBytes() const {
+  size_t bytes = 0;
+  for (const Frame* frame = frame_; frame != nullptr; frame = frame->caller)
+    bytes += frame->variable_bytes;
+  for (const auto& [name, cursor] : cursors_) {
+    bytes +=
+        compute::BytesOfRow(cursor.parameters) + (cursor.rows.has_value() ? cursor.row_bytes : 0);
+  }
+  return bytes;
 }
 
 Result<Interpreter::Flow> Interpreter::Run(Frame& frame) {
@@ -76,11 +89,15 @@ Result<Interpreter::Flow> Interpreter::Run(Frame& frame) {
       return Told(
           Error(ErrorCode::kQueryCanceled).Message("canceling statement due to user request"));
     }
+    if (const Status canceled = run_->CheckCanceled(); !canceled.ok()) return Fail(canceled);
     frame.step = &steps[frame.next++];
     Result<Flow> flow =
         frame.step->into.has_value()
             ? InsertResults(*frame.step)
             : std::visit([this](const auto& action) { return Do(action); }, frame.step->action);
+    if (flow.ok() && *flow == Flow::kOn) {
+      if (const Status held = run_->Hold(HeldBytes()); !held.ok()) return Abandon(held);
+    }
     if (!flow.ok()) flow = Fail(flow.status());
     if (!flow.ok()) return flow;
     if (*flow == Flow::kThrow && catcher_ == &frame) {
@@ -99,11 +116,17 @@ Result<Interpreter::Flow> Interpreter::Fail(const Status& error) {
   const bool is_canceled = error.Is(ErrorCode::kQueryCanceled) && link_.host().IsInterrupted();
   if (is_canceled || error.Is(ErrorCode::kAdminShutdown)) return Told(error);
   HELIOS_TRY(Status(fatal_));
+  if (const Status canceled = run_->CheckCanceled(); !canceled.ok()) return Abandon(canceled);
   Message message = MessageOf(error);
   message.line = std::exchange(error_line_, 0);
   // A text that cannot be read ends the EXEC that has it, as a procedure that fails does.
   const Reach reach = message.line > 0 ? Reach::kStatement : ReachOf(message.number);
   return Raise(std::move(message), reach);
+}
+
+Result<Interpreter::Flow> Interpreter::Abandon(const Status& error) {
+  for (Frame* frame = frame_; frame != nullptr; frame = frame->caller) frame->is_abandoned = true;
+  return Raise(MessageOf(error), Reach::kBatch);
 }
 
 Result<Interpreter::Flow> Interpreter::Raise(Message message, Reach reach) {
@@ -119,8 +142,8 @@ Result<Interpreter::Flow> Interpreter::Raise(Message message, Reach reach) {
     transactions_.Doom();
   }
   catcher_ = reach == Reach::kScope && frame_ != nullptr ? frame_->caller : frame_;
-  while (catcher_ != nullptr &&
-         (catcher_->step == nullptr || catcher_->step->handler == syntax::Step::kNone)) {
+  while (catcher_ != nullptr && (catcher_->step == nullptr || catcher_->is_abandoned ||
+                                 catcher_->step->handler == syntax::Step::kNone)) {
     catcher_ = catcher_->caller;
   }
   if (catcher_ != nullptr) {
@@ -292,7 +315,10 @@ Status Interpreter::Use(const std::string& database) {
     }
     plans_.clear();
     link_.ForgetQueries();
-    HELIOS_TRY(link_.host().ReplaceSession(stored));
+    run_.reset();
+    const Status replaced = link_.host().ReplaceSession(stored);
+    run_.emplace(link_.session(), TextOfStep());
+    HELIOS_TRY(replaced);
     database_ = stored;
     batches_.clear();
     transactions_.ForgetSession();

@@ -1,4 +1,5 @@
 // Expressions, first part: dispatch, operators, conditions.
+#include "base/bounded_result.h"
 #include "base/stack.h"
 #include "sql/binder/internal/aggregates.h"
 #include "sql/binder/internal/binder.h"
@@ -30,7 +31,10 @@ ExprPtr WithLocation(std::unique_ptr<T> expr, int location) {
 }  // namespace
 
 Result<ExprPtr> BindExpr(BindContext& context, const ast::Expr& expr, QueryScope& scope) {
-  return ExprBinder(context, scope).Bind(expr);
+  // Definitions bind expressions without a plan, and so without its bounds.
+  if (context.planner().is_bounded) return ExprBinder(context, scope).Bind(expr);
+  const Temporarily bounded(context.planner().is_bounded, true);
+  return ComputeBounded({}, [&] { return ExprBinder(context, scope).Bind(expr); });
 }
 
 Result<ExprPtr> ExprBinder::Bind(const ast::Expr& expr) {

@@ -1,5 +1,6 @@
 #include "sql/dialect/core/text_source.h"
 
+#include "base/bounded_work.h"
 #include "sql/dialect/core/queries.h"
 
 namespace helios::sql::dialect {
@@ -37,7 +38,10 @@ class TextSource final : public StatementSource {
     const size_t begin = parser_.token().begin;
     read.location = parser_.location();
     parser_.ForgetParameters();
-    read.statement = ReadStatement(parser_);
+    HELIOS_TRY(RunBounded({}, [&] {
+      read.statement = ReadStatement(parser_);
+      return Status::Ok();
+    }));
     if (!parser_.AtEnd() && !parser_.Is(Word::kSemicolon)) parser_.Fail();
     if (!parser_.into().empty()) parser_.Refuse("INTO in this place", read.location);
     HELIOS_TRY(parser_.error());
