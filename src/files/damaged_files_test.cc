@@ -24,7 +24,7 @@ namespace helios::files {
 namespace {
 
 // More than this may not be asked for at once, or the process ends.
-constexpr uint64_t kRoomBytes = uint64_t{1536} << 20;
+[[maybe_unused]] constexpr uint64_t kRoomBytes = uint64_t{1536} << 20;
 
 uint64_t NumberFrom(const char* variable, uint64_t otherwise) {
   const char* const text = std::getenv(variable);
