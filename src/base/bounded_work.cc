@@ -111,6 +111,15 @@ void* operator new(size_t bytes) {
   return memory;
 }
 void* operator new[](size_t bytes) { return operator new(bytes); }
+#ifdef __SANITIZE_ADDRESS__
+// The C++ library's call those above. AddressSanitizer has its own, whose memory is not for free().
+void* operator new(size_t bytes, const std::nothrow_t& /*tag*/) noexcept {
+  return std::malloc(bytes);
+}
+void* operator new[](size_t bytes, const std::nothrow_t& /*tag*/) noexcept {
+  return std::malloc(bytes);
+}
+#endif
 
 void operator delete(void* memory) noexcept {
   CountFreed(memory);

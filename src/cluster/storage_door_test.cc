@@ -35,7 +35,7 @@ class StorageDoorTest : public testing::Test {
     storage::NodeOptions options;
     options.memory_bytes = 32 << 20;
     options.background_maintenance = false;
-    node_ = std::move(storage::OpenNode(options).value());
+    node_ = storage::OpenNode(options).value();
     door_.Open(*node_, {.name = name_, .memory = &memory_});
     acceptor_ = Accept([this](rpc::Channel& channel) {
       const auto first = channel.Read(Soon());

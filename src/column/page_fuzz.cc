@@ -37,6 +37,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     if (!(*reader)->Read({first, 1, &selection}, &vector).ok()) return 0;
   }
   Vector single(spec.type, spec.physical);
-  HELIOS_CHECK((*reader)->ReadRow(row_count - 1, 0, &single).ok());
+  // It may find damage that Read does not: that looks at the low 16 bits of a code.
+  const Status status = (*reader)->ReadRow(row_count - 1, 0, &single);
+  HELIOS_CHECK(status.ok() || status.Is(ErrorCode::kDataCorrupted));
   return 0;
 }

@@ -11,7 +11,8 @@ extern "C" const char* __tsan_default_options() { return "suppress_equal_address
 extern "C" const char* __tsan_default_suppressions();
 extern "C" const char* __tsan_default_suppressions() {
   return "race:librocksdb.so\n"
-         "called_from_lib:librocksdb.so\n"
+         // No called_from_lib: it hides the library's locks, but not an unlock that is a tail call.
+         "deadlock:librocksdb.so\n"
          // Its leader of a write group appends the followers' batches to one that all groups share.
          "race:std::__cxx11::basic_string*_M_replace_aux\n";
 }

@@ -57,13 +57,13 @@ class Worker {
   void Wait() {
     while (runs_) {
       timespec until;
-      clock_gettime(CLOCK_MONOTONIC, &until);
+      clock_gettime(CLOCK_REALTIME, &until);  // ThreadSanitizer knows no join by another clock.
       until.tv_nsec += kLookNanoseconds;
       if (until.tv_nsec >= 1'000'000'000) {
         until.tv_nsec -= 1'000'000'000;
         ++until.tv_sec;
       }
-      runs_ = pthread_clockjoin_np(thread_, nullptr, CLOCK_MONOTONIC, &until) != 0;
+      runs_ = pthread_timedjoin_np(thread_, nullptr, &until) != 0;
       CountSteps(kLookNanoseconds);
     }
   }
