@@ -201,6 +201,7 @@ bool HasValuesFromBelow(const FirstRow& first, const HeadRows& rows, size_t star
 }  // namespace
 
 bool IsHeaderOver(const HeadRows& rows, size_t header, size_t column_count, size_t end) {
+  if (header >= rows.count()) return false;
   for (size_t column = 0; column < column_count; ++column) {
     const std::string_view name = rows.Text(header, column);
     if (IsNothing(name) || BeginsAsNumber(name)) continue;
