@@ -81,7 +81,11 @@ class Fragment final : public ReceivedFragment {
     HELIOS_TRY(format.interval_style, ToEnum(from.interval_style(), IntervalStyle::kIso8601));
     HELIOS_TRY(format.bytea_output, ToEnum(from.bytea_output(), ByteaOutput::kEscape));
     if (!from.time_zone().empty()) {
-      HELIOS_TRY(format.zone, TimeZone::FindOrError(from.time_zone()));
+      // As SET finds it: CET is a zone with summer time, not the abbreviation.
+      format.zone = TimeZone::Find(from.time_zone());
+      if (format.zone == nullptr)
+        return Error(ErrorCode::kInvalidParameterValue)
+            .Message("time zone \"{}\" not recognized", from.time_zone());
     }
     format.extra_float_digits = std::clamp(from.extra_float_digits(), -15, 3);
     format.now_us = from.now_us();

@@ -213,7 +213,8 @@ TEST_F(FragmentTest, SettingsArriveWithTheRequest) {
   request.columns = {0, 1};
   AddFilter(&request);
   for (const TimeZone* zone :
-       {&TimeZone::Utc(), TimeZone::Find("Europe/Paris"), &TimeZone::Fixed(-9000)}) {
+       {&TimeZone::Utc(), TimeZone::Find("Europe/Paris"), TimeZone::Find("CET"),
+        TimeZone::Find("-5"), &TimeZone::Fixed(-9000)}) {
     context_.text_format = {.date_style = DateStyle::kGerman,
                             .date_order = DateOrder::kYmd,
                             .interval_style = IntervalStyle::kSqlStandard,
@@ -234,6 +235,7 @@ TEST_F(FragmentTest, SettingsArriveWithTheRequest) {
     EXPECT_EQ(there.text_format.extra_float_digits, -3);
     EXPECT_EQ(there.text_format.now_us, 5);
     EXPECT_EQ(there.statement_start_us, 6);
+    EXPECT_EQ(there.text_format.zone->name(), zone->name());
     EXPECT_EQ(there.text_format.zone->AtUtc(0).seconds_east, zone->AtUtc(0).seconds_east);
   }
 }
