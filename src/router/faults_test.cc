@@ -209,6 +209,7 @@ TEST_F(BranchTest, DecisionsStayUntilAllBranchesHaveEnded) {
     const hidb::Decision decision = cluster_.node(2).across_groups().AskOutcome(txn, 0).value();
     return decision.outcome == hidb::Decision::Outcome::kCommitted;
   };
+  cluster_.node(2).RunMaintenance();  // Its age counts from here.
   cluster_.clock().Advance(kLongUs);
   cluster_.node(2).RunMaintenance();
   EXPECT_TRUE(is_known());

@@ -183,7 +183,8 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
                        std::span<Share> shares);
   Result<Timestamp> Decide(const hidb::CommitRequest& request, Transaction* txn,
                            const Share& decider, const std::vector<hidb::GroupId>& branches);
-  Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, Status lost);
+  Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
+                                Status lost);
   void EndBranches(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches);
   // As ElasticPool::Submit.
   bool RunBeside(std::function<void()> task, bool urgent = false);

@@ -26,6 +26,8 @@ using Outcome = hidb::Decision::Outcome;
 
 // How often somebody asks for the outcome of a commit whose answer was lost.
 constexpr std::chrono::milliseconds kOutcomeInterval(20);
+// A group keeps a decision for twice this time. Later, a missing one may have been forgotten.
+constexpr int64_t kAbsenceProvesUs = 30 * sys::kMicrosPerSecond;
 
 // Whether the commit may have taken place all the same.
 bool IsLost(const Status& status) {
@@ -246,13 +248,15 @@ Result<Timestamp> Router::Decide(const hidb::CommitRequest& request, Transaction
   share.dropped_spaces = decider.dropped_spaces;
   share.dropped_columns = decider.dropped_columns;
   HELIOS_TRY(hidb::StorageService* const service, Join(txn, decider.group));
+  const int64_t sent_us = clock_.MonotonicMicros();
   Result<Timestamp> timestamp = service->across_groups().Decide(share, branches);
   if (timestamp.ok() || !IsLost(timestamp.status())) return timestamp;
-  return FindOutcome(txn, decider.group, std::move(timestamp).status());
+  return FindOutcome(txn, decider.group, sent_us, std::move(timestamp).status());
 }
 
 // The answer of the deciding group was lost, or the group has lost its leader.
-Result<Timestamp> Router::FindOutcome(Transaction* txn, hidb::GroupId decider, Status lost) {
+Result<Timestamp> Router::FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
+                                      Status lost) {
   const auto ask = [&]() -> Result<hidb::Decision> {
     HELIOS_TRY(hidb::StorageService* const service, gate_->Find(decider));
     // If the request has not come through, it must not do so later.
@@ -266,6 +270,7 @@ Result<Timestamp> Router::FindOutcome(Transaction* txn, hidb::GroupId decider, S
     const Result<hidb::Decision> decision = ask();
     if (!decision.ok() || decision->outcome == Outcome::kUndecided) continue;
     if (decision->outcome == Outcome::kCommitted) return decision->timestamp;
+    if (clock_.MonotonicMicros() - sent_us > kAbsenceProvesUs) break;
     return Error(ErrorCode::kSerializationFailure)
         .Message("could not commit: a server that took part was replaced")
         .Hint("The transaction might succeed if retried.");

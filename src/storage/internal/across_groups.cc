@@ -334,6 +334,17 @@ Result<TxnId> AcrossGroups::OldestBranch() {
   return oldest;
 }
 
+// By the time that has passed here. Timestamps tell no age: they come from another machine's clock.
+Timestamp AcrossGroups::FindForgettable(Timestamp visible) {
+  const int64_t now_us = environment_.clock.MonotonicMicros();
+  sightings_.push_back({now_us, visible});
+  while (now_us - sightings_.front().monotonic_us >= kDecisionUs) {
+    forgettable_ = sightings_.front().visible + 1;
+    sightings_.pop_front();
+  }
+  return forgettable_;
+}
+
 // Errors end with the next round, or with the write that reports them to a client.
 void AcrossGroups::RunMaintenance() {
   if (environment_.groups == nullptr) return;
@@ -350,14 +361,13 @@ void AcrossGroups::RunMaintenance() {
   for (const auto& [txn, group] : remote_commits_.ListPostponed()) {
     if (AwaitRemoteCommit(txn, group)) static_cast<void>(environment_.roll_back(txn).ok());
   }
-  const Timestamp before = txn::TimestampOracle::FromUnixMicros(
-      std::max<int64_t>(environment_.clock.UnixMicros() - kDecisionUs, 0));
   const auto oldest_branch = [this](hidb::GroupId group) -> Result<TxnId> {
     HELIOS_TRY(hidb::StorageService* const service, environment_.groups->Find(group));
     return service->across_groups().OldestBranch();
   };
   const Timestamp visible = environment_.oracle.visible();
-  static_cast<void>(environment_.decisions.Forget(before, visible, oldest_branch).ok());
+  static_cast<void>(
+      environment_.decisions.Forget(FindForgettable(visible), visible, oldest_branch).ok());
 }
 
 }  // namespace helios::storage

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <span>
@@ -103,6 +104,8 @@ class AcrossGroups final : public hidb::GroupTransactions {
 
  private:
   Status KeepBound(Timestamp bound);
+  // Decisions below the result are so old that no router relies on them.
+  Timestamp FindForgettable(Timestamp visible);
   Status CheckLeads() const;
   Status CheckDataGroup() const;
   Status Finish(const PreparedRegistry::Branch& branch, Timestamp reader);
@@ -121,6 +124,13 @@ class AcrossGroups final : public hidb::GroupTransactions {
   std::atomic<Timestamp> durable_bound_{0};
   sys::Mutex bound_mutex_;  // Held by the one who syncs for all.
   sys::Mutex names_mutex_;  // Held by the one who registers data.
+  // What was visible when, oldest first. RunMaintenance alone uses these.
+  struct Sighting {
+    int64_t monotonic_us;
+    Timestamp visible;
+  };
+  std::deque<Sighting> sightings_;
+  Timestamp forgettable_ = 0;
 };
 
 }  // namespace helios::storage
