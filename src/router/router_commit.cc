@@ -240,6 +240,8 @@ Status Router::PrepareShares(const hidb::CommitRequest& request, Transaction* tx
 Result<Timestamp> Router::Decide(const hidb::CommitRequest& request, Transaction* txn,
                                  const Share& decider, const std::vector<hidb::GroupId>& branches) {
   hidb::CommitRequest share = request;
+  // Branches end durably, so a power loss must not take their decision back.
+  share.durable = request.durable || !branches.empty();
   if (decider.writes != nullptr) {
     share.writes = decider.writes.get();
   } else if (!decider.has_writes()) {

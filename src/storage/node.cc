@@ -96,7 +96,7 @@ Status Node::Open() {
   locks_ = std::make_unique<txn::LockTable>(
       clock_, txn::LockTable::Options{.memory_bytes_max = options_.lock_memory_bytes,
                                       .first_txn = first_txn});
-  identifiers_ = std::make_unique<Identifiers>(*store_, *log_);
+  identifiers_ = std::make_unique<Identifiers>(*store_, *log_, options_.groups != nullptr);
   sequences_ = std::make_unique<Sequences>(*store_, *log_);
   outcomes_ = std::make_unique<Outcomes>(*store_, *log_);
   changes_ = std::make_unique<ChangeLog>(*store_, clock_);

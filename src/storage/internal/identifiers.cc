@@ -23,10 +23,10 @@ Result<uint64_t> ReadNumber(kv::KvStore& store, std::string_view key, uint64_t m
   return ByteReader(value.view()).LittleEndian<uint64_t>();
 }
 
-Status WriteOne(CommitLog& log, std::string_view key, std::string_view value) {
+Status WriteOne(CommitLog& log, std::string_view key, std::string_view value, bool sync = false) {
   const std::unique_ptr<kv::WriteBatch> batch = log.NewBatch();
   batch->Put(kv::Family::kLocal, key, value);
-  return log.Append(batch.get(), {});
+  return log.Append(batch.get(), {.sync = sync});
 }
 
 std::string EncodeState(const hidb::SequenceState& state) {
@@ -79,7 +79,7 @@ Result<uint64_t> Identifiers::AllocateRowIds(hidb::SpaceId space, uint64_t count
   HELIOS_TRY(Counter* const counter, CounterOf(space));
   if (counter->next + count > counter->bound) {
     const uint64_t bound = counter->next + count + kRowIdBlock;
-    HELIOS_TRY(WriteOne(log_, LocalKey(kRowIdPrefix, space), EncodeNumber(bound)));
+    HELIOS_TRY(WriteOne(log_, LocalKey(kRowIdPrefix, space), EncodeNumber(bound), serves_groups_));
     counter->bound = bound;
   }
   const uint64_t first = counter->next;
@@ -99,7 +99,7 @@ Result<uint32_t> Identifiers::AllocateOids(uint32_t count) {
     const std::unique_ptr<kv::WriteBatch> batch = log_.NewBatch();
     batch->Put(kv::Family::kLocal, kOidBoundKey, EncodeNumber(bound));
     batch->SetFreesSpace();  // TRUNCATE needs a new space in place of the old one.
-    HELIOS_TRY(log_.Append(batch.get(), {}));
+    HELIOS_TRY(log_.Append(batch.get(), {.sync = serves_groups_}));
     oids_.bound = bound;
   }
   const uint32_t first = static_cast<uint32_t>(oids_.next);

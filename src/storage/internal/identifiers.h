@@ -13,12 +13,14 @@ namespace helios::storage {
 
 // Row ids and OIDs. Each counter is stored ahead of its use, in blocks, so that no id is given
 // twice. A crash skips the rest of a block. The stored bounds are not synced: what is written with
-// an id comes later in the same log, so it cannot outlive the bound.
+// an id comes later in the same log, so it cannot outlive the bound. Where ids go to other
+// groups or servers, which outlive a crash here, the bounds are synced.
 //
 // Thread safety: all calls, from any thread.
 class Identifiers {
  public:
-  Identifiers(kv::KvStore& store, CommitLog& log) : store_(store), log_(log) {}
+  Identifiers(kv::KvStore& store, CommitLog& log, bool serves_groups)
+      : store_(store), log_(log), serves_groups_(serves_groups) {}
   Status Load();
   Result<uint64_t> AllocateRowIds(hidb::SpaceId space, uint64_t count);
   Result<uint32_t> AllocateOids(uint32_t count);
@@ -34,6 +36,7 @@ class Identifiers {
 
   kv::KvStore& store_;
   CommitLog& log_;
+  const bool serves_groups_;
   sys::Mutex mutex_;
   std::unordered_map<hidb::SpaceId, Counter> row_ids_ HELIOS_GUARDED_BY(mutex_);
   Counter oids_ HELIOS_GUARDED_BY(mutex_);
