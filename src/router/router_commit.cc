@@ -182,14 +182,14 @@ Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Trans
   end.txn = request.txn;
   end.durable = request.durable;
   if (!decider->changes()) {
-    // What the transaction has seen in data groups is durable: nothing is left but its locks. A
-    // group that does not answer ends them by itself.
-    const Status status = OnEach(txn->joined, [this, txn](hidb::GroupId group) -> Status {
+    // What the transaction has seen in data groups is durable: nothing is left but its locks. The
+    // client has relied on those, so each group must still know the transaction.
+    HELIOS_TRY(OnEach(txn->joined, [this, txn](hidb::GroupId group) -> Status {
       HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
+      HELIOS_TRY(service->LockRows({.txn = txn->id, .snapshot = kTimestampMax}).status());
       service->Abort(txn->id);
       return Status::Ok();
-    });
-    static_cast<void>(status.ok());
+    }));
     return first_.Commit(end);
   }
   HELIOS_TRY(PrepareShares(request, txn, *decider, shares));
