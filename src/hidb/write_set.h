@@ -121,6 +121,7 @@ class WriteSet {
   struct Staged {
     Timestamp timestamp;
     CommandId command;
+    uint32_t group = 0;  // The data group that has the versions, if it is one.
   };
   // Ascending by timestamp. Those of one group ascend by command too.
   using StagedList = std::vector<Staged>;

@@ -387,7 +387,7 @@ Status Router::StageWrites(TxnId id, hidb::WriteSet* writes) {
     const std::shared_ptr<const hidb::WriteSet::StagedList> own = part->staged();
     HELIOS_CHECK(own != nullptr);
     for (const hidb::WriteSet::Staged& entry : *own) {
-      staged.push_back(entry);
+      staged.push_back({entry.timestamp, entry.command, group});
       if (group != 0) txn->staged.emplace(entry.timestamp, group);
     }
   }

@@ -38,6 +38,7 @@ void Node::MakeAcrossGroups() {
       .sequences = *sequences_,
       .prepared = *prepared_,
       .decisions = *decisions_,
+      .staged = *staged_,
       .backup_parts = part_writer_.get(),
       .catalog_mutex = catalog_mutex_,
       .storage = *this,

@@ -20,7 +20,9 @@ void EncodeView(const ReadView& view, std::span<const WatchedRanges> watched, me
   const WriteSet::Own own = view.writes->Capture();
   if (own.staged != nullptr) {
     for (const WriteSet::Staged& staged : *own.staged) {
-      if (staged.command < view.before_command) out->add_staged(staged.timestamp);
+      if (staged.command >= view.before_command) continue;
+      out->add_staged(staged.timestamp);
+      out->add_staged_groups(staged.group);
     }
   }
   for (const WatchedRanges& one : watched) {
@@ -45,7 +47,9 @@ Status ReceivedView::Decode(const messages::View& view) {
   WriteSet::StagedList staged;
   for (const Timestamp timestamp : view.staged()) {
     if (!staged.empty() && staged.back().timestamp >= timestamp) return Malformed("view");
-    staged.push_back({timestamp, kWriteCommand});
+    const auto index = static_cast<int>(staged.size());
+    staged.push_back({timestamp, kWriteCommand,
+                      index < view.staged_groups_size() ? view.staged_groups(index) : 0});
   }
   if (!staged.empty()) writes_.ReplaceByStaged(staged);
   for (const messages::View::Write& write : view.writes()) {

@@ -154,6 +154,22 @@ Result<std::string> AcrossGroups::RegisterData(const hidb::DataName& data) {
 
 // --- readers
 
+Status AcrossGroups::CheckOwnWrites(const hidb::ReadView& view) const {
+  const auto own = view.writes == nullptr ? nullptr : view.writes->staged();
+  if (own == nullptr) return Status::Ok();
+  const std::shared_ptr<const StagedStates> states = environment_.staged.Capture();
+  for (const hidb::WriteSet::Staged& staged : *own) {
+    if (staged.group != environment_.group) continue;
+    if (states != nullptr && states->contains(staged.timestamp) &&
+        states->at(staged.timestamp).txn != TxnId())
+      continue;
+    return Error(ErrorCode::kSerializationFailure)
+        .Message("the transaction's writes are lost: a server that took part was replaced")
+        .Hint("The transaction might succeed if retried.");
+  }
+  return Status::Ok();
+}
+
 Result<std::unique_ptr<hidb::SnapshotLease>> AcrossGroups::BeginRead(
     std::span<const ReadArea> areas, hidb::ReadView* view, hidb::SnapshotHorizon newer) {
   txn::TimestampOracle& oracle = environment_.oracle;
@@ -165,6 +181,7 @@ Result<std::unique_ptr<hidb::SnapshotLease>> AcrossGroups::BeginRead(
     if (!is_complete && !oracle.AwaitComplete(view->timestamp)) return LogIsLost();
     return lease;
   }
+  HELIOS_TRY(CheckOwnWrites(*view));
   if (is_newest || (view->takes_newer && view->timestamp > oracle.visible())) {
     // What was acknowledged before has to be in the new snapshot.
     HELIOS_TRY(FinishBranches(areas, 0));

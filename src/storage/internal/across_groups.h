@@ -19,6 +19,7 @@
 #include "storage/internal/identifiers.h"
 #include "storage/internal/prepared_registry.h"
 #include "storage/internal/remote_commits.h"
+#include "storage/internal/staged_registry.h"
 #include "sys/clock.h"
 #include "sys/mutex.h"
 #include "txn/lock_table.h"
@@ -46,6 +47,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
     Sequences& sequences;
     PreparedRegistry& prepared;
     Decisions& decisions;
+    const StagedRegistry& staged;
     hidb::BackupParts* backup_parts = nullptr;
     sys::Mutex& catalog_mutex;  // Held by a commit to the catalog until it is visible.
     hidb::StorageService& storage;
@@ -108,6 +110,8 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Timestamp FindForgettable(Timestamp visible);
   Status CheckLeads() const;
   Status CheckDataGroup() const;
+  // 40001 if writes that the reader has staged in this group were rolled back.
+  Status CheckOwnWrites(const hidb::ReadView& view) const;
   Status Finish(const PreparedRegistry::Branch& branch, Timestamp reader);
   void EndLostGuests(int64_t joined_us);
   bool is_first_of_several() const {
