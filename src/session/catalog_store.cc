@@ -5,6 +5,7 @@
 
 #include "catalog/databases.h"
 #include "catalog/object_kinds.h"
+#include "catalog/partition_tree.h"
 #include "hidb/groups.h"
 #include "session/first_catalog.h"
 #include "session/large_objects/spaces.h"
@@ -90,6 +91,18 @@ bool BecameReady(const catalog::Snapshot& before, const catalog::Object& after) 
   const catalog::Index* old = before.FindIndex(index.oid);
   return old == nullptr || old->state != catalog::Index::State::kReady ||
          old->storage_id != index.storage_id;
+}
+
+// Whether the commit of `after` moves a table's rows to a new space, where older snapshots find
+// none. TRUNCATE and a change of types do not count: those leave older snapshots no rows in
+// PostgreSQL either.
+bool MovesRows(const catalog::Snapshot& before, const catalog::Object& after) {
+  const catalog::Table* const old = before.FindTable(after.oid);
+  if (old == nullptr) return false;
+  const auto& table = static_cast<const catalog::Table&>(after);
+  return old->storage_id != table.storage_id &&
+         (old->primary_key != table.primary_key || old->group != table.group ||
+          old->shard_groups != table.shard_groups || old->options != table.options);
 }
 
 // Those of roles and databases.
@@ -332,6 +345,8 @@ Result<Timestamp> CatalogStore::Commit(const CatalogChanges& changes, const cata
     if (before != nullptr && BecameReady(*before, *object)) {
       ready_indexes_.emplace(timestamp, ReadyIndex{own, object->oid});
     }
+    if (before != nullptr && MovesRows(*before, *object))
+      rows_moved_at_[{own, object->oid}] = timestamp;
   }
   current_ = std::make_shared<const Catalogs>(std::move(next));
   return timestamp;
@@ -415,6 +430,22 @@ std::shared_ptr<const catalog::Snapshot> CatalogStore::WithoutLaterIndexes(
   return MarkAsBuilding(std::move(snapshot), later);
 }
 
+Status CatalogStore::CheckHasRowsAt(const catalog::Snapshot& snapshot, Oid oid,
+                                    Timestamp timestamp) const {
+  const std::lock_guard lock(mutex_);
+  const catalog::Table* const table = rows_moved_at_.empty() ? nullptr : snapshot.FindTable(oid);
+  if (table == nullptr) return Status::Ok();
+  for (const catalog::Table* part : catalog::PartitionTree(snapshot, *table)) {
+    const auto moved = rows_moved_at_.find({snapshot.database(), part->oid});
+    if (moved == rows_moved_at_.end() || moved->second <= timestamp) continue;
+    return Error(ErrorCode::kSerializationFailure)
+        .Message("could not serialize access due to a concurrent rewrite of table \"{}\"",
+                 part->name)
+        .Hint("The transaction might succeed if retried.");
+  }
+  return Status::Ok();
+}
+
 Result<hidb::CatalogNews> CatalogStore::ReadNews(uint64_t known_version) const {
   const bool is_follower = storage_.is_follower();
   if (groups_ != nullptr && !is_follower)
@@ -461,6 +492,9 @@ Status CatalogStore::Reload(const Catalogs& before) const {
       if (old == nullptr || old == snapshot) continue;
       for (const auto& object : DiffSnapshots(*old, *snapshot).put) {
         if (BecameReady(*old, *object)) ready.emplace(timestamp, ReadyIndex{database, object->oid});
+        if (!MovesRows(*old, *object)) continue;
+        const std::lock_guard lock(mutex_);
+        rows_moved_at_[{database, object->oid}] = timestamp;
       }
     }
     next = std::move(after);

@@ -103,6 +103,8 @@ class CatalogStore {
   // `snapshot` with those indexes marked as being built that became ready after `timestamp`: they
   // have no entries for a reader at that moment.
   SnapshotPtr WithoutLaterIndexes(SnapshotPtr snapshot, Timestamp timestamp) const;
+  // 40001 if the table's rows were written anew after `timestamp`: it would seem empty.
+  Status CheckHasRowsAt(const catalog::Snapshot& snapshot, Oid oid, Timestamp timestamp) const;
   // Waits until commits that have begun show here. Their locks are free a moment earlier: who got
   // one of them must call this before it looks at the catalog.
   void AwaitCommits();
@@ -130,7 +132,7 @@ class CatalogStore {
   const bool is_remote_;
   // Of a remote catalog: nobody knows here which indexes became ready before this moment.
   Timestamp loaded_at_ = 0;
-  mutable sys::Mutex mutex_;  // Guards current_ and ready_indexes_: held briefly.
+  mutable sys::Mutex mutex_;  // Guards current_ and the two maps: held briefly.
   // Readers change both where another node commits.
   mutable std::shared_ptr<const Catalogs> current_;
   // A copy of a database has indexes with the OIDs of its template.
@@ -140,6 +142,7 @@ class CatalogStore {
   };
   // Since the start, by the commit that did it or a later one.
   mutable std::multimap<Timestamp, ReadyIndex> ready_indexes_;
+  mutable std::map<std::pair<Oid, Oid>, Timestamp> rows_moved_at_;  // By database and table.
   mutable sys::Mutex commit_mutex_;  // One DDL commit at a time; taken before mutex_.
   std::atomic<int> committing_{0};
   std::atomic<uint64_t> private_version_{uint64_t{1} << 62};

@@ -250,6 +250,10 @@ Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const std::function<Result<
       HELIOS_TRY(catalog_.CheckPrivileges(plan->privileges));
     }
     if (is_unchanged) prepared->is_allowed = true;
+    if (const std::optional<Timestamp> kept = state_.txn().kept_timestamp()) {
+      for (const sql::plan::TableLockNeed& need : plan->locks)
+        HELIOS_TRY(state_.core().catalog.CheckHasRowsAt(*now, need.object, *kept));
+    }
     if (plan->shows_open_transactions) ListOpenTransactions();
     return plan;
   }
