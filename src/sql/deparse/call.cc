@@ -136,7 +136,8 @@ bool IsExtractField(const std::string& field) {
 }
 
 const Constant* StringConstant(const Expr& expr) {
-  const auto* constant = TryAs<Constant>(&expr);
+  const auto* typed = TryAs<Cast>(&expr);  // Shown text has the types of its literals.
+  const auto* constant = TryAs<Constant>(typed == nullptr ? &expr : typed->operand.get());
   return constant != nullptr && constant->constant_kind == ConstantKind::kString ? constant
                                                                                  : nullptr;
 }
@@ -155,8 +156,7 @@ bool Printer::PutSqlSyntax(const FunctionCall& call) {
     Print(*args[0]);
     Put(")");
   } else if (name == "extract" && count == 2) {
-    const auto* typed = TryAs<Cast>(args[0].get());
-    const Constant* field = StringConstant(typed == nullptr ? *args[0] : *typed->operand);
+    const Constant* field = StringConstant(*args[0]);
     Put("EXTRACT(");
     if (field != nullptr && IsExtractField(field->text)) {
       Put(field->text);

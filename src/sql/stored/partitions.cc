@@ -7,6 +7,7 @@
 #include "sql/deparse/deparse.h"
 #include "sql/plan/walk.h"
 #include "sql/stored/stored_expressions.h"
+#include "types/exact_type_name.h"
 #include "types/text.h"
 
 namespace helios::sql {
@@ -200,7 +201,7 @@ class ConditionWriter {
     const std::string bare = BareLiteral(key_.parts[i].type.oid, value.text);
     if (!bare.empty()) return bare;
     return fmt::format("{}::{}", QuoteLiteral(value.text),
-                       FormatType({key_.parts[i].type.oid, -1}, &lookup_));
+                       FormatExactType({key_.parts[i].type.oid, -1}, &lookup_));
   }
   std::string Compare(size_t i, std::string_view op, const Value& value) const {
     return fmt::format("{} {} {}", Part(i), op, Literal(i, value));

@@ -18,6 +18,7 @@
 #include "sql/stored/shown_keys.h"
 #include "sql/stored/shown_relations.h"
 #include "sql/stored/table_expr.h"
+#include "types/exact_type_name.h"
 
 namespace helios::sql {
 
@@ -37,7 +38,7 @@ bool LooksLikeInteger(std::string_view text) {
 }
 
 ast::ExprPtr Wrap(ast::ExprPtr operand, SqlType type, const PlannerContext& context) {
-  auto name = ParseTypeName(FormatType(type, context.lookup));
+  auto name = ParseTypeName(FormatExactType(type, context.lookup));
   if (!name.ok()) return operand;
   auto cast = std::make_unique<ast::Cast>();
   cast->location = operand->location;

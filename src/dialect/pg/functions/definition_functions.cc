@@ -10,6 +10,7 @@
 #include "dialect/pg/system_catalog/system_catalog.h"
 #include "expr/function_registry.h"
 #include "session/session_catalog.h"
+#include "types/exact_type_name.h"
 #include "types/io.h"
 #include "types/text.h"
 
@@ -263,8 +264,8 @@ Status FormatTypeName(SessionCall& call) {
   if (FindType(oid) == nullptr && lookup.FindUserType(oid) == nullptr) {
     return call.ReturnText("???");
   }
-  const int32_t typmod = call.IsNull(1) ? -1 : call.As<int32_t>(1);
-  return call.ReturnText(FormatType(SqlType{oid, typmod}, &lookup));
+  if (call.IsNull(1)) return call.ReturnText(FormatType({oid}, &lookup));
+  return call.ReturnText(FormatExactType({oid, call.As<int32_t>(1)}, &lookup));
 }
 
 Status TriggerDefinition(SessionCall& call) {
