@@ -53,6 +53,10 @@ bool OneRowEvaluator::Add(const Expr& expr) {
       break;
     case ExprKind::kNot:
     case ExprKind::kIsNull:
+      // A row value is tested by its fields.
+      if (const Oid type = expr.children[0]->type.oid;
+          type == type_oid::kRecord || FindType(type) == nullptr)
+        return false;
       if (!Add(*expr.children[0])) return false;
       step.arguments = {steps_.size() - 1};
       step.kind = expr.kind == ExprKind::kNot ? Step::Kind::kNot : Step::Kind::kIsNull;
