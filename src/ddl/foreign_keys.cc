@@ -156,7 +156,11 @@ Status TableBuilder::CheckKeyTypes(const catalog::Table& parent,
 
 Status TableBuilder::RegisterReference(Oid parent) {
   // What a partition has of the table above it counts there.
-  if (IsInherited(editor_.current(), *table_, table_->constraints.back())) return Status::Ok();
+  if (IsInherited(editor_.current(), *table_, table_->constraints.back())) {
+    // Who has deleted a key without seeing this partition must end before its rows are checked.
+    return catalog_.LockRelation(parent, hidb::TableLockMode::kShareRowExclusive,
+                                 std::string(editor_.current().FindTable(parent)->name));
+  }
   const bool names_itself = parent == table_->oid;
   std::shared_ptr<catalog::Table> other =
       names_itself ? table_ : editor_.Copy<catalog::Table>(parent);

@@ -87,11 +87,22 @@ Result<plan::WriteTarget*> TargetBuilder::Build(const catalog::Table& table) {
     const bool is_same = known->table == table.oid && known->layout->space == table.storage_id;
     if (is_same && !IsBelowAnother(*known)) return known.get();
   }
+  const size_t first_made = plan_.write_targets.size();
   HELIOS_TRY(plan::WriteTarget * target, Make(table));
-  if (table.partition_of != kInvalidOid) {
+  if (table.partition_of == kInvalidOid) return target;
+  // Rows are checked where they are written. The condition of a leaf has those above it.
+  for (size_t i = first_made; i < plan_.write_targets.size(); ++i) {
+    plan::WriteTarget& made = *plan_.write_targets[i];
+    const bool is_leaf = target->partitions != nullptr &&
+                         std::ranges::any_of(target->partitions->leaves, [&made](const auto& leaf) {
+                           return leaf.target == &made;
+                         });
+    if (&made != target && !is_leaf) continue;
     // Behind the table's own checks. It has no name.
-    HELIOS_TRY(const SharedExpr check, binder::BoundPartitionCheck(table, context_));
-    target->checks.push_back({"", check->Clone()});
+    HELIOS_TRY(const SharedExpr check,
+               binder::BoundPartitionCheck(
+                   is_leaf ? *context_.snapshot->FindTable(made.table) : table, context_));
+    made.checks.push_back({"", check->Clone()});
   }
   return target;
 }
