@@ -213,8 +213,15 @@ Status RunAlterSequence(SessionCatalog& catalog, const ast::AlterSequenceStateme
              FindSequence(catalog, statement.relation, statement.if_exists));
   if (found == nullptr) return Status::Ok();
   HELIOS_TRY(RequireOwner(catalog, *found));
+  const Oid oid = found->oid;
+  const std::string name = found->name;
+  // nextval holds one of these two locks.
+  if (found->owned_by_table != kInvalidOid)
+    HELIOS_TRY(
+        catalog.LockTable(found->owned_by_table, hidb::TableLockMode::kShareRowExclusive, name));
+  HELIOS_TRY(catalog.LockRelation(oid, hidb::TableLockMode::kShareRowExclusive, name));
   DdlEditor editor(catalog);
-  auto sequence = editor.Copy<catalog::Sequence>(found->oid);
+  auto sequence = editor.Copy<catalog::Sequence>(oid);
   std::optional<int64_t> restart;
   HELIOS_TRY(ApplySequenceOptions(catalog, statement.options, sequence.get(), false, &restart));
   HELIOS_TRY(ApplySequenceOwner(catalog, statement.options, sequence.get()));

@@ -50,10 +50,27 @@ Status ReadOnly(SessionCall& call) {
       .Message("cannot execute {}() in a read-only transaction", call.name);
 }
 
+// The sequence as it is once an open ALTER SEQUENCE has ended. That also locks the table which owns
+// it, so an INSERT needs no second lock.
+Result<const catalog::Sequence*> AwaitChange(SessionCall& call, const catalog::Sequence* sequence) {
+  constexpr auto kMode = hidb::TableLockMode::kRowExclusive;
+  const Oid oid = sequence->oid;
+  if (!call.state.has_txn() || call.state.txn().HoldsTable(sequence->owned_by_table, kMode))
+    return sequence;
+  TxnId& locked_by = call.session.sequences().locked_by[oid];
+  if (locked_by == call.state.txn().id()) return sequence;
+  HELIOS_TRY(call.catalog.LockTable(oid, kMode, std::string(sequence->name)));
+  locked_by = call.state.txn().id();
+  sequence = call.catalog.Current()->FindSequence(oid);
+  if (sequence != nullptr) return sequence;
+  return Error(ErrorCode::kUndefinedTable).Message("could not open relation with OID {}", oid);
+}
+
 Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
   if (sequence->schema != call.catalog.temporary_schema()) {
     HELIOS_TRY(ReadOnly(call));
   }
+  HELIOS_TRY(sequence, AwaitChange(call, sequence));
   // The commit makes the value durable, so that it never comes again; it needs a transaction for
   // it.
   if (call.state.has_txn()) call.state.txn().id();
