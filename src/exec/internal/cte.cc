@@ -4,6 +4,7 @@
 #include "exec/internal/dependencies.h"
 #include "exec/internal/group_table.h"
 #include "exec/internal/operators.h"
+#include "expr/evaluator.h"
 
 namespace helios::exec {
 namespace {
@@ -106,6 +107,11 @@ class RecursiveUnion : public Operator {
     done_ = false;
     next_ = NewBuffer();
     work_.reset();
+    round_count_ = 0;
+    if (union_.rounds_max != nullptr) {
+      HELIOS_TRY(const Value limit, expr::EvaluateConstant(*union_.rounds_max, query_.eval));
+      rounds_max_ = limit.As<int64_t>();
+    }
     if (union_.distinct) {
       seen_ = std::make_unique<GroupTable>(query_, union_.types, PhysicalsOf(union_), &no_states_);
     }
@@ -125,6 +131,10 @@ class RecursiveUnion : public Operator {
       if (work_->row_count() == 0) {
         done_ = true;
         break;
+      }
+      if (++round_count_ > rounds_max_) {
+        return Error(ErrorCode::kProgramLimitExceeded)
+            .Message("recursive query aborted after {} iterations", round_count_);
       }
       next_ = NewBuffer();
       query_.work_tables[union_.work_table] = work_.get();
@@ -159,6 +169,8 @@ class RecursiveUnion : public Operator {
   std::unique_ptr<ChunkBuffer> work_, next_;
   StateLayout no_states_;
   std::unique_ptr<GroupTable> seen_;
+  int64_t round_count_ = 0;
+  int64_t rounds_max_ = INT64_MAX;
   bool in_base_ = true;
   bool done_ = false;
 };

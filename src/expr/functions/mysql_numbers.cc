@@ -21,6 +21,13 @@ constexpr int32_t kScaleMax = 30;
 // The number that the text begins with; 0: there is none.
 double ToDouble(std::string_view text) { return LeadingNumber(text); }
 
+Result<double> ToStrictDouble(std::string_view text) {
+  const std::string_view number = LeadingNumberText(text);
+  const size_t end = number.empty() ? 0 : text.find(number) + number.size();
+  if (text.find_first_not_of(' ', end) == std::string_view::npos) return LeadingNumber(text);
+  return Error(ErrorCode::kDataException).Message("Truncated incorrect DOUBLE value: '{}'", text);
+}
+
 // What stands behind the digits does not count: '1.9' is 1.
 int64_t ToInt8(std::string_view text) {
   return static_cast<int64_t>(std::clamp<__int128>(LeadingWholeNumber(text), INT64_MIN, INT64_MAX));
@@ -289,6 +296,7 @@ std::string FormatDouble(double value, int64_t digits) {
 
 constexpr KernelEntry kEntries[] = {
     {"mysql_to_double", Map<ToDouble>},
+    {"mysql_strict_double", Map<ToStrictDouble>},
     {"mysql_to_int8", Map<ToInt8>},
     {"mysql_to_numeric", Map<ToNumeric>},
     {"mysql_bool_int8", Map<BoolToInt8>},

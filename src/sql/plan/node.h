@@ -223,10 +223,9 @@ struct GatherNode : Node {
 struct WithCteNode : Node {
   WithCteNode() : Node(NodeKind::kWithCte) {}
   uint32_t first_cte = 0;
-  std::vector<bool> always_run;  // Data-modifying bodies.
-  // For each body: its number (CteScanNode::cte). Normally first_cte, first_cte + 1, ...
-  std::vector<uint32_t> cte_indexes;
-  std::vector<bool> materialize;  // AS MATERIALIZED: not to be merged into the statement.
+  std::vector<bool> always_run;       // Data-modifying bodies.
+  std::vector<uint32_t> cte_indexes;  // CteScanNode::cte of each body; normally from first_cte on.
+  std::vector<bool> materialize;      // AS MATERIALIZED: not to be merged into the statement.
 };
 struct CteScanNode : Node {
   CteScanNode() : Node(NodeKind::kCteScan) {}
@@ -240,6 +239,7 @@ struct RecursiveUnionNode : Node {
   RecursiveUnionNode() : Node(NodeKind::kRecursiveUnion) {}
   uint32_t work_table = 0;
   bool distinct = false;
+  expr::ExprPtr rounds_max;  // A bigint that reads no columns. Null: there is no limit.
 };
 struct WorkTableNode : Node {
   WorkTableNode() : Node(NodeKind::kWorkTable) {}

@@ -123,4 +123,10 @@ const Rules& PostgreSqlRules() {
   return rules;
 }
 
+expr::ExprPtr Rules::ConditionOfWrite(TypeRules&, expr::ExprPtr condition) const {
+  return condition;
+}
+
+expr::ExprPtr Rules::RecursionLimit(TypeRules&) const { return nullptr; }
+
 }  // namespace helios::sql::binder

@@ -122,6 +122,8 @@ class Rules {
                                             const PlannerContext& context) const;
   // Whether columns stand in the order of sql/stored/column_order.h, not in that of their numbers.
   virtual bool FollowsColumnOrder() const { return false; }
+  // The WHERE of an UPDATE or a DELETE, which may be stricter than that of a query.
+  virtual expr::ExprPtr ConditionOfWrite(TypeRules& types, expr::ExprPtr condition) const;
 
   // --- queries
 
@@ -131,6 +133,8 @@ class Rules {
   // Whether a name in HAVING means an item of the select list first, unless GROUP BY has the name.
   // Without groups and aggregates it filters rows then.
   virtual bool HavingSeesAliases() const { return false; }
+  // How many rounds a recursive query may take, as a bigint. Null: any number.
+  virtual expr::ExprPtr RecursionLimit(TypeRules& types) const;
 
  protected:
   struct WithVariants {};

@@ -146,6 +146,7 @@ Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::Relation
     scope.clause = Clause::kWhere;
     HELIOS_TRY(ExprPtr predicate, BindExpr(context_, *where, scope));
     HELIOS_TRY(predicate, types_.CoerceBoolean(std::move(predicate), "WHERE"));
+    predicate = context_.assignment_rules().ConditionOfWrite(types_, std::move(predicate));
     node = plan::MakeFilter(std::move(node), std::move(predicate));
   }
   return node;

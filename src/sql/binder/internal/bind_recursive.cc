@@ -428,6 +428,7 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   auto node = std::make_unique<plan::RecursiveUnionNode>();
   node->work_table = entry_.work_table;
   node->distinct = !select.all;
+  node->rounds_max = types_.rules().RecursionLimit(types_);
   for (size_t i = 0; i < entry_.column_names.size(); ++i) {
     node->ids.push_back(columns_.Add(entry_.column_names[i], entry_.column_types[i]));
   }

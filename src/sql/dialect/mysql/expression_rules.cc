@@ -85,6 +85,28 @@ Result<const expr::Operator*> ExpressionRules::FindOperator(
   return Rules::FindOperator(resolver, of_labels);
 }
 
+// Else `code = 0` would also take the rows whose text is no number at all.
+ExprPtr ExpressionRules::ConditionOfWrite(TypeRules& types, ExprPtr condition) const {
+  if (!IsStrict(modes_)) return condition;
+  const Converter converter(types, modes_, condition->location);
+  return expr::Rewrite(std::move(condition), [&converter](ExprPtr part) {
+    if (part->kind == expr::ExprKind::kFunction &&
+        expr::As<expr::FunctionExpr>(*part).function->name == "mysql._double" &&
+        converter.KindOf(*part->children[0]) == ValueKind::kText) {
+      return converter.Call("mysql._strict_double",
+                            converter.Call("mysql._text", std::move(part->children[0])));
+    }
+    return part;
+  });
+}
+
+ExprPtr ExpressionRules::RecursionLimit(TypeRules& types) const {
+  const Converter converter(types, modes_, -1);
+  return converter.Call("mysql.system_number",
+                        converter.Constant(Value::Text("cte_max_recursion_depth")),
+                        converter.Constant(Value::Text("session")));
+}
+
 ExprPtr ExpressionRules::ForColumn(TypeRules& types, ExprPtr value, Oid type) const {
   if (IsNumeric(KindOfType(types, type))) value = Unrounded(std::move(value));
   if (!IsStrict(modes_) || !Has(modes_, Mode::kErrorForDivisionByZero) || value->children.empty()) {

@@ -29,6 +29,9 @@ class ExpressionRules : public binder::Rules, public binder::ExprRules {
   Result<expr::ExprPtr> Condition(binder::TypeRules& types, expr::ExprPtr value,
                                   std::string_view construct) const override;
 
+  expr::ExprPtr ConditionOfWrite(binder::TypeRules& types, expr::ExprPtr condition) const override;
+  expr::ExprPtr RecursionLimit(binder::TypeRules& types) const override;
+
   std::string_view schema() const override { return "mysql"; }
   Oid text_collation() const override;
   bool MakesCall(std::string_view name) const override;
