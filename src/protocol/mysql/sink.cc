@@ -135,6 +135,8 @@ Status MySqlSink::OnOutputFields(std::span<const compute::FieldDescription> fiel
 }
 
 Status MySqlSink::OnFields(std::span<const compute::FieldDescription> fields) {
+  // A query of a procedure has failed behind its head, and a handler goes on.
+  if (std::exchange(rows_, nullptr) != nullptr) SendRowsEnd({}, kStatusMoreResults);
   BeginStatement();
   SendHead(fields);
   EndFields();
