@@ -1,5 +1,6 @@
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
+#include "sql/dialect/mysql/column_scripts.h"
 #include "sql/dialect/mysql/definitions.h"
 #include "sql/dialect/mysql/scripts.h"
 
@@ -31,12 +32,28 @@ class Changes {
   }
   void Add(ast::StatementPtr part) { parts_.push_back(std::move(part)); }
   void Run(const std::string& script) { AppendScript(parser_, script, &parts_); }
-  std::vector<ast::StatementPtr> Take() { return std::move(parts_); }
+  void NoteDropped(std::string column) {
+    if (dropped_.empty()) first_drop_ = std::ssize(parts_);
+    dropped_.push_back(std::move(column));
+  }
+  std::vector<ast::StatementPtr> Take() {
+    // Keys lose all dropped columns at once: one that loses all of them need not be unique on the
+    // way.
+    if (!dropped_.empty()) {
+      std::vector<ast::StatementPtr> shrink;
+      AppendScript(parser_, ShrinkKeysScript(dialect::QuoteRelation(table_), dropped_), &shrink);
+      parts_.insert(parts_.begin() + first_drop_, std::make_move_iterator(shrink.begin()),
+                    std::make_move_iterator(shrink.end()));
+    }
+    return std::move(parts_);
+  }
 
  private:
   Parser& parser_;
   const ast::RelationName& table_;
   std::vector<ast::StatementPtr> parts_;
+  ast::NameList dropped_;
+  ptrdiff_t first_drop_ = 0;  // In parts_.
 };
 
 struct Alter {
@@ -119,9 +136,20 @@ void DropPart(const Alter& alter) {
   } else {
     parser.Take(Word::kColumn);
     const std::string column = parser.ReadName();
+    alter.changes.NoteDropped(column);
     alter.changes.Run(ForgetColumnScript(table, column));
     alter.changes.Add(AlterAction::kDropColumn, column);
   }
+}
+
+bool HoldsTexts(const ast::TypeName& type) {
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  return name.ends_with("text") || name == "varchar" || name == "bpchar";
+}
+
+bool HoldsBytes(const ast::TypeName& type) {
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  return name.ends_with("binary") || name.ends_with("blob") || name == "bytea";
 }
 
 // The values of the column as those of its new type. The length is left to the assignment, which
@@ -131,8 +159,8 @@ ast::ExprPtr MakeConverted(const ast::ColumnDefinition& column) {
   value->names = {column.name};
   const ast::TypeName& type = *column.type;
   const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
-  if (name.ends_with("text") || name == "varchar" || name == "bpchar") return value;
-  if (name.ends_with("binary") || name.ends_with("blob")) {
+  if (HoldsTexts(type)) return value;
+  if (HoldsBytes(type)) {
     return dialect::MakeCast(std::move(value), "bytea", column.location);
   }
   auto cast = Make<ast::Cast>(column.location);
@@ -156,9 +184,15 @@ void ChangeColumn(const Alter& alter) {
   std::vector<ast::Constraint> constraints = std::move(read.constraints);
   Changes& changes = alter.changes;
   changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), name));
-  changes.Add(AlterAction::kDropIdentity, name).if_exists = true;
-  changes.Begin();
-  changes.Add(AlterAction::kDropDefault, name);
+  if (!counts) {
+    changes.Add(AlterAction::kDropIdentity, name).if_exists = true;
+    changes.Begin();
+    changes.Add(AlterAction::kDropDefault, name);
+  }
+  if (HoldsTexts(*read.column.type) || HoldsBytes(*read.column.type)) {
+    changes.Run(
+        KeepBytesScript(alter.definition.QuotedTable(), name, HoldsTexts(*read.column.type)));
+  }
   ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
   type.expr = MakeConverted(read.column);
   type.column =
@@ -175,12 +209,7 @@ void ChangeColumn(const Alter& alter) {
   }
   ReadPlace(alter, name);
   AddConstraints(std::move(constraints), alter);
-  if (!counts) return;
-  changes.Begin();
-  auto identity = std::make_unique<ast::Constraint>();
-  identity->constraint = ast::ConstraintKind::kIdentity;
-  changes.Add(AlterAction::kAddIdentity, name).constraint = std::move(identity);
-  changes.Run(SetNextNumberScript(alter.definition.QuotedTable(), 1));
+  if (counts) changes.Run(AddIdentityScript(alter.definition.QuotedTable(), name));
 }
 
 ast::StatementPtr MakeRename(const ast::RelationName& table, const std::string& column,

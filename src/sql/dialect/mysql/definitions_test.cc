@@ -1,6 +1,7 @@
 // What MySQL's definitions are: statements that PostgreSQL's parser reads into the same trees.
 #include <gtest/gtest.h>
 
+#include "sql/ast/maintenance.h"
 #include "sql/ast/util.h"
 #include "sql/ast/utility.h"
 #include "sql/deparse/deparse.h"
@@ -43,8 +44,13 @@ std::string Describe(const ast::Statement& statement) {
 std::string Differs(std::string_view text, std::string_view expected) {
   const auto read = MySql().ReadOnlyStatement(text, DefaultModes());
   if (!read.ok()) return read.status().ToString();
-  const auto* const series = ast::TryAs<ast::SeriesStatement>(read->get());
+  auto* const series = ast::TryAs<ast::SeriesStatement>(read->get());
   if (series == nullptr) return "no series";
+  // Each new table makes the foreign keys that wait for it.
+  std::erase_if(series->parts, [](const ast::StatementPtr& part) {
+    const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
+    return block != nullptr && block->code.contains("take_deferred");
+  });
   std::string sql(expected);
   for (size_t at = sql.find("DO;"); at != std::string::npos; at = sql.find("DO;", at + 1)) {
     sql.replace(at, 2, "DO ''");
@@ -132,10 +138,11 @@ TEST(MySqlDefinitions, ConditionsAreWrittenAsPostgreSqlReadsThem) {
 
 TEST(MySqlDefinitions, AlterTableIsDoneInParts) {
   EXPECT_EQ(
-      Differs("ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0, DROP COLUMN b,"
-              " ADD INDEX (a), DROP FOREIGN KEY f, ALGORITHM=INPLACE, LOCK=NONE",
-              "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0; DO; ALTER TABLE t DROP COLUMN b,"
-              " DROP CONSTRAINT f; CREATE INDEX \"t.(new 0)\" ON t (a NULLS FIRST); DO;"),
+      Differs(
+          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0, DROP COLUMN b,"
+          " ADD INDEX (a), DROP FOREIGN KEY f, ALGORITHM=INPLACE, LOCK=NONE",
+          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0; DO; DO; ALTER TABLE t DROP COLUMN b,"
+          " DROP CONSTRAINT f; CREATE INDEX \"t.(new 0)\" ON t (a NULLS FIRST); DO;"),
       "");
   EXPECT_EQ(Differs("ALTER TABLE t DROP INDEX k, ADD UNIQUE KEY k (a)",
                     "DO; ALTER TABLE t ADD CONSTRAINT \"t.k\" UNIQUE (a)"),
@@ -147,7 +154,7 @@ TEST(MySqlDefinitions, DatabasesAreSchemas) {
   EXPECT_EQ(Differs("CREATE DATABASE IF NOT EXISTS shop CHARACTER SET utf8mb4",
                     "CREATE SCHEMA IF NOT EXISTS shop"),
             "");
-  EXPECT_EQ(Differs("DROP DATABASE shop", "DROP SCHEMA shop CASCADE"), "");
+  EXPECT_EQ(Differs("DROP DATABASE shop", "DO; DROP SCHEMA shop CASCADE"), "");
   EXPECT_EQ(Differs("DROP TABLE a, b", "DO; DROP TABLE a, b"), "");
 }
 

@@ -173,6 +173,13 @@ Result<Fitted> Fitter::Day(const TextFormat& format) const {
   if (has_zone && ParseTextValue({t::kTimestamptz}, text_, format).ok()) {
     return Fitted{std::string(text_), {}};
   }
+  // MySQL would keep it. The zero date in its place would lose the year.
+  const bool lacks_part = !is_zero && text_.size() >= 10 &&
+                          (text_.substr(4, 4) == "-00-" || text_.substr(7, 3) == "-00");
+  if (lacks_part && !fitting_.is_strict && fitting_.allows_zero_date) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("a date whose month or day is 0 is not supported: '{}'", text_);
+  }
   if (!fitting_.is_strict) return Fitted{kZeroDate, is_zero ? OutOfRange() : Truncated()};
   return Condition("22007", 1292, Incorrect(type_.oid == t::kDate ? "date" : "datetime"));
 }

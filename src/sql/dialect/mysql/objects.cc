@@ -3,6 +3,7 @@
 #include "base/ascii.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/queries.h"
+#include "sql/dialect/mysql/column_scripts.h"
 #include "sql/dialect/mysql/definitions.h"
 #include "sql/dialect/mysql/routines.h"
 #include "sql/dialect/mysql/scripts.h"
@@ -169,8 +170,14 @@ ast::StatementPtr ReadDropDatabase(Parser& parser, int location) {
   drop->object_type = ast::ObjectType::kSchema;
   drop->behavior = ast::DropBehavior::kCascade;
   drop->if_exists = TakeIfExists(parser);
-  drop->objects.emplace_back().names = {parser.ReadName()};
-  return Commit(std::move(drop));
+  const std::string name = parser.ReadName();
+  drop->objects.emplace_back().names = {name};
+  auto series = Make<ast::SeriesStatement>(location);
+  series->commits = true;
+  AppendScript(parser, KeepUsedTypesScript(name), &series->parts);
+  series->main = series->parts.size();
+  series->parts.push_back(std::move(drop));
+  return series;
 }
 
 ast::StatementPtr ReadDropIndex(Parser& parser) {
