@@ -38,6 +38,7 @@ class FilterWriter {
     if (depth > kFilterDepthMax) return Invalid("a filter has at most {} levels", kFilterDepthMax);
     HELIOS_TRY(CountTerm());
     HELIOS_TRY(const JsonObject object, JsonObject::Of(filter, "a filter"));
+    if (object.members().empty()) return Invalid("a filter in a list must not be empty");
     std::vector<std::string> conditions;
     for (const JsonObject::Member& member : object.members()) {
       if (member.name == "$and" || member.name == "$or") {
@@ -67,6 +68,8 @@ class FilterWriter {
     for (const JsonMember& element : JsonMembers(list.value)) {
       HELIOS_TRY(conditions.emplace_back(), WriteObject(element.value, depth + 1));
     }
+    // It would hold for all records, and a delete would take them.
+    if (conditions.empty() && list.name == "$and") return Invalid("$and takes at least one filter");
     return JoinConditions(conditions, list.name == "$or");
   }
 
