@@ -15,6 +15,7 @@
 #include "sql/parser/parser.h"
 #include "sql/stored/collation_keys.h"
 #include "types/io.h"
+#include "types/numeric/numeric.h"
 #include "types/text.h"
 
 namespace helios::compute {
@@ -163,6 +164,16 @@ Status TableAlteration::ChangeKeyTypes(const catalog::Column& column) {
   return Status::Ok();
 }
 
+namespace {
+
+// Digits behind the point that the type does not round away.
+int32_t KeptScale(const SqlType& type) {
+  if (type.oid == type_oid::kNumeric && type.typmod >= 0) return NumericTypmodScale(type.typmod);
+  return IsIntegerType(type.oid) ? 0 : INT32_MAX;
+}
+
+}  // namespace
+
 Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
   sql::PlannerContext context = runner_.catalog().MakePlannerContext();
@@ -179,6 +190,11 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
     return Error(ErrorCode::kInvalidColumnDefinition)
         .Message("cannot specify USING when altering type of generated column")
         .Detail("Column \"{}\" is a generated column.", column->name);
+  }
+  if (command.keeps_scale && KeptScale(type) < KeptScale(column->type)) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("cannot change the scale of column \"{}\": its values would be rounded",
+                 column->name);
   }
   HELIOS_TRY(CheckReadersOf(*column));
   column->declared_type.clear();

@@ -44,7 +44,8 @@ Status CheckPrivilege(SessionCatalog& catalog, const catalog::Table& table) {
 Result<Tables> FindNamed(SessionCatalog& catalog, const ast::TruncateStatement& statement) {
   Tables tables;
   for (const ast::RelationName& name : statement.relations) {
-    HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, name));
+    HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, name, statement.if_exists));
+    if (table == nullptr) continue;
     if (table->table_kind == catalog::TableKind::kPartitioned && name.only) {
       return Error(ErrorCode::kWrongObjectType)
           .Message("cannot truncate only a partitioned table")

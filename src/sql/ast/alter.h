@@ -76,10 +76,11 @@ struct AlterCommand {
   std::unique_ptr<PartitionBound> bound;
   bool concurrently = false;  // kDetachPartition
   std::unique_ptr<TypeName> of_type;
+  bool keeps_scale = false;  // kAlterType: refused if a number would lose digits of its scale.
 
   HELIOS_AST_FIELDS(AlterCommand, action, name, column_number, if_exists, if_not_exists, behavior,
                     column, expr, constraint, options, owner, number, word, relation, bound,
-                    concurrently, of_type)
+                    concurrently, of_type, keeps_scale)
 };
 
 // `object_type` says which word the user wrote: TABLE, INDEX, VIEW, SEQUENCE, TYPE, ...
@@ -174,10 +175,11 @@ struct CommentStatement : StatementOf<StatementKind::kComment> {
 
 struct TruncateStatement : StatementOf<StatementKind::kTruncate> {
   std::vector<RelationName> relations;
+  bool if_exists = false;  // Of other dialects.
   bool restart_identity = false;
   DropBehavior behavior = DropBehavior::kRestrict;
 
-  HELIOS_AST_FIELDS(TruncateStatement, relations, restart_identity, behavior)
+  HELIOS_AST_FIELDS(TruncateStatement, relations, if_exists, restart_identity, behavior)
 };
 
 }  // namespace helios::sql::ast

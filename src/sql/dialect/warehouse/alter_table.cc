@@ -111,7 +111,9 @@ void ReadNewType(Parser& parser, const System& system, const std::string& column
   definition->name = column;
   definition->type = std::make_unique<ast::TypeName>(std::move(type.type));
   definition->collation = ReadColumnCollation(parser);
-  change->Add(AlterAction::kAlterType, column).column = std::move(definition);
+  ast::AlterCommand& command = change->Add(AlterAction::kAlterType, column);
+  command.column = std::move(definition);
+  command.keeps_scale = true;
   change->notes.push_back({column, std::move(type.declared), std::nullopt});
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sql/ast/alter.h"
 #include "sql/ast/util.h"
 #include "sql/dialect/core/expressions.h"
 #include "sql/dialect/core/queries.h"
@@ -420,10 +421,10 @@ ast::StatementPtr ReadTruncate(Parser& parser, const System& system) {
   // It is a write to both systems: it commits nothing.
   Series series(parser);
   series.RequireDatabase(table.catalog);
-  const std::string truncate = "TRUNCATE " + QuoteRelation(table);
-  series.AddMain(!if_exists ? truncate
-                            : Block("", truncate + "; EXCEPTION WHEN undefined_table OR"
-                                                   " invalid_schema_name THEN NULL;"));
+  auto truncate = Make<ast::TruncateStatement>(table.location);
+  truncate->relations = {{.schema = table.schema, .name = table.name}};
+  truncate->if_exists = if_exists;
+  series.AddMain(std::move(truncate));
   return series.Take(/*commits=*/false);
 }
 
