@@ -174,7 +174,8 @@ class NameWalker {
       }
     } else if constexpr (kIsList<T>) {
       using Item = typename T::value_type;
-      if constexpr (HasFields<Item> || kIsOwner<Item> || kIsList<Item>) {
+      if constexpr (HasFields<Item> || kIsOwner<Item> || kIsList<Item> ||
+                    std::is_same_v<Item, Name>) {
         for (Item& item : value) Value(item);
       }
     } else if constexpr (HasFields<T>) {
@@ -266,6 +267,10 @@ bool WalkExprs(Statement& root, const ExprVisitor& visit) {
 
 bool WalkExprs(const Statement& root, const ConstExprVisitor& visit) {
   return WalkExprs(const_cast<Statement&>(root), [&visit](Expr& expr) { return visit(expr); });
+}
+
+void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit) {
+  NameWalker<std::string>(visit).Node(root);
 }
 
 void WalkRelations(const Statement& root, const RelationVisitor& visit) {

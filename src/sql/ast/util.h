@@ -45,6 +45,9 @@ bool WalkExprs(const Statement& root, const ConstExprVisitor& visit);
 using RelationVisitor = std::function<void(const RelationName&)>;
 void WalkRelations(const Statement& root, const RelationVisitor& visit);
 
+// Visits every text in the tree: names, words and constants.
+void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit);
+
 // Visits every name of a type: those of casts, and of columns that functions in FROM have.
 using TypeVisitor = std::function<void(TypeName&)>;
 void WalkTypes(Expr& root, const TypeVisitor& visit);

@@ -1,8 +1,16 @@
 // Words and names that many statements read.
 
+#include <algorithm>
+#include <map>
+#include <span>
+
 #include "base/ascii.h"
+#include "sql/ast/maintenance.h"
+#include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/warehouse/statements.h"
+#include "sql/lexemes.h"
+#include "sql/parser/parser.h"
 #include "types/text.h"
 
 namespace helios::sql::dialect::warehouse {
@@ -20,6 +28,33 @@ std::string StoredSchema(const System& system, std::string name) {
 }
 
 }  // namespace
+
+void Series::Add(const std::string& script) {
+  const std::vector<std::string> long_names = FindLongIdentifiers(script);
+  std::map<std::string, std::string> names;  // By the short ones that the grammar gets.
+  std::string text = long_names.empty() ? script : "";
+  LexemeScanner scanner(script, {});
+  for (std::string_view token; !long_names.empty() && !scanner.AtEnd();) {
+    scanner.Next(false, &token);
+    const auto name = std::ranges::find(long_names, token, QuoteIdentifier);
+    if (name == long_names.end()) {
+      text += token;
+      continue;
+    }
+    text += QuoteIdentifier(names.emplace(fmt::format("\x01{}", names.size()), *name).first->first);
+  }
+  const size_t first = series_->parts.size();
+  AppendScript(parser_, text, &series_->parts);
+  for (const ast::StatementPtr& part : std::span(series_->parts).subspan(first)) {
+    const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
+    if (block != nullptr && !FindLongIdentifiers(block->code).empty()) {
+      parser_.Refuse("a name of more than 63 bytes in this statement");
+    }
+    ast::WalkTexts(*part, [&names](std::string& one) {
+      if (const auto name = names.find(one); name != names.end()) one = name->second;
+    });
+  }
+}
 
 void Series::AddCheck(const std::string& query) {
   auto perform = Make<ast::PerformStatement>(parser_.location());

@@ -35,7 +35,8 @@ class Series {
   void Add(ast::StatementPtr part) { series_->parts.push_back(std::move(part)); }
   // Null: there is no part yet.
   ast::Statement* last() { return series_->parts.empty() ? nullptr : series_->parts.back().get(); }
-  void Add(const std::string& script) { AppendScript(parser_, script, &series_->parts); }
+  // Its names stay whole, where PostgreSQL's grammar would cut them.
+  void Add(const std::string& script);
   // The part that names the series, and gets its parameters.
   template <typename Part>
   void AddMain(Part&& part) {
