@@ -271,6 +271,12 @@ Status ConvertTSqlRows(FunctionCall& call, Arguments arguments, size_t row_count
   });
 }
 
+Result<int64_t> CheckDatetime(int64_t value, int64_t first, int64_t end) {
+  if (value >= first && value < end) return value;
+  return Error(ErrorCode::kDatetimeFieldOverflow)
+      .Message("The conversion to a datetime data type resulted in an out-of-range value.");
+}
+
 }  // namespace
 
 Result<Value> ConvertAsTSql(const Value& value, SqlType target, int32_t bits, int32_t style) {
@@ -285,6 +291,7 @@ Result<Value> ConvertAsTSql(const Value& value, SqlType target, int32_t bits, in
 std::span<const KernelEntry> TSqlConversionKernels() {
   static constexpr KernelEntry kKernels[] = {
       {"tsql_convert", ConvertTSqlRows},
+      {"tsql_datetime", Map<CheckDatetime>},
       {"tsql_implicit", ConvertTSqlRows},
   };
   return kKernels;

@@ -53,6 +53,11 @@ class FormulaRules : public Rules {
   // 42883: the schema has no such function, or none for these arguments.
   virtual Result<ExprPtr> MakeCall(FormulaBinder& binder, std::string_view name,
                                    std::vector<ExprPtr> arguments, int location) const = 0;
+  // The value before it is assigned to a column with this catalog::Column::declared_type.
+  virtual Result<ExprPtr> FitDeclared(FormulaBinder& /*binder*/, ExprPtr value,
+                                      std::string_view /*declared*/) const {
+    return value;
+  }
   // Whether a.b may be the field b of the column a: _field(a, 'b') of the schema.
   virtual bool HasFields() const { return false; }
   // The type of a recursive query's column that begins with this one.

@@ -120,6 +120,15 @@ ExprPtr NameAsConstant(std::string name) {
 
 }  // namespace
 
+Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, const catalog::Column& column,
+                            QueryScope& scope) {
+  const FormulaRules* const rules =
+      column.declared_type.empty() ? nullptr : FormulaRulesOf(context.rules());
+  if (rules == nullptr) return value;
+  ScopedFormulaBinder binder(context, scope);
+  return rules->FitDeclared(binder, std::move(value), column.declared_type);
+}
+
 const FormulaRules* FormulasOfCall(const ast::FunctionCall& call) {
   if (call.name.size() != 2 || !call.name[0].starts_with("pg_") || call.name[0] == "pg_catalog") {
     return nullptr;

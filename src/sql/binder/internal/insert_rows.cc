@@ -5,6 +5,7 @@
 #include "catalog/trigger.h"
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/part_assigner.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/dialect/oracle/oracle.h"
@@ -79,6 +80,7 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
   if (names_.empty() || names_[i].steps.empty()) {
     const int location = value->location;
     const Rules& rules = context_.assignment_rules();
+    HELIOS_TRY(value, FitDeclared(context_, std::move(value), column, scope));
     HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
     if (column.not_null && column.declared_type.ends_with(dialect::oracle::kOnNullMark)) {
       auto given_or_default = std::make_unique<expr::CoalesceExpr>(column.type);

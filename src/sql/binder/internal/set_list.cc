@@ -4,6 +4,7 @@
 
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/expr_binder.h"
+#include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/part_assigner.h"
 #include "sql/binder/internal/target_list.h"
 
@@ -58,6 +59,7 @@ Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assi
   const int location = value->location;
   const Rules& rules = context_.assignment_rules();
   TypeRules& types = context_.types();
+  HELIOS_TRY(value, FitDeclared(context_, std::move(value), column, scope_));
   HELIOS_TRY(value, rules.Assign(types, std::move(value), column.type, column.name, location));
   if (column.not_null) {
     HELIOS_TRY(value, rules.ReplaceNull(types, std::move(value), column));

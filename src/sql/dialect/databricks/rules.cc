@@ -45,12 +45,54 @@ Result<ExprPtr> WithShape(FormulaBinder& binder, Result<ExprPtr> json, std::stri
   return ConverterOf(binder).To(std::move(*json), type);
 }
 
+// Whether each field of `wanted`, at any depth, is found by its name in a value of `given`.
+bool HasFieldsOf(std::string_view given, std::string_view wanted) {
+  if (!given.contains('<') || !wanted.contains('<')) return true;
+  return HasFieldsOf(ElementShape(given), ElementShape(wanted)) &&
+         HasFieldsOf(ValueShape(given), ValueShape(wanted)) &&
+         std::ranges::all_of(FieldsOfShape(wanted), [given](const ShapeField& field) {
+           const std::optional<std::string_view> own = FieldShape(given, field.name);
+           return own.has_value() && HasFieldsOf(*own, field.shape);
+         });
+}
+
 class DatabricksRules final : public warehouse::ExpressionRules {
  public:
   DatabricksRules() : ExpressionRules(warehouse::Vendor::kDatabricks, WithVariants()) {}
 
   std::string_view schema() const override { return kFormulaSchema; }
   bool HasFields() const override { return true; }
+  // The fields of a struct get the names and types of the column's: by position, unless they have
+  // those names.
+  Result<ExprPtr> FitDeclared(FormulaBinder& binder, ExprPtr value,
+                              std::string_view declared) const override {
+    const std::string shape = ShapeOf(binder, *value);
+    if (shape == declared || !shape.contains("struct<")) return value;
+    const std::vector<ShapeField> given = FieldsOfShape(shape), wanted = FieldsOfShape(declared);
+    const bool has_names = HasFieldsOf(shape, declared);
+    if (wanted.empty() && has_names) return value;
+    if (wanted.empty() || wanted.size() != given.size()) {
+      return Error(ErrorCode::kDatatypeMismatch)
+          .Message("cannot store {} as {}", shape, declared)
+          .Hint("Name the fields with named_struct().");
+    }
+    const auto constant = [](std::string_view text) -> ExprPtr {
+      return std::make_unique<expr::ConstantExpr>(Value::Text(std::string(text)));
+    };
+    Operands pairs;
+    for (size_t i = 0; i < wanted.size(); ++i) {
+      pairs.push_back(constant(wanted[i].name));
+      HELIOS_TRY(ExprPtr field, MakePart(binder, "_field", value->Clone(),
+                                         constant((has_names ? wanted : given)[i].name)));
+      HELIOS_TRY(field, FitDeclared(binder, std::move(field), wanted[i].shape));
+      HELIOS_TRY(
+          pairs.emplace_back(),
+          ConverterOf(binder).To(std::move(field), TypeOfShape(binder.types(), wanted[i].shape)));
+    }
+    HELIOS_TRY(ExprPtr fitted, MakeObject(binder, /*is_map=*/false, std::move(pairs)));
+    return Call(binder, "_unless_null", std::move(value), std::move(fitted));
+  }
+
   // A number with an exponent is a double.
   Oid LiteralType(const ast::Constant& literal) const override {
     const bool has_exponent = literal.constant_kind == ast::ConstantKind::kFloat &&

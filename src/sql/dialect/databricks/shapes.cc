@@ -92,18 +92,26 @@ std::string_view ValueShape(std::string_view shape) {
   return parts.size() == 2 ? parts[1] : "";
 }
 
-std::optional<std::string_view> FieldShape(std::string_view shape, std::string_view name) {
+std::vector<ShapeField> FieldsOfShape(std::string_view shape) {
   std::vector<std::string_view> fields = PartsOfShape(shape, "struct");
   const bool is_list = shape.find_first_of(" :") < shape.find('<');
   if (fields.empty() && is_list) fields = ShapesOfList(shape);
-  if (fields.empty()) return "";
+  std::vector<ShapeField> found;
   for (const std::string_view field : fields) {
     const bool is_quoted = field.starts_with('`');
     const size_t end = is_quoted ? field.find('`', 1) : field.find_first_of(" :");
     if (end == std::string_view::npos) continue;
-    if (!EqualsIgnoringCase(is_quoted ? field.substr(1, end - 1) : field.substr(0, end), name))
-      continue;
-    return field.substr(std::min(field.size(), field.find_first_not_of(" :", end + 1)));
+    found.push_back({is_quoted ? field.substr(1, end - 1) : field.substr(0, end),
+                     field.substr(std::min(field.size(), field.find_first_not_of(" :", end + 1)))});
+  }
+  return found;
+}
+
+std::optional<std::string_view> FieldShape(std::string_view shape, std::string_view name) {
+  const std::vector<ShapeField> fields = FieldsOfShape(shape);
+  if (fields.empty()) return "";
+  for (const ShapeField& field : fields) {
+    if (EqualsIgnoringCase(field.name, name)) return field.shape;
   }
   return std::nullopt;
 }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sql/resolve/type_rules.h"
 
@@ -14,6 +15,11 @@ namespace helios::sql::dialect::databricks {
 std::string_view ElementShape(std::string_view shape);
 std::string_view KeyShape(std::string_view shape);
 std::string_view ValueShape(std::string_view shape);
+struct ShapeField {
+  std::string_view name;
+  std::string_view shape;
+};
+std::vector<ShapeField> FieldsOfShape(std::string_view shape);
 // A list "a INT, b STRING" is a struct too. None: it is a struct without that field.
 std::optional<std::string_view> FieldShape(std::string_view shape, std::string_view name);
 

@@ -194,6 +194,16 @@ class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
     }
     return Rules::Assign(types, std::move(value), type, column, location);
   }
+  // No client could read a value outside the range of the type.
+  Result<ExprPtr> FitDeclared(binder::FormulaBinder& binder, ExprPtr value,
+                              std::string_view declared) const override {
+    if (declared != "datetime" && declared != "smalldatetime") return value;
+    Operands arguments;
+    HELIOS_TRY(arguments.emplace_back(),
+               Assign(binder.types(), std::move(value), {t::kTimestamp}, "", -1));
+    return MakeFormulaCall(binder, declared == "datetime" ? "_datetime" : "_smalldatetime",
+                           std::move(arguments));
+  }
   binder::IdentityRule identity_rule() const override {
     return binder::IdentityRule::kMovesFromZero;
   }
