@@ -11,14 +11,19 @@ enum class Persistence : uint8_t { kPermanent, kTemporary, kUnlogged };
 
 // A table, view, index or sequence by name.
 struct RelationName {
+  // T-SQL's HOLDLOCK: nobody else writes to the table until the transaction ends.
+  enum class Hold : uint8_t { kNone, kShared, kAlone };
+
   std::string catalog;  // Empty when not given.
   std::string schema;   // Empty when not given.
   std::string name;
   bool only = false;                                  // ONLY name: without children.
   Persistence persistence = Persistence::kPermanent;  // Where one is created.
   int location = -1;
+  Hold hold = Hold::kNone;
+  std::string first_schema = {};  // Without `schema`, it is looked for here before the search path.
 
-  HELIOS_AST_FIELDS(RelationName, catalog, schema, name, only, persistence)
+  HELIOS_AST_FIELDS(RelationName, catalog, schema, name, only, persistence, hold, first_schema)
 };
 
 struct Alias {

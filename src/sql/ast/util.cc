@@ -273,6 +273,10 @@ void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit) 
   NameWalker<std::string>(visit).Node(root);
 }
 
+void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& change) {
+  NameWalker<RelationName>(change).Node(root);
+}
+
 void WalkRelations(const Statement& root, const RelationVisitor& visit) {
   const std::function<void(RelationName&)> visit_named = [&visit](RelationName& relation) {
     if (!relation.name.empty()) visit(relation);

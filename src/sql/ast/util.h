@@ -44,6 +44,7 @@ bool WalkExprs(const Statement& root, const ConstExprVisitor& visit);
 // Visits every table name of the statement, those of sub-selects included.
 using RelationVisitor = std::function<void(const RelationName&)>;
 void WalkRelations(const Statement& root, const RelationVisitor& visit);
+void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& change);
 
 // Visits every text in the tree: names, words and constants.
 void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit);

@@ -32,6 +32,7 @@ struct Frame {
   const BatchPtr batch;
   Frame* const caller;  // Null: the client.
   const int depth;
+  std::string schema;  // Of a stored procedure: its statements look for tables there first.
   std::map<std::string, Value> variables;
   size_t variable_bytes = 0;
   const syntax::Step* step = nullptr;  // The one that runs.
@@ -151,10 +152,13 @@ class Interpreter final : public Conversation {
   Result<Flow> Call(std::string_view name, std::span<Argument> arguments,
                     std::optional<int32_t>* code);
   Result<Flow> Enter(const BatchPtr& batch, std::span<Argument> arguments,
-                     std::optional<int32_t>* code, std::string_view native = "");
+                     std::optional<int32_t>* code, std::string_view native = "",
+                     std::string_view schema = "");
   Status BindArguments(std::span<Argument> arguments, std::vector<const syntax::Parameter*>* bound);
   Status RunNative(std::string_view name);
-  // Drops the frame's tables.
+  // With the schema of the running procedure, if it has none and there is such an object.
+  Result<ast::RelationName> InOwnSchema(const ast::RelationName& name);
+  // Drops the frame's tables and cursors.
   void Leave(Frame& frame);
 
   Link link_;
@@ -165,8 +169,9 @@ class Interpreter final : public Conversation {
   // By parameters and text. Both are emptied when they grow too large.
   std::map<std::string, BatchPtr, std::less<>> batches_;
   size_t batch_bytes_ = 0;
-  std::map<const syntax::Sql*, Plan> plans_;
-  std::map<std::string, Cursor> cursors_;
+  std::map<std::pair<const syntax::Sql*, std::string>, Plan> plans_;  // With Frame::schema.
+  // By the frame that has declared it LOCAL, or null, and by name.
+  std::map<std::pair<const Frame*, std::string>, Cursor> cursors_;
   std::optional<Bulk> bulk_;
   std::optional<int64_t> identity_, batch_identity_;  // The latter: of the client's own scope.
   uint64_t row_count_ = 0;

@@ -100,7 +100,8 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
     HELIOS_TRY(const BatchPtr batch, Read("", parameters));
     return Enter(batch, arguments, code, lower);
   }
-  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(link_, name));
+  HELIOS_TRY(const ast::RelationName meant, InOwnSchema(name));
+  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(link_, meant));
   if (!found.has_value() || found->kind != "PROCEDURE" || !name.catalog.empty()) {
     return syntax::Numbered(2812, fmt::format("Could not find stored procedure '{}'.", written));
   }
@@ -117,7 +118,7 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
         .Message("EXEC of a procedure that is not written in T-SQL is not supported");
   }
   HELIOS_TRY(const BatchPtr procedure, Read(definition, "", /*is_procedure=*/true));
-  return Enter(procedure, arguments, code);
+  return Enter(procedure, arguments, code, "", found->schema);
 }
 
 Status Interpreter::BindArguments(std::span<Argument> arguments,
@@ -168,22 +169,32 @@ Status Interpreter::RunNative(std::string_view name) {
                 AsciiLower(TextIn(given.at("@objtype"))));
 }
 
+Result<ast::RelationName> Interpreter::InOwnSchema(const ast::RelationName& name) {
+  if (!name.schema.empty() || frame_->schema.empty()) return name;
+  ast::RelationName own = name;
+  own.schema = frame_->schema;
+  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(link_, own));
+  return found.has_value() ? own : name;
+}
+
 void Interpreter::Leave(Frame& frame) {
   for (const std::string& table : frame.tables) {
     // One that stays goes with the session, and the request has its own outcome.
     static_cast<void>(link_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(table)).ok());
   }
+  std::erase_if(cursors_, [&frame](const auto& cursor) { return cursor.first.first == &frame; });
   frame_ = frame.caller;
 }
 
 Result<Interpreter::Flow> Interpreter::Enter(const BatchPtr& batch, std::span<Argument> arguments,
-                                             std::optional<int32_t>* code,
-                                             std::string_view native) {
+                                             std::optional<int32_t>* code, std::string_view native,
+                                             std::string_view schema) {
   if (frame_->depth >= kDepthMax) {
     return syntax::Numbered(217,
                             fmt::format("Maximum nesting level exceeded (limit {}).", kDepthMax));
   }
   Frame frame(batch, frame_);
+  frame.schema = schema;
   frame_ = &frame;
   const Options outer = options_;
   const int open_count = transactions_.count();

@@ -67,6 +67,17 @@ std::string_view Interpreter::TextOfStep() const {
   return step == nullptr ? "" : text.substr(step->begin, step->end - step->begin);
 }
 
+namespace {
+
+ast::StatementPtr CloneForFrame(const ast::Statement& statement, const Frame& frame) {
+  ast::StatementPtr copy = ast::Clone(statement);
+  ast::ChangeRelations(*copy,
+                       [&frame](ast::RelationName& name) { name.first_schema = frame.schema; });
+  return copy;
+}
+
+}  // namespace
+
 Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row* parameters) {
   constexpr size_t kPlansMax = 256;
   std::vector<Oid> types;
@@ -75,17 +86,17 @@ Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row
     types.push_back(parameters->emplace_back(ValueOf(name)).type().oid);
   }
   const bool gives_identities = !options_.identity_insert.empty();
-  const auto known = plans_.find(&sql);
+  const auto known = plans_.find({&sql, frame_->schema});
   if (known != plans_.end() && known->second.types == types && !gives_identities) {
     return known->second.prepared;
   }
-  ast::StatementPtr statement = ast::Clone(*sql.statement);
+  ast::StatementPtr statement = CloneForFrame(*sql.statement, *frame_);
   if (gives_identities) AllowIdentities(*statement, options_.identity_insert);
   HELIOS_TRY(compute::PreparedPtr prepared,
              link_.session().Prepare(std::move(statement), std::string(TextOfStep()), types));
   if (plans_.size() >= kPlansMax) plans_.clear();
   if (!gives_identities && frame_->program().text.size() <= kKeptTextBytesMax) {
-    plans_[&sql] = {frame_->batch, std::move(types), prepared};
+    plans_[{&sql, frame_->schema}] = {frame_->batch, std::move(types), prepared};
   }
   return prepared;
 }
@@ -256,13 +267,14 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
   constexpr size_t kCursorsMax = 32;
   error_number_ = 0;
   if (step.kind == Kind::kFetch) fetch_status_ = -1;
-  const auto found = cursors_.find(step.name);
+  auto found = cursors_.find({frame_, step.name});
+  if (found == cursors_.end()) found = cursors_.find({nullptr, step.name});
   if (step.kind == Kind::kDeclare) {
     if (cursors_.size() >= kCursorsMax)
       return syntax::Numbered(16915, "Too many cursors are declared.");
     Cursor cursor{frame_->batch, &step.sql};
     for (const std::string& name : step.sql.parameters) cursor.parameters.push_back(ValueOf(name));
-    cursors_[step.name] = std::move(cursor);
+    cursors_[{step.is_local ? frame_ : nullptr, step.name}] = std::move(cursor);
     return Flow::kOn;
   }
   if (found == cursors_.end()) {
@@ -278,7 +290,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
     types.reserve(cursor.parameters.size());
     for (const Value& value : cursor.parameters) types.push_back(value.type().oid);
     HELIOS_TRY(const compute::PreparedPtr query,
-               link_.session().Prepare(ast::Clone(*cursor.query->statement),
+               link_.session().Prepare(CloneForFrame(*cursor.query->statement, *frame_),
                                        std::string(TextOfStep()), types));
     std::vector<Row> rows;
     RowSink sink(Collect(&rows), options_.row_limit);
@@ -320,7 +332,12 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::Definition& step) {
     HELIOS_TRY(transactions_.BeforeStatement());
     HELIOS_TRY(transactions_.CheckWritable());
   }
-  HELIOS_TRY(RunDefinition(link_, step, TextOfStep()));
+  if (step.kind == syntax::Definition::Kind::kTruncate) {
+    HELIOS_TRY(const ast::RelationName table, InOwnSchema(step.name));
+    HELIOS_TRY(RunDefinition(link_, {.kind = step.kind, .name = table}, TextOfStep()));
+  } else {
+    HELIOS_TRY(RunDefinition(link_, step, TextOfStep()));
+  }
   if (step.kind == syntax::Definition::Kind::kCreateTable) NoteTable(step.name);
   row_count_ = error_number_ = 0;
   if (!is_variable) HELIOS_TRY(TellDone(Command::kOther, std::nullopt));

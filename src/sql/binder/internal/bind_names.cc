@@ -515,8 +515,20 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
 
 Result<FoundTable> FindTable(BindContext& context, const ast::RelationName& name) {
   if (!context.rules().has_variants()) return FindStoredTable(context, name);
+  if (name.schema.empty() && !name.first_schema.empty()) {
+    ast::RelationName qualified = name;
+    qualified.schema = name.first_schema;
+    if (Result<FoundTable> own = FindTable(context, qualified); own.ok()) return own;
+  }
   HELIOS_TRY(const ast::RelationName stored, StoredName(context, name));
-  return FindStoredTable(context, stored);
+  HELIOS_TRY(const FoundTable found, FindStoredTable(context, stored));
+  using Hold = ast::RelationName::Hold;
+  if (name.hold != Hold::kNone && found.object != nullptr) {
+    context.needs().AddLock(found.object->oid, found.object->name,
+                            name.hold == Hold::kShared ? hidb::TableLockMode::kShare
+                                                       : hidb::TableLockMode::kShareRowExclusive);
+  }
+  return found;
 }
 
 }  // namespace helios::sql::binder

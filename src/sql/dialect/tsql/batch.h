@@ -103,6 +103,7 @@ struct CursorStep {
   std::string name;
   Sql sql;
   ast::NameList variables;  // Of FETCH.
+  bool is_local = false;
 };
 // INSERT BULK: the client sends rows next.
 struct BulkStep {

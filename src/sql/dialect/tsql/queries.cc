@@ -262,7 +262,7 @@ ast::FromPtr ReadNamedItem(Parser& parser) {
   if (parser.Is(Word::kFor) && IsAheadWord(parser, "system_time")) parser.Refuse("FOR SYSTEM_TIME");
   table->alias = ReadAlias(parser);
   if (parser.Is(Word::kTablesample)) parser.Refuse("TABLESAMPLE");
-  if (std::optional<ast::LockingClause> lock = ReadTableHints(parser)) {
+  if (std::optional<ast::LockingClause> lock = ReadTableHints(parser, &table->relation)) {
     ast::RelationName& locked = lock->tables.emplace_back();
     locked.name = table->alias != nullptr ? table->alias->name : table->relation.name;
     locked.location = table->location;
@@ -373,7 +373,7 @@ std::unique_ptr<ast::Alias> ReadAlias(Parser& parser) {
   return warehouse::MakeAlias(std::string(TruncateName(parser.ReadName())));
 }
 
-std::optional<ast::LockingClause> ReadTableHints(Parser& parser) {
+std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table) {
   if (parser.Is(Word::kWith) && parser.IsAhead(Word::kLeftParen)) {
     parser.Advance();
   } else if (!parser.Is(Word::kLeftParen) || !IsAheadWord(parser, "nolock")) {
@@ -381,12 +381,14 @@ std::optional<ast::LockingClause> ReadTableHints(Parser& parser) {
   }
   std::optional<ast::LockStrength> strength;
   ast::LockWait wait = ast::LockWait::kBlock;
+  bool covers_absent_rows = false;
   parser.Advance();
   do {
     if (IsAnyOf(parser, {"updlock", "xlock"})) {
       strength = ast::LockStrength::kUpdate;
     } else if (IsAnyOf(parser, {"holdlock", "serializable", "repeatableread"})) {
       strength = strength.value_or(ast::LockStrength::kShare);
+      covers_absent_rows |= !parser.Is("repeatableread");
     } else if (IsAnyOf(parser, {"nowait", "readpast"})) {
       wait = parser.Is("nowait") ? ast::LockWait::kNoWait : ast::LockWait::kSkipLocked;
     } else if (!IsAnyOf(parser, {"nolock", "readuncommitted", "readcommitted", "readcommittedlock",
@@ -401,6 +403,10 @@ std::optional<ast::LockingClause> ReadTableHints(Parser& parser) {
   } while (!parser.AtEnd() && !parser.Is(Word::kRightParen));
   parser.Expect(Word::kRightParen);
   if (!strength.has_value()) return std::nullopt;
+  if (covers_absent_rows && table != nullptr) {
+    using enum ast::RelationName::Hold;
+    table->hold = strength == ast::LockStrength::kShare ? kShared : kAlone;
+  }
   return ast::LockingClause{.strength = *strength, .wait = wait};
 }
 

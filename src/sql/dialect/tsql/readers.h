@@ -113,8 +113,9 @@ ast::ExprPtr ReadTop(Parser& parser);
 bool IsBareAlias(Parser& parser);
 // Null: there is none.
 std::unique_ptr<ast::Alias> ReadAlias(Parser& parser);
-// WITH (NOLOCK) and the like, if they are there. Some ask for locks on the rows.
-std::optional<ast::LockingClause> ReadTableHints(Parser& parser);
+// WITH (NOLOCK) and the like, if they are there. Some ask for locks on the rows, or on `table`.
+std::optional<ast::LockingClause> ReadTableHints(Parser& parser,
+                                                 ast::RelationName* table = nullptr);
 // OPTION (...), if it is there.
 void ReadQueryHints(Parser& parser);
 // A query of one row.

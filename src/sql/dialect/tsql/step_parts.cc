@@ -131,6 +131,7 @@ CursorStep ReadCursorDeclaration(Parser& parser) {
   parser.Expect(Word::kCursor);
   while (
       IsAnyOf(parser, {"local", "global", "forward_only", "static", "fast_forward", "read_only"})) {
+    cursor.is_local |= parser.Is("local");
     parser.Advance();
   }
   if (!parser.Take(Word::kFor)) RefuseWord(parser, "a cursor that is");

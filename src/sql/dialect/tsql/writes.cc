@@ -37,7 +37,8 @@ ast::RelationName ReadTarget(Parser& parser) {
   ast::RelationName target = ReadTableName(parser);
   target.persistence = ast::Persistence::kPermanent;
   // The rows that change are locked anyway.
-  ReadTableHints(parser);
+  ReadTableHints(parser, &target);
+  if (target.hold != ast::RelationName::Hold::kNone) target.hold = ast::RelationName::Hold::kAlone;
   return target;
 }
 
