@@ -39,14 +39,16 @@ Status CheckSameColumns(const std::vector<Table>& tables, Site& to) {
           to.role());
 }
 
-// Sessions can lift the setting that stops them.
+// A superuser can pass the fence.
 Status CheckNoLateWrites(Feed& feed) {
   HELIOS_TRY(const int64_t count, feed.CountWaitingChanges());
   if (count == 0) return Status::Ok();
   return Error(ErrorCode::kDataCorrupted)
       .Message("the source has taken {} after the switch, which the target lacks",
                Counted(count, "change"))
-      .Hint("A client there says BEGIN READ WRITE, or sets default_transaction_read_only.");
+      .Hint(
+          "A client there switches triggers off. The slot has these changes until the command runs "
+          "again.");
 }
 
 }  // namespace
@@ -173,17 +175,13 @@ Status Move::AfterSwitch(SwitchMoments* moments) {
   Feed feed = Forward();
   const std::string back_mark = WayBackMark(*source_notes_);
   Status verdict;
-  const auto judge = [&verdict](Status status) {
-    if (!status.Is(ErrorCode::kDataCorrupted)) return status;
-    if (verdict.ok()) verdict = std::move(status);
-    return Status::Ok();
-  };
+  Status late_writes;
   if (stage() < Stage::kSwitched) {
     HELIOS_TRY(CompleteSwitch(target()));
     order_.has_way_back = !back_mark.empty();
     if (order_.has_way_back) {
       // Later, what comes back would look like a late write.
-      if (moments != nullptr) HELIOS_TRY(judge(CheckNoLateWrites(feed)));
+      if (moments != nullptr) late_writes = CheckNoLateWrites(feed);
       Feed backward = Backward();
       HELIOS_TRY(backward.SkipTo(back_mark));
       HELIOS_TRY(backward.Enable());
@@ -191,16 +189,18 @@ Status Move::AfterSwitch(SwitchMoments* moments) {
     HELIOS_TRY(SaveStage(Stage::kSwitched));
   }
   if (moments != nullptr) {
-    HELIOS_TRY(judge(CompareMoments(moments->from, moments->to)));
+    verdict = CompareMoments(moments->from, moments->to);
+    if (!verdict.Is(ErrorCode::kDataCorrupted)) HELIOS_TRY(verdict);
     HELIOS_TRY(moments->from.site.Run("COMMIT"));
     HELIOS_TRY(moments->to.site.Run("COMMIT"));
-    if (!order_.has_way_back) HELIOS_TRY(judge(CheckNoLateWrites(feed)));
+    if (!order_.has_way_back) late_writes = CheckNoLateWrites(feed);
   } else {
     console_.Say(
         fmt::format("An earlier run has switched, and writes go to {}. A comparison of "
                     "that moment cannot be resumed.",
                     target().Address()));
   }
+  HELIOS_TRY(late_writes);  // Their slot stays.
   HELIOS_TRY(RemoveFeed(Forward()));
   HELIOS_TRY(order_.has_way_back ? SaveStage(Stage::kWayBack) : target_notes_->Drop());
   console_.Say("Removed the subscription, its slot and its publication.");

@@ -8,6 +8,7 @@
 
 #include "base/hash.h"
 #include "importer/internal/addresses.h"
+#include "importer/internal/fence.h"
 #include "importer/internal/journal.h"
 #include "sys/files.h"
 #include "sys/program.h"
@@ -118,6 +119,10 @@ Result<std::unique_ptr<SchemaDump>> SchemaDump::Take(Site& source, Options optio
   HELIOS_TRY(Dump(dump->options_.programs, source, arguments));
   HELIOS_TRY(dump->tables_, dump->List("pre-data"));
   HELIOS_TRY(std::vector<DumpEntry> later, dump->List("post-data"));
+  // An earlier import has left it.
+  const auto is_fence = [](const DumpEntry& entry) { return entry.title.contains(kFenceName); };
+  std::erase_if(dump->tables_, is_fence);
+  std::erase_if(later, is_fence);
   HELIOS_TRY(const std::vector<std::string> key_list, source.Column(kKeysQuery));
   const std::set<std::string> keys(key_list.begin(), key_list.end());
   for (DumpEntry& entry : later) {

@@ -18,6 +18,7 @@ constexpr const char* kSessionSettings =
     "SET synchronous_commit = local; SET standard_conforming_strings = on; SET TimeZone = 'UTC';"
     "SET DateStyle = 'ISO, MDY'; SET IntervalStyle = postgres; SET extra_float_digits = 3;"
     "SET bytea_output = hex; SET lc_monetary = 'C'; SET xmloption = content;"
+    "SET heliosdb_import.is_importer = on;"
     "SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('statement_timeout', "
     "'lock_timeout', 'idle_in_transaction_session_timeout', 'idle_session_timeout', "
     "'transaction_timeout');"

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "importer/internal/copying.h"
+#include "importer/internal/fence.h"
 #include "importer/internal/write_gate.h"
 #include "sys/clock.h"
 #include "sys/terminal.h"
@@ -43,6 +44,12 @@ Status EnableTriggers(Site& site, const std::vector<ReplicaTrigger>& triggers) {
   return sql.empty() ? Status::Ok() : site.Run(sql);
 }
 
+// Triggers that stay on a busy table refuse nothing.
+Status TidyFence(Site& site) {
+  Status status = RemoveFence(site);
+  return status.Is(ErrorCode::kLockNotAvailable) ? Status::Ok() : status;
+}
+
 // Steps 2 to 6.
 Status MoveWrites(Feed& feed, const SwitchPlan& plan, SequenceCarrier& sequences,
                   SwitchMoments& moments, Console& console) {
@@ -53,6 +60,7 @@ Status MoveWrites(Feed& feed, const SwitchPlan& plan, SequenceCarrier& sequences
   HELIOS_TRY(
       journal.Save(kWritesNote, were_stopped ? "found" : "stopped", StopWritesStatement(from)));
   HELIOS_TRY(EndWriters(from, {moments.from.site.connection().backend_pid()}, deadline_us));
+  HELIOS_TRY(RaiseFence(from, deadline_us));
   HELIOS_TRY(CheckWritesCanStop(from));
   HELIOS_TRY(AwaitLastChange(feed, deadline_us));
   HELIOS_TRY(feed.Disable());
@@ -146,7 +154,8 @@ Status CompleteSwitch(Site& to, const std::vector<int>& spared) {
   HELIOS_TRY(const bool are_stopped, AreWritesStopped(to));
   if (!are_stopped) return Status::Ok();
   HELIOS_TRY(to.Run(AllowWritesStatement(to)));
-  return EndReaders(to, spared);
+  HELIOS_TRY(EndReaders(to, spared));
+  return TidyFence(to);
 }
 
 Status UndoSwitch(Site& from, Journal& journal, Console& console) {
@@ -154,7 +163,8 @@ Status UndoSwitch(Site& from, Journal& journal, Console& console) {
   if (journal.Get(kWritesNote) != "stopped") return journal.Save(kWritesNote, "");
   HELIOS_TRY(journal.Save(kWritesNote, "", AllowWritesStatement(from)));
   console.Say(fmt::format("The switch did not happen. The {} takes writes again.", from.role()));
-  return EndReaders(from, {});
+  HELIOS_TRY(EndReaders(from, {}));
+  return TidyFence(from);
 }
 
 Status DisableTriggers(Site& site, const std::vector<ReplicaTrigger>& triggers) {
