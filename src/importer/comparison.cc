@@ -2,8 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -36,14 +38,18 @@ std::string TallyQuery(const std::string& row, const std::string& table) {
       row, table);
 }
 
+ComparedTable ToCompared(const Table& table) {
+  std::vector<std::string> names(table.columns.size());
+  for (size_t i = 0; i < names.size(); ++i) names[i] = table.columns[i].name;
+  return {table.title, TallyQuery(Joined(names), table.name), table.byte_count, {}};
+}
+
 Result<std::vector<ComparedTable>> ListCompared(Site& site, const ComparisonScope& scope) {
   HELIOS_TRY(const std::vector<Table> tables, ReadTables(site));
   std::vector<ComparedTable> compared;
   for (const Table& table : tables) {
     if (scope.skipped_tables.contains(table.name)) continue;
-    std::vector<std::string> names(table.columns.size());
-    for (size_t i = 0; i < names.size(); ++i) names[i] = table.columns[i].name;
-    compared.push_back({table.title, TallyQuery(Joined(names), table.name), table.byte_count, {}});
+    compared.push_back(ToCompared(table));
   }
   return compared;
 }
@@ -60,6 +66,32 @@ Status TakeTally(Site& site, const std::string& query, Tally* tally) {
   }
   tally->failure = rows.status().info().message;
   return site.Run("ROLLBACK TO tally; RELEASE tally");
+}
+
+Status TakeTallies(Moment& from, const Moment& to, size_t job_count,
+                   std::span<ComparedTable> tables, Console& console) {
+  double total_bytes = 1;
+  for (const ComparedTable& table : tables)
+    total_bytes += 2 * static_cast<double>(table.byte_count);
+  std::atomic<int64_t> done_bytes = 0;
+  std::atomic<size_t> done_count = 0;
+  Jobs jobs = {.thread_count_max = job_count, .task_count = 2 * tables.size()};
+  jobs.begin = [&](Site& first, Site& second) {
+    HELIOS_TRY(first.ImportSnapshot(from.snapshot));
+    return second.ImportSnapshot(to.snapshot);
+  };
+  jobs.work = [&](Site& first, Site& second, size_t task) {
+    ComparedTable& table = tables[task / 2];
+    HELIOS_TRY(TakeTally(task % 2 == 0 ? first : second, table.query, &table.tallies[task % 2]));
+    done_bytes += table.byte_count;
+    ++done_count;
+    return Status::Ok();
+  };
+  jobs.show = [&] {
+    console.Show("Comparing", static_cast<double>(done_bytes.load()) / total_bytes,
+                 fmt::format("{} of {} tables", done_count.load() / 2, tables.size()));
+  };
+  return RunJobs(from.site, to.site, jobs);
 }
 
 std::string Difference(const ComparedTable& table, const Site& from, const Site& to) {
@@ -84,6 +116,19 @@ Status Moment::Keep() {
   return Status::Ok();
 }
 
+Result<std::vector<Table>> FindDiffering(Moment& from, const Moment& to,
+                                         const std::vector<Table>& tables, size_t job_count,
+                                         Console& console) {
+  std::vector<ComparedTable> compared(tables.size());
+  std::ranges::transform(tables, compared.begin(), ToCompared);
+  HELIOS_TRY(TakeTallies(from, to, job_count, compared, console));
+  std::vector<Table> differing;
+  for (size_t i = 0; i < tables.size(); ++i) {
+    if (compared[i].tallies[0] != compared[i].tallies[1]) differing.push_back(tables[i]);
+  }
+  return differing;
+}
+
 Status Compare(Moment& from, const Moment& to, const ComparisonScope& scope, Console& console) {
   HELIOS_TRY(std::vector<ComparedTable> tables, ListCompared(from.site, scope));
   const size_t table_count = tables.size();
@@ -91,28 +136,7 @@ Status Compare(Moment& from, const Moment& to, const ComparisonScope& scope, Con
     tables.push_back(
         {"large objects", TallyQuery("oid, md5(lo_get(oid))", "pg_largeobject_metadata"), 0, {}});
   }
-  double total_bytes = 1;
-  for (const ComparedTable& table : tables)
-    total_bytes += 2 * static_cast<double>(table.byte_count);
-  std::atomic<int64_t> done_bytes = 0;
-  std::atomic<size_t> done_count = 0;
-  Jobs jobs = {.thread_count_max = scope.job_count, .task_count = 2 * tables.size()};
-  jobs.begin = [&](Site& first, Site& second) {
-    HELIOS_TRY(first.ImportSnapshot(from.snapshot));
-    return second.ImportSnapshot(to.snapshot);
-  };
-  jobs.work = [&](Site& first, Site& second, size_t task) {
-    ComparedTable& table = tables[task / 2];
-    HELIOS_TRY(TakeTally(task % 2 == 0 ? first : second, table.query, &table.tallies[task % 2]));
-    done_bytes += table.byte_count;
-    ++done_count;
-    return Status::Ok();
-  };
-  jobs.show = [&] {
-    console.Show("Comparing", static_cast<double>(done_bytes.load()) / total_bytes,
-                 fmt::format("{} of {} tables", done_count.load() / 2, tables.size()));
-  };
-  HELIOS_TRY(RunJobs(from.site, to.site, jobs));
+  HELIOS_TRY(TakeTallies(from, to, scope.job_count, tables, console));
   int64_t row_count = 0;
   int64_t differing_count = 0;
   for (size_t i = 0; i < tables.size(); ++i) {

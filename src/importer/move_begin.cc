@@ -1,6 +1,7 @@
 // An import from its checks until the target has all rows and indexes.
 #include <fmt/format.h>
 
+#include "importer/internal/access_facts.h"
 #include "importer/internal/copying.h"
 #include "importer/internal/inventory.h"
 #include "importer/internal/move.h"
@@ -38,6 +39,7 @@ Status Move::Check(const std::string& snapshot) {
   }
   if (!can_try_schema) return findings.Verdict();
   programs_ = *programs;
+  HELIOS_TRY(facts_, DigestFacts(*source_, !order_.omits_owners));
   HELIOS_TRY(TakeDump(snapshot));
   std::vector<std::string> roles;
   if (!order_.omits_owners) {
@@ -76,6 +78,7 @@ Status Move::Begin() {
   }
   target_notes_->Set(kIdNote, std::to_string(sys::SecureRandom32()));
   target_notes_->Set(kCopyOnlyNote, is_copy_only() ? "yes" : "");
+  target_notes_->Set(kFactsNote, facts_);
   target_notes_->Set(kSkippedNote, Joined(skipped_keys_, " "));
   return SaveStage(Stage::kTables);
 }

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "importer/internal/access_facts.h"
 #include "importer/internal/copying.h"
 #include "importer/internal/inventory.h"
 #include "importer/internal/move.h"
@@ -37,6 +38,25 @@ Status CheckSameColumns(const std::vector<Table>& tables, Site& to) {
           "Changes of the schema are not sent. Make them at the {} too, after SET "
           "default_transaction_read_only = off.",
           to.role());
+}
+
+// Jobs make them every night, and nobody is there to repeat that at the other end.
+Status CreateNewPartitions(Feed& feed, bool has_owners) {
+  HELIOS_TRY(const pgclient::Rows partitions, feed.from().Query(R"(
+SELECT c.oid::regclass, inhparent::regclass, pg_get_expr(relpartbound, c.oid), relowner::regrole
+FROM pg_class c JOIN pg_inherits ON inhrelid = c.oid WHERE relispartition AND relkind = 'r')"));
+  HELIOS_TRY(const std::vector<std::string> names,
+             feed.to().Column("SELECT oid::regclass FROM pg_class"));
+  const std::set<std::string, std::less<>> present(names.begin(), names.end());
+  for (size_t i = 0; i < partitions.row_count(); ++i) {
+    const std::string_view name = partitions.Text(i, 0), parent = partitions.Text(i, 1);
+    if (present.contains(name) || !present.contains(parent)) continue;
+    std::string sql =
+        fmt::format("CREATE TABLE {} PARTITION OF {} {}", name, parent, partitions.Text(i, 2));
+    if (has_owners) sql += fmt::format("; ALTER TABLE {} OWNER TO {}", name, partitions.Text(i, 3));
+    HELIOS_TRY(feed.to().Run(sql));
+  }
+  return Status::Ok();
 }
 
 // A superuser can pass the fence.
@@ -92,6 +112,7 @@ Status Move::AwaitOrder(Feed& feed) {
 // Takes in the tables that users have made on both sides since the feed began.
 Status Move::AlignTables(Feed& feed) {
   HELIOS_TRY(const std::vector<Table> all, TablesOf(feed.from()));
+  HELIOS_TRY(CreateNewPartitions(feed, !order_.omits_owners));
   HELIOS_TRY(CheckSameColumns(all, feed.to()));
   const std::vector<Table> tables = LoggedTables(all);
   HELIOS_TRY(const std::vector<std::string> published, feed.ReadPublished());
@@ -135,16 +156,19 @@ Result<SwitchPlan> Move::PlanSwitch(Site& from) {
                      .has_owners = !order_.omits_owners,
                      .job_count = order_.job_count,
                      .wait_us_max = order_.pause_us_max};
-  if (order_.unlogged == "copy") {
-    HELIOS_TRY(const std::vector<Table> tables, TablesOf(from));
-    plan.unlogged_tables = UnloggedTables(tables);
-  }
+  HELIOS_TRY(const std::vector<Table> tables, TablesOf(from));
+  plan.fed_tables = LoggedTables(tables);
+  if (order_.unlogged == "copy") plan.unlogged_tables = UnloggedTables(tables);
   return plan;
 }
 
 Status Move::SwitchOver(Feed& feed) {
   HELIOS_TRY(SwitchPlan plan, PlanSwitch(*source_));
   HELIOS_TRY(plan.triggers, SharedTriggers());
+  plan.check_catalogs = [this] {
+    return CheckChangedFacts(*source_, target(), !order_.omits_owners,
+                             target_notes_->Get(kFactsNote));
+  };
   HELIOS_TRY(const std::string fingerprint, FingerprintSchema(programs_, *source_));
   if (fingerprint != target_notes_->Get(kSchemaNote)) {
     console_.Say(

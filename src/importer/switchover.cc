@@ -50,6 +50,55 @@ Status TidyFence(Site& site) {
   return status.Is(ErrorCode::kLockNotAvailable) ? Status::Ok() : status;
 }
 
+// Keeps both moments while the table's writers wait, and all that they have written has arrived.
+Status KeepCommonMoments(Feed& feed, const Table& table, int64_t wait_us_max,
+                         SwitchMoments& moments) {
+  HELIOS_TRY(Site holder, feed.from().OpenAnother());
+  const int64_t deadline_us = NowUs() + wait_us_max;
+  // Briefly each time: new writers queue behind this.
+  const std::string lock =
+      fmt::format("BEGIN; SET LOCAL lock_timeout = 250; LOCK ONLY {} IN SHARE MODE", table.name);
+  for (Status locked = holder.Run(lock); !locked.ok(); locked = holder.Run("ROLLBACK; " + lock)) {
+    if (!locked.Is(ErrorCode::kLockNotAvailable)) return locked;
+    if (NowUs() > deadline_us) {
+      return Obstacle()
+          .Message("cannot compare {}: a transaction that writes to it stays open", table.title)
+          .Hint("End it, or switch with a longer --pause-limit.");
+    }
+    HELIOS_TRY(Wait(kQuickArrivalUs));
+  }
+  HELIOS_TRY(AwaitLastChange(feed, NowUs() + wait_us_max));
+  HELIOS_TRY(moments.from.Keep());
+  return moments.to.Keep();
+}
+
+// A table that is being written differs by what is on its way, so that gets a second look.
+Status ProveSameRows(Feed& feed, const SwitchPlan& plan, SwitchMoments& moments, Console& console) {
+  const auto compare = [&](const std::vector<Table>& tables) -> Result<std::vector<Table>> {
+    HELIOS_TRY(std::vector<Table> differing,
+               FindDiffering(moments.from, moments.to, tables, plan.job_count, console));
+    HELIOS_TRY(moments.from.site.Run("COMMIT"));
+    HELIOS_TRY(moments.to.site.Run("COMMIT"));
+    return differing;
+  };
+  HELIOS_TRY(CatchUp(feed, plan.wait_us_max, console));
+  HELIOS_TRY(moments.from.Keep());
+  HELIOS_TRY(moments.to.Keep());
+  HELIOS_TRY(const std::vector<Table> doubtful, compare(plan.fed_tables));
+  std::vector<std::string> titles;
+  for (const Table& table : doubtful) {
+    HELIOS_TRY(CatchUp(feed, plan.wait_us_max, console));
+    HELIOS_TRY(KeepCommonMoments(feed, table, plan.wait_us_max, moments));
+    HELIOS_TRY(const std::vector<Table> differing, compare({table}));
+    if (!differing.empty()) titles.push_back(table.title);
+  }
+  if (titles.empty()) return Status::Ok();
+  return Obstacle()
+      .Message("the {} has other rows in these tables: {}", feed.to().role(), Listed(titles))
+      .Hint("The {} still takes the writes. Make the rows equal, or begin anew.",
+            feed.from().role());
+}
+
 // Steps 2 to 6.
 Status MoveWrites(Feed& feed, const SwitchPlan& plan, SequenceCarrier& sequences,
                   SwitchMoments& moments, Console& console) {
@@ -63,6 +112,7 @@ Status MoveWrites(Feed& feed, const SwitchPlan& plan, SequenceCarrier& sequences
   HELIOS_TRY(RaiseFence(from, deadline_us));
   HELIOS_TRY(CheckWritesCanStop(from));
   HELIOS_TRY(AwaitLastChange(feed, deadline_us));
+  HELIOS_TRY(plan.check_catalogs());
   HELIOS_TRY(feed.Disable());
   HELIOS_TRY(moments.from.Keep());
   HELIOS_TRY(sequences.Carry());
@@ -126,6 +176,8 @@ Result<SwitchMoments> Switch(Feed& feed, const SwitchPlan& plan, Console& consol
   HELIOS_TRY(Moment first, Moment::Open(from));
   HELIOS_TRY(Moment second, Moment::Open(feed.to()));
   SwitchMoments moments = {std::move(first), std::move(second)};
+  HELIOS_TRY(plan.check_catalogs());
+  HELIOS_TRY(ProveSameRows(feed, plan, moments, console));
   HELIOS_TRY(CatchUp(feed, plan.wait_us_max, console));
   console.Say(fmt::format("Stopping the writes at the {}.", from.role()));
   const int64_t began_us = NowUs();

@@ -6,6 +6,7 @@
 
 #include "base/status.h"
 #include "importer/internal/console.h"
+#include "importer/internal/inventory.h"
 #include "importer/internal/site.h"
 
 namespace helios::importer {
@@ -29,5 +30,10 @@ struct ComparisonScope {
 // Compares each table of `from` with its namesake by the number of rows and the sum of their
 // hashes. Says the result. XX001 if they differ.
 Status Compare(Moment& from, const Moment& to, const ComparisonScope& scope, Console& console);
+
+// The same for some tables, without a word.
+Result<std::vector<Table>> FindDiffering(Moment& from, const Moment& to,
+                                         const std::vector<Table>& tables, size_t job_count,
+                                         Console& console);
 
 }  // namespace helios::importer

@@ -100,6 +100,7 @@ class Move {
   std::string programs_;
   std::unique_ptr<SchemaDump> dump_;
   std::vector<std::string> skipped_keys_;
+  std::string facts_;    // From DigestFacts, before roles and schema are read.
   bool is_ours_ = true;  // Whether the target's journal belongs to this source.
   bool are_views_fresh_ = false;
 };
@@ -111,5 +112,6 @@ inline constexpr const char* kCopyOnlyNote = "copy_only";
 inline constexpr const char* kCreatedNote = "created";
 inline constexpr const char* kSkippedNote = "skipped";
 inline constexpr const char* kSchemaNote = "schema";
+inline constexpr const char* kFactsNote = "facts";
 
 }  // namespace helios::importer

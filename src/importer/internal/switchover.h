@@ -1,6 +1,6 @@
 // The switch: the moment at which writes move from one end of a feed to the other.
 //
-//   1. Wait until changes arrive quickly.
+//   1. Wait until changes arrive quickly, and prove that both ends have the same rows.
 //   2. Stop the writes at `from`. The pause begins.
 //   3. Wait for the last change, and disable the subscription.
 //   4. Carry over what the feed does not: sequences, unlogged tables, large objects.
@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,10 @@ namespace helios::importer {
 
 struct SwitchPlan {
   std::vector<Table> unlogged_tables;
+  // Those that the feed carries.
+  std::vector<Table> fed_tables;
+  // Asked before the pause, and in it. An error prevents the switch.
+  std::function<Status()> check_catalogs = [] { return Status::Ok(); };
   bool copies_large_objects = false;
   bool has_owners = true;
   // Disabled at `to` so far.
