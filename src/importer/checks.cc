@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "importer/internal/inventory.h"
+#include "importer/internal/lacking_functions.h"
 #include "pgclient/connection.h"
 #include "sys/terminal.h"
 
@@ -203,6 +204,33 @@ Status CheckSource(Site& source, Findings& findings) {
   return Status::Ok();
 }
 
+Status CheckSettings(Site& source, Site& target, Findings& findings) {
+  constexpr const char* kSettings = R"(
+SELECT name || ' = ' || regexp_replace(reset_val, '^(Etc/UTC|GMT)$', 'UTC') FROM pg_settings
+WHERE name IN ('TimeZone', 'DateStyle', 'IntervalStyle', 'search_path', 'bytea_output',
+  'default_transaction_isolation', 'default_text_search_config', 'standard_conforming_strings'))";
+  HELIOS_TRY(const std::vector<std::string> settings, source.Column(kSettings));
+  HELIOS_TRY(const std::vector<std::string> present, target.Column(kSettings));
+  for (const std::string& setting : settings) {
+    if (std::ranges::count(present, setting) > 0) continue;
+    findings.Note(fmt::format(
+        "the source has {}. That moves only if ALTER DATABASE or ALTER ROLE has set it.", setting));
+  }
+  HELIOS_TRY(const int64_t digit_count,
+             source.Number("SET LOCAL lc_monetary TO DEFAULT; SELECT scale(1::money::numeric)"));
+  HELIOS_TRY(
+      const auto tables,
+      RelationsWhere(source,
+                     "c.oid IN (SELECT attrelid FROM pg_attribute JOIN pg_type t ON t.oid = "
+                     "atttypid WHERE 'money'::regtype::oid IN (t.oid, t.typbasetype, t.typelem))"));
+  if (digit_count != 2 && !tables.empty()) {
+    findings.Problem(fmt::format("The type money has {} at the source and 2 at the target: {}.",
+                                 Counted(digit_count, "decimal"), Listed(tables)),
+                     "Change these columns to numeric.");
+  }
+  return Status::Ok();
+}
+
 Status CheckTarget(TargetServer& target, Findings& findings) {
   if (!target.site.is_superuser()) {
     findings.Problem("The target's user is no superuser.", "Name one with -U.");
@@ -270,15 +298,17 @@ Status CheckUnpublished(Site& source, const Order& order, Findings& findings) {
   return Status::Ok();
 }
 
-Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& target,
+Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& source, Site& target,
                                            const std::string& scratch, const Order& order,
                                            Findings& findings) {
   const std::string drop = fmt::format("DROP DATABASE IF EXISTS {} WITH (FORCE)", scratch);
   HELIOS_TRY(target.Run(drop));
   HELIOS_TRY(target.Run(fmt::format("CREATE DATABASE {} TEMPLATE template0", scratch)));
   const Result<std::vector<RefusedEntry>> refused = [&]() -> Result<std::vector<RefusedEntry>> {
-    HELIOS_TRY(const Site site, target.OpenAnother(scratch));
-    return dump.Try(site, findings.console());
+    HELIOS_TRY(Site site, target.OpenAnother(scratch));
+    HELIOS_TRY(std::vector<RefusedEntry> entries, dump.Try(site, findings.console()));
+    HELIOS_TRY(CheckCalledFunctions(source, site, findings));
+    return entries;
   }();
   if (!refused.ok()) sys::Terminal::ForgetInterrupt();
   const Status dropped = target.Run(drop);
@@ -286,7 +316,14 @@ Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& target,
   HELIOS_TRY(dropped);
   std::vector<std::string> keys;
   for (const auto& [entry, reason] : *refused) {
-    const bool is_needed = entry.title.starts_with("TABLE ") || entry.number == 0 ||
+    // Without these, roles would see rows that the source hides.
+    bool guards = entry.title.starts_with("ROW SECURITY ");
+    if (entry.title.starts_with("POLICY ")) {
+      HELIOS_TRY(guards,
+                 source.Finds(fmt::format(
+                     "SELECT FROM pg_policy WHERE oid = {} AND NOT polpermissive", entry.oid)));
+    }
+    const bool is_needed = guards || entry.title.starts_with("TABLE ") || entry.number == 0 ||
                            (entry.title.starts_with("SEQUENCE ") && entry.oid != 0);
     if (order.skips_refused && !is_needed) {
       findings.Note(fmt::format("the target will lack {}: {}.", entry.title, reason));

@@ -28,6 +28,7 @@ Status Move::Check(const std::string& snapshot) {
   Findings findings(console_);
   HELIOS_TRY(CheckSource(*source_, findings));
   HELIOS_TRY(CheckTarget(*server_, findings));
+  HELIOS_TRY(CheckSettings(*source_, target(), findings));
   const Result<std::string> programs = FindPrograms(order_.programs, source_->major_version());
   if (!programs.ok()) {
     findings.Problem(programs.status().info().message + ".", programs.status().info().hint);
@@ -45,7 +46,7 @@ Status Move::Check(const std::string& snapshot) {
   if (!order_.omits_owners) {
     HELIOS_TRY(roles, CopyRoles(*source_, target(), console_));
   }
-  auto keys = TrySchema(*dump_, target(), name_ + "_trial", order_, findings);
+  auto keys = TrySchema(*dump_, *source_, target(), name_ + "_trial", order_, findings);
   const bool goes_on = keys.ok() && !findings.has_problems() && order_.action != Action::kCheck;
   if (!goes_on && !roles.empty()) HELIOS_TRY(target().Run("DROP ROLE " + Joined(roles)));
   HELIOS_TRY(skipped_keys_, std::move(keys));

@@ -44,8 +44,11 @@ Status CheckUnpublished(Site& source, const Order& order, Findings& findings);
 
 // Restores the schema into a database of the target that it drops again. Returns the keys of the
 // entries to leave out, which the order must allow. Requires: the target has the roles.
-Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& target,
+Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& source, Site& target,
                                            const std::string& scratch, const Order& order,
                                            Findings& findings);
+
+// Those of the whole server that change what values and statements mean.
+Status CheckSettings(Site& source, Site& target, Findings& findings);
 
 }  // namespace helios::importer

@@ -1,0 +1,13 @@
+// Functions that the target would take, and that would fail there.
+#pragma once
+
+#include "importer/internal/checks.h"
+#include "importer/internal/site.h"
+
+namespace helios::importer {
+
+// Notes each function of the source whose body names a function that `trial` lacks, where the
+// schema is restored. Bodies are bound only when they run.
+Status CheckCalledFunctions(Site& source, Site& trial, Findings& findings);
+
+}  // namespace helios::importer
