@@ -34,6 +34,9 @@ Result<std::unique_ptr<pgclient::Connection>> ConnectToPublisher(
                   "pg_catalog.set_config('DateStyle', 'ISO', false), "
                   "pg_catalog.set_config('IntervalStyle', 'postgres', false), "
                   "pg_catalog.set_config('extra_float_digits', '3', false), "
+                  "pg_catalog.set_config('lc_monetary', 'C', false), "
+                  "CASE WHEN pg_catalog.current_setting('transaction_timeout', true) IS NOT NULL "
+                  "THEN pg_catalog.set_config('transaction_timeout', '0', false) END, "
                   "pg_catalog.set_config('statement_timeout', '0', false), "
                   "pg_catalog.set_config('idle_in_transaction_session_timeout', '0', false)"));
   return connection;

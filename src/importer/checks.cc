@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -193,6 +194,7 @@ Status CheckSource(Site& source, Findings& findings) {
     return findings.Verdict();
   }
   HELIOS_TRY(CheckReadRights(source, findings));
+  HELIOS_TRY(CheckSearchPaths(source, findings));
   HELIOS_TRY(const std::string collation,
              source.Value(fmt::format("SELECT datcollate {}", kThisDatabase)));
   if (collation != "C" && collation != "POSIX" && !collation.starts_with("C.")) {
@@ -268,6 +270,17 @@ Status CheckTables(Site& source, const Order& order, Findings& findings) {
                               Listed(keyless)));
   }
   HELIOS_TRY(CheckGeneratedKeys(source, findings));
+  HELIOS_TRY(
+      const auto deferring,
+      RelationsWhere(
+          source,
+          "c.oid IN (SELECT indrelid FROM pg_index WHERE indisprimary AND NOT indimmediate)"));
+  if (!deferring.empty()) {
+    findings.Note(
+        fmt::format("an UPDATE that shifts the DEFERRABLE primary keys of these tables would stop "
+                    "the import: {}.",
+                    Listed(deferring)));
+  }
   return CheckUnpublished(source, order, findings);
 }
 

@@ -36,4 +36,21 @@ GROUP BY 1 ORDER BY 1)sql",
   return Status::Ok();
 }
 
+Status CheckSearchPaths(Site& source, Findings& findings) {
+  HELIOS_TRY(const std::vector<std::string> names, source.Column(R"sql(
+SELECT DISTINCT p.oid::regprocedure::text
+FROM pg_proc p JOIN pg_depend d ON d.refclassid = 'pg_proc'::regclass AND d.refobjid = p.oid
+  CROSS JOIN regexp_matches(lower(p.prosrc), '([\w."]+)\(', 'g') AS called
+WHERE d.classid IN ('pg_constraint'::regclass, 'pg_class'::regclass)
+  AND coalesce(p.proconfig::text, '') !~ 'search_path='
+  AND (SELECT min(oid::bigint) FROM pg_proc WHERE proname = called[1]) >= 16384)sql"));
+  if (!names.empty()) {
+    findings.Problem(
+        fmt::format("These functions of checks or indexes call others without a schema: {}.",
+                    Listed(names)),
+        "Run ALTER FUNCTION ... SET search_path FROM CURRENT for each.");
+  }
+  return Status::Ok();
+}
+
 }  // namespace helios::importer

@@ -10,4 +10,8 @@ namespace helios::importer {
 // schema is restored. Bodies are bound only when they run.
 Status CheckCalledFunctions(Site& source, Site& trial, Findings& findings);
 
+// Rows are copied with an empty search path, where checks and indexes find no function by its name
+// alone.
+Status CheckSearchPaths(Site& source, Findings& findings);
+
 }  // namespace helios::importer
