@@ -93,6 +93,22 @@ Connection::~Connection() {
   Close();
 }
 
+namespace {
+
+// The timeout is for each host of a list. None: there is no other.
+std::optional<Options> WithoutFirstHost(Options options) {
+  bool has_more = false;
+  for (auto& [keyword, value] : options) {
+    if ((keyword != "host" && keyword != "hostaddr" && keyword != "port") || !value.contains(','))
+      continue;
+    value.erase(0, value.find(',') + 1);
+    has_more = true;
+  }
+  return has_more ? std::optional(std::move(options)) : std::nullopt;
+}
+
+}  // namespace
+
 Result<std::unique_ptr<Connection>> Connection::Open(const Options& options, Interrupt interrupt) {
   std::vector<const char*> keywords;
   std::vector<const char*> values;
@@ -111,9 +127,14 @@ Result<std::unique_ptr<Connection>> Connection::Open(const Options& options, Int
   const int64_t seconds =
       timeout.empty() ? kConnectSecondsDefault
                       : std::min<int64_t>(std::strtoll(timeout.c_str(), nullptr, 10), INT_MAX);
-  HELIOS_TRY(connection->Establish(seconds > 0 ? NowUs() + seconds * sys::kMicrosPerSecond
-                                               : sys::kNoDeadline));
-  return connection;
+  const int64_t deadline_us =
+      seconds > 0 ? NowUs() + seconds * sys::kMicrosPerSecond : sys::kNoDeadline;
+  const Status status = connection->Establish(deadline_us);
+  if (status.ok()) return connection;
+  if (NowUs() < deadline_us) return status;
+  const std::optional<Options> rest = WithoutFirstHost(options);
+  if (!rest.has_value()) return status;
+  return Open(*rest, std::move(connection->interrupt_));
 }
 
 Status Connection::Establish(int64_t deadline_us) {
