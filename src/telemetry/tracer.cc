@@ -6,6 +6,7 @@
 #include "base/hash.h"
 #include "otlp.pb.h"
 #include "sys/log.h"
+#include "sys/pause.h"
 #include "sys/randomness.h"
 
 namespace helios::telemetry {
@@ -131,7 +132,14 @@ Status Tracer::Send(const std::vector<Span>& spans) {
                            .timeout_us = kRequestUs,
                            .is_canceled = [this] { return NowUs() > stop_us_; }};
   request.headers.emplace_back("Content-Type", "application/x-protobuf");
-  HELIOS_TRY(const sys::HttpResponse response, client_.Send(request));
+  HELIOS_TRY(sys::HttpResponse response, client_.Send(request));
+  // OTLP asks for another attempt after these.
+  const auto is_busy = [](int status) { return status == 429 || (status >= 502 && status <= 504); };
+  for (const int64_t pause_ms : {100, 400, 1600}) {
+    if (!is_busy(response.status) || request.is_canceled()) break;
+    sys::Pause(pause_ms * sys::kMicrosPerMilli);
+    HELIOS_TRY(response, client_.Send(request));
+  }
   if (response.status / 100 == 2) return Status::Ok();
   return Error(ErrorCode::kConnectionFailure)
       .Message("the collector answers with status {}", response.status);
