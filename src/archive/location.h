@@ -13,6 +13,8 @@ struct Location {
   std::string region;            // Without any: us-east-1.
   std::string credentials_file;  // In the format of ~/.aws/credentials; read for each request.
   std::string authorities_file;  // Who may sign the store's certificate. Empty: the system's.
+  // For a request that a busy store refuses. The pauses between them double from 20 ms on.
+  int attempts_max = 3;
 
   bool is_s3() const { return url.starts_with("s3://"); }
 };

@@ -57,7 +57,8 @@ bool FitsBase(const Manifest& base, const LogObject& object) {
 
 class ShelfReader final : public Reader {
  public:
-  ShelfReader(const Location& location, const sys::MasterKeys* keys) {
+  ShelfReader(Location location, const sys::MasterKeys* keys) {
+    location.attempts_max = 12;  // Most of a minute: a restore that gives up begins anew.
     while (shelves_.size() < (location.is_s3() ? kS3RequestCount : kDirectoryRequestCount)) {
       shelves_.push_back(std::make_unique<Shelf>(location, keys, nullptr));
     }

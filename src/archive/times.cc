@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sys/clock.h"
 #include "types/datetime/io.h"
 #include "types/datetime/zone.h"
 
@@ -15,9 +16,10 @@ constexpr int64_t kMomentUsMax = int64_t{1} << 62;
 
 Result<int64_t> ParseMoment(std::string_view text) {
   constexpr int32_t kOtherZoneS = 3600;
-  HELIOS_TRY(const int64_t moment, ParseTimestamptz(text, {}));
+  const int64_t now_us = sys::SystemClock().UnixMicros() - kUnixEpochUs;
+  HELIOS_TRY(const int64_t moment, ParseTimestamptz(text, {.now_us = now_us}));
   HELIOS_TRY(const int64_t elsewhere,
-             ParseTimestamptz(text, {.zone = &TimeZone::Fixed(kOtherZoneS)}));
+             ParseTimestamptz(text, {.zone = &TimeZone::Fixed(kOtherZoneS), .now_us = now_us}));
   // A guess that is an hour off restores the mistake too.
   if (moment != elsewhere) {
     return Error(ErrorCode::kInvalidDatetimeFormat)

@@ -14,7 +14,8 @@ std::string BackupNote() { return FormatText(kDataFormatVersion); }
 
 Status MakeEmptyDirectory(const std::string& path) {
   HELIOS_TRY(sys::MakeDirectories(path));
-  HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(path));
+  HELIOS_TRY(std::vector<std::string> names, sys::ListDirectory(path));
+  std::erase(names, "lost+found");  // A new volume has it.
   if (names.empty()) return Status::Ok();
   return Error(ErrorCode::kConfigFileError)
       .Message("directory \"{}\" is not empty", path)

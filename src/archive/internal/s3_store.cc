@@ -6,6 +6,7 @@
 #include "archive/internal/signature.h"
 #include "sys/crypto.h"
 #include "sys/http_client.h"
+#include "sys/pause.h"
 
 namespace helios::archive {
 namespace {
@@ -14,7 +15,8 @@ constexpr int64_t kS3AnswerUs = 20 * sys::kMicrosPerSecond;
 // Nobody knows the size of an object before it has come.
 constexpr int64_t kS3DownloadUs = 600 * sys::kMicrosPerSecond;
 constexpr int64_t kS3UsPerByte = 10;  // The slowest upload that is waited for: 100 kB/s.
-constexpr int kS3AttemptsMax = 3;
+constexpr int kS3ConnectionsMax = 3;  // Each may take its whole timeout.
+constexpr int64_t kS3FirstPauseUs = 20 * sys::kMicrosPerMilli;
 
 std::string FirstXmlText(std::string_view xml, std::string_view element) {
   constexpr size_t kShownBytesMax = 300;
@@ -65,11 +67,14 @@ class S3Store final : public ObjectStore {
     const std::string prefix = fmt::format("{}{}{}", prefix_, folder, folder.empty() ? "" : "/");
     std::vector<std::string> names;
     std::string last = after.empty() ? "" : prefix_ + std::string(after);
+    std::string token;  // After a page without keys.
     while (true) {
       SignedRequest request{.method = "GET",
                             .path = "/" + EncodeUri(bucket_, false),
                             .query = "list-type=2&prefix=" + EncodeUri(prefix, false),
                             .headers = {}};
+      if (!token.empty())
+        request.query.insert(0, "continuation-token=" + EncodeUri(token, false) + "&");
       if (!last.empty()) request.query += "&start-after=" + EncodeUri(last, false);
       HELIOS_TRY(const sys::HttpResponse response, Ask(request, "", kS3AnswerUs));
       const std::string is_truncated = FirstXmlText(response.body, "IsTruncated");
@@ -82,8 +87,14 @@ class S3Store final : public ObjectStore {
         if (last != prefix) names.push_back(last.substr(prefix_.size()));
       }
       // Of the store itself, callers only ask whether it is empty.
-      if (is_truncated != "true" || folder.empty()) return names;
-      if (names.size() == count_before) return Refused("list", folder, response);
+      if (is_truncated != "true" || (folder.empty() && !names.empty())) return names;
+      if (names.size() > count_before) {
+        token.clear();
+        continue;
+      }
+      const std::vector<std::string> next = XmlTexts(response.body, "NextContinuationToken");
+      if (next.empty() || next[0] == token) return Refused("list", folder, response);
+      token = next[0];
     }
   }
 
@@ -120,7 +131,9 @@ class S3Store final : public ObjectStore {
       Result<sys::HttpResponse> response = AskOnce(request, body, timeout_us);
       const bool is_passing =
           response.ok() ? IsBusy(*response) : response.status().Is(ErrorCode::kConnectionFailure);
-      if (!is_passing || attempt == kS3AttemptsMax) return response;
+      if (!is_passing || attempt >= (response.ok() ? location_.attempts_max : kS3ConnectionsMax))
+        return response;
+      sys::Pause(kS3FirstPauseUs << (attempt - 1));
     }
   }
 
