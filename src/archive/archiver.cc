@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "archive/internal/bases.h"
+#include "archive/internal/inventory.h"
 #include "archive/internal/shipper.h"
 #include "archive/times.h"
 #include "base/canceled.h"
@@ -20,10 +21,27 @@ constexpr int64_t kLookUs = 100 * sys::kMicrosPerMilli;  // How often waits look
 constexpr int64_t kEndIntervalUs = 10 * sys::kMicrosPerSecond;
 constexpr int64_t kShipRetryUsMax = 5 * sys::kMicrosPerSecond;
 constexpr int64_t kBaseRetryUsMax = 300 * sys::kMicrosPerSecond;
+constexpr int64_t kListIntervalUs = 3600 * sys::kMicrosPerSecond;
 constexpr uint64_t kUrgentBytes = 8 << 20;  // So much is shipped without waiting for more.
 
 int64_t SteadyUs() { return sys::SystemClock().MonotonicMicros(); }
 int64_t WallUs() { return sys::SystemClock().UnixMicros(); }
+
+// The times of the base copies from which a restore would succeed with the shelf's keys.
+Result<std::vector<uint64_t>> ListSoundBases(Shelf& shelf) {
+  Inventory inventory(shelf);
+  HELIOS_TRY(inventory.Read());
+  std::vector<uint64_t> times;
+  for (const Inventory::Base& base : inventory.bases()) {
+    if (!base.own_flaw.ok() || !base.log_flaw.ok()) continue;
+    // The oldest object that it needs, which may have an earlier key.
+    const Status first = shelf.Read(LogName(base.manifest.first_log), DecodeProgress).status();
+    if (Shelf::IsFlaw(first)) continue;
+    HELIOS_TRY(first);
+    times.push_back(static_cast<uint64_t>(base.manifest.time_us));
+  }
+  return times;
+}
 
 // The work of one thread, which others ask for and wait for.
 struct Chore {
@@ -227,7 +245,8 @@ class RunningArchiver final : public Archiver {
       // Only who has just written the log knows that the archive is its own.
       const bool is_due = progress_.era_us != 0 && shipping_.outcome.ok() &&
                           SteadyUs() >= retry_us &&
-                          (listed_era_us_ != progress_.era_us || IsBaseDue() || pause_us > 0);
+                          (listed_era_us_ != progress_.era_us || IsBaseDue() || pause_us > 0 ||
+                           SteadyUs() >= listed_us_ + kListIntervalUs);
       if (!is_due && !copying_.is_wanted) {
         changed_.WaitUntil(lock, SteadyUs() + sys::kMicrosPerSecond);
         continue;
@@ -252,7 +271,9 @@ class RunningArchiver final : public Archiver {
 
   Status ListBases(sys::MutexLock& lock) HELIOS_REQUIRES(mutex_) {
     const int64_t era_us = progress_.era_us;
-    HELIOS_TRY(bases_, Unlocked(lock, [this] { return base_shelf_.ListNumbers(kBaseFolder); }));
+    base_shelf_.set_history(queue_.state().history);
+    HELIOS_TRY(bases_, Unlocked(lock, [this] { return ListSoundBases(base_shelf_); }));
+    listed_us_ = SteadyUs();
     listed_era_us_ = era_us;
     return Status::Ok();
   }
@@ -263,17 +284,23 @@ class RunningArchiver final : public Archiver {
     if (!is_wanted && !IsBaseDue() && copying_.outcome.ok()) return Status::Ok();
     HELIOS_TRY(AwaitRound(shipping_, lock, nullptr));
     base_shelf_.set_history(queue_.state().history);
+    const int64_t era_us = progress_.era_us;
     if (is_wanted || IsBaseDue()) HELIOS_TRY(TakeBase(lock));
     HELIOS_TRY(Unlocked(lock, [this] {
       return RemoveExpired(base_shelf_, WallUs() - options_.keep_us, is_stopping_call_);
     }));
-    return ListBases(lock);
+    HELIOS_TRY(ListBases(lock));
+    if (HasBase(era_us)) return Status::Ok();
+    return Error(ErrorCode::kDataCorrupted)
+        .Message("the archive cannot be restored, not even from its new base copy")
+        .Hint("heliosdb restore --verify names the objects.");
   }
 
   Status TakeBase(sys::MutexLock& lock) HELIOS_REQUIRES(mutex_) {
     const int64_t era_us = progress_.era_us;
     const auto write = [this, era_us, until_us = progress_.until_us]() -> Result<Manifest> {
-      HELIOS_TRY(RemoveStrayParts(base_shelf_, until_us, is_stopping_call_));
+      // A store that denies deletes still gets its copy. RemoveExpired reports the denial.
+      static_cast<void>(RemoveStrayParts(base_shelf_, until_us, is_stopping_call_).ok());
       return WriteParts(base_shelf_, queue_, era_us, is_stopping_call_);
     };
     HELIOS_TRY(const Manifest manifest, Unlocked(lock, write));
@@ -306,6 +333,7 @@ class RunningArchiver final : public Archiver {
   Progress progress_ HELIOS_GUARDED_BY(mutex_);
   std::vector<uint64_t> bases_ HELIOS_GUARDED_BY(mutex_);  // Their times.
   int64_t listed_era_us_ HELIOS_GUARDED_BY(mutex_) = 0;    // When `bases_` was read.
+  int64_t listed_us_ HELIOS_GUARDED_BY(mutex_) = 0;        // The same by the steady clock.
   int64_t full_era_us_ HELIOS_GUARDED_BY(mutex_) = 0;      // The last that the log has told of.
   ArchiverStatus status_ HELIOS_GUARDED_BY(mutex_);        // Its counters.
 

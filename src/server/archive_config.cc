@@ -25,6 +25,14 @@ Status SetArchiveTime(std::string_view text, ServerConfig* config) {
   return Error(ErrorCode::kConfigFileError).Message("it must be above 0");
 }
 
+// `heliosdb backup --keep 14` keeps 14 backups, so people leave the unit out here too. Seconds
+// would erase the history.
+Status SetArchiveKeep(std::string_view text, ServerConfig* config) {
+  config->archive.keep_lacks_unit =
+      !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
+  return SetArchiveTime<&ArchiveConfig::keep_us>(text, config);
+}
+
 Status SetArchiveQueueLimit(std::string_view text, ServerConfig* config) {
   HELIOS_TRY(config->archive.queue_bytes_max, ParseSize(text, /*whole=*/0));
   if (config->archive.queue_bytes_max >= kArchiveQueueBytesMin) return Status::Ok();
@@ -57,7 +65,7 @@ void AddArchiveSettings(std::vector<Setting>* settings) {
         "How often all data are copied there (default 1d)",
         SetArchiveTime<&ArchiveConfig::base_interval_us>},
        {"archive.keep", "--archive-keep", "TIME", "How far back a restore can go (default 7d)",
-        SetArchiveTime<&ArchiveConfig::keep_us>},
+        SetArchiveKeep},
        {"archive.queue_limit", "--archive-queue-limit", "SIZE",
         "Disk space for commits that wait for the archive (default 4GB)", SetArchiveQueueLimit}});
 }

@@ -15,6 +15,7 @@ struct ArchiveConfig {
   int64_t interval_us = 0;
   int64_t base_interval_us = 0;
   int64_t keep_us = 0;
+  bool keep_lacks_unit = false;
   uint64_t queue_bytes_max = 0;
 
   bool is_on() const { return !location.url.empty(); }

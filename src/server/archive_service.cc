@@ -6,6 +6,7 @@
 #include "archive/times.h"
 #include "kv/encryption.h"
 #include "server/cluster_config.h"
+#include "sys/log.h"
 #include "sys/metrics.h"
 
 namespace helios::server {
@@ -36,7 +37,16 @@ Result<std::unique_ptr<ArchiveService>> ArchiveService::Open(const ServerConfig&
     archive::ArchiverOptions options{.location = wanted.location};
     if (wanted.interval_us != 0) options.interval_us = wanted.interval_us;
     if (wanted.base_interval_us != 0) options.base_interval_us = wanted.base_interval_us;
-    if (wanted.keep_us != 0) options.keep_us = wanted.keep_us;
+    if (wanted.keep_lacks_unit) {
+      options.keep_us = std::max(options.keep_us, wanted.keep_us);
+      sys::Log(
+          sys::LogLevel::kWarning,
+          "--archive-keep has no unit, so it counts seconds, and no less than the default is kept",
+          {{"kept_seconds", options.keep_us / sys::kMicrosPerSecond},
+           {"hint", "Write the unit, as in 14d."}});
+    } else if (wanted.keep_us != 0) {
+      options.keep_us = wanted.keep_us;
+    }
     if (wanted.queue_bytes_max != 0) options.queue_bytes_max = wanted.queue_bytes_max;
     const bool is_member = IsMember(config);
     options.start_patience_us = is_member ? 0 : kArchivePatienceUs;
@@ -69,6 +79,9 @@ void ArchiveService::AddMetrics() {
   metrics.AddCallback("heliosdb_archive_queue_limit_bytes", "Bytes that may wait for the archive",
                       this,
                       [this] { return static_cast<double>(archiver_->status().queue_bytes_max); });
+  metrics.AddCallback("heliosdb_archive_restorable",
+                      "1 while the archive has a base copy that leads to its end", this,
+                      [this] { return archiver_->status().restorable_from_us != 0 ? 1 : 0; });
   metrics.AddCallback("heliosdb_archive_broken",
                       "1 while commits are made that the archive will never restore", this,
                       [this] { return archiver_->status().is_broken ? 1 : 0; });
