@@ -31,8 +31,10 @@
 #include "server/storage_metrics.h"
 #include "server/storage_only.h"
 #include "server/watchers.h"
+#include "storage/data_store.h"
 #include "storage/node.h"
 #include "subscriber/launcher.h"
+#include "subscriber/new_history.h"
 #include "sys/files.h"
 #include "sys/log.h"
 #include "sys/machine.h"
@@ -102,6 +104,11 @@ class Embedded final : public EmbeddedNode {
     OfferBackups(config, node_options.groups, &options);
     if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
     HELIOS_TRY(OpenEngine(config, std::move(options)));
+    if (!node_->is_follower() && sys::PathExists(config.data_dir + storage::kCopyName)) {
+      HELIOS_TRY(subscriber::BeginNewHistory(*engine_));
+      HELIOS_TRY(sys::RemoveFile(config.data_dir + storage::kCopyName));
+      HELIOS_TRY(sys::SyncDirectory(config.data_dir));
+    }
     // Not earlier: the first base copy of new data has to hold their first catalog.
     HELIOS_TRY(archive_, ArchiveService::Open(config, *node_));
     metrics_.emplace(*node_, *spill_, *writes, config.data_dir);

@@ -30,6 +30,7 @@ Result<kv::Backup> RestoreDataDirectory(const std::string& backups, uint32_t num
   HELIOS_TRY(const kv::Backup restored,
              kv::RestoreBackup(backups, number, path + "/kv", encryption));
   HELIOS_TRY(sys::WriteFileAtomically(path + kRestoredName, ""));
+  HELIOS_TRY(sys::WriteFileAtomically(path + kCopyName, ""));
   // Written last: without it no server takes the directory for a whole one.
   HELIOS_TRY(sys::WriteFileAtomically(path + "/FORMAT", restored.note));
   HELIOS_TRY(CheckFormat(path));

@@ -28,6 +28,9 @@ struct DataStoreOptions {
 // A file in a data directory that was restored from a backup, until its store is first opened. The
 // data begin a history of their own then, which the archive of the original must not get.
 inline constexpr const char* kRestoredName = "/RESTORED";
+// A file in any restored data directory, until a server has cut the ties of the original: its slots
+// and subscriptions.
+inline constexpr const char* kCopyName = "/RESTORED_COPY";
 
 // The store of a data directory. It is opened once and serves one node after the other, because a
 // server opens a new node whenever its part in the group changes.

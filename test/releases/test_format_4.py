@@ -20,6 +20,9 @@ from harness.paths import HELIOSDB, RELEASES
 
 FOLDER = RELEASES / "format-4"
 STATEMENTS = tomllib.loads((FOLDER / "statements.toml").read_text())
+# A restore begins a new history, in which the slot is lost.
+LOST_SLOT = "SELECT wal_status, (SELECT count(*) FROM helios_tokens) FROM pg_replication_slots"
+STATEMENTS["restored"] = STATEMENTS["server"] | {"pg": {"statements": [LOST_SLOT], "rows": [["lost", "1"]]}}
 OPTIONS = ["--memory-limit", "512MB", "--mysql-port", "0", "--tds-port", "0", "--oracle-port", "0"]
 HOST = "127.0.0.1"
 PASSWORD = "sample"
@@ -82,7 +85,7 @@ def test_an_encrypted_directory_opens(samples: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("source", "sample"), [("archive", "server"), ("backup", "server"), ("cluster-backup", "cluster")]
+    ("source", "sample"), [("archive", "restored"), ("backup", "restored"), ("cluster-backup", "cluster")]
 )
 def test_archives_and_backups_restore(samples: Path, source: str, sample: str) -> None:
     subprocess.run([HELIOSDB, "restore", samples / source, "--data-dir", samples / "restored"], check=True)

@@ -53,7 +53,9 @@ Status SlotExists(std::string_view name) {
 Status SlotIsLost(std::string_view name) {
   return Error(ErrorCode::kObjectNotInPrerequisiteState)
       .Message("can no longer get changes from replication slot \"{}\"", name)
-      .Detail("This slot has been invalidated because it exceeded the maximum reserved size.")
+      .Detail(
+          "This slot has been invalidated because it exceeded the maximum reserved size, or by a "
+          "restore.")
       .Hint("Drop the slot, and copy the tables again.");
 }
 

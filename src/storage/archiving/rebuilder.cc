@@ -132,6 +132,7 @@ Status Rebuilder::Finish() {
   HELIOS_TRY(sys::ReplaceDirectory(work_path_ + "/kv", path_ + "/kv"));
   HELIOS_TRY(const std::string format, sys::ReadFile(work_path_ + "/FORMAT"));
   HELIOS_TRY(sys::RemoveTree(work_path_));
+  HELIOS_TRY(sys::WriteFileAtomically(path_ + kCopyName, ""));
   // Written last: without it no server takes the directory for a whole one.
   return sys::WriteFileAtomically(path_ + "/FORMAT", format);
 }
