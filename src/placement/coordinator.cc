@@ -146,6 +146,10 @@ Result<Orders> Coordinator::TakeReport(MachineReport report) {
                 .copy_bytes_per_second = settings.copy_bytes_per_second};
   for (const Group& group : map_.groups) {
     const CopyReport* const copy = report.Find(group.number);
+    if (IsBeyondRepair(group, address, copy)) {
+      orders.erased.push_back(group.number);  // The planner then replaces a lost copy.
+      continue;
+    }
     // A late order may have made it a member, and even the leader.
     if (group.Uses(address) || IsListed(survey_.LeaderOf(group.number), address)) {
       orders.copies.push_back(OrderFor(group, report));
@@ -155,6 +159,25 @@ Result<Orders> Coordinator::TakeReport(MachineReport report) {
     }
   }
   return orders;
+}
+
+// Whether the copy has not run for too long, while all other members have everything.
+bool Coordinator::IsBeyondRepair(const Group& group, const std::string& address,
+                                 const CopyReport* copy) {
+  const Survey::Leader* const leader = survey_.LeaderOf(group.number);
+  const auto is_as_expected = [&address](const MemberReport& seen) {
+    return seen.votes && seen.is_current == (seen.member.machine != address);
+  };
+  if (copy == nullptr || copy->is_seed || copy->problem.empty() ||
+      copy->problem == CopyReport::kNotOpenYet || group.move.is_under_way() ||
+      !IsListed(leader, address) || leader->machine == address ||
+      !std::ranges::all_of(leader->report.members, is_as_expected)) {
+    damaged_since_us_.erase({group.number, address});
+    return false;
+  }
+  const int64_t since_us =
+      damaged_since_us_.try_emplace({group.number, address}, now_us_).first->second;
+  return now_us_ - since_us > options_.settings.repair_after_us;
 }
 
 CopyOrder Coordinator::OrderFor(const Group& group, const MachineReport& report) const {

@@ -63,6 +63,7 @@ class Coordinator {
   void FollowLeader(Group* group) const;
   Status FoundGroups(Map* next);
   void PlanMoves(Map* next) const;
+  bool IsBeyondRepair(const Group& group, const std::string& address, const CopyReport* copy);
   CopyOrder OrderFor(const Group& group, const MachineReport& report) const;
   std::string Pending(const Overview& overview) const;
 
@@ -76,6 +77,7 @@ class Coordinator {
   int64_t newest_machine_us_ = 0;  // When a machine came that had not reported before.
   std::string founding_obstacle_;
   std::map<uint32_t, std::string> successors_;
+  std::map<std::pair<uint32_t, std::string>, int64_t> damaged_since_us_;  // By group and machine.
 };
 
 }  // namespace helios::placement

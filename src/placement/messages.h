@@ -21,6 +21,8 @@ struct MemberReport {
 
 // A folder of a group on a machine.
 struct CopyReport {
+  static constexpr const char* kNotOpenYet = "it is not open yet";  // A `problem` that passes.
+
   uint32_t group = 0;
   bool is_seed = false;  // Restored data, which belong to no group with members yet.
   uint64_t version = 0;  // Of its list of members; 0: it has none yet.

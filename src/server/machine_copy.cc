@@ -273,7 +273,7 @@ placement::CopyReport MachineCopy::Report() {
     const Result<bool> is_member = cluster::Membership::Load(config_.data_dir, &stored);
     if (is_member.ok() && *is_member) report.version = stored.version;
     report.is_seed = IsSeed();
-    report.problem = "it is not open yet";
+    report.problem = placement::CopyReport::kNotOpenYet;
   }
   lock.Unlock();
   const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
