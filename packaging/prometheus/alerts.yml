@@ -35,6 +35,21 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Commits have waited for the archive for more than a minute."}
+      - alert: HeliosDBArchiveUnrestorable
+        expr: heliosdb_archive_restorable < 1
+        for: 15m
+        labels: {severity: critical}
+        annotations: {summary: "The archive has no base copy that can be restored."}
+      - alert: HeliosDBSubscriptionFails
+        expr: heliosdb_subscriptions_failing > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A subscription fails: helios_subscriptions has the error."}
+      - alert: HeliosDBLongLockWait
+        expr: heliosdb_storage_longest_lock_wait_seconds > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A session has been blocked for more than a minute."}
       - alert: HeliosDBSlotLost
         expr: heliosdb_replication_slots_lost > 0
         labels: {severity: critical}

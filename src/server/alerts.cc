@@ -28,6 +28,12 @@ constexpr AlertRule kAlertRules[] = {
      "The archive lacks commits until it has a new base copy."},
     {"HeliosDBArchiveLags", "warning", "heliosdb_archive_lag_seconds", '>', 60, "",
      "Commits have waited for the archive for more than a minute."},
+    {"HeliosDBArchiveUnrestorable", "critical", "heliosdb_archive_restorable", '<', 1, "",
+     "The archive has no base copy that can be restored."},
+    {"HeliosDBSubscriptionFails", "warning", "heliosdb_subscriptions_failing", '>', 0, "",
+     "A subscription fails: helios_subscriptions has the error."},
+    {"HeliosDBLongLockWait", "warning", "heliosdb_storage_longest_lock_wait_seconds", '>', 60, "",
+     "A session has been blocked for more than a minute."},
     {"HeliosDBSlotLost", "critical", "heliosdb_replication_slots_lost", '>', 0, "",
      "A replication slot has lost changes: its reader must copy the tables again."},
     {"HeliosDBSlotLags", "warning", "heliosdb_replication_slot_lag_bytes", '>', 0.5,
@@ -47,11 +53,9 @@ constexpr AlertRule kAlertRules[] = {
      "More than nine tenths of the file descriptors are taken."},
 };
 
-}  // namespace
-
-std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metrics) {
+std::vector<AlertRule> FiringRules(const sys::MetricsRegistry& metrics) {
   const auto values = metrics.ReadAll();
-  std::vector<compute::ServerViewRow> rows;
+  std::vector<AlertRule> firing;
   for (const AlertRule& rule : kAlertRules) {
     const auto value = values.find(rule.metric);
     const auto whole = values.find(rule.whole);
@@ -59,6 +63,25 @@ std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metric
     const double bound = rule.whole.empty() ? rule.bound : rule.bound * whole->second.highest;
     if (rule.comparison == '<' ? value->second.lowest >= bound : value->second.highest <= bound)
       continue;
+    firing.push_back(rule);
+  }
+  return firing;
+}
+
+}  // namespace
+
+std::string AlertsField(const sys::MetricsRegistry& metrics) {
+  std::string field;
+  for (const AlertRule& rule : FiringRules(metrics)) {
+    field += field.empty() ? R"(,"alerts":[")" : R"(",")";
+    field += rule.name;
+  }
+  return field.empty() ? field : field + "\"]";
+}
+
+std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metrics) {
+  std::vector<compute::ServerViewRow> rows;
+  for (const AlertRule& rule : FiringRules(metrics)) {
     rows.push_back({{"name", std::string(rule.name)},
                     {"severity", std::string(rule.severity)},
                     {"message", std::string(rule.message)}});

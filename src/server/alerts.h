@@ -12,4 +12,7 @@ namespace helios::server {
 // The rows of helios_alerts.
 std::vector<compute::ServerViewRow> AlertRows(const sys::MetricsRegistry& metrics);
 
+// Their names as a further member of a JSON object. Empty: none fires.
+std::string AlertsField(const sys::MetricsRegistry& metrics);
+
 }  // namespace helios::server

@@ -13,6 +13,7 @@
 #include "protocol/http/operations.h"
 #include "protocol/http/server.h"
 #include "rpc/fabric.h"
+#include "server/alerts.h"
 #include "server/client_ports.h"
 #include "server/cluster_config.h"
 #include "server/compute_role.h"
@@ -394,6 +395,7 @@ class RunningServer {
               .write_obstacle = std::string(writes_.Obstacle())};
           if (config_.group != 0)
             readiness.facts = fmt::format(",\"group\":\"g{}\"", config_.group);
+          readiness.facts += AlertsField(sys::Metrics());
           const std::lock_guard lock(group_mutex_);
           if (group_ != nullptr) {
             if (readiness.write_obstacle.empty()) {

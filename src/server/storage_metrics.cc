@@ -21,6 +21,10 @@ StorageMetrics::StorageMetrics(const storage::Node& node, const SpillDirectory& 
       "heliosdb_storage_writable", "1 while writes are taken, 0 when the disk is full or broken",
       this, [&writes] { return writes.Obstacle().empty() ? 1 : 0; }, labels_);
   sys::Metrics().AddCallback(
+      "heliosdb_storage_longest_lock_wait_seconds",
+      "The longest wait for a row or a table that goes on now", this,
+      [&writes] { return static_cast<double>(writes.longest_wait_s()); }, labels_);
+  sys::Metrics().AddCallback(
       "heliosdb_storage_disk_bytes", "Size of the disk where the data directory lies", this,
       [directory] { return static_cast<double>(sys::DiskBytes(directory)); }, labels_);
   sys::Metrics().AddCallback(

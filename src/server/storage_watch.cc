@@ -28,7 +28,7 @@ std::string_view WriteState::Obstacle() const {
   return Describe(health_.load(std::memory_order_relaxed));
 }
 
-StorageWatch::StorageWatch(const storage::Node& node, std::string directory, WriteState* state)
+StorageWatch::StorageWatch(storage::Node& node, std::string directory, WriteState* state)
     : node_(node),
       directory_(std::move(directory)),
       state_(state),
@@ -41,14 +41,28 @@ StorageWatch::~StorageWatch() {
   }
   wake_.notify_all();
   thread_.Join();
+  state_->set_longest_wait_s(0);
 }
 
 void StorageWatch::Run() {
   std::unique_lock lock(mutex_);
   while (!stopping_) {
     Look();
+    LookAtWaits();
     wake_.wait_for(lock, kPause, [this] { return stopping_; });
   }
+}
+
+void StorageWatch::LookAtWaits() {
+  std::map<uint64_t, int64_t> waited_s;
+  int64_t longest_s = 0;
+  for (const hidb::LockState& wait : node_.Locks(hidb::LockScope::kWaits)) {
+    const uint64_t txn = wait.who.txn.value();
+    waited_s[txn] = waited_s_[txn] + kPause.count();
+    longest_s = std::max(longest_s, waited_s[txn]);
+  }
+  waited_s_ = std::move(waited_s);
+  state_->set_longest_wait_s(longest_s);
 }
 
 void StorageWatch::Look() {

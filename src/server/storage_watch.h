@@ -3,6 +3,7 @@
 #include <atomic>
 #include <condition_variable>
 #include <cstdint>
+#include <map>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -19,9 +20,15 @@ class WriteState {
   // Why it does not; empty: it does.
   std::string_view Obstacle() const;
   void Set(kv::Health health) { health_.store(health, std::memory_order_relaxed); }
+  // Of the transactions that wait for a lock now.
+  int64_t longest_wait_s() const { return longest_wait_s_.load(std::memory_order_relaxed); }
+  void set_longest_wait_s(int64_t seconds) {
+    longest_wait_s_.store(seconds, std::memory_order_relaxed);
+  }
 
  private:
   std::atomic<kv::Health> health_{kv::Health::kServing};
+  std::atomic<int64_t> longest_wait_s_{0};
 };
 
 // Says in the log when storage stops taking writes and when it goes on, and keeps a WriteState.
@@ -29,17 +36,19 @@ class WriteState {
 // Lifetime: node and state outlive it.
 class StorageWatch {
  public:
-  StorageWatch(const storage::Node& node, std::string directory, WriteState* state);
+  StorageWatch(storage::Node& node, std::string directory, WriteState* state);
   ~StorageWatch();
 
  private:
   void Run();
   void Look();
+  void LookAtWaits();
 
-  const storage::Node& node_;
+  storage::Node& node_;
   const std::string directory_;
   WriteState* const state_;
   kv::Health last_ = kv::Health::kServing;
+  std::map<uint64_t, int64_t> waited_s_;  // By transaction.
   std::mutex mutex_;
   std::condition_variable wake_;
   bool stopping_ = false;  // Guarded by mutex_.

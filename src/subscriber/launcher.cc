@@ -34,8 +34,19 @@ bool KeepsCopies(const catalog::Subscription& before, const catalog::Subscriptio
 class CatalogWatcher final : public Launcher {
  public:
   explicit CatalogWatcher(compute::EngineCore& core)
-      : core_(core), thread_("subscriptions", [this] { Run(); }) {}
-  ~CatalogWatcher() override { stop_.Stop(); }
+      : core_(core), thread_("subscriptions", [this] { Run(); }) {
+    sys::Metrics().AddCallback("heliosdb_subscriptions_failing",
+                               "Subscriptions that an error keeps from going on", this, [&core] {
+                                 return static_cast<double>(std::ranges::count_if(
+                                     core.subscriptions->List(), [](const auto& activity) {
+                                       return !activity.error_sqlstate.empty();
+                                     }));
+                               });
+  }
+  ~CatalogWatcher() override {
+    sys::Metrics().RemoveCallbacks(this);
+    stop_.Stop();
+  }
 
  private:
   struct Workers {

@@ -28,7 +28,9 @@ const CHARTS = [
   ['Memory', bytes, (values) => values.process_resident_memory_bytes],
 ];
 
-function HealthTile({ health, server }) {
+function HealthTile({ health, server, alerts }) {
+  const firing = health?.status === 'ready' ? alerts?.rows?.[0] : undefined;
+  if (firing) return html`<${Tile} label="Health" value="Needs attention" tone="warn">${firing.message}<//>`;
   const [value, tone] = health ? (HEALTH[health.status] ?? [sentence(health.status), 'bad']) : ['–', ''];
   const uptime = server ? `Started ${ago(server.started)}` : '';
   return html`<${Tile} label="Health" value=${value} tone=${tone}>${health?.reason ? sentence(health.reason) : uptime}<//>`;
@@ -102,7 +104,7 @@ export function OverviewPage({ server }) {
   return html`
     <${Problem} error=${error} />
     <div class="tiles six">
-      <${HealthTile} health=${health} server=${server} />
+      <${HealthTile} health=${health} server=${server} alerts=${alerts} />
       <${Tile} label=${server?.sees_all === false ? 'Your sessions' : 'Sessions'} value=${count(sessionCount(states))}>
         <a href="#/activity">${count(sessionCount(states, 'active'))} active</a>, limit ${count(server?.max_connections)}
       <//>
