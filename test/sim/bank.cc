@@ -94,8 +94,9 @@ class Work {
   Status DeleteEntry(hidb::GroupId group, const std::string& key, int64_t balance) {
     return writes_.Delete(IndexOf(group), WordOf(balance) + key, 1);
   }
-  Status Commit() {
-    const hidb::CommitRequest request{.txn = txn_, .writes = &writes_};
+  Status Commit(bool is_durable = true) {
+    hidb::CommitRequest request{.txn = txn_, .writes = &writes_};
+    request.durable = is_durable;
     HELIOS_TRY(storage_.Commit(request));
     is_over_ = true;
     return Status::Ok();
@@ -200,6 +201,7 @@ Status OpenBank(hidb::StorageService& storage) {
 
 Payment DrawPayment(Fibers& fibers, uint64_t number) {
   Payment payment{.number = number, .keeps_outcome = fibers.Chance(4)};
+  payment.is_durable = payment.keeps_outcome || !fibers.Chance(3);
   const size_t part_count = fibers.Chance(4) ? 3 : 2;
   const bool is_local = part_count == 2 && fibers.Chance(5);
   const auto first = static_cast<hidb::GroupId>(fibers.Random() % kGroupCount);
@@ -238,7 +240,7 @@ Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept) {
     HELIOS_TRY(work.Put(part.group, keys[1], values[1] + 1));
     HELIOS_TRY(work.Put(part.group, KeyOf(place), EntryOf(payment.number, group_count)));
   }
-  return work.Commit();
+  return work.Commit(payment.is_durable);
 }
 
 Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group) {
@@ -250,6 +252,18 @@ Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group)
   HELIOS_TRY(work.Put(group, KeyOf(kTally), tally.empty() ? 1 : tally[0] + 1));
   HELIOS_TRY(work.Put(group, KeyOf(kTally + work.txn().value()), 0));
   return work.Commit();
+}
+
+Result<bool> LosesLock(hidb::StorageService& storage, Fibers& fibers) {
+  const hidb::GroupId group = fibers.Chance(2) ? 1 : 2;
+  const std::vector<std::string> keys = {KeyOf(fibers.Random() % kAccounts)};
+  Work work(storage);
+  HELIOS_TRY(work.Lock(group, keys));
+  HELIOS_TRY(const std::vector<int64_t> before, work.Read(group, keys));
+  fibers.Sleep(static_cast<int64_t>(fibers.Random() % 80'000));
+  HELIOS_TRY(const std::vector<int64_t> after, work.Read(group, keys));
+  HELIOS_TRY(work.Commit());
+  return before != after;
 }
 
 Result<BankState> ReadBank(hidb::StorageService& storage) {

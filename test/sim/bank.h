@@ -32,6 +32,7 @@ struct Payment {
   uint64_t number = 0;
   std::vector<Part> parts;  // One for each group, or two in a single one.
   bool keeps_outcome = false;
+  bool is_durable = true;  // Else a loss of power may take it, but only as a whole.
 };
 // Some deadlock with others.
 Payment DrawPayment(Fibers& fibers, uint64_t number);
@@ -41,6 +42,10 @@ Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept);
 // Adds one to the tally of a data group, with a row for each time. Nothing but a lock on the table
 // keeps others away, as it does for DDL.
 Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group);
+
+// Locks an account for a while, and writes nothing. True: that has committed, and the account had
+// changed.
+Result<bool> LosesLock(hidb::StorageService& storage, Fibers& fibers);
 
 // As one snapshot shows it.
 struct BankState {

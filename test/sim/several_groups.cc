@@ -21,11 +21,13 @@ constexpr int64_t kRecoveryUs = 20'000 * kMs;
 
 SeveralGroups::SeveralGroups(uint64_t seed, Mutant mutant)
     : fibers_(seed), network_(fibers_, mutant) {
+  // Minutes are more than any group remembers a decision.
+  const int64_t skew_us = (fibers_.Chance(3) ? 300'000 : 2'000) * kMs;
   for (Machine& machine : machines_) {
     machine.disk = std::make_unique<Disk>(fibers_);
     const double rate = 0.97 + static_cast<double>(fibers_.Random() % 60) / 1000;
     machine.clock = std::make_unique<SkewedClock>(
-        fibers_, static_cast<int64_t>(fibers_.Random() % 4'000'000) - 2'000'000, rate);
+        fibers_, static_cast<int64_t>(fibers_.Random() % (2 * skew_us)) - skew_us, rate);
   }
   PlaceBank(spaces_);
 }
@@ -208,6 +210,11 @@ void SeveralGroups::RunClient() {
       (void)RunSession(
           [this, group](router::Router& router) { (void)Count(router, fibers_, group).ok(); },
           ChooseSqlServer());
+    } else if (fibers_.Chance(12)) {
+      (void)RunSession([this](router::Router& router) {
+        const Result<bool> has_lost = LosesLock(router, fibers_);
+        if (has_lost.ok() && *has_lost) Fail("a transaction has committed without its row lock");
+      });
     } else {
       PayOnce();
     }
@@ -240,7 +247,7 @@ void SeveralGroups::PayOnce() {
         const Status status = Pay(router, payment, &attempt->kept);
         if (status.ok()) {
           attempt->state = Attempt::State::kAcknowledged;
-          acknowledged_.insert(number);
+          if (payment.is_durable) acknowledged_.insert(number);
         } else if (!status.Is(ErrorCode::kStatementCompletionUnknown)) {
           attempt->state = Attempt::State::kRefused;
         }
