@@ -1,11 +1,12 @@
 """Servers and schemas for the protocol tests, and the report on the checklist.
 
-    pytest test/protocol                   against HeliosDB
-    pytest test/protocol --target pg       validates the tests against PostgreSQL 15
-    pytest test/protocol --target mariadb  validates those of MySQL's clients against MariaDB 10.11
-    pytest test/protocol --checklist       prints which checklist items passed
+pytest test/protocol                   against HeliosDB
+pytest test/protocol --target pg       validates the tests against PostgreSQL 15
+pytest test/protocol --target mariadb  validates those of MySQL's clients against MariaDB 10.11
+pytest test/protocol --checklist       prints which checklist items passed
 """
 
+import contextlib
 import itertools
 import os
 from collections import defaultdict
@@ -16,6 +17,7 @@ import pytest
 from harness.helios import HeliosServer
 from harness.mariadb import MariaDbServer
 from harness.postgres import PostgresServer
+from harness.protocols import ALL_PORTS
 from harness.target import ConnInfo, Server, make_server
 from harness.wire import Connection
 from mysql_database import Database, new_database
@@ -126,6 +128,16 @@ def db2(target: str) -> Iterator[HeliosServer]:
         yield server
     finally:
         server.close()
+
+
+@pytest.fixture(scope="module")
+def all_ports(target: str) -> Iterator[HeliosServer]:
+    """A server for one file of tests, which speaks every protocol."""
+    if target != "helios":
+        pytest.skip("only HeliosDB speaks all protocols")
+    with contextlib.closing(HeliosServer(options=ALL_PORTS)) as started:
+        started.start()
+        yield started
 
 
 @pytest.fixture(scope="session")
