@@ -63,8 +63,10 @@ def first_tier(*, is_whole: bool) -> list[Stage]:
         comparable("random", *RANDOM),
         Stage("mysql-random", (PYTHON, "test/mysql/random_run.py")),
         Stage(
-            "pgvector", (*DIFFERENTIAL, "--reference", "pgvector"),
-            takes_target=True, why_missing=peers.POSTGRESQL_18.why_missing,
+            "pgvector",
+            (*DIFFERENTIAL, "--reference", "pgvector"),
+            takes_target=True,
+            why_missing=peers.POSTGRESQL_18.why_missing,
         ),
         comparable("sharded-tables", "HELIOSDB_GROUPS=g1,g2,g3", *SQL, "test/shards"),
         comparable("tablespaces", "HELIOSDB_GROUPS=g1,g2", *SQL, "test/tablespaces"),
@@ -101,8 +103,10 @@ def only_in_full_tier() -> list[Stage]:
         ),
         *(
             Stage(
-                f"{name}-upgrade", ("sh", "-c", upgrade, "sh", PYTHON, "-m", "pytest", "-qs", "-k", "release", path),
-                read_pytest, runs_alone=True,
+                f"{name}-upgrade",
+                ("sh", "-c", upgrade, "sh", PYTHON, "-m", "pytest", "-qs", "-k", "release", path),
+                read_pytest,
+                runs_alone=True,
             )
             for name, path in upgrades.items()
         ),
@@ -110,6 +114,7 @@ def only_in_full_tier() -> list[Stage]:
         Stage("asan-sql", (*asan_server, *SQL, "test/sql"), runs_alone=True),
         Stage("asan-differential", (*asan_server, *DIFFERENTIAL, "--reference", "pg"), runs_alone=True),
         Stage("asan-mysql", (*asan_server, PYTHON, "test/mysql/run.py"), runs_alone=True),
+        Stage("asan-statements", (*asan_server, PYTHON, "test/fuzz/statements.py"), runs_alone=True),
         Stage("tsan", (*tsan, "--test-dir", "build/tsan"), read_ctest, runs_alone=True),
         Stage("fuzz", (*sanitized("asan", "fuzzers"), PYTHON, "test/fuzz/run.py"), runs_alone=True),
     ]
