@@ -51,6 +51,7 @@ def leftovers(info: ConnInfo) -> list[str | None]:
            UNION ALL SELECT subname FROM pg_subscription s JOIN pg_database d ON d.oid = s.subdbid
              WHERE datname = current_database()
            UNION ALL SELECT nspname FROM pg_namespace WHERE nspname LIKE 'heliosdb%'
+             AND (nspname <> 'heliosdb_fence' OR current_setting('transaction_read_only') = 'off')
            UNION ALL SELECT datname FROM pg_database WHERE datname LIKE 'heliosdb%'
            UNION ALL SELECT relname FROM pg_class WHERE relreplident = 'f'""",
     )
@@ -59,8 +60,11 @@ def leftovers(info: ConnInfo) -> list[str | None]:
 
 def contents(info: ConnInfo) -> list[str]:
     """The lines of a dump, with its objects in the order of their names. HeliosDB logs every table."""
-    script = "\n".join(dump_lines(info)).replace("CREATE UNLOGGED ", "CREATE ")
-    return "\n".join(sorted(part.strip() for part in script.split("\n--\n-- "))).splitlines()
+    # The settings stand behind whatever precedes the first table, which may be the fence.
+    lines = [line for line in dump_lines(info) if not line.startswith("SET default_table")]
+    script = "\n".join(lines).replace("CREATE UNLOGGED ", "CREATE ")
+    parts = [part.strip() for part in script.split("\n--\n-- ") if "heliosdb_fence" not in part]
+    return "\n".join(sorted(parts)).splitlines()
 
 
 @dataclasses.dataclass(frozen=True)

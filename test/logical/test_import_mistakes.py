@@ -12,7 +12,7 @@ from harness.importing import WAIT_SECONDS_MAX, Import, run_import
 from harness.paths import HELIOSDB
 from harness.postgres import PostgresServer
 from harness.target import wait_until
-from harness.wire import Connection
+from harness.wire import Connection, ServerError
 from moves import Move, Servers, leftovers, rows, running_servers, takes_writes, value
 
 
@@ -216,16 +216,52 @@ def test_a_write_that_defies_the_switch_is_reported(move: Move) -> None:
     with in_the_pause(move) as (run, holder):
         is_read = "SELECT 1 FROM pg_replication_slots WHERE database = current_database() AND active"
         wait_until(lambda: not rows(move.source, is_read), WAIT_SECONDS_MAX, "the end of the subscription")
-        rows(move.source, "BEGIN READ WRITE; INSERT INTO t (n) VALUES (4); COMMIT")
+        rows(
+            move.source,
+            "SET session_replication_role = replica; BEGIN READ WRITE; INSERT INTO t (n) VALUES (4); COMMIT",
+        )
         holder.query("COMMIT")
         assert "has taken 1 change after the switch" in run.await_end(3)
+    assert rows(move.source, "SELECT 1 FROM pg_replication_slots WHERE database = current_database()")
+    move.run("--switch")
+    assert leftovers(move.source) == []
 
 
 def test_the_comparison_finds_a_changed_row(move: Move) -> None:
     move.run("--detach")
     rows(move.target, "BEGIN READ WRITE; UPDATE t SET n = 9 WHERE id = 2; COMMIT")
-    assert "Differs: public.t: both have 3 rows" in move.run("--switch", exit_code=3)
-    assert leftovers(move.source) + leftovers(move.target) == []
+    assert "has other rows in these tables: public.t" in move.run("--switch", exit_code=1)
+    move.run("--abandon")
+    assert_untouched(move)
+
+
+def test_no_client_lifts_the_fence_but_the_owner_of_the_database(move: Move) -> None:
+    move.run("--switch")
+    with pytest.raises(ServerError, match="has moved"):
+        rows(move.source, "BEGIN READ WRITE; DELETE FROM t; COMMIT")
+    rows(move.source, f"BEGIN READ WRITE; ALTER DATABASE {move.source.database} RESET ALL; COMMIT")
+    rows(move.source, "DELETE FROM t")
+
+
+def test_changed_rights_and_partitions_stop_the_switch_until_the_target_has_them(move: Move) -> None:
+    rows(move.source, "CREATE ROLE intern LOGIN PASSWORD 'a'; GRANT UPDATE ON t TO intern")
+    rows(move.source, "CREATE TABLE log (day int PRIMARY KEY) PARTITION BY LIST (day)")
+    rows(move.source, "CREATE TABLE log_1 PARTITION OF log FOR VALUES IN (1)")
+    move.run("--detach")
+    changes = {
+        "ALTER ROLE intern NOLOGIN": "still has role intern with LOGIN",
+        "ALTER ROLE intern PASSWORD 'b'": "still has the password of intern",
+        "REVOKE UPDATE ON t FROM intern": "still has UPDATE on public.t for intern",
+        "CREATE POLICY few ON t USING (n < 3)": "lacks PERMISSIVE policy few",
+        "DROP TABLE log_1": "still has public.log_1 as a part of public.log",
+    }
+    rows(move.source, ";".join(changes))
+    rows(move.source, "CREATE TABLE log_2 PARTITION OF log FOR VALUES IN (2); INSERT INTO log VALUES (2)")
+    output = move.run("--switch", exit_code=1)
+    assert [words for words in changes.values() if words not in output] == [], output
+    rows(move.target, f"BEGIN READ WRITE; {';'.join(changes)}; COMMIT")
+    move.run("--switch")
+    move.assert_moved()
 
 
 def test_a_new_table_stops_the_switch_until_the_target_has_it(move: Move) -> None:
