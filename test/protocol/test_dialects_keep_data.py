@@ -1,0 +1,71 @@
+"""Statements of other systems that would lose data if they meant what they mean in PostgreSQL."""
+
+import pymssql
+import pytest
+from harness.helios import HeliosServer
+from harness.protocols import HOST, RefusedError, databricks, mysql, post, postgres, snowflake, sql_server
+
+
+def test_a_long_name_drops_no_table_that_begins_alike(all_ports: HeliosServer) -> None:
+    stem = "model_" * 11
+    for end in ("", "old", "new"):
+        snowflake(all_ports, f"CREATE OR REPLACE TABLE {stem}{end} AS SELECT '{end}' AS word")
+    snowflake(all_ports, f"DROP TABLE IF EXISTS {stem} CASCADE")
+    snowflake(all_ports, f"ALTER TABLE {stem}new RENAME TO {stem}")
+    assert snowflake(all_ports, f"SELECT * FROM {stem}, {stem}old")[1] == [("new", "old")]
+
+
+def test_a_smaller_scale_is_refused(all_ports: HeliosServer) -> None:
+    snowflake(all_ports, "CREATE TABLE prices (price NUMBER(6,2))")
+    snowflake(all_ports, "ALTER TABLE prices ALTER price SET DATA TYPE NUMBER(9,2)")
+    with pytest.raises(RefusedError):
+        snowflake(all_ports, "ALTER TABLE prices ALTER price SET DATA TYPE NUMBER(9,1)")
+
+
+def test_fields_of_a_struct_get_the_names_and_types_of_the_column(all_ports: HeliosServer) -> None:
+    databricks(all_ports, "CREATE TABLE trips (stop STRUCT<n: INT, place: STRUCT<town: STRING>>)")
+    databricks(all_ports, "INSERT INTO trips VALUES (struct(1, struct('Ulm'))), (struct(2, struct('Graz')))")
+    databricks(all_ports, "INSERT INTO trips SELECT struct(3, struct('Bern'))")
+    rows = databricks(all_ports, "SELECT stop.n, stop.place.town FROM trips ORDER BY 1")[1]
+    assert rows == [("1", "Ulm"), ("2", "Graz"), ("3", "Bern")]
+    with pytest.raises(RefusedError):
+        databricks(all_ports, "INSERT INTO trips VALUES (struct('many', struct('Ulm')))")
+
+
+def test_a_filter_that_tests_nothing_deletes_nothing(all_ports: HeliosServer) -> None:
+    post(all_ports, "/indexes", {"name": "kept", "dimension": 2})
+    for empty in ({"$and": []}, {"$or": [{}]}):
+        with pytest.raises(RefusedError, match="400"):
+            post(all_ports, "/pinecone/kept/vectors/delete", {"filter": empty})
+
+
+def test_a_moved_table_keeps_its_columns_when_its_old_database_goes(all_ports: HeliosServer) -> None:
+    for table in ("first", "second"):  # The second finds its types there already.
+        mysql(all_ports, "CREATE DATABASE draft")
+        mysql(all_ports, "CREATE TABLE draft.t (size ENUM('s', 'm') DEFAULT 'm', days SET('mo', 'tu'))")
+        mysql(all_ports, "INSERT INTO draft.t VALUES ('s', 'tu')")
+        mysql(all_ports, f"RENAME TABLE draft.t TO public.{table}")
+        mysql(all_ports, "DROP DATABASE draft")
+        mysql(all_ports, f"INSERT INTO {table} (days) VALUES ('mo')")
+        assert mysql(all_ports, f"SELECT * FROM {table} ORDER BY 1")[1] == [("s", "tu"), ("m", "mo")]
+
+
+def test_mysql_ends_an_endless_recursion(all_ports: HeliosServer) -> None:
+    count = "WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM r WHERE {}) SELECT count(*) FROM r"
+    assert mysql(all_ports, count.format("n < 1000"))[1] == [(1000,)]
+    with pytest.raises(RefusedError, match="3636"):
+        mysql(all_ports, count.format("true"))
+
+
+def test_a_key_keeps_the_columns_that_are_not_dropped(all_ports: HeliosServer) -> None:
+    mysql(all_ports, "CREATE TABLE seats (hall int, seat int, note int, UNIQUE KEY (hall, seat), KEY (note, hall))")
+    mysql(all_ports, "ALTER TABLE seats DROP hall")
+    assert sorted((row[1], row[4]) for row in mysql(all_ports, "SHOW KEYS FROM seats")[1]) == [(0, "seat"), (1, "note")]
+
+
+def test_holdlock_covers_rows_that_are_not_there(all_ports: HeliosServer) -> None:
+    postgres(all_ports, "CREATE TABLE claims (n int)")
+    with pymssql.connect(HOST, "helios", "any", port=str(all_ports.tds_port)) as holder:
+        holder.cursor().execute("SELECT n FROM claims WITH (HOLDLOCK) WHERE n = 1")
+        with pytest.raises(RefusedError, match="1222"):
+            sql_server(all_ports, "SET LOCK_TIMEOUT 1 INSERT claims VALUES (1)")
