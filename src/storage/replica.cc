@@ -8,6 +8,7 @@
 #include "base/check.h"
 #include "base/codec.h"
 #include "storage/internal/local_keys.h"
+#include "storage/internal/older_versions.h"
 #include "storage/loads/record_files.h"
 #include "storage/record.h"
 #include "txn/timestamp_oracle.h"
@@ -137,6 +138,7 @@ Status Replica::Apply(std::span<const std::string_view> records, const Write& wr
     HELIOS_TRY(const Record record, Record::Decode(bytes));
     decoded.push_back(record);
     if (follower_ != nullptr) HELIOS_TRY(follower_->NoteIncoming(record));
+    HELIOS_TRY(DeleteOlderVersions(decoded, data_.store(), batch.get()));
     std::optional<std::string_view> stamp;
     HELIOS_TRY(StoreOrAdd(decoded, data_.store(), batch.get(), [&stamp](const Operation& local) {
       if (local.key == kArchiveStampKey) stamp = local.value;

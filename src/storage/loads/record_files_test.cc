@@ -68,6 +68,31 @@ TEST_F(RecordFilesTest, CommittedAndUnsortedVersionsAreLeftToTheCaller) {
   EXPECT_FALSE(Has(kv::Family::kRows, StoredKey(kTableSpace, 0)));
 }
 
+TEST_F(RecordFilesTest, AReplicaDeletesOlderVersionsThatTheLeaderHadCollected) {
+  Replica replica(*data_);
+  const auto write = [this](kv::WriteBatch* batch) {
+    return data_->store().Write(batch, /*sync=*/false);
+  };
+  for (const Origin origin : {Origin::kCommit, Origin::kStage}) {
+    std::string newer(WithoutVersion(StoredKey(kIndexSpace, 0)));
+    AppendVersion(&newer, kStaged + 1);
+    RecordBatch written;
+    AddVersions(kIndexSpace, 1, Origin::kCommit, &written);
+    written.Put(kv::Family::kRows, newer, std::string(1, VersionMark(/*present=*/false, origin)));
+    RecordBatch cleared;
+    cleared.Delete(kv::Family::kRows, newer);
+    const std::string first = written.Encode({}), second = cleared.Encode({});
+    const std::vector<std::string_view> records = {first, second};
+    for (const bool is_at_once : {true, false}) {
+      if (!is_at_once) {
+        ASSERT_TRUE(replica.Apply(std::span(records).first(1), write).ok());
+      }
+      ASSERT_TRUE(replica.Apply(std::span(records).last(is_at_once ? 2 : 1), write).ok());
+      EXPECT_EQ(Has(kv::Family::kRows, StoredKey(kIndexSpace, 0)), origin == Origin::kStage);
+    }
+  }
+}
+
 // The first time stands for a crash between the file and the batch.
 TEST_F(RecordFilesTest, AReplicaAppliesARecordTwiceAndLaterOnesAboveIt) {
   RecordBatch large;
