@@ -321,7 +321,11 @@ void GroupNode::Run() {
     if (replication() == nullptr) break;
     const raft::MemberStatus status = replication()->member->status();
     AskForMembership(status);
-    if (is_witness()) continue;
+    if (is_witness()) {
+      // Nothing else would end its refusal of writes after a full disk.
+      replication()->data->store().CheckDisk();
+      continue;
+    }
     // A member that comes back may have been replaced. It would show old data.
     if (!has_engine_ && !status.is_called && MonotonicUs() < started_us_ + kFirstWordUs) continue;
     if (has_engine_ && status.is_serving == leads_ && (!leads_ || status.term == term_)) {
