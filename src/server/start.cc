@@ -529,7 +529,7 @@ int StartServer(const ServerConfig& config) {
   sys::Log(sys::LogLevel::kInfo, "stopping: waiting for running statements",
            {{"grace_s", server.shutdown_grace_us() / sys::kMicrosPerSecond}});
   // A second signal does not wait for anything: what was committed is on disk.
-  auto* const impatience = new sys::Thread("signals", [] {
+  static sys::Thread* volatile const impatience = new sys::Thread("signals", [] {
     while (sys::ServerSignals::Wait() == sys::ServerSignals::Request::kReload) {
     }
     sys::Log(sys::LogLevel::kWarning, "second signal: stopping at once");
