@@ -6,8 +6,11 @@
 
 #include "expr/internal/array_values.h"
 #include "expr/internal/extension_families.h"
+#include "expr/internal/json_writer.h"
 #include "expr/internal/text_rows.h"
+#include "types/io.h"
 #include "types/json/json.h"
+#include "types/record.h"
 
 namespace helios::expr {
 namespace {
@@ -78,6 +81,30 @@ Status FromArrays(FunctionCall&, Arguments arguments, size_t row_count, Vector* 
       if (names.IsNull(i)) return NullName();
       pairs.push_back({std::string(names.Bytes(i)), std::nullopt});
       if (!values.empty() && !nulls[i]) pairs.back().value = values[i];
+    }
+    out->SetString(row, MakeHstore(std::move(pairs)));
+  }
+  return Status::Ok();
+}
+
+Status FromRecords(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
+  const TextFormat& format = call.context.text_format;
+  const std::span<const std::string> known = FieldNamesOf(call, 0);
+  for (size_t row = 0; row < row_count; ++row) {
+    if (arguments[0]->IsNull(row) && known.empty()) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("hstore of a NULL row whose type is not known is not supported");
+    }
+    const RecordReader record(arguments[0]->IsNull(row) ? "" : arguments[0]->View(row));
+    std::vector<std::string_view> names = record.FieldNames();
+    if (names.empty()) names.assign(known.begin(), known.end());
+    Pairs pairs(names.empty() ? record.field_count() : names.size());
+    for (size_t i = 0; i < pairs.size(); ++i) {
+      pairs[i].name = names.empty() ? "f" + std::to_string(i + 1) : std::string(names[i]);
+      if (i >= record.field_count() || record.field(i).is_null) continue;
+      Vector field(SqlType{record.field(i).type}, record.field(i).physical);
+      HELIOS_TRY(record.Load(i, &field, 0));
+      HELIOS_TRY(FormatText(field, 0, format, &pairs[i].value.emplace()));
     }
     out->SetString(row, MakeHstore(std::move(pairs)));
   }
@@ -217,6 +244,7 @@ StateResult StartRows(EvalContext&, Arguments arguments, size_t row, std::span<c
 }
 
 constexpr KernelEntry kKernels[] = {
+    {"hstore_from_record", FromRecords},
     {"hstore_from_text", FromTexts},
     {"hstore_from_array", Map<FromArray>},
     {"hstore_from_arrays", FromArrays},
