@@ -69,3 +69,10 @@ def test_holdlock_covers_rows_that_are_not_there(all_ports: HeliosServer) -> Non
         holder.cursor().execute("SELECT n FROM claims WITH (HOLDLOCK) WHERE n = 1")
         with pytest.raises(RefusedError, match="1222"):
             sql_server(all_ports, "SET LOCK_TIMEOUT 1 INSERT claims VALUES (1)")
+
+
+def test_a_table_variable_is_not_read_without_the_rows_that_a_rollback_took(all_ports: HeliosServer) -> None:
+    batch = "COMMIT DECLARE @t TABLE (n int) BEGIN TRAN INSERT @t VALUES (1) {} BEGIN TRAN SELECT n FROM @t"
+    assert sql_server(all_ports, batch.format("COMMIT"))[1] == [(1,)]
+    with pytest.raises(RefusedError):
+        sql_server(all_ports, batch.format("ROLLBACK"))

@@ -80,6 +80,7 @@ ast::StatementPtr CloneForFrame(const ast::Statement& statement, const Frame& fr
 
 Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row* parameters) {
   constexpr size_t kPlansMax = 256;
+  HELIOS_TRY(transactions_.UseTableVariables(*sql.statement));
   std::vector<Oid> types;
   types.reserve(sql.parameters.size());
   for (const std::string& name : sql.parameters) {
@@ -327,6 +328,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::Definition& step) {
   if (is_variable) {
     // A loop declares its variable once. A rollback may have brought back one of an earlier batch.
     if (std::ranges::count(frame_->tables, step.name.name) > 0) return Flow::kOn;
+    transactions_.ForgetTableVariable(step.name.name);
     HELIOS_TRY(link_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(step.name.name)));
   } else if (step.object != "DATABASE") {
     HELIOS_TRY(transactions_.BeforeStatement());

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sql/ast/dml.h"
+#include "sql/ast/util.h"
 #include "types/text.h"
 
 namespace helios::tsql {
@@ -11,6 +13,13 @@ namespace {
 // Readers never see uncommitted rows here, and a snapshot gives repeatable reads.
 std::string_view LevelOf(int32_t isolation) {
   return isolation <= 2 ? "read committed" : isolation == 4 ? "serializable" : "repeatable read";
+}
+
+template <typename Write>
+void NoteVariable(const ast::Statement& statement, std::set<std::string>* names) {
+  const auto* const write = ast::TryAs<Write>(&statement);
+  if (write != nullptr && write->relation.name.starts_with('@'))
+    names->insert(write->relation.name);
 }
 
 std::string SettingsOf(const Options& options) {
@@ -46,6 +55,8 @@ Status Transactions::BeforeStatement() {
 }
 
 Status Transactions::End(TransactionChange change) {
+  if (change == TransactionChange::kRollback) undone_variables_.merge(written_variables_);
+  written_variables_.clear();
   count_ = 0;
   is_doomed_ = false;
   if (std::exchange(was_applied_inside_, false)) HELIOS_TRY(link_.Execute(applied_));
@@ -74,6 +85,7 @@ Status Transactions::Rollback(const std::string& name) {
   if (!name.empty() && name != name_) {
     HELIOS_TRY(CheckWritable());
     HELIOS_TRY(link_.Execute("ROLLBACK TO SAVEPOINT " + QuoteIdentifier(name)));
+    undone_variables_.merge(written_variables_);
     return was_applied_inside_ ? link_.Execute(applied_) : Status::Ok();
   }
   HELIOS_TRY(link_.Execute("ROLLBACK"));
@@ -87,6 +99,24 @@ Status Transactions::Save(const std::string& name) {
   }
   HELIOS_TRY(CheckWritable());
   return link_.Execute("SAVEPOINT " + QuoteIdentifier(name));
+}
+
+Status Transactions::UseTableVariables(const ast::Statement& statement) {
+  if (count_ > 0) {
+    NoteVariable<ast::InsertStatement>(statement, &written_variables_);
+    NoteVariable<ast::UpdateStatement>(statement, &written_variables_);
+    NoteVariable<ast::DeleteStatement>(statement, &written_variables_);
+    NoteVariable<ast::MergeStatement>(statement, &written_variables_);
+  }
+  Status status;
+  if (undone_variables_.empty()) return status;
+  ast::WalkRelations(statement, [&](const ast::RelationName& table) {
+    if (!undone_variables_.contains(table.name)) return;
+    status =
+        Error(ErrorCode::kFeatureNotSupported)
+            .Message("using {} after the rollback of a write to it is not supported", table.name);
+  });
+  return status;
 }
 
 Status Transactions::CatchUp() {

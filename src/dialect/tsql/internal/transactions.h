@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 
 #include "dialect/tsql/internal/link.h"
@@ -51,6 +52,12 @@ class Transactions {
   // Gives the session the isolation level and the lock timeout of the options. False: the open
   // transaction has read rows already, and keeps its level.
   Result<bool> ApplyOptions();
+  // Table variables are temporary tables, so a rollback takes back what SQL Server would keep. This
+  // notes the
+  // one that the statement writes, and gives 0A000 if it names one that has lost changes in this
+  // way.
+  Status UseTableVariables(const ast::Statement& statement);
+  void ForgetTableVariable(const std::string& name) { undone_variables_.erase(name); }
   // The session is a new one.
   void ForgetSession() { applied_.clear(); }
 
@@ -66,6 +73,8 @@ class Transactions {
   int32_t level_ = 0;                // Of the open transaction.
   std::string applied_;              // The statements that last set the options. Empty: none has.
   bool was_applied_inside_ = false;  // A rollback takes them back.
+  std::set<std::string> written_variables_;  // In the open transaction.
+  std::set<std::string> undone_variables_;
 };
 
 }  // namespace helios::tsql
