@@ -34,6 +34,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   }
   // Any bytes mix fields of different types, which the rows of one table never do.
   if (!known) return 0;
+  // Any bytes also give vectors with NaN, which no input function lets in.
+  if (types[choice]->extension == "vector") return 0;
   const int by_value = CompareRowsForSort(values, 0, values, 1, column.order);
   const int by_key = keys[0].compare(keys[1]);
   HELIOS_CHECK((by_value < 0) == (by_key < 0));
