@@ -9,7 +9,11 @@ namespace helios::sql::binder {
 void Needs::AddLock(Oid table, const std::string& name, hidb::TableLockMode mode) {
   for (plan::TableLockNeed& need : plan_.locks) {
     if (need.object != table) continue;
-    if (need.mode < mode) need.mode = mode;
+    // Neither of these two includes the other.
+    using enum hidb::TableLockMode;
+    const bool are_both =
+        std::min(need.mode, mode) == kRowExclusive && std::max(need.mode, mode) == kShare;
+    need.mode = are_both ? kShareRowExclusive : std::max(need.mode, mode);
     return;
   }
   plan_.locks.push_back({table, mode, name});
