@@ -108,7 +108,7 @@ def test_a_role_gets_what_it_was_granted_and_no_more(site: HeliosServer, ask: As
     for statement in FORBIDDEN:
         assert_refused(site, statement, ask)
     for table in ("staff", "tickets"):
-        assert [str(n) for (n,) in ask(site, f"SELECT n FROM {table}", "clerk")[1]] == ["1"]
+        assert [str(n) for (n,) in ask(site, f"SELECT n FROM {table} UNION SELECT n FROM {table}", "clerk")[1]] == ["1"]
 
 
 @pytest.mark.parametrize("ask", SQL_PROTOCOLS)

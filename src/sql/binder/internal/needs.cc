@@ -26,7 +26,9 @@ void Needs::AddPrivilege(Oid object, catalog::Privilege privilege, int16_t colum
 void Needs::AddPrivilegeAs(Oid role, Oid object, catalog::Privilege privilege, int16_t column) {
   for (plan::PrivilegeNeed& need : plan_.privileges) {
     if (need.object != object || need.privilege != privilege || need.role != role) continue;
-    if (need.columns.empty() || std::ranges::find(need.columns, column) != need.columns.end()) {
+    // 0 stands for any column, which each of the others is.
+    if (column == 0 || need.columns.empty() ||
+        std::ranges::find(need.columns, column) != need.columns.end()) {
       return;
     }
     if (need.columns.size() == 1 && need.columns[0] == 0) need.columns.clear();
