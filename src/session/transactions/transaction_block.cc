@@ -137,7 +137,8 @@ void TransactionBlock::Start(int64_t now_us) {
   state_.txn().is_block = is_explicit();
   has_statements_ = false;
   only_sets_ = true;
-  if (is_implicit_block()) TakeDefaultModes();
+  // A single statement may read the setting too, as does each rollback to a savepoint in it.
+  if (is_implicit_block() || run.default_read_only) TakeDefaultModes();
   const int64_t limit_ms = run.transaction_timeout_ms;
   if (limit_ms <= 0) return;
   state_.txn().deadline.emplace(state_.core().deadlines, limit_ms * 1000, [&state = state_] {
