@@ -222,13 +222,17 @@ Status RunAlterSequence(SessionCatalog& catalog, const ast::AlterSequenceStateme
   HELIOS_TRY(catalog.LockRelation(oid, hidb::TableLockMode::kShareRowExclusive, name));
   DdlEditor editor(catalog);
   auto sequence = editor.Copy<catalog::Sequence>(oid);
+  HELIOS_TRY(hidb::SequenceState state, catalog.state().storage().ReadSequence(
+                                            sequence->storage_id, {.start = sequence->start}));
   std::optional<int64_t> restart;
   HELIOS_TRY(ApplySequenceOptions(catalog, statement.options, sequence.get(), false, &restart));
   HELIOS_TRY(ApplySequenceOwner(catalog, statement.options, sequence.get()));
-  if (restart.has_value()) {
+  const auto is_owner = [](const ast::Option& option) { return option.name == "owned_by"; };
+  if (!std::ranges::all_of(statement.options, is_owner)) {
+    if (restart.has_value()) state = {*restart, false};
     // A counter of its own, so that a rollback brings the old one back.
     HELIOS_TRY(sequence->storage_id, catalog.NewOid());
-    HELIOS_TRY(catalog.state().storage().SetSequence(sequence->storage_id, {*restart, false}));
+    HELIOS_TRY(catalog.state().storage().SetSequence(sequence->storage_id, state));
   }
   editor.Put(std::move(sequence));
   editor.Save();

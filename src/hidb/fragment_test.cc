@@ -19,7 +19,7 @@ using Strings = std::vector<std::string>;
 
 class FragmentTest : public testing::Test {
  protected:
-  FragmentTest() : node_(std::move(storage::OpenNode(storage::TestOptions("")).value())) {
+  FragmentTest() : node_(storage::OpenNode(storage::TestOptions("")).value()) {
     storage::TestSession session(*node_);
     for (int32_t i = 0; i < 3000; ++i) {
       const std::string key = "k" + std::to_string(10'000 + i);
@@ -28,7 +28,7 @@ class FragmentTest : public testing::Test {
       EXPECT_TRUE(session.PutEntry(name, key).ok());
     }
     EXPECT_TRUE(session.Commit().ok());
-    bytes_ = std::move(StorageThroughBytes(*node_, &memory_).value());
+    bytes_ = StorageThroughBytes(*node_, &memory_).value();
   }
 
   // "key:id:name" of each row, or the error.

@@ -13,9 +13,8 @@ namespace helios::compute {
 
 // What currval() and lastval() tell: the values that the session took from sequences.
 struct SequenceValues {
-  std::map<hidb::SpaceId, int64_t> values;
-  hidb::SpaceId last = 0;          // 0: none yet.
-  std::map<Oid, TxnId> locked_by;  // The last transaction of the session to lock each sequence.
+  std::map<Oid, int64_t> values;
+  Oid last = kInvalidOid;
 };
 
 // The parts of a session that its statements work with.

@@ -39,6 +39,7 @@ void Transaction::NoteTable(hidb::SpaceId object, hidb::TableLockMode mode) {
 void Transaction::ReleaseLocksSince(const Savepoint& savepoint) {
   storage_.ReleaseLocks(id_, savepoint.lock_mark);
   tables_.clear();  // Some of them may have come later.
+  locked_sequences.clear();
 }
 
 void Transaction::ListOpenTransactions() {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -136,6 +137,8 @@ class Transaction {
     Roles lasting;
   };
   std::optional<RoleChange> role_change;
+
+  std::set<Oid> locked_sequences;  // By nextval, which need not ask storage again.
 
   exec::DeferredChecks deferred;
   std::vector<PendingNotify> notifies;

@@ -57,10 +57,10 @@ Result<const catalog::Sequence*> AwaitChange(SessionCall& call, const catalog::S
   const Oid oid = sequence->oid;
   if (!call.state.has_txn() || call.state.txn().HoldsTable(sequence->owned_by_table, kMode))
     return sequence;
-  TxnId& locked_by = call.session.sequences().locked_by[oid];
-  if (locked_by == call.state.txn().id()) return sequence;
+  std::set<Oid>& locked = call.state.txn().locked_sequences;
+  if (locked.contains(oid)) return sequence;
   HELIOS_TRY(call.catalog.LockTable(oid, kMode, std::string(sequence->name)));
-  locked_by = call.state.txn().id();
+  locked.insert(oid);
   sequence = call.catalog.Current()->FindSequence(oid);
   if (sequence != nullptr) return sequence;
   return Error(ErrorCode::kUndefinedTable).Message("could not open relation with OID {}", oid);
@@ -76,8 +76,8 @@ Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
   if (call.state.has_txn()) call.state.txn().id();
   HELIOS_TRY(const int64_t value,
              call.state.storage().NextSequenceValue(sequence->storage_id, OptionsOf(*sequence)));
-  call.session.sequences().values[sequence->storage_id] = value;
-  call.session.sequences().last = sequence->storage_id;
+  call.session.sequences().values[sequence->oid] = value;
+  call.session.sequences().last = sequence->oid;
   std::optional<int64_t>& generated = call.state.effects().generated_id;
   if (sequence->owned_by_table != kInvalidOid && call.state.notes_effects() &&
       !generated.has_value()) {
@@ -123,7 +123,7 @@ Status FollowIdentityValue(SessionCall& call) {
 Status CurrVal(SessionCall& call) {
   HELIOS_TRY(const catalog::Sequence* sequence,
              FindByOid(call, call.AsOid(0), Mask(Privilege::kUsage) | Mask(Privilege::kSelect)));
-  const auto found = call.session.sequences().values.find(sequence->storage_id);
+  const auto found = call.session.sequences().values.find(sequence->oid);
   if (found == call.session.sequences().values.end()) {
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
         .Message("currval of sequence \"{}\" is not yet defined in this session", sequence->name);
@@ -137,14 +137,8 @@ Status LastVal(SessionCall& call) {
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
         .Message("lastval is not yet defined in this session");
   }
-  const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
-  for (const auto& [oid, object] : snapshot->objects()) {
-    if (object->kind() != catalog::ObjectKind::kSequence ||
-        static_cast<const catalog::Sequence&>(*object).storage_id != found->first) {
-      continue;
-    }
-    HELIOS_TRY(FindByOid(call, oid, Mask(Privilege::kUsage) | Mask(Privilege::kSelect)).status());
-    break;
+  if (call.catalog.Current()->FindSequence(found->first) != nullptr) {
+    HELIOS_TRY(FindByOid(call, found->first, Mask(Privilege::kUsage) | Mask(Privilege::kSelect)));
   }
   return call.ReturnInt8(found->second);
 }
@@ -153,6 +147,7 @@ Status SetVal(SessionCall& call) {
   HELIOS_TRY(const catalog::Sequence* sequence,
              FindByOid(call, call.AsOid(0), Mask(Privilege::kUpdate)));
   HELIOS_TRY(ReadOnly(call));
+  HELIOS_TRY(sequence, AwaitChange(call, sequence));
   const int64_t value = call.As<int64_t>(1);
   if (value < sequence->minimum || value > sequence->maximum) {
     return Error(ErrorCode::kNumericOutOfRange)
@@ -162,7 +157,7 @@ Status SetVal(SessionCall& call) {
   const bool is_called = call.argument_count() < 3 || call.AsBool(2);
   if (call.state.has_txn()) call.state.txn().id();
   HELIOS_TRY(call.state.storage().SetSequence(sequence->storage_id, {value, is_called}));
-  if (is_called) call.session.sequences().values[sequence->storage_id] = value;
+  if (is_called) call.session.sequences().values[sequence->oid] = value;
   return call.ReturnInt8(value);
 }
 
