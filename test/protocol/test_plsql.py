@@ -253,3 +253,16 @@ def test_deep_nesting_and_endless_output_end_in_errors(connection: oracledb.Conn
     assert error_of(connection, "BEGIN " * 5000 + "NULL; " + "END; " * 5000) == 36
     assert error_of(connection, "BEGIN dbms_output.enable(2000); LOOP dbms_output.new_line; END LOOP; END;") == 20000
     assert ask(connection, "SELECT 1 FROM DUAL") == [(1,)]
+
+
+def test_a_handler_inside_an_expression_keeps_earlier_writes(connection: oracledb.Connection) -> None:
+    ask(connection, "CREATE TABLE trail (a NUMBER PRIMARY KEY)")
+    ask(connection, "CREATE FUNCTION note RETURN NUMBER IS BEGIN INSERT INTO trail VALUES (1); RETURN 0; END;")
+    ask(
+        connection,
+        "CREATE FUNCTION part RETURN NUMBER IS x NUMBER; BEGIN x := note(); "
+        "INSERT INTO trail SELECT 2 FROM dual UNION ALL SELECT 1 FROM dual; "
+        "EXCEPTION WHEN DUP_VAL_ON_INDEX THEN RETURN 0; END;",
+    )
+    ask(connection, "DECLARE x NUMBER; BEGIN x := part() + 0; END;")
+    assert ask(connection, "SELECT a FROM trail") == [(1,)]

@@ -1,6 +1,7 @@
 #include "compute/routines/pl_host.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/canceled.h"
 #include "base/sqlstate.h"
@@ -14,6 +15,7 @@
 #include "session/access/name_resolution.h"
 #include "session/access/routine_names.h"
 #include "session/transactions/savepoints.h"
+#include "sql/dialect/oracle/plsql/stored.h"
 #include "sql/parser/parser.h"
 #include "sql/routines.h"
 
@@ -189,7 +191,9 @@ Result<std::vector<pl::QueryText>> PlHost::Split(const pl::QueryText& text) {
 }
 
 Status PlHost::Evaluate(pl::Query& query, std::span<const Value> values, Value* out) {
-  return static_cast<PlQuery&>(query).Evaluate(values, out);
+  HELIOS_TRY(static_cast<PlQuery&>(query).Evaluate(values, out));
+  KeepWrites();
+  return Status::Ok();
 }
 
 Result<bool> PlHost::EvaluateInto(pl::Query& query, std::span<Value> values, uint32_t slot,
@@ -205,20 +209,42 @@ Result<std::unique_ptr<pl::Rows>> PlHost::Start(pl::Query& query, std::span<cons
   NoClient client("PL/pgSQL");
   Portal portal = static_cast<PlQuery&>(query).MakePortal(values);
   HELIOS_TRY(session_.StartPortal(portal, client));
+  KeepWrites();
   return std::make_unique<PlRows>(*this, std::move(portal));
 }
 
 // --- the transaction
 
 Status PlHost::Within(const std::function<Status()>& body) {
-  SubTransaction part(session_.state(), session_.portals());
+  SessionState& state = session_.state();
+  const RoutineFrame* const routine = state.frames().routine();
+  const bool keeps_writes =
+      routine != nullptr && routine->dialect == &sql::dialect::plsql::StoredDialect();
+  if (keeps_writes) keeping_blocks_.push_back({routine, state.txn().savepoints.size()});
+
+  SubTransaction part(state, session_.portals());
   Status status = body();
+  if (keeps_writes) keeping_blocks_.pop_back();
   if (status.ok()) {
     part.Release();
   } else {
-    part.Undo();
+    part.Undo(/*keeps_locks=*/keeps_writes);
   }
   return status;
+}
+
+void PlHost::KeepWrites() {
+  if (keeping_blocks_.empty()) return;
+  Transaction& txn = session_.state().txn();
+  const RoutineFrame* routine = session_.state().frames().routine();
+  size_t savepoint_count = txn.savepoints.size();
+  for (const KeepingBlock& block : std::views::reverse(keeping_blocks_)) {
+    // A statement or another savepoint in between may still take the writes back.
+    while (routine != nullptr && routine != block.routine && routine->caller == nullptr)
+      routine = routine->outer;
+    if (routine != block.routine || block.savepoint_index != --savepoint_count) return;
+    txn.savepoints[block.savepoint_index].first_command = txn.command() + 1;
+  }
 }
 
 Status PlHost::EndTransaction(bool commit, bool chain) {

@@ -12,6 +12,7 @@
 #include "expr/evaluator.h"
 #include "pl/host.h"
 #include "pl/routine.h"
+#include "session/frames.h"
 #include "session/queries/portal.h"
 
 namespace helios::compute {
@@ -68,6 +69,15 @@ class PlHost : public pl::Host {
   UsedObjects* NoteUsedObjects(UsedObjects* used) { return std::exchange(used_, used); }
 
  private:
+  // A block of PL/SQL with handlers, which undo only the statement that has failed.
+  struct KeepingBlock {
+    const RoutineFrame* routine;
+    size_t savepoint_index;
+  };
+  // Moves the savepoints of such blocks behind a statement that has succeeded.
+  void KeepWrites();
+
+  std::vector<KeepingBlock> keeping_blocks_;
   friend class PlRows;
 
   // A conversion between two types, over one column.
