@@ -46,6 +46,7 @@ void GroupNode::Report(placement::CopyReport* report) {
   if (!is_witness()) report->bytes = stored.table_file_bytes + stored.memtable_bytes;
   const raft::MemberStatus status = open->member->status();
   const uint64_t end = std::exchange(reported_end_, status.applied.index);
+  report->applied_index = status.applied.index;
   if (!status.is_serving) return;
   report->term = status.term;
   for (const GroupMember& member : now.members) {

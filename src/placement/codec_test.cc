@@ -22,8 +22,11 @@ TEST(PlacementCodec, TheMapHasItsPublishedBytes) {
       "a:1\x01n\x01z\x01"
       "\x01\x0f\x03\x01\x05\x03"
       "a:1\x01\x02\x05\x00\x02\x00\x00\x00"s;
-  EXPECT_EQ(Encode(kMap), bytes);
   EXPECT_EQ(Decode<Map>(bytes).value(), kMap);
+  // The group is longer by a field at its end, `is_recovering`.
+  std::string extended = bytes + '\0';
+  ++extended[extended.find('\x0f')];
+  EXPECT_EQ(Encode(kMap), extended);
 }
 
 TEST(PlacementCodec, ReleasesMayDifferByFieldsAtTheEnd) {

@@ -20,6 +20,9 @@ constexpr int64_t kGatheringUs = sys::kMicrosPerSecond;
 // A machine that is restarted goes on with its move. After so long, another one is chosen.
 constexpr int64_t kTargetSilenceUsMax = 10 * sys::kMicrosPerSecond;
 
+// A recovery puts its list of members ahead of all that a lost member may still have.
+constexpr uint64_t kRecoveryVersionStep = 1'000;
+
 Error Refusal() { return Error(ErrorCode::kConfigFileError); }
 
 bool IsServing(const Machine& machine) { return machine.state == MachineState::kServing; }
@@ -146,7 +149,9 @@ Result<Orders> Coordinator::TakeReport(MachineReport report) {
                 .copy_bytes_per_second = settings.copy_bytes_per_second};
   for (const Group& group : map_.groups) {
     const CopyReport* const copy = report.Find(group.number);
-    if (IsBeyondRepair(group, address, copy)) {
+    // The other copies stay until the group serves again.
+    if (group.is_recovering && !group.Uses(address)) continue;
+    if (IsBeyondRepair(group, address, copy) || IsNextToGetRows(group, address)) {
       orders.erased.push_back(group.number);  // The planner then replaces a lost copy.
       continue;
     }
@@ -180,12 +185,29 @@ bool Coordinator::IsBeyondRepair(const Group& group, const std::string& address,
   return now_us_ - since_us > options_.settings.repair_after_us;
 }
 
+// Where three copies are wanted, witnesses give way to copies, in one group at a time.
+bool Coordinator::IsNextToGetRows(const Group& group, const std::string& address) const {
+  const Member* const member = group.Find(address);
+  if (options_.settings.copy_count != 3 || member == nullptr || !member->is_witness) return false;
+  for (const Group& other : map_.groups) {
+    const bool is_earlier =
+        other.number < group.number && std::ranges::any_of(other.members, &Member::is_witness);
+    if (is_earlier || other.move.is_under_way()) return false;
+  }
+  const Survey::Leader* const leader = survey_.LeaderOf(group.number);
+  return leader != nullptr && group.version > 0 &&
+         Planner(map_, survey_, options_.settings.copy_count)
+             .HasRoom(address, group, /*is_witness=*/false) &&
+         std::ranges::all_of(leader->report.members, &MemberReport::is_current);
+}
+
 CopyOrder Coordinator::OrderFor(const Group& group, const MachineReport& report) const {
   const std::string& address = report.machine.address;
   const Move& move = group.move;
   const bool arrives = move.to.machine == address;
   const Member* const member = arrives ? &move.to : group.Find(address);
   CopyOrder order{.group = group.number, .is_witness = member != nullptr && member->is_witness};
+  if (group.is_recovering) order.recovery_version = group.version;
   if (group.version == 0 || (arrives && !move.is_canceled)) {
     order.kind = group.version == 0 ? CopyOrder::Kind::kFound : CopyOrder::Kind::kJoin;
     order.members = group.members;
@@ -342,9 +364,55 @@ Status Coordinator::CheckDispensable(const Machine& machine) const {
   return Status::Ok();
 }
 
+Status Coordinator::Recover(uint32_t number) {
+  survey_.SetTime(now_us_ = options_.clock->MonotonicMicros());
+  Map next = map_;
+  const auto group = std::ranges::find(next.groups, number, &Group::number);
+  if (group == next.groups.end())
+    return Refusal().Message("the machines hold no group g{}", number);
+  if (survey_.LeaderOf(number) != nullptr) {
+    return Refusal().Message("g{} has a leader, and needs no recovery", number);
+  }
+  // Not F0000, so the command asks again.
+  if (now_us_ < newest_machine_us_ + 2 * kGatheringUs) {
+    return Error(ErrorCode::kCannotConnectNow).Message("the machines are still reporting");
+  }
+  const CopyReport* newest = nullptr;
+  Member survivor;
+  size_t running_count = 0;
+  for (const Member& member : group->members) {
+    const MachineReport* const report = survey_.Up(member.machine);
+    const CopyReport* const copy = report == nullptr ? nullptr : report->Find(number);
+    if (copy == nullptr || copy->applied_index == 0 || member.is_witness) continue;
+    ++running_count;
+    if (newest != nullptr && newest->applied_index >= copy->applied_index) continue;
+    newest = copy;
+    survivor = member;
+  }
+  if (newest == nullptr) {
+    return Refusal()
+        .Message("no copy of g{} with rows is running", number)
+        .Hint("Start a machine that has one, or restore a backup.");
+  }
+  if (running_count > 1 && 2 * running_count > group->members.size()) {
+    return Refusal().Message("g{} has a majority, and will elect a leader", number);
+  }
+  sys::Log(sys::LogLevel::kWarning, "a group is recovered from one copy; commits may be lost",
+           {{"group", Name(*group)}, {"machine", survivor.machine}});
+  *group = {.number = number,
+            .members = {survivor},
+            .version = std::max(group->version, newest->version) + kRecoveryVersionStep,
+            .is_recovering = true};
+  return Store(std::move(next));
+}
+
 Result<Overview> Coordinator::Obey(const Command& command) {
   if (is_stale_) HELIOS_TRY(Load());
   if (command.kind == Command::Kind::kList) return Describe();
+  if (command.kind == Command::Kind::kRecover) {
+    HELIOS_TRY(Recover(command.group));
+    return Describe();
+  }
   if (command.kind > Command::Kind::kRemove) {
     return Refusal().Message("this release does not know the command");
   }
@@ -392,7 +460,10 @@ std::string Coordinator::Pending(const Overview& overview) const {
     return machine.state == MachineState::kLeaving;
   };
   const auto will_change = [this](const Group& group) {
-    return group.version == 0 || group.members.size() > MemberCount(options_.settings.copy_count);
+    const uint32_t copy_count = options_.settings.copy_count;
+    return group.version == 0 || group.is_recovering ||
+           group.members.size() > MemberCount(copy_count) ||
+           (copy_count == 3 && std::ranges::any_of(group.members, &Member::is_witness));
   };
   const bool plans = stepped_us_ < newest_machine_us_ + kGatheringUs ||
                      planner.PlanMove().has_value() ||

@@ -59,11 +59,13 @@ class Coordinator {
   Status Store(Map next);
   Status Admit(const MachineReport& report);
   Status CheckDispensable(const Machine& machine) const;
+  Status Recover(uint32_t number);
   Status Step();
   void FollowLeader(Group* group) const;
   Status FoundGroups(Map* next);
   void PlanMoves(Map* next) const;
   bool IsBeyondRepair(const Group& group, const std::string& address, const CopyReport* copy);
+  bool IsNextToGetRows(const Group& group, const std::string& address) const;
   CopyOrder OrderFor(const Group& group, const MachineReport& report) const;
   std::string Pending(const Overview& overview) const;
 

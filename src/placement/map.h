@@ -57,13 +57,15 @@ struct Group {
   // Of the group's own list of members, when that was equal to `members`. 0: it has had no leader.
   uint64_t version = 0;
   Move move;
+  // Its only member is to go on without the others, under `version`.
+  bool is_recovering = false;
 
   // Null: the machine is no member.
   const Member* Find(std::string_view machine) const;
   // Whether the machine is a member, or becomes one.
   bool Uses(std::string_view machine) const;
   static auto Fields(auto& self) {
-    return std::tie(self.number, self.members, self.version, self.move);
+    return std::tie(self.number, self.members, self.version, self.move, self.is_recovering);
   }
   bool operator==(const Group&) const = default;
 };

@@ -33,10 +33,12 @@ struct CopyReport {
   std::vector<MemberReport> members;
   bool has_strays = false;        // The consensus has members that the list lacks.
   uint64_t calls_per_second = 0;  // Reads and commits.
+  // --- of each member
+  uint64_t applied_index = 0;  // In its log.
 
   static auto Fields(auto& self) {
     return std::tie(self.group, self.is_seed, self.version, self.bytes, self.problem, self.term,
-                    self.members, self.has_strays, self.calls_per_second);
+                    self.members, self.has_strays, self.calls_per_second, self.applied_index);
   }
 };
 
@@ -72,10 +74,12 @@ struct CopyOrder {
   std::string add;        // Votes as soon as it has joined and caught up.
   std::string remove;     // Leaves the group then.
   std::string successor;  // Takes the lead over.
+  // A member whose list of members is older goes on alone, under this version.
+  uint64_t recovery_version = 0;
 
   static auto Fields(auto& self) {
     return std::tie(self.group, self.kind, self.is_witness, self.members, self.add, self.remove,
-                    self.successor);
+                    self.successor, self.recovery_version);
   }
 };
 
@@ -105,11 +109,13 @@ struct Orders {
 
 // What an operator asks for. The answer is an Overview.
 struct Command {
-  enum class Kind : uint8_t { kList, kAdd, kDrain, kRemove };
+  enum class Kind : uint8_t { kList, kAdd, kDrain, kRemove, kRecover };
+
   Kind kind = Kind::kList;
   std::string machine;
+  uint32_t group = 0;  // To recover.
 
-  static auto Fields(auto& self) { return std::tie(self.kind, self.machine); }
+  static auto Fields(auto& self) { return std::tie(self.kind, self.machine, self.group); }
 };
 
 struct MachineOverview {

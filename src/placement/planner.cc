@@ -188,6 +188,7 @@ std::optional<Planner::NextMove> Planner::PlanRepair(const Group& group) const {
       move.to.machine = FindPlace(group, Without(group.members, member.machine), member.is_witness);
     } else if (IsAvailable(member.machine) && !survey_.Up(member.machine)->Find(group.number)) {
       reason = "it has lost its copy";
+      if (copy_count_ == 3) move.to.is_witness = false;
     } else {
       continue;
     }

@@ -39,6 +39,8 @@ class Planner {
   std::string FindObstacle() const;
   // The machines that should take the lead of groups over, by group.
   std::map<uint32_t, std::string> PlanLeaders() const;
+  // Whether its disk can take a member of the group. Requires: the machine is up.
+  bool HasRoom(const std::string& machine, const Group& group, bool is_witness) const;
 
  private:
   // What a machine will hold when all moves have ended.
@@ -57,7 +59,7 @@ class Planner {
   double WeightOf(uint32_t group) const;
   const Burden& BurdenOf(const std::string& machine) const;
   bool IsAvailable(const std::string& machine) const;
-  bool HasRoom(const std::string& machine, const Group& group, bool is_witness) const;
+
   size_t Spread(const std::vector<Member>& members) const;
   // The best machine for a member beside `others`; empty: there is none.
   std::string FindPlace(const Group& group, std::vector<Member> others, bool is_witness) const;

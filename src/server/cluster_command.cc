@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 #include <map>
 #include <string>
@@ -36,9 +37,19 @@ struct ClusterOrder {
   std::string servers = "127.0.0.1:7432";
   std::string secret_file;
   std::string timeout;  // Empty: none.
+  std::string group;    // As "g1".
+  bool accepts_loss = false;
   bool lists_copies = false;
   bool returns_at_once = false;
 };
+
+// 0: the text names no data group.
+uint32_t GroupNumberOf(std::string_view name) {
+  if (!name.starts_with('g')) return 0;
+  uint32_t number = 0;
+  const char* const end = name.data() + name.size();
+  return std::from_chars(name.data() + 1, end, number).ptr == end ? number : 0;
+}
 
 std::string ShowBytes(uint64_t bytes) {
   constexpr double kMegabyte = 1 << 20;
@@ -91,6 +102,12 @@ void PrintOverview(const placement::Overview& overview, bool lists_copies) {
 std::string Awaited(const ClusterOrder& order, const placement::Overview& overview) {
   if (order.command == "list" || order.returns_at_once) return "";
   if (order.command == "wait") return overview.pending;
+  if (order.command == "recover") {
+    const bool is_led = std::ranges::any_of(overview.copies, [&](const auto& copy) {
+      return copy.leads && copy.group == GroupNumberOf(order.group);
+    });
+    return is_led ? "" : order.group + " has no leader yet";
+  }
   const auto shown = std::ranges::find_if(
       overview.machines, [&](const auto& one) { return one.machine.address == order.machine; });
   const bool is_listed = shown != overview.machines.end();
@@ -127,9 +144,11 @@ Status CarryOut(const ClusterOrder& order, int64_t timeout_us) {
   sys::StartCrypto();
   HELIOS_TRY(const auto tls, cluster::ReadSecret({.secret_file = order.secret_file}));
   cluster::LeaderClient client(SplitList(order.servers), tls.get());
-  const std::map<std::string, Kind> kinds{
-      {"add", Kind::kAdd}, {"drain", Kind::kDrain}, {"remove", Kind::kRemove}};
-  placement::Command command{.machine = order.machine};
+  const std::map<std::string, Kind> kinds{{"add", Kind::kAdd},
+                                          {"drain", Kind::kDrain},
+                                          {"remove", Kind::kRemove},
+                                          {"recover", Kind::kRecover}};
+  placement::Command command{.machine = order.machine, .group = GroupNumberOf(order.group)};
   if (kinds.contains(order.command)) command.kind = kinds.at(order.command);
   const int64_t started_us = cluster::MonotonicUs();
   std::string told;
@@ -156,6 +175,7 @@ void AddCommands(CLI::App* app, ClusterOrder* order) {
       {"add", "Wait until a new machine has its share; let a drained or removed one serve again"},
       {"drain", "Move all copies away from a machine"},
       {"remove", "Drain a machine, or replace a dead one's copies, and take it out"},
+      {"recover", "Let a group that has lost its majority go on from its newest running copy"},
       {"wait", "Wait until all groups are whole and nothing moves"}};
   for (const auto& [name, help] : kCommands) {
     CLI::App* const command = app->add_subcommand(name, help)->fallthrough();
@@ -165,6 +185,12 @@ void AddCommands(CLI::App* app, ClusterOrder* order) {
     command->add_option("--timeout", order->timeout, "Fail after so long (default: never)")
         ->type_name("TIME");
     if (std::string_view(name) == "wait") continue;
+    if (std::string_view(name) == "recover") {
+      command->add_option("GROUP", order->group, "Its name, as g1")->required();
+      command->add_flag("--accept-data-loss", order->accepts_loss,
+                        "Commits that this copy lacks are gone for good");
+      continue;
+    }
     command->add_option("MACHINE", order->machine, "Its address, as db4:7432")->required();
     command->add_flag("--no-wait", order->returns_at_once, "Return at once; the cluster goes on");
   }
@@ -180,7 +206,16 @@ Result<int64_t> Check(const ClusterOrder& order) {
   const std::vector<std::string> servers = SplitList(order.servers);
   if (servers.empty()) return Error(ErrorCode::kConfigFileError).Message("--cluster is empty");
   for (const std::string& server : servers) HELIOS_TRY(rpc::ParseAddress(server));
-  if (order.command != "list" && order.command != "wait") {
+  if (order.command == "recover") {
+    if (GroupNumberOf(order.group) == 0)
+      return Error(ErrorCode::kConfigFileError)
+          .Message("\"{}\" is no name of a data group, as g1", order.group);
+    if (!order.accepts_loss) {
+      return Error(ErrorCode::kConfigFileError)
+          .Message("a recovery may lose the newest commits of {}", order.group)
+          .Hint("If no other machine of the group can come back, add --accept-data-loss.");
+    }
+  } else if (order.command != "list" && order.command != "wait") {
     HELIOS_TRY(rpc::ParseAddress(order.machine));
   }
   if (order.timeout.empty()) return 0;
@@ -197,10 +232,12 @@ int RunClusterCommand(int argc, char** argv) {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& failure) {
     if (failure.get_exit_code() == 0) return app.exit(failure);
-    PrintError(Error(ErrorCode::kSyntaxError)
-                   .Message("{}", failure.what())
-                   .Hint("The commands are list, add, drain, remove and wait; see heliosdb cluster "
-                         "--help."));
+    PrintError(
+        Error(ErrorCode::kSyntaxError)
+            .Message("{}", failure.what())
+            .Hint(
+                "The commands are list, add, drain, remove, recover and wait; see heliosdb cluster "
+                "--help."));
     return kExitUsage;
   }
   const Result<int64_t> timeout_us = Check(order);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "cluster/membership.h"
+#include "cluster/recovery.h"
 #include "cluster/timing.h"
 #include "server/member_host.h"
 #include "server/storage_only.h"
@@ -97,6 +98,7 @@ void MachineCopy::Run() {
 }
 
 void MachineCopy::CarryOut(const placement::CopyOrder& order) {
+  if (order.recovery_version > recovery_version_) Close();
   if (member_ == nullptr) {
     if (cluster::MonotonicUs() < retry_us_) return;
     if (const Status opened = Open(order); !opened.ok()) Fail(opened);
@@ -123,6 +125,8 @@ Status MachineCopy::Open(const placement::CopyOrder& order) {
   HELIOS_TRY(sys::SyncDirectory(shared_.config.data_dir + "/groups"));
   config_.memory_limit_bytes =
       std::max(shared_.config.memory_limit_bytes / shared_.copy_count_max, kCopyMemoryBytesMin);
+  HELIOS_TRY(cluster::RecoverAlone(OptionsFor(order), order.recovery_version));
+  recovery_version_ = order.recovery_version;
   HELIOS_TRY(link_, cluster::ClusterLink::Open({.directory = config_.data_dir,
                                                 .group = group_,
                                                 .groups = {{0, config_.cluster}},

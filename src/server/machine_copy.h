@@ -94,7 +94,8 @@ class MachineCopy final : private cluster::Host {
   std::unique_ptr<EmbeddedNode> storage_;  // Of the member's thread.
   sys::Mutex node_mutex_;
   const storage::Node* node_ HELIOS_GUARDED_BY(node_mutex_) = nullptr;  // In `storage_`.
-  int64_t retry_us_ = 0;  // Of the thread: it is not opened again before.
+  int64_t retry_us_ = 0;           // Of the thread: it is not opened again before.
+  uint64_t recovery_version_ = 0;  // Of the order that has opened it.
 
   // --- of the caller's thread
   cluster::GroupNode::Proposals taken_;

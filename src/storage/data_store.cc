@@ -82,4 +82,21 @@ void DataStore::SetCompactionFilter(kv::CompactionFilterFactory filter) {
   filter_->factory = std::move(filter);
 }
 
+Status DataStore::SkipRowIds() {
+  constexpr uint64_t kSkippedCount = uint64_t{1} << 32;
+  const std::string floor_key = LocalKey(kRowIdPrefix, kAllSpaces);
+  uint64_t highest = 0;
+  const auto bounds = store().NewIterator(kv::Family::kLocal, {});
+  for (bounds->Seek(kRowIdPrefix); bounds->Valid() && bounds->key().starts_with(kRowIdPrefix);
+       bounds->Next()) {
+    if (bounds->key().size() != floor_key.size()) continue;
+    HELIOS_TRY(const uint64_t bound, ByteReader(bounds->value()).LittleEndian<uint64_t>());
+    highest = std::max(highest, bound);
+  }
+  HELIOS_TRY(bounds->status());
+  const std::unique_ptr<kv::WriteBatch> batch = store().NewBatch();
+  batch->Put(kv::Family::kLocal, floor_key, EncodeNumber(highest + kSkippedCount));
+  return store().Write(batch.get(), /*sync=*/true);
+}
+
 }  // namespace helios::storage

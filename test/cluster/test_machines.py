@@ -107,8 +107,68 @@ def test_groups_with_one_copy_move_too() -> None:
         for arguments, code, message in [
             (["drain", "127.0.0.1:1"], 1, "has no machine"),
             (["drain", "nowhere"], 2, "host:port"),
-            (["grow"], 2, "list, add, drain, remove and wait"),
+            (["grow"], 2, "list, add, drain, remove, recover and wait"),
+            (["recover", "g1"], 2, "--accept-data-loss"),
+            (["recover", "one", "--accept-data-loss"], 2, "no name of a data group"),
+            (["recover", "g1", "--accept-data-loss"], 1, "has a leader"),
             (["add", "127.0.0.1:1", "--timeout", "1ms"], 1, "not done after 1ms"),
         ]:
             done = cluster.command(*arguments)
             assert (done.returncode, message in done.stderr) == (code, True), done.stderr
+
+
+def machine_of(cluster: MachineCluster, role: str) -> Member:
+    [(address,)] = ask(cluster, f"SELECT machine FROM helios_copies WHERE role = '{role}'")
+    return next(machine for machine in cluster.machines if machine.address == address)
+
+
+@pytest.mark.parametrize("loses_disk", [True, False])
+def test_a_group_without_a_majority_is_recovered(*, loses_disk: bool) -> None:
+    with MachineCluster(Shape(group_count=1)) as cluster:
+        ask(cluster, "CREATE TABLE kept TABLESPACE g1 AS SELECT generate_series(1, 100) AS id")
+        ask(cluster, "CREATE TABLE late (id int) TABLESPACE g1")
+        cluster.await_whole()
+        follower = machine_of(cluster, "follower")
+        follower.stop()
+        ask(cluster, "INSERT INTO late VALUES (0)")
+        # The witness too: its log would bring the follower up to date.
+        lost = [machine for machine in cluster.machines if machine is not follower]
+        for machine in lost:
+            machine.kill()
+            if loses_disk:
+                shutil.rmtree(machine.data_dir)
+        follower.start()
+        recover = ("recover", "g1", "--accept-data-loss")
+        wait_until(lambda: cluster.command(*recover).returncode == 0, WAIT_SECONDS, "the recovery")
+        # The SQL server still has row ids that the recovered copy has not heard of.
+        ask(cluster, "INSERT INTO late VALUES (1); INSERT INTO late SELECT generate_series(2, 100000)")
+        for machine in lost:
+            machine.start()
+        whole = "SELECT count(*) FROM helios_copies WHERE state = 'current'"
+        wait_until(lambda: ask(cluster, whole) == [(3,)], WAIT_SECONDS, "three members")
+        assert ask(cluster, "SELECT count(*), min(id), (SELECT count(*) FROM kept) FROM late") == [(100000, 1, 100)]
+
+
+def test_a_damaged_copy_is_replaced() -> None:
+    with MachineCluster(Shape(group_count=1, options=("--repair-after", "5s"))) as cluster:
+        ask(cluster, "CREATE TABLE kept TABLESPACE g1 AS SELECT generate_series(1, 100) AS id")
+        follower = machine_of(cluster, "follower")
+        follower.stop()
+        max(follower.data_dir.rglob("MANIFEST-*")).unlink()
+        follower.start()
+        wait_until(lambda: "a copy is erased" in follower.log_tail(), WAIT_SECONDS, "the end of the copy")
+        cluster.await_whole()
+        machine_of(cluster, "leader").stop()
+        assert ask(cluster, "SELECT count(*) FROM kept") == [(100,)]
+
+
+def test_witnesses_become_copies_when_three_are_wanted() -> None:
+    with MachineCluster(Shape(group_count=2)) as cluster:
+        ask(cluster, SETUP)
+        cluster.sql.stop()
+        for options in (cluster.sql.options, cluster.sql.group_options):
+            if "--copies" in options:
+                options[options.index("--copies") + 1] = "3"
+        cluster.sql.start()
+        cluster.await_whole()
+        assert ask(cluster, "SELECT copies, witnesses FROM helios_machines") == [(2, 0)] * 3

@@ -69,7 +69,9 @@ Status Identifiers::Load() {
 Result<Identifiers::Counter*> Identifiers::CounterOf(hidb::SpaceId space) {
   const auto known = row_ids_.find(space);
   if (known != row_ids_.end()) return &known->second;
-  HELIOS_TRY(const uint64_t bound, ReadNumber(store_, LocalKey(kRowIdPrefix, space), 1));
+  HELIOS_TRY(const uint64_t own, ReadNumber(store_, LocalKey(kRowIdPrefix, space), 1));
+  HELIOS_TRY(const uint64_t lowest, ReadNumber(store_, LocalKey(kRowIdPrefix, kAllSpaces), 1));
+  const uint64_t bound = std::max(own, lowest);
   return &row_ids_.emplace(space, Counter{bound, bound}).first->second;
 }
 

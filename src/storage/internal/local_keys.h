@@ -15,10 +15,11 @@ inline constexpr std::string_view kTimestampBoundKey = "t";  // No timestamp was
 inline constexpr std::string_view kOidBoundKey = "o";        // No OID was given beyond.
 inline constexpr std::string_view kCatalogPrefix = "c";      // c<record key>: a catalog record.
 inline constexpr std::string_view kRowIdPrefix = "r";        // r<space>: bound of its row ids.
-inline constexpr std::string_view kSequencePrefix = "s";     // s<space>: a sequence's state.
-inline constexpr std::string_view kStatisticsPrefix = "n";   // n<space>: its row count.
-inline constexpr std::string_view kDroppedPrefix = "d";      // d<space>[<column>]: to be erased.
-inline constexpr std::string_view kStagedPrefix = "p";       // p<timestamp>: staged, not committed.
+inline constexpr uint32_t kAllSpaces = 0;  // With that prefix: the lowest new row id.
+inline constexpr std::string_view kSequencePrefix = "s";    // s<space>: a sequence's state.
+inline constexpr std::string_view kStatisticsPrefix = "n";  // n<space>: its row count.
+inline constexpr std::string_view kDroppedPrefix = "d";     // d<space>[<column>]: to be erased.
+inline constexpr std::string_view kStagedPrefix = "p";      // p<timestamp>: staged, not committed.
 inline constexpr std::string_view kTransactionBoundKey =
     "x";                                                  // No transaction id was given beyond.
 inline constexpr std::string_view kOutcomePrefix = "y";   // y<transaction>: how it ended.
