@@ -5,6 +5,7 @@
 
 #include "archive/internal/objects.h"
 #include "archive/internal/signature.h"
+#include "archive/internal/web_identity.h"
 #include "sys/files.h"
 #include "sys/http_client.h"
 #include "sys/machine.h"
@@ -46,11 +47,11 @@ Result<Location> CompleteLocation(Location location) {
       return Error(ErrorCode::kConfigFileError)
           .Message("archive \"{}\" is neither a directory nor s3://BUCKET/PREFIX", location.url);
     }
-    if (!(location.endpoint + location.region + location.credentials_file +
-          location.authorities_file)
-             .empty()) {
+    if (location.has_s3_options()) {
       return Error(ErrorCode::kConfigFileError)
-          .Message("an archive in a directory has no endpoint, region, credentials or authorities");
+          .Message(
+              "an archive in a directory has no endpoint, region, credentials or other options of "
+              "S3");
     }
     location.url = sys::AbsolutePath(location.url);
     TrimSlashes(&location.url);
@@ -66,7 +67,12 @@ Result<Location> CompleteLocation(Location location) {
   if (location.region.empty()) location.region = "us-east-1";
   TrimSlashes(&location.endpoint);
   HELIOS_TRY(CheckEndpoint(location.endpoint));
-  HELIOS_TRY(ReadCredentials(location.credentials_file));
+  if (!location.addressing.empty() && location.addressing != "path" &&
+      location.addressing != "virtual") {
+    return Error(ErrorCode::kConfigFileError)
+        .Message("the archive's addressing is neither path nor virtual");
+  }
+  if (!WebIdentity::AppliesTo(location)) HELIOS_TRY(ReadCredentials(location.credentials_file));
   return location;
 }
 

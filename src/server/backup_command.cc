@@ -82,8 +82,7 @@ Status RestoreOrList(const RestoreOrder& order) {
   }
   if (archive::MayBeArchive({.url = order.backups})) return RestoreFromArchive(order);
   const archive::Location& store = order.store;
-  if (order.until.has_value() || (order.is_verify && !is_cluster) ||
-      !(store.endpoint + store.region + store.credentials_file + store.authorities_file).empty()) {
+  if (order.until.has_value() || (order.is_verify && !is_cluster) || store.has_s3_options()) {
     return Error(ErrorCode::kConfigFileError)
         .Message("\"{}\" is no archive", order.backups)
         .Hint("--to, --verify and --archive-... are for what heliosdb start --archive writes.");

@@ -126,6 +126,10 @@ void AddRestoreOptions(CLI::App* command, RestoreOrder* order) {
   archive::Location& store = order->store;
   command->add_option("--archive-endpoint", store.endpoint, "The store that speaks S3")
       ->type_name("URL");
+  command->add_option("--archive-proxy", store.proxy, "The proxy through which it is reached")
+      ->type_name("URL");
+  command->add_option("--archive-addressing", store.addressing, "Where requests name the bucket")
+      ->type_name("path|virtual");
   command->add_option("--archive-region", store.region, "Its region")->type_name("NAME");
   command->add_option("--archive-credentials-file", store.credentials_file, "Its keys")
       ->type_name("FILE");

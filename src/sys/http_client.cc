@@ -55,7 +55,11 @@ void SetCurlOptions(CURL* curl, HttpExchange* exchange) {
   const HttpRequest& request = exchange->request;
   curl_easy_setopt(curl, CURLOPT_URL, request.url.c_str());
   curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https");
-  curl_easy_setopt(curl, CURLOPT_PROXY, "");
+  curl_easy_setopt(curl, CURLOPT_PROXY, request.proxy.c_str());
+  curl_easy_setopt(curl, CURLOPT_NOPROXY, "");
+  // A transfer that stands still for 30 s ends, however long the whole may take.
+  curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
+  curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, 30L);
   curl_easy_setopt(curl, CURLOPT_PATH_AS_IS, 1L);
   curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
   curl_easy_setopt(curl, CURLOPT_USERAGENT, "HeliosDB");

@@ -21,6 +21,7 @@ struct HttpRequest {
   int64_t timeout_us = 30 * kMicrosPerSecond;  // For the whole exchange.
   size_t response_bytes_max = 16 << 20;
   std::string authorities_file;  // PEM: who may sign the server's certificate. Empty: the system's.
+  std::string proxy;             // Its URL. Empty: none.
   std::function<bool()> is_canceled;  // Asked about once a second; may be empty.
 };
 

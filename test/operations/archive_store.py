@@ -6,6 +6,7 @@ import logging
 import threading
 import urllib.request
 from collections.abc import Iterable
+from urllib.parse import urljoin
 from wsgiref.types import StartResponse, WSGIEnvironment
 
 from botocore.auth import S3SigV4Auth
@@ -16,6 +17,7 @@ from werkzeug.serving import make_server
 from werkzeug.wrappers import Request
 
 KEY_ID, SECRET, REGION = "test-key", "test/secret+of+the+archive", "eu-west-1"
+WEB_TOKEN = "a.web+token"
 
 
 class Store:
@@ -26,6 +28,8 @@ class Store:
         self.is_away = False
         self.ignores_conditions = False
         self.loses_answers = False
+        self.hosts: set[str] = set()
+        self.encryptions: set[str | None] = set()
         self._checks_signatures = False
         self._moto = create_backend_app("s3")
         self._server = make_server("127.0.0.1", 0, self._serve, threaded=True)
@@ -48,6 +52,14 @@ class Store:
         environment["wsgi.input"] = io.BytesIO(body)
         if self.is_away:
             return _refuse(respond, "503 Service Unavailable", "ServiceUnavailable")
+        if request.path == "/sts":
+            if request.form["WebIdentityToken"] != WEB_TOKEN:
+                return _refuse(respond, "400 Bad Request", "InvalidIdentityToken")
+            respond("200 OK", [])
+            return [f"<AccessKeyId>{KEY_ID}</AccessKeyId><SecretAccessKey>{SECRET}</SecretAccessKey>".encode()]
+        if self._checks_signatures and request.method == "PUT":
+            self.hosts.add(request.host)
+            self.encryptions.add(request.headers.get("x-amz-server-side-encryption"))
         if self._checks_signatures and not self._is_signed(request, body):
             return _refuse(respond, "403 Forbidden", "SignatureDoesNotMatch")
         if self.ignores_conditions:
@@ -62,7 +74,7 @@ class Store:
         """Whether botocore signs the request as its sender has."""
         fields = dict(field.split("=") for field in request.headers["authorization"].replace(",", "").split()[1:])
         headers = {name: request.headers[name] for name in fields["SignedHeaders"].split(";")}
-        same = AWSRequest(request.method, self.endpoint + request.environ["RAW_URI"], headers=headers)
+        same = AWSRequest(request.method, urljoin(self.endpoint, request.environ["RAW_URI"]), headers=headers)
         same.context["timestamp"] = headers["x-amz-date"]
         signer = S3SigV4Auth(Credentials(KEY_ID, SECRET), "s3", REGION)
         signature = signer.signature(signer.string_to_sign(same, signer.canonical_request(same)), same)

@@ -15,7 +15,7 @@ from pathlib import Path
 import psycopg
 import pytest
 from archive_ledger import Ledger, Row, ask, heliosdb, now, restored, sync
-from archive_store import KEY_ID, REGION, SECRET, Store
+from archive_store import KEY_ID, REGION, SECRET, WEB_TOKEN, Store
 from harness.group import Group
 from harness.helios import HeliosServer
 from harness.paths import POSTGRES_BIN
@@ -193,6 +193,25 @@ def test_a_store_that_is_unfit_is_refused_at_the_start(store: Store, archive: Pa
     assert "no endpoint" in refused_start(data, "--archive", url)
     store.ignores_conditions = True
     assert "conditional writes" in refused_start(data, "--archive", url, *endpoint)
+
+
+def test_a_web_identity_reaches_a_virtual_host_through_a_proxy(
+    store: Store, start_server: Start, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    token = tmp_path / "token"
+    token.write_text(WEB_TOKEN + "\n")
+    monkeypatch.delenv("AWS_ACCESS_KEY_ID")
+    monkeypatch.setenv("AWS_WEB_IDENTITY_TOKEN_FILE", str(token))
+    monkeypatch.setenv("AWS_ROLE_ARN", "arn:aws:iam::1:role/archive")
+    monkeypatch.setenv("AWS_ENDPOINT_URL_STS", f"{store.endpoint}/sts")
+    source = (f"s3://{store.bucket}/db", "--archive-endpoint", "http://s3.localhost", "--archive-addressing", "virtual")
+    proxy = ("--archive-proxy", store.endpoint)
+    server = start_server("--archive", *source, *proxy, "--archive-store-encryption", "AES256")
+    sync(server.info.dsn)
+    assert (store.hosts, store.encryptions) == ({f"{store.bucket}.s3.localhost"}, {"AES256"})
+    assert heliosdb("restore", *source, *proxy, "--verify").returncode == 0
+    token.write_text("stale")
+    assert "InvalidIdentityToken" in refusal("restore", *source, *proxy, "--verify")
 
 
 def test_what_cannot_be_archived_is_refused_by_name(archive: Path) -> None:

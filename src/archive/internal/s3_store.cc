@@ -1,9 +1,10 @@
-// Objects in a store that speaks S3. The bucket is part of the path, which all such stores accept.
+// Objects in a store that speaks S3.
 #include <algorithm>
 #include <utility>
 
 #include "archive/internal/object_store.h"
 #include "archive/internal/signature.h"
+#include "archive/internal/web_identity.h"
 #include "sys/crypto.h"
 #include "sys/http_client.h"
 #include "sys/pause.h"
@@ -121,6 +122,9 @@ class S3Store final : public ObjectStore {
     request.headers["content-type"] = "application/octet-stream";
     // The store compares it. Buckets that lock their objects insist on it.
     request.headers["content-md5"] = sys::Base64Encode(sys::Md5(bytes));
+    if (!location_.store_encryption.empty()) {
+      request.headers["x-amz-server-side-encryption"] = location_.store_encryption;
+    }
     return request;
   }
 
@@ -139,19 +143,28 @@ class S3Store final : public ObjectStore {
 
   Result<sys::HttpResponse> AskOnce(SignedRequest request, std::string_view body,
                                     int64_t timeout_us) {
-    HELIOS_TRY(const Credentials credentials, ReadCredentials(location_.credentials_file));
-    request.headers["host"] = location_.endpoint.substr(location_.endpoint.find("//") + 2);
+    HELIOS_TRY(const Credentials credentials, WebIdentity::AppliesTo(location_)
+                                                  ? identity_.Get(location_, client_)
+                                                  : ReadCredentials(location_.credentials_file));
+    std::string endpoint = location_.endpoint;
+    const size_t host_begin = endpoint.find("//") + 2;
+    if (location_.addressing == "virtual") {
+      endpoint.insert(host_begin, bucket_ + ".");
+      request.path.erase(1, request.path.find('/', 1));
+    }
+    request.headers["host"] = endpoint.substr(host_begin);
     Sign(credentials, location_.region, sys::SystemClock().UnixMicros() / sys::kMicrosPerSecond,
          body, &request);
     return client_.Send(
         {.method = request.method,
-         .url = fmt::format("{}{}{}{}", location_.endpoint, request.path,
-                            request.query.empty() ? "" : "?", request.query),
+         .url = fmt::format("{}{}{}{}", endpoint, request.path, request.query.empty() ? "" : "?",
+                            request.query),
          .headers = {request.headers.begin(), request.headers.end()},
          .body = body,
          .timeout_us = timeout_us + static_cast<int64_t>(body.size()) * kS3UsPerByte,
          .response_bytes_max = kObjectBytesMax,
          .authorities_file = location_.authorities_file,
+         .proxy = location_.proxy,
          .is_canceled = is_canceled_});
   }
 
@@ -169,6 +182,7 @@ class S3Store final : public ObjectStore {
   std::string bucket_;
   std::string prefix_;  // Empty, or with a slash at its end.
   sys::HttpClient client_;
+  WebIdentity identity_;
 };
 
 std::string WithoutEscapes(std::string_view text) {

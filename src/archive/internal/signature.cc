@@ -14,11 +14,6 @@ namespace {
 
 constexpr size_t kCredentialsBytesMax = 1 << 20;
 
-std::string VariableText(const char* name) {
-  const char* const value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 std::string_view WithoutBlanks(std::string_view text) {
   text.remove_prefix(std::min(text.find_first_not_of(" \t\r"), text.size()));
   return text.substr(0, text.find_last_not_of(" \t\r") + 1);
@@ -37,6 +32,11 @@ Result<Credentials> ReadCredentialsFile(const std::string& file) {
 }
 
 }  // namespace
+
+std::string VariableText(const char* name) {
+  const char* const value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
 
 Credentials ParseCredentials(std::string_view text, std::string_view profile) {
   Credentials credentials;

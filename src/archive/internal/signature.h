@@ -22,6 +22,9 @@ Result<Credentials> ReadCredentials(const std::string& file);
 // The section `profile` of such a file. What it lacks stays empty.
 Credentials ParseCredentials(std::string_view text, std::string_view profile);
 
+// Of the environment. Empty: it is not set.
+std::string VariableText(const char* name);
+
 // With %XX for all but letters, digits and -._~, and slashes if they are kept.
 std::string EncodeUri(std::string_view text, bool keeps_slashes);
 
