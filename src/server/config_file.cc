@@ -35,6 +35,7 @@ bool IsSection(std::string_view key) {
 // What a value would be on the command line; lists are joined by commas.
 Result<std::string> ValueText(const toml::node& node) {
   if (const auto* text = node.as_string()) return text->get();
+  if (const auto* truth = node.as_boolean()) return std::string(truth->get() ? "on" : "off");
   if (const auto* number = node.as_integer()) {
     // 0o770 is a file mode.
     const bool is_octal = number->flags() == toml::value_flags::format_as_octal;
@@ -85,9 +86,7 @@ Status ApplySessionSettings(const toml::table& table, const std::string& prefix,
       continue;
     }
     std::string value;
-    if (const auto* truth = node.as_boolean()) {
-      value = truth->get() ? "on" : "off";
-    } else if (const auto* number = node.as_floating_point()) {
+    if (const auto* number = node.as_floating_point()) {
       value = fmt::format("{}", number->get());
     } else {
       auto text = ValueText(node);

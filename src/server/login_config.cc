@@ -61,6 +61,13 @@ Status SetStartTls(std::string_view text, ServerConfig* config) {
   return BadLogins().Message("\"{}\" is not one of: on, off", text);
 }
 
+template <bool protocol::TokenProvider::Options::*kField>
+Status SetOidcSwitch(std::string_view text, ServerConfig* config) {
+  config->logins.options.oidc.*kField = text == "on";
+  if (text == "on" || text == "off") return Status::Ok();
+  return BadLogins().Message("\"{}\" is not one of: on, off", text);
+}
+
 Status SetRuleAddresses(const std::vector<std::string>& texts, LoginRule* rule) {
   for (const std::string& text : texts) {
     if (text == "local") {
@@ -170,6 +177,16 @@ std::vector<Setting> LoginSettings() {
        SetOidcText<&Oidc::audience>},
       {"oidc.role_claim", "--oidc-role-claim", "NAME",
        "The claim that names the role (default sub)", SetOidcText<&Oidc::role_claim>},
+      {"oidc.audience_claim", "--oidc-audience-claim", "NAME",
+       "The claim that has the audience (default aud)", SetOidcText<&Oidc::audience_claim>},
+      {"oidc.trust_email", "--oidc-trust-email", "on|off",
+       "Whether an email counts without email_verified (default off)",
+       SetOidcSwitch<&Oidc::trusts_email>},
+      {"oidc.lower_case", "--oidc-lower-case", "on|off",
+       "Whether the role is the claim in lower case (default off)",
+       SetOidcSwitch<&Oidc::lowers_role>},
+      {"oidc.proxy", "--oidc-proxy", "URL",
+       "The proxy through which the provider is reached (default none)", SetOidcText<&Oidc::proxy>},
       {"oidc.ca_file", "--oidc-ca-file", "FILE",
        "Authorities that sign the provider's certificate (default: the system's)",
        SetOidcText<&Oidc::authorities_file>},

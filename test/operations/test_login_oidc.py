@@ -172,3 +172,12 @@ def test_keys_are_not_taken_from_an_impostor(start_server: Start, tmp_path: Path
     doors = doors_for(start_server, tmp_path, provider.config.replace("/authority/", "/other/"))
     assert "not available now" in doors.postgres("ann", provider.token())
     assert provider.fetch_count == 0
+
+
+def test_settings_admit_tokens_of_other_shapes(start_server: Start, tmp_path: Path, provider: Provider) -> None:
+    shape = 'role_claim = "email"\ntrust_email = true\nlower_case = true\naudience_claim = "client_id"\n'
+    doors = doors_for(start_server, tmp_path, provider.config + shape)
+    assert doors.postgres("ann", provider.token(email="Ann", client_id="db")) == "ann"
+    assert doors.postgres("ann", provider.token(email="ann")).startswith("refused")
+    unverified = provider.token(email="ann", client_id="db", email_verified=False)
+    assert doors.postgres("ann", unverified).startswith("refused")

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/ascii.h"
 #include "protocol/common/json_members.h"
 #include "sys/address_range.h"
 #include "sys/http_client.h"
@@ -58,7 +59,7 @@ Result<std::string> TokenProvider::CheckClaims(const Options& options, const Web
   if (token.signature.empty()) return BadToken("is not signed");
   if (MemberOf(token.header, "crit") != "null") return BadToken("needs an unknown extension");
   if (TextMemberOf(claims, "iss") != options.issuer) return BadToken("is of another issuer");
-  if (!NamesAudience(MemberOf(claims, "aud"), options.audience)) {
+  if (!NamesAudience(MemberOf(claims, options.audience_claim), options.audience)) {
     return BadToken("is for another audience");
   }
   const bool is_in_time = now < SecondsOfClaim(MemberOf(claims, "exp"));
@@ -67,14 +68,18 @@ Result<std::string> TokenProvider::CheckClaims(const Options& options, const Web
   const bool has_begun = begin == "null" || SecondsOfClaim(begin) <= now + kEarlySecondsMax;
   if (!has_begun) return BadToken("is not valid yet");
   // With many providers, users can enter any address.
-  if (options.role_claim == "email" && TextMemberOf(claims, "email_verified") != "true") {
+  const bool is_verified = MemberOf(claims, "email_verified") == "null"
+                               ? options.trusts_email
+                               : TextMemberOf(claims, "email_verified") == "true";
+  if (options.role_claim == "email" && !is_verified) {
     return BadToken("has an email address that is not verified");
   }
   const std::string_view role = MemberOf(claims, options.role_claim);
   if (JsonTypeOf(role) != JsonType::kString || role == "\"\"") {
     return BadToken(fmt::format("has no text in the claim \"{}\"", options.role_claim));
   }
-  return TextMemberOf(claims, options.role_claim);
+  const std::string name = TextMemberOf(claims, options.role_claim);
+  return options.lowers_role ? AsciiLower(name) : name;
 }
 
 Result<std::string> TokenProvider::FindOwner(const WebToken& token) {
@@ -128,7 +133,8 @@ Result<KeySet> TokenProvider::Fetch() const {
                client.Send({.url = url,
                             .timeout_us = options_.timeout_us,
                             .response_bytes_max = kDocumentBytesMax,
-                            .authorities_file = options_.authorities_file}));
+                            .authorities_file = options_.authorities_file,
+                            .proxy = options_.proxy}));
     if (response.status == 200) return std::move(response.body);
     return Error(ErrorCode::kConnectionFailure)
         .Message("{} answers with the status {}", url, response.status);

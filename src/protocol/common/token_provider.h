@@ -22,6 +22,10 @@ class TokenProvider {
     std::string issuer;  // Empty: there is no provider.
     std::string audience;
     std::string role_claim = "sub";
+    std::string audience_claim = "aud";
+    bool trusts_email = false;  // Also without the claim email_verified.
+    bool lowers_role = false;
+    std::string proxy;             // Its URL. Empty: none.
     std::string authorities_file;  // Empty: the system's.
     int64_t timeout_us = 5 * sys::kMicrosPerSecond;
     int64_t refresh_us = 600 * sys::kMicrosPerSecond;  // Keys of this age are fetched again.
