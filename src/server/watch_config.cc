@@ -34,6 +34,12 @@ Status SetTraceEndpoint(std::string_view text, ServerConfig* config) {
       .Hint("Collectors usually take OTLP over HTTP on port 4318.");
 }
 
+template <std::string WatchConfig::*kField>
+Status SetWatchText(std::string_view text, ServerConfig* config) {
+  config->watch.*kField = text;
+  return Status::Ok();
+}
+
 Status SetTraceShare(std::string_view text, ServerConfig* config) {
   double& share = config->watch.trace_share;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), share);
@@ -62,13 +68,21 @@ void AddWatchSettings(std::vector<Setting>* settings) {
       {"traces.share", "--trace-share", "NUMBER",
        "Share of the statements without a traceparent that are traced (default 0.01)",
        SetTraceShare});
+  settings->push_back({"traces.ca_file", "--trace-ca-file", "FILE",
+                       "Authorities that sign the collector's certificate (default: the system's)",
+                       SetWatchText<&WatchConfig::trace_authorities_file>});
+  settings->push_back({"traces.proxy", "--trace-proxy", "URL",
+                       "The proxy through which the collector is reached (default none)",
+                       SetWatchText<&WatchConfig::trace_proxy>});
 }
 
 Status CheckWatchConfig(const ServerConfig& config) {
   constexpr std::pair<std::string_view, std::string_view> kNeeds[] = {
       {"audit.role", "audit.file"},
       {"audit.on_error", "audit.file"},
-      {"traces.share", "traces.endpoint"}};
+      {"traces.share", "traces.endpoint"},
+      {"traces.ca_file", "traces.endpoint"},
+      {"traces.proxy", "traces.endpoint"}};
   for (const auto& [key, needed] : kNeeds) {
     if (config.given.contains(key) && !config.given.contains(needed)) {
       return Error(ErrorCode::kConfigFileError).Message("{} does nothing without {}", key, needed);

@@ -14,6 +14,8 @@ struct WatchConfig {
   bool audit_refuses_on_error = true;
   std::string trace_endpoint;  // Empty: nothing is traced.
   double trace_share = 0.01;
+  std::string trace_authorities_file;
+  std::string trace_proxy;
 };
 
 struct ServerConfig;

@@ -96,7 +96,10 @@ Status Watchers::OpenAudit(const ServerConfig& config) {
 
 Status Watchers::OpenTracer(const WatchConfig& config) {
   if (config.trace_endpoint.empty()) return Status::Ok();
-  telemetry::Tracer::Options options{.url = config.trace_endpoint, .share = config.trace_share};
+  telemetry::Tracer::Options options{.url = config.trace_endpoint,
+                                     .share = config.trace_share,
+                                     .authorities_file = config.trace_authorities_file,
+                                     .proxy = config.trace_proxy};
   constexpr std::string_view kPath = "/v1/traces";
   while (options.url.ends_with('/')) options.url.pop_back();
   if (!options.url.ends_with(kPath)) options.url += kPath;

@@ -104,8 +104,11 @@ void Tracer::SendUntilStopped() {
       spans.swap(queue_);
     }
     if (spans.empty()) continue;
-    const Status status = Send(spans);
-    (status.ok() ? sent_count_ : dropped_count_) += spans.size();
+    const Result<size_t> accepted = Send(spans);
+    const Status status = accepted.ok() ? Status::Ok() : accepted.status();
+    const size_t count = accepted.ok() ? *accepted : 0;
+    sent_count_ += count;
+    dropped_count_ += spans.size() - count;
     if (!status.ok() && !has_failed) {
       sys::Log(sys::LogLevel::kWarning, "spans are dropped", {{"reason", status.info().message}});
     } else if (status.ok() && has_failed) {
@@ -115,7 +118,7 @@ void Tracer::SendUntilStopped() {
   }
 }
 
-Status Tracer::Send(const std::vector<Span>& spans) {
+Result<size_t> Tracer::Send(const std::vector<Span>& spans) {
   wire::Export message;
   wire::Export::ResourceSpans& own = *message.add_resources();
   for (const Attribute& attribute : options_.resource) {
@@ -130,6 +133,8 @@ Status Tracer::Send(const std::vector<Span>& spans) {
                            .headers = options_.headers,
                            .body = body,
                            .timeout_us = kRequestUs,
+                           .authorities_file = options_.authorities_file,
+                           .proxy = options_.proxy,
                            .is_canceled = [this] { return NowUs() > stop_us_; }};
   request.headers.emplace_back("Content-Type", "application/x-protobuf");
   HELIOS_TRY(sys::HttpResponse response, client_.Send(request));
@@ -140,7 +145,11 @@ Status Tracer::Send(const std::vector<Span>& spans) {
     sys::Pause(pause_ms * sys::kMicrosPerMilli);
     HELIOS_TRY(response, client_.Send(request));
   }
-  if (response.status / 100 == 2) return Status::Ok();
+  if (response.status / 100 == 2) {
+    wire::ExportAnswer answer;
+    if (!answer.ParseFromString(response.body)) return spans.size();
+    return spans.size() - std::min<size_t>(answer.partial_success().rejected_count(), spans.size());
+  }
   return Error(ErrorCode::kConnectionFailure)
       .Message("the collector answers with status {}", response.status);
 }

@@ -29,6 +29,8 @@ class Tracer {
     std::vector<std::pair<std::string, std::string>> headers;  // For each request.
     double share = 0;                 // Of the work that no client's trace says anything about.
     std::vector<Attribute> resource;  // What the server is.
+    std::string authorities_file;     // Empty: those of the system.
+    std::string proxy;                // Its URL. Empty: none.
   };
   explicit Tracer(Options options);
   // Tries for a second to send what is queued.
@@ -47,7 +49,8 @@ class Tracer {
  private:
   uint64_t NextRandom();
   void SendUntilStopped();
-  Status Send(const std::vector<Span>& spans);
+  // Gives the number of spans that the collector has accepted.
+  Result<size_t> Send(const std::vector<Span>& spans);
 
   const Options options_;
   std::atomic<uint64_t> random_state_;
