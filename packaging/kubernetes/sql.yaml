@@ -5,6 +5,7 @@ metadata:
   name: heliosdb
 spec:
   selector: {app: heliosdb, role: sql}
+  sessionAffinity: ClientIP  # Sessions over HTTP live in one server.
   ports:
     - {name: postgresql, port: 5432}
     - {name: mysql, port: 3306}
