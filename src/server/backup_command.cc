@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "backup/manifest.h"
+#include "kv/backup_upkeep.h"
 #include "server/archive_command.h"
 #include "server/cluster_restore.h"
 #include "server/start.h"
@@ -55,6 +56,16 @@ Status List(const RestoreOrder& order) {
   return Status::Ok();
 }
 
+Status Verify(const RestoreOrder& order) {
+  HELIOS_TRY(const auto encryption, OpenEncryption(order.keys));
+  HELIOS_TRY(const auto backups, kv::ListBackups(order.backups, encryption.get()));
+  const uint32_t number =
+      order.number != 0 || backups.empty() ? order.number : backups.back().number;
+  HELIOS_TRY(kv::VerifyBackup(order.backups, number, encryption.get()));
+  fmt::print("Backup {} is whole.\n", number);
+  return Status::Ok();
+}
+
 Status RestoreTo(const RestoreOrder& order) {
   HELIOS_TRY(const auto encryption, OpenEncryption(order.keys));
   HELIOS_TRY(
@@ -82,12 +93,13 @@ Status RestoreOrList(const RestoreOrder& order) {
   }
   if (archive::MayBeArchive({.url = order.backups})) return RestoreFromArchive(order);
   const archive::Location& store = order.store;
-  if (order.until.has_value() || (order.is_verify && !is_cluster) || store.has_s3_options()) {
+  if (order.until.has_value() || store.has_s3_options()) {
     return Error(ErrorCode::kConfigFileError)
         .Message("\"{}\" is no archive", order.backups)
-        .Hint("--to, --verify and --archive-... are for what heliosdb start --archive writes.");
+        .Hint("--to and --archive-... are for what heliosdb start --archive writes.");
   }
   if (is_cluster) return RestoreFromCluster(order);
+  if (order.is_verify) return Verify(order);
   return order.is_list ? List(order) : RestoreTo(order);
 }
 

@@ -392,3 +392,12 @@ def test_a_restore_has_all_that_concurrent_clients_have_done(start_server: Start
     with restored(archive) as new:
         assert contents(new) == expected
         assert ask(new.info.dsn, "SELECT nextval('doc_id_seq') > 3000") == (True,)
+
+
+def test_the_backup_of_one_server_is_verified(start_server: Start, tmp_path: Path) -> None:
+    backups = tmp_path / "backups"
+    ask(start_server().info.dsn, f"SELECT helios_backup('{backups}', 0)")
+    assert "Backup 1 is whole" in heliosdb("restore", backups, "--verify").stdout
+    manifest = next(backups.rglob("MANIFEST-*"))
+    manifest.write_bytes(manifest.read_bytes()[::-1])
+    assert "checksum" in refusal("restore", backups, "--verify")

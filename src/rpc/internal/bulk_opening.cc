@@ -19,7 +19,8 @@ namespace helios::rpc::internal {
 namespace {
 
 // For each step on the lane. A firewall that drops its packets must not cost the connection.
-constexpr int64_t kStepTimeoutUs = sys::kMicrosPerSecond;
+// verbs alone takes up to 2 s to find a route.
+constexpr int64_t kStepTimeoutUs = 3 * sys::kMicrosPerSecond;
 // More than providers pass along within a command.
 constexpr size_t kTrialBytes = 8 << 10;
 constexpr size_t kReasonBytesMax = 200;
