@@ -82,10 +82,10 @@ class RemoteStorageTest : public testing::Test {
     StorageHost host(storage_, {.name = name, .term = term, .memory = &memory_});
     std::unique_ptr<StoragePeer> peer = host.Admit();
     peer_ = peer.get();
-    remote_ = std::move(
+    remote_ =
         RemoteStorage::Open(std::make_unique<LocalCarrier>(std::move(peer)),
                             {.name = name, .listener = &calls_, .run_beside = &RunNothingBeside})
-            .value());
+            .value();
   }
 
   using Call = std::function<std::string(StorageService& storage, TxnId txn)>;
