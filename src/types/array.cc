@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "base/bounded_work.h"
 #include "base/codec.h"
@@ -32,6 +33,12 @@ ArrayReader::ArrayReader(std::string_view bytes) { HELIOS_CHECK(Init(bytes).ok()
 Result<ArrayReader> ArrayReader::Open(std::string_view bytes) {
   ArrayReader reader;
   HELIOS_TRY(reader.Init(bytes));
+  uint32_t previous = 0;
+  for (uint32_t i = 0; reader.physical_ == PhysicalType::kVarlen && i < reader.count_; ++i) {
+    const uint32_t next = LoadLittleEndian<uint32_t>(reader.ends_ + size_t{i} * 4);
+    if (next < std::exchange(previous, next))
+      return Error(ErrorCode::kDataCorrupted).Message("malformed array value");
+  }
   return reader;
 }
 
@@ -72,18 +79,15 @@ Status ArrayReader::Init(std::string_view bytes) {
   if (left < size_t{count_} * 4) return malformed();
   ends_ = bytes.data() + at;
   values_ = ends_ + size_t{count_} * 4;
-  uint32_t previous = 0;
-  for (uint32_t i = 0; i < count_; ++i) {
-    const uint32_t end = LoadLittleEndian<uint32_t>(ends_ + size_t{i} * 4);
-    if (end < previous) return malformed();
-    previous = end;
-  }
-  return left - size_t{count_} * 4 == previous ? Status::Ok() : malformed();
+  // The other ends are checked as they are used, so that one element takes constant time.
+  const uint32_t last = count_ == 0 ? 0 : LoadLittleEndian<uint32_t>(values_ - 4);
+  return left - size_t{count_} * 4 == last ? Status::Ok() : malformed();
 }
 
 std::string_view ArrayReader::Bytes(uint32_t index) const {
   const uint32_t begin = index == 0 ? 0 : LoadLittleEndian<uint32_t>(ends_ + size_t{index - 1} * 4);
   const uint32_t end = LoadLittleEndian<uint32_t>(ends_ + size_t{index} * 4);
+  HELIOS_CHECK(begin <= end && end <= LoadLittleEndian<uint32_t>(values_ - 4));
   return {values_ + begin, end - begin};
 }
 
