@@ -300,11 +300,9 @@ Status QueueNotify(SessionCatalog& catalog, std::string channel, std::string pay
     return Error(ErrorCode::kInvalidParameterValue).Message("payload string too long");
   }
   PendingNotify notify{std::move(channel), std::move(payload)};
-  std::vector<PendingNotify>& pending = catalog.state().txn().notifies;
+  Transaction& txn = catalog.state().txn();
   // The same notification twice in a transaction is sent once.
-  if (std::find(pending.begin(), pending.end(), notify) == pending.end()) {
-    pending.push_back(std::move(notify));
-  }
+  if (txn.notified.insert(notify).second) txn.notifies.push_back(std::move(notify));
   return Status::Ok();
 }
 

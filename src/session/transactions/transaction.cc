@@ -117,7 +117,8 @@ void Transaction::RollbackToSavepoint(size_t index, bool keeps_locks) {
   dropped_columns.resize(savepoint.dropped_column_count);
   new_places.RollbackTo(savepoint.new_place_count);
   role_change = savepoint.role_change;
-  notifies.resize(savepoint.notify_count);
+  for (; notifies.size() > savepoint.notify_count; notifies.pop_back())
+    notified.erase(notifies.back());
   listens.resize(savepoint.listen_count);
   if (id_.valid() && !keeps_locks) ReleaseLocksSince(savepoint);
   savepoints.resize(index + 1);

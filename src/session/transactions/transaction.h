@@ -24,7 +24,7 @@ enum class Isolation : uint8_t { kReadCommitted, kRepeatableRead, kSerializable 
 struct PendingNotify {
   std::string channel;
   std::string payload;
-  bool operator==(const PendingNotify&) const = default;
+  auto operator<=>(const PendingNotify&) const = default;
 };
 
 // Everything that one transaction has in hand: its storage transaction, writes, snapshot, private
@@ -142,6 +142,7 @@ class Transaction {
 
   exec::DeferredChecks deferred;
   std::vector<PendingNotify> notifies;
+  std::set<PendingNotify> notified;  // The same, to be searched.
   // LISTEN and UNLISTEN take hold at commit: (channel, listen?); an empty channel is UNLISTEN *.
   std::vector<std::pair<std::string, bool>> listens;
 
