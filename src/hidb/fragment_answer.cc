@@ -44,7 +44,7 @@ class Answer final : public FragmentAnswer {
           .Message("this server cannot carry out the steps of a scan");
     }
     // Each further chunk of a search costs a wider search.
-    if (!fragment_->request().nearest.has_value()) {
+    if (!fragment_->request().nearest.has_value() && fragment_->request().first_rows == 0) {
       joiner_.emplace(*stream_, /*is_read_whole=*/fragment_->request().steps != nullptr);
     }
     return Status::Ok();
@@ -81,6 +81,8 @@ class Answer final : public FragmentAnswer {
     const SegmentReport segments = stream_->segment_report();
     message->mutable_segments()->set_read_count(segments.read_count);
     message->mutable_segments()->set_skipped_count(segments.skipped_count);
+    message->mutable_segments()->set_fetched_count(segments.fetched_count);
+    message->mutable_segments()->set_removed_count(segments.removed_count);
     if (const std::optional<NearestReport> nearest = stream_->nearest_report()) {
       message->mutable_search()->set_strategy(std::string(nearest->strategy));
       message->mutable_search()->set_passing_share(nearest->passing_share);

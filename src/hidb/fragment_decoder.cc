@@ -65,6 +65,7 @@ class Fragment final : public ReceivedFragment {
       HELIOS_TRY(DecodeRowFilter(filter));
     }
     request_.limit = message.limit();
+    request_.first_rows = message.first_rows();
     lists_rows_ = message.lists_rows();
     if (lists_rows_ && (request_.index == nullptr || request_.nearest.has_value())) {
       return Malformed("request");

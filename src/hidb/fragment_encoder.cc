@@ -147,6 +147,7 @@ Result<SentFragment> EncodeFragment(const ScanRequest& request) {
   const bool has_expressions = request.filter != nullptr || request.steps != nullptr;
   if (has_expressions && !EncodeExpressions(request, &message, &sent.rest)) return SentFragment();
   if (sent.rest == nullptr) message.set_limit(request.limit);
+  message.set_first_rows(request.first_rows);
   EncodeOwnWrites(request, message.mutable_view());
   if (request.work != nullptr) {
     for (const RowFilter* filter : request.work->row_filters) {

@@ -74,6 +74,8 @@ struct ScanRequest {
   bool with_order_key = false;
   std::shared_ptr<const expr::Expr> filter;  // Over the output columns; null: none.
   uint64_t limit = 0;                        // Rows after the filter; 0: all.
+  // The caller may stop after so many rows, so the first chunk need have no more. 0: unknown.
+  uint64_t first_rows = 0;
   // What storage may do besides: leave out rows that operators above would drop. Null: nothing.
   std::shared_ptr<const PartialWork> work;
   // What is done to the rows behind all that: the stream has the columns of the last step. It is
@@ -89,6 +91,16 @@ struct ScanRequest {
 struct SegmentReport {
   uint64_t read_count = 0;
   uint64_t skipped_count = 0;
+  uint64_t fetched_count = 0;  // Rows that were read one by one instead.
+  uint64_t removed_count = 0;  // By the filter, of both kinds.
+
+  // Adds what has been counted since `before`.
+  void Add(const SegmentReport& now, const SegmentReport& before) {
+    read_count += now.read_count - before.read_count;
+    skipped_count += now.skipped_count - before.skipped_count;
+    fetched_count += now.fetched_count - before.fetched_count;
+    removed_count += now.removed_count - before.removed_count;
+  }
 };
 
 // What one group has sent for a scan that asked several.

@@ -127,8 +127,7 @@ class GatheredRows final : public hidb::ScanStream {
   hidb::SegmentReport segment_report() const override {
     hidb::SegmentReport all;
     for (const FetchReport& report : fetcher_->Reports()) {
-      all.read_count += report.segments.read_count;
-      all.skipped_count += report.segments.skipped_count;
+      all.Add(report.segments, {});
     }
     return all;
   }

@@ -218,7 +218,11 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
     vector_indexes_->NoteSearch(*index);
     return rows;
   }
-  if (CanReadSegments(request)) {
+  // A segment is decoded in whole chunks, which is wasted on a few rows.
+  constexpr uint64_t kFewRows = 256;
+  const bool wants_few = request.first_rows != 0 && request.first_rows <= kFewRows &&
+                         !request.any_order && request.filter == nullptr;
+  if (!wants_few && CanReadSegments(request)) {
     std::shared_ptr<const SegmentList> segments =
         request.table->has_segments ? segments_->Find(request.table->space) : nullptr;
     // Whoever looks for rows to change may wear segments out, and has them made anew. A table that

@@ -111,7 +111,8 @@ class ReceivedRows final : public ScanStream {
   }
 
   Status TakeReports(const messages::FilteredResultSet& message) {
-    segments_ = {message.segments().read_count(), message.segments().skipped_count()};
+    segments_ = {message.segments().read_count(), message.segments().skipped_count(),
+                 message.segments().fetched_count(), message.segments().removed_count()};
     if (message.has_search()) {
       search_ = {StrategyNamed(message.search().strategy()), message.search().passing_share(),
                  message.search().distance_count()};

@@ -1,9 +1,11 @@
 #include "storage/internal/merge_cursor.h"
 
+#include <algorithm>
+
 namespace helios::storage {
 namespace {
 
-constexpr size_t kOwnBatch = 256;
+constexpr size_t kOwnBatchMax = 256;
 
 hidb::KeyRange Covering(const std::vector<hidb::KeyRange>& ranges) {
   if (ranges.empty()) return {};
@@ -40,10 +42,11 @@ bool MergeCursor::StartRange() {
 }
 
 void MergeCursor::FetchOwn() {
-  own_ = writes_->Range(space_, own_rest_.begin, own_rest_.end, reverse_, kOwnBatch,
+  own_ = writes_->Range(space_, own_rest_.begin, own_rest_.end, reverse_, own_batch_,
                         before_command_, part_);
   own_index_ = 0;
-  own_complete_ = own_.size() < kOwnBatch;
+  own_complete_ = own_.size() < own_batch_;
+  if (!own_complete_) own_batch_ = std::min(own_batch_ * 4, kOwnBatchMax);
   if (own_.empty()) return;
   if (reverse_) {
     own_rest_.end = own_.back().key;

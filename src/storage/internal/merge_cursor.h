@@ -56,6 +56,7 @@ class MergeCursor {
   bool advance_stored_ = false;  // The shown entry was stored_'s.
   std::vector<hidb::WriteSet::Write> own_;
   size_t own_index_ = 0;
+  size_t own_batch_ = 4;     // It grows, so that a reader of one row copies few writes.
   hidb::KeyRange own_rest_;  // What FetchOwn still has to ask for.
   bool own_complete_ = true;
   hidb::WriteSet::Write shown_own_;

@@ -74,6 +74,8 @@ class Scan : public hidb::ScanStream {
         request_.view.reads->AddRange(scanned_space_, range);
       }
     }
+    if (request_.first_rows != 0)
+      batch_rows_ = std::min<uint64_t>(request_.first_rows, kVectorRowsMax);
     if (request_.filter == nullptr) return;
     filter_.emplace(*request_.filter,
                     request_.context != nullptr ? *request_.context : no_context_);
@@ -106,6 +108,10 @@ class Scan : public hidb::ScanStream {
       Status status = read_point_.AwaitDurable();
       return status.ok() ? status : End(std::move(status));
     }
+  }
+
+  hidb::SegmentReport segment_report() const override {
+    return {.fetched_count = live_count_, .removed_count = removed_count_};
   }
 
  protected:
@@ -166,7 +172,7 @@ class Scan : public hidb::ScanStream {
   size_t NextBatchRows() {
     size_t rows = std::min(batch_rows_, fitting_rows_);
     batch_rows_ = std::min(batch_rows_ * 4, kVectorRowsMax);
-    if (!needs_rows_) rows = kVectorRowsMax;
+    if (!needs_rows_ && request_.first_rows == 0) rows = kVectorRowsMax;
     if (request_.limit != 0 && request_.filter == nullptr) {
       rows = std::min<uint64_t>(rows, request_.limit - returned_);
     }
@@ -181,6 +187,7 @@ class Scan : public hidb::ScanStream {
     auto selection = std::make_shared<Selection>();
     HELIOS_TRY(outside_.Read(filter_columns_, nullptr, out));
     HELIOS_TRY(filter_->Select(*out, selection.get()));
+    removed_count_ += out->row_count() - selection->size();
     if (request_.limit != 0 && selection->size() > request_.limit - returned_) {
       selection->resize(request_.limit - returned_);
     }
@@ -202,6 +209,7 @@ class Scan : public hidb::ScanStream {
   size_t fitting_rows_ = kVectorRowsMax;
   uint64_t returned_ = 0;
   uint64_t live_count_ = 0;
+  uint64_t removed_count_ = 0;
   bool ended_ = false;
 };
 
@@ -502,8 +510,11 @@ std::unique_ptr<hidb::ScanStream> MakeScanStream(const ScanEnvironment& environm
   if (request.index != nullptr) {
     return std::make_unique<IndexScan>(environment, std::move(request));
   }
-  if (shapes == nullptr && !request.with_version && request.ranges.size() <= kLookupsMax &&
-      AreRowKeys(*request.table, request.ranges)) {
+  // A look-up by key would find the own write of a moving row in both of its groups.
+  const bool shares_writes = request.view.part.shards != nullptr &&
+                             request.view.writes != nullptr && !request.view.writes->empty();
+  if (shapes == nullptr && !request.with_version && !shares_writes &&
+      request.ranges.size() <= kLookupsMax && AreRowKeys(*request.table, request.ranges)) {
     return std::make_unique<KeyScan>(environment, std::move(request));
   }
   return std::make_unique<RowScan>(environment, std::move(request), shapes);

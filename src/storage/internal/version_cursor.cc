@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "storage/internal/key_format.h"
 
@@ -131,6 +132,8 @@ void VersionCursor::OpenIterator() {
 void VersionCursor::Seek(const hidb::KeyRange& range) {
   valid_ = false;
   range_begin_.assign(prefix_).append(range.begin);
+  // Of ranges that lie close together, the end of one mostly leads to the next.
+  const bool follows = std::exchange(is_behind_range_, false) && range_end_ <= range_begin_;
   if (range.end.empty()) {
     range_end_ = space_end_;
   } else {
@@ -145,7 +148,7 @@ void VersionCursor::Seek(const hidb::KeyRange& range) {
     look_.reset();
     unseen_count_ = 0;
     if (gaps_ != nullptr) unseen_begin_ = range_begin_;
-    SeekFrom(range_begin_);
+    if (!follows || WithoutVersion(iterator_->key()) < range_begin_) SeekFrom(range_begin_);
     FindForward();
   } else {
     unseen_end_ = range_end_;
@@ -231,7 +234,8 @@ void VersionCursor::FindForward() {
       return;
     }
     const std::string_view user = WithoutVersion(stored);
-    if (IsPastEnd(user)) break;
+    is_behind_range_ = IsPastEnd(user);
+    if (is_behind_range_) break;
     const Timestamp version = VersionOf(stored);
     if (!read_point_.Sees(version)) {
       if (gaps_ != nullptr) {

@@ -71,6 +71,7 @@ class VersionCursor {
   std::string stored_begin_;  // The store's bounds.
   std::string stored_end_;
   bool end_is_stored_ = false;
+  bool is_behind_range_ = false;  // The iterator stands at the first key behind the range.
   bool valid_ = false;
   bool malformed_ = false;
   Status search_status_;

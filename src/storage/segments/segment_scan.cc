@@ -294,7 +294,9 @@ class SegmentScan final : public hidb::ScanStream {
       if (matched_ != nullptr && !matched_->AtEnd()) {
         HELIOS_TRY(matched_->Next(out));
       } else if (rows_ != nullptr) {
+        const hidb::SegmentReport before = rows_->segment_report();
         HELIOS_TRY(rows_->Next(out));
+        report_.Add(rows_->segment_report(), before);
         if (out->row_count() == 0) rows_.reset();
       } else if (part_->AtEnd()) {
         part_.reset();
@@ -404,6 +406,8 @@ class SegmentScan final : public hidb::ScanStream {
       out->columns().resize(request_.columns.size());
     }
     for (FilterStep& step : steps_) HELIOS_TRY(TakeStep(rows, &step, &selection, out));
+    if (!rows.is_plain) report_.fetched_count += chosen_count;
+    if (selection != nullptr) report_.removed_count += chosen_count - selection->size();
     if (request_.work != nullptr && rows.is_plain) {
       for (hidb::RowFilter* filter : request_.work->row_filters) {
         HELIOS_TRY(AskRowFilter(rows, filter, &selection, out));
