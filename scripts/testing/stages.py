@@ -47,6 +47,7 @@ def first_tier(*, is_whole: bool) -> list[Stage]:
         Stage("slt", (*SQL, "--corpus"), takes_target=True, why_missing=why_sqllogictest_is_missing),
         pytest("services", "test/services", SERVICES_PYTHON),
         pytest("group", "test/group"),
+        pytest("plans", "test/plans"),
         comparable("differential", *DIFFERENTIAL, "--reference", "pg"),
         Stage("mutants", (SIMULATOR, "--mutants")),
         Stage("sim", (SIMULATOR, "--seeds", "2000" if is_whole else "200")),

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/codec.h"
+#include "types/compare.h"
 
 namespace helios::exec {
 namespace {
@@ -317,6 +318,21 @@ Chunk ChunkBuilder::Take() {
   Chunk result = std::move(chunk_);
   chunk_ = Chunk();
   return result;
+}
+
+bool SameKeys(const Chunk& a, size_t a_row, const Chunk& b, size_t b_row) {
+  for (size_t i = 0; i < a.column_count(); ++i) {
+    if (CompareRowsForSort(a.column(i), a_row, b.column(i), b_row, {}) != 0) return false;
+  }
+  return true;
+}
+
+Chunk CopyRow(const Chunk& from, size_t row) {
+  const SelectionIndex index = static_cast<SelectionIndex>(row);
+  Chunk out;
+  for (const Vector& column : from.columns()) out.AddColumn(CopyVector(column, &index, 1));
+  out.SetRowCount(1);
+  return out;
 }
 
 }  // namespace helios::exec

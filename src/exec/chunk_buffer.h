@@ -20,6 +20,9 @@ Status DeserializeChunk(std::string_view bytes, Chunk* out);
 // A flat copy that shares nothing with its source but long strings, which are copied too.
 Vector CopyVector(const Vector& from, const SelectionIndex* selection, size_t count);
 Chunk CopyChunk(const Chunk& from);
+Chunk CopyRow(const Chunk& from, size_t row);
+// Whether two rows of key columns are equal, NULLs alike.
+bool SameKeys(const Chunk& a, size_t a_row, const Chunk& b, size_t b_row);
 
 // Keeps rows in their order, for one writer and later readers. They move to a spill file when they
 // outgrow their share of memory. A chunk ends after kVectorRowsMax rows, or earlier if the rows are

@@ -105,7 +105,7 @@ TEST_F(StepsTest, AggregatesAnswerAsHere) {
            "select k, m::text from (select distinct k, m from T) x order by k, m",
            "select percentile_cont(0.5) within group (order by f), stddev(n) from T",
            "select array_agg(a order by n desc) from T where a % 500 = 0",
-           "select min(a), max(a) from T",
+           "select min(a), max(a), count(a) from T",
        }) {
     ExpectSame(sql);
   }

@@ -182,6 +182,12 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   };
   context.settings.enable_hashjoin = settings.Bool("enable_hashjoin");
   context.settings.enable_nestloop_index = settings.Bool("enable_nestloop");
+  context.settings.enable_seqscan = settings.Bool("enable_seqscan");
+  context.settings.enable_bitmapscan = settings.Bool("enable_bitmapscan");
+  context.settings.enable_skipscan = settings.Bool("enable_skipscan");
+  context.settings.enable_first_rows = settings.Bool("enable_first_rows");
+  context.settings.enable_incremental_sort = settings.Bool("enable_incremental_sort");
+
   context.settings.enable_indexscan = settings.Bool("enable_indexscan");
   context.settings.enable_broadcast = settings.Bool("enable_broadcast");
   context.settings.enable_repartition = settings.Bool("enable_repartition");

@@ -106,6 +106,7 @@ Result<std::unique_ptr<plan::Plan>> BindAndOptimize(const ast::Statement& statem
   }
   optimizer::FindPointStatement(*plan);
   if (context.settings.enable_optimizer) {
+    plan->wants_values = optimizer::WantsValues(*plan);
     optimizer::GatherFromGroups(passes);
     optimizer::ShortenAggregates(passes);
     optimizer::MarkUnusedJoinColumns(passes.plan);

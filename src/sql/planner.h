@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,12 @@ struct PlannerSettings {
   bool enable_hashjoin = true;
   bool enable_nestloop_index = true;  // Index look-ups for each row of a small outer side.
   bool enable_indexscan = true;
+  bool enable_seqscan = true;     // Off: an index that helps is taken whatever it costs.
+  bool enable_bitmapscan = true;  // An OR may become several ranges, or several scans.
+  bool enable_skipscan = true;
+  bool enable_first_rows = true;
+  bool enable_incremental_sort = true;
+  double cursor_tuple_fraction = 0.1;
   // Of tables in data groups: how rows may come to a join. The last way remains where no other is.
   bool enable_broadcast = true;
   bool enable_repartition = true;
@@ -57,6 +64,8 @@ struct PlannerContext {
   std::function<Oid(std::string_view name)> user_variable_type;
   // Types given for $1, $2, ...; kInvalidOid or unknown: to be inferred.
   std::vector<Oid> parameter_types;
+  // Their values, for a plan that runs once. Empty: the plan is for any values.
+  std::span<const Value> parameter_values;
   // DECLARE CURSOR: rows of the result bring the keys of the table rows that they come from, for
   // WHERE CURRENT OF. Fills Plan::row_sources.
   bool keep_row_keys = false;
@@ -135,8 +144,8 @@ std::shared_ptr<const hidb::IndexLayout> BuildIndexLayout(const catalog::Index& 
                                                           const catalog::Table& table,
                                                           const PlannerContext& context);
 
-// Appends the target for `table`, and for the tables that its foreign keys lead to, to
-// `plan.write_targets`, and returns it. The same table is not built twice.
+// Appends the target for `table` to `plan.write_targets`, and returns it. The same table is not
+// built twice. Updates and deletes need FollowForeignKeys too (sql/stored/referenced_keys.h).
 Result<const plan::WriteTarget*> BuildWriteTarget(const catalog::Table& table, plan::Plan& plan,
                                                   PlannerContext& context);
 // The expression of each layout column's default (null: NULL), of the column's type, for COPY and

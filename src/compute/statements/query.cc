@@ -125,6 +125,8 @@ sql::plan::NodeActuals ActualsOf(const exec::Execution& execution, const sql::pl
   actuals.removed_rows = stats->removed_rows;
   actuals.segment_rows = stats->segments.read_count;
   actuals.skipped_rows = stats->segments.skipped_count;
+  actuals.read_rows = stats->segments.read_count + stats->segments.fetched_count;
+  actuals.filtered_rows = stats->segments.removed_count;
   if (stats->nearest.has_value()) {
     actuals.search = stats->nearest->strategy;
     actuals.passing_share = stats->nearest->passing_share;
@@ -234,7 +236,7 @@ Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
     PlanPtr plan;
     if (prepared != nullptr) {
       HELIOS_TRY(runner.EnsurePlan(*prepared));
-      plan = prepared->plan;
+      HELIOS_TRY(plan, runner.PlanForValues(*prepared, prepared->plan, parameters));
     } else {
       HELIOS_TRY(plan, runner.MakePlan(*query, portal.prepared->description.parameter_types));
     }

@@ -101,4 +101,12 @@ Result<OperatorPtr> MakeAggregate(QueryState& query, const plan::AggregateNode& 
   return std::make_unique<Aggregate>(query, node, std::move(groups), group != nullptr);
 }
 
+OperatorPtr MakeAggregate(QueryState& query, const plan::AggregateNode& node, OperatorPtr input) {
+  auto groups = std::make_shared<SharedGroups>();
+  groups->source = std::make_unique<Source>(query, std::move(input));
+  groups->shape = std::make_unique<const AggregateShape>(node, /*is_shared=*/false);
+  groups->expressions.push_back(groups->shape->MakeExpressions(query.eval));
+  return std::make_unique<Aggregate>(query, node, std::move(groups), /*has_copies=*/false);
+}
+
 }  // namespace helios::exec

@@ -10,6 +10,7 @@ namespace {
 
 // Right sides that are remembered by the outer values they depend on, in bytes.
 constexpr size_t kMemoBytesMax = size_t{16} << 20;
+constexpr uint64_t kFirstPairCount = 64;
 
 // For each left row the right side runs with the row's values in its parameter slots. The right
 // side of values seen before is taken from memory, unless it is volatile or large.
@@ -25,6 +26,13 @@ class Apply : public Operator {
         rows_max_(MakesSingleRows(query, node) ? 1 : query.vector_rows),
         reservation_(query.memory()) {
     if (node.condition != nullptr) condition_.emplace(*node.condition, query.eval);
+    if (!GivesRight()) right_->ExpectRows(1);
+  }
+
+  void ExpectRows(uint64_t row_count) override {
+    expected_count_ = row_count;
+    left_->ExpectRows(row_count);
+    if (GivesRight()) right_->ExpectRows(row_count);
   }
 
  protected:
@@ -37,10 +45,13 @@ class Apply : public Operator {
     ended_ = false;
     memo_.clear();
     reservation_.ReleaseAll();
+    next_batch_rows_ = expected_count_ != 0 ? expected_count_ : kFirstPairCount;
+
     return left_->Open();
   }
 
   Status DoNext(Chunk* out) override {
+    batch_rows_ = std::min<uint64_t>(next_batch_rows_, rows_max_);
     left_rows_ = std::make_shared<Selection>();
     right_rows_ = EmptyRight();
     while (true) {
@@ -56,21 +67,25 @@ class Apply : public Operator {
       }
       if (!in_row_) HELIOS_TRY(StartRow());
       HELIOS_TRY(bool room, PairRow());
-      if (!room) return Flush(out);
+      if (room) continue;
+      next_batch_rows_ = batch_rows_ * 4;
+      return Flush(out);
     }
   }
 
  private:
   bool GivesRight() const {
-    return apply_.join_type != JoinType::kSemi && apply_.join_type != JoinType::kAnti;
+    return apply_.join_type != JoinType::kSemi && apply_.join_type != JoinType::kAnti &&
+           apply_.join_type != JoinType::kMark;
   }
 
   Chunk EmptyRight() const {
     Chunk rows;
     const plan::Node& right = *apply_.children[1];
     for (size_t i = 0; GivesRight() && i < right.types.size(); ++i) {
-      rows.AddColumn(Vector(right.types[i], PhysicalOf(right, i)));
+      rows.AddColumn(Vector(right.types[i], PhysicalOf(right, i), batch_rows_));
     }
+    if (apply_.join_type == JoinType::kMark) rows.AddColumn(Vector(SqlType{type_oid::kBool}));
     return rows;
   }
 
@@ -152,10 +167,10 @@ class Apply : public Operator {
         if (!GivesRight()) return EndRow();
       }
       const size_t before = pending_first_;
-      pending_first_ = AppendRows(pending_, before, rows_max_, &right_rows_);
+      pending_first_ = AppendRows(pending_, before, batch_rows_, &right_rows_);
       left_rows_->insert(left_rows_->end(), pending_first_ - before,
                          static_cast<SelectionIndex>(row_));
-      if (left_rows_->size() >= rows_max_) return false;
+      if (left_rows_->size() >= batch_rows_) return false;
     }
   }
 
@@ -170,12 +185,14 @@ class Apply : public Operator {
       for (Vector& column : right_rows_.columns()) column.SetNull(at);
       right_rows_.SetRowCount(at + 1);
     }
-    if (alone || passes) left_rows_->push_back(static_cast<SelectionIndex>(row_));
+    const bool marks = apply_.join_type == JoinType::kMark;
+    if (marks) right_rows_.column(0).Data<uint8_t>()[left_rows_->size()] = matched_ ? 1 : 0;
+    if (alone || passes || marks) left_rows_->push_back(static_cast<SelectionIndex>(row_));
     ++row_;
     in_row_ = false;
     pending_ = Chunk();
     pending_first_ = 0;
-    return left_rows_->size() < rows_max_;
+    return left_rows_->size() < batch_rows_;
   }
 
   // Keeps the right rows for which the condition holds.
@@ -200,6 +217,9 @@ class Apply : public Operator {
   const Dependencies dependencies_;
   const bool can_remember_;
   const size_t rows_max_;
+  uint64_t expected_count_ = 0;
+  size_t batch_rows_ = 0;  // Of the chunk that is being made.
+  uint64_t next_batch_rows_ = 0;
   std::optional<expr::Evaluator> condition_;
   Chunk input_;
   size_t row_ = 0;

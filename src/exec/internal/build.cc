@@ -23,6 +23,23 @@ Result<OperatorPtr> BuildJoin(QueryState& query, const plan::JoinNode& node, Par
   return MakeNestedLoop(query, node, std::move(left), std::move(right));
 }
 
+Result<OperatorPtr> BuildSetOperation(QueryState& query, const plan::SetOperationNode& node,
+                                      ParallelGroup* group) {
+  if (const auto* partitions = plan::AsPartitionScan(node)) {
+    return MakePartitionScan(query, *partitions, group);
+  }
+  std::vector<OperatorPtr> children;
+  for (const plan::NodePtr& child : node.children) {
+    HELIOS_TRY(OperatorPtr built, BuildOperator(query, *child, group));
+    children.push_back(std::move(built));
+  }
+  if (!node.merge_keys.empty()) return MakeMergeAppend(query, node, std::move(children));
+  if (group != nullptr) {
+    return MakeSharedAppend(query, node, std::move(children));
+  }
+  return MakeSetOperation(query, node, std::move(children));
+}
+
 // Nodes with one child whose operator takes just that.
 Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, ParallelGroup* group) {
   HELIOS_TRY(OperatorPtr child, BuildOperator(query, *node.children[0], group));
@@ -73,6 +90,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     case NodeKind::kValues:
       return MakeValues(query, NodeAs<plan::ValuesNode>(node));
     case NodeKind::kAggregate:
+      if (!NodeAs<plan::AggregateNode>(node).presorted.empty()) return MakePresorted(query, node);
       return MakeAggregate(query, NodeAs<plan::AggregateNode>(node), group);
     case NodeKind::kJoin:
       return BuildJoin(query, NodeAs<plan::JoinNode>(node), group);
@@ -81,21 +99,15 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
       HELIOS_TRY(OperatorPtr right, BuildOperator(query, *node.children[1]));
       return MakeApply(query, NodeAs<plan::ApplyNode>(node), std::move(left), std::move(right));
     }
-    case NodeKind::kSetOperation: {
-      if (const auto* partitions = plan::AsPartitionScan(node)) {
-        return MakePartitionScan(query, *partitions, group);
-      }
-      std::vector<OperatorPtr> children;
-      for (const plan::NodePtr& child : node.children) {
-        HELIOS_TRY(OperatorPtr built, BuildOperator(query, *child, group));
-        children.push_back(std::move(built));
-      }
-      if (group != nullptr) {
-        return MakeSharedAppend(query, NodeAs<plan::SetOperationNode>(node), std::move(children));
-      }
-      return MakeSetOperation(query, NodeAs<plan::SetOperationNode>(node), std::move(children));
-    }
+    case NodeKind::kSetOperation:
+      return BuildSetOperation(query, NodeAs<plan::SetOperationNode>(node), group);
+    case NodeKind::kFallback:
+      return MakeFallback(query, NodeAs<plan::FallbackNode>(node));
+    case NodeKind::kWindow:
+      if (!NodeAs<plan::WindowNode>(node).presorted.empty()) return MakePresorted(query, node);
+      return BuildUnary(query, node, group);
     case NodeKind::kSort:
+      if (NodeAs<plan::SortNode>(node).presorted_count > 0) return MakePresorted(query, node);
       return MakeSort(query, NodeAs<plan::SortNode>(node));
     case NodeKind::kGather:
       return MakeGather(query, NodeAs<plan::GatherNode>(node), group);

@@ -80,8 +80,7 @@ void Operator::Publish(const NodeStats& before) {
   to.memory_bytes = std::max(to.memory_bytes, stats_.memory_bytes);
   to.spilled_bytes += stats_.spilled_bytes - before.spilled_bytes;
   to.removed_rows += stats_.removed_rows - before.removed_rows;
-  to.segments.read_count += stats_.segments.read_count - before.segments.read_count;
-  to.segments.skipped_count += stats_.segments.skipped_count - before.segments.skipped_count;
+  to.segments.Add(stats_.segments, before.segments);
   if (stats_.nearest.has_value()) to.nearest = stats_.nearest;
   AddReports(stats_.groups, &to.groups);
   stats_.groups.clear();
@@ -211,6 +210,13 @@ std::vector<PhysicalType> PhysicalsOf(const plan::Node& node) {
   std::vector<PhysicalType> result(node.types.size());
   for (size_t i = 0; i < result.size(); ++i) result[i] = PhysicalOf(node, i);
   return result;
+}
+
+Status QueryState::CountWork(int64_t work) {
+  if (!limits_work()) return Status::Ok();
+  const int64_t left = work_left -= work;
+  if (left >= 0) return Status::Ok();
+  return Error(ErrorCode::kInternal).Message("the plan for the first rows is given up");
 }
 
 }  // namespace helios::exec

@@ -38,9 +38,17 @@ class Operator {
   // Replaces `out`.
   Status Next(Chunk* out);
   const plan::Node& node() const { return node_; }
+  // Leaves the counting of rows to another operator of the same node.
+  void Hide() {
+    progress_ = nullptr;
+    shared_stats_ = nullptr;
+  }
   // Says, before Open, that the caller knows numerics in scaled form too (types/numeric/scaled.h).
   // Who is not told gives them encoded.
   virtual void TakeScaled() {}
+  // Says, before Open, that the caller may stop after so many rows. It may also read on. 0:
+  // unknown.
+  virtual void ExpectRows(uint64_t /*row_count*/) {}
   // Of copies that share their input: where in it the last chunk lies. One thread alone would give
   // chunks of a smaller place first.
   virtual uint64_t input_place() const { return 0; }
@@ -55,7 +63,7 @@ class Operator {
 
   QueryState& query_;
   const plan::Node& node_;
-  Progress::Counter* const progress_;  // Null: nobody watches.
+  Progress::Counter* progress_;  // Null: nobody watches.
 
  private:
   bool has_ended_ = false;  // As far as `progress_` knows.
@@ -125,6 +133,12 @@ struct QueryState {
   int newest_depth = 0;
   // A join that should keep the order of its rows had to write them to disk.
   std::atomic<bool> has_lost_order{false};
+  // What the first child of a plan::FallbackNode may still do. Below 0, scans end in an error that
+  // the fallback catches.
+  static constexpr int64_t kUnlimitedWork = INT64_MAX;
+  std::atomic<int64_t> work_left{kUnlimitedWork};
+  bool limits_work() const { return work_left.load(std::memory_order_relaxed) != kUnlimitedWork; }
+  Status CountWork(int64_t work);
 
   // --- what writers leave to the end of the statement
   std::unique_ptr<ForeignKeys> foreign_keys;
@@ -178,6 +192,7 @@ class UnaryOperator : public Operator {
   UnaryOperator(QueryState& query, const plan::Node& node, OperatorPtr child)
       : Operator(query, node), child_(std::move(child)) {}
   uint64_t input_place() const override { return child_->input_place(); }
+  void ExpectRows(uint64_t row_count) override { child_->ExpectRows(row_count); }
 
  protected:
   OperatorPtr child_;

@@ -40,6 +40,16 @@ OperatorPtr MakeSetOperation(QueryState& query, const plan::SetOperationNode& no
 OperatorPtr MakeSharedAppend(QueryState& query, const plan::SetOperationNode& node,
                              std::vector<OperatorPtr> children);
 
+// For the first rows.
+Result<OperatorPtr> MakeFallback(QueryState& query, const plan::FallbackNode& node);
+OperatorPtr MakeMergeAppend(QueryState& query, const plan::SetOperationNode& node,
+                            std::vector<OperatorPtr> children);
+// Requires: a sort, an aggregate or a window with presorted keys.
+Result<OperatorPtr> MakePresorted(QueryState& query, const plan::Node& node);
+// Over a given input, on one thread.
+OperatorPtr MakeSort(QueryState& query, const plan::SortNode& node, OperatorPtr input);
+OperatorPtr MakeAggregate(QueryState& query, const plan::AggregateNode& node, OperatorPtr input);
+
 // WITH (cte.cc).
 Result<OperatorPtr> MakeWithCte(QueryState& query, const plan::WithCteNode& node);
 OperatorPtr MakeCteScan(QueryState& query, const plan::CteScanNode& node);

@@ -55,10 +55,12 @@ double ScannedRows(hidb::StorageService* storage, const plan::ScanNode& scan) {
 }
 
 bool IsParallelSafe(const plan::Node& node) {
+  if (node.is_pipelined) return false;
   switch (node.kind) {
     case plan::NodeKind::kScan: {
       const auto& scan = static_cast<const plan::ScanNode&>(node);
-      return !scan.ordered && scan.limit == 0 && HasOnlySafeExpressions(node);
+      return !scan.ordered && scan.limit == 0 && scan.skip_bounds.empty() &&
+             HasOnlySafeExpressions(node);
     }
     case plan::NodeKind::kSystemScan:
       return plan::AsFileScan(node) != nullptr && HasOnlySafeExpressions(node);

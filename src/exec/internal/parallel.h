@@ -64,6 +64,10 @@ class Source {
   static Result<std::unique_ptr<Source>> Make(QueryState& query, const plan::Node& node,
                                               bool allow_parallel, const BuildCopy& build = {});
 
+  Source(QueryState& query, OperatorPtr input) : query_(query) {
+    copies_.push_back(std::move(input));
+  }
+
   // At most this many workers call `consume` at a time, with numbers below it.
   size_t worker_count() const { return copies_.size(); }
   // See Operator::TakeScaled.

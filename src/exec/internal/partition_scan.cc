@@ -23,6 +23,7 @@ class PartitionScan : public Operator {
         children_(node.children.size()) {}
 
   void TakeScaled() override { takes_scaled_ = true; }
+  void ExpectRows(uint64_t row_count) override { expected_count_ = row_count; }
   uint64_t input_place() const override {
     return next_ * (kLastPlace + 1) + children_[chosen_[next_]]->input_place();
   }
@@ -83,6 +84,7 @@ class PartitionScan : public Operator {
       HELIOS_TRY(scan, std::move(built));
       if (takes_scaled_) scan->TakeScaled();
     }
+    scan->ExpectRows(expected_count_);
     return scan->Open();
   }
 
@@ -94,6 +96,7 @@ class PartitionScan : public Operator {
   std::vector<uint32_t> chosen_;
   size_t next_ = 0;  // In chosen_.
   bool is_open_ = false;
+  uint64_t expected_count_ = 0;
   bool takes_scaled_ = false;
 };
 

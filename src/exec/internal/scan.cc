@@ -11,11 +11,13 @@
 #include "exec/internal/parallel.h"
 #include "exec/internal/top_rows.h"
 #include "exec/step_executor.h"
+#include "expr/evaluator.h"
 #include "hidb/row_filters.h"
 #include "hidb/scan_steps.h"
 #include "hidb/storage_service.h"
 #include "hidb/vector_values.h"
 #include "sql/plan/key_ranges.h"
+#include "sql/plan/node.h"
 #include "sys/mutex.h"
 
 namespace helios::exec {
@@ -117,6 +119,7 @@ class ScanOperator : public Operator {
   void AddFilter(hidb::RowFilter* filter) { work_->row_filters.push_back(filter); }
 
   void TakeScaled() override { takes_scaled_ = true; }
+  void ExpectRows(uint64_t row_count) override { expected_count_ = row_count; }
   uint64_t input_place() const override { return morsel_; }
 
  protected:
@@ -126,6 +129,12 @@ class ScanOperator : public Operator {
     reported_.clear();
     pending_ = Chunk();
     done_ = false;
+    piece_rows_ = expected_count_ != 0 ? expected_count_ : kVectorRowsMax;
+    HELIOS_TRY(query_.CountWork(plan::FallbackNode::kScanWork));
+    if (query_.limits_work() && scan_.ordered && scan_.filter != nullptr &&
+        make_steps_ == nullptr && !own_filter_.has_value()) {
+      own_filter_.emplace(*scan_.filter, query_.eval);
+    }
     for (const auto& filter : filters_) filter->Start();
     std::ranges::stable_sort(filters_, {},
                              [](const auto& filter) { return filter->build_row_count(); });
@@ -144,7 +153,7 @@ class ScanOperator : public Operator {
     }
     // What others have stored under a lock, and this transaction has seen, may be older than that.
     takes_newer_ = !query_.context.has_locked_rows && TakesNewer(*query_.plan, query_.context) &&
-                   IsOnlyRead(*query_.plan, scan_);
+                   scan_.skip_bounds.empty() && IsOnlyRead(*query_.plan, scan_);
     return OpenStream(std::move(reach.index), std::move(reach.entries), std::move(reach.ranges));
   }
 
@@ -161,9 +170,13 @@ class ScanOperator : public Operator {
       if (exact_ != nullptr && out->row_count() > 0) exact_->Restore(out);
       if (scan_.nearest.has_value()) stats().nearest = stream_->nearest_report();
       NoteDropped();
-      NoteSegments();
+      HELIOS_TRY(NoteSegments());
       if (query_.context.instrument) NoteGroups();
-      if (out->row_count() > query_.vector_rows) {
+      if (own_filter_.has_value() && out->row_count() > 0) {
+        HELIOS_TRY(FilterHere(out));
+        if (out->row_count() == 0) continue;
+      }
+      if (out->row_count() > std::min<uint64_t>(query_.vector_rows, piece_rows_)) {
         pending_ = std::move(*out);
         pending_first_ = 0;
         return TakePending(out);
@@ -193,15 +206,20 @@ class ScanOperator : public Operator {
     AddReports(news, &stats().groups);
   }
 
-  // What the stream has found in column segments since the last call.
-  void NoteSegments() {
+  // What the stream has read since the last call.
+  Status NoteSegments() {
+    hidb::SegmentReport news;
     const hidb::SegmentReport before = std::exchange(segments_, stream_->segment_report());
-    const uint64_t read_count = segments_.read_count - before.read_count;
-    const uint64_t skipped_count = segments_.skipped_count - before.skipped_count;
-    stats().segments.read_count += read_count;
-    stats().segments.skipped_count += skipped_count;
-    if (progress_ == nullptr || read_count + skipped_count == 0) return;
-    progress_->searched_count.fetch_add(read_count + skipped_count, std::memory_order_relaxed);
+    news.Add(segments_, before);
+    stats().segments.Add(news, {});
+    if (progress_ != nullptr && news.read_count + news.skipped_count > 0) {
+      progress_->searched_count.fetch_add(news.read_count + news.skipped_count,
+                                          std::memory_order_relaxed);
+    }
+    constexpr uint64_t kSegmentRowsForOne = 20;
+    const uint64_t row_work = scan_.index != nullptr ? plan::FallbackNode::kIndexRowWork : 1;
+    return query_.CountWork(
+        static_cast<int64_t>(news.fetched_count * row_work + news.read_count / kSegmentRowsForOne));
   }
 
   // What storage has left out for want of a key.
@@ -212,9 +230,19 @@ class ScanOperator : public Operator {
     dropped_count_ = dropped_count;
   }
 
-  // Cuts a chunk into pieces of vector_rows (tests with tiny chunks).
+  Status FilterHere(Chunk* rows) {
+    auto passed = std::make_shared<Selection>();
+    HELIOS_TRY(own_filter_->Select(*rows, passed.get()));
+    stats().segments.removed_count += rows->row_count() - passed->size();
+    if (passed->size() < rows->row_count()) rows->Slice(std::move(passed));
+    return Status::Ok();
+  }
+
+  // Cuts a chunk into pieces, which grow from the expected number of rows to vector_rows.
   Status TakePending(Chunk* out) {
-    const size_t count = std::min(query_.vector_rows, pending_.row_count() - pending_first_);
+    const size_t count =
+        std::min({query_.vector_rows, piece_rows_, pending_.row_count() - pending_first_});
+    piece_rows_ = std::min(piece_rows_, kVectorRowsMax) * 2;
     *out = SliceRows(pending_, pending_first_, count);
     pending_first_ += count;
     if (pending_first_ == pending_.row_count()) pending_ = Chunk();
@@ -286,7 +314,9 @@ class ScanOperator : public Operator {
       HELIOS_TRY(const bool are_few, LeadToFewRows(reach));
       if (!are_few) reach = {.index = scan_.index};
     }
-    if (reach.looked_up == nullptr) {
+    if (reach.looked_up == nullptr && !scan_.skip_bounds.empty()) {
+      HELIOS_TRY(reach.ranges, FindSkipRanges(query_, scan_));
+    } else if (reach.looked_up == nullptr) {
       HELIOS_TRY(reach.ranges, EvaluateBounds(scan_, query_.eval));
     } else {
       const size_t bytes = reach.ranges.size() * JoinKeyFilter::kRangeBytes;
@@ -379,8 +409,11 @@ class ScanOperator : public Operator {
     if (scan_.with_writer) request.columns.push_back(hidb::kWriterColumn);
     request.with_row_key = scan_.with_row_key;
     request.takes_scaled = takes_scaled_;
-    request.filter = scan_.filter;
-    request.limit = scan_.limit;
+    if (!own_filter_.has_value()) {
+      request.filter = scan_.filter;
+      request.limit = scan_.limit;
+    }
+    if (steps_ == nullptr) request.first_rows = expected_count_;
     if (!work_->row_filters.empty()) request.work = work_;
     request.view = query_.StatementView();
     request.view.takes_newer = takes_newer_;
@@ -465,38 +498,16 @@ class ScanOperator : public Operator {
   std::shared_ptr<const hidb::ScanSteps> steps_;  // Null: none.
   Chunk pending_;
   size_t pending_first_ = 0;
+  uint64_t expected_count_ = 0;
+  size_t piece_rows_ = kVectorRowsMax;
+  // Where work is limited: storage would not return before it has found a row that passes.
+  std::optional<expr::Evaluator> own_filter_;
   bool done_ = false;
   bool takes_scaled_ = false;
   bool takes_newer_ = false;
 };
 
 }  // namespace
-
-std::vector<KeyColumn> KeyColumnsOf(const hidb::TableLayout& table) {
-  std::vector<KeyColumn> columns;
-  for (uint32_t position : table.key_columns) {
-    const hidb::ColumnLayout& column = table.columns[position];
-    columns.emplace_back(column.type, column.physical, SortOrder{});
-  }
-  return columns;
-}
-
-std::vector<KeyColumn> KeyColumnsOf(const hidb::IndexLayout& index) {
-  std::vector<KeyColumn> columns;
-  columns.reserve(index.parts.size());
-  for (const hidb::IndexPart& part : index.parts) {
-    columns.emplace_back(part.type, part.physical, SortOrder{part.descending, part.nulls_first});
-  }
-  return columns;
-}
-
-Result<std::vector<hidb::KeyRange>> EvaluateBounds(const plan::ScanNode& node,
-                                                   expr::EvalContext& context) {
-  if (node.bounds.empty()) return std::vector<hidb::KeyRange>(1);
-  return plan::EvaluateBounds(
-      node.bounds, node.index != nullptr ? KeyColumnsOf(*node.index) : KeyColumnsOf(*node.layout),
-      context);
-}
 
 Status RequirePopulated(const plan::ScanNode& node) {
   if (node.layout->space != 0) return Status::Ok();

@@ -22,6 +22,9 @@ std::vector<KeyColumn> KeyColumnsOf(const hidb::IndexLayout& index);
 Result<std::vector<hidb::KeyRange>> EvaluateBounds(const plan::ScanNode& node,
                                                    expr::EvalContext& context);
 
+// The same for ScanNode::skip_bounds. It asks storage for each value of the first part.
+Result<std::vector<hidb::KeyRange>> FindSkipRanges(QueryState& query, const plan::ScanNode& node);
+
 // The slot that all rows have that the scan wants now. None: its filter does not tell.
 Result<std::optional<hidb::Slot>> SlotOf(QueryState& query, const plan::ScanNode& node);
 

@@ -169,4 +169,9 @@ Result<OperatorPtr> MakeSort(QueryState& query, const plan::SortNode& node) {
   return std::make_unique<Sort>(query, node, std::move(filters), std::move(source));
 }
 
+OperatorPtr MakeSort(QueryState& query, const plan::SortNode& node, OperatorPtr input) {
+  return std::make_unique<Sort>(query, node, Filters(),
+                                std::make_unique<Source>(query, std::move(input)));
+}
+
 }  // namespace helios::exec

@@ -220,23 +220,6 @@ class Project : public UnaryOperator {
   size_t next_ = 0;  // Row of the input.
 };
 
-// Whether two rows of key columns are equal, NULLs alike.
-bool SameKeys(const Chunk& a, size_t a_row, const Chunk& b, size_t b_row) {
-  for (size_t i = 0; i < a.column_count(); ++i) {
-    if (CompareRowsForSort(a.column(i), a_row, b.column(i), b_row, {}) != 0) return false;
-  }
-  return true;
-}
-
-// Copies one row.
-Chunk CopyRow(const Chunk& from, size_t row) {
-  const SelectionIndex index = static_cast<SelectionIndex>(row);
-  Chunk out;
-  for (const Vector& column : from.columns()) out.AddColumn(CopyVector(column, &index, 1));
-  out.SetRowCount(1);
-  return out;
-}
-
 class Limit : public UnaryOperator {
  public:
   Limit(QueryState& query, const plan::LimitNode& node, OperatorPtr child)
@@ -256,6 +239,7 @@ class Limit : public UnaryOperator {
         HELIOS_TRY(rest_, Bound(limit_.limit, ErrorCode::kInvalidRowCountInLimit, "LIMIT"));
       }
     }
+    if (rest_.has_value()) child_->ExpectRows(*rest_ + skip_ + (limit_.with_ties ? 1 : 0));
     return child_->Open();
   }
 

@@ -107,6 +107,7 @@ Status Subplans::Run(const expr::SubplanExpr& expression, std::span<const Vector
 }
 
 Result<Value> Subplans::Answer(const expr::SubplanExpr& expression, Subplan& subplan) {
+  if (expression.test == expr::SubplanExpr::Test::kExists) subplan.root->ExpectRows(1);
   HELIOS_TRY(subplan.root->Open());
   switch (expression.test) {
     case expr::SubplanExpr::Test::kScalar:

@@ -6,14 +6,10 @@
 
 #include "base/bounded_work.h"
 #include "base/canceled.h"
-#include "catalog/partition_tree.h"
 #include "catalog/trigger.h"
 #include "session/access/role_share.h"
-#include "session/access/row_security.h"
-#include "session/access/schema_usage.h"
 #include "session/changes/change_writer.h"
 #include "session/foreign_links.h"
-#include "session/queries/fields.h"
 #include "session/queries/query_thread.h"
 #include "session/queries/read_snapshot.h"
 #include "session/queries/shown_progress.h"
@@ -22,8 +18,6 @@
 #include "session/transactions/savepoints.h"
 #include "session/watching/audit_events.h"
 #include "session/watching/statement_run.h"
-#include "sql/estimate_planner.h"
-#include "sql/plan/file_scan_node.h"
 #include "sql/plan/write_nodes.h"
 #include "sql/planner.h"
 
@@ -34,8 +28,6 @@ namespace {
 // How often a statement is run again because rows changed under it. Each time it keeps the locks it
 // has, so it only fails to end when others keep adding rows in its way.
 constexpr int kRunsMax = 1000;
-// How often a statement is planned again because DDL committed while it waited for its locks.
-constexpr int kPlansMax = 20;
 // work_mem, if nobody has set it.
 constexpr size_t kStepBytesDefault = size_t{256} << 20;
 // The share of free memory that a step of a query may then use.
@@ -89,183 +81,13 @@ bool LocksRows(const sql::plan::Node& node) {
 // Whether the plan changes something that others may be changing too.
 bool MeetsWriters(const sql::plan::Plan& plan) { return plan.writes || LocksRows(*plan.root); }
 
-// Whether files below the node still have the columns that the plan knows.
-bool FilesAreCurrent(const sql::plan::Node& node) {
-  const sql::plan::FileScanNode* const scan = sql::plan::AsFileScan(node);
-  if (scan != nullptr) return scan->file->IsCurrent();
-  return std::ranges::all_of(node.children,
-                             [](const auto& child) { return FilesAreCurrent(*child); });
-}
-
-bool FilesAreCurrent(const sql::plan::Plan& plan) {
-  if (plan.point.has_value()) return true;
-  return FilesAreCurrent(*plan.root) && std::ranges::all_of(plan.subplans, [](const auto& subplan) {
-           return FilesAreCurrent(*subplan);
-         });
-}
-
-// Who may not look into a schema is told that, not what is missing there.
-Status RefuseClosedSchema(SessionCatalog& catalog, Status status) {
-  const std::string schema_name = std::exchange(status.mutable_info().schema, "");
-  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
-  const catalog::Schema* schema = snapshot->FindSchema(schema_name);
-  if (schema == nullptr || schema->oid == catalog.temporary_schema() ||
-      MayUse(*snapshot, catalog.role(), *schema)) {
-    return status;
-  }
-  Status refused = PermissionDenied(*schema);
-  refused.mutable_info().position = status.info().position;
-  return refused;
-}
-
 Status MetChangedRows() {
   return Error(ErrorCode::kSerializationFailure)
       .Message("could not serialize access due to concurrent update")
       .Detail("The statement was run {} times and met changed rows each time.", kRunsMax);
 }
 
-bool SameFields(const std::optional<std::vector<FieldDescription>>& a,
-                const std::optional<std::vector<FieldDescription>>& b) {
-  if (!a.has_value() || !b.has_value()) return a.has_value() == b.has_value();
-  return std::ranges::equal(*a, *b, [](const FieldDescription& x, const FieldDescription& y) {
-    return x.type == y.type && x.name == y.name;
-  });
-}
-
 }  // namespace
-
-// --- planning
-
-Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& query,
-                                                   const std::vector<Oid>& types,
-                                                   bool keeps_row_keys) {
-  sql::PlannerContext context = catalog_.MakePlannerContext();
-  context.rules = &state_.rules();
-  context.parameter_types = types;
-  context.keep_row_keys = keeps_row_keys;
-  return MakePlan(query, context);
-}
-
-Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& query,
-                                                   sql::PlannerContext& context) {
-  const TraceSpan span(state_, "plan");
-  // Planning computes what is constant.
-  const DefaultLimitsScope limits({.canceled = &state_.canceled(), .memory = &memory()});
-  return TakePlan(sql::PlanStatement(query, context), context.role);
-}
-
-Result<QueryRunner::PlanPtr> QueryRunner::MakeEstimatePlan(const sql::ast::Statement& query,
-                                                           double confidence) {
-  const TraceSpan span(state_, "plan");
-  sql::PlannerContext context = catalog_.MakePlannerContext();
-  const DefaultLimitsScope limits({.canceled = &state_.canceled(), .memory = &memory()});
-  return TakePlan(sql::PlanEstimate(query, confidence, context), context.role);
-}
-
-Result<QueryRunner::PlanPtr> QueryRunner::TakePlan(Result<std::unique_ptr<sql::plan::Plan>> plan,
-                                                   Oid role) {
-  if (plan.ok()) {
-    HELIOS_TRY(CheckRowSecurity(catalog_, **plan, role));
-    return PlanPtr(std::move(*plan));
-  }
-  const ErrorCode code = plan.status().code();
-  const bool is_missing = code == ErrorCode::kUndefinedTable ||
-                          code == ErrorCode::kUndefinedObject ||
-                          code == ErrorCode::kUndefinedFunction;
-  if (!is_missing || plan.status().info().schema.empty()) return plan.status();
-  return RefuseClosedSchema(catalog_, std::move(plan).status());
-}
-
-bool QueryRunner::IsCurrent(const PreparedStatement& prepared) {
-  return prepared.plan != nullptr && prepared.plan_snapshot.get() == &catalog_.Glance() &&
-         prepared.plan_settings_generation == state_.settings().generation() &&
-         prepared.plan_variables_generation == state_.user_variables().generation() &&
-         prepared.plan_role == state_.role() &&
-         (prepared.plan->point.has_value() || FilesAreCurrent(*prepared.plan));
-}
-
-Status QueryRunner::EnsurePlan(PreparedStatement& prepared, bool may_change_result) {
-  if (IsCurrent(prepared)) {
-    catalog_.Lookup();
-    return Status::Ok();
-  }
-  HELIOS_TRY(catalog_.CatchUpIfDeferred());
-  if (prepared.is_known) {
-    return Error(ErrorCode::kStalePlan).Message("the plan of a known statement is out of date");
-  }
-  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog_.Current();
-  const uint64_t generation = state_.settings().generation();
-  sql::PlannerContext context = catalog_.MakePlannerContext();
-  context.rules = prepared.rules;
-  context.parameter_types =
-      prepared.described ? prepared.description.parameter_types : prepared.declared_types;
-  context.keep_row_keys = prepared.is_cursor;
-  context.variables = prepared.variables.get();
-  context.result_types = prepared.result_types;
-  context.assigned_part = prepared.assigned_part.get();
-  context.assigned_variable = prepared.assigned_variable;
-  HELIOS_TRY(PlanPtr plan, MakePlan(*prepared.statement, context));
-  if (prepared.described) {
-    std::optional<std::vector<FieldDescription>> fields;
-    if (plan->returns_rows) fields = FieldsOf(*plan, &catalog_.Lookup());
-    if (may_change_result) {
-      prepared.description.fields = std::move(fields);
-    } else if (!SameFields(fields, prepared.description.fields)) {
-      return Error(ErrorCode::kFeatureNotSupported)
-          .Message("cached plan must not change result type");
-    }
-  }
-  prepared.usage = state_.core().usage.Of(*plan, *snapshot);
-  prepared.plan = std::move(plan);
-  prepared.plan_snapshot = snapshot;
-  prepared.plan_settings_generation = generation;
-  prepared.plan_variables_generation = state_.user_variables().generation();
-  prepared.plan_role = state_.role();
-  prepared.is_allowed = false;
-  return Status::Ok();
-}
-
-Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const std::function<Result<PlanPtr>()>& make,
-                                                     PreparedStatement* prepared) {
-  HELIOS_TRY(TakeSnapshotOfCatalog(state_));
-  for (int round = 0; round < kPlansMax; ++round) {
-    const catalog::Snapshot* const before = &catalog_.Glance();
-    HELIOS_TRY(PlanPtr plan, make());
-    for (const sql::plan::TableLockNeed& need : plan->locks) {
-      HELIOS_TRY(catalog_.LockTable(need.object, need.mode, need.name));
-    }
-    HELIOS_TRY(catalog_.CatchUpIfDeferred());
-    HELIOS_TRY(catalog_.Rebase());
-    const catalog::Snapshot* const now = &catalog_.Glance();
-    // Any DDL gives a new catalog, so that a session that keeps making tables would starve this
-    // statement. The locked tables cannot change any more: a plan that knows them as they are now
-    // will do, once it has been made anew for what it does not lock (types, views' definitions).
-    const auto is_same = [&](const sql::plan::TableLockNeed& need) {
-      return catalog::IsSameTree(*before, *now, need.object);
-    };
-    if (now != before && (round == 0 || !std::ranges::all_of(plan->locks, is_same))) continue;
-    // What a role may do changes with the catalog alone.
-    const bool is_unchanged = prepared != nullptr && now == before;
-    if (!is_unchanged || !prepared->is_allowed) {
-      HELIOS_TRY(catalog_.CheckPrivileges(plan->privileges));
-    }
-    if (is_unchanged) prepared->is_allowed = true;
-    if (const std::optional<Timestamp> kept = state_.txn().kept_timestamp()) {
-      for (const sql::plan::TableLockNeed& need : plan->locks)
-        HELIOS_TRY(state_.core().catalog.CheckHasRowsAt(*now, need.object, *kept));
-    }
-    if (plan->shows_open_transactions) ListOpenTransactions();
-    return plan;
-  }
-  return Error(ErrorCode::kStalePlan)
-      .Message("the catalog keeps changing under the statement")
-      .Hint("Run the statement again.");
-}
-
-Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const sql::ast::Statement& query,
-                                                     const std::vector<Oid>& types) {
-  return PlanLocked([&] { return MakePlan(query, types); });
-}
 
 Status QueryRunner::CheckReadOnly(const sql::ast::Statement& query, const sql::plan::Plan& plan) {
   const RoutineFrame* routine = state_.frames().routine();
@@ -306,10 +128,12 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(PreparedStatement& prepare
     HELIOS_TRY(EnsurePlan(prepared));
     return prepared.plan;
   };
-  HELIOS_TRY(const PlanPtr plan, PlanLocked(make, &prepared));
+  HELIOS_TRY(PlanPtr plan, PlanLocked(make, &prepared));
+  HELIOS_TRY(plan, PlanForValues(prepared, std::move(plan), parameters));
   prepared.usage.CountRun();
   HELIOS_TRY(CheckReadOnly(*prepared.statement, *plan));
-  HELIOS_TRY(std::unique_ptr<RowSource> rows, Start(plan, parameters, &prepared.kept_run));
+  HELIOS_TRY(std::unique_ptr<RowSource> rows,
+             Start(plan, parameters, plan == prepared.plan ? &prepared.kept_run : nullptr));
   if (plan->writes) prepared.usage.CountRows(rows->affected_rows());
   return rows;
 }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <vector>
 
 #include "exec/executor.h"
@@ -100,7 +101,13 @@ class QueryRunner {
   // Room for the rows of a query. `memory` null: of a query of its own.
   std::shared_ptr<KeptRows> MakeKeptRows(std::shared_ptr<MemoryTracker> memory = nullptr);
 
+  // The plan that a prepared statement runs with for these values: `generic`, or one of their own.
+  // Both need the same locks and rights.
+  Result<PlanPtr> PlanForValues(const PreparedStatement& prepared, PlanPtr generic,
+                                const std::vector<Value>& values);
+
  private:
+  Result<PlanPtr> MakePlan(const PreparedStatement& prepared, std::span<const Value> values);
   struct Options {
     bool keeps_rows = true;
     bool instrument = false;

@@ -40,6 +40,8 @@ void SendJoinKeys(PassContext& context);
 // On finished plans as well: finds groups that need not be compared, as others determine them.
 void FindDeterminedGroups(plan::Plan& plan);
 
+// Of a finished plan: Plan::wants_values.
+bool WantsValues(const plan::Plan& plan);
 // Recognises point statements (Plan::point) in a finished plan.
 void FindPointStatement(plan::Plan& plan);
 

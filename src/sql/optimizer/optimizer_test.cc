@@ -171,11 +171,11 @@ TEST_F(OptimizerTest, ScansLookUpTheKeysOfJoinsAbove) {
   const std::string few = "t.b = 'q' AND t.c > 5";
   const std::string lookup = "Join Lookup: u_ta";
   const std::string by_group = "(SELECT t_a, count(*) n FROM u GROUP BY t_a) x";
-  for (const std::string& sql :
-       {"SELECT v FROM t, u WHERE t.a = u.t_a AND " + few,
-        "SELECT n FROM t, " + by_group + " WHERE t.a = x.t_a AND " + few}) {
-    EXPECT_NE(Explain(sql).find(lookup), std::string::npos) << Explain(sql);
-  }
+  const std::string join = Explain("SELECT v FROM t, u WHERE t.a = u.t_a AND " + few);
+  EXPECT_NE(join.find(lookup), std::string::npos) << join;
+  const std::string grouped =
+      Explain("SELECT n FROM t, " + by_group + " WHERE t.a = x.t_a AND " + few);
+  EXPECT_NE(grouped.find("Index Cond: (t_a = t.a)"), std::string::npos) << grouped;
   const std::string sub_select =
       Explain("SELECT (SELECT max(v) FROM u WHERE u.t_a = t.a) FROM t WHERE " + few);
   EXPECT_NE(sub_select.find("Index Scan using u_ta on u"), std::string::npos) << sub_select;
@@ -212,6 +212,7 @@ TEST_F(OptimizerTest, KeyOrderReplacesSorts) {
             "Limit\n  ->  Index Scan Backward using t_pkey on t\n");
   EXPECT_EQ(Explain("SELECT max(a) FROM t"),
             "Aggregate\n  ->  Limit\n        ->  Index Scan Backward using t_pkey on t\n"
+            "              Index Cond: (a IS NOT NULL)\n"
             "              Filter: (a IS NOT NULL)\n");
   EXPECT_NE(Explain("SELECT a FROM t ORDER BY c LIMIT 5").find("Sort"), std::string::npos);
 }

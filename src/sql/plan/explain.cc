@@ -40,9 +40,16 @@ Shown PerLoop(const NodeActuals& actual) {
           static_cast<double>(actual.rows) / loops};
 }
 
-// A scan filters in storage, which does not count. What it counts it has left out for a join above.
-const char* RemovedRowsName(const Node& measured) {
-  return measured.kind == NodeKind::kScan ? "Rows Removed by Join" : "Rows Removed by Filter";
+// Those counts of rows that are not zero, with their names.
+std::vector<std::pair<const char*, uint64_t>> RowCounts(const Node& measured,
+                                                        const NodeActuals& actual) {
+  const uint64_t by_join = measured.kind == NodeKind::kScan ? actual.removed_rows : 0;
+  std::vector<std::pair<const char*, uint64_t>> counts = {
+      {"Rows Read", actual.read_rows},
+      {"Rows Removed by Filter", actual.filtered_rows + actual.removed_rows - by_join},
+      {"Rows Removed by Join", by_join}};
+  std::erase_if(counts, [](const auto& count) { return count.second == 0; });
+  return counts;
 }
 
 bool IsAnalyze(const ExplainOptions& options) {
@@ -86,6 +93,8 @@ NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
   actuals.memory_bytes = own.memory_bytes;
   actuals.spilled_bytes = own.spilled_bytes;
   actuals.segment_rows = own.segment_rows;
+  actuals.read_rows = own.read_rows;
+  actuals.filtered_rows = own.filtered_rows;
   actuals.skipped_rows = own.skipped_rows;
   actuals.search = own.search;
   actuals.passing_share = own.passing_share;
@@ -149,9 +158,8 @@ class TextWriter {
     for (const auto& [name, values] : words.properties) {
       lines_.push_back(pad + name + ": " + Join(values));
     }
-    if (actual.removed_rows > 0) {
-      lines_.push_back(
-          pad + fmt::format("{}: {}", RemovedRowsName(*words.measured), actual.removed_rows));
+    for (const auto& [name, count] : RowCounts(*words.measured, actual)) {
+      lines_.push_back(pad + fmt::format("{}: {}", name, count));
     }
     if (actual.segment_rows + actual.skipped_rows > 0) {
       lines_.push_back(pad + fmt::format("Column Segments: {} rows read, {} skipped",
@@ -306,9 +314,7 @@ class JsonWriter {
     }
     add("Actual Rows", fmt::format("{:.0f}", shown.rows));
     add("Actual Loops", std::to_string(actual.executed ? actual.loops : 0));
-    if (actual.removed_rows > 0) {
-      add(RemovedRowsName(measured), std::to_string(actual.removed_rows));
-    }
+    for (const auto& [name, count] : RowCounts(measured, actual)) add(name, std::to_string(count));
     if (actual.segment_rows + actual.skipped_rows > 0) {
       add("Segment Rows Read", std::to_string(actual.segment_rows));
       add("Segment Rows Skipped", std::to_string(actual.skipped_rows));

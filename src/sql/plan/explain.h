@@ -30,9 +30,11 @@ struct NodeActuals {
   int64_t total_us = 0;
   size_t memory_bytes = 0;
   uint64_t spilled_bytes = 0;
-  uint64_t removed_rows = 0;  // By a filter.
-  uint64_t segment_rows = 0;  // Read from column segments,
-  uint64_t skipped_rows = 0;  // and passed over there: the bounds of their values ruled them out.
+  uint64_t removed_rows = 0;   // By a filter.
+  uint64_t read_rows = 0;      // Of a scan, over all its loops,
+  uint64_t filtered_rows = 0;  // and those of them that its own filter has removed.
+  uint64_t segment_rows = 0;   // Read from column segments,
+  uint64_t skipped_rows = 0;   // and passed over there: the bounds of their values ruled them out.
   // Of a vector index: how it was searched, the share of its vectors that could pass, distances
   // computed. Empty: there was no search.
   std::string search;

@@ -68,7 +68,8 @@ class BoundEncoder {
 
   // The range of part `part` behind a prefix that equals.
   Status Rest(const Bound& bound, size_t part, std::string prefix) {
-    if (bound.lower == nullptr && bound.upper == nullptr && !bound.next_is_null) {
+    if (bound.lower == nullptr && bound.upper == nullptr && !bound.next_is_null &&
+        !bound.next_is_not_null) {
       std::string end = prefix.empty() ? std::string() : KeyPrefixEnd(prefix);
       ranges_->push_back({std::move(prefix), std::move(end)});
       return Status::Ok();
@@ -153,6 +154,22 @@ Result<std::vector<hidb::KeyRange>> EvaluateBounds(const std::vector<ScanNode::B
   for (const Bound& bound : bounds) HELIOS_TRY(encoder.Encode(bound));
   if (ranges.size() > 1) MergeRanges(&ranges);
   return ranges;
+}
+
+ScanNode::Bound ScanNode::Bound::Clone() const {
+  const auto clone = [](const expr::ExprPtr& value) {
+    return value == nullptr ? nullptr : value->Clone();
+  };
+  Bound copy{.any = clone(any),
+             .lower = clone(lower),
+             .upper = clone(upper),
+             .lower_inclusive = lower_inclusive,
+             .upper_inclusive = upper_inclusive,
+             .next_is_null = next_is_null,
+             .next_is_not_null = next_is_not_null,
+             .row_key = clone(row_key)};
+  for (const expr::ExprPtr& value : equal) copy.equal.push_back(value->Clone());
+  return copy;
 }
 
 }  // namespace helios::sql::plan

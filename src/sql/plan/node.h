@@ -9,6 +9,7 @@
 
 #include "expr/expr.h"
 #include "expr/function.h"
+#include "sql/plan/cte_nodes.h"
 #include "sql/plan/node_base.h"
 #include "sql/plan/source_nodes.h"
 
@@ -50,6 +51,14 @@ struct SortKey {
   bool nulls_first = false;
 };
 
+// One of a node's groups or partition keys, by which its input is sorted already. The node then
+// works on a few values at a time, and its output has the same order.
+struct PresortedKey {
+  uint32_t index = 0;
+  bool descending = false;
+  bool nulls_first = false;
+};
+
 // GROUP BY. Output: the group expressions, then the aggregates, then GROUPING() masks.
 struct AggregateNode : Node {
   AggregateNode() : Node(NodeKind::kAggregate) {}
@@ -72,6 +81,7 @@ struct AggregateNode : Node {
   std::vector<uint32_t> determined_groups;
   // The groups are the first columns of the key in whose order the child gives each chunk.
   bool follows_key = false;
+  std::vector<PresortedKey> presorted;
   uint64_t group_count_max = 0;  // There are no calls, and any so many groups will do. 0: all.
   // GROUPING(...) outputs: for each, the indexes of its arguments in `groups`.
   std::vector<std::vector<uint32_t>> grouping_calls;
@@ -124,12 +134,14 @@ struct JoinNode : Node {
   bool null_aware = false;
   // What comes of a left row comes before what comes of the next: a sort above relies on it.
   bool keeps_order = false;
+  // The left side is one row of values that the right side compares its keys with.
+  bool hoists_values = false;
   // By left then right column: no node above reads it, so it may be NULL. Empty: all are read.
   std::vector<bool> is_unused;
 };
 
 // For each left row the right child runs with `slots` set from left columns (LATERAL, correlated
-// sub-selects that were not made joins). kInner, kLeft, kSemi, kAnti, kSingle.
+// sub-selects that were not made joins). kInner, kLeft, kSemi, kAnti, kSingle, kMark.
 struct ApplyNode : Node {
   ApplyNode() : Node(NodeKind::kApply) {}
   JoinType join_type = JoinType::kInner;
@@ -145,6 +157,7 @@ struct SortNode : Node {
   expr::ExprPtr limit_hint;  // No columns; rows that the parent needs at most; null: all.
   // The child gives the first key in ascending order: with a limit, it need not be read to its end.
   bool first_key_ascends = false;
+  uint32_t presorted_count = 0;  // The child is sorted by so many of the keys: an incremental sort.
 };
 
 struct LimitNode : Node {
@@ -172,6 +185,8 @@ struct SetOperationNode : Node {
   };
   SetOperationNode() : Node(NodeKind::kSetOperation) {}
   Operation operation = Operation::kUnionAll;  // Children have equal types.
+  // Of kUnionAll, over its columns: each child is sorted by these, and so is the output.
+  std::vector<SortKey> merge_keys;
 };
 
 struct WindowFrame {
@@ -206,6 +221,7 @@ struct WindowNode : Node {
   };
   WindowNode() : Node(NodeKind::kWindow) {}
   std::vector<expr::ExprPtr> partition_by;
+  std::vector<PresortedKey> presorted;  // Plain columns alone.
   std::vector<SortKey> order_by;
   std::vector<Call> calls;
 };
@@ -217,34 +233,15 @@ struct GatherNode : Node {
   std::vector<uint32_t> groups;  // hidb::GroupId of each, ascending.
 };
 
-// Child 0 is the statement, further children are CTE bodies, by index `first_cte` onwards: a body
-// runs at most once, when it is first read (a data-modifying one to its end in any case), and is
-// kept.
-struct WithCteNode : Node {
-  WithCteNode() : Node(NodeKind::kWithCte) {}
-  uint32_t first_cte = 0;
-  std::vector<bool> always_run;       // Data-modifying bodies.
-  std::vector<uint32_t> cte_indexes;  // CteScanNode::cte of each body; normally from first_cte on.
-  std::vector<bool> materialize;      // AS MATERIALIZED: not to be merged into the statement.
-};
-struct CteScanNode : Node {
-  CteScanNode() : Node(NodeKind::kCteScan) {}
-  uint32_t cte = 0;
-  std::string name;
-};
-
-// WITH RECURSIVE: child 0 once, then child 1 over the rows of the round before (kWorkTable with the
-// same id), until a round is empty. `distinct`: UNION drops rows seen before.
-struct RecursiveUnionNode : Node {
-  RecursiveUnionNode() : Node(NodeKind::kRecursiveUnion) {}
-  uint32_t work_table = 0;
-  bool distinct = false;
-  expr::ExprPtr rounds_max;  // A bigint that reads no columns. Null: there is no limit.
-};
-struct WorkTableNode : Node {
-  WorkTableNode() : Node(NodeKind::kWorkTable) {}
-  uint32_t work_table = 0;
-  std::string name;
+// Two plans for the same rows. Child 0 is cheap if the estimates hold. Once it has done more work
+// than `work_max`, its rows are dropped and child 1 runs.
+struct FallbackNode : Node {
+  FallbackNode() : Node(NodeKind::kFallback) {}
+  // Work is counted in rows that a scan reads by the primary key.
+  static constexpr int64_t kScanWork = 30;
+  static constexpr int64_t kIndexRowWork = 10;
+  double work_max = 0;
+  bool locks_rows = false;  // Then child 0 runs to its end once it has given a row.
 };
 
 }  // namespace helios::sql::plan

@@ -32,6 +32,7 @@ enum class NodeKind : uint8_t {
   kWorkTable,
   kLockRows,
   kGather,
+  kFallback,
   kInsert,
   kUpdate,
   kDelete,
@@ -54,6 +55,9 @@ struct Node {
   std::vector<std::unique_ptr<Node>> children;
   double estimated_rows = 1;
   double estimated_cost = 0;
+  // Part of a plan for the first rows: it takes and gives rows a few at a time, and in order. Later
+  // passes leave its shape alone. Such a join runs its right side for each left row.
+  bool is_pipelined = false;
 };
 using NodePtr = std::unique_ptr<Node>;
 

@@ -99,6 +99,8 @@ struct Plan {
   bool uses_foreign_tables = false;
   // What the plan's nodes point to and the server does not have for ever: functions of users.
   std::vector<std::shared_ptr<const void>> kept;
+  // It costs more than planning does, and the values of its parameters may lead to a better plan.
+  bool wants_values = false;
   uint64_t catalog_version = 0;
   std::vector<TableLockNeed> locks;       // Taken before execution, in this order.
   std::vector<PrivilegeNeed> privileges;  // Checked before each execution.

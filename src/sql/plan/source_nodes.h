@@ -66,11 +66,18 @@ struct ScanNode : Node {
     expr::ExprPtr lower, upper;  // For the next part; null: open.
     bool lower_inclusive = true, upper_inclusive = true;
     bool next_is_null = false;  // IS NULL on the next part.
+    bool next_is_not_null = false;
     // Instead of all that: the row with this key (bytea; NULL: none), or the rows with these keys
     // (bytea[]). Rows by row key only.
     expr::ExprPtr row_key;
+
+    Bound Clone() const;
   };
   std::vector<Bound> bounds;  // Empty: the whole table.
+  // Instead: bounds on the parts behind the first, read for each value of that (a skip scan). The
+  // filter says the same again.
+  std::vector<Bound> skip_bounds;
+  std::optional<double> path_cost;  // As the optimizer counts. None: it has not chosen a way yet.
   // By a vector index: rows come from near to far, as many as are asked for. Expressions without
   // columns, evaluated when the scan opens.
   struct Nearest {

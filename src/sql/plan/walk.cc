@@ -99,13 +99,14 @@ class ExprLister {
         if (auto* const partitions = AsPartitionScan(node)) {
           for (auto& level : partitions->levels) Bounds(level.bounds);
         }
-        return;
+        return Keys(As<SetOperationNode>(node).merge_keys);
       case NodeKind::kCteScan:
       case NodeKind::kWithCte:
       case NodeKind::kRecursiveUnion:
       case NodeKind::kWorkTable:
       case NodeKind::kLockRows:
       case NodeKind::kGather:
+      case NodeKind::kFallback:
         return;
     }
   }
@@ -158,6 +159,7 @@ class ExprLister {
       One(scan.nearest->distance_max);
     }
     Bounds(scan.bounds);
+    Bounds(scan.skip_bounds);
     All(scan.shard_key);
   }
   void Bounds(auto& bounds) const {

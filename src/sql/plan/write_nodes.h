@@ -103,7 +103,11 @@ struct WriteTarget {
   std::vector<IndexTarget> indexes;  // Secondary ones; the primary key is the row key itself.
   std::string primary_key_name;      // Empty: none.
   std::vector<ReferenceTarget> references;
-  std::vector<ReferencedByTarget> referenced_by;
+  // What the plan may do to the keys that others refer to. The foreign keys are followed only so
+  // far.
+  enum class KeyLoss : uint8_t { kNone, kUpdates, kDeletes };
+  KeyLoss key_loss = KeyLoss::kNone;
+  std::vector<ReferencedByTarget> referenced_by;  // Empty with kNone.
   // Stored generated columns: computed after defaults and assignments, in this order.
   std::vector<std::pair<uint32_t, expr::ExprPtr>> generated;
   std::vector<TriggerTarget> triggers;  // Those that are not disabled, in the order of their names.

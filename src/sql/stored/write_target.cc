@@ -16,6 +16,7 @@
 #include "sql/stored/partition_targets.h"
 #include "sql/stored/partitioned_parent.h"
 #include "sql/stored/partitions.h"
+#include "sql/stored/referenced_keys.h"
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "sql/stored/stored_expressions.h"
@@ -50,6 +51,7 @@ class TargetBuilder {
 
   Result<plan::WriteTarget*> Build(const catalog::Table& table);
   Result<plan::WriteTarget*> BuildPart(const catalog::Table& table);
+  Status AddReferencedBy(const catalog::Table& table, plan::WriteTarget* target);
 
  private:
   Result<plan::WriteTarget*> Make(const catalog::Table& table);
@@ -60,7 +62,6 @@ class TargetBuilder {
                        plan::WriteTarget* target);
   Status AddIndexes(const catalog::Table& table, plan::WriteTarget* target);
   Status AddTriggers(const catalog::Table& table, plan::WriteTarget* target);
-  Status AddReferencedBy(const catalog::Table& table, plan::WriteTarget* target);
   Status AddReference(const catalog::Table& table, const catalog::Constraint& constraint,
                       plan::WriteTarget* target);
   Result<plan::ReferencedByTarget> MakeReferencedBy(const catalog::Table& table,
@@ -160,7 +161,7 @@ Result<plan::WriteTarget*> TargetBuilder::Make(const catalog::Table& table) {
             [](const auto& a, const auto& b) { return a.name < b.name; });
   HELIOS_TRY(AddIndexes(table, target));
   HELIOS_TRY(AddTriggers(table, target));
-  HELIOS_TRY(AddReferencedBy(table, target));
+
   HELIOS_TRY(AddPartitions(table, target));
   if (IsForeign(&table)) {
     target->foreign = MakeForeignTarget(*context_.snapshot, table);
@@ -527,6 +528,11 @@ Result<const plan::WriteTarget*> BuildWriteTarget(const catalog::Table& table, p
 Result<plan::WriteTarget*> BuildPartTarget(const catalog::Table& table, plan::Plan& plan,
                                            PlannerContext& context) {
   return TargetBuilder(plan, context).BuildPart(table);
+}
+
+Status AddReferencedBy(plan::WriteTarget* target, plan::Plan& plan, PlannerContext& context) {
+  return TargetBuilder(plan, context)
+      .AddReferencedBy(*context.snapshot->FindTable(target->table), target);
 }
 
 }  // namespace helios::sql

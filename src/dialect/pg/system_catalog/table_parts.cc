@@ -193,7 +193,9 @@ Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   std::vector<OwnedConstraint> found;
   std::deque<catalog::Constraint> of_triggers;
+  const std::optional<std::string_view> name = rows.WantedName("conname");
   const auto note = [&](const catalog::Constraint& constraint, const catalog::Object& owner) {
+    if (name.has_value() && constraint.name != *name) return;
     if (rows.Wants("oid", constraint.oid) && rows.Wants("conindid", constraint.index) &&
         rows.Wants("confrelid", constraint.referenced_table)) {
       found.push_back({&constraint, &owner});

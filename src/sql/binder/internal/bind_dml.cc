@@ -11,7 +11,6 @@
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/name_binder.h"
-#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
@@ -248,8 +247,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   NoteReadsIn(*child);
   NoteReads(node->set);
   LockParents(*target.write, &context_.needs());
-  HELIOS_TRY(CheckPublishedWrite(*target.write, &node->set, context_.snapshot()));
-  LockChildren(*target.write, &node->set, &context_.needs());
+  HELIOS_TRY(PrepareRowChanges(*target.write, &node->set, context_));
   NeedParents(*target.write, &node->set, context_.snapshot(), &context_.needs());
   NeedChildren(*target.write, &node->set, context_.snapshot(), &context_.needs());
   std::vector<ResultColumn> columns;
@@ -290,8 +288,7 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   node->target = target.write;
   node->foreign_role = target.WriterFor(context_.needs().role());
   NoteReadsIn(*child);
-  HELIOS_TRY(CheckPublishedWrite(*target.write, nullptr, context_.snapshot()));
-  LockChildren(*target.write, nullptr, &context_.needs());
+  HELIOS_TRY(PrepareRowChanges(*target.write, nullptr, context_));
   NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
   std::vector<ResultColumn> columns;
   if (!statement.returning.empty()) {

@@ -5,6 +5,7 @@
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/call_binder.h"
 #include "sql/binder/internal/from_binder.h"
+#include "sql/binder/internal/inline_routine.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/binder/internal/whole_row.h"
 #include "sql/parser/parser.h"
@@ -145,7 +146,7 @@ class FromFunctionBinder {
   Status AddColumns(ScopeRelation* relation);
   // The fields of a composite value as columns.
   Status AddFields(const catalog::UserType& type, uint32_t whole, ScopeRelation* relation);
-  NodePtr FinishNode();
+  Result<NodePtr> FinishNode();
 
   BindContext& context_;
   TypeRules& types_;
@@ -432,10 +433,12 @@ Status FromFunctionBinder::AddColumns(ScopeRelation* relation) {
   return Status::Ok();
 }
 
-NodePtr FromFunctionBinder::FinishNode() {
-  if (fields_.empty()) return std::move(node_);
+Result<NodePtr> FromFunctionBinder::FinishNode() {
+  HELIOS_TRY(NodePtr rows, InlineSetRoutine(context_, *node_));
+  if (rows == nullptr) rows = std::move(node_);
+  if (fields_.empty()) return rows;
   auto project = std::make_unique<plan::ProjectNode>();
-  for (const uint32_t id : node_->ids) {
+  for (const uint32_t id : rows->ids) {
     project->ids.push_back(id);
     project->expressions.push_back(columns_.Make(id));
   }
@@ -443,7 +446,7 @@ NodePtr FromFunctionBinder::FinishNode() {
     project->ids.push_back(id);
     project->expressions.push_back(std::move(value));
   }
-  project->children.push_back(std::move(node_));
+  project->children.push_back(std::move(rows));
   return project;
 }
 

@@ -7,7 +7,6 @@
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/dml_binder.h"
 #include "sql/binder/internal/insert_rows.h"
-#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/target_list.h"
 #include "sql/plan/walk.h"
@@ -117,8 +116,6 @@ void DmlBinder::NeedDeletes(const Target& target) {
   if (target.views.empty()) {
     context_.needs().AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
   }
-  LockChildren(*target.write, nullptr, &context_.needs());
-  NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
 }
 
 Status DmlBinder::BindConflictUpdate(const ast::OnConflict& conflict, const Target& target,
@@ -221,10 +218,9 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
     HELIOS_TRY(BindConflict(*insert.on_conflict, target, row_scope, node.get()));
     if (insert.on_conflict->action != ast::ConflictAction::kNothing) {
       const bool replaces = insert.on_conflict->action == ast::ConflictAction::kReplace;
-      HELIOS_TRY(
-          CheckPublishedWrite(*target.write, replaces ? nullptr : &node->set, context_.snapshot()));
+      HELIOS_TRY(PrepareRowChanges(*target.write, replaces ? nullptr : &node->set, context_));
+      if (replaces) NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
     }
-    LockChildren(*target.write, &node->set, &context_.needs());
   }
   LockParents(*target.write, &context_.needs());
   NeedParents(*target.write, nullptr, context_.snapshot(), &context_.needs());

@@ -7,7 +7,6 @@
 #include "sql/binder/internal/from_binder.h"
 #include "sql/binder/internal/insert_rows.h"
 #include "sql/binder/internal/name_binder.h"
-#include "sql/binder/internal/published_writes.h"
 #include "sql/binder/internal/set_list.h"
 #include "sql/binder/internal/whole_row.h"
 
@@ -163,8 +162,7 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
     case ast::MergeAction::kDelete:
       action.kind = plan::MergeNode::ActionKind::kDelete;
       needs.AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
-      HELIOS_TRY(CheckPublishedWrite(*target.write, nullptr, context_.snapshot()));
-      LockChildren(*target.write, nullptr, &needs);
+      HELIOS_TRY(PrepareRowChanges(*target.write, nullptr, context_));
       NeedChildren(*target.write, nullptr, context_.snapshot(), &needs);
       break;
     case ast::MergeAction::kUpdate: {
@@ -172,8 +170,7 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
       SetListBinder list(context_, targets_, target, scan_ids_, scope);
       HELIOS_TRY(list.Bind(when.assignments, nullptr, &action.set));
       LockParents(*target.write, &needs);
-      HELIOS_TRY(CheckPublishedWrite(*target.write, &action.set, context_.snapshot()));
-      LockChildren(*target.write, &action.set, &needs);
+      HELIOS_TRY(PrepareRowChanges(*target.write, &action.set, context_));
       NeedParents(*target.write, &action.set, context_.snapshot(), &needs);
       NeedChildren(*target.write, &action.set, context_.snapshot(), &needs);
       break;

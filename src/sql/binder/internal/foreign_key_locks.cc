@@ -5,7 +5,9 @@
 #include <span>
 
 #include "catalog/objects.h"
+#include "sql/binder/internal/published_writes.h"
 #include "sql/plan/partition_targets.h"
+#include "sql/stored/referenced_keys.h"
 
 namespace helios::sql::binder {
 
@@ -122,9 +124,15 @@ void LockParents(const plan::WriteTarget& target, Needs* needs) {
   }
 }
 
-void LockChildren(const plan::WriteTarget& target, const Assignments* set, Needs* needs) {
+Status PrepareRowChanges(const plan::WriteTarget& target, const Assignments* set,
+                         BindContext& context) {
+  std::vector<uint32_t> columns;
+  for (size_t i = 0; set != nullptr && i < set->size(); ++i) columns.push_back((*set)[i].first);
+  HELIOS_TRY(FollowForeignKeys(target, set == nullptr ? nullptr : &columns, context.plan(),
+                               context.planner()));
   Seen seen;
-  LockChildren(target, set, &seen, needs);
+  LockChildren(target, set, &seen, &context.needs());
+  return CheckPublishedWrite(target, set, context.snapshot());
 }
 
 }  // namespace helios::sql::binder

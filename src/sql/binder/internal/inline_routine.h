@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sql/binder/internal/calls.h"
+#include "sql/plan/node.h"
 
 namespace helios::sql::binder {
 
@@ -10,5 +11,10 @@ namespace helios::sql::binder {
 // `may_be_null`: false where a strict function is never called with NULL.
 Result<ExprPtr> InlineRoutine(BindContext& context, const ResolvedCall& call,
                               bool may_be_null = true);
+
+// The query of a set-returning function in SQL in place of `functions`, with the same ids. Null:
+// the function must be called, under the same conditions as in PostgreSQL.
+Result<plan::NodePtr> InlineSetRoutine(BindContext& context,
+                                       const plan::TableFunctionNode& functions);
 
 }  // namespace helios::sql::binder

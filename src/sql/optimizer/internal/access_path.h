@@ -24,8 +24,8 @@ class AccessPaths {
   void Run();
 
   // Joins of a small side with an indexed column of a large one become look-ups. For very few rows
-  // the condition moves into the scan, which FinishPlan then runs for each row of the small side.
-  // For more, the join stays, and tells the scan its keys (join_keys.cc).
+  // the condition moves into the large side, which FinishPlan then runs for each row of the small
+  // side. For more, the join stays, and tells the scan its keys (join_keys.cc).
   void MakeIndexJoins(plan::NodePtr& node);
 
   // Semi and anti joins build their hash table from the left side where that has far fewer rows
@@ -40,35 +40,28 @@ class AccessPaths {
   bool PredicateHolds(const catalog::Index& index, const catalog::Table& table,
                       const plan::ScanNode& scan, const std::vector<expr::ExprPtr>& conjuncts);
 
- private:
-  struct Path {
-    KeyPath key;
-    const catalog::Index* index = nullptr;  // Null: the primary key.
-    std::shared_ptr<const hidb::IndexLayout> layout;
-    double cost = 0;
-  };
+  // Its predicate over the ids of the scan; null when the scan does not read its columns.
+  expr::ExprPtr PredicateOf(const catalog::Index& index, const catalog::Table& table,
+                            const plan::ScanNode& scan);
+  const std::shared_ptr<const hidb::IndexLayout>& LayoutOf(const catalog::Index& index,
+                                                           const catalog::Table& table);
+  // Chooses for one scan, unless that has been done. For an OR it may become a union of scans.
+  void Choose(plan::NodePtr& node);
 
+ private:
   void Visit(plan::NodePtr& node);
-  void Choose(plan::ScanNode& scan);
+  // False: the scan reads its whole table.
+  bool ChoosePath(plan::ScanNode& scan);
+  // Null: the scans would cost more than `cost_max`. Otherwise that becomes their cost.
+  plan::NodePtr UniteArms(const plan::ScanNode& scan, const std::vector<expr::ExprPtr>& conjuncts,
+                          const expr::Expr& either, double* cost_max);
   bool ChooseRows(plan::ScanNode& scan, const std::vector<expr::ExprPtr>& conjuncts);
-  // The cheapest way by a key; nothing when reading the whole table is as good.
-  std::optional<Path> FindPath(const catalog::Table& table, const plan::ScanNode& scan,
-                               const std::vector<expr::ExprPtr>& conjuncts);
-  // The ways by an index; nothing when it does not help.
-  std::optional<Path> MatchIndex(const catalog::Table& table, const catalog::Index& index,
-                                 const plan::ScanNode& scan, const KeyMatcher& matcher);
   expr::ExprPtr OverScan(const Result<binder::SharedExpr>& stored,
                          const plan::ScanNode& scan) const;
-  std::vector<expr::ExprPtr> AddKeyConditions(const catalog::Table& table,
-                                              const plan::ScanNode& scan,
-                                              std::vector<KeyCondition>* conditions);
   // `allows_keys`: also one that has the column's texts as keys of a collation.
   bool HasIndexOn(const plan::ScanNode& scan, uint32_t column, bool allows_keys = false);
   // The most different values of an indexed column that a conjunct compares for equality; 0: none.
   double DistinctOfLookup(const plan::ScanNode& scan, const std::vector<expr::ExprPtr>& conjuncts);
-  // Whether the conjuncts search among paths (ltree), which only look-ups spare from comparing each
-  // two rows (path_conditions.cc).
-  bool LooksUpPaths(const plan::ScanNode& scan, const std::vector<expr::ExprPtr>& conjuncts);
   // True: the join looks its rows up.
   bool TryIndexJoin(plan::JoinNode& join, size_t inner);
   bool CanLookUpTogether(const plan::JoinNode& join, size_t inner,
@@ -83,6 +76,7 @@ class AccessPaths {
 
   PassContext& context_;
   Estimator& estimator_;
+  std::unordered_map<Oid, std::shared_ptr<const hidb::IndexLayout>> layouts_;  // By index.
   // By column: how many of its values a join above an aggregate asks for.
   std::unordered_map<uint32_t, double> wanted_keys_;
 };

@@ -64,9 +64,9 @@ uint32_t AddColumnLike(PassContext& context, uint32_t id) {
   return context.columns.Add(plan::ColumnRecord(context.columns[id]));
 }
 
-ExprPtr CallOnIntegers(std::string_view name, ExprPtr left, ExprPtr right) {
+ExprPtr CallOperator(std::string_view name, ExprPtr left, ExprPtr right) {
   for (const expr::Operator* op : expr::OperatorsNamed(name)) {
-    if (op->left != type_oid::kInt8 || op->right != type_oid::kInt8) continue;
+    if (op->left != left->type.oid || op->right != right->type.oid) continue;
     auto call = std::make_unique<expr::FunctionExpr>(op->function, SqlType{op->function->result});
     call->operator_name = name;
     call->children.push_back(std::move(left));
@@ -124,6 +124,28 @@ void RefreshJoinIds(plan::JoinNode& join) {
       join.join_type != JoinType::kAnti) {
     join.ids.insert(join.ids.end(), right.begin(), right.end());
   }
+}
+
+ExprPtr OrTrue(ExprPtr condition) {
+  return condition != nullptr ? std::move(condition)
+                              : std::make_unique<expr::ConstantExpr>(Value::Bool(true));
+}
+
+NodePtr MakeSort(NodePtr input, std::vector<plan::SortKey> keys) {
+  auto sort = std::make_unique<plan::SortNode>();
+  sort->ids = input->ids;
+  sort->estimated_rows = input->estimated_rows;
+  sort->keys = std::move(keys);
+  sort->children.push_back(std::move(input));
+  return sort;
+}
+
+NodePtr MakeLimit(NodePtr input, ExprPtr rows) {
+  auto limit = std::make_unique<plan::LimitNode>();
+  limit->ids = input->ids;
+  limit->limit = std::move(rows);
+  limit->children.push_back(std::move(input));
+  return limit;
 }
 
 }  // namespace helios::sql::optimizer

@@ -27,8 +27,8 @@ plan::IdSet SetOf(const plan::Node& node);
 expr::ExprPtr ColumnOf(const PassContext& context, uint32_t id);
 // A new column with the type, the name and the origin of this one.
 uint32_t AddColumnLike(PassContext& context, uint32_t id);
-// An operator over two bigints.
-expr::ExprPtr CallOnIntegers(std::string_view name, expr::ExprPtr left, expr::ExprPtr right);
+// A built-in operator. Null: there is none for these types.
+expr::ExprPtr CallOperator(std::string_view name, expr::ExprPtr left, expr::ExprPtr right);
 // `expr IS [NOT] test`.
 expr::ExprPtr TestOf(expr::ExprPtr expr, expr::IsBoolExpr::Test test, bool negated);
 // `a = b`, and true where both are NULL. Requires: the type has an equality.
@@ -41,5 +41,10 @@ plan::NodePtr MakeJoin(plan::JoinType type, plan::NodePtr left, plan::NodePtr ri
                        std::vector<expr::ExprPtr> conjuncts);
 // The ids of a join, of which the children may have changed; a mark stays.
 void RefreshJoinIds(plan::JoinNode& join);
+
+// The condition; for null, TRUE.
+expr::ExprPtr OrTrue(expr::ExprPtr condition);
+plan::NodePtr MakeSort(plan::NodePtr input, std::vector<plan::SortKey> keys);
+plan::NodePtr MakeLimit(plan::NodePtr input, expr::ExprPtr rows);
 
 }  // namespace helios::sql::optimizer

@@ -14,6 +14,7 @@ namespace {
 
 // A value that was not there when the table was analysed may have come since.
 constexpr double kNewValueRatio = 0.1;
+constexpr double kNewValueShareMax = 0.001;
 
 // Eight bytes of a key from `offset` on, as a number that orders as they do.
 uint64_t NumberAt(const std::string& key, size_t offset) {
@@ -78,7 +79,7 @@ std::optional<double> ColumnFacts::EqualTo(const Value& constant) const {
     return facts_.common_fractions[static_cast<size_t>(found - facts_.common_values.begin())];
   }
   if (facts_.bounds.empty() && !facts_.common_fractions.empty()) {
-    return facts_.common_fractions.back() * kNewValueRatio;
+    return std::min(facts_.common_fractions.back() * kNewValueRatio, kNewValueShareMax);
   }
   const double others = std::max(0.0, 1 - facts_.null_fraction - common_share_);
   // As a share of the rows it does not depend on how many they are now, unless values grow with

@@ -4,6 +4,9 @@
 
 #include "sql/optimizer/internal/build_nodes.h"
 #include "sql/optimizer/internal/cost_model.h"
+#include "sql/optimizer/internal/pushdown.h"
+#include "sql/optimizer/internal/tree_copy.h"
+#include "sql/optimizer/internal/tree_planner.h"
 
 namespace helios::sql::optimizer {
 
@@ -14,12 +17,21 @@ using plan::IdSet;
 using plan::NodeKind;
 
 bool CorrelatedLookup::IsBetter(plan::Node& input, const plan::Node& body) {
-  if (GivesOneRow(input, {})) return true;
-  double table_rows = 0;
-  const std::optional<double> matches = RowsOfOne(body, SetOf(input), &table_rows);
-  if (!matches.has_value()) return false;
-  const double outer_rows = estimator_.Visit(input);
-  return outer_rows * (kIndexLookupCost + *matches * kIndexFetchCost) <= ScanCost(table_rows);
+  return GivesOneRow(input, {}) || IsBetter(estimator_.Visit(input), body);
+}
+
+bool CorrelatedLookup::IsBetter(double outer_rows, const plan::Node& body) {
+  AccessPaths paths(context_, estimator_);
+  TreePlanner planner(context_, estimator_, paths);
+  const double joined_cost = planner.TableCost(body);
+  if (outer_rows * kIndexLookupCost > joined_cost || !CanCopy(body, context_)) return false;
+  plan::NodePtr copy = CopyTree(body);
+  Pushdown(context_).RunOn(copy);
+  estimator_.Visit(*copy);
+  // The estimate of the outer rows may be too low, so an index must spare most of the work.
+  return std::max(outer_rows, kLookupsOneByOneMax) * planner.Cost(*copy) +
+             outer_rows * kIndexLookupCost <=
+         joined_cost;
 }
 
 bool CorrelatedLookup::LeadsIndex(const expr::Expr& column) const {
@@ -82,37 +94,6 @@ bool CorrelatedLookup::FindsOneRow(const plan::ScanNode& scan, const Conjuncts& 
     });
   };
   return !key.empty() && std::all_of(key.begin(), key.end(), is_fixed);
-}
-
-std::optional<double> CorrelatedLookup::RowsOfOne(const plan::Node& node, const IdSet& outer,
-                                                  double* table_rows) {
-  const expr::Expr* condition = nullptr;
-  const plan::Node* scan = &node;
-  while (scan->children.size() == 1) scan = scan->children[0].get();
-  if (scan->kind != NodeKind::kScan) return std::nullopt;
-  *table_rows = estimator_.TableRows(static_cast<const plan::ScanNode&>(*scan));
-  std::optional<double> rows;
-  const plan::Node* at = &node;
-  while (true) {
-    condition = at->kind == NodeKind::kFilter
-                    ? static_cast<const plan::FilterNode&>(*at).predicate.get()
-                : at->kind == NodeKind::kScan ? static_cast<const plan::ScanNode&>(*at).filter.get()
-                                              : nullptr;
-    for (const ExprPtr& conjunct :
-         plan::SplitAnd(condition == nullptr ? nullptr : condition->Clone())) {
-      for (const size_t side : {0, 1}) {
-        if (!IsEquality(*conjunct) || !LeadsIndex(*conjunct->children[side])) continue;
-        IdSet other;
-        plan::CollectIds(*conjunct->children[1 - side], context_.plan.subplans, &other);
-        if (other.empty() || !plan::IsSubset(other, outer)) continue;
-        const double distinct = estimator_.DistinctCount(*conjunct->children[side], *table_rows);
-        const double matches = *table_rows / std::max(1.0, distinct);
-        rows = std::min(rows.value_or(matches), matches);
-      }
-    }
-    if (at->children.empty()) return rows;
-    at = at->children[0].get();
-  }
 }
 
 }  // namespace helios::sql::optimizer

@@ -18,6 +18,7 @@ class CorrelatedLookup {
 
   // Whether `body` should run for each row of `input`, whose columns it uses.
   bool IsBetter(plan::Node& input, const plan::Node& body);
+  bool IsBetter(double outer_rows, const plan::Node& body);
   // Whether an index, or the primary key, begins with the column.
   bool LeadsIndex(const expr::Expr& column) const;
 
@@ -27,10 +28,6 @@ class CorrelatedLookup {
   // Whether the node gives one row at most. `conjuncts`: conditions above it.
   static bool GivesOneRow(const plan::Node& node, Conjuncts conjuncts);
   static bool FindsOneRow(const plan::ScanNode& scan, const Conjuncts& conjuncts);
-  // The rows that the scan below has for one outer value, by an index; none where there is another
-  // input, or no index.
-  std::optional<double> RowsOfOne(const plan::Node& node, const plan::IdSet& outer,
-                                  double* table_rows);
 
   PassContext& context_;
   Estimator& estimator_;

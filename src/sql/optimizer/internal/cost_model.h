@@ -4,6 +4,7 @@
 // and hold where ANALYZE has found nothing out; PostgreSQL has the same where it has them.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
 namespace helios::sql::optimizer {
@@ -16,9 +17,8 @@ inline constexpr double kFunctionRows = 100;
 inline constexpr double kCteRows = 1000;
 inline constexpr double kWorkTableRows = 100;
 inline constexpr double kRecursionRounds = 100;
-inline constexpr double kRowsOfSet = 10;          // Of a function in a select list, for each row.
-inline constexpr double kValuesOfArray = 10;      // In an array that is not written out.
-inline constexpr double kUnknownLimitPart = 0.1;  // Of the rows that pass LIMIT $1.
+inline constexpr double kRowsOfSet = 10;      // Of a function in a select list, for each row.
+inline constexpr double kValuesOfArray = 10;  // In an array that is not written out.
 
 // --- different values of a column
 inline constexpr double kDistinctValues = 200;
@@ -39,7 +39,7 @@ inline constexpr double kDistinctOnPart = 0.5;  // Rows that DISTINCT ON leaves.
 inline constexpr double kEqualSelectivity = 0.005;  // Of no column.
 inline constexpr double kUnequalSelectivity = 0.9;
 inline constexpr double kRangeSelectivity = 1.0 / 3;
-inline constexpr double kTwoSidedRangeSelectivity = 0.1;
+inline constexpr double kTwoSidedRangeSelectivity = 0.005;
 // Both ends of a range may fall between two bounds of a histogram.
 inline constexpr double kRangeSelectivityMin = 0.0005;
 // Of the values between two bounds of a histogram, those that begin with a prefix at least.
@@ -73,6 +73,12 @@ inline constexpr double kScanStartCost = 5;
 inline constexpr double kSearchedRowCost = 1;
 inline constexpr double kIndexFetchCost = 4;    // A row that an index leads to.
 inline constexpr double kIndexLookupCost = 60;  // A look-up for a row of the other side of a join.
+inline constexpr double kSkipCost = 80;  // Each value of the first part that a skip scan visits.
+// A row that an inverted index is guessed to find. Most searches find far fewer.
+inline constexpr double kFoundRowCost = 0.4;
+inline constexpr size_t kUnitedScansMax = 16;  // For the arms of an OR.
+// The arms of an OR narrow a range even where their estimates add up to a little more.
+inline constexpr double kArmsSelectivitySlack = 1.1;
 // For more rows of the other side, a scan looks their keys up together.
 inline constexpr double kLookupsOneByOneMax = 10;
 // A key that a scan looks up for a join, among many others in the order of the index.
@@ -84,12 +90,25 @@ inline constexpr double kSystemLookupCost = 20;      // The same in a system tab
 inline constexpr double kSmallTableRows = 50;
 
 // --- a scan in the order of a key, which runs in one thread
-// Below this many rows, or for this small a part of the table, it still beats a sort.
+// Below this many rows it still beats a sort.
 inline constexpr double kOrderedRowsMax = 20000;
-inline constexpr double kOrderedPartMax = 0.05;
-// So few rows are read in order whatever part of the table they are.
-inline constexpr double kOrderedAlwaysRows = 100;
-inline constexpr double kOrderedLimitPart = 0.01;  // What LIMIT $1 is taken to ask for.
+
+// --- plans for the first rows, and the plans for all rows that they are compared with
+inline constexpr double kUnknownLimitRows = 50;  // What LIMIT $1 is taken to ask for.
+inline constexpr double kPassedRowCost = 0.1;    // A row that is probed, or offered to a top-N.
+inline constexpr double kKeptRowCost = 0.3;      // One that goes into a hash table.
+inline constexpr double kSortedRowCost = 1.5;
+inline constexpr double kComparedPairCost = 0.3;  // In a join without an equality.
+inline constexpr double kFarLookupCost = 400;     // On top, where the rows lie in a data group.
+// A plan that rests on estimates must promise to be so many times cheaper.
+inline constexpr double kGuessMargin = 2;
+// One that does not may cost so much more: it stays cheap when the table grows.
+inline constexpr double kSurePlanBonus = 200;
+// It is given up after the cost of the other plan, but not before so many times its own.
+inline constexpr double kOwnCostsMin = 4;
+// Planning takes about so long for each table. A statement that costs more is planned for its
+// values.
+inline constexpr double kPlanningCost = 1000;
 
 // --- search in vector indexes
 // So few rows are sooner read and sorted than found among many others. Estimates are for the

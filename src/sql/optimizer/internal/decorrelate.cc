@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sql/optimizer/internal/bound_values.h"
 #include "sql/optimizer/internal/build_nodes.h"
 
 namespace helios::sql::optimizer {
@@ -26,7 +27,7 @@ void StripOrder(NodePtr& node) {
 }
 
 bool CanBeKey(const expr::Expr& conjunct) {
-  return IsEquality(conjunct) && conjunct.children[0]->type.oid == conjunct.children[1]->type.oid;
+  return IsEquality(conjunct) && HasHashableTypes(conjunct);
 }
 
 // Whether a hash join could use one of them.
@@ -97,6 +98,7 @@ void Decorrelate::CountCopies(const plan::Node& node) {
 
 void Decorrelate::Visit(NodePtr& node) {
   for (NodePtr& child : node->children) Visit(child);
+  if (node->is_pipelined) return;
   if (node->kind == NodeKind::kFilter)
     VisitFilter(node);
   else if (node->kind == NodeKind::kProject)

@@ -444,8 +444,8 @@ DependentJoin::Domain DependentJoin::SinkLimit(NodePtr& node) {
   window->children.push_back(std::move(*slot));
   const int64_t skipped = IntegerOf(limit.offset).value_or(0);
   const auto compare = [&](std::string_view name, int64_t bound) {
-    return CallOnIntegers(name, ColumnOf(context_, number),
-                          std::make_unique<expr::ConstantExpr>(Value::Int8(bound)));
+    return CallOperator(name, ColumnOf(context_, number),
+                        std::make_unique<expr::ConstantExpr>(Value::Int8(bound)));
   };
   std::vector<ExprPtr> wanted;
   wanted.push_back(compare(">", skipped));

@@ -91,7 +91,8 @@ void Find(plan::Node& node, PassContext& context, Estimator& estimator, Findings
   if (node.kind != NodeKind::kAggregate || node.children[0]->kind != NodeKind::kJoin) return;
   const plan::Node& join = *node.children[0];
   const double read_rows = CountTableRows(join, estimator).value_or(0);
-  if (read_rows >= kSharedInputRowsMin && join.estimated_rows <= read_rows * kSharedInputPartMax &&
+  if (!join.is_pipelined && read_rows >= kSharedInputRowsMin &&
+      join.estimated_rows <= read_rows * kSharedInputPartMax &&
       plan::OuterIds(join, context.plan.subplans).empty() && !ReadsDataGroups(join, context)) {
     findings->aggregates.push_back(&node);
   }

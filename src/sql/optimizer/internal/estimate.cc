@@ -9,6 +9,7 @@
 #include "sql/optimizer/internal/column_facts.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/joint_facts.h"
+#include "sql/optimizer/internal/passes.h"
 #include "sql/plan/file_scan_node.h"
 #include "sql/stored/partition_targets.h"
 
@@ -28,6 +29,17 @@ const expr::Expr& Plain(const expr::Expr& expr) {
     plain = plain->children[0].get();
   return *plain;
 }
+double RowsOfFunction(const plan::TableFunctionNode::Call& call) {
+  if (call.function == nullptr) return 1;
+  if (call.function->name == "unnest" && call.arguments.size() == 1)
+    return ElementCount(*call.arguments[0]);
+  if (call.function->name != "generate_series" || call.arguments.size() != 2) return kFunctionRows;
+  const std::optional<int64_t> first = IntegerOf(*call.arguments[0]);
+  const std::optional<int64_t> last = IntegerOf(*call.arguments[1]);
+  return first && last ? static_cast<double>(*last) - static_cast<double>(*first) + 1
+                       : kFunctionRows;
+}
+
 }  // namespace
 
 double Estimator::TableRows(const plan::ScanNode& scan) {
@@ -86,7 +98,8 @@ double Estimator::DistinctOf(const plan::ColumnRecord& column, double rows) {
   if (const catalog::SystemTable* system =
           context_.planner.snapshot->FindSystemTable(column.table)) {
     const size_t position = static_cast<size_t>(column.column_number) - 1;
-    if (!system->grows || position >= system->columns.size()) {
+    if (!system->grows || position >= system->columns.size() ||
+        system->columns[position].name == "oid") {
       return std::min(rows, SystemRows(*system));
     }
     // Kinds and schemas are few; names and keys are as many as there are objects.
@@ -319,13 +332,11 @@ double Estimator::Visit(plan::Node& node) {  // NOLINT(readability-function-size
         rows = SystemRows(*static_cast<plan::SystemScanNode&>(node).table);
       }
       break;
-    case NodeKind::kTableFunction: {
-      const auto& calls = static_cast<plan::TableFunctionNode&>(node).calls;
-      const bool has_set =
-          std::ranges::any_of(calls, [](const auto& call) { return call.function != nullptr; });
-      rows = has_set ? kFunctionRows : 1;
+    case NodeKind::kTableFunction:
+      for (const auto& call : static_cast<plan::TableFunctionNode&>(node).calls) {
+        rows = std::max(rows, RowsOfFunction(call));
+      }
       break;
-    }
     case NodeKind::kValues:
       rows = static_cast<double>(static_cast<plan::ValuesNode&>(node).rows.size());
       break;
@@ -358,10 +369,13 @@ double Estimator::Visit(plan::Node& node) {  // NOLINT(readability-function-size
         const Value& value = As<expr::ConstantExpr>(*limit.limit).value;
         if (!value.is_null()) rows = std::min(rows, static_cast<double>(value.As<int64_t>()));
       } else if (limit.limit != nullptr) {
-        rows = std::max(1.0, rows * kUnknownLimitPart);
+        rows = std::min(rows, kUnknownLimitRows);
       }
       break;
     }
+    case NodeKind::kFallback:
+      cost = node.children[0]->estimated_cost;
+      break;
     case NodeKind::kDistinctOn:
       rows = std::max(1.0, input * kDistinctOnPart);
       break;

@@ -5,6 +5,7 @@
 // selectivities are PostgreSQL's defaults.
 #pragma once
 
+#include <list>
 #include <map>
 #include <optional>
 #include <span>
@@ -43,6 +44,7 @@ class Estimator {
   double EqualSelectivity(const plan::ScanNode& scan, uint32_t position, const expr::Expr& value);
   double RangeSelectivity(const plan::ScanNode& scan, uint32_t position, const expr::Expr* lower,
                           const expr::Expr* upper);
+  double NullShare(const plan::ScanNode& scan, uint32_t position) const;
   // What the product of the selectivities of `column = value` conditions is to be multiplied by,
   // because the columns of the scan depend on each other. Columns are positions in the layout.
   double EqualTogether(const plan::ScanNode& scan,
@@ -73,6 +75,8 @@ class Estimator {
   // Null: the expression is no column of a scan.
   const Source* SourceOf(const expr::Expr& expr) const;
   double ConjunctSelectivity(const expr::Expr& conjunct, double left_rows, double right_rows);
+  // What the expression is now, as now() - interval '1 day'. Null: that is not known.
+  const Value* ValueOf(const expr::Expr& expr) const;
   double SpaceRows(hidb::SpaceId space);
   // None: the column was not analysed.
   std::optional<ColumnFacts> FactsOf(const expr::Expr& expr, uint32_t* column) const;
@@ -95,10 +99,14 @@ class Estimator {
   void VisitJoin(plan::Node& node, plan::JoinType type, const expr::Expr* condition);
 
   PassContext& context_;
+  mutable std::list<Value> values_;  // That ValueOf has computed.
   std::unordered_map<hidb::SpaceId, double> space_rows_;
   std::unordered_map<Oid, double> partitioned_rows_;  // By table.
   std::unordered_map<uint32_t, double> cte_rows_;     // Of WITH queries.
   std::unordered_map<uint32_t, Source> sources_;      // By column id.
 };
+
+// How many elements an array has, known or guessed.
+double ElementCount(const expr::Expr& array);
 
 }  // namespace helios::sql::optimizer

@@ -280,4 +280,8 @@ Status ExpandPartitions(PassContext& context, Estimator& estimator) {
   return Status::Ok();
 }
 
+Status ExpandPartitions(NodePtr& tree, PassContext& context, Estimator& estimator) {
+  return PartitionExpander(context, estimator).Visit(tree);
+}
+
 }  // namespace helios::sql::optimizer

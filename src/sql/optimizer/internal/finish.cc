@@ -2,6 +2,7 @@
 #include <unordered_map>
 
 #include "expr/function_registry.h"
+#include "sql/optimizer/internal/bound_values.h"
 #include "sql/optimizer/optimizer.h"
 #include "sql/plan/walk.h"
 #include "sql/plan/write_nodes.h"
@@ -33,6 +34,7 @@ class Finisher {
   // Step two: positions.
   void Resolve(NodePtr& node);
   void ResolveJoin(plan::JoinNode& join);
+  void ResolveApply(plan::ApplyNode& apply);
   void ResolveWrite(plan::Node& node);
   void ResolveExpr(ExprPtr& expr, const Positions& positions);
   void ResolveAll(std::vector<ExprPtr>& exprs, const Positions& positions);
@@ -61,7 +63,8 @@ Positions Finisher::PositionsOf(const std::vector<uint32_t>& ids) {
 }
 
 Positions Finisher::InputsOf(const plan::Node& node) const {
-  if (node.kind == NodeKind::kScan || node.kind == NodeKind::kSystemScan) {
+  if (node.kind == NodeKind::kScan || node.kind == NodeKind::kSystemScan ||
+      node.kind == NodeKind::kSetOperation) {
     return PositionsOf(node.ids);
   }
   std::vector<uint32_t> ids;
@@ -107,8 +110,7 @@ void Finisher::ExtractKeys(plan::JoinNode& join) {
     const bool null_safe =
         conjunct->kind == ExprKind::kIsDistinct && As<expr::IsDistinctExpr>(*conjunct).negated;
     if ((!equality && !null_safe) || expr::ContainsVolatile(*conjunct) ||
-        expr::ContainsSubplan(*conjunct) ||
-        conjunct->children[0]->type.oid != conjunct->children[1]->type.oid ||
+        expr::ContainsSubplan(*conjunct) || !HasHashableTypes(*conjunct) ||
         expr::EqualityOperator(conjunct->children[0]->type.oid) == nullptr) {
       rest.push_back(std::move(conjunct));
       continue;
@@ -129,6 +131,8 @@ void Finisher::ExtractKeys(plan::JoinNode& join) {
       rest.push_back(std::move(conjunct));
     }
   }
+  for (plan::JoinNode::Key& key : join.keys)
+    MakeKeyTypesEqual(&key.left, &key.right, key.null_safe || join.null_aware);
   join.condition = plan::JoinAnd(std::move(rest));
 }
 
@@ -136,7 +140,7 @@ void Finisher::MakeApply(NodePtr& node) {
   auto& join = static_cast<plan::JoinNode&>(*node);
   const IdSet outer = plan::OuterIds(*join.children[1], plan_.subplans);
   const IdSet left(join.children[0]->ids.begin(), join.children[0]->ids.end());
-  if (!plan::Intersects(outer, left)) {
+  if (!join.is_pipelined && !plan::Intersects(outer, left)) {
     ExtractKeys(join);
     return;
   }
@@ -305,6 +309,22 @@ void Finisher::ResolveJoin(plan::JoinNode& join) {
   }
 }
 
+void Finisher::ResolveApply(plan::ApplyNode& apply) {
+  const Positions left = PositionsOf(apply.children[0]->ids);
+  for (size_t i = 0; i < apply.slots.size(); ++i) {
+    apply.slots[i].second = left.at(apply.slot_ids[i]);
+  }
+  if (apply.condition != nullptr) ResolveExpr(apply.condition, InputsOf(apply));
+  const auto& r = apply.children[1]->ids;
+  const uint32_t mark = apply.ids.empty() ? 0 : apply.ids.back();
+  apply.ids = apply.children[0]->ids;
+  if (apply.join_type == plan::JoinType::kMark)
+    apply.ids.push_back(mark);
+  else if (apply.join_type != plan::JoinType::kSemi && apply.join_type != plan::JoinType::kAnti) {
+    apply.ids.insert(apply.ids.end(), r.begin(), r.end());
+  }
+}
+
 void Finisher::Resolve(NodePtr& node) {
   for (NodePtr& child : node->children) Resolve(child);
   switch (node->kind) {
@@ -317,20 +337,9 @@ void Finisher::Resolve(NodePtr& node) {
     case NodeKind::kJoin:
       ResolveJoin(static_cast<plan::JoinNode&>(*node));
       break;
-    case NodeKind::kApply: {
-      auto& apply = static_cast<plan::ApplyNode&>(*node);
-      const Positions left = PositionsOf(apply.children[0]->ids);
-      for (size_t i = 0; i < apply.slots.size(); ++i) {
-        apply.slots[i].second = left.at(apply.slot_ids[i]);
-      }
-      if (apply.condition != nullptr) ResolveExpr(apply.condition, InputsOf(apply));
-      const auto& r = apply.children[1]->ids;
-      apply.ids = apply.children[0]->ids;
-      if (apply.join_type != plan::JoinType::kSemi && apply.join_type != plan::JoinType::kAnti) {
-        apply.ids.insert(apply.ids.end(), r.begin(), r.end());
-      }
+    case NodeKind::kApply:
+      ResolveApply(static_cast<plan::ApplyNode&>(*node));
       break;
-    }
     case NodeKind::kCteScan: {
       auto& scan = static_cast<plan::CteScanNode&>(*node);
       scan.cte = cte_numbers_.at(scan.cte);

@@ -57,12 +57,40 @@ bool IsSurelyNull(const expr::Expr& expr) {
                      [](const ExprPtr& child) { return IsNullConstant(*child); });
 }
 
+ExprPtr PutValue(ExprPtr parameter, const PassContext& context) {
+  const uint32_t slot = As<expr::ParameterExpr>(*parameter).slot;
+  if (slot >= context.planner.parameter_values.size()) return parameter;
+  Value value = context.planner.parameter_values[slot];
+  // The fields of a record are known to its parameter alone.
+  if (parameter->type.oid == t::kRecord ||
+      (!value.is_null() && value.physical() != parameter->physical))
+    return parameter;
+  value.SetType(parameter->type);
+  value.SetPhysical(parameter->physical);
+  return std::make_unique<expr::ConstantExpr>(std::move(value));
+}
+
+// ROW(a, b).f2 is b.
+ExprPtr SelectField(ExprPtr select) {
+  expr::Expr& row = *select->children[0];
+  const uint32_t index = As<expr::FieldSelectExpr>(*select).index;
+  if (index >= row.children.size() || row.children[index]->type.oid != select->type.oid ||
+      expr::ContainsVolatile(row))
+    return select;
+  return std::move(row.children[index]);
+}
+
 // A node whose children are all constants and that gives one value for ever.
 ExprPtr Evaluate(ExprPtr expr, PassContext& context) {
   switch (expr->kind) {
+    case ExprKind::kParameter:
+      return PutValue(std::move(expr), context);
+    case ExprKind::kFieldSelect:
+      if (expr->children[0]->kind == ExprKind::kRow) return SelectField(std::move(expr));
+      break;
     case ExprKind::kConstant:
     case ExprKind::kColumn:
-    case ExprKind::kParameter:
+
     case ExprKind::kSubplan:
     case ExprKind::kRow:
       return expr;

@@ -362,10 +362,12 @@ class Gatherer {
 }  // namespace
 
 bool CanTravelAlone(const plan::Node& node) {
+  if (node.is_pipelined) return false;
   switch (node.kind) {
     case NodeKind::kScan: {
       const auto& scan = static_cast<const plan::ScanNode&>(node);
-      if (scan.nearest.has_value() || scan.entries != nullptr || !scan.unread_columns.empty()) {
+      if (scan.nearest.has_value() || scan.entries != nullptr || !scan.unread_columns.empty() ||
+          !scan.skip_bounds.empty()) {
         return false;
       }
       break;

@@ -24,7 +24,7 @@ double CostOf(double left, double right, double rows, size_t key_count) {
 }  // namespace
 
 bool JoinOrder::CanReorder(const plan::Node& node) const {
-  if (node.kind != NodeKind::kJoin) return false;
+  if (node.kind != NodeKind::kJoin || node.is_pipelined) return false;
   const auto& join = static_cast<const plan::JoinNode&>(node);
   if (join.join_type != JoinType::kInner) return false;
   if (join.condition != nullptr &&

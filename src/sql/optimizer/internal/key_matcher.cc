@@ -1,7 +1,10 @@
 #include "sql/optimizer/internal/key_matcher.h"
 
 #include <algorithm>
+#include <cmath>
 
+#include "sql/optimizer/internal/bound_values.h"
+#include "sql/optimizer/internal/build_nodes.h"
 #include "sql/optimizer/internal/cost_model.h"
 
 namespace helios::sql::optimizer {
@@ -22,9 +25,14 @@ ExprPtr ArrayOf(const KeyCondition& any) {
   return list;
 }
 
+void Consume(const KeyCondition& condition, KeyPath* path) {
+  path->used.push_back(condition.conjunct);
+  if (condition.exact) path->consumed.push_back(condition.conjunct);
+}
+
 bool IsBounded(const plan::ScanNode::Bound& bound) {
   return !bound.equal.empty() || bound.any != nullptr || bound.lower != nullptr ||
-         bound.upper != nullptr || bound.next_is_null;
+         bound.upper != nullptr || bound.next_is_null || bound.next_is_not_null;
 }
 }  // namespace
 
@@ -33,27 +41,31 @@ bool KeyMatcher::IsOn(const KeyCondition& condition, const KeyPart& part) {
     return condition.part == nullptr && condition.column == *part.column;
   }
   return condition.part != nullptr && part.expression != nullptr &&
-         expr::Equal(*condition.part, *part.expression);
+         IsSameValue(*condition.part, *part.expression);
 }
 
 const KeyCondition* KeyMatcher::Find(const KeyPart& part, Kind kind) const {
-  const auto found = std::ranges::find_if(conditions_, [&](const KeyCondition& condition) {
-    return condition.kind == kind && IsOn(condition, part);
-  });
-  return found == conditions_.end() ? nullptr : &*found;
+  for (const std::span<const KeyCondition> list : {arm_, std::span(conditions_)}) {
+    for (const KeyCondition& condition : list) {
+      if (condition.kind == kind && IsOn(condition, part)) return &condition;
+    }
+  }
+  return nullptr;
 }
 
 double KeyMatcher::SelectivityOf(const KeyPart& part) const {
   const std::optional<uint32_t> column = part.column.has_value() ? part.column : part.source;
   const double distinct =
-      column.has_value() ? estimator_.DistinctOfPosition(scan_, *column) : kDistinctValues;
+      column.has_value()
+          ? estimator_.DistinctOfPosition(scan_, *column)
+          : std::max(kDistinctValues, std::pow(estimator_.TableRows(scan_), kRepeatingPower));
   return 1 / std::max(1.0, distinct);
 }
 
 bool KeyMatcher::FixPart(const KeyPart& part, KeyPath* path) const {
   if (const KeyCondition* equal = Find(part, Kind::kEqual)) {
     for (Bound& bound : path->bounds) bound.equal.push_back(equal->value->Clone());
-    if (equal->exact) path->consumed.push_back(equal->conjunct);
+    Consume(*equal, path);
     path->selectivity *= part.column.has_value()
                              ? estimator_.EqualSelectivity(scan_, *part.column, *equal->value)
                              : SelectivityOf(part);
@@ -73,8 +85,13 @@ bool KeyMatcher::FixPart(const KeyPart& part, KeyPath* path) const {
     }
   }
   path->bounds = std::move(spread);
-  path->consumed.push_back(any->conjunct);
-  path->selectivity *= std::min(1.0, SelectivityOf(part) * static_cast<double>(any->values.size()));
+  Consume(*any, path);
+  double share = 0;
+  for (const ExprPtr& value : any->values) {
+    share += part.column.has_value() ? estimator_.EqualSelectivity(scan_, *part.column, *value)
+                                     : SelectivityOf(part);
+  }
+  path->selectivity *= std::min(1.0, share);
   return true;
 }
 
@@ -83,9 +100,9 @@ bool KeyMatcher::BoundBySet(const KeyPart& part, KeyPath* path) const {
   const ExprPtr array = any == nullptr ? nullptr : ArrayOf(*any);
   if (array == nullptr) return false;
   for (Bound& bound : path->bounds) bound.any = array->Clone();
-  path->consumed.push_back(any->conjunct);
+  Consume(*any, path);
   const double count =
-      any->values.empty() ? kValuesOfArray : static_cast<double>(any->values.size());
+      any->values.empty() ? ElementCount(*any->value) : static_cast<double>(any->values.size());
   path->selectivity *= std::min(1.0, SelectivityOf(part) * count);
   return true;
 }
@@ -94,10 +111,20 @@ void KeyMatcher::BoundByRange(const KeyPart& part, KeyPath* path) const {
   const KeyCondition* lower = Find(part, Kind::kLower);
   const KeyCondition* upper = Find(part, Kind::kUpper);
   if (lower == nullptr && upper == nullptr) {
-    if (!part.column.has_value() || Find(part, Kind::kIsNull) == nullptr) return;
-    for (Bound& bound : path->bounds) bound.next_is_null = true;
-    path->selectivity *= kNullSelectivity;
+    const KeyCondition* test = Find(part, Kind::kIsNull);
+    const bool is_null = test != nullptr;
+    if (!is_null) test = Find(part, Kind::kIsNotNull);
+    if (test == nullptr) return;
+    for (Bound& bound : path->bounds)
+      (is_null ? bound.next_is_null : bound.next_is_not_null) = true;
+    path->used.push_back(test->conjunct);
+    const double share = part.column.has_value() ? estimator_.NullShare(scan_, *part.column)
+                                                 : kTwoSidedRangeSelectivity;
+    path->selectivity *= is_null ? share : 1 - share;
     return;
+  }
+  for (const KeyCondition* const end : {lower, upper}) {
+    if (end != nullptr) path->used.push_back(end->conjunct);
   }
   for (Bound& bound : path->bounds) {
     if (lower != nullptr) {
@@ -121,7 +148,7 @@ void KeyMatcher::BoundByRange(const KeyPart& part, KeyPath* path) const {
   }
 }
 
-std::optional<KeyPath> KeyMatcher::Match(const std::vector<KeyPart>& parts, bool is_unique) const {
+std::optional<KeyPath> KeyMatcher::Match(std::span<const KeyPart> parts, bool is_unique) const {
   KeyPath path;
   path.bounds.emplace_back();
   size_t fixed = 0;

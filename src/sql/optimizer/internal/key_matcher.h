@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "sql/optimizer/internal/estimate.h"
@@ -16,12 +17,15 @@ struct KeyPart {
   expr::ExprPtr expression;
   // The column that the expression has a key of for each of its values: as many as it has.
   std::optional<uint32_t> source;
+  bool descending = false;
+  bool nulls_first = false;
 };
 
 // What conditions say of a key.
 struct KeyPath {
   std::vector<plan::ScanNode::Bound> bounds;
   std::vector<size_t> consumed;  // Conjuncts of which the bounds say all.
+  std::vector<size_t> used;      // Those that they say something of.
   double selectivity = 1;
 };
 
@@ -29,12 +33,13 @@ struct KeyPath {
 // values or a range.
 class KeyMatcher {
  public:
+  // `arm`: the conditions of one arm of an OR, which come before the others.
   KeyMatcher(Estimator& estimator, const plan::ScanNode& scan,
-             const std::vector<KeyCondition>& conditions)
-      : estimator_(estimator), scan_(scan), conditions_(conditions) {}
+             const std::vector<KeyCondition>& conditions, std::span<const KeyCondition> arm = {})
+      : estimator_(estimator), scan_(scan), conditions_(conditions), arm_(arm) {}
 
   // Nothing when no condition is on the first part. `is_unique`: no two rows have the same key.
-  std::optional<KeyPath> Match(const std::vector<KeyPart>& parts, bool is_unique) const;
+  std::optional<KeyPath> Match(std::span<const KeyPart> parts, bool is_unique) const;
 
  private:
   using Kind = KeyCondition::Kind;
@@ -54,6 +59,7 @@ class KeyMatcher {
   Estimator& estimator_;
   const plan::ScanNode& scan_;
   const std::vector<KeyCondition>& conditions_;
+  const std::span<const KeyCondition> arm_;
 };
 
 }  // namespace helios::sql::optimizer

@@ -38,13 +38,29 @@ void ShareEqualInputs(PassContext& context, Estimator& estimator);
 // estimates are filled.
 void GroupBelowJoins(plan::Node& node, PassContext& context, Estimator& estimator);
 
-// Orders that a key gives: no sort below them; LIMIT and min/max read only what they need; a sort
-// below a LIMIT keeps no more rows than are asked for.
-void UseKeyOrder(plan::NodePtr& node, PassContext& context, Estimator& estimator);
-
+// Parts of a plan that use outer columns are planned after the last attempt to make joins of them,
+// and all others before it.
+enum class Parts : uint8_t { kIndependent, kCorrelated };
+// LIMIT, EXISTS, min, max and cursors get plans for their first rows, where those are cheaper.
+// Requires: estimates are filled. Returns whether the plan has changed.
+bool PlanFirstRows(PassContext& context, Estimator& estimator, AccessPaths& paths, Parts parts);
+// Sub-selects and stable functions that a key is compared with are computed before its scan.
+// Returns whether any are.
+bool HoistValues(plan::NodePtr& node, PassContext& context, Estimator& estimator,
+                 AccessPaths& paths, Parts parts);
+// Sub-selects in the select list of a page run for the rows of the page alone.
+void PostponeSubselects(plan::NodePtr& node, PassContext& context, Estimator& estimator);
+// Conditions between the ctids of a table and of a sub-select over it compare row keys instead.
+void ReplaceCtidSubselects(plan::Node& node, PassContext& context);
+// No sort where the chosen path gives the order. Scans and sorts below a LIMIT learn of it.
+void UseKeyOrder(plan::NodePtr& node, PassContext& context, Estimator& estimator,
+                 AccessPaths& paths);
+// About how many rows a LIMIT reads; nothing: all.
+std::optional<double> ExpectedRows(const plan::LimitNode& limit);
 // The rows that a LIMIT lets through, with those that OFFSET skips; null when that is no bound.
 expr::ExprPtr RowsWanted(const plan::LimitNode& limit);
 // The value of an integer constant; nothing for NULL and other expressions.
+std::optional<int64_t> IntegerOf(const expr::Expr& expr);
 std::optional<int64_t> IntegerOf(const expr::ExprPtr& expr);
 
 // Ranks of the first rows need no others: the LIMIT above them goes below the window as well.
@@ -52,6 +68,7 @@ void LimitWindows(plan::Node& node, PassContext& context);
 
 // Scans of partitioned tables become scans of their partitions. Without it no such plan can run.
 Status ExpandPartitions(PassContext& context, Estimator& estimator);
+Status ExpandPartitions(plan::NodePtr& tree, PassContext& context, Estimator& estimator);
 
 // ORDER BY a distance with a LIMIT reads the rows from near to far by a vector index.
 void UseVectorIndexes(plan::NodePtr& node, PassContext& context, AccessPaths& paths);

@@ -80,21 +80,4 @@ void ConditionFinder::AddAbove(uint32_t column, const expr::Expr& path) {
   found_.push_back(std::move(any));
 }
 
-bool AccessPaths::LooksUpPaths(const plan::ScanNode& scan, const std::vector<ExprPtr>& conjuncts) {
-  const double found_rows = estimator_.TableRows(scan) * kSearchSelectivity;
-  // Where few rows pass the scan's own filter, it is cheaper to compare each with all of them.
-  if (kIndexLookupCost + found_rows * kIndexFetchCost > scan.estimated_rows) return false;
-  bool is_found = false;
-  for (const ExprPtr& conjunct : conjuncts) {
-    if (conjunct->kind != ExprKind::kFunction) continue;
-    const std::string& op = As<expr::FunctionExpr>(*conjunct).operator_name;
-    if (op == "=") return false;  // A hash join may be better.
-    if (op != "<@" && op != "@>") continue;
-    for (const KeyCondition& condition : ConditionFinder(context_, scan).FindIn(*conjunct)) {
-      is_found = is_found || HasIndexOn(scan, condition.column);
-    }
-  }
-  return is_found;
-}
-
 }  // namespace helios::sql::optimizer

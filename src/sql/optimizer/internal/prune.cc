@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sql/optimizer/internal/tree_copy.h"
 #include "sql/plan/entry_search.h"
 #include "sql/plan/write_nodes.h"
 
@@ -56,6 +57,11 @@ void Prune::Visit(plan::Node& node, const IdSet& needed) {
       return VisitAggregate(static_cast<plan::AggregateNode&>(node), needed);
     case NodeKind::kValues:
       return VisitValues(static_cast<plan::ValuesNode&>(node), needed);
+    case NodeKind::kFallback:
+      // Its children are projections with the same ids.
+      for (NodePtr& child : node.children) Visit(*child, needed);
+      node.ids = node.children[0]->ids;
+      return;
     case NodeKind::kSetOperation:
       return VisitSetOperation(static_cast<plan::SetOperationNode&>(node), needed);
     case NodeKind::kWindow:
@@ -193,9 +199,11 @@ void Prune::VisitSetOperation(plan::SetOperationNode& node, const IdSet& needed)
     for (NodePtr& child : node.children) Visit(*child, All(*child));
     return;
   }
+  IdSet sorted;
+  for (const plan::SortKey& key : node.merge_keys) plan::CollectIds(*key.expression, {}, &sorted);
   std::vector<size_t> kept;
   for (size_t i = 0; i < node.ids.size(); ++i) {
-    if (needed.contains(node.ids[i])) kept.push_back(i);
+    if (needed.contains(node.ids[i]) || sorted.contains(node.ids[i])) kept.push_back(i);
   }
   if (kept.size() < node.ids.size()) {
     for (NodePtr& child : node.children) KeepColumns(child, kept);
@@ -205,11 +213,8 @@ void Prune::VisitSetOperation(plan::SetOperationNode& node, const IdSet& needed)
 }
 
 void Prune::KeepColumns(NodePtr& node, const std::vector<size_t>& kept) {
-  auto shape = std::make_unique<plan::ProjectNode>();
-  shape->shape_only = true;
-  shape->ids = Chosen(node->ids, kept);
-  shape->children.push_back(std::move(node));
-  node = std::move(shape);
+  std::vector<uint32_t> ids = Chosen(node->ids, kept);
+  node = WithShape(std::move(node), std::move(ids));
 }
 
 // A WITH query gives the columns that any of its readers needs.

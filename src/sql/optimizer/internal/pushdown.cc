@@ -78,6 +78,7 @@ void Pushdown::Run() {
 }
 
 void Pushdown::Push(NodePtr& node, Conjuncts conjuncts) {
+  if (node->is_pipelined && node->kind == NodeKind::kLimit) return Keep(node, std::move(conjuncts));
   if (IsBarrier(*node)) return PushBarrier(node, std::move(conjuncts));
   switch (node->kind) {
     case NodeKind::kFilter:
@@ -200,7 +201,7 @@ void Pushdown::PushProject(NodePtr& node, Conjuncts conjuncts) {
     } else {
       map[id] = &value;
       computed.insert(id);
-      if (value.kind == ExprKind::kConstant) constants.insert(id);
+      if (value.kind == ExprKind::kConstant || value.kind == ExprKind::kRow) constants.insert(id);
     }
   }
   for (const auto& [id, value] : map) {

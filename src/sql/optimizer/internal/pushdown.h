@@ -20,6 +20,8 @@ class Pushdown {
  public:
   explicit Pushdown(PassContext& context) : context_(context), cte_filters_(context) {}
   void Run();
+  // For one tree, without its sub-selects.
+  void RunOn(plan::NodePtr& tree) { Push(tree, {}); }
 
  private:
   using Conjuncts = std::vector<expr::ExprPtr>;

@@ -7,6 +7,7 @@
 #include "sql/optimizer/internal/build_nodes.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/passes.h"
+#include "sql/optimizer/internal/tree_copy.h"
 
 namespace helios::sql::optimizer {
 namespace {
@@ -49,74 +50,24 @@ std::optional<double> CountRepeatedRows(const plan::Node& node, Estimator& estim
   return rows;
 }
 
-// Copies such a tree, with new ids.
-class TreeCopier {
- public:
-  explicit TreeCopier(PassContext& context) : context_(context) {}
-
-  NodePtr Copy(const plan::Node& node) {
-    std::vector<NodePtr> children;
-    children.reserve(node.children.size());
-    for (const NodePtr& child : node.children) children.push_back(Copy(*child));
-    std::vector<uint32_t> ids;
-    for (const uint32_t id : node.ids) {
-      if (!new_ids_.contains(id)) new_ids_[id] = AddColumnLike(context_, id);
-      ids.push_back(new_ids_[id]);
-    }
-    NodePtr copy = CopyOwnPart(node);
-    copy->children = std::move(children);
-    copy->ids = std::move(ids);
-    copy->types = node.types;
-    copy->physicals = node.physicals;
-    copy->names = node.names;
-    return copy;
+// Gives the columns of such a tree new ids.
+void RenewIds(plan::Node& node, PassContext& context, plan::IdMap* new_ids) {
+  for (const NodePtr& child : node.children) RenewIds(*child, context, new_ids);
+  for (uint32_t& id : node.ids) {
+    if (!new_ids->contains(id)) (*new_ids)[id] = AddColumnLike(context, id);
+    id = (*new_ids)[id];
   }
-
- private:
-  expr::ExprPtr CopyExpr(const expr::Expr* expr) {
-    if (expr == nullptr) return nullptr;
-    expr::ExprPtr copy = expr->Clone();
-    plan::RenameIds(*copy, new_ids_, context_.plan.subplans);
-    return copy;
-  }
-
-  NodePtr CopyOwnPart(const plan::Node& node) {
-    if (node.kind == NodeKind::kJoin) {
-      auto join = std::make_unique<plan::JoinNode>();
-      join->condition = CopyExpr(static_cast<const plan::JoinNode&>(node).condition.get());
-      return join;
-    }
-    if (node.kind == NodeKind::kProject) {
-      const auto& from = static_cast<const plan::ProjectNode&>(node);
-      auto project = std::make_unique<plan::ProjectNode>();
-      project->shape_only = from.shape_only;
-      for (const expr::ExprPtr& one : from.expressions)
-        project->expressions.push_back(CopyExpr(one.get()));
-      return project;
-    }
-    const auto& from = static_cast<const plan::ScanNode&>(node);
-    auto scan = std::make_unique<plan::ScanNode>();
-    scan->table = from.table;
-    scan->table_name = from.table_name;
-    scan->alias = from.alias;
-    scan->column_names = from.column_names;
-    scan->layout = from.layout;
-    scan->foreign = from.foreign;
-    scan->columns = from.columns;
-    scan->with_writer = from.with_writer;
-    scan->with_row_key = from.with_row_key;
-    scan->filter = CopyExpr(from.filter.get());
-    return scan;
-  }
-
-  PassContext& context_;
-  plan::IdMap new_ids_;
-};
+  plan::ForEachExpr(
+      node, [&](expr::ExprPtr& one) { plan::RenameIds(*one, *new_ids, context.plan.subplans); });
+}
 
 // Returns whether there was a reader.
 bool ReplaceReaders(NodePtr& node, uint32_t cte, const plan::Node& body, PassContext& context) {
   if (node->kind == NodeKind::kCteScan && static_cast<plan::CteScanNode&>(*node).cte == cte) {
-    PutCteBody(&node, TreeCopier(context).Copy(body), context);
+    NodePtr copy = CopyTree(body);
+    plan::IdMap new_ids;
+    RenewIds(*copy, context, &new_ids);
+    PutCteBody(&node, std::move(copy), context);
     return true;
   }
   bool found = false;

@@ -12,7 +12,7 @@ namespace helios::sql::optimizer {
 // A conjunct of a filter as a bound on one column, or on an expression that an index may be made
 // of.
 struct KeyCondition {
-  enum class Kind : uint8_t { kEqual, kLower, kUpper, kAny, kIsNull };
+  enum class Kind : uint8_t { kEqual, kLower, kUpper, kAny, kIsNull, kIsNotNull };
   Kind kind = Kind::kEqual;
   bool inclusive = true;
   uint32_t column = 0;                // Position in the layout,
@@ -31,12 +31,18 @@ class ConditionFinder {
 
   // The conditions refer to expressions of `conjuncts`.
   std::vector<KeyCondition> FindAll(const std::vector<expr::ExprPtr>& conjuncts);
-  // Those of one comparison, of whatever other columns it is with.
-  std::vector<KeyCondition> FindIn(const expr::Expr& comparison);
+  // The same for further conjuncts, which are numbered from `first_number` on.
+  std::vector<KeyCondition> FindAll(const std::vector<const expr::Expr*>& conjuncts,
+                                    size_t first_number);
 
  private:
   using Kind = KeyCondition::Kind;
 
+  void Add(const expr::Expr& conjunct);
+  // Puts the condition on the column or the expression that `part` is. Gives what a key would hold;
+  // null: no key can.
+  const expr::Expr* Aim(const expr::Expr& part, KeyCondition* condition) const;
+  void AddTruth(const expr::Expr& part, bool truth);
   void AddComparison(const expr::Expr& conjunct);
   void AddPattern(const expr::Expr& conjunct);
   // <@, @> and ~ of ltree. Other types have such operators too, which say nothing here.

@@ -5,10 +5,13 @@
 #include <map>
 
 #include "catalog/statistics_object.h"
+#include "expr/any_thread.h"
+#include "expr/evaluator.h"
 #include "sql/optimizer/internal/cost_model.h"
 #include "sql/optimizer/internal/estimate.h"
 #include "sql/optimizer/internal/hidden_values.h"
 #include "sql/optimizer/internal/joint_facts.h"
+#include "types/array.h"
 
 namespace helios::sql::optimizer {
 namespace {
@@ -63,6 +66,38 @@ double DefaultSelectivity(std::string_view op) {
 
 }  // namespace
 
+double ElementCount(const expr::Expr& array) {
+  if (array.kind == ExprKind::kCast) return ElementCount(*array.children[0]);
+  if (array.kind == ExprKind::kArray) return static_cast<double>(array.children.size());
+  const TypeInfo* const type = FindType(array.type.oid);
+  if (array.kind != ExprKind::kConstant || type == nullptr || type->element == kInvalidOid)
+    return kValuesOfArray;
+  const Value& value = As<expr::ConstantExpr>(array).value;
+  if (value.is_null() || value.physical() != PhysicalType::kVarlen) return 0;
+  const Result<ArrayReader> elements = ArrayReader::Open(value.bytes());
+  return elements.ok() ? elements->size() : kValuesOfArray;
+}
+
+const Value* Estimator::ValueOf(const expr::Expr& expr) const {
+  if (expr.kind == ExprKind::kConstant) return &As<expr::ConstantExpr>(expr).value;
+  bool is_known = context_.planner.format != nullptr;
+  expr::Walk(expr, [&is_known](const expr::Expr& part) {
+    is_known &= part.kind != ExprKind::kColumn && part.kind != ExprKind::kParameter;
+    return is_known;
+  });
+  if (!is_known || !expr::IsForAnyThread(expr)) return nullptr;
+  expr::EvalContext evaluation;
+  evaluation.text_format = *context_.planner.format;
+  evaluation.transaction_start_us = evaluation.statement_start_us = evaluation.text_format.now_us;
+  Result<Value> value = expr::EvaluateConstant(expr, evaluation);
+  return value.ok() ? &values_.emplace_back(std::move(*value)) : nullptr;
+}
+
+double Estimator::NullShare(const plan::ScanNode& scan, uint32_t position) const {
+  const std::optional<ColumnFacts> facts = FactsOfPosition(scan, position);
+  return facts.has_value() ? facts->null_share() : kNullSelectivity;
+}
+
 std::optional<ColumnFacts> Estimator::FactsOf(const expr::Expr& expr, uint32_t* id) const {
   const expr::Expr& plain = BelowCasts(expr);
   if (plain.kind != ExprKind::kColumn || context_.planner.format == nullptr) return std::nullopt;
@@ -81,16 +116,14 @@ std::optional<Estimator::Comparison> Estimator::AsComparison(const expr::Expr& e
   const std::string& op = As<expr::FunctionExpr>(expr).operator_name;
   const Oid function = As<expr::FunctionExpr>(expr).function->oid;
   for (const size_t side : {0, 1}) {
-    const expr::Expr& other = *expr.children[1 - side];
-    if (other.kind != ExprKind::kConstant) continue;
     uint32_t column = 0;
     const std::optional<ColumnFacts> facts = FactsOf(*expr.children[side], &column);
-    if (!facts.has_value()) return std::nullopt;
+    const Value* const other = facts.has_value() ? ValueOf(*expr.children[1 - side]) : nullptr;
+    if (other == nullptr) continue;
     const plan::ColumnRecord& record = context_.columns[column];
     const catalog::Table& table = *context_.planner.snapshot->FindTable(record.table);
     if (!MayApply(function, table, record.column_number, context_)) return std::nullopt;
-    return Comparison{column, side == 0 ? std::string_view(op) : Mirror(op), *facts,
-                      As<expr::ConstantExpr>(other).value};
+    return Comparison{column, side == 0 ? std::string_view(op) : Mirror(op), *facts, *other};
   }
   return std::nullopt;
 }
@@ -139,10 +172,9 @@ std::optional<ColumnFacts> Estimator::FactsOfPosition(const plan::ScanNode& scan
 
 double Estimator::EqualSelectivity(const plan::ScanNode& scan, uint32_t position,
                                    const expr::Expr& value) {
-  if (value.kind == ExprKind::kConstant) {
+  if (const Value* const known = ValueOf(value)) {
     const std::optional<ColumnFacts> facts = FactsOfPosition(scan, position);
-    const std::optional<double> share =
-        facts.has_value() ? facts->EqualTo(As<expr::ConstantExpr>(value).value) : std::nullopt;
+    const std::optional<double> share = facts.has_value() ? facts->EqualTo(*known) : std::nullopt;
     if (share.has_value()) return *share;
   }
   return 1 / std::max(1.0, DistinctOfPosition(scan, position));
@@ -152,10 +184,9 @@ double Estimator::RangeSelectivity(const plan::ScanNode& scan, uint32_t position
                                    const expr::Expr* lower, const expr::Expr* upper) {
   const std::optional<ColumnFacts> facts = FactsOfPosition(scan, position);
   const auto below = [&](const expr::Expr* bound) -> std::optional<double> {
-    if (!facts.has_value() || bound == nullptr || bound->kind != ExprKind::kConstant) {
-      return std::nullopt;
-    }
-    return facts->Below(As<expr::ConstantExpr>(*bound).value, /*inclusive=*/false);
+    const Value* const known = facts.has_value() && bound != nullptr ? ValueOf(*bound) : nullptr;
+    if (known == nullptr) return std::nullopt;
+    return facts->Below(*known, /*inclusive=*/false);
   };
   const std::optional<double> begin = below(lower);
   const std::optional<double> end = below(upper);
@@ -330,12 +361,18 @@ double Estimator::Selectivity(const expr::Expr& expr) {
                  ? 0.0
                  : 1.0;
     }
+    case ExprKind::kColumn: {
+      uint32_t column = 0;
+      const std::optional<ColumnFacts> facts = FactsOf(expr, &column);
+      return (facts.has_value() ? facts->EqualTo(Value::Bool(true)) : std::nullopt)
+          .value_or(kConditionSelectivity);
+    }
     case ExprKind::kInList:
       return InListSelectivity(expr);
     case ExprKind::kScalarArrayOp:
       // value = ANY (column)
       if (expr.children[1]->kind == ExprKind::kColumn) return kSearchSelectivity;
-      return std::min(1.0, kValuesOfArray / DistinctCount(*expr.children[0], 1e9));
+      return std::min(1.0, ElementCount(*expr.children[1]) / DistinctCount(*expr.children[0], 1e9));
     case ExprKind::kFunction:
       return ComparisonSelectivity(expr);
     default:

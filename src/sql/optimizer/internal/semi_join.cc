@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sql/optimizer/internal/access_path.h"
+#include "sql/optimizer/internal/bound_values.h"
 #include "sql/optimizer/internal/cost_model.h"
 
 namespace helios::sql::optimizer {
@@ -22,8 +23,7 @@ bool IsKey(const expr::Expr& conjunct, size_t child, const plan::IdSet& left,
            const plan::IdSet& right) {
   if (conjunct.kind != expr::ExprKind::kFunction || conjunct.children.size() != 2 ||
       expr::As<expr::FunctionExpr>(conjunct).operator_name != "=" ||
-      expr::ContainsSubplan(conjunct) ||
-      conjunct.children[0]->type.oid != conjunct.children[1]->type.oid) {
+      expr::ContainsSubplan(conjunct) || !HasHashableTypes(conjunct)) {
     return false;
   }
   plan::IdSet mine, other;

@@ -103,10 +103,10 @@ void ShareSums(plan::NodePtr& node, PassContext& context) {
       const size_t position = aggregate.groups.size() + index;
       // Nobody reads the old call any more, so that it goes.
       aggregate.ids[position] = AddColumnLike(context, aggregate.ids[position]);
-      project->expressions[position] = CallOnIntegers(
-          "+", ColumnOf(context, sum),
-          CallOnIntegers("*", std::make_unique<expr::ConstantExpr>(Value::Int8(addend)),
-                         ColumnOf(context, count)));
+      project->expressions[position] =
+          CallOperator("+", ColumnOf(context, sum),
+                       CallOperator("*", std::make_unique<expr::ConstantExpr>(Value::Int8(addend)),
+                                    ColumnOf(context, count)));
     }
   }
   project->children.push_back(std::move(node));

@@ -22,7 +22,8 @@ using plan::AggregateNode;
 using plan::NodeKind;
 
 bool HasOneSet(const AggregateNode& aggregate) {
-  return !aggregate.groups.empty() && aggregate.grouping_sets.size() == 1 &&
+  return !aggregate.groups.empty() && aggregate.presorted.empty() &&
+         aggregate.grouping_sets.size() == 1 &&
          aggregate.grouping_sets[0].size() == aggregate.groups.size();
 }
 

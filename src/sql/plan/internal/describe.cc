@@ -76,6 +76,7 @@ std::string BoundText(const ShownColumns& columns, const ScanNode& scan,
                       const ScanNode::Bound& bound) {
   const auto text_of = [&](const expr::ExprPtr& expr) { return columns.Text(scan, *expr); };
   const auto part_name = [&](size_t part) -> std::string {
+    if (!scan.skip_bounds.empty()) ++part;
     int32_t column = -1;
     if (scan.index != nullptr) {
       column = scan.index->parts[part].column;
@@ -95,6 +96,7 @@ std::string BoundText(const ShownColumns& columns, const ScanNode& scan,
   if (bound.any != nullptr)
     parts.push_back("(" + part_name(next) + " = ANY (" + text_of(bound.any) + "))");
   if (bound.next_is_null) parts.push_back("(" + part_name(next) + " IS NULL)");
+  if (bound.next_is_not_null) parts.push_back("(" + part_name(next) + " IS NOT NULL)");
   if (bound.lower != nullptr) {
     parts.push_back("(" + part_name(next) + (bound.lower_inclusive ? " >= " : " > ") +
                     text_of(bound.lower) + ")");
@@ -138,7 +140,8 @@ void DescribeScan(const ShownColumns& columns, const ScanNode& scan, NodeDescrip
   out->facts.push_back({"Relation Name", scan.table_name});
   out->facts.push_back({"Alias", alias});
   const bool by_row = !scan.bounds.empty() && scan.bounds[0].row_key != nullptr;
-  const bool by_key = scan.index != nullptr || !scan.bounds.empty() || scan.ordered;
+  const bool by_key =
+      scan.index != nullptr || !scan.bounds.empty() || !scan.skip_bounds.empty() || scan.ordered;
   if (by_row) {
     out->type = "Tid Scan";
     out->label = "Tid Scan on " + name;
@@ -151,13 +154,15 @@ void DescribeScan(const ShownColumns& columns, const ScanNode& scan, NodeDescrip
     out->facts.push_back({"Scan Direction", scan.reverse ? "Backward" : "Forward"});
     out->facts.push_back({"Index Name", index});
     std::vector<std::string> bounds;
-    for (const ScanNode::Bound& bound : scan.bounds) {
+    for (const ScanNode::Bound& bound : scan.bounds.empty() ? scan.skip_bounds : scan.bounds) {
       bounds.push_back(BoundText(columns, scan, bound));
     }
     std::string text;
     for (const std::string& bound : bounds) text += (text.empty() ? "" : " OR ") + bound;
     if (scan.entries != nullptr) text = SearchText(columns, scan, *scan.entries);
-    if (!text.empty()) out->properties.push_back({"Index Cond", {text}});
+    if (!text.empty())
+      out->properties.push_back(
+          {scan.skip_bounds.empty() ? "Index Cond" : "Skip Scan Cond", {text}});
     if (scan.nearest.has_value()) {
       out->properties.push_back(
           {"Order By",
@@ -208,7 +213,8 @@ void DescribeAggregate(const ShownColumns& columns, const AggregateNode& aggrega
   out->type = "Aggregate";
   out->label = hashed ? (aggregate.grouping_sets.size() > 1 ? "MixedAggregate" : "HashAggregate")
                       : "Aggregate";
-  if (aggregate.follows_key) out->label = "GroupAggregate";
+  const bool is_sorted = aggregate.follows_key || !aggregate.presorted.empty();
+  if (is_sorted) out->label = "GroupAggregate";
   if (aggregate.phase != AggregateNode::Phase::kWhole) {
     const bool is_partial = aggregate.phase == AggregateNode::Phase::kPartial;
     const std::string mode = is_partial ? "Partial" : "Finalize";
@@ -219,9 +225,7 @@ void DescribeAggregate(const ShownColumns& columns, const AggregateNode& aggrega
   for (const expr::ExprPtr& group : aggregate.groups) {
     groups.push_back(columns.Text(aggregate, *group));
   }
-  out->facts.push_back({"Strategy", aggregate.follows_key ? "Sorted"
-                                    : hashed              ? "Hashed"
-                                                          : "Plain"});
+  out->facts.push_back({"Strategy", is_sorted ? "Sorted" : hashed ? "Hashed" : "Plain"});
   if (aggregate.grouping_sets.size() > 1) {
     for (const auto& set : aggregate.grouping_sets) {
       std::vector<std::string> keys;
@@ -290,7 +294,7 @@ void DescribeSet(const SetOperationNode& node, NodeDescription* out) {
   using Operation = SetOperationNode::Operation;
   switch (node.operation) {
     case Operation::kUnionAll:
-      out->type = "Append";
+      out->type = node.merge_keys.empty() ? "Append" : "Merge Append";
       break;
     case Operation::kUnion:
       out->type = "HashUnion";
@@ -382,10 +386,15 @@ void DescribeNode(const ShownColumns& columns, const Node& node, NodeDescription
     }
     case NodeKind::kSort: {
       const auto& sort = static_cast<const SortNode&>(node);
-      plain("Sort");
+      plain(sort.presorted_count == 0 ? "Sort" : "Incremental Sort");
       out->properties.push_back({"Sort Key", Texts(columns, sort, sort.keys)});
+      if (sort.presorted_count == 0) return;
+      out->properties.push_back({"Presorted Key", Texts(columns, sort, sort.keys)});
+      out->properties.back().second.resize(sort.presorted_count);
       return;
     }
+    case NodeKind::kFallback:
+      return plain("Fallback");
     case NodeKind::kLimit:
       return plain("Limit");
     case NodeKind::kDistinctOn:
