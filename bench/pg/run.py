@@ -28,6 +28,8 @@ import slots
 import tails
 from harness import flights
 from harness.helios import HeliosServer
+from harness.paths import POSTGRES_BIN
+from harness.peers import POSTGRESQL_18
 from harness.pgbench import (
     POSTGRES_SETTINGS,
     equal_scheduling,
@@ -201,13 +203,15 @@ def main() -> int:
         default="helios",
         help="pg compares PostgreSQL with itself, which shows the noise of the machine",
     )
+    parser.add_argument("--postgresql", choices=("15", "18"), default="15", help="the release to compare with")
     parser.add_argument("--option", action="append", default=[], help="for heliosdb start: --option=--archive=DIR")
     arguments = parser.parse_args()
     names = set(filter(None, arguments.only.split(",")))
     workloads = [w for w in WORKLOADS if not names or w.name in names]
     if names - {w.name for w in WORKLOADS} - {SHORT, TAILS, SLOTS}:
         parser.error(f"the workloads are {', '.join(w.name for w in WORKLOADS)}, {SHORT}, {TAILS}, {SLOTS}")
-    reference = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
+    programs = POSTGRESQL_18.programs() if arguments.postgresql == "18" else POSTGRES_BIN
+    reference = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS, programs=programs)
     ours: Server
     if arguments.target == "pg":
         ours = PostgresServer(durable=True, tls=True, settings=POSTGRES_SETTINGS)
