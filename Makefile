@@ -5,7 +5,7 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test test-full unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
-        bench-operations bench-growth bench-processes bench-fabric bench-import clean
+        bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications clean
 
 # The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
@@ -78,6 +78,11 @@ bench-pg: ## Print HeliosDB's speed as ratios to PostgreSQL 15
 	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/pg/run.py $(ARGS)
+
+bench-applications: ## Print what Django's admin, Prisma and two job queues cost, as ratios to PostgreSQL 18
+	@scripts/bootstrap bench-applications
+	@$(MAKE) --no-print-directory build
+	@.venv-applications/bin/python bench/applications/run.py $(ARGS)
 
 bench-mysql: ## Print the rates of sysbench as ratios to MariaDB 10.11
 	@scripts/bootstrap bench
