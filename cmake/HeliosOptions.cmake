@@ -13,7 +13,7 @@ option(HELIOS_COVERAGE "Build with gcov counters" OFF)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1 -D_GLIBCXX_ASSERTIONS -DHELIOS_DEBUG_CHECKS=1")
 # For programs too: GCC takes a precompiled header only for code of the same kind.
-add_compile_options(-fPIC)
+add_compile_options(-fPIC -fno-semantic-interposition)
 set(helios_options_cold $<IF:$<CONFIG:Release>,-Og,-O0>)
 # GoogleTest's macros take twice as long to compile when they are optimised. What is tested is.
 set(helios_options_test -O0)
@@ -24,6 +24,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports these in its own standard library under -O2 (GCC bugs 105329, 105651).
   add_compile_options(-Wno-restrict -Wno-stringop-overflow -Wno-array-bounds
                       -Wno-maybe-uninitialized -Wno-dangling-pointer)
+  # In KB. GCC's garbage collector finds little in a batch, and would run again and again.
+  add_compile_options(--param=ggc-min-heapsize=1000000)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   add_compile_options(-Wthread-safety "SHELL:-Xclang -fno-pch-timestamp")

@@ -48,7 +48,7 @@ MEMBER = re.compile(r"(?:\.|->|::)\s*(\w+)")
 DECLARATION = re.compile(r"^[A-Za-z_][^\n;{(=]*?\b(\w+)\s*(?:\(|=|;|\{|:(?!:)|$)", re.MULTILINE)
 # What stands where a declaration has its name, and is none, or is a name that GoogleTest looks for.
 NO_NAME = re.compile(
-    r"PrintTo|\d.*|.*_t|bool|char|double|float|int|operator|sizeof|static_assert|__\w+|HELIOS_\w+"
+    r"PrintTo|\d.*|.*_t|bool|char|double|float|int|operator|sizeof|static_assert|void|__\w+|HELIOS_\w+"
     r"|(TYPED_)?TEST(_\w+)?|INSTANTIATE_\w+"
 )
 

@@ -11,7 +11,11 @@ for argument in "$@"; do
   previous="$argument"
 done
 case "$output" in
-  *.gch) rm -f "$output" ;;
+  *.gch | *.pch)
+    rm -f "$output"
+    # "#pragma once" knows a header by its bytes, so a changed comment must not give a hit.
+    export CCACHE_DEPEND=1
+    ;;
 esac
 
 CCACHE_BASEDIR="$(dirname "$(dirname "$0")")"
@@ -27,4 +31,6 @@ CCACHE_NOHASHDIR=1
 # Precompiled headers are large: each is read once, not for each source that uses it.
 CCACHE_INODECACHE=1
 export CCACHE_BASEDIR CCACHE_SLOPPINESS CCACHE_NOHASHDIR CCACHE_INODECACHE
+# Compilers chase pointers all over their heap, which huge pages make cheaper.
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 exec ccache "$@"
