@@ -9,7 +9,10 @@
 #include <unordered_set>
 
 #include "kv/internal/append_space.h"
+#include "kv/internal/space_budget.h"
 #include "kv/internal/test_support.h"
+#include "kv/internal/watched_file_system.h"
+#include "sys/files.h"
 
 namespace helios::kv {
 namespace {
@@ -90,6 +93,7 @@ TEST_F(FullDiskTest, AcceptsWhatFreesSpace) {
 class SharedFileTest : public RocksDbTest, public testing::WithParamInterface<bool> {};
 
 // The file lies in level 0 or in the last one. No compaction is due, and no writes will bring one.
+// The deletion comes before the disk is full, and a restart lies between them.
 TEST_P(SharedFileTest, GivesUpWhatIsDroppedOnAFullDisk) {
   std::mt19937 random(1);
   std::string value(1 << 20, '\0');
@@ -100,8 +104,6 @@ TEST_P(SharedFileTest, GivesUpWhatIsDroppedOnAFullDisk) {
   ASSERT_TRUE(PutOne(*store_, "b", value).ok());
   ASSERT_TRUE(PutOne(*store_, "c", "behind").ok());
   ASSERT_TRUE((GetParam() ? store_->CompactRange(Family::kLocal, {}, {}) : store_->Flush()).ok());
-  options.reserved_disk_bytes = uint64_t{1} << 60;
-  ASSERT_TRUE(Open(options).ok());
   ASSERT_GT(store_->GetMetrics().table_file_bytes, value.size());
 
   const auto batch = store_->NewBatch();
@@ -109,7 +111,9 @@ TEST_P(SharedFileTest, GivesUpWhatIsDroppedOnAFullDisk) {
   batch->DeleteRange(Family::kLocal, "b", "c");
   ASSERT_TRUE(store_->Write(batch.get(), true).ok());
   store_->ReclaimRange(Family::kLocal, "b", "c");
-  // CheckDisk would begin it, and not wait.
+  options.reserved_disk_bytes = uint64_t{1} << 60;
+  ASSERT_TRUE(Open(options).ok());
+  // CheckDisk begins it, and does not wait.
   ASSERT_TRUE(store_->Flush().ok());
   store_->CheckDisk();
   EXPECT_LT(store_->ApproximateSizes(Family::kLocal, {{{"a", "z"}}})[0], value.size() / 10);
@@ -132,6 +136,34 @@ TEST_F(FullDiskTest, FilteringGetsPastTheFilesThatItSkips) {
         Family::kLocal, {"b", "e"}, [&left] { return left-- == 0; }, &done);
     EXPECT_EQ(done.size(), done_count);
   }
+}
+
+TEST_F(FullDiskTest, FilteringReachesLevelZero) {
+  ASSERT_TRUE(Open(Options(directory_.path())).ok());
+  std::mt19937 random(1);
+  std::string value(1 << 20, '\0');
+  std::ranges::generate(value, [&] { return static_cast<char>(random()); });
+  for (const std::string& version : {value, std::string("short")}) {
+    ASSERT_TRUE(PutOne(*store_, "b", version).ok());
+    ASSERT_TRUE(store_->Flush().ok());
+  }
+  std::unordered_set<std::string> done;
+  store_->FilterFiles(
+      Family::kLocal, {"a", "z"}, [] { return false; }, &done);
+  EXPECT_LT(store_->ApproximateSizes(Family::kLocal, {{{"a", "z"}}})[0], value.size() / 10);
+  EXPECT_EQ(GetOne(*store_, "b"), "short");
+}
+
+TEST_F(FullDiskTest, ARepeatedCompactionLeavesRoomForWrites) {
+  const Result<uint64_t> free_bytes = sys::FreeDiskBytes(directory_.path());
+  ASSERT_TRUE(free_bytes.ok());
+  FileSystemWatch watch(std::make_shared<SpaceBudget>(
+      directory_.path(), *free_bytes, std::make_shared<rocksdb::WriteBufferManager>(0)));
+  EXPECT_TRUE(watch.AdmitsCompaction());
+  watch.compaction_lacks_space = true;
+  EXPECT_FALSE(watch.AdmitsCompaction());
+  watch.refuses_writes = true;
+  EXPECT_TRUE(watch.AdmitsCompaction());
 }
 
 // What a full disk keeps from being flushed, the next start may have to flush.

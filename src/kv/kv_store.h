@@ -157,8 +157,9 @@ class KvStore {
   // Drops whole files in the range at once; a hint after DeleteRange.
   virtual void ReclaimRange(Family family, std::string_view begin, std::string_view end) = 0;
   // Rewrites the files of the range one by one, without the entries that the compaction filter
-  // drops. That needs hardly any space. It is a hint, and leaves out level 0. It skips the files in
-  // `done` and adds those that it filters. `stop` is asked once before each rewrite, and ends it.
+  // drops. That needs hardly any space. It is a hint; level 0 goes last, whole. It skips the files
+  // in `done` and adds those that it filters. `stop` is asked once before each rewrite, and ends
+  // it.
   virtual void FilterFiles(Family family, const KeyRangeView& range,
                            const std::function<bool()>& stop,
                            std::unordered_set<std::string>* done) = 0;

@@ -167,6 +167,9 @@ class RocksStore final : public KvStore, public TableLoader, public Freezer, pub
   sys::Mutex freeze_mutex_;  // Dropping files does not spare what a snapshot sees.
   sys::Mutex dropped_mutex_;
   std::deque<Dropped> dropped_ HELIOS_GUARDED_BY(dropped_mutex_);  // While the disk is full.
+  std::atomic<bool> has_dropped_{
+      true};  // Since MakeSpace has last flushed; perhaps before the start.
+  std::atomic<size_t> sink_count_{0};
   mutable sys::Mutex stop_mutex_;
   std::string stop_cause_ HELIOS_GUARDED_BY(stop_mutex_);
   std::atomic<size_t> memory_bytes_{options_.memory_bytes};
@@ -411,6 +414,7 @@ void RocksStore::CheckDisk() {
   const Result<uint64_t> spare = tuned_.budget->SpareBytes();
   if (!spare.ok()) return;
   if (*spare < options_.reserved_disk_bytes || LacksSpace()) SetDiskFull();
+  tuned_.watch->refuses_writes.store(health() == Health::kDiskFull);
   if (health() != Health::kDiskFull) {
     KeepReserve();
     return;
@@ -435,16 +439,17 @@ void RocksStore::CheckDisk() {
     const sys::MutexLock lock(dropped_mutex_);
     dropped_.clear();
   }
+  tuned_.watch->refuses_writes.store(false);
   Health full = Health::kDiskFull;
   health_.compare_exchange_strong(full, Health::kServing);
 }
 
 // Gives back what can be had while nothing is written.
 void RocksStore::MakeSpace(uint64_t spare_bytes) {
-  bool has_dropped = false;
+  bool has_dropped = has_dropped_.load() && spare_bytes < 2 * options_.reserved_disk_bytes;
   {
     const sys::MutexLock lock(dropped_mutex_);
-    has_dropped = !dropped_.empty();
+    has_dropped = has_dropped || !dropped_.empty();
     // Files that were being compacted are left over: now they may not be.
     for (const Dropped& range : dropped_) DropFiles(range.family, range.begin, range.end);
   }
@@ -454,26 +459,17 @@ void RocksStore::MakeSpace(uint64_t spare_bytes) {
   const bool is_worth_it =
       has_dropped || tuned_.memtables->mutable_memtable_memory_usage() >= kWorthFlushingBytes;
   if (!is_worth_it || spare_bytes < kWorthFlushingBytes) return;
+  has_dropped_.store(false);
   rocksdb::FlushOptions options;
   options.wait = false;
   options.allow_write_stall = true;
   db_->Flush(options, handles_).PermitUncheckedError();
 }
 
-// RocksDB would not get to it: without writes, no compaction becomes due. The ranges take turns, so
-// that a call is short, and one that never finds room holds up no other.
+// RocksDB would not get to it: without writes, no compaction becomes due.
 void RocksStore::SinkDropped() {
-  constexpr int kCompactionCountMax = 4;
-  int compaction_count = 0;
-  sys::MutexLock lock(dropped_mutex_);
-  for (size_t i = 0; i < dropped_.size() && compaction_count < kCompactionCountMax; ++i) {
-    const Dropped range = dropped_.front();
-    dropped_.pop_front();
-    dropped_.push_back(range);
-    lock.Unlock();
-    if (SinkDeletion(*db_, Handle(range.family), {range.begin, range.end})) ++compaction_count;
-    lock.Lock();
-  }
+  const size_t turn = sink_count_.fetch_add(1, std::memory_order_relaxed);
+  for (rocksdb::ColumnFamilyHandle* handle : handles_) SinkDeletions(*db_, handle, turn);
 }
 
 void RocksStore::Interrupt() {
@@ -519,6 +515,7 @@ Status RocksStore::CompactRange(Family family, std::string_view begin, std::stri
 
 void RocksStore::ReclaimRange(Family family, std::string_view begin, std::string_view end) {
   DropFiles(family, begin, end);
+  has_dropped_.store(true);
   if (health() != Health::kDiskFull) return;
   const sys::MutexLock lock(dropped_mutex_);
   dropped_.push_back({family, std::string(begin), std::string(end)});

@@ -1,8 +1,13 @@
 #include "kv/internal/file_rewrites.h"
 
+#include <rocksdb/table_properties.h>
+
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <span>
+#include <utility>
 #include <vector>
 
 #include "kv/internal/watched_file_system.h"
@@ -27,14 +32,15 @@ rocksdb::CompactionOptions WithCompressionOfLevel() {
   return options;
 }
 
-bool IsFlushed(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family) {
-  const auto is_zero = [&](const std::string& property) {
-    uint64_t count = 0;
-    return db.GetIntProperty(family, property, &count) && count == 0;
-  };
-  // In this order: entries go from the first to the second.
-  return is_zero(rocksdb::DB::Properties::kNumEntriesActiveMemTable) &&
-         is_zero(rocksdb::DB::Properties::kNumImmutableMemTable);
+// Merges files of a level into the next level that has files, or into the last one.
+rocksdb::Status MergeDown(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
+                          const rocksdb::ColumnFamilyMetaData& found, int level,
+                          const std::vector<std::string>& names) {
+  const auto to = std::find_if(found.levels.begin() + level + 1, std::prev(found.levels.end()),
+                               [](const auto& below) { return !below.files.empty(); });
+  rocksdb::CompactionOptions options = WithCompressionOfLevel();
+  options.output_file_size_limit = db.GetOptions(family).target_file_size_base;
+  return db.CompactFiles(options, family, names, to->level);
 }
 
 }  // namespace
@@ -45,7 +51,7 @@ void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const 
   rocksdb::ColumnFamilyMetaData found;
   db.GetColumnFamilyMetaData(family, &found);
   for (const rocksdb::LevelMetaData& level : found.levels) {
-    if (level.level == 0) continue;  // They overlap, and are compacted together.
+    if (level.level == 0) continue;
     for (const std::string& name : FilesInRange(level, range)) {
       if (done->contains(name)) continue;
       if (stop()) return;
@@ -56,24 +62,30 @@ void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const 
       for (const std::string& path : written) done->insert(path.substr(path.rfind('/') + 1));
     }
   }
+  // These overlap, so they go together. That may need the space which the others have given back.
+  const std::vector<std::string> newest = FilesInRange(found.levels[0], range);
+  if (!newest.empty() && !stop()) MergeDown(db, family, found, 0, newest).PermitUncheckedError();
 }
 
-bool SinkDeletion(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range) {
-  if (!IsFlushed(db, family)) return false;
+void SinkDeletions(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, size_t turn) {
+  rocksdb::TablePropertiesCollection tables;
+  if (!db.GetPropertiesOfAllTables(family, &tables).ok()) return;
   rocksdb::ColumnFamilyMetaData found;
   db.GetColumnFamilyMetaData(family, &found);
-  const auto last = std::prev(found.levels.end());
-  const auto from = std::find_if(found.levels.begin(), last, [&range](const auto& level) {
-    return !FilesInRange(level, range).empty();
-  });
-  if (from == last) return false;
-  const auto to =
-      std::find_if(std::next(from), last, [](const auto& level) { return !level.files.empty(); });
-  rocksdb::CompactionOptions options = WithCompressionOfLevel();
-  options.output_file_size_limit = db.GetOptions(family).target_file_size_base;
+  std::vector<std::pair<int, std::string>> deleting;  // Level and name.
+  for (const rocksdb::LevelMetaData& level :
+       std::span(found.levels).first(found.levels.size() - 1)) {
+    for (const rocksdb::SstFileMetaData& file : level.files) {
+      const auto table = tables.find(file.directory + "/" + file.relative_filename);
+      if (table != tables.end() && table->second->num_range_deletions > 0) {
+        deleting.emplace_back(level.level, file.relative_filename);
+      }
+    }
+  }
+  if (deleting.empty()) return;
+  const auto& [level, name] = deleting[turn % deleting.size()];
   const CompactingThread compacting;
-  db.CompactFiles(options, family, FilesInRange(*from, range), to->level).PermitUncheckedError();
-  return true;
+  MergeDown(db, family, found, level, {name}).PermitUncheckedError();
 }
 
 }  // namespace helios::kv

@@ -18,10 +18,9 @@ namespace helios::kv {
 void FilterEachFile(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range,
                     const std::function<bool()>& stop, std::unordered_set<std::string>* done);
 
-// Merges the highest level's files of a deleted range into the next level that has files. The
-// deletion thus meets the entries that DeleteFilesInRange leaves: those in level 0, and those that
-// share a file with other keys. It does nothing while the family has entries in memory, which the
-// deletion may be among. True: it has tried a compaction.
-bool SinkDeletion(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, const KeyRangeView& range);
+// Merges one file that holds range deletions into the next level that has files. The deletions thus
+// meet the entries that DeleteFilesInRange leaves: those in level 0, and those that share a file
+// with other keys. `turn` chooses the file, so that one which never finds room holds up no other.
+void SinkDeletions(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, size_t turn);
 
 }  // namespace helios::kv

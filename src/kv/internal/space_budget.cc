@@ -29,10 +29,10 @@ bool SpaceBudget::AdmitsWrite(uint64_t byte_count) {
   return true;
 }
 
-bool SpaceBudget::AdmitsCompaction() const {
+bool SpaceBudget::AdmitsCompaction(bool may_use_reserve) const {
   if (reserved_bytes_ == 0) return true;
   const Result<uint64_t> spare = SpareBytes();
-  return !spare.ok() || *spare >= reserved_bytes_ / 2;
+  return !spare.ok() || *spare >= reserved_bytes_ / 2 + (may_use_reserve ? 0 : reserved_bytes_);
 }
 
 }  // namespace helios::kv

@@ -30,8 +30,9 @@ class SpaceBudget {
   // Whether this many bytes may be written to the log. Asks the device again only when much of the
   // space that it last reported may be used up.
   bool AdmitsWrite(uint64_t byte_count);
-  // Whether a compaction may go on: it may use half the reserve too, for it will give space back.
-  bool AdmitsCompaction() const;
+  // Whether a compaction may go on. It may be allowed half the reserve, for it will give space
+  // back. Otherwise it ends well before writes are refused.
+  bool AdmitsCompaction(bool may_use_reserve) const;
 
  private:
   const std::string directory_;

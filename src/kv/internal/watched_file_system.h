@@ -38,6 +38,7 @@ class FileSystemWatch {
   std::atomic<bool> reserve_used{false};
   std::atomic<bool> engine_stopped{false};          // RocksDB waits for space, and to be resumed.
   std::atomic<bool> compaction_lacks_space{false};  // The last one did.
+  std::atomic<bool> refuses_writes{false};
   std::atomic<int> stalled_families{0};  // RocksDB slows writes down: compactions lag behind.
   std::atomic<uint64_t> syncs{0};
 
@@ -52,7 +53,11 @@ class FileSystemWatch {
   // the flush shall fail.
   bool AwaitSpace();
   void EndWaiting();
-  bool AdmitsCompaction() const { return budget_ == nullptr || budget_->AdmitsCompaction(); }
+  // RocksDB repeats a compaction that does not fit. Each attempt would make the disk count as full.
+  bool AdmitsCompaction() const {
+    return budget_ == nullptr ||
+           budget_->AdmitsCompaction(/*may_use_reserve=*/refuses_writes || !compaction_lacks_space);
+  }
 
   // Whether the log has room for a batch of this size: without, it must not be written. Pair a
   // success with ReleaseLog once the batch is written, or has failed.
