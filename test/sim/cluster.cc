@@ -108,9 +108,7 @@ raft::MemberOptions Cluster::OptionsOf(int number, Process* process) {
     }
   };
   options.on_left_behind = [process](raft::MemberId leader) { process->copy_from = leader; };
-  options.on_failure = [this, number](const Status& status) {
-    Fail(fmt::format("machine {} stopped: {}", number, status.info().message));
-  };
+  options.on_failure = [this, number](const Status& status) { StopMachine(number, status); };
   return options;
 }
 
@@ -125,14 +123,14 @@ void Cluster::StartMachine(int number) {
     if (!machine.is_witness) {
       process->replica = std::make_unique<storage::Replica>(*process->data);
       if (const Status loaded = process->replica->Load(); !loaded.ok()) {
-        return Fail(loaded.info().message);
+        return StopMachine(number, loaded);
       }
       process->watched = std::make_unique<WatchedReplica>(*process->replica, fibers_,
                                                           mutant_ == Mutant::kLostRecord);
     }
     auto member = raft::Member::Open(OptionsOf(number, process), process->data->store(),
                                      process->watched.get());
-    if (!member.ok()) return Fail(member.status().info().message);
+    if (!member.ok()) return StopMachine(number, member.status());
     process->member = std::move(member).value();
     if (process->replica != nullptr) {
       process->replica->Connect(process->member.get(), [] { return hidb::ReplicationState(); });
@@ -197,6 +195,16 @@ void Cluster::CrashMachine(int number) {
   machine.process = nullptr;
 }
 
+// A server ends on a damaged file, and is started again. It has no other reason to end.
+void Cluster::StopMachine(int number, const Status& cause) {
+  if (!cause.Is(ErrorCode::kDataCorrupted) || !machines_[number].was_damaged) {
+    return Fail(fmt::format("machine {} stopped: {}", number, cause.info().message));
+  }
+  const int64_t now_us = fibers_.MonotonicMicros();
+  fibers_.At(now_us, [this, number] { CrashMachine(number); });
+  fibers_.At(now_us + 100 * kMs, [this, number] { StartMachine(number); });
+}
+
 void Cluster::Deliver(raft::Message message) {
   const auto from = static_cast<int>(message.from) - 1;
   const auto to = static_cast<int>(message.to) - 1;
@@ -254,7 +262,7 @@ void Cluster::Disturb() {
   const int64_t now_us = fibers_.MonotonicMicros();
   const int64_t lasts_us = (50 + static_cast<int64_t>(fibers_.Random() % 900)) * kMs;
   int64_t next_us = now_us + (20 + static_cast<int64_t>(fibers_.Random() % 400)) * kMs;
-  switch (fibers_.Random() % 9) {
+  switch (fibers_.Random() % (mutant_ == Mutant::kNone ? 10 : 9)) {
     case 0:
     case 1:
       CrashMachine(number);
@@ -285,6 +293,11 @@ void Cluster::Disturb() {
     case 7:  // Answers may take longer than a lease lasts.
       lag_us_ = lag_us_ == 0 ? static_cast<int64_t>(fibers_.Random() % (300 * kMs)) : 0;
       break;
+    case 9:
+      machines_[number].was_damaged = true;
+      machines_[number].disk->SetDamaged(true);
+      fibers_.At(now_us + lasts_us, [this, number] { machines_[number].disk->SetDamaged(false); });
+      break;
     default:
       is_cut_ = {};
       break;
@@ -299,6 +312,7 @@ void Cluster::Heal() {
   lag_us_ = 0;
   for (int number = 0; number < kMachineCount; ++number) {
     machines_[number].disk->SetFull(false);
+    machines_[number].disk->SetDamaged(false);
     machines_[number].disk->SetSlow(false);
     StartMachine(number);
   }

@@ -71,6 +71,7 @@ class Cluster {
     std::unique_ptr<Disk> disk;
     std::unique_ptr<SkewedClock> clock;
     bool is_witness = false;
+    bool was_damaged = false;
     std::optional<Copy> copy;
     Membership membership;       // Lists nobody: the machine has never been in the group.
     bool has_left = false;       // It knows that another one has taken its place, and has ended.
@@ -82,6 +83,7 @@ class Cluster {
   std::string Describe() const;
   void StartMachine(int number);
   void CrashMachine(int number);
+  void StopMachine(int number, const Status& cause);
   raft::MemberOptions OptionsOf(int number, Process* process);
   void FollowRole(int number, Process* process);
   void CloseNode(Process* process);

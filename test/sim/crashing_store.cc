@@ -4,6 +4,27 @@
 
 namespace helios::sim {
 
+namespace {
+
+Status Damaged() { return Error(ErrorCode::kDataCorrupted).Message("a file is damaged"); }
+
+// Meets a block with a wrong checksum wherever it seeks.
+class DamagedIterator final : public kv::Iterator {
+ public:
+  bool Valid() const override { return false; }
+  void Seek(std::string_view) override {}
+  void SeekForPrev(std::string_view) override {}
+  void SeekToFirst() override {}
+  void SeekToLast() override {}
+  void Next() override {}
+  void Prev() override {}
+  std::string_view key() const override { return {}; }
+  std::string_view value() const override { return {}; }
+  Status status() const override { return Damaged(); }
+};
+
+}  // namespace
+
 // The in-memory engine, which writes through to the machine's disk.
 class CrashingStore final : public kv::KvStore {
  public:
@@ -14,9 +35,11 @@ class CrashingStore final : public kv::KvStore {
   }
 
   Result<bool> Get(kv::Family family, std::string_view key, kv::PinnedValue* value) override {
+    if (MeetsDamage()) return Damaged();
     return memory_->Get(family, key, value);
   }
   std::unique_ptr<kv::Iterator> NewIterator(kv::Family family, kv::ReadOptions options) override {
+    if (MeetsDamage()) return std::make_unique<DamagedIterator>();
     return memory_->NewIterator(family, std::move(options));
   }
   std::unique_ptr<kv::WriteBatch> NewBatch() override {
@@ -88,6 +111,8 @@ class CrashingStore final : public kv::KvStore {
   kv::Metrics GetMetrics() const override { return {}; }
 
  private:
+  bool MeetsDamage() { return disk_.is_damaged_ && disk_.fibers_.Chance(6); }
+
   void Replace(const Disk::Key& key, std::optional<std::string> value, Disk::Undo* undo) {
     const auto found = disk_.contents_.find(key);
     undo->emplace_back(
@@ -124,6 +149,7 @@ std::unique_ptr<kv::KvStore> Disk::Open() { return std::make_unique<CrashingStor
 
 void Disk::Replace(Contents contents) {
   contents_ = std::move(contents);
+  is_damaged_ = false;
   unsynced_.clear();
 }
 

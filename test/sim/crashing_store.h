@@ -34,6 +34,8 @@ class Disk {
   void SetFull(bool is_full) { is_full_ = is_full; }
   // What is synced takes up to a second, and longer than others wait for a leader.
   void SetSlow(bool is_slow) { is_slow_ = is_slow; }
+  // Some reads fail. No reader may take that for an absent key.
+  void SetDamaged(bool is_damaged) { is_damaged_ = is_damaged; }
   // A fault that the simulation must find: what should be synced is not.
   void SetLying(bool lies) { lies_ = lies; }
 
@@ -47,6 +49,7 @@ class Disk {
   uint64_t synced_count_ = 0;  // Batches before those.
   bool is_full_ = false;
   bool is_slow_ = false;
+  bool is_damaged_ = false;
   bool lies_ = false;
 };
 

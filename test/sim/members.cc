@@ -130,6 +130,11 @@ void Cluster::ReplaceOne() {
     if (leaving < 0) {
       leaving = static_cast<int>((leader + 1 + fibers_.Random() % 2) % kSpare);
       spare.is_witness = machines_[leaving].is_witness;
+      // Its files are damaged for good, so it takes no part in its replacement.
+      if (mutant_ == Mutant::kNone && fibers_.Chance(3)) {
+        machines_[leaving].has_left = true;
+        fibers_.At(fibers_.MonotonicMicros(), [this, leaving] { CrashMachine(leaving); });
+      }
     }
     if (leader == leaving) {
       // Stopped first, while the other copy has all: that one leads when it comes back.
