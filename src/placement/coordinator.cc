@@ -456,6 +456,10 @@ std::string Coordinator::Pending(const Overview& overview) const {
   if (overview.degraded_count > 0) {
     return groups(overview.degraded_count, "with a member that is down or behind");
   }
+  const auto small_count = std::ranges::count_if(map_.groups, [this](const Group& group) {
+    return group.members.size() < MemberCount(options_.settings.copy_count);
+  });
+  if (small_count > 0) return groups(small_count, "with too few members");
   const auto is_leaving = [](const Machine& machine) {
     return machine.state == MachineState::kLeaving;
   };

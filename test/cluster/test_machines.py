@@ -140,6 +140,7 @@ def test_a_group_without_a_majority_is_recovered(*, loses_disk: bool) -> None:
         follower.start()
         recover = ("recover", "g1", "--accept-data-loss")
         wait_until(lambda: cluster.command(*recover).returncode == 0, WAIT_SECONDS, "the recovery")
+        assert "are whole" not in cluster.command("list").stdout
         # The SQL server still has row ids that the recovered copy has not heard of.
         ask(cluster, "INSERT INTO late VALUES (1); INSERT INTO late SELECT generate_series(2, 100000)")
         for machine in lost:
