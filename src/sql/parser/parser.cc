@@ -10,6 +10,7 @@
 #include "base/stack.h"
 #include "sql/ast/util.h"
 #include "sql/lexemes.h"
+#include "sql/parser/internal/grammar.h"
 #include "sql/parser/internal/nesting.h"
 #include "sql/parser/internal/parse_error.h"
 #include "sql/parser/internal/parse_piece.h"
@@ -21,40 +22,9 @@
 namespace helios::sql {
 namespace {
 
-// protobuf-c's reader recurses over the messages of the tree and asks for no bound. It takes the
-// most stack of all that recurses over a syntax tree: so much for each message.
+// libpg_query recurses over the messages of the tree and asks for no bound. Nothing that recurses
+// over a syntax tree takes more stack than this for each message.
 constexpr size_t kStackBytesPerMessage = 1024;
-
-// What pg_query_parse_protobuf returned, freed at the end.
-class PgResult {
- public:
-  explicit PgResult(const std::string& text) : result_(pg_query_parse_protobuf(text.c_str())) {}
-  ~PgResult() { pg_query_free_protobuf_parse_result(result_); }
-  PgResult(const PgResult&) = delete;
-  PgResult& operator=(const PgResult&) = delete;
-
-  const PgQueryError* error() const { return result_.error; }
-  const PgQueryProtobuf& bytes() const { return result_.parse_tree; }
-
- private:
-  PgQueryProtobufParseResult result_;
-};
-
-// The unpacked message tree, freed at the end.
-class PgTree {
- public:
-  explicit PgTree(const PgQueryProtobuf& bytes)
-      : tree_(pg_query__parse_result__unpack(nullptr, bytes.len,
-                                             reinterpret_cast<const uint8_t*>(bytes.data))) {}
-  ~PgTree() { pg_query__parse_result__free_unpacked(tree_, nullptr); }
-  PgTree(const PgTree&) = delete;
-  PgTree& operator=(const PgTree&) = delete;
-
-  const PgQuery__ParseResult* get() const { return tree_; }
-
- private:
-  PgQuery__ParseResult* tree_;
-};
 
 bool IsSpace(char c) {
   return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v';
@@ -135,17 +105,13 @@ Result<std::vector<RawStatement>> RunGrammar(std::string_view text, size_t begin
                                              const TextMap& map, const ParseOptions& options) {
   const std::string_view piece = text.substr(begin, end - begin);
   const CountedBytes counted(EstimateParserBytes(piece));
-  const PgResult result{std::string(piece)};
-  if (result.error() != nullptr) {
-    const int position = result.error()->cursorpos;
-    const int shift = position > 0 ? map.CharOffset(static_cast<int64_t>(begin)) : 0;
-    return MakeParseError(result.error()->message, position + shift, text, map);
-  }
-  const PgTree tree(result.bytes());
-  if (tree.get() == nullptr) {
-    return Error(ErrorCode::kInternal).Message("could not read the parser's tree");
-  }
-  return TranslateAll(*tree.get(), piece, begin, map, options);
+  Result<std::vector<RawStatement>> statements = std::vector<RawStatement>();
+  const auto error = pg::ReadTree(std::string(piece), [&](const PgQuery__ParseResult& tree) {
+    statements = TranslateAll(tree, piece, begin, map, options);
+  });
+  if (!error.has_value()) return statements;
+  const int shift = error->position > 0 ? map.CharOffset(static_cast<int64_t>(begin)) : 0;
+  return MakeParseError(error->message, error->position + shift, text, map);
 }
 
 }  // namespace
