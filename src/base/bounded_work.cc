@@ -7,6 +7,7 @@
 #include <exception>
 
 #include "base/canceled.h"
+#include "base/internal/block_cache.h"
 
 namespace helios {
 namespace {
@@ -91,6 +92,8 @@ Status OutOfMemory() {
 
 namespace {
 
+thread_local constinit helios::internal::BlockCache block_cache;
+
 void CountFreed(void* memory) {
   // Libraries free without saying how much.
   if (helios::internal::work_meter.work != nullptr) {
@@ -105,21 +108,19 @@ void* operator new(size_t bytes) {
   left -= static_cast<int64_t>(bytes);
   if (left < 0) [[unlikely]]
     helios::internal::LookAtLimits();
-  void* const memory = std::malloc(bytes);
+  void* const memory = block_cache.Allocate(bytes);
   if (memory == nullptr) [[unlikely]]
     throw std::bad_alloc();
   return memory;
 }
 void* operator new[](size_t bytes) { return operator new(bytes); }
-#ifdef __SANITIZE_ADDRESS__
-// The C++ library's call those above. AddressSanitizer has its own, whose memory is not for free().
+// mimalloc and AddressSanitizer have their own, whose blocks do not fit the cache.
 void* operator new(size_t bytes, const std::nothrow_t& /*tag*/) noexcept {
-  return std::malloc(bytes);
+  return block_cache.Allocate(bytes);
 }
 void* operator new[](size_t bytes, const std::nothrow_t& /*tag*/) noexcept {
-  return std::malloc(bytes);
+  return block_cache.Allocate(bytes);
 }
-#endif
 
 void operator delete(void* memory) noexcept {
   CountFreed(memory);
@@ -128,7 +129,7 @@ void operator delete(void* memory) noexcept {
 void operator delete[](void* memory) noexcept { operator delete(memory); }
 void operator delete(void* memory, size_t bytes) noexcept {
   helios::internal::work_meter.freed_bytes += static_cast<int64_t>(bytes);
-  std::free(memory);
+  block_cache.Free(memory, bytes);
 }
 void operator delete[](void* memory, size_t bytes) noexcept { operator delete(memory, bytes); }
 
