@@ -25,6 +25,8 @@ class MergeCursor {
     shows_deleted_ = true;
     stored_.ShowDeleted();
   }
+  // As VersionCursor::UseCache.
+  void UseCache(RowCache* cache) { stored_.UseCache(cache); }
   // Goes to the next entry, at first to the first one. False at the end and after an error.
   bool Next();
   // Forwards, in the last of the ranges: leaves out what is below `key`. Next goes on from there.

@@ -218,6 +218,7 @@ class RowScan final : public Scan {
   RowScan(const ScanEnvironment& environment, hidb::ScanRequest request, RowShapes* shapes)
       : Scan(environment, std::move(request)), shapes_(shapes) {
     if (shapes_ != nullptr) stubs_.ReadWholeRows();
+    if (!request_.reverse && !request_.with_version) cursor_->UseCache(environment.row_cache);
   }
 
  private:

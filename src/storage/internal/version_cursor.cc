@@ -26,6 +26,9 @@ constexpr int kReadOnMax = 16;
 // Forwards: keys in a row that nobody sees, before a gap is looked for or noted.
 constexpr uint64_t kUnseenBeforeGap = 100;
 
+// So often the cache may fail to save steps, until a key with many versions comes.
+constexpr int kCacheTries = 3;
+
 // How long a key must at least be that begins `end`, is shorter than it, and is not below `begin`:
 // it is `begin` itself, or longer than what both have in common.
 size_t ShortestCut(std::string_view begin, std::string_view end) {
@@ -130,6 +133,7 @@ void VersionCursor::OpenIterator() {
 }
 
 void VersionCursor::Seek(const hidb::KeyRange& range) {
+  cached_run_ = 0;
   valid_ = false;
   range_begin_.assign(prefix_).append(range.begin);
   // Of ranges that lie close together, the end of one mostly leads to the next.
@@ -182,12 +186,51 @@ void VersionCursor::SeekBeforeEnd() {
   iterator_->SeekForPrev(range_end_);
 }
 
+void VersionCursor::UseCache(RowCache* cache) {
+  // The cache keeps versions by the time of their commit.
+  if (cache == nullptr || read_point_.has_staged(space_)) return;
+  cache_ = cache;
+  cache_tries_left_ = kCacheTries;
+}
+
+// Keys are prefix-free, so none lies between two keys that differ by one as numbers. False: nothing
+// has moved, and the iterator stands at key_.
+bool VersionCursor::NextByCache() {
+  seek_key_.assign(key_);
+  size_t at = seek_key_.size();
+  while (at > kSpacePrefixBytes && ++seek_key_[at - 1] == '\0') --at;
+  const bool has_successor = at > kSpacePrefixBytes;
+  // No later key is below the successor, without the zeros that a carry has left.
+  if (has_successor && std::string_view(seek_key_).substr(0, at) >= range_end_) {
+    if (cached_run_ == 0) return false;  // A step may lead to the next range.
+    valid_ = false;
+    return true;
+  }
+  if (has_successor && seek_key_ < range_end_ &&
+      cache_->Find(seek_key_, read_point_.timestamp(), &value_copy_)) {
+    key_.swap(seek_key_);
+    read_point_.NoteSeen([this] { return cache_->FindVersion(key_); });
+    value_ = value_copy_;
+    ++cached_run_;
+    return true;
+  }
+  if (cached_run_ < kStepsBeforeSeek) --cache_tries_left_;
+  // Behind a row that changes often lie the store's markers of collected versions.
+  if (std::exchange(cached_run_, 0) == 0 && !cache_->FindVersion(key_).has_value()) return false;
+  seek_key_.assign(key_);
+  AppendVersion(&seek_key_, 0);
+  iterator_->Seek(seek_key_);
+  FindForward();
+  return true;
+}
+
 void VersionCursor::Next() {
   if (reverse_) {
     unseen_end_.assign(key_);
     FindBackward();
     return;
   }
+  if (cache_tries_left_ > 0 && NextByCache()) return;
   // Mostly the next entry is the one visible version of the next key.
   valid_ = false;
   iterator_->Next();
@@ -315,6 +358,7 @@ void VersionCursor::SkipOlderVersions() {
       return;
     }
     ++dead_count_;
+    if (cache_ != nullptr) cache_tries_left_ = kCacheTries;
   }
   seek_key_.assign(key_);
   AppendVersion(&seek_key_, 0);

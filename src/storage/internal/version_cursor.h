@@ -9,6 +9,7 @@
 #include "kv/kv_store.h"
 #include "storage/internal/gaps.h"
 #include "storage/internal/read_point.h"
+#include "storage/internal/row_cache.h"
 
 namespace helios::storage {
 
@@ -28,6 +29,10 @@ class VersionCursor {
   void Next();  // Requires: Valid().
   // Shows deleted keys too. Requires: forwards, without gaps, and before the first Seek.
   void ShowDeleted() { shows_deleted_ = true; }
+  // Takes rows from the cache where their keys are consecutive, as serial ids are. That passes by
+  // the old versions of rows that change often. Requires: forwards, and nobody asks for version()
+  // of rows that are no stubs.
+  void UseCache(RowCache* cache);
   bool is_deleted() const { return is_deleted_; }
   // Without the space's prefix. Valid until the next move.
   std::string_view key() const { return std::string_view(key_).substr(kSpacePrefixBytes); }
@@ -46,6 +51,7 @@ class VersionCursor {
   bool JumpGap(GapMove move, std::string* bound);
   void SeekFrom(std::string_view begin);
   void SeekBeforeEnd();
+  bool NextByCache();
   void FindForward();
   bool NoteUnseen();
   void EndUnseen(std::string_view key);
@@ -83,6 +89,10 @@ class VersionCursor {
   std::string value_copy_;   // Backwards, the iterator has moved on from the shown version.
   std::string seek_key_;
   uint64_t dead_count_ = 0;
+
+  RowCache* cache_ = nullptr;
+  int cache_tries_left_ = 0;
+  uint64_t cached_run_ = 0;  // Rows from the cache since the iterator has moved.
 
   // Forwards: deleted keys in a row up to here. From unseen_begin_ on (empty: from the next key)
   // nobody sees any. Backwards there is none from here to unseen_end_.
