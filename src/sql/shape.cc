@@ -41,6 +41,7 @@ class ShapeWriter {
     }
     if (lexeme == Lexeme::kBlank || lexeme == Lexeme::kComment) return AddSpace(token);
     if (lexeme == Lexeme::kSign) return AddSign(token[0]);
+    if (NamesSavepoint(token)) lexeme = Lexeme::kConstant;
     if (lexeme == Lexeme::kWord && !StandsForValue(token)) return AddWord(token);
     if (lexeme == Lexeme::kName || IsPartOfSyntax(token)) {
       key_ += token;
@@ -110,6 +111,12 @@ class ShapeWriter {
     const Level& level = levels_.back();
     const bool is_position = level.has_positions && (key_.ends_with("by ") || key_.ends_with(','));
     return (is_position || level.has_lengths) && std::ranges::all_of(token, IsDecimalDigit);
+  }
+  // Frameworks give each savepoint another name.
+  bool NamesSavepoint(std::string_view token) const {
+    constexpr std::string_view kBefore[] = {"savepoint ", "release ", "release savepoint ",
+                                            "rollback to ", "rollback to savepoint "};
+    return std::ranges::count(kBefore, key_) > 0 && !EqualsIgnoringCase(token, "savepoint");
   }
   bool StandsForValue(std::string_view word) const {
     return levels_.back().is_in_list &&

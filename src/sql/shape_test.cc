@@ -50,6 +50,12 @@ TEST(Shape, PositionsAndLengthsAreNoConstants) {
   EXPECT_NE(ShapeId("SELECT a, b ORDER BY 1"), ShapeId("SELECT a, b ORDER BY 2"));
 }
 
+TEST(Shape, TheNameOfASavepointIsAConstant) {
+  EXPECT_EQ(ShapeId("SAVEPOINT a"), ShapeId("savepoint \"s1_x2\""));
+  EXPECT_EQ(ShapeText("ROLLBACK TO SAVEPOINT a"), "ROLLBACK TO SAVEPOINT $1");
+  EXPECT_EQ(ShapeText("RELEASE a"), "RELEASE $1");
+}
+
 TEST(Shape, NoPasswordStays) {
   EXPECT_EQ(ShapeText("CREATE ROLE a PASSWORD 'it''s' SUPERUSER"),
             "CREATE ROLE a PASSWORD $1 SUPERUSER");
