@@ -15,7 +15,7 @@
 namespace helios::expr {
 namespace {
 
-constexpr size_t kTextBytesMax = 0x3fffffff;  // As for PostgreSQL's functions.
+constexpr size_t kTextBytesMax = 64 << 20;  // As @@max_allowed_packet says.
 
 int64_t Length(std::string_view text) { return static_cast<int64_t>(Utf8Length(text)); }
 
@@ -122,7 +122,8 @@ Result<std::string> Repeat(std::string_view text, int64_t count) {
   std::string out;
   if (count <= 0 || text.empty()) return out;
   if (static_cast<size_t>(count) > kTextBytesMax / text.size()) {
-    return Error(ErrorCode::kProgramLimitExceeded).Message("requested length too large");
+    return Error(ErrorCode::kProgramLimitExceeded)
+        .Message("the result is larger than max_allowed_packet ({})", kTextBytesMax);
   }
   out.reserve(text.size() * static_cast<size_t>(count));
   for (int64_t i = 0; i < count; ++i) out += text;
