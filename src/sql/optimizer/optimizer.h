@@ -54,4 +54,7 @@ void GatherFromGroups(PassContext& context);
 void ShortenAggregates(PassContext& context);
 void MarkUnusedJoinColumns(plan::Plan& plan);
 
+// What to look for in a key of the type, to find all that equal the value. Null: there is nothing.
+expr::ExprPtr AsKeyOf(SqlType type, expr::ExprPtr value);
+
 }  // namespace helios::sql::optimizer

@@ -449,6 +449,14 @@ Result<ExprPtr> CastColumn(uint32_t index, SqlType from, SqlType to, PlannerCont
   return binding.types().Cast(std::move(column), to, -1);
 }
 
+Result<ExprPtr> AssignSlot(uint32_t slot, SqlType slot_type, const catalog::Column& column,
+                           PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  ExprPtr value = binding.types().Typed(std::make_unique<expr::ParameterExpr>(slot, slot_type));
+  return binding.types().CoerceAssignment(std::move(value), column.type, column.name, -1);
+}
+
 Result<ExprPtr> ColumnEqualsSlot(uint32_t column, SqlType column_type, uint32_t slot,
                                  SqlType slot_type, PlannerContext& context) {
   plan::Plan scratch;

@@ -34,6 +34,9 @@ void NameOperatorBySchema(const RecordedNames& recorded, const ast::Expr& origin
                           ast::Expr& copy);
 // Column `index` of type `from`, cast to `to`.
 Result<expr::ExprPtr> CastColumn(uint32_t index, SqlType from, SqlType to, PlannerContext& context);
+// $slot, as UPDATE would assign it to the column.
+Result<expr::ExprPtr> AssignSlot(uint32_t slot, SqlType slot_type, const catalog::Column& column,
+                                 PlannerContext& context);
 // column = $slot
 Result<expr::ExprPtr> ColumnEqualsSlot(uint32_t column, SqlType column_type, uint32_t slot,
                                        SqlType slot_type, PlannerContext& context);

@@ -7,6 +7,7 @@
 #include "catalog/partition_tree.h"
 #include "catalog/vector_opclasses.h"
 #include "sql/inverted_index.h"
+#include "sql/optimizer/optimizer.h"
 #include "sql/plan/exclusion.h"
 #include "sql/plan/walk.h"
 #include "sql/planner.h"
@@ -382,7 +383,17 @@ Result<plan::ReferencedByTarget> TargetBuilder::MakeReferencedBy(
     item.set_columns.push_back(PositionOfColumn(child, number));
     add_default(item.set_columns.back());
   }
-  for (const uint32_t position : item.child_columns) add_default(position);
+  for (size_t i = 0; i < item.child_columns.size(); ++i) {
+    add_default(item.child_columns[i]);
+    if (constraint.on_update != catalog::ForeignKeyAction::kCascade) continue;
+    const SqlType key_type = referenced.FindColumn(constraint.referenced_columns[i])->type;
+    const catalog::Column& column = *child.FindColumn(constraint.columns[i]);
+    item.set_defaults.back() = nullptr;
+    if (key_type == column.type) continue;
+    HELIOS_TRY(item.set_defaults.back(),
+               binder::AssignSlot(item.slots[i], plan::WithoutDomains(key_type, *context_.lookup),
+                                  column, context_));
+  }
   // Actions that write the children need their target; for plain checks only layout and scan count.
   HELIOS_TRY(plan::WriteTarget * child_target, Build(child));
   item.child_target = child_target;
@@ -436,7 +447,7 @@ Result<plan::NodePtr> TargetBuilder::MakeChildScan(const catalog::Table& child,
     filters.push_back(std::move(filter));
     auto value = std::make_unique<expr::ParameterExpr>(slot, from.type);
     value->physical = from.physical;
-    values.push_back(from.type.oid == to.type.oid ? std::move(value) : nullptr);
+    values.push_back(optimizer::AsKeyOf(to.type, std::move(value)));
   }
   // The index (or primary key) that begins with the most of these columns.
   size_t best = 0;

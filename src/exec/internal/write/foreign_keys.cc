@@ -297,7 +297,12 @@ Status ForeignKeys::ChangeChildren(const Action& action, std::vector<std::string
   };
   if (what == ForeignKeyAction::kCascade) {
     for (size_t i = 0; i < reference.child_columns.size(); ++i) {
-      set(reference.child_columns[i], action.new_key[i]);
+      Value value = action.new_key[i];
+      if (const expr::ExprPtr& cast = reference.set_defaults[reference.set_columns.size() + i]) {
+        query_.slots[reference.slots[i]] = value;
+        HELIOS_TRY(value, expr::EvaluateConstant(*cast, query_.eval));
+      }
+      set(reference.child_columns[i], value);
     }
   } else {
     const std::vector<uint32_t>& columns = SetColumnsOf(action);

@@ -167,6 +167,14 @@ void MakeKeyTypesEqual(ExprPtr* left, ExprPtr* right, bool keeps_nulls) {
   }
 }
 
+ExprPtr AsKeyOf(SqlType type, ExprPtr value) {
+  const Oid given = value->type.oid;
+  if (given == type.oid || (IsTextLike(given) && IsTextLike(type.oid))) return value;
+  if (!IsIntegerType(given) || !IsIntegerType(type.oid)) return nullptr;
+  return Widens(given, type.oid) ? CastTo(type.oid, std::move(value))
+                                 : NarrowOrNull(*value, type.oid);
+}
+
 bool IsSameValue(const expr::Expr& a, const expr::Expr& b) {
   if (a.kind == ExprKind::kColumn && b.kind == ExprKind::kColumn)
     return As<expr::ColumnExpr>(a).index == As<expr::ColumnExpr>(b).index;
