@@ -73,4 +73,9 @@ const IndexMethod& MethodOf(const Index& index) {
   return *method;
 }
 
+bool ArePartialNullsDistinct(const Index& index) {
+  const auto option = index.options.find(kPartialNullsDistinctOption);
+  return option == index.options.end() || option->second != "off";
+}
+
 }  // namespace helios::catalog

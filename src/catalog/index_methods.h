@@ -58,4 +58,9 @@ const IndexMethod* FindIndexMethod(Oid oid);
 std::span<const IndexMethod> IndexMethods();
 const IndexMethod& MethodOf(const Index& index);
 
+// A parameter of unique indexes, "on" or "off". Off is Oracle's rule: (1, NULL) is a duplicate of
+// (1, NULL), but keys that have only NULLs are distinct.
+inline constexpr char kPartialNullsDistinctOption[] = "partial_nulls_distinct";
+bool ArePartialNullsDistinct(const Index& index);
+
 }  // namespace helios::catalog

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "catalog/index_methods.h"
 #include "ddl/alter_rules.h"
 #include "ddl/cluster.h"
 #include "ddl/foreign_tables.h"
@@ -446,6 +447,10 @@ Status SetIndexOptions(SessionCatalog& catalog, DdlEditor& editor, const catalog
   }
   auto index = editor.Copy<catalog::Index>(object.oid);
   for (const ast::Option& option : command.options) {
+    if (option.name == catalog::kPartialNullsDistinctOption) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("cannot change parameter \"{}\" of an existing index", option.name);
+    }
     if (sets) {
       index->options[option.name] = option.text;
     } else {

@@ -209,6 +209,12 @@ Result<const catalog::IndexMethod*> FindMethodByName(SessionCatalog& catalog,
 }
 
 Status CheckIndexKind(const catalog::Index& index, SessionCatalog& catalog) {
+  if (const auto nulls = index.options.find(catalog::kPartialNullsDistinctOption);
+      nulls != index.options.end() &&
+      (!index.unique || (nulls->second != "on" && nulls->second != "off"))) {
+    return Error(ErrorCode::kInvalidParameterValue)
+        .Message("parameter \"{}\" must be on or off, and needs a unique index", nulls->first);
+  }
   const catalog::IndexMethod& method = catalog::MethodOf(index);
   if (method.kind == catalog::IndexKind::kInverted) {
     return sql::CheckInvertedIndex(index, catalog.Lookup());

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "catalog/index_methods.h"
 #include "catalog/key_triggers.h"
 #include "catalog/partition_tree.h"
 #include "ddl/alter_table.h"
@@ -56,6 +57,11 @@ ast::Constraint AsWritten(const catalog::Snapshot& snapshot, const catalog::Tabl
                              : ast::ConstraintKind::kUnique;
     written.including = NamesOf(table, index.included);
     written.nulls_not_distinct = !index.nulls_distinct;
+    for (const auto& [name, text] : index.options) {
+      ast::Option& option = written.options.emplace_back();
+      option.name = name;
+      option.text = text;
+    }
     return written;
   }
   const catalog::Table& referenced = *snapshot.FindTable(constraint.referenced_table);
@@ -78,6 +84,7 @@ ast::Constraint AsWritten(const catalog::Snapshot& snapshot, const catalog::Tabl
 bool IsSameIndex(const catalog::Table& above, const catalog::Index& wanted,
                  const catalog::Table& partition, const catalog::Index& own) {
   if (own.unique != wanted.unique || own.nulls_distinct != wanted.nulls_distinct ||
+      catalog::ArePartialNullsDistinct(own) != catalog::ArePartialNullsDistinct(wanted) ||
       own.method != wanted.method || own.predicate_sql != wanted.predicate_sql ||
       own.keys.size() != wanted.keys.size() || own.included.size() != wanted.included.size() ||
       (wanted.constraint != kInvalidOid && own.constraint == kInvalidOid) ||

@@ -356,6 +356,7 @@ Status TableBuilder::AddKey(const ast::Constraint& definition, const std::string
   spec.primary = primary;
   spec.nulls_distinct = !definition.nulls_not_distinct;
   spec.included = definition.including;
+  for (const ast::Option& option : definition.options) spec.options[option.name] = option.text;
   spec.name = definition.name;
   for (size_t index = 0; index < spec.columns.size(); ++index) {
     for (size_t other = index + 1; other < spec.columns.size(); ++other) {

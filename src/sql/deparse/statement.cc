@@ -305,6 +305,10 @@ void Printer::Print(const Constraint& constraint) {
         Put(" INCLUDE ");
         PutNames(constraint.including);
       }
+      if (!constraint.options.empty()) {
+        Put(" WITH ");
+        PutOptions(constraint.options);
+      }
       break;
     case ConstraintKind::kForeignKey:
       PutForeignKey(constraint);

@@ -23,6 +23,8 @@ struct IndexTarget {
   std::vector<expr::ExprPtr> parts;  // One for each part, of its type.
   expr::ExprPtr predicate;           // Partial index; null: every row.
   bool is_constraint = false;
+  // False: keys with NULL in the same parts are duplicates, unless all of their parts are NULL.
+  bool partial_nulls_distinct = true;
   bool deferrable = false;
   bool initially_deferred = false;
 };

@@ -221,6 +221,7 @@ Status TargetBuilder::AddIndexes(const catalog::Table& table, plan::WriteTarget*
     item.name = index->name;
     item.layout = BuildIndexLayout(*index, table, context_);
     item.is_constraint = index->constraint != kInvalidOid;
+    item.partial_nulls_distinct = catalog::ArePartialNullsDistinct(*index);
     for (const catalog::Constraint& constraint : table.constraints) {
       if (constraint.index == index->oid &&
           constraint.kind != catalog::ConstraintKind::kForeignKey) {

@@ -106,3 +106,13 @@ CREATE TABLE parts (n NUMBER) PARTITION BY HASH (n) PARTITIONS 4
 > refused: this CREATE TABLE with PARTITION
 CREATE TABLE documents (body XMLTYPE)
 > refused: the type XMLTYPE
+CREATE TABLE pairs (a NUMBER, b NUMBER, c NUMBER, UNIQUE (a, b))
+INSERT INTO pairs (a, b) VALUES (1, NULL), (NULL, 1), (NULL, NULL), (NULL, NULL), (1, 1)
+INSERT INTO pairs (a, b) VALUES (1, NULL)
+> error 1
+UPDATE pairs SET a = NULL WHERE b = 1
+> error 1
+CREATE UNIQUE INDEX other_pair ON pairs (a, c)
+> error 1452
+SELECT COUNT(*) FROM pairs
+> 5

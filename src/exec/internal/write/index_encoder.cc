@@ -39,7 +39,7 @@ Status IndexEncoder::Encode(const Chunk& rows, Entries* out) {
   }
   HELIOS_TRY(parts_.Evaluate(rows, &out->values));
   out->parts.assign(count, std::string());
-  out->has_null.assign(count, false);
+  out->is_null.assign(count, false);
   if (target_.layout->inverted) {
     // The evaluators write to the same vectors for the next rows, and the words are taken later.
     for (size_t i = 0; i < target_.parts.size(); ++i) {
@@ -54,11 +54,14 @@ Status IndexEncoder::Encode(const Chunk& rows, Entries* out) {
   }
   for (size_t row = 0; row < count; ++row) {
     if (!out->Has(row)) continue;
+    size_t null_count = 0;
     for (size_t i = 0; i < columns_.size(); ++i) {
       const Vector& value = out->values.column(i);
       HELIOS_TRY(AppendKey(columns_[i], value, row, &out->parts[row]));
-      if (value.IsNull(row)) out->has_null[row] = true;
+      if (value.IsNull(row)) ++null_count;
     }
+    out->is_null[row] =
+        target_.partial_nulls_distinct ? null_count > 0 : null_count == columns_.size();
   }
   return Status::Ok();
 }

@@ -25,8 +25,8 @@ class IndexEncoder {
   struct Entries {
     std::vector<bool> present;       // In a partial index, by row; empty: all are.
     std::vector<std::string> parts;  // Encoded parts; of a vector index, the vector.
-    std::vector<bool> has_null;      // Some part is NULL.
-    Chunk values;                    // The parts, for messages.
+    std::vector<bool> is_null;  // Some part is NULL; without partial_nulls_distinct, each part.
+    Chunk values;               // The parts, for messages.
     bool Has(size_t row) const { return present.empty() || present[row]; }
   };
   // `rows`: the table's columns in layout order. Rows of an inverted index have WordsOf, and no
@@ -53,7 +53,7 @@ class IndexEncoder {
   // Whether rows with these parts exclude each other.
   bool IsExclusive(const Entries& entries, size_t row) const {
     return target_.layout->unique && entries.Has(row) &&
-           (!entries.has_null[row] || !target_.layout->nulls_distinct);
+           (!entries.is_null[row] || !target_.layout->nulls_distinct);
   }
 
  private:

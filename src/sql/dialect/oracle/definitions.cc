@@ -103,7 +103,8 @@ ast::StatementPtr ReadNewIndex(Parser& parser, bool is_unique) {
   });
   SkipStorageOptions(parser);
   if (!warehouse::AtStatementEnd(parser)) return RefuseWord(parser, "an index with");
-  return DefinitionOf(parser, script + " (" + WithCommas(keys) + ")");
+  return DefinitionOf(parser, script + " (" + WithCommas(keys) + ")" +
+                                  (is_unique ? UniqueKeyOptions(keys.size()) : ""));
 }
 
 // A view binds late: its tables may change and go, as Oracle's do. Nobody can write through it.

@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "catalog/index_methods.h"
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/oracle/readers.h"
 #include "sql/dialect/oracle/types.h"
@@ -77,7 +78,10 @@ std::string ReadConstraintBody(Parser& parser, bool is_of_table) {
   std::string text;
   const bool is_primary = parser.Take(Word::kPrimary, Word::kKey);
   if (is_primary || parser.Take(Word::kUnique)) {
-    text = (is_primary ? " PRIMARY KEY" : " UNIQUE") + ReadColumnListText(parser);
+    const ast::NameList columns = parser.ReadOptionalNameList();
+    text = is_primary ? " PRIMARY KEY" : " UNIQUE";
+    if (!columns.empty()) text += " (" + ListOf(columns, QuoteIdentifier) + ")";
+    if (!is_primary) text += UniqueKeyOptions(columns.size());
     return text + ReadConstraintState(parser, /*may_skip_rows=*/false);
   }
   if (parser.Is(Word::kCheck) && parser.IsAhead(Word::kLeftParen)) {
@@ -225,6 +229,11 @@ std::string ConstraintOfTable(std::string text, const std::string& column) {
 std::string ReadColumnListText(Parser& parser) {
   if (!parser.Is(Word::kLeftParen)) return "";
   return " (" + ListOf(parser.ReadNameList(), QuoteIdentifier) + ")";
+}
+
+std::string UniqueKeyOptions(size_t column_count) {
+  return column_count > 1 ? fmt::format(" WITH ({} = off)", catalog::kPartialNullsDistinctOption)
+                          : "";
 }
 
 std::string TextOfExpr(const Parser& parser, const ast::Expr& expr) {

@@ -13,6 +13,8 @@ using ColumnNotes = std::vector<warehouse::ColumnNote>;
 
 // " (a, b)", or nothing if no list is here.
 std::string ReadColumnListText(Parser& parser);
+// What gives a unique key Oracle's rule for NULLs.
+std::string UniqueKeyOptions(size_t column_count);
 // In parentheses.
 std::string TextOfExpr(const Parser& parser, const ast::Expr& expr);
 // Passes over what only says where and how Oracle stores an object: TABLESPACE, PCTFREE.
