@@ -23,11 +23,12 @@ enum class ConstantKind : uint8_t { kNull, kBoolean, kInteger, kFloat, kString, 
 
 struct Constant : ExprOf<ExprKind::kConstant> {
   ConstantKind constant_kind = ConstantKind::kNull;
-  bool bool_value = false;  // kBoolean
-  int32_t int_value = 0;    // kInteger: fits 32 bits; longer whole numbers are kFloat.
-  std::string text;         // kFloat: as written. kString. kBitString: 'b101' or 'x1F'.
+  bool bool_value = false;   // kBoolean
+  int32_t int_value = 0;     // kInteger: fits 32 bits; longer whole numbers are kFloat.
+  std::string text;          // kFloat: as written. kString. kBitString: 'b101' or 'x1F'.
+  bool is_national = false;  // Of a type like nvarchar, as N'a' is.
 
-  HELIOS_AST_FIELDS(Constant, constant_kind, bool_value, int_value, text)
+  HELIOS_AST_FIELDS(Constant, constant_kind, bool_value, int_value, text, is_national)
 };
 
 // `a`, `t.a`, `s.t.a`, `*`, `t.*`.

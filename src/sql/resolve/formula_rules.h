@@ -38,6 +38,8 @@ class FormulaBinder {
   virtual Result<ExprPtr> Bind(const ast::Expr& formula, std::span<const ExprPtr> arguments) = 0;
   // As catalog::Column::declared_type; empty: it is not known.
   virtual std::string DeclaredType(const expr::Expr& value) = 0;
+  // Whether the value comes from a column of a table whose definition names its type.
+  virtual bool HasWrittenType(const expr::Expr& value) = 0;
   // Of an aggregate or window function of this query, the type of its first argument. Else invalid.
   virtual SqlType AggregatedType(const expr::Expr& value) = 0;
 };

@@ -86,3 +86,8 @@ SELECT FORMAT(1, 'N')
 
 SELECT LEN()
 > error 174
+
+CREATE TABLE padded (c char(4), n nchar(4))
+INSERT padded VALUES ('ab', 'ab')
+SELECT IIF(c LIKE '%B', 1, 0), IIF(c LIKE 'a_', 1, 0), IIF(c LIKE 'ab %', 1, 0), IIF(n LIKE N'%b', 1, 0) FROM padded
+> 1|1|1|0

@@ -35,6 +35,9 @@ SELECT * FROM (
 SELECT 'column' AS kind, attname::text, format_type(atttypid, atttypmod), attidentity IN ('a', 'd'),
   atthasdef, attcollation IN (SELECT oid FROM pg_collation WHERE NOT collisdeterministic), attnum::int4 AS place
 FROM pg_attribute WHERE attrelid = {0} AND attnum > 0 AND NOT attisdropped
+UNION ALL SELECT 'national', attname::text, '', false, false, false, 2000 FROM pg_attribute
+WHERE attrelid = {0} AND attnum > 0 AND atttypid::regtype IN ('text', 'varchar', 'bpchar')
+  AND COALESCE(attoptions[1], '') !~ '=.(var)?char'
 UNION ALL SELECT 'constraint', conname::text, '', false, false, false, 0 FROM pg_constraint WHERE conrelid = {0}
 UNION ALL SELECT 'index', relname::text, '', false, false, false, 0
 FROM pg_index JOIN pg_class ON oid = indexrelid WHERE indrelid = {0}
@@ -112,6 +115,9 @@ Result<StoredTable> FindTable(Link& link, const ast::RelationName& name) {
     const auto holds = [&part](size_t index) { return part[index].As<uint8_t>() != 0; };
     if (kind == "column")
       table.columns.push_back({own, TextIn(part[2]), holds(3), holds(4), holds(5)});
+    if (kind == "national") {
+      for (StoredColumn& column : table.columns) column.is_national |= column.name == own;
+    }
     if (kind == "constraint") table.constraints.push_back(own);
     if (kind == "index") table.indexes.push_back(own);
     if (kind == "option") table.options[own] = TextIn(part[2]);

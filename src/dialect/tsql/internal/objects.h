@@ -28,6 +28,7 @@ struct StoredColumn {
   bool is_identity = false;
   bool has_default = false;
   bool ignores_case = false;
+  bool is_national = false;
 };
 
 struct StoredTable : StoredObject {

@@ -9,6 +9,7 @@
 #include "sql/deparse/deparse.h"
 #include "sql/dialect/core/expressions.h"
 #include "sql/dialect/core/scripts.h"
+#include "sql/dialect/tsql/text_bytes.h"
 #include "sql/dialect/tsql/tsql.h"
 #include "types/io.h"
 #include "types/text.h"
@@ -113,6 +114,10 @@ class TableScript {
     const ast::ExprPtr tree = ast::Clone(written);
     ast::WalkExprs(*tree, [this](ast::Expr& part) {
       QuoteZeroAndOne(part);
+      syntax::SettleTextBytes(part, [this](const std::string& name) {
+        const StoredColumn* const column = table_.FindColumn(name);
+        return column != nullptr && column->is_national;
+      });
       auto* const reference = ast::TryAs<ast::ColumnRef>(&part);
       const StoredColumn* const column = reference == nullptr || reference->star
                                              ? nullptr
@@ -334,7 +339,8 @@ class TableScript {
           {.name = column.name,
            .type = has_type ? FormatType(syntax::StoredType(*column.type), nullptr) : "",
            .ignores_case = has_type && HoldsText(*column.type) &&
-                           CollationOf(column).find("_ci") != std::string::npos});
+                           CollationOf(column).find("_ci") != std::string::npos,
+           .is_national = has_type && column.type->is_national()});
     }
     for (const KeySpec& key : definition_.keys) {
       if (key.kind != KeySpec::Kind::kPrimary) continue;

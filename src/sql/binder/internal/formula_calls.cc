@@ -32,15 +32,14 @@ class ScopedFormulaBinder final : public FormulaBinder {
     const expr::Expr* const aggregated = FindAggregated(RecordShapes::SourceOf(written));
     const expr::Expr& value = RecordShapes::SourceOf(aggregated != nullptr ? *aggregated : written);
     const std::string_view noted = context_.columns().records().DeclaredOf(value);
-    if (!noted.empty() || value.kind != expr::ExprKind::kColumn) return std::string(noted);
-    BoundColumns& columns = context_.columns();
-    const plan::ColumnRecord& record =
-        columns[columns.records().OriginOf(expr::As<expr::ColumnExpr>(value).index)];
-    const catalog::Table* const table = context_.snapshot().FindTable(record.table);
-    if (table == nullptr) return "";
-    const auto column =
-        std::ranges::find(table->columns, record.column_number, &catalog::Column::number);
-    return column == table->columns.end() ? "" : column->declared_type;
+    const catalog::Column* const column = noted.empty() ? OriginOf(value).second : nullptr;
+    return column == nullptr ? std::string(noted) : column->declared_type;
+  }
+
+  bool HasWrittenType(const expr::Expr& value) override {
+    const auto [table, column] = OriginOf(RecordShapes::SourceOf(value));
+    return column != nullptr && !column->generated &&
+           table->table_kind != catalog::TableKind::kView;
   }
 
   SqlType AggregatedType(const expr::Expr& value) override {
@@ -49,6 +48,20 @@ class ScopedFormulaBinder final : public FormulaBinder {
   }
 
  private:
+  // Both null: the value is no column of a table.
+  std::pair<const catalog::Table*, const catalog::Column*> OriginOf(const expr::Expr& value) {
+    if (value.kind != expr::ExprKind::kColumn) return {};
+    BoundColumns& columns = context_.columns();
+    const plan::ColumnRecord& record =
+        columns[columns.records().OriginOf(expr::As<expr::ColumnExpr>(value).index)];
+    const catalog::Table* const table = context_.snapshot().FindTable(record.table);
+    if (table == nullptr) return {};
+    const auto column =
+        std::ranges::find(table->columns, record.column_number, &catalog::Column::number);
+    if (column == table->columns.end()) return {};
+    return {table, &*column};
+  }
+
   Result<ExprPtr> BindWithCopies(const ast::Expr& formula, std::span<const ExprPtr> arguments) {
     const Temporarily given(context_.formula_arguments(), &std::as_const(arguments));
     const Temporarily granted(types().names_are_granted(), true);

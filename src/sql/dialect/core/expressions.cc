@@ -28,13 +28,16 @@ ast::ExprPtr ReadNumber(Parser& parser) {
 // Texts that follow each other are one.
 ast::ExprPtr ReadTexts(Parser& parser) {
   const int location = parser.location();
+  const bool is_national = parser.Is(TokenKind::kNationalText);
   std::string text;
   do {
     text += parser.token().value;
     parser.Advance();
   } while (parser.Is(TokenKind::kText));
   if (text.empty() && parser.syntax().hooks.empty_text_is_null) return MakeNull(location);
-  return MakeText(std::move(text), location);
+  ast::ExprPtr literal = MakeText(std::move(text), location);
+  ast::As<ast::Constant>(*literal).is_national = is_national;
+  return literal;
 }
 
 ast::ExprPtr ReadOperand(Parser& parser, uint8_t power) {

@@ -7,6 +7,7 @@
 #include "sql/ast/util.h"
 #include "sql/dialect/tsql/formulas.h"
 #include "sql/dialect/tsql/readers.h"
+#include "sql/dialect/tsql/text_bytes.h"
 #include "sql/dialect/warehouse/readers.h"
 
 namespace helios::sql::dialect::tsql {
@@ -168,6 +169,9 @@ ast::ExprPtr ReadFunctionCall(Parser& parser, ast::NameList written, int locatio
   ReadCallRest(parser, name, call.get());
   if (parser.has_failed()) return MakeNull(location);
   if (ast::ExprPtr found = MakeCatalogCall(parser, name, &call->args, location)) return found;
+  if (name == "hashbytes" && call->args.size() == 2) {
+    call->args[1] = MakeTextBytes(parser, std::move(call->args[1]));
+  }
   if (name == "serverproperty") {
     name = "_server_property";
     for (const ast::ExprPtr& argument : call->args) {

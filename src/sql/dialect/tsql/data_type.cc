@@ -105,7 +105,7 @@ DataType DataTypeOf(SqlType stored, std::string_view declared) {
     type.length = 128;
   } else if (stored.oid == t::kVarchar || stored.oid == t::kBpchar) {
     const int length = stored.typmod - kLengthOffset;
-    const bool is_national = type.kind == TypeKind::kNChar || type.kind == TypeKind::kNVarChar;
+    const bool is_national = type.is_national();
     if (length > 0 && length <= kNationalLengthMax * (is_national ? 1 : 2)) {
       type.length = length;
     } else {

@@ -244,7 +244,9 @@ ast::ExprPtr MakeConversion(ast::ExprPtr value, const DataType& type, int32_t bi
   if (StoredType(type).oid == type_oid::kBytea && type.length > 0) {
     bits |= type.length << expr::kTSqlBinaryLengthShift;
   }
-  return MakeOwn("_cast", location, std::move(value), Typed(MakeNull(-1), type),
+  ast::ExprPtr sample = MakeNull(-1);
+  ast::As<ast::Constant>(*sample).is_national = type.is_national();
+  return MakeOwn("_cast", location, std::move(value), Typed(std::move(sample), type),
                  MakeInteger(bits, -1),
                  style != nullptr ? std::move(style) : MakeInteger(expr::kTSqlNoStyle, -1));
 }

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "sql/ast/util.h"
+#include "sql/dialect/tsql/text_bytes.h"
 #include "sql/dialect/tsql/tsql.h"
 
 namespace helios::sql::dialect::tsql {
@@ -87,13 +88,6 @@ Status NoFormulaFits(const binder::TypeRules& types, std::string_view name,
                name.substr(name.starts_with('_') ? 1 : 0), list);
 }
 
-// None: it is no constant, or NULL.
-std::optional<int32_t> KnownNumber(const expr::Expr& value) {
-  if (value.kind != expr::ExprKind::kConstant) return std::nullopt;
-  const Value& constant = expr::As<expr::ConstantExpr>(value).value;
-  return constant.is_null() ? std::nullopt : std::optional(constant.As<int32_t>());
-}
-
 // Of the value, something of the wanted type, the bits and the style.
 Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arguments) {
   const std::optional<int32_t> bits = KnownNumber(*arguments[2]);
@@ -109,21 +103,34 @@ Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arg
   return Convert(binder.types(), std::move(arguments[0]), target, all_bits, *style);
 }
 
+// PostgreSQL's LIKE is faster, and an index can serve it. A char matches with its padding or
+// without, and an nchar only with it.
+Result<expr::ExprPtr> MakeLike(binder::FormulaBinder& binder, Operands arguments) {
+  const std::string* const pattern = warehouse::KnownText(*arguments[1]);
+  const bool is_plain = pattern != nullptr && !pattern->contains('[');
+  std::string_view name = is_plain ? "_plain_like" : "_any_like";
+  if (arguments[0]->type.oid == t::kBpchar) {
+    const bool is_char = binder.DeclaredType(*arguments[0]).starts_with("char");
+    const std::string* const escape = warehouse::KnownText(*arguments[2]);
+    const bool ignores_padding =
+        is_plain && pattern->find_first_of(" _") == std::string::npos &&
+        (is_char || (pattern->ends_with('%') && escape != nullptr && escape->empty()));
+    if (ignores_padding || is_char) name = ignores_padding ? "_trimmed_like" : "_padded_like";
+  }
+  return MakeFormulaCall(binder, name, std::move(arguments));
+}
+
 // A formula without a text.
 Result<expr::ExprPtr> MakeOwnCall(binder::FormulaBinder& binder, std::string_view name,
                                   Operands arguments) {
   if (name == "_cast") return MakeConversion(binder, std::move(arguments));
+  if (name == "_text_bytes") return BindTextBytes(binder, std::move(arguments));
   if (name == "_total" || name == "_average") {
     const SqlType type = TypeOfTotal(binder.AggregatedType(*arguments[0]), name == "_average");
     if (!type.valid()) return std::move(arguments[0]);
     return Convert(binder.types(), std::move(arguments[0]), type);
   }
-  if (name == "_like") {
-    // PostgreSQL's LIKE is faster, and an index can serve it.
-    const std::string* const pattern = warehouse::KnownText(*arguments[1]);
-    const bool is_plain = pattern != nullptr && pattern->find('[') == std::string::npos;
-    return MakeFormulaCall(binder, is_plain ? "_plain_like" : "_any_like", std::move(arguments));
-  }
+  if (name == "_like") return MakeLike(binder, std::move(arguments));
   const char sign = name == "_add"        ? '+'
                     : name == "_subtract" ? '-'
                     : name == "_multiply" ? '*'
@@ -133,6 +140,12 @@ Result<expr::ExprPtr> MakeOwnCall(binder::FormulaBinder& binder, std::string_vie
 }
 
 }  // namespace
+
+std::optional<int32_t> KnownNumber(const expr::Expr& value) {
+  if (value.kind != expr::ExprKind::kConstant) return std::nullopt;
+  const Value& constant = expr::As<expr::ConstantExpr>(value).value;
+  return constant.is_null() ? std::nullopt : std::optional(constant.As<int32_t>());
+}
 
 std::span<const Formula* const> FormulasNamed(std::string_view name) {
   // The rows of the warehouses come behind T-SQL's, and are left out.

@@ -45,4 +45,7 @@ Result<expr::ExprPtr> MakeArithmetic(binder::FormulaBinder& binder, char sign, O
 // The type of SUM or AVG over values of this type. Invalid: it is PostgreSQL's.
 SqlType TypeOfTotal(SqlType added, bool is_average);
 
+// The value of an int. None: it is no constant, or NULL.
+std::optional<int32_t> KnownNumber(const expr::Expr& value);
+
 }  // namespace helios::sql::dialect::tsql
