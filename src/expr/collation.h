@@ -33,6 +33,9 @@ std::span<const ScalarFunction* const> CollationFunctions();
 // way than by keys which letters are equal.
 bool HasFold(std::string_view locale);
 
+// What the keys of all texts that match `prefix`% begin with. Requires: HasFold.
+std::string KeyPrefixOfPattern(std::string_view prefix, std::string_view locale);
+
 // The version of the order that ICU has for the locale: "153.120". Keys of other versions compare
 // in another way. 22023 when there is no such locale.
 Result<std::string> CollationVersion(const std::string& locale);

@@ -199,6 +199,10 @@ std::span<const ScalarFunction* const> CollationFunctions() {
 
 bool HasFold(std::string_view locale) { return internal::IsMySqlLocale(locale); }
 
+std::string KeyPrefixOfPattern(std::string_view prefix, std::string_view locale) {
+  return internal::MySqlKeyPrefix(Fold(prefix, locale));
+}
+
 Result<std::string> CollationVersion(const std::string& locale) {
   if (internal::IsMySqlLocale(locale)) return std::string("1");
   HELIOS_TRY(const UCollator* collator, CollatorOf(locale));

@@ -99,7 +99,7 @@ void AppendCharacter(UChar32 character, std::string* out) {
   out->append(bytes, static_cast<size_t>(length));
 }
 
-// What counts of one character by itself: its first part.
+// What counts of one character by itself: its first part, if the others are accents.
 UChar32 FoldCharacter(UChar32 character, bool has_accents) {
   if (has_accents) return u_foldCase(character, U_FOLD_CASE_DEFAULT);
   UErrorCode error = U_ZERO_ERROR;
@@ -111,7 +111,14 @@ UChar32 FoldCharacter(UChar32 character, bool has_accents) {
           : unorm2_getDecomposition(normalizer, character, parts, std::size(parts), &error);
   if (count > 0 && U_SUCCESS(error) != 0) {
     int32_t at = 0;
-    U16_NEXT(parts, at, count, character);
+    UChar32 first = 0;
+    U16_NEXT(parts, at, count, first);
+    while (at < count) {
+      UChar32 part = 0;
+      U16_NEXT(parts, at, count, part);
+      if (!IsMark(part)) return character;  // As a syllable of Hangul.
+    }
+    character = first;
   }
   return WithoutStroke(u_foldCase(character, U_FOLD_CASE_DEFAULT));
 }
@@ -182,6 +189,17 @@ std::string MySqlKeyOf(std::string_view text, const MySqlCollation& collation) {
     key += accents;
   }
   key.push_back('\0');
+  return key;
+}
+
+std::string MySqlKeyPrefix(std::string_view folded) {
+  // A subscript iota is an accent to FoldLetters, and a letter in keys.
+  for (const std::string_view vowel : {"α", "η", "ω"}) {
+    const size_t at = folded.find(vowel);
+    if (at != std::string_view::npos) folded = folded.substr(0, at + vowel.size());
+  }
+  std::string key = MySqlKeyOf(folded, {.pads = true});
+  key.pop_back();
   return key;
 }
 

@@ -24,4 +24,7 @@ std::string FoldLetters(std::string_view text, bool has_accents = false);
 // has. Keys are at rest in indexes: a change needs another version (CollationVersion).
 std::string MySqlKeyOf(std::string_view text, const MySqlCollation& collation);
 
+// What the keys of all texts begin with whose folded letters begin so, under any collation.
+std::string MySqlKeyPrefix(std::string_view folded);
+
 }  // namespace helios::expr::internal

@@ -17,9 +17,11 @@ using expr::GetCollationFunction;
 }  // namespace
 
 ExprPtr MakeCollationKey(ExprPtr text, const catalog::Collation& collation, bool keeps_text) {
-  // A cast that leaves the bytes alone would hide that an index has the same key.
+  // A cast that leaves the bytes alone would hide that an index has the same key. Nor has a key the
+  // padding of a char.
   while (text->kind == ExprKind::kCast &&
-         As<expr::CastExpr>(*text).method == expr::CastExpr::Method::kBinary &&
+         (As<expr::CastExpr>(*text).method == expr::CastExpr::Method::kBinary ||
+          (text->children[0]->type.oid == t::kBpchar && text->type.typmod < 0)) &&
          (text->type.oid == t::kText || text->type.oid == t::kVarchar)) {
     ExprPtr operand = std::move(text->children[0]);
     text = std::move(operand);

@@ -2,11 +2,14 @@
 
 #include <algorithm>
 
+#include "catalog/collation.h"
 #include "catalog/objects.h"
+#include "expr/collation.h"
 #include "expr/function_registry.h"
 #include "sql/optimizer/internal/bound_values.h"
 #include "sql/optimizer/internal/build_nodes.h"
 #include "sql/plan/walk.h"
+#include "sql/stored/collation_keys.h"
 #include "types/codec/key_codec.h"
 #include "types/numeric/numeric.h"
 
@@ -37,6 +40,12 @@ const expr::Expr& BelowWidening(const expr::Expr& expr) {
                         (IsIntegerType(expr.type.oid) &&
                          PhysicalWidth(expr.physical) >= PhysicalWidth(expr.children[0]->physical));
   return is_wider ? *expr.children[0] : expr;
+}
+
+bool IsFold(const expr::Expr& expr) {
+  return expr.kind == ExprKind::kFunction &&
+         As<expr::FunctionExpr>(expr).function ==
+             expr::GetCollationFunction(expr::CollationFunction::kFold);
 }
 
 }  // namespace
@@ -121,7 +130,9 @@ void ConditionFinder::AddComparison(const expr::Expr& conjunct) {
 void ConditionFinder::AddPattern(const expr::Expr& conjunct) {
   KeyCondition lower, upper;
   const expr::Expr* const key = Aim(*conjunct.children[0], &lower);
-  const expr::Expr& pattern = *conjunct.children[1];
+  const bool is_folded = IsFold(*conjunct.children[0]);
+  const expr::Expr& written = *conjunct.children[1];
+  const expr::Expr& pattern = is_folded && IsFold(written) ? *written.children[0] : written;
   if (key == nullptr || pattern.kind != ExprKind::kConstant) return;
   const Value& value = As<expr::ConstantExpr>(pattern).value;
   if (value.is_null() || value.physical() != PhysicalType::kVarlen || !IsTextLike(key->type.oid)) {
@@ -139,6 +150,7 @@ void ConditionFinder::AddPattern(const expr::Expr& conjunct) {
     prefix += text[i];
   }
   if (prefix.empty()) return;
+  if (is_folded) return AddFoldedPattern(*conjunct.children[0], prefix);
   const auto constant = [&](std::string bytes) {
     return std::make_unique<expr::ConstantExpr>(
         Value::Bytes({key->type.oid, -1}, std::move(bytes)));
@@ -157,6 +169,25 @@ void ConditionFinder::AddPattern(const expr::Expr& conjunct) {
   upper.value = constant(end);
   upper.exact = false;
   found_.push_back(std::move(upper));
+}
+
+// The same where case is ignored: an index has the keys of the collation.
+void ConditionFinder::AddFoldedPattern(const expr::Expr& fold, const std::string& prefix) {
+  catalog::Collation collation;
+  collation.locale = As<expr::ConstantExpr>(*fold.children[1]).value.bytes();
+  collation.deterministic = false;
+  const std::string begin = expr::KeyPrefixOfPattern(prefix, collation.locale);
+  if (begin.empty()) return;
+  for (const bool is_lower : {true, false}) {
+    KeyCondition bound = On(0, is_lower ? Kind::kLower : Kind::kUpper);
+    bound.own_part = MakeCollationKey(fold.children[0]->Clone(), collation);
+    bound.part = bound.own_part.get();
+    bound.inclusive = is_lower;
+    bound.value =
+        std::make_unique<expr::ConstantExpr>(Value::Text(is_lower ? begin : KeyPrefixEnd(begin)));
+    bound.exact = false;
+    found_.push_back(std::move(bound));
+  }
 }
 
 void ConditionFinder::AddInList(const expr::Expr& conjunct) {

@@ -17,6 +17,7 @@ struct KeyCondition {
   bool inclusive = true;
   uint32_t column = 0;                // Position in the layout,
   const expr::Expr* part = nullptr;   // unless it is on this expression.
+  expr::ExprPtr own_part;             // Holds `part` where the filter lacks it.
   expr::ExprPtr value;                // Of the column's type.
   std::vector<expr::ExprPtr> values;  // kAny over a list.
   size_t conjunct = 0;                // Its place in the filter.
@@ -45,6 +46,7 @@ class ConditionFinder {
   void AddTruth(const expr::Expr& part, bool truth);
   void AddComparison(const expr::Expr& conjunct);
   void AddPattern(const expr::Expr& conjunct);
+  void AddFoldedPattern(const expr::Expr& fold, const std::string& prefix);
   // <@, @> and ~ of ltree. Other types have such operators too, which say nothing here.
   void AddPathSearch(const expr::Expr& conjunct);
   void AddBelow(uint32_t column, const expr::Expr& path);
