@@ -39,6 +39,11 @@ std::string Digest(const EVP_MD* algorithm, std::string_view bytes) {
   return {reinterpret_cast<const char*>(digest), length};
 }
 
+// RocksDB's threads use OpenSSL, and end later than its clean-up at exit would run.
+[[gnu::constructor]] void KeepCryptoAtExit() {
+  OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+}
+
 }  // namespace
 
 void StartCrypto() {
