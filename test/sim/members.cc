@@ -130,8 +130,10 @@ void Cluster::ReplaceOne() {
     if (leaving < 0) {
       leaving = static_cast<int>((leader + 1 + fibers_.Random() % 2) % kSpare);
       spare.is_witness = machines_[leaving].is_witness;
-      // Its files are damaged for good, so it takes no part in its replacement.
-      if (mutant_ == Mutant::kNone && fibers_.Chance(3)) {
+      // Its files are damaged for good, so it takes no part in its replacement. A witness has no
+      // rows, so a group with one needs `cluster recover` if its other copy loses power meanwhile.
+      const bool is_survived = !machines_[2].is_witness || spare.is_witness || is_calm_;
+      if (mutant_ == Mutant::kNone && is_survived && fibers_.Chance(3)) {
         machines_[leaving].has_left = true;
         fibers_.At(fibers_.MonotonicMicros(), [this, leaving] { CrashMachine(leaving); });
       }
