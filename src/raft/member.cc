@@ -318,6 +318,7 @@ Status Member::WorkOff() {
   Work work;
   do {
     while (consensus_->Ready(&work)) HELIOS_TRY(DoWork(&work));
+    HELIOS_TRY(consensus_->status());
   } while (ProposeParts());
   return Status::Ok();
 }

@@ -71,25 +71,34 @@ class OutputReader {
 
 }  // namespace
 
-uint64_t Consensus::FirstIndex(void* log) { return static_cast<LogStore*>(log)->first_index(); }
-uint64_t Consensus::LastIndex(void* log) { return static_cast<LogStore*>(log)->last_index(); }
-uint64_t Consensus::TermOf(void* log, uint64_t index) {
-  return static_cast<LogStore*>(log)->TermOf(index);
+uint64_t Consensus::FirstIndex(void* self) {
+  return static_cast<Consensus*>(self)->log_.first_index();
 }
-uint64_t Consensus::SnapshotIndex(void* log) {
-  return static_cast<LogStore*>(log)->members_index();
+uint64_t Consensus::LastIndex(void* self) {
+  return static_cast<Consensus*>(self)->log_.last_index();
 }
-bool Consensus::Read(void* log, uint64_t low, uint64_t high, uint64_t byte_count_max,
+uint64_t Consensus::TermOf(void* self, uint64_t index) {
+  return static_cast<Consensus*>(self)->log_.TermOf(index);
+}
+uint64_t Consensus::SnapshotIndex(void* self) {
+  return static_cast<Consensus*>(self)->log_.members_index();
+}
+// The library panics on an error, which would end all groups of the process. Too few entries are no
+// error to it, and what it makes of them is never done.
+bool Consensus::Read(void* self, uint64_t low, uint64_t high, uint64_t byte_count_max,
                      HeliosRaftEntries* to) {
-  return static_cast<LogStore*>(log)
-      ->Read(low, high, byte_count_max,
-             [to](std::string_view entry) { helios_raft_add_entry(to, ToBytes(entry)); })
-      .ok();
+  auto& consensus = *static_cast<Consensus*>(self);
+  Status status = consensus.log_.Read(low, high, byte_count_max, [to](std::string_view entry) {
+    helios_raft_add_entry(to, ToBytes(entry));
+  });
+  if (!status.ok()) consensus.status_ = std::move(status);
+  return true;
 }
 
 Result<std::unique_ptr<Consensus>> Consensus::Create(const Options& options, LogStore& log) {
-  std::unique_ptr<Consensus> consensus(new Consensus());
-  const HeliosRaftLog functions{&log, FirstIndex, LastIndex, TermOf, SnapshotIndex, Read};
+  std::unique_ptr<Consensus> consensus(new Consensus(log));
+  const HeliosRaftLog functions{consensus.get(), FirstIndex,    LastIndex,
+                                TermOf,          SnapshotIndex, Read};
   const HeliosRaftOptions core_options{
       .id = options.id,
       .applied = log.applied().index,
@@ -164,7 +173,7 @@ Result<Consensus::Beginning> Consensus::ReadSnapshot(std::string_view message) {
 
 bool Consensus::Ready(Work* work) {
   HeliosRaftBytes output;
-  if (!helios_raft_ready(raft_, &output)) return false;
+  if (!status_.ok() || !helios_raft_ready(raft_, &output)) return false;
   OutputReader reader(output);
   work->role = static_cast<Role>(reader.Byte());
   work->term = reader.Number();

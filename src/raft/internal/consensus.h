@@ -99,6 +99,8 @@ class Consensus {
   // Up to where the member's log is known to be this one's. Requires: this member leads.
   uint64_t Matched(MemberId member) const;
 
+  // An error of reading the log. After one, nothing is ready any more.
+  const Status& status() const { return status_; }
   // False: there is nothing to do.
   bool Ready(Work* work);
   // All of the last Work is done; there may be more of it, only messages and committed entries.
@@ -115,14 +117,16 @@ class Consensus {
   Result<std::string> ApplyMembers(std::string_view change);
 
  private:
-  Consensus() = default;
-  static uint64_t FirstIndex(void* log);
-  static uint64_t LastIndex(void* log);
-  static uint64_t TermOf(void* log, uint64_t index);
-  static uint64_t SnapshotIndex(void* log);
-  static bool Read(void* log, uint64_t low, uint64_t high, uint64_t byte_count_max,
+  explicit Consensus(LogStore& log) : log_(log) {}
+  static uint64_t FirstIndex(void* self);
+  static uint64_t LastIndex(void* self);
+  static uint64_t TermOf(void* self, uint64_t index);
+  static uint64_t SnapshotIndex(void* self);
+  static bool Read(void* self, uint64_t low, uint64_t high, uint64_t byte_count_max,
                    HeliosRaftEntries* to);
 
+  LogStore& log_;
+  Status status_;
   HeliosRaft* raft_ = nullptr;
 };
 
