@@ -67,9 +67,11 @@ struct ReferencedByTarget {
   // layout order, then its row key.
   std::shared_ptr<const Node> find_children;
   std::vector<uint32_t> slots;
-  std::vector<uint32_t> child_columns;      // Positions in the child's layout.
-  std::vector<uint32_t> set_columns;        // SET NULL / SET DEFAULT: the columns to set,
-  std::vector<expr::ExprPtr> set_defaults;  // and their defaults (null expression: NULL).
+  std::vector<uint32_t> child_columns;  // Positions in the child's layout.
+  std::vector<uint32_t> set_columns;    // ON DELETE SET NULL / SET DEFAULT: the columns to set.
+  // Their defaults (null: NULL), then one for each of child_columns, for ON UPDATE. With CASCADE
+  // these cast the new key in `slots` to the child's type (null: it has that type).
+  std::vector<expr::ExprPtr> set_defaults;
   // Not owned: foreign keys may form cycles. Plan::write_targets owns every target.
   const WriteTarget* child_target = nullptr;
   bool deferrable = false;
