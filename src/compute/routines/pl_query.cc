@@ -465,8 +465,10 @@ Status PlQuery::EvaluateByPlan(std::span<const Value> values, Value* out) {
   if (output.size() != 1) {
     return Error(ErrorCode::kSyntaxError).Message("query returned {} columns", output.size());
   }
-  *out = Value::Null(output[0].type);
-  out->SetPhysical(PhysicalTypeOf(output[0].type.oid, &session_.catalog().Lookup()));
+  // A copy: starting the portal may plan anew, and so may a recursive call.
+  const SqlType type = output[0].type;
+  *out = Value::Null(type);
+  out->SetPhysical(PhysicalTypeOf(type.oid, &session_.catalog().Lookup()));
   NoClient client("a function");
   Portal portal = MakePortal(values);
   HELIOS_TRY(session_.StartPortal(portal, client));
@@ -474,7 +476,7 @@ Status PlQuery::EvaluateByPlan(std::span<const Value> values, Value* out) {
   HELIOS_TRY(PumpRows(session_.runner(), portal, 2, [&](const Chunk& rows) {
     if (count == 0) {
       *out = Value::FromVector(rows.column(0), 0);
-      out->SetType(output[0].type);
+      out->SetType(type);
     }
     count += rows.row_count();
     return Status::Ok();
