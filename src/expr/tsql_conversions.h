@@ -15,6 +15,9 @@ inline constexpr int32_t kTSqlToTinyInt = 2;     // The smallint holds 0 to 255.
 inline constexpr int32_t kTSqlFromDateTime = 4;  // The timestamp is a datetime, not a datetime2.
 inline constexpr int32_t kTSqlPads = 8;          // The binary has exactly its length.
 inline constexpr int32_t kTSqlFromMoney = 16;    // The numeric is money.
+// The bytes of a text: of an nvarchar, or of a varchar. Without either bit they are UTF-8, as
+// definitions from format 4 expect.
+inline constexpr int32_t kTSqlUtf16 = 32, kTSqlCodePage = 64;
 inline constexpr int32_t kTSqlBinaryLengthShift = 8;  // The bits above hold it; 0: any length.
 
 inline constexpr int32_t kTSqlNoStyle = -1;

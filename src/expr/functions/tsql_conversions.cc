@@ -9,10 +9,12 @@
 #include "expr/internal/tsql_families.h"
 #include "expr/internal/warehouse_families.h"
 #include "types/bytea.h"
+#include "types/charset.h"
 #include "types/datetime/datetime.h"
 #include "types/io.h"
 #include "types/numeric/numeric.h"
 #include "types/text.h"
+#include "types/utf16.h"
 
 namespace helios::expr {
 namespace {
@@ -187,16 +189,27 @@ class TSqlCast {
     return text;
   }
 
+  Result<std::string> Decoded() const {
+    std::string text;
+    if (Has(kTSqlUtf16)) {
+      // SQL Server fills up the last unit.
+      return DecodeUtf16(value_.bytes() + std::string(value_.bytes().size() % 2, '\0'));
+    }
+    HELIOS_TRY(Encoding().Decode(value_.bytes(), &text));
+    HELIOS_TRY(ValidateUtf8(text));
+    return text;
+  }
+  const Charset& Encoding() const {
+    return *Charset::Find(Has(kTSqlCodePage) ? "WIN1252" : "UTF8");
+  }
+
   Result<std::string> Text() const {
     if (IsText(source_)) return value_.bytes();
     if (IsMoment(source_)) return TextOfMoment();
     if (IsFloat(source_)) return TextOfFloat();
     if (source_ == type_oid::kNumeric && Has(kTSqlFromMoney)) return TextOfMoney();
     if (source_ == type_oid::kBool) return std::to_string(Whole());
-    if (source_ == type_oid::kBytea && style_ <= 0) {
-      HELIOS_TRY(ValidateUtf8(value_.bytes()));
-      return value_.bytes();
-    }
+    if (source_ == type_oid::kBytea && style_ <= 0) return Decoded();
     std::string text;
     if (source_ == type_oid::kBytea) {
       EncodeHex(value_.bytes(), &text);
@@ -230,6 +243,10 @@ class TSqlCast {
       const std::string_view digits = value_.bytes();
       if (style_ == 1 && !EqualsIgnoringCase(digits.substr(0, 2), "0x")) return Unreadable();
       HELIOS_TRY(bytes, DecodeHex(digits.substr(style_ == 1 ? 2 : 0)));
+    } else if (IsText(source_) && Has(kTSqlUtf16)) {
+      AppendUtf16(value_.bytes(), &bytes);
+    } else if (IsText(source_) && Has(kTSqlCodePage)) {
+      HELIOS_TRY(Encoding().Encode(value_.bytes(), &bytes));
     } else if (IsText(source_) || source_ == type_oid::kBytea) {
       bytes = value_.bytes();
     } else {

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "base/bounded_work.h"
-#include "base/codec.h"
 #include "expr/internal/mysql_letters.h"
 #include "expr/internal/tsql_families.h"
 #include "types/text.h"
@@ -164,22 +163,13 @@ std::optional<std::string> TSqlNamePart(std::string_view name, int32_t part) {
   return parts[parts.size() - part];
 }
 
-std::string TSqlUtf16(std::string_view utf8) {
-  const icu::UnicodeString wide =
-      icu::UnicodeString::fromUTF8({utf8.data(), static_cast<int32_t>(utf8.size())});
-  std::string bytes;
-  for (int32_t i = 0; i < wide.length(); ++i)
-    AppendLittleEndian(&bytes, static_cast<uint16_t>(wide[i]));
-  return bytes;
-}
-
 }  // namespace
 
 std::span<const KernelEntry> TSqlTextKernels() {
   static constexpr KernelEntry kKernels[] = {
       {"tsql_like", Map<TSqlLike>},           {"tsql_patindex", Map<TSqlPatternIndex>},
       {"tsql_charindex", Map<TSqlCharIndex>}, {"tsql_replace", Map<TSqlReplace>},
-      {"tsql_name_part", Map<TSqlNamePart>},  {"tsql_utf16", Map<TSqlUtf16>},
+      {"tsql_name_part", Map<TSqlNamePart>},
   };
   return kKernels;
 }

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocol/common/utf16.h"
 #include "protocol/oracle/wire.h"
 #include "sql/dialect/oracle/errors.h"
+#include "types/utf16.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <bit>
 
-#include "protocol/common/utf16.h"
 #include "sql/dialect/oracle/errors.h"
+#include "types/utf16.h"
 
 namespace helios::protocol::oracle {
 namespace {

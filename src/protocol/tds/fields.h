@@ -11,7 +11,7 @@
 
 #include "base/codec.h"
 #include "base/status.h"
-#include "protocol/common/utf16.h"
+#include "types/utf16.h"
 
 namespace helios::protocol::tds {
 

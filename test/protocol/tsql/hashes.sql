@@ -34,4 +34,14 @@ SELECT dbo.hash_of('ab')
 > 0xAA3A791E273BCE9CF4A2A7CAA9028B36
 
 SELECT HASHBYTES('MD5', x) FROM (SELECT v + '' AS x FROM word) w
-> refused: HASHBYTES of this expression without a CAST to varchar or nvarchar
+> refused: taking the bytes of this expression without a CAST to varchar or nvarchar
+
+SELECT CAST(N'aä' AS varbinary), CAST('ä€' AS varbinary), CONVERT(binary(3), N'ab', 0), CAST(n AS varbinary) FROM word
+> 0x6100E400|0xE480|0x610062|0x61006200
+
+DECLARE @n nvarchar(2) = 0x61006200
+SELECT @n, CAST(0x6100E4 AS nvarchar), CAST(0xE480 AS varchar), CONVERT(nvarchar, 0xAB, 2)
+> ab|aä|ä€|AB
+
+SELECT HASHBYTES('MD5', CAST(N'ab' AS varbinary)), HASHBYTES('MD5', 'ä')
+> 0xAA3A791E273BCE9CF4A2A7CAA9028B36|0xC15BCC5577F9FADE4B4A3256190A59B0

@@ -61,6 +61,7 @@ Status Frame::Set(const std::string& variable, const Value& value) {
   int32_t bits = type.kind == TypeKind::kTinyInt  ? expr::kTSqlToTinyInt
                  : type.kind == TypeKind::kBinary ? expr::kTSqlPads
                                                   : 0;
+  if (type.is_text()) bits |= type.is_national() ? expr::kTSqlUtf16 : expr::kTSqlCodePage;
   if (type.length > 0) bits |= type.length << expr::kTSqlBinaryLengthShift;
   if (value.type() == SqlType{type_oid::kTimestamp, 3}) bits |= expr::kTSqlFromDateTime;
   HELIOS_TRY(Value converted, expr::ConvertAsTSql(value, syntax::StoredType(type), bits));

@@ -30,6 +30,12 @@ ast::ExprPtr ReadConversion(Parser& parser, std::string_view name) {
     if (parser.Take(Word::kComma)) style = ReadExpr(parser);
   }
   parser.Expect(Word::kRightParen);
+  const auto* const written_style = ast::TryAs<ast::Constant>(style.get());
+  const bool reads_hex =
+      style != nullptr && (written_style == nullptr || written_style->text != "0");
+  if (StoredType(type).oid == type_oid::kBytea && !reads_hex) {
+    value = MakeTextBytes(parser, std::move(value));
+  }
   return MakeConversion(std::move(value), type, name.starts_with("try_") ? expr::kTSqlTries : 0,
                         std::move(style));
 }

@@ -47,6 +47,9 @@ Result<expr::ExprPtr> Convert(binder::TypeRules& types, expr::ExprPtr value, Sql
     HELIOS_TRY(value, types.ResolveUnknown(std::move(value)));
   }
   const SqlType base = types.BaseType(value->type);
+  if (base.oid != t::kBytea && target.oid != t::kBytea) {
+    bits &= ~(expr::kTSqlUtf16 | expr::kTSqlCodePage);
+  }
   const bool is_plain = (bits & ~(expr::kTSqlFromDateTime | expr::kTSqlFromMoney)) == 0;
   if (is_plain && value->type.oid == target.oid &&
       (target.typmod < 0 || target.typmod == value->type.typmod)) {

@@ -45,6 +45,7 @@ struct DataType {
   int precision = 0;  // Of decimals; 0: each value has digits of its own.
   int scale = 0;      // Of decimals, and of the seconds of times.
 
+  bool is_text() const { return kind >= TypeKind::kChar && kind <= TypeKind::kNVarChar; }
   bool is_national() const { return kind == TypeKind::kNChar || kind == TypeKind::kNVarChar; }
   friend bool operator==(const DataType&, const DataType&) = default;
 };

@@ -240,6 +240,7 @@ ast::ExprPtr MakeConversion(ast::ExprPtr value, const DataType& type, int32_t bi
                             ast::ExprPtr style) {
   const int location = value->location;
   if (type.kind == TypeKind::kTinyInt) bits |= expr::kTSqlToTinyInt;
+  if (type.is_text()) bits |= type.is_national() ? expr::kTSqlUtf16 : expr::kTSqlCodePage;
   if (type.kind == TypeKind::kBinary) bits |= expr::kTSqlPads;
   if (StoredType(type).oid == type_oid::kBytea && type.length > 0) {
     bits |= type.length << expr::kTSqlBinaryLengthShift;

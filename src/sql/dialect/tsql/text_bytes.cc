@@ -11,6 +11,7 @@
 
 #include "base/status.h"
 #include "expr/expr.h"
+#include "expr/tsql_conversions.h"
 #include "sql/ast/expr.h"
 #include "sql/ast/expr_forms.h"
 #include "sql/ast/util.h"
@@ -27,7 +28,7 @@ constexpr char kTextBytes[] = "_text_bytes";
 constexpr size_t kFirstColumnArgument = 2;
 
 // The greatest of an expression's parts counts. Stored definitions hold these numbers.
-enum class Encoding : uint8_t { kUtf8 = 0, kUnknown = 1, kUtf16 = 2 };
+enum class Encoding : uint8_t { kCodePage = 0, kUnknown = 1, kUtf16 = 2 };
 
 class EncodingFinder {
  public:
@@ -92,15 +93,15 @@ class EncodingFinder {
   }
 
   Reader& reader_;
-  Encoding encoding_ = Encoding::kUtf8;
+  Encoding encoding_ = Encoding::kCodePage;
   ast::ExprList columns_;
 };
 
 Encoding EncodingOfColumn(binder::FormulaBinder& binder, const expr::Expr& column) {
-  if (KindOf(binder.types(), column) != Kind::kText) return Encoding::kUtf8;
+  if (KindOf(binder.types(), column) != Kind::kText) return Encoding::kCodePage;
   const std::string declared = binder.DeclaredType(column);
   if (declared.empty() && !binder.HasWrittenType(column)) return Encoding::kUnknown;
-  return DataTypeOf(column.type, declared).is_national() ? Encoding::kUtf16 : Encoding::kUtf8;
+  return DataTypeOf(column.type, declared).is_national() ? Encoding::kUtf16 : Encoding::kCodePage;
 }
 
 }  // namespace
@@ -140,11 +141,11 @@ Result<expr::ExprPtr> BindTextBytes(binder::FormulaBinder& binder, Operands argu
   if (encoding == Encoding::kUnknown) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message(
-            "HASHBYTES of this expression without a CAST to varchar or nvarchar is not supported");
+            "taking the bytes of this expression without a CAST to varchar or nvarchar is not "
+            "supported");
   }
-  if (encoding == Encoding::kUtf8) return std::move(arguments[0]);
-  arguments.resize(1);
-  return MakeFormulaCall(binder, "_utf16", std::move(arguments));
+  return Convert(binder.types(), std::move(arguments[0]), {type_oid::kBytea},
+                 encoding == Encoding::kUtf16 ? expr::kTSqlUtf16 : expr::kTSqlCodePage);
 }
 
 }  // namespace helios::sql::dialect::tsql

@@ -1,6 +1,6 @@
-// The bytes of a text are UTF-16 for nvarchar, and UTF-8 for varchar. The engine has one type for
-// both, so the difference is traced through the expression: it is an nvarchar if one of the values
-// that give it its type is one.
+// The bytes of a text are UTF-16 for nvarchar, and code page 1252 for varchar. The engine has one
+// type for both, so the difference is traced through the expression: it is an nvarchar if one of
+// the values that give it its type is one.
 #pragma once
 
 #include <functional>

@@ -8,7 +8,7 @@
 
 #include "base/status.h"
 
-namespace helios::protocol {
+namespace helios {
 
 // 22021 for half of a surrogate pair and for U+0000, 08P01 for half of a unit.
 Result<std::string> DecodeUtf16(std::string_view bytes);
@@ -21,4 +21,4 @@ void SwapUtf16(std::string* bytes);
 // Whether the unit is the second of a pair.
 inline bool IsLowSurrogate(uint32_t unit) { return (unit & 0xfc00) == 0xdc00; }
 
-}  // namespace helios::protocol
+}  // namespace helios

@@ -1,4 +1,4 @@
-#include "protocol/common/utf16.h"
+#include "types/utf16.h"
 
 #include <utility>
 
@@ -7,7 +7,7 @@
 #include "types/text.h"
 #include "types/utf8.h"
 
-namespace helios::protocol {
+namespace helios {
 namespace {
 
 constexpr uint32_t kHighSurrogate = 0xd800, kLowSurrogate = 0xdc00, kSurrogateMask = 0xfc00;
@@ -97,4 +97,4 @@ void SwapUtf16(std::string* bytes) {
   for (size_t i = 0; i + 1 < bytes->size(); i += 2) std::swap((*bytes)[i], (*bytes)[i + 1]);
 }
 
-}  // namespace helios::protocol
+}  // namespace helios
