@@ -69,9 +69,10 @@ struct ReferencedByTarget {
   std::vector<uint32_t> slots;
   std::vector<uint32_t> child_columns;  // Positions in the child's layout.
   std::vector<uint32_t> set_columns;    // ON DELETE SET NULL / SET DEFAULT: the columns to set.
-  // Their defaults (null: NULL), then one for each of child_columns, for ON UPDATE. With CASCADE
-  // these cast the new key in `slots` to the child's type (null: it has that type).
+  // Their defaults (null: NULL), then one for each of child_columns, for ON UPDATE.
   std::vector<expr::ExprPtr> set_defaults;
+  // ON UPDATE CASCADE: the new key in `slots`, cast to the types of child_columns. Null: same type.
+  std::vector<expr::ExprPtr> cascade_casts;
   // Not owned: foreign keys may form cycles. Plan::write_targets owns every target.
   const WriteTarget* child_target = nullptr;
   bool deferrable = false;

@@ -389,9 +389,9 @@ Result<plan::ReferencedByTarget> TargetBuilder::MakeReferencedBy(
     if (constraint.on_update != catalog::ForeignKeyAction::kCascade) continue;
     const SqlType key_type = referenced.FindColumn(constraint.referenced_columns[i])->type;
     const catalog::Column& column = *child.FindColumn(constraint.columns[i]);
-    item.set_defaults.back() = nullptr;
+    item.cascade_casts.emplace_back();
     if (key_type == column.type) continue;
-    HELIOS_TRY(item.set_defaults.back(),
+    HELIOS_TRY(item.cascade_casts.back(),
                binder::AssignSlot(item.slots[i], plan::WithoutDomains(key_type, *context_.lookup),
                                   column, context_));
   }

@@ -298,7 +298,7 @@ Status ForeignKeys::ChangeChildren(const Action& action, std::vector<std::string
   if (what == ForeignKeyAction::kCascade) {
     for (size_t i = 0; i < reference.child_columns.size(); ++i) {
       Value value = action.new_key[i];
-      if (const expr::ExprPtr& cast = reference.set_defaults[reference.set_columns.size() + i]) {
+      if (const expr::ExprPtr& cast = reference.cascade_casts[i]) {
         query_.slots[reference.slots[i]] = value;
         HELIOS_TRY(value, expr::EvaluateConstant(*cast, query_.eval));
       }
