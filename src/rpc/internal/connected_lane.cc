@@ -9,12 +9,14 @@
 
 #include <array>
 #include <cstring>
+#include <functional>
 #include <utility>
 
 #include "base/codec.h"
 #include "rpc/internal/lane.h"
 #include "rpc/internal/libfabric.h"
 #include "sys/clock.h"
+#include "sys/pause.h"
 #include "sys/peer.h"
 #include "sys/randomness.h"
 
@@ -107,6 +109,19 @@ class ConnectedEnd {
     }
   }
 
+  // Repeats a send or a receive while the provider is short of resources (fi_msg(3)).
+  Status Submit(const char* name, const std::function<ssize_t()>& call) const {
+    constexpr int kTriesMax = 1000;
+    constexpr int64_t kPauseUs = 1000;
+    ssize_t result = call();
+    for (int i = 0; i < kTriesMax && result == -FI_EAGAIN; ++i) {
+      fi_cq_read(endpoint.completions.get(), nullptr, 0);  // Drives progress, and takes nothing.
+      sys::Pause(kPauseUs);
+      result = call();
+    }
+    return CheckCall(name, result);
+  }
+
   std::array<fi_context2, kWindowPartCount> contexts = {};  // They outlive the endpoint.
   Endpoint endpoint;
 
@@ -177,9 +192,10 @@ class ConnectedSender final : public SendingLane {
   // Waits for the completion, because tcp sends only while somebody asks for it.
   Status Send(size_t byte_count, int64_t deadline_us) override {
     const Endpoint& endpoint = end_.endpoint;
-    HELIOS_TRY(CheckCall("fi_send", fi_send(endpoint.ep.get(), endpoint.buffer.get(), byte_count,
-                                            fi_mr_desc(endpoint.region.get()), FI_ADDR_UNSPEC,
-                                            end_.contexts.data())));
+    HELIOS_TRY(end_.Submit("fi_send", [&] {
+      return fi_send(endpoint.ep.get(), endpoint.buffer.get(), byte_count,
+                     fi_mr_desc(endpoint.region.get()), FI_ADDR_UNSPEC, end_.contexts.data());
+    }));
     HELIOS_TRY(end_.AwaitCompletion(deadline_us));
     return Status::Ok();
   }
@@ -238,9 +254,10 @@ class ConnectedReceiver final : public ReceivingLane {
 
   Status Post(size_t slot) {
     const Endpoint& endpoint = end_.endpoint;
-    return CheckCall("fi_recv", fi_recv(endpoint.ep.get(), BufferOf(slot), kPartBytesMax,
-                                        fi_mr_desc(endpoint.region.get()), FI_ADDR_UNSPEC,
-                                        &end_.contexts[slot]));
+    return end_.Submit("fi_recv", [&] {
+      return fi_recv(endpoint.ep.get(), BufferOf(slot), kPartBytesMax,
+                     fi_mr_desc(endpoint.region.get()), FI_ADDR_UNSPEC, &end_.contexts[slot]);
+    });
   }
 
   ConnectedEnd end_;
