@@ -5,6 +5,7 @@
 #include <string>
 #include <thread>
 
+#include "base/stack.h"
 #include "sql/ast/select.h"
 #include "sql/ast/util.h"
 #include "sql/parser/internal/nesting.h"
@@ -12,6 +13,7 @@
 #include "sql/parser/internal/test_corpus_utility.h"
 #include "sql/parser/internal/text_map.h"
 #include "sql/parser/statement_reader.h"
+#include "sys/thread.h"
 
 namespace helios::sql {
 namespace {
@@ -194,10 +196,13 @@ TEST(Parser, DeepestAllowedFitsTheStack) {
     open += "(SELECT f(";
     close += "))";
   }
-  const auto statements = ParseOk("SELECT " + open + "1" + close);
-  ASSERT_EQ(statements.size(), 1u);
-  const ast::StatementPtr copy = ast::Clone(*statements[0].statement);
-  EXPECT_TRUE(ast::Equal(*copy, *statements[0].statement));
+  // 8 MB, or more where sanitizers make frames larger.
+  sys::Thread({.name = "parser", .stack_bytes = 16 * kStackReserveBytes}, [&] {
+    const auto statements = ParseOk("SELECT " + open + "1" + close);
+    ASSERT_EQ(statements.size(), 1u);
+    const ast::StatementPtr copy = ast::Clone(*statements[0].statement);
+    EXPECT_TRUE(ast::Equal(*copy, *statements[0].statement));
+  }).Join();
 }
 
 TEST(Parser, ThreadsParseAtTheSameTime) {
