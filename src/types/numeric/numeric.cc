@@ -346,8 +346,20 @@ void Numeric::EncodeTo(std::string* out) const {
   out->append(reinterpret_cast<const char*>(&small_), MinimalBytes(small_));
 }
 
+// Halves long numbers first: Boost alone divides the whole number once for each 18 digits.
+static std::string DigitsOfMagnitude(const BigInt& magnitude) {
+  constexpr size_t kShortBits = 2048;
+  const size_t bit_count = magnitude == 0 ? 0 : msb(magnitude);
+  if (bit_count < kShortBits) return magnitude.str();
+  const size_t low_count = bit_count * 3 / 20;  // A bit is 0.301 digits.
+  BigInt high, low;
+  divide_qr(magnitude, PowerOfTen(static_cast<int32_t>(low_count)), high, low);
+  const std::string tail = DigitsOfMagnitude(low);
+  return DigitsOfMagnitude(high).append(low_count - tail.size(), '0').append(tail);
+}
+
 std::string Numeric::CoefficientDigits() const {
-  if (big_ != nullptr) return BigInt(abs(big_->value)).str();
+  if (big_ != nullptr) return DigitsOfMagnitude(abs(big_->value));
   char buffer[40];
   const size_t length = FormatMagnitude(Magnitude(small_), buffer + 40);
   return std::string(buffer + 40 - length, length);
@@ -527,7 +539,7 @@ int Numeric::Compare(const Numeric& left, const Numeric& right) {
 }
 
 int32_t Numeric::MinScale() const {
-  if (!is_finite() || is_zero()) return 0;
+  if (!is_finite() || is_zero() || scale_ == 0) return 0;
   int32_t scale = scale_;
   if (big_ == nullptr) {
     __int128 value = small_;

@@ -95,5 +95,14 @@ TEST(NumericTest, HugeValuesStayWithinTheFormat) {
   EXPECT_EQ(Numeric::Compare(huge, Numeric::Parse("1e131070").value()), 1);
 }
 
+TEST(Numeric, LongNumbersKeepTheirDigits) {
+  for (const size_t length : {600, 617, 1300, 5000}) {
+    for (const char digit : {'0', '7', '9'}) {
+      const std::string text = "-1" + std::string(length, digit) + "3";
+      EXPECT_EQ(Numeric::Parse(text)->ToString(), text);
+    }
+  }
+}
+
 }  // namespace
 }  // namespace helios
