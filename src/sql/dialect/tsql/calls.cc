@@ -32,7 +32,7 @@ ast::ExprPtr ReadConversion(Parser& parser, std::string_view name) {
   parser.Expect(Word::kRightParen);
   const auto* const written_style = ast::TryAs<ast::Constant>(style.get());
   const bool reads_hex =
-      style != nullptr && (written_style == nullptr || written_style->text != "0");
+      style != nullptr && (written_style == nullptr || written_style->int_value != 0);
   if (StoredType(type).oid == type_oid::kBytea && !reads_hex) {
     value = MakeTextBytes(parser, std::move(value));
   }
