@@ -168,7 +168,7 @@ bench-processes: ## Print what each process takes in clusters of up to 30 machin
 bench-fabric: ## Print latency and throughput of each carrier between servers, beside TCP and fi_pingpong
 	@scripts/bootstrap bench-fabric
 	@scripts/configure release
-	@cmake --build --preset release --target carrier_bench
+	@cmake --build --preset release --target transport_bench
 	@python3 bench/fabric/run.py $(ARGS)
 
 bench-ann: ## Print the speed of vector search beside hnswlib, FAISS and usearch

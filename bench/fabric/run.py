@@ -15,7 +15,7 @@ import time
 from collections import defaultdict
 from pathlib import Path
 
-PROGRAM = Path(__file__).resolve().parents[2] / "build" / "release" / "bin" / "carrier_bench"
+PROGRAM = Path(__file__).resolve().parents[2] / "build" / "release" / "bin" / "transport_bench"
 LOOPBACK = "127.0.0.1"
 PROVIDERS = ["shm", "tcp", "verbs"]
 EXIT_NO_CARRIER = 3

@@ -27,16 +27,17 @@ constexpr uint64_t kUrgentBytes = 8 << 20;  // So much is shipped without waitin
 int64_t SteadyUs() { return sys::SystemClock().MonotonicMicros(); }
 int64_t WallUs() { return sys::SystemClock().UnixMicros(); }
 
-// The times of the base copies from which a restore would succeed with the shelf's keys.
-Result<std::vector<uint64_t>> ListSoundBases(Shelf& shelf) {
-  Inventory inventory(shelf);
+// The times of the base copies from which a restore would succeed with the archive store's keys.
+Result<std::vector<uint64_t>> ListSoundBases(ArchiveStore& archive_store) {
+  Inventory inventory(archive_store);
   HELIOS_TRY(inventory.Read());
   std::vector<uint64_t> times;
   for (const Inventory::Base& base : inventory.bases()) {
     if (!base.own_flaw.ok() || !base.log_flaw.ok()) continue;
     // The oldest object that it needs, which may have an earlier key.
-    const Status first = shelf.Read(LogName(base.manifest.first_log), DecodeProgress).status();
-    if (Shelf::IsFlaw(first)) continue;
+    const Status first =
+        archive_store.Read(LogName(base.manifest.first_log), DecodeProgress).status();
+    if (ArchiveStore::IsFlaw(first)) continue;
     HELIOS_TRY(first);
     times.push_back(static_cast<uint64_t>(base.manifest.time_us));
   }
@@ -56,9 +57,10 @@ class RunningArchiver final : public Archiver {
   RunningArchiver(ArchiverOptions options, storage::ArchiveQueue& queue)
       : options_(std::move(options)),
         queue_(queue),
-        log_shelf_(options_.location, options_.keys, [this] { return SteadyUs() > give_up_us_; }),
-        base_shelf_(options_.location, options_.keys, is_stopping_call_),
-        shipper_(log_shelf_, queue, options_.queue_bytes_max) {}
+        log_archive_store_(options_.location, options_.keys,
+                           [this] { return SteadyUs() > give_up_us_; }),
+        base_archive_store_(options_.location, options_.keys, is_stopping_call_),
+        shipper_(log_archive_store_, queue, options_.queue_bytes_max) {}
 
   ~RunningArchiver() override {
     {
@@ -271,8 +273,8 @@ class RunningArchiver final : public Archiver {
 
   Status ListBases(sys::MutexLock& lock) HELIOS_REQUIRES(mutex_) {
     const int64_t era_us = progress_.era_us;
-    base_shelf_.set_history(queue_.state().history);
-    HELIOS_TRY(bases_, Unlocked(lock, [this] { return ListSoundBases(base_shelf_); }));
+    base_archive_store_.set_history(queue_.state().history);
+    HELIOS_TRY(bases_, Unlocked(lock, [this] { return ListSoundBases(base_archive_store_); }));
     listed_us_ = SteadyUs();
     listed_era_us_ = era_us;
     return Status::Ok();
@@ -283,11 +285,11 @@ class RunningArchiver final : public Archiver {
     HELIOS_TRY(ListBases(lock));
     if (!is_wanted && !IsBaseDue() && copying_.outcome.ok()) return Status::Ok();
     HELIOS_TRY(AwaitRound(shipping_, lock, nullptr));
-    base_shelf_.set_history(queue_.state().history);
+    base_archive_store_.set_history(queue_.state().history);
     const int64_t era_us = progress_.era_us;
     if (is_wanted || IsBaseDue()) HELIOS_TRY(TakeBase(lock));
     HELIOS_TRY(Unlocked(lock, [this] {
-      return RemoveExpired(base_shelf_, WallUs() - options_.keep_us, is_stopping_call_);
+      return RemoveExpired(base_archive_store_, WallUs() - options_.keep_us, is_stopping_call_);
     }));
     HELIOS_TRY(ListBases(lock));
     if (HasBase(era_us)) return Status::Ok();
@@ -300,14 +302,14 @@ class RunningArchiver final : public Archiver {
     const int64_t era_us = progress_.era_us;
     const auto write = [this, era_us, until_us = progress_.until_us]() -> Result<Manifest> {
       // A store that denies deletes still gets its copy. RemoveExpired reports the denial.
-      static_cast<void>(RemoveStrayParts(base_shelf_, until_us, is_stopping_call_).ok());
-      return WriteParts(base_shelf_, queue_, era_us, is_stopping_call_);
+      static_cast<void>(RemoveStrayParts(base_archive_store_, until_us, is_stopping_call_).ok());
+      return WriteParts(base_archive_store_, queue_, era_us, is_stopping_call_);
     };
     HELIOS_TRY(const Manifest manifest, Unlocked(lock, write));
     // The copy counts once the log reaches its time. That also shows that it is of this history.
     HELIOS_TRY(AwaitRound(shipping_, lock, nullptr));
     HELIOS_TRY(Unlocked(lock, [this, &manifest] {
-      return base_shelf_.Create(BaseName(manifest.time_us), EncodeManifest(manifest));
+      return base_archive_store_.Create(BaseName(manifest.time_us), EncodeManifest(manifest));
     }));
     bases_.push_back(static_cast<uint64_t>(manifest.time_us));
     sys::Log(sys::LogLevel::kInfo, "the archive has a new base copy",
@@ -321,8 +323,8 @@ class RunningArchiver final : public Archiver {
   std::atomic<bool> is_stopping_{false};  // Set under the mutex.
   const IsCanceled is_stopping_call_ = [this] { return is_stopping_.load(); };
   std::atomic<int64_t> give_up_us_{sys::kNoDeadline};  // For the requests of the shipper.
-  Shelf log_shelf_;
-  Shelf base_shelf_;
+  ArchiveStore log_archive_store_;
+  ArchiveStore base_archive_store_;
   Shipper shipper_;
 
   mutable sys::Mutex mutex_;

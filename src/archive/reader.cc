@@ -55,28 +55,29 @@ bool FitsBase(const Manifest& base, const LogObject& object) {
   return !is_within || ChainAt(object, base.position) == base.chain;
 }
 
-class ShelfReader final : public Reader {
+class ArchiveStoreReader final : public Reader {
  public:
-  ShelfReader(Location location, const sys::MasterKeys* keys) {
+  ArchiveStoreReader(Location location, const sys::MasterKeys* keys) {
     location.attempts_max = 12;  // Most of a minute: a restore that gives up begins anew.
     while (shelves_.size() < (location.is_s3() ? kS3RequestCount : kDirectoryRequestCount)) {
-      shelves_.push_back(std::make_unique<Shelf>(location, keys, nullptr));
+      shelves_.push_back(std::make_unique<ArchiveStore>(location, keys, nullptr));
     }
-    inventory_ = std::make_unique<Inventory>(shelf());
+    inventory_ = std::make_unique<Inventory>(archive_store());
   }
 
   Status Open() {
-    HELIOS_TRY(const std::optional<uint64_t> history, shelf().ReadIdentity());
+    HELIOS_TRY(const std::optional<uint64_t> history, archive_store().ReadIdentity());
     if (!history.has_value()) {
       return Error(ErrorCode::kUndefinedFile)
-          .Message("\"{}\" is no archive: object {} is missing", shelf().url(), kIdentityName);
+          .Message("\"{}\" is no archive: object {} is missing", archive_store().url(),
+                   kIdentityName);
     }
-    for (const std::unique_ptr<Shelf>& other : shelves_) other->set_history(*history);
+    for (const std::unique_ptr<ArchiveStore>& other : shelves_) other->set_history(*history);
     HELIOS_TRY(inventory_->Read());
     if (!inventory_->bases().empty()) return Status::Ok();
     if (!contents().flaws.empty()) return contents().flaws.back();
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
-        .Message("archive \"{}\" has no base copy", shelf().url())
+        .Message("archive \"{}\" has no base copy", archive_store().url())
         .Hint("The server takes the first one when it starts. The view helios_archive shows it.");
   }
 
@@ -91,7 +92,7 @@ class ShelfReader final : public Reader {
           base.part_count, [&base](size_t part) { return PartName(base.time_us, part); },
           DecodeCheckedPart,
           [this, index](size_t, const Result<std::string>& part) {
-            if (!Shelf::IsFlaw(part.status())) return part.status();
+            if (!ArchiveStore::IsFlaw(part.status())) return part.status();
             inventory_->NoteBadPart(index, part.status());
             return Status::Ok();
           }));
@@ -126,7 +127,7 @@ class ShelfReader final : public Reader {
   }
 
  private:
-  Shelf& shelf() const { return *shelves_[0]; }
+  ArchiveStore& archive_store() const { return *shelves_[0]; }
 
   // Reads several objects at a time, and has `take` look at each in their order. It ends at the
   // first error of `take`, or once `*is_done` is true.
@@ -154,7 +155,7 @@ class ShelfReader final : public Reader {
   }
 
   Status Astray(uint64_t number) const {
-    return shelf().Unreadable(
+    return archive_store().Unreadable(
         LogName(number),
         Error(ErrorCode::kDataCorrupted).Message("it does not go on from the objects before it"));
   }
@@ -164,7 +165,7 @@ class ShelfReader final : public Reader {
     Progress before;
     const auto check = [&](size_t index, const Result<LogObject>& object) {
       if (!object.ok()) {
-        if (!Shelf::IsFlaw(object.status())) return object.status();
+        if (!ArchiveStore::IsFlaw(object.status())) return object.status();
         inventory_->NoteBadLog(numbers[index], object.status());
         return Status::Ok();
       }
@@ -200,7 +201,7 @@ class ShelfReader final : public Reader {
     const std::vector<Inventory::Base>& bases = inventory_->bases();
     if (request.base_number > bases.size()) {
       return Error(ErrorCode::kInvalidParameterValue)
-          .Message("archive \"{}\" has no base copy {}", shelf().url(), request.base_number)
+          .Message("archive \"{}\" has no base copy {}", archive_store().url(), request.base_number)
           .Detail("It has 1 to {}.", bases.size());
     }
     const bool is_chosen = request.base_number != 0;
@@ -250,14 +251,14 @@ class ShelfReader final : public Reader {
         base.last_log - manifest.first_log + 1,
         [&manifest](size_t index) { return LogName(manifest.first_log + index); }, DecodeLog, apply,
         &is_done);
-    if (Shelf::IsFlaw(status) && before.until_us >= manifest.time_us) {
+    if (ArchiveStore::IsFlaw(status) && before.until_us >= manifest.time_us) {
       status.mutable_info().detail =
           fmt::format("The objects before it reach to '{}'.", FormatMoment(before.until_us));
     }
     return status;
   }
 
-  std::vector<std::unique_ptr<Shelf>> shelves_;  // One for each request under way.
+  std::vector<std::unique_ptr<ArchiveStore>> shelves_;  // One for each request under way.
   std::unique_ptr<Inventory> inventory_;
 };
 
@@ -265,7 +266,7 @@ class ShelfReader final : public Reader {
 
 Result<std::unique_ptr<Reader>> Reader::Open(const Location& location,
                                              const sys::MasterKeys* keys) {
-  auto reader = std::make_unique<ShelfReader>(location, keys);
+  auto reader = std::make_unique<ArchiveStoreReader>(location, keys);
   HELIOS_TRY(reader->Open());
   return std::unique_ptr<Reader>(std::move(reader));
 }

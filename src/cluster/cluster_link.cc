@@ -12,7 +12,7 @@
 #include "cluster/identity.h"
 #include "cluster/leader_client.h"
 #include "cluster/membership.h"
-#include "cluster/storage_carrier.h"
+#include "cluster/storage_transport.h"
 #include "cluster/timing.h"
 #include "hidb/remote_storage.h"
 #include "sys/clock.h"
@@ -29,10 +29,10 @@ constexpr int64_t kFirstFrameTimeoutUs = 10 * sys::kMicrosPerSecond;
 // A server that is stopped may end a connection like this, but not so often in a row.
 constexpr int kSilentEndsMax = 20;
 
-static_assert(static_cast<int>(FrameKind::kHubGreeting) ==
-              static_cast<int>(hub::FrameKind::kGreeting));
+static_assert(static_cast<int>(FrameKind::kCoordinatorGreeting) ==
+              static_cast<int>(sessions::FrameKind::kGreeting));
 static_assert(static_cast<int>(FrameKind::kRedirect) ==
-              static_cast<int>(hub::FrameKind::kRedirect));
+              static_cast<int>(sessions::FrameKind::kRedirect));
 
 Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 
@@ -84,9 +84,9 @@ ClusterLink::~ClusterLink() {
 void ClusterLink::Serve(const rpc::Frame& first, rpc::Channel& channel) {
   switch (static_cast<FrameKind>(first.kind)) {
     case FrameKind::kStorageGreeting:
-      return door_.Serve(first, channel);
-    case FrameKind::kHubGreeting:
-      return hub_.Serve(first, channel);
+      return listener_.Serve(first, channel);
+    case FrameKind::kCoordinatorGreeting:
+      return coordinator_.Serve(first, channel);
     case FrameKind::kClusterQuestion:
       return AnswerQuestion(first, channel);
     case FrameKind::kMachineReport:
@@ -274,8 +274,8 @@ void ClusterLink::OpenStorage(hidb::StorageService& storage) {
     name.cluster = file_.cluster;
   }
   if (storage.is_follower() || options_.group == kNoGroup) return;
-  door_.Open(storage,
-             {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_});
+  listener_.Open(storage,
+                 {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_});
 }
 
 void ClusterLink::CloseStorage() {
@@ -287,7 +287,7 @@ void ClusterLink::CloseStorage() {
   // Whoever has found it there has done with it then.
   { const sys::MutexLock admission(admission_mutex_); }
   if (placement_ != nullptr) placement_->Close();
-  door_.Close();
+  listener_.Close();
 }
 
 Status ClusterLink::status() const {
@@ -322,7 +322,7 @@ Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
       .Hint("Update its servers.");
 }
 
-StorageCarrier::Options ClusterLink::WayToFirstGroup() const {
+StorageTransport::Options ClusterLink::WayToFirstGroup() const {
   const GroupAddresses known = remotes_->addresses();
   const sys::MutexLock lock(mutex_);
   return {.name = {.cluster = file_.cluster, .group = 0},

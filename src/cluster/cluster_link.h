@@ -13,9 +13,9 @@
 #include "cluster/cluster_file.h"
 #include "cluster/placement_service.h"
 #include "cluster/remote_groups.h"
-#include "cluster/storage_carrier.h"
-#include "cluster/storage_door.h"
 #include "cluster/storage_frames.h"
+#include "cluster/storage_listener.h"
+#include "cluster/storage_transport.h"
 #include "hidb/groups.h"
 #include "hub/host.h"
 #include "rpc/acceptor.h"
@@ -71,16 +71,16 @@ class ClusterLink final : public hidb::Groups {
   // answers there.
   Result<hidb::StorageService*> Find(hidb::GroupId group) override;
   // For connections of one's own. Requires: Identify was OK, and this server is not of group 0.
-  StorageCarrier::Options WayToFirstGroup() const;
+  StorageTransport::Options WayToFirstGroup() const;
 
   // Has `on_groups` called with all known groups: now, and whenever they may have changed. It must
   // not call the link. Null: nobody is called any more.
   void FollowGroups(std::function<void(const GroupAddresses& groups)> on_groups);
   // As the leader of group 0 sees them.
   Result<placement::Overview> DescribeMachines();
-  StorageDoor& door() { return door_; }
-  // Where SQL servers join, once the engine of the leader of group 0 has opened it.
-  hub::Host& hub_host() { return hub_; }
+  StorageListener& listener() { return listener_; }
+  // Where compute nodes join, once the engine of the leader of group 0 has opened it.
+  sessions::Host& coordinator_host() { return coordinator_; }
 
  private:
   explicit ClusterLink(ClusterOptions options);
@@ -111,8 +111,8 @@ class ClusterLink final : public hidb::Groups {
   std::unique_ptr<PlacementService> placement_;  // Null but in group 0.
   // So often in a row, group 0 has closed the connection instead of an answer.
   std::atomic<int> silent_end_count_{0};
-  StorageDoor door_;
-  hub::Host hub_;
+  StorageListener listener_;
+  sessions::Host coordinator_;
   std::unique_ptr<rpc::Acceptor> acceptor_;  // Null on a member, whose GroupNode has it.
   sys::CondVar stopping_;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;

@@ -5,7 +5,7 @@
 
 #include "cluster/storage_frames.h"
 #include "cluster/timing.h"
-#include "hidb/carrier.h"
+#include "hidb/transport.h"
 
 namespace helios::cluster {
 namespace {
@@ -32,32 +32,32 @@ class FirstGroupLease::WatchedExchange final : public hidb::Exchange {
   const std::unique_ptr<hidb::Exchange> exchange_;
 };
 
-class FirstGroupLease::WatchedCarrier final : public hidb::Carrier {
+class FirstGroupLease::WatchedTransport final : public hidb::Transport {
  public:
-  WatchedCarrier(FirstGroupLease& lease, StorageCarrier::Options way)
-      : lease_(lease), carrier_(std::move(way)) {}
+  WatchedTransport(FirstGroupLease& lease, StorageTransport::Options way)
+      : lease_(lease), transport_(std::move(way)) {}
 
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
     HELIOS_TRY(lease_.status());
-    Result<std::unique_ptr<hidb::Exchange>> exchange = carrier_.Send(std::move(request));
+    Result<std::unique_ptr<hidb::Exchange>> exchange = transport_.Send(std::move(request));
     if (!exchange.ok()) return lease_.End(exchange.status());
     return std::make_unique<WatchedExchange>(lease_, std::move(exchange).value());
   }
 
  private:
   FirstGroupLease& lease_;
-  StorageCarrier carrier_;
+  StorageTransport transport_;
 };
 
-Result<std::unique_ptr<FirstGroupLease>> FirstGroupLease::Open(StorageCarrier::Options way) {
+Result<std::unique_ptr<FirstGroupLease>> FirstGroupLease::Open(StorageTransport::Options way) {
   std::unique_ptr<FirstGroupLease> lease(new FirstGroupLease());
   way.has_lease = true;
   hidb::RemoteStorage::Options options{
       .name = way.name, .remembers_catalog_version = true, .listener = &lease->calls_};
   HELIOS_TRY(lease->storage_,
-             hidb::RemoteStorage::Open(std::make_unique<WatchedCarrier>(*lease, std::move(way)),
+             hidb::RemoteStorage::Open(std::make_unique<WatchedTransport>(*lease, std::move(way)),
                                        std::move(options)));
-  if (lease->storage_->protocol_version() < kSqlServersVersion) {
+  if (lease->storage_->protocol_version() < kComputeNodesVersion) {
     return Error(ErrorCode::kConfigFileError)
         .Message("group 0 serves no other SQL servers: its version is too old")
         .Hint("Update the servers of group 0 first.");

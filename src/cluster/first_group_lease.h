@@ -6,7 +6,7 @@
 
 #include "base/status.h"
 #include "cluster/call_metrics.h"
-#include "cluster/storage_carrier.h"
+#include "cluster/storage_transport.h"
 #include "hidb/groups.h"
 #include "hidb/remote_storage.h"
 #include "sys/mutex.h"
@@ -14,8 +14,8 @@
 
 namespace helios::cluster {
 
-// Group 0 as a SQL server on another machine uses it. All that the server holds there is one lease:
-// transactions, locks on tables, snapshots and temporary tables. A thread renews it.
+// Group 0 as a compute node on another machine uses it. All that the server holds there is one
+// lease: transactions, locks on tables, snapshots and temporary tables. A thread renews it.
 //
 // Invariants:
 // - The lease belongs to one leader of group 0.
@@ -26,7 +26,7 @@ namespace helios::cluster {
 class FirstGroupLease {
  public:
   // 08006 when nobody leads group 0, F0000 when its release is too old.
-  static Result<std::unique_ptr<FirstGroupLease>> Open(StorageCarrier::Options way);
+  static Result<std::unique_ptr<FirstGroupLease>> Open(StorageTransport::Options way);
   ~FirstGroupLease();
 
   // Its CatalogVersion is the newest that an answer has told of.
@@ -42,7 +42,7 @@ class FirstGroupLease {
   Status End(const Status& cause);
 
  private:
-  class WatchedCarrier;
+  class WatchedTransport;
   class WatchedExchange;
 
   FirstGroupLease() = default;

@@ -29,7 +29,7 @@ void GroupNode::ServeChannel(rpc::Channel& channel) {
     return;
   }
   if (kind == FrameKind::kClusterQuestion || kind == FrameKind::kStorageGreeting ||
-      kind == FrameKind::kHubGreeting) {
+      kind == FrameKind::kCoordinatorGreeting) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
     return;
   }

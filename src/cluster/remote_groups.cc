@@ -6,22 +6,22 @@
 #include <utility>
 
 #include "cluster/call_metrics.h"
-#include "cluster/storage_carrier.h"
+#include "cluster/storage_transport.h"
 #include "hidb/remote_storage.h"
 
 namespace helios::cluster {
 namespace {
 
-// A remote storage owns its carrier. This one passes requests on to a carrier that stays.
-class Forwarder final : public hidb::Carrier {
+// A remote storage owns its transport. This one passes requests on to a transport that stays.
+class Forwarder final : public hidb::Transport {
  public:
-  explicit Forwarder(StorageCarrier& to) : to_(to) {}
+  explicit Forwarder(StorageTransport& to) : to_(to) {}
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
     return to_.Send(std::move(request));
   }
 
  private:
-  StorageCarrier& to_;
+  StorageTransport& to_;
 };
 
 }  // namespace
@@ -29,15 +29,15 @@ class Forwarder final : public hidb::Carrier {
 // Another group: the way there, and, from the first answer on, its storage.
 class RemoteGroups::Remote {
  public:
-  explicit Remote(StorageCarrier::Options options)
+  explicit Remote(StorageTransport::Options options)
       : name_(options.name),
         calls_(fmt::format("g{}", name_.group)),
-        carrier_(std::move(options)) {}
+        transport_(std::move(options)) {}
 
   Result<hidb::StorageService*> Find() {
     // Without the mutex: who waits for an answer holds up nobody else.
-    HELIOS_TRY(carrier_.CheckReachable());
-    const uint64_t loss_count = carrier_.loss_count();
+    HELIOS_TRY(transport_.CheckReachable());
+    const uint64_t loss_count = transport_.loss_count();
     {
       const sys::MutexLock lock(mutex_);
       if (storage_ == nullptr) HELIOS_TRY(Open());
@@ -49,22 +49,22 @@ class RemoteGroups::Remote {
     return storage_.get();
   }
 
-  StorageCarrier& carrier() { return carrier_; }
+  StorageTransport& transport() { return transport_; }
 
  private:
   Status Open() HELIOS_REQUIRES(mutex_) {
-    greeted_loss_count_ = carrier_.loss_count();
-    HELIOS_TRY(storage_, hidb::RemoteStorage::Open(std::make_unique<Forwarder>(carrier_),
+    greeted_loss_count_ = transport_.loss_count();
+    HELIOS_TRY(storage_, hidb::RemoteStorage::Open(std::make_unique<Forwarder>(transport_),
                                                    {.name = name_, .listener = &calls_}));
     return Status::Ok();
   }
 
   const hidb::GroupName name_;
   CallMetrics calls_;
-  StorageCarrier carrier_;
+  StorageTransport transport_;
   sys::Mutex mutex_;
   std::unique_ptr<hidb::RemoteStorage> storage_;  // Made once, under the mutex.
-  // Of the carrier, before the last greeting.
+  // Of the transport, before the last greeting.
   uint64_t greeted_loss_count_ HELIOS_GUARDED_BY(mutex_) = 0;
 };
 
@@ -78,7 +78,7 @@ void RemoteGroups::Update(const std::string& cluster, const GroupAddresses& grou
   for (const auto& [group, addresses] : groups) {
     addresses_[group] = addresses;
     const auto remote = remotes_.find(group);
-    if (remote != remotes_.end()) remote->second->carrier().SetAddresses(addresses);
+    if (remote != remotes_.end()) remote->second->transport().SetAddresses(addresses);
   }
 }
 
@@ -105,7 +105,7 @@ Result<hidb::StorageService*> RemoteGroups::Find(hidb::GroupId group) {
   }
   std::unique_ptr<Remote>& entry = remotes_[group];
   if (entry == nullptr) {
-    entry = std::make_unique<Remote>(StorageCarrier::Options{
+    entry = std::make_unique<Remote>(StorageTransport::Options{
         .name = {.cluster = cluster_, .group = group}, .addresses = listed->second, .tls = tls_});
   }
   Remote& remote = *entry;

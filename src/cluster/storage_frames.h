@@ -27,7 +27,7 @@ enum class Lease : uint8_t {
 inline constexpr int64_t kLeaseUs = 3'000'000;
 // From this version of the protocol to storage on, group 0 gives leases, and data groups commit
 // nothing of a server that has lost its lease.
-inline constexpr uint32_t kSqlServersVersion = 3;
+inline constexpr uint32_t kComputeNodesVersion = 3;
 
 // Begins a connection for requests to the storage of a group.
 struct StorageGreeting {

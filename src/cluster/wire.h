@@ -40,7 +40,7 @@ enum class FrameKind : uint8_t {
   kStorageRequest = 20,   // The end of a request, or all of it.
   kStorageAnswer = 21,    // The same of an answer. Others follow.
   kStorageLastAnswer = 22,
-  kStorageSign = 23,  // The receiver still works on the request.
+  kStorageHeartbeat = 23,  // The receiver still works on the request.
 
   // To the leader of group 0, one after the other (placement/messages.h).
   kMachineReport = 24,  // Answer: kOrders.
@@ -48,7 +48,8 @@ enum class FrameKind : uint8_t {
   kClusterCommand = 26,  // Answer: kOverview.
   kOverview = 27,
 
-  kHubGreeting = 45,  // From a SQL server to the leader of group 0. hub/frames.h has 46 to 50.
+  kCoordinatorGreeting =
+      45,  // From a compute node to the leader of group 0. hub/frames.h has 46 to 50.
 };
 
 // The first byte of the answer to a handshake, from servers that understand long records in parts.

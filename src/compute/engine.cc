@@ -11,7 +11,7 @@
 #include "session/changes/log_keeper.h"
 #include "session/engine_core.h"
 #include "session/servers/all_servers.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/space_eraser.h"
 #include "session/watching/audit_events.h"
 #include "types/datetime/epoch.h"
@@ -28,7 +28,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
 
   Status Load() {
     HELIOS_TRY(core_.catalog.Load(core_.options.first_password));
-    HELIOS_TRY(core_.hub->Start());
+    HELIOS_TRY(core_.coordinator->Start());
     if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
     log_keeper_ = std::make_unique<ChangeLogKeeper>(core_);
@@ -125,7 +125,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
   }
 
  private:
-  // With what other SQL servers have changed. If nobody can tell, no session opens afterwards.
+  // With what other compute nodes have changed. If nobody can tell, no session opens afterwards.
   std::shared_ptr<const catalog::Snapshot> Roles() const {
     static_cast<void>(core_.catalog.CatchUp().ok());
     return core_.catalog.Shared();

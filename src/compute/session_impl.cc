@@ -11,7 +11,7 @@
 #include "session/access/privileges.h"
 #include "session/acting_as.h"
 #include "session/servers/all_servers.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/settings/connection_timeouts.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/stored_settings.h"
@@ -122,11 +122,11 @@ SessionImpl::~SessionImpl() {
   LogDisconnection(state_);
   portals_.CloseAll();
   if (state_.has_txn()) block_.Rollback();
-  state_.core().hub->UnlockSession(state_.process_id());
+  state_.core().coordinator->UnlockSession(state_.process_id());
   catalog_.FreeTemporaryTables();
   state_.core().sessions.Remove(&state_);
   if (state_.database_oid() != kInvalidOid && !state_.is_background()) {
-    state_.core().hub->LeaveDatabase(state_.database_oid());
+    state_.core().coordinator->LeaveDatabase(state_.database_oid());
   }
 }
 
@@ -136,7 +136,7 @@ Result<std::shared_ptr<const catalog::Snapshot>> SessionImpl::EnterDatabase() {
   const std::shared_ptr<const catalog::Snapshot> shared = core.catalog.Shared();
   const catalog::Database* database = shared->FindDatabase(name);
   if (database == nullptr) return NoDatabase(name);
-  if (!state_.is_background()) HELIOS_TRY(core.hub->EnterDatabase(database->oid));
+  if (!state_.is_background()) HELIOS_TRY(core.coordinator->EnterDatabase(database->oid));
   state_.set_database(database->oid);
   // Whoever has kept sessions out may have dropped or renamed it.
   std::shared_ptr<const catalog::Snapshot> own = core.catalog.Current(database->oid);
@@ -165,7 +165,7 @@ Status SessionImpl::Open() {
   HELIOS_TRY(core.sessions.Add(&state_, core.options.session_count_max + reserved_count,
                                options.process_id));
   // The sessions may have been told to end before this one was among them.
-  HELIOS_TRY(core.hub->CheckLease());
+  HELIOS_TRY(core.coordinator->CheckLease());
   if (options.is_replication) {
     HELIOS_TRY(replication_, ReplicationCommands::Open(*this));
   }

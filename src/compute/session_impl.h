@@ -145,7 +145,7 @@ class SessionImpl : public Session,
   // Before a statement is planned or run: sees to a transaction whose catalog is up to date.
   // `statement` null: an empty query.
   Status EnsureCurrent(const sql::ast::Statement* statement);
-  // The same. If it has a plan, news of other SQL servers may wait until that is locked.
+  // The same. If it has a plan, news of other compute nodes may wait until that is locked.
   Status EnsureCurrentFor(const PreparedStatement& prepared);
   // While the result lives, parsing and planning have the session's limits.
   DefaultLimitsScope BeginActivity(std::string_view text, ResultSink* sink);

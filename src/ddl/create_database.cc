@@ -12,7 +12,7 @@
 #include "ddl/tablespaces.h"
 #include "session/access/name_resolution.h"
 #include "session/access/privileges.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_parts.h"
 #include "session/settings/stored_settings.h"
 #include "types/charset.h"
@@ -251,9 +251,9 @@ Status RunCreateDatabase(SessionParts& session, const ast::CreateDatabaseStateme
 
   SessionState& state = session.state();
   const Oid source_oid = source->oid;
-  HELIOS_TRY(
-      const std::unique_ptr<DatabaseClaim> claim,
-      state.core().hub->ClaimDatabase(source_oid, DatabaseUses::Purpose::kCopy, state.canceled()));
+  HELIOS_TRY(const std::unique_ptr<DatabaseClaim> claim,
+             state.core().coordinator->ClaimDatabase(source_oid, DatabaseUses::Purpose::kCopy,
+                                                     state.canceled()));
   HELIOS_TRY(RequireNoOthers(catalog, *claim, source_oid,
                              fmt::format("source database \"{}\"", source_name)));
   // What the last session there did counts.

@@ -16,7 +16,7 @@
 #include "session/access/privileges.h"
 #include "session/access/role_limits.h"
 #include "session/servers/all_servers.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_parts.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/setting_value.h"
@@ -164,8 +164,8 @@ Status TerminateOthers(SessionCatalog& catalog, Oid database) {
 }
 
 Result<std::unique_ptr<DatabaseClaim>> ClaimForChange(SessionState& state, Oid database) {
-  return state.core().hub->ClaimDatabase(database, DatabaseUses::Purpose::kChange,
-                                         state.canceled());
+  return state.core().coordinator->ClaimDatabase(database, DatabaseUses::Purpose::kChange,
+                                                 state.canceled());
 }
 
 }  // namespace

@@ -46,7 +46,7 @@ constexpr int64_t kQueueMicrosMax = 800'000;
 constexpr int64_t kPatienceMicros = 10 * sys::kMicrosPerSecond;
 constexpr std::chrono::milliseconds kRetryInterval(100);
 // Group 0 counts the row ids of a spread table. It begins so far above one that the table's group
-// gives now: other SQL servers may have taken later ones.
+// gives now: other compute nodes may have taken later ones.
 constexpr int64_t kSpreadRowIdGap = int64_t{1} << 46;
 
 bool MayPass(const Status& status) {

@@ -76,7 +76,7 @@ Result<uint32_t> ChooseGroup(const EngineOptions& options, const catalog::Table&
         .Message("there is no data group for table \"{}\"", table.name)
         .Hint("Start a server with --roles storage.");
   }
-  // By a hash, so that SQL servers need not agree on whose turn it is.
+  // By a hash, so that compute nodes need not agree on whose turn it is.
   return groups[HashBytes(table.name) % groups.size()];
 }
 

@@ -5,7 +5,7 @@
 #include "exec/internal/test_support.h"
 #include "exec/step_executor.h"
 #include "exec/worker_pool.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "sql/test_catalog.h"
 #include "storage/node.h"
 

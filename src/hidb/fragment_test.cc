@@ -6,7 +6,7 @@
 
 #include "expr/function_registry.h"
 #include "hidb/inverted_index.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "storage/internal/test_support.h"
 #include "types/datetime/zone.h"
 

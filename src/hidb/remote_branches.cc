@@ -15,7 +15,7 @@ Result<TimestampBlock> RemoteBranches::DrawTimestamps(const TimestampRequest& re
   messages::Request message = requester_.NewRequest();
   messages::DrawRequest* const to = message.mutable_draw_timestamps();
   to->set_count(request.count);
-  // An older group 0 has no SQL servers beside it.
+  // An older group 0 has no compute nodes beside it.
   if (message.version() >= 3) {
     to->set_group(request.group);
     for (const TxnId txn : request.commits) to->add_commits(txn.value());

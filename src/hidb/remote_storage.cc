@@ -25,12 +25,12 @@ void EncodeOptions(SpaceId sequence, const SequenceOptions& options,
 
 }  // namespace
 
-Result<std::unique_ptr<RemoteStorage>> RemoteStorage::Open(std::unique_ptr<Carrier> carrier,
+Result<std::unique_ptr<RemoteStorage>> RemoteStorage::Open(std::unique_ptr<Transport> transport,
                                                            Options options) {
   auto requester = std::make_unique<Requester>(
-      std::move(carrier), Requester::Options{.name = std::move(options.name),
-                                             .listener = options.listener,
-                                             .run_beside = std::move(options.run_beside)});
+      std::move(transport), Requester::Options{.name = std::move(options.name),
+                                               .listener = options.listener,
+                                               .run_beside = std::move(options.run_beside)});
   HELIOS_TRY(requester->Greet());
   return std::unique_ptr<RemoteStorage>(new RemoteStorage(std::move(requester), options));
 }

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "hidb/carrier.h"
 #include "hidb/storage_service.h"
+#include "hidb/transport.h"
 
 namespace helios::hidb {
 
@@ -16,7 +16,7 @@ class Requester;
 class RemoteBranches;
 class RemotePrepared;
 
-// Storage on another machine: each call is a message that a carrier takes to a StorageHost.
+// Storage on another machine: each call is a message that a transport takes to a StorageHost.
 //
 // Calls that return no Status cannot say that storage is out of reach. Then estimates are 0, lists
 // are empty, a new transaction has no valid id, and a lock mark releases nothing. What could not be
@@ -38,7 +38,7 @@ class RemoteStorage final : public StorageService {
     std::function<bool(std::function<void()> task)> run_beside;
   };
   // Greets the host. 0A000 when the two speak no common version of the protocol.
-  static Result<std::unique_ptr<RemoteStorage>> Open(std::unique_ptr<Carrier> carrier,
+  static Result<std::unique_ptr<RemoteStorage>> Open(std::unique_ptr<Transport> transport,
                                                      Options options);
   ~RemoteStorage() override;
 

@@ -12,7 +12,7 @@
 #include "hidb/call_listener.h"
 #include "hidb/index_fill.h"
 #include "hidb/internal/fake_storage.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/storage_host.h"
 
 namespace helios::hidb {
@@ -83,7 +83,7 @@ class RemoteStorageTest : public testing::Test {
     std::unique_ptr<StoragePeer> peer = host.Admit();
     peer_ = peer.get();
     remote_ =
-        RemoteStorage::Open(std::make_unique<LocalCarrier>(std::move(peer)),
+        RemoteStorage::Open(std::make_unique<LocalTransport>(std::move(peer)),
                             {.name = name, .listener = &calls_, .run_beside = &RunNothingBeside})
             .value();
   }

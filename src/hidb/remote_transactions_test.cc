@@ -13,7 +13,7 @@
 #include "hidb/call_listener.h"
 #include "hidb/groups.h"
 #include "hidb/internal/fake_storage.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/remote_storage.h"
 #include "hidb/storage_host.h"
 
@@ -23,11 +23,11 @@ namespace {
 constexpr SpaceId kLocked = 1;
 
 // Loses requests, which may arrive later, or their answers.
-class LossyCarrier final : public Carrier {
+class LossyTransport final : public Transport {
  public:
   enum class Loss : uint8_t { kNone, kAnswer, kRequest };
 
-  explicit LossyCarrier(std::unique_ptr<StoragePeer> peer) : carrier_(std::move(peer)) {}
+  explicit LossyTransport(std::unique_ptr<StoragePeer> peer) : transport_(std::move(peer)) {}
 
   Result<std::unique_ptr<Exchange>> Send(std::string request) override {
     const Loss loss = std::exchange(next, Loss::kNone);
@@ -35,11 +35,11 @@ class LossyCarrier final : public Carrier {
       late_ = std::move(request);
       return std::make_unique<Silence>();
     }
-    HELIOS_TRY(std::unique_ptr<Exchange> exchange, carrier_.Send(std::move(request)));
+    HELIOS_TRY(std::unique_ptr<Exchange> exchange, transport_.Send(std::move(request)));
     if (loss == Loss::kAnswer) return std::make_unique<Silence>();
     return exchange;
   }
-  void DeliverLate() { EXPECT_TRUE(carrier_.Send(std::exchange(late_, {})).ok()); }
+  void DeliverLate() { EXPECT_TRUE(transport_.Send(std::exchange(late_, {})).ok()); }
 
   Loss next = Loss::kNone;
 
@@ -50,7 +50,7 @@ class LossyCarrier final : public Carrier {
     }
   };
 
-  LocalCarrier carrier_;
+  LocalTransport transport_;
   std::string late_;
 };
 
@@ -61,9 +61,9 @@ class RemoteTransactionsTest : public testing::Test, public CallListener {
     StorageHost host(storage_, {.name = name, .term = 7, .memory = &memory_});
     std::unique_ptr<StoragePeer> peer = host.Admit();
     peer_ = peer.get();
-    auto carrier = std::make_unique<LossyCarrier>(std::move(peer));
-    carrier_ = carrier.get();
-    remote_ = RemoteStorage::Open(std::move(carrier),
+    auto transport = std::make_unique<LossyTransport>(std::move(peer));
+    transport_ = transport.get();
+    remote_ = RemoteStorage::Open(std::move(transport),
                                   {.name = name, .listener = this, .run_beside = &RunNothingBeside})
                   .value();
     calls_.clear();
@@ -81,7 +81,7 @@ class RemoteTransactionsTest : public testing::Test, public CallListener {
   MemoryTracker memory_{"test", 0};
   std::string calls_;  // The names of those that have ended.
   StoragePeer* peer_ = nullptr;
-  LossyCarrier* carrier_ = nullptr;
+  LossyTransport* transport_ = nullptr;
   std::unique_ptr<RemoteStorage> remote_;
 };
 
@@ -113,7 +113,7 @@ TEST_F(RemoteTransactionsTest, EachAnswerTellsThePlaceInTheOrderOfLocks) {
   remote_->ReleaseLocks(kTxn, 13);
   EXPECT_EQ(storage_.asked, "release 500 13");
   // After a lost answer, only storage knows it.
-  carrier_->next = LossyCarrier::Loss::kAnswer;
+  transport_->next = LossyTransport::Loss::kAnswer;
   EXPECT_TRUE(Lock().Is(ErrorCode::kConnectionFailure));
   calls_.clear();
   EXPECT_EQ(remote_->LockMark(kTxn), 14u);
@@ -121,7 +121,7 @@ TEST_F(RemoteTransactionsTest, EachAnswerTellsThePlaceInTheOrderOfLocks) {
 }
 
 TEST_F(RemoteTransactionsTest, AfterALostAnswerATransactionJoinsAgain) {
-  carrier_->next = LossyCarrier::Loss::kAnswer;
+  transport_->next = LossyTransport::Loss::kAnswer;
   EXPECT_TRUE(Lock().Is(ErrorCode::kConnectionFailure));
   EXPECT_TRUE(Lock().ok());
   remote_->Abort(kTxn);
@@ -139,21 +139,21 @@ TEST_F(RemoteTransactionsTest, NobodyWaitsForTheEndOfOneThatHasLockedNothing) {
 // Otherwise its commit could take place after somebody was told that there is none.
 TEST_F(RemoteTransactionsTest, ALateRequestDoesNotBringBackWhatWasRolledBack) {
   WriteSet writes(&memory_);
-  carrier_->next = LossyCarrier::Loss::kRequest;
+  transport_->next = LossyTransport::Loss::kRequest;
   EXPECT_TRUE(remote_->across_groups()
                   .Decide({.txn = kTxn, .writes = &writes}, {})
                   .status()
                   .Is(ErrorCode::kStatementCompletionUnknown));
   remote_->Abort(kTxn);
   storage_.asked.clear();
-  carrier_->DeliverLate();
+  transport_->DeliverLate();
   EXPECT_EQ(storage_.asked, "");
 }
 
 // Answers the cancellation of the first request only when the second one has ended.
-class SlowCarrier final : public Carrier {
+class SlowTransport final : public Transport {
  public:
-  explicit SlowCarrier(std::unique_ptr<StoragePeer> peer) : carrier_(std::move(peer)) {}
+  explicit SlowTransport(std::unique_ptr<StoragePeer> peer) : transport_(std::move(peer)) {}
   Result<std::unique_ptr<Exchange>> Send(std::string request) override {
     messages::Request sent;
     EXPECT_TRUE(sent.ParseFromString(request));
@@ -161,12 +161,12 @@ class SlowCarrier final : public Carrier {
     if (sent.has_cancellation() && sent.cancellation().request() == first_) {
       while (!has_second_ended) std::this_thread::yield();
     }
-    return carrier_.Send(std::move(request));
+    return transport_.Send(std::move(request));
   }
   std::atomic<bool> has_second_ended = false;
 
  private:
-  LocalCarrier carrier_;
+  LocalTransport transport_;
   std::atomic<uint64_t> first_ = 0;
 };
 
@@ -175,8 +175,8 @@ TEST(RemoteCancellationTest, OneThatIsNotAnsweredHoldsUpNoOther) {
   storage.waits = true;
   MemoryTracker memory("test", 0);
   StorageHost host(storage, {.name = {}, .term = 7, .memory = &memory});
-  auto owned = std::make_unique<SlowCarrier>(host.Admit());
-  SlowCarrier& carrier = *owned;
+  auto owned = std::make_unique<SlowTransport>(host.Admit());
+  SlowTransport& transport = *owned;
   const auto remote = RemoteStorage::Open(std::move(owned), {}).value();
   const std::vector<std::string> keys = {"a"};
   std::atomic<bool> is_canceled = false;
@@ -190,7 +190,7 @@ TEST(RemoteCancellationTest, OneThatIsNotAnsweredHoldsUpNoOther) {
   while (storage.wait_count == 0) std::this_thread::yield();
   is_canceled = true;
   EXPECT_TRUE(lock(second).status().Is(ErrorCode::kQueryCanceled));
-  carrier.has_second_ended = true;
+  transport.has_second_ended = true;
   waiter.join();
 }
 

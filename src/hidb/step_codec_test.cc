@@ -7,7 +7,7 @@
 #include "fragment.pb.h"
 #include "hidb/fragment.h"
 #include "hidb/internal/fake_storage.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/remote_storage.h"
 #include "hidb/row_slots.h"
 #include "hidb/scan_columns.h"
@@ -287,25 +287,25 @@ TEST_F(RunCodecTest, WhatDoesNotFitIsRefused) {
 }
 
 // Greets as a server does that speaks no more than version 2.
-class OlderCarrier final : public Carrier {
+class OlderTransport final : public Transport {
  public:
-  explicit OlderCarrier(std::unique_ptr<StoragePeer> peer) : carrier_(std::move(peer)) {}
+  explicit OlderTransport(std::unique_ptr<StoragePeer> peer) : transport_(std::move(peer)) {}
   Result<std::unique_ptr<Exchange>> Send(std::string bytes) override {
     messages::Request request;
     EXPECT_TRUE(request.ParseFromString(bytes));
     EXPECT_FALSE(request.has_scan());
     if (request.has_greeting()) request.mutable_greeting()->set_version_max(2);
-    return carrier_.Send(request.SerializeAsString());
+    return transport_.Send(request.SerializeAsString());
   }
 
  private:
-  LocalCarrier carrier_;
+  LocalTransport transport_;
 };
 
 TEST_F(RunCodecTest, IsNotSentToAnOlderServer) {
   FakeStorage storage;
   StorageHost host(storage, {.memory = &memory_});
-  const auto remote = RemoteStorage::Open(std::make_unique<OlderCarrier>(host.Admit()),
+  const auto remote = RemoteStorage::Open(std::make_unique<OlderTransport>(host.Admit()),
                                           {.run_beside = &RunNothingBeside})
                           .value();
   EXPECT_EQ(remote->Scan(request_).value(), nullptr);

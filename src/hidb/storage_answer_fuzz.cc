@@ -7,7 +7,7 @@
 #include "envelope.pb.h"
 #include "hidb/groups.h"
 #include "hidb/internal/protocol.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/prepared.h"
 #include "hidb/remote_storage.h"
 
@@ -31,9 +31,9 @@ class OneAnswer final : public hidb::Exchange {
 };
 
 // Greets, and then gives the same answer to each request.
-class FixedCarrier final : public hidb::Carrier {
+class FixedTransport final : public hidb::Transport {
  public:
-  explicit FixedCarrier(std::string answer) : answer_(std::move(answer)) {}
+  explicit FixedTransport(std::string answer) : answer_(std::move(answer)) {}
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string) override {
     if (std::exchange(has_greeted_, true)) return std::make_unique<OneAnswer>(answer_);
     hidb::messages::Answer welcome;
@@ -71,7 +71,7 @@ void Read(hidb::StorageService& storage) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   MemoryTracker memory("fuzzer", size_t{64} << 20);
   const auto opened = hidb::RemoteStorage::Open(
-      std::make_unique<FixedCarrier>(std::string(reinterpret_cast<const char*>(data), size)),
+      std::make_unique<FixedTransport>(std::string(reinterpret_cast<const char*>(data), size)),
       {.run_beside = &hidb::RunNothingBeside});
   hidb::StorageService& storage = **opened;
   Read(storage);

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/memory.h"
-#include "hidb/carrier.h"
 #include "hidb/storage_service.h"
+#include "hidb/transport.h"
 
 namespace helios::hidb {
 

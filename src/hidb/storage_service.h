@@ -123,7 +123,7 @@ class GroupTransactions;
 class PreparedTransactions;
 
 // What compute asks of storage: the HIDB contract for one data set. Embedded, calls go straight to
-// the storage role; in a cluster the network carrier implements the same interface.
+// the storage role; in a cluster the network transport implements the same interface.
 //
 // Thread safety: all calls, from any thread. Errors: kDiskFull (53100) refuses writes and leaves
 // reads working; kIoError and kDataCorrupted name the file. A call that fails changes nothing.

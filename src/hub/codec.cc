@@ -2,7 +2,7 @@
 
 #include "base/error_codes.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 namespace {
 
 bool IsErrorCode(uint32_t wanted) {
@@ -58,4 +58,4 @@ bool Reader::Take(Status& status) {
   return true;
 }
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

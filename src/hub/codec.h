@@ -1,8 +1,8 @@
-// Values as bytes, for what SQL servers tell each other (docs/formats/hub.md).
+// Values as bytes, for what compute nodes tell each other (docs/formats/hub.md).
 //
 // A struct travels if its namespace has a function that lists its members in the order of the wire:
 //
-//   auto Fields(hub::Is<Point> auto& point) { return std::tie(point.x, point.y); }
+//   auto Fields(sessions::Is<Point> auto& point) { return std::tie(point.x, point.y); }
 #pragma once
 
 #include <bit>
@@ -21,7 +21,7 @@
 #include "base/codec.h"
 #include "base/status.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 
 // `Wanted`, const or not.
 template <typename T, typename Wanted>
@@ -136,4 +136,4 @@ Result<T> Decode(std::string_view bytes) {
   return value;
 }
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

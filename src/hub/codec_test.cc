@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-namespace helios::hub {
+namespace helios::sessions {
 namespace {
 
 struct Sample {
@@ -48,4 +48,4 @@ TEST(Codec, RefusesValuesOutsideOfTheirType) {
 }
 
 }  // namespace
-}  // namespace helios::hub
+}  // namespace helios::sessions

@@ -4,7 +4,7 @@
 
 #include "sys/clock.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 
 Status CheckSize(size_t message_bytes) {
   if (message_bytes <= kMessageBytesMax) return Status::Ok();
@@ -41,4 +41,4 @@ Result<std::string> ReadBody(rpc::Channel& channel, FrameKind kind, int64_t dead
 
 int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

@@ -1,4 +1,4 @@
-// The frames between the hub and its members (docs/formats/hub.md).
+// The frames between the coordinator and its members (docs/formats/hub.md).
 #pragma once
 
 #include <cstddef>
@@ -12,13 +12,13 @@
 #include "hub/codec.h"
 #include "rpc/channel.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 
-// Of a SQL server, for as long as it is a member. The hub's own server has 0.
+// Of a compute node, for as long as it is a member. The coordinator's own server has 0.
 using ServerNumber = uint32_t;
 inline constexpr ServerNumber kServerNumberMax = 511;
 
-// So long after a member's last sign the hub gives away what the member held.
+// So long after a member's last heartbeat the coordinator gives away what the member held.
 inline constexpr int64_t kLeaseUs = 3'000'000;
 // Of a call, a question or an answer.
 inline constexpr size_t kMessageBytesMax = size_t{200} << 20;
@@ -29,10 +29,10 @@ enum class FrameKind : uint8_t {
   kRedirect = 12,   // The receiver of a greeting does not lead: the leader's address, or nothing.
   kGreeting = 45,   // The first frame of each connection. Answer: kAnswer with a Welcome.
   kAnswer = 46,     // An Answer.
-  kSign = 47,       // A Sign. Answer: an empty kSign.
+  kHeartbeat = 47,  // A Heartbeat. Answer: an empty kHeartbeat.
   kGoodbye = 48,    // The member has no sessions any more, and leaves.
   kCall = 49,       // A Call. Answer: kAnswer.
-  kQuestions = 50,  // From the hub: a list of texts. Answer: a kAnswer for each.
+  kQuestions = 50,  // From the coordinator: a list of texts. Answer: a kAnswer for each.
 };
 
 // What a connection is for.
@@ -51,10 +51,10 @@ struct Greeting {
 };
 auto Fields(Is<Greeting> auto& it) { return std::tie(it.version, it.line, it.member); }
 
-struct Sign {
+struct Heartbeat {
   std::vector<uint64_t> canceled;  // Numbers of calls that should end.
 };
-auto Fields(Is<Sign> auto& it) { return std::tie(it.canceled); }
+auto Fields(Is<Heartbeat> auto& it) { return std::tie(it.canceled); }
 
 struct Call {
   uint64_t number = 0;
@@ -70,7 +70,7 @@ auto Fields(Is<Answer> auto& it) { return std::tie(it.status, it.body); }
 
 // 54000 for more than kMessageBytesMax.
 Status CheckSize(size_t message_bytes);
-// 57P01: what the sessions of a member end with when it has lost the hub.
+// 57P01: what the sessions of a member end with when it has lost the coordinator.
 Status Lost();
 Answer AnswerOf(Result<std::string> result);
 Result<std::string> ResultOf(Answer answer);
@@ -87,4 +87,4 @@ Result<T> Read(rpc::Channel& channel, FrameKind kind, int64_t deadline_us) {
 // On the monotonic clock.
 int64_t NowUs();
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

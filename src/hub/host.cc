@@ -10,7 +10,7 @@
 #include "sys/log.h"
 #include "sys/randomness.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 namespace {
 
 // Questions that wait go out together, up to about so much.
@@ -41,7 +41,7 @@ struct Host::Round {
 
 struct Host::Member {
   Welcome name;
-  std::unique_ptr<Guest> guest;
+  std::unique_ptr<Handler> handler;
   bool is_connected = true;
   bool takes_questions = false;
   std::set<rpc::Channel*> channels;
@@ -53,14 +53,14 @@ struct Host::Member {
 
 Host::~Host() { HELIOS_CHECK(!has_members()); }
 
-void Host::Open(MakeGuest make_guest) {
+void Host::Open(MakeHandler make_handler) {
   const sys::MutexLock lock(mutex_);
-  make_guest_ = std::move(make_guest);
+  make_handler_ = std::move(make_handler);
 }
 
 void Host::Close() {
   sys::MutexLock lock(mutex_);
-  make_guest_ = nullptr;
+  make_handler_ = nullptr;
   for (const auto& [number, member] : members_) Disconnect(*member);
   changed_.notify_all();
   while (!members_.empty()) changed_.Wait(lock);
@@ -70,7 +70,7 @@ void Host::Close() {
 
 Result<std::shared_ptr<Host::Member>> Host::Admit(rpc::Channel& channel) {
   const sys::MutexLock lock(mutex_);
-  if (make_guest_ == nullptr) {
+  if (make_handler_ == nullptr) {
     return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
   }
   if (members_.size() == kServerNumberMax) {
@@ -83,7 +83,7 @@ Result<std::shared_ptr<Host::Member>> Host::Admit(rpc::Channel& channel) {
   } while (members_.contains(last_number_));
   auto member = std::make_shared<Member>();
   member->name = {.server = last_number_, .token = sys::SecureRandom64()};
-  member->guest = make_guest_(last_number_);
+  member->handler = make_handler_(last_number_);
   member->channels.insert(&channel);
   members_[last_number_] = member;
   member_count_ = members_.size();
@@ -141,19 +141,20 @@ int64_t Host::ServeLease(Member& member, rpc::Channel& channel) {
     const Result<rpc::Frame> frame = channel.Read(end_us);
     if (!frame.ok()) return end_us;
     if (frame->kind == static_cast<uint8_t>(FrameKind::kGoodbye)) return 0;
-    const Result<Sign> sign = Decode<Sign>(frame->body);
-    if (frame->kind != static_cast<uint8_t>(FrameKind::kSign) || !sign.ok()) return end_us;
+    const Result<Heartbeat> heartbeat = Decode<Heartbeat>(frame->body);
+    if (frame->kind != static_cast<uint8_t>(FrameKind::kHeartbeat) || !heartbeat.ok())
+      return end_us;
     {
       const sys::MutexLock lock(mutex_);
       if (!member.is_connected) return end_us;
-      for (const uint64_t number : sign->canceled) {
+      for (const uint64_t number : heartbeat->canceled) {
         if (const auto call = member.calls.find(number); call != member.calls.end()) {
           call->second->store(true);
         }
       }
     }
     // If it fails, so does the next read. The member may have got it all the same.
-    (void)Write(channel, FrameKind::kSign, "", NowUs() + lease_us_).ok();
+    (void)Write(channel, FrameKind::kHeartbeat, "", NowUs() + lease_us_).ok();
   }
 }
 
@@ -168,15 +169,15 @@ void Host::Disconnect(Member& member) {
 void Host::Remove(Member& member, int64_t lease_end_us) {
   sys::MutexLock lock(mutex_);
   Disconnect(member);
-  while (make_guest_ != nullptr && NowUs() < lease_end_us) {
+  while (make_handler_ != nullptr && NowUs() < lease_end_us) {
     (void)changed_.WaitUntil(lock, lease_end_us);
   }
   lock.Unlock();
-  member.guest->Expire();
+  member.handler->Expire();
   lock.Lock();
   while (!member.calls.empty()) changed_.Wait(lock);
   lock.Unlock();
-  member.guest.reset();
+  member.handler.reset();
   sys::Log(lease_end_us == 0 ? sys::LogLevel::kInfo : sys::LogLevel::kWarning,
            lease_end_us == 0 ? "a SQL server has left" : "a SQL server is lost",
            {{"server", member.name.server}});
@@ -199,7 +200,7 @@ Status Host::ServeCalls(Member& member, rpc::Channel& channel) {
       if (!member.is_connected) return Status::Ok();
       if (!member.calls.emplace(call.number, &canceled).second) return Damaged();
     }
-    const Answer answer = AnswerOf(member.guest->Call(call.request, canceled));
+    const Answer answer = AnswerOf(member.handler->Call(call.request, canceled));
     {
       const sys::MutexLock lock(mutex_);
       member.calls.erase(call.number);
@@ -267,4 +268,4 @@ Status Host::ServeQuestions(Member& member, rpc::Channel& channel) {
   }
 }
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

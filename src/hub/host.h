@@ -17,22 +17,22 @@
 #include "rpc/channel.h"
 #include "sys/mutex.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 
-// All that one member holds at the hub. The destructor gives it back.
+// All that one member holds at the coordinator. The destructor gives it back.
 //
 // Thread safety: Call and Expire from many threads at once. No call runs at the destructor.
-class Guest {
+class Handler {
  public:
-  virtual ~Guest() = default;
+  virtual ~Handler() = default;
   // May wait. `canceled` is set when the member asks for it, or is gone.
   virtual Result<std::string> Call(std::string_view request, const std::atomic<bool>& canceled) = 0;
   // The member's lease has ended. Lets go of whatever its calls wait for despite `canceled`.
   virtual void Expire() = 0;
 };
 
-// The hub's end: takes members, keeps their leases, serves their calls and asks them questions. It
-// stays while engines are opened and closed.
+// The coordinator's end: takes members, keeps their leases, serves their calls and asks them
+// questions. It stays while engines are opened and closed.
 //
 // Thread safety: all calls, from any thread; Open and Close one at a time.
 class Host {
@@ -45,10 +45,10 @@ class Host {
   // Requires: it is closed, and no Serve runs.
   ~Host();
 
-  using MakeGuest = std::function<std::unique_ptr<Guest>(ServerNumber server)>;
-  // From now on servers may join. `make_guest` must not call the host.
-  void Open(MakeGuest make_guest);
-  // Ends all memberships, without waiting for leases. No guest is left afterwards.
+  using MakeHandler = std::function<std::unique_ptr<Handler>(ServerNumber server)>;
+  // From now on servers may join. `make_handler` must not call the host.
+  void Open(MakeHandler make_handler);
+  // Ends all memberships, without waiting for leases. No handler is left afterwards.
   void Close();
 
   // Serves a connection whose first frame is FrameKind::kGreeting, until it ends.
@@ -82,11 +82,11 @@ class Host {
   const int64_t lease_us_;
   sys::Mutex mutex_;  // Guards members and rounds too.
   sys::CondVar changed_;
-  MakeGuest make_guest_ HELIOS_GUARDED_BY(mutex_);  // Null: it is closed.
+  MakeHandler make_handler_ HELIOS_GUARDED_BY(mutex_);  // Null: it is closed.
   // Shared with the threads of their connections.
   std::map<ServerNumber, std::shared_ptr<Member>> members_ HELIOS_GUARDED_BY(mutex_);
   ServerNumber last_number_ HELIOS_GUARDED_BY(mutex_) = 0;
   std::atomic<size_t> member_count_{0};
 };
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

@@ -7,22 +7,22 @@
 #include "hub/codec.h"
 #include "sys/clock.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 namespace {
 
-// A member gives so many signs in the time of a lease. It takes the lease for ended two of these
-// intervals before the hub does: that is its time to end its sessions.
-constexpr int64_t kSignsInLease = 12;
-// How often a call looks whether it was canceled, and how often the hub is told so.
+// A member sends so many heartbeats in the time of a lease. It takes the lease for ended two of
+// these intervals before the coordinator does: that is its time to end its sessions.
+constexpr int64_t kHeartbeatsInLease = 12;
+// How often a call looks whether it was canceled, and how often the coordinator is told so.
 constexpr int64_t kCancelCheckUs = 20'000;
-// Each connection keeps a thread of the hub.
+// Each connection keeps a thread of the coordinator.
 constexpr size_t kIdleLinesMax = 32;
 
 }  // namespace
 
 Result<std::unique_ptr<Link>> Link::Join(Options options) {
   std::unique_ptr<Link> link(new Link(std::move(options)));
-  HELIOS_TRY(link->FindHub());
+  HELIOS_TRY(link->FindCoordinator());
   HELIOS_TRY(link->question_line_, link->OpenLine(kQuestionLine));
   link->lease_thread_ = sys::Thread("hub lease", [&it = *link] { it.KeepLease(); });
   link->question_thread_ =
@@ -38,7 +38,7 @@ Link::~Link() {
   changed_.notify_all();
   lease_thread_.Join();
   if (lease_line_ != nullptr && CheckLease().ok()) {
-    // The hub closes the connection when it has read this. Without it, the lease runs out.
+    // The coordinator closes the connection when it has read this. Without it, the lease runs out.
     const int64_t deadline_us = valid_until_us_.load();
     if (Write(*lease_line_, FrameKind::kGoodbye, "", deadline_us).ok()) {
       (void)lease_line_->AwaitInput(deadline_us).ok();
@@ -75,7 +75,7 @@ Result<std::unique_ptr<rpc::Channel>> Link::Greet(const std::string& address, Li
   return channel;
 }
 
-Status Link::FindHub() {
+Status Link::FindCoordinator() {
   std::deque<std::string> candidates(options_.addresses.begin(), options_.addresses.end());
   std::set<std::string> asked;
   Status problem = Error(ErrorCode::kConnectionFailure).Message("nobody leads group 0 now");
@@ -120,7 +120,7 @@ Status Link::CheckLease() const {
 void Link::Renew(int64_t sent_us) {
   const sys::MutexLock lock(mutex_);
   if (!loss_.ok()) return;
-  valid_until_us_ = sent_us + options_.lease_us - 2 * options_.lease_us / kSignsInLease;
+  valid_until_us_ = sent_us + options_.lease_us - 2 * options_.lease_us / kHeartbeatsInLease;
 }
 
 void Link::Lose(const Status& cause) {
@@ -136,19 +136,19 @@ void Link::Lose(const Status& cause) {
 }
 
 // OK: the member leaves.
-Status Link::GiveSigns() {
+Status Link::GiveHeartbeats() {
   int64_t sent_us = NowUs();
   while (true) {
-    Sign sign;
+    Heartbeat heartbeat;
     {
       sys::MutexLock lock(mutex_);
       while (loss_.ok() && !is_leaving_) {
         const int64_t pause_us =
-            canceled_.empty() ? options_.lease_us / kSignsInLease : kCancelCheckUs;
+            canceled_.empty() ? options_.lease_us / kHeartbeatsInLease : kCancelCheckUs;
         if (!changed_.WaitUntil(lock, sent_us + pause_us)) break;
       }
       if (!loss_.ok() || is_leaving_) return loss_;
-      sign.canceled.assign(canceled_.begin(), canceled_.end());
+      heartbeat.canceled.assign(canceled_.begin(), canceled_.end());
     }
     sent_us = NowUs();
     const int64_t deadline_us = valid_until_us_.load();
@@ -156,14 +156,14 @@ Status Link::GiveSigns() {
       return Error(ErrorCode::kConnectionFailure)
           .Message("this server stood still for longer than its lease");
     }
-    HELIOS_TRY(Write(*lease_line_, FrameKind::kSign, Encode(sign), deadline_us));
-    HELIOS_TRY(ReadBody(*lease_line_, FrameKind::kSign, deadline_us));
+    HELIOS_TRY(Write(*lease_line_, FrameKind::kHeartbeat, Encode(heartbeat), deadline_us));
+    HELIOS_TRY(ReadBody(*lease_line_, FrameKind::kHeartbeat, deadline_us));
     Renew(sent_us);
   }
 }
 
 void Link::KeepLease() {
-  const Status end = GiveSigns();
+  const Status end = GiveHeartbeats();
   if (end.ok()) return;
   Lose(end);
   sys::MutexLock lock(mutex_);
@@ -193,7 +193,7 @@ Result<std::unique_ptr<rpc::Channel>> Link::TakeCallLine() {
 }
 
 // It needs no deadlines: the end of the lease ends the connection.
-Result<Answer> Link::Exchange(rpc::Channel& channel, const hub::Call& call,
+Result<Answer> Link::Exchange(rpc::Channel& channel, const sessions::Call& call,
                               const std::atomic<bool>* canceled) {
   HELIOS_TRY(Write(channel, FrameKind::kCall, Encode(call), sys::kNoDeadline));
   while (canceled != nullptr) {
@@ -215,7 +215,7 @@ Result<std::string> Link::Call(std::string request, const std::atomic<bool>* can
     Lose(line.status());
     return Lost();
   }
-  const hub::Call call{.number = ++last_call_, .request = std::move(request)};
+  const sessions::Call call{.number = ++last_call_, .request = std::move(request)};
   Result<Answer> answer = Exchange(**line, call, canceled);
   if (!answer.ok()) Lose(answer.status());
   {
@@ -224,8 +224,8 @@ Result<std::string> Link::Call(std::string request, const std::atomic<bool>* can
     canceled_.erase(call.number);
     if (loss_.ok() && idle_.size() < kIdleLinesMax) idle_.push_back(std::move(*line));
   }
-  // The answer may have lain here while the process stood still, and the hub may have taken back
-  // what it grants.
+  // The answer may have lain here while the process stood still, and the coordinator may have taken
+  // back what it grants.
   if (const Status lease = CheckLease(); !lease.ok()) {
     Lose(lease);
     return lease;
@@ -247,4 +247,4 @@ Status Link::AnswerQuestions() {
   }
 }
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

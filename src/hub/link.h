@@ -18,10 +18,11 @@
 #include "sys/thread.h"
 #include "sys/tls.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 
-// A member's end: keeps the lease, makes calls, and answers the hub's questions. A link that is
-// lost stays so. It is lost with any of its connections, because nobody knows then what a call did.
+// A member's end: keeps the lease, makes calls, and answers the coordinator's questions. A link
+// that is lost stays so. It is lost with any of its connections, because nobody knows then what a
+// call did.
 //
 // Thread safety: all calls, from any thread.
 class Link {
@@ -35,38 +36,40 @@ class Link {
     std::function<void(const Status& cause)> on_lost;
     int64_t lease_us = kLeaseUs;  // The host's.
   };
-  // 08006, 57P03: no hub takes it now. F0000: the hub is of a release that speaks otherwise.
+  // 08006, 57P03: no coordinator takes it now. F0000: the coordinator is of a release that speaks
+  // otherwise.
   static Result<std::unique_ptr<Link>> Join(Options options);
-  // The hub frees at once what the member held. Requires: no call runs.
+  // The coordinator frees at once what the member held. Requires: no call runs.
   ~Link();
 
   ServerNumber server() const { return name_.server; }
-  // OK: the hub keeps what the member holds, and will do so a little longer. Otherwise 57P01.
+  // OK: the coordinator keeps what the member holds, and will do so a little longer. Otherwise
+  // 57P01.
   Status CheckLease() const;
 
-  // Has the member's Guest answer. Waits for that, also after `canceled`, which may be null, was
+  // Has the member's Handler answer. Waits for that, also after `canceled`, which may be null, was
   // passed on. 57P01 when the link is lost.
   Result<std::string> Call(std::string request, const std::atomic<bool>* canceled = nullptr);
 
  private:
   explicit Link(Options options) : options_(std::move(options)) {}
-  Status FindHub();
+  Status FindCoordinator();
   // Null: the server does not lead, and `leader` has the address of one that may.
   Result<std::unique_ptr<rpc::Channel>> Greet(const std::string& address, Line line,
                                               Welcome* welcome, std::string* leader) const;
   Result<std::unique_ptr<rpc::Channel>> OpenLine(Line line);
   Result<std::unique_ptr<rpc::Channel>> TakeCallLine();
-  Result<Answer> Exchange(rpc::Channel& channel, const hub::Call& call,
+  Result<Answer> Exchange(rpc::Channel& channel, const sessions::Call& call,
                           const std::atomic<bool>* canceled);
   void KeepLease();
-  Status GiveSigns();
+  Status GiveHeartbeats();
   Status AnswerQuestions();
   void Lose(const Status& cause);
-  // The hub has answered what was sent at this moment.
+  // The coordinator has answered what was sent at this moment.
   void Renew(int64_t sent_us);
 
   const Options options_;
-  std::string address_;  // Of the hub. Set by Join, as are the next three.
+  std::string address_;  // Of the coordinator. Set by Join, as are the next three.
   Welcome name_;
   std::unique_ptr<rpc::Channel> lease_line_;
   std::unique_ptr<rpc::Channel> question_line_;
@@ -84,4 +87,4 @@ class Link {
   sys::Thread question_thread_;
 };
 
-}  // namespace helios::hub
+}  // namespace helios::sessions

@@ -276,8 +276,8 @@ class GatheredRows final : public hidb::ScanStream {
 
 }  // namespace
 
-Result<std::unique_ptr<hidb::SnapshotLease>> FixMoment(hidb::StorageService& first,
-                                                       hidb::ReadView* view) {
+Result<std::unique_ptr<hidb::SnapshotLease>> FixSnapshot(hidb::StorageService& first,
+                                                         hidb::ReadView* view) {
   view->takes_newer = false;
   std::unique_ptr<hidb::SnapshotLease> moment;
   if (view->timestamp != kTimestampMax) return moment;

@@ -26,8 +26,8 @@ struct GatherEnvironment {
 // Has a view show one moment in all groups. If each of them showed its newest state, a row that
 // goes from one to the other meanwhile could be in none of them. The lease, which may be null,
 // keeps what the view shows. `first` is group 0.
-Result<std::unique_ptr<hidb::SnapshotLease>> FixMoment(hidb::StorageService& first,
-                                                       hidb::ReadView* view);
+Result<std::unique_ptr<hidb::SnapshotLease>> FixSnapshot(hidb::StorageService& first,
+                                                         hidb::ReadView* view);
 
 // The rows of a sharded table that several groups have, as if one of them had sent them all. Where
 // the request wants an order, they are merged by it. Otherwise those come first that are there

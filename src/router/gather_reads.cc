@@ -60,7 +60,7 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::ScanShards(hidb::ScanRequest r
                                                              const Shards& shards) {
   std::vector<GroupRanges> reach = ReachOf(request, *shards);
   if (reach.size() > 1) {
-    HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixMoment(first_, &request.view));
+    HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixSnapshot(first_, &request.view));
     return GatherRows(gather_, std::move(request), shards, std::move(reach), std::move(moment));
   }
   HELIOS_TRY(hidb::StorageService* const service, ReachGroup(reach[0].group));
@@ -90,7 +90,7 @@ Status Router::GetFromShards(const hidb::GetRequest& request, const hidb::ShardM
   view.takes_newer = false;
   std::unique_ptr<hidb::SnapshotLease> moment;
   if (!are_settled) {
-    HELIOS_TRY(moment, FixMoment(first_, &view));
+    HELIOS_TRY(moment, FixSnapshot(first_, &view));
   }
   std::map<hidb::GroupId, GroupKeys> parts;
   for (size_t i = 0; i < groups.size(); ++i) {

@@ -189,7 +189,7 @@ Result<std::unique_ptr<hidb::ScanStream>> GatherRun(const GatherEnvironment& env
                                                     const SpaceMap& spaces,
                                                     hidb::StorageService& first,
                                                     hidb::ScanRequest request) {
-  HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixMoment(first, &request.view));
+  HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixSnapshot(first, &request.view));
   const bool has_exchanges = !hidb::ListExchanges(request).empty();
   auto steps = std::make_shared<hidb::ScanSteps>(*request.steps);
   steps->run = sys::SecureRandomBytes(kRunNameBytes);

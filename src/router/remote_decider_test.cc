@@ -2,7 +2,7 @@
 #include <map>
 #include <memory>
 
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "router/testing/cluster.h"
 
 namespace helios::router {

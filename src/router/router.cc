@@ -12,7 +12,7 @@
 #include "router/internal/kept_answers.h"
 #include "router/internal/long_waits.h"
 #include "router/internal/moving_shards.h"
-#include "router/internal/share.h"
+#include "router/internal/participant.h"
 #include "router/internal/transactions.h"
 
 namespace helios::router {

@@ -23,7 +23,7 @@ namespace helios::router {
 struct Transaction;
 struct GroupSearch;
 struct LockShare;
-struct Share;
+struct Participant;
 class GroupGate;
 class LongWaits;
 class RowIds;
@@ -140,7 +140,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   Status CheckLease() const;
 
   // --- router_locks.cc
-  // Those in which a transaction of any SQL server may have locks, ascending.
+  // Those in which a transaction of any compute node may have locks, ascending.
   std::vector<hidb::GroupId> ListDataGroups() const;
   Result<hidb::StorageService*> Join(Transaction* txn, hidb::GroupId group);
   std::optional<hidb::GroupId> GroupOfLocks(const hidb::RowLockRequest& request,
@@ -175,14 +175,16 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
                                                               const hidb::ReadView& view);
 
   // --- router_commit.cc
-  Result<std::vector<Share>> Divide(const hidb::CommitRequest& request, const Transaction& txn);
-  Status CheckSerializable(const hidb::CommitRequest& request, std::span<const Share> shares) const;
-  Result<Timestamp> CommitShares(const hidb::CommitRequest& request, Transaction* txn,
-                                 std::span<Share> shares);
-  Status PrepareShares(const hidb::CommitRequest& request, Transaction* txn, const Share& decider,
-                       std::span<Share> shares);
+  Result<std::vector<Participant>> Divide(const hidb::CommitRequest& request,
+                                          const Transaction& txn);
+  Status CheckSerializable(const hidb::CommitRequest& request,
+                           std::span<const Participant> participants) const;
+  Result<Timestamp> CommitParticipants(const hidb::CommitRequest& request, Transaction* txn,
+                                       std::span<Participant> participants);
+  Status PrepareParticipants(const hidb::CommitRequest& request, Transaction* txn,
+                             const Participant& decider, std::span<Participant> participants);
   Result<Timestamp> Decide(const hidb::CommitRequest& request, Transaction* txn,
-                           const Share& decider, const std::vector<hidb::GroupId>& branches);
+                           const Participant& decider, const std::vector<hidb::GroupId>& branches);
   Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
                                 Status lost);
   void EndBranches(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches);

@@ -217,7 +217,7 @@ Result<hidb::TakenKeys> Router::FindTaken(std::span<const hidb::KeyClaim> claims
   std::unique_ptr<hidb::SnapshotLease> lease;
   hidb::ReadView moment = view;
   if (is_moving) {
-    HELIOS_TRY(lease, FixMoment(first_, &moment));
+    HELIOS_TRY(lease, FixSnapshot(first_, &moment));
   }
   HELIOS_TRY(const std::vector<std::optional<std::string>> found,
              AskForFirst(searches.places(), keys.size(), moment));
@@ -250,7 +250,7 @@ Result<std::vector<std::optional<std::string>>> Router::FindFirst(
   std::unique_ptr<hidb::SnapshotLease> lease;
   hidb::ReadView moment = view;
   if (!places.are_in_one()) {
-    HELIOS_TRY(lease, FixMoment(first_, &moment));
+    HELIOS_TRY(lease, FixSnapshot(first_, &moment));
   }
   return AskForFirst(places.places(), searches.size(), moment);
 }

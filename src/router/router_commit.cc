@@ -12,7 +12,7 @@
 #include "router/internal/divided_writes.h"
 #include "router/internal/group_gate.h"
 #include "router/internal/moving_shards.h"
-#include "router/internal/share.h"
+#include "router/internal/participant.h"
 #include "router/internal/transactions.h"
 #include "router/router.h"
 #include "sys/deadline.h"
@@ -62,19 +62,19 @@ Status MakeKnown(TxnId txn, hidb::StorageService& group) {
 }  // namespace
 
 // What the commit does in each group, group by group.
-Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
-                                          const Transaction& txn) {
-  std::map<hidb::GroupId, Share> shares;
+Result<std::vector<Participant>> Router::Divide(const hidb::CommitRequest& request,
+                                                const Transaction& txn) {
+  std::map<hidb::GroupId, Participant> participants;
   WriteCounts counts = txn.staged_counts;
-  for (const hidb::GroupId group : txn.joined) shares[group];
+  for (const hidb::GroupId group : txn.joined) participants[group];
   if (request.writes != nullptr) {
     for (const hidb::GroupId group : WrittenGroups(*request.writes, spaces_, &counts)) {
-      shares[group].has_buffered = true;
+      participants[group].has_buffered = true;
     }
     if (const auto staged = request.writes->staged(); staged != nullptr) {
       for (const hidb::WriteSet::Staged& entry : *staged) {
         const auto found = txn.staged.find(entry.timestamp);
-        shares[found == txn.staged.end() ? 0 : found->second].staged.push_back(entry);
+        participants[found == txn.staged.end() ? 0 : found->second].staged.push_back(entry);
       }
     }
   }
@@ -82,57 +82,57 @@ Result<std::vector<Share>> Router::Divide(const hidb::CommitRequest& request,
     std::vector<hidb::GroupId> groups = spaces_.GroupsOf(space);
     // Group 0 has counted the row ids of a sharded table.
     if (groups.size() > 1 && groups[0] != 0) groups.push_back(0);
-    for (const hidb::GroupId group : groups) shares[group].dropped_spaces.push_back(space);
+    for (const hidb::GroupId group : groups) participants[group].dropped_spaces.push_back(space);
   }
   for (const hidb::DroppedColumn& dropped : request.dropped_columns) {
     for (const hidb::GroupId group : GroupsWithRows(spaces_, dropped.table)) {
-      shares[group].dropped_columns.push_back(dropped);
+      participants[group].dropped_columns.push_back(dropped);
     }
   }
   if (!request.catalog.empty() || !request.temporary_spaces.empty() || txn.keeps_outcome) {
-    shares[0].must_decide = true;
+    participants[0].must_decide = true;
   }
-  std::vector<Share> divided;
-  for (auto& [group, share] : shares) {
-    share.group = group;
-    divided.push_back(std::move(share));
+  std::vector<Participant> divided;
+  for (auto& [group, participant] : participants) {
+    participant.group = group;
+    divided.push_back(std::move(participant));
   }
   // A single group that changes gets the request as it is.
-  if (std::ranges::count_if(divided, &Share::changes) < 2) return divided;
+  if (std::ranges::count_if(divided, &Participant::changes) < 2) return divided;
   WriteParts parts;
-  for (const Share& share : divided) {
-    if (!share.has_writes()) continue;
-    std::unique_ptr<hidb::WriteSet>& part = parts[share.group];
+  for (const Participant& participant : divided) {
+    if (!participant.has_writes()) continue;
+    std::unique_ptr<hidb::WriteSet>& part = parts[participant.group];
     part = std::make_unique<hidb::WriteSet>(&memory_);
     // First: it takes the place of what is buffered.
-    if (!share.staged.empty()) part->ReplaceByStaged(share.staged);
+    if (!participant.staged.empty()) part->ReplaceByStaged(participant.staged);
   }
   if (parts.empty()) return divided;
   HELIOS_TRY(DivideFinal(*request.writes, spaces_, counts, &parts));
   CountMovedRows(*request.writes, spaces_, gather_.find, &parts);
-  for (Share& share : divided) {
-    if (share.has_writes()) share.writes = std::move(parts.at(share.group));
+  for (Participant& participant : divided) {
+    if (participant.has_writes()) participant.writes = std::move(parts.at(participant.group));
   }
   return divided;
 }
 
 Status Router::CheckSerializable(const hidb::CommitRequest& request,
-                                 std::span<const Share> shares) const {
+                                 std::span<const Participant> participants) const {
   // Who writes nothing has read one snapshot.
   if (request.reads == nullptr || request.writes == nullptr || request.writes->empty()) {
     return Status::Ok();
   }
   // The change log brings group 0 into a transaction that keeps to a data group otherwise. That
   // group then validates the reads when it prepares.
-  if (shares.size() == 2 && shares.front().group == 0 &&
+  if (participants.size() == 2 && participants.front().group == 0 &&
       request.writes->Capture().buffer->HasWrites(hidb::kChangePartSpace)) {
-    shares = shares.subspan(1);
+    participants = participants.subspan(1);
   }
-  const hidb::GroupId group = shares.front().group;
+  const hidb::GroupId group = participants.front().group;
   const auto is_read_there = [&](hidb::SpaceId space) {
     return HasReadOnlyIn(group, request, space, spaces_.Locate(space));
   };
-  if (shares.size() == 1 && std::ranges::all_of(request.reads->Spaces(), is_read_there)) {
+  if (participants.size() == 1 && std::ranges::all_of(request.reads->Spaces(), is_read_there)) {
     return Status::Ok();
   }
   const auto moves = [&](hidb::SpaceId space) {
@@ -153,31 +153,32 @@ Status Router::CheckSerializable(const hidb::CommitRequest& request,
 Result<Timestamp> Router::Commit(const hidb::CommitRequest& request) {
   Transaction* const txn = transactions_->Find(request.txn);
   if (txn == nullptr) return first_.Commit(request);
-  std::vector<Share> shares;
+  std::vector<Participant> participants;
   if (!spaces_.empty() || !txn->joined.empty()) {
-    HELIOS_TRY(shares, Divide(request, *txn));
-    if (!shares.empty()) HELIOS_TRY(CheckSerializable(request, shares));
+    HELIOS_TRY(participants, Divide(request, *txn));
+    if (!participants.empty()) HELIOS_TRY(CheckSerializable(request, participants));
   }
-  const bool is_local =
-      std::ranges::all_of(shares, [](const Share& share) { return share.group == 0; });
+  const bool is_local = std::ranges::all_of(
+      participants, [](const Participant& participant) { return participant.group == 0; });
   HELIOS_TRY(const Timestamp timestamp,
-             is_local ? first_.Commit(request) : CommitShares(request, txn, shares));
+             is_local ? first_.Commit(request) : CommitParticipants(request, txn, participants));
   transactions_->End(request.txn);
   return timestamp;
 }
 
-Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Transaction* txn,
-                                       std::span<Share> shares) {
+Result<Timestamp> Router::CommitParticipants(const hidb::CommitRequest& request, Transaction* txn,
+                                             std::span<Participant> participants) {
   // Group 0 never prepares. Otherwise, the largest share is the one that is not logged twice.
-  const auto bytes = [](const Share& share) {
-    return share.writes == nullptr ? size_t{0} : share.writes->bytes();
+  const auto bytes = [](const Participant& participant) {
+    return participant.writes == nullptr ? size_t{0} : participant.writes->bytes();
   };
-  const auto decider = std::ranges::max_element(shares, [&](const Share& a, const Share& b) {
-    const auto rank = [&](const Share& share) {
-      return std::tuple(share.changes(), share.group == 0, bytes(share));
-    };
-    return rank(a) < rank(b);
-  });
+  const auto decider =
+      std::ranges::max_element(participants, [&](const Participant& a, const Participant& b) {
+        const auto rank = [&](const Participant& participant) {
+          return std::tuple(participant.changes(), participant.group == 0, bytes(participant));
+        };
+        return rank(a) < rank(b);
+      });
   hidb::CommitRequest end;
   end.txn = request.txn;
   end.durable = request.durable;
@@ -192,10 +193,11 @@ Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Trans
     }));
     return first_.Commit(end);
   }
-  HELIOS_TRY(PrepareShares(request, txn, *decider, shares));
+  HELIOS_TRY(PrepareParticipants(request, txn, *decider, participants));
   std::vector<hidb::GroupId> branches;
-  for (const Share& share : shares) {
-    if (share.group != decider->group && share.group != 0) branches.push_back(share.group);
+  for (const Participant& participant : participants) {
+    if (participant.group != decider->group && participant.group != 0)
+      branches.push_back(participant.group);
   }
   HELIOS_TRY(const Timestamp timestamp, Decide(request, txn, *decider, branches));
   EndBranches(txn->id, timestamp, branches);
@@ -205,13 +207,15 @@ Result<Timestamp> Router::CommitShares(const hidb::CommitRequest& request, Trans
 }
 
 // The first phase, in all groups but that which decides, and group 0, which has locks alone then.
-Status Router::PrepareShares(const hidb::CommitRequest& request, Transaction* txn,
-                             const Share& decider, std::span<Share> shares) {
+Status Router::PrepareParticipants(const hidb::CommitRequest& request, Transaction* txn,
+                                   const Participant& decider,
+                                   std::span<Participant> participants) {
   std::vector<hidb::GroupId> branches;
-  for (const Share& share : shares) {
+  for (const Participant& participant : participants) {
     // Here, because calls for one transaction come one at a time.
-    HELIOS_TRY(Join(txn, share.group));
-    if (share.group != decider.group && share.group != 0) branches.push_back(share.group);
+    HELIOS_TRY(Join(txn, participant.group));
+    if (participant.group != decider.group && participant.group != 0)
+      branches.push_back(participant.group);
   }
   if (branches.empty()) return Status::Ok();
   if (decider.group != 0) {
@@ -220,15 +224,15 @@ Status Router::PrepareShares(const hidb::CommitRequest& request, Transaction* tx
   }
   txn->may_be_prepared = true;
   return OnEach(branches, [&](hidb::GroupId group) -> Status {
-    Share& share = *std::ranges::find(shares, group, &Share::group);
+    Participant& participant = *std::ranges::find(participants, group, &Participant::group);
     HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
     hidb::BranchRequest branch;
     branch.txn = txn->id;
     branch.decider = decider.group;
     branch.branches = branches;
-    branch.writes = share.writes.get();
-    branch.dropped_spaces = share.dropped_spaces;
-    branch.dropped_columns = share.dropped_columns;
+    branch.writes = participant.writes.get();
+    branch.dropped_spaces = participant.dropped_spaces;
+    branch.dropped_columns = participant.dropped_columns;
     if (request.writes != nullptr && !request.writes->empty()) {
       branch.reads = request.reads;
       branch.snapshot = request.snapshot;
@@ -238,20 +242,21 @@ Status Router::PrepareShares(const hidb::CommitRequest& request, Transaction* tx
 }
 
 Result<Timestamp> Router::Decide(const hidb::CommitRequest& request, Transaction* txn,
-                                 const Share& decider, const std::vector<hidb::GroupId>& branches) {
-  hidb::CommitRequest share = request;
+                                 const Participant& decider,
+                                 const std::vector<hidb::GroupId>& branches) {
+  hidb::CommitRequest participant = request;
   // Branches end durably, so a power loss must not take their decision back.
-  share.durable = request.durable || !branches.empty();
+  participant.durable = request.durable || !branches.empty();
   if (decider.writes != nullptr) {
-    share.writes = decider.writes.get();
+    participant.writes = decider.writes.get();
   } else if (!decider.has_writes()) {
-    share.writes = nullptr;
+    participant.writes = nullptr;
   }
-  share.dropped_spaces = decider.dropped_spaces;
-  share.dropped_columns = decider.dropped_columns;
+  participant.dropped_spaces = decider.dropped_spaces;
+  participant.dropped_columns = decider.dropped_columns;
   HELIOS_TRY(hidb::StorageService* const service, Join(txn, decider.group));
   const int64_t sent_us = clock_.MonotonicMicros();
-  Result<Timestamp> timestamp = service->across_groups().Decide(share, branches);
+  Result<Timestamp> timestamp = service->across_groups().Decide(participant, branches);
   if (timestamp.ok() || !IsLost(timestamp.status())) return timestamp;
   return FindOutcome(txn, decider.group, sent_us, std::move(timestamp).status());
 }

@@ -3,8 +3,8 @@ find_path(FABRIC_INCLUDE_DIR rdma/fabric.h REQUIRED)
 helios_module(NAME rpc DEPS base sys)
 
 # With the server's allocator: the C library's would ask the kernel for each large frame.
-if(TARGET carrier_bench)
+if(TARGET transport_bench)
   find_package(mimalloc REQUIRED)
-  target_link_options(carrier_bench PRIVATE -Wl,--no-as-needed)
-  target_link_libraries(carrier_bench PRIVATE mimalloc)
+  target_link_options(transport_bench PRIVATE -Wl,--no-as-needed)
+  target_link_libraries(transport_bench PRIVATE mimalloc)
 endif()

@@ -1,5 +1,5 @@
-// Any bytes as the body of each frame that runs a lane: an error, or what encodes to the same
-// again.
+// Any bytes as the body of each frame that runs a bulk channel: an error, or what encodes to the
+// same again.
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -23,7 +23,7 @@ void CheckRoundTrip(std::string_view bytes, Decode decode) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   CheckRoundTrip(bytes, helios::rpc::internal::DecodeHello);
-  CheckRoundTrip(bytes, helios::rpc::internal::DecodeLaneOffer);
+  CheckRoundTrip(bytes, helios::rpc::internal::DecodeBulkChannelOffer);
   CheckRoundTrip(bytes, helios::rpc::internal::DecodePartNotice);
   return 0;
 }

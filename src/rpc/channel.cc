@@ -8,7 +8,7 @@
 #include "base/codec.h"
 #include "base/crc32c.h"
 #include "rpc/internal/bulk.h"
-#include "rpc/internal/carrier_metrics.h"
+#include "rpc/internal/transport_metrics.h"
 
 namespace helios::rpc {
 namespace {

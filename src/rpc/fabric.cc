@@ -48,7 +48,7 @@ Result<ProviderSet> ParseProviders(std::string_view text) {
 Fabric::Fabric(const Options& options) : state_(std::make_shared<internal::FabricState>(options)) {
   if ((options.providers & static_cast<ProviderSet>(Provider::kVerbs)) != 0) {
     // To watch its cache of registrations, libfabric would patch mmap and munmap in the running
-    // process. A lane registers one buffer, once.
+    // process. A bulk channel registers one buffer, once.
     sys::SetEnvironmentDefault("FI_MR_CACHE_MAX_COUNT", "0");
     sys::SetEnvironmentDefault("FI_MR_CACHE_MONITOR", "disabled");
   }

@@ -28,13 +28,13 @@ class Fabric {
  public:
   struct Options {
     ProviderSet providers = 0;
-    // A connection gets a lane once it has sent so many bytes in large frames. A lane saves on
-    // as many about what it costs to open.
+    // A connection gets a bulk channel once it has sent so many bytes in large frames. A bulk
+    // channel saves on as many about what it costs to open.
     uint64_t warm_up_bytes = uint64_t{32} << 20;
-    // A lane that has carried nothing for so long is closed.
+    // A bulk channel that has carried nothing for so long is closed.
     int64_t idle_us = 10'000'000;
-    // Of lanes that hold a buffer. Further connections use their sockets.
-    int lane_count_max = 64;
+    // Of bulk channels that hold a buffer. Further connections use their sockets.
+    int bulk_channel_count_max = 64;
   };
 
   // With verbs, requires that no other thread reads the environment.

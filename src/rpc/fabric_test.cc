@@ -148,11 +148,11 @@ class FabricTest : public testing::TestWithParam<std::tuple<Provider, bool>> {
     return metrics_.sent_bytes.value() + metrics_.received_bytes.value() - before;
   }
   static double Metric(const char* name) { return sys::Metrics().ReadAll().at(name).highest; }
-  static double LaneCount() { return Metric("heliosdb_fabric_lanes"); }
+  static double BulkChannelCount() { return Metric("heliosdb_fabric_lanes"); }
   static double FailureCount() { return Metric("heliosdb_fabric_failures_total"); }
 
   const Provider provider_ = std::get<Provider>(GetParam());
-  const internal::CarrierMetrics metrics_ = internal::MetricsOfCarrier(ProviderName(provider_));
+  const internal::TransportMetrics metrics_ = internal::MetricsOfTransport(ProviderName(provider_));
   Fabric::Options options_{.providers = static_cast<ProviderSet>(provider_), .warm_up_bytes = 0};
   std::unique_ptr<sys::TlsContext> tls_;
   std::optional<PeerProcess> peer_;
@@ -242,7 +242,7 @@ TEST_P(FabricTest, AKilledPeerEndsReadsAndWrites) {
     EXPECT_TRUE(status.Is(ErrorCode::kConnectionFailure)) << status.ToString();
     EXPECT_EQ(FailureCount(), failure_count) << "the fabric is not to blame";
   }
-  EXPECT_EQ(LaneCount(), 0);
+  EXPECT_EQ(BulkChannelCount(), 0);
 }
 
 TEST_P(FabricTest, AStoppedPeerCostsOnlyTheDeadline) {
@@ -255,19 +255,19 @@ TEST_P(FabricTest, AStoppedPeerCostsOnlyTheDeadline) {
   EXPECT_TRUE(status.Is(ErrorCode::kConnectionFailure)) << status.ToString();
 }
 
-TEST_P(FabricTest, IdleLanesCloseAndOpenAgain) {
+TEST_P(FabricTest, IdleBulkChannelsCloseAndOpenAgain) {
   options_.idle_us = 100'000;
   Start();
   const auto channel = Connect();
   for (int round = 0; round < 2; ++round) {
     EXPECT_EQ(Echo(*channel, kWindowBytes), 2 * kWindowBytes);
     const int64_t deadline_us = Soon();
-    while (LaneCount() > 0 && After(0) < deadline_us) Pause(5'000);
-    EXPECT_EQ(LaneCount(), 0);
+    while (BulkChannelCount() > 0 && After(0) < deadline_us) Pause(5'000);
+    EXPECT_EQ(BulkChannelCount(), 0);
   }
 }
 
-TEST_P(FabricTest, AnIdleLaneTakesNoProcessorFilesOrSignals) {
+TEST_P(FabricTest, AnIdleBulkChannelTakesNoProcessorFilesOrSignals) {
   Start();
   const auto channel = Connect();
   EXPECT_GT(Echo(*channel, kWindowBytes), 0u);
@@ -297,9 +297,9 @@ TEST_P(FabricTest, AnIdleLaneTakesNoProcessorFilesOrSignals) {
   }
 }
 
-TEST_P(FabricTest, OnlyBusyConnectionsGetLanesAndOnlySoMany) {
+TEST_P(FabricTest, OnlyBusyConnectionsGetBulkChannelsAndOnlySoMany) {
   options_.warm_up_bytes = 2 * kWindowBytes;
-  options_.lane_count_max = provider_ == Provider::kShm ? 1 : 2;
+  options_.bulk_channel_count_max = provider_ == Provider::kShm ? 1 : 2;
   Start();
   const auto first = Connect();
   const auto second = Connect();
@@ -316,7 +316,7 @@ TEST_P(FabricTest, APeerWithAnotherProviderGetsTheSocket) {
 // The relay cannot read what TLS carries. PartGuard is tested with keys below.
 class RelayedFabricTest : public FabricTest {};
 
-TEST_P(RelayedFabricTest, ALaneThatDoesNotOpenCostsNoFrame) {
+TEST_P(RelayedFabricTest, ABulkChannelThatDoesNotOpenCostsNoFrame) {
   for (const BulkKind spoiled : {BulkKind::kOffer, BulkKind::kPart}) {
     Start();
     const double failure_count = FailureCount();

@@ -181,11 +181,11 @@ void ClientPorts::ListenToTds(const ServerConfig& config, const Services& servic
 void ClientPorts::ListenToAny(const ServerConfig& config, const Services& services) {
   using protocol::any::Protocol;
   any_ = std::make_unique<protocol::any::Server>(services.runner, services.tls);
-  any_->AddDoor(Protocol::kPostgreSql, services.runner, *pg_);
-  any_->AddDoor(Protocol::kTds, services.runner, *tds_);
-  any_->AddDoor(Protocol::kHttp, services.http_runner, services.http);
-  any_->AddDoor(Protocol::kOracle, services.runner, *oracle_);
-  any_->AddDoor(Protocol::kDrda, services.runner, *drda_);
+  any_->AddHandler(Protocol::kPostgreSql, services.runner, *pg_);
+  any_->AddHandler(Protocol::kTds, services.runner, *tds_);
+  any_->AddHandler(Protocol::kHttp, services.http_runner, services.http);
+  any_->AddHandler(Protocol::kOracle, services.runner, *oracle_);
+  any_->AddHandler(Protocol::kDrda, services.runner, *drda_);
   any_->Listen(services.reactor, std::move(any_port_.sockets),
                {.login_timeout_us = config.login_timeout_us});
 }

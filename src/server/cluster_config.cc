@@ -144,7 +144,7 @@ Result<std::unique_ptr<cluster::ClusterLink>> OpenClusterLink(const ServerConfig
                                        .group = cluster::kNoGroup,
                                        .groups = {{0, config.cluster}},
                                        .secret_file = config.group_secret_file,
-                                       .protocol_version_min = cluster::kSqlServersVersion});
+                                       .protocol_version_min = cluster::kComputeNodesVersion});
   }
   // A directory that belongs to a cluster does so whatever the options say: tables in other groups
   // would look empty.

@@ -26,7 +26,7 @@ class ClusterStorage {
   Status Open(hidb::StorageService& first) {
     router::RouterOptions options;
     if (!first.is_follower()) {
-      // Other SQL servers may begin transactions before the router is there.
+      // Other compute nodes may begin transactions before the router is there.
       HELIOS_TRY(const hidb::LeaderState leader, first.across_groups().AskLeader());
       options.first_txn = leader.first_txn;
     }

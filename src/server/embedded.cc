@@ -16,15 +16,15 @@
 #include "dialect/pg/library.h"
 #include "exec/step_executor.h"
 #include "exec/worker_pool.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "server/alerts.h"
 #include "server/archive_service.h"
 #include "server/backup_offer.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
+#include "server/coordinator_options.h"
 #include "server/encryption_report.h"
 #include "server/first_password.h"
-#include "server/hub_options.h"
 #include "server/local_groups.h"
 #include "server/machine_views.h"
 #include "server/spill_directory.h"
@@ -100,7 +100,7 @@ class Embedded final : public EmbeddedNode {
     options.keeps_tables_in_data_groups = config.only_metadata;
     options.memory_limit_bytes = config.memory_limit_bytes - storage_bytes - lock_bytes;
     options.first_password = [&config] { return FirstPassword(config); };
-    options.hub = OfferHub(config, pg_port, cluster, *node_);
+    options.coordinator = OfferCoordinator(config, pg_port, cluster, *node_);
     OfferBackups(config, node_options.groups, &options);
     if (encryption_ != nullptr) options.rotate_key = [this] { return RotateKey(*encryption_); };
     HELIOS_TRY(OpenEngine(config, std::move(options)));
@@ -131,8 +131,8 @@ class Embedded final : public EmbeddedNode {
     compute::EngineOptions options;
     options.storage = &cluster_storage_->storage();
     options.has_remote_catalog = true;
-    options.hub = JoinHub(config, pg_port, cluster,
-                          [this](const Status& reason) { (void)lease_->End(reason).ok(); });
+    options.coordinator = JoinCoordinator(
+        config, pg_port, cluster, [this](const Status& reason) { (void)lease_->End(reason).ok(); });
     options.keeps_tables_in_data_groups = lease_->leader().keeps_only_metadata;
     options.memory_limit_bytes = config.memory_limit_bytes / 100 * kComputePercent;
     options.first_password = []() -> Result<std::string> {

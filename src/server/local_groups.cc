@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/check.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "sys/deadline.h"
 #include "sys/files.h"
 

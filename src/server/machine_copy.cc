@@ -175,16 +175,16 @@ Status MachineCopy::Pace(size_t byte_count) {
 // wait for the next leader.
 void MachineCopy::HandOver(const std::string& successor) {
   if (member_ == nullptr || !member_->HasSuccessor()) return;
-  cluster::StorageDoor& door = link_->door();
-  door.HoldNewTransactions();
+  cluster::StorageListener& api = link_->api();
+  api.HoldNewTransactions();
   const int64_t deadline_us = cluster::DeadlineAfter(kTransactionGraceUs);
   while (cluster::MonotonicUs() < deadline_us) {
     const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
     if (!metrics.has_value() || metrics->active_transactions == 0) break;
     sys::Pause(kGracePauseUs);
   }
-  door.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
-  if (!member_->HandOver(successor)) door.Resume();
+  api.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
+  if (!member_->HandOver(successor)) api.Resume();
   // An order that has come meanwhile was made for the old leader.
   const sys::MutexLock lock(mutex_);
   order_.reset();

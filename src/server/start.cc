@@ -22,10 +22,10 @@
 #include "server/encryption_report.h"
 #include "server/engine_switch.h"
 #include "server/first_password.h"
+#include "server/http_apis.h"
 #include "server/machine.h"
 #include "server/member_host.h"
 #include "server/process_metrics.h"
-#include "server/service_doors.h"
 #include "server/tls_files.h"
 #include "server/version.h"
 #include "sys/crypto.h"
@@ -192,7 +192,7 @@ class RunningServer {
                                 .Message("terminating connection due to administrator command");
       const int64_t deadline_us = NowUs() + config_.shutdown_grace_us;
       runner_->AskAllToEnd(reason);
-      doors_->EndSessions(reason, config_.shutdown_grace_us);
+      apis_->EndSessions(reason, config_.shutdown_grace_us);
       if (!runner_->WaitUntilEmpty(deadline_us)) {
         sys::Log(sys::LogLevel::kWarning, "canceling the statements that still run",
                  {{"connections", runner_->connection_count()}});
@@ -352,7 +352,7 @@ class RunningServer {
     runner_->CancelAllStatements();
     // Whoever does not read its error does not hold up everybody else.
     if (!runner_->WaitUntilEmpty(NowUs() + kPartGraceUs, newest)) runner_->AbortAll();
-    doors_->EndSessions(reason, 0);
+    apis_->EndSessions(reason, 0);
     while (!runner_->WaitUntilEmpty(NowUs() + kCancelGraceUs, newest)) {
       sys::Log(sys::LogLevel::kWarning, "waiting for sessions to end",
                {{"connections", runner_->connection_count()}});
@@ -415,7 +415,7 @@ class RunningServer {
           return readiness;
         },
         &router_);
-    doors_ = std::make_unique<ServiceDoors>(config_, engines_, login_rules_, &router_);
+    apis_ = std::make_unique<HttpApis>(config_, engines_, login_rules_, &router_);
     const protocol::http::ServerOptions options{
         .tls = http_tls_.get(), .require_tls = config_.tls == TlsSetting::kRequired};
     http_runner_ = std::make_unique<protocol::ConnectionRunner>(
@@ -469,7 +469,7 @@ class RunningServer {
   std::unique_ptr<protocol::ConnectionRunner> runner_;
   std::unique_ptr<protocol::ConnectionRunner> http_runner_;
   protocol::http::Router router_;
-  std::unique_ptr<ServiceDoors> doors_;
+  std::unique_ptr<HttpApis> apis_;
   ClientPorts clients_;
   std::unique_ptr<protocol::http::Server> http_;
   std::atomic<Phase> phase_{Phase::kStarting};

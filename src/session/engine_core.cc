@@ -1,6 +1,6 @@
 #include "session/engine_core.h"
 
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/subscriptions/board.h"
 #include "session/watching/statement_statistics.h"
 
@@ -18,7 +18,7 @@ EngineCore::EngineCore(const EngineOptions& options_in, const SchemaServices& sc
       start_unix_us(options_in.clock->UnixMicros()),
       statement_statistics(std::make_unique<StatementStatistics>(start_unix_us)),
       subscriptions(std::make_unique<SubscriptionBoard>()),
-      hub(MakeSessionHub(*this)) {}
+      coordinator(MakeSessionCoordinator(*this)) {}
 
 EngineCore::~EngineCore() = default;
 

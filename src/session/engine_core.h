@@ -34,7 +34,7 @@
 
 namespace helios::compute {
 
-class SessionHub;
+class SessionCoordinator;
 class SessionState;
 class StatementStatistics;
 class SubscriptionBoard;
@@ -104,7 +104,8 @@ class SessionRegistry {
 };
 
 // What all sessions of this server share. Built once; the parts are safe from any thread. What
-// concerns the sessions of other SQL servers too goes through `hub`, or servers/all_servers.h.
+// concerns the sessions of other compute nodes too goes through `coordinator`, or
+// servers/all_servers.h.
 struct EngineCore {
   // `schemas_in` outlives it.
   EngineCore(const EngineOptions& options_in, const SchemaServices& schemas_in);
@@ -133,8 +134,8 @@ struct EngineCore {
   const std::unique_ptr<StatementStatistics> statement_statistics;
   const std::unique_ptr<SubscriptionBoard> subscriptions;
 
-  const std::unique_ptr<SessionHub> hub;  // Uses all of the above.
-  LockWaitWatch lock_waits{*this};        // Looks at all of the above.
+  const std::unique_ptr<SessionCoordinator> coordinator;  // Uses all of the above.
+  LockWaitWatch lock_waits{*this};                        // Looks at all of the above.
 };
 
 }  // namespace helios::compute

@@ -15,7 +15,7 @@
 #include "session/settings/server_settings.h"
 #include "sys/clock.h"
 
-namespace helios::hub {
+namespace helios::sessions {
 class Host;
 }
 namespace helios::sys {
@@ -36,23 +36,24 @@ struct BackupOrder {
   std::function<bool()> is_canceled;
 };
 
-// How the engine meets the other SQL servers of a cluster (servers/session_hub.h).
-struct HubOptions {
+// How the engine meets the other compute nodes of a cluster (servers/session_coordinator.h).
+struct CoordinatorOptions {
   // For people: where this server takes clients, empty if it takes none, and its release.
   std::string own_address;
   std::string own_version;
 
   // --- of a server of group 0
   // Where others join while it leads. Outlives the engine; null: nobody does.
-  hub::Host* host = nullptr;
+  sessions::Host* host = nullptr;
   // Another lease on a snapshot that some server keeps. Null: it may be collected by now.
   std::function<std::unique_ptr<hidb::SnapshotLease>(Timestamp timestamp)> hold_snapshot;
 
   // --- of a server that only runs SQL
   std::vector<std::string> addresses;    // Of the servers of group 0. Empty: it is one of them.
   const sys::TlsContext* tls = nullptr;  // Outlives the engine; null: in clear.
-  // The engine has lost the hub and is of no more use: its sessions were told to end, and new ones
-  // get 57P03. Called once, on a thread of the engine, so it must not close the engine itself.
+  // The engine has lost the coordinator and is of no more use: its sessions were told to end, and
+  // new ones get 57P03. Called once, on a thread of the engine, so it must not close the engine
+  // itself.
   std::function<void(const Status& reason)> on_lost;
 };
 
@@ -93,7 +94,7 @@ struct EngineOptions {
   // sentence what it has done. Null: there is no archive.
   std::function<Result<std::string>(bool with_base, const std::function<bool()>& is_canceled)>
       archive_now;
-  HubOptions hub;
+  CoordinatorOptions coordinator;
   ReadServerView read_server_view;  // Null: those views are empty.
 };
 

@@ -58,7 +58,7 @@ class SessionCatalog {
   // 42501 unless the current role, or the one that a need names, has all these privileges.
   Status CheckPrivileges(const std::vector<sql::plan::PrivilegeNeed>& needs);
 
-  // --- other SQL servers. Nothing of this costs anything where group 0 is here.
+  // --- other compute nodes. Nothing of this costs anything where group 0 is here.
   // Current() shows afterwards what they had committed before the call. Errors as of Rebase.
   Status CatchUp();
   // For a statement that has a plan already: its first lock on a table will bring the news.

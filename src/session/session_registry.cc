@@ -1,5 +1,5 @@
 #include "session/engine_core.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_state.h"
 #include "sys/crypto.h"
 #include "sys/randomness.h"

@@ -52,7 +52,7 @@ class DataStore {
   // Whether somebody has made a database in it.
   Result<bool> HasCatalog() const;
   // For data that have lost their newest commits: new row ids begin far behind all known ones,
-  // because SQL servers still hold some that were handed out later.
+  // because compute nodes still hold some that were handed out later.
   Status SkipRowIds();
   // Sets the filter that compactions use from now on. Empty: they drop nothing.
   void SetCompactionFilter(kv::CompactionFilterFactory filter);

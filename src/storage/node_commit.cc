@@ -498,7 +498,7 @@ void Node::Abort(TxnId txn) {
 }
 
 Status Node::StageWrites(TxnId txn, hidb::WriteSet* writes) {
-  std::optional<Guests::Call> call;
+  std::optional<RemoteTxns::Call> call;
   if (is_data_group()) {
     HELIOS_TRY(call, across_groups_->Enter(txn));
   }

@@ -19,7 +19,7 @@ TxnId Node::BeginTransaction(uint64_t owner) {
 hidb::OpenTransactions Node::ListOpenTransactions() { return locks_->ListOpen(); }
 
 Result<std::vector<hidb::RowLockOutcome>> Node::LockRows(const hidb::RowLockRequest& request) {
-  std::optional<Guests::Call> call;
+  std::optional<RemoteTxns::Call> call;
   if (is_data_group()) {
     HELIOS_TRY(call, across_groups_->Enter(request.txn));
   }
@@ -51,7 +51,8 @@ Status Node::LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest
   HELIOS_TRY(Get(read, &out->rows, &out->found));
   if (out->rows.row_count() > 0) return Status::Ok();
   ReleaseLocks(lock.txn, mark);
-  // A guest without locks may end unseen, and what has removed the rows must be durable by then.
+  // A remote transaction without locks may end unseen, and what has removed the rows must be
+  // durable by then.
   return is_data_group() ? AwaitAllStored() : Status::Ok();
 }
 
@@ -63,7 +64,7 @@ Result<hidb::TakenKeys> Node::ClaimKeys(hidb::RowLockRequest lock,
 
 Status Node::LockTable(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
                        const hidb::LockOptions& options) {
-  std::optional<Guests::Call> call;
+  std::optional<RemoteTxns::Call> call;
   if (is_data_group()) {
     HELIOS_TRY(call, across_groups_->Enter(txn));
   }
@@ -82,7 +83,7 @@ uint64_t Node::LockMark(TxnId txn) { return locks_->Mark(txn); }
 void Node::ReleaseLocks(TxnId txn, uint64_t mark) {
   if (!is_data_group()) return locks_->ReleaseTo(txn, mark);
   // Of one that has ended here, there is nothing to release. A prepared one keeps its locks.
-  const Result<Guests::Call> call = across_groups_->Enter(txn);
+  const Result<RemoteTxns::Call> call = across_groups_->Enter(txn);
   if (call.ok()) locks_->ReleaseTo(txn, mark);
 }
 

@@ -47,7 +47,7 @@ struct NodeOptions {
   // Null: there is one group.
   hidb::Groups* groups = nullptr;
   hidb::GroupId group = 0;
-  bool keeps_only_metadata = false;  // Of group 0: what it tells SQL servers.
+  bool keeps_only_metadata = false;  // Of group 0: what it tells compute nodes.
   // Carries out the steps of scans; outlives the node. Null: whoever asks has to do it.
   hidb::StepRunner* steps = nullptr;
 };

@@ -21,7 +21,7 @@ enum class Mutant : uint8_t {
   kEarlyDraw,    // A commit draws its timestamp before the last group has prepared.
   kBlindReader,  // Readers ignore prepared writes.
   kLostBranch,   // The record of a decision leaves a participant out.
-  // --- between SQL servers
+  // --- between compute nodes
   kNoFence,       // A data group commits without asking whether the transaction has its locks.
   kHastyRelease,  // Group 0 releases locks on tables while a data group commits their transaction.
 };

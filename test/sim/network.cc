@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "envelope.pb.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/remote_storage.h"
 #include "sys/mutex.h"
 
@@ -86,7 +86,7 @@ class Network::Reply final : public hidb::Exchange {
   const std::shared_ptr<Call> call_;
 };
 
-class Network::Way final : public hidb::Carrier {
+class Network::Way final : public hidb::Transport {
  public:
   Way(Network& network, Server* from, hidb::GroupId to) : network_(network), from_(from), to_(to) {}
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {

@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
-#include "hidb/carrier.h"
 #include "hidb/groups.h"
 #include "hidb/storage_host.h"
+#include "hidb/transport.h"
 #include "test/sim/fibers.h"
 #include "test/sim/mutants.h"
 

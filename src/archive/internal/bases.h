@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
+#include "archive/internal/archive_store.h"
 #include "archive/internal/objects.h"
-#include "archive/internal/shelf.h"
 #include "base/status.h"
 #include "storage/archiving/archive_queue.h"
 
@@ -12,14 +12,15 @@ namespace helios::archive {
 
 // Copies the data as they are now, and returns the manifest that would make the parts a base copy.
 // 55000: the queue is not in this era, or is full. Requires: the log has an object of the era.
-Result<Manifest> WriteParts(Shelf& shelf, storage::ArchiveQueue& queue, int64_t era_us,
-                            const IsCanceled& is_canceled);
+Result<Manifest> WriteParts(ArchiveStore& archive_store, storage::ArchiveQueue& queue,
+                            int64_t era_us, const IsCanceled& is_canceled);
 
 // Removes the parts that no manifest names, of copies that began up to `until_us`. A later one may
 // be under way at the next leader.
-Status RemoveStrayParts(Shelf& shelf, int64_t until_us, const IsCanceled& is_canceled);
+Status RemoveStrayParts(ArchiveStore& archive_store, int64_t until_us,
+                        const IsCanceled& is_canceled);
 
 // Removes what no restore to `oldest_us` or later needs.
-Status RemoveExpired(Shelf& shelf, int64_t oldest_us, const IsCanceled& is_canceled);
+Status RemoveExpired(ArchiveStore& archive_store, int64_t oldest_us, const IsCanceled& is_canceled);
 
 }  // namespace helios::archive

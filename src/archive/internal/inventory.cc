@@ -7,8 +7,8 @@ namespace helios::archive {
 
 // END and the manifests come before the lists: what they tell of is in the store by then.
 Status Inventory::Read() {
-  const Result<Progress> end = shelf_.Read(kEndName, DecodeProgress);
-  if (!end.ok() && !Shelf::IsFlaw(end.status())) return end.status();
+  const Result<Progress> end = archive_store_.Read(kEndName, DecodeProgress);
+  if (!end.ok() && !ArchiveStore::IsFlaw(end.status())) return end.status();
   if (end.ok()) end_ = *end;
   HELIOS_TRY(ReadBases());
   if (bases_.empty()) return Survey();
@@ -19,10 +19,10 @@ Status Inventory::Read() {
     next = std::min(next, base.manifest.first_log);
     newest = std::max(newest, base.manifest.first_log);
   }
-  HELIOS_TRY(numbers_, shelf_.ListNumbers(kLogFolder, LogName(next - 1)));
+  HELIOS_TRY(numbers_, archive_store_.ListNumbers(kLogFolder, LogName(next - 1)));
   const auto note_missing = [this](uint64_t first, uint64_t last) {
     if (first > last) return;
-    Status flaw = shelf_.Missing(LogName(first));
+    Status flaw = archive_store_.Missing(LogName(first));
     if (last > first)
       flaw.mutable_info().message += fmt::format(", as are the next {}", last - first);
     bad_logs_[first] = std::move(flaw);
@@ -36,13 +36,13 @@ Status Inventory::Read() {
 }
 
 Status Inventory::ReadBases() {
-  HELIOS_TRY(const std::vector<uint64_t> times, shelf_.ListNumbers(kBaseFolder));
-  HELIOS_TRY(const std::vector<std::string> parts, shelf_.store().List(kPartFolder, ""));
+  HELIOS_TRY(const std::vector<uint64_t> times, archive_store_.ListNumbers(kBaseFolder));
+  HELIOS_TRY(const std::vector<std::string> parts, archive_store_.store().List(kPartFolder, ""));
   for (const uint64_t time_us : times) {
     const Result<Manifest> manifest =
-        shelf_.Read(BaseName(static_cast<int64_t>(time_us)), DecodeManifest);
+        archive_store_.Read(BaseName(static_cast<int64_t>(time_us)), DecodeManifest);
     if (!manifest.ok()) {
-      if (!Shelf::IsFlaw(manifest.status())) return manifest.status();
+      if (!ArchiveStore::IsFlaw(manifest.status())) return manifest.status();
       other_flaws_.push_back(manifest.status());
       continue;
     }
@@ -51,7 +51,7 @@ Status Inventory::ReadBases() {
     for (uint64_t index = 0; index < manifest->part_count && base.own_flaw.ok(); ++index) {
       const std::string name = PartName(manifest->time_us, index);
       if (!std::ranges::binary_search(parts, name)) {
-        NoteBadPart(bases_.size() - 1, shelf_.Missing(name));
+        NoteBadPart(bases_.size() - 1, archive_store_.Missing(name));
       }
     }
   }
@@ -70,9 +70,9 @@ void Inventory::NoteBadPart(size_t base_index, const Status& flaw) {
 // Nothing: the object is bad, which is noted.
 Result<std::optional<Progress>> Inventory::ProgressOf(uint64_t number) {
   if (!known_.contains(number)) {
-    const Result<Progress> progress = shelf_.Read(LogName(number), DecodeProgress);
+    const Result<Progress> progress = archive_store_.Read(LogName(number), DecodeProgress);
     if (!progress.ok()) {
-      if (!Shelf::IsFlaw(progress.status())) return progress.status();
+      if (!ArchiveStore::IsFlaw(progress.status())) return progress.status();
       NoteBadLog(number, progress.status());
       return std::optional<Progress>();
     }
@@ -88,7 +88,7 @@ Status Inventory::FindReach(Base* base) {
   base->last_log = 0;
   base->until_us = 0;
   if (!std::ranges::binary_search(numbers_, first)) {
-    base->log_flaw = shelf_.Missing(LogName(first));
+    base->log_flaw = archive_store_.Missing(LogName(first));
     return Status::Ok();
   }
   const auto first_bad = bad_logs_.lower_bound(first);

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "archive/internal/archive_store.h"
 #include "archive/internal/objects.h"
-#include "archive/internal/shelf.h"
 #include "archive/reader.h"
 #include "base/status.h"
 
@@ -26,8 +26,8 @@ class Inventory {
     Status log_flaw;        // Of the object behind them, if the era may go on there.
   };
 
-  // The shelf outlives the inventory, and knows its history.
-  explicit Inventory(Shelf& shelf) : shelf_(shelf) {}
+  // The archive store outlives the inventory, and knows its history.
+  explicit Inventory(ArchiveStore& archive_store) : archive_store_(archive_store) {}
   Status Read();
   // Notes what reading an object has shown. Survey takes it into account.
   void NoteBadLog(uint64_t number, const Status& flaw);
@@ -44,7 +44,7 @@ class Inventory {
   Status FindReach(Base* base);
   Result<std::optional<Progress>> ProgressOf(uint64_t number);
 
-  Shelf& shelf_;
+  ArchiveStore& archive_store_;
   std::optional<Progress> end_;
   std::vector<Base> bases_;
   std::vector<uint64_t> numbers_;

@@ -17,7 +17,7 @@ using storage::QueueMode;
 constexpr size_t kLogObjectBytes = 8 << 20;
 constexpr uint64_t kReclaimAfterBytes = 64 << 20;
 
-uint64_t PlaceOf(const Shelf& shelf) { return HashBytes(shelf.url()) | 1; }
+uint64_t PlaceOf(const ArchiveStore& archive_store) { return HashBytes(archive_store.url()) | 1; }
 
 // Whether the name is that of a file that says nothing of who uses a directory.
 bool IsLeftover(const std::string& name) {
@@ -26,11 +26,11 @@ bool IsLeftover(const std::string& name) {
 
 }  // namespace
 
-bool Shipper::knows_archive() const { return queue_.state().place == PlaceOf(shelf_); }
+bool Shipper::knows_archive() const { return queue_.state().place == PlaceOf(archive_store_); }
 
 Status Shipper::Foreign(std::string_view detail) const {
   return Error(ErrorCode::kConfigFileError)
-      .Message("archive \"{}\" holds the history of another server", shelf_.url())
+      .Message("archive \"{}\" holds the history of another server", archive_store_.url())
       .Detail("{}", detail)
       .Hint("A restored or copied data directory needs a new, empty archive.");
 }
@@ -38,24 +38,26 @@ Status Shipper::Foreign(std::string_view detail) const {
 Status Shipper::Connect() {
   if (is_connected_) return Status::Ok();
   last_name_ = kIdentityName;
-  HELIOS_TRY(const std::optional<uint64_t> history, shelf_.ReadIdentity());
+  HELIOS_TRY(const std::optional<uint64_t> history, archive_store_.ReadIdentity());
   if (!history.has_value()) {
     HELIOS_TRY(Claim());
   } else if (*history != queue_.state().history) {
     return Foreign("It was begun with other data, or with these before they were restored.");
   }
   if (!knows_archive()) {
-    HELIOS_TRY(const bool is_overwritten,
-               shelf_.store().Create(kIdentityName, EncodeIdentity(queue_.state().history)));
+    HELIOS_TRY(
+        const bool is_overwritten,
+        archive_store_.store().Create(kIdentityName, EncodeIdentity(queue_.state().history)));
     if (is_overwritten) {
       return Error(ErrorCode::kConfigFileError)
-          .Message("the store of archive \"{}\" does not support conditional writes", shelf_.url())
+          .Message("the store of archive \"{}\" does not support conditional writes",
+                   archive_store_.url())
           .Detail("It ignores If-None-Match, so two servers could overwrite each other's objects.");
     }
-    HELIOS_TRY(queue_.Order({.place = PlaceOf(shelf_)}));
+    HELIOS_TRY(queue_.Order({.place = PlaceOf(archive_store_)}));
   }
   for (const std::string_view folder : {kLogFolder, kBaseFolder, kPartFolder}) {
-    HELIOS_TRY(shelf_.store().MakeFolder(folder));
+    HELIOS_TRY(archive_store_.store().MakeFolder(folder));
   }
   HELIOS_TRY(FindEnd());
   is_connected_ = true;
@@ -66,29 +68,30 @@ Status Shipper::Claim() {
   // A mount that has gone looks empty. A new archive there would hide the loss.
   if (knows_archive()) {
     return Error(ErrorCode::kIoError)
-        .Message("archive \"{}\" has vanished: it has no object {}", shelf_.url(), kIdentityName)
+        .Message("archive \"{}\" has vanished: it has no object {}", archive_store_.url(),
+                 kIdentityName)
         .Hint("Bring it back, or name a new archive.");
   }
-  HELIOS_TRY(shelf_.store().MakeFolder(""));
-  HELIOS_TRY(const std::vector<std::string> names, shelf_.store().List("", ""));
+  HELIOS_TRY(archive_store_.store().MakeFolder(""));
+  HELIOS_TRY(const std::vector<std::string> names, archive_store_.store().List("", ""));
   if (const auto other = std::ranges::find_if_not(names, IsLeftover); other != names.end()) {
     return Error(ErrorCode::kConfigFileError)
-        .Message("\"{}\" is not empty and is no archive", shelf_.url())
+        .Message("\"{}\" is not empty and is no archive", archive_store_.url())
         .Detail("It holds \"{}\".", *other)
         .Hint("Name an empty directory, or a prefix without objects.");
   }
   // The data know the name first: after a crash in between, the archive would be nobody's.
   const uint64_t history = sys::SecureRandom64() | 1;
   HELIOS_TRY(queue_.Order({.history = history}));
-  HELIOS_TRY(shelf_.store().Create(kIdentityName, EncodeIdentity(history)));
-  HELIOS_TRY(const std::optional<uint64_t> found, shelf_.ReadIdentity());
+  HELIOS_TRY(archive_store_.store().Create(kIdentityName, EncodeIdentity(history)));
+  HELIOS_TRY(const std::optional<uint64_t> found, archive_store_.ReadIdentity());
   return found == history ? Status::Ok() : Foreign("That server has just begun it.");
 }
 
 Status Shipper::FindEnd() {
   const uint64_t known = queue_.state().object_number;
   HELIOS_TRY(const std::vector<uint64_t> numbers,
-             shelf_.ListNumbers(kLogFolder, known == 0 ? "" : LogName(known - 1)));
+             archive_store_.ListNumbers(kLogFolder, known == 0 ? "" : LogName(known - 1)));
   if (!numbers.empty() && numbers.back() > known) HELIOS_TRY(Adopt(numbers.back()));
   const ArchiveState state = queue_.state();
   if (state.mode == QueueMode::kOff) return BeginEra("the server has run without the archive");
@@ -101,7 +104,7 @@ Status Shipper::FindEnd() {
 // in between: then its last record is in the queue.
 Status Shipper::Adopt(uint64_t number) {
   last_name_ = LogName(number);
-  HELIOS_TRY(const Progress end, shelf_.Read(last_name_, DecodeProgress));
+  HELIOS_TRY(const Progress end, archive_store_.Read(last_name_, DecodeProgress));
   const ArchiveState state = queue_.state();
   ArchiveMark own = state.taken;
   if (end.position > state.taken.position && end.position <= state.last.position) {
@@ -182,10 +185,10 @@ Status Shipper::ShipObject(const ArchiveState& goal) {
       .until_us = last.position == goal.last.position ? goal.complete_us : last.time_us};
   last_name_ = LogName(end.number);
   HELIOS_TRY(const bool is_created,
-             shelf_.Create(last_name_, EncodeLog(end, state.taken.chain, entries)));
+             archive_store_.Create(last_name_, EncodeLog(end, state.taken.chain, entries)));
   if (!is_created) {
     return Error(ErrorCode::kDuplicateFile)
-        .Message("object \"{}/{}\" exists already", shelf_.url(), last_name_);
+        .Message("object \"{}/{}\" exists already", archive_store_.url(), last_name_);
   }
   HELIOS_TRY(queue_.Order({.object_number = end.number, .taken = last}));
   progress_ = end;
@@ -204,14 +207,15 @@ Status Shipper::ShipObject(const ArchiveState& goal) {
 Status Shipper::WriteEnd(const ArchiveState& goal) {
   last_name_ = kEndName;
   // Without commits, nothing else would show that the archive has gone, or has another writer.
-  HELIOS_TRY(const std::optional<uint64_t> history, shelf_.ReadIdentity());
-  HELIOS_TRY(const auto next, shelf_.store().Get(LogName(progress_.number + 1)));
+  HELIOS_TRY(const std::optional<uint64_t> history, archive_store_.ReadIdentity());
+  HELIOS_TRY(const auto next, archive_store_.store().Get(LogName(progress_.number + 1)));
   if (history != goal.history || next.has_value()) {
-    return Error(ErrorCode::kDuplicateFile).Message("archive \"{}\" has changed", shelf_.url());
+    return Error(ErrorCode::kDuplicateFile)
+        .Message("archive \"{}\" has changed", archive_store_.url());
   }
   Progress end = progress_;
   end.until_us = goal.complete_us;
-  HELIOS_TRY(shelf_.Replace(kEndName, EncodeProgress(end)));
+  HELIOS_TRY(archive_store_.Replace(kEndName, EncodeProgress(end)));
   progress_ = end;
   return Status::Ok();
 }

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 
+#include "archive/internal/archive_store.h"
 #include "archive/internal/objects.h"
-#include "archive/internal/shelf.h"
 #include "base/status.h"
 #include "storage/archiving/archive_queue.h"
 
@@ -21,8 +21,8 @@ namespace helios::archive {
 class Shipper {
  public:
   // What it refers to outlives it.
-  Shipper(Shelf& shelf, storage::ArchiveQueue& queue, uint64_t queue_bytes_max)
-      : shelf_(shelf), queue_(queue), queue_bytes_max_(queue_bytes_max) {}
+  Shipper(ArchiveStore& archive_store, storage::ArchiveQueue& queue, uint64_t queue_bytes_max)
+      : archive_store_(archive_store), queue_(queue), queue_bytes_max_(queue_bytes_max) {}
 
   // Makes the archive, or finds its end. On return the queue is open, or full.
   Status Connect();
@@ -54,7 +54,7 @@ class Shipper {
   Status WriteEnd(const storage::ArchiveState& goal);
   Status Foreign(std::string_view detail) const;
 
-  Shelf& shelf_;
+  ArchiveStore& archive_store_;
   storage::ArchiveQueue& queue_;
   const uint64_t queue_bytes_max_;
   bool is_connected_ = false;

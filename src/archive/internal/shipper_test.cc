@@ -24,7 +24,7 @@ class ShipperTest : public testing::Test {
   void Start(uint64_t queue_bytes_max = 1 << 20) {
     shipper_.reset();
     log_ = storage::OpenArchivedLog(data_->store(), clock_).value();
-    shipper_ = std::make_unique<Shipper>(shelf_, *log_->archive_queue(), queue_bytes_max);
+    shipper_ = std::make_unique<Shipper>(archive_store_, *log_->archive_queue(), queue_bytes_max);
   }
   Status Ship() { return shipper_->Ship(Shipper::Extent::kNow); }
   // Writes an object, and fails to tell the queue.
@@ -33,16 +33,16 @@ class ShipperTest : public testing::Test {
       return Error(ErrorCode::kIoError).Message("a crash");
     });
     ASSERT_TRUE(deaf.Load().ok());
-    ASSERT_FALSE(Shipper(shelf_, deaf, 1 << 20).Ship(Shipper::Extent::kQueued).ok());
+    ASSERT_FALSE(Shipper(archive_store_, deaf, 1 << 20).Ship(Shipper::Extent::kQueued).ok());
   }
   void TakeBase() {
     ASSERT_TRUE(Ship().ok());
     const Manifest manifest =
-        WriteParts(shelf_, *log_->archive_queue(), shipper_->progress().era_us, [] {
+        WriteParts(archive_store_, *log_->archive_queue(), shipper_->progress().era_us, [] {
           return false;
         }).value();
     ASSERT_TRUE(Ship().ok());
-    ASSERT_TRUE(*shelf_.Create(BaseName(manifest.time_us), EncodeManifest(manifest)));
+    ASSERT_TRUE(*archive_store_.Create(BaseName(manifest.time_us), EncodeManifest(manifest)));
   }
 
   // A second later; returns that moment. Without a value it deletes.
@@ -76,7 +76,7 @@ class ShipperTest : public testing::Test {
   const std::string home_ = sys::CreateTemporaryDirectory("archive-test").value();
   const Location location_{.url = home_ + "/archive"};
   sys::ManualClock clock_;
-  Shelf shelf_{location_, nullptr, nullptr};
+  ArchiveStore archive_store_{location_, nullptr, nullptr};
   std::unique_ptr<storage::DataStore> data_ =
       storage::DataStore::Open({.directory = home_ + "/data"}).value();
   std::unique_ptr<storage::CommitLog> log_;
@@ -137,9 +137,9 @@ TEST_F(ShipperTest, WhatHasExpiredGoesAndTheRestStays) {
   const int64_t kept_us = Set("still kept");
   Set("new");
   TakeBase();
-  ASSERT_TRUE(RemoveExpired(shelf_, kept_us, [] { return false; }).ok());
-  EXPECT_EQ(shelf_.ListNumbers(kBaseFolder)->size(), 2u);
-  EXPECT_GT(shelf_.ListNumbers(kLogFolder)->front(), 1u);
+  ASSERT_TRUE(RemoveExpired(archive_store_, kept_us, [] { return false; }).ok());
+  EXPECT_EQ(archive_store_.ListNumbers(kBaseFolder)->size(), 2u);
+  EXPECT_GT(archive_store_.ListNumbers(kLogFolder)->front(), 1u);
   EXPECT_EQ(Restored(kept_us), "still kept");
   EXPECT_TRUE(Restored(old_us).starts_with("the archive does not lead to"));
 }

@@ -195,8 +195,8 @@ bool CommitsItself(const ast::Statement& statement) {
 }  // namespace
 
 DdlChange::DdlChange(const ast::Statement& statement_in, std::string tag_in,
-                     std::vector<ObjectAddress> targets_in, const CatalogMoment& begin,
-                     const CatalogMoment& end)
+                     std::vector<ObjectAddress> targets_in, const CatalogAtSnapshot& begin,
+                     const CatalogAtSnapshot& end)
     : statement(statement_in),
       tag(std::move(tag_in)),
       targets(std::move(targets_in)),

@@ -12,7 +12,7 @@
 namespace helios::compute {
 
 // The catalog as a transaction sees it, and what others had committed by then.
-struct CatalogMoment {
+struct CatalogAtSnapshot {
   std::shared_ptr<const catalog::Snapshot> own;
   std::shared_ptr<const catalog::Snapshot> committed;
 };
@@ -20,8 +20,8 @@ struct CatalogMoment {
 struct DdlChange {
   // `targets`: what the statement names (statement_targets.h).
   DdlChange(const sql::ast::Statement& statement_in, std::string tag_in,
-            std::vector<ObjectAddress> targets_in, const CatalogMoment& begin,
-            const CatalogMoment& end);
+            std::vector<ObjectAddress> targets_in, const CatalogAtSnapshot& begin,
+            const CatalogAtSnapshot& end);
 
   const sql::ast::Statement& statement;
   const std::string tag;

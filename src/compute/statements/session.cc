@@ -18,7 +18,7 @@
 #include "session/access/privileges.h"
 #include "session/queries/fields.h"
 #include "session/servers/all_servers.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/settings/session_settings.h"
 #include "session/settings/setting_value.h"
 #include "session/transactions/isolation.h"
@@ -273,7 +273,7 @@ Status RunDiscard(SessionImpl& session, const ast::DiscardStatement& statement, 
   HELIOS_TRY(ResetSetting(session.catalog(), "session_authorization"));
   session.state().settings().ResetAll();
   session.statements().clear();
-  session.state().core().hub->UnlockSession(session.process_id());
+  session.state().core().coordinator->UnlockSession(session.process_id());
   session.state().txn().listens.emplace_back("", false);
   session.sequences() = {};
   return DropTemporaryObjects(session.runner());

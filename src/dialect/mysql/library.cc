@@ -10,7 +10,7 @@
 #include "compute/session_impl.h"
 #include "dialect/mysql/catalog_facts.h"
 #include "dialect/mysql/variables.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/settings/session_settings.h"
 #include "sql/dialect/mysql/fit.h"
 #include "sql/dialect/mysql/shown_expression.h"
@@ -233,7 +233,7 @@ AdvisoryLocks::Key LockKey(const Call& call) {
 
 Result<bool> Lock(SessionState& state, AdvisoryLocks::Request request) {
   request.canceled = &state.canceled();
-  return state.core().hub->Lock(state.process_id(), std::move(request));
+  return state.core().coordinator->Lock(state.process_id(), std::move(request));
 }
 
 // 1: the session has the lock. 0: another one has kept it for so many seconds. A negative number
@@ -258,7 +258,7 @@ Status GetLock(const Call& call) {
 Status ReleaseLock(const Call& call) {
   SessionState& state = call.session.state();
   const bool had_one =
-      state.core().hub->Unlock(state.process_id(), LockKey(call), /*shared=*/false);
+      state.core().coordinator->Unlock(state.process_id(), LockKey(call), /*shared=*/false);
   return had_one ? call.Return(int64_t{1}) : call.ReturnNull();
 }
 
@@ -281,7 +281,7 @@ Status LockTable(const Call& call) {
 Status UnlockTables(const Call& call) {
   SessionState& state = call.session.state();
   for (const auto& [key, is_shared] : std::exchange(VariablesOf(call.session).table_locks(), {})) {
-    state.core().hub->Unlock(state.process_id(), key, is_shared);
+    state.core().coordinator->Unlock(state.process_id(), key, is_shared);
   }
   return call.ReturnNull();
 }

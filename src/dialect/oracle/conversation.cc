@@ -11,7 +11,8 @@ namespace {
 class SessionConversation final : public Conversation {
  public:
   SessionConversation(compute::Session& session, std::function<bool()> is_interrupted)
-      : runner_(session, std::move(is_interrupted)), transaction_(runner_.link().transaction()) {}
+      : runner_(session, std::move(is_interrupted)),
+        transaction_(runner_.engine_session().transaction()) {}
 
   Result<StatementPtr> Prepare(std::string_view text) override {
     const compute::ProgramRun run(transaction_.session(), text);

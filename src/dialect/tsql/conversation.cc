@@ -26,8 +26,8 @@ std::unique_ptr<Conversation> Conversation::Open(SessionHost& host, std::string 
 }
 
 Interpreter::Interpreter(SessionHost& host, std::string database, std::string home)
-    : link_(host),
-      transactions_(link_, options_,
+    : engine_session_(host),
+      transactions_(engine_session_, options_,
                     [this](TransactionChange change) { return OnTransaction(change); }),
       database_(std::move(database)),
       home_(std::move(home)) {}
@@ -71,7 +71,7 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
   if (!program.ok()) {
     const size_t end = Utf8Offset(text, std::max(program.status().info().position, 1) - 1);
     error_line_ = static_cast<int32_t>(1 + std::ranges::count(text.substr(0, end), '\n'));
-    link_.session().LogError(program.status(), text);
+    engine_session_.session().LogError(program.status(), text);
     return std::move(program).status();
   }
   auto batch = std::make_shared<const Batch>(std::move(*program));
@@ -88,7 +88,7 @@ Result<BatchPtr> Interpreter::Read(std::string_view text, std::string_view param
 Result<Outcome> Interpreter::Serve(std::string_view text, BatchSink& sink,
                                    const std::function<Result<Flow>(Outcome*)>& request) {
   static const auto nothing = std::make_shared<const Batch>(syntax::Program());
-  run_.emplace(link_.session(), text);
+  run_.emplace(engine_session_.session(), text);
   Frame client(nothing, nullptr);
   frame_ = &client;
   sink_ = &sink;
@@ -167,7 +167,7 @@ Result<std::vector<Column>> Interpreter::Describe(const BatchPtr& batch) {
     if (!prepared.ok()) return prepared.status();
     const auto& fields = (*prepared)->description.fields;
     if (fields.has_value()) columns = ColumnsOf(*fields, run->sql.statement.get());
-    HELIOS_TRY(link_.EndStatement());
+    HELIOS_TRY(engine_session_.EndStatement());
     if (!columns.empty()) break;
   }
   return columns;
@@ -207,11 +207,11 @@ Status Interpreter::InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* coun
     }
     if (insert->source->values.empty()) break;
     *count += insert->source->values.size();
-    HELIOS_TRY(
-        const compute::PreparedPtr prepared,
-        link_.session().Prepare(std::move(insert), "INSERT BULK " + bulk.step.table.name, types));
+    HELIOS_TRY(const compute::PreparedPtr prepared,
+               engine_session_.session().Prepare(std::move(insert),
+                                                 "INSERT BULK " + bulk.step.table.name, types));
     RowSink nothing;
-    HELIOS_TRY(link_.Run(prepared, std::move(parameters), nothing));
+    HELIOS_TRY(engine_session_.Run(prepared, std::move(parameters), nothing));
   }
   return Status::Ok();
 }
@@ -219,14 +219,15 @@ Status Interpreter::InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* coun
 Result<Interpreter::Flow> Interpreter::InsertAll(const Bulk& bulk, RowSource& rows) {
   HELIOS_TRY(transactions_.BeforeStatement());
   const bool is_inside = transactions_.count() > 0;
-  HELIOS_TRY(link_.Execute(is_inside ? "SAVEPOINT \"(bulk)\"" : "BEGIN"));
+  HELIOS_TRY(engine_session_.Execute(is_inside ? "SAVEPOINT \"(bulk)\"" : "BEGIN"));
   uint64_t count = 0;
   if (Status status = InsertRows(bulk, rows, &count); !status.ok()) {
     // The engine may have rolled back more than that already.
-    static_cast<void>(link_.Execute(is_inside ? "ROLLBACK TO \"(bulk)\"" : "ROLLBACK").ok());
+    static_cast<void>(
+        engine_session_.Execute(is_inside ? "ROLLBACK TO \"(bulk)\"" : "ROLLBACK").ok());
     return status;
   }
-  HELIOS_TRY(link_.Execute(is_inside ? "RELEASE \"(bulk)\"" : "COMMIT"));
+  HELIOS_TRY(engine_session_.Execute(is_inside ? "RELEASE \"(bulk)\"" : "COMMIT"));
   row_count_ = count;
   // A bulk load belongs to no step. Its client needs the count whatever NOCOUNT says.
   HELIOS_TRY(frame_->step == nullptr

@@ -229,7 +229,7 @@ void FollowKey(plan::AggregateNode& aggregate) {
     return;
   }
   auto& scan = static_cast<plan::ScanNode&>(*node);
-  // The SQL server may have chosen another index since, for the keys of a join.
+  // The compute node may have chosen another index since, for the keys of a join.
   if (scan.given->any_order || scan.given->index != nullptr || scan.given->work != nullptr) return;
   scan.ordered = false;
   aggregate.follows_key = true;

@@ -25,7 +25,7 @@ Result<std::shared_ptr<const hidb::ScanSteps>> StepsOf(QueryState& query,
 // The exchanges between groups at and below the node, in the order of hidb::ListExchanges.
 std::vector<const plan::ExchangeNode*> ListExchangeNodes(const plan::Node& top);
 
-// The rows of those nodes of a run that send them from the SQL server.
+// The rows of those nodes of a run that send them from the compute node.
 using SentRows = std::map<const plan::ExchangeNode*, std::vector<Chunk>>;
 // What storage is asked for the run below `gather`.
 Result<hidb::ScanRequest> RequestOfRun(QueryState& query, const plan::ExchangeNode& gather,

@@ -28,7 +28,7 @@ class TSqlCast {
   Result<Value> Convert() const {
     if (IsText(target_.oid)) return ToText();
     if (IsNumber(target_.oid) || target_.oid == type_oid::kBool) return ToNumber();
-    if (IsMoment(target_.oid)) return ToMoment();
+    if (IsDateTime(target_.oid)) return ToDateTime();
     if (target_.oid == type_oid::kBytea) return ToBytes();
     if (source_ == target_.oid) return value_;
     if (!IsText(source_)) return Impossible();
@@ -47,7 +47,7 @@ class TSqlCast {
   static bool IsNumber(Oid type) {
     return IsWhole(type) || IsFloat(type) || type == type_oid::kNumeric;
   }
-  static bool IsMoment(Oid type) {
+  static bool IsDateTime(Oid type) {
     return type == type_oid::kDate || type == type_oid::kTime || type == type_oid::kTimestamp ||
            type == type_oid::kTimestamptz;
   }
@@ -132,13 +132,13 @@ class TSqlCast {
 
   // --- dates and times
 
-  Result<int64_t> Moment() const {
+  Result<int64_t> DateTime() const {
     if (IsText(source_)) {
-      return ReadTSqlMoment(value_.bytes(), style_, target_.oid == type_oid::kTimestamptz);
+      return ReadTSqlDateTime(value_.bytes(), style_, target_.oid == type_oid::kTimestamptz);
     }
     if (source_ == type_oid::kDate) return TimestampFromDate(value_.As<int32_t>());
     if (source_ == type_oid::kTime) return kTSqlFirstDay * kMicrosPerDay + value_.As<int64_t>();
-    if (IsMoment(source_)) return value_.As<int64_t>();
+    if (IsDateTime(source_)) return value_.As<int64_t>();
     if (!IsNumber(source_) || target_.oid != type_oid::kTimestamp) return Impossible();
     constexpr double kDaysMin = -53690, kDaysEnd = 2958464;  // The years 1753 to 9999.
     HELIOS_TRY(const Numeric number, Number());
@@ -147,28 +147,28 @@ class TSqlCast {
     return kTSqlFirstDay * kMicrosPerDay + std::llround(days * (kMicrosPerDay / 1000.0)) * 1000;
   }
 
-  Result<Value> ToMoment() const {
-    HELIOS_TRY(const int64_t moment, Moment());
-    if (target_.oid == type_oid::kDate) return Value::Fixed(target_, DateFromTimestamp(moment));
-    if (!IsFiniteTimestamp(moment)) return Overflow();
+  Result<Value> ToDateTime() const {
+    HELIOS_TRY(const int64_t datetime, DateTime());
+    if (target_.oid == type_oid::kDate) return Value::Fixed(target_, DateFromTimestamp(datetime));
+    if (!IsFiniteTimestamp(datetime)) return Overflow();
     if (target_.oid != type_oid::kTime) {
-      return Value::Fixed(target_, RoundTimestamp(moment, target_.typmod));
+      return Value::Fixed(target_, RoundTimestamp(datetime, target_.typmod));
     }
     return Value::Fixed(target_,
-                        RoundTime(TimeOfTimestamp(moment), target_.typmod) % kMicrosPerDay);
+                        RoundTime(TimeOfTimestamp(datetime), target_.typmod) % kMicrosPerDay);
   }
 
   // --- texts and bytes
 
-  Result<std::string> TextOfMoment() const {
-    HELIOS_TRY(const int64_t moment, Moment());
+  Result<std::string> TextOfDateTime() const {
+    HELIOS_TRY(const int64_t datetime, DateTime());
     const int32_t typmod = value_.type().typmod;
     const int32_t usual = Has(kTSqlFromDateTime) ? 0 : 121;
-    return WriteTSqlMoment(moment, {.style = style_ == kTSqlNoStyle ? usual : style_,
-                                    .digits = typmod < 0 ? 7 : typmod,
-                                    .has_date = source_ != type_oid::kTime,
-                                    .has_time = source_ != type_oid::kDate,
-                                    .has_offset = source_ == type_oid::kTimestamptz});
+    return WriteTSqlDateTime(datetime, {.style = style_ == kTSqlNoStyle ? usual : style_,
+                                        .digits = typmod < 0 ? 7 : typmod,
+                                        .has_date = source_ != type_oid::kTime,
+                                        .has_time = source_ != type_oid::kDate,
+                                        .has_offset = source_ == type_oid::kTimestamptz});
   }
 
   std::string TextOfFloat() const {
@@ -205,7 +205,7 @@ class TSqlCast {
 
   Result<std::string> Text() const {
     if (IsText(source_)) return value_.bytes();
-    if (IsMoment(source_)) return TextOfMoment();
+    if (IsDateTime(source_)) return TextOfDateTime();
     if (IsFloat(source_)) return TextOfFloat();
     if (source_ == type_oid::kNumeric && Has(kTSqlFromMoney)) return TextOfMoney();
     if (source_ == type_oid::kBool) return std::to_string(Whole());

@@ -52,20 +52,21 @@ class WarehouseCast {
     return IsWhole(type) || type == type_oid::kNumeric || type == type_oid::kFloat4 ||
            type == type_oid::kFloat8;
   }
-  static bool IsMoment(Oid type) {
+  static bool IsDateTime(Oid type) {
     return type == type_oid::kDate || type == type_oid::kTimestamp ||
            type == type_oid::kTimestamptz;
   }
 
-  Result<std::string> TextOfMoment(int64_t moment, bool is_zoned) const {
+  Result<std::string> TextOfDateTime(int64_t datetime, bool is_zoned) const {
     if (!is_databricks_) {
-      return is_zoned ? TimestamptzToChar(moment, "YYYY-MM-DD HH24:MI:SS.MS TZHTZM", ZoneOf(call_))
-                      : TimestampToChar(moment, "YYYY-MM-DD HH24:MI:SS.MS");
+      return is_zoned
+                 ? TimestamptzToChar(datetime, "YYYY-MM-DD HH24:MI:SS.MS TZHTZM", ZoneOf(call_))
+                 : TimestampToChar(datetime, "YYYY-MM-DD HH24:MI:SS.MS");
     }
     if (is_zoned) {
-      HELIOS_TRY(moment, TimestampFromTimestamptz(moment, ZoneOf(call_)));
+      HELIOS_TRY(datetime, TimestampFromTimestamptz(datetime, ZoneOf(call_)));
     }
-    return FormatTextValue(Value::Fixed<int64_t>({type_oid::kTimestamp}, moment), TextFormat());
+    return FormatTextValue(Value::Fixed<int64_t>({type_oid::kTimestamp}, datetime), TextFormat());
   }
 
   // [1, null, 3]
@@ -91,7 +92,7 @@ class WarehouseCast {
     std::string text;
     if (type == type_oid::kBool) return std::string(value.At<uint8_t>(row) != 0 ? "true" : "false");
     if (type == type_oid::kTimestamp || type == type_oid::kTimestamptz) {
-      return TextOfMoment(value.At<int64_t>(row), type == type_oid::kTimestamptz);
+      return TextOfDateTime(value.At<int64_t>(row), type == type_oid::kTimestamptz);
     }
     if (type == type_oid::kBytea && is_databricks_) {
       HELIOS_TRY(ValidateUtf8(value.View(row)));
@@ -117,7 +118,7 @@ class WarehouseCast {
   Status ToJson(const Vector& value, size_t row, Vector* out) const {
     const Oid type = value.type().oid;
     std::string text;
-    if (!is_databricks_ && (IsMoment(type) || type == type_oid::kBytea)) {
+    if (!is_databricks_ && (IsDateTime(type) || type == type_oid::kBytea)) {
       HELIOS_TRY(text, TextOf(value, row));
       return StoreResult(JsonbString(text), out, row);
     }
@@ -148,7 +149,7 @@ class WarehouseCast {
       return StoreResult(array.Finish(), out, row);
     }
     // To Snowflake a number of JSON counts time as its digits would in a text.
-    const bool is_number = type == JsonType::kNumber && (is_databricks_ || !IsMoment(target.oid));
+    const bool is_number = type == JsonType::kNumber && (is_databricks_ || !IsDateTime(target.oid));
     return Store(CompactJson(json),
                  is_number                 ? Origin::kNumber
                  : type == JsonType::kBool ? Origin::kTruth
@@ -170,13 +171,13 @@ class WarehouseCast {
     }
     HELIOS_TRY(const Numeric product, Numeric::Multiply(count, unit_us));
     HELIOS_TRY(const int64_t unix_us, product.Truncate(0).ToInt64());
-    int64_t moment = 0;
-    if (__builtin_sub_overflow(unix_us, kUnixEpochDays * kMicrosPerDay, &moment) ||
-        !IsValidTimestamp(moment)) {
+    int64_t datetime = 0;
+    if (__builtin_sub_overflow(unix_us, kUnixEpochDays * kMicrosPerDay, &datetime) ||
+        !IsValidTimestamp(datetime)) {
       return Error(ErrorCode::kDatetimeFieldOverflow).Message("timestamp out of range");
     }
-    if (target.oid == type_oid::kDate) return StoreResult(DateFromTimestamp(moment), out, row);
-    return StoreResult(moment, out, row);
+    if (target.oid == type_oid::kDate) return StoreResult(DateFromTimestamp(datetime), out, row);
+    return StoreResult(datetime, out, row);
   }
 
   Status Store(std::string_view text, Origin origin, SqlType target, Vector* out,
@@ -187,7 +188,7 @@ class WarehouseCast {
     }
     const bool is_count = !is_databricks_ && !text.empty() &&
                           text.find_first_not_of("0123456789") == std::string_view::npos;
-    if (IsMoment(target.oid) && (origin == Origin::kNumber || is_count)) {
+    if (IsDateTime(target.oid) && (origin == Origin::kNumber || is_count)) {
       return StoreSince1970(text, origin, target, out, row);
     }
     if (target.oid == type_oid::kBool && origin == Origin::kNumber) {

@@ -120,8 +120,8 @@ Result<std::string> TemplateOfJava(std::string_view pattern) {
 }
 
 // Templates read at most microseconds, so the zeros that stand for finer digits are left out.
-Result<int64_t> ReadMomentByTemplate(std::string_view text, std::string_view written,
-                                     const TimeZone& zone) {
+Result<int64_t> ReadDateTimeByTemplate(std::string_view text, std::string_view written,
+                                       const TimeZone& zone) {
   std::string format(written);
   if (const size_t at = format.find("US0"); at != std::string::npos) {
     format.erase(at + 2, format.find_first_not_of('0', at + 2) - at - 2);
@@ -132,14 +132,14 @@ Result<int64_t> ReadMomentByTemplate(std::string_view text, std::string_view wri
   return ToTimestamp(text, format, zone);
 }
 
-Result<std::optional<int64_t>> ReadZonedMoment(FunctionCall& call, std::string_view text,
-                                               std::string_view format, bool is_try) {
-  return NullIfTried(ReadMomentByTemplate(text, format, ZoneOf(call)), is_try);
+Result<std::optional<int64_t>> ReadZonedDateTime(FunctionCall& call, std::string_view text,
+                                                 std::string_view format, bool is_try) {
+  return NullIfTried(ReadDateTimeByTemplate(text, format, ZoneOf(call)), is_try);
 }
 
-Result<std::optional<int64_t>> ReadLocalMoment(std::string_view text, std::string_view format,
-                                               bool is_try) {
-  return NullIfTried(ReadMomentByTemplate(text, format, TimeZone::Utc()), is_try);
+Result<std::optional<int64_t>> ReadLocalDateTime(std::string_view text, std::string_view format,
+                                                 bool is_try) {
+  return NullIfTried(ReadDateTimeByTemplate(text, format, TimeZone::Utc()), is_try);
 }
 
 // The format says which signs may stand among the digits. Their places do not count.
@@ -163,8 +163,8 @@ std::span<const KernelEntry> WarehouseFormatKernels() {
   static constexpr KernelEntry kKernels[] = {
       {"warehouse_snowflake_format", Map<TemplateOfSnowflake>},
       {"warehouse_java_format", Map<TemplateOfJava>},
-      {"warehouse_read_moment", Map<ReadZonedMoment>},
-      {"warehouse_read_local", Map<ReadLocalMoment>},
+      {"warehouse_read_moment", Map<ReadZonedDateTime>},
+      {"warehouse_read_local", Map<ReadLocalDateTime>},
       {"warehouse_read_number", Map<ReadFormattedNumber>},
   };
   return kKernels;

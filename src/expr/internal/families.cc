@@ -73,7 +73,7 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       TSqlConversionKernels(),
       TSqlTextKernels(),
       OracleNumberKernels(),
-      OracleMomentKernels(),
+      OracleDateTimeKernels(),
       OracleTextKernels(),
   };
   return kFamilies;

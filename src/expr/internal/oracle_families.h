@@ -9,7 +9,7 @@
 namespace helios::expr {
 
 std::span<const KernelEntry> OracleNumberKernels();
-std::span<const KernelEntry> OracleMomentKernels();
+std::span<const KernelEntry> OracleDateTimeKernels();
 std::span<const KernelEntry> OracleTextKernels();
 
 // The message begins with Oracle's number, which its clients get.

@@ -13,7 +13,7 @@ std::span<const KernelEntry> TSqlConversionKernels();
 std::span<const KernelEntry> TSqlTextKernels();
 
 // How a moment is written.
-struct TSqlMomentForm {
+struct TSqlDateTimeForm {
   int32_t style = 0;   // Of CONVERT.
   int32_t digits = 3;  // Behind the point of the seconds.
   bool has_date = true;
@@ -21,9 +21,9 @@ struct TSqlMomentForm {
   bool has_offset = false;
 };
 // 22023: there is no such style.
-Result<std::string> WriteTSqlMoment(int64_t timestamp, const TSqlMomentForm& form);
+Result<std::string> WriteTSqlDateTime(int64_t timestamp, const TSqlDateTimeForm& form);
 // A timestamp. An offset in the text counts only with `is_zoned`. 22007.
-Result<int64_t> ReadTSqlMoment(std::string_view text, int32_t style, bool is_zoned);
+Result<int64_t> ReadTSqlDateTime(std::string_view text, int32_t style, bool is_zoned);
 
 // 1900-01-01, from which T-SQL counts days, in days from 2000-01-01.
 inline constexpr int64_t kTSqlFirstDay = -36524;

@@ -53,8 +53,8 @@ Result<messages::Answer> AnswerReader::Next() {
 
 // --- requests
 
-Requester::Requester(std::unique_ptr<Carrier> carrier, Options options)
-    : carrier_(std::move(carrier)),
+Requester::Requester(std::unique_ptr<Transport> transport, Options options)
+    : transport_(std::move(transport)),
       options_(std::move(options)),
       watch_([this](uint64_t number) { CancelBeside(number); }) {}
 
@@ -99,9 +99,9 @@ Result<std::unique_ptr<AnswerReader>> Requester::Send(const messages::Request& r
 Result<std::unique_ptr<AnswerReader>> Requester::Begin(const messages::Request& request,
                                                        const Cancelable& work) {
   const int64_t begun_us = clock_.MonotonicMicros();
-  // Some carriers wait for answers here already.
+  // Some transports wait for answers here already.
   const CancelWatch::Wait wait(watch_, work);
-  HELIOS_TRY(std::unique_ptr<Exchange> exchange, carrier_->Send(request.SerializeAsString()));
+  HELIOS_TRY(std::unique_ptr<Exchange> exchange, transport_->Send(request.SerializeAsString()));
   return std::make_unique<AnswerReader>(*this, request, begun_us, std::move(exchange), work);
 }
 

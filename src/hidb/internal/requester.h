@@ -14,9 +14,9 @@
 #include "base/status.h"
 #include "envelope.pb.h"
 #include "hidb/call_listener.h"
-#include "hidb/carrier.h"
 #include "hidb/internal/cancel_watch.h"
 #include "hidb/internal/known_transactions.h"
+#include "hidb/transport.h"
 #include "sys/clock.h"
 #include "sys/mutex.h"
 #include "sys/thread.h"
@@ -76,7 +76,7 @@ class Requester {
     CallListener* listener = nullptr;
     std::function<bool(std::function<void()> task)> run_beside;
   };
-  Requester(std::unique_ptr<Carrier> carrier, Options options);
+  Requester(std::unique_ptr<Transport> transport, Options options);
 
   // Agrees with the host on a version: before all other calls, and whenever the host may be another
   // one.
@@ -122,7 +122,7 @@ class Requester {
   // Tells what storage could not be told before.
   Status TellRest();
 
-  const std::unique_ptr<Carrier> carrier_;
+  const std::unique_ptr<Transport> transport_;
   const Options options_;
   const sys::Clock& clock_ = sys::SystemClock();
   std::atomic<uint32_t> version_{0};

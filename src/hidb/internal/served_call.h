@@ -7,9 +7,9 @@
 #include "base/memory.h"
 #include "base/status.h"
 #include "envelope.pb.h"
-#include "hidb/carrier.h"
 #include "hidb/internal/peer_holdings.h"
 #include "hidb/storage_service.h"
+#include "hidb/transport.h"
 
 namespace helios::hidb {
 

@@ -77,21 +77,21 @@ class Newcomer final : public Connection {
   }
 
   Next HandOver(Protocol protocol) {
-    const auto found = server_.doors_.find(protocol);
-    if (found == server_.doors_.end() ||
+    const auto found = server_.handlers_.find(protocol);
+    if (found == server_.handlers_.end() ||
         (inside_.stream != nullptr && !found->second.takes_decrypted)) {
       server_.unknown_clients_.Add();
       sys::Log(sys::LogLevel::kInfo, "a client speaks no protocol of the shared port",
                {{"client", peer_.ToString()}});
       return Close();
     }
-    const Server::Door& door = found->second;
+    const Server::Handler& handler = found->second;
     const std::lock_guard lock(successor_mutex_);
     if (is_ending_) return Close();
-    const std::shared_ptr<Connection> successor =
-        door.open({ReleaseSocket(), peer_}, std::move(ticket_), deadline_us_, std::move(inside_));
+    const std::shared_ptr<Connection> successor = handler.open(
+        {ReleaseSocket(), peer_}, std::move(ticket_), deadline_us_, std::move(inside_));
     successor_ = successor;
-    door.runner->Start(successor, deadline_us_);
+    handler.runner->Start(successor, deadline_us_);
     return Close();
   }
 

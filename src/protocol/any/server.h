@@ -29,22 +29,22 @@ class Server {
   // `server` has NewConnection(accepted, ticket, login_deadline_us). If that takes a Decrypted too,
   // its clients may use TLS without ALPN. Requires: Listen has not been called.
   template <typename Other>
-  void AddDoor(Protocol protocol, ConnectionRunner& runner, Other& server) {
+  void AddHandler(Protocol protocol, ConnectionRunner& runner, Other& server) {
     using Accepted = sys::ListeningSocket::Accepted;
     constexpr bool kTakesDecrypted = requires(Other & other) {
       other.NewConnection(Accepted(), Admission::Ticket(), 0, Decrypted());
     };
-    doors_[protocol] = {&runner, kTakesDecrypted,
-                        [&server](Accepted accepted, Admission::Ticket ticket, int64_t deadline_us,
-                                  [[maybe_unused]] Decrypted decrypted) {
-                          if constexpr (kTakesDecrypted) {
-                            return server.NewConnection(std::move(accepted), std::move(ticket),
-                                                        deadline_us, std::move(decrypted));
-                          } else {
-                            return server.NewConnection(std::move(accepted), std::move(ticket),
-                                                        deadline_us);
-                          }
-                        }};
+    handlers_[protocol] = {&runner, kTakesDecrypted,
+                           [&server](Accepted accepted, Admission::Ticket ticket,
+                                     int64_t deadline_us, [[maybe_unused]] Decrypted decrypted) {
+                             if constexpr (kTakesDecrypted) {
+                               return server.NewConnection(std::move(accepted), std::move(ticket),
+                                                           deadline_us, std::move(decrypted));
+                             } else {
+                               return server.NewConnection(std::move(accepted), std::move(ticket),
+                                                           deadline_us);
+                             }
+                           }};
   }
 
   void Listen(sys::Reactor& reactor, std::vector<sys::ListeningSocket> sockets,
@@ -54,7 +54,7 @@ class Server {
  private:
   friend class Newcomer;
 
-  struct Door {
+  struct Handler {
     ConnectionRunner* runner = nullptr;
     bool takes_decrypted = false;
     std::function<std::shared_ptr<Connection>(sys::ListeningSocket::Accepted, Admission::Ticket,
@@ -65,7 +65,7 @@ class Server {
   ConnectionRunner& runner_;
   const sys::TlsContext* const tls_;
   sys::Counter& unknown_clients_;
-  std::map<Protocol, Door> doors_;
+  std::map<Protocol, Handler> handlers_;
   std::unique_ptr<Listener> listener_;
 };
 

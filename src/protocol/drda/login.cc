@@ -181,13 +181,13 @@ Status DrdaConnection::Authenticate(const Command& command) {
     return Error(ErrorCode::kInvalidAuthorization).Message("a login needs a user and a database");
   }
   if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());
-  const LoginMethod method = server_.gatekeeper().MethodFor(client_);
+  const LoginMethod method = server_.authenticator().MethodFor(client_);
   client_.authentication = NameOf(method);
   if (method != LoginMethod::kStored) {
-    return server_.gatekeeper().Prove(method, client_,
-                                      [&]() -> Result<std::string> { return password; });
+    return server_.authenticator().Prove(method, client_,
+                                         [&]() -> Result<std::string> { return password; });
   }
-  return server_.gatekeeper().CheckStoredPassword(client_.user, password);
+  return server_.authenticator().CheckStoredPassword(client_.user, password);
 }
 
 void DrdaConnection::CheckUser(const Command& command) {
@@ -200,7 +200,7 @@ void DrdaConnection::CheckUser(const Command& command) {
   uint8_t verdict = 0;
   if (!refusal_.ok()) {
     verdict = refusal_.Is(ErrorCode::kInvalidPassword) ? kWrongUserOrPassword : kOtherRefusal;
-    server_.gatekeeper().NoteRefusal(client_, refusal_);
+    server_.authenticator().NoteRefusal(client_, refusal_);
     server_.metrics().authentication_failures.Add();
     sys::Log(sys::LogLevel::kWarning, "login refused",
              {{"user", client_.user},

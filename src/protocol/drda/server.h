@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "protocol/common/authenticator.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
-#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "session/session.h"
 #include "sys/metrics.h"
@@ -60,14 +60,14 @@ class Server {
 
   compute::Engine& engine() const { return engine_; }
   const ServerOptions& options() const { return options_; }
-  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
+  const Authenticator& authenticator() const { return authenticator_; }
   const ServerMetrics& metrics() const { return metrics_; }
 
  private:
   compute::Engine& engine_;
   ConnectionRunner& runner_;
   const ServerOptions options_;
-  const Gatekeeper gatekeeper_{engine_, options_.trusts, options_.login_rules};
+  const Authenticator authenticator_{engine_, options_.trusts, options_.login_rules};
   const ServerMetrics metrics_;
   std::unique_ptr<Listener> listener_;
 };

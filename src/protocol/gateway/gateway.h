@@ -13,7 +13,7 @@
 
 namespace helios::protocol::gateway {
 
-// What the doors over HTTP share: logins, sessions that outlive connections, and queries that
+// What the APIs over HTTP share: logins, sessions that outlive connections, and queries that
 // outlive requests.
 //
 // Thread safety: all calls, from any thread. Lifetime: engine, spill area and clock outlive it.
@@ -45,7 +45,7 @@ class Gateway {
   // hold any more, which ends it.
   Result<SessionPtr> FindSession(std::string_view key);
 
-  // For doors without sessions: runs the work on this thread, in a session of this user and
+  // For APIs without sessions: runs the work on this thread, in a session of this user and
   // database that earlier requests may have had. `options` count only for a new one. A session that
   // the work leaves in a transaction is closed. Errors: the work's, and those of OpenSession.
   Status Borrow(const Identity& identity, const compute::SessionOptions& options,

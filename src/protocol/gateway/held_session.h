@@ -15,7 +15,7 @@ namespace helios::protocol::gateway {
 
 class QueryTable;
 
-// What a door keeps with a session that Gateway::Borrow lends, such as prepared statements. It ends
+// What an API keeps with a session that Gateway::Borrow lends, such as prepared statements. It ends
 // before the session.
 struct SessionCache {
   virtual ~SessionCache() = default;

@@ -31,7 +31,7 @@ compute::SessionOptions SessionOptionsOf(const http::Request& request) {
 Logins::Logins(compute::Engine& engine, Options options)
     : engine_(engine),
       options_(std::move(options)),
-      gatekeeper_(engine, options_.trusts, options_.rules),
+      authenticator_(engine, options_.trusts, options_.rules),
       failures_(sys::Metrics().AddCounter("heliosdb_http_authentication_failures_total",
                                           "Passwords and tokens refused, over HTTP")) {}
 
@@ -42,7 +42,7 @@ Logins::Attempt::Attempt(const http::Request& request, std::string_view user, Tr
 }
 
 void Logins::TryMethod(LoginMethod method, std::string_view secret, Attempt* attempt) const {
-  Status proved = gatekeeper_.Prove(
+  Status proved = authenticator_.Prove(
       method, attempt->client, [secret]() -> Result<std::string> { return std::string(secret); });
   if (proved.ok()) {
     attempt->identity.proofs.Add(method);
@@ -57,10 +57,10 @@ Result<Identity> Logins::ByPassword(const http::Request& request, std::string_vi
   Identity& identity = attempt.identity;
   // Before the password is looked at, so that it proves nothing for a later role of this name.
   identity.role = engine_.FindLoginRole(user).value_or(kInvalidOid);
-  const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
+  const LoginMethods methods = authenticator_.MethodsFor(attempt.client);
   if (methods.Has(LoginMethod::kStored) || methods.Has(LoginMethod::kTrust)) {
     if (engine_.FindTokenOwner(password) == user) identity.token = password;
-    if (!identity.token.empty() || gatekeeper_.CheckStoredPassword(user, password).ok()) {
+    if (!identity.token.empty() || authenticator_.CheckStoredPassword(user, password).ok()) {
       identity.proofs.Add(LoginMethod::kStored);
     }
   }
@@ -80,7 +80,7 @@ Result<Identity> Logins::ByToken(const http::Request& request, std::string_view 
     attempt.identity.proofs.Add(LoginMethod::kStored);
     return Conclude(std::move(attempt));
   }
-  const Result<std::string> named = gatekeeper_.FindTokenOwner(attempt.client, token);
+  const Result<std::string> named = authenticator_.FindTokenOwner(attempt.client, token);
   if (!named.ok()) {
     attempt.problem = named.status();
     return Refuse(attempt);
@@ -104,7 +104,7 @@ Result<Identity> Logins::Unproved(const http::Request& request, std::string_view
 }
 
 Result<Identity> Logins::Conclude(Attempt attempt) const {
-  const LoginMethods methods = gatekeeper_.MethodsFor(attempt.client);
+  const LoginMethods methods = authenticator_.MethodsFor(attempt.client);
   LoginMethods& proofs = attempt.identity.proofs;
   if (methods.Has(LoginMethod::kCertificate)) TryMethod(LoginMethod::kCertificate, "", &attempt);
   // Where the whole server trusts, a name alone counts for nothing: drivers make one up.
@@ -125,10 +125,10 @@ Result<Identity> Logins::Conclude(Attempt attempt) const {
 
 Result<Identity> Logins::Refuse(const Attempt& attempt) const {
   if (options_.check_ready != nullptr) HELIOS_TRY(options_.check_ready());
-  if (options_.trusts && gatekeeper_.MethodsFor(attempt.client).Has(LoginMethod::kTrust)) {
+  if (options_.trusts && authenticator_.MethodsFor(attempt.client).Has(LoginMethod::kTrust)) {
     compute::SessionOptions superuser = attempt.client;
     superuser.user = "helios";
-    if (gatekeeper_.MethodsFor(superuser).Has(LoginMethod::kTrust)) {
+    if (authenticator_.MethodsFor(superuser).Has(LoginMethod::kTrust)) {
       return ForUser({}, superuser.user);
     }
   }
@@ -145,7 +145,7 @@ void Logins::NoteRefusal(const Attempt& attempt, const Status& reason) const {
   constexpr size_t kNameBytesMax = 128;
   if (attempt.which != Try::kLast) return;
   failures_.Add();
-  gatekeeper_.NoteRefusal(attempt.client, reason);
+  authenticator_.NoteRefusal(attempt.client, reason);
   sys::Log(sys::LogLevel::kWarning, "authentication failed",
            {{"user", attempt.client.user.substr(0, kNameBytesMax)},
             {"client", attempt.client.client_host},
@@ -167,15 +167,15 @@ Result<Identity> Logins::ForUser(Identity identity, std::string user) const {
 Status Logins::Admit(const Identity& identity, compute::SessionOptions* options) const {
   options->user = identity.user;
   options->role = identity.role;
-  const LoginMethod wanted = gatekeeper_.MethodFor(*options);
+  const LoginMethod wanted = authenticator_.MethodFor(*options);
   std::string_view how = NameOf(wanted);
   if (wanted == LoginMethod::kStored && identity.has_key_pair) how = "key pair";
   if (wanted == LoginMethod::kStored && !identity.token.empty()) how = "token";
-  // A door has said so itself if the proof is not the user's own.
+  // An API has said so itself if the proof is not the user's own.
   if (options->authentication.empty()) options->authentication = how;
   if (wanted == LoginMethod::kTrust || identity.proofs.Has(wanted)) return Status::Ok();
   Status refused = OtherProofIsWanted(*options, wanted);
-  gatekeeper_.NoteRefusal(*options, refused);
+  authenticator_.NoteRefusal(*options, refused);
   return refused;
 }
 

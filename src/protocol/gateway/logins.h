@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "base/status.h"
-#include "protocol/common/gatekeeper.h"
+#include "protocol/common/authenticator.h"
 #include "protocol/http/router.h"
 #include "session/session.h"
 #include "sys/metrics.h"
@@ -26,7 +26,7 @@ struct Identity {
 
 // Checks what clients of HTTP show. A server that trusts takes what it does not know as the
 // superuser's. The errors are 28P01, which tells nothing of the reason, those of
-// Gatekeeper::Prove, and those of `check_ready`.
+// Authenticator::Prove, and those of `check_ready`.
 //
 // Thread safety: all calls, from any thread. Lifetime: the engine outlives it.
 class Logins {
@@ -48,10 +48,10 @@ class Logins {
   // An access token, or one of the OpenID Connect provider.
   Result<Identity> ByToken(const http::Request& request, std::string_view token,
                            Try which = Try::kLast) const;
-  // `is_signed`: the door has found the signature of a key in RoleSetting.
+  // `is_signed`: the API has found the signature of a key in RoleSetting.
   Result<Identity> ByKeyPair(const http::Request& request, std::string_view user, bool is_signed,
                              Try which) const;
-  // What becomes of a proof that the door has found wrong: the superuser, or 28P01.
+  // What becomes of a proof that the API has found wrong: the superuser, or 28P01.
   Result<Identity> Unproved(const http::Request& request, std::string_view user, Try which) const;
 
   // Before each session is opened or lent: 28000 unless the identity has the proof that the rules
@@ -63,7 +63,7 @@ class Logins {
   // The identity with its proofs, for another role. 28000 unless that may log in.
   Result<Identity> ForUser(Identity identity, std::string user) const;
 
-  // For proofs that a door checks itself: what ALTER ROLE ... SET has given this user. Empty: the
+  // For proofs that an API checks itself: what ALTER ROLE ... SET has given this user. Empty: the
   // setting or the role is not there, or the role may not log in.
   std::string RoleSetting(std::string_view user, std::string_view name) const;
 
@@ -83,7 +83,7 @@ class Logins {
 
   compute::Engine& engine_;
   const Options options_;
-  const Gatekeeper gatekeeper_;
+  const Authenticator authenticator_;
   sys::Counter& failures_;
 };
 

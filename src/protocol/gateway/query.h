@@ -29,7 +29,7 @@ class Query {
  public:
   enum class State : uint8_t { kQueued, kRunning, kSucceeded, kFailed };
 
-  // `note`: whatever the door wants to find with the query.
+  // `note`: whatever the API wants to find with the query.
   Query(Oid role, std::any note);
 
   // A random UUID in its text form.
@@ -37,7 +37,7 @@ class Query {
   // 32 random hexadecimal digits, for links that are fetched without a login.
   const std::string& secret() const { return secret_; }
   Oid role() const { return role_; }
-  // Null: the query is another door's. The door guards what it changes in its note.
+  // Null: the query is another API's. The API guards what it changes in its note.
   template <typename Note>
   Note* note() const {
     const auto* held = std::any_cast<std::shared_ptr<Note>>(&note_);

@@ -24,7 +24,7 @@ using Parameters = std::vector<Parameter>;
 // Appends the next piece for COPY FROM STDIN. False: there is no more.
 using CopySource = std::function<Result<bool>(std::string* data)>;
 
-// What a door's work may do while its query runs. Each call is a message to the session, and
+// What an API's work may do while its query runs. Each call is a message to the session, and
 // fails with 57014 once the query is canceled. Errors leave the session usable.
 //
 // Thread safety: the thread of the work. Lifetime: until the work returns.
@@ -44,17 +44,17 @@ class QueryRun {
                      compute::ResultSink& sink);
   // The result that the statement would have, without rows. `parameter_types` may be null.
   Result<ResultPtr> Describe(std::string_view sql, std::vector<Oid>* parameter_types = nullptr);
-  // A statement of the door's own, in PostgreSQL's dialect. It runs for a canceled query too, so
+  // A statement of the API's own, in PostgreSQL's dialect. It runs for a canceled query too, so
   // that it can clean up.
   Result<ResultPtr> ExecutePostgreSql(std::string_view sql, CopySource copy_source = nullptr);
   // If the work fails, all that its statements have done is undone. Calls may nest.
   Status AllOrNone(const std::function<Status()>& work);
-  // A result of the door's own. Each value is a text that the field's type reads.
+  // A result of the API's own. Each value is a text that the field's type reads.
   using TextRow = std::vector<std::optional<std::string>>;
   Result<ResultPtr> MakeResult(std::span<const std::pair<std::string, Oid>> fields,
                                std::span<const TextRow> rows,
                                const compute::StatementFacts& facts = {});
-  // Makes it the query's next result. The results above are the door's alone until then.
+  // Makes it the query's next result. The results above are the API's alone until then.
   void Keep(ResultPtr result);
 
   // As Session::SetPolicy, but Execute and UseDatabase know of it.

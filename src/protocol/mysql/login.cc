@@ -196,18 +196,18 @@ Status MySqlConnection::SkipProof(const Login& login) {
 }
 
 Status MySqlConnection::Authenticate(const Login& login) {
-  const Gatekeeper& gatekeeper = server_.gatekeeper();
+  const Authenticator& authenticator = server_.authenticator();
   compute::SessionOptions client = MakeSessionOptions(login);
-  method_ = gatekeeper.MethodFor(client);
+  method_ = authenticator.MethodFor(client);
   client.authentication = NameOf(method_);
   Status status = method_ == LoginMethod::kStored
                       ? CheckStoredPassword(login)
-                      : gatekeeper.Prove(method_, client, [&] { return ReadSecret(login); });
+                      : authenticator.Prove(method_, client, [&] { return ReadSecret(login); });
   if (status.ok() && (method_ == LoginMethod::kTrust || method_ == LoginMethod::kCertificate)) {
     status = SkipProof(login);
   }
   is_denied_ = status.Is(ErrorCode::kInvalidPassword);
-  if (!status.ok()) gatekeeper.NoteRefusal(client, status);
+  if (!status.ok()) authenticator.NoteRefusal(client, status);
   return status;
 }
 
@@ -295,7 +295,7 @@ Status MySqlConnection::LogIn() {
   if (server_.options().require_tls && !is_secret) {
     Status refused =
         Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
-    server_.gatekeeper().NoteRefusal(MakeSessionOptions(login_), refused);
+    server_.authenticator().NoteRefusal(MakeSessionOptions(login_), refused);
     return refused;
   }
   if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());

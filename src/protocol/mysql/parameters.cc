@@ -38,8 +38,8 @@ Result<WireValue> ReadDatetime(PayloadReader* reader, bool is_date) {
   const size_t length = bytes.size();
   if (length != 0 && length != 4 && length != 7 && length != 11) return PayloadReader::Malformed();
   PayloadReader parts(bytes);
-  Moment moment{.is_zero = length == 0, .civil = {.year = 0, .month = 0, .day = 0}};
-  CivilTime& civil = moment.civil;
+  DateTime datetime{.is_zero = length == 0, .civil = {.year = 0, .month = 0, .day = 0}};
+  CivilTime& civil = datetime.civil;
   if (length >= 4) {
     HELIOS_TRY(civil.year, parts.Int<uint16_t>());
     HELIOS_TRY(civil.month, parts.Int<uint8_t>());
@@ -59,9 +59,9 @@ Result<WireValue> ReadDatetime(PayloadReader* reader, bool is_date) {
   WireValue value{.kind = Kind::kDatetime,
                   .type = is_date ? type_oid::kDate : type_oid::kTimestamp};
   if (is_date) {
-    AppendDate(moment, &value.text);
+    AppendDate(datetime, &value.text);
   } else {
-    AppendDatetime(moment, ColumnFormat::kAsNeeded, &value.text);
+    AppendDatetime(datetime, ColumnFormat::kAsNeeded, &value.text);
   }
   return value;
 }

@@ -108,15 +108,16 @@ Status RowEncoder::AppendAsText(const Vector& values, size_t row, const ColumnFo
       return Status::Ok();
     case Way::kDate:
       value_.clear();
-      AppendDate(MomentOfDate(values.At<int32_t>(row)), &value_);
+      AppendDate(DateTimeOfDate(values.At<int32_t>(row)), &value_);
       AppendText(value_, out);
       return Status::Ok();
     case Way::kTimestamp:
     case Way::kTimestamptz: {
       const auto timestamp = values.At<int64_t>(row);
       value_.clear();
-      AppendDatetime(column.way == Way::kTimestamp ? MomentOfTimestamp(timestamp)
-                                                   : MomentOfTimestamptz(timestamp, ZoneOf(format)),
+      AppendDatetime(column.way == Way::kTimestamp
+                         ? DateTimeOfTimestamp(timestamp)
+                         : DateTimeOfTimestamptz(timestamp, ZoneOf(format)),
                      column.decimals, &value_);
       AppendText(value_, out);
       return Status::Ok();
@@ -170,13 +171,13 @@ Status RowEncoder::AppendInBinary(const Vector& values, size_t row, const Column
       AppendLittleEndian(out, std::bit_cast<uint64_t>(values.At<double>(row)));
       return Status::Ok();
     case Way::kDate:
-      AppendBinaryDate(MomentOfDate(values.At<int32_t>(row)), out);
+      AppendBinaryDate(DateTimeOfDate(values.At<int32_t>(row)), out);
       return Status::Ok();
     case Way::kTimestamp:
-      AppendBinaryDatetime(MomentOfTimestamp(values.At<int64_t>(row)), out);
+      AppendBinaryDatetime(DateTimeOfTimestamp(values.At<int64_t>(row)), out);
       return Status::Ok();
     case Way::kTimestamptz:
-      AppendBinaryDatetime(MomentOfTimestamptz(values.At<int64_t>(row), ZoneOf(format)), out);
+      AppendBinaryDatetime(DateTimeOfTimestamptz(values.At<int64_t>(row), ZoneOf(format)), out);
       return Status::Ok();
     case Way::kTime:
       AppendBinaryTime(values.At<int64_t>(row), out);

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "protocol/common/authenticator.h"
 #include "protocol/common/connection.h"
-#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "protocol/mysql/password_proof.h"
 #include "session/session.h"
@@ -70,7 +70,7 @@ class Server {
 
   compute::Engine& engine() { return engine_; }
   const ServerOptions& options() const { return options_; }
-  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
+  const Authenticator& authenticator() const { return authenticator_; }
   const ServerMetrics& metrics() const { return metrics_; }
   // What clients may use, if they can.
   uint32_t capabilities() const { return capabilities_; }
@@ -85,7 +85,8 @@ class Server {
   compute::Engine& engine_;
   ConnectionRunner& runner_;
   const ServerOptions options_;
-  const Gatekeeper gatekeeper_{engine_, options_.auth == AuthMethod::kTrust, options_.login_rules};
+  const Authenticator authenticator_{engine_, options_.auth == AuthMethod::kTrust,
+                                     options_.login_rules};
   const ServerMetrics metrics_;
   const uint32_t capabilities_;
   const std::string mock_secret_;

@@ -27,8 +27,8 @@ void AppendFraction(int32_t microsecond, uint8_t digits, std::string* out) {
   out->resize(out->size() - (6u - digits));
 }
 
-constexpr Moment kZero{.is_zero = true, .civil = {.year = 0, .month = 0, .day = 0}};
-constexpr Moment kLast{
+constexpr DateTime kZero{.is_zero = true, .civil = {.year = 0, .month = 0, .day = 0}};
+constexpr DateTime kLast{
     .civil = {.year = 9999, .month = 12, .day = 31, .hour = 23, .minute = 59, .second = 59}};
 
 // A time in its parts.
@@ -52,40 +52,40 @@ Duration PartsOf(int64_t microseconds) {
 void AppendDouble(double value, std::string* out) { AppendMySqlDouble(value, out); }
 void AppendFloat(float value, std::string* out) { AppendMySqlFloat(value, out); }
 
-Moment MomentOfDate(int32_t date) {
+DateTime DateTimeOfDate(int32_t date) {
   if (IsFiniteDate(date)) return {.civil = CivilFromDays(date)};
   return date == kDateInfinity ? kLast : kZero;
 }
 
-Moment MomentOfTimestamp(int64_t timestamp) {
+DateTime DateTimeOfTimestamp(int64_t timestamp) {
   if (IsFiniteTimestamp(timestamp)) return {.civil = CivilFromTimestamp(timestamp)};
   return timestamp == kTimestampInfinity ? kLast : kZero;
 }
 
-Moment MomentOfTimestamptz(int64_t utc, const TimeZone& zone) {
-  if (!IsFiniteTimestamp(utc)) return MomentOfTimestamp(utc);
+DateTime DateTimeOfTimestamptz(int64_t utc, const TimeZone& zone) {
+  if (!IsFiniteTimestamp(utc)) return DateTimeOfTimestamp(utc);
   // Close to both ends no local time exists.
   const auto local = TimestampFromTimestamptz(utc, zone);
-  return MomentOfTimestamp(local.ok() ? *local : utc);
+  return DateTimeOfTimestamp(local.ok() ? *local : utc);
 }
 
-void AppendDate(const Moment& moment, std::string* out) {
-  AppendPadded(moment.civil.year, 4, out);
+void AppendDate(const DateTime& datetime, std::string* out) {
+  AppendPadded(datetime.civil.year, 4, out);
   out->push_back('-');
-  AppendPadded(moment.civil.month, 2, out);
+  AppendPadded(datetime.civil.month, 2, out);
   out->push_back('-');
-  AppendPadded(moment.civil.day, 2, out);
+  AppendPadded(datetime.civil.day, 2, out);
 }
 
-void AppendDatetime(const Moment& moment, uint8_t digits, std::string* out) {
-  AppendDate(moment, out);
+void AppendDatetime(const DateTime& datetime, uint8_t digits, std::string* out) {
+  AppendDate(datetime, out);
   out->push_back(' ');
-  AppendPadded(moment.civil.hour, 2, out);
+  AppendPadded(datetime.civil.hour, 2, out);
   out->push_back(':');
-  AppendPadded(moment.civil.minute, 2, out);
+  AppendPadded(datetime.civil.minute, 2, out);
   out->push_back(':');
-  AppendPadded(moment.civil.second, 2, out);
-  AppendFraction(moment.civil.microsecond, digits, out);
+  AppendPadded(datetime.civil.second, 2, out);
+  AppendFraction(datetime.civil.microsecond, digits, out);
 }
 
 void AppendTime(int64_t microseconds, uint8_t digits, std::string* out) {
@@ -105,20 +105,20 @@ int64_t MicrosecondsOf(const Interval& interval) {
   return static_cast<int64_t>(std::clamp(span, -kMost, kMost));
 }
 
-void AppendBinaryDate(const Moment& moment, std::string* out) {
-  out->push_back(moment.is_zero ? '\0' : '\x04');
-  if (moment.is_zero) return;
-  AppendLittleEndian(out, static_cast<uint16_t>(moment.civil.year));
-  out->push_back(static_cast<char>(moment.civil.month));
-  out->push_back(static_cast<char>(moment.civil.day));
+void AppendBinaryDate(const DateTime& datetime, std::string* out) {
+  out->push_back(datetime.is_zero ? '\0' : '\x04');
+  if (datetime.is_zero) return;
+  AppendLittleEndian(out, static_cast<uint16_t>(datetime.civil.year));
+  out->push_back(static_cast<char>(datetime.civil.month));
+  out->push_back(static_cast<char>(datetime.civil.day));
 }
 
-void AppendBinaryDatetime(const Moment& moment, std::string* out) {
-  const CivilTime& civil = moment.civil;
+void AppendBinaryDatetime(const DateTime& datetime, std::string* out) {
+  const CivilTime& civil = datetime.civil;
   const bool has_time =
       civil.hour != 0 || civil.minute != 0 || civil.second != 0 || civil.microsecond != 0;
   const size_t begin = out->size();
-  AppendBinaryDate(moment, out);
+  AppendBinaryDate(datetime, out);
   if (!has_time) return;
   out->push_back(static_cast<char>(civil.hour));
   out->push_back(static_cast<char>(civil.minute));

@@ -160,10 +160,10 @@ Status OracleConnection::SendSessionKey(const LoginCall& call) {
   if (server_.options().require_tls && !stream_->is_encrypted()) {
     return Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
   }
-  method_ = server_.gatekeeper().MethodFor(client_);
+  method_ = server_.authenticator().MethodFor(client_);
   client_.authentication = NameOf(method_);
   if (method_ != LoginMethod::kStored) {
-    HELIOS_TRY(server_.gatekeeper().Prove(method_, client_, [this]() -> Result<std::string> {
+    HELIOS_TRY(server_.authenticator().Prove(method_, client_, [this]() -> Result<std::string> {
       return Error(ErrorCode::kInvalidAuthorization)
           .Message("{} authentication is not supported for Oracle's clients", NameOf(method_));
     }));
@@ -196,7 +196,7 @@ Status OracleConnection::CheckPassword(const LoginCall& call) {
   const bool is_right =
       uses_name_as_password_
           ? password == client_.user
-          : server_.gatekeeper().CheckStoredPassword(client_.user, password.value_or("")).ok();
+          : server_.authenticator().CheckStoredPassword(client_.user, password.value_or("")).ok();
   if (is_right && password.has_value()) return Status::Ok();
   if (method_ == LoginMethod::kStored && !server_.verifiers().FindOracleVerifier(client_.user) &&
       server_.engine().FindScramVerifier(client_.user)) {
@@ -247,7 +247,7 @@ void OracleConnection::Refuse(const Status& reason) {
   is_over_ = true;
   // OpenSession tells the audit log of its own refusals.
   if (!client_.user.empty() && stage_ != Stage::kLogin) {
-    server_.gatekeeper().NoteRefusal(client_, reason);
+    server_.authenticator().NoteRefusal(client_, reason);
   }
   if (!client_.user.empty()) server_.metrics().authentication_failures.Add();
   sys::Log(sys::LogLevel::kWarning, "login refused",

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "protocol/common/attention_watch.h"
+#include "protocol/common/authenticator.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
-#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "session/access/oracle_verifiers.h"
 #include "session/session.h"
@@ -63,7 +63,7 @@ class Server {
 
   compute::Engine& engine() const { return engine_; }
   const ServerOptions& options() const { return options_; }
-  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
+  const Authenticator& authenticator() const { return authenticator_; }
   const ServerMetrics& metrics() const { return metrics_; }
   compute::OracleVerifiers& verifiers() const { return verifiers_; }
   AttentionWatch& attention_watch() { return attention_watch_; }
@@ -76,7 +76,7 @@ class Server {
   ConnectionRunner& runner_;
   sys::Reactor& reactor_;
   const ServerOptions options_;
-  const Gatekeeper gatekeeper_{engine_, options_.trusts, options_.login_rules};
+  const Authenticator authenticator_{engine_, options_.trusts, options_.login_rules};
   const ServerMetrics metrics_;
   const std::string mock_secret_;
   AttentionWatch attention_watch_{reactor_};

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "protocol/common/authenticator.h"
 #include "protocol/common/connection.h"
-#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "session/session.h"
 #include "sys/metrics.h"
@@ -66,7 +66,7 @@ class Server {
 
   compute::Engine& engine() { return engine_; }
   const ServerOptions& options() const { return options_; }
-  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
+  const Authenticator& authenticator() const { return authenticator_; }
   const ServerMetrics& metrics() const { return metrics_; }
   // Secret of this process, for mock authentication.
   const std::string& mock_secret() const { return mock_secret_; }
@@ -79,7 +79,8 @@ class Server {
   compute::Engine& engine_;
   ConnectionRunner& runner_;
   const ServerOptions options_;
-  const Gatekeeper gatekeeper_{engine_, options_.auth == AuthMethod::kTrust, options_.login_rules};
+  const Authenticator authenticator_{engine_, options_.auth == AuthMethod::kTrust,
+                                     options_.login_rules};
   const ServerMetrics metrics_;
   const std::string mock_secret_;
   std::atomic<size_t> connection_count_{0};

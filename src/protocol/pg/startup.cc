@@ -222,12 +222,12 @@ Result<std::string> PgConnection::ReadClearPassword() {
 
 Status PgConnection::Authenticate(compute::SessionOptions* options) {
   const std::string& user = options->user;
-  const LoginMethod method = server_.gatekeeper().MethodFor(*options);
+  const LoginMethod method = server_.authenticator().MethodFor(*options);
   options->authentication = NameOf(method);
   Status status =
       method == LoginMethod::kStored
           ? AuthenticateScram(user)
-          : server_.gatekeeper().Prove(method, *options, [this] { return ReadClearPassword(); });
+          : server_.authenticator().Prove(method, *options, [this] { return ReadClearPassword(); });
   if (!status.ok()) {
     if (!status.Is(ErrorCode::kConnectionFailure)) {
       server_.metrics().authentication_failures.Add();
@@ -287,7 +287,7 @@ Result<bool> PgConnection::StartUp() {
   }
   compute::SessionOptions options;
   if (const Status admitted = Admit(packet, &options); !admitted.ok()) {
-    if (!options.user.empty()) server_.gatekeeper().NoteRefusal(options, admitted);
+    if (!options.user.empty()) server_.authenticator().NoteRefusal(options, admitted);
     return admitted;
   }
   HELIOS_TRY(BeginSession(options));

@@ -60,9 +60,9 @@ std::optional<int64_t> UnixMicrosOf(Oid type, std::string_view text) {
 std::string PostgreSqlTextOf(Oid type, std::string text) {
   constexpr int64_t kDayUs = 86'400'000'000;
   if (type == type_oid::kBytea) return "\\x" + text;
-  const bool is_moment = type == type_oid::kDate || type == type_oid::kTime ||
-                         type == type_oid::kTimestamp || type == type_oid::kTimestamptz;
-  const std::optional<int64_t> unix_us = is_moment ? UnixMicrosOf(type, text) : std::nullopt;
+  const bool is_datetime = type == type_oid::kDate || type == type_oid::kTime ||
+                           type == type_oid::kTimestamp || type == type_oid::kTimestamptz;
+  const std::optional<int64_t> unix_us = is_datetime ? UnixMicrosOf(type, text) : std::nullopt;
   if (!unix_us.has_value()) return text;
   text.clear();
   if (type == type_oid::kTime) {

@@ -25,7 +25,7 @@ std::string OneBind(std::string_view type, std::string_view value) {
   return fmt::format(R"({{"1": {{"type": "{}", "value": {}}}}})", type, JsonString(value));
 }
 
-TEST(SnowflakeBinds, MomentsAreCountedFrom1970) {
+TEST(SnowflakeBinds, DateTimesAreCountedFrom1970) {
   EXPECT_EQ(Bound("?", OneBind("DATE", "-86400000")), " ? |1969-12-31");
   EXPECT_EQ(Bound("?", OneBind("TIME", "3723000004000")), " ? |01:02:03.000004");
   EXPECT_EQ(Bound("?", OneBind("TIMESTAMP_NTZ", "-1")), " ? |1969-12-31 23:59:59.999999");
@@ -76,7 +76,7 @@ TEST(SnowflakeHeading, ModifiersAndNamesAreRead) {
   EXPECT_TRUE(heading.replaces && heading.is_temporary && heading.has_if && parser.Is("type"));
 }
 
-TEST(SnowflakeRows, NegativeMomentsAndInfinityAreWrittenAsDriversReadThem) {
+TEST(SnowflakeRows, NegativeDateTimesAndInfinityAreWrittenAsDriversReadThem) {
   const std::vector<gateway::Column> columns = {{.type = gateway::WireType::kTimestamp},
                                                 {.type = gateway::WireType::kFloat64}};
   const auto column_of = [](auto value) {

@@ -1,4 +1,4 @@
-// All that the door reads of a client: requests, tokens, its own statements, and staged texts.
+// All that the API reads of a client: requests, tokens, its own statements, and staged texts.
 #include <cstddef>
 #include <cstdint>
 

@@ -88,7 +88,7 @@ Status TdsConnection::LogIn(std::string_view message) {
   tsql::ConfigureSession(&client_);
   if (server_.options().check_ready != nullptr) HELIOS_TRY(server_.options().check_ready());
   if (Status refused = Authenticate(login, of_login); !refused.ok()) {
-    server_.gatekeeper().NoteRefusal(client_, refused);
+    server_.authenticator().NoteRefusal(client_, refused);
     return refused;
   }
   HELIOS_TRY(BeginSession());
@@ -111,24 +111,24 @@ Status TdsConnection::Authenticate(const Login& login, const sys::Encryption& of
   if (server_.options().require_tls && !channel_.stream().is_encrypted()) {
     return Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
   }
-  method_ = server_.gatekeeper().MethodFor(client_);
+  method_ = server_.authenticator().MethodFor(client_);
   client_.authentication = NameOf(method_);
   if (method_ == LoginMethod::kStored) {
-    return server_.gatekeeper().CheckStoredPassword(login.user, login.password);
+    return server_.authenticator().CheckStoredPassword(login.user, login.password);
   }
   compute::SessionOptions proving = client_;
   proving.encryption = of_login;
-  return server_.gatekeeper().Prove(method_, proving,
-                                    [&login]() -> Result<std::string> { return login.password; });
+  return server_.authenticator().Prove(
+      method_, proving, [&login]() -> Result<std::string> { return login.password; });
 }
 
 Status TdsConnection::CheckRules(const compute::SessionOptions& client) const {
-  const LoginMethod method = server_.gatekeeper().MethodFor(client);
+  const LoginMethod method = server_.authenticator().MethodFor(client);
   if (method == method_ || method == LoginMethod::kTrust) return Status::Ok();
   Status refused = Error(ErrorCode::kInsufficientPrivilege)
                        .Message("the login of \"{}\" does not hold for the database \"{}\"",
                                 client.user, client.database);
-  server_.gatekeeper().NoteRefusal(client, refused);
+  server_.authenticator().NoteRefusal(client, refused);
   return refused;
 }
 

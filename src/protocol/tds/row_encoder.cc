@@ -258,8 +258,8 @@ Status AppendOldDateTime(int64_t day, int64_t micros, const WireColumn& column, 
   return Status::Ok();
 }
 
-Status AppendMoment(int64_t timestamp, const WireColumn& column, const TextFormat& format,
-                    std::string* out) {
+Status AppendDateTime(int64_t timestamp, const WireColumn& column, const TextFormat& format,
+                      std::string* out) {
   const DataType& type = column.type;
   if (timestamp < -kDaysFromYear1 * kDayMicros ||
       timestamp >= (kLastDay + 1 - kDaysFromYear1) * kDayMicros) {
@@ -311,7 +311,7 @@ Status AppendFixed(const Vector& values, size_t row, const WireColumn& column, s
     case TypeKind::kDateTime:
     case TypeKind::kDateTime2:
     case TypeKind::kDateTimeOffset:
-      return AppendMoment(values.At<int64_t>(row), column, format, out);
+      return AppendDateTime(values.At<int64_t>(row), column, format, out);
     case TypeKind::kUniqueIdentifier:
       for (const uint8_t from : kGuidOrder) {
         out->push_back(static_cast<char>(values.At<Uuid>(row).bytes[from]));

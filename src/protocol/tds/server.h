@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "protocol/common/attention_watch.h"
+#include "protocol/common/authenticator.h"
 #include "protocol/common/connection.h"
-#include "protocol/common/gatekeeper.h"
 #include "protocol/common/listener.h"
 #include "session/session.h"
 #include "sys/metrics.h"
@@ -64,7 +64,7 @@ class Server {
 
   compute::Engine& engine() { return engine_; }
   const ServerOptions& options() const { return options_; }
-  const Gatekeeper& gatekeeper() const { return gatekeeper_; }
+  const Authenticator& authenticator() const { return authenticator_; }
   const ServerMetrics& metrics() const { return metrics_; }
   AttentionWatch& attention_watch() { return attention_watch_; }
 
@@ -73,7 +73,7 @@ class Server {
   ConnectionRunner& runner_;
   sys::Reactor& reactor_;
   const ServerOptions options_;
-  const Gatekeeper gatekeeper_{engine_, options_.trusts, options_.login_rules};
+  const Authenticator authenticator_{engine_, options_.trusts, options_.login_rules};
   const ServerMetrics metrics_;
   AttentionWatch attention_watch_{reactor_};
   std::unique_ptr<Listener> listener_;

@@ -174,7 +174,7 @@ Result<Value> OldDateTimeValue(std::string_view bytes) {
 }
 
 // A time, a date and an offset, as far as the type has them. Before an offset both are in UTC.
-Result<Value> MomentValue(std::string_view bytes, const ClientType& type) {
+Result<Value> DateTimeValue(std::string_view bytes, const ClientType& type) {
   const size_t time_bytes = type.wire == WireType::kDate ? 0 : TimeBytes(type.scale);
   const size_t date_bytes = type.wire == WireType::kTime ? 0 : 3;
   const size_t offset_bytes = type.wire == WireType::kDateTimeOffset ? 2 : 0;
@@ -232,7 +232,7 @@ Result<Value> ValueOfBytes(std::string_view bytes, const ClientType& type) {
     case WireType::kTime:
     case WireType::kDateTime2:
     case WireType::kDateTimeOffset:
-      return MomentValue(bytes, type);
+      return DateTimeValue(bytes, type);
     case WireType::kGuid:
       return GuidValue(bytes);
     case WireType::kChar:

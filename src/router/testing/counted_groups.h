@@ -15,11 +15,11 @@
 
 #include "base/memory.h"
 #include "hidb/call_listener.h"
-#include "hidb/carrier.h"
 #include "hidb/groups.h"
-#include "hidb/local_carrier.h"
+#include "hidb/local_transport.h"
 #include "hidb/remote_storage.h"
 #include "hidb/storage_host.h"
+#include "hidb/transport.h"
 #include "sys/mutex.h"
 
 namespace helios::router {
@@ -42,7 +42,7 @@ class CountedGroups final : public hidb::Groups, private hidb::CallListener {
       const hidb::GroupName name{.cluster = "test", .group = group};
       hidb::StorageHost host(*service, {.name = name, .term = 1, .memory = &memory_});
       HELIOS_TRY(remote, hidb::RemoteStorage::Open(
-                             std::make_unique<Carrier>(*this, host.Admit()),
+                             std::make_unique<Transport>(*this, host.Admit()),
                              {.name = name,
                               .listener = this,
                               .run_beside = [this](const std::function<void()>& task) {
@@ -87,18 +87,18 @@ class CountedGroups final : public hidb::Groups, private hidb::CallListener {
     const size_t place_;
   };
 
-  class Carrier final : public hidb::Carrier {
+  class Transport final : public hidb::Transport {
    public:
-    Carrier(CountedGroups& counted, std::unique_ptr<hidb::StoragePeer> peer)
-        : counted_(counted), carrier_(std::move(peer)) {}
+    Transport(CountedGroups& counted, std::unique_ptr<hidb::StoragePeer> peer)
+        : counted_(counted), transport_(std::move(peer)) {}
     Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
-      HELIOS_TRY(std::unique_ptr<hidb::Exchange> exchange, carrier_.Send(std::move(request)));
+      HELIOS_TRY(std::unique_ptr<hidb::Exchange> exchange, transport_.Send(std::move(request)));
       return std::make_unique<Exchange>(counted_, std::move(exchange));
     }
 
    private:
     CountedGroups& counted_;
-    hidb::LocalCarrier carrier_;
+    hidb::LocalTransport transport_;
   };
 
   void OnCall(std::string_view name, int64_t /*waited_us*/) override {

@@ -19,7 +19,7 @@ constexpr size_t kReservedBytesMax = size_t{4} << 20;
 constexpr int64_t kArrivalTimeoutUs = 10 * sys::kMicrosPerSecond;
 // For the last parts to be fetched before a channel closes.
 constexpr int64_t kLingerUs = 30 * sys::kMicrosPerSecond;
-// A process that ends closes its lanes and its sockets in any order.
+// A process that ends closes its bulk channels and its sockets in any order.
 constexpr int64_t kEndGraceUs = 50'000;
 
 int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
@@ -51,29 +51,29 @@ Bulk::Bulk(Channel& channel, std::shared_ptr<FabricState> fabric, Provider provi
       fabric_(std::move(fabric)),
       provider_(provider),
       process_(std::move(process)),
-      metrics_(MetricsOfCarrier(ProviderName(provider))) {
-  fabric_->AddSweeper(this, [this] { CloseIdleLanes(); });
+      metrics_(MetricsOfTransport(ProviderName(provider))) {
+  fabric_->AddSweeper(this, [this] { CloseIdleBulkChannels(); });
 }
 
 Bulk::~Bulk() {
   fabric_->RemoveSweeper(this);
-  // A socket delivers what was written before it was closed. The lane must do so too.
+  // A socket delivers what was written before it was closed. The bulk channel must do so too.
   if (failure_.ok() && !is_peer_silent_) (void)AwaitAcknowledgements(0, NowUs() + kLingerUs).ok();
-  // Before the lanes close, so that the other side does not blame them.
-  if (sender_.lane != nullptr || receiver_.lane != nullptr) channel_.Shutdown();
+  // Before the bulk channels close, so that the other side does not blame them.
+  if (sender_.bulk_channel != nullptr || receiver_.bulk_channel != nullptr) channel_.Shutdown();
 }
 
 Status Bulk::Write(uint8_t kind, std::string_view body, int64_t deadline_us) {
   HELIOS_TRY(failure_);
   if (body.size() >= kLargeFrameBytesMin && body.size() <= kBodyBytesMax) {
     const sys::MutexLock lock(mutex_);
-    if (sender_.lane == nullptr) {
+    if (sender_.bulk_channel == nullptr) {
       cold_bytes_ += body.size();
       if (cold_bytes_ >= fabric_->options().warm_up_bytes) {
-        if (const Status status = OfferLane(deadline_us); !status.ok()) return Break(status);
+        if (const Status status = OfferBulkChannel(deadline_us); !status.ok()) return Break(status);
       }
     }
-    if (sender_.lane != nullptr) {
+    if (sender_.bulk_channel != nullptr) {
       const Status status = SendParts(kind, body, deadline_us);
       sent_us_ = NowUs();
       is_peer_silent_ = false;
@@ -162,24 +162,25 @@ Status Bulk::AwaitAcknowledgements(size_t open_count_max, int64_t deadline_us) {
 }
 
 Status Bulk::SendParts(uint8_t kind, std::string_view body, int64_t deadline_us) {
-  SendingLane& lane = *sender_.lane;
+  SendingBulkChannel& bulk_channel = *sender_.bulk_channel;
   PartNotice notice{.kind = kind, .frame_bytes = static_cast<uint32_t>(body.size())};
   for (size_t at = 0; at < body.size(); at += kPartBytesMax) {
     const std::string_view part = body.substr(at, kPartBytesMax);
-    const bool needs_rest = lane.NeedsRest();
+    const bool needs_rest = bulk_channel.NeedsRest();
     HELIOS_TRY(AwaitAcknowledgements(needs_rest ? 0 : kWindowPartCount - 1, deadline_us));
-    if (needs_rest) lane.Rest();
-    notice.check = sender_.guard.Pack(part, lane.NextBuffer());
+    if (needs_rest) bulk_channel.Rest();
+    notice.check = sender_.guard.Pack(part, bulk_channel.NextBuffer());
     ++open_part_count_;
     HELIOS_TRY(Tell(BulkKind::kPart, Encode(notice), deadline_us));
-    if (const Status sent = lane.Send(part.size(), deadline_us); !sent.ok()) return Blame(sent);
+    if (const Status sent = bulk_channel.Send(part.size(), deadline_us); !sent.ok())
+      return Blame(sent);
     metrics_.sent_bytes.Add(part.size());
   }
   return Status::Ok();
 }
 
 Result<Frame> Bulk::ReceiveParts(const Frame& first, int64_t deadline_us) {
-  if (receiver_.lane == nullptr) return OutOfTurn();
+  if (receiver_.bulk_channel == nullptr) return OutOfTurn();
   HELIOS_TRY(PartNotice notice, DecodePartNotice(first.body));
   const size_t frame_bytes = notice.frame_bytes;
   Frame frame{.kind = notice.kind};
@@ -204,7 +205,7 @@ Result<Frame> Bulk::ReceiveParts(const Frame& first, int64_t deadline_us) {
 
 Status Bulk::ReceivePart(Receiver& receiver, const PartNotice& notice, char* to, size_t byte_count,
                          int64_t deadline_us) {
-  HELIOS_TRY(receiver.lane->Receive(to, byte_count, deadline_us));
+  HELIOS_TRY(receiver.bulk_channel->Receive(to, byte_count, deadline_us));
   if (receiver.guard.Unpack(to, byte_count, notice.check)) return Status::Ok();
   return Error(ErrorCode::kConnectionFailure).Message("a part has changed on its way");
 }
@@ -226,13 +227,14 @@ Status Bulk::Blame(const Status& cause) {
       .Message("the fabric {} has failed: {}", ProviderName(provider_), cause.info().message);
 }
 
-void Bulk::CloseIdleLanes() {
+void Bulk::CloseIdleBulkChannels() {
   const std::unique_lock lock(mutex_, std::try_to_lock);
   if (!lock.owns_lock()) return;
   if (open_part_count_.load() == 0 && NowUs() >= sent_us_ + fabric_->options().idle_us) {
     sender_ = Sender();
   }
-  if (receiver_.lane != nullptr && receiver_.lane->IsAbandoned()) receiver_ = Receiver();
+  if (receiver_.bulk_channel != nullptr && receiver_.bulk_channel->IsAbandoned())
+    receiver_ = Receiver();
 }
 
 }  // namespace helios::rpc::internal

@@ -9,11 +9,11 @@
 
 #include "base/status.h"
 #include "rpc/channel.h"
+#include "rpc/internal/bulk_channel.h"
 #include "rpc/internal/bulk_frames.h"
-#include "rpc/internal/carrier_metrics.h"
 #include "rpc/internal/fabric_state.h"
-#include "rpc/internal/lane.h"
 #include "rpc/internal/part_guard.h"
+#include "rpc/internal/transport_metrics.h"
 #include "sys/mutex.h"
 
 namespace helios::rpc::internal {
@@ -21,12 +21,12 @@ namespace helios::rpc::internal {
 // Shorter frames are faster on the socket.
 inline constexpr size_t kLargeFrameBytesMin = 128 << 10;
 
-// The part of a channel that sends large frames over lanes, at most one in each direction. The
-// socket announces each part where the frame would have stood. So it alone decides the order of
+// The part of a channel that sends large frames over bulk channels, at most one in each direction.
+// The socket announces each part where the frame would have stood. So it alone decides the order of
 // frames, and tells when the other side is gone.
 //
-// - A lane that does not open costs no frame: the socket takes them.
-// - A lane that breaks ends the connection.
+// - A bulk channel that does not open costs no frame: the socket takes them.
+// - A bulk channel that breaks ends the connection.
 //
 // Thread safety: as of the channel, which owns it.
 class Bulk {
@@ -42,14 +42,14 @@ class Bulk {
   bool HasInput();
 
  private:
-  template <typename Lane>
+  template <typename BulkChannel>
   struct End {
     FabricState::Permit permit;
-    std::unique_ptr<Lane> lane;  // Null: there is none.
+    std::unique_ptr<BulkChannel> bulk_channel;  // Null: there is none.
     PartGuard guard;
   };
-  using Sender = End<SendingLane>;
-  using Receiver = End<ReceivingLane>;
+  using Sender = End<SendingBulkChannel>;
+  using Receiver = End<ReceivingBulkChannel>;
 
   Bulk(Channel& channel, std::shared_ptr<FabricState> fabric, Provider provider,
        std::string process);
@@ -69,30 +69,31 @@ class Bulk {
   Status Break(const Status& cause);
   // Notes a failure of the fabric, unless the connection's end explains it.
   Status Blame(const Status& cause);
-  void CloseIdleLanes();
+  void CloseIdleBulkChannels();
 
-  // --- bulk_opening.cc. An error is one of the connection. If only the lane fails, there is none.
-  Status OfferLane(int64_t deadline_us);
-  Result<bool> TryLane(Sender& sender, std::string_view address, int64_t deadline_us);
+  // --- bulk_opening.cc. An error is one of the connection. If only the bulk channel fails, there
+  // is none.
+  Status OfferBulkChannel(int64_t deadline_us);
+  Result<bool> TryBulkChannel(Sender& sender, std::string_view address, int64_t deadline_us);
   // False: the other side declines.
   Result<bool> AwaitConsent(std::string* address, int64_t deadline_us);
   Status AnswerOffer(std::string_view body, int64_t deadline_us);
-  Status OpenReceiver(const LaneOffer& offer, Receiver* receiver) const;
+  Status OpenReceiver(const BulkChannelOffer& offer, Receiver* receiver) const;
   Status Decline(const Status& cause, int64_t deadline_us);
 
   Channel& channel_;
   const std::shared_ptr<FabricState> fabric_;  // Shared by the channels of the process.
   const Provider provider_;
   const std::string process_;  // Of the other side.
-  const CarrierMetrics metrics_;
+  const TransportMetrics metrics_;
 
   Status failure_;
   std::deque<Frame> kept_;  // Read from the socket, and not yet by the caller.
   size_t kept_bytes_ = 0;
-  uint64_t cold_bytes_ = 0;      // In large frames on the socket, since a lane was last tried.
+  uint64_t cold_bytes_ = 0;  // In large frames on the socket, since a bulk channel was last tried.
   bool is_peer_silent_ = false;  // A wait for it was in vain, and nothing has come since.
 
-  // Held while a lane is used. The thread of the fabric closes idle ones.
+  // Held while a bulk channel is used. The thread of the fabric closes idle ones.
   sys::Mutex mutex_;
   Sender sender_;
   Receiver receiver_;

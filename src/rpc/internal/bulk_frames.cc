@@ -30,15 +30,15 @@ Result<Hello> DecodeHello(std::string_view bytes) {
   return hello;
 }
 
-std::string Encode(const LaneOffer& offer) {
+std::string Encode(const BulkChannelOffer& offer) {
   std::string bytes;
   AppendLengthPrefixed(&bytes, offer.key);
   return bytes + offer.address;
 }
 
-Result<LaneOffer> DecodeLaneOffer(std::string_view bytes) {
+Result<BulkChannelOffer> DecodeBulkChannelOffer(std::string_view bytes) {
   ByteReader reader(bytes);
-  LaneOffer offer;
+  BulkChannelOffer offer;
   HELIOS_TRY(offer.key, reader.LengthPrefixed());
   offer.address = reader.rest();
   return offer;

@@ -1,5 +1,5 @@
-// The frames by which two channels run their lanes (docs/formats/fabric.md). Callers of a channel
-// never see them.
+// The frames by which two channels run their bulk channels (docs/formats/fabric.md). Callers of a
+// channel never see them.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,10 @@ inline constexpr uint16_t kFirstVersionWithFabric = 2;
 inline constexpr uint32_t kBodyBytesMax = uint32_t{256} << 20;
 
 enum class BulkKind : uint8_t {
-  kHello = 70,     // From both sides, right after the preface.
-  kOffer = 71,     // The sender has opened its end of a lane. Answer: kAccept or kDecline.
-  kAccept = 72,    // The address of the receiving end. After the trial part: the lane works.
-  kDecline = 73,   // Why not. Empty: not now.
+  kHello = 70,    // From both sides, right after the preface.
+  kOffer = 71,    // The sender has opened its end of a bulk channel. Answer: kAccept or kDecline.
+  kAccept = 72,   // The address of the receiving end. After the trial part: the bulk channel works.
+  kDecline = 73,  // Why not. Empty: not now.
   kWithdraw = 74,  // In place of the trial part: why the sender gives up.
   kPart = 75,      // Announces a part.
   kTaken = 76,     // Acknowledges the oldest part.
@@ -31,7 +31,7 @@ struct Hello {
   std::string neighbourhood;  // sys::NeighbourhoodName.
 };
 
-struct LaneOffer {
+struct BulkChannelOffer {
   std::string key;  // Empty on a connection without TLS.
   std::string address;
 };
@@ -44,8 +44,8 @@ struct PartNotice {
 
 std::string Encode(const Hello& hello);
 Result<Hello> DecodeHello(std::string_view bytes);
-std::string Encode(const LaneOffer& offer);
-Result<LaneOffer> DecodeLaneOffer(std::string_view bytes);
+std::string Encode(const BulkChannelOffer& offer);
+Result<BulkChannelOffer> DecodeBulkChannelOffer(std::string_view bytes);
 std::string Encode(const PartNotice& notice);
 Result<PartNotice> DecodePartNotice(std::string_view bytes);
 

@@ -1,9 +1,10 @@
-// Opening a lane. The side that has large frames to write begins, and waits for each answer:
+// Opening a bulk channel. The side that has large frames to write begins, and waits for each
+// answer:
 //
 //   sender                                   receiver
 //   opens its end, kOffer               ->   opens its end
 //                                       <-   kAccept, or kDecline
-//   both complete the lane
+//   both complete the bulk channel
 //   kPart with a trial part, or kWithdraw ->   checks the trial part
 //                                       <-   kAccept, or kDecline
 #include <algorithm>
@@ -18,8 +19,8 @@
 namespace helios::rpc::internal {
 namespace {
 
-// For each step on the lane. A firewall that drops its packets must not cost the connection.
-// verbs alone takes up to 2 s to find a route.
+// For each step on the bulk channel. A firewall that drops its packets must not cost the
+// connection. verbs alone takes up to 2 s to find a route.
 constexpr int64_t kStepTimeoutUs = 3 * sys::kMicrosPerSecond;
 // More than providers pass along within a command.
 constexpr size_t kTrialBytes = 8 << 10;
@@ -39,37 +40,39 @@ Status TheirReason(std::string_view reason) {
 
 }  // namespace
 
-Status Bulk::OfferLane(int64_t deadline_us) {
-  if (!fabric_->MayOpenLane(process_)) return Status::Ok();
+Status Bulk::OfferBulkChannel(int64_t deadline_us) {
+  if (!fabric_->MayOpenBulkChannel(process_)) return Status::Ok();
   cold_bytes_ = 0;
   Sender sender{.permit = fabric_->TakePermit()};
   if (sender.permit == nullptr) return Status::Ok();
-  auto lane = provider_ == Provider::kShm ? OpenSharedSender()
-                                          : OpenConnectedSender(provider_, channel_.socket_);
-  if (!lane.ok()) {
-    (void)Blame(lane.status()).ok();
+  auto bulk_channel = provider_ == Provider::kShm
+                          ? OpenSharedSender()
+                          : OpenConnectedSender(provider_, channel_.socket_);
+  if (!bulk_channel.ok()) {
+    (void)Blame(bulk_channel.status()).ok();
     return Status::Ok();
   }
-  sender.lane = std::move(lane).value();
-  LaneOffer offer{.address = sender.lane->address()};
+  sender.bulk_channel = std::move(bulk_channel).value();
+  BulkChannelOffer offer{.address = sender.bulk_channel->address()};
   if (channel_.stream_->is_encrypted()) offer.key = sys::SecureRandomBytes(sys::CipherKey::kBytes);
   sender.guard = PartGuard(offer.key);
   HELIOS_TRY(Tell(BulkKind::kOffer, Encode(offer), deadline_us));
   std::string address;
   HELIOS_TRY(const bool is_accepted, AwaitConsent(&address, deadline_us));
   if (!is_accepted) return Status::Ok();
-  HELIOS_TRY(const bool does_work, TryLane(sender, address, deadline_us));
+  HELIOS_TRY(const bool does_work, TryBulkChannel(sender, address, deadline_us));
   if (does_work) sender_ = std::move(sender);
   return Status::Ok();
 }
 
-Result<bool> Bulk::TryLane(Sender& sender, std::string_view address, int64_t deadline_us) {
-  SendingLane& lane = *sender.lane;
+Result<bool> Bulk::TryBulkChannel(Sender& sender, std::string_view address, int64_t deadline_us) {
+  SendingBulkChannel& bulk_channel = *sender.bulk_channel;
   PartNotice notice{.frame_bytes = kTrialBytes};
-  Status status = lane.Meet(address, StepDeadline(deadline_us));
+  Status status = bulk_channel.Meet(address, StepDeadline(deadline_us));
   if (status.ok()) {
-    notice.check = sender.guard.Pack(sys::SecureRandomBytes(kTrialBytes), lane.NextBuffer());
-    status = lane.Send(kTrialBytes, StepDeadline(deadline_us));
+    notice.check =
+        sender.guard.Pack(sys::SecureRandomBytes(kTrialBytes), bulk_channel.NextBuffer());
+    status = bulk_channel.Send(kTrialBytes, StepDeadline(deadline_us));
   }
   if (!status.ok()) {
     (void)Blame(status).ok();
@@ -105,12 +108,12 @@ Result<bool> Bulk::AwaitConsent(std::string* address, int64_t deadline_us) {
 }
 
 Status Bulk::AnswerOffer(std::string_view body, int64_t deadline_us) {
-  HELIOS_TRY(const LaneOffer offer, DecodeLaneOffer(body));
+  HELIOS_TRY(const BulkChannelOffer offer, DecodeBulkChannelOffer(body));
   if (offer.key.size() != (channel_.stream_->is_encrypted() ? sys::CipherKey::kBytes : 0)) {
     return Error(ErrorCode::kProtocolViolation).Message("a lane is offered with a wrong key");
   }
   receiver_ = Receiver();
-  if (!fabric_->MayOpenLane(process_)) return Tell(BulkKind::kDecline, "", deadline_us);
+  if (!fabric_->MayOpenBulkChannel(process_)) return Tell(BulkKind::kDecline, "", deadline_us);
   Receiver receiver{.guard = PartGuard(offer.key)};
   // Over shared memory, only the sender has a buffer.
   if (provider_ != Provider::kShm) {
@@ -119,8 +122,8 @@ Status Bulk::AnswerOffer(std::string_view body, int64_t deadline_us) {
   }
   Status status = OpenReceiver(offer, &receiver);
   if (!status.ok()) return Decline(status, deadline_us);
-  HELIOS_TRY(Tell(BulkKind::kAccept, receiver.lane->address(), deadline_us));
-  status = receiver.lane->Meet(StepDeadline(deadline_us));
+  HELIOS_TRY(Tell(BulkKind::kAccept, receiver.bulk_channel->address(), deadline_us));
+  status = receiver.bulk_channel->Meet(StepDeadline(deadline_us));
 
   HELIOS_TRY(const Frame trial, NextFrame(deadline_us));
   if (trial.kind == static_cast<uint8_t>(BulkKind::kWithdraw)) {
@@ -140,8 +143,8 @@ Status Bulk::AnswerOffer(std::string_view body, int64_t deadline_us) {
   return Tell(BulkKind::kAccept, "", deadline_us);
 }
 
-Status Bulk::OpenReceiver(const LaneOffer& offer, Receiver* receiver) const {
-  HELIOS_TRY(receiver->lane,
+Status Bulk::OpenReceiver(const BulkChannelOffer& offer, Receiver* receiver) const {
+  HELIOS_TRY(receiver->bulk_channel,
              provider_ == Provider::kShm
                  ? OpenSharedReceiver(offer.address)
                  : OpenConnectedReceiver(provider_, channel_.socket_, offer.address));

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "rpc/internal/lane.h"
+#include "rpc/internal/bulk_channel.h"
 #include "rpc/internal/libfabric.h"
 #include "sys/clock.h"
 #include "sys/log.h"
@@ -29,8 +29,8 @@ FabricState::FabricState(const Fabric::Options& options)
       hello_{.providers = options.providers,
              .process = sys::SecureRandomBytes(16),
              .neighbourhood = sys::NeighbourhoodName()},
-      lane_gauge_(sys::Metrics().AddGauge("heliosdb_fabric_lanes",
-                                          "Lanes over libfabric that hold a buffer here")),
+      bulk_channel_gauge_(sys::Metrics().AddGauge("heliosdb_fabric_lanes",
+                                                  "Lanes over libfabric that hold a buffer here")),
       failure_counter_(sys::Metrics().AddCounter(
           "heliosdb_fabric_failures_total", "Lanes over libfabric that did not open, or broke")) {}
 
@@ -56,7 +56,7 @@ void FabricState::Stop() {
   thread_.Join();
 }
 
-bool FabricState::MayOpenLane(const std::string& process) {
+bool FabricState::MayOpenBulkChannel(const std::string& process) {
   const sys::MutexLock lock(mutex_);
   if (is_stopping_) return false;
   if (!std::exchange(is_started_, true)) thread_ = sys::Thread("fabric", [this] { Run(); });
@@ -78,10 +78,10 @@ void FabricState::NoteFailure(const std::string& process, const std::string& hos
 }
 
 FabricState::Permit FabricState::TakePermit() {
-  const int count_before = lane_count_.fetch_add(1);
-  lane_gauge_.Add(1);
+  const int count_before = bulk_channel_count_.fetch_add(1);
+  bulk_channel_gauge_.Add(1);
   Permit permit(this);
-  if (count_before >= options_.lane_count_max) return nullptr;
+  if (count_before >= options_.bulk_channel_count_max) return nullptr;
   // With the lock, so that the thread is not between its look at the count and its wait.
   const sys::MutexLock lock(mutex_);
   if (count_before == 0) changed_.notify_all();
@@ -89,8 +89,8 @@ FabricState::Permit FabricState::TakePermit() {
 }
 
 void FabricState::ReturnPermit::operator()(FabricState* state) const {
-  state->lane_gauge_.Add(-1);
-  state->lane_count_.fetch_sub(1);
+  state->bulk_channel_gauge_.Add(-1);
+  state->bulk_channel_count_.fetch_sub(1);
 }
 
 void FabricState::AddSweeper(const void* owner, std::function<void()> close_idle) {
@@ -113,8 +113,9 @@ void FabricState::Run() {
     {
       sys::MutexLock lock(mutex_);
       if (is_stopping_) return;
-      const bool has_lanes = lane_count_.load() > 0;
-      (void)changed_.WaitUntil(lock, has_lanes ? NowUs() + options_.idle_us / 2 : sys::kNoDeadline);
+      const bool has_bulk_channels = bulk_channel_count_.load() > 0;
+      (void)changed_.WaitUntil(
+          lock, has_bulk_channels ? NowUs() + options_.idle_us / 2 : sys::kNoDeadline);
     }
     const sys::MutexLock lock(sweep_mutex_);
     for (const auto& [owner, close_idle] : sweepers_) close_idle();

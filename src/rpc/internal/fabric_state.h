@@ -16,8 +16,9 @@
 
 namespace helios::rpc::internal {
 
-// What the channels of a process have in common: the library, the count of lanes, and the peers
-// with which lanes have failed. Its thread loads the library and closes idle lanes.
+// What the channels of a process have in common: the library, the count of bulk channels, and the
+// peers with which bulk channels have failed. Its thread loads the library and closes idle bulk
+// channels.
 //
 // Thread safety: all calls, from any thread.
 class FabricState {
@@ -31,11 +32,12 @@ class FabricState {
   const Hello& hello() const { return hello_; }
 
   Status Load();
-  // Ends the thread. No lane is opened afterwards.
+  // Ends the thread. No bulk channel is opened afterwards.
   void Stop();
 
-  // Whether a lane to this process may be tried now. The first call begins to load the library.
-  bool MayOpenLane(const std::string& process);
+  // Whether a bulk channel to this process may be tried now. The first call begins to load the
+  // library.
+  bool MayOpenBulkChannel(const std::string& process);
   // Logs the cause, and leaves this process to its sockets for a while.
   void NoteFailure(const std::string& process, const std::string& host, Provider provider,
                    const Status& cause);
@@ -43,13 +45,13 @@ class FabricState {
   struct ReturnPermit {
     void operator()(FabricState* state) const;
   };
-  // The right to hold the buffer of one lane.
+  // The right to hold the buffer of one bulk channel.
   using Permit = std::unique_ptr<FabricState, ReturnPermit>;
-  // Null: too many lanes are open.
+  // Null: too many bulk channels are open.
   Permit TakePermit();
 
-  // Calls `close_idle` now and then while any lane is open, until `owner` is removed. It must not
-  // wait, or call the two functions here.
+  // Calls `close_idle` now and then while any bulk channel is open, until `owner` is removed. It
+  // must not wait, or call the two functions here.
   void AddSweeper(const void* owner, std::function<void()> close_idle);
   void RemoveSweeper(const void* owner);
 
@@ -58,9 +60,9 @@ class FabricState {
 
   const Fabric::Options options_;
   const Hello hello_;
-  sys::Gauge& lane_gauge_;
+  sys::Gauge& bulk_channel_gauge_;
   sys::Counter& failure_counter_;
-  std::atomic<int> lane_count_ = 0;
+  std::atomic<int> bulk_channel_count_ = 0;
   std::atomic<bool> is_loaded_ = false;
 
   sys::Mutex mutex_;

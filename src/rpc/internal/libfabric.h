@@ -54,7 +54,7 @@ Result<Info> FindProvider(const fi_info& hints, const char* node, const char* se
 Status OpenFabric(const fi_info& info, Owned<fid_fabric>* fabric);
 
 // An endpoint with all that it needs. The members are closed from the last to the first, as the
-// library demands. Nothing is shared with other lanes, so a failure hits only one.
+// library demands. Nothing is shared with other bulk channels, so a failure hits only one.
 struct Endpoint {
   // Opens domain, queue of completions and endpoint. Requires: the fabric is open.
   Status Open(fi_info* info, fi_wait_obj wait);

@@ -10,9 +10,9 @@
 
 namespace helios::rpc::internal {
 
-// Protects the parts of one lane. With a key, each part is sealed under a key that is derived from
-// its number, so a part that is repeated or out of order fails too. Without one, it gets a
-// checksum.
+// Protects the parts of one bulk channel. With a key, each part is sealed under a key that is
+// derived from its number, so a part that is repeated or out of order fails too. Without one, it
+// gets a checksum.
 //
 // Thread safety: none.
 class PartGuard {

@@ -2,7 +2,7 @@
 
 #include "base/hash.h"
 #include "session/engine_core.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 
 namespace helios::compute {
 
@@ -21,13 +21,13 @@ Result<std::unique_ptr<SlotLock>> SlotLock::Take(EngineCore& core, int32_t proce
   request.shared = options.is_shared;
   request.wait = options.waits;
   request.canceled = options.canceled;
-  HELIOS_TRY(const bool is_locked, core.hub->Lock(process_id, request));
+  HELIOS_TRY(const bool is_locked, core.coordinator->Lock(process_id, request));
   if (!is_locked) return std::unique_ptr<SlotLock>();
   return std::make_unique<SlotLock>(core, process_id, key, options.is_shared);
 }
 
 SlotLock::~SlotLock() {
-  if (!is_kept_) core_.hub->Unlock(process_id_, key_, is_shared_);
+  if (!is_kept_) core_.coordinator->Unlock(process_id_, key_, is_shared_);
 }
 
 }  // namespace helios::compute

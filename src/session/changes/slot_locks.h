@@ -12,7 +12,7 @@ namespace helios::compute {
 
 struct EngineCore;
 
-// The locks around slots are advisory locks of no database, so they hold for all SQL servers and
+// The locks around slots are advisory locks of no database, so they hold for all compute nodes and
 // end with their session. They are taken in the order of these three functions.
 
 // Of who reads or writes the slot's record.

@@ -9,7 +9,7 @@
 #include "session/changes/log_records.h"
 #include "session/changes/slot_locks.h"
 #include "session/engine_core.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/settings/settings.h"
 
 namespace helios::compute {
@@ -34,7 +34,7 @@ Result<StoredSlot> DecodeSlot(const LogRecord& record) {
 
 // After the records are read: who makes a temporary slot holds its lock by then.
 Status AddSlotHolders(EngineCore& core, LogState* state) {
-  HELIOS_TRY(const std::vector<AdvisoryLocks::State> locks, core.hub->ListLocks());
+  HELIOS_TRY(const std::vector<AdvisoryLocks::State> locks, core.coordinator->ListLocks());
   const CatalogStore::SnapshotPtr shared = core.catalog.Shared();
   for (StoredSlot& stored : state->slots) {
     ReplicationSlot& slot = stored.slot;

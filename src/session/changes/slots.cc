@@ -8,7 +8,7 @@
 #include "session/changes/log_records.h"
 #include "session/changes/slot_locks.h"
 #include "session/changes/slot_records.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_state.h"
 #include "sys/pause.h"
 
@@ -107,7 +107,7 @@ Status AwaitWriters(SessionState& state) {
     const hidb::OpenTransactions now = state.storage().ListOpenTransactions();
     std::erase_if(writers, [&](TxnId txn) { return !std::ranges::binary_search(now.open, txn); });
     // Both lists are empty when storage is out of reach.
-    if (writers.empty()) return state.core().hub->CheckLease();
+    if (writers.empty()) return state.core().coordinator->CheckLease();
     HELIOS_TRY(PauseUnlessCanceled(state));
   }
 }
@@ -187,7 +187,7 @@ Status DropSlot(SessionState& state, std::string_view name, bool waits) {
   HELIOS_TRY(const LockedSlot locked, LockSlot(state, name, waits));
   HELIOS_TRY(RemoveSlot(state.core(), name));
   if (locked.slot.is_temporary) {
-    state.core().hub->Unlock(state.process_id(), LockOfSlot(name), /*shared=*/false);
+    state.core().coordinator->Unlock(state.process_id(), LockOfSlot(name), /*shared=*/false);
   }
   return Status::Ok();
 }
@@ -219,7 +219,7 @@ HeldSlot::HeldSlot(SessionState& state, std::string_view name) : state_(state) {
 }
 
 HeldSlot::~HeldSlot() {
-  state_.core().hub->Unlock(state_.process_id(), LockOfSlot(slot_.name), /*shared=*/false);
+  state_.core().coordinator->Unlock(state_.process_id(), LockOfSlot(slot_.name), /*shared=*/false);
 }
 
 Status HeldSlot::Confirm(Lsn position) {

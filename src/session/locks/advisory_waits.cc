@@ -3,12 +3,12 @@
 #include <set>
 
 #include "session/engine_core.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 
 namespace helios::compute {
 
 WaitGraph ReadWaits(EngineCore& core) {
-  WaitGraph waits = core.hub->Waits();
+  WaitGraph waits = core.coordinator->Waits();
   for (const hidb::LockState& wait : core.storage.Locks(hidb::LockScope::kWaits)) {
     std::vector<int32_t>& blockers = waits[static_cast<int32_t>(wait.who.owner)];
     for (const hidb::LockParty& blocker : wait.blockers) {

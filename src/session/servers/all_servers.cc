@@ -6,7 +6,7 @@
 
 #include "hub/codec.h"
 #include "session/servers/questions.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/subscriptions/board.h"
 
 namespace helios::compute {
@@ -18,13 +18,13 @@ Result<std::vector<typename Question::Reply>> AskAll(EngineCore& core, const Que
   using Reply = typename Question::Reply;
   std::vector<Reply> replies;
   replies.push_back(question::Answer(core, question));
-  if (core.hub->is_alone()) return replies;
+  if (core.coordinator->is_alone()) return replies;
   HELIOS_TRY(const std::vector<Result<std::string>> answers,
-             core.hub->AskOthers(hub::Encode(question::Any(question)), std::nullopt));
+             core.coordinator->AskOthers(sessions::Encode(question::Any(question)), std::nullopt));
   for (const Result<std::string>& answer : answers) {
     if (answer.status().Is(ErrorCode::kConnectionFailure)) continue;
     HELIOS_TRY(answer.status());
-    HELIOS_TRY(Reply reply, hub::Decode<Reply>(*answer));
+    HELIOS_TRY(Reply reply, sessions::Decode<Reply>(*answer));
     replies.push_back(std::move(reply));
   }
   return replies;
@@ -54,12 +54,13 @@ template <typename Question>
 Result<typename Question::Reply> AskServerOf(EngineCore& core, int32_t process_id,
                                              const Question& question) {
   const uint32_t server = ServerOfProcess(process_id);
-  if (server == core.hub->server() || core.hub->is_alone()) return question::Answer(core, question);
+  if (server == core.coordinator->server() || core.coordinator->is_alone())
+    return question::Answer(core, question);
   HELIOS_TRY(const std::vector<Result<std::string>> answers,
-             core.hub->AskOthers(hub::Encode(question::Any(question)), server));
+             core.coordinator->AskOthers(sessions::Encode(question::Any(question)), server));
   if (answers.empty()) return question::Answer(core, question);
   HELIOS_TRY(answers.front().status());
-  return hub::Decode<typename Question::Reply>(*answers.front());
+  return sessions::Decode<typename Question::Reply>(*answers.front());
 }
 
 void Add(const StatementTotals::Sums& more, StatementTotals::Sums* sums) {
@@ -131,10 +132,11 @@ Result<std::shared_ptr<hidb::SnapshotLease>> FindExportedSnapshot(EngineCore& co
                                                                   const std::string& name,
                                                                   Oid database) {
   const int32_t exporter = ExportedSnapshots::ExporterOf(name);
-  if (ServerOfProcess(exporter) != core.hub->server()) {
+  if (ServerOfProcess(exporter) != core.coordinator->server()) {
     HELIOS_TRY(const Timestamp timestamp,
                AskServerOf(core, exporter, question::FindSnapshot{name, database}));
-    HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> lease, core.hub->HoldSnapshot(timestamp));
+    HELIOS_TRY(std::shared_ptr<hidb::SnapshotLease> lease,
+               core.coordinator->HoldSnapshot(timestamp));
     if (lease != nullptr) return lease;
   }
   return core.exported_snapshots.Find(name, database);

@@ -1,7 +1,8 @@
-// What sessions see of, and do to, the sessions of all SQL servers. A server that is silent for the
-// time of its lease is left out of lists and sums.
+// What sessions see of, and do to, the sessions of all compute nodes. A server that is silent for
+// the time of its lease is left out of lists and sums.
 //
-// Thread safety: all calls, from any thread. Errors: 57P01 when this server has lost the hub.
+// Thread safety: all calls, from any thread. Errors: 57P01 when this server has lost the
+// coordinator.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Any bytes as a message between SQL servers: they are refused, or are read again as they were.
+// Any bytes as a message between compute nodes: they are refused, or are read again as they were.
 
 #include <cstddef>
 #include <cstdint>
@@ -18,11 +18,11 @@ using namespace helios;  // NOLINT: a fuzzer of these messages.
 
 template <typename Message>
 void Check(std::string_view bytes) {
-  const Result<Message> read = hub::Decode<Message>(bytes);
+  const Result<Message> read = sessions::Decode<Message>(bytes);
   if (!read.ok()) return;
-  const std::string written = hub::Encode(*read);
-  const Result<Message> again = hub::Decode<Message>(written);
-  HELIOS_CHECK(again.ok() && hub::Encode(*again) == written);
+  const std::string written = sessions::Encode(*read);
+  const Result<Message> again = sessions::Decode<Message>(written);
+  HELIOS_CHECK(again.ok() && sessions::Encode(*again) == written);
 }
 
 template <typename... Requests>
@@ -35,11 +35,11 @@ void CheckWithReplies(std::string_view bytes, const std::variant<Requests...>& /
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
-  Check<hub::Greeting>(bytes);
-  Check<hub::Sign>(bytes);
-  Check<hub::Call>(bytes);
-  Check<hub::Answer>(bytes);
-  CheckWithReplies(bytes, compute::hub_call::Any());
+  Check<sessions::Greeting>(bytes);
+  Check<sessions::Heartbeat>(bytes);
+  Check<sessions::Call>(bytes);
+  Check<sessions::Answer>(bytes);
+  CheckWithReplies(bytes, compute::coordinator_call::Any());
   CheckWithReplies(bytes, compute::question::Any());
   return 0;
 }

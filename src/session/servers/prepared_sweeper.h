@@ -12,9 +12,9 @@ namespace helios::compute {
 
 struct EngineCore;
 
-// Frees the advisory locks of prepared transactions that a vanished SQL server has left behind. It
-// may have handed them over and never prepared, or have ended the transaction and not told the hub.
-// The thread begins with the first such server.
+// Frees the advisory locks of prepared transactions that a vanished compute node has left behind.
+// It may have handed them over and never prepared, or have ended the transaction and not told the
+// coordinator. The thread begins with the first such server.
 //
 // Thread safety: all calls, from any thread.
 class PreparedSweeper {

@@ -5,7 +5,7 @@
 #include <memory>
 #include <set>
 
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_state.h"
 
 namespace helios::compute::question {
@@ -19,9 +19,9 @@ constexpr int kSlowIdBits = 40;
 std::vector<ServerRow> Answer(EngineCore& core, List<ServerRow>) {
   const auto session_count = std::ranges::count_if(
       core.sessions.Activities(), [](const Activity& session) { return !session.user.empty(); });
-  return {{.server = core.hub->server(),
-           .address = core.options.hub.own_address,
-           .version = core.options.hub.own_version,
+  return {{.server = core.coordinator->server(),
+           .address = core.options.coordinator.own_address,
+           .version = core.options.coordinator.own_version,
            .start_unix_us = core.start_unix_us,
            .session_count = static_cast<uint64_t>(session_count),
            .statement_count = core.statements.load()}};
@@ -91,7 +91,7 @@ std::vector<StatementStatistics::Facts> Answer(EngineCore& core, List<StatementS
 
 std::vector<SlowStatement> Answer(EngineCore& core, List<SlowStatement>) {
   std::vector<SlowStatement> runs = core.statement_statistics->ListSlow();
-  for (SlowStatement& run : runs) run.id += uint64_t{core.hub->server()} << kSlowIdBits;
+  for (SlowStatement& run : runs) run.id += uint64_t{core.coordinator->server()} << kSlowIdBits;
   return runs;
 }
 
@@ -104,22 +104,22 @@ bool Answer(EngineCore& core, const Signal& question) {
                              : core.sessions.CancelByPid(question.process_id);
 }
 
-hub::Nothing Answer(EngineCore& core, const CancelWithKey& question) {
+sessions::Nothing Answer(EngineCore& core, const CancelWithKey& question) {
   core.sessions.Cancel(question.process_id, question.secret_key);
   return {};
 }
 
-hub::Nothing Answer(EngineCore& core, const TerminateIn& question) {
+sessions::Nothing Answer(EngineCore& core, const TerminateIn& question) {
   core.sessions.TerminateIn(question.database, question.except);
   return {};
 }
 
-hub::Nothing Answer(EngineCore& core, const Notify& question) {
+sessions::Nothing Answer(EngineCore& core, const Notify& question) {
   core.sessions.Deliver(question.database, question.notifications);
   return {};
 }
 
-hub::Nothing Answer(EngineCore& core, const EndListeners& question) {
+sessions::Nothing Answer(EngineCore& core, const EndListeners& question) {
   const auto listens = [&question](SessionState& session) {
     if (session.database_oid() != question.database) return false;
     const std::set<std::string> own = session.inbox().channels();
@@ -140,7 +140,7 @@ Result<Timestamp> Answer(EngineCore& core, const FindSnapshot& question) {
   return lease->timestamp();
 }
 
-hub::Nothing Answer(EngineCore& core, const ResetStatements& question) {
+sessions::Nothing Answer(EngineCore& core, const ResetStatements& question) {
   core.statement_statistics->Reset(question.wanted, question.unix_us);
   return {};
 }
@@ -179,7 +179,7 @@ std::vector<RelationSums> Answer(EngineCore& core, const CountRelations& questio
 }
 
 // Plans that are kept, and sessions, count on into the same numbers.
-hub::Nothing Answer(EngineCore& core, const ResetCounts& question) {
+sessions::Nothing Answer(EngineCore& core, const ResetCounts& question) {
   for (const auto& [oid, counts] : core.usage.List(question.database, question.relation)) {
     for (std::atomic<uint64_t>* count : {&counts->whole_scans, &counts->key_scans,
                                          &counts->inserted, &counts->updated, &counts->deleted}) {
@@ -197,7 +197,7 @@ hub::Nothing Answer(EngineCore& core, const ResetCounts& question) {
   return {};
 }
 
-hub::Nothing Answer(EngineCore& core, const ForgetCounts& question) {
+sessions::Nothing Answer(EngineCore& core, const ForgetCounts& question) {
   core.databases.ForgetCounts(question.database);
   core.usage.Forget(question.database);
   return {};
@@ -207,18 +207,18 @@ std::vector<SubscriptionActivity> Answer(EngineCore& core, List<SubscriptionActi
   return core.subscriptions->List();
 }
 
-hub::Nothing Answer(EngineCore& core, const ResetSubscription& question) {
+sessions::Nothing Answer(EngineCore& core, const ResetSubscription& question) {
   core.subscriptions->ResetCounts(question.subscription, core.clock.UnixMicros());
   return {};
 }
 
 Result<std::string> AnswerBytes(EngineCore& core, std::string_view question) {
-  HELIOS_TRY(const Any any, hub::Decode<Any>(question));
+  HELIOS_TRY(const Any any, sessions::Decode<Any>(question));
   return std::visit(
       [&core]<typename Question>(const Question& one) -> Result<std::string> {
         const Result<typename Question::Reply> reply = Answer(core, one);
         HELIOS_TRY(reply.status());
-        return hub::Encode(*reply);
+        return sessions::Encode(*reply);
       },
       any);
 }

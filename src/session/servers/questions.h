@@ -1,4 +1,4 @@
-// What one SQL server asks the others (docs/formats/hub.md). Each question names its `Reply`.
+// What one compute node asks the others (docs/formats/hub.md). Each question names its `Reply`.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@
 
 namespace helios::exec {
 
-auto Fields(hub::Is<Progress::Step> auto& it) {
+auto Fields(sessions::Is<Progress::Step> auto& it) {
   return std::tie(it.parent, it.name, it.detail, it.estimated_rows, it.row_count, it.share_done);
 }
 
@@ -31,54 +31,56 @@ namespace helios::compute {
 
 // --- what they consist of
 
-auto Fields(hub::Is<ServerRow> auto& it) {
+auto Fields(sessions::Is<ServerRow> auto& it) {
   return std::tie(it.server, it.address, it.version, it.start_unix_us, it.session_count,
                   it.statement_count);
 }
-auto Fields(hub::Is<Activity> auto& it) {
+auto Fields(sessions::Is<Activity> auto& it) {
   return std::tie(it.process_id, it.role, it.user, it.database_oid, it.database, it.client_host,
                   it.client_port, it.application_name, it.start_us, it.transaction_us, it.query_us,
                   it.state_us, it.state, it.query);
 }
-auto Fields(hub::Is<EncryptionRow> auto& it) {
+auto Fields(sessions::Is<EncryptionRow> auto& it) {
   return std::tie(it.process_id, it.role, it.version, it.cipher, it.key_bits, it.subject,
                   it.issuer);
 }
-auto Fields(hub::Is<ProgressRow> auto& it) { return std::tie(it.process_id, it.role, it.steps); }
-auto Fields(hub::Is<IndexBuildRow> auto& it) {
+auto Fields(sessions::Is<ProgressRow> auto& it) {
+  return std::tie(it.process_id, it.role, it.steps);
+}
+auto Fields(sessions::Is<IndexBuildRow> auto& it) {
   return std::tie(it.process_id, it.database_oid, it.database, it.table, it.index, it.command,
                   it.phase, it.row_count, it.done_count);
 }
-auto Fields(hub::Is<Notification> auto& it) {
+auto Fields(sessions::Is<Notification> auto& it) {
   return std::tie(it.sender_pid, it.channel, it.payload);
 }
-auto Fields(hub::Is<StatementKey> auto& it) {
+auto Fields(sessions::Is<StatementKey> auto& it) {
   return std::tie(it.role, it.database, it.shape_id, it.is_top_level);
 }
-auto Fields(hub::Is<StatementTotals::Sums> auto& it) {
+auto Fields(sessions::Is<StatementTotals::Sums> auto& it) {
   return std::tie(it.call_count, it.row_count, it.total_us, it.shortest_us, it.longest_us,
                   it.squares);
 }
-auto Fields(hub::Is<StatementRow> auto& it) { return std::tie(it.key, it.text, it.sums); }
-auto Fields(hub::Is<StatementStatistics::Facts> auto& it) {
+auto Fields(sessions::Is<StatementRow> auto& it) { return std::tie(it.key, it.text, it.sums); }
+auto Fields(sessions::Is<StatementStatistics::Facts> auto& it) {
   return std::tie(it.round_count, it.dropped_count, it.reset_unix_us);
 }
-auto Fields(hub::Is<SlowStatement> auto& it) {
+auto Fields(sessions::Is<SlowStatement> auto& it) {
   return std::tie(it.id, it.process_id, it.key, it.start_unix_us, it.duration_us, it.row_count,
                   it.sqlstate, it.text);
 }
-auto Fields(hub::Is<DatabaseSums> auto& it) {
+auto Fields(sessions::Is<DatabaseSums> auto& it) {
   return std::tie(it.oid, it.backends, it.commits, it.rollbacks, it.deadlocks, it.sessions,
                   it.returned_rows, it.inserted_rows, it.updated_rows, it.deleted_rows);
 }
-auto Fields(hub::Is<RelationSums> auto& it) {
+auto Fields(sessions::Is<RelationSums> auto& it) {
   return std::tie(it.oid, it.whole_scans, it.key_scans, it.inserted, it.updated, it.deleted);
 }
-auto Fields(hub::Is<SubscriptionWorker> auto& it) {
+auto Fields(sessions::Is<SubscriptionWorker> auto& it) {
   return std::tie(it.process_id, it.table, it.received_lsn, it.send_us, it.receipt_us,
                   it.reported_lsn, it.reported_us, it.copied_rows);
 }
-auto Fields(hub::Is<SubscriptionActivity> auto& it) {
+auto Fields(sessions::Is<SubscriptionActivity> auto& it) {
   return std::tie(it.subscription, it.workers, it.apply_error_count, it.sync_error_count,
                   it.reset_us, it.error_sqlstate, it.error_message, it.error_table, it.error_lsn);
 }
@@ -95,89 +97,89 @@ struct RoleOf {
   using Reply = Oid;
   int32_t process_id = 0;
 };
-auto Fields(hub::Is<RoleOf> auto& it) { return std::tie(it.process_id); }
+auto Fields(sessions::Is<RoleOf> auto& it) { return std::tie(it.process_id); }
 
 struct Signal {
   using Reply = bool;
   int32_t process_id = 0;
   bool terminates = false;
 };
-auto Fields(hub::Is<Signal> auto& it) { return std::tie(it.process_id, it.terminates); }
+auto Fields(sessions::Is<Signal> auto& it) { return std::tie(it.process_id, it.terminates); }
 
 struct CancelWithKey {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   int32_t process_id = 0;
   uint32_t secret_key = 0;
 };
-auto Fields(hub::Is<CancelWithKey> auto& it) { return std::tie(it.process_id, it.secret_key); }
+auto Fields(sessions::Is<CancelWithKey> auto& it) { return std::tie(it.process_id, it.secret_key); }
 
 struct TerminateIn {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid database = kInvalidOid;
   int32_t except = 0;
 };
-auto Fields(hub::Is<TerminateIn> auto& it) { return std::tie(it.database, it.except); }
+auto Fields(sessions::Is<TerminateIn> auto& it) { return std::tie(it.database, it.except); }
 
 struct Notify {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid database = kInvalidOid;
   std::vector<Notification> notifications;
 };
-auto Fields(hub::Is<Notify> auto& it) { return std::tie(it.database, it.notifications); }
+auto Fields(sessions::Is<Notify> auto& it) { return std::tie(it.database, it.notifications); }
 
 // NotifyingCommit::Doubt.
 struct EndListeners {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid database = kInvalidOid;
   std::vector<std::string> channels;
 };
-auto Fields(hub::Is<EndListeners> auto& it) { return std::tie(it.database, it.channels); }
+auto Fields(sessions::Is<EndListeners> auto& it) { return std::tie(it.database, it.channels); }
 
 struct FindSnapshot {
   using Reply = Timestamp;
   std::string name;
   Oid database = kInvalidOid;
 };
-auto Fields(hub::Is<FindSnapshot> auto& it) { return std::tie(it.name, it.database); }
+auto Fields(sessions::Is<FindSnapshot> auto& it) { return std::tie(it.name, it.database); }
 
 struct ResetStatements {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   StatementKey wanted;
   int64_t unix_us = 0;
 };
-auto Fields(hub::Is<ResetStatements> auto& it) { return std::tie(it.wanted, it.unix_us); }
+auto Fields(sessions::Is<ResetStatements> auto& it) { return std::tie(it.wanted, it.unix_us); }
 
 struct CountDatabases {
   using Reply = std::vector<DatabaseSums>;
   std::vector<Oid> databases;
 };
-auto Fields(hub::Is<CountDatabases> auto& it) { return std::tie(it.databases); }
+auto Fields(sessions::Is<CountDatabases> auto& it) { return std::tie(it.databases); }
 
 struct CountRelations {
   using Reply = std::vector<RelationSums>;
   Oid database = kInvalidOid;
   std::optional<Oid> relation;
 };
-auto Fields(hub::Is<CountRelations> auto& it) { return std::tie(it.database, it.relation); }
+auto Fields(sessions::Is<CountRelations> auto& it) { return std::tie(it.database, it.relation); }
 
 struct ResetCounts {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid database = kInvalidOid;
   std::optional<Oid> relation;
 };
-auto Fields(hub::Is<ResetCounts> auto& it) { return std::tie(it.database, it.relation); }
+auto Fields(sessions::Is<ResetCounts> auto& it) { return std::tie(it.database, it.relation); }
 
 struct ForgetCounts {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid database = kInvalidOid;
 };
-auto Fields(hub::Is<ForgetCounts> auto& it) { return std::tie(it.database); }
+auto Fields(sessions::Is<ForgetCounts> auto& it) { return std::tie(it.database); }
 
 struct ResetSubscription {
-  using Reply = hub::Nothing;
+  using Reply = sessions::Nothing;
   Oid subscription = kInvalidOid;
 };
-auto Fields(hub::Is<ResetSubscription> auto& it) { return std::tie(it.subscription); }
+auto Fields(sessions::Is<ResetSubscription> auto& it) { return std::tie(it.subscription); }
 
 // The position is the number on the wire: new ones come last.
 using Any =
@@ -187,7 +189,7 @@ using Any =
                  EndListeners, FindSnapshot, ResetStatements, CountDatabases, CountRelations,
                  ResetCounts, ForgetCounts, List<SubscriptionActivity>, ResetSubscription>;
 
-// This server's reply. Waits for no other SQL server.
+// This server's reply. Waits for no other compute node.
 std::vector<ServerRow> Answer(EngineCore& core, List<ServerRow>);
 std::vector<Activity> Answer(EngineCore& core, List<Activity>);
 std::vector<EncryptionRow> Answer(EngineCore& core, List<EncryptionRow>);
@@ -198,18 +200,18 @@ std::vector<StatementStatistics::Facts> Answer(EngineCore& core, List<StatementS
 std::vector<SlowStatement> Answer(EngineCore& core, List<SlowStatement>);
 Oid Answer(EngineCore& core, const RoleOf& question);
 bool Answer(EngineCore& core, const Signal& question);
-hub::Nothing Answer(EngineCore& core, const CancelWithKey& question);
-hub::Nothing Answer(EngineCore& core, const TerminateIn& question);
-hub::Nothing Answer(EngineCore& core, const Notify& question);
-hub::Nothing Answer(EngineCore& core, const EndListeners& question);
+sessions::Nothing Answer(EngineCore& core, const CancelWithKey& question);
+sessions::Nothing Answer(EngineCore& core, const TerminateIn& question);
+sessions::Nothing Answer(EngineCore& core, const Notify& question);
+sessions::Nothing Answer(EngineCore& core, const EndListeners& question);
 Result<Timestamp> Answer(EngineCore& core, const FindSnapshot& question);
-hub::Nothing Answer(EngineCore& core, const ResetStatements& question);
+sessions::Nothing Answer(EngineCore& core, const ResetStatements& question);
 std::vector<DatabaseSums> Answer(EngineCore& core, const CountDatabases& question);
 std::vector<RelationSums> Answer(EngineCore& core, const CountRelations& question);
-hub::Nothing Answer(EngineCore& core, const ResetCounts& question);
-hub::Nothing Answer(EngineCore& core, const ForgetCounts& question);
+sessions::Nothing Answer(EngineCore& core, const ResetCounts& question);
+sessions::Nothing Answer(EngineCore& core, const ForgetCounts& question);
 std::vector<SubscriptionActivity> Answer(EngineCore& core, List<SubscriptionActivity>);
-hub::Nothing Answer(EngineCore& core, const ResetSubscription& question);
+sessions::Nothing Answer(EngineCore& core, const ResetSubscription& question);
 // The same in bytes. 08P01 when they are no question.
 Result<std::string> AnswerBytes(EngineCore& core, std::string_view question);
 

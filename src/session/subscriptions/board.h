@@ -62,7 +62,7 @@ class SubscriptionBoard {
   std::map<Oid, SubscriptionActivity> activities_ HELIOS_GUARDED_BY(mutex_);
 };
 
-// The same for the boards of all SQL servers, as in servers/all_servers.h.
+// The same for the boards of all compute nodes, as in servers/all_servers.h.
 Result<std::vector<SubscriptionActivity>> ListSubscriptionActivities(EngineCore& core);
 Status ResetSubscriptionCounts(EngineCore& core, Oid subscription);
 

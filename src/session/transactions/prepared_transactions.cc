@@ -6,7 +6,7 @@
 #include "base/codec.h"
 #include "hidb/prepared.h"
 #include "session/engine_core.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 
 namespace helios::compute {
 namespace {
@@ -109,7 +109,7 @@ Status EndPrepared(SessionState& state, const std::string& gid, PreparedEnd end)
   // Another session was faster.
   if (status.Is(ErrorCode::kUndefinedObject)) return NoSuchGid(gid);
   HELIOS_TRY(std::move(status));
-  state.core().hub->ReleasePrepared(found->txn);
+  state.core().coordinator->ReleasePrepared(found->txn);
   return Status::Ok();
 }
 

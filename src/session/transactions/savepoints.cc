@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "session/foreign_links.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 
 namespace helios::compute {
 
@@ -32,7 +32,8 @@ void RollbackToSavepoint(SessionState& state, Portals& portals, size_t index, bo
   state.settings().RollbackTo(savepoint.settings_mark);
   state.RestoreRoles(savepoint.roles);
   if (!keeps_locks) {
-    state.core().hub->ReleaseTransactionTo(state.process_id(), savepoint.advisory_lock_mark);
+    state.core().coordinator->ReleaseTransactionTo(state.process_id(),
+                                                   savepoint.advisory_lock_mark);
   }
   if (ForeignLinks* const links = state.foreign_links()) links->RollbackToSavepoint(index);
   txn.RollbackToSavepoint(index, keeps_locks);

@@ -8,7 +8,7 @@
 #include "session/changes/change_writer.h"
 #include "session/foreign_links.h"
 #include "session/queries/portal_rows.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/transactions/isolation.h"
 #include "session/transactions/savepoints.h"
 #include "session/watching/statement_run.h"
@@ -350,15 +350,16 @@ Result<Timestamp> TransactionBlock::CommitWrites(std::unique_ptr<NotifyingCommit
         [this](Portal& cursor) { return KeepRows(runner_, cursor, UINT64_MAX); }));
   }
   HELIOS_TRY(EndTemporaryTables());
-  SessionHub& hub = *state_.core().hub;
+  SessionCoordinator& coordinator = *state_.core().coordinator;
   // Others may have the session's advisory locks by now, and its snapshot may be collected.
-  HELIOS_TRY(hub.CheckLease());
+  HELIOS_TRY(coordinator.CheckLease());
   if (!txn.notifies.empty()) {
     std::vector<Notification> notifications;
     for (const PendingNotify& notify : txn.notifies) {
       notifications.push_back({state_.process_id(), notify.channel, notify.payload});
     }
-    HELIOS_TRY(*notifying, hub.BeginNotifying(state_.database_oid(), std::move(notifications)));
+    HELIOS_TRY(*notifying,
+               coordinator.BeginNotifying(state_.database_oid(), std::move(notifications)));
   }
   // First, since a server that refuses can still keep this transaction from committing.
   if (ForeignLinks* const links = state_.foreign_links()) HELIOS_TRY(links->Commit());
@@ -446,7 +447,7 @@ void TransactionBlock::Rollback() {
 void TransactionBlock::Finish() {
   if (ForeignLinks* const links = state_.foreign_links()) links->Rollback();
   state_.set_txn(nullptr);
-  state_.core().hub->ReleaseTransactionTo(state_.process_id(), 0);
+  state_.core().coordinator->ReleaseTransactionTo(state_.process_id(), 0);
   kind_ = Kind::kNone;
   state_.settings().in_transaction = false;
 }
@@ -474,7 +475,7 @@ void TransactionBlock::FailStatement() {
   if (ForeignLinks* const links = state_.foreign_links()) {
     has_savepoint ? links->RollbackToSavepoint(txn.savepoints.size() - 1) : links->Rollback();
   }
-  state_.core().hub->ReleaseTransactionTo(
+  state_.core().coordinator->ReleaseTransactionTo(
       state_.process_id(), has_savepoint ? txn.savepoints.back().advisory_lock_mark : 0);
 }
 

@@ -9,7 +9,7 @@
 #include "session/catalog_store.h"
 #include "session/changes/change_writer.h"
 #include "session/foreign_links.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/transactions/prepared_transactions.h"
 #include "session/transactions/transaction_block.h"
 
@@ -126,8 +126,8 @@ Status TransactionBlock::PrepareWrites(const std::string& gid) {
     return CannotPrepare("changed the schema, or truncated a table");
   }
 
-  SessionHub& hub = *state_.core().hub;
-  HELIOS_TRY(hub.CheckLease());
+  SessionCoordinator& coordinator = *state_.core().coordinator;
+  HELIOS_TRY(coordinator.CheckLease());
   PreparedNote note{.owner = state_.role(),
                     .database = state_.database_oid(),
                     .prepared_us = state_.NowMicros(),
@@ -147,9 +147,9 @@ Status TransactionBlock::PrepareWrites(const std::string& gid) {
     request.snapshot = txn.snapshot_timestamp();
   }
   // Before others can end it: they release these locks.
-  HELIOS_TRY(hub.HandOver(state_.process_id(), request.txn));
+  HELIOS_TRY(coordinator.HandOver(state_.process_id(), request.txn));
   Status status = state_.storage().prepared().Prepare(request);
-  if (!status.ok()) hub.ReleasePrepared(request.txn);
+  if (!status.ok()) coordinator.ReleasePrepared(request.txn);
   return status;
 }
 

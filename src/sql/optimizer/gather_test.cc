@@ -58,7 +58,7 @@ TEST_F(GatherTest, JoinsGetGroupsInsteadOfRows) {
   EXPECT_NE(plan.find("->  Gather\n"), std::string::npos) << plan;
 }
 
-TEST_F(GatherTest, ATableOfTheSqlServerGoesToTheGroupOnlyIfThatIsCheaper) {
+TEST_F(GatherTest, ATableOfTheComputeNodeGoesToTheGroupOnlyIfThatIsCheaper) {
   const char* const sql = "SELECT count(*) FROM here JOIN t ON here.k = t.k";
   catalog_.SetRowCount("here", 100);
   EXPECT_NE(Explain(sql).find("From: SQL server"), std::string::npos) << Explain(sql);
@@ -77,7 +77,7 @@ TEST_F(GatherTest, TablesInOneGroupAreJoinedThere) {
 }
 
 // A volatile function, one that asks the session, a sub-select.
-TEST_F(GatherTest, WhatOnlyTheSqlServerKnowsStaysThere) {
+TEST_F(GatherTest, WhatOnlyTheComputeNodeKnowsStaysThere) {
   for (const char* sql : {"SELECT sum(random()) FROM t", "SELECT count(current_setting(s)) FROM t",
                           "SELECT max((SELECT here.k FROM here WHERE here.a = t.a + 1)) FROM t"}) {
     EXPECT_EQ(Explain(sql).find("Gather"), std::string::npos) << Explain(sql);

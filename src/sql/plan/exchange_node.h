@@ -14,8 +14,8 @@ namespace helios::sql::plan {
 // has all rows can carry out the same part alone, by passing over these nodes.
 struct ExchangeNode : GatherNode {
   enum class Way : uint8_t {
-    kGather,       // The top of a run: rows go from all of `groups` to the SQL server.
-    kSend,         // The child runs on the SQL server, and each of `groups` gets all rows.
+    kGather,       // The top of a run: rows go from all of `groups` to the compute node.
+    kSend,         // The child runs on the compute node, and each of `groups` gets all rows.
     kBroadcast,    // Each of `groups` gets all rows of the senders.
     kRepartition,  // Each row of the senders goes to one of `groups`.
   };
@@ -39,7 +39,7 @@ inline const ExchangeNode* AsExchange(const Node& node) {
 inline ExchangeNode* AsExchange(Node& node) {
   return node.kind == NodeKind::kGather ? dynamic_cast<ExchangeNode*>(&node) : nullptr;
 }
-// Whether the nodes below it run on the SQL server, though those above run in data groups.
+// Whether the nodes below it run on the compute node, though those above run in data groups.
 inline bool IsSend(const Node& node) {
   const ExchangeNode* const exchange = AsExchange(node);
   return exchange != nullptr && exchange->way == ExchangeNode::Way::kSend;

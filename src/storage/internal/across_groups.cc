@@ -34,10 +34,10 @@ Status Misplaced(std::string_view what) {
 Status AcrossGroups::Load() {
   kv::PinnedValue value;
   HELIOS_TRY(const bool has_bound,
-             environment_.store.Get(kv::Family::kLocal, kGuestBoundKey, &value));
+             environment_.store.Get(kv::Family::kLocal, kRemoteTxnBoundKey, &value));
   if (!has_bound) return Status::Ok();
   HELIOS_TRY(const uint64_t first, ByteReader(value.view()).LittleEndian<uint64_t>());
-  guests_.SetBound(TxnId(first));
+  remote_txns_.SetBound(TxnId(first));
   return Status::Ok();
 }
 
@@ -92,7 +92,7 @@ Status AcrossGroups::KeepBound(Timestamp bound) {
   return Status::Ok();
 }
 
-// --- other SQL servers
+// --- other compute nodes
 
 Result<hidb::LeaderState> AcrossGroups::AskLeader() {
   HELIOS_TRY(CheckLeads());
@@ -234,11 +234,11 @@ Status AcrossGroups::Finish(const PreparedRegistry::Branch& branch, Timestamp re
   return End(branch.txn, decision);
 }
 
-// --- guests
+// --- remote transactions
 
 Status AcrossGroups::Join(TxnId txn, uint64_t owner) {
   HELIOS_TRY(CheckDataGroup());
-  return guests_.Join(txn, environment_.clock.MonotonicMicros(), [this, txn, owner] {
+  return remote_txns_.Join(txn, environment_.clock.MonotonicMicros(), [this, txn, owner] {
     // Else it has a branch here, from before a restart.
     const bool is_new = !environment_.locks.IsActive(txn);
     if (is_new) environment_.locks.Join(txn, owner);
@@ -248,7 +248,7 @@ Status AcrossGroups::Join(TxnId txn, uint64_t owner) {
 
 Status AcrossGroups::RollBack(TxnId txn) {
   const auto interrupt = [this, txn] { environment_.locks.FailWait(txn); };
-  return guests_.Remove(txn, interrupt) ? environment_.roll_back(txn) : Status::Ok();
+  return remote_txns_.Remove(txn, interrupt) ? environment_.roll_back(txn) : Status::Ok();
 }
 
 Status AcrossGroups::EndBefore(TxnId first) {
@@ -256,24 +256,24 @@ Status AcrossGroups::EndBefore(TxnId first) {
   // The next leader needs to know it too.
   const std::unique_ptr<kv::WriteBatch> batch = environment_.log.NewBatch();
   batch->SetFreesSpace();
-  batch->Put(kv::Family::kLocal, kGuestBoundKey, EncodeNumber(first.value()));
+  batch->Put(kv::Family::kLocal, kRemoteTxnBoundKey, EncodeNumber(first.value()));
   HELIOS_TRY(environment_.log.Append(batch.get(), {.sync = true}));
-  guests_.SetBound(first);
-  for (const TxnId txn : guests_.List(first, std::numeric_limits<int64_t>::max())) {
+  remote_txns_.SetBound(first);
+  for (const TxnId txn : remote_txns_.List(first, std::numeric_limits<int64_t>::max())) {
     HELIOS_TRY(RollBack(txn));
   }
   return Status::Ok();
 }
 
 // A server that was replaced has not ended its transactions. Group 0 does not know them any more.
-void AcrossGroups::EndLostGuests(int64_t joined_us) {
-  const std::vector<TxnId> guests =
-      guests_.List(TxnId(std::numeric_limits<uint64_t>::max()), joined_us);
-  if (guests.empty()) return;
+void AcrossGroups::EndLostRemoteTxns(int64_t joined_us) {
+  const std::vector<TxnId> remote_txns =
+      remote_txns_.List(TxnId(std::numeric_limits<uint64_t>::max()), joined_us);
+  if (remote_txns.empty()) return;
   const Result<hidb::StorageService*> first = environment_.groups->Find(0);
   if (!first.ok()) return;
   const hidb::OpenTransactions known = (*first)->ListOpenTransactions();
-  for (const TxnId txn : guests) {
+  for (const TxnId txn : remote_txns) {
     const bool is_lost = txn < known.next && !std::ranges::binary_search(known.open, txn);
     // An error is the disk's, and the next write reports it.
     if (is_lost) static_cast<void>(RollBack(txn).ok());
@@ -284,7 +284,7 @@ void AcrossGroups::EndLostGuests(int64_t joined_us) {
 
 Status AcrossGroups::Prepare(const hidb::BranchRequest& request) {
   HELIOS_TRY(CheckDataGroup());
-  HELIOS_TRY(Guests::Call call, guests_.Enter(request.txn));
+  HELIOS_TRY(RemoteTxns::Call call, remote_txns_.Enter(request.txn));
   // Nobody applies a branch to a space that is gone.
   for (const hidb::SpaceId space : request.dropped_spaces) {
     const ReadArea all{.space = space};
@@ -298,9 +298,9 @@ Status AcrossGroups::Prepare(const hidb::BranchRequest& request) {
 Result<Timestamp> AcrossGroups::Decide(const hidb::CommitRequest& request,
                                        const std::vector<hidb::GroupId>& branches) {
   HELIOS_TRY(CheckLeads());
-  std::optional<Guests::Call> call;
+  std::optional<RemoteTxns::Call> call;
   if (is_data_group()) {
-    HELIOS_TRY(call, guests_.Enter(request.txn));
+    HELIOS_TRY(call, remote_txns_.Enter(request.txn));
   }
   environment_.decisions.Begin(request.txn, branches);
   if (is_data_group()) environment_.group_clock->BeginCommit(request.txn);
@@ -370,7 +370,7 @@ void AcrossGroups::RunMaintenance() {
     // A draw brings the watermark along.
     const Result<Timestamp> now = environment_.oracle.Begin();
     if (now.ok()) environment_.oracle.Publish(*now);
-    EndLostGuests(orphaned_us);
+    EndLostRemoteTxns(orphaned_us);
     for (const PreparedRegistry::Branch& branch : environment_.prepared.ListBranches(orphaned_us)) {
       static_cast<void>(Finish(branch, 0).ok());
     }

@@ -15,10 +15,10 @@
 #include "storage/internal/catalog_log.h"
 #include "storage/internal/decisions.h"
 #include "storage/internal/group_clock.h"
-#include "storage/internal/guests.h"
 #include "storage/internal/identifiers.h"
 #include "storage/internal/prepared_registry.h"
 #include "storage/internal/remote_commits.h"
+#include "storage/internal/remote_txns.h"
 #include "storage/internal/staged_registry.h"
 #include "sys/clock.h"
 #include "sys/mutex.h"
@@ -59,10 +59,10 @@ class AcrossGroups final : public hidb::GroupTransactions {
   explicit AcrossGroups(Environment environment) : environment_(std::move(environment)) {}
   Status Load();
 
-  // Whether transactions of group 0 are guests here.
+  // Whether transactions of group 0 are remote transactions here.
   bool is_data_group() const { return environment_.groups != nullptr && environment_.group != 0; }
-  Result<Guests::Call> Enter(TxnId txn) { return guests_.Enter(txn); }
-  // Rolls back a guest. Nothing if it has ended, or is prepared.
+  Result<RemoteTxns::Call> Enter(TxnId txn) { return remote_txns_.Enter(txn); }
+  // Rolls back a remote transaction. Nothing if it has ended, or is prepared.
   Status RollBack(TxnId txn);
   // The same in group 0. While a data group may be committing the transaction, its locks stay.
   Status RollBackOwn(TxnId txn);
@@ -113,7 +113,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
   // 40001 if writes that the reader has staged in this group were rolled back.
   Status CheckOwnWrites(const hidb::ReadView& view) const;
   Status Finish(const PreparedRegistry::Branch& branch, Timestamp reader);
-  void EndLostGuests(int64_t joined_us);
+  void EndLostRemoteTxns(int64_t joined_us);
   bool is_first_of_several() const {
     return environment_.groups != nullptr && environment_.group == 0;
   }
@@ -121,7 +121,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
   bool AwaitRemoteCommit(TxnId txn, hidb::GroupId group);
 
   const Environment environment_;
-  Guests guests_;                                     // Of a data group.
+  RemoteTxns remote_txns_;                            // Of a data group.
   RemoteCommits remote_commits_{environment_.locks};  // Of group 0, as is the next.
   CatalogLog catalog_log_;                            // Guarded by the mutex of the catalog.
   // Up to here the bound of timestamps is durable. Only rises, under the mutex.

@@ -9,7 +9,7 @@
 
 namespace helios::storage {
 
-// The newest commits to the catalog, in memory. Other SQL servers read them instead of the whole
+// The newest commits to the catalog, in memory. Other compute nodes read them instead of the whole
 // catalog.
 //
 // Thread safety: none.

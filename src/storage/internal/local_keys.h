@@ -21,13 +21,13 @@ inline constexpr std::string_view kStatisticsPrefix = "n";  // n<space>: its row
 inline constexpr std::string_view kDroppedPrefix = "d";     // d<space>[<column>]: to be erased.
 inline constexpr std::string_view kStagedPrefix = "p";      // p<timestamp>: staged, not committed.
 inline constexpr std::string_view kTransactionBoundKey =
-    "x";                                                  // No transaction id was given beyond.
-inline constexpr std::string_view kOutcomePrefix = "y";   // y<transaction>: how it ended.
-inline constexpr std::string_view kPreparedPrefix = "g";  // g<transaction>: it is prepared.
-inline constexpr std::string_view kDecisionPrefix = "w";  // w<transaction>: it was committed.
-inline constexpr std::string_view kGuestBoundKey = "u";   // Transactions below may not join.
-inline constexpr std::string_view kDataNamePrefix = "b";  // b<group>: the name of its data.
-inline constexpr std::string_view kLatePrefix = "m";      // m<staged timestamp>: its commit.
+    "x";                                                     // No transaction id was given beyond.
+inline constexpr std::string_view kOutcomePrefix = "y";      // y<transaction>: how it ended.
+inline constexpr std::string_view kPreparedPrefix = "g";     // g<transaction>: it is prepared.
+inline constexpr std::string_view kDecisionPrefix = "w";     // w<transaction>: it was committed.
+inline constexpr std::string_view kRemoteTxnBoundKey = "u";  // Transactions below may not join.
+inline constexpr std::string_view kDataNamePrefix = "b";     // b<group>: the name of its data.
+inline constexpr std::string_view kLatePrefix = "m";         // m<staged timestamp>: its commit.
 inline constexpr std::string_view kCompleteKey = "z";  // All commits up to here have been applied.
 // Only in records of a shared log, never stored: an ArchiveStamp.
 inline constexpr std::string_view kArchiveStampKey = "a";

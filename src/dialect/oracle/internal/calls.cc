@@ -69,7 +69,7 @@ Result<Arguments> Frame::Pass(const Step& call, Frame& callee,
 
 Result<Datum> Frame::CallRoutine(const Step& call, const Routine& routine) {
   const plsql::Program& program = routine.unit->program;
-  Transaction& transaction = link_.transaction();
+  Transaction& transaction = engine_session_.transaction();
   // Names in the routine mean objects of its own schema.
   const auto inside = [&](const std::function<Status()>& run) -> Status {
     if (routine.other_schema.empty()) return runner_.Nest(run);
@@ -98,7 +98,7 @@ Result<Datum> Frame::CallRoutine(const Step& call, const Routine& routine) {
 }
 
 Result<Datum> Frame::FindTransactionId(const Step& call) {
-  Transaction& transaction = link_.transaction();
+  Transaction& transaction = engine_session_.transaction();
   HELIOS_TRY(const Arguments arguments, Match(call, {"create_transaction"}));
   if (arguments[0] != nullptr) {
     HELIOS_TRY(const bool creates, Holds(arguments[0]->value));
@@ -146,7 +146,7 @@ Status Frame::RaiseApplicationError(const Step& call) {
 }
 
 Status Frame::CallOutput(const Step& call) {
-  Output& output = link_.transaction().output();
+  Output& output = engine_session_.transaction().output();
   const std::string& name = call.routine.back();
   if (name == "put" || name == "put_line") {
     HELIOS_TRY(const Arguments arguments, Match(call, {"a"}));
@@ -183,7 +183,8 @@ Status Frame::Sleep(const Step& call) {
   if (arguments[0] == nullptr) return WrongArguments(call);
   HELIOS_TRY(const Value seconds, EvaluateAs(arguments[0]->value, type_oid::kFloat8));
   if (seconds.is_null()) return ValueError("");
-  return link_.Query("SELECT pg_sleep($1::float8)::text", {fmt::format("{}", seconds.As<double>())})
+  return engine_session_
+      .Query("SELECT pg_sleep($1::float8)::text", {fmt::format("{}", seconds.As<double>())})
       .status();
 }
 

@@ -26,8 +26,8 @@ constexpr char kExistingQuery[] =
 
 class Definer {
  public:
-  Definer(Link& link, const plsql::Definition& definition, std::string_view text)
-      : link_(link),
+  Definer(EngineSession& engine_session, const plsql::Definition& definition, std::string_view text)
+      : engine_session_(engine_session),
         definition_(definition),
         text_(text),
         is_trigger_(definition.object == Object::kTrigger),
@@ -55,7 +55,7 @@ class Definer {
 
  private:
   Result<std::vector<Row>> FindExisting() {
-    return link_.Query(kExistingQuery, {definition_.name.schema, routine_name_});
+    return engine_session_.Query(kExistingQuery, {definition_.name.schema, routine_name_});
   }
 
   // The function of a trigger stays behind when its table is dropped.
@@ -77,7 +77,7 @@ class Definer {
 
   Status DropExisting() {
     for (const Row& routine : existing_) {
-      HELIOS_TRY(link_.RunScript(
+      HELIOS_TRY(engine_session_.RunScript(
           fmt::format("DROP ROUTINE {}{}", routine[0].bytes(), is_trigger_ ? " CASCADE" : ""),
           text_));
     }
@@ -85,7 +85,7 @@ class Definer {
   }
 
   Status Switch(std::string_view table, bool enables) {
-    return link_.RunScript(
+    return engine_session_.RunScript(
         fmt::format("ALTER TABLE {} {} TRIGGER {}", table, enables ? "ENABLE" : "DISABLE",
                     QuoteIdentifier(definition_.name.name)),
         text_);
@@ -99,7 +99,7 @@ class Definer {
         fmt::format("CREATE OR REPLACE {} {}{}",
                     definition_.object == Object::kProcedure ? "PROCEDURE" : "FUNCTION",
                     QuotedRoutine(), definition_.routine);
-    return link_.RunScript(script, text_);
+    return engine_session_.RunScript(script, text_);
   }
 
   Status CreateTrigger() {
@@ -107,7 +107,7 @@ class Definer {
       return Complain(4081, "trigger '{}' already exists");
     }
     HELIOS_TRY(DropExisting());
-    HELIOS_TRY(link_.RunScript(
+    HELIOS_TRY(engine_session_.RunScript(
         fmt::format("CREATE FUNCTION {0}{1}; CREATE TRIGGER {2} {3} EXECUTE FUNCTION {0}()",
                     QuotedRoutine(), definition_.routine, QuoteIdentifier(definition_.name.name),
                     definition_.trigger),
@@ -117,7 +117,7 @@ class Definer {
     return IsThere() ? Switch(existing_[0][2].bytes(), /*enables=*/false) : Status::Ok();
   }
 
-  Link& link_;
+  EngineSession& engine_session_;
   const plsql::Definition& definition_;
   const std::string_view text_;
   const bool is_trigger_;
@@ -127,8 +127,10 @@ class Definer {
 
 }  // namespace
 
-Status RunDefinition(Link& link, const plsql::Definition& definition, std::string_view text) {
-  Status status = link.Define([&] { return Definer(link, definition, text).Run(); });
+Status RunDefinition(EngineSession& engine_session, const plsql::Definition& definition,
+                     std::string_view text) {
+  Status status =
+      engine_session.Define([&] { return Definer(engine_session, definition, text).Run(); });
   // It would be one in the text that was written for the engine.
   if (!status.ok()) status.mutable_info().position = 0;
   return status;

@@ -114,7 +114,7 @@ class Frame {
   Status WrongArguments(const Step& call);
 
   Runner& runner_;
-  Link& link_;
+  EngineSession& engine_session_;
   Unit& unit_;
   const plsql::Program& program_;
   const std::string_view text_;

@@ -56,8 +56,8 @@ StatementKind ReadStatement::kind() const {
   }
 }
 
-Result<Value> FitToBind(Link& link, Value value, const Bind& bind) {
-  HELIOS_TRY(value, link.Convert(std::move(value), bind.value.type()));
+Result<Value> FitToBind(EngineSession& engine_session, Value value, const Bind& bind) {
+  HELIOS_TRY(value, engine_session.Convert(std::move(value), bind.value.type()));
   const bool has_length = IsText(value.type().oid) || value.type().oid == type_oid::kBytea;
   if (has_length && !value.is_null() && bind.bytes_max > 0 &&
       value.bytes().size() > bind.bytes_max) {
@@ -76,10 +76,11 @@ Result<std::vector<Column>> Runner::Describe(ReadStatement& statement) {
   Unit& unit = statement.unit();
   const plsql::SqlId id = unit.program.body.value;
   const plsql::Sql& sql = unit.program.sqls[id];
-  HELIOS_TRY(const std::vector<compute::FieldDescription> fields,
-             link_.Describe({sql, unit.plans[id], Row(sql.inputs.size(), TextOrNull(""))}));
+  HELIOS_TRY(
+      const std::vector<compute::FieldDescription> fields,
+      engine_session_.Describe({sql, unit.plans[id], Row(sql.inputs.size(), TextOrNull(""))}));
   if (statement.kind() != StatementKind::kQuery) return std::vector<Column>();
-  return ColumnsOf(link_.transaction().session(), fields);
+  return ColumnsOf(engine_session_.transaction().session(), fields);
 }
 
 Result<Outcome> Runner::ExecuteSql(Unit& unit, std::span<Bind> binds) {
@@ -91,33 +92,33 @@ Result<Outcome> Runner::ExecuteSql(Unit& unit, std::span<Bind> binds) {
     call.values.push_back(bind.value);
   }
   if (call.sql.kind == plsql::SqlKind::kQuery) {
-    HELIOS_TRY(std::shared_ptr<Rows> rows, link_.Open(std::move(call)));
+    HELIOS_TRY(std::shared_ptr<Rows> rows, engine_session_.Open(std::move(call)));
     return Outcome{.cursor = std::move(rows)};
   }
   if (call.sql.kind >= plsql::SqlKind::kOfSession) found_.clear();
   std::vector<Row> returned;
   Outcome outcome;
   const auto change = [&]() -> Status {
-    HELIOS_TRY(outcome.row_count, link_.Change(std::move(call), &returned));
+    HELIOS_TRY(outcome.row_count, engine_session_.Change(std::move(call), &returned));
     for (Row& row : returned) {
       HELIOS_TRY(CheckValueCount(row.size(), outputs.size()));
       for (size_t i = 0; i < row.size(); ++i) {
-        HELIOS_TRY(Value value, FitToBind(link_, std::move(row[i]), outputs[i]));
+        HELIOS_TRY(Value value, FitToBind(engine_session_, std::move(row[i]), outputs[i]));
         outputs[i].returned.push_back(std::move(value));
       }
     }
     return Status::Ok();
   };
   // A value that does not fit its bind undoes the write.
-  HELIOS_TRY(outputs.empty() ? change() : link_.transaction().Atomically(change));
+  HELIOS_TRY(outputs.empty() ? change() : engine_session_.transaction().Atomically(change));
   return outcome;
 }
 
 Status Runner::ExecuteBlock(ReadStatement& statement, std::span<Bind> binds) {
-  return link_.transaction().Atomically([&] {
+  return engine_session_.transaction().Atomically([&] {
     Frame frame(*this, statement.unit(), statement.text());
     if (run_.has_value()) return frame.RunAnonymous(binds);
-    run_.emplace(link_.transaction().session(), statement.text());
+    run_.emplace(engine_session_.transaction().session(), statement.text());
     Status status = frame.RunAnonymous(binds);
     run_.reset();
     return status;
@@ -149,7 +150,7 @@ Result<Outcome> Runner::Execute(ReadStatement& statement, std::span<Bind> binds)
       return Outcome{.row_count = 1};
     case RequestKind::kDefinition:
       found_.clear();
-      HELIOS_TRY(RunDefinition(link_, statement.definition(), statement.text()));
+      HELIOS_TRY(RunDefinition(engine_session_, statement.definition(), statement.text()));
   }
   return Outcome();
 }
@@ -164,10 +165,10 @@ Status Runner::CheckInterrupts() {
 Result<std::optional<Routine>> Runner::FindRoutine(const ast::NameList& names) {
   if (names.empty() || names.size() > 2) return std::optional<Routine>();
   ast::NameList key = names;
-  key.push_back(link_.transaction().session().GetSetting("search_path"));
+  key.push_back(engine_session_.transaction().session().GetSetting("search_path"));
   if (const auto known = found_.find(key); known != found_.end()) return known->second;
   HELIOS_TRY(const std::optional<compute::RoutineSource> source,
-             compute::FindRoutineSource(link_.transaction().session(),
+             compute::FindRoutineSource(engine_session_.transaction().session(),
                                         names.size() == 2 ? names[0] : "", names.back()));
   if (!source.has_value()) return found_[key];
   const auto& [schema, body, is_in_current_schema] = *source;

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "dialect/oracle/conversation.h"
-#include "dialect/oracle/internal/link.h"
+#include "dialect/oracle/internal/engine_session.h"
 #include "session/program_run.h"
 
 namespace helios::oracle {
@@ -56,9 +56,9 @@ struct Routine {
 class Runner {
  public:
   Runner(compute::Session& session, std::function<bool()> is_interrupted)
-      : link_(session), is_interrupted_(std::move(is_interrupted)) {}
+      : engine_session_(session), is_interrupted_(std::move(is_interrupted)) {}
 
-  Link& link() { return link_; }
+  EngineSession& engine_session() { return engine_session_; }
 
   static Result<std::unique_ptr<ReadStatement>> Read(std::string_view text);
   Result<std::vector<Column>> Describe(ReadStatement& statement);
@@ -81,7 +81,7 @@ class Runner {
   Result<Outcome> ExecuteSql(Unit& unit, std::span<Bind> binds);
   Status ExecuteBlock(ReadStatement& statement, std::span<Bind> binds);
 
-  Link link_;
+  EngineSession engine_session_;
   const std::function<bool()> is_interrupted_;
   // By name. Only good until the client's call ends, or a statement changes what names mean.
   std::map<ast::NameList, std::optional<Routine>> found_;
@@ -94,9 +94,10 @@ class Runner {
 };
 
 // CREATE, ALTER and DROP of a procedure, function or trigger.
-Status RunDefinition(Link& link, const plsql::Definition& definition, std::string_view text);
+Status RunDefinition(EngineSession& engine_session, const plsql::Definition& definition,
+                     std::string_view text);
 
 // The value as the client's bind takes it. ORA-06502: it has no room.
-Result<Value> FitToBind(Link& link, Value value, const Bind& bind);
+Result<Value> FitToBind(EngineSession& engine_session, Value value, const Bind& bind);
 
 }  // namespace helios::oracle

@@ -42,18 +42,18 @@ Status Frame::StoreOnlyRow(const Step& step, std::vector<Row> rows, bool is_quer
 Status Frame::RunSql(const Step& step) {
   HELIOS_TRY(Call call, MakeCall(step.value));
   if (call.sql.kind == plsql::SqlKind::kQuery) {
-    Result<std::vector<Row>> rows = link_.Select(std::move(call), 2);
+    Result<std::vector<Row>> rows = engine_session_.Select(std::move(call), 2);
     if (!rows.ok()) return Checked(std::move(rows).status());
     return StoreOnlyRow(step, std::move(*rows), /*is_query=*/true);
   }
   const auto change = [&]() -> Status {
     std::vector<Row> returned;
-    const Result<uint64_t> count = link_.Change(std::move(call), &returned);
+    const Result<uint64_t> count = engine_session_.Change(std::move(call), &returned);
     row_count_ = count.ok() ? static_cast<int64_t>(*count) : 0;
     if (!count.ok()) return Checked(count.status());
     return StoreOnlyRow(step, std::move(returned), /*is_query=*/false);
   };
-  return step.targets.empty() ? change() : link_.transaction().Atomically(change);
+  return step.targets.empty() ? change() : engine_session_.transaction().Atomically(change);
 }
 
 Result<Bind> Frame::MakeBind(Datum datum) {
@@ -129,7 +129,7 @@ Status Frame::OpenCursor(const Step& step) {
     query = variable.sample;
   }
   HELIOS_TRY(Call call, MakeCall(query));
-  Result<std::shared_ptr<Rows>> rows = link_.Open(std::move(call));
+  Result<std::shared_ptr<Rows>> rows = engine_session_.Open(std::move(call));
   if (!rows.ok()) return Checked(std::move(rows).status());
   return Store(place, {.kind = Datum::Kind::kCursor, .rows = std::move(*rows)});
 }

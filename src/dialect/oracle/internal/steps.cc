@@ -13,7 +13,7 @@ namespace helios::oracle {
 
 Frame::Frame(Runner& runner, Unit& unit, std::string_view text)
     : runner_(runner),
-      link_(runner.link()),
+      engine_session_(runner.engine_session()),
       unit_(unit),
       program_(unit.program),
       text_(text),

@@ -82,7 +82,8 @@ Status Frame::Reset(plsql::VariableId id) {
     return Status::Ok();
   }
   HELIOS_TRY(Call sample, MakeCall(variable.sample));
-  const Result<std::vector<compute::FieldDescription>> fields = link_.Describe(std::move(sample));
+  const Result<std::vector<compute::FieldDescription>> fields =
+      engine_session_.Describe(std::move(sample));
   if (!fields.ok()) return Checked(fields.status());
   for (const compute::FieldDescription& field : *fields) {
     datum.names.push_back(field.name);
@@ -155,7 +156,7 @@ Result<Call> Frame::MakeCall(plsql::SqlId id) {
 Result<Datum> Frame::Evaluate(plsql::SqlId id) {
   if (program_.sqls[id].is_copy) return Read(program_.sqls[id].inputs[0].place);
   HELIOS_TRY(Call call, MakeCall(id));
-  Result<std::vector<Row>> rows = link_.Select(std::move(call), 0);
+  Result<std::vector<Row>> rows = engine_session_.Select(std::move(call), 0);
   if (rows.status().Is(ErrorCode::kUndefinedColumn)) {
     const std::string text = MessageOf(rows.status()).text;
     const size_t begin = text.find('"') + 1;
@@ -201,7 +202,7 @@ Status Frame::NoteStored(const Value& value) {
 }
 
 Status Frame::StoreValue(Value value, Value* target) {
-  Result<Value> converted = link_.Convert(std::move(value), target->type());
+  Result<Value> converted = engine_session_.Convert(std::move(value), target->type());
   if (converted.ok()) {
     *target = std::move(*converted);
     return NoteStored(*target);
@@ -236,7 +237,7 @@ Status Frame::Store(const plsql::Place& place, Datum datum) {
   bind.is_output = true;
   bind.cursor = target.rows;
   if (!bind.is_cursor) {
-    HELIOS_TRY(bind.value, FitToBind(link_, target.value, bind));
+    HELIOS_TRY(bind.value, FitToBind(engine_session_, target.value, bind));
   }
   return Status::Ok();
 }

@@ -2,7 +2,7 @@
 
 #include "compute/session_impl.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 
 namespace helios::compute {
 namespace {
@@ -28,14 +28,15 @@ Status Lock(SessionCall& call) {
                                        .wait = !kTry,
                                        .timeout_us = call.state.settings().run().lock_timeout_us,
                                        .canceled = &call.state.canceled()};
-  HELIOS_TRY(const bool locked, call.state.core().hub->Lock(call.state.process_id(), request));
+  HELIOS_TRY(const bool locked,
+             call.state.core().coordinator->Lock(call.state.process_id(), request));
   return kTry ? call.ReturnBool(locked) : call.ReturnVoid();
 }
 
 template <bool kShared>
 Status Unlock(SessionCall& call) {
   const bool unlocked =
-      call.state.core().hub->Unlock(call.state.process_id(), KeyOf(call), kShared);
+      call.state.core().coordinator->Unlock(call.state.process_id(), KeyOf(call), kShared);
   if (!unlocked) {
     call.state.SendNotice(
         Notice::Severity::kWarning, "01000",
@@ -45,7 +46,7 @@ Status Unlock(SessionCall& call) {
 }
 
 Status UnlockAll(SessionCall& call) {
-  call.state.core().hub->UnlockSession(call.state.process_id());
+  call.state.core().coordinator->UnlockSession(call.state.process_id());
   return call.ReturnVoid();
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "dialect/pg/system_catalog/system_catalog.h"
-#include "session/servers/session_hub.h"
+#include "session/servers/session_coordinator.h"
 #include "session/session_catalog.h"
 
 namespace helios::compute {
@@ -83,7 +83,7 @@ Status FillPgLocks(SessionCatalog& catalog, SystemRowBuilder& rows) {
     }
   }
   HELIOS_TRY(const std::vector<AdvisoryLocks::State> advisory,
-             catalog.state().core().hub->ListLocks());
+             catalog.state().core().coordinator->ListLocks());
   for (const AdvisoryLocks::State& state : advisory) {
     // Those of no database guard replication slots.
     if (state.key.database != kInvalidOid) AddAdvisory(rows, state);

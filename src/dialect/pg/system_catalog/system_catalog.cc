@@ -8,6 +8,7 @@
 #include "compute/routines/transition_tables.h"
 #include "compute/session_impl.h"
 #include "dialect/pg/system_catalog/access.h"
+#include "dialect/pg/system_catalog/compute_nodes.h"
 #include "dialect/pg/system_catalog/extended_statistics.h"
 #include "dialect/pg/system_catalog/foreign_data.h"
 #include "dialect/pg/system_catalog/large_objects.h"
@@ -15,7 +16,6 @@
 #include "dialect/pg/system_catalog/publications.h"
 #include "dialect/pg/system_catalog/ranges.h"
 #include "dialect/pg/system_catalog/replication_slots.h"
-#include "dialect/pg/system_catalog/sql_servers.h"
 #include "dialect/pg/system_catalog/statement_views.h"
 #include "dialect/pg/system_catalog/subscriptions.h"
 #include "dialect/pg/system_catalog/text_search.h"
@@ -104,7 +104,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"pg_stat_activity", FillPgStatActivity},
       {"pg_stat_statements", FillPgStatStatements},
       {"pg_stat_statements_info", FillPgStatStatementsInfo},
-      {"helios_sql_servers", FillSqlServers},
+      {"helios_sql_servers", FillComputeNodes},
       {"helios_slow_statements", FillSlowStatements},
       {"helios_alerts", FillFromServerForMonitors},
       {"helios_machines", FillFromServerForMonitors},

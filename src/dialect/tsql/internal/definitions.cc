@@ -17,9 +17,10 @@ namespace {
 using syntax::Definition;
 
 // Where a new object goes. For ALTER it is the one that is there, and has a kind.
-Result<StoredObject> PlaceOf(Link& link, const Definition& definition, std::string_view kind) {
+Result<StoredObject> PlaceOf(EngineSession& engine_session, const Definition& definition,
+                             std::string_view kind) {
   const ast::RelationName& name = definition.name;
-  HELIOS_TRY(std::optional<StoredObject> old, FindObject(link, name));
+  HELIOS_TRY(std::optional<StoredObject> old, FindObject(engine_session, name));
   if (old.has_value() &&
       (definition.creation == Definition::Creation::kCreate || old->kind != kind)) {
     return syntax::Numbered(
@@ -31,13 +32,14 @@ Result<StoredObject> PlaceOf(Link& link, const Definition& definition, std::stri
   }
   StoredObject place{.name = name.name};
   if (name.schema.empty()) return place;
-  HELIOS_TRY(place.schema, FindSchema(link, name.schema));
+  HELIOS_TRY(place.schema, FindSchema(engine_session, name.schema));
   if (!place.schema.empty()) return place;
   return syntax::Numbered(2760, fmt::format("The schema \"{}\" does not exist.", name.schema));
 }
 
-Status CreateView(Link& link, const Definition& definition, std::string_view text) {
-  HELIOS_TRY(const StoredObject place, PlaceOf(link, definition, "VIEW"));
+Status CreateView(EngineSession& engine_session, const Definition& definition,
+                  std::string_view text) {
+  HELIOS_TRY(const StoredObject place, PlaceOf(engine_session, definition, "VIEW"));
   auto view = std::make_unique<ast::CreateViewStatement>();
   view->relation = {.schema = place.schema, .name = place.name};
   view->columns = definition.parts;
@@ -47,55 +49,56 @@ Status CreateView(Link& link, const Definition& definition, std::string_view tex
                            .value_kind = ast::OptionValueKind::kString,
                            .text = definition.rest});
   RowSink nothing;
-  return link.Run(std::move(view), text, nothing);
+  return engine_session.Run(std::move(view), text, nothing);
 }
 
 // Of a schema or a database. Empty: there is none.
-Result<std::string> FindContainer(Link& link, const Definition& definition) {
+Result<std::string> FindContainer(EngineSession& engine_session, const Definition& definition) {
   const std::string& name = definition.name.name;
-  if (definition.object == "DATABASE") return FindDatabase(link, name);
-  return FindSchema(link, EqualsIgnoringCase(name, "dbo") ? syntax::kDboSchema : name);
+  if (definition.object == "DATABASE") return FindDatabase(engine_session, name);
+  return FindSchema(engine_session, EqualsIgnoringCase(name, "dbo") ? syntax::kDboSchema : name);
 }
 bool IsContainer(const Definition& definition) {
   return definition.object == "SCHEMA" || definition.object == "DATABASE";
 }
 
 // " (id integer, name text)"; empty without a query.
-Result<std::string> ColumnsOfQuery(Link& link, const std::string& query) {
+Result<std::string> ColumnsOfQuery(EngineSession& engine_session, const std::string& query) {
   if (query.empty()) return std::string();
-  HELIOS_TRY(const compute::PreparedPtr prepared, link.session().Prepare(query, {}));
-  HELIOS_TRY(link.EndStatement());
+  HELIOS_TRY(const compute::PreparedPtr prepared, engine_session.session().Prepare(query, {}));
+  HELIOS_TRY(engine_session.EndStatement());
   std::string list;
   for (const compute::FieldDescription& field : *prepared->description.fields) {
     if (field.name == syntax::kNoColumnName)
       return syntax::Numbered(4514, "A function needs a name for each column.");
     list += fmt::format("{}{} {}", list.empty() ? " (" : ", ", QuoteIdentifier(field.name),
-                        FormatType(field.type, link.session().text_format().lookup));
+                        FormatType(field.type, engine_session.session().text_format().lookup));
   }
   return list + ")";
 }
 
-Result<std::string> ScriptOfNewObject(Link& link, const Definition& definition) {
+Result<std::string> ScriptOfNewObject(EngineSession& engine_session, const Definition& definition) {
   if (IsContainer(definition)) {
     // The engine refuses a name that is taken.
-    HELIOS_TRY(const std::string taken, FindContainer(link, definition));
+    HELIOS_TRY(const std::string taken, FindContainer(engine_session, definition));
     return fmt::format("CREATE {} {}", definition.object,
                        QuoteIdentifier(taken.empty() ? definition.name.name : taken));
   }
-  HELIOS_TRY(const StoredObject place, PlaceOf(link, definition, definition.object));
-  HELIOS_TRY(const std::string columns, ColumnsOfQuery(link, definition.sample));
+  HELIOS_TRY(const StoredObject place, PlaceOf(engine_session, definition, definition.object));
+  HELIOS_TRY(const std::string columns, ColumnsOfQuery(engine_session, definition.sample));
   const std::string made = fmt::format("{} {}{}{}{}", definition.object, place.Quoted(),
                                        definition.rest, columns, definition.body);
   return (place.kind.empty() ? "CREATE " : "CREATE OR REPLACE ") + made;
 }
 
-Result<std::string> ScriptOfDrop(Link& link, const Definition& definition) {
+Result<std::string> ScriptOfDrop(EngineSession& engine_session, const Definition& definition) {
   std::string name;
   if (IsContainer(definition)) {
-    HELIOS_TRY(name, FindContainer(link, definition));
+    HELIOS_TRY(name, FindContainer(engine_session, definition));
     if (!name.empty()) name = QuoteIdentifier(name);
   } else {
-    HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, definition.name));
+    HELIOS_TRY(const std::optional<StoredObject> object,
+               FindObject(engine_session, definition.name));
     if (object.has_value()) name = object->Quoted();
   }
   if (!name.empty()) return fmt::format("DROP {} {}", definition.object, name);
@@ -104,17 +107,18 @@ Result<std::string> ScriptOfDrop(Link& link, const Definition& definition) {
                                             AsciiLower(definition.object), definition.name.name));
 }
 
-Result<std::string> ScriptOf(Link& link, const Definition& definition) {
+Result<std::string> ScriptOf(EngineSession& engine_session, const Definition& definition) {
   using enum Definition::Kind;
   const Definition::Kind kind = definition.kind;
   if (kind == kCreateTable) {
-    HELIOS_TRY(StoredObject place, PlaceOf(link, definition, "TABLE"));
-    return ScriptOfNewTable(link, definition, std::move(place));
+    HELIOS_TRY(StoredObject place, PlaceOf(engine_session, definition, "TABLE"));
+    return ScriptOfNewTable(engine_session, definition, std::move(place));
   }
-  if (kind == kCreateObject || kind == kCreateRoutine) return ScriptOfNewObject(link, definition);
-  if (kind == kDropObject) return ScriptOfDrop(link, definition);
-  if (kind != kTruncate && kind != kGrant) return ScriptOfAlteration(link, definition);
-  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, definition.name));
+  if (kind == kCreateObject || kind == kCreateRoutine)
+    return ScriptOfNewObject(engine_session, definition);
+  if (kind == kDropObject) return ScriptOfDrop(engine_session, definition);
+  if (kind != kTruncate && kind != kGrant) return ScriptOfAlteration(engine_session, definition);
+  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(engine_session, definition.name));
   if (!object.has_value()) {
     return syntax::Numbered(kind == kGrant ? 15151 : 4701,
                             fmt::format("Cannot find the object \"{}\".", definition.name.name));
@@ -144,7 +148,7 @@ std::string ScriptOfRenamedColumn(const StoredTable& table, const std::string& c
 }
 
 // Empty: there is no such part. In `name`, the part stands where a table would.
-Result<std::string> ScriptOfRenamedPart(Link& link, const std::string& written,
+Result<std::string> ScriptOfRenamedPart(EngineSession& engine_session, const std::string& written,
                                         const std::string& new_name, const std::string& kind) {
   // A table's name with its schema and a column looks like one with a database.
   const size_t dot =
@@ -153,9 +157,9 @@ Result<std::string> ScriptOfRenamedPart(Link& link, const std::string& written,
   HELIOS_TRY(const ast::RelationName owner, syntax::ReadObjectName(written.substr(0, dot), ""));
   std::string part = written.substr(dot + 1);
   if (part.starts_with('[') && part.ends_with(']')) part = part.substr(1, part.size() - 2);
-  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, owner));
+  HELIOS_TRY(const std::optional<StoredObject> object, FindObject(engine_session, owner));
   if (!object.has_value()) return std::string();
-  HELIOS_TRY(const StoredTable table, FindTable(link, owner));
+  HELIOS_TRY(const StoredTable table, FindTable(engine_session, owner));
   const StoredColumn* const column = table.FindColumn(part);
   if (kind != "index" && column != nullptr)
     return ScriptOfRenamedColumn(table, column->name, new_name);
@@ -167,27 +171,29 @@ Result<std::string> ScriptOfRenamedPart(Link& link, const std::string& written,
 
 }  // namespace
 
-Status RunDefinition(Link& link, const Definition& definition, std::string_view text) {
-  if (definition.kind == Definition::Kind::kCreateView) return CreateView(link, definition, text);
-  HELIOS_TRY(const std::string script, ScriptOf(link, definition));
-  return link.ExecuteAll(script, text);
+Status RunDefinition(EngineSession& engine_session, const Definition& definition,
+                     std::string_view text) {
+  if (definition.kind == Definition::Kind::kCreateView)
+    return CreateView(engine_session, definition, text);
+  HELIOS_TRY(const std::string script, ScriptOf(engine_session, definition));
+  return engine_session.ExecuteAll(script, text);
 }
 
-Status Rename(Link& link, const std::string& database, const std::string& written,
-              const std::string& new_name, const std::string& kind) {
+Status Rename(EngineSession& engine_session, const std::string& database,
+              const std::string& written, const std::string& new_name, const std::string& kind) {
   std::string script;
   if (kind != "object") {
-    HELIOS_TRY(script, ScriptOfRenamedPart(link, written, new_name, kind));
+    HELIOS_TRY(script, ScriptOfRenamedPart(engine_session, written, new_name, kind));
   }
   if (script.empty() && (kind.empty() || kind == "object")) {
     HELIOS_TRY(const ast::RelationName name, syntax::ReadObjectName(written, database));
-    HELIOS_TRY(const std::optional<StoredObject> object, FindObject(link, name));
+    HELIOS_TRY(const std::optional<StoredObject> object, FindObject(engine_session, name));
     if (object.has_value()) {
       script = fmt::format("ALTER {} {} RENAME TO {}", object->kind, object->Quoted(),
                            QuoteIdentifier(new_name));
     }
   }
-  if (!script.empty()) return link.ExecuteAll(script, script);
+  if (!script.empty()) return engine_session.ExecuteAll(script, script);
   return syntax::Numbered(15248, fmt::format("No table, column or index is called '{}'.", written));
 }
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "dialect/tsql/internal/link.h"
+#include "dialect/tsql/internal/engine_session.h"
 #include "dialect/tsql/internal/messages.h"
 #include "dialect/tsql/internal/transactions.h"
 #include "session/program_run.h"
@@ -130,7 +130,7 @@ class Interpreter final : public Conversation {
   // --- statements.cc
   std::string_view TextOfStep() const;
   Result<compute::PreparedPtr> PrepareSql(const syntax::Sql& sql, Row* parameters);
-  Status RunSql(const syntax::Sql& sql, RowSink& sink, const Link::Bound& bound = nullptr);
+  Status RunSql(const syntax::Sql& sql, RowSink& sink, const EngineSession::Bound& bound = nullptr);
   // Whether the transaction and the options let the statement run. It may begin a transaction.
   Status BeforeRun(const syntax::RunStep& step);
   // The one row of a query of values.
@@ -161,7 +161,7 @@ class Interpreter final : public Conversation {
   // Drops the frame's tables and cursors.
   void Leave(Frame& frame);
 
-  Link link_;
+  EngineSession engine_session_;
   Options options_;
   Transactions transactions_;
   std::string database_;

@@ -20,12 +20,13 @@ std::string FindWritten(const ast::NameList& names, std::string_view written) {
   return found == names.end() ? "" : *found;
 }
 
-Result<std::string> FindName(Link& link, std::string_view column, std::string_view table,
-                             const std::string& written) {
-  HELIOS_TRY(const std::vector<Row> rows,
-             link.Query(fmt::format("SELECT {0}::text FROM pg_catalog.{1} WHERE lower({0}) = "
-                                    "lower({2}) ORDER BY {0} <> {2} LIMIT 1",
-                                    column, table, QuoteLiteral(written))));
+Result<std::string> FindName(EngineSession& engine_session, std::string_view column,
+                             std::string_view table, const std::string& written) {
+  HELIOS_TRY(
+      const std::vector<Row> rows,
+      engine_session.Query(fmt::format("SELECT {0}::text FROM pg_catalog.{1} WHERE lower({0}) = "
+                                       "lower({2}) ORDER BY {0} <> {2} LIMIT 1",
+                                       column, table, QuoteLiteral(written))));
   return rows.empty() ? "" : TextIn(rows[0][0]);
 }
 
@@ -80,12 +81,14 @@ std::string DefaultOption(std::string_view column) {
   return std::string(TruncateName(fmt::format("{}{}", syntax::kDefaultOptionPrefix, column)));
 }
 
-Result<std::optional<StoredObject>> FindObject(Link& link, const ast::RelationName& name) {
+Result<std::optional<StoredObject>> FindObject(EngineSession& engine_session,
+                                               const ast::RelationName& name) {
   const std::string schema = name.name.find_first_of("#@") == 0 ? "n.oid = pg_my_temp_schema()"
                              : name.schema.empty() ? "n.nspname = ANY (current_schemas(false))"
                                                    : fmt::format("lower(n.nspname) = lower({})",
                                                                  QuoteLiteral(name.schema));
-  HELIOS_TRY(const std::vector<Row> rows, link.Query(fmt::format(R"sql(
+  HELIOS_TRY(const std::vector<Row> rows,
+             engine_session.Query(fmt::format(R"sql(
 SELECT n.nspname::text, o.name::text, o.kind, o.oid::int8, o.body,
   CASE WHEN o.body <> '' THEN has_function_privilege(o.oid, 'EXECUTE') AND has_schema_privilege(n.oid, 'USAGE') ELSE false END
 FROM pg_namespace n JOIN (
@@ -95,7 +98,7 @@ FROM pg_namespace n JOIN (
   UNION ALL SELECT oid, proname, pronamespace, prosrc, CASE prokind WHEN 'p' THEN 'PROCEDURE' ELSE 'FUNCTION' END
   FROM pg_proc WHERE oid >= 16384 AND lower(proname) = lower({0})) o ON o.space = n.oid
 WHERE {1} ORDER BY array_position(current_schemas(false), n.nspname), o.name <> {0} LIMIT 1)sql",
-                                                                 QuoteLiteral(name.name), schema)));
+                                              QuoteLiteral(name.name), schema)));
   if (rows.empty()) return std::optional<StoredObject>();
   const Row& row = rows[0];
   return std::optional(StoredObject{TextIn(row[0]), TextIn(row[1]), TextIn(row[2]),
@@ -103,13 +106,14 @@ WHERE {1} ORDER BY array_position(current_schemas(false), n.nspname), o.name <> 
                                     row[5].As<uint8_t>() != 0});
 }
 
-Result<StoredTable> FindTable(Link& link, const ast::RelationName& name) {
-  HELIOS_TRY(std::optional<StoredObject> object, FindObject(link, name));
+Result<StoredTable> FindTable(EngineSession& engine_session, const ast::RelationName& name) {
+  HELIOS_TRY(std::optional<StoredObject> object, FindObject(engine_session, name));
   if (!object.has_value() || (object->kind != "TABLE" && object->kind != "VIEW")) {
     return syntax::Numbered(208, fmt::format("Invalid object name '{}'.", name.name));
   }
   StoredTable table{std::move(*object)};
-  HELIOS_TRY(const std::vector<Row> parts, link.Query(fmt::format(kPartsOfTable, table.oid)));
+  HELIOS_TRY(const std::vector<Row> parts,
+             engine_session.Query(fmt::format(kPartsOfTable, table.oid)));
   for (const Row& part : parts) {
     const std::string kind = TextIn(part[0]), own = TextIn(part[1]);
     const auto holds = [&part](size_t index) { return part[index].As<uint8_t>() != 0; };
@@ -126,12 +130,12 @@ Result<StoredTable> FindTable(Link& link, const ast::RelationName& name) {
   return table;
 }
 
-Result<std::string> FindSchema(Link& link, const std::string& written) {
-  return FindName(link, "nspname", "pg_namespace", written);
+Result<std::string> FindSchema(EngineSession& engine_session, const std::string& written) {
+  return FindName(engine_session, "nspname", "pg_namespace", written);
 }
 
-Result<std::string> FindDatabase(Link& link, const std::string& written) {
-  return FindName(link, "datname", "pg_database", written);
+Result<std::string> FindDatabase(EngineSession& engine_session, const std::string& written) {
+  return FindName(engine_session, "datname", "pg_database", written);
 }
 
 }  // namespace helios::tsql

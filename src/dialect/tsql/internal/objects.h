@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "dialect/tsql/internal/link.h"
+#include "dialect/tsql/internal/engine_session.h"
 
 namespace helios::tsql {
 
@@ -48,22 +48,25 @@ struct StoredTable : StoredObject {
 // The option of a table that has the name and the text of this column's default.
 std::string DefaultOption(std::string_view column);
 
-Result<std::optional<StoredObject>> FindObject(Link& link, const ast::RelationName& name);
+Result<std::optional<StoredObject>> FindObject(EngineSession& engine_session,
+                                               const ast::RelationName& name);
 // Also of a view. 208: there is none.
-Result<StoredTable> FindTable(Link& link, const ast::RelationName& name);
+Result<StoredTable> FindTable(EngineSession& engine_session, const ast::RelationName& name);
 // The stored names. Empty: there is none.
-Result<std::string> FindSchema(Link& link, const std::string& written);
-Result<std::string> FindDatabase(Link& link, const std::string& written);
+Result<std::string> FindSchema(EngineSession& engine_session, const std::string& written);
+Result<std::string> FindDatabase(EngineSession& engine_session, const std::string& written);
 
 // `text`: as the client has written it, for the log.
-Status RunDefinition(Link& link, const syntax::Definition& definition, std::string_view text);
+Status RunDefinition(EngineSession& engine_session, const syntax::Definition& definition,
+                     std::string_view text);
 // sp_rename. `kind`: "column", "index", "object" or empty.
-Status Rename(Link& link, const std::string& database, const std::string& written,
-              const std::string& new_name, const std::string& kind);
+Status Rename(EngineSession& engine_session, const std::string& database,
+              const std::string& written, const std::string& new_name, const std::string& kind);
 
 // The statements that make a table, or change one.
-Result<std::string> ScriptOfNewTable(Link& link, const syntax::Definition& definition,
-                                     StoredObject table);
-Result<std::string> ScriptOfAlteration(Link& link, const syntax::Definition& definition);
+Result<std::string> ScriptOfNewTable(EngineSession& engine_session,
+                                     const syntax::Definition& definition, StoredObject table);
+Result<std::string> ScriptOfAlteration(EngineSession& engine_session,
+                                       const syntax::Definition& definition);
 
 }  // namespace helios::tsql

@@ -31,7 +31,8 @@ std::string ParametersOfNative(std::string_view name) {
 }
 
 // The property MS_Description of a table, a view or a column is its comment.
-Status SetDescription(Link& link, const std::map<std::string, Value>& given, bool drops) {
+Status SetDescription(EngineSession& engine_session, const std::map<std::string, Value>& given,
+                      bool drops) {
   const auto lower = [&given](const char* name) { return AsciiLower(TextIn(given.at(name))); };
   const bool is_of_column = lower("@level2type") == "column";
   if (lower("@name") != "ms_description" ||
@@ -42,15 +43,15 @@ Status SetDescription(Link& link, const std::map<std::string, Value>& given, boo
   }
   const std::string schema = lower("@level0name");
   HELIOS_TRY(const StoredTable table,
-             FindTable(link, {.schema = schema == "dbo" ? syntax::kDboSchema : schema,
-                              .name = lower("@level1name")}));
+             FindTable(engine_session, {.schema = schema == "dbo" ? syntax::kDboSchema : schema,
+                                        .name = lower("@level1name")}));
   const StoredColumn* const column = table.FindColumn(lower("@level2name"));
   if (is_of_column && column == nullptr)
     return syntax::Numbered(15135, "The column does not exist.");
-  return link.Execute(fmt::format("COMMENT ON {} {}{} IS {}", is_of_column ? "COLUMN" : table.kind,
-                                  table.Quoted(),
-                                  is_of_column ? "." + QuoteIdentifier(column->name) : "",
-                                  drops ? "NULL" : sql::QuoteLiteral(TextIn(given.at("@value")))));
+  return engine_session.Execute(
+      fmt::format("COMMENT ON {} {}{} IS {}", is_of_column ? "COLUMN" : table.kind, table.Quoted(),
+                  is_of_column ? "." + QuoteIdentifier(column->name) : "",
+                  drops ? "NULL" : sql::QuoteLiteral(TextIn(given.at("@value")))));
 }
 
 }  // namespace
@@ -101,14 +102,15 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
     return Enter(batch, arguments, code, lower);
   }
   HELIOS_TRY(const ast::RelationName meant, InOwnSchema(name));
-  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(link_, meant));
+  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(engine_session_, meant));
   if (!found.has_value() || found->kind != "PROCEDURE" || !name.catalog.empty()) {
     return syntax::Numbered(2812, fmt::format("Could not find stored procedure '{}'.", written));
   }
   if (!found->may_execute) {
-    link_.session().LogError(Error(ErrorCode::kInsufficientPrivilege)
-                                 .Message("permission denied for procedure {}", found->name),
-                             TextOfStep());
+    engine_session_.session().LogError(
+        Error(ErrorCode::kInsufficientPrivilege)
+            .Message("permission denied for procedure {}", found->name),
+        TextOfStep());
     return syntax::Numbered(
         229, fmt::format("The EXECUTE permission was denied on the object '{}'.", found->name));
   }
@@ -164,23 +166,25 @@ Status Interpreter::RunNative(std::string_view name) {
   const std::map<std::string, Value>& given = frame_->variables;
   HELIOS_TRY(transactions_.BeforeStatement());
   HELIOS_TRY(transactions_.CheckWritable());
-  if (name != "sp_rename") return SetDescription(link_, given, name.starts_with("sp_drop"));
-  return Rename(link_, database_, TextIn(given.at("@objname")), TextIn(given.at("@newname")),
-                AsciiLower(TextIn(given.at("@objtype"))));
+  if (name != "sp_rename")
+    return SetDescription(engine_session_, given, name.starts_with("sp_drop"));
+  return Rename(engine_session_, database_, TextIn(given.at("@objname")),
+                TextIn(given.at("@newname")), AsciiLower(TextIn(given.at("@objtype"))));
 }
 
 Result<ast::RelationName> Interpreter::InOwnSchema(const ast::RelationName& name) {
   if (!name.schema.empty() || frame_->schema.empty()) return name;
   ast::RelationName own = name;
   own.schema = frame_->schema;
-  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(link_, own));
+  HELIOS_TRY(const std::optional<StoredObject> found, FindObject(engine_session_, own));
   return found.has_value() ? own : name;
 }
 
 void Interpreter::Leave(Frame& frame) {
   for (const std::string& table : frame.tables) {
     // One that stays goes with the session, and the request has its own outcome.
-    static_cast<void>(link_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(table)).ok());
+    static_cast<void>(
+        engine_session_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(table)).ok());
   }
   std::erase_if(cursors_, [&frame](const auto& cursor) { return cursor.first.first == &frame; });
   frame_ = frame.caller;

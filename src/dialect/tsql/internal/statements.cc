@@ -93,8 +93,9 @@ Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row
   }
   ast::StatementPtr statement = CloneForFrame(*sql.statement, *frame_);
   if (gives_identities) AllowIdentities(*statement, options_.identity_insert);
-  HELIOS_TRY(compute::PreparedPtr prepared,
-             link_.session().Prepare(std::move(statement), std::string(TextOfStep()), types));
+  HELIOS_TRY(
+      compute::PreparedPtr prepared,
+      engine_session_.session().Prepare(std::move(statement), std::string(TextOfStep()), types));
   if (plans_.size() >= kPlansMax) plans_.clear();
   if (!gives_identities && frame_->program().text.size() <= kKeptTextBytesMax) {
     plans_[{&sql, frame_->schema}] = {frame_->batch, std::move(types), prepared};
@@ -102,10 +103,11 @@ Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row
   return prepared;
 }
 
-Status Interpreter::RunSql(const syntax::Sql& sql, RowSink& sink, const Link::Bound& bound) {
+Status Interpreter::RunSql(const syntax::Sql& sql, RowSink& sink,
+                           const EngineSession::Bound& bound) {
   Row parameters;
   HELIOS_TRY(const compute::PreparedPtr prepared, PrepareSql(sql, &parameters));
-  return link_.Run(prepared, std::move(parameters), sink, bound);
+  return engine_session_.Run(prepared, std::move(parameters), sink, bound);
 }
 
 Result<Row> Interpreter::Evaluate(const syntax::Sql& sql) {
@@ -126,7 +128,7 @@ std::vector<Column> Interpreter::ColumnsOf(const std::vector<compute::FieldDescr
   columns.reserve(fields.size());
   for (const compute::FieldDescription& field : fields) {
     const compute::FieldOrigin origin =
-        link_.session().FindOrigin(field).value_or(compute::FieldOrigin());
+        engine_session_.session().FindOrigin(field).value_or(compute::FieldOrigin());
     columns.push_back({.name = field.name == syntax::kNoColumnName ? "" : field.name,
                        .type = syntax::DataTypeOf(field.type, origin.declared_type),
                        .field = field,
@@ -146,7 +148,7 @@ Status Interpreter::NoteIdentity(const compute::StatementFacts& facts) {
       last = RowAt(rows, 0);
       return Status::Ok();
     });
-    Status asked = link_.session().ExecuteSimple("SELECT pg_catalog.lastval()", sink);
+    Status asked = engine_session_.session().ExecuteSimple("SELECT pg_catalog.lastval()", sink);
     if (!asked.Is(ErrorCode::kInsufficientPrivilege)) HELIOS_TRY(std::move(asked));
     identity_ = last.empty() ? std::nullopt : std::optional(last[0].As<int64_t>());
   }
@@ -180,7 +182,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::RunStep& step) {
     HELIOS_TRY(const compute::PreparedPtr prepared, PrepareSql(step.sql, &parameters));
     const auto& fields = prepared->description.fields;
     if (fields.has_value()) HELIOS_TRY(Told(sink_->OnColumns(ColumnsOf(*fields, statement))));
-    HELIOS_TRY(link_.EndStatement());
+    HELIOS_TRY(engine_session_.EndStatement());
     HELIOS_TRY(TellDone(CommandOf(step.kind), 0));
     return Flow::kOn;
   }
@@ -291,11 +293,11 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
     types.reserve(cursor.parameters.size());
     for (const Value& value : cursor.parameters) types.push_back(value.type().oid);
     HELIOS_TRY(const compute::PreparedPtr query,
-               link_.session().Prepare(CloneForFrame(*cursor.query->statement, *frame_),
-                                       std::string(TextOfStep()), types));
+               engine_session_.session().Prepare(CloneForFrame(*cursor.query->statement, *frame_),
+                                                 std::string(TextOfStep()), types));
     std::vector<Row> rows;
     RowSink sink(Collect(&rows), options_.row_limit);
-    HELIOS_TRY(link_.Run(query, cursor.parameters, sink));
+    HELIOS_TRY(engine_session_.Run(query, cursor.parameters, sink));
     cursor.row_bytes = 0;
     for (const Row& row : rows) cursor.row_bytes += compute::BytesOfRow(row);
     cursor.rows = std::move(rows);
@@ -313,12 +315,12 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
 Result<Interpreter::Flow> Interpreter::Do(const syntax::BulkStep& step) {
   HELIOS_TRY(
       const compute::PreparedPtr query,
-      link_.session().Prepare(
+      engine_session_.session().Prepare(
           fmt::format("SELECT {} FROM {}", sql::dialect::ListOf(step.columns, QuoteIdentifier),
                       sql::dialect::QuoteRelation(step.table)),
           {}));
   bulk_ = {{ColumnsOf(*query->description.fields, nullptr)}, step};
-  HELIOS_TRY(link_.EndStatement());
+  HELIOS_TRY(engine_session_.EndStatement());
   return Flow::kOn;
 }
 
@@ -329,16 +331,17 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::Definition& step) {
     // A loop declares its variable once. A rollback may have brought back one of an earlier batch.
     if (std::ranges::count(frame_->tables, step.name.name) > 0) return Flow::kOn;
     transactions_.ForgetTableVariable(step.name.name);
-    HELIOS_TRY(link_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(step.name.name)));
+    HELIOS_TRY(
+        engine_session_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(step.name.name)));
   } else if (step.object != "DATABASE") {
     HELIOS_TRY(transactions_.BeforeStatement());
     HELIOS_TRY(transactions_.CheckWritable());
   }
   if (step.kind == syntax::Definition::Kind::kTruncate) {
     HELIOS_TRY(const ast::RelationName table, InOwnSchema(step.name));
-    HELIOS_TRY(RunDefinition(link_, {.kind = step.kind, .name = table}, TextOfStep()));
+    HELIOS_TRY(RunDefinition(engine_session_, {.kind = step.kind, .name = table}, TextOfStep()));
   } else {
-    HELIOS_TRY(RunDefinition(link_, step, TextOfStep()));
+    HELIOS_TRY(RunDefinition(engine_session_, step, TextOfStep()));
   }
   if (step.kind == syntax::Definition::Kind::kCreateTable) NoteTable(step.name);
   row_count_ = error_number_ = 0;

@@ -86,7 +86,7 @@ size_t Interpreter::HeldBytes() const {
 Result<Interpreter::Flow> Interpreter::Run(Frame& frame) {
   const std::vector<syntax::Step>& steps = frame.program().steps;
   while (frame.next < steps.size()) {
-    if (link_.host().IsInterrupted()) {
+    if (engine_session_.host().IsInterrupted()) {
       return Told(
           Error(ErrorCode::kQueryCanceled).Message("canceling statement due to user request"));
     }
@@ -114,7 +114,8 @@ Result<Interpreter::Flow> Interpreter::Run(Frame& frame) {
 // --- errors
 
 Result<Interpreter::Flow> Interpreter::Fail(const Status& error) {
-  const bool is_canceled = error.Is(ErrorCode::kQueryCanceled) && link_.host().IsInterrupted();
+  const bool is_canceled =
+      error.Is(ErrorCode::kQueryCanceled) && engine_session_.host().IsInterrupted();
   if (is_canceled || error.Is(ErrorCode::kAdminShutdown)) return Told(error);
   HELIOS_TRY(Status(fatal_));
   if (const Status canceled = run_->CheckCanceled(); !canceled.ok()) return Abandon(canceled);
@@ -265,7 +266,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::ValueStep& step) {
   if (step.kind == Kind::kWait) {
     HELIOS_TRY(const Value delay, expr::ConvertAsTSql(values[0], {type_oid::kTime}));
     const int64_t delay_us = delay.is_null() ? 0 : delay.As<int64_t>();
-    HELIOS_TRY(link_.Execute(fmt::format("SELECT pg_catalog.pg_sleep({}e-6)", delay_us)));
+    HELIOS_TRY(engine_session_.Execute(fmt::format("SELECT pg_catalog.pg_sleep({}e-6)", delay_us)));
     return Flow::kOn;
   }
   HELIOS_TRY(const Value text, expr::ConvertAsTSql(values[0], {type_oid::kText}));
@@ -298,7 +299,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::TransactionStep& step) {
 }
 
 Status Interpreter::Use(const std::string& database) {
-  HELIOS_TRY(std::string stored, FindDatabase(link_, database));
+  HELIOS_TRY(std::string stored, FindDatabase(engine_session_, database));
   if (stored.empty() && EqualsIgnoringCase(database, "master")) stored = home_;
   if (stored.empty()) {
     return syntax::Numbered(911, fmt::format("Database '{}' does not exist.", database));
@@ -307,7 +308,8 @@ Status Interpreter::Use(const std::string& database) {
   if (stored != old) {
     // Some drivers keep a transaction open at all times. One that has done nothing can move along.
     const int open_count = transactions_.count();
-    HELIOS_TRY(const std::vector<Row> writes, link_.Query("SELECT txid_current_if_assigned()"));
+    HELIOS_TRY(const std::vector<Row> writes,
+               engine_session_.Query("SELECT txid_current_if_assigned()"));
     if (!writes[0][0].is_null() || frame_->depth > 0) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message(
@@ -315,16 +317,16 @@ Status Interpreter::Use(const std::string& database) {
               "is not committed");
     }
     plans_.clear();
-    link_.ForgetQueries();
+    engine_session_.ForgetQueries();
     run_.reset();
-    const Status replaced = link_.host().ReplaceSession(stored);
-    run_.emplace(link_.session(), TextOfStep());
+    const Status replaced = engine_session_.host().ReplaceSession(stored);
+    run_.emplace(engine_session_.session(), TextOfStep());
     HELIOS_TRY(replaced);
     database_ = stored;
     batches_.clear();
     transactions_.ForgetSession();
     HELIOS_TRY(transactions_.ApplyOptions());
-    if (open_count > 0) HELIOS_TRY(link_.Execute("BEGIN"));
+    if (open_count > 0) HELIOS_TRY(engine_session_.Execute("BEGIN"));
   }
   return Told(sink_->OnDatabase(old, database_));
 }
@@ -346,7 +348,7 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::OptionStep& step) {
   if (step.option == Option::kIsolation) options_.isolation = number;
   if (step.option == Option::kDatabase) HELIOS_TRY(Use(step.name.name));
   if (step.option == Option::kIdentityInsert) {
-    HELIOS_TRY(const StoredTable table, FindTable(link_, step.name));
+    HELIOS_TRY(const StoredTable table, FindTable(engine_session_, step.name));
     if (std::ranges::none_of(table.columns, &StoredColumn::is_identity)) {
       return syntax::Numbered(
           8106, fmt::format("Table '{}' does not have the identity property.", table.name));

@@ -56,8 +56,9 @@ void QuoteZeroAndOne(ast::Expr& value) {
 // Thread safety: none. Lifetime: link and definition outlive it.
 class TableScript {
  public:
-  TableScript(Link& link, const syntax::Definition& definition, StoredTable table)
-      : link_(link), definition_(definition), table_(std::move(table)) {}
+  TableScript(EngineSession& engine_session, const syntax::Definition& definition,
+              StoredTable table)
+      : engine_session_(engine_session), definition_(definition), table_(std::move(table)) {}
 
   Result<std::string> Create() {
     HELIOS_TRY(const ast::NameList parts, Parts());
@@ -156,10 +157,10 @@ class TableScript {
       if (column.type.empty()) continue;
       columns += fmt::format(", NULL::{} AS {}", column.type, QuoteIdentifier(column.name));
     }
-    HELIOS_TRY(
-        const compute::PreparedPtr query,
-        link_.session().Prepare(fmt::format("SELECT {} FROM (SELECT 1{}) t", value, columns), {}));
-    HELIOS_TRY(link_.EndStatement());
+    HELIOS_TRY(const compute::PreparedPtr query,
+               engine_session_.session().Prepare(
+                   fmt::format("SELECT {} FROM (SELECT 1{}) t", value, columns), {}));
+    HELIOS_TRY(engine_session_.EndStatement());
     return FormatType(query->description.fields->front().type, nullptr);
   }
 
@@ -248,8 +249,9 @@ class TableScript {
           1913, fmt::format("An index with the name '{}' already exists on the table '{}'.", name,
                             table_.name));
     }
-    HELIOS_TRY(const std::vector<Row> others,
-               link_.Query("SELECT 1 FROM pg_class WHERE relname = " + QuoteLiteral(name)));
+    HELIOS_TRY(
+        const std::vector<Row> others,
+        engine_session_.Query("SELECT 1 FROM pg_class WHERE relname = " + QuoteLiteral(name)));
     return others.empty() || table_.oid == 0 ? name : fmt::format("{}${}", name, table_.oid);
   }
 
@@ -285,7 +287,7 @@ class TableScript {
                         (key.referenced.schema.empty() || table_.schema.empty() ||
                          EqualsIgnoringCase(key.referenced.schema, table_.schema));
     if (!is_own) {
-      HELIOS_TRY(other, FindTable(link_, key.referenced));
+      HELIOS_TRY(other, FindTable(engine_session_, key.referenced));
     }
     HELIOS_TRY(
         const std::string columns,
@@ -314,7 +316,7 @@ class TableScript {
     if (!ignores_case) return fmt::format("{}PRIMARY KEY ({})", head, columns);
     // The table's name may have been another table's, which has kept its key.
     HELIOS_TRY(const std::vector<Row> number,
-               link_.Query("SELECT left(gen_random_uuid()::text, 8)"));
+               engine_session_.Query("SELECT left(gen_random_uuid()::text, 8)"));
     const std::string name =
         !key.name.empty()
             ? key.name
@@ -409,7 +411,7 @@ class TableScript {
     return Status::Ok();
   }
 
-  Link& link_;
+  EngineSession& engine_session_;
   const syntax::Definition& definition_;
   StoredTable table_;
   std::string later_;  // Statements behind the main one.
@@ -417,14 +419,15 @@ class TableScript {
 
 }  // namespace
 
-Result<std::string> ScriptOfNewTable(Link& link, const syntax::Definition& definition,
-                                     StoredObject table) {
-  return TableScript(link, definition, StoredTable{std::move(table)}).Create();
+Result<std::string> ScriptOfNewTable(EngineSession& engine_session,
+                                     const syntax::Definition& definition, StoredObject table) {
+  return TableScript(engine_session, definition, StoredTable{std::move(table)}).Create();
 }
 
-Result<std::string> ScriptOfAlteration(Link& link, const syntax::Definition& definition) {
-  HELIOS_TRY(StoredTable table, FindTable(link, definition.name));
-  return TableScript(link, definition, std::move(table)).Alter();
+Result<std::string> ScriptOfAlteration(EngineSession& engine_session,
+                                       const syntax::Definition& definition) {
+  HELIOS_TRY(StoredTable table, FindTable(engine_session, definition.name));
+  return TableScript(engine_session, definition, std::move(table)).Alter();
 }
 
 }  // namespace helios::tsql

@@ -43,7 +43,7 @@ Status Transactions::Begin(const std::string& name) {
     ++count_;
     return Status::Ok();
   }
-  HELIOS_TRY(link_.Execute("BEGIN"));
+  HELIOS_TRY(engine_session_.Execute("BEGIN"));
   count_ = 1;
   name_ = name;
   level_ = options_.isolation;
@@ -59,7 +59,7 @@ Status Transactions::End(TransactionChange change) {
   written_variables_.clear();
   count_ = 0;
   is_doomed_ = false;
-  if (std::exchange(was_applied_inside_, false)) HELIOS_TRY(link_.Execute(applied_));
+  if (std::exchange(was_applied_inside_, false)) HELIOS_TRY(engine_session_.Execute(applied_));
   return tell_(change);
 }
 
@@ -73,7 +73,7 @@ Status Transactions::Commit() {
     --count_;
     return Status::Ok();
   }
-  HELIOS_TRY(link_.Execute("COMMIT"));
+  HELIOS_TRY(engine_session_.Execute("COMMIT"));
   return End(TransactionChange::kCommit);
 }
 
@@ -84,11 +84,11 @@ Status Transactions::Rollback(const std::string& name) {
   }
   if (!name.empty() && name != name_) {
     HELIOS_TRY(CheckWritable());
-    HELIOS_TRY(link_.Execute("ROLLBACK TO SAVEPOINT " + QuoteIdentifier(name)));
+    HELIOS_TRY(engine_session_.Execute("ROLLBACK TO SAVEPOINT " + QuoteIdentifier(name)));
     undone_variables_.merge(written_variables_);
-    return was_applied_inside_ ? link_.Execute(applied_) : Status::Ok();
+    return was_applied_inside_ ? engine_session_.Execute(applied_) : Status::Ok();
   }
-  HELIOS_TRY(link_.Execute("ROLLBACK"));
+  HELIOS_TRY(engine_session_.Execute("ROLLBACK"));
   return End(TransactionChange::kRollback);
 }
 
@@ -98,7 +98,7 @@ Status Transactions::Save(const std::string& name) {
                             "Cannot issue SAVE TRANSACTION when there is no active transaction.");
   }
   HELIOS_TRY(CheckWritable());
-  return link_.Execute("SAVEPOINT " + QuoteIdentifier(name));
+  return engine_session_.Execute("SAVEPOINT " + QuoteIdentifier(name));
 }
 
 Status Transactions::UseTableVariables(const ast::Statement& statement) {
@@ -120,7 +120,7 @@ Status Transactions::UseTableVariables(const ast::Statement& statement) {
 }
 
 Status Transactions::CatchUp() {
-  const compute::TransactionStatus status = link_.session().transaction_status();
+  const compute::TransactionStatus status = engine_session_.session().transaction_status();
   if (count_ == 0 || status == compute::TransactionStatus::kInTransaction) return Status::Ok();
   return status == compute::TransactionStatus::kIdle ? End(TransactionChange::kRollback)
                                                      : Rollback();
@@ -129,12 +129,12 @@ Status Transactions::CatchUp() {
 Result<bool> Transactions::ApplyOptions() {
   std::string settings = SettingsOf(options_);
   if (settings == (applied_.empty() ? SettingsOf(Options()) : applied_)) return true;
-  HELIOS_TRY(link_.Execute(settings));
+  HELIOS_TRY(engine_session_.Execute(settings));
   applied_ = std::move(settings);
   was_applied_inside_ = count_ > 0;
   if (count_ == 0 || LevelOf(level_) == LevelOf(options_.isolation)) return true;
-  Status set =
-      link_.Execute(fmt::format("SET TRANSACTION ISOLATION LEVEL {}", LevelOf(options_.isolation)));
+  Status set = engine_session_.Execute(
+      fmt::format("SET TRANSACTION ISOLATION LEVEL {}", LevelOf(options_.isolation)));
   if (set.Is(ErrorCode::kActiveSqlTransaction)) return false;
   HELIOS_TRY(std::move(set));
   level_ = options_.isolation;

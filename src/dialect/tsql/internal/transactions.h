@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "dialect/tsql/internal/link.h"
+#include "dialect/tsql/internal/engine_session.h"
 
 namespace helios::tsql {
 
@@ -29,8 +29,8 @@ struct Options {
 class Transactions {
  public:
   using Tell = std::function<Status(TransactionChange)>;
-  Transactions(Link& link, const Options& options, Tell tell)
-      : link_(link), options_(options), tell_(std::move(tell)) {}
+  Transactions(EngineSession& engine_session, const Options& options, Tell tell)
+      : engine_session_(engine_session), options_(options), tell_(std::move(tell)) {}
 
   int count() const { return count_; }
   // After an error in a TRY block: the transaction can only be rolled back.
@@ -64,7 +64,7 @@ class Transactions {
  private:
   Status End(TransactionChange change);
 
-  Link& link_;
+  EngineSession& engine_session_;
   const Options& options_;
   const Tell tell_;
   int count_ = 0;

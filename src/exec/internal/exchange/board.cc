@@ -10,7 +10,7 @@ namespace {
 
 // How often who waits looks at his cancel flag.
 constexpr std::chrono::milliseconds kPollInterval(20);
-// The SQL server sends the requests of a run at once, and cancels all when one fails.
+// The compute node sends the requests of a run at once, and cancels all when one fails.
 constexpr std::chrono::seconds kAbsenceMax(60);
 
 bool IsSet(const std::atomic<bool>* flag) { return flag != nullptr && flag->load(); }

@@ -27,8 +27,8 @@ class Board : public std::enable_shared_from_this<Board> {
 
   // kDataCorrupted if the name is in use.
   Status Enter(const Name& name);
-  // Whoever still waits for rows of it gets none. He waits on until he is canceled: the SQL server
-  // is to hear what has ended the run, and not of the consequences.
+  // Whoever still waits for rows of it gets none. He waits on until he is canceled: the compute
+  // node is to hear what has ended the run, and not of the consequences.
   void Leave(const Name& name);
 
   // The rows for a receiver are one list of a shelf. With `is_last_use`, it is emptied once they

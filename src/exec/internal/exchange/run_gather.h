@@ -1,4 +1,4 @@
-// The SQL server's part in a run (docs/adr/0071-groups-exchange-rows.md).
+// The compute node's part in a run (docs/adr/0071-groups-exchange-rows.md).
 #pragma once
 
 #include "exec/internal/operator.h"

@@ -11,14 +11,14 @@
 
 namespace helios::protocol::databricks {
 
-// What the door keeps with a session. Thread safety: through the mutex.
+// What the API keeps with a session. Thread safety: through the mutex.
 struct SessionNote {
   std::mutex mutex;
   std::string catalog;
   bool autocommits = true;
 };
 
-// What the door keeps with a query: how its client wants the rows, and how far it has read.
+// What the API keeps with a query: how its client wants the rows, and how far it has read.
 //
 // Thread safety: `next_row` through the mutex; the rest does not change once the query has ended.
 struct Operation {
@@ -48,11 +48,11 @@ struct SessionRequest {
 };
 // Errors: those of Gateway::OpenSession, and of USE SCHEMA and SET.
 Result<gateway::SessionPtr> OpenSession(const Caller& caller, const SessionRequest& request);
-// Errors as of Gateway::FindSession, also for a session of another user or door.
+// Errors as of Gateway::FindSession, also for a session of another user or API.
 Result<gateway::SessionPtr> FindSession(const Caller& caller, std::string_view key);
 // It ends once its queries have run. Their results stay.
 void CloseSession(gateway::HeldSession& session);
-// Null: there is none of this user and door.
+// Null: there is none of this user and API.
 gateway::QueryPtr FindOperation(const Caller& caller, std::string_view id);
 
 // Runs the work as a query that no client hears of, and waits for its end.

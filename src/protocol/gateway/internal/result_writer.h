@@ -28,7 +28,7 @@ class ResultWriter final : public compute::ResultSink {
   // The affected rows of several statements add up.
   Status OnComplete(const compute::StatementFacts& facts) override;
   Status OnEmptyQuery() override { return Status::Ok(); }
-  // What IF [NOT] EXISTS has skipped counts as a warning, so that a door can tell its client.
+  // What IF [NOT] EXISTS has skipped counts as a warning, so that an API can tell its client.
   Status OnNotice(const compute::Notice& notice) override {
     if (notice.info.message.ends_with(", skipping")) ++skipped_count_;
     return Status::Ok();

@@ -60,7 +60,7 @@ class TestClient {
   std::vector<Message> messages_;
 };
 
-// A PostgreSQL server over a fake engine, without a listening socket.
+// A Postgrecompute node over a fake engine, without a listening socket.
 class TestServer {
  public:
   explicit TestServer(ServerOptions options = {.auth = AuthMethod::kTrust, .linger_us = 1000});

@@ -64,7 +64,7 @@ class ScriptIds {
   std::map<std::string, std::string, std::less<>> query_ids_;  // By what the ids share.
 };
 
-// The door's note on a query. Thread safety: all calls, from any thread.
+// The API's note on a query. Thread safety: all calls, from any thread.
 class Answers {
  public:
   explicit Answers(std::shared_ptr<Services> services) : services_(std::move(services)) {}

@@ -1,4 +1,4 @@
-// What a statement may ask of the door in its text: LAST_QUERY_ID(), and the rows of
+// What a statement may ask of the API in its text: LAST_QUERY_ID(), and the rows of
 // TABLE(RESULT_SCAN(...)) and TABLE(INFER_SCHEMA(...)), which are called scans here.
 #pragma once
 

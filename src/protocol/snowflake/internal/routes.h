@@ -1,4 +1,4 @@
-// The handlers of the door's routes. Thread safety: any thread.
+// The handlers of the API's routes. Thread safety: any thread.
 #pragma once
 
 #include <memory>

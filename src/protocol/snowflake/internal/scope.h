@@ -15,7 +15,7 @@ namespace helios::protocol::snowflake {
 
 using TextRow = gateway::QueryRun::TextRow;
 
-// What a statement of the door's own works with. Thread safety and lifetime: as the QueryRun.
+// What a statement of the API's own works with. Thread safety and lifetime: as the QueryRun.
 struct Scope {
   gateway::QueryRun& run;
   SessionState& state;

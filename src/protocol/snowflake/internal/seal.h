@@ -1,4 +1,4 @@
-// Texts that the door hands out and must know again: tokens and links. They fit into a URL.
+// Texts that the API hands out and must know again: tokens and links. They fit into a URL.
 #pragma once
 
 #include <optional>

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "protocol/snowflake/door.h"
+#include "protocol/snowflake/api.h"
 #include "protocol/snowflake/internal/answers.h"
 #include "protocol/snowflake/internal/stage_store.h"
 #include "sys/crypto.h"
@@ -10,14 +10,14 @@
 
 namespace helios::protocol::snowflake {
 
-// What all sessions of the door share. Thread safety: all of it, from any thread.
+// What all sessions of the API share. Thread safety: all of it, from any thread.
 struct Services {
-  Services(gateway::Gateway& gateway_in, const sys::Clock& clock_in, DoorOptions options_in)
+  Services(gateway::Gateway& gateway_in, const sys::Clock& clock_in, ApiOptions options_in)
       : gateway(gateway_in), clock(clock_in), options(std::move(options_in)) {}
 
   gateway::Gateway& gateway;
   const sys::Clock& clock;
-  const DoorOptions options;
+  const ApiOptions options;
   const std::string link_secret = sys::SecureRandomBytes(sys::kSha256Bytes);
   StageStore stages{options.stage_directory, options.staged_bytes_max, clock,
                     options.encrypts_stages};

@@ -19,7 +19,7 @@ struct Context {
   std::string database, schema, role, warehouse;
 };
 
-// What the door keeps with a session. Its temporary stages end with it.
+// What the API keeps with a session. Its temporary stages end with it.
 //
 // Thread safety: the calls from any thread; `work` only from the session's queries.
 class SessionState {

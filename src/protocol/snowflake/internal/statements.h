@@ -1,5 +1,5 @@
 // Runs what a request asks for: divides the text, binds it, and gives each statement to the dialect
-// or to one of the door's own.
+// or to one of the API's own.
 #pragma once
 
 #include <string>

@@ -102,7 +102,7 @@ ast::ExprPtr SpellDecimal(Parser& parser, ast::FunctionCall& call) {
   return MakeDb2Cast(parser, std::move(call.args[0]), DecimalText(digits[0], digits[1]));
 }
 
-bool TakesMoments(std::string_view name) {
+bool TakesDateTimes(std::string_view name) {
   return std::ranges::any_of(kSpellings, [name](const Spelling& spelling) {
     return spelling.name == name && (spelling.text.find("$1::date") != std::string_view::npos ||
                                      spelling.text.find("$1::time") != std::string_view::npos);
@@ -123,7 +123,7 @@ ast::ExprPtr SpellCall(Parser& parser, const std::string& name, ast::FunctionCal
   // The functions of dates and times take DB2's spelling of them.
   for (const ast::ExprPtr& argument : call.args) {
     auto* const constant = ast::TryAs<ast::Constant>(argument.get());
-    if (constant != nullptr && TakesMoments(name)) constant->text = WithIsoTime(constant->text);
+    if (constant != nullptr && TakesDateTimes(name)) constant->text = WithIsoTime(constant->text);
   }
   if (name == "decimal" || name == "dec") return SpellDecimal(parser, call);
   for (const Spelling& spelling : kSpellings) {
@@ -135,7 +135,7 @@ ast::ExprPtr SpellCall(Parser& parser, const std::string& name, ast::FunctionCal
   for (const auto& [function, type] : kCastNames) {
     if (function != name || call.args.size() != 1) continue;
     const TypeText::Kind kind = type.starts_with("int")                      ? kInteger
-                                : type.starts_with("time") || type == "date" ? kMoment
+                                : type.starts_with("time") || type == "date" ? kDateTime
                                                                              : kOther;
     return MakeDb2Cast(parser, std::move(call.args[0]), {fmt::format("pg_catalog.{}", type), kind});
   }

@@ -14,7 +14,7 @@ namespace helios::sql::dialect::db2 {
 
 // A type in PostgreSQL's words.
 struct TypeText {
-  enum class Kind : uint8_t { kOther, kInteger, kDecimal, kMoment };
+  enum class Kind : uint8_t { kOther, kInteger, kDecimal, kDateTime };
   std::string text;
   Kind kind = Kind::kOther;
   int64_t scale = 0;  // kDecimal

@@ -10,14 +10,14 @@
 namespace helios::sql::dialect::db2 {
 namespace {
 
-bool IsMomentType(Oid type) {
+bool IsDateTimeType(Oid type) {
   return type == type_oid::kDate || type == type_oid::kTime || type == type_oid::kTimestamp ||
          type == type_oid::kTimestamptz;
 }
 
 // A literal that is to become a time may have DB2's dots.
-void RespellMoment(Oid target, expr::Expr* value) {
-  if (!IsMomentType(target) || value->kind != expr::ExprKind::kConstant ||
+void RespellDateTime(Oid target, expr::Expr* value) {
+  if (!IsDateTimeType(target) || value->kind != expr::ExprKind::kConstant ||
       value->type.oid != type_oid::kUnknown) {
     return;
   }
@@ -55,13 +55,13 @@ class Db2Rules final : public binder::Rules {
       return KeepBlanks(types, right);
     }
     // DB2 gives digits of years, months and days here.
-    if (name == "-" && IsMomentType((*left)->type.oid) && IsMomentType((*right)->type.oid)) {
+    if (name == "-" && IsDateTimeType((*left)->type.oid) && IsDateTimeType((*right)->type.oid)) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("the difference of two dates or times is not supported")
           .Hint("Subtract the results of DAYS.");
     }
-    RespellMoment((*left)->type.oid, right->get());
-    RespellMoment((*right)->type.oid, left->get());
+    RespellDateTime((*left)->type.oid, right->get());
+    RespellDateTime((*right)->type.oid, left->get());
     return Status::Ok();
   }
 
@@ -70,7 +70,7 @@ class Db2Rules final : public binder::Rules {
                                std::string_view column, int location) const override {
     namespace t = type_oid;
     constexpr Oid kParameters[] = {t::kNumeric, t::kInt4};
-    RespellMoment(type.oid, value.get());
+    RespellDateTime(type.oid, value.get());
     const Oid source = value->type.oid;
     const bool has_scale = type.oid == t::kNumeric && type.typmod >= 0;
     const bool is_integer = type.oid == t::kInt2 || type.oid == t::kInt4 || type.oid == t::kInt8;

@@ -52,7 +52,7 @@ ast::ExprPtr ReadNextValueFor(Parser& parser, const Prefix&) {
                   MakeText(QuoteQualifiedName(parser.ReadNames()), location));
 }
 
-ast::ExprPtr ReadMomentLiteral(Parser& parser) {
+ast::ExprPtr ReadDateTimeLiteral(Parser& parser) {
   const int location = parser.location();
   if (!parser.Is(Word::kDate) && !parser.Is(Word::kTime) && !parser.Is(Word::kTimestamp)) {
     return nullptr;
@@ -176,7 +176,7 @@ const Syntax& SyntaxOf() {
        .read_query_end = ReadFetchAndFor,
        .read_from_item = ReadCatalogView,
        .read_call = ReadDb2Call,
-       .read_literal = ReadMomentLiteral,
+       .read_literal = ReadDateTimeLiteral,
        .read_special = warehouse::ReadSharedSpecial,
        .has_standard_queries = true,
        .read_target = ReadNumberedTarget,

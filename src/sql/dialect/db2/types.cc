@@ -90,12 +90,12 @@ TypeText ReadTypeText(Parser& parser) {
   }
   if (name == "float") return {fmt::format("float({})", ReadTypeLength(parser).value_or(53))};
   if (name == "boolean") return {"pg_catalog.bool"};
-  if (name == "date") return {"pg_catalog.date", kMoment};
-  if (name == "time") return {"pg_catalog.time(0)", kMoment};
+  if (name == "date") return {"pg_catalog.date", kDateTime};
+  if (name == "time") return {"pg_catalog.time(0)", kDateTime};
   if (name == "timestamp") {
     const int64_t digits = ReadTypeLength(parser).value_or(6);
     if (digits > 6) parser.Refuse("a timestamp with more than 6 digits", location);
-    return {fmt::format("pg_catalog.timestamp({})", digits), kMoment};
+    return {fmt::format("pg_catalog.timestamp({})", digits), kDateTime};
   }
   if (name == "char" || name == "character" || name == "binary") {
     return ReadStringRest(parser, parser.Take(Word::kVarying), name == "binary", std::nullopt);
@@ -122,7 +122,7 @@ TypeText ReadTypeText(Parser& parser) {
 ast::ExprPtr MakeDb2Cast(Parser& parser, ast::ExprPtr value, const TypeText& type) {
   using enum TypeText::Kind;
   auto* const constant = ast::TryAs<ast::Constant>(value.get());
-  if (type.kind == kMoment && constant != nullptr) constant->text = WithIsoTime(constant->text);
+  if (type.kind == kDateTime && constant != nullptr) constant->text = WithIsoTime(constant->text);
   std::string text = "$1";
   // A parameter gets the type of its cast.
   const bool is_plain = type.kind == kInteger && value->kind == ast::ExprKind::kParameter;

@@ -251,7 +251,7 @@ void AlterColumn(const Alter& alter) {
   parser.Expect(Word::kSet);
   parser.Expect(Word::kDefault);
   ast::ExprPtr value = dialect::ReadExpr(parser);
-  WriteOutValue(*value);
+  TranslateValue(*value);
   alter.changes.Add(AlterAction::kSetDefault, std::move(name)).expr = std::move(value);
 }
 

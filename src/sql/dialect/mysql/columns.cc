@@ -60,7 +60,7 @@ void ReadDefault(Parser& parser, const ColumnType& type, ColumnRead* read) {
   read->default_value = parser.Is(Word::kMinus)
                             ? dialect::ReadMinus(parser, {Word::kMinus, dialect::power::kOperand})
                             : dialect::ReadExpr(parser, dialect::power::kOperand);
-  WriteOutValue(*read->default_value);
+  TranslateValue(*read->default_value);
   const auto* const constant = ast::TryAs<ast::Constant>(read->default_value.get());
   if (constant != nullptr && constant->constant_kind == ast::ConstantKind::kNull) {
     read->default_value = nullptr;
@@ -90,7 +90,7 @@ void ReadGenerated(Parser& parser, ColumnRead* read) {
   parser.Expect(Word::kLeftParen);
   ast::Constraint generated = MakeConstraint(ast::ConstraintKind::kGenerated, location);
   generated.expr = dialect::ReadExpr(parser);
-  WriteOutValue(*generated.expr);
+  TranslateValue(*generated.expr);
   parser.Expect(Word::kRightParen);
   // A virtual column has the same values. Here they are stored.
   if (!parser.Take(Word::kStored)) parser.Take(Word::kVirtual);
@@ -102,7 +102,7 @@ void ReadCheck(Parser& parser, std::string name, ColumnRead* read) {
   check.name = std::move(name);
   parser.Expect(Word::kLeftParen);
   check.expr = dialect::ReadExpr(parser);
-  WriteOutCondition(check.expr);
+  TranslateCondition(check.expr);
   parser.Expect(Word::kRightParen);
   if (parser.Is(Word::kNot) && parser.IsAhead(Word::kEnforced)) parser.Refuse("NOT ENFORCED");
   parser.Take(Word::kEnforced);

@@ -88,8 +88,8 @@ ColumnRead ReadColumn(Parser& parser, Definition* definition);
 ast::ColumnDefinition FinishColumn(ColumnRead read, const Definition& definition);
 
 // --- what goes into the catalog (written_out.cc)
-void WriteOutValue(ast::Expr& expr);
-void WriteOutCondition(ast::ExprPtr& expr);
+void TranslateValue(ast::Expr& expr);
+void TranslateCondition(ast::ExprPtr& expr);
 
 // --- keys (keys.cc)
 // A key or constraint of a table. False: none is here.

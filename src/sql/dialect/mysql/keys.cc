@@ -26,7 +26,7 @@ std::vector<KeyPart> ReadParts(Parser& parser) {
     ast::IndexElement& element = part.element;
     if (parser.Is(Word::kLeftParen)) {
       element.expr = dialect::ReadExpr(parser, dialect::power::kOperand);
-      WriteOutValue(*element.expr);
+      TranslateValue(*element.expr);
     } else {
       element.column = parser.ReadName();
       if (parser.Take(Word::kLeftParen)) {
@@ -212,7 +212,7 @@ void ReadCheck(Parser& parser, std::string name, int location,
   check.name = std::move(name);
   parser.Expect(Word::kLeftParen);
   check.expr = dialect::ReadExpr(parser);
-  WriteOutCondition(check.expr);
+  TranslateCondition(check.expr);
   parser.Expect(Word::kRightParen);
   if (parser.Is(Word::kNot)) parser.Refuse("NOT ENFORCED");
   parser.Take(Word::kEnforced);

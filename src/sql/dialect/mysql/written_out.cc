@@ -101,7 +101,7 @@ class Writer {
 
 }  // namespace
 
-void WriteOutValue(ast::Expr& expr) { Writer().WriteValue(expr); }
-void WriteOutCondition(ast::ExprPtr& expr) { Writer().WriteCondition(expr); }
+void TranslateValue(ast::Expr& expr) { Writer().WriteValue(expr); }
+void TranslateCondition(ast::ExprPtr& expr) { Writer().WriteCondition(expr); }
 
 }  // namespace helios::sql::mysql

@@ -251,10 +251,10 @@ void FinishOracleQuery(Parser& parser, ast::SelectStatement* query) {
     return FinishOracleQuery(parser, query->right.get());
   }
   const bool has_commas = query->from.size() > 1;
-  if (has_commas) WriteOutHierarchy(parser, *query);  // It refuses, before the commas are joins.
-  WriteOutOuterJoins(parser, *query);
-  WriteOutHierarchy(parser, *query);
-  if (!parser.has_failed()) WriteOutRowNumbers(parser, *query);
+  if (has_commas) TranslateHierarchy(parser, *query);  // It refuses, before the commas are joins.
+  TranslateOuterJoins(parser, *query);
+  TranslateHierarchy(parser, *query);
+  if (!parser.has_failed()) TranslateRowNumbers(parser, *query);
 }
 
 }  // namespace

@@ -101,7 +101,7 @@ Result<ExprPtr> FromText(TypeRules& types, ExprPtr value, SqlType target) {
     return CallOf("pg_warehouse.oracle_number", std::move(value));
   }
   if (!HasDate(wanted)) return value;
-  return ReadMoment(types, std::move(value), SessionFormatOf(types, target), target.oid);
+  return ReadDateTime(types, std::move(value), SessionFormatOf(types, target), target.oid);
 }
 
 }  // namespace
@@ -122,7 +122,7 @@ ExprPtr WithoutVarchar(ExprPtr value) {
   return std::move(is_relabeled ? value->children[0] : value);
 }
 
-Result<ExprPtr> ReadMoment(TypeRules& types, ExprPtr text, ExprPtr format, Oid target) {
+Result<ExprPtr> ReadDateTime(TypeRules& types, ExprPtr text, ExprPtr format, Oid target) {
   // A format with the whole year and the month does not ask the clock. So the call is folded.
   const std::string* const known = warehouse::KnownText(*format);
   const std::string upper = known == nullptr ? "" : AsciiUpper(*known);

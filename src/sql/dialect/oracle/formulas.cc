@@ -196,8 +196,8 @@ Result<ExprPtr> MakeOwnCall(FormulaBinder& binder, std::string_view name, Operan
     return name == "_cast" ? types.Cast(std::move(value), target, -1) : std::move(value);
   }
   if (name == "_read_local" || name == "_read_zoned") {
-    return ReadMoment(types, std::move(arguments[0]), std::move(arguments[1]),
-                      name == "_read_zoned" ? t::kTimestamptz : t::kTimestamp);
+    return ReadDateTime(types, std::move(arguments[0]), std::move(arguments[1]),
+                        name == "_read_zoned" ? t::kTimestamptz : t::kTimestamp);
   }
   if (name == "_key") return WithoutVarchar(std::move(arguments[0]));
   if (name == "decode") return MakeDecode(binder, std::move(arguments));

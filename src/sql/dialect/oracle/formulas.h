@@ -36,8 +36,8 @@ Result<expr::ExprPtr> ToNumber(binder::TypeRules& types, expr::ExprPtr value);
 Result<expr::ExprPtr> ConvertLike(binder::TypeRules& types, expr::ExprPtr value,
                                   const expr::Expr& model);
 // A text as a timestamp or, if `target` is one, a timestamptz.
-Result<expr::ExprPtr> ReadMoment(binder::TypeRules& types, expr::ExprPtr text, expr::ExprPtr format,
-                                 Oid target);
+Result<expr::ExprPtr> ReadDateTime(binder::TypeRules& types, expr::ExprPtr text,
+                                   expr::ExprPtr format, Oid target);
 // Gives a CASE, COALESCE or GREATEST the type that Oracle's has: a DATE, or a text that is no CLOB.
 void KeepTypeOfChoice(expr::Expr* choice);
 

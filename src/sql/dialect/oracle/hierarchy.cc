@@ -319,7 +319,7 @@ void ReadSiblingOrder(Parser& parser, ast::SelectStatement* select) {
   clause->order_by = ReadSortItems(parser);
 }
 
-void WriteOutHierarchy(Parser& parser, ast::SelectStatement& select) {
+void TranslateHierarchy(Parser& parser, ast::SelectStatement& select) {
   constexpr int kTreeHeight = 8;
   const ast::FunctionCall* const clause = HierarchyOf(select);
   if (clause == nullptr || parser.has_failed()) return;

@@ -83,7 +83,7 @@ void JoinItem(Parser& parser, JoinedItem& one, ast::FromPtr* joined) {
 
 }  // namespace
 
-void WriteOutOuterJoins(Parser& parser, ast::SelectStatement& select) {
+void TranslateOuterJoins(Parser& parser, ast::SelectStatement& select) {
   constexpr size_t kTablesMax = 200;
   if (select.where == nullptr || !HasFormula(*select.where, "_outer")) return;
   if (select.from.size() > kTablesMax) return parser.Refuse("(+) among so many tables");

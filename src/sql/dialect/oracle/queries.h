@@ -46,21 +46,21 @@ Carried CarryColumns(Parser& parser, ast::SelectStatement& select, const ast::Na
 // --- outer_joins.cc
 
 // (+) as LEFT JOIN.
-void WriteOutOuterJoins(Parser& parser, ast::SelectStatement& select);
+void TranslateOuterJoins(Parser& parser, ast::SelectStatement& select);
 
 // --- hierarchy.cc
 
-// START WITH and CONNECT BY, if they are here. They stay in the SELECT until WriteOutHierarchy.
+// START WITH and CONNECT BY, if they are here. They stay in the SELECT until TranslateHierarchy.
 void ReadHierarchy(Parser& parser, ast::SelectStatement* select);
 // ORDER SIBLINGS BY, if it is here.
 void ReadSiblingOrder(Parser& parser, ast::SelectStatement* select);
-void WriteOutHierarchy(Parser& parser, ast::SelectStatement& select);
+void TranslateHierarchy(Parser& parser, ast::SelectStatement& select);
 
 // --- row_numbers.cc
 
 // Takes the comparisons with ROWNUM out of a WHERE, and gives them as a LIMIT. Null: it has none.
 ast::ExprPtr TakeRowLimit(Parser& parser, ast::ExprPtr* where);
-void WriteOutRowNumbers(Parser& parser, ast::SelectStatement& select);
+void TranslateRowNumbers(Parser& parser, ast::SelectStatement& select);
 
 // --- clauses.cc
 

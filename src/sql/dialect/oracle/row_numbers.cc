@@ -98,7 +98,7 @@ ast::ExprPtr TakeRowLimit(Parser& parser, ast::ExprPtr* where) {
   return least;
 }
 
-void WriteOutRowNumbers(Parser& parser, ast::SelectStatement& select) {
+void TranslateRowNumbers(Parser& parser, ast::SelectStatement& select) {
   ast::ExprPtr limit = TakeRowLimit(parser, &select.where);
   bool is_numbered = false, combines_rows = !select.group_by.empty() || select.having != nullptr;
   for (ast::ExprPtr* const clause : ClausesOf(select)) {

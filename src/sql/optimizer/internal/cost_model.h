@@ -169,13 +169,13 @@ inline constexpr double kOrderedSentByteCost = 0.1;
 inline constexpr double kSharedScanRowsMin = 50'000;
 inline constexpr double kSharedScanCalls = 4;
 inline constexpr double kRowsOfCall = 240'000;
-// The keys of a join on the SQL server reach a scan as hashes: each of its rows is hashed too.
+// The keys of a join on the compute node reach a scan as hashes: each of its rows is hashed too.
 inline constexpr double kSentKeyCost = 6;
 inline constexpr double kHashedRowCost = 1;
 // Several groups make a plan and wait for each other. Short statements are better off without.
 inline constexpr double kRunStartCost = 50'000;
 inline constexpr double kGroupRowCost = 2;  // A row that an aggregate takes.
-// Work counts so many times on the SQL server: it cannot share it, and all statements need it.
+// Work counts so many times on the compute node: it cannot share it, and all statements need it.
 inline constexpr double kServerWeight = 1.5;
 inline constexpr double kDisabledCost = 1e13;  // Of what a setting has switched off.
 inline constexpr double kNumericBytes = 10;

@@ -27,7 +27,7 @@ Flow FlowOf(const plan::Node& node, const Used& used, std::map<const plan::Node*
             Estimator& estimator);
 
 // Counts on the keys of all joins above. It also knows what more there is to pay if they do not
-// reach the scans: the keys of one group are of no use below an exchange, nor on the SQL server.
+// reach the scans: the keys of one group are of no use below an exchange, nor on the compute node.
 class RunCost {
  public:
   double total() const { return total_; }
@@ -40,13 +40,13 @@ class RunCost {
   void AddSending(const Flow& rows, double copy_count);
   // Without the keys of `join` there is so much more to pay.
   void AddSaving(const plan::Node* join, double amount) { savings_[join].here += amount; }
-  // So much more is to pay if `join` runs on the SQL server, and sends its keys to a scan.
+  // So much more is to pay if `join` runs on the compute node, and sends its keys to a scan.
   void AddForSentKeys(const plan::Node* join, double amount) { savings_[join].sent_keys += amount; }
   void Add(const RunCost& other);
 
   // All that was added so far lies below an exchange between groups.
   void CrossGroups();
-  // All that was added so far is done on the SQL server, for a join in data groups.
+  // All that was added so far is done on the compute node, for a join in data groups.
   void CrossServer();
   // Where the join runs decides which of its savings hold.
   enum class Keys : uint8_t { kOnServer, kWholeInEachGroup, kOfOneGroup };

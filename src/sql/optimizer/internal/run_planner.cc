@@ -55,7 +55,8 @@ bool HasRowsOfWriter(const plan::Node& node) {
   return scan.with_row_key || !scan.unread_columns.empty();
 }
 
-// Of a scan whose rows go to the SQL server. Threads there share a long one, and ask for its parts.
+// Of a scan whose rows go to the compute node. Threads there share a long one, and ask for its
+// parts.
 double CountCalls(const plan::ScanNode& scan, double table_rows) {
   const bool asks_one = scan.layout->shards == nullptr || !scan.shard_key.empty();
   const double group_count =

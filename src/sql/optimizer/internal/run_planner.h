@@ -3,8 +3,8 @@
 //
 // It takes the order of the joins as it is, and goes through a tree from the scans upwards. For
 // each node it keeps the cheapest ways in which the groups can make its rows, and the cheapest way
-// to have these on the SQL server. The ways differ in how the rows are spread afterwards, on which
-// the next join's cost depends.
+// to have these on the compute node. The ways differ in how the rows are spread afterwards, on
+// which the next join's cost depends.
 #pragma once
 
 #include <unordered_map>
@@ -24,13 +24,13 @@ class RunPlanner {
   // Finds the ways for all nodes of a finished tree. `may_stop`: not all of its rows may be read.
   void Study(const plan::Node& tree, bool may_stop);
   // Makes a run of the node, or of a part of its work, if that is the cheapest way. False: nothing
-  // has changed. `sent` gets the parts of the run that stay on the SQL server.
+  // has changed. `sent` gets the parts of the run that stay on the compute node.
   bool MakeRun(plan::NodePtr& node, std::vector<plan::NodePtr*>* sent) const;
 
  private:
   struct Choice : RunChild {
     bool reads_groups = false;
-    RunWayPtr run;  // Null: the SQL server carries out the node.
+    RunWayPtr run;  // Null: the compute node carries out the node.
     bool is_divided =
         false;  // `run` is the way of the child, and the groups do a part of the node.
   };

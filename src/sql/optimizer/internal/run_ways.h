@@ -20,7 +20,7 @@ using RunWayPtr = std::shared_ptr<const RunWay>;  // Shared by the ways of the p
 struct RunWay {
   // How the rows of a child come to the node.
   struct Input {
-    RunWayPtr way;                                    // Null: the SQL server makes them.
+    RunWayPtr way;                                    // Null: the compute node makes them.
     std::optional<plan::ExchangeNode::Way> exchange;  // None: they stay where they are.
     std::vector<uint32_t> receivers;                  // Of a repartitioning, by shard.
     std::vector<uint32_t> keys;  // Of a repartitioning: numbers of join keys, or of groups.
@@ -37,7 +37,7 @@ struct RunWay {
 struct RunChild {
   Flow flow;
   std::vector<RunWayPtr> ways;
-  RunCost at_server;         // Of the cheapest way to have its rows on the SQL server.
+  RunCost at_server;         // Of the cheapest way to have its rows on the compute node.
   bool can_be_sent = false;  // From there.
 };
 

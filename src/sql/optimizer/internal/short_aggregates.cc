@@ -40,7 +40,7 @@ plan::ScanNode* FindScanByKey(plan::Node* node) {
   return scan->layout->sort_key.empty() && !may_read_index ? scan : nullptr;
 }
 
-// The SQL server would have to merge the rows of a sharded table. A data group has its own in
+// The compute node would have to merge the rows of a sharded table. A data group has its own in
 // order.
 void FollowKey(AggregateNode& aggregate, bool is_in_groups) {
   plan::Node& input = *aggregate.children[0];

@@ -1,0 +1,24 @@
+// How the engine of this server meets the other compute nodes.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "base/status.h"
+#include "cluster/cluster_link.h"
+#include "server/config.h"
+#include "session/engine_options.h"
+#include "storage/node.h"
+
+namespace helios::server {
+
+// Of a server of group 0. `cluster`, null if there are no others, and `node` outlive the engine.
+compute::CoordinatorOptions OfferCoordinator(const ServerConfig& config, uint16_t pg_port,
+                                             cluster::ClusterLink* cluster, storage::Node& node);
+
+// Of a server with the role compute. `cluster` outlives the engine.
+compute::CoordinatorOptions JoinCoordinator(const ServerConfig& config, uint16_t pg_port,
+                                            const cluster::ClusterLink& cluster,
+                                            std::function<void(const Status& reason)> on_lost);
+
+}  // namespace helios::server
