@@ -132,3 +132,10 @@ def test_a_wrong_guess_is_given_up(session: Session) -> None:
 def test_a_join_of_int_with_bigint_is_hashed(session: Session) -> None:
     for join in ("buyer b ON b.id = s.buyer", "line l ON l.sale = s.payer"):
         assert "Hash Join" in str(explain(session, f"SELECT count(*) FROM sale s JOIN {join}", SIZES[0]))
+
+
+def test_a_report_by_a_small_dimension_does_not_look_up_each_fact(session: Session) -> None:
+    report = """SELECT d.name, s.at, b.mail, count(*)
+        FROM (VALUES (0, 'a'), (1, 'b'), (2, 'c'), (3, 'd')) d (shop, name)
+        JOIN sale s ON s.shop + 0 = d.shop JOIN buyer b ON b.id = s.buyer GROUP BY 1, 2, 3 ORDER BY 1, 2, 3 LIMIT 10"""
+    assert "Nested Loop" not in str(explain(session, report, SIZES[1]))

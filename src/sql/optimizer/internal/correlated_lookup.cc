@@ -24,7 +24,10 @@ bool CorrelatedLookup::IsBetter(double outer_rows, const plan::Node& body) {
   AccessPaths paths(context_, estimator_);
   TreePlanner planner(context_, estimator_, paths);
   const double joined_cost = planner.TableCost(body);
-  if (outer_rows * kIndexLookupCost > joined_cost || !CanCopy(body, context_)) return false;
+  // Many look-ups also give up the other threads.
+  const double margin = outer_rows > kSerialLookupsMax ? kGuessMargin : 1;
+  if (margin * outer_rows * kIndexLookupCost > joined_cost || !CanCopy(body, context_))
+    return false;
   plan::NodePtr copy = CopyTree(body);
   Pushdown(context_).RunOn(copy);
   estimator_.Visit(*copy);

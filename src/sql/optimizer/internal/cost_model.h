@@ -81,6 +81,7 @@ inline constexpr size_t kUnitedScansMax = 16;  // For the arms of an OR.
 inline constexpr double kArmsSelectivitySlack = 1.1;
 // For more rows of the other side, a scan looks their keys up together.
 inline constexpr double kLookupsOneByOneMax = 10;
+inline constexpr double kSerialLookupsMax = 1000;  // More take long enough to be worth threads.
 // A key that a scan looks up for a join, among many others in the order of the index.
 inline constexpr double kKeyLookupCost = 8;
 inline constexpr double kKeyFetchCost = 20;  // A row that such a key leads to by way of an index.

@@ -110,6 +110,12 @@ bool AccessPaths::TryIndexJoin(plan::JoinNode& join, size_t inner) {
   const std::vector<ExprPtr> conjuncts = plan::SplitAnd(join.condition->Clone());
   const bool has_key =
       std::ranges::any_of(conjuncts, [](const ExprPtr& one) { return IsEquality(*one); });
+  // A hash join hands all its keys down to the scans, and bears a wrong estimate far better than a
+  // join that runs again for each row.
+  if (has_key && join.join_type == plan::JoinType::kInner && outer_rows > kLookupsOneByOneMax &&
+      side->kind == NodeKind::kJoin) {
+    return false;
+  }
   const double pair_cost = has_key ? 0 : outer_rows * side->estimated_rows * kComparedPairCost;
   TreePlanner planner(context_, estimator_, *this);
   if (outer_rows * kIndexLookupCost > pair_cost + planner.TableCost(*side) ||

@@ -155,7 +155,13 @@ std::optional<Pipeline> TreePlanner::PlanOrSort(const plan::Node& node, const Go
     return best;
   Pipeline sorted{.tree = CopyTree(node), .cost = Cost(node)};
   CompleteOrder(goal.keys, &sorted);
-  sorted.part = goal.part;
+  // The last wanted row costs all its joins, and so does each row that ties with it.
+  std::vector<ExprPtr> keys;
+  keys.reserve(goal.keys.size());
+  for (const plan::SortKey& key : goal.keys) keys.push_back(key.expression->Clone());
+  const double run_count =
+      goal.reads_ties ? estimator_.GroupCount(keys, node.estimated_rows) : node.estimated_rows;
+  sorted.part = std::max(goal.part, 1 / std::max(run_count, 1.0));
   KeepCheaper(std::move(sorted), &best);
   return best;
 }
@@ -275,11 +281,15 @@ std::optional<Pipeline> TreePlanner::PlanFreeJoins(const plan::Node& node, const
   for (const plan::Node* const first : set.inputs) {
     std::optional<Pipeline> pipeline = PlanOuterSide(*first, node, goal);
     if (!pipeline.has_value()) continue;
+    // The estimate of `node` follows the written order of the joins, and may be far higher.
+    const std::vector<JoinStep> steps = StepsFrom(set, *first);
+    pipeline->part = std::max(pipeline->part,
+                              std::min(1.0, goal.part * node.estimated_rows / steps.back().rows));
     const auto add = [&](const JoinStep& step) {
       return (!best.has_value() || pipeline->cost < best->cost) &&
              AddLookup(step, JoinType::kInner, &*pipeline);
     };
-    if (std::ranges::all_of(StepsFrom(set, *first), add)) KeepCheaper(std::move(pipeline), &best);
+    if (std::ranges::all_of(steps, add)) KeepCheaper(std::move(pipeline), &best);
   }
   return best;
 }
