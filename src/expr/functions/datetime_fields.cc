@@ -104,13 +104,24 @@ Status DatePartOfDate(FunctionCall& call, Arguments arguments, size_t row_count,
   return Extract<type_oid::kTimestamp>(call, shown, row_count, out);
 }
 
+// The zone that the call has named last: the search takes a lock that all threads share.
+Result<const TimeZone*> FindNamedZone(FunctionCall& call, std::string_view name) {
+  using NamedZone = std::pair<std::string, const TimeZone*>;
+  const auto* const last = static_cast<const NamedZone*>(call.state.get());
+  if (last != nullptr && last->first == name) return last->second;
+  HELIOS_TRY(const TimeZone* zone, TimeZone::FindOrError(name));
+  call.state = std::make_shared<NamedZone>(name, zone);
+  return zone;
+}
+
 // --- date_trunc ---
 
 Result<int64_t> TruncateZoned(FunctionCall& call, std::string_view field, int64_t utc) {
   return TruncateTimestamptz(field, utc, ZoneOf(call));
 }
-Result<int64_t> TruncateInZone(std::string_view field, int64_t utc, std::string_view zone_name) {
-  HELIOS_TRY(const TimeZone* zone, TimeZone::FindOrError(zone_name));
+Result<int64_t> TruncateInZone(FunctionCall& call, std::string_view field, int64_t utc,
+                               std::string_view zone_name) {
+  HELIOS_TRY(const TimeZone* zone, FindNamedZone(call, zone_name));
   return TruncateTimestamptz(field, utc, *zone);
 }
 // --- make_* ---
@@ -131,12 +142,12 @@ Result<int64_t> MakeInZone(int32_t year, int32_t month, int32_t day, int32_t hou
 
 // --- AT TIME ZONE ---
 
-Result<int64_t> UtcAtZone(std::string_view zone_name, int64_t utc) {
-  HELIOS_TRY(const TimeZone* zone, TimeZone::FindOrError(zone_name));
+Result<int64_t> UtcAtZone(FunctionCall& call, std::string_view zone_name, int64_t utc) {
+  HELIOS_TRY(const TimeZone* zone, FindNamedZone(call, zone_name));
   return TimestampFromTimestamptz(utc, *zone);
 }
-Result<int64_t> LocalAtZone(std::string_view zone_name, int64_t local) {
-  HELIOS_TRY(const TimeZone* zone, TimeZone::FindOrError(zone_name));
+Result<int64_t> LocalAtZone(FunctionCall& call, std::string_view zone_name, int64_t local) {
+  HELIOS_TRY(const TimeZone* zone, FindNamedZone(call, zone_name));
   return TimestamptzFromTimestamp(local, *zone);
 }
 Result<TimeTz> TimeTzInZone(FunctionCall& call, std::string_view zone_name, const TimeTz& time) {

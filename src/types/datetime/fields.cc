@@ -240,7 +240,7 @@ Result<ExtractedField> ExtractLocal(std::string_view name, int64_t local, std::s
 bool FindDateTimeField(std::string_view name, DateTimeField* field) {
   const std::string lower = AsciiLower(name);
   for (const NamedField& one : kFields) {
-    if (one.name == lower) {
+    if (!lower.empty() && one.name[0] == lower[0] && one.name == lower) {
       *field = one.field;
       return true;
     }
