@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/pg/server.h"
 #include "server/version.h"
 #include "sys/files.h"
 #include "sys/log.h"
@@ -81,7 +82,16 @@ Status ClientPorts::Port::Open(const ServerConfig& config, PortSetting setting,
 
 Status ClientPorts::Open(const ServerConfig& config) {
   HELIOS_TRY(pg_sockets_, OpenPort(config, config.pg, "--pg-port", &pg_host_));
-  auto mysql = OpenPort(config, config.mysql, "--mysql-port", &mysql_host_);
+  PortSetting mysql_port = config.mysql;
+  if (!HasDialectProtocols()) {
+    if (!config.given.contains("ports.mysql")) mysql_port.is_open = false;
+    if (mysql_port.is_open || config.tds.is_open || config.oracle.is_open || config.db2.is_open) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("this build has no protocol of MySQL, SQL Server, Oracle or DB2")
+          .Hint("Close their ports, or build with -DHELIOS_DIALECTS=ON.");
+    }
+  }
+  auto mysql = OpenPort(config, mysql_port, "--mysql-port", &mysql_host_);
   if (mysql.ok()) {
     mysql_sockets_ = std::move(*mysql);
   } else if (config.given.contains("ports.mysql")) {
@@ -101,91 +111,43 @@ Status ClientPorts::Open(const ServerConfig& config) {
 }
 
 void ClientPorts::Listen(const ServerConfig& config, const Services& services) {
-  const bool trusts = config.auth == AuthSetting::kTrust;
-  const bool requires_tls = config.tls == TlsSetting::kRequired;
-  const auto check_ready = [&engines = services.engines] { return engines.status(); };
+  const protocol::WireOptions options{
+      .trusts = config.auth == AuthSetting::kTrust,
+      .login_rules = &services.login_rules,
+      .tls = services.tls,
+      .require_tls = config.tls == TlsSetting::kRequired,
+      .version = kSourceVersion,
+      // Who is a superuser shows only after the login, so the engine decides who gets a place.
+      .connection_count_max = config.connection_count_max + config.reserved_connection_count +
+                              protocol::Admission::Limits().total_max,
+      .takes_local_files = config.mysql_local_infile,
+      .check_ready = [&engines = services.engines] { return engines.status(); },
+      .login_timeout_us = config.login_timeout_us};
   if (!pg_sockets_.empty() || config.any.is_open) {
-    protocol::pg::ServerOptions options;
-    options.auth = trusts ? protocol::pg::AuthMethod::kTrust : protocol::pg::AuthMethod::kScram;
-    options.login_rules = &services.login_rules;
-    options.tls = services.tls;
-    options.require_tls = requires_tls;
-    // Who is a superuser shows only after the login, so the engine decides who gets a place.
-    options.connection_count_max = config.connection_count_max + config.reserved_connection_count +
-                                   protocol::Admission::Limits().total_max;
-    options.login_timeout_us = config.login_timeout_us;
-    options.check_ready = check_ready;
     pg_ = std::make_unique<protocol::pg::Server>(services.engines, services.runner, options);
-    if (!pg_sockets_.empty()) pg_->Listen(services.reactor, std::move(pg_sockets_));
   }
-  if (!mysql_sockets_.empty()) {
-    protocol::mysql::ServerOptions options;
-    options.auth =
-        trusts ? protocol::mysql::AuthMethod::kTrust : protocol::mysql::AuthMethod::kPassword;
-    options.login_rules = &services.login_rules;
-    options.tls = services.tls;
-    options.require_tls = requires_tls;
-    options.takes_local_files = config.mysql_local_infile;
-    options.login_timeout_us = config.login_timeout_us;
-    options.check_ready = check_ready;
-    mysql_ = std::make_unique<protocol::mysql::Server>(services.engines, services.runner, options);
-    mysql_->Listen(services.reactor, std::move(mysql_sockets_));
-  }
-  if (config.tds.is_open || config.any.is_open) ListenToTds(config, services);
-  if (config.oracle.is_open || config.any.is_open) ListenToOracle(config, services);
-  if (config.db2.is_open || config.any.is_open) ListenToDrda(config, services);
+  others_ =
+      MakeDialectServers(config, options, services.engines, services.runner, services.reactor);
+  const auto listen = [&](protocol::WireServer* server, std::vector<sys::ListeningSocket> sockets) {
+    if (server != nullptr) server->Listen(services.reactor, std::move(sockets));
+  };
+  listen(pg_.get(), std::move(pg_sockets_));
+  listen(others_.mysql.get(), std::move(mysql_sockets_));
+  listen(others_.tds.get(), std::move(tds_port_.sockets));
+  listen(others_.oracle.get(), std::move(oracle_port_.sockets));
+  listen(others_.drda.get(), std::move(db2_port_.sockets));
   if (config.any.is_open) ListenToAny(config, services);
-}
-
-void ClientPorts::ListenToOracle(const ServerConfig& config, const Services& services) {
-  oracle_ = std::make_unique<protocol::oracle::Server>(
-      services.engines, services.engines, services.runner, services.reactor,
-      protocol::oracle::ServerOptions{
-          .trusts = config.auth == AuthSetting::kTrust,
-          .login_rules = &services.login_rules,
-          .tls = services.tls,
-          .require_tls = config.tls == TlsSetting::kRequired,
-          .version = kSourceVersion,
-          .check_ready = [&engines = services.engines] { return engines.status(); },
-          .login_timeout_us = config.login_timeout_us});
-  if (oracle_port_.number != 0) oracle_->Listen(std::move(oracle_port_.sockets));
-}
-
-void ClientPorts::ListenToDrda(const ServerConfig& config, const Services& services) {
-  drda_ = std::make_unique<protocol::drda::Server>(
-      services.engines, services.runner,
-      protocol::drda::ServerOptions{
-          .trusts = config.auth == AuthSetting::kTrust,
-          .login_rules = &services.login_rules,
-          .tls = services.tls,
-          .require_tls = config.tls == TlsSetting::kRequired,
-          .version = kSourceVersion,
-          .check_ready = [&engines = services.engines] { return engines.status(); },
-          .login_timeout_us = config.login_timeout_us});
-  if (db2_port_.number != 0) drda_->Listen(services.reactor, std::move(db2_port_.sockets));
-}
-
-void ClientPorts::ListenToTds(const ServerConfig& config, const Services& services) {
-  tds_ = std::make_unique<protocol::tds::Server>(
-      services.engines, services.runner, services.reactor,
-      protocol::tds::ServerOptions{
-          .trusts = config.auth == AuthSetting::kTrust,
-          .login_rules = &services.login_rules,
-          .tls = services.tls,
-          .require_tls = config.tls == TlsSetting::kRequired,
-          .check_ready = [&engines = services.engines] { return engines.status(); },
-          .login_timeout_us = config.login_timeout_us});
-  if (!tds_port_.sockets.empty()) tds_->Listen(std::move(tds_port_.sockets));
 }
 
 void ClientPorts::ListenToAny(const ServerConfig& config, const Services& services) {
   using protocol::any::Protocol;
   any_ = std::make_unique<protocol::any::Server>(services.runner, services.tls);
   any_->AddHandler(Protocol::kPostgreSql, services.runner, *pg_);
-  any_->AddHandler(Protocol::kTds, services.runner, *tds_);
+  if (others_.tds != nullptr) any_->AddHandler(Protocol::kTds, services.runner, *others_.tds);
   any_->AddHandler(Protocol::kHttp, services.http_runner, services.http);
-  any_->AddHandler(Protocol::kOracle, services.runner, *oracle_);
-  any_->AddHandler(Protocol::kDrda, services.runner, *drda_);
+  if (others_.oracle != nullptr)
+    any_->AddHandler(Protocol::kOracle, services.runner, *others_.oracle);
+  if (others_.drda != nullptr) any_->AddHandler(Protocol::kDrda, services.runner, *others_.drda);
   any_->Listen(services.reactor, std::move(any_port_.sockets),
                {.login_timeout_us = config.login_timeout_us});
 }
@@ -194,11 +156,9 @@ void ClientPorts::StopListening() {
   // While the sockets are ours: later the names may be another server's.
   socket_files_.clear();
   if (any_ != nullptr) any_->StopListening();
-  if (oracle_ != nullptr) oracle_->StopListening();
-  if (drda_ != nullptr) drda_->StopListening();
-  if (pg_ != nullptr) pg_->StopListening();
-  if (mysql_ != nullptr) mysql_->StopListening();
-  if (tds_ != nullptr) tds_->StopListening();
+  for (const auto* server : {&pg_, &others_.mysql, &others_.tds, &others_.oracle, &others_.drda}) {
+    if (*server != nullptr) (*server)->StopListening();
+  }
 }
 
 std::string ClientPorts::Numbers() const {

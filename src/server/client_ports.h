@@ -8,13 +8,10 @@
 #include "base/status.h"
 #include "protocol/any/server.h"
 #include "protocol/common/connection.h"
-#include "protocol/drda/server.h"
+#include "protocol/common/wire_server.h"
 #include "protocol/http/server.h"
-#include "protocol/mysql/server.h"
-#include "protocol/oracle/server.h"
-#include "protocol/pg/server.h"
-#include "protocol/tds/server.h"
 #include "server/config.h"
+#include "server/dialect_protocols.h"
 #include "server/engine_switch.h"
 #include "sys/net.h"
 #include "sys/reactor.h"
@@ -36,6 +33,8 @@ std::string UrlHost(const std::string& address);
 // Thread safety: none, but port numbers may be read from any thread once Listen is done.
 class ClientPorts {
  public:
+  ~ClientPorts() { StopListening(); }
+
   // Takes the ports, at which nobody is served yet: one that is taken should not cost a recovery.
   Status Open(const ServerConfig& config);
   // Where PostgreSQL's clients are served; 0: nowhere.
@@ -72,11 +71,8 @@ class ClientPorts {
     Status Open(const ServerConfig& config, PortSetting setting, std::string_view option);
   };
 
-  void ListenToOracle(const ServerConfig& config, const Services& services);
-  void ListenToDrda(const ServerConfig& config, const Services& services);
   // Requires: the servers of the other protocols are there.
   void ListenToAny(const ServerConfig& config, const Services& services);
-  void ListenToTds(const ServerConfig& config, const Services& services);
   // Beside the TCP ports of the protocols, as far as the configuration wants them.
   Status OpenUnixSockets(const ServerConfig& config);
   Status OpenUnixSocket(const ServerConfig& config, const std::string& path,
@@ -87,11 +83,8 @@ class ClientPorts {
   std::string pg_host_, mysql_host_;  // The first addresses that are served.
   Port tds_port_, oracle_port_, db2_port_, any_port_;
   std::vector<std::string> pg_socket_dirs_;
-  std::unique_ptr<protocol::pg::Server> pg_;
-  std::unique_ptr<protocol::mysql::Server> mysql_;
-  std::unique_ptr<protocol::tds::Server> tds_;
-  std::unique_ptr<protocol::oracle::Server> oracle_;
-  std::unique_ptr<protocol::drda::Server> drda_;
+  std::unique_ptr<protocol::WireServer> pg_;
+  DialectServers others_;
   std::unique_ptr<protocol::any::Server> any_;
   std::vector<std::unique_ptr<sys::SocketFile>> socket_files_;  // They go before their sockets.
 };

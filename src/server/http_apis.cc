@@ -1,9 +1,8 @@
 #include "server/http_apis.h"
 
 #include "protocol/console/console.h"
-#include "protocol/databricks/api.h"
 #include "protocol/pinecone/api.h"
-#include "protocol/snowflake/api.h"
+#include "server/dialect_protocols.h"
 #include "sys/metrics.h"
 
 namespace helios::server {
@@ -34,12 +33,8 @@ struct HttpApis::Apis {
       engines,
       sys::SystemClock(),
       {.login_us = config.console_login_us, .trusts = config.auth == AuthSetting::kTrust}};
-  protocol::databricks::Api databricks{gateway};
   protocol::pinecone::Api pinecone{gateway, sys::SystemClock()};
-  protocol::snowflake::Api snowflake{gateway,
-                                     sys::SystemClock(),
-                                     {.stage_directory = config.data_dir + "/spill/stages",
-                                      .encrypts_stages = config.encryption != nullptr}};
+  WarehouseApis warehouses{config, gateway};
 };
 
 HttpApis::HttpApis(const ServerConfig& config, EngineSwitch& engines,
@@ -58,9 +53,8 @@ HttpApis::HttpApis(const ServerConfig& config, EngineSwitch& engines,
   add_gauge("heliosdb_http_result_disk_bytes", "Disk of results that are kept for fetching",
             [this] { return gateway_.queries().used().disk_bytes; });
   if (config.serves_console) apis_->console.AddRoutes(router);
-  apis_->databricks.AddRoutes(router);
   apis_->pinecone.AddRoutes(router);
-  apis_->snowflake.AddRoutes(router);
+  apis_->warehouses.AddRoutes(router);
 }
 
 HttpApis::~HttpApis() { sys::Metrics().RemoveCallbacks(this); }

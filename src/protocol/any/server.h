@@ -1,5 +1,6 @@
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -11,6 +12,7 @@
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
 #include "protocol/common/listener.h"
+#include "protocol/common/wire_server.h"
 #include "sys/metrics.h"
 #include "sys/tls.h"
 
@@ -34,7 +36,9 @@ class Server {
     constexpr bool kTakesDecrypted = requires(Other & other) {
       other.NewConnection(Accepted(), Admission::Ticket(), 0, Decrypted());
     };
-    handlers_[protocol] = {&runner, kTakesDecrypted,
+    bool takes_decrypted = kTakesDecrypted;
+    if constexpr (std::derived_from<Other, WireServer>) takes_decrypted = server.takes_decrypted();
+    handlers_[protocol] = {&runner, takes_decrypted,
                            [&server](Accepted accepted, Admission::Ticket ticket,
                                      int64_t deadline_us, [[maybe_unused]] Decrypted decrypted) {
                              if constexpr (kTakesDecrypted) {

@@ -183,7 +183,7 @@ TEST(Prepared, TooManyPlaceholdersAreRefused) {
 // --- files of clients
 
 TEST(LoadData, TheClientSendsTheFileThatItIsAskedFor) {
-  TestServer server({.auth = AuthMethod::kTrust, .takes_local_files = true, .linger_us = 1000});
+  TestServer server({.trusts = true, .takes_local_files = true, .linger_us = 1000});
   auto client = server.Login(kUsualCapabilities | kLocalFiles);
   client->Send("\3copy local infile 'a.csv'");
   EXPECT_EQ(client->Receive(),

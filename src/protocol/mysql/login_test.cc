@@ -28,7 +28,7 @@ std::string Answered(TestClient& client) {
   return packet.starts_with('\0') ? DescribeOk(packet, &status) : DescribeError(packet);
 }
 
-ServerOptions WithPasswords() { return {.linger_us = 1000}; }
+WireOptions WithPasswords() { return {.linger_us = 1000}; }
 
 TEST(Login, APasswordThatWasSentOnceIsProvenFastLater) {
   TestServer server(WithPasswords());
@@ -168,7 +168,7 @@ TEST(Login, TheDeadlineEndsAClientThatSaysNothing) {
 }
 
 TEST(Login, EncryptionMayBeDemanded) {
-  TestServer server({.auth = AuthMethod::kTrust, .require_tls = true, .linger_us = 1000});
+  TestServer server({.trusts = true, .require_tls = true, .linger_us = 1000});
   auto client = server.Connect();
   client->ReceiveGreeting();
   client->SendLogin(kUsualCapabilities, "u");

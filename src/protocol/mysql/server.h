@@ -1,100 +1,34 @@
 #pragma once
 
-#include <cstdint>
-#include <functional>
 #include <memory>
 #include <mutex>
-#include <string>
-#include <vector>
 
-#include "protocol/common/authenticator.h"
-#include "protocol/common/connection.h"
-#include "protocol/common/listener.h"
+#include "protocol/common/wire_server.h"
 #include "protocol/mysql/password_proof.h"
-#include "session/session.h"
-#include "sys/metrics.h"
 #include "sys/rsa.h"
-#include "sys/tls.h"
 
 namespace helios::protocol::mysql {
 
-enum class AuthMethod : uint8_t { kTrust, kPassword };
-
-struct ServerOptions {
-  AuthMethod auth = AuthMethod::kPassword;  // For clients that no rule is for.
-  const LoginRules* login_rules = nullptr;  // Outlive the server. Null: none.
-  const sys::TlsContext* tls = nullptr;     // Null: no encryption on offer.
-  bool require_tls = false;                 // Of clients that come over a network.
-  // The database whose schemas are the databases of MySQL's clients.
-  std::string database = "helios";
-  // Whether LOAD DATA LOCAL may ask clients for their files.
-  bool takes_local_files = false;
-  // Why nobody can log in now, asked before a client proves who it is; empty: everybody can.
-  std::function<Status()> check_ready;
-  int64_t login_timeout_us = 60 * sys::kMicrosPerSecond;
-  // How long an active connection keeps its thread while its client thinks.
-  int64_t linger_us = 100'000;
-  Admission::Limits admission;
-  sys::KeepaliveOptions keepalive;
-};
-
-struct ServerMetrics {
-  ServerMetrics();
-  sys::Gauge& connections;
-  sys::Counter& connections_total;
-  sys::Counter& authentication_failures;
-  sys::Counter& statements;
-  sys::Counter& errors;
-  sys::Counter& received_bytes;
-  sys::Counter& sent_bytes;
-  sys::Histogram& statement_seconds;
-};
-
-// MySQL's wire protocol on a set of sockets.
-//
-// Thread safety: all calls, from any thread. Lifetime: engine, TLS context, reactor and runner
-// outlive it; it outlives its connections (stop the runner first).
-class Server {
+// MySQL's wire protocol. Thread safety and lifetime: as WireServer.
+class Server final : public WireServer {
  public:
-  Server(compute::Engine& engine, ConnectionRunner& runner, ServerOptions options);
-  ~Server();
+  Server(compute::Engine& engine, ConnectionRunner& runner, WireOptions options);
 
-  void Listen(sys::Reactor& reactor, std::vector<sys::ListeningSocket> sockets);
-  // 0 before Listen.
-  uint16_t port() const;
-  void StopListening();
-
-  // A connection that nobody runs yet: for tests and for Listen.
-  std::shared_ptr<Connection> NewConnection(sys::ListeningSocket::Accepted accepted,
-                                            Admission::Ticket ticket, int64_t login_deadline_us);
-
-  compute::Engine& engine() { return engine_; }
-  const ServerOptions& options() const { return options_; }
-  const Authenticator& authenticator() const { return authenticator_; }
-  const ServerMetrics& metrics() const { return metrics_; }
   // What clients may use, if they can.
   uint32_t capabilities() const { return capabilities_; }
   int64_t UptimeSeconds() const;
-  // Secret of this process, for users without a password.
-  const std::string& mock_secret() const { return mock_secret_; }
   KnownKeys& known_keys() { return known_keys_; }
   // For passwords that come without TLS. Made when the first client asks for it.
   const sys::RsaKey& rsa_key();
 
  private:
-  compute::Engine& engine_;
-  ConnectionRunner& runner_;
-  const ServerOptions options_;
-  const Authenticator authenticator_{engine_, options_.auth == AuthMethod::kTrust,
-                                     options_.login_rules};
-  const ServerMetrics metrics_;
+  std::shared_ptr<Connection> Connect(Client client) override;
+
   const uint32_t capabilities_;
-  const std::string mock_secret_;
   const int64_t started_us_;
   KnownKeys known_keys_;
   std::once_flag rsa_once_;
   std::unique_ptr<sys::RsaKey> rsa_key_;
-  std::vector<std::unique_ptr<Listener>> listeners_;
 };
 
 }  // namespace helios::protocol::mysql

@@ -201,7 +201,7 @@ std::string TestClient::Execute(uint32_t statement, std::string_view parameters,
   return ReadAnswer(/*is_binary=*/true);
 }
 
-TestServer::TestServer(ServerOptions options)
+TestServer::TestServer(WireOptions options)
     : runner(reactor, {.thread_count_max = 16}), server(engine, runner, std::move(options)) {}
 
 TestServer::~TestServer() {

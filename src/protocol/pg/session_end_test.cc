@@ -97,7 +97,7 @@ TEST(StartUp, BadCommandLineOptionsAreRefused) {
 }
 
 TEST(StartUp, TooManyClients) {
-  TestServer server({.auth = AuthMethod::kTrust, .connection_count_max = 1, .linger_us = 1000});
+  TestServer server({.trusts = true, .connection_count_max = 1, .linger_us = 1000});
   auto first = server.Login();
   std::string message;
   EXPECT_EQ(ErrorOf(server, Startup({{"user", "u"}}), &message), "53300");
@@ -145,7 +145,7 @@ std::string Scram(TestClient& client, std::string_view user, std::string_view pa
 }
 
 TEST(Authentication, Scram) {
-  TestServer server({.auth = AuthMethod::kScram, .linger_us = 1000});
+  TestServer server({.linger_us = 1000});
   server.engine.AddUser("u", "right");
   auto client = server.Connect();
   EXPECT_EQ(Scram(*client, "u", "right"), "RRSSKZ");
@@ -161,7 +161,7 @@ TEST(Authentication, Scram) {
 }
 
 TEST(Authentication, NonsenseInsteadOfScram) {
-  TestServer server({.auth = AuthMethod::kScram, .linger_us = 1000});
+  TestServer server({.linger_us = 1000});
   server.engine.AddUser("u", "right");
   const std::vector<std::string> answers = {
       Frame('p', "PLAIN"), Frame('p', std::string("SCRAM-SHA-256-PLUS\0\0\0\0\0", 23)),

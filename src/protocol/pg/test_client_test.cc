@@ -135,8 +135,8 @@ bool TestClient::AtEnd() {
   return !read.ok() || read->outcome == sys::ReadOutcome::kEnd;
 }
 
-TestServer::TestServer(ServerOptions options)
-    : runner(reactor, {.thread_count_max = 16}), server(engine, runner, options) {}
+TestServer::TestServer(WireOptions options)
+    : runner(reactor, {.thread_count_max = 16}), server(engine, runner, std::move(options)) {}
 
 TestServer::~TestServer() {
   runner.Stop();

@@ -153,9 +153,9 @@ bool TdsConnection::Answer(const Channel::Incoming& message) {
     const bool is_wanted = !is_last && has_attention_ && status.Is(ErrorCode::kQueryCanceled);
     reply.Fail(is_wanted ? nullptr : &error);
   }
-  server_.metrics().requests.Add();
+  server_.metrics().statements.Add();
   server_.metrics().errors.Add(reply.error_count());
-  server_.metrics().request_seconds.ObserveMicros(NowUs() - start_us);
+  server_.metrics().statement_seconds.ObserveMicros(NowUs() - start_us);
   if (!reply.Finish(is_last ? GoodbyeDeadline() : sys::kNoDeadline).ok() || is_last) return false;
   if (session()->keepalive() != keepalive_) {
     keepalive_ = session()->keepalive();

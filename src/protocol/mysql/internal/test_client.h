@@ -72,7 +72,7 @@ std::string DescribeError(std::string_view payload);
 // A Mycompute node over a fake engine, without a listening socket.
 class TestServer {
  public:
-  explicit TestServer(ServerOptions options = {.auth = AuthMethod::kTrust, .linger_us = 1000});
+  explicit TestServer(WireOptions options = {.trusts = true, .linger_us = 1000});
   ~TestServer();
   // A new connection, whose greeting waits to be read. `is_local`: over a Unix socket, where
   // passwords may go in clear.

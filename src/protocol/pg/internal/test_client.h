@@ -63,7 +63,7 @@ class TestClient {
 // A Postgrecompute node over a fake engine, without a listening socket.
 class TestServer {
  public:
-  explicit TestServer(ServerOptions options = {.auth = AuthMethod::kTrust, .linger_us = 1000});
+  explicit TestServer(WireOptions options = {.trusts = true, .linger_us = 1000});
   ~TestServer();
   // A new connection that has said nothing yet.
   std::unique_ptr<TestClient> Connect(int64_t login_timeout_us = 60 * sys::kMicrosPerSecond);
