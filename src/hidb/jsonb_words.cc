@@ -147,7 +147,7 @@ class PathQuery {
     HELIOS_TRY(Place place, Walk(*node.children[0], current, needs));
     switch (node.kind) {
       case Kind::kMember: {
-        const std::string name = JsonbString(node.text);
+        const std::string name = JsonString(node.text);
         if (!has_paths_) needs->push_back(FindWord(NameWord(number_, name)));
         place.path = PathBelow(place.path, name);
         return place;
@@ -250,13 +250,13 @@ Result<EntryQuery> MakeJsonbQuery(const EntryPart& part, EntryOperator op, const
       HELIOS_TRY(AppendJsonbWords(part, argument.bytes(), &words));
       return FindWords(std::move(words), /*all=*/true);
     case EntryOperator::kHasName:
-      return FindWord(NameWord(part.number, JsonbString(argument.bytes())));
+      return FindWord(NameWord(part.number, JsonString(argument.bytes())));
     case EntryOperator::kHasAnyName:
     case EntryOperator::kHasAllNames: {
       const ArrayReader names(argument.bytes());
       for (uint32_t i = 0; i < names.size(); ++i) {
         // NULL is left out, as the operators do.
-        if (!names.IsNull(i)) words.push_back(NameWord(part.number, JsonbString(names.Bytes(i))));
+        if (!names.IsNull(i)) words.push_back(NameWord(part.number, JsonString(names.Bytes(i))));
       }
       return FindWords(std::move(words), op == EntryOperator::kHasAllNames);
     }

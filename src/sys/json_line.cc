@@ -4,6 +4,7 @@
 
 #include <ctime>
 
+#include "base/json_writer.h"
 #include "base/utf8.h"
 #include "sys/clock.h"
 
@@ -12,18 +13,7 @@ namespace helios::sys {
 void AppendJsonString(std::string_view text, std::string* out) {
   std::string mended;
   if (FindInvalidUtf8(text) != std::string_view::npos) text = mended = MendUtf8(text);
-  out->push_back('"');
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out->push_back('\\');
-      out->push_back(c);
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      *out += fmt::format("\\u{:04x}", static_cast<unsigned char>(c));
-    } else {
-      out->push_back(c);
-    }
-  }
-  out->push_back('"');
+  JsonEscape(text, out);
 }
 
 void AppendJsonFields(std::span<const LogField> fields, std::string* out) {

@@ -236,10 +236,10 @@ Result<std::string> AnyToJson(const ArgumentRow& value) {
     return number.find('.') == std::string::npos ? number + ".0" : number;
   }
   if (IsNumberType(type) || type == t::kJson) return ParseJsonb(text);
-  if (type != t::kBytea && type != t::kBit) return JsonbString(text);
+  if (type != t::kBytea && type != t::kBit) return JsonString(text);
   std::string opaque = type == t::kBit ? "base64:type16:" : "base64:type15:";
   EncodeBase64(text, &opaque);
-  return JsonbString(opaque);
+  return JsonString(opaque);
 }
 
 Result<std::string> ReadDocument(std::string_view text) {

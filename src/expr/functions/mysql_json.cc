@@ -267,7 +267,7 @@ struct StringSearch {
     if (JsonTypeOf(json) == JsonType::kString && is_inside) {
       HELIOS_TRY(const std::string text, JsonUnescape(json));
       if (FitsLikePattern(text, pattern, escape, /*are_bytes=*/false))
-        paths.push_back(JsonbString(path));
+        paths.push_back(JsonString(path));
     }
     if (IsJsonScalar(json)) return Status::Ok();
     size_t index = 0;
@@ -444,7 +444,7 @@ Result<JsonOrNull> MergeAll(const ArgumentRow& row) {
 constexpr KernelEntry kEntries[] = {
     {"mysql_json_array", MapRow<MakeJsonArray>},
     {"mysql_json_object", MapRow<MakeJsonObject>},
-    {"mysql_json_quote", Map<JsonbString>},
+    {"mysql_json_quote", Map<JsonString>},
     {"mysql_json_unquote", Map<Unquote>},
     {"mysql_json_extract", MapRow<ExtractParts>},
     {"mysql_json_matches", Map<AllMatches>},

@@ -120,7 +120,7 @@ class WarehouseCast {
     std::string text;
     if (!is_databricks_ && (IsDateTime(type) || type == type_oid::kBytea)) {
       HELIOS_TRY(text, TextOf(value, row));
-      return StoreResult(JsonbString(text), out, row);
+      return StoreResult(JsonString(text), out, row);
     }
     HELIOS_TRY(JsonWriter(call_.context).Value(value, row, &text));
     return StoreResult(ParseJsonb(text), out, row);

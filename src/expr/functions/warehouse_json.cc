@@ -33,7 +33,7 @@ JsonPart VariantElement(std::string_view json, int64_t index) {
 JsonPart FieldInAnyCase(std::string_view json, std::string_view name) {
   if (JsonTypeOf(json) != JsonType::kObject) return std::nullopt;
   if (const JsonPart exact = JsonField(json, name)) return exact;
-  const std::string quoted = JsonbString(name);
+  const std::string quoted = JsonString(name);
   for (const JsonMember& member : JsonMembers(json)) {
     if (EqualsIgnoringCase(member.key, quoted)) return member.value;
   }

@@ -239,7 +239,7 @@ class PathRunner {
     if (node.text == "type" || node.text == "size") {
       for (const std::string& item : items) {
         if (node.text == "type") {
-          out.push_back(JsonbString(ItemType(item)));
+          out.push_back(JsonString(ItemType(item)));
         } else if (TypeOf(item) == JsonType::kArray) {
           out.push_back(std::to_string(JsonArrayLength(item)));
         } else if (lax_) {

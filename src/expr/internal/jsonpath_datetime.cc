@@ -99,7 +99,7 @@ std::string_view TypeOfPathDateTime(std::string_view item) {
 }
 
 std::string JsonOfPathDateTime(std::string_view item) {
-  return JsonbString(FormatIso(Unpack(item)));
+  return JsonString(FormatIso(Unpack(item)));
 }
 
 Result<std::optional<int>> ComparePathDateTimes(std::string_view a, std::string_view b,

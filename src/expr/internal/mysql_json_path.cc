@@ -161,7 +161,7 @@ std::vector<std::string_view> FindInJson(std::string_view document, std::span<co
 }
 
 std::string JsonLegText(std::string_view key) {
-  return "." + (NeedsNoQuotes(key) ? std::string(key) : JsonbString(key));
+  return "." + (NeedsNoQuotes(key) ? std::string(key) : JsonString(key));
 }
 
 }  // namespace helios::expr::internal

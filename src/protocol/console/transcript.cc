@@ -19,12 +19,6 @@ void CutValue(size_t byte_count, std::string* text) {
 
 }  // namespace
 
-std::string JsonString(std::string_view text) {
-  std::string json;
-  JsonEscape(text, &json);
-  return json;
-}
-
 std::string ErrorJson(const Status& error) {
   const ErrorInfo& info = error.info();
   return fmt::format(

@@ -55,7 +55,7 @@ class ShownFields {
     *out += "{\"_id\":";
     JsonEscape(record.id, out);
     for (const auto& [name, embedding] : record.embeddings) {
-      *out += fmt::format(",{}:", Quoted(name));
+      *out += fmt::format(",{}:", JsonString(name));
       if (embedding.indices.empty()) {
         AppendFloats(embedding.values, out);
       } else {
@@ -162,7 +162,7 @@ Result<std::string> FetchDocuments(const Target& target, const std::string& spac
   std::string json = "{\"documents\":{";
   for (const Record& record : page.records) {
     AppendComma(&json);
-    json += Quoted(record.id) + ':';
+    json += JsonString(record.id) + ':';
     shown.Append(record, &json);
     json += '}';
   }
@@ -177,7 +177,7 @@ Result<std::string> ListDocuments(const Target& target, const std::string& space
   std::string json = "{\"documents\":[";
   for (const Record& record : page.records) {
     AppendComma(&json);
-    json += fmt::format(R"({{"_id":{}}})", Quoted(record.id));
+    json += fmt::format(R"({{"_id":{}}})", JsonString(record.id));
   }
   json += ']';
   rest::AppendPageEnd(page, "read_units", &json);

@@ -61,12 +61,12 @@ std::string SentencesOf(const Status& error) {
 std::string ControlErrorJson(const Status& error) {
   const ErrorClass kind = ClassOf(error);
   return fmt::format(R"({{"error":{{"code":"{}","message":{}}},"status":{}}})", kind.name,
-                     Quoted(SentencesOf(error)), kind.http_status);
+                     JsonString(SentencesOf(error)), kind.http_status);
 }
 
 std::string DataErrorJson(const Status& error) {
   return fmt::format(R"({{"code":{},"message":{},"details":[]}})", ClassOf(error).grpc_code,
-                     Quoted(SentencesOf(error)));
+                     JsonString(SentencesOf(error)));
 }
 
 }  // namespace helios::protocol::pinecone

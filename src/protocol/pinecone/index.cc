@@ -44,7 +44,7 @@ Status ReadDenseField(const JsonObject& definition, Field* field, JsonMap* shown
   field->metric = static_cast<Metric>(found - kMetricNames);
   field->column = QuoteIdentifier(field->name == kDenseField ? "embedding" : field->name);
   (*shown)["dimension"] = std::to_string(field->dimension_count);
-  (*shown)["metric"] = Quoted(*found);
+  (*shown)["metric"] = JsonString(*found);
   return Status::Ok();
 }
 
@@ -93,7 +93,7 @@ Result<std::pair<std::string_view, std::string>> FieldOfOlderShape(const JsonObj
   HELIOS_TRY(const std::optional<uint32_t> dimension_count, request.Count("dimension"));
   return std::pair(kDenseField,
                    fmt::format(R"({{"type":"dense_vector","dimension":{},"metric":{}}})",
-                               dimension_count.value_or(0), Quoted(metric)));
+                               dimension_count.value_or(0), JsonString(metric)));
 }
 
 }  // namespace
@@ -169,9 +169,9 @@ Status Index::AddField(const std::string& name, const JsonObject& definition) {
     return Unsupported("fields that embed text");
   }
   JsonMap shown;
-  if (!type.empty()) shown["type"] = Quoted(type);
+  if (!type.empty()) shown["type"] = JsonString(type);
   HELIOS_TRY(const std::string description, definition.Text("description"));
-  if (!description.empty()) shown["description"] = Quoted(description);
+  if (!description.empty()) shown["description"] = JsonString(description);
   if (type == "dense_vector") {
     HELIOS_TRY(ReadDenseField(definition, &fields_.emplace_back(Field{.name = name}), &shown));
   } else if (type == "sparse_vector") {
@@ -199,7 +199,7 @@ Status Index::ReadDeployment(const JsonObject& request) {
     HELIOS_TRY(const JsonObject details, JsonObject::Of(kind.value, "spec"));
     if (details.Has("source_collection")) return Unsupported("indexes made from a collection");
     for (const auto& [name, value] : ToMap(details)) merged[name] = value;
-    merged["deployment_type"] = Quoted(kind.name == "serverless" ? "managed" : kind.name);
+    merged["deployment_type"] = JsonString(kind.name == "serverless" ? "managed" : kind.name);
     HELIOS_TRY(ReadCapacity(details));
   }
   HELIOS_TRY(ReadCapacity(request));
@@ -242,7 +242,7 @@ Status Index::ReadCapacity(const JsonObject& holder) {
   if (mode != "OnDemand" && mode != "Dedicated") {
     return Invalid("the mode of read_capacity must be OnDemand or Dedicated");
   }
-  capacity_["mode"] = Quoted(mode);
+  capacity_["mode"] = JsonString(mode);
   if (mode == "OnDemand") {
     capacity_.erase("dedicated");
     return Status::Ok();
@@ -274,7 +274,7 @@ Status Index::ReadOptions(const JsonObject& request) {
     if (value.empty()) {
       tags_.erase(tag.name);
     } else {
-      tags_[tag.name] = Quoted(value);
+      tags_[tag.name] = JsonString(value);
     }
   }
   if (tags_.size() > kTagsMax) return Invalid("an index has at most {} tags", kTagsMax);
@@ -316,8 +316,8 @@ std::string Index::DescribeSpec() const {
 
 std::string Index::Describe(std::string_view host) const {
   JsonMap shown = {
-      {"name", Quoted(name_)},
-      {"host", Quoted(host)},
+      {"name", JsonString(name_)},
+      {"host", JsonString(host)},
       {"status", R"({"ready":true,"state":"Ready"})"},
       {"deletion_protection", is_protected_ ? "\"enabled\"" : "\"disabled\""},
       {"tags", tags_.empty() ? "null" : ToJson(tags_)},
@@ -328,7 +328,7 @@ std::string Index::Describe(std::string_view host) const {
   };
   const Field* const dense = FindField(kDenseField);
   if (dense != nullptr) shown["dimension"] = std::to_string(dense->dimension_count);
-  shown["metric"] = Quoted(MetricName(dense != nullptr ? dense->metric : Metric::kDotProduct));
+  shown["metric"] = JsonString(MetricName(dense != nullptr ? dense->metric : Metric::kDotProduct));
   shown["vector_type"] = dense != nullptr ? "\"dense\"" : "\"sparse\"";
   return ToJson(shown);
 }

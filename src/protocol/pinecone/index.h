@@ -31,7 +31,7 @@ struct Field {
   uint32_t dimension_count = 0;  // Of kDense.
   Metric metric = Metric::kDotProduct;
   std::string configuration;  // Of kText: the name of a text search configuration.
-  // Quoted. It holds the vector, the indices of a sparse vector, or the words of a text.
+  // JsonString. It holds the vector, the indices of a sparse vector, or the words of a text.
   std::string column;
   std::string values_column;  // Of kSparse, quoted.
 };
@@ -52,7 +52,7 @@ class Index {
   std::vector<std::string> Definition() const;
 
   const std::string& name() const { return name_; }
-  const std::string& table() const { return table_; }  // Quoted.
+  const std::string& table() const { return table_; }  // JsonString.
   bool is_protected() const { return is_protected_; }
   const std::vector<Field>& fields() const { return fields_; }
   // Null: there is none. kDenseField and kSparseField find the only field of their kind.

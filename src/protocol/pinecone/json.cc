@@ -146,12 +146,6 @@ Result<std::vector<uint32_t>> ReadCounts(std::string_view value, std::string_vie
   return ReadNumbers<uint32_t>(value, what, "integers from 0 to 4294967295");
 }
 
-std::string Quoted(std::string_view text) {
-  std::string quoted;
-  JsonEscape(text, &quoted);
-  return quoted;
-}
-
 void AppendFloat(float value, std::string* out) {
   constexpr float kMax = std::numeric_limits<float>::max();
   value = std::isnan(value) ? 0 : std::clamp(value, -kMax, kMax);

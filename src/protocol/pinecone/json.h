@@ -55,7 +55,6 @@ Result<double> ReadNumber(std::string_view value, std::string_view what);
 Result<std::vector<float>> ReadFloats(std::string_view value, std::string_view what);
 Result<std::vector<uint32_t>> ReadCounts(std::string_view value, std::string_view what);
 
-std::string Quoted(std::string_view text);
 // Before an element or a member, unless it is the first. Requires: the bracket or brace is written.
 inline void AppendComma(std::string* out) {
   if (out->back() != '[' && out->back() != '{') *out += ',';

@@ -47,7 +47,7 @@ void AppendRecordMembers(const Record& record, std::string* out) {
 }
 
 void AppendNextToken(std::string_view token, std::string* out) {
-  if (!token.empty()) *out += fmt::format(R"(,"pagination":{{"next":{}}})", Quoted(token));
+  if (!token.empty()) *out += fmt::format(R"(,"pagination":{{"next":{}}})", JsonString(token));
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ void AppendSparse(const Embedding& sparse, std::string* out) {
 
 void AppendPageEnd(const RecordPage& page, std::string_view units, std::string* out) {
   AppendNextToken(page.next_token, out);
-  *out += fmt::format(R"(,"namespace":{},"usage":{{"{}":{}}}}})", Quoted(page.space), units,
+  *out += fmt::format(R"(,"namespace":{},"usage":{{"{}":{}}}}})", JsonString(page.space), units,
                       kReadUnits);
 }
 
@@ -192,7 +192,7 @@ std::string EncodeListed(const RecordPage& page) {
   std::string json = "{\"vectors\":[";
   for (const Record& record : page.records) {
     AppendComma(&json);
-    json += fmt::format(R"({{"id":{}}})", Quoted(record.id));
+    json += fmt::format(R"({{"id":{}}})", JsonString(record.id));
   }
   json += ']';
   AppendPageEnd(page, "readUnits", &json);
@@ -221,7 +221,7 @@ std::string EncodeStats(const IndexStats& stats) {
   JsonMap shown = {{"namespaces", ToJson(spaces)},
                    {"indexFullness", "0.0"},
                    {"totalVectorCount", std::to_string(stats.record_count)},
-                   {"metric", Quoted(MetricName(stats.metric))},
+                   {"metric", JsonString(MetricName(stats.metric))},
                    {"vectorType", stats.dimension_count.has_value() ? "\"dense\"" : "\"sparse\""}};
   if (stats.dimension_count.has_value()) {
     shown["dimension"] = std::to_string(*stats.dimension_count);
@@ -230,14 +230,14 @@ std::string EncodeStats(const IndexStats& stats) {
 }
 
 std::string EncodeNamespace(const Namespace& space) {
-  JsonMap shown = {{"name", Quoted(space.name)},
+  JsonMap shown = {{"name", JsonString(space.name)},
                    {"record_count", std::to_string(space.record_count)}};
   if (space.filterable_fields.empty()) return ToJson(shown);
   JsonMap fields;
   std::vector<std::string> names;
   for (const std::string& field : space.filterable_fields) {
     fields[field] = R"({"filterable":true})";
-    names.push_back(Quoted(field));
+    names.push_back(JsonString(field));
   }
   shown["schema"] = ToJson({{"fields", ToJson(fields)}});
   shown["indexed_fields"] = ToJson({{"fields", JsonbFromElements(names)}});

@@ -42,38 +42,6 @@ void AppendVariantAt(std::string_view json, int indent, int depth, std::string* 
 
 }  // namespace
 
-JsonObject& JsonObject::Raw(std::string_view key, std::string_view json) {
-  text_.append(text_.size() > 1 ? ",\"" : "\"").append(key).append("\":").append(json);
-  return *this;
-}
-
-JsonObject& JsonObject::Text(std::string_view key, std::string_view text) {
-  return Raw(key, JsonString(text));
-}
-
-JsonObject& JsonObject::TextOrNull(std::string_view key, std::string_view text) {
-  return text.empty() ? Null(key) : Text(key, text);
-}
-
-JsonObject& JsonObject::Number(std::string_view key, std::optional<int64_t> number) {
-  return number.has_value() ? Raw(key, std::to_string(*number)) : Null(key);
-}
-
-std::string JsonObject::Finish() {
-  text_.push_back('}');
-  return std::move(text_);
-}
-
-std::string JsonArray(std::span<const std::string> values) {
-  return fmt::format("[{}]", fmt::join(values, ","));
-}
-
-std::string JsonString(std::string_view text) {
-  std::string json;
-  JsonEscape(text, &json);
-  return json;
-}
-
 void AppendVariant(std::string_view json, int indent, std::string* out) {
   AppendVariantAt(json, indent, 0, out);
 }

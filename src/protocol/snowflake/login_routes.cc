@@ -142,7 +142,7 @@ std::string WelcomeOf(Services& services, const gateway::HeldSession& session) {
   const SessionParameters parameters = state.parameters();
   const Context context = state.context();
   const int64_t seconds = parameters.Number("SESSION_TOKEN_VALIDITY");
-  return JsonObject()
+  return JsonBuilder()
       .Text("token", SessionToken(services, session, seconds))
       .Number("validityInSeconds", seconds)
       .Text("masterToken", MasterToken(session))
@@ -153,7 +153,7 @@ std::string WelcomeOf(Services& services, const gateway::HeldSession& session) {
       .Bool("firstLogin", false)
       .Number("healthCheckInterval", 45)
       .Raw("parameters", parameters.ToJson())
-      .Raw("sessionInfo", JsonObject()
+      .Raw("sessionInfo", JsonBuilder()
                               .TextOrNull("databaseName", context.database)
                               .TextOrNull("schemaName", context.schema)
                               .TextOrNull("warehouseName", context.warehouse)
@@ -220,7 +220,7 @@ http::Response LogIn(const std::shared_ptr<Services>& services, const http::Requ
 
 http::Response RenewToken(const Call& call) {
   const int64_t seconds = call.state.parameters().Number("SESSION_TOKEN_VALIDITY");
-  return Success(JsonObject()
+  return Success(JsonBuilder()
                      .Text("sessionToken", SessionToken(*call.services, call.session, seconds))
                      .Number("validityInSecondsST", seconds)
                      .Text("masterToken", MasterToken(call.session))

@@ -152,7 +152,7 @@ std::optional<bool> SessionParameters::WantsArrow() const {
 std::string SessionParameters::ToJson() const {
   std::vector<std::string> items;
   const auto add = [&](std::string_view name, std::string_view json) {
-    items.push_back(JsonObject().Text("name", name).Raw("value", json).Finish());
+    items.push_back(JsonBuilder().Text("name", name).Raw("value", json).Finish());
   };
   for (const ParameterLine& line : kParameters) {
     const bool is_told = IsSet(line.name) || line.effect == Effect::kClient ||

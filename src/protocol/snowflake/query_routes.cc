@@ -61,7 +61,7 @@ Result<size_t> ChunkBytesOf(const Answer& answer, size_t index) {
 }
 
 Status AddRows(const Call& call, const gateway::Query& query, size_t index, const Answer& answer,
-               JsonObject* data) {
+               JsonBuilder* data) {
   const auto total =
       static_cast<int64_t>(std::min(answer.result->row_count(), answer.row_count_max));
   HELIOS_TRY(const std::string first, EncodePage(answer, 0));
@@ -78,7 +78,7 @@ Status AddRows(const Call& call, const gateway::Query& query, size_t index, cons
   for (size_t page = 1; ShownRowsOf(answer, page) > 0; ++page) {
     HELIOS_TRY(const size_t byte_count, ChunkBytesOf(answer, page));
     chunks.push_back(
-        JsonObject()
+        JsonBuilder()
             .Text("url", fmt::format("{}{}{}/{}/{}/{}", call.request.Origin(), kChunksPath,
                                      query.id(), query.secret(), index, page))
             .Number("rowCount", ShownRowsOf(answer, page))
@@ -89,12 +89,12 @@ Status AddRows(const Call& call, const gateway::Query& query, size_t index, cons
   if (!chunks.empty()) {
     // Without any header of ours, drivers send those of a cloud's storage.
     data->Raw("chunks", JsonArray(chunks))
-        .Raw("chunkHeaders", JsonObject().Text("x-helios-chunk", "1").Finish());
+        .Raw("chunkHeaders", JsonBuilder().Text("x-helios-chunk", "1").Finish());
   }
   return Status::Ok();
 }
 
-void AddScript(const FoundQuery& found, size_t count, JsonObject* data) {
+void AddScript(const FoundQuery& found, size_t count, JsonBuilder* data) {
   std::string ids;
   std::string types;
   for (size_t index = 0; index < count; ++index) {
@@ -111,7 +111,7 @@ Result<std::string> DataOf(const Call& call, const FoundQuery& found) {
   const Context context = call.state.context();
   std::vector<gateway::Column> binds;
   for (const Oid type : answer.bind_types) binds.push_back(gateway::ColumnOf({.type = {type}}));
-  JsonObject data = answer.transfer;
+  JsonBuilder data = answer.transfer;
   data.Text("queryId", found.id)
       .Null("sqlState")
       .Number("statementTypeId", static_cast<int32_t>(answer.type))
@@ -130,7 +130,7 @@ Result<std::string> DataOf(const Call& call, const FoundQuery& found) {
 }
 
 http::Response StillRunning(const std::string& id, std::string_view code) {
-  return Success(JsonObject()
+  return Success(JsonBuilder()
                      .Text("queryId", id)
                      .Text("getResultUrl", fmt::format("/queries/{}/result", id))
                      .Number("queryAbortsAfterSecs", 300)
@@ -174,7 +174,7 @@ std::string StatusJsonOf(std::string_view id, const Result<FoundQuery>& found) {
   const State state = !found.ok()                    ? State::kFailed
                       : found->statement.has_value() ? State::kSucceeded
                                                      : found->query->state();
-  JsonObject status;
+  JsonBuilder status;
   status.Text("id", id);
   if (state != State::kFailed) {
     return status
@@ -215,7 +215,7 @@ http::Response TellStatus(const Call& call) {
   const std::vector<std::string_view> parts = PartsOf(call.request, "/monitoring/queries/");
   const std::string_view id = parts.empty() || !ValidateUtf8(parts[0]).ok() ? "" : parts[0];
   const std::string status = StatusJsonOf(id, FindQuery(*call.services, id, call.state.role()));
-  return Success(JsonObject().Raw("queries", '[' + status + ']').Finish());
+  return Success(JsonBuilder().Raw("queries", '[' + status + ']').Finish());
 }
 
 http::Response CancelRequest(const Call& call) {

@@ -52,7 +52,7 @@ std::string KnownWords(const ErrorInfo& info) {
 http::Response Envelope(bool is_success, std::string_view data, std::string_view code,
                         std::string_view message) {
   return {.content_type = "application/json",
-          .body = JsonObject()
+          .body = JsonBuilder()
                       .Raw("data", data)
                       .TextOrNull("code", code)
                       .TextOrNull("message", message)
@@ -92,7 +92,7 @@ http::Response Success(std::string_view data, std::string_view code) {
 }
 
 http::Response Failure(const ShownError& error, std::string_view query_id) {
-  const std::string data = JsonObject()
+  const std::string data = JsonBuilder()
                                .Bool("internalError", false)
                                .Text("errorCode", error.code)
                                .TextOrNull("sqlState", error.sqlstate)

@@ -254,7 +254,7 @@ std::string RowTypeOf(std::span<const Column> columns) {
   std::vector<std::string> items;
   for (const Column& column : columns) {
     const ShownType type = ShownTypeOf(column);
-    items.push_back(JsonObject()
+    items.push_back(JsonBuilder()
                         .Text("name", SwapCase(column.field.name))
                         .Text("database", "")
                         .Text("schema", "")

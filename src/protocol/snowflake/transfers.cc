@@ -25,7 +25,7 @@ struct Link {
 };
 
 std::string UrlOf(const Scope& scope, const Link& link) {
-  const std::string content = JsonObject()
+  const std::string content = JsonBuilder()
                                   .Text("m", link.method)
                                   .Number("u", link.role)
                                   .Number("s", link.stage_id)
@@ -73,7 +73,7 @@ std::string ReadClientPath(Parser& parser) {
 }
 
 std::string StageInfoOf(const Scope& scope, const std::string& url) {
-  return JsonObject()
+  return JsonBuilder()
       .Text("locationType", "GCS")
       .Text("location", "helios/stage/")
       .Text("path", "stage/")

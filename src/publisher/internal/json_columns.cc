@@ -2,8 +2,8 @@
 
 #include <string_view>
 
+#include "base/json_writer.h"
 #include "catalog/objects.h"
-#include "publisher/internal/json_object.h"
 
 namespace helios::publisher {
 
@@ -19,7 +19,7 @@ Result<std::string> JsonValueOf(Oid type, const Value& value, const Wal2JsonOpti
     return text == "NaN" || text.ends_with("Infinity") ? std::string("null") : text;
   }
   const bool has_mark = type == type_oid::kBytea && text.starts_with("\\x");
-  return JsonObject::Quoted(std::string_view(text).substr(has_mark ? 2 : 0));
+  return JsonString(std::string_view(text).substr(has_mark ? 2 : 0));
 }
 
 std::string JsonTypeOf(SqlType type, const Wal2JsonOptions& options, const ValueWriter& values) {
@@ -27,12 +27,12 @@ std::string JsonTypeOf(SqlType type, const Wal2JsonOptions& options, const Value
     std::string name = values.TypeName(options.has_typmods ? type : SqlType{type.oid});
     // A name in quotes is a JSON string as it is.
     const bool is_quoted = name.starts_with('"') && name.find('"', 1) == name.size() - 1;
-    return JsonObject::Quoted(is_quoted ? name.substr(1, name.size() - 2) : name);
+    return JsonString(is_quoted ? name.substr(1, name.size() - 2) : name);
   }
-  if (const TypeInfo* info = FindType(type.oid)) return JsonObject::Quoted(info->name);
+  if (const TypeInfo* info = FindType(type.oid)) return JsonString(info->name);
   const catalog::UserType* user = values.snapshot().FindUserType(type.oid);
-  if (user == nullptr) return JsonObject::Quoted("unknown");
-  return JsonObject::Quoted((user->oid == type.oid ? "" : "_") + user->name);
+  if (user == nullptr) return JsonString("unknown");
+  return JsonString((user->oid == type.oid ? "" : "_") + user->name);
 }
 
 }  // namespace
@@ -55,7 +55,7 @@ Result<std::vector<JsonColumn>> JsonColumnsOf(const compute::Change& change, Col
       continue;
     }
     JsonColumn& shown = columns.emplace_back();
-    shown.name = JsonObject::Quoted(column.name);
+    shown.name = JsonString(column.name);
     shown.type = JsonTypeOf(column.type, options, values);
     shown.type_oid = std::to_string(column.type.oid);
     shown.position = std::to_string(column.number);

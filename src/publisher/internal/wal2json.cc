@@ -3,8 +3,8 @@
 
 #include <utility>
 
+#include "base/json_writer.h"
 #include "publisher/internal/json_columns.h"
-#include "publisher/internal/json_object.h"
 #include "publisher/internal/plugins.h"
 #include "types/lsn.h"
 
@@ -74,15 +74,15 @@ class JsonPlugin : public OutputPlugin {
                                                   : "delete";
   }
 
-  void AddTable(const compute::ChangedTable& table, JsonObject* object) const {
-    if (options_.has_schemas) object->AddText("schema", table.schema);
-    object->AddText("table", table.name);
+  void AddTable(const compute::ChangedTable& table, JsonBuilder* object) const {
+    if (options_.has_schemas) object->Text("schema", table.schema);
+    object->Text("table", table.name);
   }
 
-  static void AddContent(const Change& change, JsonObject* object) {
-    object->Add("transactional", change.is_transactional ? "true" : "false");
-    object->AddText("prefix", change.prefix);
-    object->AddText("content", change.content);
+  static void AddContent(const Change& change, JsonBuilder* object) {
+    object->Raw("transactional", change.is_transactional ? "true" : "false");
+    object->Text("prefix", change.prefix);
+    object->Text("content", change.content);
   }
 
  private:
@@ -99,13 +99,13 @@ class JsonByTransaction final : public JsonPlugin {
   static constexpr size_t kChangeDepth = 2;
 
   Status SendBegin(const Change& change) override {
-    JsonObject head(options().is_pretty);
+    JsonBuilder head(options().is_pretty);
     if (change.kind == Change::Kind::kBegin) {
-      if (options().has_xids) head.Add("xid", std::to_string(change.xid));
-      if (options().has_lsns) head.AddText("nextlsn", LsnText(change.end_lsn));
-      if (options().has_times) head.AddText("timestamp", CommitTime(change));
+      if (options().has_xids) head.Raw("xid", std::to_string(change.xid));
+      if (options().has_lsns) head.Text("nextlsn", LsnText(change.end_lsn));
+      if (options().has_times) head.Text("timestamp", CommitTime(change));
     }
-    head.Add("change", "[");
+    head.Raw("change", "[");
     has_changes_ = false;
     // A message outside of a transaction is always whole.
     is_in_chunks_ = options().writes_in_chunks && change.kind == Change::Kind::kBegin;
@@ -120,8 +120,8 @@ class JsonByTransaction final : public JsonPlugin {
   }
 
   Status SendMessage(const Change& change) override {
-    JsonObject object(options().is_pretty, kChangeDepth);
-    object.AddText("kind", "message");
+    JsonBuilder object(options().is_pretty, kChangeDepth);
+    object.Text("kind", "message");
     AddContent(change, &object);
     if (change.is_transactional) return AddChange(object);
     HELIOS_TRY(SendBegin(change));
@@ -133,8 +133,8 @@ class JsonByTransaction final : public JsonPlugin {
   Status SendTruncate(const Change&) override { return Status::Ok(); }
 
   Status SendRow(const Change& change) override {
-    JsonObject object(options().is_pretty, kChangeDepth);
-    object.AddText("kind", ActionOf(change));
+    JsonBuilder object(options().is_pretty, kChangeDepth);
+    object.Text("kind", ActionOf(change));
     AddTable(*change.table, &object);
     if (change.kind != Change::Kind::kDelete) {
       HELIOS_TRY(const std::vector<JsonColumn> columns, Columns(change, ColumnSet::kNewRow));
@@ -147,39 +147,39 @@ class JsonByTransaction final : public JsonPlugin {
     }
     if (options().has_keys) {
       HELIOS_TRY(const std::vector<JsonColumn> columns, Columns(change, ColumnSet::kPrimaryKey));
-      JsonObject key(options().is_pretty, kChangeDepth + 1);
+      JsonBuilder key(options().is_pretty, kChangeDepth + 1);
       AddList("pknames", columns, &JsonColumn::name, &key);
       AddList("pktypes", options().has_types ? columns : std::vector<JsonColumn>(),
               &JsonColumn::type, &key);
-      object.Add("pk", key.Finish());
+      object.Raw("pk", key.Finish());
     }
     if (change.kind != Change::Kind::kInsert) {
       HELIOS_TRY(const std::vector<JsonColumn> columns, Columns(change, ColumnSet::kIdentity));
-      JsonObject old(options().is_pretty, kChangeDepth + 1);
+      JsonBuilder old(options().is_pretty, kChangeDepth + 1);
       AddLists("key", columns, &old);
       AddList("keyvalues", columns, &JsonColumn::value, &old);
-      object.Add("oldkeys", old.Finish());
+      object.Raw("oldkeys", old.Finish());
     }
     return AddChange(object);
   }
 
   static void AddList(std::string_view name, const std::vector<JsonColumn>& columns,
-                      std::string JsonColumn::*field, JsonObject* object) {
+                      std::string JsonColumn::*field, JsonBuilder* object) {
     std::vector<std::string> items;
     items.reserve(columns.size());
     for (const JsonColumn& column : columns) items.push_back(column.*field);
-    object->AddList(name, items);
+    object->List(name, items);
   }
 
   void AddLists(const std::string& prefix, const std::vector<JsonColumn>& columns,
-                JsonObject* object) const {
+                JsonBuilder* object) const {
     AddList(prefix + "names", columns, &JsonColumn::name, object);
     if (options().has_types) AddList(prefix + "types", columns, &JsonColumn::type, object);
     if (options().has_type_oids)
       AddList(prefix + "typeoids", columns, &JsonColumn::type_oid, object);
   }
 
-  Status AddChange(const JsonObject& change) {
+  Status AddChange(const JsonBuilder& change) {
     std::string piece;
     if (options().is_pretty) piece = is_in_chunks_ ? "\t\t" : "\n\t\t";
     if (std::exchange(has_changes_, true)) piece += ',';
@@ -212,13 +212,13 @@ class JsonByChange final : public JsonPlugin {
 
   Status SendBound(std::string_view action, const Change& change) const {
     if (!options().has_transactions) return Status::Ok();
-    JsonObject object = Start(action, change, change.commit_lsn);
-    if (options().has_lsns) object.AddText("nextlsn", LsnText(change.end_lsn));
+    JsonBuilder object = Start(action, change, change.commit_lsn);
+    if (options().has_lsns) object.Text("nextlsn", LsnText(change.end_lsn));
     return Write(object.Finish());
   }
 
   Status SendMessage(const Change& change) override {
-    JsonObject object = Start("M", change, change.lsn);
+    JsonBuilder object = Start("M", change, change.lsn);
     AddContent(change, &object);
     return Write(object.Finish());
   }
@@ -226,7 +226,7 @@ class JsonByChange final : public JsonPlugin {
   Status SendTruncate(const Change& change) override {
     for (const compute::ChangedTablePtr& table : change.tables) {
       if (!options().Wants(*table)) continue;
-      JsonObject object = Start("T", change, change.lsn);
+      JsonBuilder object = Start("T", change, change.lsn);
       AddTable(*table, &object);
       HELIOS_TRY(Write(object.Finish()));
     }
@@ -236,7 +236,7 @@ class JsonByChange final : public JsonPlugin {
   Status SendRow(const Change& change) override {
     const bool inserts = change.kind == Change::Kind::kInsert;
     const bool deletes = change.kind == Change::Kind::kDelete;
-    JsonObject object = Start(inserts ? "I" : deletes ? "D" : "U", change, change.lsn);
+    JsonBuilder object = Start(inserts ? "I" : deletes ? "D" : "U", change, change.lsn);
     AddTable(*change.table, &object);
     if (!deletes) HELIOS_TRY(AddColumns("columns", change, ColumnSet::kNewRow, &object));
     if (!inserts) HELIOS_TRY(AddColumns("identity", change, ColumnSet::kIdentity, &object));
@@ -244,34 +244,34 @@ class JsonByChange final : public JsonPlugin {
     return Write(object.Finish());
   }
 
-  JsonObject Start(std::string_view action, const Change& change, compute::Lsn lsn) const {
+  JsonBuilder Start(std::string_view action, const Change& change, compute::Lsn lsn) const {
     const bool is_alone = change.kind == Change::Kind::kMessage && !change.is_transactional;
-    JsonObject object;
-    object.AddText("action", action);
-    if (options().has_xids) object.Add("xid", is_alone ? "null" : std::to_string(change.xid));
+    JsonBuilder object;
+    object.Text("action", action);
+    if (options().has_xids) object.Raw("xid", is_alone ? "null" : std::to_string(change.xid));
     if (options().has_times) {
-      object.Add("timestamp", is_alone ? "null" : JsonObject::Quoted(CommitTime(change)));
+      object.Raw("timestamp", is_alone ? "null" : JsonString(CommitTime(change)));
     }
-    if (options().has_lsns) object.AddText("lsn", LsnText(lsn));
+    if (options().has_lsns) object.Text("lsn", LsnText(lsn));
     return object;
   }
 
   Status AddColumns(std::string_view name, const Change& change, ColumnSet set,
-                    JsonObject* object) const {
+                    JsonBuilder* object) const {
     HELIOS_TRY(const std::vector<JsonColumn> columns, Columns(change, set));
     const bool is_new = set == ColumnSet::kNewRow;
     std::vector<std::string> items;
     for (const JsonColumn& column : columns) {
-      JsonObject item;
-      item.Add("name", column.name);
-      if (options().has_types) item.Add("type", column.type);
-      if (options().has_type_oids) item.Add("typeoid", column.type_oid);
-      if (set != ColumnSet::kPrimaryKey) item.Add("value", column.value);
-      if (is_new && options().has_optionals) item.Add("optional", column.optional);
-      if (is_new && options().has_positions) item.Add("position", column.position);
+      JsonBuilder item;
+      item.Raw("name", column.name);
+      if (options().has_types) item.Raw("type", column.type);
+      if (options().has_type_oids) item.Raw("typeoid", column.type_oid);
+      if (set != ColumnSet::kPrimaryKey) item.Raw("value", column.value);
+      if (is_new && options().has_optionals) item.Raw("optional", column.optional);
+      if (is_new && options().has_positions) item.Raw("position", column.position);
       items.push_back(item.Finish());
     }
-    object->AddList(name, items);
+    object->List(name, items);
     return Status::Ok();
   }
 };

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "base/json_writer.h"
 #include "sql/plan/exchange_node.h"
 #include "sql/plan/internal/describe.h"
 
@@ -223,21 +224,6 @@ class TextWriter {
   bool runs_elsewhere_ = false;  // Below a node that gathers: nothing was measured here.
 };
 
-std::string Quote(const std::string& text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out += '\\';
-      out += c;
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      out += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-    } else {
-      out += c;
-    }
-  }
-  return out + "\"";
-}
-
 class JsonWriter {
  public:
   JsonWriter(const Plan& plan, const ExplainOptions& options)
@@ -248,14 +234,14 @@ class JsonWriter {
     const NodeDescription words = Describe(columns_, node, options_.verbose);
     std::vector<std::string> members;
     const auto add = [&](const std::string& name, const std::string& value) {
-      members.push_back(Quote(name) + ": " + value);
+      members.push_back(JsonString(name) + ": " + value);
     };
-    add("Node Type", Quote(words.type));
-    if (relationship != nullptr) add("Parent Relationship", Quote(relationship));
-    if (!subplan_name.empty()) add("Subplan Name", Quote(subplan_name));
+    add("Node Type", JsonString(words.type));
+    if (relationship != nullptr) add("Parent Relationship", JsonString(relationship));
+    if (!subplan_name.empty()) add("Subplan Name", JsonString(subplan_name));
     add("Parallel Aware", "false");
     add("Async Capable", "false");
-    for (const auto& [name, value] : words.facts) add(name, Quote(value));
+    for (const auto& [name, value] : words.facts) add(name, JsonString(value));
     if (options_.costs) {
       add("Startup Cost", "0.00");
       add("Total Cost", fmt::format("{:.2f}", words.counted->estimated_cost));
@@ -271,11 +257,12 @@ class JsonWriter {
       const bool list = name.ends_with("Key") || name == "Output" || name.ends_with("Indexes") ||
                         name == "Data Groups" || name == "From" || name == "To";
       if (!list) {
-        add(name, Quote(Join(values)));
+        add(name, JsonString(Join(values)));
         continue;
       }
       std::string items;
-      for (const std::string& value : values) items += (items.empty() ? "" : ", ") + Quote(value);
+      for (const std::string& value : values)
+        items += (items.empty() ? "" : ", ") + JsonString(value);
       add(name, "[" + items + "]");
     }
     std::vector<std::string> plans;
@@ -320,7 +307,7 @@ class JsonWriter {
       add("Segment Rows Skipped", std::to_string(actual.skipped_rows));
     }
     if (!actual.search.empty()) {
-      add("Vector Search", Quote(actual.search));
+      add("Vector Search", JsonString(actual.search));
       add("Vectors Passing", fmt::format("{:.6f}", actual.passing_share));
       add("Distances Computed", std::to_string(actual.distance_count));
     }
@@ -339,9 +326,9 @@ class JsonWriter {
       const std::string time = options_.timing ? fmt::format("\"Actual Total Time\": {:.3f}, ",
                                                              Milliseconds(group.total_us))
                                                : "";
-      items +=
-          fmt::format("{}{{\"Data Group\": {}, {}\"Actual Rows\": {}, \"Bytes\": {}}}",
-                      items.empty() ? "" : ", ", Quote(group.name), time, group.rows, group.bytes);
+      items += fmt::format("{}{{\"Data Group\": {}, {}\"Actual Rows\": {}, \"Bytes\": {}}}",
+                           items.empty() ? "" : ", ", JsonString(group.name), time, group.rows,
+                           group.bytes);
     }
     return "[" + items + "]";
   }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/json_writer.h"
 #include "base/status.h"
 #include "types/numeric/numeric.h"
 
@@ -40,8 +41,6 @@ Result<std::optional<std::string>> JsonToText(std::string_view json);
 Status CheckJsonStrings(std::string_view json);
 // Requires: a string token with its quotes.
 Result<std::string> JsonUnescape(std::string_view string_token);
-// Quotes and escapes as to_json does.
-void JsonEscape(std::string_view text, std::string* out);
 
 // Elements of an array, or members of an object, in the text's order.
 struct JsonMember {
@@ -73,8 +72,6 @@ std::string JsonStripNulls(std::string_view json);
 // Builds canonical objects and arrays from canonical values.
 std::string JsonbFromMembers(std::vector<std::pair<std::string, std::string>> members);
 std::string JsonbFromElements(const std::vector<std::string>& elements);
-// A number or string as a canonical value.
-std::string JsonbString(std::string_view text);
 
 // btree order and hash of jsonb.
 int CompareJsonb(std::string_view left, std::string_view right);

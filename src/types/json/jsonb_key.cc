@@ -97,7 +97,7 @@ bool ReadMembers(std::string_view* key, bool object, int32_t depth, std::string*
       // Names ascend by length, then by bytes.
       const bool ascends = name.size() != last.size() ? name.size() > last.size() : name > last;
       if (i > 0 && !ascends) return false;
-      *json += JsonbString(name);
+      *json += JsonString(name);
       *json += ": ";
       last = std::move(name);
     }
@@ -118,7 +118,7 @@ bool ReadValue(std::string_view* key, int32_t depth, std::string* json) {
     case kTagString: {
       std::string text;
       if (!ReadString(key, &text)) return false;
-      *json += JsonbString(text);
+      *json += JsonString(text);
       return true;
     }
     case kTagNumber:

@@ -92,7 +92,7 @@ class Printer {
         out_ += "last";
         return;
       case Kind::kVariable:
-        out_ += '$' + JsonbString(node.text);
+        out_ += '$' + JsonString(node.text);
         return;
       case Kind::kLiteral: {
         const char first = node.text[0];
@@ -133,7 +133,7 @@ class Printer {
     }
     PutOperand(*node.children[0], node.kind);
     if (node.kind == Kind::kLikeRegex) {
-      out_ += " like_regex " + JsonbString(node.text);
+      out_ += " like_regex " + JsonString(node.text);
       if (!node.flags.empty()) out_ += " flag \"" + node.flags + "\"";
       return;
     }
@@ -144,7 +144,7 @@ class Printer {
   void PutAccessor(const PathNode& node) {
     switch (node.kind) {
       case Kind::kMember:
-        out_ += '.' + JsonbString(node.text);
+        out_ += '.' + JsonString(node.text);
         return;
       case Kind::kAnyMember:
         out_ += ".*";

@@ -269,7 +269,7 @@ class PathParser {
     if (rest_.empty()) return Bad();
     if (rest_[0] == '"') {
       HELIOS_TRY(const std::string text, QuotedText());
-      return Make(Kind::kLiteral, JsonbString(text));
+      return Make(Kind::kLiteral, JsonString(text));
     }
     if (IsDigit(rest_[0]) || (rest_[0] == '.' && rest_.size() > 1 && IsDigit(rest_[1]))) {
       return Number();
@@ -523,7 +523,7 @@ class PathParser {
     Skip();
     if (name == "datetime" && rest_.starts_with("\"")) {
       HELIOS_TRY(const std::string format, QuotedText());
-      node->children.push_back(Make(Kind::kLiteral, JsonbString(format)));
+      node->children.push_back(Make(Kind::kLiteral, JsonString(format)));
     }
     if (!Take(")")) return Bad();
     node->text = std::move(name);

@@ -6,12 +6,12 @@
 #include <string>
 #include <string_view>
 
+#include "base/json_writer.h"
 #include "protocol/gateway/query_run.h"
 #include "protocol/gateway/query_table.h"
 
 namespace helios::protocol::console {
 
-std::string JsonString(std::string_view text);
 // {"error": {"code", "message", "detail", "hint", "context", "position"}}
 std::string ErrorJson(const Status& error);
 

@@ -41,7 +41,7 @@ enum class StatementType : int32_t {
 struct Answer {
   StatementType type = StatementType::kDdl;
   gateway::ResultPtr result;  // Has columns. Null for PUT and GET.
-  JsonObject transfer;        // Of those two.
+  JsonBuilder transfer;       // Of those two.
   RowStyle style;
   uint64_t row_count_max = UINT64_MAX;
   std::vector<Oid> bind_types;  // Of a statement that is only described.
