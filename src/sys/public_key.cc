@@ -6,6 +6,7 @@
 #include <openssl/evp.h>
 #include <openssl/param_build.h>
 #include <openssl/rsa.h>
+#include <openssl/x509.h>
 
 #include <algorithm>
 #include <string>
@@ -86,6 +87,18 @@ std::unique_ptr<PublicKey> PublicKey::FromRsa(std::string_view modulus, std::str
   OSSL_PARAM_BLD_push_BN(parts.get(), OSSL_PKEY_PARAM_RSA_E, e.get());
   OwnedKey key = BuildPublicKey("RSA", parts.get());
   if (key == nullptr) return nullptr;
+  return std::unique_ptr<PublicKey>(
+      new PublicKey(std::make_unique<Impl>(Impl{std::move(key), "RSA"})));
+}
+
+std::unique_ptr<PublicKey> PublicKey::FromRsaDer(std::string_view der) {
+  const unsigned char* bytes = RawBytes(der);
+  OwnedKey key(d2i_PUBKEY(nullptr, &bytes, static_cast<int64_t>(der.size())), EVP_PKEY_free);
+  ERR_clear_error();
+  if (key == nullptr || EVP_PKEY_get_base_id(key.get()) != EVP_PKEY_RSA ||
+      EVP_PKEY_get_bits(key.get()) < kRsaBitsMin) {
+    return nullptr;
+  }
   return std::unique_ptr<PublicKey>(
       new PublicKey(std::make_unique<Impl>(Impl{std::move(key), "RSA"})));
 }

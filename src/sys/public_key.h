@@ -12,6 +12,8 @@ class PublicKey {
  public:
   // All numbers are big-endian bytes. Null: they make no key, or an RSA key below 2,048 bits.
   static std::unique_ptr<PublicKey> FromRsa(std::string_view modulus, std::string_view exponent);
+  // The same from DER, SubjectPublicKeyInfo.
+  static std::unique_ptr<PublicKey> FromRsaDer(std::string_view der);
   // `curve`: "P-256", "P-384", "P-521", or "Ed25519", which has no `y`.
   static std::unique_ptr<PublicKey> FromCurve(std::string_view curve, std::string_view x,
                                               std::string_view y);

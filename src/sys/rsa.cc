@@ -57,25 +57,4 @@ std::optional<std::string> RsaKey::Decrypt(std::string_view bytes) const {
   return plain;
 }
 
-bool VerifyRsaSha256(std::string_view public_key, std::string_view message,
-                     std::string_view signature) {
-  const auto bytes_of = [](std::string_view text) {
-    return reinterpret_cast<const unsigned char*>(text.data());
-  };
-  const unsigned char* der = bytes_of(public_key);
-  const std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
-      d2i_PUBKEY(nullptr, &der, static_cast<int64_t>(public_key.size())), EVP_PKEY_free);
-  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
-                                                                        EVP_MD_CTX_free);
-  HELIOS_CHECK(context != nullptr);
-  const bool is_signed =
-      key != nullptr && EVP_PKEY_get_base_id(key.get()) == EVP_PKEY_RSA &&
-      EVP_PKEY_get_bits(key.get()) >= static_cast<int>(kKeyBits) &&
-      EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha256(), nullptr, key.get()) == 1 &&
-      EVP_DigestVerify(context.get(), bytes_of(signature), signature.size(), bytes_of(message),
-                       message.size()) == 1;
-  ERR_clear_error();
-  return is_signed;
-}
-
 }  // namespace helios::sys

@@ -29,9 +29,4 @@ class RsaKey {
   const std::string public_key_;
 };
 
-// Whether `signature` is that of the message, by RSASSA-PKCS1-v1_5 with SHA-256. `public_key`: DER,
-// SubjectPublicKeyInfo. False also for a key that is no RSA key of at least 2,048 bits.
-bool VerifyRsaSha256(std::string_view public_key, std::string_view message,
-                     std::string_view signature);
-
 }  // namespace helios::sys

@@ -7,35 +7,22 @@
 #include "sys/address_range.h"
 #include "sys/http_client.h"
 #include "sys/log.h"
-#include "types/io.h"
 #include "types/json/json.h"
 
 namespace helios::protocol {
 namespace {
 
-// For a token that is used at once, and a provider whose clock is ahead.
-constexpr double kEarlySecondsMax = 60;
 // Forged tokens must not make the server flood the provider.
 constexpr int64_t kFetchPauseUs = 2 * sys::kMicrosPerSecond;
 // While the provider is away, its keys hold so long past their time to be refreshed.
 constexpr int64_t kOverdueUsMax = 3600 * sys::kMicrosPerSecond;
 constexpr size_t kDocumentBytesMax = 1 << 20;
 
-Status BadToken(std::string_view reason) {
-  return Error(ErrorCode::kInvalidPassword).Message("the token {}", reason);
-}
-
 bool NamesAudience(std::string_view claim, const std::string& audience) {
   if (JsonTypeOf(claim) != JsonType::kArray) return ScalarOf(claim) == audience;
   return std::ranges::any_of(JsonMembers(claim), [&audience](const JsonMember& element) {
     return ScalarOf(element.value) == audience;
   });
-}
-
-// NaN, with which no comparison holds, unless the claim is a number.
-double SecondsOfClaim(std::string_view claim) {
-  const Result<double> seconds = ParseFloat64(claim);
-  return seconds.ok() ? *seconds : std::numeric_limits<double>::quiet_NaN();
 }
 
 }  // namespace
@@ -55,18 +42,11 @@ bool TokenProvider::IsSafeUrl(std::string_view url) {
 Result<std::string> TokenProvider::CheckClaims(const Options& options, const WebToken& token,
                                                int64_t now_unix_us) {
   const std::string_view claims = token.claims;
-  const double now = static_cast<double>(now_unix_us) / sys::kMicrosPerSecond;
-  if (token.signature.empty()) return BadToken("is not signed");
-  if (MemberOf(token.header, "crit") != "null") return BadToken("needs an unknown extension");
+  HELIOS_TRY(CheckValidity(token, now_unix_us));
   if (TextMemberOf(claims, "iss") != options.issuer) return BadToken("is of another issuer");
   if (!NamesAudience(MemberOf(claims, options.audience_claim), options.audience)) {
     return BadToken("is for another audience");
   }
-  const bool is_in_time = now < SecondsOfClaim(MemberOf(claims, "exp"));
-  if (!is_in_time) return BadToken("has expired, or has no end");
-  const std::string_view begin = MemberOf(claims, "nbf");
-  const bool has_begun = begin == "null" || SecondsOfClaim(begin) <= now + kEarlySecondsMax;
-  if (!has_begun) return BadToken("is not valid yet");
   // With many providers, users can enter any address.
   const bool is_verified = MemberOf(claims, "email_verified") == "null"
                                ? options.trusts_email

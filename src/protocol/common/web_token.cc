@@ -1,9 +1,12 @@
 #include "protocol/common/web_token.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "protocol/common/json_members.h"
+#include "sys/clock.h"
 #include "sys/crypto.h"
+#include "types/io.h"
 
 namespace helios::protocol {
 
@@ -20,6 +23,34 @@ Result<WebToken> ParseWebToken(std::string_view text) {
   HELIOS_TRY(CheckJsonObject(token.header));
   HELIOS_TRY(CheckJsonObject(token.claims));
   return token;
+}
+
+Status BadToken(std::string_view reason) {
+  return Error(ErrorCode::kInvalidPassword).Message("the token {}", reason);
+}
+
+// NaN, with which no comparison holds, unless the claim is a number.
+static double SecondsOfClaim(std::string_view claim) {
+  const Result<double> seconds = ParseFloat64(claim);
+  return seconds.ok() ? *seconds : std::numeric_limits<double>::quiet_NaN();
+}
+
+Status CheckValidity(const WebToken& token, int64_t now_unix_us,
+                     std::optional<double> age_seconds_max) {
+  // For a token that is used at once, and a provider whose clock is ahead.
+  constexpr double kEarlySecondsMax = 60;
+  const std::string_view claims = token.claims;
+  const double now = static_cast<double>(now_unix_us) / sys::kMicrosPerSecond;
+  if (token.signature.empty()) return BadToken("is not signed");
+  if (MemberOf(token.header, "crit") != "null") return BadToken("needs an unknown extension");
+  const bool is_in_time = now < SecondsOfClaim(MemberOf(claims, "exp"));
+  if (!is_in_time) return BadToken("has expired, or has no end");
+  const std::string_view begin = MemberOf(claims, "nbf");
+  const bool has_begun = begin == "null" || SecondsOfClaim(begin) <= now + kEarlySecondsMax;
+  if (!has_begun) return BadToken("is not valid yet");
+  if (!age_seconds_max.has_value()) return Status::Ok();
+  const double age = now - SecondsOfClaim(MemberOf(claims, "iat"));
+  return age >= -kEarlySecondsMax && age < *age_seconds_max ? Status::Ok() : BadToken("is too old");
 }
 
 Result<std::string> DecodeBase64Url(std::string_view text) {

@@ -5,15 +5,14 @@
 #include "base/ascii.h"
 #include "protocol/common/json_members.h"
 #include "protocol/common/web_token.h"
+#include "sys/clock.h"
 #include "sys/crypto.h"
-#include "sys/rsa.h"
-#include "types/io.h"
+#include "sys/public_key.h"
 #include "types/text.h"
 
 namespace helios::protocol::snowflake {
 namespace {
 
-constexpr double kClockSkewSeconds = 60;
 // As in Snowflake, a token holds for an hour at most, whatever it says.
 constexpr double kLifeSecondsMax = 3600;
 
@@ -29,17 +28,15 @@ Result<std::string> DecodePublicKey(std::string_view text) {
 }
 
 Result<bool> CheckJwt(std::string_view token, std::string_view user, std::string_view public_key,
-                      double now) {
+                      int64_t now_unix_us) {
   HELIOS_TRY(const WebToken parts, ParseWebToken(token));
-  const std::string& claims = parts.claims;
-  HELIOS_TRY(const double issued, ParseFloat64(TextMemberOf(claims, "iat")));
-  HELIOS_TRY(const double expires, ParseFloat64(TextMemberOf(claims, "exp")));
-  HELIOS_TRY(const std::string key, DecodePublicKey(public_key));
-  const std::string subject = AsciiUpper(TextMemberOf(claims, "sub"));
+  HELIOS_TRY(CheckValidity(parts, now_unix_us, kLifeSecondsMax));
+  HELIOS_TRY(const std::string der, DecodePublicKey(public_key));
+  const auto key = sys::PublicKey::FromRsaDer(der);
+  const std::string subject = AsciiUpper(TextMemberOf(parts.claims, "sub"));
   return TextMemberOf(parts.header, "alg") == "RS256" &&
-         subject.ends_with("." + AsciiUpper(user)) && issued <= now + kClockSkewSeconds &&
-         now < expires && now < issued + kLifeSecondsMax &&
-         sys::VerifyRsaSha256(key, parts.signed_text, parts.signature);
+         subject.ends_with("." + AsciiUpper(user)) && key != nullptr &&
+         key->Verifies("RS256", parts.signed_text, parts.signature);
 }
 
 }  // namespace
@@ -47,7 +44,7 @@ Result<bool> CheckJwt(std::string_view token, std::string_view user, std::string
 bool VerifyJwt(std::string_view token, std::string_view user, std::string_view public_key,
                int64_t now_unix_seconds) {
   const Result<bool> holds =
-      CheckJwt(token, user, public_key, static_cast<double>(now_unix_seconds));
+      CheckJwt(token, user, public_key, now_unix_seconds * sys::kMicrosPerSecond);
   return holds.ok() && *holds;
 }
 
