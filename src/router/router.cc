@@ -14,6 +14,7 @@
 #include "router/internal/moving_shards.h"
 #include "router/internal/participant.h"
 #include "router/internal/transactions.h"
+#include "router/two_phase_commit.h"
 
 namespace helios::router {
 namespace {
@@ -91,6 +92,15 @@ Router::Router(const RouterOptions& options, hidb::StorageService& first)
       row_ids_(std::make_unique<RowIds>()),
       statistics_(std::make_unique<SpaceStatisticsCache>(clock_)),
       prepared_(std::make_unique<Prepared>(*this)),
+      two_phase_(std::make_unique<TwoPhaseCommit>(TwoPhaseCommit::Environment{
+          .metadata = first_,
+          .gate = *gate_,
+          .clock = clock_,
+          .outcome_patience_us = options.outcome_patience_us,
+          .join = std::bind_front(&Router::Join, this),
+          .on_each = std::bind_front(&Router::OnEach, this),
+          .run_beside =
+              [this](std::function<void()> task) { return RunBeside(std::move(task)); }})),
       gather_({.find = [this](hidb::GroupId group) { return ReachGroup(group); },
                .run_beside =
                    [this](std::function<void()> task) {

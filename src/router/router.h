@@ -29,6 +29,7 @@ class LongWaits;
 class RowIds;
 class SpaceStatisticsCache;
 class Transactions;
+class TwoPhaseCommit;
 
 struct RouterOptions {
   hidb::Groups* groups = nullptr;
@@ -179,15 +180,6 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
                                           const Transaction& txn);
   Status CheckSerializable(const hidb::CommitRequest& request,
                            std::span<const Participant> participants) const;
-  Result<Timestamp> CommitParticipants(const hidb::CommitRequest& request, Transaction* txn,
-                                       std::span<Participant> participants);
-  Status PrepareParticipants(const hidb::CommitRequest& request, Transaction* txn,
-                             const Participant& decider, std::span<Participant> participants);
-  Result<Timestamp> Decide(const hidb::CommitRequest& request, Transaction* txn,
-                           const Participant& decider, const std::vector<hidb::GroupId>& branches);
-  Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
-                                Status lost);
-  void EndBranches(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches);
   // As ElasticPool::Submit.
   bool RunBeside(std::function<void()> task, bool urgent = false);
   // Calls `work` for each group, side by side, and returns the first error.
@@ -206,6 +198,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   std::unique_ptr<RowIds> row_ids_;
   std::unique_ptr<SpaceStatisticsCache> statistics_;
   std::unique_ptr<Prepared> prepared_;
+  std::unique_ptr<TwoPhaseCommit> two_phase_;
   const GatherEnvironment gather_;
   sys::ElasticPool pool_;  // Ends branches, and makes calls side by side.
   std::unique_ptr<LongWaits> long_waits_;

@@ -1,10 +1,6 @@
-// The end of transactions. Most write in one group, which commits them as if it were alone. For the
-// others, all groups but one prepare, and that one decides
-// (docs/adr/0049-one-clock-for-all-groups.md).
+// Divides the writes of a transaction among its groups. two_phase_commit.h commits them.
 #include <algorithm>
-#include <chrono>
 #include <map>
-#include <tuple>
 #include <utility>
 
 #include "base/check.h"
@@ -15,25 +11,12 @@
 #include "router/internal/participant.h"
 #include "router/internal/transactions.h"
 #include "router/router.h"
+#include "router/two_phase_commit.h"
 #include "sys/deadline.h"
 #include "sys/mutex.h"
-#include "sys/pause.h"
 
 namespace helios::router {
 namespace {
-
-using Outcome = hidb::Decision::Outcome;
-
-// How often somebody asks for the outcome of a commit whose answer was lost.
-constexpr std::chrono::milliseconds kOutcomeInterval(20);
-// A group keeps a decision for twice this time. Later, a missing one may have been forgotten.
-constexpr int64_t kAbsenceProvesUs = 30 * sys::kMicrosPerSecond;
-
-// Whether the commit may have taken place all the same.
-bool IsLost(const Status& status) {
-  return status.Is(ErrorCode::kStatementCompletionUnknown) ||
-         status.Is(ErrorCode::kConnectionFailure);
-}
 
 // Whether all that was read in a space lies in the group. Of a range in a sharded table nobody
 // knows.
@@ -47,16 +30,6 @@ bool HasReadOnlyIn(hidb::GroupId group, const hidb::CommitRequest& request, hidb
          std::ranges::all_of(*keys, [&](const std::string& key) {
            return shards.GroupOfSlot(shards.SlotOfRow(key)) == group;
          });
-}
-
-// A group on another machine hears of a transaction only with its first call there. One that is to
-// decide must know it before any branch is prepared. Otherwise it would tell whoever meets a branch
-// that the transaction was rolled back, and commit it afterwards.
-Status MakeKnown(TxnId txn, hidb::StorageService& group) {
-  // The highest mark says that an answer was lost.
-  const uint64_t mark = group.LockMark(txn);
-  if (mark > 0 && mark < UINT64_MAX) return Status::Ok();
-  return group.LockRows({.txn = txn, .snapshot = kTimestampMax}).status();
 }
 
 }  // namespace
@@ -118,7 +91,7 @@ Result<std::vector<Participant>> Router::Divide(const hidb::CommitRequest& reque
 
 Status Router::CheckSerializable(const hidb::CommitRequest& request,
                                  std::span<const Participant> participants) const {
-  // Who writes nothing has read one snapshot.
+  // A read-only transaction needs no validation.
   if (request.reads == nullptr || request.writes == nullptr || request.writes->empty()) {
     return Status::Ok();
   }
@@ -161,164 +134,15 @@ Result<Timestamp> Router::Commit(const hidb::CommitRequest& request) {
   const bool is_local = std::ranges::all_of(
       participants, [](const Participant& participant) { return participant.group == 0; });
   HELIOS_TRY(const Timestamp timestamp,
-             is_local ? first_.Commit(request) : CommitParticipants(request, txn, participants));
+             is_local ? first_.Commit(request) : two_phase_->Commit(request, txn, participants));
   transactions_->End(request.txn);
   return timestamp;
-}
-
-Result<Timestamp> Router::CommitParticipants(const hidb::CommitRequest& request, Transaction* txn,
-                                             std::span<Participant> participants) {
-  // Group 0 never prepares. Otherwise, the largest share is the one that is not logged twice.
-  const auto bytes = [](const Participant& participant) {
-    return participant.writes == nullptr ? size_t{0} : participant.writes->bytes();
-  };
-  const auto decider =
-      std::ranges::max_element(participants, [&](const Participant& a, const Participant& b) {
-        const auto rank = [&](const Participant& participant) {
-          return std::tuple(participant.changes(), participant.group == 0, bytes(participant));
-        };
-        return rank(a) < rank(b);
-      });
-  hidb::CommitRequest end;
-  end.txn = request.txn;
-  end.durable = request.durable;
-  if (!decider->changes()) {
-    // What the transaction has seen in data groups is durable: nothing is left but its locks. The
-    // client has relied on those, so each group must still know the transaction.
-    HELIOS_TRY(OnEach(txn->joined, [this, txn](hidb::GroupId group) -> Status {
-      HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-      HELIOS_TRY(service->LockRows({.txn = txn->id, .snapshot = kTimestampMax}).status());
-      service->Abort(txn->id);
-      return Status::Ok();
-    }));
-    return first_.Commit(end);
-  }
-  HELIOS_TRY(PrepareParticipants(request, txn, *decider, participants));
-  std::vector<hidb::GroupId> branches;
-  for (const Participant& participant : participants) {
-    if (participant.group != decider->group && participant.group != 0)
-      branches.push_back(participant.group);
-  }
-  HELIOS_TRY(const Timestamp timestamp, Decide(request, txn, *decider, branches));
-  EndBranches(txn->id, timestamp, branches);
-  // It is committed, whatever becomes of its locks on tables.
-  if (decider->group != 0 && !first_.Commit(end).ok()) first_.Abort(txn->id);
-  return timestamp;
-}
-
-// The first phase, in all groups but that which decides, and group 0, which has locks alone then.
-Status Router::PrepareParticipants(const hidb::CommitRequest& request, Transaction* txn,
-                                   const Participant& decider,
-                                   std::span<Participant> participants) {
-  std::vector<hidb::GroupId> branches;
-  for (const Participant& participant : participants) {
-    // Here, because calls for one transaction come one at a time.
-    HELIOS_TRY(Join(txn, participant.group));
-    if (participant.group != decider.group && participant.group != 0)
-      branches.push_back(participant.group);
-  }
-  if (branches.empty()) return Status::Ok();
-  if (decider.group != 0) {
-    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(decider.group));
-    HELIOS_TRY(MakeKnown(txn->id, *service));
-  }
-  txn->may_be_prepared = true;
-  return OnEach(branches, [&](hidb::GroupId group) -> Status {
-    Participant& participant = *std::ranges::find(participants, group, &Participant::group);
-    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-    hidb::BranchRequest branch;
-    branch.txn = txn->id;
-    branch.decider = decider.group;
-    branch.branches = branches;
-    branch.writes = participant.writes.get();
-    branch.dropped_spaces = participant.dropped_spaces;
-    branch.dropped_columns = participant.dropped_columns;
-    if (request.writes != nullptr && !request.writes->empty()) {
-      branch.reads = request.reads;
-      branch.snapshot = request.snapshot;
-    }
-    return service->across_groups().Prepare(branch);
-  });
-}
-
-Result<Timestamp> Router::Decide(const hidb::CommitRequest& request, Transaction* txn,
-                                 const Participant& decider,
-                                 const std::vector<hidb::GroupId>& branches) {
-  hidb::CommitRequest participant = request;
-  // Branches end durably, so a power loss must not take their decision back.
-  participant.durable = request.durable || !branches.empty();
-  if (decider.writes != nullptr) {
-    participant.writes = decider.writes.get();
-  } else if (!decider.has_writes()) {
-    participant.writes = nullptr;
-  }
-  participant.dropped_spaces = decider.dropped_spaces;
-  participant.dropped_columns = decider.dropped_columns;
-  HELIOS_TRY(hidb::StorageService* const service, Join(txn, decider.group));
-  const int64_t sent_us = clock_.MonotonicMicros();
-  Result<Timestamp> timestamp = service->across_groups().Decide(participant, branches);
-  if (timestamp.ok() || !IsLost(timestamp.status())) return timestamp;
-  return FindOutcome(txn, decider.group, sent_us, std::move(timestamp).status());
-}
-
-// The answer of the deciding group was lost, or the group has lost its leader.
-Result<Timestamp> Router::FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
-                                      Status lost) {
-  const auto ask = [&]() -> Result<hidb::Decision> {
-    HELIOS_TRY(hidb::StorageService* const service, gate_->Find(decider));
-    // If the request has not come through, it must not do so later.
-    service->Abort(txn->id);
-    return service->across_groups().AskOutcome(txn->id, 0);
-  };
-  // Group 0 is here: its log is lost, and it will not say more.
-  const int64_t deadline_us = clock_.MonotonicMicros() + options_.outcome_patience_us;
-  while (decider != 0 && clock_.MonotonicMicros() < deadline_us) {
-    sys::Pause(std::chrono::microseconds(kOutcomeInterval).count());
-    const Result<hidb::Decision> decision = ask();
-    if (!decision.ok() || decision->outcome == Outcome::kUndecided) continue;
-    if (decision->outcome == Outcome::kCommitted) return decision->timestamp;
-    if (clock_.MonotonicMicros() - sent_us > kAbsenceProvesUs) break;
-    return Error(ErrorCode::kSerializationFailure)
-        .Message("could not commit: a server that took part was replaced")
-        .Hint("The transaction might succeed if retried.");
-  }
-  txn->is_unknown = true;
-  if (lost.Is(ErrorCode::kStatementCompletionUnknown)) return lost;
-  return Error(ErrorCode::kStatementCompletionUnknown)
-      .Message("it is unknown whether the transaction was committed: a group does not answer")
-      .Detail("{}", lost.info().message);
-}
-
-// The second phase. The client has its answer meanwhile. Where it fails, readers and the group
-// itself find out what to do.
-void Router::EndBranches(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches) {
-  for (const hidb::GroupId group : branches) {
-    const auto end = [this, txn, timestamp, group] {
-      const Result<hidb::StorageService*> service = gate_->Find(group);
-      if (!service.ok()) return;
-      const hidb::Decision decision{Outcome::kCommitted, timestamp};
-      static_cast<void>((*service)->across_groups().End(txn, decision).ok());
-    };
-    if (!RunBeside(end)) end();
-  }
 }
 
 void Router::Abort(TxnId id) {
   Transaction* const txn = transactions_->Find(id);
   if (txn != nullptr && !txn->joined.empty()) {
-    const auto end = [txn](hidb::StorageService& service) -> Status {
-      if (txn->may_be_prepared && !txn->is_unknown) {
-        HELIOS_TRY(service.across_groups().End(txn->id, {Outcome::kRolledBack}));
-      }
-      service.Abort(txn->id);
-      return Status::Ok();
-    };
-    // A group that does not answer ends it by itself, once group 0 does not know it any more.
-    const Status status = OnEach(txn->joined, [&](hidb::GroupId group) -> Status {
-      HELIOS_TRY(hidb::StorageService* const service, gate_->Find(group));
-      return end(*service);
-    });
-    static_cast<void>(status.ok());
+    two_phase_->RollBack(*txn);
   }
   first_.Abort(id);
   transactions_->End(id);
