@@ -17,6 +17,7 @@ class NoGroupTransactions final : public GroupTransactions {
   }
   Result<Decision> AskOutcome(TxnId, Timestamp) override { return Refusal(); }
   Status End(TxnId, const Decision&) override { return Refusal(); }
+  Result<std::vector<InDoubtBranch>> ListBranches() override { return Refusal(); }
   Result<TxnId> OldestBranch() override { return Refusal(); }
 
  private:

@@ -6,6 +6,7 @@
 
 #include "base/ids.h"
 #include "base/status.h"
+#include "hidb/prepared.h"
 #include "hidb/storage_service.h"
 #include "hidb/write_set.h"
 
@@ -139,6 +140,7 @@ class GroupTransactions {
   virtual Status End(TxnId txn, const Decision& decision) = 0;
   // All branches of transactions below it have ended. Asked by groups that keep decisions.
   virtual Result<TxnId> OldestBranch() = 0;
+  virtual Result<std::vector<InDoubtBranch>> ListBranches() = 0;
   // For backups of the cluster: hidb/backup_parts.h. Null: the group takes no part in them.
   virtual BackupParts* backup_parts() { return nullptr; }
 

@@ -30,6 +30,14 @@ struct PreparedTransaction {
   std::string note;
 };
 
+// The part of a transaction that a group has prepared, and whose decision it does not know yet.
+struct InDoubtBranch {
+  TxnId txn;
+  uint32_t group = 0;
+  uint32_t decider = 0;
+  int64_t age_us = 0;  // Since it was prepared, or the group's leader has restored it.
+};
+
 // Transactions between the two phases of their commit (docs/adr/0043-prepared-transactions.md).
 // They outlive their session, the process and, in a group, the leader. Until they end they keep
 // their locks.
@@ -43,6 +51,8 @@ class PreparedTransactions {
   // must be aborted.
   virtual Status Prepare(const PrepareRequest& request) = 0;
   virtual Result<std::vector<PreparedTransaction>> List() = 0;
+  // Of commits over several groups. Those of a group that does not answer are missing.
+  virtual std::vector<InDoubtBranch> ListInDoubt() { return {}; }
   // Commits or rolls back. 42704 when there is no such transaction any more, 55000 while somebody
   // else ends it. After any other error it is still prepared.
   virtual Status Commit(TxnId txn) = 0;

@@ -140,4 +140,16 @@ Result<TxnId> RemoteBranches::OldestBranch() {
   return TxnId(answer.oldest_branch().transaction());
 }
 
+Result<std::vector<InDoubtBranch>> RemoteBranches::ListBranches() {
+  messages::Request request = requester_.NewRequest();
+  request.mutable_list_branches();
+  HELIOS_TRY(const messages::Answer answer, requester_.Ask(request));
+  if (!answer.has_branch_list()) return MissingResult();
+  std::vector<InDoubtBranch> branches;
+  for (const auto& one : answer.branch_list().branches()) {
+    branches.push_back({TxnId(one.transaction()), one.group(), one.decider(), one.age_us()});
+  }
+  return branches;
+}
+
 }  // namespace helios::hidb

@@ -327,6 +327,12 @@ TEST_F(RemoteStorageTest, TransactionsOverSeveralGroupsAreAskedForTheSame) {
     return Describe(storage.across_groups().OldestBranch(),
                     [](TxnId txn) { return ShowNumber(txn.value()); });
   });
+  ExpectSame([&](StorageService& storage, TxnId) {
+    return Describe(storage.across_groups().ListBranches(), [](const auto& branches) {
+      const InDoubtBranch& one = branches.at(0);
+      return fmt::format("{} {} {} {}", one.txn.value(), one.group, one.decider, one.age_us);
+    });
+  });
 }
 
 // Each command keeps a timestamp of its own, and the commit names them.

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "router/testing/cluster.h"
+#include "sys/metrics.h"
 
 namespace helios::router {
 namespace {
@@ -163,6 +164,34 @@ class BranchTest : public FaultsTest {
 
   MemoryTracker tracker_{"test", 0};
 };
+
+TEST_F(BranchTest, IsListedWhileItsDecidingGroupIsAway) {
+  const TxnId txn = Prepare();
+  cluster_.Cut(2);
+  const std::vector<hidb::InDoubtBranch> listed = cluster_.router().prepared().ListInDoubt();
+  ASSERT_EQ(listed.size(), 1u);
+  EXPECT_EQ(listed[0].txn, txn);
+  EXPECT_EQ(listed[0].group, 1u);
+  EXPECT_EQ(listed[0].decider, 2u);
+  cluster_.Heal();
+  cluster_.node(0).Abort(txn);
+  cluster_.RunMaintenance();
+  cluster_.RunMaintenance();
+  EXPECT_TRUE(cluster_.router().prepared().ListInDoubt().empty());
+}
+
+TEST_F(FaultsTest, MetricsCountOutcomesAndMissedDecisions) {
+  const auto& committed =
+      sys::Metrics().AddCounter("heliosdb_two_phase_commits_total", "", {{"outcome", "committed"}});
+  const auto& missed =
+      sys::Metrics().AddCounter("heliosdb_two_phase_second_phase_failures_total", "");
+  const uint64_t committed_before = committed.value(), missed_before = missed.value();
+  MoveAndLose({0, 1}, 1, kCallsMax);
+  EXPECT_EQ(committed.value(), committed_before + 1);
+  EXPECT_EQ(missed.value(), missed_before);
+  MoveAndLose({0, 1}, 1, 2);
+  EXPECT_EQ(missed.value(), missed_before + 1);
+}
 
 TEST_F(BranchTest, ReadersFinishWhatIsCommitted) {
   const TxnId txn = Prepare();

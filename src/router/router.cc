@@ -66,6 +66,16 @@ class Router::Prepared final : public hidb::PreparedTransactions {
   Result<std::vector<hidb::PreparedTransaction>> List() override {
     return router_.first_.prepared().List();
   }
+  std::vector<hidb::InDoubtBranch> ListInDoubt() override {
+    std::vector<hidb::InDoubtBranch> all;
+    for (const hidb::GroupId group : router_.ListDataGroups()) {
+      const Result<hidb::StorageService*> service = router_.gate_->Find(group);
+      if (!service.ok()) continue;
+      const auto branches = (*service)->across_groups().ListBranches();
+      if (branches.ok()) all.insert(all.end(), branches->begin(), branches->end());
+    }
+    return all;
+  }
   Status Commit(TxnId txn) override { return router_.first_.prepared().Commit(txn); }
   Status Rollback(TxnId txn) override { return router_.first_.prepared().Rollback(txn); }
 

@@ -62,6 +62,7 @@ constexpr std::pair<Request::CallCase, std::string_view> kNames[] = {
     {Request::kAskOutcome, "ask_outcome"},
     {Request::kEndBranch, "end_branch"},
     {Request::kOldestBranch, "oldest_branch"},
+    {Request::kListBranches, "list_branches"},
     {Request::kRegisterData, "register_data"},
     {Request::kHoldBackup, "hold_backup"},
     {Request::kMarkBackup, "mark_backup"},

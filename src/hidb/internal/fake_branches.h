@@ -58,6 +58,9 @@ class FakeBranches final : public GroupTransactions {
     return Note("end {} {} {}", txn.value(), static_cast<int>(decision.outcome),
                 decision.timestamp);
   }
+  Result<std::vector<InDoubtBranch>> ListBranches() override {
+    return std::vector<InDoubtBranch>{{TxnId(30), 1, 2, 31}};
+  }
   Result<TxnId> OldestBranch() override {
     HELIOS_TRY(Note("oldest branch"));
     return TxnId(30);

@@ -28,6 +28,7 @@ class RemoteBranches final : public GroupTransactions {
                            const std::vector<GroupId>& branches) override;
   Result<Decision> AskOutcome(TxnId txn, Timestamp reader) override;
   Status End(TxnId txn, const Decision& decision) override;
+  Result<std::vector<InDoubtBranch>> ListBranches() override;
   Result<TxnId> OldestBranch() override;
   BackupParts* backup_parts() override { return &backup_parts_; }
 

@@ -107,6 +107,20 @@ Status ServeCatalogNews(ServedCall& call) {
   return Status::Ok();
 }
 
+Status ServeBranchList(ServedCall& call) {
+  HELIOS_TRY(const std::vector<InDoubtBranch> branches,
+             call.storage.across_groups().ListBranches());
+  messages::BranchList* const out = call.last.mutable_branch_list();
+  for (const InDoubtBranch& branch : branches) {
+    messages::BranchList::Branch* const to = out->add_branches();
+    to->set_transaction(branch.txn.value());
+    to->set_group(branch.group);
+    to->set_decider(branch.decider);
+    to->set_age_us(branch.age_us);
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 Status ServeGroup(ServedCall& call) {
@@ -134,6 +148,8 @@ Status ServeGroup(ServedCall& call) {
       return ServeOutcome(call);
     case Request::kEndBranch:
       return ServeEnd(call);
+    case Request::kListBranches:
+      return ServeBranchList(call);
     case Request::kOldestBranch: {
       HELIOS_TRY(const TxnId oldest, groups.OldestBranch());
       call.last.mutable_oldest_branch()->set_transaction(oldest.value());

@@ -146,6 +146,9 @@ class LossyService final : public hidb::StorageService, public hidb::GroupTransa
   Status End(TxnId txn, const hidb::Decision& decision) override {
     return Answer(service_.across_groups().End(txn, decision));
   }
+  Result<std::vector<hidb::InDoubtBranch>> ListBranches() override {
+    return service_.across_groups().ListBranches();
+  }
   Result<TxnId> OldestBranch() override { return service_.across_groups().OldestBranch(); }
 
  private:

@@ -344,6 +344,16 @@ Status AcrossGroups::End(TxnId txn, const hidb::Decision& decision) {
   return Misplaced("end what is not decided");
 }
 
+Result<std::vector<hidb::InDoubtBranch>> AcrossGroups::ListBranches() {
+  HELIOS_TRY(CheckLeads());
+  const int64_t now_us = environment_.clock.MonotonicMicros();
+  std::vector<hidb::InDoubtBranch> branches;
+  for (const PreparedRegistry::Branch& one : environment_.prepared.ListBranches(now_us)) {
+    branches.push_back({one.txn, environment_.group, one.decider, now_us - one.prepared_us});
+  }
+  return branches;
+}
+
 Result<TxnId> AcrossGroups::OldestBranch() {
   HELIOS_TRY(CheckLeads());
   const TxnId oldest = environment_.prepared.OldestBranch();

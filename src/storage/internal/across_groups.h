@@ -101,6 +101,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
                            const std::vector<hidb::GroupId>& branches) override;
   Result<hidb::Decision> AskOutcome(TxnId txn, Timestamp reader) override;
   Status End(TxnId txn, const hidb::Decision& decision) override;
+  Result<std::vector<hidb::InDoubtBranch>> ListBranches() override;
   Result<TxnId> OldestBranch() override;
   hidb::BackupParts* backup_parts() override { return environment_.backup_parts; }
 

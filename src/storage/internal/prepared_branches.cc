@@ -100,7 +100,7 @@ std::vector<PreparedRegistry::Branch> PreparedRegistry::ListBranches(int64_t pre
   for (const auto& [txn, entry] : entries_) {
     if (entry.branch == nullptr || entry.state == State::kPreparing) continue;
     if (entry.branch->prepared_us <= prepared_us) {
-      listed.push_back({TxnId(txn), entry.branch->decider});
+      listed.push_back({TxnId(txn), entry.branch->decider, entry.branch->prepared_us});
     }
   }
   return listed;

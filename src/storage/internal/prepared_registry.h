@@ -73,6 +73,7 @@ class PreparedRegistry final : public hidb::PreparedTransactions {
   struct Branch {
     TxnId txn;
     hidb::GroupId decider = 0;
+    int64_t prepared_us = 0;  // From ListBranches.
   };
   // Errors as of Prepare.
   Status PrepareBranch(const hidb::BranchRequest& request);

@@ -1,7 +1,8 @@
-// pg_prepared_xacts: the transactions between the two phases of their commit, in all databases.
+// The transactions between the two phases of their commit, in all databases.
 #include "session/transactions/prepared_transactions.h"
 
 #include "dialect/pg/system_catalog/system_catalog.h"
+#include "hidb/prepared.h"
 #include "session/session_catalog.h"
 
 namespace helios::compute {
@@ -19,6 +20,17 @@ Status FillPgPreparedXacts(SessionCatalog& catalog, SystemRowBuilder& rows) {
     if (const catalog::Database* const database = snapshot->FindDatabase(one.note.database)) {
       rows.Set("database", database->name);
     }
+    rows.End();
+  }
+  return Status::Ok();
+}
+
+Status FillInDoubtTransactions(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  for (const hidb::InDoubtBranch& branch : catalog.state().storage().prepared().ListInDoubt()) {
+    rows.Set("transaction", hidb::XidOf(branch.txn));
+    rows.Set("participant", fmt::format("g{}", branch.group));
+    rows.Set("deciding_group", fmt::format("g{}", branch.decider));
+    rows.Set("age_ms", branch.age_us / 1000);
     rows.End();
   }
   return Status::Ok();

@@ -58,6 +58,7 @@ const std::map<std::string_view, SystemTableGenerator>& Generators() {
       {"helios_archive", FillFromServerForMonitors},
       {"pg_stat_archiver", FillFromServer},
       {"helios_shards", FillShards},
+      {"helios_in_doubt_transactions", FillInDoubtTransactions},
       {"helios_encryption", FillFromServerForMonitors},
       {"helios_vector_indexes", FillFromServer},
       {"helios_tokens", FillTokens},

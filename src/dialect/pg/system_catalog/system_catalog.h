@@ -112,6 +112,7 @@ Status FillPgStatActivity(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatSsl(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatProgressCreateIndex(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgStatReplication(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillInDoubtTransactions(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgPreparedXacts(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgPreparedStatements(SessionImpl& session, SystemRowBuilder& rows);
 Status FillPgCursors(SessionImpl& session, SystemRowBuilder& rows);
