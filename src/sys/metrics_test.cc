@@ -57,12 +57,10 @@ TEST(Log, LinesCannotBeForged) {
   ASSERT_TRUE(ConfigureLog({}).ok());
   ASSERT_TRUE(RemoveFile(path).ok());
   EXPECT_EQ(text.find("not logged"), std::string::npos);
-  EXPECT_NE(text.find("WARNING two lines user=\"a b\\\"\\u000a\" count=3 plain=x\n"),
-            std::string::npos)
+  EXPECT_NE(text.find("WARNING two lines user=\"a b\\\"\\n\" count=3 plain=x\n"), std::string::npos)
       << text;
   EXPECT_NE(
-      text.find(
-          "\"level\":\"ERROR\",\"message\":\"a \\\"b\\\"\",\"user\":\"\\u000a\",\"count\":3}\n"),
+      text.find("\"level\":\"ERROR\",\"message\":\"a \\\"b\\\"\",\"user\":\"\\n\",\"count\":3}\n"),
       std::string::npos)
       << text;
   EXPECT_FALSE(ConfigureLog({.file = "/proc/none/log"}).ok());

@@ -41,7 +41,8 @@ void WireServer::Listen(sys::Reactor& reactor, std::vector<sys::ListeningSocket>
   if (sockets.empty()) return;
   listener_ = std::make_unique<Listener>(
       reactor, runner_, std::move(sockets),
-      Listener::Options{.login_timeout_us = options_.login_timeout_us,
+      Listener::Options{.keepalive = options_.keepalive,
+                        .login_timeout_us = options_.login_timeout_us,
                         .refusal = protocol_.refusal},
       [this](sys::ListeningSocket::Accepted accepted, Admission::Ticket ticket,
              int64_t deadline_us) {

@@ -32,6 +32,7 @@ struct WireOptions {
   int64_t login_timeout_us = 60 * sys::kMicrosPerSecond;
   // How long an active connection keeps its thread while its client thinks.
   int64_t linger_us = 100'000;
+  sys::KeepaliveOptions keepalive;
 };
 
 struct WireProtocol {
