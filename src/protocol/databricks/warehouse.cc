@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "base/ascii.h"
-#include "sql/dialect/core/parser.h"
 #include "sql/dialect/databricks/databricks.h"
+#include "sql/dialect/databricks/own_statements.h"
 #include "types/text.h"
 
 namespace helios::protocol::databricks {
@@ -13,8 +13,6 @@ namespace {
 namespace grammar = sql::dialect::databricks;
 using gateway::QueryRun;
 using gateway::ResultPtr;
-using sql::dialect::Parser;
-using sql::dialect::Word;
 
 compute::SessionPolicy PolicyOf(bool autocommits) {
   using End = compute::SessionPolicy::ImplicitEnd;
@@ -95,25 +93,12 @@ Result<ResultPtr> SetAutocommit(QueryRun& run, SessionNote& note, std::optional<
 // The statements that change what a session cannot change by itself. None: it is another one.
 std::optional<Result<ResultPtr>> RunOwnStatement(QueryRun& run, SessionNote& note,
                                                  std::string_view sql) {
-  Parser parser(sql, grammar::SyntaxOf(), grammar::kLexis);
-  const auto is_whole = [&parser] {
-    parser.Take(Word::kSemicolon);
-    return parser.AtEnd() && !parser.has_failed();
-  };
-  const bool is_set = parser.Take("set");
-  if (!is_set && !parser.Take("use")) return std::nullopt;
-  if (parser.Take("catalog")) {
-    const std::string name = parser.IsName() ? parser.ReadName() : parser.ReadText();
-    if (is_whole()) return UseCatalog(run, note, name, "default");
-  } else if (is_set && parser.Take("autocommit")) {
-    if (is_whole()) return SetAutocommit(run, note, std::nullopt);
-    parser.Take(Word::kEquals);
-    const bool is_on = parser.Take("true");
-    if ((is_on || parser.Take("false")) && is_whole()) return SetAutocommit(run, note, is_on);
-  } else if (!is_set) {
-    if (!parser.Take("schema")) parser.Take("database");
-    const sql::ast::NameList names = parser.ReadNames();
-    if (names.size() == 2 && is_whole()) return UseCatalog(run, note, names[0], names[1]);
+  const grammar::OwnStatement own = grammar::ReadOwnStatement(sql);
+  if (const auto* const use = std::get_if<grammar::UseCatalog>(&own)) {
+    return UseCatalog(run, note, use->catalog, use->schema);
+  }
+  if (const auto* const set = std::get_if<grammar::SetAutocommit>(&own)) {
+    return SetAutocommit(run, note, set->is_on);
   }
   return std::nullopt;
 }

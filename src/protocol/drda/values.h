@@ -8,6 +8,7 @@
 
 #include "base/status.h"
 #include "protocol/drda/dss.h"
+#include "sql/dialect/db2/own_statements.h"
 #include "types/text_format.h"
 #include "types/value.h"
 
@@ -43,13 +44,7 @@ enum class WireType : uint8_t {
 // The first byte of a value or a group that may be NULL.
 inline constexpr char kIsNull = '\xff', kIsThere = 0;
 
-struct WireValue {
-  enum class Kind : uint8_t { kNull, kNumber, kText, kBytes };
-  Kind kind = Kind::kNull;
-  std::string text;  // Numbers and times as PostgreSQL reads them.
-
-  bool operator==(const WireValue&) const = default;
-};
+using WireValue = sql::dialect::db2::Argument;
 
 // SQLSTT and SQLATTR. 22021 unless it is UTF-8.
 Result<std::string> DecodeStatementText(std::string_view data);

@@ -216,21 +216,8 @@ Result<std::string_view> MySqlConnection::ToUtf8(std::string_view text,
   return std::string_view(*decoded);
 }
 
-// sql_select_limit is about queries without a LIMIT of their own.
-static bool IsUnlimitedQuery(std::string_view text) {
-  const std::string first = sql::mysql::FirstWord(text);
-  if (first != "SELECT" && first != "WITH") return false;
-  sql::mysql::TokenReader reader(text);
-  int depth = 0;
-  while (reader.Next()) {
-    depth += (reader.token() == "(" ? 1 : 0) - (reader.token() == ")" ? 1 : 0);
-    if (depth == 0 && EqualsIgnoringCase(reader.token(), "limit")) return false;
-  }
-  return true;
-}
-
 MySqlSink MySqlConnection::MakeSink(std::string_view text) {
-  const bool is_limited = select_limit_ != UINT64_MAX && IsUnlimitedQuery(text);
+  const bool is_limited = select_limit_ != UINT64_MAX && sql::mysql::IsUnlimitedQuery(text);
   return MySqlSink(channel_, *session(),
                    {.capabilities = capabilities_,
                     .charset = charset_,
@@ -254,7 +241,7 @@ bool MySqlConnection::Query(std::string_view text) {
     // A file of the client takes the text's place in the channel.
     sql = std::string_view(decoded.assign(*sql));
   }
-  if (const auto show = FindShowConditions(*sql)) return AnswerConditions(*show).ok();
+  if (const auto show = sql::mysql::FindShowConditions(*sql)) return AnswerConditions(*show).ok();
   MySqlSink sink = MakeSink(*sql);
   const Status status = ToldOutcome(session()->ExecuteSimple(*sql, sink));
   server_.metrics().statement_seconds.ObserveMicros(NowUs() - start_us);
@@ -308,7 +295,7 @@ Status MySqlConnection::UseDatabase(std::string_view name) {
   return Status::Ok();
 }
 
-Status MySqlConnection::AnswerConditions(const ShowConditions& show) {
+Status MySqlConnection::AnswerConditions(const sql::mysql::ShowConditions& show) {
   std::vector<Condition> shown;
   for (const Condition& condition : conditions_) {
     if (!show.errors_only || condition.level == "Error") shown.push_back(condition);

@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "protocol/mysql/own_statements.h"
 #include "protocol/mysql/parameters.h"
 #include "protocol/mysql/row_encoder.h"
 #include "protocol/mysql/value_text.h"
+#include "sql/dialect/mysql/own_statements.h"
 #include "sys/crypto.h"
 #include "types/integer_range.h"
 #include "types/io.h"
@@ -188,22 +188,22 @@ TEST(Parameters, BecomeWhatTheStatementLikesUnlessTheyWouldChange) {
 }
 
 TEST(OwnStatements, AreFewAndShort) {
-  const auto show = FindShowConditions("show warnings limit 2, 5;");
+  const auto show = sql::mysql::FindShowConditions("show warnings limit 2, 5;");
   ASSERT_TRUE(show.has_value());
   EXPECT_EQ(show->offset, 2u);
   EXPECT_EQ(show->limit, 5u);
-  EXPECT_TRUE(FindShowConditions("SHOW COUNT(*) ERRORS")->counts);
+  EXPECT_TRUE(sql::mysql::FindShowConditions("SHOW COUNT(*) ERRORS")->counts);
   for (const char* const other : {"show tables", "show warnings limit", "show warnings limit x",
                                   "show count(*)", "select 1", "show warnings; select 1", ""}) {
-    EXPECT_FALSE(FindShowConditions(other).has_value()) << other;
+    EXPECT_FALSE(sql::mysql::FindShowConditions(other).has_value()) << other;
   }
-  EXPECT_EQ(LocalFileOf("load data local infile 'a\\'b.csv' into table t"), "a'b.csv");
-  EXPECT_EQ(LocalFileOf("LOAD DATA LOW_PRIORITY LOCAL INFILE \"x\" INTO TABLE t"), "x");
-  EXPECT_EQ(LocalFileOf("load data infile 'x' into table t"), "");
+  EXPECT_EQ(sql::mysql::LocalFileOf("load data local infile 'a\\'b.csv' into table t"), "a'b.csv");
+  EXPECT_EQ(sql::mysql::LocalFileOf("LOAD DATA LOW_PRIORITY LOCAL INFILE \"x\" INTO TABLE t"), "x");
+  EXPECT_EQ(sql::mysql::LocalFileOf("load data infile 'x' into table t"), "");
   const std::string_view two =
       "load data local infile 'a' into table t; load data local infile 'b'";
-  EXPECT_EQ(LocalFileOf(two, 1), "b");
-  EXPECT_EQ(LocalFileOf(two, 2), "");
+  EXPECT_EQ(sql::mysql::LocalFileOf(two, 1), "b");
+  EXPECT_EQ(sql::mysql::LocalFileOf(two, 2), "");
 }
 
 }  // namespace

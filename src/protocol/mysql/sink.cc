@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "protocol/mysql/own_statements.h"
 #include "protocol/mysql/payload.h"
+#include "sql/dialect/mysql/own_statements.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -227,7 +227,7 @@ Status MySqlSink::OnCopyIn(const compute::CopyFormat&) {
   if ((options_.capabilities & kLocalFiles) == 0) {
     return Error(ErrorCode::kFeatureNotSupported).Message("loading local data is disabled");
   }
-  const std::string file = LocalFileOf(options_.text, file_count_++);
+  const std::string file = sql::mysql::LocalFileOf(options_.text, file_count_++);
   if (file.empty()) {
     return Error(ErrorCode::kInvalidPreparedStatementDefinition)
         .Message("This command is not supported in the prepared statement protocol yet");

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "protocol/snowflake/internal/errors.h"
 #include "protocol/snowflake/internal/locations.h"
 #include "protocol/snowflake/internal/picker.h"
-#include "protocol/snowflake/internal/replies.h"
 #include "protocol/snowflake/internal/table_load.h"
 #include "sql/deparse/deparse.h"
 #include "types/io.h"

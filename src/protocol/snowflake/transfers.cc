@@ -2,10 +2,8 @@
 
 #include "base/ascii.h"
 #include "protocol/snowflake/internal/locations.h"
-#include "protocol/snowflake/internal/replies.h"
 #include "protocol/snowflake/internal/seal.h"
 #include "sys/files.h"
-#include "types/io.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -13,18 +11,7 @@ namespace {
 constexpr int64_t kLinkUs = 3600 * sys::kMicrosPerSecond;
 constexpr size_t kFileNameBytesMax = 1024;
 
-struct Link {
-  std::string method;
-  Oid role = kInvalidOid;
-  uint64_t stage_id = 0;
-  // For an upload by wildcard, only the directory: not all drivers ask again for each file.
-  std::string name;
-  bool overwrites = false;
-  bool compresses = false;
-  int64_t end_us = 0;  // Set by LinkOf.
-};
-
-std::string UrlOf(const Scope& scope, const Link& link) {
+std::string UrlOf(const Scope& scope, const FileLink& link) {
   const std::string content = JsonBuilder()
                                   .Text("m", link.method)
                                   .Number("u", link.role)
@@ -35,32 +22,6 @@ std::string UrlOf(const Scope& scope, const Link& link) {
                                   .Number("e", scope.services.clock.MonotonicMicros() + kLinkUs)
                                   .Finish();
   return fmt::format("{}{}{}", scope.origin, kFilesPath, Seal(scope.services.link_secret, content));
-}
-
-// None: it is forged, has expired, or is for another method.
-std::optional<Link> LinkOf(Services& services, const http::Request& request) {
-  const std::optional<std::string> content =
-      Unseal(services.link_secret, std::string_view(request.path).substr(kFilesPath.size()));
-  if (!content.has_value()) return std::nullopt;
-  const auto number = [&](std::string_view key) {
-    return ParseInt64(MemberOf(*content, key)).value();
-  };
-  Link link{.method = TextMemberOf(*content, "m"),
-            .role = static_cast<Oid>(number("u")),
-            .stage_id = static_cast<uint64_t>(number("s")),
-            .name = TextMemberOf(*content, "n"),
-            .overwrites = MemberOf(*content, "o") == "true",
-            .compresses = MemberOf(*content, "c") == "true",
-            .end_us = number("e")};
-  const bool fits = (link.method == "PUT") == (request.method == "PUT");
-  if (!fits || link.end_us <= services.clock.MonotonicMicros()) return std::nullopt;
-  return link;
-}
-
-// Null: there is none.
-FilePtr FileNamed(Services& services, const Link& link) {
-  const std::vector<FilePtr> files = services.stages.Files(link.role, link.stage_id, link.name);
-  return files.empty() || files.front()->name != link.name ? nullptr : files.front();
 }
 
 std::string ReadClientPath(Parser& parser) {
@@ -101,10 +62,10 @@ Result<Answer> RunPut(const Scope& scope, Parser& parser) {
   }
   OptionReader reader(ReadOptions(parser), "PUT");
   HELIOS_TRY(FinishReading(parser));
-  Link link{.method = "PUT",
-            .role = scope.state.role(),
-            .overwrites = reader.Bool("OVERWRITE", false),
-            .compresses = reader.Bool("AUTO_COMPRESS", true)};
+  FileLink link{.method = "PUT",
+                .role = scope.state.role(),
+                .overwrites = reader.Bool("OVERWRITE", false),
+                .compresses = reader.Bool("AUTO_COMPRESS", true)};
   const int32_t parallel = std::max(reader.Count("PARALLEL", 4), 1);
   const std::string compression =
       reader.Choice("SOURCE_COMPRESSION", {"AUTO_DETECT", "NONE", "GZIP", "ZSTD"});
@@ -162,47 +123,6 @@ Result<Answer> RunGet(const Scope& scope, Parser& parser) {
       .Raw("encryptionMaterial", JsonArray(std::vector<std::string>(files.size(), "null")))
       .Raw("stageInfo", StageInfoOf(scope, ""));
   return answer;
-}
-
-size_t UploadBytesMax(Services& services, const http::Request& head) {
-  return LinkOf(services, head).has_value() ? StageStore::kFileBytesMax : 0;
-}
-
-http::Response TakeFile(Services& services, const http::Request& request) {
-  std::optional<Link> link = LinkOf(services, request);
-  if (!link.has_value()) return http::PlainAnswer(404);
-  std::string& name = link->name;
-  if (name.empty() || name.ends_with('/')) {
-    // The same PUT again then adds nothing, and two files with one content stay two.
-    name += "file_" + sys::HexEncode(sys::Md5(request.body));
-    const std::string what = fmt::format("{}/{}", link->stage_id, name);
-    name += fmt::format("_{}", services.stages.CountUpload(link->end_us, what));
-  }
-  if (link->compresses && request.body.starts_with("\x1f\x8b") && !name.ends_with(".gz")) {
-    name += ".gz";
-  }
-  if (request.Header("x-goog-if-generation-match") == "0" &&
-      FileNamed(services, *link) != nullptr) {
-    return http::PlainAnswer(412);  // The driver reports it as skipped.
-  }
-  const Status put =
-      services.stages.PutFile(link->role, link->stage_id, name, request.body, link->overwrites);
-  if (put.ok()) return {};
-  // Drivers would repeat an upload that gets 400, 403 or 5xx.
-  const int status = put.Is(ErrorCode::kDuplicateFile)     ? 409
-                     : put.Is(ErrorCode::kUndefinedObject) ? 404
-                                                           : 413;
-  return {.status = status, .body = WholeMessage(put)};
-}
-
-http::Response SendFile(Services& services, const http::Request& request) {
-  const std::optional<Link> link = LinkOf(services, request);
-  if (!link.has_value()) return http::PlainAnswer(404);
-  const FilePtr file = FileNamed(services, *link);
-  if (file == nullptr) return http::PlainAnswer(404);
-  Result<std::string> bytes = file->Read();
-  if (!bytes.ok()) return http::PlainAnswer(500);
-  return {.content_type = "application/octet-stream", .body = std::move(bytes).value()};
 }
 
 }  // namespace helios::protocol::snowflake

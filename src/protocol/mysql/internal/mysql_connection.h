@@ -13,10 +13,10 @@
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/internal/prepared.h"
 #include "protocol/mysql/messages.h"
-#include "protocol/mysql/own_statements.h"
 #include "protocol/mysql/server.h"
 #include "protocol/mysql/sink.h"
 #include "sql/dialect/mysql/errors.h"
+#include "sql/dialect/mysql/own_statements.h"
 
 namespace helios::protocol::mysql {
 
@@ -78,7 +78,7 @@ class MySqlConnection final : public SessionConnection {
   bool AnswerStatus(const Status& status);
   // 3D000, and 42501.
   Status UseDatabase(std::string_view name);
-  Status AnswerConditions(const ShowConditions& show);
+  Status AnswerConditions(const sql::mysql::ShowConditions& show);
   // A text of the protocol's own, in MySQL's dialect.
   Status RunQuietly(std::string_view text);
 

@@ -7,6 +7,7 @@
 
 #include "base/status.h"
 #include "protocol/http/router.h"
+#include "protocol/snowflake/internal/errors.h"
 
 namespace helios::protocol::snowflake {
 
@@ -20,16 +21,6 @@ inline constexpr std::string_view kMasterTokenHasExpired = "390114";
 inline constexpr std::string_view kBadJwt = "390144";
 inline constexpr std::string_view kBadRole = "390189";
 inline constexpr std::string_view kBadRequest = "390400";
-
-struct ShownError {
-  std::string code;  // Six digits.
-  std::string sqlstate;
-  std::string message;
-};
-// By error_numbers.def.
-ShownError ShowError(const Status& error);
-// Message, detail, context and hint.
-std::string WholeMessage(const Status& error);
 
 // `data`: a JSON value.
 http::Response Success(std::string_view data = "null", std::string_view code = "");

@@ -40,4 +40,9 @@ http::Response CancelQuery(const Call& call);
 // Its link is its proof.
 http::Response SendChunk(Services& services, const http::Request& request);
 
+// The links of PUT and GET (file_routes.cc).
+size_t UploadBytesMax(Services& services, const http::Request& head);
+http::Response TakeFile(Services& services, const http::Request& request);
+http::Response SendFile(Services& services, const http::Request& request);
+
 }  // namespace helios::protocol::snowflake

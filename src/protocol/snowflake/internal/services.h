@@ -2,13 +2,24 @@
 
 #include <string>
 
-#include "protocol/snowflake/api.h"
+#include "protocol/gateway/gateway.h"
 #include "protocol/snowflake/internal/answers.h"
 #include "protocol/snowflake/internal/stage_store.h"
 #include "sys/crypto.h"
 #include "sys/randomness.h"
 
 namespace helios::protocol::snowflake {
+
+struct ApiOptions {
+  // For clients that name no database, or one that is not there.
+  std::string database = "helios";
+  // For staged files alone. What it holds at the start is deleted.
+  std::string stage_directory;
+  bool encrypts_stages = false;                   // Each file with a key that only memory knows.
+  uint64_t staged_bytes_max = uint64_t{8} << 30;  // One user may take half of it.
+  // How long a request waits for its query. Drivers then ask again at once.
+  int64_t wait_us = 10 * sys::kMicrosPerSecond;
+};
 
 // What all sessions of the API share. Thread safety: all of it, from any thread.
 struct Services {

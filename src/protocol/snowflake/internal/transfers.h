@@ -12,10 +12,17 @@ namespace helios::protocol::snowflake {
 Result<Answer> RunPut(const Scope& scope, Parser& parser);
 Result<Answer> RunGet(const Scope& scope, Parser& parser);
 
-// The routes of the links, which hold for an hour. Thread safety: any thread.
+// A link holds for an hour.
 inline constexpr std::string_view kFilesPath = "/snowflake/files/";
-size_t UploadBytesMax(Services& services, const http::Request& head);
-http::Response TakeFile(Services& services, const http::Request& request);
-http::Response SendFile(Services& services, const http::Request& request);
+struct FileLink {
+  std::string method;
+  Oid role = kInvalidOid;
+  uint64_t stage_id = 0;
+  // For an upload by wildcard, only the directory: not all drivers ask again for each file.
+  std::string name;
+  bool overwrites = false;
+  bool compresses = false;
+  int64_t end_us = 0;  // Set by LinkOf.
+};
 
 }  // namespace helios::protocol::snowflake

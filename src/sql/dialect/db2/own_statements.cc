@@ -1,25 +1,21 @@
-#include "protocol/drda/own_statements.h"
+#include "sql/dialect/db2/own_statements.h"
 
 #include <algorithm>
 
 #include "sql/dialect/core/parser.h"
 #include "sql/dialect/db2/db2.h"
 
-namespace helios::protocol::drda {
+namespace helios::sql::dialect::db2 {
 namespace {
 
-using sql::dialect::Parser;
-using sql::dialect::TokenKind;
-using sql::dialect::Word;
-
-std::optional<WireValue> ReadArgument(Parser& parser) {
-  std::optional<WireValue> value = WireValue();
+std::optional<Argument> ReadArgument(Parser& parser) {
+  std::optional<Argument> value = Argument();
   if (parser.Is(TokenKind::kParameter)) {
     value.reset();
   } else if (parser.Is(TokenKind::kText)) {
-    value = {WireValue::Kind::kText, parser.token().value};
+    value = {Argument::Kind::kText, parser.token().value};
   } else if (parser.Is(TokenKind::kInteger)) {
-    value = {WireValue::Kind::kNumber, std::string(parser.token().text)};
+    value = {Argument::Kind::kNumber, std::string(parser.token().text)};
   } else if (!parser.Is(Word::kNull)) {
     parser.Fail();
   }
@@ -69,7 +65,7 @@ size_t OwnStatement::parameter_count() const {
 
 Result<OwnStatement> ReadOwnStatement(std::string_view text) {
   using enum OwnStatement::Kind;
-  Parser parser(text, sql::dialect::db2::SyntaxOf(), sql::dialect::db2::kLexis);
+  Parser parser(text, SyntaxOf(), kLexis);
   while (parser.Take(Word::kSemicolon)) {
   }
   OwnStatement own;
@@ -93,4 +89,4 @@ std::string QuoteText(std::string_view text) {
   return quoted + "'";
 }
 
-}  // namespace helios::protocol::drda
+}  // namespace helios::sql::dialect::db2

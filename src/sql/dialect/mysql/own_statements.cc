@@ -1,13 +1,12 @@
-#include "protocol/mysql/own_statements.h"
+#include "sql/dialect/mysql/own_statements.h"
 
 #include <charconv>
 
+#include "base/ascii.h"
 #include "sql/dialect/mysql/statement_text.h"
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 namespace {
-
-using sql::mysql::TokenReader;
 
 // Longer texts are not looked at.
 constexpr size_t kOwnBytesMax = 200;
@@ -57,4 +56,16 @@ std::string LocalFileOf(std::string_view text, size_t index) {
   return {};
 }
 
-}  // namespace helios::protocol::mysql
+bool IsUnlimitedQuery(std::string_view text) {
+  const std::string first = FirstWord(text);
+  if (first != "SELECT" && first != "WITH") return false;
+  TokenReader reader(text);
+  int depth = 0;
+  while (reader.Next()) {
+    depth += (reader.token() == "(" ? 1 : 0) - (reader.token() == ")" ? 1 : 0);
+    if (depth == 0 && EqualsIgnoringCase(reader.token(), "limit")) return false;
+  }
+  return true;
+}
+
+}  // namespace helios::sql::mysql

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace helios::protocol::mysql {
+namespace helios::sql::mysql {
 
 // SHOW WARNINGS, SHOW ERRORS and SHOW COUNT(*) WARNINGS: they are about what the client was told,
 // so they never reach a session.
@@ -22,4 +22,7 @@ std::optional<ShowConditions> FindShowConditions(std::string_view text);
 // the text has fewer of them.
 std::string LocalFileOf(std::string_view text, size_t index = 0);
 
-}  // namespace helios::protocol::mysql
+// sql_select_limit is about queries without a LIMIT of their own.
+bool IsUnlimitedQuery(std::string_view text);
+
+}  // namespace helios::sql::mysql
