@@ -6,6 +6,7 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 set(HELIOS_SANITIZE "" CACHE STRING "Sanitizers to build with, as in -fsanitize=")
+option(HELIOS_DIALECTS "Build the dialects and protocols of MySQL, SQL Server, Oracle, DB2, Snowflake and Databricks" ON)
 option(HELIOS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(HELIOS_COVERAGE "Build with gcov counters" OFF)
 
@@ -13,7 +14,7 @@ option(HELIOS_COVERAGE "Build with gcov counters" OFF)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1 -D_GLIBCXX_ASSERTIONS -DHELIOS_DEBUG_CHECKS=1")
 # For programs too: GCC takes a precompiled header only for code of the same kind.
-add_compile_options(-fPIC -fno-semantic-interposition)
+add_compile_options(-fPIC)
 set(helios_options_cold $<IF:$<CONFIG:Release>,-Og,-O0>)
 # GoogleTest's macros take twice as long to compile when they are optimised. What is tested is.
 set(helios_options_test -O0)
