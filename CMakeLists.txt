@@ -15,7 +15,7 @@ include(HeliosRust)
 # One line a module, lowest level first (docs/architecture.md).
 foreach(module base ann/distance sys types textsearch files pl catalog expr kv ann rpc telemetry placement pgclient hub hidb column raft txn
                sql exec storage meta session ddl publisher compute dialect/pg dialect/mysql dialect/warehouse
-               dialect/tsql dialect/oracle subscriber
+               dialect/tsql dialect/oracle dialect/all subscriber
                protocol/common protocol/testing protocol/pg protocol/mysql protocol/http protocol/gateway
                protocol/console protocol/databricks protocol/pinecone protocol/snowflake
                protocol/any protocol/drda protocol/oracle protocol/tds

@@ -294,8 +294,10 @@ Result<std::vector<const catalog::Object*>> TableAlteration::ReadersOf(
     const std::vector<Oid>& used = view != nullptr ? view->depends_on : routine->depends_on;
     if (std::ranges::count(used, table_->oid) == 0) continue;
     const std::string& queries = view != nullptr ? view->view_sql : routine->analyzed_body;
-    context.view_rules =
-        view != nullptr ? &sql::RulesOfView(*view) : &sql::binder::PostgreSqlRules();
+    context.view_rules = &sql::binder::PostgreSqlRules();
+    if (view != nullptr) {
+      HELIOS_TRY(context.view_rules, sql::RulesOfView(*view));
+    }
     const Result<bool> reads = Read(queries, routine, table_->oid, column, context);
     // Functions of earlier releases may name columns that have gone, or have another name now.
     if (!reads.ok() && routine != nullptr) continue;

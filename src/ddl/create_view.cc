@@ -122,7 +122,7 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   catalog::Table with_options;
   with_options.table_kind = catalog::TableKind::kView;
   HELIOS_TRY(SetOptions(statement.options, &with_options));
-  context.view_rules = &sql::RulesOfView(with_options);
+  HELIOS_TRY(context.view_rules, sql::RulesOfView(with_options));
   HELIOS_TRY(sql::ViewDefinition definition,
              sql::AnalyzeView(*statement.query, statement.columns, context));
   HELIOS_TRY(LockRead(catalog, *seen, definition.depends_on));

@@ -18,6 +18,7 @@
 #include "session/settings/session_settings.h"
 #include "sql/ast/util.h"
 #include "sql/deparse/deparse.h"
+#include "sql/dialect_registry.h"
 #include "types/io.h"
 #include "types/polymorphic_type.h"
 #include "types/text.h"
@@ -308,7 +309,8 @@ class Definition {
 
   Status CheckLanguage() const {
     const std::string& language = routine_.language;
-    if (language == "sql" || language == "plpgsql" || language == "mysql") return Status::Ok();
+    if (language == "sql" || language == "plpgsql" || sql::IsPsmLanguage(language))
+      return Status::Ok();
     if (language == "internal" || language == "c") {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("functions in language \"{}\" are not supported", language);
@@ -467,7 +469,7 @@ Result<Oid> SaveRoutine(SessionCatalog& catalog, std::shared_ptr<Routine> routin
     HELIOS_TRY(routine->owner, OwnerOfNew(catalog));
     ApplyDefaultPrivileges(catalog, routine.get());
     // Most of MySQL's run with their owner's rights, and nobody may call them unasked.
-    if (routine->language == "mysql") {
+    if (sql::IsPsmLanguage(routine->language)) {
       // Whoever may call the function of a trigger may give it to another table.
       const bool is_trigger = routine->result.oid == type_oid::kTrigger;
       if (is_trigger || !routine->acl.has_value())
@@ -493,7 +495,7 @@ Status RunCreateFunction(SessionParts& session, const ast::CreateFunctionStateme
       statement.procedure ? Routine::RoutineKind::kProcedure : Routine::RoutineKind::kFunction;
   HELIOS_TRY(Definition(session, routine.get()).Read(statement));
   // MySQL's routines are not overloaded.
-  if (routine->language == "mysql" && !statement.or_replace) {
+  if (sql::IsPsmLanguage(routine->language) && !statement.or_replace) {
     for (const Routine* other : catalog.Current()->FindRoutines(schema, routine->name)) {
       if (other->routine_kind == routine->routine_kind) return NameTaken(*routine);
     }

@@ -8,6 +8,7 @@
 #include "base/ascii.h"
 #include "base/compression_mode.h"
 #include "ddl/shards.h"
+#include "sql/dialect_registry.h"
 #include "sql/stored/shard_key.h"
 #include "sql/stored/sort_key.h"
 #include "sql/stored/view_rules.h"
@@ -24,7 +25,7 @@ Status CheckViewOption(const std::string& name, const std::string& value) {
     return Error(ErrorCode::kInvalidParameterValue)
         .Message("invalid value for boolean option \"{}\": {}", name, value);
   }
-  if (name == sql::kMySqlQueryOption) return Status::Ok();
+  if (sql::FindDialect(&sql::CatalogMarks::view_option, name) != nullptr) return Status::Ok();
   if (name != "check_option") {
     return Error(ErrorCode::kInvalidParameterValue).Message("unrecognized parameter \"{}\"", name);
   }

@@ -8,5 +8,8 @@ namespace helios::expr {
 // not grouped. All such calls over a group take the same row. SQL text cannot name it. Lives
 // forever.
 const AggregateFunction* AnyRowAggregate();
+// The same for the first and the last row, in the order of the input.
+AggregateFunction FirstRowAggregate();
+AggregateFunction LastRowAggregate();
 
 }  // namespace helios::expr

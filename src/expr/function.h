@@ -60,6 +60,9 @@ struct ScalarFunction {
   std::vector<std::string> default_sql;  // One for each defaulted argument.
   bool needs_session = false;     // Asks EvalContext::session: never part of a storage fragment.
   SelectKernel select = nullptr;  // A faster road for filters, where there is one.
+  bool is_of_dialect = false;     // From a FunctionLibrary.
+  bool sets_variable = false;     // Of the session: the next row may read it.
+  bool drops_collation = false;   // Its result compares by bytes, whatever its arguments do.
 };
 
 // A function in FROM or a set-returning function in a select list.

@@ -6,6 +6,7 @@
 #include <unordered_map>
 
 #include "expr/argument_names.h"
+#include "expr/function_library.h"
 #include "expr/internal/families.h"
 #include "expr/internal/text_search_functions.h"
 #include "types/compare.h"
@@ -16,28 +17,11 @@
 namespace helios::expr {
 namespace {
 
-struct ProcRow {
-  Oid oid;
-  std::string_view name;
-  std::string_view key;
-  std::string_view arguments;
-  Oid result;
-  std::string_view flags;
-  uint32_t default_count;
-  std::string_view argument_names;
-  std::string_view outputs;
-  std::string_view defaults;
-};
 constexpr ProcRow kProcs[] = {
 #define HELIOS_PROC(oid, name, key, arguments, result, flags, defaults, names, outputs, sql) \
   {oid, name, key, arguments, result, flags, defaults, names, outputs, sql},
 #include "expr/tables/extension_functions.def"
 #include "expr/tables/generated/functions.def"
-#include "expr/tables/mysql_expressions.def"
-#include "expr/tables/mysql_functions.def"
-#include "expr/tables/oracle_functions.def"
-#include "expr/tables/tsql_functions.def"
-#include "expr/tables/warehouse_functions.def"
 #undef HELIOS_PROC
     // Of the extension with this name, but always there.
     {8970, "pg_stat_statements_reset", "pg_stat_statements_reset", "26 26 20", type_oid::kVoid,
@@ -79,17 +63,6 @@ constexpr ProcRow kProcs[] = {
      "ss--", 0, "", "", ""},
 };
 
-struct OperatorRow {
-  Oid oid;
-  std::string_view name;
-  Oid left;
-  Oid right;
-  Oid result;
-  Oid function;
-  std::string_view commutator;
-  std::string_view negator;
-  std::string_view extension;
-};
 constexpr OperatorRow kOperators[] = {
 #define HELIOS_OPERATOR(oid, name, left, right, result, function, commutator, negator) \
   {oid, name, left, right, result, function, commutator, negator, ""},
@@ -99,7 +72,6 @@ constexpr OperatorRow kOperators[] = {
                                   negator)                                                         \
   {oid, name, left, right, result, function, commutator, negator, extension},
 #include "expr/tables/extension_operators.def"
-#include "expr/tables/mysql_operators.def"
 #undef HELIOS_EXTENSION_OPERATOR
 };
 
@@ -118,15 +90,6 @@ constexpr CastRow kCasts[] = {
 #undef HELIOS_CAST
 };
 
-struct AggregateRow {
-  Oid oid;
-  std::string_view name;
-  std::string_view arguments;
-  Oid result;
-  std::string_view flags;
-  uint32_t direct_count;
-  std::string_view extension;
-};
 constexpr AggregateRow kAggregates[] = {
 #define HELIOS_AGGREGATE(oid, name, arguments, result, flags, direct) \
   {oid, name, arguments, result, flags, direct, ""},
@@ -209,6 +172,20 @@ class NameIndex {
 
 uint64_t PairKey(Oid left, Oid right) { return uint64_t{left} << 32 | right; }
 
+// PostgreSQL's rows, then those of each library.
+template <typename Row>
+std::vector<Row> WithLibraries(std::span<const Row> own, auto rows) {
+  std::vector<Row> all(own.begin(), own.end());
+  for (const FunctionLibrary& library : FunctionLibraries()) {
+    all.insert(all.end(), (library.*rows).begin(), (library.*rows).end());
+  }
+  return all;
+}
+
+bool IsOfLibrary(const ProcRow& row) {
+  return IsLibrarySchema(row.name.substr(0, row.name.find('.')));
+}
+
 class Registry {
  public:
   Registry() {
@@ -243,21 +220,25 @@ class Registry {
 
 void Registry::AddFunctions() {
   std::unordered_map<std::string_view, const KernelEntry*> kernels;
-  for (const auto& family : ScalarFamilies()) {
+  for (const auto& family : WithLibraries(ScalarFamilies(), &FunctionLibrary::kernels)) {
     for (const KernelEntry& entry : family) kernels.emplace(entry.key, &entry);
   }
   std::unordered_map<std::string_view, TableFunctionStart> starts;
   for (const auto& family : TableFamilies()) {
     for (const TableKernelEntry& entry : family) starts.emplace(entry.key, entry.start);
   }
+  for (const auto& entry : WithLibraries<TableKernelEntry>({}, &FunctionLibrary::table_kernels)) {
+    starts.emplace(entry.key, entry.start);
+  }
+  const std::vector<ProcRow> procs = WithLibraries<ProcRow>(kProcs, &FunctionLibrary::functions);
   // A name with one kernel brings all its overloads: resolution must choose as PostgreSQL does.
   std::unordered_map<std::string_view, bool> known_names;
-  for (const ProcRow& row : kProcs) {
+  for (const ProcRow& row : procs) {
     known_names[row.name] |= kernels.contains(row.key) || starts.contains(row.key);
   }
   static constexpr KernelEntry kSession = {"", CallSession};
-  for (const ProcRow& row : kProcs) {
-    const bool is_session = IsSessionFunction(row.name);
+  for (const ProcRow& row : procs) {
+    const bool is_session = IsSessionFunction(row.name) || (row.key.empty() && IsOfLibrary(row));
     const bool is_procedure = row.flags[3] == 'p';  // CALL runs it, and needs no kernel.
     if (!known_names[row.name] && !is_session && !is_procedure) continue;
     const auto start = starts.find(row.key);
@@ -286,6 +267,9 @@ void Registry::AddScalar(const ProcRow& row, const KernelEntry* kernel) {
   function->variadic = row.flags[2] == 'v';
   function->kernel = kernel == nullptr ? Unsupported : kernel->kernel;
   function->select = kernel == nullptr ? nullptr : kernel->select;
+  function->is_of_dialect = IsOfLibrary(row);
+  function->sets_variable = row.flags.substr(4) == "w";
+  function->drops_collation = row.flags.substr(4) == "b";
   function->needs_session = function->kernel == CallSession || IsSessionFunction(row.name) ||
                             AsksForTextSearchConfig(row.key);
   function->default_count = row.default_count;
@@ -322,7 +306,8 @@ void Registry::AddTable(const ProcRow& row, TableFunctionStart start) {
 }
 
 void Registry::AddOperators() {
-  for (const OperatorRow& row : kOperators) {
+  for (const OperatorRow& row :
+       WithLibraries<OperatorRow>(kOperators, &FunctionLibrary::operators)) {
     const auto function = by_oid_.find(row.function);
     if (function == by_oid_.end()) continue;
     auto item = std::make_unique<Operator>();
@@ -354,7 +339,13 @@ void Registry::AddAggregates() {
       entries.emplace(std::string(entry.name) + "/" + std::string(entry.arguments), &entry);
     }
   }
-  for (const AggregateRow& row : kAggregates) {
+  for (const FunctionLibrary& library : FunctionLibraries()) {
+    for (const AggregateEntry& entry : library.aggregate_kernels) {
+      entries.emplace(std::string(entry.name) + "/" + std::string(entry.arguments), &entry);
+    }
+  }
+  for (const AggregateRow& row :
+       WithLibraries<AggregateRow>(kAggregates, &FunctionLibrary::aggregates)) {
     auto entry = entries.find(std::string(row.name) + "/" + std::string(row.arguments));
     if (entry == entries.end()) entry = entries.find(std::string(row.name) + "/*");
     if (entry == entries.end()) continue;

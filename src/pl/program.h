@@ -11,7 +11,7 @@
 #include "base/status.h"
 #include "types/type.h"
 
-namespace helios::sql::mysql {
+namespace helios::sql::psm {
 struct Program;
 }
 
@@ -90,7 +90,7 @@ Result<std::shared_ptr<const Program>> Parse(std::string_view body, const Signat
 
 // The same from a stored program of MySQL. Its SQL is MySQL's too. 42P13 if its parameters are not
 // those of the signature.
-Result<std::shared_ptr<const Program>> FromMySql(const sql::mysql::Program& program,
-                                                 const Signature& signature);
+Result<std::shared_ptr<const Program>> FromPsm(const sql::psm::Program& program,
+                                               const Signature& signature);
 
 }  // namespace helios::pl

@@ -1,16 +1,19 @@
-if(NOT TARGET helios_compute)
-  return()
-endif()
 find_package(CLI11 REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(mimalloc REQUIRED)
 
+if(HELIOS_DIALECTS)
+  set(dialect_protocols protocol/mysql protocol/tds protocol/oracle protocol/drda protocol/snowflake
+                        protocol/databricks)
+  set(unused no_dialect_protocols.cc)
+else()
+  set(unused dialect_protocols.cc)
+endif()
 helios_module(NAME server
-              DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/pg dialect/mysql subscriber
-                   protocol/common protocol/pg protocol/mysql protocol/tds protocol/http protocol/gateway
-                   protocol/console protocol/databricks protocol/pinecone protocol/snowflake
-                   protocol/any protocol/drda protocol/oracle
-                   shell importer archive backup cluster router server/demo
+              DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/all subscriber
+                   protocol/common protocol/pg protocol/http protocol/gateway protocol/console protocol/pinecone
+                   protocol/any ${dialect_protocols} shell importer archive backup cluster router server/demo
+              WITHOUT ${unused}
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 
 # Asked for at each build, since a commit changes no file. Only this source is compiled again.

@@ -12,8 +12,7 @@
 
 #include "cluster/first_group_lease.h"
 #include "compute/engine.h"
-#include "dialect/mysql/library.h"
-#include "dialect/pg/library.h"
+#include "dialect/all/dialects.h"
 #include "exec/step_executor.h"
 #include "exec/worker_pool.h"
 #include "hidb/local_transport.h"
@@ -167,7 +166,7 @@ class Embedded final : public EmbeddedNode {
     HELIOS_TRY(Configure(config));
     if (groups_ != nullptr) options.data_groups = &groups_->tables();
     if (cluster_storage_ != nullptr) options.data_groups = &cluster_storage_->groups();
-    options.library = &library_;
+    options.library = &sql::SystemLibraryOfDialects();
     options.spill = spill_.get();
     options.thread_count = config.thread_count;
     options.session_count_max = config.connection_count_max;
@@ -258,7 +257,6 @@ class Embedded final : public EmbeddedNode {
   std::unique_ptr<ClusterStorage> cluster_storage_;  // Null: there are no other groups.
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.
-  const compute::MySqlLibrary library_{compute::PostgreSqlLibrary()};
   Watchers watchers_;
   std::unique_ptr<compute::Engine> engine_;
   std::unique_ptr<subscriber::Launcher> subscriptions_;  // Null: another server runs them.

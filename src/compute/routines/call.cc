@@ -7,8 +7,7 @@
 #include "ddl/shard_procedures.h"
 #include "expr/evaluator.h"
 #include "session/queries/fields.h"
-#include "sql/dialect/mysql/errors.h"
-#include "sql/dialect/mysql/program.h"
+#include "sql/dialect_registry.h"
 #include "types/record.h"
 
 namespace helios::compute {
@@ -49,9 +48,9 @@ Status CheckOutputs(const sql::ProcedureCall& call) {
   for (const ast::Expr* const written : WrittenOutputs(call)) {
     const bool is_place = written != nullptr && (written->kind == ast::ExprKind::kParameter ||
                                                  written->kind == ast::ExprKind::kColumnRef ||
-                                                 sql::mysql::UserVariableOf(*written) != nullptr);
+                                                 sql::UserVariableOf(*written) != nullptr);
     if (is_place) continue;
-    return sql::mysql::Signaled(
+    return sql::psm::Signaled(
         "42000", 1414,
         fmt::format("OUT or INOUT argument for routine {} is not a variable or NEW pseudo-variable "
                     "in BEFORE trigger",
@@ -76,7 +75,7 @@ Result<Chunk> TakeOutputs(SessionImpl& session, const sql::ProcedureCall& call,
       column.SetNull(0);
     }
     const std::string* const variable =
-        written[i] == nullptr ? nullptr : sql::mysql::UserVariableOf(*written[i]);
+        written[i] == nullptr ? nullptr : sql::UserVariableOf(*written[i]);
     if (variable != nullptr) {
       HELIOS_TRY(
           session.routines().pl_host().SetUserVariable(*variable, Value::FromVector(column, 0)));
@@ -118,8 +117,8 @@ Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const 
   if (call.procedure == nullptr) {
     return CallBuiltIn(session, ast::As<ast::FunctionCall>(*statement.call), call, portal);
   }
-  const bool is_of_mysql = prepared.rules->AssignsArguments();
-  if (is_of_mysql) HELIOS_TRY(CheckOutputs(call));
+  const bool assigns_outputs = prepared.rules->AssignsArguments();
+  if (assigns_outputs) HELIOS_TRY(CheckOutputs(call));
 
   SessionState& state = session.state();
   PlHost& host = session.routines().pl_host();
@@ -128,7 +127,7 @@ Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const 
   Result<Value> outputs = session.routines().CallProcedure(call, portal.parameters);
   host.SetClient(outer);
   HELIOS_TRY(outputs.status());
-  if (is_of_mysql && state.facts_count() != facts_count) {
+  if (assigns_outputs && state.facts_count() != facts_count) {
     result->facts.affected_rows = state.last_facts().affected_rows;
     state.effects().unchanged_rows = state.last_facts().unchanged_rows;
   }
@@ -137,7 +136,7 @@ Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const 
   std::vector<FieldDescription> fields;
   HELIOS_TRY(Chunk row, TakeOutputs(session, call, *outputs, &fields));
   if (fields.empty()) return Status::Ok();
-  if (is_of_mysql && state.frames().routine() == nullptr) {
+  if (assigns_outputs && state.frames().routine() == nullptr) {
     HELIOS_TRY(sink.OnOutputFields(fields));
     HELIOS_TRY(sink.OnRows(row));
     return sink.OnComplete({.returned_rows = 1, .is_of_outputs = true, .more_follow = true});

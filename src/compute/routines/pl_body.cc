@@ -13,10 +13,7 @@
 #include "compute/statements/handlers.h"
 #include "pl/program.h"
 #include "pl/routine.h"
-#include "sql/dialect/mysql/mysql.h"
-#include "sql/dialect/mysql/program.h"
-#include "sql/dialect/oracle/plsql/stored.h"
-#include "sql/dialect/tsql/tsql.h"
+#include "sql/dialect_registry.h"
 #include "sql/plan/write_nodes.h"
 #include "types/record.h"
 #include "types/record_field.h"
@@ -287,30 +284,21 @@ class PlBody : public RoutineBody {
 
 }  // namespace
 
-static Result<std::unique_ptr<RoutineBody>> MakeMySqlBody(SessionImpl& session,
-                                                          RoutineShape shape) {
-  const catalog::Routine& routine = shape.routine();
-  HELIOS_TRY(const sql::mysql::Program written,
-             sql::mysql::ReadProgram(routine.body, sql::mysql::KindOf(routine)));
-  HELIOS_TRY(std::shared_ptr<const pl::Program> program,
-             pl::FromMySql(written, SignatureOf(session, shape)));
-  auto body = std::make_unique<PlBody>(session, std::move(shape), std::move(program));
-  body->dialect = &sql::MySql();
-  body->modes = written.modes;
-  return body;
-}
-
 Result<std::unique_ptr<RoutineBody>> MakePlBody(SessionImpl& session, RoutineShape shape) {
-  if (shape.routine().language == sql::mysql::kProgramLanguage) {
-    return MakeMySqlBody(session, std::move(shape));
+  const sql::DialectParts* const parts = sql::DialectOfRoutine(shape.routine());
+  if (parts != nullptr) HELIOS_TRY(parts->CheckBuilt());
+  std::shared_ptr<const pl::Program> program;
+  sql::Modes modes;
+  if (parts != nullptr && parts->read_program != nullptr) {
+    HELIOS_TRY(const sql::psm::Program written, parts->read_program(shape.routine()));
+    HELIOS_TRY(program, pl::FromPsm(written, SignatureOf(session, shape)));
+    modes = written.modes;
+  } else {
+    HELIOS_TRY(program, pl::Parse(shape.routine().body, SignatureOf(session, shape)));
   }
-  HELIOS_TRY(std::shared_ptr<const pl::Program> program,
-             pl::Parse(shape.routine().body, SignatureOf(session, shape)));
-  const bool is_tsql = shape.routine().body.starts_with(sql::dialect::tsql::kRoutineMark);
-  const bool is_plsql = shape.routine().body.starts_with(sql::dialect::plsql::kRoutineMark);
   auto body = std::make_unique<PlBody>(session, std::move(shape), std::move(program));
-  if (is_tsql) body->dialect = &sql::TSql();
-  if (is_plsql) body->dialect = &sql::dialect::plsql::StoredDialect();
+  if (parts != nullptr) body->dialect = &parts->routine_parser();
+  body->modes = modes;
   return body;
 }
 
@@ -335,8 +323,8 @@ Status CheckArguments(const catalog::Routine& routine) {
 
 Status CheckPlBody(SessionImpl& session, const RoutineShape& shape) {
   HELIOS_TRY(CheckArguments(shape.routine()));
-  if (shape.routine().language == sql::mysql::kProgramLanguage) {
-    return MakeMySqlBody(session, shape).status();
+  if (sql::IsPsmLanguage(shape.routine().language)) {
+    return MakePlBody(session, shape).status();
   }
   HELIOS_TRY(std::shared_ptr<const pl::Program> program,
              pl::Parse(shape.routine().body, SignatureOf(session, shape)));

@@ -9,7 +9,7 @@
 #include "compute/statements/statement_facts.h"
 #include "session/queries/portal_rows.h"
 #include "session/transactions/savepoints.h"
-#include "sql/dialect/mysql/errors.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::compute {
 
@@ -32,8 +32,8 @@ Status PlHost::RunPortal(Portal portal, const std::function<Status(pl::Rows&)>& 
   }
   const bool answers = portal.fields.has_value() && !portal.prepared->drops_rows;
   if (answers && !has_client) {
-    return sql::mysql::Signaled("0A000", 1312,
-                                "PROCEDURE can't return a result set in the given context");
+    return sql::psm::Signaled("0A000", 1312,
+                              "PROCEDURE can't return a result set in the given context");
   }
   if (answers) HELIOS_TRY(client_->OnFields(*portal.fields));
   HELIOS_TRY(const uint64_t count, PumpRows(session_.runner(), portal, 0, [&](const Chunk& rows) {

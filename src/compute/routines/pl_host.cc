@@ -15,7 +15,7 @@
 #include "session/access/name_resolution.h"
 #include "session/access/routine_names.h"
 #include "session/transactions/savepoints.h"
-#include "sql/dialect/oracle/plsql/stored.h"
+#include "sql/dialect_registry.h"
 #include "sql/parser/parser.h"
 #include "sql/routines.h"
 
@@ -219,7 +219,10 @@ Status PlHost::Within(const std::function<Status()>& body) {
   SessionState& state = session_.state();
   const RoutineFrame* const routine = state.frames().routine();
   const bool keeps_writes =
-      routine != nullptr && routine->dialect == &sql::dialect::plsql::StoredDialect();
+      routine != nullptr &&
+      std::ranges::any_of(sql::RegisteredDialects(), [routine](const sql::DialectParts& parts) {
+        return parts.handlers_keep_writes && routine->dialect == &parts.routine_parser();
+      });
   if (keeps_writes) keeping_blocks_.push_back({routine, state.txn().savepoints.size()});
 
   SubTransaction part(state, session_.portals());

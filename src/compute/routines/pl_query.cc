@@ -9,7 +9,7 @@
 #include "compute/statements/cursor.h"
 #include "session/statement_names.h"
 #include "sql/ast/util.h"
-#include "sql/dialect/mysql/program.h"
+#include "sql/dialect_registry.h"
 #include "sql/parser/parser.h"
 #include "sql/plan/node.h"
 #include "sql/plan/source_nodes.h"
@@ -301,7 +301,7 @@ Status PlQuery::TakeOutputs(const pl::Scope& scope) {
     if (!routine.arguments[i].is_output()) continue;
     const ast::Expr* written = call.written[i];
     if (const auto* named = ast::TryAs<ast::NamedArgument>(written)) written = named->value.get();
-    if (written != nullptr && sql::mysql::UserVariableOf(*written) != nullptr) continue;
+    if (written != nullptr && sql::UserVariableOf(*written) != nullptr) continue;
     const auto* column = ast::TryAs<ast::ColumnRef>(written);
     std::optional<pl::Reference> found;
     if (column != nullptr) {

@@ -15,6 +15,7 @@
 
 #include "catalog/derived_data.h"
 #include "catalog/user_operator.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::compute {
 namespace {
@@ -117,7 +118,7 @@ class Search {
   bool Finds(const catalog::Routine& routine) {
     if (!seen_.insert(routine.oid).second) return false;  // Somebody looks at it already.
     const bool is_sql = routine.language == "sql";
-    if (routine.language == "mysql") return true;
+    if (sql::IsPsmLanguage(routine.language)) return true;
     if (!is_sql && routine.language != "plpgsql") return false;
     const std::string& body = routine.analyzed_body.empty() ? routine.body : routine.analyzed_body;
     return FindsStatement(body, is_sql) || FindsRoutine(body) || FindsOperator(body);

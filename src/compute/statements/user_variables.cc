@@ -4,7 +4,7 @@
 #include "compute/session_impl.h"
 #include "compute/statements/handlers.h"
 #include "session/queries/portal_rows.h"
-#include "sql/dialect/mysql/program.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::compute {
 
@@ -23,7 +23,7 @@ Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement, c
     if (name.starts_with('@')) continue;
     return Error(ErrorCode::kUndefinedObject).Message("Undeclared variable: {}", name);
   }
-  if (plan->output.size() != statement.into.size()) return sql::mysql::WrongColumnCount();
+  if (plan->output.size() != statement.into.size()) return sql::psm::WrongColumnCount();
   Portal query;
   HELIOS_TRY(query.rows, runner.Start(plan, portal.parameters));
   SessionState& state = runner.state();
@@ -39,8 +39,8 @@ Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement, c
     HELIOS_TRY(state.user_variables().Set(statement.into[i].substr(1), std::move(row[i]),
                                           state.settings().text_format()));
   }
-  if (count > 1) return sql::mysql::MoreThanOneRow();
-  if (count == 0) state.SendNotice(Notice::Severity::kWarning, "02000", sql::mysql::kNoData);
+  if (count > 1) return sql::psm::MoreThanOneRow();
+  if (count == 0) state.SendNotice(Notice::Severity::kWarning, "02000", sql::psm::kNoData);
   result->facts.affected_rows = count;
   return Status::Ok();
 }
@@ -54,7 +54,7 @@ Status BindUserVariables(SessionImpl& session, const ast::ExecuteStatement& stat
   std::vector<Oid> types;
   types.reserve(statement.args.size());
   for (const ast::ExprPtr& argument : statement.args) {
-    const std::string* const name = sql::mysql::UserVariableOf(*argument);
+    const std::string* const name = sql::UserVariableOf(*argument);
     HELIOS_CHECK(name != nullptr);
     portal->parameters.push_back(session.state().user_variables().Get(*name));
     types.push_back(portal->parameters.back().type().oid);

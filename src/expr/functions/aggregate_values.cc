@@ -5,7 +5,6 @@
 #include <cstring>
 #include <utility>
 
-#include "expr/any_row.h"
 #include "expr/internal/aggregate.h"
 #include "expr/internal/families.h"
 #include "expr/internal/kept_value.h"
@@ -536,7 +535,6 @@ std::span<const AggregateEntry> ValueAggregates() {
       {"string_agg", "*", MakeStringAggregate()},
       {"array_agg", "2776", MakeArrayAggregate(false)},
       {"array_agg", "2277", MakeArrayAggregate(true)},
-      {"mysql.any_value", "*", *AnyRowAggregate()},
   };
   return *entries;
 }

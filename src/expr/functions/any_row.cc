@@ -1,7 +1,7 @@
 #include "expr/any_row.h"
 
+#include "expr/internal/families.h"
 #include "expr/internal/kept_value.h"
-#include "expr/internal/warehouse_families.h"
 #include "types/type_lookup.h"
 
 namespace helios::expr {
@@ -91,11 +91,8 @@ AggregateFunction MakeInOrder() {
 
 }  // namespace
 
-std::span<const AggregateEntry> WarehouseAggregates() {
-  static const AggregateEntry kEntries[] = {{"pg_warehouse.first", "*", MakeInOrder<false>()},
-                                            {"pg_warehouse.last", "*", MakeInOrder<true>()}};
-  return kEntries;
-}
+AggregateFunction FirstRowAggregate() { return MakeInOrder<false>(); }
+AggregateFunction LastRowAggregate() { return MakeInOrder<true>(); }
 
 const AggregateFunction* AnyRowAggregate() {
   static const AggregateFunction function = Make();

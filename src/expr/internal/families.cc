@@ -3,78 +3,27 @@
 #include "expr/internal/extension_families.h"
 #include "expr/internal/geometry_functions.h"
 #include "expr/internal/money.h"
-#include "expr/internal/mysql_families.h"
-#include "expr/internal/oracle_families.h"
 #include "expr/internal/publishing.h"
 #include "expr/internal/range_functions.h"
 #include "expr/internal/records.h"
 #include "expr/internal/server_files.h"
 #include "expr/internal/text_search_functions.h"
-#include "expr/internal/tsql_families.h"
-#include "expr/internal/warehouse_families.h"
 
 namespace helios::expr {
 
 std::span<const std::span<const KernelEntry>> ScalarFamilies() {
   static const std::span<const KernelEntry> kFamilies[] = {
-      ArithmeticKernels(),
-      ComparisonKernels(),
-      NumericKernels(),
-      FloatMathKernels(),
-      CastKernels(),
-      StringKernels(),
-      StringFormatKernels(),
-      LikeKernels(),
-      RegexpKernels(),
-      DateTimeKernels(),
-      DateTimeFieldKernels(),
-      ArrayKernels(),
-      MiscKernels(),
-      ByteaKernels(),
-      JsonKernels(),
-      JsonBuildKernels(),
-      JsonRecordKernels(),
-      JsonPathKernels(),
-      AclKernels(),
-      ExtensionKernels(),
-      NetworkKernels(),
-      HashKernels(),
-      CharsetKernels(),
-      SendKernels(),
-      TransactionKernels(),
-      EmbeddingKernels(),
-      MoneyKernels(),
-      StandardTypeKernels(),
-      TrigramKernels(),
-      CitextKernels(),
-      FuzzyKernels(),
-      UnaccentKernels(),
-      HstoreKernels(),
-      RangeKernels(),
-      TextSearchKernels(),
-      TsvectorKernels(),
-      LtreeKernels(),
-      GeometryKernels(),
-      GeometryCurveKernels(),
-      TransitionKernels(),
+      ArithmeticKernels(),  ComparisonKernels(), NumericKernels(),       FloatMathKernels(),
+      CastKernels(),        StringKernels(),     StringFormatKernels(),  LikeKernels(),
+      RegexpKernels(),      DateTimeKernels(),   DateTimeFieldKernels(), ArrayKernels(),
+      MiscKernels(),        ByteaKernels(),      JsonKernels(),          JsonBuildKernels(),
+      JsonRecordKernels(),  JsonPathKernels(),   AclKernels(),           ExtensionKernels(),
+      NetworkKernels(),     HashKernels(),       CharsetKernels(),       SendKernels(),
+      TransactionKernels(), EmbeddingKernels(),  MoneyKernels(),         StandardTypeKernels(),
+      TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
+      HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
+      LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
       RecordKernels(),
-      MySqlNumberKernels(),
-      MySqlTextKernels(),
-      MySqlTextSearchKernels(),
-      MySqlDateKernels(),
-      MySqlDateFormatKernels(),
-      MySqlConversionKernels(),
-      MySqlListKernels(),
-      MySqlJsonKernels(),
-      WarehouseConversionKernels(),
-      WarehouseFormatKernels(),
-      WarehouseJsonKernels(),
-      WarehouseArrayKernels(),
-      TSqlConversionKernels(),
-      TSqlTextKernels(),
-      OracleNumberKernels(),
-      OracleDateTimeKernels(),
-      OracleTextKernels(),
   };
   return kFamilies;
 }
@@ -100,7 +49,6 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
       TablefuncFunctions(),
       PublishingFunctions(),
       ServerFileFunctions(),
-      WarehouseJsonFunctions(),
   };
   return kFamilies;
 }
@@ -108,7 +56,7 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
 std::span<const std::span<const AggregateEntry>> AggregateFamilies() {
   static const std::span<const AggregateEntry> kFamilies[] = {
       NumberAggregates(),     ValueAggregates(),     JsonAggregates(),  StatisticsAggregates(),
-      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(), WarehouseAggregates(),
+      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
   };
   return kFamilies;
 }

@@ -5,9 +5,12 @@
 #include <span>
 #include <string_view>
 
+#include "expr/function_library.h"
 #include "expr/internal/kernel.h"
 
 namespace helios::expr {
+
+FunctionLibrary MySqlFunctions();
 
 std::span<const KernelEntry> MySqlNumberKernels();
 std::span<const KernelEntry> MySqlTextKernels();

@@ -4,9 +4,12 @@
 #include <span>
 #include <string_view>
 
+#include "expr/function_library.h"
 #include "expr/internal/kernel.h"
 
 namespace helios::expr {
+
+FunctionLibrary OracleFunctions();
 
 std::span<const KernelEntry> OracleNumberKernels();
 std::span<const KernelEntry> OracleDateTimeKernels();

@@ -5,9 +5,12 @@
 #include <string>
 #include <string_view>
 
+#include "expr/function_library.h"
 #include "expr/internal/kernel.h"
 
 namespace helios::expr {
+
+FunctionLibrary TSqlFunctions();
 
 std::span<const KernelEntry> TSqlConversionKernels();
 std::span<const KernelEntry> TSqlTextKernels();

@@ -6,16 +6,18 @@
 #include <span>
 #include <string>
 
+#include "expr/function_library.h"
 #include "expr/internal/families.h"
 
 namespace helios::expr {
+
+FunctionLibrary WarehouseFunctions();
 
 std::span<const KernelEntry> WarehouseConversionKernels();
 std::span<const KernelEntry> WarehouseFormatKernels();
 std::span<const KernelEntry> WarehouseJsonKernels();
 std::span<const KernelEntry> WarehouseArrayKernels();
 std::span<const TableKernelEntry> WarehouseJsonFunctions();
-std::span<const AggregateEntry> WarehouseAggregates();
 
 // A jsonb value without the blanks between its tokens.
 std::string CompactJson(std::string_view json);

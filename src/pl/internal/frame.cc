@@ -102,7 +102,7 @@ Frame::~Frame() {
 
 std::string Frame::Where() const {
   const Signature& signature = tree_.signature;
-  if (tree_.is_of_mysql) return "stored program " + signature.description;
+  if (tree_.is_psm) return "stored program " + signature.description;
   std::string line = "PL/pgSQL function ";
   line += signature.kind == RoutineKind::kBlock ? "inline_code_block" : signature.description;
   if (phase_ != nullptr) {

@@ -13,7 +13,7 @@
 
 #include "base/status.h"
 #include "pl/host.h"
-#include "pl/internal/mysql_statements.h"
+#include "pl/internal/psm_statements.h"
 #include "pl/internal/routine_state.h"
 #include "pl/internal/running.h"
 #include "pl/internal/statements.h"
@@ -173,7 +173,7 @@ class Frame {
   Status ApplyOptions(const Raise& statement, std::string* sqlstate, ErrorInfo* info);
   std::string DiagnosticsText(DiagnosticsItem item) const;
 
-  // --- run_mysql.cc
+  // --- run_psm.cc
   Status Run(const HandledBlock& statement);
   // Lets a declared handler have the condition. `is_error` false: without one it is a warning.
   Status Handle(Status condition, bool is_error = true);

@@ -9,7 +9,7 @@ namespace helios::pl {
 
 size_t FindField(const Tree& tree, const RowShape& shape, std::string_view name) {
   auto at = std::ranges::find(shape.names, name);
-  if (at == shape.names.end() && tree.is_of_mysql) {
+  if (at == shape.names.end() && tree.is_psm) {
     at = std::ranges::find_if(
         shape.names, [name](const std::string& field) { return EqualsIgnoringCase(field, name); });
   }
@@ -18,7 +18,7 @@ size_t FindField(const Tree& tree, const RowShape& shape, std::string_view name)
 
 Result<std::optional<Reference>> FrameScope::Find(std::span<const std::string> names) const {
   std::vector<std::string> lower;
-  if (frame_.tree_.is_of_mysql) {
+  if (frame_.tree_.is_psm) {
     lower.assign(names.begin(), names.end());
     lower[0] = AsciiLower(lower[0]);
     names = lower;

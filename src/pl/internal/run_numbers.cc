@@ -17,7 +17,7 @@ constexpr uint32_t kStepsPerTry = kNumberRepeats / 2 + kFirstTry;
 }  // namespace
 
 bool Frame::IsProgramDue(LabelId loop, uint32_t step_count) {
-  if (tree_.is_of_mysql) return false;  // Its integers may have ranges, and its errors handlers.
+  if (tree_.is_psm) return false;  // Its integers may have ranges, and its errors handlers.
   if (step_count % kStepsPerTry == kFirstTry) return true;
   // A program that is there already pays off even for a few steps.
   return step_count == 0 && routine_.loop(loop).program != nullptr;

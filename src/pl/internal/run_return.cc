@@ -79,7 +79,7 @@ Result<Value> Frame::Finish() {
   phase_ = "while casting return value to function's return type";
   if (is_trigger) {
     const Value& row = call_.new_row.is_null() ? call_.old_row : call_.new_row;
-    if (tree_.is_of_mysql && call_.new_row.is_null()) return row;
+    if (tree_.is_psm && call_.new_row.is_null()) return row;
     return FinishRecord(row.type(), call_.event == nullptr ? nullptr : call_.event->shape,
                         "returned row structure does not match the structure of the triggering "
                         "table");

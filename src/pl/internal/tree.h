@@ -10,6 +10,7 @@
 
 #include "pl/host.h"
 #include "pl/program.h"
+#include "sql/psm.h"
 #include "types/type.h"
 #include "types/value.h"
 
@@ -138,7 +139,8 @@ struct Tree {
   NameConflict conflict = NameConflict::kError;
   bool sees_overloads = true;
   bool prints_strict_parameters = false;
-  bool is_of_mysql = false;  // Names mean the same in any case.
+  bool is_psm = false;  // Names mean the same in any case.
+  sql::psm::Condition (*describe)(const ErrorInfo& error) = nullptr;  // Of SQL/PSM.
 
   VariableId found = kNone;
   std::vector<VariableId> inputs;   // Of the signature's input arguments, in order.

@@ -1,6 +1,7 @@
 // Type names.
 #include "catalog/snapshot.h"
 #include "sql/deparse/deparse.h"
+#include "sql/dialect_registry.h"
 #include "sql/name_rights.h"
 #include "sql/planner.h"
 #include "sql/resolve/database_names.h"
@@ -108,7 +109,8 @@ Result<SqlType> ResolveGrantedTypeName(const ast::TypeName& type, const PlannerC
     return at(OtherDatabase(fmt::format("{}.{}.{}", type.names[0], type.names[1], type.names[2])));
   }
   // Of MySQL's dialect, which has no schema for them.
-  const bool may_have_range = type.names.size() == 2 && type.names[0] == "mysql";
+  const bool may_have_range =
+      type.names.size() == 2 && FindDialect(&CatalogMarks::type_schema, type.names[0]) != nullptr;
   const IntegerRange* const range = may_have_range ? FindIntegerRange(type.names[1]) : nullptr;
   if (range != nullptr && type.array_bounds.empty()) return range->type;
   if (may_have_range && type.array_bounds.empty()) {

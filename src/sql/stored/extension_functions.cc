@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "catalog/objects.h"
+#include "expr/function_library.h"
 #include "expr/function_registry.h"
 #include "sql/ast/expr_forms.h"
 #include "sql/ast/util.h"
@@ -70,8 +71,7 @@ std::string RegisteredName(const ast::NameList& name, const catalog::CatalogType
   }
   // Nothing else is built in than what the information schema has, and dialects under their names.
   const std::string& schema = name[name.size() - 2];
-  const bool is_built_in =
-      schema == "information_schema" || schema == "mysql" || schema == "pg_warehouse";
+  const bool is_built_in = schema == "information_schema" || expr::IsLibrarySchema(schema);
   return is_built_in ? schema + "." + name.back() : "";
 }
 

@@ -1,30 +1,22 @@
 #include "sql/stored/view_rules.h"
 
-#include "sql/dialect/databricks/databricks.h"
-#include "sql/dialect/mysql/rules.h"
-#include "sql/dialect/oracle/oracle.h"
-#include "sql/dialect/snowflake/snowflake.h"
-#include "sql/dialect/tsql/tsql.h"
+#include "sql/dialect_registry.h"
 #include "sql/lexemes.h"
-#include "sql/stored/warehouse_tables.h"
 
 namespace helios::sql {
 
-const binder::Rules& RulesOfView(const catalog::Table& view) {
-  if (view.options.contains(kSnowflakeQueryOption)) return Snowflake().rules(Modes());
-  if (view.options.contains(kDatabricksQueryOption)) return Databricks().rules(Modes());
-  if (view.options.contains(dialect::tsql::kViewOption)) return dialect::tsql::RulesOf();
-  if (view.options.contains(dialect::oracle::kViewOption)) return dialect::oracle::RulesOf();
-  return view.options.contains(kMySqlQueryOption) ? mysql::RulesOf(Modes())
-                                                  : binder::PostgreSqlRules();
+Result<const binder::Rules*> RulesOfView(const catalog::Table& view) {
+  const DialectParts* const parts = DialectOfView(view);
+  if (parts == nullptr) return &binder::PostgreSqlRules();
+  HELIOS_TRY(parts->CheckBuilt());
+  return &parts->stored_rules();
 }
 
 Status CheckWrittenQuery(std::string_view option, std::string_view value) {
-  const Dialect* const writer = option == kSnowflakeQueryOption          ? &Snowflake()
-                                : option == kDatabricksQueryOption       ? &Databricks()
-                                : option == dialect::oracle::kViewOption ? &Oracle()
-                                                                         : nullptr;
-  if (writer == nullptr || StaysInStatement(value, writer->QuotingOf({}))) return Status::Ok();
+  const DialectParts* const writer = FindDialect(&CatalogMarks::view_option, option);
+  if (writer == nullptr || !writer->marks.view_option_is_query) return Status::Ok();
+  HELIOS_TRY(writer->CheckBuilt());
+  if (StaysInStatement(value, writer->parser().QuotingOf({}))) return Status::Ok();
   return Error(ErrorCode::kInvalidParameterValue)
       .Message("option \"{}\" must be one query", option);
 }

@@ -2,24 +2,22 @@
 
 #include "catalog/objects.h"
 #include "catalog/type_lookup.h"
-#include "sql/dialect/oracle/oracle.h"
-#include "sql/dialect/tsql/tsql.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::sql {
 
 bool IsWarehouseOption(std::string_view name) {
-  return name == kSnowflakeQueryOption || name == kDatabricksQueryOption ||
-         name == dialect::oracle::kViewOption || name == kTemporaryInOption ||
-         name == kTransientOption || name.starts_with(kPropertyPrefix) ||
-         name.starts_with(dialect::tsql::kOptionPrefix);
+  const DialectParts* const of_view = FindDialect(&CatalogMarks::view_option, name);
+  const auto begins = [name](std::string_view prefix) { return name.starts_with(prefix); };
+  return (of_view != nullptr && of_view->marks.views_bind_late) || name == kTemporaryInOption ||
+         name == kTransientOption || begins(kPropertyPrefix) ||
+         FindDialectIf(&CatalogMarks::option_prefix, begins) != nullptr;
 }
 
 bool BindsLate(const catalog::Table& view) {
-  return view.table_kind == catalog::TableKind::kView &&
-         (view.options.contains(kSnowflakeQueryOption) ||
-          view.options.contains(kDatabricksQueryOption) ||
-          view.options.contains(dialect::oracle::kViewOption) ||
-          view.options.contains(dialect::tsql::kViewOption));
+  if (view.table_kind != catalog::TableKind::kView) return false;
+  const DialectParts* const parts = DialectOfView(view);
+  return parts != nullptr && parts->marks.views_bind_late;
 }
 
 const catalog::Table* FindTemporaryIn(const catalog::Snapshot& snapshot, std::span<const Oid> path,

@@ -11,9 +11,6 @@
 
 namespace helios::sql {
 
-// Of a view: its query as it was written. It says whose rules the view has.
-inline constexpr char kSnowflakeQueryOption[] = "snowflake_query";
-inline constexpr char kDatabricksQueryOption[] = "databricks_query";
 // Of a temporary table or view: the schema that it counts as part of. Empty: the current one.
 inline constexpr char kTemporaryInOption[] = "temporary_in";
 // TRANSIENT, which only changes what SHOW prints.

@@ -75,7 +75,9 @@ std::map<Oid, std::set<int16_t>> ColumnsRead(SessionCatalog& catalog, const cata
   if (!parsed.ok() || parsed->size() != 1) return read;
   sql::PlannerContext context = catalog.MakePlannerContext();
   context.variables = &sql::NamesOfStoredText();
-  context.view_rules = &sql::RulesOfView(view);
+  const auto rules = sql::RulesOfView(view);
+  if (!rules.ok()) return read;
+  context.view_rules = *rules;
   const auto definition = sql::AnalyzeView(*parsed->front().statement, {}, context);
   if (!definition.ok()) return read;
   // Dumps have to make such a view behind what its names mean now.

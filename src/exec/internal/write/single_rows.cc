@@ -109,7 +109,7 @@ bool SetsVariable(const expr::Expr& expression) {
   bool found = false;
   expr::Walk(expression, [&found](const expr::Expr& node) {
     found |= node.kind == expr::ExprKind::kFunction &&
-             expr::As<expr::FunctionExpr>(node).function->name == "mysql.set_user_variable";
+             expr::As<expr::FunctionExpr>(node).function->sets_variable;
     return !found;
   });
   return found;

@@ -250,7 +250,7 @@ Result<ResolvedCall> CallBinder::Resolve() {
   }
   resolved.callable = std::move(callable).value();
   if (resolved.callable.scalar != nullptr && resolved.callable.routine == nullptr &&
-      registered.starts_with("mysql.") &&
+      resolved.callable.scalar->is_of_dialect &&
       resolved.callable.arguments == std::vector{t::kInternal}) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("function {} cannot be called here", written)

@@ -85,11 +85,12 @@ class BindContext {
   // Runs `bind` as for the query of a view: with the rights of who made it, under the view's own
   // rules (TypeRules::rules), and without notes.
   template <typename Function>
-  auto InView(const catalog::Table& view, const Function& bind) {
+  auto InView(const catalog::Table& view, const Function& bind) -> decltype(bind()) {
+    HELIOS_TRY(const Rules* const view_rules, RulesOfView(view));
     const Temporarily depth(needs_.view_depth(), needs_.view_depth() + 1);
     const Temporarily role(needs_.role(), catalog::ReadsAs(view));
     const Temporarily granted(types_.names_are_granted(), true);
-    const Temporarily rules(types_.stored_rules(), &RulesOfView(view));
+    const Temporarily rules(types_.stored_rules(), view_rules);
     const Temporarily notes(notes_, static_cast<RecordedNames*>(nullptr));
     const Temporarily casts(types_.shown_casts(), static_cast<ShownCasts*>(nullptr));
     const Temporarily literals(types_.session_literals(), static_cast<SessionLiterals*>(nullptr));

@@ -85,10 +85,11 @@ std::string_view SearchOf(const expr::FunctionExpr& call) {
 
 // A search of MySQL has a twin for collations that tell all letters apart. Null: it is no search.
 const expr::ScalarFunction* ExactTwinOf(const expr::ScalarFunction& function) {
-  constexpr std::string_view kSchema = "mysql.";
-  if (!function.name.starts_with(kSchema)) return nullptr;
-  return expr::FindFunction(fmt::format("mysql._{}_exact", function.name.substr(kSchema.size())),
-                            function.arguments);
+  if (!function.is_of_dialect) return nullptr;
+  const size_t dot = function.name.find('.');
+  return expr::FindFunction(
+      fmt::format("{}._{}_exact", function.name.substr(0, dot), function.name.substr(dot + 1)),
+      function.arguments);
 }
 
 Status NotComparable(std::string_view what, const expr::Expr& expr) {

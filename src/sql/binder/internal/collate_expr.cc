@@ -209,7 +209,7 @@ Result<Collated> CollationPass::VisitCall(ExprPtr* slot) {
   }
   HELIOS_TRY(const Collated inputs, VisitChildren(call));
   // MySQL compares the texts that come out of JSON by their bytes.
-  if (call.function->name == "mysql.json_unquote") {
+  if (call.function->drops_collation) {
     return Collated{Strength::kImplicit, catalog::kDefaultCollation, call.location};
   }
   HELIOS_TRY(ApplyToCall(slot, inputs));

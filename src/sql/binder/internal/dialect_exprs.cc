@@ -1,7 +1,7 @@
 #include "sql/binder/internal/dialect_exprs.h"
 
 #include "sql/binder/internal/binder.h"
-#include "sql/dialect/mysql/expression_rules.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::sql::binder {
 
@@ -9,10 +9,12 @@ namespace {
 
 // The statement's own rules if they have the schema, since they know its modes. Null: no dialect's.
 const ExprRules* RulesOfSchema(const BindContext& context, std::string_view schema) {
-  const ExprRules* const stored = &mysql::DefaultExpressionRules();
-  if (schema != stored->schema()) return nullptr;
-  const ExprRules* const own = ExprRulesOf(context.rules());
-  return own != nullptr && own->schema() == schema ? own : stored;
+  for (const DialectParts& parts : RegisteredDialects()) {
+    if (parts.expression_rules == nullptr || schema != parts.expression_rules().schema()) continue;
+    const ExprRules* const own = ExprRulesOf(context.rules());
+    return own != nullptr && own->schema() == schema ? own : &parts.expression_rules();
+  }
+  return nullptr;
 }
 
 }  // namespace

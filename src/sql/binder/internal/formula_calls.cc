@@ -6,10 +6,7 @@
 #include "sql/binder/internal/binder.h"
 #include "sql/binder/internal/name_binder.h"
 #include "sql/binder/internal/target_list.h"
-#include "sql/dialect/databricks/databricks.h"
-#include "sql/dialect/oracle/oracle.h"
-#include "sql/dialect/snowflake/snowflake.h"
-#include "sql/dialect/tsql/tsql.h"
+#include "sql/dialect_registry.h"
 
 namespace helios::sql::binder {
 
@@ -146,10 +143,10 @@ const FormulaRules* FormulasOfCall(const ast::FunctionCall& call) {
   if (call.name.size() != 2 || !call.name[0].starts_with("pg_") || call.name[0] == "pg_catalog") {
     return nullptr;
   }
-  for (const Rules* rules : {&dialect::snowflake::RulesOf(), &dialect::databricks::RulesOf(),
-                             &dialect::tsql::RulesOf(), &dialect::oracle::RulesOf()}) {
-    const FormulaRules* const formulas = FormulaRulesOf(*rules);
-    if (formulas->schema() == call.name[0]) return formulas;
+  for (const DialectParts& parts : RegisteredDialects()) {
+    if (parts.stored_rules == nullptr) continue;
+    const FormulaRules* const formulas = FormulaRulesOf(parts.stored_rules());
+    if (formulas != nullptr && formulas->schema() == call.name[0]) return formulas;
   }
   return nullptr;
 }

@@ -8,7 +8,7 @@
 #include "sql/binder/internal/formula_calls.h"
 #include "sql/binder/internal/part_assigner.h"
 #include "sql/binder/internal/target_list.h"
-#include "sql/dialect/oracle/oracle.h"
+#include "sql/dialect_registry.h"
 #include "sql/stored/table_expr.h"
 
 namespace helios::sql::binder {
@@ -82,7 +82,10 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
     const Rules& rules = context_.assignment_rules();
     HELIOS_TRY(value, FitDeclared(context_, std::move(value), column, scope));
     HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
-    if (column.not_null && column.declared_type.ends_with(dialect::oracle::kOnNullMark)) {
+    const auto ends_type = [&](std::string_view mark) {
+      return column.declared_type.ends_with(mark);
+    };
+    if (column.not_null && FindDialectIf(&CatalogMarks::default_on_null, ends_type) != nullptr) {
       auto given_or_default = std::make_unique<expr::CoalesceExpr>(column.type);
       given_or_default->children.push_back(std::move(*slot));
       HELIOS_TRY(ExprPtr fallback, targets_.DefaultOf(target_, columns_[i]));

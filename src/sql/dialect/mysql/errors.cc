@@ -184,24 +184,8 @@ void DescribeForeignKey(const ErrorInfo& error, const ErrorContext& context, Wir
 
 }  // namespace
 
-constexpr std::string_view kNumberDetail = "MYSQL_ERRNO is ";
-
-Status Signaled(std::string_view sqlstate, uint16_t number, std::string_view message) {
-  HELIOS_TRY(const ErrorCode code, ErrorCodeOf(sqlstate));
-  return Error(code).Message("{}", message).Detail("{}{}.", kNumberDetail, number);
-}
-
-// Of Signaled; 0: it has none.
-static uint16_t SignaledNumber(const ErrorInfo& error) {
-  uint16_t number = 0;
-  if (!error.detail.starts_with(kNumberDetail)) return number;
-  const char* const begin = error.detail.data();
-  std::from_chars(begin + kNumberDetail.size(), begin + error.detail.size(), number);
-  return number;
-}
-
 WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
-  if (const uint16_t number = SignaledNumber(error); number != 0) {
+  if (const uint16_t number = psm::SignaledNumber(error); number != 0) {
     return {number, SqlState(error.code), error.message};
   }
   // Codes that functions of users make up have no row.
@@ -240,7 +224,7 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
 }
 
 WireError DescribeNotice(const ErrorInfo& notice) {
-  if (const uint16_t number = SignaledNumber(notice); number != 0) {
+  if (const uint16_t number = psm::SignaledNumber(notice); number != 0) {
     return {number, "01000", notice.message};
   }
   if (notice.message == kNoData) return {1329, "02000", notice.message};

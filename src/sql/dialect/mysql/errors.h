@@ -5,15 +5,12 @@
 #include <string_view>
 
 #include "base/status.h"
+#include "sql/psm.h"
 
 namespace helios::sql::mysql {
 
-// An error as MySQL's clients know it.
-struct WireError {
-  uint16_t number = 0;
-  std::string_view sqlstate;  // Lives for ever.
-  std::string message;
-};
+using psm::Signaled;
+using WireError = psm::Condition;
 
 // What MySQL's words need beside the error.
 struct ErrorContext {
@@ -27,9 +24,6 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context);
 
 // What a notice would be among MySQL's warnings. 1105: nothing that it knows.
 WireError DescribeNotice(const ErrorInfo& notice);
-
-// A condition that a stored program raises, with its number for MySQL's clients.
-Status Signaled(std::string_view sqlstate, uint16_t number, std::string_view message);
 
 // 1045. The client hears whether it has sent a password.
 WireError AccessDenied(std::string_view account, bool has_password);

@@ -9,6 +9,9 @@ namespace helios::sql {
 const Dialect& MySql();
 
 namespace mysql {
+// Among the options of a view: its query as it was written.
+inline constexpr char kMySqlQueryOption[] = "mysql_query";
+
 // What clients are told, and the number by which texts ask for it: /*!80036 … */.
 inline constexpr std::string_view kServerVersion = "8.0.36-HeliosDB";
 inline constexpr int kServerVersionNumber = 80036;

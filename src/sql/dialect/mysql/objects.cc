@@ -5,6 +5,7 @@
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/mysql/column_scripts.h"
 #include "sql/dialect/mysql/definitions.h"
+#include "sql/dialect/mysql/mysql.h"
 #include "sql/dialect/mysql/routines.h"
 #include "sql/dialect/mysql/scripts.h"
 #include "sql/dialect/mysql/users.h"

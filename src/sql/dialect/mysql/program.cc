@@ -1,6 +1,7 @@
 #include "sql/dialect/mysql/program.h"
 
 #include "catalog/routine.h"
+#include "sql/dialect/mysql/errors.h"
 #include "sql/dialect/mysql/modes.h"
 #include "sql/dialect/mysql/program_reader.h"
 
@@ -11,23 +12,6 @@ namespace {
 constexpr std::string_view kModesLine = "-- sql_mode=";
 
 }  // namespace
-
-bool ProgramCondition::Matches(uint16_t error_number, std::string_view error_state) const {
-  const bool is_warning = error_state.starts_with("01"), is_missing = error_state.starts_with("02");
-  switch (kind) {
-    case Kind::kNumber:
-      return number == error_number;
-    case Kind::kState:
-      return sqlstate == error_state;
-    case Kind::kNotFound:
-      return is_missing;
-    case Kind::kWarning:
-      return is_warning;
-    case Kind::kException:
-      return !is_warning && !is_missing;
-  }
-  return false;
-}
 
 ProgramKind KindOf(const catalog::Routine& routine) {
   if (routine.is_procedure()) {
@@ -57,6 +41,7 @@ Result<Program> ReadProgram(std::string_view stored, ProgramKind kind) {
   Program program = ProgramReader(parser, kind).Read();
   if (!parser.AtEnd()) parser.Fail();
   HELIOS_TRY(parser.error());
+  program.describe = [](const ErrorInfo& error) { return DescribeError(error, {}); };
   return program;
 }
 
@@ -68,15 +53,6 @@ const std::string* UserVariableOf(const ast::Expr& expr) {
   }
   const auto* const name = ast::TryAs<ast::Constant>(call->args[0].get());
   return name == nullptr ? nullptr : &name->text;
-}
-
-Status WrongColumnCount() {
-  return Error(ErrorCode::kCardinalityViolation)
-      .Message("The used SELECT statements have a different number of columns");
-}
-
-Status MoreThanOneRow() {
-  return Error(ErrorCode::kCardinalityViolation).Message("Result consisted of more than one row");
 }
 
 }  // namespace helios::sql::mysql

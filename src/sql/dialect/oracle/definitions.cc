@@ -13,6 +13,7 @@
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/oracle/readers.h"
 #include "sql/dialect/oracle/table_parts.h"
+#include "sql/dialect/warehouse/view_options.h"
 #include "sql/stored/warehouse_tables.h"
 #include "types/text.h"
 

@@ -9,6 +9,7 @@
 #include "sql/dialect/core/expressions.h"
 #include "sql/dialect/core/queries.h"
 #include "sql/dialect/warehouse/definitions.h"
+#include "sql/dialect/warehouse/view_options.h"
 #include "sql/stored/warehouse_tables.h"
 #include "types/text.h"
 

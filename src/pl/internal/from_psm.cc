@@ -1,5 +1,5 @@
 // MySQL's stored programs as trees of the interpreter. Variables keep their numbers.
-#include "pl/internal/mysql_statements.h"
+#include "pl/internal/psm_statements.h"
 #include "pl/program.h"
 #include "sql/deparse/deparse.h"
 
@@ -7,20 +7,20 @@ namespace helios::pl {
 
 namespace {
 
-namespace mysql = sql::mysql;
-using mysql::Step;
+namespace psm = sql::psm;
+using psm::Step;
 using StatementPtr = std::unique_ptr<const Statement>;
 
-VariableDeclaration DeclarationOf(const mysql::ProgramVariable& variable) {
+VariableDeclaration DeclarationOf(const psm::ProgramVariable& variable) {
   VariableDeclaration declaration;
   declaration.name = variable.name;
-  if (variable.kind == mysql::ProgramVariable::Kind::kValue) {
+  if (variable.kind == psm::ProgramVariable::Kind::kValue) {
     declaration.type_text = sql::Deparse(variable.type);
     if (!variable.collation.empty()) {
       declaration.collation = sql::QuoteQualifiedName(variable.collation);
     }
   } else {
-    const bool is_row = variable.kind == mysql::ProgramVariable::Kind::kRow;
+    const bool is_row = variable.kind == psm::ProgramVariable::Kind::kRow;
     declaration.type = {is_row ? Oid{type_oid::kRecord} : Oid{type_oid::kBool}};
   }
   return declaration;
@@ -28,13 +28,14 @@ VariableDeclaration DeclarationOf(const mysql::ProgramVariable& variable) {
 
 class Translation {
  public:
-  Translation(const mysql::Program& program, const Signature& signature) : program_(program) {
+  Translation(const psm::Program& program, const Signature& signature) : program_(program) {
     tree_->signature = signature;
-    tree_->is_of_mysql = true;
+    tree_->is_psm = true;
+    tree_->describe = program.describe;
     tree_->conflict = NameConflict::kVariable;
     tree_->names.emplace_back();
-    for (const mysql::ProgramVariable& variable : program.variables) {
-      const bool is_cursor = variable.kind == mysql::ProgramVariable::Kind::kCursor;
+    for (const psm::ProgramVariable& variable : program.variables) {
+      const bool is_cursor = variable.kind == psm::ProgramVariable::Kind::kCursor;
       tree_->names.push_back({is_cursor ? "" : variable.name,
                               static_cast<VariableId>(tree_->variables.size()),
                               EntryOf(variable.previous)});
@@ -69,10 +70,10 @@ class Translation {
  private:
   // The first entry of the names ends them.
   static uint32_t EntryOf(uint32_t variable) {
-    return variable == mysql::kNoVariable ? 0 : variable + 1;
+    return variable == psm::kNoVariable ? 0 : variable + 1;
   }
-  static Place PlaceOf(const mysql::ProgramTarget& target) {
-    return {target.variable == mysql::kNoVariable ? kNone : target.variable, target.name};
+  static Place PlaceOf(const psm::ProgramTarget& target) {
+    return {target.variable == psm::kNoVariable ? kNone : target.variable, target.name};
   }
 
   VariableId AddHidden(SqlType type) {
@@ -80,7 +81,7 @@ class Translation {
     return static_cast<VariableId>(tree_->variables.size() - 1);
   }
 
-  Expression Add(const mysql::Piece& piece, QueryKind kind = QueryKind::kExpression) {
+  Expression Add(const psm::Piece& piece, QueryKind kind = QueryKind::kExpression) {
     if (piece.text.empty()) return {};
     tree_->queries.push_back({kind, piece.text});
     return {.query = static_cast<uint32_t>(tree_->queries.size() - 1),
@@ -117,7 +118,7 @@ class Translation {
     handled->block.id = step.label;
     for (const Step& part : step.steps) {
       if (part.kind == Step::Kind::kDeclare) {
-        for (const mysql::ProgramTarget& target : part.targets) {
+        for (const psm::ProgramTarget& target : part.targets) {
           handled->block.variables.push_back(target.variable);
           tree_->variables[target.variable].initial = Add(part.value);
         }
@@ -161,7 +162,7 @@ class Translation {
     return loop;
   }
 
-  StatementPtr MakeAssign(Place place, const mysql::Piece& value) {
+  StatementPtr MakeAssign(Place place, const psm::Piece& value) {
     auto assign = std::make_unique<Assign>();
     assign->place = std::move(place);
     assign->value = Add(value);
@@ -209,7 +210,7 @@ class Translation {
   StatementPtr MakeCommand(const Step& step) {
     auto command = std::make_unique<Command>();
     command->query = Add(step.value, QueryKind::kStatement);
-    for (const mysql::ProgramTarget& target : step.targets) {
+    for (const psm::ProgramTarget& target : step.targets) {
       command->target.places.push_back(PlaceOf(target));
     }
     return command;
@@ -252,15 +253,15 @@ class Translation {
     }
   }
 
-  const mysql::Program& program_;
+  const psm::Program& program_;
   std::unique_ptr<Tree> tree_ = std::make_unique<Tree>();
   VariableId result_ = kNone;
 };
 
 }  // namespace
 
-Result<std::shared_ptr<const Program>> FromMySql(const mysql::Program& program,
-                                                 const Signature& signature) {
+Result<std::shared_ptr<const Program>> FromPsm(const psm::Program& program,
+                                               const Signature& signature) {
   if (signature.arguments.size() != program.parameter_count || signature.returns_set) {
     return Error(ErrorCode::kInvalidFunctionDefinition)
         .Message("the body of \"{}\" declares other parameters than the routine", signature.name);

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "pl/internal/statements.h"
-#include "sql/dialect/mysql/program.h"
+#include "sql/psm.h"
 
 namespace helios::pl {
 
 // Unlike those of PL/pgSQL, such a handler undoes one statement, and runs where that has failed.
 struct DeclaredHandler {
-  std::vector<sql::mysql::ProgramCondition> conditions;
+  std::vector<sql::psm::ProgramCondition> conditions;
   bool exits = false;  // Leaves its block. Otherwise the next statement runs.
   StatementList body;
 };
@@ -44,7 +44,7 @@ struct Signal : StatementOf<StatementKind::kSignal> {
 };
 
 struct ReadCondition : StatementOf<StatementKind::kReadCondition> {
-  std::vector<std::pair<Place, sql::mysql::Step::Item>> items;
+  std::vector<std::pair<Place, sql::psm::Step::Item>> items;
 };
 
 }  // namespace helios::pl

@@ -4,20 +4,20 @@
 
 #include "base/sqlstate.h"
 #include "pl/internal/frame.h"
-#include "sql/dialect/mysql/errors.h"
+#include "sql/psm.h"
 
 namespace helios::pl {
 
-namespace mysql = sql::mysql;
+namespace psm = sql::psm;
 
 namespace {
 
 // The most particular one for the condition; null: there is none.
-const DeclaredHandler* FindHandler(const HandledBlock& block, const mysql::WireError& condition) {
+const DeclaredHandler* FindHandler(const HandledBlock& block, const psm::Condition& condition) {
   const DeclaredHandler* best = nullptr;
-  mysql::ProgramCondition::Kind best_kind = {};
+  psm::ProgramCondition::Kind best_kind = {};
   for (const DeclaredHandler& handler : block.handlers) {
-    for (const mysql::ProgramCondition& wanted : handler.conditions) {
+    for (const psm::ProgramCondition& wanted : handler.conditions) {
       if (!wanted.Matches(condition.number, condition.sqlstate)) continue;
       if (best != nullptr && best_kind <= wanted.kind) continue;
       best = &handler;
@@ -27,7 +27,7 @@ const DeclaredHandler* FindHandler(const HandledBlock& block, const mysql::WireE
   return best;
 }
 
-Status NoData() { return mysql::Signaled("02000", 1329, mysql::kNoData); }
+Status NoData() { return psm::Signaled("02000", 1329, psm::kNoData); }
 
 }  // namespace
 
@@ -47,7 +47,7 @@ Status Frame::Run(const HandledBlock& statement) {
 Status Frame::Handle(Status condition, bool is_error) {
   const bool is_final = PassesHandlers(condition.code()) || condition.Is(ErrorCode::kQueryCanceled);
   if (is_error && (scopes_.empty() || is_unhandled_ || is_final)) return condition;
-  const mysql::WireError told = mysql::DescribeError(condition.info(), {});
+  const psm::Condition told = tree_.describe(condition.info());
   for (size_t depth = scopes_.size(); depth-- > 0;) {
     const HandledBlock& block = *scopes_[depth];
     const DeclaredHandler* const handler = FindHandler(block, told);
@@ -73,15 +73,15 @@ Status Frame::Handle(Status condition, bool is_error) {
 }
 
 Status Frame::Run(const Signal& statement) {
-  mysql::WireError told;
+  psm::Condition told;
   if (statement.is_again) {
     if (handled_ == nullptr) {
-      return mysql::Signaled("0K000", 1645, "RESIGNAL when handler not active");
+      return psm::Signaled("0K000", 1645, "RESIGNAL when handler not active");
     }
     const bool is_same =
         statement.sqlstate.empty() && !statement.message.exists() && !statement.number.exists();
     if (is_same) return Status(*handled_);
-    told = mysql::DescribeError(*handled_, {});
+    told = tree_.describe(*handled_);
   }
   if (!statement.sqlstate.empty()) {
     const bool is_warning = statement.sqlstate.starts_with("01");
@@ -97,8 +97,8 @@ Status Frame::Run(const Signal& statement) {
   if (statement.message.exists()) {
     HELIOS_TRY(EvaluateAs(statement.message, {type_oid::kText}, &scratch_));
     if (scratch_.is_null()) {
-      return mysql::Signaled("42000", 1231,
-                             "Variable 'MESSAGE_TEXT' can't be set to the value of 'NULL'");
+      return psm::Signaled("42000", 1231,
+                           "Variable 'MESSAGE_TEXT' can't be set to the value of 'NULL'");
     }
     told.message = scratch_.bytes();
   }
@@ -106,21 +106,20 @@ Status Frame::Run(const Signal& statement) {
     HELIOS_TRY(EvaluateAs(statement.number, {type_oid::kInt4}, &scratch_));
     const int32_t number = scratch_.is_null() ? 0 : scratch_.As<int32_t>();
     if (number < 1 || number > UINT16_MAX) {
-      return mysql::Signaled(
+      return psm::Signaled(
           "42000", 1231,
           fmt::format("Variable 'MYSQL_ERRNO' can't be set to the value of '{}'", number));
     }
     told.number = static_cast<uint16_t>(number);
   }
-  Status condition = mysql::Signaled(told.sqlstate, told.number, told.message);
+  Status condition = psm::Signaled(told.sqlstate, told.number, told.message);
   if (!told.sqlstate.starts_with("01")) return condition;
   return Handle(std::move(condition), /*is_error=*/false);
 }
 
 Status Frame::Run(const ReadCondition& statement) {
-  using Item = mysql::Step::Item;
-  const mysql::WireError told =
-      handled_ == nullptr ? mysql::WireError() : mysql::DescribeError(*handled_, {});
+  using Item = psm::Step::Item;
+  const psm::Condition told = handled_ == nullptr ? psm::Condition() : tree_.describe(*handled_);
   for (const auto& [place, item] : statement.items) {
     if (handled_ == nullptr && item != Item::kCount) continue;
     scratch_ = item == Item::kCount     ? Value::Int4(handled_ == nullptr ? 0 : 1)
@@ -136,7 +135,7 @@ Status Frame::Run(const ReadCondition& statement) {
 
 Status Frame::TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row) {
   if (rows.shape() == nullptr || rows.shape()->types.size() != target.places.size()) {
-    return mysql::WrongColumnCount();
+    return psm::WrongColumnCount();
   }
   HELIOS_TRY(const Chunk* chunk, rows.Next(1));
   *has_row = chunk != nullptr;
@@ -145,7 +144,7 @@ Status Frame::TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row) {
   CopyRow(*chunk, 0, &row);
   for (size_t i = 0; i < row.size(); ++i) HELIOS_TRY(SetPlace(target.places[i], &row[i]));
   HELIOS_TRY(chunk, rows.Next(1));
-  return chunk == nullptr ? Status::Ok() : mysql::MoreThanOneRow();
+  return chunk == nullptr ? Status::Ok() : psm::MoreThanOneRow();
 }
 
 Status Frame::Run(const Command& statement) {
@@ -173,13 +172,13 @@ Status Frame::Run(const Command& statement) {
 Status Frame::Run(const CursorCommand& statement) {
   const auto open = cursors_.find(statement.cursor);
   if (statement.action == CursorCommand::Action::kOpen) {
-    if (open != cursors_.end()) return mysql::Signaled("24000", 1325, "Cursor is already open");
+    if (open != cursors_.end()) return psm::Signaled("24000", 1325, "Cursor is already open");
     HELIOS_TRY(Running running, Start(tree_.variables[statement.cursor].cursor->query));
     HELIOS_TRY(running.rows->Keep());
     cursors_.emplace(statement.cursor, std::move(running));
     return Status::Ok();
   }
-  if (open == cursors_.end()) return mysql::Signaled("24000", 1326, "Cursor is not open");
+  if (open == cursors_.end()) return psm::Signaled("24000", 1326, "Cursor is not open");
   if (statement.action == CursorCommand::Action::kClose) {
     cursors_.erase(open);
     return Status::Ok();
@@ -187,7 +186,7 @@ Status Frame::Run(const CursorCommand& statement) {
   HELIOS_TRY(const Chunk* const chunk, Next(open->second, 1));
   const std::vector<Place>& places = statement.target.places;
   if (open->second.rows->shape()->types.size() != places.size()) {
-    return mysql::Signaled("HY000", 1328, "Incorrect number of FETCH variables");
+    return psm::Signaled("HY000", 1328, "Incorrect number of FETCH variables");
   }
   if (chunk == nullptr) return NoData();
   std::vector<Value> row;

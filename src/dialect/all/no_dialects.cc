@@ -1,0 +1,23 @@
+// PostgreSQL's dialect alone. Under its rules, the views and routines of the others would give
+// wrong answers, so their marks stay known.
+#include "dialect/all/dialects.h"
+#include "dialect/pg/library.h"
+#include "sql/dialect/databricks/registration.h"
+#include "sql/dialect/mysql/registration.h"
+#include "sql/dialect/oracle/registration.h"
+#include "sql/dialect/snowflake/registration.h"
+#include "sql/dialect/tsql/registration.h"
+
+namespace helios::sql {
+
+void RegisterDialects() {
+  for (const CatalogMarks& marks :
+       {dialect::snowflake::kMarks, dialect::databricks::kMarks, dialect::tsql::kMarks,
+        dialect::oracle::kMarks, mysql::kMarks}) {
+    RegisterDialect({.marks = marks});
+  }
+}
+
+const compute::SystemLibrary& SystemLibraryOfDialects() { return compute::PostgreSqlLibrary(); }
+
+}  // namespace helios::sql

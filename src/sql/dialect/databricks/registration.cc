@@ -1,0 +1,11 @@
+#include "sql/dialect/databricks/registration.h"
+
+#include "sql/dialect/databricks/databricks.h"
+
+namespace helios::sql::dialect::databricks {
+
+void Register() {
+  RegisterDialect({.marks = kMarks, .parser = Databricks, .stored_rules = RulesOf});
+}
+
+}  // namespace helios::sql::dialect::databricks
