@@ -12,17 +12,15 @@ include(HeliosCold)
 include(HeliosBatches)
 include(HeliosRust)
 
-# One line a module, lowest level first (docs/architecture.md).
-foreach(module base ann/distance sys types textsearch files pl catalog expr kv ann rpc telemetry placement pgclient hub hidb column raft txn
-               sql exec storage meta session ddl publisher compute dialect/pg dialect/mysql dialect/warehouse
-               dialect/tsql dialect/oracle dialect/all subscriber
-               protocol/common protocol/testing protocol/pg protocol/mysql protocol/http protocol/gateway
-               protocol/console protocol/databricks protocol/pinecone protocol/snowflake
-               protocol/any protocol/drda protocol/oracle protocol/tds
-               shell importer archive backup cluster router server/demo server)
-  if(EXISTS "${CMAKE_SOURCE_DIR}/src/${module}/CMakeLists.txt")
-    add_subdirectory("src/${module}")
-  endif()
+# A folder with a CMakeLists.txt is a module. tools/check_layers.py has their levels.
+file(GLOB_RECURSE modules RELATIVE "${CMAKE_SOURCE_DIR}" CONFIGURE_DEPENDS src/*/CMakeLists.txt)
+list(TRANSFORM modules REPLACE "/CMakeLists.txt" "")
+if(NOT HELIOS_DIALECTS)
+  list(FILTER modules EXCLUDE REGEX "dialect/common|/(mysql|tsql|tds|oracle|db2|drda|snowflake|databricks)")
+endif()
+list(REMOVE_ITEM modules src/server)
+foreach(module ${modules} src/server)  # Last: it names the libraries of all others.
+  add_subdirectory("${module}")
 endforeach()
 add_subdirectory(bench/ann)
 add_subdirectory(bench/compression)

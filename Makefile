@@ -7,9 +7,13 @@ PYTHON := .venv/bin/python
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
         bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications clean
 
-# The module that `make unit` tests. M may end as the shell completes it: src/protocol/pg/.
-MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(wildcard src/*/CMakeLists.txt src/*/*/CMakeLists.txt)))
-MODULE := $(filter $(MODULES),$(patsubst %/,%,$(patsubst src/%,%,$(M))))
+# The module that `make unit` tests: src/query/exec/, query/exec or exec, or one of its other names.
+MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(shell find src -name CMakeLists.txt)))
+ALIASES := hidb:storage_api storage:node compute:engine cluster:membership hub:sessions \
+           ann/distance:distance protocol/console:console dialect/warehouse:all
+GIVEN := $(patsubst %/,%,$(patsubst src/%,%,$(M)))
+NAMED := $(or $(patsubst $(GIVEN):%,%,$(filter $(GIVEN):%,$(ALIASES))),$(GIVEN))
+MODULE := $(filter $(NAMED) %/$(NAMED),$(MODULES))
 UNIT_TEST := helios_$(subst /,_,$(MODULE))_test
 PRESET := release
 

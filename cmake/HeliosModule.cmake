@@ -1,4 +1,4 @@
-# helios_module(NAME raft DEPS base sys [LIBS RocksDB::rocksdb] [WITHOUT a.cc])
+# helios_module(NAME storage/kv DEPS common/base common/sys [LIBS RocksDB::rocksdb] [WITHOUT a.cc])
 #
 # A static library from every .cc of the calling folder (and its internal/ and other sub-folders),
 # linked with the modules in DEPS and the outside libraries in LIBS and nothing else. `*_test.cc`
@@ -102,7 +102,7 @@ function(helios_module)
     add_test(NAME ${target} COMMAND ${target}_test)
   endif()
   if(HELIOS_FUZZ)
-    if(ARG_NAME MATCHES "^(ann|kv|storage)")  # A call for each comparison stalls their unit tests.
+    if(ARG_NAME MATCHES "^(common/distance|storage/(ann|kv|node))")  # A call for each comparison stalls their unit tests.
       target_compile_options(${target} PRIVATE -fno-sanitize-coverage=trace-cmp)
     endif()
     foreach(fuzzer ${fuzzers})

@@ -5,12 +5,12 @@
 set(helios_headers_base
     <algorithm> <atomic> <charconv> <chrono> <cmath> <deque> <functional> <map> <memory> <mutex>
     <numeric> <optional> <set> <span> <string> <unordered_map> <unordered_set> <variant> <vector>
-    <fmt/format.h> <base/check.h> <base/status.h>)
+    <fmt/format.h> <common/base/check.h> <common/base/status.h>)
 set(helios_headers_values ${helios_headers_base}
-    <base/memory.h> <types/text_format.h> <types/value.h> <types/vector.h>)
+    <common/base/memory.h> <common/types/text_format.h> <common/types/value.h> <common/types/vector.h>)
 set(helios_headers_plans ${helios_headers_values}
-    <catalog/objects.h> <catalog/snapshot.h> <expr/evaluator.h> <expr/function_registry.h>
-    <hidb/storage_service.h> <sql/ast/dml.h> <sql/ast/expr_forms.h> <sql/plan/plan.h>)
+    <common/catalog/objects.h> <common/catalog/snapshot.h> <common/expr/evaluator.h> <common/expr/function_registry.h>
+    <storage_api/storage_service.h> <query/sql/ast/dml.h> <query/sql/ast/expr_forms.h> <query/sql/plan/plan.h>)
 
 set(helios_empty_source "${CMAKE_BINARY_DIR}/precompiled.cc")
 file(GENERATE OUTPUT "${helios_empty_source}" CONTENT "")
@@ -33,16 +33,16 @@ foreach(kind library cold test)
   endforeach()
 endforeach()
 
-# helios_compile_as(helios_exec library base types catalog sql)
+# helios_compile_as(helios_query_exec library common/types query/sql)
 #
 # Gives a target the options of a kind (library, cold or test), and the largest precompiled header
 # that fits the modules which it uses.
 function(helios_compile_as target kind)
   set(modules ${ARGN})
-  if("session" IN_LIST modules OR ("sql" IN_LIST modules AND "expr" IN_LIST modules))
+  if("query/session" IN_LIST modules OR ("query/sql" IN_LIST modules AND "common/expr" IN_LIST modules))
     set(headers plans)
   # Without sanitizers, too few cold ones would share it.
-  elseif("types" IN_LIST modules AND (HELIOS_SANITIZE OR NOT kind STREQUAL "cold"))
+  elseif("common/types" IN_LIST modules AND (HELIOS_SANITIZE OR NOT kind STREQUAL "cold"))
     set(headers values)
   else()
     set(headers base)

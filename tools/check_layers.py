@@ -8,6 +8,7 @@ it names exist. Files keep their size.
 Prints one line for each breach, and exits with 1 if there is any.
 """
 
+import functools
 import re
 import sys
 from pathlib import Path
@@ -18,75 +19,85 @@ OVERSIZE = ROOT / "tools" / "tidy" / "oversize.txt"
 
 # Lowest first; a module includes modules of lower levels only.
 LEVELS = [
-    ["base"],
-    ["ann/distance"],
-    ["sys", "types"],
-    ["textsearch"],
-    ["catalog", "expr", "files", "kv", "rpc", "ann", "telemetry", "placement", "pgclient"],
-    ["hidb", "hub"],
-    ["raft", "column", "txn"],
-    ["sql"],
-    ["exec", "pl"],
-    ["session"],
-    ["ddl", "publisher"],
-    ["compute"],
-    ["dialect/*", "meta", "storage", "subscriber"],
+    ["common/base"],
+    ["common/distance"],
+    ["common/sys", "common/types"],
+    ["common/textsearch"],
+    [
+        *("common/catalog", "common/expr", "common/rpc", "common/telemetry", "query/files"),
+        *("storage/kv", "storage/ann", "cluster/placement", "cdc/pgclient"),
+    ],
+    ["storage_api", "cluster/sessions"],
+    ["cluster/raft", "storage/column", "storage/txn"],
+    ["query/sql"],
+    ["query/exec", "query/pl"],
+    ["query/session"],
+    ["query/ddl", "cdc/publisher"],
+    ["query/engine"],
+    ["dialect/common", "storage/node", "cdc/subscriber"],
+    ["dialect/*"],
+    ["dialect/db2"],
+    ["dialect/oracle"],
+    ["dialect/all"],
+    ["protocol/auth"],
     ["protocol/common", "protocol/testing"],
     ["protocol/http"],
     ["protocol/gateway"],
-    ["protocol/*", "shell", "importer"],
-    ["archive", "backup", "cluster", "router"],
+    ["dialect/snowflake/statements"],
+    ["protocol/*", "tools/*"],
+    ["backup/archive", "backup/full", "cluster/membership", "cluster/router"],
+    ["server/demo"],
     ["server"],
 ]
 
 # Modules of these two roles meet only in the contract of `hidb`, whatever their levels.
 ROLES = [
-    ["session", "ddl", "publisher", "compute", "dialect/*", "subscriber"],
-    ["storage", "column", "txn", "kv"],
+    ["query/session", "query/ddl", "cdc/publisher", "query/engine", "dialect/*", "cdc/subscriber"],
+    ["storage/node", "storage/column", "storage/txn", "storage/kv"],
 ]
 
 # Header prefixes of outside libraries and the modules that may include them.
 OWNERS = {
-    "rocksdb/": ["kv"],
-    "pg_query": ["sql"],
-    "protobuf": ["sql", "rpc", "hidb"],
-    "google/protobuf": ["rpc", "hidb", "protocol/pinecone"],
-    "grpc": ["rpc", "hidb"],
-    "rdma/": ["rpc"],
-    "boost/asio": ["sys", "protocol/http"],
+    "rocksdb/": ["storage/kv"],
+    "pg_query": ["query/sql"],
+    "protobuf": ["query/sql", "common/rpc", "storage_api"],
+    "google/protobuf": ["common/rpc", "storage_api", "protocol/pinecone"],
+    "grpc": ["common/rpc", "storage_api"],
+    "rdma/": ["common/rpc"],
+    "boost/asio": ["common/sys", "protocol/http"],
     "nghttp2/": ["protocol/http"],
     "flatbuffers/": ["protocol/gateway"],
     "boost/beast": ["protocol/http"],
-    "boost/multiprecision": ["types"],
-    "boost/": ["sys", "protocol/http"],
-    "openssl/": ["sys"],
-    "curl/": ["sys"],
-    "ldap.h": ["sys"],
-    "openldap.h": ["sys"],
-    "faiss/": ["ann"],
-    "roaring": ["base"],
-    "lz4": ["column", "files", "base"],
-    "snappy": ["files"],
-    "zlib": ["files", "base"],
-    "zstd": ["column", "files", "base"],
-    "re2/": ["expr"],
-    "unicode/": ["expr", "types"],
-    "libstemmer": ["textsearch"],
-    "date/": ["types"],
-    "spdlog/": ["sys"],
-    "prometheus/": ["sys"],
+    "boost/multiprecision": ["common/types"],
+    "boost/": ["common/sys", "protocol/http"],
+    "openssl/": ["common/sys"],
+    "curl/": ["common/sys"],
+    "ldap.h": ["common/sys"],
+    "openldap.h": ["common/sys"],
+    "faiss/": ["storage/ann"],
+    "roaring": ["common/base"],
+    "lz4": ["storage/column", "query/files", "common/base"],
+    "snappy": ["query/files"],
+    "zlib": ["query/files", "common/base"],
+    "zstd": ["storage/column", "query/files", "common/base"],
+    "re2/": ["common/expr"],
+    "unicode/": ["common/expr", "common/types"],
+    "libstemmer": ["common/textsearch"],
+    "date/": ["common/types"],
+    "spdlog/": ["common/sys"],
+    "prometheus/": ["common/sys"],
     "toml++": ["server"],
     "CLI/": ["server"],
     "mimalloc": ["server"],
-    "libpq-fe": ["shell", "pgclient"],
-    "readline/": ["shell"],
-    "xxhash": ["base"],
-    "sys/socket.h": ["sys"],
-    "netinet/": ["sys"],
-    "arpa/": ["sys", "types"],
-    "sys/epoll.h": ["sys"],
-    "poll.h": ["sys"],
-    "pthread.h": ["sys", "base"],
+    "libpq-fe": ["tools/shell", "cdc/pgclient"],
+    "readline/": ["tools/shell"],
+    "xxhash": ["common/base"],
+    "sys/socket.h": ["common/sys"],
+    "netinet/": ["common/sys"],
+    "arpa/": ["common/sys", "common/types"],
+    "sys/epoll.h": ["common/sys"],
+    "poll.h": ["common/sys"],
+    "pthread.h": ["common/sys", "common/base"],
 }
 
 # What only `sys` may ask the machine for: pattern, and what to use instead.
@@ -96,16 +107,16 @@ BANS = [
     (re.compile(r"(?<![\w.>:])(clock_gettime|gettimeofday|nanosleep|usleep)\s*\("), "a sys::Clock"),
     (re.compile(r"\bsleep_(for|until)\b"), "a wait with a deadline"),
     (re.compile(r"\bstd::(random_device|mt19937(_64)?|rand)\b|(?<![\w.>:])s?rand\s*\("),
-     "sys/randomness.h"),
-    (re.compile(r"(?<![\w.>:])(getrandom|arc4random)\s*\("), "sys/randomness.h"),
-    (re.compile(r"(?<![\w.>])::?(socket|accept4?|connect|bind|listen)\s*\("), "sys/net.h"),
-    (re.compile(r"\bstd::(ifstream|ofstream|fstream)\b|(?<![\w.>])fopen\s*\("), "sys/files.h"),
+     "common/sys/randomness.h"),
+    (re.compile(r"(?<![\w.>:])(getrandom|arc4random)\s*\("), "common/sys/randomness.h"),
+    (re.compile(r"(?<![\w.>])::?(socket|accept4?|connect|bind|listen)\s*\("), "common/sys/net.h"),
+    (re.compile(r"\bstd::(ifstream|ofstream|fstream)\b|(?<![\w.>])fopen\s*\("), "common/sys/files.h"),
     (re.compile(r"\bpthread_(create|join|self)\b"), "sys::Thread"),
 ]
 # The shell is a program of its own, a client: it works with standard streams and may wait.
 # What lies below sys may ask for the end of its thread's stack all the same, and the time zones beside
 # it for the files of the system's tz database, which their library reads too.
-UNBANNED = ("src/shell/", "src/base/stack.cc", "src/types/datetime/zone_file.cc")
+UNBANNED = ("src/tools/shell/", "src/common/base/stack.cc", "src/common/types/datetime/zone_file.cc")
 STYLE_BANS = [
     (re.compile(r"\b(TODO|FIXME)\b"), "do it, or name it in the README"),
 ]
@@ -116,14 +127,10 @@ NAMED_SOURCE = re.compile(r"`([\w./-]+\.(?:h|cc|def))`")
 INCLUDE = re.compile(r'^\s*#\s*include\s+(["<])([^">]+)[">]')
 
 
+@functools.cache
 def module_of(path: str) -> str | None:
     """The module that a path below src belongs to."""
-    parts = path.split("/")
-    if path.startswith("ann/distance/"):
-        return "ann/distance"
-    if parts[0] in ("protocol", "dialect"):
-        return "/".join(parts[:2]) if len(parts) > 2 else None
-    return parts[0] if len(parts) > 1 else None
+    return next((str(folder) for folder in Path(path).parents if (SRC / folder / "CMakeLists.txt").exists()), None)
 
 
 def is_among(module: str, names: list[str]) -> bool:
@@ -197,7 +204,7 @@ def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
         for pattern, reason in STYLE_BANS:
             if pattern.search(line):
                 breaches.append(f"{name}:{number}: {reason}")
-        if module != "sys" and not is_test and not path.name.startswith("test_") and not name.startswith(UNBANNED):
+        if module != "common/sys" and not is_test and not path.name.startswith("test_") and not name.startswith(UNBANNED):
             for pattern, instead in BANS:
                 if pattern.search(strip_comment(line)):
                     breaches.append(f"{name}:{number}: outside sys use {instead}")
@@ -214,9 +221,9 @@ def check_modules(modules: set[str]) -> list[str]:
             breaches.append(f"src/{module}: no level in tools/check_layers.py")
         if not (SRC / module / "README.md").exists():
             breaches.append(f"src/{module}: README.md is missing")
-        for include in sorted((SRC / module).rglob("CMakeLists.txt")):
+        for include in sorted((SRC / module).glob("CMakeLists.txt")):
             text = include.read_text()
-            declared = re.search(r"helios_module\([^)]*?(?<!_)DEPS ([^)]*?)(?:LIBS|SOURCES|TEST_|\))", text)
+            declared = re.search(r"helios_module\([^)]*?(?<!_)DEPS ([^)]*?)(?:LIBS|WITHOUT|TEST_|\))", text)
             for dependency in declared[1].split() if declared else []:
                 ours, theirs = level_of(module), level_of(dependency)
                 if ours is not None and theirs is not None and theirs >= ours:

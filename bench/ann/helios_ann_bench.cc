@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "ann/hnsw.h"
-#include "ann/ivf.h"
-#include "ann/vector_source.h"
+#include "storage/ann/hnsw.h"
+#include "storage/ann/ivf.h"
+#include "storage/ann/vector_source.h"
 
 namespace {
 

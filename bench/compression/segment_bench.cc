@@ -2,9 +2,9 @@
 //
 //   segment_bench FILE MODES TYPE...
 //
-// FILE has a header. MODES is a list such as 1,3 of the numbers in column/segment_writer.h. A TYPE
-// is pg_type's name with its modifiers, as in numeric(15,2). Prints a line of JSON for each mode:
-// bytes, those of each column, rows, and seconds of processor time for encoding and decoding.
+// FILE has a header. MODES is a list such as 1,3 of the numbers in storage/column/segment_writer.h.
+// A TYPE is pg_type's name with its modifiers, as in numeric(15,2). Prints a line of JSON for each
+// mode: bytes, those of each column, rows, and seconds of processor time for encoding and decoding.
 
 #include <fmt/core.h>
 #include <fmt/ranges.h>
@@ -17,11 +17,11 @@
 #include <string>
 #include <vector>
 
-#include "column/column_reader.h"
-#include "column/segment.h"
-#include "column/segment_writer.h"
-#include "types/io.h"
-#include "types/numeric/numeric.h"
+#include "common/types/io.h"
+#include "common/types/numeric/numeric.h"
+#include "storage/column/column_reader.h"
+#include "storage/column/segment.h"
+#include "storage/column/segment_writer.h"
 
 namespace {
 

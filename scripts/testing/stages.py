@@ -20,7 +20,10 @@ CTEST = ("ctest", "--output-on-failure", "--no-tests=error", "--timeout", "3600"
 # Each new table has four shards in three groups, and calls of data groups are messages.
 SHARDED = ("HELIOSDB_GROUPS=3", "HELIOSDB_SHARDS=4", "HELIOSDB_FRAGMENTS=bytes")
 # The modules of storage and cluster, whose unit tests run under ThreadSanitizer.
-THREADED_MODULES = ("sys", "kv", "rpc", "hub", "raft", "txn", "storage", "router", "cluster")
+THREADED_MODULES = (
+    *("common_sys", "common_rpc", "storage_kv", "storage_txn", "storage_node"),
+    *("cluster_sessions", "cluster_raft", "cluster_router", "cluster_membership"),
+)
 
 
 def comparable(name: str, *command: str) -> Stage:

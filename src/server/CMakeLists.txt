@@ -10,9 +10,12 @@ else()
   set(unused dialect_protocols.cc)
 endif()
 helios_module(NAME server
-              DEPS base sys types hidb exec rpc telemetry placement raft storage session compute dialect/all subscriber
-                   protocol/common protocol/pg protocol/http protocol/gateway protocol/console protocol/pinecone
-                   protocol/any ${dialect_protocols} shell importer archive backup cluster router server/demo
+              DEPS common/base common/sys common/types storage_api query/exec common/rpc
+                   common/telemetry cluster/placement cluster/raft storage/node query/session
+                   query/engine dialect/all cdc/subscriber protocol/common protocol/pg
+                   protocol/http protocol/gateway tools/console protocol/pinecone protocol/any
+                   ${dialect_protocols} tools/shell tools/importer backup/archive backup/full
+                   cluster/membership cluster/router server/demo
               WITHOUT ${unused}
               LIBS CLI11::CLI11 tomlplusplus::tomlplusplus)
 

@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "session/server_views.h"
-#include "sys/metrics.h"
+#include "common/sys/metrics.h"
+#include "query/session/server_views.h"
 
 namespace helios::server {
 

@@ -5,9 +5,9 @@
 #include <cstdio>
 #include <memory>
 
-#include "archive/reader.h"
-#include "archive/times.h"
-#include "kv/encryption.h"
+#include "backup/archive/reader.h"
+#include "backup/archive/times.h"
+#include "storage/kv/encryption.h"
 
 namespace helios::server {
 namespace {

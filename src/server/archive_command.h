@@ -1,7 +1,7 @@
 // heliosdb restore, for an archive.
 #pragma once
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "server/backup_command.h"
 
 namespace helios::server {

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "archive/location.h"
-#include "base/status.h"
+#include "backup/archive/location.h"
+#include "common/base/status.h"
 
 namespace helios::server {
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "archive/times.h"
-#include "kv/encryption.h"
+#include "backup/archive/times.h"
+#include "common/sys/log.h"
+#include "common/sys/metrics.h"
 #include "server/cluster_config.h"
-#include "sys/log.h"
-#include "sys/metrics.h"
+#include "storage/kv/encryption.h"
 
 namespace helios::server {
 namespace {

@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "archive/archiver.h"
-#include "base/status.h"
+#include "backup/archive/archiver.h"
+#include "common/base/status.h"
+#include "query/session/server_views.h"
 #include "server/config.h"
-#include "session/server_views.h"
-#include "storage/node.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 

@@ -7,15 +7,15 @@
 #include <string_view>
 #include <vector>
 
-#include "backup/manifest.h"
-#include "kv/backup_upkeep.h"
+#include "backup/full/manifest.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
 #include "server/archive_command.h"
 #include "server/cluster_restore.h"
 #include "server/start.h"
-#include "shell/shell.h"
-#include "storage/backup.h"
-#include "sys/files.h"
-#include "sys/machine.h"
+#include "storage/kv/backup_upkeep.h"
+#include "storage/node/backup.h"
+#include "tools/shell/shell.h"
 
 namespace helios::server {
 namespace {

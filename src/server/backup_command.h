@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "archive/location.h"
-#include "kv/backup.h"
+#include "backup/archive/location.h"
 #include "server/encryption_config.h"
+#include "storage/kv/backup.h"
 
 namespace helios::server {
 

@@ -6,14 +6,14 @@
 #include <set>
 #include <vector>
 
-#include "backup/placements.h"
-#include "backup/taker.h"
-#include "hidb/data_groups.h"
+#include "backup/full/placements.h"
+#include "backup/full/taker.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "query/session/engine_options.h"
 #include "server/backup_command.h"
-#include "session/engine_options.h"
-#include "storage/node.h"
-#include "sys/files.h"
-#include "sys/log.h"
+#include "storage/node/node.h"
+#include "storage_api/data_groups.h"
 
 namespace helios::server {
 namespace {

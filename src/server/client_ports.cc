@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "common/sys/machine.h"
 #include "protocol/pg/server.h"
 #include "server/version.h"
-#include "sys/files.h"
-#include "sys/log.h"
-#include "sys/machine.h"
 
 namespace helios::server {
 

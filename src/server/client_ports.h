@@ -5,7 +5,11 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/sys/net.h"
+#include "common/sys/reactor.h"
+#include "common/sys/socket_file.h"
+#include "common/sys/tls.h"
 #include "protocol/any/server.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/wire_server.h"
@@ -13,10 +17,6 @@
 #include "server/config.h"
 #include "server/dialect_protocols.h"
 #include "server/engine_switch.h"
-#include "sys/net.h"
-#include "sys/reactor.h"
-#include "sys/socket_file.h"
-#include "sys/tls.h"
 
 namespace helios::server {
 

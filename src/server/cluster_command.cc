@@ -11,15 +11,15 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/identity.h"
-#include "cluster/leader_client.h"
-#include "cluster/timing.h"
-#include "placement/messages.h"
+#include "cluster/membership/identity.h"
+#include "cluster/membership/leader_client.h"
+#include "cluster/membership/timing.h"
+#include "cluster/placement/messages.h"
+#include "common/sys/clock.h"
+#include "common/sys/crypto.h"
+#include "common/sys/pause.h"
 #include "server/config.h"
 #include "server/start.h"
-#include "sys/clock.h"
-#include "sys/crypto.h"
-#include "sys/pause.h"
 
 namespace helios::server {
 namespace {

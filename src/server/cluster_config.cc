@@ -6,10 +6,10 @@
 #include <charconv>
 #include <utility>
 
-#include "rpc/channel.h"
+#include "common/rpc/channel.h"
+#include "common/sys/files.h"
+#include "common/sys/net.h"
 #include "server/roles.h"
-#include "sys/files.h"
-#include "sys/net.h"
 
 namespace helios::server {
 namespace {

@@ -4,10 +4,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
-#include "cluster/cluster_link.h"
-#include "hidb/data_groups.h"
+#include "cluster/membership/cluster_link.h"
+#include "common/base/status.h"
 #include "server/config.h"
+#include "storage_api/data_groups.h"
 
 namespace helios::server {
 

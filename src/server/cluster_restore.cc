@@ -11,12 +11,12 @@
 #include <string_view>
 #include <vector>
 
-#include "backup/restorer.h"
-#include "cluster/cluster_file.h"
+#include "backup/full/restorer.h"
+#include "cluster/membership/cluster_file.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/owner_only.h"
 #include "server/cluster_config.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/owner_only.h"
 
 namespace helios::server {
 namespace {

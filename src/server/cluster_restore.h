@@ -1,6 +1,6 @@
 #pragma once
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "server/backup_command.h"
 
 namespace helios::server {

@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/cluster_link.h"
-#include "cluster/first_group_lease.h"
-#include "hidb/data_groups.h"
-#include "router/router.h"
-#include "router/space_map.h"
+#include "cluster/membership/cluster_link.h"
+#include "cluster/membership/first_group_lease.h"
+#include "cluster/router/router.h"
+#include "cluster/router/space_map.h"
+#include "storage_api/data_groups.h"
 
 namespace helios::server {
 

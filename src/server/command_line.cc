@@ -15,7 +15,7 @@
 #include "server/import_command.h"
 #include "server/start.h"
 #include "server/version.h"
-#include "shell/shell.h"
+#include "tools/shell/shell.h"
 
 namespace helios::server {
 namespace {

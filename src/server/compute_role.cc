@@ -3,11 +3,11 @@
 #include <cstdint>
 #include <string>
 
-#include "storage/node.h"
-#include "sys/clock.h"
-#include "sys/log.h"
-#include "sys/metrics.h"
-#include "sys/pause.h"
+#include "common/sys/clock.h"
+#include "common/sys/log.h"
+#include "common/sys/metrics.h"
+#include "common/sys/pause.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 namespace {

@@ -4,15 +4,15 @@
 #include <charconv>
 #include <utility>
 
-#include "base/ascii.h"
-#include "rpc/channel.h"
-#include "rpc/fabric.h"
+#include "common/base/ascii.h"
+#include "common/rpc/channel.h"
+#include "common/rpc/fabric.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/net.h"
+#include "common/sys/thread.h"
 #include "server/cluster_config.h"
 #include "server/roles.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/net.h"
-#include "sys/thread.h"
 
 namespace helios::server {
 namespace {

@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/sys/log.h"
+#include "query/session/settings/server_settings.h"
 #include "server/archive_config.h"
 #include "server/encryption_config.h"
 #include "server/login_config.h"
 #include "server/machine_config.h"
 #include "server/watch_config.h"
-#include "session/settings/server_settings.h"
-#include "sys/log.h"
 
 namespace helios::server {
 

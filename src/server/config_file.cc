@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "common/sys/files.h"
 #include "server/config.h"
-#include "sys/files.h"
 
 namespace helios::server {
 namespace {

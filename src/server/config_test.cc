@@ -2,11 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/testing/temporary_directory.h"
 #include "server/first_password.h"
 #include "server/tls_files.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/testing/temporary_directory.h"
 
 namespace helios::server {
 namespace {

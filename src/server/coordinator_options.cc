@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "common/sys/machine.h"
 #include "server/version.h"
-#include "sys/machine.h"
 
 namespace helios::server {
 namespace {

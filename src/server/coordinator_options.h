@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <functional>
 
-#include "base/status.h"
-#include "cluster/cluster_link.h"
+#include "cluster/membership/cluster_link.h"
+#include "common/base/status.h"
+#include "query/session/engine_options.h"
 #include "server/config.h"
-#include "session/engine_options.h"
-#include "storage/node.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 

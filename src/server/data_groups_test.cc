@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-#include "compute/test_client.h"
+#include "cluster/router/router.h"
+#include "cluster/router/space_map.h"
+#include "common/sys/mutex.h"
 #include "dialect/pg/library.h"
-#include "router/router.h"
-#include "router/space_map.h"
-#include "storage/node.h"
-#include "sys/mutex.h"
+#include "query/engine/test_client.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 namespace {

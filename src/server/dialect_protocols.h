@@ -4,12 +4,12 @@
 
 #include <memory>
 
+#include "common/sys/reactor.h"
 #include "protocol/common/wire_server.h"
 #include "protocol/gateway/gateway.h"
 #include "protocol/http/router.h"
 #include "server/config.h"
 #include "server/engine_switch.h"
-#include "sys/reactor.h"
 
 namespace helios::server {
 

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "sys/files.h"
-#include "sys/log.h"
-#include "sys/machine.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "common/sys/machine.h"
 
 namespace helios::server {
 

@@ -10,12 +10,16 @@
 #include <string_view>
 #include <utility>
 
-#include "cluster/first_group_lease.h"
-#include "compute/engine.h"
+#include "cdc/subscriber/launcher.h"
+#include "cdc/subscriber/new_history.h"
+#include "cluster/membership/first_group_lease.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "common/sys/machine.h"
 #include "dialect/all/dialects.h"
-#include "exec/step_executor.h"
-#include "exec/worker_pool.h"
-#include "hidb/local_transport.h"
+#include "query/engine/engine.h"
+#include "query/exec/step_executor.h"
+#include "query/exec/worker_pool.h"
 #include "server/alerts.h"
 #include "server/archive_service.h"
 #include "server/backup_offer.h"
@@ -30,13 +34,9 @@
 #include "server/storage_metrics.h"
 #include "server/storage_only.h"
 #include "server/watchers.h"
-#include "storage/data_store.h"
-#include "storage/node.h"
-#include "subscriber/launcher.h"
-#include "subscriber/new_history.h"
-#include "sys/files.h"
-#include "sys/log.h"
-#include "sys/machine.h"
+#include "storage/node/data_store.h"
+#include "storage/node/node.h"
+#include "storage_api/local_transport.h"
 
 namespace helios::server {
 namespace {

@@ -3,12 +3,12 @@
 #include <functional>
 #include <memory>
 
-#include "base/status.h"
-#include "cluster/cluster_link.h"
+#include "cluster/membership/cluster_link.h"
+#include "common/base/status.h"
+#include "query/session/session.h"
 #include "server/config.h"
 #include "server/storage_watch.h"
-#include "session/session.h"
-#include "storage/node.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sys/cipher.h"
+#include "common/sys/cipher.h"
 
 namespace helios::server {
 namespace {

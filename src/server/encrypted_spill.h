@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "exec/spill.h"
+#include "query/exec/spill.h"
 
 namespace helios::server {
 

@@ -1,11 +1,11 @@
 #include "server/encryption_config.h"
 
-#include "kv/encryption.h"
+#include "common/sys/command_output.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/regular_file.h"
 #include "server/config.h"
-#include "sys/command_output.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/regular_file.h"
+#include "storage/kv/encryption.h"
 
 namespace helios::server {
 namespace {

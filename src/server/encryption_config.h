@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 
 namespace helios::kv {
 class Encryption;

@@ -1,8 +1,8 @@
 #include "server/encryption_report.h"
 
-#include "kv/encryption.h"
-#include "sys/log.h"
-#include "sys/metrics.h"
+#include "common/sys/log.h"
+#include "common/sys/metrics.h"
+#include "storage/kv/encryption.h"
 
 namespace helios::server {
 namespace {

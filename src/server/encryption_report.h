@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
-#include "session/server_views.h"
+#include "common/base/status.h"
+#include "query/session/server_views.h"
 
 namespace helios::kv {
 class Encryption;

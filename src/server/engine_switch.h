@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "session/access/oracle_verifiers.h"
-#include "session/session.h"
+#include "query/session/access/oracle_verifiers.h"
+#include "query/session/session.h"
 
 namespace helios::server {
 

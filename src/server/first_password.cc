@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sys/crypto.h"
-#include "sys/files.h"
-#include "sys/randomness.h"
+#include "common/sys/crypto.h"
+#include "common/sys/files.h"
+#include "common/sys/randomness.h"
 
 namespace helios::server {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "server/config.h"
 
 namespace helios::server {

@@ -1,9 +1,9 @@
 #include "server/http_apis.h"
 
-#include "protocol/console/console.h"
+#include "common/sys/metrics.h"
 #include "protocol/pinecone/api.h"
 #include "server/dialect_protocols.h"
-#include "sys/metrics.h"
+#include "tools/console/console.h"
 
 namespace helios::server {
 namespace {

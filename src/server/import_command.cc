@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "importer/import.h"
 #include "server/config.h"
 #include "server/start.h"
+#include "tools/importer/import.h"
 
 namespace helios::server {
 namespace {

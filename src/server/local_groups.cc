@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-#include "base/check.h"
-#include "hidb/local_transport.h"
-#include "sys/deadline.h"
-#include "sys/files.h"
+#include "common/base/check.h"
+#include "common/sys/deadline.h"
+#include "common/sys/files.h"
+#include "storage_api/local_transport.h"
 
 namespace helios::server {
 

@@ -8,16 +8,16 @@
 #include <utility>
 #include <vector>
 
-#include "base/memory.h"
-#include "base/status.h"
-#include "base/thread_annotations.h"
-#include "hidb/data_groups.h"
-#include "hidb/groups.h"
-#include "router/router.h"
-#include "router/space_map.h"
-#include "storage/node.h"
-#include "sys/mutex.h"
-#include "sys/thread.h"
+#include "cluster/router/router.h"
+#include "cluster/router/space_map.h"
+#include "common/base/memory.h"
+#include "common/base/status.h"
+#include "common/base/thread_annotations.h"
+#include "common/sys/mutex.h"
+#include "common/sys/thread.h"
+#include "storage/node/node.h"
+#include "storage_api/data_groups.h"
+#include "storage_api/groups.h"
 
 namespace helios::server {
 

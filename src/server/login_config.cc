@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/net.h"
 #include "server/config.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/net.h"
 
 namespace helios::server {
 namespace {

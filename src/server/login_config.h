@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
-#include "protocol/common/login_rules.h"
+#include "common/base/status.h"
+#include "protocol/auth/login_rules.h"
 
 namespace helios::server {
 

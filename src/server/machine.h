@@ -3,7 +3,7 @@
 #include <functional>
 #include <memory>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "server/config.h"
 
 namespace helios::server {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
-#include "placement/settings.h"
+#include "cluster/placement/settings.h"
+#include "common/base/status.h"
 
 namespace helios::server {
 

@@ -7,16 +7,16 @@
 #include <utility>
 #include <vector>
 
-#include "cluster/membership.h"
-#include "cluster/recovery.h"
-#include "cluster/timing.h"
+#include "cluster/membership/membership.h"
+#include "cluster/membership/recovery.h"
+#include "cluster/membership/timing.h"
+#include "common/sys/clock.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "common/sys/machine.h"
+#include "common/sys/pause.h"
 #include "server/member_host.h"
 #include "server/storage_only.h"
-#include "sys/clock.h"
-#include "sys/files.h"
-#include "sys/log.h"
-#include "sys/machine.h"
-#include "sys/pause.h"
 
 namespace helios::server {
 namespace {

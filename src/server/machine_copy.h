@@ -6,18 +6,18 @@
 #include <optional>
 #include <string>
 
-#include "base/status.h"
-#include "cluster/cluster_link.h"
-#include "cluster/group_node.h"
-#include "cluster/host.h"
-#include "cluster/remote_groups.h"
-#include "placement/copy_pace.h"
-#include "placement/messages.h"
-#include "rpc/routes.h"
+#include "cluster/membership/cluster_link.h"
+#include "cluster/membership/group_node.h"
+#include "cluster/membership/host.h"
+#include "cluster/membership/remote_groups.h"
+#include "cluster/placement/copy_pace.h"
+#include "cluster/placement/messages.h"
+#include "common/base/status.h"
+#include "common/rpc/routes.h"
+#include "common/sys/mutex.h"
+#include "common/sys/thread.h"
 #include "server/config.h"
 #include "server/embedded.h"
-#include "sys/mutex.h"
-#include "sys/thread.h"
 
 namespace helios::server {
 

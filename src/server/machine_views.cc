@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "placement/messages.h"
+#include "cluster/placement/messages.h"
 
 namespace helios::server {
 

@@ -3,8 +3,8 @@
 #include <string_view>
 #include <vector>
 
-#include "cluster/cluster_link.h"
-#include "session/server_views.h"
+#include "cluster/membership/cluster_link.h"
+#include "query/session/server_views.h"
 
 namespace helios::server {
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "cluster/wire.h"
-#include "session/settings/server_settings.h"
+#include "cluster/membership/wire.h"
+#include "query/session/settings/server_settings.h"
 
 namespace helios::server {
 

@@ -4,15 +4,15 @@
 #include <functional>
 #include <memory>
 
-#include "base/status.h"
-#include "cluster/cluster_link.h"
-#include "cluster/group_node.h"
-#include "cluster/host.h"
+#include "cluster/membership/cluster_link.h"
+#include "cluster/membership/group_node.h"
+#include "cluster/membership/host.h"
+#include "common/base/status.h"
+#include "common/sys/mutex.h"
 #include "server/config.h"
 #include "server/embedded.h"
 #include "server/engine_switch.h"
 #include "server/storage_watch.h"
-#include "sys/mutex.h"
 
 namespace helios::server {
 

@@ -2,13 +2,13 @@
 // is a statement, and `get t` and `put t 1, 'x'` are the whole language.
 #include <gtest/gtest.h>
 
-#include "compute/test_client.h"
+#include "common/sys/stream.h"
 #include "dialect/pg/library.h"
 #include "protocol/common/listener.h"
 #include "protocol/common/session_connection.h"
-#include "sql/dialect.h"
-#include "storage/node.h"
-#include "sys/stream.h"
+#include "query/engine/test_client.h"
+#include "query/sql/dialect.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 namespace {

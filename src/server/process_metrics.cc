@@ -1,9 +1,9 @@
 #include "server/process_metrics.h"
 
+#include "common/sys/clock.h"
+#include "common/sys/metrics.h"
+#include "common/sys/process_usage.h"
 #include "server/version.h"
-#include "sys/clock.h"
-#include "sys/metrics.h"
-#include "sys/process_usage.h"
 
 namespace helios::server {
 

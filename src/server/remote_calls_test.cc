@@ -5,14 +5,14 @@
 #include <memory>
 #include <string>
 
-#include "compute/test_client.h"
+#include "cluster/router/router.h"
+#include "cluster/router/space_map.h"
+#include "cluster/router/testing/counted_groups.h"
+#include "common/sys/clock.h"
 #include "dialect/pg/library.h"
-#include "exec/step_executor.h"
-#include "router/router.h"
-#include "router/space_map.h"
-#include "router/testing/counted_groups.h"
-#include "storage/node.h"
-#include "sys/clock.h"
+#include "query/engine/test_client.h"
+#include "query/exec/step_executor.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 namespace {

@@ -1,8 +1,8 @@
 #include "server/spill_directory.h"
 
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
 #include "server/encrypted_spill.h"
-#include "sys/files.h"
-#include "sys/machine.h"
 
 namespace helios::server {
 

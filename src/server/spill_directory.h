@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "exec/spill.h"
+#include "query/exec/spill.h"
 
 namespace helios::server {
 

@@ -6,13 +6,17 @@
 #include <atomic>
 #include <cstdio>
 
-#include "cluster/cluster_link.h"
-#include "cluster/group_node.h"
-#include "kv/encryption.h"
+#include "cluster/membership/cluster_link.h"
+#include "cluster/membership/group_node.h"
+#include "common/rpc/fabric.h"
+#include "common/sys/crypto.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/pause.h"
+#include "common/sys/process.h"
 #include "protocol/common/connection.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/server.h"
-#include "rpc/fabric.h"
 #include "server/alerts.h"
 #include "server/client_ports.h"
 #include "server/cluster_config.h"
@@ -28,11 +32,7 @@
 #include "server/process_metrics.h"
 #include "server/tls_files.h"
 #include "server/version.h"
-#include "sys/crypto.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/pause.h"
-#include "sys/process.h"
+#include "storage/kv/encryption.h"
 
 namespace helios::server {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <utility>
 
-#include "sys/files.h"
-#include "sys/metrics.h"
-#include "sys/process_usage.h"
+#include "common/sys/files.h"
+#include "common/sys/metrics.h"
+#include "common/sys/process_usage.h"
 
 namespace helios::server {
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
+#include "common/sys/metrics.h"
+#include "query/session/server_views.h"
 #include "server/spill_directory.h"
 #include "server/storage_watch.h"
-#include "session/server_views.h"
-#include "storage/node.h"
-#include "sys/metrics.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 

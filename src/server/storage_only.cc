@@ -5,11 +5,11 @@
 #include <string>
 #include <utility>
 
-#include "exec/step_executor.h"
-#include "exec/worker_pool.h"
+#include "query/exec/step_executor.h"
+#include "query/exec/worker_pool.h"
 #include "server/spill_directory.h"
 #include "server/storage_metrics.h"
-#include "storage/node.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "cluster/cluster_link.h"
+#include "cluster/membership/cluster_link.h"
 #include "server/embedded.h"
 
 namespace helios::server {

@@ -2,8 +2,8 @@
 
 #include <chrono>
 
-#include "sys/files.h"
-#include "sys/log.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
 
 namespace helios::server {
 namespace {

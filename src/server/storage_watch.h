@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "storage/node.h"
-#include "sys/thread.h"
+#include "common/sys/thread.h"
+#include "storage/node/node.h"
 
 namespace helios::server {
 

@@ -1,8 +1,8 @@
 #include "server/tls_files.h"
 
-#include "sys/files.h"
-#include "sys/log.h"
-#include "sys/machine.h"
+#include "common/sys/files.h"
+#include "common/sys/log.h"
+#include "common/sys/machine.h"
 
 namespace helios::server {
 

@@ -2,9 +2,9 @@
 
 #include <memory>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/sys/tls.h"
 #include "server/config.h"
-#include "sys/tls.h"
 
 namespace helios::server {
 

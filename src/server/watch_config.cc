@@ -2,8 +2,8 @@
 
 #include <charconv>
 
+#include "common/sys/http_client.h"
 #include "server/config.h"
-#include "sys/http_client.h"
 
 namespace helios::server {
 namespace {

@@ -2,13 +2,13 @@
 
 #include <cstdlib>
 
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/metrics.h"
+#include "common/telemetry/tracer.h"
 #include "protocol/http/router.h"
+#include "query/session/monitoring/audit_log.h"
 #include "server/version.h"
-#include "session/watching/audit_log.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/metrics.h"
-#include "telemetry/tracer.h"
 
 namespace helios::server {
 namespace {

@@ -3,9 +3,9 @@
 #include <memory>
 #include <string>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "query/session/engine_options.h"
 #include "server/config.h"
-#include "session/engine_options.h"
 
 namespace helios::server {
 

@@ -4,7 +4,7 @@
     run.py --seconds 600 json_fuzz    some
 
 A target goes on from the inputs that its earlier runs kept in ~/.cache/heliosdb/fuzz. A dialect's parser also
-begins with the statements in src/sql/dialect/testdata. An input that fails is left in build/asan/findings.
+begins with the statements in src/dialect/all/corpus. An input that fails is left in build/asan/findings.
 """
 
 import argparse
@@ -29,7 +29,7 @@ def corpus_of(target: str) -> Path:
     corpus = CACHE / "fuzz" / target
     corpus.mkdir(parents=True, exist_ok=True)
     if target in DIALECTS:
-        statements = (ROOT / "src/sql/dialect/testdata" / f"{DIALECTS[target]}.sql").read_text().split("\n;\n")
+        statements = (ROOT / "src/dialect/all/corpus" / f"{DIALECTS[target]}.sql").read_text().split("\n;\n")
         for number, statement in enumerate(statements):
             (corpus / f"statement-{number}").write_text(statement)
     return corpus

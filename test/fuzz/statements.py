@@ -20,12 +20,12 @@ from harness.protocols import ALL_PORTS, SQL_PROTOCOLS, Answer, postgres
 ROOT = Path(__file__).parents[2]
 SAMPLES = {
     "postgres": ["test/differential/scripts/*.sql"],
-    "mysql": ["src/sql/dialect/testdata/mysql.sql", "test/mysql/scripts/*.sql"],
-    "sql_server": ["src/sql/dialect/testdata/tsql.sql", "test/protocol/tsql/*.sql"],
-    "oracle": ["src/sql/dialect/testdata/oracle.sql", "test/protocol/oracle_sql/*.sql"],
+    "mysql": ["src/dialect/all/corpus/mysql.sql", "test/mysql/scripts/*.sql"],
+    "sql_server": ["src/dialect/all/corpus/tsql.sql", "test/protocol/tsql/*.sql"],
+    "oracle": ["src/dialect/all/corpus/oracle.sql", "test/protocol/oracle_sql/*.sql"],
     "db2": ["test/protocol/db2_script.sql"],
-    "snowflake": ["src/sql/dialect/testdata/snowflake.sql"],
-    "databricks": ["src/sql/dialect/testdata/databricks.sql"],
+    "snowflake": ["src/dialect/all/corpus/snowflake.sql"],
+    "databricks": ["src/dialect/all/corpus/databricks.sql"],
 }
 # The role is no superuser, so it reaches no files and no other servers.
 SET_UP = """CREATE ROLE tester LOGIN PASSWORD 'any'; GRANT ALL ON SCHEMA public TO tester;
@@ -67,7 +67,7 @@ def read_samples(patterns: list[str]) -> list[str]:
 
 def make_calls(protocol: str, draw: random.Random) -> list[str]:
     """Of the dialect's formulas, with arguments of any type."""
-    path = ROOT / "src/sql/dialect" / protocol.replace("sql_server", "tsql") / "functions.def"
+    path = ROOT / "src/dialect" / protocol.replace("sql_server", "tsql") / "functions/functions.def"
     rows = re.findall(r'(?m)^HELIOS_\w+\("([a-z]\w*)[^"]*", "([^"]*)"', path.read_text()) if path.exists() else []
     source = " FROM dual" if protocol == "oracle" else ""
     return [

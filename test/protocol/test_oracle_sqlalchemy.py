@@ -13,7 +13,7 @@ from sqlalchemy import orm
 from sqlalchemy.dialects import oracle
 
 pytestmark = pytest.mark.filterwarnings("error::sqlalchemy.exc.SAWarning")
-DICTIONARY = Path(__file__).parents[2] / "src" / "sql" / "dialect" / "oracle" / "dictionary.def"
+DICTIONARY = Path(__file__).parents[2] / "src/dialect/oracle/system_views/dictionary.def"
 
 
 class Base(orm.DeclarativeBase):

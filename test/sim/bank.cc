@@ -6,11 +6,11 @@
 #include <array>
 #include <iterator>
 
-#include "base/codec.h"
-#include "base/memory.h"
-#include "hidb/inverted_index.h"
+#include "common/base/codec.h"
+#include "common/base/memory.h"
+#include "common/types/codec/row_codec.h"
+#include "storage_api/inverted_index.h"
 #include "test/sim/network.h"
-#include "types/codec/row_codec.h"
 
 namespace helios::sim {
 namespace {

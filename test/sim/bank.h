@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "base/ids.h"
-#include "base/status.h"
-#include "hidb/storage_service.h"
-#include "router/space_map.h"
+#include "cluster/router/space_map.h"
+#include "common/base/ids.h"
+#include "common/base/status.h"
+#include "storage_api/storage_service.h"
 #include "test/sim/fibers.h"
 
 namespace helios::sim {

@@ -149,7 +149,7 @@ void Cluster::StartMachine(int number) {
   });
 }
 
-// What src/cluster/group_node.cc does with a whole engine.
+// What src/cluster/membership/group_node.cc does with a whole engine.
 void Cluster::FollowRole(int number, Process* process) {
   while (true) {
     if (process->copy_from != 0) CopyData(number, process);

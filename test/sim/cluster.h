@@ -12,9 +12,9 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/member.h"
-#include "storage/data_store.h"
-#include "storage/replica.h"
+#include "cluster/raft/member.h"
+#include "storage/node/data_store.h"
+#include "storage/node/replica.h"
 #include "test/sim/crashing_store.h"
 #include "test/sim/fibers.h"
 #include "test/sim/ledger.h"

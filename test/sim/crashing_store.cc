@@ -1,6 +1,6 @@
 #include "test/sim/crashing_store.h"
 
-#include "storage/record.h"
+#include "storage/node/record.h"
 
 namespace helios::sim {
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "kv/kv_store.h"
-#include "kv/open.h"
+#include "storage/kv/kv_store.h"
+#include "storage/kv/open.h"
 #include "test/sim/fibers.h"
 
 namespace helios::sim {

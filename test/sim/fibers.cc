@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.h"
-#include "base/stack.h"
+#include "common/base/check.h"
+#include "common/base/stack.h"
 
 namespace helios::sim {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "sys/clock.h"
-#include "sys/randomness.h"
-#include "sys/scheduler.h"
+#include "common/sys/clock.h"
+#include "common/sys/randomness.h"
+#include "common/sys/scheduler.h"
 
 namespace helios::sim {
 

@@ -2,9 +2,9 @@
 
 #include <vector>
 
-#include "base/codec.h"
-#include "base/memory.h"
-#include "types/codec/row_codec.h"
+#include "common/base/codec.h"
+#include "common/base/memory.h"
+#include "common/types/codec/row_codec.h"
 
 namespace helios::sim {
 namespace {

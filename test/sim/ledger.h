@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "base/status.h"
-#include "storage/node.h"
+#include "common/base/status.h"
+#include "storage/node/node.h"
 
 namespace helios::sim {
 

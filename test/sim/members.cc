@@ -1,5 +1,5 @@
 // How machines of the simulation get copies of the data and take each other's place: what
-// src/cluster does with files and connections.
+// src/cluster/membership does with files and connections.
 #include <algorithm>
 #include <utility>
 

@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "base/codec.h"
-#include "base/memory.h"
+#include "common/base/codec.h"
+#include "common/base/memory.h"
+#include "common/types/codec/key_codec.h"
+#include "common/types/codec/row_codec.h"
 #include "test/sim/network.h"
-#include "types/codec/key_codec.h"
-#include "types/codec/row_codec.h"
 
 namespace helios::sim {
 namespace {

@@ -3,10 +3,10 @@
 #include <memory>
 #include <string>
 
-#include "base/status.h"
-#include "hidb/shards.h"
-#include "hidb/storage_service.h"
-#include "router/space_map.h"
+#include "cluster/router/space_map.h"
+#include "common/base/status.h"
+#include "storage_api/shards.h"
+#include "storage_api/storage_service.h"
 #include "test/sim/fibers.h"
 
 namespace helios::sim {

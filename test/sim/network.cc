@@ -3,10 +3,10 @@
 #include <deque>
 #include <utility>
 
+#include "common/sys/mutex.h"
 #include "envelope.pb.h"
-#include "hidb/local_transport.h"
-#include "hidb/remote_storage.h"
-#include "sys/mutex.h"
+#include "storage_api/local_transport.h"
+#include "storage_api/remote_storage.h"
 
 namespace helios::sim {
 namespace {

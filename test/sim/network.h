@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
-#include "hidb/groups.h"
-#include "hidb/storage_host.h"
-#include "hidb/transport.h"
+#include "storage_api/groups.h"
+#include "storage_api/storage_host.h"
+#include "storage_api/transport.h"
 #include "test/sim/fibers.h"
 #include "test/sim/mutants.h"
 
@@ -28,14 +28,14 @@ struct Server {
   std::unique_ptr<hidb::StorageHost> host;
   MemoryTracker memory{"requests of other groups", 0};
   std::map<uint64_t, std::shared_ptr<hidb::StoragePeer>> peers;  // By the numbers of their servers.
-  // Of a server on kSqlMachine, as in cluster/first_group_lease.h.
+  // Of a server on kSqlMachine, as in cluster/membership/first_group_lease.h.
   const Server* lessor = nullptr;  // The leader of group 0 that it has reached first.
   bool is_released = false;        // That has given it up.
   bool has_lost_lease = false;     // It knows so, or has missed an answer.
 };
 
 // Carries the messages between groups. They take their time, answers get lost, and whole groups are
-// out of reach. What src/cluster does with connections.
+// out of reach. What src/cluster/membership does with connections.
 class Network {
  public:
   Network(Fibers& fibers, Mutant mutant) : fibers_(fibers), mutant_(mutant) {}

@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include "router/router.h"
-#include "storage/data_store.h"
-#include "storage/node.h"
+#include "cluster/router/router.h"
+#include "storage/node/data_store.h"
+#include "storage/node/node.h"
 #include "test/sim/bank.h"
 #include "test/sim/crashing_store.h"
 #include "test/sim/fibers.h"

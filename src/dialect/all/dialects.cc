@@ -1,13 +1,13 @@
 #include "dialect/all/dialects.h"
 
-#include "dialect/mysql/library.h"
+#include "dialect/common/functions/kernels/families.h"
+#include "dialect/databricks/registration.h"
+#include "dialect/mysql/functions/library.h"
+#include "dialect/mysql/registration.h"
+#include "dialect/oracle/registration.h"
 #include "dialect/pg/library.h"
-#include "expr/internal/warehouse_families.h"
-#include "sql/dialect/databricks/registration.h"
-#include "sql/dialect/mysql/registration.h"
-#include "sql/dialect/oracle/registration.h"
-#include "sql/dialect/snowflake/registration.h"
-#include "sql/dialect/tsql/registration.h"
+#include "dialect/snowflake/registration.h"
+#include "dialect/tsql/registration.h"
 
 namespace helios::sql {
 

@@ -2,7 +2,7 @@
 // dialects.cc.
 #pragma once
 
-#include "compute/system_library.h"
+#include "query/engine/system_library.h"
 
 namespace helios::sql {
 

@@ -1,12 +1,12 @@
 // PostgreSQL's dialect alone. Under its rules, the views and routines of the others would give
 // wrong answers, so their marks stay known.
 #include "dialect/all/dialects.h"
+#include "dialect/databricks/registration.h"
+#include "dialect/mysql/registration.h"
+#include "dialect/oracle/registration.h"
 #include "dialect/pg/library.h"
-#include "sql/dialect/databricks/registration.h"
-#include "sql/dialect/mysql/registration.h"
-#include "sql/dialect/oracle/registration.h"
-#include "sql/dialect/snowflake/registration.h"
-#include "sql/dialect/tsql/registration.h"
+#include "dialect/snowflake/registration.h"
+#include "dialect/tsql/registration.h"
 
 namespace helios::sql {
 

@@ -1,3 +1,2 @@
-helios_module(NAME dialect/mysql
-              DEPS base sys types catalog expr hidb sql exec session ddl compute
-              TEST_DEPS storage dialect/pg)
+helios_module(NAME dialect/mysql DEPS common/expr query/sql query/engine dialect/common
+              TEST_DEPS storage/node dialect/pg)

@@ -1,13 +1,13 @@
 // MySQL's dialect on an engine: what its statements do, and what PostgreSQL's clients see of it.
-#include "sql/dialect/mysql/mysql.h"
+#include "dialect/mysql/mysql.h"
 
 #include <gtest/gtest.h>
 
-#include "compute/test_client.h"
-#include "dialect/mysql/library.h"
+#include "dialect/mysql/functions/library.h"
+#include "dialect/mysql/modes.h"
 #include "dialect/pg/library.h"
-#include "sql/dialect/mysql/modes.h"
-#include "storage/node.h"
+#include "query/engine/test_client.h"
+#include "storage/node/node.h"
 
 namespace helios::compute::test {
 namespace {

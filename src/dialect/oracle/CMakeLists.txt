@@ -1,1 +1,1 @@
-helios_module(NAME dialect/oracle DEPS base sys types catalog expr sql session)
+helios_module(NAME dialect/oracle DEPS common/expr query/sql query/session dialect/db2)

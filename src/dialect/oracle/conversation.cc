@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "dialect/oracle/internal/runner.h"
-#include "sql/dialect/oracle/oracle.h"
+#include "dialect/oracle/oracle.h"
+#include "dialect/oracle/procedural/internal/runner.h"
 
 namespace helios::oracle {
 namespace {

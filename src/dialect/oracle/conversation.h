@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
-#include "session/session.h"
-#include "types/value.h"
-#include "types/vector.h"
+#include "common/base/status.h"
+#include "common/types/value.h"
+#include "common/types/vector.h"
+#include "query/session/session.h"
 
 namespace helios::oracle {
 

@@ -1,2 +1,4 @@
 helios_module(NAME dialect/pg
-              DEPS base sys types textsearch catalog expr hidb sql exec session ddl publisher compute)
+              DEPS common/base common/sys common/types common/textsearch common/catalog
+                   common/expr storage_api query/sql query/exec query/session query/ddl
+                   cdc/publisher query/engine)

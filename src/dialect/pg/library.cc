@@ -3,7 +3,7 @@
 #include "dialect/pg/functions/publishing_functions.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/set_functions.h"
-#include "dialect/pg/system_catalog/system_catalog.h"
+#include "dialect/pg/system_views/system_catalog.h"
 
 namespace helios::compute {
 

@@ -1,2 +1,1 @@
-# Of the engine only the interface is used: session.h and program_run.h.
-helios_module(NAME dialect/tsql DEPS base sys types catalog expr sql session)
+helios_module(NAME dialect/tsql DEPS common/expr query/sql query/session dialect/common)

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "base/bounded_result.h"
-#include "dialect/tsql/internal/interpreter.h"
-#include "sql/ast/dml.h"
-#include "sql/dialect/tsql/tsql.h"
-#include "types/text.h"
+#include "common/base/bounded_result.h"
+#include "common/types/text.h"
+#include "dialect/tsql/procedural/internal/interpreter.h"
+#include "dialect/tsql/tsql.h"
+#include "query/sql/ast/dml.h"
 
 namespace helios::tsql {
 

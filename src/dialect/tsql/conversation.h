@@ -9,11 +9,11 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
-#include "session/session.h"
-#include "sql/dialect/tsql/data_type.h"
-#include "types/value.h"
-#include "types/vector.h"
+#include "common/base/status.h"
+#include "common/types/value.h"
+#include "common/types/vector.h"
+#include "dialect/tsql/rules/data_type.h"
+#include "query/session/session.h"
 
 namespace helios::tsql {
 

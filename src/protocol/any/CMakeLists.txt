@@ -1,1 +1,2 @@
-helios_module(NAME protocol/any DEPS base sys protocol/common)
+helios_module(NAME protocol/any
+              DEPS common/base common/sys protocol/common)

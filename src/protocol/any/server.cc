@@ -3,9 +3,9 @@
 #include <mutex>
 #include <string>
 
-#include "sys/log.h"
-#include "sys/read_threshold.h"
-#include "sys/stream.h"
+#include "common/sys/log.h"
+#include "common/sys/read_threshold.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol::any {
 

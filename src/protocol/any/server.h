@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
+#include "common/sys/metrics.h"
+#include "common/sys/tls.h"
 #include "protocol/any/classify.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
 #include "protocol/common/listener.h"
 #include "protocol/common/wire_server.h"
-#include "sys/metrics.h"
-#include "sys/tls.h"
 
 namespace helios::protocol::any {
 

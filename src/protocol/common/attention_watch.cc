@@ -4,7 +4,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "sys/clock.h"
+#include "common/sys/clock.h"
 
 namespace helios::protocol {
 

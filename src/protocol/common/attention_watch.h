@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "sys/reactor.h"
+#include "common/sys/reactor.h"
 
 namespace helios::protocol {
 

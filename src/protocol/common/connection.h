@@ -7,11 +7,11 @@
 #include <mutex>
 #include <vector>
 
-#include "base/status.h"
-#include "sys/clock.h"
-#include "sys/net.h"
-#include "sys/reactor.h"
-#include "sys/thread.h"
+#include "common/base/status.h"
+#include "common/sys/clock.h"
+#include "common/sys/net.h"
+#include "common/sys/reactor.h"
+#include "common/sys/thread.h"
 
 namespace helios::protocol {
 

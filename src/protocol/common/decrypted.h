@@ -3,7 +3,7 @@
 #include <memory>
 #include <string>
 
-#include "sys/stream.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol {
 

@@ -2,8 +2,8 @@
 
 #include <future>
 
-#include "sys/log.h"
-#include "sys/stream.h"
+#include "common/sys/log.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol {
 namespace {

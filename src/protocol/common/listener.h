@@ -7,9 +7,9 @@
 #include <unordered_map>
 #include <vector>
 
+#include "common/sys/net.h"
+#include "common/sys/reactor.h"
 #include "protocol/common/connection.h"
-#include "sys/net.h"
-#include "sys/reactor.h"
 
 namespace helios::protocol {
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sys/stream.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol {
 namespace {

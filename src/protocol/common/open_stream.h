@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "sys/stream.h"
-#include "sys/tls.h"
+#include "common/sys/stream.h"
+#include "common/sys/tls.h"
 
 namespace helios::protocol {
 

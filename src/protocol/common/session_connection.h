@@ -5,7 +5,7 @@
 #include <mutex>
 
 #include "protocol/common/connection.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sys/randomness.h"
+#include "common/sys/randomness.h"
 
 namespace helios::protocol {
 namespace {

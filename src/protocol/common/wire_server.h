@@ -8,13 +8,13 @@
 #include <string_view>
 #include <vector>
 
-#include "protocol/common/authenticator.h"
+#include "common/sys/metrics.h"
+#include "common/sys/tls.h"
+#include "protocol/auth/authenticator.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
 #include "protocol/common/listener.h"
-#include "session/session.h"
-#include "sys/metrics.h"
-#include "sys/tls.h"
+#include "query/session/session.h"
 
 namespace helios::protocol {
 

@@ -1,3 +1,5 @@
 find_package(nlohmann_json REQUIRED)
-helios_module(NAME protocol/databricks DEPS base sys types sql protocol/http protocol/gateway
+helios_module(NAME protocol/databricks
+              DEPS common/base common/sys common/types query/sql
+                   dialect/databricks protocol/http protocol/gateway
               LIBS nlohmann_json::nlohmann_json)

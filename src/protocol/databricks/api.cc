@@ -1,7 +1,7 @@
 #include "protocol/databricks/api.h"
 
+#include "common/sys/crypto.h"
 #include "protocol/databricks/internal/calls.h"
-#include "sys/crypto.h"
 
 namespace helios::protocol::databricks {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <deque>
 
-#include "types/datetime/epoch.h"
-#include "types/io.h"
-#include "types/json/json.h"
-#include "types/numeric/numeric.h"
+#include "common/types/datetime/epoch.h"
+#include "common/types/io.h"
+#include "common/types/json/json.h"
+#include "common/types/numeric/numeric.h"
 
 namespace helios::protocol::databricks {
 namespace {

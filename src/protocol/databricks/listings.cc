@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "base/ascii.h"
-#include "sql/dialect/databricks/databricks.h"
+#include "common/base/ascii.h"
+#include "dialect/databricks/databricks.h"
 
 namespace helios::protocol::databricks {
 namespace {

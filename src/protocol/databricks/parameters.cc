@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/json/json.h"
+#include "dialect/databricks/databricks.h"
 #include "protocol/databricks/internal/spark_type.h"
-#include "sql/dialect/databricks/databricks.h"
-#include "types/json/json.h"
 
 namespace helios::protocol::databricks {
 namespace {

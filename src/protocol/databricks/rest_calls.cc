@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/types/json/json.h"
 #include "protocol/databricks/internal/calls.h"
 #include "protocol/databricks/internal/errors.h"
 #include "protocol/databricks/internal/rest_rows.h"
-#include "types/json/json.h"
 
 namespace helios::protocol::databricks {
 namespace {

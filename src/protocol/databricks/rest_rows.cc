@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "base/compression.h"
+#include "common/base/compression.h"
+#include "common/sys/crypto.h"
+#include "common/types/datetime/epoch.h"
+#include "common/types/datetime/io.h"
+#include "common/types/json/json.h"
 #include "protocol/databricks/internal/calls.h"
-#include "sys/crypto.h"
-#include "types/datetime/epoch.h"
-#include "types/datetime/io.h"
-#include "types/json/json.h"
 
 namespace helios::protocol::databricks {
 namespace {

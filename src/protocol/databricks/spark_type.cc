@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
 
 namespace helios::protocol::databricks {
 namespace {

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "base/version.h"
+#include "common/base/version.h"
+#include "common/sys/crypto.h"
+#include "common/types/bytea.h"
+#include "common/types/uuid.h"
 #include "protocol/databricks/internal/calls.h"
 #include "protocol/databricks/internal/errors.h"
 #include "protocol/databricks/internal/listings.h"
-#include "sys/crypto.h"
-#include "types/bytea.h"
-#include "types/uuid.h"
 
 namespace helios::protocol::databricks {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "base/compression.h"
+#include "common/base/compression.h"
 
 namespace helios::protocol::databricks {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "base/ascii.h"
-#include "sql/dialect/databricks/databricks.h"
-#include "sql/dialect/databricks/own_statements.h"
-#include "types/text.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
+#include "dialect/databricks/databricks.h"
+#include "dialect/databricks/parser/own_statements.h"
 
 namespace helios::protocol::databricks {
 namespace {

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "common/sys/des_exchange.h"
+#include "common/types/io.h"
 #include "protocol/drda/columns.h"
 #include "protocol/drda/dss.h"
 #include "protocol/drda/own_statements.h"
@@ -11,8 +13,6 @@
 #include "protocol/drda/sqlca.h"
 #include "protocol/drda/texts.h"
 #include "protocol/drda/values.h"
-#include "sys/des_exchange.h"
-#include "types/io.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/numeric/numeric.h"
+#include "common/types/sized_types.h"
+#include "dialect/db2/db2.h"
 #include "protocol/drda/sqlca.h"
-#include "sql/dialect/db2/db2.h"
-#include "types/numeric/numeric.h"
-#include "types/sized_types.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "protocol/drda/dss.h"
 #include "protocol/drda/values.h"
-#include "session/result.h"
+#include "query/session/result.h"
 
 namespace helios::protocol::drda {
 

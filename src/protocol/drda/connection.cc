@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/sys/log.h"
 #include "protocol/common/open_stream.h"
 #include "protocol/drda/internal/drda_connection.h"
-#include "sys/log.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -5,13 +5,13 @@
 #include <string_view>
 #include <vector>
 
-#include "base/check.h"
+#include "common/base/check.h"
+#include "common/sys/des_exchange.h"
+#include "common/types/text.h"
 #include "protocol/drda/dss.h"
 #include "protocol/drda/own_statements.h"
 #include "protocol/drda/texts.h"
 #include "protocol/drda/values.h"
-#include "sys/des_exchange.h"
-#include "types/text.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/sys/log.h"
+#include "common/types/text.h"
+#include "dialect/db2/db2.h"
 #include "protocol/drda/internal/drda_connection.h"
 #include "protocol/drda/texts.h"
-#include "sql/dialect/db2/db2.h"
-#include "sys/log.h"
-#include "types/text.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "dialect/db2/parser/own_statements.h"
 #include "protocol/drda/values.h"
-#include "sql/dialect/db2/own_statements.h"
 
 namespace helios::protocol::drda {
 

@@ -4,9 +4,9 @@
 
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
 #include "protocol/drda/own_statements.h"
-#include "types/text.h"
 
 namespace helios::protocol::drda {
 namespace {

@@ -4,8 +4,8 @@
 #include <bit>
 #include <utility>
 
-#include "sql/dialect/db2/db2.h"
-#include "types/io.h"
+#include "common/types/io.h"
+#include "dialect/db2/db2.h"
 
 namespace helios::protocol::drda {
 namespace {

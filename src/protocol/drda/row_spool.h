@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/text_format.h"
+#include "common/types/vector.h"
 #include "protocol/drda/columns.h"
-#include "types/text_format.h"
-#include "types/vector.h"
 
 namespace helios::protocol::drda {
 

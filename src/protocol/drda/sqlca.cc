@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "protocol/drda/values.h"
-#include "sql/dialect/core/lexer.h"
+#include "query/sql/lexer/lexer.h"
 
 namespace helios::protocol::drda {
 namespace {

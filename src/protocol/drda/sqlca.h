@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "protocol/drda/dss.h"
 
 namespace helios::protocol::drda {

@@ -1,9 +1,9 @@
 // Prepares, describes and executes statements that give no rows.
 #include <utility>
 
+#include "common/types/text.h"
+#include "dialect/db2/db2.h"
 #include "protocol/drda/internal/drda_connection.h"
-#include "sql/dialect/db2/db2.h"
-#include "types/text.h"
 
 namespace helios::protocol::drda {
 namespace {

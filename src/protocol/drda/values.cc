@@ -6,10 +6,10 @@
 #include <bit>
 #include <utility>
 
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "dialect/db2/db2.h"
 #include "protocol/drda/texts.h"
-#include "sql/dialect/db2/db2.h"
-#include "types/io.h"
-#include "types/text.h"
 
 namespace helios::protocol::drda {
 namespace {

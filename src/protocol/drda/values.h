@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/text_format.h"
+#include "common/types/value.h"
+#include "dialect/db2/parser/own_statements.h"
 #include "protocol/drda/dss.h"
-#include "sql/dialect/db2/own_statements.h"
-#include "types/text_format.h"
-#include "types/value.h"
 
 namespace helios::protocol::drda {
 

@@ -1,2 +1,4 @@
-helios_module(NAME protocol/gateway DEPS base sys types expr exec session protocol/common protocol/http
+helios_module(NAME protocol/gateway
+              DEPS common/base common/sys common/types common/expr query/exec query/session
+                   protocol/common protocol/http
               TEST_DEPS protocol/testing)

@@ -8,7 +8,7 @@
 
 #include <deque>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 
 namespace helios::protocol::gateway {
 namespace {

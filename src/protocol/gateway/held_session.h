@@ -6,10 +6,10 @@
 #include <mutex>
 #include <string>
 
+#include "common/sys/clock.h"
+#include "common/sys/thread.h"
 #include "protocol/gateway/logins.h"
 #include "protocol/gateway/query_run.h"
-#include "sys/clock.h"
-#include "sys/thread.h"
 
 namespace helios::protocol::gateway {
 

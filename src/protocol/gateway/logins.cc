@@ -1,7 +1,7 @@
 #include "protocol/gateway/logins.h"
 
-#include "sys/log.h"
-#include "sys/metrics.h"
+#include "common/sys/log.h"
+#include "common/sys/metrics.h"
 
 namespace helios::protocol::gateway {
 

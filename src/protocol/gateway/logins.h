@@ -4,11 +4,11 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
-#include "protocol/common/authenticator.h"
+#include "common/base/status.h"
+#include "common/sys/metrics.h"
+#include "protocol/auth/authenticator.h"
 #include "protocol/http/router.h"
-#include "session/session.h"
-#include "sys/metrics.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::gateway {
 

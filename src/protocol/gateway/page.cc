@@ -1,11 +1,11 @@
 #include "protocol/gateway/page.h"
 
-#include "sys/crypto.h"
-#include "types/datetime/datetime.h"
-#include "types/datetime/epoch.h"
-#include "types/datetime/io.h"
-#include "types/io.h"
-#include "types/numeric/numeric.h"
+#include "common/sys/crypto.h"
+#include "common/types/datetime/datetime.h"
+#include "common/types/datetime/epoch.h"
+#include "common/types/datetime/io.h"
+#include "common/types/io.h"
+#include "common/types/numeric/numeric.h"
 
 namespace helios::protocol::gateway {
 namespace {

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "session/result.h"
+#include "query/session/result.h"
 
 namespace helios::protocol::gateway {
 

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "base/codec.h"
-#include "expr/json_text.h"
-#include "types/io.h"
-#include "types/numeric/numeric.h"
+#include "common/base/codec.h"
+#include "common/expr/json_text.h"
+#include "common/types/io.h"
+#include "common/types/numeric/numeric.h"
 
 namespace helios::protocol::gateway {
 namespace {

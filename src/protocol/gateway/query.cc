@@ -2,9 +2,9 @@
 
 #include <chrono>
 
-#include "sys/crypto.h"
-#include "sys/randomness.h"
-#include "types/uuid.h"
+#include "common/sys/crypto.h"
+#include "common/sys/randomness.h"
+#include "common/types/uuid.h"
 
 namespace helios::protocol::gateway {
 

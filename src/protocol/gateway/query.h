@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "protocol/gateway/stored_result.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::gateway {
 

@@ -1,9 +1,9 @@
 #include "protocol/gateway/query_run.h"
 
+#include "common/types/io.h"
 #include "protocol/gateway/held_session.h"
 #include "protocol/gateway/internal/result_writer.h"
-#include "sql/dialect.h"
-#include "types/io.h"
+#include "query/sql/dialect.h"
 
 namespace helios::protocol::gateway {
 namespace {

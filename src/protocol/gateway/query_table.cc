@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sys/crypto.h"
+#include "common/sys/crypto.h"
 
 namespace helios::protocol::gateway {
 namespace {

@@ -7,9 +7,9 @@
 #include <string>
 #include <unordered_map>
 
-#include "exec/spill.h"
+#include "common/sys/clock.h"
 #include "protocol/gateway/query.h"
-#include "sys/clock.h"
+#include "query/exec/spill.h"
 
 namespace helios::protocol::gateway {
 

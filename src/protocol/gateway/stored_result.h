@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
-#include "exec/spill.h"
+#include "common/base/status.h"
 #include "protocol/gateway/page.h"
+#include "query/exec/spill.h"
 
 namespace helios::protocol::gateway {
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <vector>
 
-#include "base/ascii.h"
-#include "base/check.h"
+#include "common/base/ascii.h"
+#include "common/base/check.h"
 #include "protocol/http/internal/dialogue.h"
 
 namespace helios::protocol::http {

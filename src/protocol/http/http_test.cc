@@ -1,11 +1,11 @@
 #include <gtest/gtest.h>
 
-#include "base/compression.h"
+#include "common/base/compression.h"
+#include "common/sys/stream.h"
 #include "protocol/http/internal/request_parser.h"
 #include "protocol/http/operations.h"
 #include "protocol/http/router.h"
 #include "protocol/http/server.h"
-#include "sys/stream.h"
 
 namespace helios::protocol::http {
 namespace {

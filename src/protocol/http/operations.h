@@ -3,8 +3,8 @@
 #include <functional>
 #include <string>
 
+#include "common/sys/metrics.h"
 #include "protocol/http/router.h"
-#include "sys/metrics.h"
 
 namespace helios::protocol::http {
 

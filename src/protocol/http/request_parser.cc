@@ -6,7 +6,7 @@
 #include <boost/beast/http/string_body.hpp>
 #include <optional>
 
-#include "base/check.h"
+#include "common/base/check.h"
 
 namespace helios::protocol::http {
 namespace {

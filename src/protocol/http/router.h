@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "sys/encryption.h"
-#include "sys/net.h"
+#include "common/sys/encryption.h"
+#include "common/sys/net.h"
 
 namespace helios::protocol::http {
 

@@ -1,9 +1,9 @@
 #include "protocol/http/server.h"
 
-#include "base/ascii.h"
-#include "base/compression.h"
+#include "common/base/ascii.h"
+#include "common/base/compression.h"
+#include "common/sys/stream.h"
 #include "protocol/http/internal/dialogue.h"
-#include "sys/stream.h"
 
 namespace helios::protocol::http {
 namespace {

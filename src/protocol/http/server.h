@@ -6,12 +6,12 @@
 #include <string_view>
 #include <vector>
 
+#include "common/sys/metrics.h"
+#include "common/sys/tls.h"
 #include "protocol/common/connection.h"
 #include "protocol/common/decrypted.h"
 #include "protocol/common/listener.h"
 #include "protocol/http/router.h"
-#include "sys/metrics.h"
-#include "sys/tls.h"
 
 namespace helios::protocol::http {
 

@@ -1,3 +1,5 @@
-helios_module(NAME protocol/mysql DEPS base sys types sql protocol/common
+helios_module(NAME protocol/mysql
+              DEPS common/base common/sys common/types query/sql
+                   dialect/mysql protocol/common
               TEST_DEPS protocol/testing)
 # Of the engine only the interface, session.h, is used: the server joins the two.

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/sys/log.h"
+#include "dialect/mysql/modes.h"
+#include "dialect/mysql/system_views/variables.h"
 #include "protocol/mysql/internal/mysql_connection.h"
-#include "sql/dialect/mysql/modes.h"
-#include "sql/dialect/mysql/variables.h"
-#include "sys/log.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -4,10 +4,10 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/sys/clock.h"
+#include "common/sys/stream.h"
 #include "protocol/mysql/compressed_packets.h"
-#include "sys/clock.h"
-#include "sys/stream.h"
 
 namespace helios::protocol::mysql {
 

@@ -2,10 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "common/sys/thread.h"
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/payload.h"
-#include "sys/thread.h"
 
 namespace helios::protocol::mysql {
 namespace {

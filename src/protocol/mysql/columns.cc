@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "types/integer_range.h"
-#include "types/sized_types.h"
+#include "common/types/integer_range.h"
+#include "common/types/sized_types.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -78,7 +78,7 @@ constexpr Shape ShapeOf(Way way) {
   return kTextShape;
 }
 
-// Types with a range as their modifier (types/integer_range.h).
+// Types with a range as their modifier (common/types/integer_range.h).
 struct Range {
   std::string_view name;
   WireType type;

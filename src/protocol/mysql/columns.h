@@ -5,7 +5,7 @@
 
 #include "protocol/mysql/collations.h"
 #include "protocol/mysql/messages.h"
-#include "session/result.h"
+#include "query/session/result.h"
 
 namespace helios::protocol::mysql {
 

@@ -1,12 +1,12 @@
 #include <algorithm>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
+#include "dialect/mysql/modes.h"
+#include "dialect/mysql/parser/statement_text.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/internal/silent_sink.h"
 #include "protocol/mysql/payload.h"
-#include "sql/dialect/mysql/modes.h"
-#include "sql/dialect/mysql/statement_text.h"
-#include "types/text.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "base/compression.h"
-#include "base/status.h"
-#include "sys/stream.h"
+#include "common/base/compression.h"
+#include "common/base/status.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol::mysql {
 

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/mysql/internal/test_client.h"
 
 namespace helios::protocol::mysql {

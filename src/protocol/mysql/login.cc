@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "protocol/common/password_check.h"
+#include "common/sys/crypto.h"
+#include "common/sys/log.h"
+#include "common/sys/randomness.h"
+#include "dialect/mysql/modes.h"
+#include "dialect/mysql/mysql.h"
+#include "protocol/auth/password_check.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/payload.h"
-#include "sql/dialect/mysql/modes.h"
-#include "sql/dialect/mysql/mysql.h"
-#include "sys/crypto.h"
-#include "sys/log.h"
-#include "sys/randomness.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
+#include "common/sys/crypto.h"
+#include "common/sys/named_crypto.h"
 #include "protocol/mysql/internal/test_client.h"
 #include "protocol/mysql/password_proof.h"
-#include "sys/crypto.h"
-#include "sys/named_crypto.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -2,12 +2,12 @@
 
 #include <bit>
 
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "common/types/type_lookup.h"
 #include "protocol/mysql/columns.h"
 #include "protocol/mysql/payload.h"
 #include "protocol/mysql/value_text.h"
-#include "types/io.h"
-#include "types/text.h"
-#include "types/type_lookup.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -5,11 +5,11 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/charset.h"
+#include "common/types/text_format.h"
+#include "common/types/value.h"
 #include "protocol/mysql/messages.h"
-#include "types/charset.h"
-#include "types/text_format.h"
-#include "types/value.h"
 
 namespace helios::protocol::mysql {
 

@@ -1,7 +1,7 @@
 #include "protocol/mysql/password_proof.h"
 
-#include "sys/crypto.h"
-#include "sys/named_crypto.h"
+#include "common/sys/crypto.h"
+#include "common/sys/named_crypto.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sys/crypto.h"
+#include "common/sys/crypto.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -5,13 +5,13 @@
 #include <string>
 #include <string_view>
 
-#include "base/codec.h"
-#include "base/status.h"
+#include "common/base/codec.h"
+#include "common/base/status.h"
 
 namespace helios::protocol::mysql {
 
 // The numbers and strings that MySQL's packets are made of ("Protocol Basics" in the documentation
-// of its source). Fixed integers are little-endian: base/codec.h.
+// of its source). Fixed integers are little-endian: common/base/codec.h.
 
 // An integer in 1, 3, 4 or 9 bytes.
 void AppendLengthEncoded(uint64_t value, std::string* out);

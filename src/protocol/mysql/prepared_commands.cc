@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "dialect/mysql/mysql.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/internal/silent_sink.h"
 #include "protocol/mysql/payload.h"
-#include "sql/ast/utility.h"
-#include "sql/dialect/mysql/mysql.h"
+#include "query/sql/ast/utility.h"
 
 namespace helios::protocol::mysql {
 namespace {

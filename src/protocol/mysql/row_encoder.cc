@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/types/io.h"
 #include "protocol/mysql/payload.h"
 #include "protocol/mysql/value_text.h"
-#include "types/io.h"
 
 namespace helios::protocol::mysql {
 namespace {

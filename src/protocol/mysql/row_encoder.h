@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/charset.h"
+#include "common/types/text_format.h"
+#include "common/types/vector.h"
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/columns.h"
-#include "session/result.h"
-#include "types/charset.h"
-#include "types/text_format.h"
-#include "types/vector.h"
+#include "query/session/result.h"
 
 namespace helios::protocol::mysql {
 

@@ -2,13 +2,13 @@
 
 #include <gtest/gtest.h>
 
+#include "common/sys/crypto.h"
+#include "common/types/integer_range.h"
+#include "common/types/io.h"
+#include "dialect/mysql/parser/own_statements.h"
 #include "protocol/mysql/parameters.h"
 #include "protocol/mysql/row_encoder.h"
 #include "protocol/mysql/value_text.h"
-#include "sql/dialect/mysql/own_statements.h"
-#include "sys/crypto.h"
-#include "types/integer_range.h"
-#include "types/io.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -1,8 +1,8 @@
 #include "protocol/mysql/server.h"
 
+#include "common/sys/clock.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/messages.h"
-#include "sys/clock.h"
 
 namespace helios::protocol::mysql {
 namespace {

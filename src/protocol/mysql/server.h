@@ -3,9 +3,9 @@
 #include <memory>
 #include <mutex>
 
+#include "common/sys/rsa.h"
 #include "protocol/common/wire_server.h"
 #include "protocol/mysql/password_proof.h"
-#include "sys/rsa.h"
 
 namespace helios::protocol::mysql {
 

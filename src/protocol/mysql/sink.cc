@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "dialect/mysql/parser/own_statements.h"
 #include "protocol/mysql/payload.h"
-#include "sql/dialect/mysql/own_statements.h"
 
 namespace helios::protocol::mysql {
 namespace {

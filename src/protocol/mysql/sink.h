@@ -9,13 +9,13 @@
 #include <string_view>
 #include <vector>
 
+#include "common/types/charset.h"
+#include "dialect/mysql/errors/errors.h"
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/columns.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/row_encoder.h"
-#include "session/session.h"
-#include "sql/dialect/mysql/errors.h"
-#include "types/charset.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::mysql {
 

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "common/sys/crypto.h"
 #include "protocol/mysql/payload.h"
-#include "sys/crypto.h"
 
 namespace helios::protocol::mysql {
 namespace {

@@ -4,9 +4,9 @@
 #include <charconv>
 #include <limits>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
+#include "dialect/mysql/rules/float_text.h"
 #include "protocol/mysql/columns.h"
-#include "types/mysql_float_text.h"
 
 namespace helios::protocol::mysql {
 namespace {

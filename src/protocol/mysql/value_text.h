@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "types/datetime/datetime.h"
-#include "types/datetime/zone.h"
+#include "common/types/datetime/datetime.h"
+#include "common/types/datetime/zone.h"
 
 // Values as MySQL writes them, where that differs from PostgreSQL. All append.
 namespace helios::protocol::mysql {

@@ -4,14 +4,14 @@
 #include <string_view>
 #include <utility>
 
+#include "common/sys/crypto.h"
+#include "common/types/io.h"
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/calls.h"
 #include "protocol/oracle/handshake.h"
 #include "protocol/oracle/lobs.h"
 #include "protocol/oracle/packets.h"
 #include "protocol/oracle/values.h"
-#include "sql/dialect/oracle/errors.h"
-#include "sys/crypto.h"
-#include "types/io.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <utility>
 
+#include "common/sys/log.h"
+#include "common/types/text.h"
 #include "protocol/oracle/internal/oracle_connection.h"
-#include "sys/log.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "common/types/text.h"
 #include "protocol/oracle/wire.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

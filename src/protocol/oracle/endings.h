@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "dialect/oracle/messages.h"
+#include "dialect/oracle/errors/messages.h"
 
 namespace helios::protocol::oracle {
 

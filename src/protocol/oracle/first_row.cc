@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "types/datetime/datetime.h"
+#include "common/types/datetime/datetime.h"
 
 namespace helios::protocol::oracle {
 namespace {

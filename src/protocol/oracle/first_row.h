@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "dialect/oracle/conversation.h"
 #include "protocol/oracle/columns.h"
 

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
 
 namespace helios::protocol::oracle {
 namespace {

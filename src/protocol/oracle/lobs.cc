@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/utf16.h"
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/wire.h"
-#include "sql/dialect/oracle/errors.h"
-#include "types/utf16.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "protocol/oracle/calls.h"
 #include "protocol/oracle/values.h"
 

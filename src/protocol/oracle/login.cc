@@ -4,12 +4,12 @@
 
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/sys/crypto.h"
+#include "common/sys/log.h"
+#include "common/types/text.h"
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/internal/oracle_connection.h"
-#include "sql/dialect/oracle/errors.h"
-#include "sys/crypto.h"
-#include "sys/log.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -8,9 +8,9 @@
 #include <algorithm>
 #include <array>
 
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/values.h"
 #include "protocol/oracle/wire.h"
-#include "sql/dialect/oracle/errors.h"
 
 namespace helios::protocol::oracle {
 namespace {

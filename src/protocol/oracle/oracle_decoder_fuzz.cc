@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/check.h"
+#include "common/base/check.h"
 #include "protocol/oracle/calls.h"
 #include "protocol/oracle/handshake.h"
 #include "protocol/oracle/lobs.h"

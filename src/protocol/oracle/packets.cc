@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
 #include "protocol/oracle/wire.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

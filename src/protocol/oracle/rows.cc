@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/statements.h"
-#include "sql/dialect/oracle/errors.h"
 
 namespace helios::protocol::oracle {
 namespace {

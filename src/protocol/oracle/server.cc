@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "common/sys/crypto.h"
+#include "common/sys/randomness.h"
 #include "protocol/oracle/internal/oracle_connection.h"
 #include "protocol/oracle/packets.h"
-#include "sys/crypto.h"
-#include "sys/randomness.h"
 
 namespace helios::protocol::oracle {
 

@@ -5,7 +5,7 @@
 
 #include "protocol/common/attention_watch.h"
 #include "protocol/common/wire_server.h"
-#include "session/access/oracle_verifiers.h"
+#include "query/session/access/oracle_verifiers.h"
 
 namespace helios::protocol::oracle {
 

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/text.h"
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/first_row.h"
-#include "sql/dialect/oracle/errors.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

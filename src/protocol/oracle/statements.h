@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "dialect/oracle/conversation.h"
 #include "protocol/oracle/calls.h"
 #include "protocol/oracle/columns.h"

@@ -3,12 +3,12 @@
 #include <bit>
 #include <utility>
 
+#include "common/types/datetime/datetime.h"
+#include "common/types/datetime/zone.h"
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "dialect/oracle/errors/errors.h"
 #include "protocol/oracle/wire.h"
-#include "sql/dialect/oracle/errors.h"
-#include "types/datetime/datetime.h"
-#include "types/datetime/zone.h"
-#include "types/io.h"
-#include "types/text.h"
 
 namespace helios::protocol::oracle {
 namespace {

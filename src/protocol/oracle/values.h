@@ -6,10 +6,10 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
-#include "types/text_format.h"
-#include "types/value.h"
-#include "types/vector.h"
+#include "common/base/status.h"
+#include "common/types/text_format.h"
+#include "common/types/value.h"
+#include "common/types/vector.h"
 
 namespace helios::protocol::oracle {
 

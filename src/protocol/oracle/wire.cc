@@ -4,8 +4,8 @@
 
 #include <bit>
 
-#include "sql/dialect/oracle/errors.h"
-#include "types/utf16.h"
+#include "common/types/utf16.h"
+#include "dialect/oracle/errors/errors.h"
 
 namespace helios::protocol::oracle {
 namespace {

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/status.h"
+#include "common/base/status.h"
 
 namespace helios::protocol::oracle {
 

@@ -4,7 +4,7 @@
 #include <cstring>
 #include <utility>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/pg/messages.h"
 
 namespace helios::protocol::pg {

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
-#include "sys/clock.h"
-#include "sys/stream.h"
+#include "common/base/status.h"
+#include "common/sys/clock.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol::pg {
 

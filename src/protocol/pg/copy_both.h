@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "protocol/pg/channel.h"
-#include "session/replication_client.h"
+#include "query/session/replication_client.h"
 
 namespace helios::protocol::pg {
 

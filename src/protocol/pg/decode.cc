@@ -1,4 +1,4 @@
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/pg/function_call.h"
 
 namespace helios::protocol::pg {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/pg/internal/test_client.h"
 #include "protocol/pg/messages.h"
 

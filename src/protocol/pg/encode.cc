@@ -1,8 +1,8 @@
 #include <charconv>
 #include <optional>
 
+#include "common/types/sized_types.h"
 #include "protocol/pg/messages.h"
-#include "types/sized_types.h"
 
 namespace helios::protocol::pg {
 namespace {

@@ -1,9 +1,9 @@
 // Parse, Bind, Describe, Execute, Close: the extended query protocol.
 
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "common/types/type_lookup.h"
 #include "protocol/pg/internal/pg_connection.h"
-#include "types/io.h"
-#include "types/text.h"
-#include "types/type_lookup.h"
 
 namespace helios::protocol::pg {
 namespace {

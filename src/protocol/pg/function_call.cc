@@ -5,9 +5,9 @@
 
 #include "protocol/pg/function_call.h"
 
+#include "common/types/io.h"
 #include "protocol/pg/internal/pg_connection.h"
 #include "protocol/pg/row_encoder.h"
-#include "types/io.h"
 
 namespace helios::protocol::pg {
 namespace {

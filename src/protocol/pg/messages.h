@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "base/codec.h"
-#include "base/ids.h"
-#include "base/status.h"
-#include "session/session.h"
-#include "types/charset.h"
+#include "common/base/codec.h"
+#include "common/base/ids.h"
+#include "common/base/status.h"
+#include "common/types/charset.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::pg {
 

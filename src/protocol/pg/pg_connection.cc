@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "common/sys/log.h"
+#include "common/types/text.h"
 #include "protocol/pg/copy_both.h"
-#include "sys/log.h"
-#include "types/text.h"
 
 namespace helios::protocol::pg {
 namespace {

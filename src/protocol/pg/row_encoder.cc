@@ -4,10 +4,10 @@
 #include <charconv>
 #include <vector>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
+#include "common/types/io.h"
+#include "common/types/type_lookup.h"
 #include "protocol/pg/messages.h"
-#include "types/io.h"
-#include "types/type_lookup.h"
 
 namespace helios::protocol::pg {
 namespace {

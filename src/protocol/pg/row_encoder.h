@@ -3,12 +3,12 @@
 #include <cstdint>
 #include <span>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/charset.h"
+#include "common/types/text_format.h"
+#include "common/types/vector.h"
 #include "protocol/pg/channel.h"
 #include "protocol/pg/messages.h"
-#include "types/charset.h"
-#include "types/text_format.h"
-#include "types/vector.h"
 
 namespace helios::protocol::pg {
 

@@ -3,11 +3,11 @@
 
 #include <gtest/gtest.h>
 
-#include "base/codec.h"
-#include "protocol/common/scram.h"
+#include "common/base/codec.h"
+#include "common/sys/crypto.h"
+#include "protocol/auth/scram.h"
 #include "protocol/pg/internal/test_client.h"
 #include "protocol/pg/messages.h"
-#include "sys/crypto.h"
 
 namespace helios::protocol::pg {
 namespace {

@@ -7,9 +7,9 @@
 #include <span>
 #include <string>
 
+#include "common/types/charset.h"
 #include "protocol/pg/channel.h"
-#include "session/session.h"
-#include "types/charset.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::pg {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "protocol/common/scram.h"
+#include "common/sys/crypto.h"
+#include "common/sys/log.h"
+#include "common/sys/randomness.h"
+#include "common/types/io.h"
+#include "protocol/auth/scram.h"
 #include "protocol/pg/internal/command_line_options.h"
 #include "protocol/pg/internal/pg_connection.h"
-#include "sys/crypto.h"
-#include "sys/log.h"
-#include "sys/randomness.h"
-#include "types/io.h"
 
 namespace helios::protocol::pg {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/pg/messages.h"
 
 namespace helios::protocol::pg {

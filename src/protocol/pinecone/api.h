@@ -2,9 +2,9 @@
 
 #include <functional>
 
+#include "common/sys/clock.h"
 #include "protocol/gateway/gateway.h"
 #include "protocol/http/router.h"
-#include "sys/clock.h"
 
 namespace helios::protocol::pinecone {
 

@@ -1,9 +1,9 @@
 #include "protocol/pinecone/control.h"
 
+#include "common/sys/crypto.h"
+#include "common/sys/randomness.h"
 #include "protocol/pinecone/errors.h"
-#include "sql/deparse/deparse.h"
-#include "sys/crypto.h"
-#include "sys/randomness.h"
+#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {

@@ -1,7 +1,7 @@
 #include "protocol/pinecone/database.h"
 
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 namespace {

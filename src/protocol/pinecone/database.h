@@ -9,10 +9,10 @@
 #include <unordered_map>
 #include <vector>
 
+#include "common/sys/clock.h"
 #include "protocol/gateway/held_session.h"
 #include "protocol/pinecone/index.h"
 #include "protocol/pinecone/parameters.h"
-#include "sys/clock.h"
 
 namespace helios::protocol::pinecone {
 

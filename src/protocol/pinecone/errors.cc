@@ -1,8 +1,8 @@
 #include "protocol/pinecone/errors.h"
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
 #include "protocol/pinecone/json.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 

@@ -6,7 +6,7 @@
 
 #include "protocol/pinecone/errors.h"
 #include "protocol/pinecone/record.h"
-#include "sql/deparse/deparse.h"
+#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
+#include "common/types/text.h"
 #include "messages.pb.h"
 #include "protocol/pinecone/errors.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone::grpc {
 namespace {

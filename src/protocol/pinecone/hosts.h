@@ -12,7 +12,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "protocol/http/router.h"
 
 namespace helios::protocol::pinecone {

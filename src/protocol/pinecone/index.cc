@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "sql/deparse/deparse.h"
-#include "types/text.h"
+#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {

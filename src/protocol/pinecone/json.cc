@@ -5,9 +5,9 @@
 #include <cmath>
 #include <limits>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 namespace {

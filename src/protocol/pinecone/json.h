@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
-#include "types/json/json.h"
+#include "common/base/status.h"
+#include "common/types/json/json.h"
 
 namespace helios::protocol::pinecone {
 

@@ -1,7 +1,7 @@
 #include "protocol/pinecone/parameters.h"
 
-#include "types/array.h"
-#include "types/embedding.h"
+#include "common/types/array.h"
+#include "common/types/embedding.h"
 
 namespace helios::protocol::pinecone {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "types/value.h"
+#include "common/types/value.h"
 
 namespace helios::protocol::pinecone {
 

@@ -1,6 +1,6 @@
 #include <cstdint>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/pinecone/documents.h"
 #include "protocol/pinecone/filter.h"
 #include "protocol/pinecone/grpc_messages.h"

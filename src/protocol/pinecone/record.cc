@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "common/types/fast_parse.h"
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "types/fast_parse.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 namespace {

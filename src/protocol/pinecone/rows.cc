@@ -1,11 +1,11 @@
 #include "protocol/pinecone/rows.h"
 
+#include "common/sys/crypto.h"
+#include "common/types/array.h"
+#include "common/types/embedding.h"
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
 #include "protocol/pinecone/filter.h"
-#include "sys/crypto.h"
-#include "types/array.h"
-#include "types/embedding.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 namespace {

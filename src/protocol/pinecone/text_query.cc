@@ -2,8 +2,8 @@
 
 #include <charconv>
 
+#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "types/text.h"
 
 namespace helios::protocol::pinecone {
 namespace {

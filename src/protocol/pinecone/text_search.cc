@@ -12,9 +12,9 @@
 #include <cmath>
 #include <optional>
 
+#include "common/types/search/tsvector.h"
 #include "protocol/pinecone/errors.h"
 #include "protocol/pinecone/rows.h"
-#include "types/search/tsvector.h"
 
 namespace helios::protocol::pinecone {
 namespace {

@@ -1,8 +1,8 @@
 #include "protocol/snowflake/api.h"
 
+#include "dialect/snowflake/statements/transfers.h"
 #include "protocol/snowflake/internal/replies.h"
 #include "protocol/snowflake/internal/routes.h"
-#include "protocol/snowflake/internal/transfers.h"
 
 namespace helios::protocol::snowflake {
 namespace {

@@ -3,10 +3,10 @@
 #include <memory>
 #include <string>
 
+#include "common/sys/clock.h"
+#include "dialect/snowflake/statements/services.h"
 #include "protocol/gateway/gateway.h"
 #include "protocol/http/router.h"
-#include "protocol/snowflake/internal/services.h"
-#include "sys/clock.h"
 
 namespace helios::protocol::snowflake {
 

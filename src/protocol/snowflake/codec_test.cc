@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
+#include "dialect/snowflake/statements/seal.h"
+#include "dialect/snowflake/statements/statements.h"
 #include "protocol/snowflake/internal/jwt.h"
 #include "protocol/snowflake/internal/replies.h"
-#include "protocol/snowflake/internal/seal.h"
-#include "protocol/snowflake/internal/statements.h"
 
 namespace helios::protocol::snowflake {
 namespace {

@@ -1,9 +1,9 @@
 // Uploads and downloads of staged files, by the links that PUT and GET have signed.
-#include "protocol/snowflake/internal/errors.h"
+#include "common/types/io.h"
+#include "dialect/snowflake/statements/errors.h"
+#include "dialect/snowflake/statements/seal.h"
+#include "dialect/snowflake/statements/transfers.h"
 #include "protocol/snowflake/internal/routes.h"
-#include "protocol/snowflake/internal/seal.h"
-#include "protocol/snowflake/internal/transfers.h"
-#include "types/io.h"
 
 namespace helios::protocol::snowflake {
 namespace {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "base/ascii.h"
-#include "protocol/common/json_members.h"
-#include "protocol/common/web_token.h"
-#include "sys/clock.h"
-#include "sys/crypto.h"
-#include "sys/public_key.h"
-#include "types/text.h"
+#include "common/base/ascii.h"
+#include "common/sys/clock.h"
+#include "common/sys/crypto.h"
+#include "common/sys/public_key.h"
+#include "common/types/json/members.h"
+#include "common/types/text.h"
+#include "protocol/auth/web_token.h"
 
 namespace helios::protocol::snowflake {
 namespace {

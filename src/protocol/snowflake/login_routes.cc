@@ -1,12 +1,12 @@
-#include "base/ascii.h"
-#include "protocol/snowflake/internal/context.h"
+#include "common/base/ascii.h"
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "dialect/snowflake/parser/statements.h"
+#include "dialect/snowflake/statements/context.h"
+#include "dialect/snowflake/statements/seal.h"
 #include "protocol/snowflake/internal/jwt.h"
 #include "protocol/snowflake/internal/replies.h"
 #include "protocol/snowflake/internal/routes.h"
-#include "protocol/snowflake/internal/seal.h"
-#include "sql/dialect/snowflake/statements.h"
-#include "types/io.h"
-#include "types/text.h"
 
 namespace helios::protocol::snowflake {
 namespace {

@@ -1,11 +1,11 @@
 #include <algorithm>
 
-#include "base/compression.h"
+#include "common/base/compression.h"
+#include "common/types/io.h"
+#include "common/types/text.h"
+#include "dialect/snowflake/statements/statements.h"
 #include "protocol/snowflake/internal/replies.h"
 #include "protocol/snowflake/internal/routes.h"
-#include "protocol/snowflake/internal/statements.h"
-#include "types/io.h"
-#include "types/text.h"
 
 namespace helios::protocol::snowflake {
 namespace {

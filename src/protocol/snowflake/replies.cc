@@ -1,6 +1,6 @@
 #include "protocol/snowflake/internal/replies.h"
 
-#include "protocol/snowflake/internal/json.h"
+#include "dialect/snowflake/statements/json.h"
 
 namespace helios::protocol::snowflake {
 namespace {

@@ -2,10 +2,10 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "dialect/snowflake/statements/picker.h"
+#include "dialect/snowflake/statements/seal.h"
+#include "dialect/snowflake/statements/statements.h"
 #include "protocol/snowflake/internal/jwt.h"
-#include "protocol/snowflake/internal/picker.h"
-#include "protocol/snowflake/internal/seal.h"
-#include "protocol/snowflake/internal/statements.h"
 #include "protocol/snowflake/internal/text_of_string.h"
 
 namespace helios::protocol::snowflake {

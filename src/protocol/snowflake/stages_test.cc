@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "protocol/snowflake/internal/picker.h"
+#include "common/sys/files.h"
+#include "dialect/snowflake/statements/picker.h"
 #include "protocol/snowflake/internal/text_of_string.h"
-#include "sys/files.h"
 
 namespace helios::protocol::snowflake {
 namespace {

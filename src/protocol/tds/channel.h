@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "base/status.h"
-#include "sys/clock.h"
-#include "sys/stream.h"
+#include "common/base/status.h"
+#include "common/sys/clock.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol::tds {
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/types/io.h"
 #include "protocol/tds/channel.h"
 #include "protocol/tds/cursor.h"
 #include "protocol/tds/internal/scripted_stream.h"
@@ -14,7 +15,6 @@
 #include "protocol/tds/requests.h"
 #include "protocol/tds/row_encoder.h"
 #include "protocol/tds/tokens.h"
-#include "types/io.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/tds/internal/arguments.h"
 #include "protocol/tds/procedures.h"
 

@@ -1,7 +1,7 @@
 #include "protocol/tds/fields.h"
 
-#include "base/utf8.h"
-#include "types/text.h"
+#include "common/base/utf8.h"
+#include "common/types/text.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "base/codec.h"
-#include "base/status.h"
-#include "types/utf16.h"
+#include "common/base/codec.h"
+#include "common/base/status.h"
+#include "common/types/utf16.h"
 
 namespace helios::protocol::tds {
 

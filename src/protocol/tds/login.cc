@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
+#include "common/sys/log.h"
+#include "common/sys/tls_accept.h"
+#include "common/types/text.h"
 #include "protocol/tds/internal/tds_connection.h"
 #include "protocol/tds/tokens.h"
-#include "sys/log.h"
-#include "sys/tls_accept.h"
-#include "types/text.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "dialect/tsql/conversation.h"
 #include "protocol/tds/fields.h"
 

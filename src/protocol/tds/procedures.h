@@ -5,7 +5,7 @@
 #include <map>
 #include <span>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "dialect/tsql/conversation.h"
 #include "protocol/tds/cursor.h"
 #include "protocol/tds/reply.h"

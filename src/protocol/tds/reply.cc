@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "dialect/tsql/conversation.h"
 #include "protocol/tds/channel.h"
 #include "protocol/tds/row_encoder.h"

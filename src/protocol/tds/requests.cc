@@ -2,7 +2,7 @@
 
 #include <iterator>
 
-#include "base/ascii.h"
+#include "common/base/ascii.h"
 
 namespace helios::protocol::tds {
 namespace {

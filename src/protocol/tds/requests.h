@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "dialect/tsql/conversation.h"
 #include "protocol/tds/fields.h"
 #include "protocol/tds/value_decoder.h"

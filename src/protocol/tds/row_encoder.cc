@@ -4,13 +4,13 @@
 #include <bit>
 #include <string_view>
 
-#include "base/codec.h"
+#include "common/base/codec.h"
+#include "common/types/datetime/zone.h"
+#include "common/types/io.h"
+#include "common/types/numeric/numeric.h"
+#include "common/types/uuid.h"
 #include "protocol/tds/fields.h"
 #include "protocol/tds/wire_types.h"
-#include "types/datetime/zone.h"
-#include "types/io.h"
-#include "types/numeric/numeric.h"
-#include "types/uuid.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/text_format.h"
+#include "common/types/vector.h"
 #include "dialect/tsql/conversation.h"
-#include "types/text_format.h"
-#include "types/vector.h"
 
 namespace helios::protocol::tds {
 

@@ -1,6 +1,6 @@
 #include "protocol/tds/tokens.h"
 
-#include "base/codec.h"
+#include "common/base/codec.h"
 #include "protocol/tds/fields.h"
 
 namespace helios::protocol::tds {

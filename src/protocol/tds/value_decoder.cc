@@ -6,11 +6,11 @@
 #include <string_view>
 #include <utility>
 
-#include "base/utf8.h"
-#include "types/charset.h"
-#include "types/numeric/numeric.h"
-#include "types/text.h"
-#include "types/uuid.h"
+#include "common/base/utf8.h"
+#include "common/types/charset.h"
+#include "common/types/numeric/numeric.h"
+#include "common/types/text.h"
+#include "common/types/uuid.h"
 
 namespace helios::protocol::tds {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <cstdint>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/value.h"
 #include "protocol/tds/fields.h"
 #include "protocol/tds/wire_types.h"
-#include "types/value.h"
 
 namespace helios::protocol::tds {
 

@@ -1,1 +1,2 @@
-helios_module(NAME protocol/testing DEPS base sys types)
+helios_module(NAME protocol/testing
+              DEPS common/base common/sys common/types)

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/ascii.h"
-#include "sys/crypto.h"
+#include "common/base/ascii.h"
+#include "common/sys/crypto.h"
 
 namespace helios::protocol {
 namespace {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol {
 

@@ -1,1 +1,2 @@
-helios_module(NAME server/demo DEPS base sys shell)
+helios_module(NAME server/demo
+              DEPS common/base common/sys tools/shell)

@@ -7,13 +7,13 @@
 #include <memory>
 #include <vector>
 
-#include "base/compression.h"
+#include "common/base/compression.h"
+#include "common/sys/clock.h"
+#include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/process.h"
 #include "server/demo/csv_table.h"
-#include "shell/shell.h"
-#include "sys/clock.h"
-#include "sys/files.h"
-#include "sys/machine.h"
-#include "sys/process.h"
+#include "tools/shell/shell.h"
 
 namespace helios::server {
 namespace {

@@ -1,8 +1,8 @@
 // pg_advisory_lock and its kind.
 
-#include "compute/session_impl.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/servers/session_coordinator.h"
+#include "query/engine/session_impl.h"
+#include "query/session/compute_nodes/session_coordinator.h"
 
 namespace helios::compute {
 namespace {

@@ -4,21 +4,21 @@
 #include <chrono>
 #include <mutex>
 
-#include "base/canceled.h"
-#include "compute/routines/routine_runner.h"
-#include "compute/session_impl.h"
-#include "compute/statements/cursor.h"
-#include "compute/statements/handlers.h"
+#include "common/base/canceled.h"
+#include "common/sys/mutex.h"
+#include "common/types/array.h"
+#include "common/types/datetime/datetime.h"
+#include "common/types/datetime/epoch.h"
+#include "common/types/net.h"
+#include "common/types/txn_snapshot.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/access/predefined_roles.h"
-#include "session/access/privileges.h"
-#include "session/servers/all_servers.h"
-#include "sys/mutex.h"
-#include "types/array.h"
-#include "types/datetime/datetime.h"
-#include "types/datetime/epoch.h"
-#include "types/net.h"
-#include "types/txn_snapshot.h"
+#include "query/engine/routines/routine_runner.h"
+#include "query/engine/session_impl.h"
+#include "query/engine/statements/cursor.h"
+#include "query/engine/statements/handlers.h"
+#include "query/session/access/predefined_roles.h"
+#include "query/session/access/privileges.h"
+#include "query/session/compute_nodes/all_servers.h"
 
 namespace helios::compute {
 

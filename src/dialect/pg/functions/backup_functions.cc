@@ -2,8 +2,8 @@
 // helios_archive_sync() and helios_archive_base(): the archive gets what it lacks, now.
 // helios_rotate_key(): a new key for the data on disk.
 
-#include "compute/statements/handlers.h"
 #include "dialect/pg/functions/session_call.h"
+#include "query/engine/statements/handlers.h"
 
 namespace helios::compute {
 namespace {

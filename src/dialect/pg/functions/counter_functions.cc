@@ -5,11 +5,11 @@
 #include <optional>
 
 #include "dialect/pg/functions/server_functions.h"
-#include "session/engine_core.h"
-#include "session/servers/all_servers.h"
-#include "session/session_state.h"
-#include "session/subscriptions/board.h"
-#include "session/watching/statement_statistics.h"
+#include "query/session/compute_nodes/all_servers.h"
+#include "query/session/engine_core.h"
+#include "query/session/monitoring/statement_statistics.h"
+#include "query/session/session_state.h"
+#include "query/session/subscriptions/board.h"
 
 namespace helios::compute {
 namespace {

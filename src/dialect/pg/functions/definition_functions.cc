@@ -1,18 +1,18 @@
 // The SQL behind objects of the catalog: pg_get_indexdef and its kind.
 
-#include "catalog/key_triggers.h"
-#include "catalog/names.h"
-#include "ddl/ddl_editor.h"
-#include "ddl/triggers.h"
+#include "common/catalog/key_triggers.h"
+#include "common/catalog/names.h"
+#include "common/expr/function_registry.h"
+#include "common/types/exact_type_name.h"
+#include "common/types/io.h"
+#include "common/types/text.h"
 #include "dialect/pg/functions/routine_text.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/stored_text.h"
-#include "dialect/pg/system_catalog/system_catalog.h"
-#include "expr/function_registry.h"
-#include "session/session_catalog.h"
-#include "types/exact_type_name.h"
-#include "types/io.h"
-#include "types/text.h"
+#include "dialect/pg/system_views/system_catalog.h"
+#include "query/ddl/ddl_editor.h"
+#include "query/ddl/triggers/triggers.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 namespace {

@@ -1,9 +1,9 @@
 // pg_event_trigger_ddl_commands and its like: what functions of event triggers are told.
 
-#include "base/sqlstate.h"
-#include "compute/events/event_state.h"
+#include "common/base/sqlstate.h"
+#include "common/types/array.h"
 #include "dialect/pg/functions/session_call.h"
-#include "types/array.h"
+#include "query/engine/events/event_state.h"
 
 namespace helios::compute {
 
@@ -35,7 +35,8 @@ std::string TextArray(const std::vector<std::string>& texts) {
   return array.Finish();
 }
 
-// The columns of all rows, as expr/functions/event_triggers.cc reads them: an empty text is NULL.
+// The columns of all rows, as common/expr/functions/event_triggers.cc reads them: an empty text is
+// NULL.
 Status DdlCommands(SessionCall& call) {
   const EventState* const events = EventsOf(call);
   if (events == nullptr) return Misplaced(call.name, "an");

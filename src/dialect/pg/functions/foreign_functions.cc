@@ -2,9 +2,9 @@
 
 #include <string>
 
-#include "ddl/kind_actions.h"
 #include "dialect/pg/functions/server_functions.h"
-#include "session/foreign_links.h"
+#include "query/ddl/objects/kind_actions.h"
+#include "query/session/foreign_links.h"
 
 namespace helios::compute {
 

@@ -1,13 +1,13 @@
 // Who and where the session is, and its settings.
 
-#include "base/version.h"
-#include "catalog/objects.h"
-#include "compute/session_impl.h"
+#include "common/base/version.h"
+#include "common/catalog/objects.h"
+#include "common/types/array.h"
+#include "common/types/charset.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/access/name_resolution.h"
-#include "session/settings/session_settings.h"
-#include "types/array.h"
-#include "types/charset.h"
+#include "query/engine/session_impl.h"
+#include "query/session/access/name_resolution.h"
+#include "query/session/settings/session_settings.h"
 
 namespace helios::compute {
 

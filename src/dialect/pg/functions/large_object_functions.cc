@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "compute/session_impl.h"
-#include "session/access/name_resolution.h"
-#include "session/access/privileges.h"
-#include "session/large_objects/descriptors.h"
-#include "session/watching/audit_events.h"
-#include "sys/export_file.h"
-#include "sys/files.h"
+#include "common/sys/export_file.h"
+#include "common/sys/files.h"
+#include "query/engine/session_impl.h"
+#include "query/session/access/name_resolution.h"
+#include "query/session/access/privileges.h"
+#include "query/session/large_objects/descriptors.h"
+#include "query/session/monitoring/audit_events.h"
 
 namespace helios::compute {
 namespace {

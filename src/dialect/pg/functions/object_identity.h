@@ -2,10 +2,10 @@
 
 #include <memory>
 
-#include "catalog/snapshot.h"
-#include "ddl/object_address.h"
-#include "ddl/object_identity.h"
-#include "session/session_catalog.h"
+#include "common/catalog/snapshot.h"
+#include "query/ddl/objects/object_address.h"
+#include "query/ddl/objects/object_identity.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 

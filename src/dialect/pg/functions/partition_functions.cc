@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "base/codec.h"
-#include "catalog/objects.h"
-#include "catalog/partition_tree.h"
+#include "common/base/codec.h"
+#include "common/catalog/objects.h"
+#include "common/catalog/partition_tree.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/stored_text.h"
-#include "sql/ast/ast.h"
-#include "sql/parser/parser.h"
-#include "sql/stored/partitions.h"
+#include "query/sql/ast/ast.h"
+#include "query/sql/parser/parser.h"
+#include "query/sql/stored/partitions.h"
 
 namespace helios::compute {
 namespace {

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "catalog/databases.h"
-#include "catalog/row_security.h"
-#include "ddl/kind_actions.h"
+#include "common/catalog/databases.h"
+#include "common/catalog/row_security.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/access/built_ins.h"
-#include "session/access/privileges.h"
-#include "session/session_catalog.h"
+#include "query/ddl/objects/kind_actions.h"
+#include "query/session/access/built_ins.h"
+#include "query/session/access/privileges.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 namespace {

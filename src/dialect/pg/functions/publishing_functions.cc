@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "catalog/publication.h"
-#include "compute/session_impl.h"
-#include "publisher/decoder.h"
-#include "session/watching/audit_events.h"
-#include "types/array.h"
-#include "types/io.h"
-#include "types/lsn.h"
-#include "types/text.h"
+#include "cdc/publisher/decoder.h"
+#include "common/catalog/publication.h"
+#include "common/types/array.h"
+#include "common/types/io.h"
+#include "common/types/lsn.h"
+#include "common/types/text.h"
+#include "query/engine/session_impl.h"
+#include "query/session/monitoring/audit_events.h"
 
 namespace helios::compute {
 
@@ -162,7 +162,7 @@ void AddPublishingFunctions(SessionFunctionTable* table) {
 }
 
 SetFunction FindPublishingFunction(Oid oid) {
-  // expr/tables/generated/functions.def
+  // common/expr/tables/generated/functions.def
   switch (oid) {
     case 3782:
     case 3783:

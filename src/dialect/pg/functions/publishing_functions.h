@@ -1,8 +1,8 @@
 // Functions about publications, and those that read the changes behind a slot.
 #pragma once
 
-#include "compute/system_library.h"
 #include "dialect/pg/functions/session_call.h"
+#include "query/engine/system_library.h"
 
 namespace helios::compute {
 

@@ -1,9 +1,9 @@
 // What tells of the group that this server belongs to, and of transactions that it may have seen.
+#include "common/types/datetime/epoch.h"
+#include "common/types/lsn.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/slot_functions.h"
-#include "session/changes/positions.h"
-#include "types/datetime/epoch.h"
-#include "types/lsn.h"
+#include "query/session/changes/positions.h"
 
 namespace helios::compute {
 

@@ -1,11 +1,11 @@
 #include "dialect/pg/functions/routine_text.h"
 
+#include "common/types/io.h"
+#include "common/types/text.h"
 #include "dialect/pg/functions/stored_text.h"
-#include "sql/ast/ast.h"
-#include "sql/deparse/deparse.h"
-#include "sql/parser/parser.h"
-#include "types/io.h"
-#include "types/text.h"
+#include "query/sql/ast/ast.h"
+#include "query/sql/deparse/deparse.h"
+#include "query/sql/parser/parser.h"
 
 namespace helios::compute {
 

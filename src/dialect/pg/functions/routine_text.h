@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "catalog/routine.h"
-#include "session/session_catalog.h"
+#include "common/catalog/routine.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 

@@ -1,9 +1,9 @@
 // nextval, currval, lastval, setval.
 
-#include "catalog/objects.h"
-#include "compute/session_impl.h"
+#include "common/catalog/objects.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/access/privileges.h"
+#include "query/engine/session_impl.h"
+#include "query/session/access/privileges.h"
 
 namespace helios::compute {
 

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "common/sys/file_facts.h"
+#include "common/sys/files.h"
+#include "common/types/array.h"
+#include "common/types/datetime/epoch.h"
+#include "common/types/text.h"
 #include "dialect/pg/functions/server_functions.h"
-#include "session/access/predefined_roles.h"
-#include "session/session_state.h"
-#include "sys/file_facts.h"
-#include "sys/files.h"
-#include "types/array.h"
-#include "types/datetime/epoch.h"
-#include "types/text.h"
+#include "query/session/access/predefined_roles.h"
+#include "query/session/session_state.h"
 
 namespace helios::compute {
 namespace {

@@ -1,11 +1,11 @@
 #include "dialect/pg/functions/session_call.h"
 
-#include "base/bounded_work.h"
-#include "compute/session_impl.h"
+#include "common/base/bounded_work.h"
 #include "dialect/pg/functions/large_object_functions.h"
 #include "dialect/pg/functions/publishing_functions.h"
 #include "dialect/pg/functions/server_functions.h"
 #include "dialect/pg/functions/writer_functions.h"
+#include "query/engine/session_impl.h"
 
 namespace helios::compute {
 

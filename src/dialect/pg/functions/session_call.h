@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "session/session_catalog.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "compute/system_library.h"
+#include "query/engine/system_library.h"
 
 namespace helios::compute {
 

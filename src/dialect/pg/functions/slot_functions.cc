@@ -4,12 +4,12 @@
 #include <memory>
 #include <string>
 
-#include "compute/session_impl.h"
-#include "session/changes/change_reader.h"
-#include "session/changes/change_writer.h"
-#include "session/changes/slots.h"
-#include "types/array.h"
-#include "types/lsn.h"
+#include "common/types/array.h"
+#include "common/types/lsn.h"
+#include "query/engine/session_impl.h"
+#include "query/session/changes/change_reader.h"
+#include "query/session/changes/change_writer.h"
+#include "query/session/changes/slots.h"
 
 namespace helios::compute {
 

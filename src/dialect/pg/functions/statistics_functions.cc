@@ -1,11 +1,11 @@
 // The SQL behind extended statistics.
 
-#include "catalog/statistics_object.h"
-#include "ddl/statistics_objects.h"
+#include "common/catalog/statistics_object.h"
+#include "common/types/array.h"
+#include "common/types/text.h"
 #include "dialect/pg/functions/session_call.h"
 #include "dialect/pg/functions/stored_text.h"
-#include "types/array.h"
-#include "types/text.h"
+#include "query/ddl/tables/statistics_objects.h"
 
 namespace helios::compute {
 namespace {

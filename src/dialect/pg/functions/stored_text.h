@@ -3,9 +3,9 @@
 #include <string>
 #include <string_view>
 
-#include "catalog/constraint.h"
-#include "catalog/trigger.h"
-#include "session/session_catalog.h"
+#include "common/catalog/constraint.h"
+#include "common/catalog/trigger.h"
+#include "query/session/session_catalog.h"
 
 namespace helios::compute {
 

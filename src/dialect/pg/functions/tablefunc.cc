@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <map>
 
-#include "compute/routines/pl_host.h"
-#include "compute/routines/routine_runner.h"
-#include "compute/session_impl.h"
+#include "common/types/io.h"
 #include "dialect/pg/functions/text_rows.h"
-#include "sql/deparse/deparse.h"
-#include "types/io.h"
+#include "query/engine/routines/pl_host.h"
+#include "query/engine/routines/routine_runner.h"
+#include "query/engine/session_impl.h"
+#include "query/sql/deparse/deparse.h"
 
 namespace helios::compute {
 namespace {
@@ -238,7 +238,7 @@ Status ConnectBy(const SetCall& call) {
 }  // namespace
 
 SetFunction FindSetFunction(Oid oid) {
-  // expr/tables/extension_functions.def
+  // common/expr/tables/extension_functions.def
   switch (oid) {
     case 9901:
     case 9902:

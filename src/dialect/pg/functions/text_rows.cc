@@ -1,9 +1,9 @@
 #include "dialect/pg/functions/text_rows.h"
 
-#include "compute/routines/pl_host.h"
-#include "compute/routines/routine_runner.h"
-#include "compute/session_impl.h"
-#include "types/io.h"
+#include "common/types/io.h"
+#include "query/engine/routines/pl_host.h"
+#include "query/engine/routines/routine_runner.h"
+#include "query/engine/session_impl.h"
 
 namespace helios::compute {
 namespace {

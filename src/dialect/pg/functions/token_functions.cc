@@ -1,13 +1,13 @@
 // helios_create_token(name, role, valid_for) and helios_revoke_token(name, role). They change the
 // role as ALTER ROLE does, as part of the transaction.
 
-#include "ddl/ddl_editor.h"
-#include "ddl/role_edit.h"
+#include "common/types/datetime/datetime.h"
+#include "common/types/datetime/epoch.h"
 #include "dialect/pg/functions/session_call.h"
-#include "session/access/access_tokens.h"
-#include "session/access/privileges.h"
-#include "types/datetime/datetime.h"
-#include "types/datetime/epoch.h"
+#include "query/ddl/ddl_editor.h"
+#include "query/ddl/privileges/role_edit.h"
+#include "query/session/access/access_tokens.h"
+#include "query/session/access/privileges.h"
 
 namespace helios::compute {
 namespace {

@@ -1,9 +1,9 @@
 #include "dialect/pg/functions/writer_functions.h"
 
-#include "catalog/partition_tree.h"
-#include "compute/routines/table_use.h"
-#include "compute/session_impl.h"
-#include "ddl/index_build.h"
+#include "common/catalog/partition_tree.h"
+#include "query/ddl/indexes/index_build.h"
+#include "query/engine/routines/table_use.h"
+#include "query/engine/session_impl.h"
 
 namespace helios::compute {
 namespace {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "base/codec.h"
-#include "base/status.h"
+#include "common/base/codec.h"
+#include "common/base/status.h"
 
 namespace helios::protocol::databricks {
 

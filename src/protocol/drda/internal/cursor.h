@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "protocol/drda/row_spool.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::drda {
 

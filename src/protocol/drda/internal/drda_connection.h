@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/sys/des_exchange.h"
 #include "protocol/common/session_connection.h"
 #include "protocol/drda/columns.h"
 #include "protocol/drda/dss.h"
@@ -15,7 +16,6 @@
 #include "protocol/drda/own_statements.h"
 #include "protocol/drda/server.h"
 #include "protocol/drda/sqlca.h"
-#include "sys/des_exchange.h"
 
 namespace helios::protocol::drda {
 

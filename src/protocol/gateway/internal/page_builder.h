@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "common/types/text_format.h"
 #include "protocol/gateway/page.h"
-#include "types/text_format.h"
 
 namespace helios::protocol::gateway {
 

@@ -6,7 +6,7 @@
 #include "protocol/gateway/internal/page_builder.h"
 #include "protocol/gateway/query_run.h"
 #include "protocol/gateway/query_table.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::gateway {
 

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "dialect/mysql/errors/errors.h"
+#include "dialect/mysql/parser/own_statements.h"
 #include "protocol/common/listener.h"
 #include "protocol/common/session_connection.h"
 #include "protocol/mysql/channel.h"
@@ -15,8 +17,6 @@
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/server.h"
 #include "protocol/mysql/sink.h"
-#include "sql/dialect/mysql/errors.h"
-#include "sql/dialect/mysql/own_statements.h"
 
 namespace helios::protocol::mysql {
 

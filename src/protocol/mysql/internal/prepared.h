@@ -7,7 +7,7 @@
 
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/parameters.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::mysql {
 

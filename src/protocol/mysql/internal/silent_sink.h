@@ -1,6 +1,6 @@
 #pragma once
 
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::mysql {
 

@@ -6,11 +6,11 @@
 #include <string_view>
 #include <vector>
 
+#include "common/sys/reactor.h"
 #include "protocol/mysql/channel.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/server.h"
 #include "protocol/testing/fake_engine.h"
-#include "sys/reactor.h"
 
 namespace helios::protocol::mysql {
 

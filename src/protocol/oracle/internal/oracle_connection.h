@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/sys/o5logon.h"
 #include "dialect/oracle/conversation.h"
 #include "protocol/common/session_connection.h"
 #include "protocol/oracle/endings.h"
@@ -16,7 +17,6 @@
 #include "protocol/oracle/packets.h"
 #include "protocol/oracle/server.h"
 #include "protocol/oracle/statements.h"
-#include "sys/o5logon.h"
 
 namespace helios::protocol::oracle {
 

@@ -14,7 +14,7 @@
 #include "protocol/pg/messages.h"
 #include "protocol/pg/server.h"
 #include "protocol/pg/sink.h"
-#include "session/session.h"
+#include "query/session/session.h"
 
 namespace helios::protocol::pg {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "base/status.h"
+#include "common/base/status.h"
+#include "dialect/snowflake/statements/errors.h"
 #include "protocol/http/router.h"
-#include "protocol/snowflake/internal/errors.h"
 
 namespace helios::protocol::snowflake {
 

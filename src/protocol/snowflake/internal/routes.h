@@ -5,8 +5,8 @@
 #include <string_view>
 #include <variant>
 
-#include "protocol/snowflake/internal/services.h"
-#include "protocol/snowflake/internal/session_state.h"
+#include "dialect/snowflake/statements/services.h"
+#include "dialect/snowflake/statements/session_state.h"
 
 namespace helios::protocol::snowflake {
 

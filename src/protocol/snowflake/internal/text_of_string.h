@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "files/text_source.h"
+#include "query/files/text_source.h"
 
 namespace helios::protocol::snowflake {
 

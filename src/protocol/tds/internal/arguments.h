@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/status.h"
+#include "common/base/status.h"
 #include "protocol/tds/reply.h"
 #include "protocol/tds/requests.h"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "sys/stream.h"
+#include "common/sys/stream.h"
 
 namespace helios::protocol::tds {
 

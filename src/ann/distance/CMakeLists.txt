@@ -1,4 +1,0 @@
-# GCC 12's own header of AVX-512 leaves registers undefined on purpose, and GCC 12 warns of it.
-set_source_files_properties(internal/kernels_avx512.cc PROPERTIES COMPILE_OPTIONS
-                            "-Wno-uninitialized")
-helios_module(NAME ann/distance DEPS base TEST_DEPS sys)

@@ -1,1 +1,0 @@
-helios_module(NAME archive DEPS base sys types kv storage)

@@ -1,0 +1,2 @@
+helios_module(NAME backup/archive
+              DEPS common/base common/sys common/types storage/kv storage/node)

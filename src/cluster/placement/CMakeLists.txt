@@ -1,0 +1,2 @@
+helios_module(NAME cluster/placement
+              DEPS common/base common/sys)

@@ -1,0 +1,2 @@
+helios_module(NAME cluster/sessions
+              DEPS common/base common/sys common/rpc)

@@ -1,5 +1,0 @@
-helios_module(NAME column DEPS base types LIBS lz4 zstd TEST_DEPS sys)
-# GCC 12 vectorises every loop only from -O3 on, and these loops are what scans wait for.
-set_source_files_properties(internal/bit_packing.cc internal/integer_stream.cc
-                            internal/fixed_page.cc internal/page_reader.cc
-                            PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")

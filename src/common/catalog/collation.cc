@@ -1,0 +1,142 @@
+#include "common/catalog/collation.h"
+
+#include <algorithm>
+
+namespace helios::catalog {
+
+namespace {
+
+// The OIDs of those of ICU follow each other as their locales do in the list. Columns and indexes
+// refer to them by OID: a locale that is new goes to the end, and none goes away.
+constexpr Oid kUcsBasicCollation = 13800;
+constexpr Oid kCUtf8Collation = 13801;
+constexpr Oid kFirstIcuCollation = 13810;
+
+constexpr std::string_view kIcuLocales =
+#include "common/catalog/internal/icu_locales.def"
+    ;
+
+// Those of MySQL, which hold texts with other letters to be equal. As above, none goes away. The
+// locales are expr's own (common/expr/kernel/mysql_letters.h).
+constexpr Oid kFirstMySqlCollation = 15000;
+struct MySqlCollation {
+  const char* name;
+  const char* locale;
+};
+constexpr MySqlCollation kMySqlCollations[] = {
+    {"utf8mb4_0900_ai_ci", "mysql-ai-ci"},
+    {"utf8mb4_0900_as_ci", "mysql-as-ci"},
+    {"utf8mb4_general_ci", "mysql-ai-ci-pad"},
+    {"utf8mb4_unicode_ci", "mysql-ai-ci-pad"},
+    {"utf8mb4_unicode_520_ci", "mysql-ai-ci-pad"},
+    {"sql_latin1_general_cp1_ci_as", "mysql-as-ci-pad"},  // That of T-SQL.
+};
+
+Collation MakePredefined(Oid oid, std::string name, char provider, std::string locale) {
+  Collation collation;
+  collation.oid = oid;
+  collation.name = std::move(name);
+  collation.schema = kPgCatalogSchema;
+  collation.owner = kBootstrapRole;
+  collation.provider = provider;
+  collation.locale = std::move(locale);
+  return collation;
+}
+
+std::vector<Collation> MakeAllPredefined() {
+  std::vector<Collation> all;
+  all.push_back(MakePredefined(kDefaultCollation, "default", 'd', ""));
+  all.push_back(MakePredefined(kCCollation, "C", 'c', "C"));
+  all.push_back(MakePredefined(kPosixCollation, "POSIX", 'c', "POSIX"));
+  all.push_back(MakePredefined(kUcsBasicCollation, "ucs_basic", 'c', "C"));
+  all.push_back(MakePredefined(kCUtf8Collation, "C.utf8", 'c', "C.utf8"));
+  Oid oid = kFirstIcuCollation;
+  for (std::string_view rest = kIcuLocales; !rest.empty();) {
+    const size_t end = rest.find(' ');
+    const std::string locale(rest.substr(0, end));
+    all.push_back(MakePredefined(oid++, locale + "-x-icu", 'i', locale));
+    rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
+  }
+  oid = kFirstMySqlCollation;
+  for (const MySqlCollation& own : kMySqlCollations) {
+    all.push_back(MakePredefined(oid++, own.name, 'i', own.locale));
+    all.back().deterministic = false;
+  }
+  return all;
+}
+
+}  // namespace
+
+std::span<const Collation> PredefinedCollations() {
+  static const auto* const all = new std::vector<Collation>(MakeAllPredefined());
+  return *all;
+}
+
+std::vector<const Collation*> CollationsOfUsers(const Snapshot& snapshot) {
+  std::vector<const Collation*> collations;
+  for (const Object* object : snapshot.UsersOf(kPgCollation)) {
+    // Views that read pg_collation use it too.
+    if (object->kind() != ObjectKind::kCollation) continue;
+    collations.push_back(static_cast<const Collation*>(object));
+  }
+  return collations;
+}
+
+const Collation* FindCollation(const Snapshot& snapshot, Oid oid) {
+  if (oid >= kFirstUserOid) {
+    const Object* object = snapshot.Find(oid);
+    const bool is_collation = object != nullptr && object->kind() == ObjectKind::kCollation;
+    return is_collation ? static_cast<const Collation*>(object) : nullptr;
+  }
+  const std::span<const Collation> all = PredefinedCollations();
+  const auto found = std::ranges::lower_bound(all, oid, {}, &Object::oid);
+  return found == all.end() || found->oid != oid ? nullptr : &*found;
+}
+
+const Collation* FindCollation(const Snapshot& snapshot, Oid schema, std::string_view name) {
+  if (schema == kPgCatalogSchema) {
+    const std::span<const Collation> all = PredefinedCollations();
+    const auto found = std::ranges::find(all, name, &Object::name);
+    return found == all.end() ? nullptr : &*found;
+  }
+  for (const Collation* collation : CollationsOfUsers(snapshot)) {
+    if (collation->schema == schema && collation->name == name) return collation;
+  }
+  return nullptr;
+}
+
+Oid CollationOf(const Snapshot& snapshot, Oid type) {
+  const TypeInfo* info = FindType(type);
+  if (info != nullptr && info->category == TypeCategory::kArray) {
+    return CollationOf(snapshot, info->element);
+  }
+  if (info != nullptr) {
+    if (type == type_oid::kName) return kCCollation;
+    return info->category == TypeCategory::kString ? kDefaultCollation : kInvalidOid;
+  }
+  const UserType* user = snapshot.FindUserType(type);
+  if (user == nullptr || user->type_kind != UserType::TypeKind::kDomain) return kInvalidOid;
+  if (!user->fields.empty()) return user->fields[0].collation;
+  return CollationOf(snapshot, user->base.oid);
+}
+
+Oid CollationOf(const Snapshot& snapshot, const Column& column) {
+  return column.collation != kInvalidOid ? column.collation
+                                         : CollationOf(snapshot, column.type.oid);
+}
+
+Oid CollationOf(const Snapshot& snapshot, const Table& table, const IndexKey& key) {
+  if (key.collation != kInvalidOid) return key.collation;
+  const Column* column = table.FindColumn(key.column);
+  return column == nullptr ? CollationOf(snapshot, key.type.oid) : CollationOf(snapshot, *column);
+}
+
+void SetDomainCollation(Oid collation, UserType* domain) {
+  domain->fields.clear();
+  if (collation == kInvalidOid) return;
+  Column& value = domain->fields.emplace_back();
+  value.type = {kInvalidOid};
+  value.collation = collation;
+}
+
+}  // namespace helios::catalog

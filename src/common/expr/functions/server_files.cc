@@ -1,0 +1,24 @@
+// Sets about files of the server.
+
+#include "common/expr/internal/server_files.h"
+
+#include "common/expr/internal/session_rows.h"
+
+namespace helios::expr {
+namespace {
+
+constexpr std::string_view kNames = "pg_ls_dir";
+constexpr std::string_view kFacts = "pg_stat_file";
+
+constexpr TableKernelEntry kKernels[] = {
+    {"pg_ls_dir_1arg", StartSessionRows<kNames>},
+    {"pg_ls_dir", StartSessionRows<kNames>},
+    {"pg_stat_file_1arg", StartSessionRows<kFacts>},
+    {"pg_stat_file", StartSessionRows<kFacts>},
+};
+
+}  // namespace
+
+std::span<const TableKernelEntry> ServerFileFunctions() { return kKernels; }
+
+}  // namespace helios::expr

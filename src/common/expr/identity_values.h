@@ -1,0 +1,16 @@
+#pragma once
+
+#include "common/expr/function.h"
+
+namespace helios::expr {
+
+// (regclass): nextval for the column that the sequence belongs to. Who may insert into the table
+// may count, without rights on the sequence. SQL text cannot name it. Lives forever.
+const ScalarFunction* NextIdentityValue();
+
+// (regclass, bigint, boolean): the value that a statement gives for such a column, whose numbers go
+// on behind it. NULL takes the next number, and 0 does unless the last argument is true. Lives
+// forever.
+const ScalarFunction* TakeIdentityValue();
+
+}  // namespace helios::expr

@@ -1,0 +1,3 @@
+helios_module(NAME common/textsearch
+              DEPS common/base common/types
+              LIBS stemmer)

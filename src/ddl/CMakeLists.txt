@@ -1,1 +1,0 @@
-helios_module(NAME ddl DEPS base sys types textsearch catalog expr pgclient hidb sql exec session)

@@ -1,0 +1,1 @@
+helios_module(NAME dialect/common DEPS common/expr query/sql)

@@ -1,0 +1,180 @@
+// Words and names that many statements read.
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+#include "common/base/ascii.h"
+#include "common/types/text.h"
+#include "dialect/common/statements/statements.h"
+#include "query/sql/ast/maintenance.h"
+#include "query/sql/ast/util.h"
+#include "query/sql/deparse/deparse.h"
+#include "query/sql/lexemes.h"
+#include "query/sql/parser/parser.h"
+
+namespace helios::sql::dialect::warehouse {
+
+namespace {
+
+// Unity Catalog keeps the names of all but columns in lower case.
+std::string StoredCase(const System& system, std::string name) {
+  return system.is_snowflake ? std::move(name) : AsciiLower(name);
+}
+
+std::string StoredSchema(const System& system, std::string name) {
+  name = StoredCase(system, std::move(name));
+  return !system.is_snowflake && name == "default" ? "public" : name;
+}
+
+}  // namespace
+
+void Series::Add(const std::string& script) {
+  const std::vector<std::string> long_names = FindLongIdentifiers(script);
+  std::map<std::string, std::string> names;  // By the short ones that the grammar gets.
+  std::string text = long_names.empty() ? script : "";
+  LexemeScanner scanner(script, {});
+  for (std::string_view token; !long_names.empty() && !scanner.AtEnd();) {
+    scanner.Next(false, &token);
+    const auto name = std::ranges::find(long_names, token, QuoteIdentifier);
+    if (name == long_names.end()) {
+      text += token;
+      continue;
+    }
+    text += QuoteIdentifier(names.emplace(fmt::format("\x01{}", names.size()), *name).first->first);
+  }
+  const size_t first = series_->parts.size();
+  AppendScript(parser_, text, &series_->parts);
+  for (const ast::StatementPtr& part : std::span(series_->parts).subspan(first)) {
+    const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
+    if (block != nullptr && !FindLongIdentifiers(block->code).empty()) {
+      parser_.Refuse("a name of more than 63 bytes in this statement");
+    }
+    ast::WalkTexts(*part, [&names](std::string& one) {
+      if (const auto name = names.find(one); name != names.end()) one = name->second;
+    });
+  }
+}
+
+void Series::AddCheck(const std::string& query) {
+  auto perform = Make<ast::PerformStatement>(parser_.location());
+  std::vector<ast::StatementPtr> parsed;
+  AppendScript(parser_, query + " LIMIT 0", &parsed);
+  if (!parsed.empty()) perform->query = std::move(parsed.front());
+  Add(std::move(perform));
+}
+
+void Series::RequireDatabase(const std::string& database) {
+  if (database.empty()) return;
+  AddCheck(fmt::format("SELECT FROM {}.pg_catalog.pg_namespace", QuoteIdentifier(database)));
+}
+
+ast::StatementPtr Series::Take(bool commits) {
+  if (series_->parts.empty()) AddCheck("SELECT");
+  series_->commits = commits;
+  return std::move(series_);
+}
+
+bool TakeWords(Parser& parser, std::string_view first, std::string_view second) {
+  if (!parser.Is(first)) return false;
+  const Token& ahead = parser.Ahead();
+  if (ahead.kind != TokenKind::kWord || !EqualsIgnoringCase(ahead.text, second)) return false;
+  parser.Advance();
+  parser.Advance();
+  return true;
+}
+
+bool AtStatementEnd(const Parser& parser) { return parser.AtEnd() || parser.Is(Word::kSemicolon); }
+
+std::string ReadString(Parser& parser) {
+  if (!parser.Is(TokenKind::kText)) parser.Fail();
+  return parser.ReadText();
+}
+
+int64_t ReadSignedNumber(Parser& parser) {
+  if (parser.Take(Word::kMinus)) return -parser.ReadWholeNumber();
+  parser.Take(Word::kPlus);
+  return parser.ReadWholeNumber();
+}
+
+std::string ReadValue(Parser& parser) {
+  if (parser.Is(TokenKind::kText)) return parser.ReadText();
+  if (parser.Is(TokenKind::kWord) || parser.Is(TokenKind::kName)) return parser.ReadLabel();
+  const std::string sign = parser.Take(Word::kMinus) ? "-" : "";
+  if (!parser.Is(TokenKind::kInteger) && !parser.Is(TokenKind::kDecimal)) parser.Fail();
+  std::string number = sign + std::string(parser.token().text);
+  parser.Advance();
+  return number;
+}
+
+bool ReadFlag(Parser& parser) {
+  const std::string value = AsciiLower(ReadValue(parser));
+  if (value != "true" && value != "false") parser.FailBefore();
+  return value == "true";
+}
+
+void SkipParentheses(Parser& parser) {
+  parser.Expect(Word::kLeftParen);
+  for (int depth = 1; depth > 0; parser.Advance()) {
+    if (AtStatementEnd(parser) || parser.Is(TokenKind::kBad)) return parser.Fail();
+    if (parser.Is(Word::kLeftParen)) ++depth;
+    if (parser.Is(Word::kRightParen)) --depth;
+  }
+}
+
+ast::StatementPtr RefuseWord(Parser& parser, std::string_view what) {
+  if (!parser.Is(TokenKind::kWord)) parser.Fail();
+  parser.Refuse(
+      fmt::format("{}{}{}", what, what.empty() ? "" : " ", AsciiUpper(parser.token().text)));
+  return Make<ast::SelectStatement>(parser.location());
+}
+
+ast::StatementPtr RefuseStatement(Parser& parser) { return RefuseWord(parser, ""); }
+
+ast::RelationName ReadObjectName(Parser& parser, const System& system) {
+  ast::RelationName relation = parser.ReadRelation();
+  relation.catalog = StoredCase(system, std::move(relation.catalog));
+  relation.schema = StoredSchema(system, std::move(relation.schema));
+  relation.name = StoredCase(system, std::move(relation.name));
+  return relation;
+}
+
+SchemaName ReadSchemaName(Parser& parser, const System& system) {
+  if (!system.is_snowflake && parser.Take(Word::kDefault)) return {"", "public"};
+  const ast::NameList names = parser.ReadNames();
+  if (names.size() > 2) parser.FailBefore();
+  return {names.size() == 2 ? StoredCase(system, names[0]) : "",
+          StoredSchema(system, names.back())};
+}
+
+std::string ReadDatabaseName(Parser& parser, const System& system) {
+  const ast::NameList names = parser.ReadNames();
+  if (names.size() > 1) parser.FailBefore();
+  return StoredCase(system, names.back());
+}
+
+ast::NameList NamesOf(const ast::RelationName& relation) {
+  ast::NameList names;
+  if (!relation.catalog.empty()) names.push_back(relation.catalog);
+  if (!relation.schema.empty()) names.push_back(relation.schema);
+  names.push_back(relation.name);
+  return names;
+}
+
+std::string QuoteObject(const ast::RelationName& relation) {
+  return QuoteQualifiedName(NamesOf(relation));
+}
+
+bool IsSameName(const System& system, std::string_view a, std::string_view b) {
+  return system.is_snowflake ? a == b : EqualsIgnoringCase(a, b);
+}
+
+ast::Option MakeOption(std::string name, std::string text) {
+  ast::Option option;
+  option.name = std::move(name);
+  option.value_kind = ast::OptionValueKind::kString;
+  option.text = std::move(text);
+  return option;
+}
+
+}  // namespace helios::sql::dialect::warehouse

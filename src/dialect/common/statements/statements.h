@@ -1,0 +1,125 @@
+// The statements that Snowflake and Databricks share. Each reader takes both systems' spellings
+// where they cannot be confused, and asks `System` where they can.
+//
+// A definition is written out as PostgreSQL's statements, which run as a series with the client's
+// rights. Errors are the parser's.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "dialect/common/parser/scripts.h"
+#include "query/sql/ast/utility.h"
+
+namespace helios::sql::dialect::warehouse {
+
+struct ColumnType {
+  ast::TypeName type;
+  std::string declared = {};  // For catalog::Column::declared_type.
+};
+
+struct System {
+  bool is_snowflake = false;  // Else it is Databricks.
+  ColumnType (*read_type)(Parser& parser) = nullptr;
+};
+
+// The parts of a definition, in the order in which they run. It commits what is open, and itself.
+//
+// Thread safety: none. Lifetime: the parser outlives it.
+class Series {
+ public:
+  explicit Series(Parser& parser)
+      : parser_(parser), series_(Make<ast::SeriesStatement>(parser.location())) {}
+
+  void Add(ast::StatementPtr part) { series_->parts.push_back(std::move(part)); }
+  // Null: there is no part yet.
+  ast::Statement* last() { return series_->parts.empty() ? nullptr : series_->parts.back().get(); }
+  // Its names stay whole, where PostgreSQL's grammar would cut them.
+  void Add(const std::string& script);
+  // The part that names the series, and gets its parameters.
+  template <typename Part>
+  void AddMain(Part&& part) {
+    series_->main = series_->parts.size();
+    Add(std::forward<Part>(part));
+  }
+  // A query that only has to find what it names.
+  void AddCheck(const std::string& query);
+  // 0A000 when it runs, unless the name is empty or that of the session's database.
+  void RequireDatabase(const std::string& database);
+  // Parts behind the main one run only if that has changed the catalog: IF [NOT] EXISTS.
+  void set_may_end_early(bool may) { series_->may_end_early = may; }
+  // IF NOT EXISTS, for statements of PostgreSQL that lack it.
+  void set_skips_duplicate(bool skips) { series_->skips_duplicate = skips; }
+  // Without parts it does nothing.
+  ast::StatementPtr Take(bool commits = true);
+
+ private:
+  Parser& parser_;
+  std::unique_ptr<ast::SeriesStatement> series_;
+};
+
+// --- words and names (statement_words.cc)
+
+// Takes the first word if the second one follows, and then that too. Both in lower case.
+bool TakeWords(Parser& parser, std::string_view first, std::string_view second);
+bool AtStatementEnd(const Parser& parser);
+// A text in quotes.
+std::string ReadString(Parser& parser);
+int64_t ReadSignedNumber(Parser& parser);
+// The value of an option: a text, a number or a word.
+std::string ReadValue(Parser& parser);
+// TRUE or FALSE.
+bool ReadFlag(Parser& parser);
+// Passes over the parenthesis here, and all up to the one that closes it.
+void SkipParentheses(Parser& parser);
+// Refuses `what` together with the word that stands here. Gives a node that means nothing.
+ast::StatementPtr RefuseWord(Parser& parser, std::string_view what);
+// The same for a statement, by its first word.
+ast::StatementPtr RefuseStatement(Parser& parser);
+
+struct SchemaName {
+  std::string database;  // Empty: not given.
+  std::string name;
+};
+// These give names as the catalog has them.
+ast::RelationName ReadObjectName(Parser& parser, const System& system);
+SchemaName ReadSchemaName(Parser& parser, const System& system);
+std::string ReadDatabaseName(Parser& parser, const System& system);
+// The parts that are given.
+ast::NameList NamesOf(const ast::RelationName& relation);
+// The same with quotes and dots.
+std::string QuoteObject(const ast::RelationName& relation);
+bool IsSameName(const System& system, std::string_view a, std::string_view b);
+ast::Option MakeOption(std::string name, std::string text);
+
+// --- statements. Each is called at its first word.
+
+ast::StatementPtr ReadInsert(Parser& parser, const System& system);
+ast::StatementPtr ReadUpdate(Parser& parser, const System& system);
+ast::StatementPtr ReadDelete(Parser& parser, const System& system);
+ast::StatementPtr ReadMerge(Parser& parser, const System& system);
+ast::StatementPtr ReadTruncate(Parser& parser, const System& system);
+// BEGIN, START, COMMIT and ROLLBACK.
+ast::StatementPtr ReadTransaction(Parser& parser);
+ast::StatementPtr ReadCreate(Parser& parser, const System& system);
+ast::StatementPtr ReadAlter(Parser& parser, const System& system);
+ast::StatementPtr ReadDrop(Parser& parser, const System& system);
+ast::StatementPtr ReadCommentOn(Parser& parser, const System& system);
+// GRANT and REVOKE.
+ast::StatementPtr ReadGrant(Parser& parser, const System& system);
+// EXECUTE IMMEDIATE of a text that holds one statement.
+ast::StatementPtr ReadExecute(Parser& parser);
+ast::StatementPtr ReadExplain(Parser& parser);
+// USE SCHEMA, behind its words.
+ast::StatementPtr ReadUseSchema(Parser& parser, const System& system);
+// USE DATABASE, behind its words. Only a door can give a session another database.
+ast::StatementPtr ReadUseDatabase(Parser& parser, const System& system);
+
+// A reader above as a StatementRule.
+template <ast::StatementPtr (*kRead)(Parser&, const System&), const System& kSystem>
+ast::StatementPtr ReadFor(Parser& parser) {
+  return kRead(parser, kSystem);
+}
+
+}  // namespace helios::sql::dialect::warehouse

@@ -1,0 +1,15 @@
+// Reads arbitrary bytes; what is read must copy and compare equal.
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "dialect/common/test_reading.h"
+#include "dialect/databricks/databricks.h"
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  namespace dialect = helios::sql::dialect;
+  const std::string_view text(reinterpret_cast<const char*>(data), size);
+  dialect::warehouse::ReadAllStatements(helios::sql::Databricks(), text);
+  dialect::databricks::ParameterNames(text);
+  return 0;
+}

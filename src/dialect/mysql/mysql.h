@@ -1,0 +1,20 @@
+#pragma once
+
+#include "query/sql/dialect.h"
+
+namespace helios::sql {
+
+// MySQL 8's dialect. Its modes are those of sql_mode (mysql/modes.h). Statements of a text are read
+// one after the other, so that those before an error run.
+const Dialect& MySql();
+
+namespace mysql {
+// Among the options of a view: its query as it was written.
+inline constexpr char kMySqlQueryOption[] = "mysql_query";
+
+// What clients are told, and the number by which texts ask for it: /*!80036 … */.
+inline constexpr std::string_view kServerVersion = "8.0.36-HeliosDB";
+inline constexpr int kServerVersionNumber = 80036;
+}  // namespace mysql
+
+}  // namespace helios::sql

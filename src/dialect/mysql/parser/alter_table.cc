@@ -1,0 +1,357 @@
+#include "dialect/mysql/parser/column_scripts.h"
+#include "dialect/mysql/parser/definitions.h"
+#include "dialect/mysql/parser/scripts.h"
+#include "query/sql/ast/util.h"
+#include "query/sql/deparse/deparse.h"
+
+namespace helios::sql::mysql {
+
+namespace {
+
+using ast::AlterAction;
+
+// ALTER TABLE of MySQL changes several things at once. What PostgreSQL's cannot say are statements
+// between its commands.
+class Changes {
+ public:
+  Changes(Parser& parser, const ast::RelationName& table) : parser_(parser), table_(table) {}
+
+  ast::AlterCommand& Add(AlterAction action, std::string name = "") {
+    if (parts_.empty() || parts_.back()->kind != ast::StatementKind::kAlterTable) Begin();
+    ast::AlterCommand& command =
+        ast::As<ast::AlterTableStatement>(*parts_.back()).commands.emplace_back();
+    command.action = action;
+    command.name = std::move(name);
+    return command;
+  }
+  // Commands from now on see what those before have done.
+  void Begin() {
+    auto alter = Make<ast::AlterTableStatement>(table_.location);
+    alter->relation = table_;
+    parts_.push_back(std::move(alter));
+  }
+  void Add(ast::StatementPtr part) { parts_.push_back(std::move(part)); }
+  void Run(const std::string& script) { AppendScript(parser_, script, &parts_); }
+  void NoteDropped(std::string column) {
+    if (dropped_.empty()) first_drop_ = std::ssize(parts_);
+    dropped_.push_back(std::move(column));
+  }
+  std::vector<ast::StatementPtr> Take() {
+    // Keys lose all dropped columns at once: one that loses all of them need not be unique on the
+    // way.
+    if (!dropped_.empty()) {
+      std::vector<ast::StatementPtr> shrink;
+      AppendScript(parser_, ShrinkKeysScript(dialect::QuoteRelation(table_), dropped_), &shrink);
+      parts_.insert(parts_.begin() + first_drop_, std::make_move_iterator(shrink.begin()),
+                    std::make_move_iterator(shrink.end()));
+    }
+    return std::move(parts_);
+  }
+
+ private:
+  Parser& parser_;
+  const ast::RelationName& table_;
+  std::vector<ast::StatementPtr> parts_;
+  ast::NameList dropped_;
+  ptrdiff_t first_drop_ = 0;  // In parts_.
+};
+
+struct Alter {
+  Parser& parser;
+  Definition& definition;
+  Changes& changes;
+};
+
+void AddConstraints(std::vector<ast::Constraint> constraints, const Alter& alter) {
+  AddForeignKeys(&constraints, &alter.definition);
+  for (ast::Constraint& constraint : constraints) {
+    if (constraint.constraint == ast::ConstraintKind::kPrimaryKey) {
+      alter.changes.Run(AddPrimaryKeyScript(alter.definition.QuotedTable(), constraint));
+    } else {
+      alter.changes.Add(AlterAction::kAddConstraint).constraint =
+          std::make_unique<ast::Constraint>(std::move(constraint));
+    }
+  }
+}
+
+// FIRST, AFTER other
+void ReadPlace(const Alter& alter, const std::string& column) {
+  const bool is_first = alter.parser.Take(Word::kFirst);
+  if (!is_first && !alter.parser.Take(Word::kAfter)) return;
+  alter.changes.Begin();
+  alter.changes.Add(AlterAction::kMoveColumn, column).word =
+      is_first ? "" : alter.parser.ReadName();
+}
+
+void AddColumn(const Alter& alter) {
+  ColumnRead read = ReadColumn(alter.parser, &alter.definition);
+  const std::string name = read.column.name;
+  std::vector<ast::Constraint> constraints = std::move(read.constraints);
+  const bool fills_rows = read.is_not_null && read.default_value == nullptr && !read.counts &&
+                          read.column.constraints.empty() &&
+                          read.column.type->names.back() != "vector";
+  if (fills_rows) read.default_value = dialect::MakeText(read.implicit_default, -1);
+  ast::AlterCommand& command = alter.changes.Add(AlterAction::kAddColumn);
+  command.column =
+      std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
+  if (fills_rows) {
+    alter.changes.Begin();
+    alter.changes.Add(AlterAction::kDropDefault, name);
+  }
+  ReadPlace(alter, name);
+  AddConstraints(std::move(constraints), alter);
+}
+
+void AddPart(const Alter& alter) {
+  Parser& parser = alter.parser;
+  std::vector<ast::Constraint> constraints;
+  if (ReadKey(parser, &constraints, &alter.definition)) {
+    AddConstraints(std::move(constraints), alter);
+    return;
+  }
+  if (parser.Is(Word::kPartition)) parser.Refuse("ADD PARTITION");
+  parser.Take(Word::kColumn);
+  if (parser.Is(Word::kLeftParen)) {
+    dialect::ReadListInParentheses(parser, [&] { AddColumn(alter); });
+  } else {
+    AddColumn(alter);
+  }
+}
+
+void DropPart(const Alter& alter) {
+  Parser& parser = alter.parser;
+  const std::string table = alter.definition.QuotedTable();
+  if (parser.Take(Word::kPrimary)) {
+    parser.Expect(Word::kKey);
+    alter.changes.Run(DropPrimaryKeyScript(table));
+  } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
+    alter.changes.Run(DropKeyScript(table, parser.ReadName()));
+  } else if (parser.Take(Word::kForeign)) {
+    parser.Expect(Word::kKey);
+    alter.changes.Add(AlterAction::kDropConstraint, parser.ReadName());
+  } else if (parser.Take(Word::kCheck) || parser.Take(Word::kConstraint)) {
+    alter.changes.Run(DropConstraintScript(table, parser.ReadName()));
+  } else if (parser.Is(Word::kPartition)) {
+    parser.Refuse("DROP PARTITION");
+  } else {
+    parser.Take(Word::kColumn);
+    const std::string column = parser.ReadName();
+    alter.changes.NoteDropped(column);
+    alter.changes.Run(ForgetColumnScript(table, column));
+    alter.changes.Add(AlterAction::kDropColumn, column);
+  }
+}
+
+bool HoldsTexts(const ast::TypeName& type) {
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  return name.ends_with("text") || name == "varchar" || name == "bpchar";
+}
+
+bool HoldsBytes(const ast::TypeName& type) {
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  return name.ends_with("binary") || name.ends_with("blob") || name == "bytea";
+}
+
+// The values of the column as those of its new type. The length is left to the assignment, which
+// refuses what a cast would cut.
+ast::ExprPtr MakeConverted(const ast::ColumnDefinition& column) {
+  auto value = Make<ast::ColumnRef>(column.location);
+  value->names = {column.name};
+  const ast::TypeName& type = *column.type;
+  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
+  if (HoldsTexts(type)) return value;
+  if (HoldsBytes(type)) {
+    return dialect::MakeCast(std::move(value), "bytea", column.location);
+  }
+  auto cast = Make<ast::Cast>(column.location);
+  cast->operand = std::move(value);
+  if (name.starts_with("enum(")) {
+    cast->operand = dialect::MakeCast(std::move(cast->operand), "text", column.location);
+  }
+  cast->type = ast::Clone(type);
+  return cast;
+}
+
+// MODIFY and CHANGE say all of the column anew.
+void ChangeColumn(const Alter& alter) {
+  ColumnRead read = ReadColumn(alter.parser, &alter.definition);
+  if (alter.parser.has_failed()) return;
+  const std::string name = read.column.name;
+  const int location = read.column.location;
+  if (!read.column.constraints.empty()) alter.parser.Refuse("a change to GENERATED", location);
+  const bool is_not_null = read.is_not_null, counts = read.counts;
+  ast::ExprPtr default_value = std::move(read.default_value);
+  std::vector<ast::Constraint> constraints = std::move(read.constraints);
+  Changes& changes = alter.changes;
+  changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), name));
+  if (!counts) {
+    changes.Add(AlterAction::kDropIdentity, name).if_exists = true;
+    changes.Begin();
+    changes.Add(AlterAction::kDropDefault, name);
+  }
+  if (HoldsTexts(*read.column.type) || HoldsBytes(*read.column.type)) {
+    changes.Run(
+        KeepBytesScript(alter.definition.QuotedTable(), name, HoldsTexts(*read.column.type)));
+  }
+  ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
+  type.expr = MakeConverted(read.column);
+  type.column =
+      std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
+  type.column->constraints.clear();
+  changes.Begin();
+  if (is_not_null || counts) {
+    changes.Add(AlterAction::kSetNotNull, name);
+  } else {
+    changes.Run(AllowNullScript(alter.definition.QuotedTable(), name));
+  }
+  if (default_value != nullptr) {
+    changes.Add(AlterAction::kSetDefault, name).expr = std::move(default_value);
+  }
+  ReadPlace(alter, name);
+  AddConstraints(std::move(constraints), alter);
+  if (counts) changes.Run(AddIdentityScript(alter.definition.QuotedTable(), name));
+}
+
+ast::StatementPtr MakeRename(const ast::RelationName& table, const std::string& column,
+                             std::string new_name) {
+  auto rename = Make<ast::RenameStatement>(table.location);
+  rename->object_type = ast::ObjectType::kColumn;
+  rename->relation_type = ast::ObjectType::kTable;
+  rename->relation = table;
+  rename->part = column;
+  rename->new_name = std::move(new_name);
+  return rename;
+}
+
+void ChangePart(const Alter& alter) {
+  alter.parser.Take(Word::kColumn);
+  const std::string old_name = alter.parser.ReadName();
+  const std::string new_name(alter.parser.token().kind == TokenKind::kName
+                                 ? std::string_view(alter.parser.token().value)
+                                 : alter.parser.token().text);
+  if (old_name != new_name) {
+    alter.changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), old_name));
+    alter.changes.Add(MakeRename(alter.definition.table(), old_name, new_name));
+  }
+  ChangeColumn(alter);
+}
+
+void AlterColumn(const Alter& alter) {
+  Parser& parser = alter.parser;
+  if (parser.Is(Word::kIndex) || parser.Is(Word::kCheck) || parser.Is(Word::kConstraint)) {
+    parser.Refuse("a change of how keys and checks are used");
+  }
+  parser.Take(Word::kColumn);
+  std::string name = parser.ReadName();
+  if (parser.Take(Word::kDrop)) {
+    parser.Expect(Word::kDefault);
+    alter.changes.Add(AlterAction::kDropDefault, std::move(name));
+    return;
+  }
+  parser.Expect(Word::kSet);
+  parser.Expect(Word::kDefault);
+  ast::ExprPtr value = dialect::ReadExpr(parser);
+  TranslateValue(*value);
+  alter.changes.Add(AlterAction::kSetDefault, std::move(name)).expr = std::move(value);
+}
+
+// The table's own new name comes last: what is behind the changes still uses the old one.
+void RenamePart(const Alter& alter, ast::RelationName* new_name) {
+  Parser& parser = alter.parser;
+  if (parser.Take(Word::kColumn)) {
+    const std::string column = parser.ReadName();
+    parser.Expect(Word::kTo);
+    alter.changes.Add(MakeRename(alter.definition.table(), column, parser.ReadName()));
+  } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
+    const std::string key = parser.ReadName();
+    parser.Expect(Word::kTo);
+    alter.changes.Run(RenameKeyScript(alter.definition.QuotedTable(), key, parser.ReadName()));
+  } else {
+    if (!parser.Take(Word::kTo)) parser.Take(Word::kAs);
+    *new_name = parser.ReadRelation();
+  }
+}
+
+void ConvertTexts(const Alter& alter) {
+  Parser& parser = alter.parser;
+  parser.Expect(Word::kTo);
+  if (!parser.Take(Word::kCharset)) parser.Expect(Word::kCharacter, Word::kSet);
+  if (!parser.Take(Word::kBinary)) parser.ReadText();
+  const std::string collation = parser.Take(Word::kCollate) ? parser.ReadText() : kDefaultCollation;
+  alter.changes.Run(SetCollationScript(alter.definition.QuotedTable(),
+                                       QuoteQualifiedName(CollationOf(collation))));
+}
+
+void ReadChangeOfTable(const Alter& alter, ast::RelationName* new_name) {
+  Parser& parser = alter.parser;
+  if (parser.Take(Word::kAdd)) {
+    AddPart(alter);
+  } else if (parser.Take(Word::kDrop)) {
+    DropPart(alter);
+  } else if (parser.Take(Word::kModify)) {
+    parser.Take(Word::kColumn);
+    ChangeColumn(alter);
+  } else if (parser.Take(Word::kChange)) {
+    ChangePart(alter);
+  } else if (parser.Take(Word::kAlter)) {
+    AlterColumn(alter);
+  } else if (parser.Take(Word::kRename)) {
+    RenamePart(alter, new_name);
+  } else if (parser.Take(Word::kConvert)) {
+    ConvertTexts(alter);
+  } else if (parser.Take(Word::kEnable) || parser.Take(Word::kDisable)) {
+    parser.Expect(Word::kKeys);  // Of MyISAM alone.
+  } else if (parser.Is(Word::kAlgorithm) || parser.Is(Word::kLock)) {
+    SkipAlgorithm(parser);
+  } else if (!parser.Take(Word::kForce)) {
+    const int location = parser.location();
+    ReadTableOptions(parser, &alter.definition);
+    if (parser.location() == location) parser.Fail();
+  }
+}
+
+}  // namespace
+
+void AddTableRename(const ast::RelationName& table, const ast::RelationName& new_name,
+                    Definition* definition) {
+  auto rename = Make<ast::RenameStatement>(table.location);
+  rename->object_type = ast::ObjectType::kTable;
+  rename->relation = table;
+  rename->new_name = new_name.name;
+  ast::NameList names = {new_name.name};
+  if (!table.schema.empty()) names.insert(names.begin(), table.schema);
+  if (new_name.name != table.name) definition->AddAfter(std::move(rename));
+  if (!new_name.schema.empty() && new_name.schema != table.schema) {
+    auto move = Make<ast::AlterObjectSchemaStatement>(table.location);
+    move->relation = table;
+    move->relation.name = new_name.name;
+    move->new_schema = new_name.schema;
+    definition->AddAfter(std::move(move));
+    names = {new_name.schema, new_name.name};
+  }
+  definition->AddAfter(RenameKeysScript(QuoteQualifiedName(names), new_name.name));
+}
+
+ast::StatementPtr ReadAlterTable(Parser& parser) {
+  Definition definition(parser, parser.ReadRelation());
+  definition.is_alter = true;
+  Changes changes(parser, definition.table());
+  const Alter alter{parser, definition, changes};
+  ast::RelationName new_name;
+  if (!parser.AtEnd() && !parser.Is(Word::kSemicolon)) {
+    dialect::ReadList(parser, [&] { ReadChangeOfTable(alter, &new_name); });
+  }
+  definition.FinishKeys();
+  if (definition.next_number > 0) {
+    definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
+  }
+  if (!new_name.name.empty()) AddTableRename(definition.table(), new_name, &definition);
+  std::vector<ast::StatementPtr> statements = changes.Take();
+  if (statements.empty() && definition.after().empty()) {
+    changes.Begin();  // It says whether the table is there.
+    statements = changes.Take();
+  }
+  return definition.Take(std::move(statements));
+}
+
+}  // namespace helios::sql::mysql

@@ -1,0 +1,147 @@
+#include <algorithm>
+#include <set>
+
+#include "common/base/ascii.h"
+#include "dialect/common/parser/queries.h"
+#include "dialect/mysql/errors/errors.h"
+#include "dialect/mysql/parser/definitions.h"
+#include "dialect/mysql/parser/scripts.h"
+
+namespace helios::sql::mysql {
+
+namespace {
+
+ast::StatementPtr ReadModel(Parser& parser, Definition* definition, bool if_not_exists) {
+  auto create = Make<ast::CreateTableStatement>(definition->table().location);
+  create->relation = definition->table();
+  create->if_not_exists = if_not_exists;
+  ast::LikeClause& like = create->likes.emplace_back();
+  like.relation = parser.ReadRelation();
+  like.including = ast::LikeClause::kComments | ast::LikeClause::kConstraints |
+                   ast::LikeClause::kDefaults | ast::LikeClause::kGenerated |
+                   ast::LikeClause::kIdentity | ast::LikeClause::kIndexes;
+  return definition->Take(std::move(create), if_not_exists);
+}
+
+bool BeginsSource(Parser& parser) {
+  return parser.Is(Word::kAs) || parser.Is(Word::kIgnore) || parser.Is(Word::kReplace) ||
+         dialect::BeginsQuery(parser);
+}
+
+// CREATE TABLE t AS SELECT ...
+ast::StatementPtr ReadSource(Parser& parser, Definition* definition, bool if_not_exists) {
+  if (parser.Is(Word::kIgnore) || parser.Is(Word::kReplace)) {
+    parser.Refuse("IGNORE and REPLACE before a query");
+  }
+  parser.Take(Word::kAs);
+  auto create = Make<ast::CreateTableAsStatement>(definition->table().location);
+  create->relation = definition->table();
+  create->if_not_exists = if_not_exists;
+  create->query = dialect::ReadQuery(parser);
+  return definition->Take(std::move(create), if_not_exists);
+}
+
+// (a int, KEY (a))
+void ReadElements(Parser& parser, std::vector<ColumnRead>* columns,
+                  std::vector<ast::Constraint>* constraints, Definition* definition) {
+  dialect::ReadListInParentheses(parser, [&] {
+    if (ReadKey(parser, constraints, definition)) return;
+    ColumnRead& read = columns->emplace_back(ReadColumn(parser, definition));
+    for (ast::Constraint& constraint : read.constraints) {
+      constraints->push_back(std::move(constraint));
+    }
+  });
+}
+
+// What PostgreSQL would take, and MySQL does not.
+void CheckColumns(Parser& parser, const std::vector<ColumnRead>& columns) {
+  std::set<std::string> names;
+  for (const ColumnRead& read : columns) {
+    if (names.insert(AsciiLower(read.column.name)).second) continue;
+    parser.Fail(
+        Signaled("42S21", 1060, fmt::format("Duplicate column name '{}'", read.column.name)));
+  }
+  if (std::ranges::count(columns, true, &ColumnRead::counts) > 1) {
+    parser.Fail(
+        Signaled("42000", 1075, "Incorrect table definition; there can be only one auto column"));
+  }
+}
+
+// Keys may name a column in another case.
+void SpellKeys(ast::CreateTableStatement* create) {
+  for (ast::Constraint& key : create->constraints) {
+    for (std::string& name : key.columns) {
+      for (const ast::ColumnDefinition& column : create->columns) {
+        if (EqualsIgnoringCase(column.name, name)) name = column.name;
+      }
+    }
+  }
+}
+
+// Rows are found by their primary key, whose texts must differ where their letters do. A key over
+// others is a unique one.
+void AdaptPrimaryKey(ast::CreateTableStatement* create) {
+  const auto key = std::ranges::find(create->constraints, ast::ConstraintKind::kPrimaryKey,
+                                     &ast::Constraint::constraint);
+  if (key == create->constraints.end()) return;
+  std::vector<ast::ColumnDefinition*> columns;
+  for (ast::ColumnDefinition& column : create->columns) {
+    if (std::ranges::count(key->columns, column.name) != 0) columns.push_back(&column);
+  }
+  const bool is_plain = std::ranges::all_of(columns, [](const ast::ColumnDefinition* column) {
+    return column->collation.empty() || column->collation.back() == "C";
+  });
+  if (is_plain) return;
+  key->constraint = ast::ConstraintKind::kUnique;
+  for (ast::ColumnDefinition* const column : columns) {
+    const bool is_not_null = std::ranges::count(column->constraints, ast::ConstraintKind::kNotNull,
+                                                &ast::Constraint::constraint) != 0;
+    if (is_not_null) continue;
+    column->constraints.emplace_back().constraint = ast::ConstraintKind::kNotNull;
+  }
+}
+
+}  // namespace
+
+ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
+  const bool if_not_exists = parser.Take(Word::kIf);
+  if (if_not_exists) parser.Expect(Word::kNot, Word::kExists);
+  ast::RelationName name = parser.ReadRelation();
+  if (is_temporary) name.persistence = ast::Persistence::kTemporary;
+  Definition definition(parser, std::move(name));
+  definition.is_temporary = is_temporary;
+  if (parser.Take(Word::kLike)) return ReadModel(parser, &definition, if_not_exists);
+  if (parser.Take(Word::kLeftParen, Word::kLike)) {
+    ast::StatementPtr create = ReadModel(parser, &definition, if_not_exists);
+    parser.Expect(Word::kRightParen);
+    return create;
+  }
+  std::vector<ColumnRead> columns;
+  auto create = Make<ast::CreateTableStatement>(definition.table().location);
+  create->relation = definition.table();
+  create->if_not_exists = if_not_exists;
+  if (!dialect::BeginsQuery(parser) && parser.Is(Word::kLeftParen)) {
+    ReadElements(parser, &columns, &create->constraints, &definition);
+  }
+  ReadTableOptions(parser, &definition);
+  if (parser.Is(Word::kPartition)) parser.Refuse("PARTITION BY");
+  if (BeginsSource(parser)) {
+    if (!columns.empty()) parser.Refuse("a query behind definitions of columns");
+    return ReadSource(parser, &definition, if_not_exists);
+  }
+  if (columns.empty()) parser.Fail();
+  CheckColumns(parser, columns);
+  if (definition.next_number > 1) {
+    definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
+  }
+  for (ColumnRead& read : columns) {
+    create->columns.push_back(FinishColumn(std::move(read), definition));
+  }
+  SpellKeys(create.get());
+  AdaptPrimaryKey(create.get());
+  if (!is_temporary) definition.AddAfter(MakeLaterKeysScript(definition.table().name));
+  AddForeignKeys(&create->constraints, &definition);
+  return definition.Take(std::move(create), if_not_exists);
+}
+
+}  // namespace helios::sql::mysql

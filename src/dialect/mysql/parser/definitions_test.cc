@@ -1,0 +1,200 @@
+// What MySQL's definitions are: statements that PostgreSQL's parser reads into the same trees.
+#include <gtest/gtest.h>
+
+#include "dialect/mysql/modes.h"
+#include "dialect/mysql/mysql.h"
+#include "query/sql/ast/maintenance.h"
+#include "query/sql/ast/util.h"
+#include "query/sql/ast/utility.h"
+#include "query/sql/deparse/deparse.h"
+#include "query/sql/parser/parser.h"
+
+namespace helios::sql::mysql {
+namespace {
+
+// What two trees that differ may differ in.
+std::string Describe(const ast::Statement& statement) {
+  std::string text = Deparse(statement, {.multiline = false});
+  if (const auto* const view = ast::TryAs<ast::CreateViewStatement>(&statement)) {
+    return "view " + Deparse(*view->query, {.multiline = false});
+  }
+  const auto add = [&text](const std::string& part) { text += part + " "; };
+  if (const auto* const table = ast::TryAs<ast::CreateTableStatement>(&statement)) {
+    for (const ast::ColumnDefinition& column : table->columns) {
+      add(column.name + " " + Deparse(*column.type));
+      if (!column.collation.empty()) add("COLLATE " + QuoteQualifiedName(column.collation));
+      for (const ast::Constraint& constraint : column.constraints) {
+        add(fmt::format("({})", static_cast<int>(constraint.constraint)));
+        if (constraint.expr != nullptr) add(Deparse(*constraint.expr));
+      }
+    }
+    for (const ast::Constraint& constraint : table->constraints) {
+      add(constraint.name + " " + Deparse(constraint));
+    }
+  } else if (const auto* const alter = ast::TryAs<ast::AlterTableStatement>(&statement)) {
+    for (const ast::AlterCommand& command : alter->commands) {
+      add(fmt::format("({}) {}", static_cast<int>(command.action), command.name));
+    }
+  }
+  return text;
+}
+
+// Empty: the statement is the series of those that PostgreSQL's parser finds in `expected`. Blocks
+// of PL/pgSQL are not compared; "DO" stands for one.
+std::string Differs(std::string_view text, std::string_view expected) {
+  const auto read = MySql().ReadOnlyStatement(text, DefaultModes());
+  if (!read.ok()) return read.status().ToString();
+  auto* const series = ast::TryAs<ast::SeriesStatement>(read->get());
+  if (series == nullptr) return "no series";
+  // Each new table makes the foreign keys that wait for it.
+  std::erase_if(series->parts, [](const ast::StatementPtr& part) {
+    const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
+    return block != nullptr && block->code.contains("take_deferred");
+  });
+  std::string sql(expected);
+  for (size_t at = sql.find("DO;"); at != std::string::npos; at = sql.find("DO;", at + 1)) {
+    sql.replace(at, 2, "DO ''");
+  }
+  const auto wanted = Parse(sql);
+  if (!wanted.ok()) return "expected: " + wanted.status().ToString();
+  if (wanted->size() != series->parts.size()) {
+    return fmt::format("{} parts", series->parts.size());
+  }
+  for (size_t i = 0; i < wanted->size(); ++i) {
+    const ast::Statement &is = *series->parts[i], &should_be = *(*wanted)[i].statement;
+    const bool are_blocks =
+        is.kind == ast::StatementKind::kDo && should_be.kind == ast::StatementKind::kDo;
+    if (!are_blocks && !ast::Equal(is, should_be)) {
+      return fmt::format("part {}: {}\nnot {}", i, Describe(is), Describe(should_be));
+    }
+  }
+  return "";
+}
+
+std::string ErrorOf(std::string_view text) {
+  const auto read = MySql().ReadOnlyStatement(text, DefaultModes());
+  if (read.ok()) return "";
+  return fmt::format("{}: {}", read.status().info().position, read.status().info().message);
+}
+
+TEST(MySqlDefinitions, TypesAreThoseOfOrdinaryTables) {
+  EXPECT_EQ(Differs("CREATE TABLE t (a int, b tinyint(1), c bigint(20) unsigned, d smallint(6),"
+                    " e decimal(10,2), f double, g datetime(3), h timestamp, i date, j json)",
+                    "CREATE TABLE t (a int, b mysql.bool, c mysql.unsigned64, d smallint,"
+                    " e pg_catalog.numeric(10,2), f double precision, g pg_catalog.timestamp(3),"
+                    " h pg_catalog.timestamptz(0), i pg_catalog.date, j pg_catalog.jsonb)"),
+            "");
+  EXPECT_EQ(Differs("CREATE TABLE t (a varchar(20) COLLATE utf8mb4_bin, b text, c char,"
+                    " d longtext CHARACTER SET utf8 COLLATE utf8_general_ci)",
+                    "CREATE TABLE t (a varchar(20) COLLATE pg_catalog.\"C\","
+                    " b mysql.text COLLATE pg_catalog.utf8mb4_0900_ai_ci,"
+                    " c pg_catalog.bpchar(1) COLLATE pg_catalog.utf8mb4_0900_ai_ci,"
+                    " d pg_catalog.text COLLATE pg_catalog.utf8mb4_general_ci)"),
+            "");
+}
+
+TEST(MySqlDefinitions, NumbersWithoutSignAreChecked) {
+  EXPECT_EQ(Differs("CREATE TABLE t (a decimal(5) unsigned)",
+                    "CREATE TABLE t (a pg_catalog.numeric(5,0), CHECK (a >= 0))"),
+            "");
+}
+
+TEST(MySqlDefinitions, KeysOfATableAreItsConstraintsAndIndexes) {
+  EXPECT_EQ(
+      Differs("CREATE TABLE IF NOT EXISTS s.t (id int NOT NULL AUTO_INCREMENT, a int, b int,"
+              " PRIMARY KEY (id), UNIQUE KEY u (a, b), KEY (b), KEY d (a DESC) USING BTREE)"
+              " ENGINE=InnoDB AUTO_INCREMENT=7 DEFAULT CHARSET=utf8mb4",
+              "CREATE TABLE IF NOT EXISTS s.t (id int NOT NULL GENERATED BY DEFAULT AS IDENTITY"
+              ", a int, b int, CONSTRAINT \"t.PRIMARY\" PRIMARY KEY (id),"
+              " CONSTRAINT \"t.u\" UNIQUE (a, b));"
+              "CREATE INDEX \"t.b\" ON s.t (b NULLS FIRST);"
+              "CREATE INDEX \"t.d\" ON s.t (a DESC NULLS LAST); DO;"),
+      "");
+}
+
+TEST(MySqlDefinitions, AForeignKeyHasAnIndex) {
+  EXPECT_EQ(Differs("CREATE TABLE t (a int, b int, CONSTRAINT f FOREIGN KEY (a) REFERENCES u (id)"
+                    " ON DELETE CASCADE, KEY k (b, a), FOREIGN KEY (b) REFERENCES v (id))",
+                    "CREATE TABLE t (a int, b int);"
+                    "CREATE INDEX \"t.k\" ON t (b NULLS FIRST, a NULLS FIRST);"
+                    "CREATE INDEX IF NOT EXISTS \"t.f\" ON t (a NULLS FIRST); DO; DO;"),
+            "");
+}
+
+TEST(MySqlDefinitions, DefaultsAreWrittenAsPostgreSqlReadsThem) {
+  EXPECT_EQ(Differs("CREATE TABLE t (a tinyint(1) DEFAULT TRUE, b int DEFAULT -1,"
+                    " c date DEFAULT '0000-00-00', d int DEFAULT '5' COMMENT 'five')",
+                    "CREATE TABLE t (a mysql.bool DEFAULT 1, b int DEFAULT -1,"
+                    " c pg_catalog.date DEFAULT '-infinity', d int DEFAULT '5');"
+                    "COMMENT ON COLUMN t.d IS 'five'"),
+            "");
+}
+
+TEST(MySqlDefinitions, ConditionsAreWrittenAsPostgreSqlReadsThem) {
+  EXPECT_EQ(Differs("CREATE TABLE t (a int, b int, CHECK (a AND NOT b AND TRUE))",
+                    "CREATE TABLE t (a int, b int, CHECK (a <> 0 AND NOT b <> 0 AND TRUE))"),
+            "");
+}
+
+TEST(MySqlDefinitions, AlterTableIsDoneInParts) {
+  EXPECT_EQ(
+      Differs(
+          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0, DROP COLUMN b,"
+          " ADD INDEX (a), DROP FOREIGN KEY f, ALGORITHM=INPLACE, LOCK=NONE",
+          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0; DO; DO; ALTER TABLE t DROP COLUMN b,"
+          " DROP CONSTRAINT f; CREATE INDEX \"t.(new 0)\" ON t (a NULLS FIRST); DO;"),
+      "");
+  EXPECT_EQ(Differs("ALTER TABLE t DROP INDEX k, ADD UNIQUE KEY k (a)",
+                    "DO; ALTER TABLE t ADD CONSTRAINT \"t.k\" UNIQUE (a)"),
+            "");
+  EXPECT_EQ(Differs("ALTER TABLE t RENAME TO u", "ALTER TABLE t RENAME TO u; DO;"), "");
+}
+
+TEST(MySqlDefinitions, DatabasesAreSchemas) {
+  EXPECT_EQ(Differs("CREATE DATABASE IF NOT EXISTS shop CHARACTER SET utf8mb4",
+                    "CREATE SCHEMA IF NOT EXISTS shop"),
+            "");
+  EXPECT_EQ(Differs("DROP DATABASE shop", "DO; DROP SCHEMA shop CASCADE"), "");
+  EXPECT_EQ(Differs("DROP TABLE a, b", "DO; DROP TABLE a, b"), "");
+}
+
+TEST(MySqlDefinitions, WhatTablesCannotHaveIsRefused) {
+  EXPECT_EQ(ErrorOf("CREATE TABLE t (a int) PARTITION BY HASH (a)"),
+            "24: PARTITION BY is not supported");
+  EXPECT_EQ(ErrorOf("CREATE TABLE t (a point)"), "19: a spatial type is not supported");
+}
+
+TEST(MySqlDefinitions, CatalogQueriesAreReadByPostgreSqlsParser) {
+  for (const char* const text : {"SHOW DATABASES",
+                                 "SHOW FULL TABLES FROM s LIKE 'a%'",
+                                 "SHOW TABLES",
+                                 "SHOW TABLE STATUS",
+                                 "SHOW COLUMNS FROM t",
+                                 "SHOW FULL COLUMNS FROM t FROM s WHERE Field = 'a'",
+                                 "SHOW INDEX FROM t",
+                                 "SHOW CREATE TABLE t",
+                                 "SHOW CREATE VIEW v",
+                                 "SHOW CREATE DATABASE s",
+                                 "SHOW VARIABLES LIKE 'version%'",
+                                 "SHOW GLOBAL STATUS",
+                                 "SHOW ENGINES",
+                                 "SHOW PLUGINS",
+                                 "SHOW CHARACTER SET",
+                                 "SHOW COLLATION",
+                                 "SHOW FULL PROCESSLIST",
+                                 "SHOW PROCEDURE STATUS",
+                                 "SHOW TRIGGERS",
+                                 "SHOW EVENTS",
+                                 "SHOW OPEN TABLES",
+                                 "SHOW GRANTS FOR 'a'@'%'",
+                                 "DESC t",
+                                 "SELECT * FROM information_schema.columns AS c",
+                                 "SELECT 1 FROM INFORMATION_SCHEMA.TABLES"}) {
+    EXPECT_EQ(ErrorOf(text), "") << text;
+  }
+  EXPECT_EQ(ErrorOf("SELECT * FROM information_schema.nothing"),
+            "41: Unknown table 'NOTHING' in information_schema");
+}
+
+}  // namespace
+}  // namespace helios::sql::mysql

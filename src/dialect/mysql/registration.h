@@ -1,0 +1,17 @@
+#pragma once
+
+#include "dialect/mysql/mysql.h"
+#include "dialect/mysql/procedural/program.h"
+#include "query/sql/dialect_registry.h"
+
+namespace helios::sql::mysql {
+
+inline constexpr CatalogMarks kMarks = {.dialect = "MySQL",
+                                        .view_option = kMySqlQueryOption,
+                                        .type_schema = "mysql",
+                                        .routine_language = kProgramLanguage};
+
+// Hands the dialect to the engine. Requires: as RegisterDialect.
+void Register();
+
+}  // namespace helios::sql::mysql

@@ -1,9 +1,0 @@
-helios_module(NAME expr DEPS base ann/distance sys types textsearch LIBS re2 icui18n icuuc icudata)
-
-# Hot loops are vectorised in release builds.
-set_source_files_properties(
-  functions/arithmetic.cc functions/comparison.cc functions/aggregate_numbers.cc
-  functions/aggregate_values.cc
-  PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")
-# Bitwise operators on conditions, so that their loops have no branches; Clang suspects a slip.
-target_compile_options(helios_expr PRIVATE "$<$<CXX_COMPILER_ID:Clang>:-Wno-bitwise-instead-of-logical>")

@@ -1,1 +1,0 @@
-helios_module(NAME hub DEPS base sys rpc)

@@ -1,1 +1,0 @@
-helios_module(NAME importer DEPS base sys pgclient)

@@ -1,1 +1,0 @@
-helios_module(NAME pl DEPS base types expr sql)

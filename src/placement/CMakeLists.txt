@@ -1,1 +1,0 @@
-helios_module(NAME placement DEPS base sys)

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <vector>
+
+#include "common/catalog/objects.h"
+#include "common/types/type_lookup.h"
+#include "query/sql/ast/dml.h"
+
+namespace helios::compute {
+
+// WITH (...) and SET (...). A view's are checked, 22023 otherwise; a table's are kept to be shown.
+// Of a table, ResolveColumnLists must follow once it has its columns.
+Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* table);
+// Gives those options that name columns, sort_key and shard_key, the form that the catalog has.
+// 22023 for columns that there are not, and for those that nothing can be sorted by.
+Status ResolveColumnLists(const std::vector<sql::ast::Option>& options, const TypeLookup& types,
+                          catalog::Table* table);
+
+}  // namespace helios::compute

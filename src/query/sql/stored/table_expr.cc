@@ -1,0 +1,505 @@
+#include "query/sql/stored/table_expr.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "common/expr/identity_values.h"
+#include "common/expr/routine_call.h"
+#include "query/sql/ast/util.h"
+#include "query/sql/binder/internal/binder.h"
+#include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/collations.h"
+#include "query/sql/binder/internal/guard.h"
+#include "query/sql/deparse/deparse.h"
+#include "query/sql/name_rights.h"
+#include "query/sql/parser/parser.h"
+#include "query/sql/plan/walk.h"
+#include "query/sql/stored/collation_names.h"
+#include "query/sql/stored/extension_functions.h"
+#include "query/sql/stored/stored_expressions.h"
+#include "query/sql/stored/written_out.h"
+
+namespace helios::sql {
+
+namespace {
+namespace t = type_oid;
+using binder::Clause;
+using binder::PositionOf;
+
+Clause ClauseOf(ExpressionPurpose purpose) {
+  switch (purpose) {
+    case ExpressionPurpose::kCheck:
+    case ExpressionPurpose::kDomainCheck:
+      return Clause::kCheck;
+    case ExpressionPurpose::kDefault:
+      return Clause::kDefault;
+    case ExpressionPurpose::kGenerated:
+      return Clause::kGenerated;
+    case ExpressionPurpose::kIndexExpression:
+      return Clause::kIndexExpression;
+    case ExpressionPurpose::kIndexPredicate:
+      return Clause::kIndexPredicate;
+    case ExpressionPurpose::kAlterUsing:
+      return Clause::kAlterUsing;
+    case ExpressionPurpose::kPolicy:
+      return Clause::kPolicy;
+    case ExpressionPurpose::kTriggerWhen:
+      return Clause::kTriggerWhen;
+    case ExpressionPurpose::kStatistics:
+      return Clause::kStatistics;
+    case ExpressionPurpose::kRowFilter:
+      return Clause::kWhere;
+  }
+  return Clause::kNone;
+}
+
+// text || anything is only as stable as the text form of the other side. PostgreSQL sees that by
+// inlining the operator's function.
+bool IsPlainConcatenation(const expr::Expr& node) {
+  if (node.kind != expr::ExprKind::kFunction) return false;
+  const expr::ScalarFunction& function = *expr::As<expr::FunctionExpr>(node).function;
+  if (function.name != "textanycat" && function.name != "anytextcat") return false;
+  for (const expr::ExprPtr& child : node.children) {
+    switch (child->type.oid) {
+      case t::kText:
+      case t::kVarchar:
+      case t::kBpchar:
+      case t::kName:
+      case t::kInt2:
+      case t::kInt4:
+      case t::kInt8:
+      case t::kFloat4:
+      case t::kFloat8:
+      case t::kNumeric:
+      case t::kBool:
+      case t::kUuid:
+      case t::kJson:
+      case t::kJsonb:
+        break;
+      default:
+        return false;
+    }
+  }
+  return true;
+}
+
+// Whether the text that a type writes, or reads, means the same under all settings and for ever.
+bool HasFixedText(Oid type, bool is_read) {
+  const TypeInfo* info = FindType(type);
+  if (info == nullptr) return false;  // Labels of enums change.
+  switch (info->category) {
+    case TypeCategory::kArray:
+    case TypeCategory::kTimespan:
+    case TypeCategory::kPseudo:
+      return false;
+    case TypeCategory::kDateTime:
+      return !is_read && (type == t::kTime || type == t::kTimetz);
+    default:
+      return !info->input_function.starts_with("reg");  // Names of objects change too.
+  }
+}
+
+bool IsFixedConversion(const expr::CastExpr& cast) {
+  if (cast.method != expr::CastExpr::Method::kText &&
+      cast.method != expr::CastExpr::Method::kEnum) {
+    return true;
+  }
+  return HasFixedText(cast.children[0]->type.oid, false) && HasFixedText(cast.type.oid, true);
+}
+
+bool IsMutable(const expr::Expr& expr) {
+  bool found = false;
+  expr::Walk(expr, [&](const expr::Expr& node) {
+    const expr::ScalarFunction* function = nullptr;
+    if (node.kind == expr::ExprKind::kFunction) {
+      function = expr::As<expr::FunctionExpr>(node).function;
+    } else if (node.kind == expr::ExprKind::kCast) {
+      function = expr::As<expr::CastExpr>(node).function;
+      found |= !IsFixedConversion(expr::As<expr::CastExpr>(node));
+    }
+    if (function != nullptr && function->volatility != expr::Volatility::kImmutable &&
+        !IsPlainConcatenation(node)) {
+      found = true;
+    }
+    return !found;
+  });
+  return found;
+}
+
+// Whether the expression may give another value at another time. Functions in SQL count as what
+// their bodies do, whatever they are declared as: `tree` is bound again with those in their place.
+bool IsMutable(const expr::Expr& expr, const ast::Expr& tree, const std::string& table_name,
+               const std::vector<TableColumn>& columns, PlannerContext& context) {
+  if (!IsMutable(expr) || !expr::CallsRoutines(expr)) return IsMutable(expr);
+  plan::Plan scratch;
+  binder::BindContext binding(context, &scratch);
+  binder::QueryScope scope;
+  scope.clause = Clause::kIndexExpression;
+  binder::AddDefinitionRelation(binding, scope, table_name, columns);
+  const Result<expr::ExprPtr> opened = binder::BindExpr(binding, tree, scope);
+  return !opened.ok() || IsMutable(**opened);
+}
+
+Status CheckPurpose(const expr::Expr& expr, ExpressionPurpose purpose,
+                    const std::vector<TableColumn>& columns,
+                    const std::function<bool(const expr::Expr&)>& is_mutable) {
+  switch (purpose) {
+    case ExpressionPurpose::kIndexExpression:
+      if (is_mutable(expr)) {
+        return Error(ErrorCode::kInvalidObjectDefinition)
+            .Message("functions in index expression must be marked IMMUTABLE");
+      }
+      return Status::Ok();
+    case ExpressionPurpose::kIndexPredicate:
+      if (is_mutable(expr)) {
+        return Error(ErrorCode::kInvalidObjectDefinition)
+            .Message("functions in index predicate must be marked IMMUTABLE");
+      }
+      return Status::Ok();
+    case ExpressionPurpose::kRowFilter:
+      if (expr::CallsRoutines(expr) || IsMutable(expr)) {
+        return Error(ErrorCode::kFeatureNotSupported)
+            .Message("invalid publication WHERE expression")
+            .Detail("User-defined or built-in mutable functions are not allowed.");
+      }
+      return Status::Ok();
+    case ExpressionPurpose::kGenerated: {
+      if (is_mutable(expr)) {
+        return Error(ErrorCode::kInvalidObjectDefinition)
+            .Message("generation expression is not immutable");
+      }
+      plan::IdSet ids;
+      plan::CollectIds(expr, {}, &ids);
+      for (uint32_t id : ids) {
+        if (id >= columns.size() || !columns[id].generated) continue;
+        return Error(ErrorCode::kInvalidObjectDefinition)
+            .Message("cannot use generated column \"{}\" in column generation expression",
+                     columns[id].name)
+            .Detail("A generated column cannot reference another generated column.");
+      }
+      return Status::Ok();
+    }
+    default:
+      return Status::Ok();
+  }
+}
+
+// A default is computed without a row, so that no column means anything in it.
+Status RefuseColumns(const ast::Expr& tree) {
+  const ast::ColumnRef* column = nullptr;
+  ast::WalkExprs(tree, [&column](const ast::Expr& node) {
+    // A sub-select has columns of its own; it is refused for what it is.
+    if (node.kind == ast::ExprKind::kSubquery) return ast::WalkStep::kSkip;
+    if (column == nullptr) column = ast::TryAs<ast::ColumnRef>(&node);
+    return column == nullptr ? ast::WalkStep::kDescend : ast::WalkStep::kStop;
+  });
+  if (column == nullptr) return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("cannot use column reference in DEFAULT expression")
+      .Position(PositionOf(column->location));
+}
+
+// nextval('s') becomes nextval('schema.s'::regclass), which DROP SEQUENCE looks for.
+void QualifySequence(ast::FunctionCall* call, const PlannerContext& context) {
+  const std::string& name = call->name.back();
+  if ((name != "nextval" && name != "currval" && name != "setval") || call->args.empty()) return;
+  ast::ExprPtr& argument = call->args[0];
+  auto* cast = ast::TryAs<ast::Cast>(argument.get());
+  auto* constant =
+      ast::TryAs<ast::Constant>(cast == nullptr ? argument.get() : cast->operand.get());
+  if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kString ||
+      (cast != nullptr && cast->type.names.back() != "regclass")) {
+    return;
+  }
+  const Result<Oid> oid = context.lookup->ResolveName(t::kRegclass, constant->text);
+  const catalog::Object* found = oid.ok() ? context.snapshot->Find(*oid) : nullptr;
+  const catalog::Schema* schema =
+      found == nullptr ? nullptr : context.snapshot->FindSchema(found->schema);
+  if (schema == nullptr) return;
+  constant->text = QuoteQualifiedName({schema->name, found->name});
+  if (cast != nullptr) return;
+  auto regclass = std::make_unique<ast::Cast>();
+  regclass->type.names = {"regclass"};
+  regclass->operand = std::move(argument);
+  argument = std::move(regclass);
+}
+
+// Names that depend on the search path are written in full, and literals that depend on settings as
+// what they are now, so that the text means the same for ever.
+std::string CanonicalText(const ast::Expr& tree, const binder::RecordedNames& recorded,
+                          const PlannerContext& context, bool has_table) {
+  // The clone has the same shape, so the n-th cast of one is the n-th of the other.
+  std::vector<const ast::Cast*> casts;
+  std::vector<const ast::FunctionCall*> original_calls;
+  std::vector<const ast::Expr*> originals;
+  ast::WalkExprs(tree, [&](const ast::Expr& node) {
+    originals.push_back(&node);
+    if (const auto* cast = ast::TryAs<ast::Cast>(&node)) casts.push_back(cast);
+    if (const auto* call = ast::TryAs<ast::FunctionCall>(&node)) original_calls.push_back(call);
+    return ast::WalkStep::kDescend;
+  });
+  ast::ExprPtr copy = ast::Clone(tree);
+  std::vector<ast::FunctionCall*> calls;
+  size_t index = 0;
+  size_t node_index = 0;
+  ast::WalkExprs(*copy, [&](ast::Expr& node) {
+    binder::NameOperatorBySchema(recorded, *originals[node_index++], node);
+    binder::FixLiterals(recorded.literals, node);
+    NameCollationBySchema(*context.lookup, node);
+    if (auto* call = ast::TryAs<ast::FunctionCall>(&node)) calls.push_back(call);
+    if (auto* cast = ast::TryAs<ast::Cast>(&node)) {
+      const auto& schemas = recorded.type_schemas;
+      const auto found = schemas.find(&casts[index++]->type);
+      if (found != schemas.end() && cast->type.names.size() == 1) {
+        cast->type.names.insert(cast->type.names.begin(), found->second);
+      }
+    }
+    return ast::WalkStep::kDescend;
+  });
+  if (has_table) binder::DropQualifiers(*copy);
+  for (size_t i = 0; i < calls.size(); ++i) {
+    binder::NameBySchema(recorded, *original_calls[i], calls[i]);
+    QualifySequence(calls[i], context);
+    NameByExtension(*context.lookup, calls[i]);
+  }
+  return Deparse(*copy);
+}
+}  // namespace
+
+Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
+                                                 const std::string& table_name,
+                                                 const std::vector<TableColumn>& columns,
+                                                 ExpressionPurpose purpose, SqlType expected,
+                                                 const std::string& expected_column,
+                                                 PlannerContext& context) {
+  ast::ExprPtr own = ast::Clone(written);
+  const ast::Expr& tree = *own;
+  // Without a table it is an argument, where a column is only unknown.
+  if (purpose == ExpressionPurpose::kDefault && !table_name.empty()) {
+    HELIOS_TRY(RefuseColumns(tree));
+  }
+  plan::Plan scratch;
+  binder::BindContext binding(context, &scratch);
+  binding.RecordNames();
+  binder::QueryScope scope;
+  scope.clause = ClauseOf(purpose);
+  const bool is_trigger = purpose == ExpressionPurpose::kTriggerWhen;
+  if (is_trigger) {
+    binder::AddTriggerRows(binding, scope, columns);
+  } else {
+    binder::AddDefinitionRelation(binding, scope, table_name, columns);
+  }
+  BoundTableExpression result;
+  Result<expr::ExprPtr> bound = binder::BindExpr(binding, tree, scope);
+  if (!bound.ok()) return RefuseClosed(std::move(bound).status(), context);
+  result.expr = std::move(bound).value();
+  if (HasTurnedNames(binding.recorded())) {
+    TurnNames(binding.recorded(), &own);
+    return BindTableExpression(*own, table_name, columns, purpose, expected, expected_column,
+                               context);
+  }
+  HELIOS_TRY(RequireNames(scratch.privileges, context));
+  std::erase_if(scratch.privileges, [](const plan::PrivilegeNeed& need) {
+    return need.privilege == catalog::Privilege::kUsage;
+  });
+  plan::IdSet ids;
+  plan::CollectIds(*result.expr, {}, &ids);
+  result.columns.assign(ids.begin(), ids.end());
+  std::sort(result.columns.begin(), result.columns.end());
+  switch (purpose) {
+    case ExpressionPurpose::kCheck:
+    case ExpressionPurpose::kDomainCheck: {
+      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "CHECK"));
+      break;
+    }
+    case ExpressionPurpose::kIndexPredicate: {
+      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "WHERE"));
+      break;
+    }
+    case ExpressionPurpose::kRowFilter: {
+      HELIOS_TRY(result.expr,
+                 binding.types().CoerceBoolean(std::move(result.expr), "PUBLICATION WHERE"));
+      break;
+    }
+    case ExpressionPurpose::kPolicy: {
+      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "POLICY"));
+      break;
+    }
+    case ExpressionPurpose::kTriggerWhen: {
+      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "WHEN"));
+      break;
+    }
+    case ExpressionPurpose::kAlterUsing:
+    case ExpressionPurpose::kDefault:
+    case ExpressionPurpose::kGenerated:
+    case ExpressionPurpose::kIndexExpression:
+    case ExpressionPurpose::kStatistics: {
+      if (expected.valid()) {
+        const Oid source = result.expr->type.oid;
+        HELIOS_TRY(expr::ExprPtr cast,
+                   binding.types().TryCoerce(std::move(result.expr), expected,
+                                             expr::CastContext::kAssignment, tree.location));
+        if (cast == nullptr && purpose == ExpressionPurpose::kAlterUsing) {
+          return Error(ErrorCode::kDatatypeMismatch)
+              .Message(
+                  "result of USING clause for column \"{}\" cannot be cast automatically to "
+                  "type {}",
+                  expected_column, binding.types().Name(expected.oid))
+              .Hint("You might need to add an explicit cast.");
+        }
+        if (cast == nullptr) {
+          return Error(ErrorCode::kDatatypeMismatch)
+              .Message("column \"{}\" is of type {} but {} expression is of type {}",
+                       expected_column, binding.types().Name(expected.oid),
+                       purpose == ExpressionPurpose::kDefault ? "default" : "generation",
+                       binding.types().Name(source))
+              .Hint("You will need to rewrite or cast the expression.");
+        }
+        result.expr = std::move(cast);
+      } else {
+        HELIOS_TRY(result.expr, binding.types().ResolveUnknown(std::move(result.expr)));
+      }
+      break;
+    }
+  }
+  const auto is_mutable = [&](const expr::Expr& expr) {
+    return IsMutable(expr, tree, table_name, columns, context);
+  };
+  HELIOS_TRY(CheckPurpose(*result.expr, purpose, columns, is_mutable));
+  if (binding.has_collate()) {
+    HELIOS_TRY(binder::ApplyCollations(binding, nullptr, &result.expr));
+  }
+  result.expr = binder::Guard(binding, std::move(result.expr));
+  result.sql = CanonicalText(tree, binding.recorded(), context, !is_trigger);
+  result.depends_on = binding.needs().dependencies();
+  return result;
+}
+
+}  // namespace helios::sql
+
+namespace helios::sql::binder {
+
+void DropQualifiers(ast::Expr& root) {
+  ast::WalkExprs(root, [](ast::Expr& node) {
+    if (auto* subquery = ast::TryAs<ast::Subquery>(&node)) {
+      if (subquery->left != nullptr) DropQualifiers(*subquery->left);
+      return ast::WalkStep::kSkip;
+    }
+    auto* column = ast::TryAs<ast::ColumnRef>(&node);
+    if (column != nullptr && !column->star) {
+      column->names.erase(column->names.begin(), column->names.end() - 1);
+    }
+    return ast::WalkStep::kDescend;
+  });
+}
+
+void AddTriggerRows(BindContext& context, QueryScope& scope,
+                    const std::vector<TableColumn>& columns) {
+  AddDefinitionRelation(context, scope, "old", columns);
+  AddDefinitionRelation(context, scope, "new", columns);
+}
+
+void AddNamedRows(BindContext& context, QueryScope& scope, const std::vector<TableColumn>& columns,
+                  const ast::Expr& stored) {
+  // Other expressions name no relation. A whole row looks like a column, which may be there too.
+  const bool is_condition = !ast::WalkExprs(stored, [&columns](const ast::Expr& node) {
+    const auto* named = ast::TryAs<ast::ColumnRef>(&node);
+    if (named == nullptr || named->names.empty()) return ast::WalkStep::kDescend;
+    const std::string& row = named->names[0];
+    const bool is_column = named->names.size() == 1 && !named->star &&
+                           std::ranges::find(columns, row, &TableColumn::name) != columns.end();
+    return (row == "old" || row == "new") && !is_column ? ast::WalkStep::kStop
+                                                        : ast::WalkStep::kDescend;
+  });
+  if (is_condition) {
+    AddTriggerRows(context, scope, columns);
+  } else {
+    AddDefinitionRelation(context, scope, "", columns);
+  }
+}
+
+void NameBySchema(const RecordedNames& recorded, const ast::FunctionCall& original,
+                  ast::FunctionCall* copy) {
+  const auto found = recorded.function_schemas.find(&original);
+  if (found != recorded.function_schemas.end()) copy->name = {found->second, copy->name.back()};
+}
+
+void NameOperatorBySchema(const RecordedNames& recorded, const ast::Expr& original,
+                          ast::Expr& copy) {
+  const auto found = recorded.operator_schemas.find(&original);
+  if (found == recorded.operator_schemas.end()) return;
+  if (auto* op = ast::TryAs<ast::Operator>(&copy)) op->op = {found->second, op->op.back()};
+  if (auto* like = ast::TryAs<ast::Like>(&copy)) like->schema = found->second;
+}
+
+void FixLiterals(const SessionLiterals& literals, ast::Expr& expr) {
+  auto* constant = ast::TryAs<ast::Constant>(&expr);
+  const auto found = literals.texts.find(expr.location);
+  if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kString ||
+      found == literals.texts.end()) {
+    return;
+  }
+  constant->text = found->second;
+}
+
+Result<ExprPtr> CastColumn(uint32_t index, SqlType from, SqlType to, PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  ExprPtr column = binding.types().Typed(std::make_unique<expr::ColumnExpr>(index, from));
+  return binding.types().Cast(std::move(column), to, -1);
+}
+
+Result<ExprPtr> AssignSlot(uint32_t slot, SqlType slot_type, const catalog::Column& column,
+                           PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  ExprPtr value = binding.types().Typed(std::make_unique<expr::ParameterExpr>(slot, slot_type));
+  return binding.types().CoerceAssignment(std::move(value), column.type, column.name, -1);
+}
+
+Result<ExprPtr> ColumnEqualsSlot(uint32_t column, SqlType column_type, uint32_t slot,
+                                 SqlType slot_type, PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  ExprPtr left = binding.types().Typed(std::make_unique<expr::ColumnExpr>(column, column_type));
+  ExprPtr right = binding.types().Typed(std::make_unique<expr::ParameterExpr>(slot, slot_type));
+  return MakeOperator(binding, "=", std::move(left), std::move(right), -1);
+}
+
+namespace {
+ExprPtr SequenceOf(const catalog::Column& column) {
+  return std::make_unique<expr::ConstantExpr>(
+      Value::Fixed<uint32_t>({type_oid::kRegclass, -1}, column.sequence));
+}
+}  // namespace
+
+Result<ExprPtr> TakenValueOf(const catalog::Column& column, ExprPtr value, IdentityRule rule,
+                             PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  const int location = value->location;
+  HELIOS_TRY(value, binding.types().Cast(std::move(value), {t::kInt8, -1}, location));
+  auto taken = std::make_unique<expr::FunctionExpr>(expr::TakeIdentityValue(), SqlType{t::kInt8});
+  taken->children.push_back(SequenceOf(column));
+  taken->children.push_back(std::move(value));
+  taken->children.push_back(
+      std::make_unique<expr::ConstantExpr>(Value::Bool(rule == IdentityRule::kMovesFromZero)));
+  return binding.types().Cast(std::move(taken), column.type, location);
+}
+
+Result<ExprPtr> NextValueOf(const catalog::Column& column, PlannerContext& context) {
+  plan::Plan scratch;
+  BindContext binding(context, &scratch);
+  std::vector<ExprPtr> arguments;
+  arguments.push_back(SequenceOf(column));
+  auto value = std::make_unique<expr::FunctionExpr>(expr::NextIdentityValue(), SqlType{t::kInt8});
+  value->children = std::move(arguments);
+  return binding.types().Cast(std::move(value), column.type, -1);
+}
+
+uint32_t NewSlot(plan::Plan& plan, SqlType type) {
+  plan.slot_types.push_back(type);
+  return plan.slot_count++;
+}
+
+}  // namespace helios::sql::binder

@@ -1,3 +1,0 @@
-# The consensus library is a Rust crate, pinned by core/Cargo.lock.
-helios_rust_library(helios_raft internal/core.h)
-helios_module(NAME raft DEPS base sys kv LIBS helios_raft_core)

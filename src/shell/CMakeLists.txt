@@ -1,7 +1,0 @@
-find_library(PQ_LIBRARY pq REQUIRED)
-find_path(PQ_INCLUDE libpq-fe.h PATH_SUFFIXES postgresql REQUIRED)
-find_library(READLINE_LIBRARY readline REQUIRED)
-helios_module(NAME shell DEPS base LIBS ${PQ_LIBRARY} ${READLINE_LIBRARY})
-foreach(target helios_shell helios_shell_headers helios_shell_test)
-  target_include_directories(${target} PRIVATE "${PQ_INCLUDE}")
-endforeach()

@@ -1,0 +1,6 @@
+# Its loops over marks are vectorised.
+set_source_files_properties(segments/filter_steps.cc PROPERTIES COMPILE_OPTIONS
+                                                                "$<$<CONFIG:Release>:-O3>")
+helios_module(NAME storage/node
+              DEPS common/base common/distance common/sys common/types storage/ann common/expr
+                   storage/kv storage_api cluster/raft storage/column storage/txn)

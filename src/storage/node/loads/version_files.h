@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/types/codec/row_codec.h"
+#include "storage/kv/table_load.h"
+#include "storage_api/layout.h"
+
+namespace helios::storage {
+
+// Writes the rows of a table, or the entries of an index, as versions under one staged timestamp
+// into table files.
+//
+// Thread safety: none.
+class VersionFiles {
+ public:
+  // `table` null: entries come. `writer`: the transaction as rows name it.
+  VersionFiles(std::unique_ptr<kv::TableLoad> files, hidb::SpaceId space,
+               const hidb::TableLayout* table, uint32_t writer, Timestamp timestamp);
+
+  // Requires, of both: keys that ascend, also from call to call.
+  Status AddRows(const Chunk& rows, std::span<const std::string> keys);
+  Status AddEntry(std::string_view key, std::string_view value);
+  // What comes next goes into another file: somebody else writes between.
+  void EndFile() { file_bytes_ = 0; }
+
+  kv::TableLoad& files() { return *files_; }
+  uint64_t byte_count() const { return byte_count_; }
+  uint64_t version_count() const { return version_count_; }
+
+ private:
+  // Writes the version whose value is in `value_`.
+  Status Put(std::string_view key);
+
+  const std::unique_ptr<kv::TableLoad> files_;
+  const kv::Family family_;
+  const std::string version_;  // How each stored key ends.
+  RowEncoder encoder_;
+  std::vector<const Vector*> columns_;
+  std::string key_;  // Begins with the space's prefix.
+  std::string value_;
+  uint64_t file_bytes_ = 0;  // Of the last file; 0: none has begun.
+  uint64_t byte_count_ = 0;
+  uint64_t version_count_ = 0;
+};
+
+}  // namespace helios::storage

@@ -1,1 +1,0 @@
-helios_module(NAME textsearch DEPS base types LIBS stemmer)

@@ -1,0 +1,2 @@
+helios_module(NAME tools/importer
+              DEPS common/base common/sys cdc/pgclient)

@@ -1,1 +1,0 @@
-helios_module(NAME txn DEPS base sys hidb types)

@@ -1,2 +1,0 @@
-find_package(date REQUIRED)
-helios_module(NAME types DEPS base ann/distance LIBS date::date-tz icuuc icudata)
