@@ -46,7 +46,7 @@ void AddArchiveSettings(std::vector<Setting>* settings) {
   settings->insert(
       settings->end(),
       {{"archive.location", "--archive", "WHERE",
-        "Keeps every commit in a directory, or in s3://BUCKET/PREFIX (default none)",
+        "Continuous archiving for PITR, to a directory, or in s3://BUCKET/PREFIX (default none)",
         SetArchiveText<&Location::url>},
        {"archive.endpoint", "--archive-endpoint", "URL",
         "The store that speaks S3 (default AWS_ENDPOINT_URL)", SetArchiveText<&Location::endpoint>},
@@ -67,13 +67,12 @@ void AddArchiveSettings(std::vector<Setting>* settings) {
         "Server-side encryption to ask for, as AES256 or aws:kms (default none)",
         SetArchiveText<&Location::store_encryption>},
        {"archive.interval", "--archive-interval", "TIME",
-        "How often new commits go to the archive (default 2s)",
+        "Interval of archiving, and so the RPO (default 2s)",
         SetArchiveTime<&ArchiveConfig::interval_us>},
        {"archive.base_interval", "--archive-base-interval", "TIME",
-        "How often all data are copied there (default 1d)",
-        SetArchiveTime<&ArchiveConfig::base_interval_us>},
-       {"archive.keep", "--archive-keep", "TIME", "How far back a restore can go (default 7d)",
-        SetArchiveKeep},
+        "Interval of base backups (default 1d)", SetArchiveTime<&ArchiveConfig::base_interval_us>},
+       {"archive.keep", "--archive-keep", "TIME",
+        "Retention: how far back PITR can go (default 7d)", SetArchiveKeep},
        {"archive.queue_limit", "--archive-queue-limit", "SIZE",
         "Disk space for commits that wait for the archive (default 4GB)", SetArchiveQueueLimit}});
 }

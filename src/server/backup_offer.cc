@@ -34,7 +34,7 @@ Result<bool> IsPlain(const BackupSources& sources, const std::string& directory)
     if (last_group == 0) return true;
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
         .Message("a server that follows takes no backup of a cluster")
-        .Hint("Ask the leader of group 0, with target_session_attrs=read-write.");
+        .Hint("Ask the leader of the metadata group, with target_session_attrs=read-write.");
   }
   if (last_group != 0 || backup::IsClusterDirectory(directory)) return false;
   const bool has_plain_backups = sys::PathExists(directory + "/meta");

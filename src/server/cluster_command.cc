@@ -132,7 +132,7 @@ Result<placement::Overview> Send(cluster::LeaderClient& client, const placement:
     if (overview.ok() || overview.status().Is(ErrorCode::kConfigFileError)) return overview;
     if (cluster::MonotonicUs() > deadline_us) {
       return Error(ErrorCode::kConnectionFailure)
-          .Message("no leader of group 0 answers at {}", order.servers)
+          .Message("no leader of the metadata group answers at {}", order.servers)
           .Detail("{}.", overview.status().info().message)
           .Hint("--cluster names its servers, and --group-secret-file has their secret.");
     }
@@ -171,12 +171,12 @@ Status CarryOut(const ClusterOrder& order, int64_t timeout_us) {
 
 void AddCommands(CLI::App* app, ClusterOrder* order) {
   constexpr std::pair<const char*, const char*> kCommands[] = {
-      {"list", "Show the machines"},
-      {"add", "Wait until a new machine has its share; let a drained or removed one serve again"},
-      {"drain", "Move all copies away from a machine"},
-      {"remove", "Drain a machine, or replace a dead one's copies, and take it out"},
-      {"recover", "Let a group that has lost its majority go on from its newest running copy"},
-      {"wait", "Wait until all groups are whole and nothing moves"}};
+      {"list", "List the storage nodes"},
+      {"add", "Wait for the rebalancing to a new node; let a drained or removed one serve again"},
+      {"drain", "Move all replicas off a storage node"},
+      {"remove", "Decommission a storage node, also a dead one"},
+      {"recover", "Let a group that has lost its quorum go on from its newest running replica"},
+      {"wait", "Wait until all groups are fully replicated and balanced"}};
   for (const auto& [name, help] : kCommands) {
     CLI::App* const command = app->add_subcommand(name, help)->fallthrough();
     command->callback([order, chosen = name] { order->command = chosen; });
@@ -194,7 +194,8 @@ void AddCommands(CLI::App* app, ClusterOrder* order) {
     command->add_option("MACHINE", order->machine, "Its address, as db4:7432")->required();
     command->add_flag("--no-wait", order->returns_at_once, "Return at once; the cluster goes on");
   }
-  app->add_option("--cluster", order->servers, "The servers of group 0 (default 127.0.0.1:7432)")
+  app->add_option("--cluster", order->servers,
+                  "The servers of the metadata group (default 127.0.0.1:7432)")
       ->type_name("LIST");
   app->add_option("--group-secret-file", order->secret_file, "Holds the secret of the cluster")
       ->type_name("FILE");
@@ -225,7 +226,7 @@ Result<int64_t> Check(const ClusterOrder& order) {
 }  // namespace
 
 int RunClusterCommand(int argc, char** argv) {
-  CLI::App app("Show and change the machines of a cluster", "heliosdb cluster");
+  CLI::App app("Show and change the storage nodes of a cluster", "heliosdb cluster");
   ClusterOrder order;
   AddCommands(&app, &order);
   try {

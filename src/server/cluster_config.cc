@@ -27,7 +27,8 @@ Status CheckStorageRole(ServerConfig* config) {
   if (config->cluster.empty()) {
     return Invalid()
         .Message("the role storage needs --cluster")
-        .Hint("As in: --roles storage --cluster db1:7432, where db1 belongs to group 0.");
+        .Hint(
+            "As in: --roles storage --cluster db1:7432, where db1 belongs to the metadata group.");
   }
   if (!config->data_groups.empty()) {
     return Invalid().Message("--data-group is for the servers that run SQL, not for data groups");

@@ -99,7 +99,7 @@ void AddRestoreOptions(CLI::App* command, RestoreOrder* order) {
   CLI::Option* const until =
       command
           ->add_option("--to", order->until,
-                       "Of an archive: the moment, as '2026-03-01 09:13:59Z' (default: the newest)")
+                       "Target time of PITR, as '2026-03-01 09:13:59Z' (default: the newest)")
           ->type_name("TIME")
           ->excludes("--list");
   command
@@ -230,13 +230,14 @@ int RunCommandLine(int argc, char** argv) {
   DemoOrder tried;
   AddDemoOptions(demo, &tried);
   app.add_subcommand("import",
-                     "Move a database from a running PostgreSQL (heliosdb import --help)");
+                     "Migrate a database from a running PostgreSQL (heliosdb import --help)");
   app.add_subcommand("backup", "Back up a running server (heliosdb backup --help)");
-  CLI::App* const restore =
-      app.add_subcommand("restore", "Make a data directory from a backup or an archive");
+  CLI::App* const restore = app.add_subcommand(
+      "restore", "Make a data directory from a backup, or by point-in-time recovery (PITR)");
   RestoreOrder order;
   AddRestoreOptions(restore, &order);
-  app.add_subcommand("cluster", "Show and change a cluster's machines (heliosdb cluster --help)");
+  app.add_subcommand("cluster",
+                     "Show and change a cluster's storage nodes (heliosdb cluster --help)");
   CLI::App* const version = app.add_subcommand("version", "Print the version");
   std::map<std::string, std::vector<std::string>> texts;
   AddSettings(start, &texts);

@@ -18,7 +18,7 @@ constexpr int64_t kRetryPauseUs = sys::kMicrosPerSecond / 5;
 
 void RefuseClients(MemberHost& host, const Status& problem) {
   host.Refuse(Error(ErrorCode::kCannotConnectNow)
-                  .Message("the server is waiting for group 0")
+                  .Message("the server is waiting for the metadata group")
                   .Detail("{}", problem.info().detail.empty() ? problem.info().message
                                                               : problem.info().detail));
 }
@@ -34,7 +34,7 @@ bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
     if (!opened.Is(ErrorCode::kConnectionFailure)) sys::Pause(kRetryPauseUs);
     if (last_problem == opened.info().message) continue;
     last_problem = opened.info().message;
-    sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
+    sys::Log(sys::LogLevel::kWarning, "waiting for the metadata group", {{"reason", last_problem}});
   }
   return false;
 }
@@ -43,10 +43,11 @@ bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
 
 void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
   sys::Counter& lost_count = sys::Metrics().AddCounter(
-      "heliosdb_leases_lost_total", "How often this SQL server has lost its lease at group 0");
+      "heliosdb_leases_lost_total",
+      "How often this compute node has lost its lease at the metadata group");
   while (AwaitEngine(host, is_stopping)) {
     host.OnReady();
-    sys::Log(sys::LogLevel::kInfo, "this server has a lease at group 0, and runs SQL");
+    sys::Log(sys::LogLevel::kInfo, "this server has a lease at the metadata group, and runs SQL");
     Status lost;
     for (; lost.ok(); lost = host.EngineStatus()) {
       if (is_stopping) return;
@@ -54,10 +55,10 @@ void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
     }
     RefuseClients(host, lost);
     lost_count.Add();
-    sys::Log(sys::LogLevel::kWarning, "the lease at group 0 has ended: all sessions end",
+    sys::Log(sys::LogLevel::kWarning, "the lease at the metadata group has ended: all sessions end",
              {{"reason", lost.ToString()}});
     host.EndSessions(Error(ErrorCode::kAdminShutdown)
-                         .Message("terminating connection: this server has lost group 0")
+                         .Message("terminating connection: this server has lost the metadata group")
                          .Hint("Connect again, to this server or to another one."));
     host.CloseEngine();
   }

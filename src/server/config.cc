@@ -116,7 +116,7 @@ Status SetChoice(std::string_view text, std::vector<std::pair<std::string_view, 
 std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a list.
   using Text = std::string_view;
   return {
-      {"data_dir", "--data-dir", "DIR", "Where the data lie (default heliosdb-data)",
+      {"data_dir", "--data-dir", "DIR", "Data directory (default heliosdb-data)",
        [](Text text, ServerConfig* c) {
          if (text.empty()) return Invalid().Message("the path is empty").ToStatus();
          c->data_dir = text;
@@ -171,7 +171,7 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        "Between servers of a group: the port of this one's address in --group-members",
        SetPort<&ServerConfig::hidb>},
       {"group.members", "--group-members", "LIST",
-       "Addresses (host:port) of the servers that hold the same data, this one included",
+       "Addresses (host:port) of the high-availability group, this one included",
        [](Text text, ServerConfig* c) {
          c->group_members = SplitList(text);
          if (c->group_members.empty()) return Invalid().Message("no address").ToStatus();
@@ -220,13 +220,14 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
          return Status::Ok();
        }},
       {"cluster.fabric", "--fabric", "LIST",
-       "What carries bulk data between servers: auto, off, or some of shm, verbs and tcp",
+       "Transports for bulk data between servers: auto, off, or some of shm, verbs and tcp",
        [](Text text, ServerConfig* c) {
          c->fabric = text;
          return rpc::ParseProviders(text).status();
        }},
       {"cluster.servers", "--cluster", "LIST",
-       "Addresses (host:port) of the servers of group 0; with --roles storage or compute",
+       "Addresses (host:port) of the servers of the metadata group; with --roles storage or "
+       "compute",
        [](Text text, ServerConfig* c) {
          c->cluster = SplitList(text);
          for (const std::string& address : c->cluster) HELIOS_TRY(rpc::ParseAddress(address));
@@ -249,7 +250,7 @@ std::vector<Setting> MakeSettings() {  // NOLINT(readability-function-size): a l
        [](Text text, ServerConfig* c) {
          return SetChoice<bool>(text, {{"on", true}, {"off", false}}, &c->mysql_local_infile);
        }},
-      {"auth.method", "--auth", "scram|trust", "How clients prove who they are (default scram)",
+      {"auth.method", "--auth", "scram|trust", "Authentication method (default scram)",
        [](Text text, ServerConfig* c) {
          return SetChoice<AuthSetting>(
              text, {{"scram", AuthSetting::kScram}, {"trust", AuthSetting::kTrust}}, &c->auth);

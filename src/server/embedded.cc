@@ -135,7 +135,7 @@ class Embedded final : public EmbeddedNode {
     options.keeps_tables_in_data_groups = lease_->leader().keeps_only_metadata;
     options.memory_limit_bytes = config.memory_limit_bytes / 100 * kComputePercent;
     options.first_password = []() -> Result<std::string> {
-      return Error(ErrorCode::kCannotConnectNow).Message("group 0 has no catalog yet");
+      return Error(ErrorCode::kCannotConnectNow).Message("the metadata group has no catalog yet");
     };
     OfferBackups(config, &cluster, &options);
     return OpenEngine(config, std::move(options));

@@ -47,7 +47,7 @@ void AddEncryptionSettings(std::vector<Setting>* settings) {
     return Status::Ok();
   };
   settings->push_back({"encryption.key_file", "--encryption-key-file", "FILE",
-                       "Holds the master key: all data on disk are encrypted (default none)",
+                       "Master key for encryption at rest (default none)",
                        [](std::string_view text, ServerConfig* config) {
                          return kSetSource(text, &config->keys.key_file);
                        }});

@@ -127,7 +127,7 @@ int RefuseImport(std::string_view message) {
 
 int RunImportCommand(int argc, char** argv) {
   std::vector<std::string> arguments = TakeArguments(argc, argv);
-  CLI::App app("Move a database from a running PostgreSQL", "heliosdb import");
+  CLI::App app("Migrate a database from a running PostgreSQL", "heliosdb import");
   app.set_help_flag("--help", "Print this help message and exit");
   importer::Order order;
   std::string pause_limit;

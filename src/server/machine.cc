@@ -109,7 +109,7 @@ class RunningMachine final : public Machine {
       }
       const std::string problem = status.ok() ? "" : status.info().message;
       if (std::exchange(last_problem, problem) != problem && !status.ok()) {
-        sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", problem}});
+        sys::Log(sys::LogLevel::kWarning, "waiting for the metadata group", {{"reason", problem}});
       }
       const int64_t backoff_us =
           status.ok() ? 0 : rpc::BackoffUs(cluster::MonotonicUs() - begun_us, kRetryPauseUsMax);

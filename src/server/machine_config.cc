@@ -76,19 +76,19 @@ void AddMachineSettings(std::vector<Setting>* settings) {
   settings->insert(
       settings->end(),
       {{"cluster.zone", "--zone", "NAME",
-        "Of a machine: those of one zone may fail together, so a group's members avoid each "
+        "Availability zone: nodes of one zone may fail together, so a group's members avoid each "
         "other's",
         SetZone},
        {"cluster.group_count", "--data-group-count", "N",
-        "Data groups that group 0 founds on machines (default 12 with --roles metadata, else 0)",
+        "Data groups that the metadata group creates on storage nodes (default 12 with --roles "
+        "metadata, else 0)",
         SetGroupCount},
        {"cluster.copies", "--copies", "1|2|3",
-        "Copies of the rows in each of them; two copies have a witness (default 2)", SetCopyCount},
+        "Replicas in each data group; two replicas have a witness (default 2)", SetCopyCount},
        {"cluster.copy_rate", "--copy-rate", "SIZE",
-        "Bytes per second that copies may take from and to one machine (default 100MB)",
-        SetCopyRate},
+        "Bandwidth of rebalancing for each node, in bytes per second (default 100MB)", SetCopyRate},
        {"cluster.repair_after", "--repair-after", "TIME",
-        "Silence of a machine after which others take its copies over (default 5min)",
+        "Time after which the replicas of a silent node are rebuilt (default 5min)",
         SetRepairAfter}});
 }
 
@@ -108,7 +108,7 @@ Status CheckMachine(ServerConfig* config) {
       {"cluster.group_count", "cluster.copies", "cluster.copy_rate", "cluster.repair_after"});
   if (!of_first.empty() && !config->cluster.empty()) {
     return Invalid()
-        .Message("{} is for the servers of group 0", of_first)
+        .Message("{} is for the servers of the metadata group", of_first)
         .Hint("Give it to those that --cluster names.");
   }
   const bool has_usual_groups = config->only_metadata && config->data_groups.empty() &&

@@ -76,7 +76,7 @@ void MemberHost::ServeGroup(const rpc::Frame& first, rpc::Channel& channel) {
   if (server_.cluster != nullptr) return server_.cluster->Serve(first, channel);
   cluster::Refuse(channel, Error(ErrorCode::kConfigFileError)
                                .Message("this server knows no data groups")
-                               .Hint("Start the servers of group 0 with --data-group."));
+                               .Hint("Start the servers of the metadata group with --data-group."));
 }
 
 void MemberHost::OnReady() { server_.on_ready(); }

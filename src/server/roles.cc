@@ -52,7 +52,9 @@ Status CheckComputeRole(const ServerConfig& config) {
   if (config.cluster.empty()) {
     return Invalid()
         .Message("the role compute needs --cluster")
-        .Hint("As in: --roles compute --cluster db1:7432,db2:7432, the servers of group 0.");
+        .Hint(
+            "As in: --roles compute --cluster db1:7432,db2:7432, the servers of the metadata "
+            "group.");
   }
   constexpr std::string_view kOfData[] = {"data_dir",
                                           "ports.hidb",

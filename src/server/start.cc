@@ -339,7 +339,8 @@ class RunningServer {
       if (!IsPassing(problem)) return Fail(problem);
       if (last_problem != problem.info().message) {
         last_problem = problem.info().message;
-        sys::Log(sys::LogLevel::kWarning, "waiting for group 0", {{"reason", last_problem}});
+        sys::Log(sys::LogLevel::kWarning, "waiting for the metadata group",
+                 {{"reason", last_problem}});
       }
       sys::Pause(kRetryPauseUs);
     }

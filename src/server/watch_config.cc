@@ -52,10 +52,10 @@ Status SetTraceShare(std::string_view text, ServerConfig* config) {
 }  // namespace
 
 void AddWatchSettings(std::vector<Setting>* settings) {
-  settings->push_back(
-      {"audit.file", "--audit-file", "FILE",
-       "Gets a line for each login, change of schema or rights, and refused attempt (default none)",
-       SetAuditFile});
+  settings->push_back({"audit.file", "--audit-file", "FILE",
+                       "Audit log: a line for each login, change of schema or rights, and refused "
+                       "attempt (default none)",
+                       SetAuditFile});
   settings->push_back({"audit.role", "--audit-role", "NAME",
                        "Access to what is granted to this role is audited too", SetAuditRole});
   settings->push_back({"audit.on_error", "--audit-on-error", "refuse|continue",

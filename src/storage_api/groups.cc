@@ -28,7 +28,8 @@ class NoGroupTransactions final : public GroupTransactions {
 };
 
 Status NoOtherServers() {
-  return Error(ErrorCode::kFeatureNotSupported).Message("this storage serves no other SQL servers");
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("this storage serves no other compute nodes");
 }
 
 }  // namespace

@@ -258,7 +258,7 @@ def test_data_of_a_group_are_no_database(cluster: Cluster) -> None:
     group.stop()
     wrong = Member("wrong", cluster.home / "wrong", Host(), ["--auth", "trust"], "")
     shutil.copytree(group.data_dir, wrong.data_dir)
-    assert "belongs to data group g2, and not to group 0" in refusal(wrong)
+    assert "belongs to data group g2, and not to the metadata group" in refusal(wrong)
     group.start()
     cluster.await_reachable("g2")
 

@@ -1,4 +1,4 @@
-"""Two servers with the role compute are one database, also when one of them, or group 0, is lost."""
+"""Two servers with the role compute are one database, also when one of them, or the metadata group, is lost."""
 
 import concurrent.futures
 import json
@@ -32,7 +32,7 @@ def servers() -> Iterator[SqlServers]:
 
 @pytest.fixture
 def pair(servers: SqlServers) -> Iterator[Pair]:
-    """A client of each SQL server."""
+    """A client of each compute node."""
     servers.await_whole()
     a, b = map(connect, servers.computes)
     yield a, b
@@ -236,8 +236,8 @@ def test_servers_serve_again_under_the_next_leader_of_group_0(servers: SqlServer
     try:
         for compute in servers.computes:
             wait_until(lambda c=compute: c.health()["status"] == NOT_READY, SECONDS_MAX, "a server that is not ready")
-            assert "group 0" in compute.health()["reason"]
-            with pytest.raises(psycopg.OperationalError, match="waiting for group 0"):
+            assert "the metadata group" in compute.health()["reason"]
+            with pytest.raises(psycopg.OperationalError, match="waiting for the metadata group"):
                 connect(compute)
     finally:
         other.launch()

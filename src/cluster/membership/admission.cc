@@ -30,7 +30,7 @@ Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const std::str
   if (listed == groups.end()) {
     return ConfigError()
         .Message("the cluster has no data group g{}", group)
-        .Hint("Start the servers of group 0 with --data-group g{}={}.", group,
+        .Hint("Start the servers of the metadata group with --data-group g{}={}.", group,
               fmt::join(question.members, ","));
   }
   const bool is_listed = std::ranges::any_of(question.members, [&](const std::string& address) {
@@ -41,7 +41,7 @@ Result<ClusterAnswer> AdmitGroup(const ClusterQuestion& question, const std::str
         .Message("the cluster has another data group g{}", group)
         .Detail("Its servers are {}, and not {}.", fmt::join(listed->second, ","),
                 fmt::join(question.members, ","))
-        .Hint("Give this group a name of its own, or correct --data-group at group 0.");
+        .Hint("Give this group a name of its own, or correct --data-group at the metadata group.");
   }
   HELIOS_TRY(const std::string known, register_data(question));
   if (known == question.data) return ClusterAnswer{.cluster = cluster, .groups = groups};

@@ -170,15 +170,16 @@ Result<placement::Overview> ClusterLink::DescribeMachines() {
 
 Status ClusterLink::NotFirstGroup() const {
   return ConfigError()
-      .Message("{} belongs to {}, and not to group 0", options_.address, GroupTitle(options_.group))
-      .Hint("--cluster names the servers of group 0.");
+      .Message("{} belongs to {}, and not to the metadata group", options_.address,
+               GroupTitle(options_.group))
+      .Hint("--cluster names the servers of the metadata group.");
 }
 
 Result<ClusterAnswer> ClusterLink::AskFirstGroup(const ClusterQuestion& question) {
   std::vector<std::string> servers = WayToFirstGroup().addresses;
   std::deque<std::string> candidates(servers.begin(), servers.end());
   std::set<std::string> asked;
-  Status problem = Error(ErrorCode::kConnectionFailure).Message("nobody leads group 0 now");
+  Status problem = Error(ErrorCode::kConnectionFailure).Message("the metadata group has no leader");
   while (!candidates.empty()) {
     const std::string address = std::move(candidates.front());
     candidates.pop_front();
@@ -220,7 +221,7 @@ Result<rpc::Frame> ClusterLink::AskServer(const std::string& address,
   if (silent_end_count_ < kSilentEndsMax) return answer;
   return ConfigError()
       .Message("{} knows no data groups: its version is too old", address)
-      .Hint("Update the servers of group 0 first.");
+      .Hint("Update the servers of the metadata group first.");
 }
 
 Result<ClusterAnswer> ClusterLink::Admit(const ClusterQuestion& question) {
@@ -234,7 +235,7 @@ Result<ClusterAnswer> ClusterLink::Admit(const ClusterQuestion& question) {
     cluster = file_.cluster;
   }
   if (storage == nullptr) {
-    return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
+    return Error(ErrorCode::kCannotConnectNow).Message("the metadata group is starting up");
   }
   return AdmitGroup(
       question, cluster, remotes_->addresses(), [storage](const ClusterQuestion& from) {
@@ -344,10 +345,11 @@ void ClusterLink::CheckGroups(bool is_leading) {
     std::atomic<bool>& is_reachable = entry->second;
     lock.Unlock();
     if (is_new) {
-      sys::Metrics().AddCallback("heliosdb_data_group_reachable",
-                                 "1 while the server that leads group 0 reaches the data group",
-                                 this, [&is_reachable] { return is_reachable.load() ? 1 : 0; },
-                                 {{"group", fmt::format("g{}", group)}});
+      sys::Metrics().AddCallback(
+          "heliosdb_data_group_reachable",
+          "1 while the server that leads the metadata group reaches the data group", this,
+          [&is_reachable] { return is_reachable.load() ? 1 : 0; },
+          {{"group", fmt::format("g{}", group)}});
     }
     is_reachable = is_leading && Answers(group);
   }

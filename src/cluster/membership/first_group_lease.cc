@@ -59,8 +59,8 @@ Result<std::unique_ptr<FirstGroupLease>> FirstGroupLease::Open(StorageTransport:
                                        std::move(options)));
   if (lease->storage_->protocol_version() < kComputeNodesVersion) {
     return Error(ErrorCode::kConfigFileError)
-        .Message("group 0 serves no other SQL servers: its version is too old")
-        .Hint("Update the servers of group 0 first.");
+        .Message("the metadata group serves no other compute nodes: its version is too old")
+        .Hint("Update the servers of the metadata group first.");
   }
   HELIOS_TRY(lease->leader_, lease->storage_->across_groups().AskLeader());
   lease->thread_ = sys::Thread("lease", [&own = *lease] { own.Renew(); });
@@ -83,7 +83,7 @@ Status FirstGroupLease::End(const Status& cause) {
   if (!end_.ok()) return end_;
   const ErrorInfo& info = cause.info();
   end_ = Error(ErrorCode::kConnectionFailure)
-             .Message("group 0 cannot be reached")
+             .Message("the metadata group cannot be reached")
              .Detail("{}", info.detail.empty() ? info.message : info.detail)
              .Hint("Connect again, to this server or to another one.");
   has_ended_.store(true, std::memory_order_release);

@@ -28,7 +28,7 @@ Result<placement::Overview> LeaderClient::Send(const placement::Command& command
 }
 
 Result<std::string> LeaderClient::AskLeader(FrameKind kind, std::string_view body) {
-  Status problem = Error(ErrorCode::kConnectionFailure).Message("nobody leads group 0 now");
+  Status problem = Error(ErrorCode::kConnectionFailure).Message("the metadata group has no leader");
   std::deque<std::string> candidates(servers_.begin(), servers_.end());
   std::set<std::string> asked;
   while (channel_ != nullptr || !candidates.empty()) {

@@ -67,7 +67,8 @@ void PlacementService::Close() {
 Result<placement::Coordinator*> PlacementService::FindCoordinator() {
   if (coordinator_ != nullptr) return coordinator_.get();
   if (store_ == nullptr) {
-    return Error(ErrorCode::kCannotConnectNow).Message("this server does not lead group 0 now");
+    return Error(ErrorCode::kCannotConnectNow)
+        .Message("this server does not lead the metadata group now");
   }
   placement::Coordinator::Options options{.cluster = cluster_,
                                           .settings = settings_,

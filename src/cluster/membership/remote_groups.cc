@@ -99,7 +99,8 @@ Result<hidb::StorageService*> RemoteGroups::Find(hidb::GroupId group) {
     return Error(ErrorCode::kConnectionFailure)
         .Message("{} is not known here", GroupTitle(group))
         .Hint(
-            "Start the machine that has its data, or the servers of group 0 with --data-group "
+            "Start the machine that has its data, or the servers of the metadata group with "
+            "--data-group "
             "g{}=host:port.",
             group);
   }

@@ -113,7 +113,7 @@ void StorageListener::Open(hidb::StorageService& storage, hidb::StorageHost::Opt
     name_ = options.name;
     host_.emplace(storage, std::move(options));
   }
-  thread_ = sys::Thread("storage door", [this] { Run(); });
+  thread_ = sys::Thread("storage calls", [this] { Run(); });
 }
 
 void StorageListener::Close() {

@@ -161,7 +161,7 @@ TEST_F(StorageListenerTest, AServerThatHangsIsGivenUp) {
   });
   const auto storage = Connect(name_);
   EXPECT_TRUE(storage.status().Is(ErrorCode::kConnectionFailure));
-  EXPECT_EQ(storage.status().info().message, "group 0 cannot be reached");
+  EXPECT_EQ(storage.status().info().message, "the metadata group cannot be reached");
 }
 
 }  // namespace

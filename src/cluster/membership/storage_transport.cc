@@ -36,7 +36,7 @@ constexpr size_t kIdleCountMax = 64;
 }  // namespace
 
 std::string GroupTitle(uint32_t group) {
-  return group == 0 ? "group 0" : fmt::format("data group g{}", group);
+  return group == 0 ? "the metadata group" : fmt::format("data group g{}", group);
 }
 
 // A request on its connection, which goes back once the last answer is there. If nobody waits for

@@ -391,7 +391,7 @@ Status Coordinator::Recover(uint32_t number) {
   }
   if (newest == nullptr) {
     return Refusal()
-        .Message("no copy of g{} with rows is running", number)
+        .Message("no replica of g{} with rows is running", number)
         .Hint("Start a machine that has one, or restore a backup.");
   }
   if (running_count > 1 && 2 * running_count > group->members.size()) {

@@ -20,7 +20,7 @@ bool IsErrorCode(uint32_t wanted) {
 }  // namespace
 
 Status Damaged() {
-  return Error(ErrorCode::kProtocolViolation).Message("a message between SQL servers is damaged");
+  return Error(ErrorCode::kProtocolViolation).Message("a message between compute nodes is damaged");
 }
 
 void Writer::Put(const Status& status) {

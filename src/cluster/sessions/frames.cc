@@ -9,12 +9,13 @@ namespace helios::sessions {
 Status CheckSize(size_t message_bytes) {
   if (message_bytes <= kMessageBytesMax) return Status::Ok();
   return Error(ErrorCode::kProgramLimitExceeded)
-      .Message("a message between SQL servers may have at most {} MB", kMessageBytesMax >> 20);
+      .Message("a message between compute nodes may have at most {} MB", kMessageBytesMax >> 20);
 }
 
 Status Lost() {
   return Error(ErrorCode::kAdminShutdown)
-      .Message("terminating connection because this server has lost the leader of group 0")
+      .Message(
+          "terminating connection because this server has lost the leader of the metadata group")
       .Hint("Connect again. The session's advisory locks are gone.");
 }
 

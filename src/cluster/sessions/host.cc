@@ -20,7 +20,7 @@ constexpr size_t kQueueBytesMax = size_t{512} << 20;
 constexpr size_t kQuestionOverheadBytes = 256;
 
 Status Silent(ServerNumber server) {
-  return Error(ErrorCode::kConnectionFailure).Message("SQL server {} does not answer", server);
+  return Error(ErrorCode::kConnectionFailure).Message("compute node {} does not answer", server);
 }
 
 }  // namespace
@@ -71,11 +71,11 @@ void Host::Close() {
 Result<std::shared_ptr<Host::Member>> Host::Admit(rpc::Channel& channel) {
   const sys::MutexLock lock(mutex_);
   if (make_handler_ == nullptr) {
-    return Error(ErrorCode::kCannotConnectNow).Message("group 0 is starting up");
+    return Error(ErrorCode::kCannotConnectNow).Message("the metadata group is starting up");
   }
   if (members_.size() == kServerNumberMax) {
     return Error(ErrorCode::kTooManyConnections)
-        .Message("a cluster may have at most {} SQL servers", kServerNumberMax);
+        .Message("a cluster may have at most {} compute nodes", kServerNumberMax);
   }
   // In turn, so that the process ids of a server that has gone do not come back soon.
   do {
@@ -96,7 +96,8 @@ Result<std::shared_ptr<Host::Member>> Host::AddLine(const Greeting& greeting,
   const auto found = members_.find(greeting.member.server);
   if (found == members_.end() || found->second->name.token != greeting.member.token ||
       !found->second->is_connected) {
-    return Error(ErrorCode::kConnectionFailure).Message("the hub knows this server no more");
+    return Error(ErrorCode::kConnectionFailure)
+        .Message("the lease of this compute node has expired");
   }
   Member& member = *found->second;
   if (greeting.line == kQuestionLine && std::exchange(member.takes_questions, true)) {
@@ -112,8 +113,9 @@ void Host::Serve(const rpc::Frame& first, rpc::Channel& channel) {
     HELIOS_TRY(greeting.status());
     if (greeting->version != kVersion) {
       return Error(ErrorCode::kConfigFileError)
-          .Message("the hub speaks version {}, and not {}", kVersion, greeting->version)
-          .Hint("Update the servers of group 0 first.");
+          .Message("the session coordinator speaks version {}, and not {}", kVersion,
+                   greeting->version)
+          .Hint("Update the servers of the metadata group first.");
     }
     if (greeting->line > kCallLine) return Damaged();
     return greeting->line == kLeaseLine ? Admit(channel) : AddLine(*greeting, channel);
@@ -124,7 +126,7 @@ void Host::Serve(const rpc::Frame& first, rpc::Channel& channel) {
   if (!found.ok()) return;
   Member& member = **found;
   if (greeting->line == kLeaseLine) {
-    sys::Log(sys::LogLevel::kInfo, "a SQL server has joined", {{"server", member.name.server}});
+    sys::Log(sys::LogLevel::kInfo, "a compute node has joined", {{"server", member.name.server}});
     return Remove(member, ServeLease(member, channel));
   }
   const Status end = greeting->line == kQuestionLine ? ServeQuestions(member, channel)
@@ -179,7 +181,7 @@ void Host::Remove(Member& member, int64_t lease_end_us) {
   lock.Unlock();
   member.handler.reset();
   sys::Log(lease_end_us == 0 ? sys::LogLevel::kInfo : sys::LogLevel::kWarning,
-           lease_end_us == 0 ? "a SQL server has left" : "a SQL server is lost",
+           lease_end_us == 0 ? "a compute node has left" : "a compute node is lost",
            {{"server", member.name.server}});
   lock.Lock();
   members_.erase(member.name.server);

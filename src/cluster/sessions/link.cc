@@ -24,9 +24,9 @@ Result<std::unique_ptr<Link>> Link::Join(Options options) {
   std::unique_ptr<Link> link(new Link(std::move(options)));
   HELIOS_TRY(link->FindCoordinator());
   HELIOS_TRY(link->question_line_, link->OpenLine(kQuestionLine));
-  link->lease_thread_ = sys::Thread("hub lease", [&it = *link] { it.KeepLease(); });
+  link->lease_thread_ = sys::Thread("lease", [&it = *link] { it.KeepLease(); });
   link->question_thread_ =
-      sys::Thread("hub questions", [&it = *link] { it.Lose(it.AnswerQuestions()); });
+      sys::Thread("coordinator", [&it = *link] { it.Lose(it.AnswerQuestions()); });
   return link;
 }
 
@@ -65,8 +65,8 @@ Result<std::unique_ptr<rpc::Channel>> Link::Greet(const std::string& address, Li
   }
   if (frame.kind != static_cast<uint8_t>(FrameKind::kAnswer)) {
     return Error(ErrorCode::kConnectionFailure)
-        .Message("{} takes no SQL servers", address)
-        .Hint("Update the servers of group 0 first.");
+        .Message("{} takes no compute nodes", address)
+        .Hint("Update the servers of the metadata group first.");
   }
   HELIOS_TRY(Answer answer, Decode<Answer>(frame.body));
   HELIOS_TRY(std::move(answer.status));
@@ -78,7 +78,7 @@ Result<std::unique_ptr<rpc::Channel>> Link::Greet(const std::string& address, Li
 Status Link::FindCoordinator() {
   std::deque<std::string> candidates(options_.addresses.begin(), options_.addresses.end());
   std::set<std::string> asked;
-  Status problem = Error(ErrorCode::kConnectionFailure).Message("nobody leads group 0 now");
+  Status problem = Error(ErrorCode::kConnectionFailure).Message("the metadata group has no leader");
   while (!candidates.empty()) {
     const std::string address = std::move(candidates.front());
     candidates.pop_front();
@@ -108,7 +108,8 @@ Result<std::unique_ptr<rpc::Channel>> Link::OpenLine(Line line) {
   std::string leader;
   HELIOS_TRY(std::unique_ptr<rpc::Channel> channel, Greet(address_, line, &welcome, &leader));
   if (channel != nullptr) return channel;
-  return Error(ErrorCode::kConnectionFailure).Message("{} leads group 0 no more", address_);
+  return Error(ErrorCode::kConnectionFailure)
+      .Message("{} leads the metadata group no more", address_);
 }
 
 // --- the lease

@@ -86,7 +86,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
     if (const Status caught_up = core_.catalog.CatchUp(); !caught_up.ok()) {
       // Only after this code do clients try the next server.
       return Error(ErrorCode::kCannotConnectNow)
-          .Message("the server is waiting for group 0")
+          .Message("the server is waiting for the metadata group")
           .Detail("{}", caught_up.info().message);
     }
     auto session = std::make_unique<SessionImpl>(core_, observer, options);

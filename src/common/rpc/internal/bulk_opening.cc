@@ -110,7 +110,8 @@ Result<bool> Bulk::AwaitConsent(std::string* address, int64_t deadline_us) {
 Status Bulk::AnswerOffer(std::string_view body, int64_t deadline_us) {
   HELIOS_TRY(const BulkChannelOffer offer, DecodeBulkChannelOffer(body));
   if (offer.key.size() != (channel_.stream_->is_encrypted() ? sys::CipherKey::kBytes : 0)) {
-    return Error(ErrorCode::kProtocolViolation).Message("a lane is offered with a wrong key");
+    return Error(ErrorCode::kProtocolViolation)
+        .Message("a bulk channel is offered with a wrong key");
   }
   receiver_ = Receiver();
   if (!fabric_->MayOpenBulkChannel(process_)) return Tell(BulkKind::kDecline, "", deadline_us);
@@ -131,7 +132,7 @@ Status Bulk::AnswerOffer(std::string_view body, int64_t deadline_us) {
     return Status::Ok();
   }
   if (trial.kind != static_cast<uint8_t>(BulkKind::kPart)) {
-    return Error(ErrorCode::kProtocolViolation).Message("a lane begins without a trial");
+    return Error(ErrorCode::kProtocolViolation).Message("a bulk channel begins without a trial");
   }
   HELIOS_TRY(const PartNotice notice, DecodePartNotice(trial.body));
   std::array<char, kTrialBytes> bytes;

@@ -29,10 +29,11 @@ FabricState::FabricState(const Fabric::Options& options)
       hello_{.providers = options.providers,
              .process = sys::SecureRandomBytes(16),
              .neighbourhood = sys::NeighbourhoodName()},
-      bulk_channel_gauge_(sys::Metrics().AddGauge("heliosdb_fabric_lanes",
-                                                  "Lanes over libfabric that hold a buffer here")),
-      failure_counter_(sys::Metrics().AddCounter(
-          "heliosdb_fabric_failures_total", "Lanes over libfabric that did not open, or broke")) {}
+      bulk_channel_gauge_(sys::Metrics().AddGauge(
+          "heliosdb_fabric_lanes", "Bulk channels over libfabric that hold a buffer here")),
+      failure_counter_(
+          sys::Metrics().AddCounter("heliosdb_fabric_failures_total",
+                                    "Bulk channels over libfabric that did not open, or broke")) {}
 
 std::shared_ptr<FabricState> FabricState::Current() { return CurrentState().load(); }
 
@@ -73,7 +74,7 @@ void FabricState::NoteFailure(const std::string& process, const std::string& hos
     std::erase_if(avoided_until_us_, [&](const auto& entry) { return entry.second <= now_us; });
     if (!avoided_until_us_.emplace(process, now_us + kAvoidUs).second) return;
   }
-  sys::Log(sys::LogLevel::kInfo, "bulk data go over the ordinary carrier",
+  sys::Log(sys::LogLevel::kInfo, "bulk data go over the ordinary transport",
            {{"peer", host}, {"fabric", ProviderName(provider)}, {"reason", cause.info().message}});
 }
 
@@ -105,7 +106,7 @@ void FabricState::RemoveSweeper(const void* owner) {
 
 void FabricState::Run() {
   if (const Status loaded = Load(); !loaded.ok()) {
-    sys::Log(sys::LogLevel::kInfo, "bulk data go over the ordinary carrier",
+    sys::Log(sys::LogLevel::kInfo, "bulk data go over the ordinary transport",
              {{"reason", loaded.info().message}});
     return;
   }

@@ -80,7 +80,7 @@ Status OpenEndpoint(const std::string& name, Endpoint* endpoint) {
 }
 
 Result<fi_addr_t> MapPeer(const Endpoint& endpoint, std::string_view name) {
-  if (!IsName(name)) return Unusable("the other side names no lane");
+  if (!IsName(name)) return Unusable("the other side names no bulk channel");
   const std::string address = fmt::format("fi_ns://{}", name);
   fi_addr_t peer = FI_ADDR_NOTAVAIL;
   const int count = fi_av_insert(endpoint.peers.get(), address.c_str(), 1, &peer, 0, nullptr);

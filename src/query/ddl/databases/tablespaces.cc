@@ -84,7 +84,7 @@ Result<uint32_t> GroupToMoveTo(SessionCatalog& catalog, const std::string& name,
   if (wanted.group == 0 && has_rows && OptionsOf(catalog).keeps_tables_in_data_groups) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("tables cannot be moved to tablespace \"{}\"", wanted.name)
-        .Detail("Group 0 of this cluster keeps metadata alone.");
+        .Detail("The metadata group of this cluster keeps metadata alone.");
   }
   return Enter(catalog, wanted, table);
 }

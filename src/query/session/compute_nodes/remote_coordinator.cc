@@ -182,7 +182,7 @@ class RemoteCoordinator final : public SessionCoordinator {
     }
     if (!status.Is(ErrorCode::kAdminShutdown)) return status;
     return Error(ErrorCode::kCannotConnectNow)
-        .Message("this server has lost the leader of group 0, and is looking for it");
+        .Message("this server has lost the leader of the metadata group, and is looking for it");
   }
 
   void LeaveDatabase(Oid database) override {
@@ -231,7 +231,7 @@ class RemoteCoordinator final : public SessionCoordinator {
   }
 
   void EndSessions(const Status& cause) {
-    sys::Log(sys::LogLevel::kWarning, "the leader of group 0 is lost: all sessions end",
+    sys::Log(sys::LogLevel::kWarning, "the leader of the metadata group is lost: all sessions end",
              {{"reason", cause.info().message}});
     const Status reason = sessions::Lost();
     core_.sessions.TerminateIf([](SessionState&) { return true; }, reason);

@@ -61,7 +61,7 @@ TEST_F(GatherTest, JoinsGetGroupsInsteadOfRows) {
 TEST_F(GatherTest, ATableOfTheComputeNodeGoesToTheGroupOnlyIfThatIsCheaper) {
   const char* const sql = "SELECT count(*) FROM here JOIN t ON here.k = t.k";
   catalog_.SetRowCount("here", 100);
-  EXPECT_NE(Explain(sql).find("From: SQL server"), std::string::npos) << Explain(sql);
+  EXPECT_NE(Explain(sql).find("From: compute node"), std::string::npos) << Explain(sql);
   catalog_.SetRowCount("here", 10'000'000);
   EXPECT_EQ(Explain(sql).find("Gather"), std::string::npos) << Explain(sql);
 }

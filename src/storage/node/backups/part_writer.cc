@@ -55,9 +55,9 @@ Status PartWriter::Check(const hidb::BackupAttempt& attempt) const {
   }
   if (sys::PathExists(AttemptPath(attempt))) return Status::Ok();
   return Error(ErrorCode::kUndefinedFile)
-      .Message("the server of g{} does not see directory \"{}\" as the SQL server does",
+      .Message("the server of g{} does not see directory \"{}\" as the compute node does",
                environment_.group, attempt.directory)
-      .Detail("It does not find \"{}\", which the SQL server has just written.",
+      .Detail("It does not find \"{}\", which the compute node has just written.",
               AttemptPath(attempt))
       .Hint("Mount one directory at this path on all machines, and run all servers as one user.");
 }

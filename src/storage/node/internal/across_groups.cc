@@ -76,7 +76,9 @@ Status AcrossGroups::CheckSnapshot(Timestamp snapshot) {
   if (snapshot >= oldest) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
       .Message("the transaction's snapshot is lost")
-      .Detail("Group 0 has another leader, or has not heard from the SQL server for too long.")
+      .Detail(
+          "The metadata group has another leader, or has not heard from the compute node for too "
+          "long.")
       .Hint("The transaction might succeed if retried.");
 }
 

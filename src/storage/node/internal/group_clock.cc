@@ -46,7 +46,9 @@ Status GroupClock::CheckCommit(TxnId txn) const {
   if (commit->second == Answer::kMayCommit) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
       .Message("could not commit: the transaction has lost its locks on tables")
-      .Detail("Group 0 has another leader, or has not heard from the SQL server for too long.")
+      .Detail(
+          "The metadata group has another leader, or has not heard from the compute node for too "
+          "long.")
       .Hint("The transaction might succeed if retried.");
 }
 

@@ -328,7 +328,7 @@ void DescribeExchange(const ShownColumns& columns, const ExchangeNode& exchange,
   std::vector<std::string> keys;
   for (const expr::ExprPtr& key : exchange.keys) keys.push_back(columns.Text(exchange, *key));
   if (!keys.empty()) out->properties.push_back({"Partition Key", std::move(keys)});
-  out->properties.push_back({"From", IsSend(exchange) ? std::vector<std::string>{"SQL server"}
+  out->properties.push_back({"From", IsSend(exchange) ? std::vector<std::string>{"compute node"}
                                                       : GroupNames(exchange.senders)});
   out->properties.push_back({"To", GroupNames(exchange.groups)});
 }

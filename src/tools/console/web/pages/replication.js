@@ -15,10 +15,10 @@ function GroupTiles({ health, now }) {
     <${Tile} label="This server" value=${sentence(health.role)}>Term ${count(now.heliosdb_group_term)}<//>
     <${Tile} label="Leader" value=${health.leader || 'None'} tone=${health.leader ? '' : 'bad'}>It takes all writes<//>
     ${isLeader &&
-    html`<${Tile} label="Copies" value=${health.degraded ? 'Degraded' : 'Whole'} tone=${health.degraded ? 'bad' : 'good'}>
-      ${health.degraded ? 'One more loss stops the group' : 'Commits reach a second copy'}
+    html`<${Tile} label="Replicas" value=${health.degraded ? 'Degraded' : 'In sync'} tone=${health.degraded ? 'bad' : 'good'}>
+      ${health.degraded ? 'One more loss stops the group' : 'Commits reach a second replica'}
     <//>`}
-    <${Tile} label=${isLeader ? 'Lag of the copy' : 'Not yet applied'} value=${plural(lag, 'record')}>
+    <${Tile} label=${isLeader ? 'Replication lag' : 'Not yet applied'} value=${plural(lag, 'record')}>
       The log is at ${count(written)}
     <//>
   </div>`;
@@ -38,7 +38,7 @@ function Members({ members, health }) {
     { title: 'Silent for', kind: 'number', cell: (row) => duration(row.silent_ms) },
   ];
   let empty = html`<${Empty} title="This server stands alone">
-    Its data have no second copy. A group of two servers and a witness survives the loss of any one machine.
+    Its data have no replica. A group of two servers and a witness survives the loss of any one machine.
   <//>`;
   if (health?.role === 'leader') empty = html`<${Empty} title="No other member is connected" />`;
   else if (health?.role) empty = html`<${Empty} title="Only the leader knows the members">Open its console.<//>`;
