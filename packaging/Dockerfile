@@ -1,4 +1,4 @@
-# An image from the Debian package. docs/containers.md has the commands, also for Kubernetes.
+# An image from the Debian package. docs/start/containers.md has the commands, also for Kubernetes.
 FROM debian:bookworm-slim
 COPY heliosdb_*_amd64.deb /tmp/
 RUN apt-get update \

@@ -1,4 +1,4 @@
-# A cluster of HeliosDB: docs/kubernetes.md.
+# A cluster of HeliosDB: docs/operate/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

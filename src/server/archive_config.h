@@ -1,4 +1,4 @@
-// The settings of the continuous archive (docs/backup.md).
+// The settings of the continuous archive (docs/operate/backup-and-pitr.md).
 #pragma once
 
 #include <cstdint>

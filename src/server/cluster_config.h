@@ -11,7 +11,7 @@
 
 namespace helios::server {
 
-// What the configuration says about the groups of a cluster (docs/cluster.md).
+// What the configuration says about the groups of a cluster (docs/operate/sharding.md).
 
 // "g2", which is number 2. F0000 for anything else.
 Result<uint32_t> ParseGroupName(std::string_view text);

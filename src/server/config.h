@@ -30,7 +30,7 @@ enum class TlsSetting : uint8_t { kOn, kOff, kRequired };
 
 using SettingTexts = std::vector<std::pair<std::string, std::string>>;  // Option, text.
 
-// Everything that a server may be told at its start (docs/configuration.md).
+// Everything that a server may be told at its start (docs/reference/configuration.md).
 struct ServerConfig {
   SettingTexts options;  // As the command line has them: for reading the file again.
   std::string config_file;

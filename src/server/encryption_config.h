@@ -1,4 +1,4 @@
-// The settings of encryption at rest (docs/encryption.md).
+// The settings of encryption at rest (docs/security/encryption.md).
 #pragma once
 
 #include <cstdint>

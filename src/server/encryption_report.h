@@ -1,4 +1,4 @@
-// What administrators see of encryption at rest (docs/encryption.md).
+// What administrators see of encryption at rest (docs/security/encryption.md).
 #pragma once
 
 #include <memory>

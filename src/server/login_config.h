@@ -1,5 +1,5 @@
 // The settings of logins: rules, client certificates, the directory and the token provider
-// (docs/security.md).
+// (docs/security/authentication.md).
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The settings of machines, and of the groups on them (docs/cluster.md).
+// The settings of machines, and of the groups on them (docs/operate/sharding.md).
 #pragma once
 
 #include <string>

@@ -7,7 +7,8 @@
 
 namespace helios::server {
 
-// What --roles says, and which settings the roles compute and metadata take (docs/sql-servers.md).
+// What --roles says, and which settings the roles compute and metadata take
+// (docs/operate/compute-nodes.md).
 
 Status SetRoles(std::string_view text, ServerConfig* config);
 // Whether clients connect to the server.

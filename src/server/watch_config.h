@@ -1,4 +1,4 @@
-// The settings of the audit log and of traces (docs/audit.md, docs/traces.md).
+// The settings of the audit log and of traces (docs/security/audit.md, docs/operate/tracing.md).
 #pragma once
 
 #include <string>

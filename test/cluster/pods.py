@@ -85,7 +85,7 @@ class Pods:
     def __init__(self) -> None:
         self.objects = read_objects()
         self.home = Path(tempfile.mkdtemp(prefix="heliosdb-pods-"))
-        # As docs/kubernetes.md makes it.
+        # As docs/operate/kubernetes.md makes it.
         self.secrets = {"heliosdb": {"password": secrets.token_hex(12), "group": secrets.token_hex(16)}}
         self._network = f"127.{random.randrange(100, 200)}.{random.randrange(256)}"
         self.all: list[Pod] = []

@@ -1,4 +1,4 @@
-"""The command lines in packaging/kubernetes make a cluster that does what docs/kubernetes.md says."""
+"""The command lines in packaging/kubernetes make a cluster that does what docs/operate/kubernetes.md says."""
 
 import contextlib
 

@@ -40,7 +40,7 @@ def test_a_cluster_changes_its_release_forth_and_back(tmp_path: Path) -> None:
     cluster = Cluster(BANKS[1:])
     for member in cluster.members:
         make_earlier(member)
-    # As docs/cluster.md says: group 0 first. Back, it is the last.
+    # As docs/operate/sharding.md says: group 0 first. Back, it is the last.
     steps = [(member, make_current) for member in cluster.members]
     steps += [(member, make_earlier) for member in reversed(cluster.members)]
     with cluster:

@@ -79,7 +79,7 @@ def under_load(group: Group) -> Iterator[Writers]:
 
 
 def restart_all(group: Group, writers: Writers, change: Callable[[Member], None]) -> None:
-    """As docs/replication.md says: the leader last."""
+    """As docs/operate/high-availability.md says: the leader last."""
     leader = group.await_leader()
     for member in [*(other for other in reversed(group.members) if other is not leader), leader]:
         member.stop()

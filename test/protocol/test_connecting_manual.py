@@ -1,4 +1,4 @@
-"""The examples of docs/connecting.md run as they stand; only the addresses differ."""
+"""The examples of docs/start/connect.md run as they stand; only the addresses differ."""
 
 import os
 import re
@@ -17,7 +17,7 @@ from harness.script import split_script
 from test_other_languages import need
 
 HERE = TEST / "protocol"
-PAGE = (ROOT / "docs" / "connecting.md").read_text()
+PAGE = (ROOT / "docs/start/connect.md").read_text()
 OPTION = re.compile(r"\| `(&\w+=[\w-]+)` \|")
 
 

@@ -1,4 +1,4 @@
-"""The examples of docs/sql.md run as they stand on a new database."""
+"""The examples of docs/develop/sql.md run as they stand on a new database."""
 
 import re
 from pathlib import Path
@@ -9,7 +9,7 @@ from harness.target import ConnInfo
 
 
 def test_examples(database: ConnInfo, tmp_path: Path) -> None:
-    manual = (ROOT / "docs" / "sql.md").read_text()
+    manual = (ROOT / "docs/develop/sql.md").read_text()
     examples = re.findall(r"```sql\n(.*?)```", manual, re.DOTALL)
     assert len(examples) > 6
     answers = []

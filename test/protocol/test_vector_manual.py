@@ -1,4 +1,4 @@
-"""The examples of docs/vectors.md run as they stand."""
+"""The examples of docs/develop/vector-search.md run as they stand."""
 
 import re
 
@@ -8,7 +8,7 @@ from vector_space import Space
 
 
 def test_examples(space: Space) -> None:
-    manual = (ROOT / "docs" / "vectors.md").read_text()
+    manual = (ROOT / "docs/develop/vector-search.md").read_text()
     examples = re.findall(r"```sql\n(.*?)```", manual, re.DOTALL)
     assert len(examples) > 4
     answers = []

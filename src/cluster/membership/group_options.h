@@ -18,7 +18,7 @@ class Routes;
 
 namespace helios::cluster {
 
-// What the configuration says about the group (docs/replication.md).
+// What the configuration says about the group (docs/operate/high-availability.md).
 struct GroupOptions {
   std::string directory;  // Of the data.
   // Addresses of all members. Empty: the directory names them, or `join` leads to them.

@@ -4,7 +4,7 @@
 
 namespace helios::placement {
 
-// What the configuration of group 0 says about the groups on machines (docs/cluster.md).
+// What the configuration of group 0 says about the groups on machines (docs/operate/sharding.md).
 struct Settings {
   uint32_t group_count = 0;  // So many are founded. Those that are there stay.
   uint32_t copy_count = 2;   // With rows, in each group: 1, 2 and a witness, or 3.

@@ -1,4 +1,4 @@
-// Values as bytes, for what compute nodes tell each other (docs/formats/hub.md).
+// Values as bytes, for what compute nodes tell each other (docs/formats/session-coordinator.md).
 //
 // A struct travels if its namespace has a function that lists its members in the order of the wire:
 //

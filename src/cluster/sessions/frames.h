@@ -1,4 +1,4 @@
-// The frames between the coordinator and its members (docs/formats/hub.md).
+// The frames between the coordinator and its members (docs/formats/session-coordinator.md).
 #pragma once
 
 #include <cstddef>

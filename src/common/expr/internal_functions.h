@@ -19,7 +19,7 @@ enum class InternalFunction : uint8_t {
   // session knows it. 34000, 24000 as PostgreSQL says them.
   kCurrentOf,
   // (row key): the row's ctid. Of a table without primary key, whose keys are row ids of 8 bytes,
-  // and of one with: docs/compatibility.md says how.
+  // and of one with: docs/compatibility/postgresql.md says how.
   kTidOfRowId,
   kTidOfRowKey,
   // (tid or tid[]): the keys of the first kind of table.

@@ -21,7 +21,7 @@ std::string_view ProviderName(Provider provider);
 Result<ProviderSet> ParseProviders(std::string_view text);
 
 // While it lives, new channels of this process offer to carry large frames over libfabric
-// (docs/fabric.md). It loads the library in the background, once a channel has use for it.
+// (docs/operate/rdma.md). It loads the library in the background, once a channel has use for it.
 //
 // Thread safety: none. Lifetime: one at a time in a process. Channels may outlive it.
 class Fabric {

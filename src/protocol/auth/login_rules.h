@@ -1,4 +1,4 @@
-// What the configuration says about logins (docs/security.md).
+// What the configuration says about logins (docs/security/authentication.md).
 #pragma once
 
 #include <cstdint>

@@ -21,7 +21,7 @@ enum class Action : uint8_t {
   kFinish,
 };
 
-// What the options of the command say. docs/moving.md explains them.
+// What the options of the command say. docs/migrate/from-postgresql.md explains them.
 struct Order {
   Action action = Action::kFollow;
   bool checks_for_copy = false;  // With kCheck: for kCopyOnly.

@@ -10,8 +10,9 @@ namespace helios::compute {
 
 class SessionParts;
 
-// Runs one of the built-in procedures that move shards (docs/sql.md). 25001 inside of a transaction
-// block. Requires: the arguments are those that the registry of functions lists for the name.
+// Runs one of the built-in procedures that move shards (docs/develop/sql.md). 25001 inside of a
+// transaction block. Requires: the arguments are those that the registry of functions lists for the
+// name.
 Status CallShardProcedure(SessionParts& session, std::string_view name,
                           std::span<const Value> arguments);
 

@@ -1,5 +1,5 @@
-// The calls of SessionCoordinator, as they travel to the coordinator (docs/formats/hub.md). Each
-// names its `Reply`.
+// The calls of SessionCoordinator, as they travel to the coordinator
+// (docs/formats/session-coordinator.md). Each names its `Reply`.
 #pragma once
 
 #include <cstdint>

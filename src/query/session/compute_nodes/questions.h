@@ -1,4 +1,5 @@
-// What one compute node asks the others (docs/formats/hub.md). Each question names its `Reply`.
+// What one compute node asks the others (docs/formats/session-coordinator.md). Each question names
+// its `Reply`.
 #pragma once
 
 #include <cstdint>

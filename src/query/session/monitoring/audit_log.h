@@ -16,7 +16,7 @@
 
 namespace helios::compute {
 
-// The file that says who has done what: one line of JSON for each event (docs/audit.md).
+// The file that says who has done what: one line of JSON for each event (docs/security/audit.md).
 //
 // Thread safety: all calls, from any thread.
 class AuditLog {

@@ -11,7 +11,7 @@ Status ServerSettings::Check(std::string_view name, std::string_view value) {
                                 definition->context == SettingContext::kServer)) {
     return Error(ErrorCode::kCannotChangeRuntimeParameter)
         .Message("parameter \"{}\" cannot be set here", definition->name)
-        .Hint("docs/configuration.md names the options of the server itself.");
+        .Hint("docs/reference/configuration.md names the options of the server itself.");
   }
   if (definition == nullptr) {
     return Error(ErrorCode::kUndefinedObject)

@@ -1,6 +1,6 @@
 // The parameters that clients know from PostgreSQL 15. Those that have no meaning here are
-// accepted, kept and shown, because drivers, ORMs and dumps set them; docs/configuration.md lists
-// them.
+// accepted, kept and shown, because drivers, ORMs and dumps set them;
+// docs/reference/configuration.md lists them.
 
 #include <algorithm>
 #include <string>
