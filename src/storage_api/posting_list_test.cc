@@ -114,7 +114,7 @@ TEST(PostingList, RefusesMalformedBytes) {
   EXPECT_FALSE(reader.Open(""));
   EXPECT_TRUE(reader.is_malformed());
   // The first row shares nothing, since there is none before it.
-  ASSERT_TRUE(reader.Open(std::string("\4\1\x11z", 4)));
+  ASSERT_TRUE(reader.Open(std::string_view("\4\1\x11z", 4)));
   EXPECT_FALSE(reader.Next());
   EXPECT_TRUE(reader.is_malformed());
   ASSERT_TRUE(reader.Open(std::string_view(value).substr(0, value.size() - 1)));
