@@ -20,7 +20,7 @@ constexpr int64_t kArrivalTimeoutUs = 10 * sys::kMicrosPerSecond;
 // For the last parts to be fetched before a channel closes.
 constexpr int64_t kLingerUs = 30 * sys::kMicrosPerSecond;
 // A process that ends closes its bulk channels and its sockets in any order.
-constexpr int64_t kEndGraceUs = 50'000;
+constexpr int64_t kEndGraceUs = sys::kMicrosPerSecond;
 
 int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
 
