@@ -183,7 +183,7 @@ class JsonByTransaction final : public JsonPlugin {
     std::string piece;
     if (options().is_pretty) piece = is_in_chunks_ ? "\t\t" : "\n\t\t";
     if (std::exchange(has_changes_, true)) piece += ',';
-    return Append(piece + change.Finish());
+    return Append(piece + JsonBuilder(change).Finish());
   }
 
   Status Append(const std::string& piece) {
