@@ -3,7 +3,7 @@
 
 Includes go down the layers only. Third-party headers stay in the module that owns them. Only `sys`
 asks for clocks, threads, sockets and random numbers. Every module has a README, and the sources that
-it names exist. Files keep their size.
+it names exist. Files keep their size. The engine names no dialect, and protocols parse no SQL.
 
 Prints one line for each breach, and exits with 1 if there is any.
 """
@@ -121,6 +121,18 @@ STYLE_BANS = [
     (re.compile(r"\b(TODO|FIXME)\b"), "do it, or name it in the README"),
 ]
 
+# Only these folders may name a dialect in their code (docs/adr/0091-registered-dialects.md).
+KNOW_DIALECTS = ("src/dialect/", "src/protocol/", "src/server/", "src/tools/")
+DIALECT_NAME = re.compile(
+    r"[Mm]y[Ss]ql|\btsql|TSql|[Pp]l[Ss]ql|[Ss]nowflake|[Dd]atabricks|[Dd]b2|\bOracle|oracle::|pg_oracle"
+)
+# And these sources: collations and logins that stored data depend on, and the lexer's escapes.
+NAME_DIALECTS = re.compile(
+    r".*/(collation|mysql_letters|lexer/lexer|lexer/lexis|setting_definitions|privileges/roles|engine/engine"
+    r"|access/(oracle_verifiers|password|privileges))\.(h|cc)"
+)
+SQL_READER = re.compile(r"\bdialect::(Parser|Lexer)\b|\b(TokenReader|LexemeScanner|ParserOf)\b|\bsql::Parse\(")
+
 SIZE_MAX = {".cc": 600, ".h": 250}
 # Sources that a page names, as in `node.h` or `internal/read_point.h`.
 NAMED_SOURCE = re.compile(r"`([\w./-]+\.(?:h|cc|def))`")
@@ -188,6 +200,14 @@ def strip_comment(line: str) -> str:
     return line.split("//", maxsplit=1)[0]
 
 
+def check_dialect_use(name: str, code: str) -> str | None:
+    if name.startswith("src/protocol/") and SQL_READER.search(code):
+        return "a protocol parses no SQL: ask its dialect"
+    if not name.startswith(KNOW_DIALECTS) and DIALECT_NAME.search(code) and not NAME_DIALECTS.fullmatch(name):
+        return "the engine names no dialect: ask query/sql/dialect_registry.h"
+    return None
+
+
 def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
     name = str(path.relative_to(ROOT))
     is_test = path.name.endswith(("_test.cc", "_fuzz.cc", "_bench.cc"))
@@ -201,6 +221,8 @@ def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
             if problem is not None and not is_test:
                 breaches.append(f"{name}:{number}: {problem}")
             continue
+        if not is_test and (problem := check_dialect_use(name, strip_comment(line))):
+            breaches.append(f"{name}:{number}: {problem}")
         for pattern, reason in STYLE_BANS:
             if pattern.search(line):
                 breaches.append(f"{name}:{number}: {reason}")

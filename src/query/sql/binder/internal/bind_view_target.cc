@@ -76,7 +76,7 @@ void NameAsView(const catalog::Table& view, size_t level, Target* target) {
 Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target* target) {
   HELIOS_TRY(CheckStack());
   if (BindsLate(view)) {
-    return NotUpdatable(view, verb, "Views of Snowflake and Databricks are not updatable.");
+    return NotUpdatable(view, verb, "Late-binding views are not updatable.");
   }
   HELIOS_TRY(auto statements, Parse(view.view_sql));
   if (statements.size() != 1 || statements[0].statement->kind != ast::StatementKind::kSelect) {
