@@ -6,7 +6,8 @@
     tools/lint_cpp.py src/txn/txn.cc …    these files, with all of their lines
     tools/lint_cpp.py --all               every source, with all of its lines
 
-No file is left out. One that the build does not compile gets the command of its nearest neighbour.
+A file is left out only if all its new lines are comments, or includes of our own headers. One that the
+build does not compile gets the command of its nearest neighbour.
 
 A header is linted through a source that includes nothing else, so that it has to compile by itself.
 Clang's thread-safety analysis counts as a check (.clang-tidy).
@@ -35,6 +36,8 @@ from change import ROOT, Lines, count, git, read_change
 BUILD = ROOT / "build" / "lint"
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "heliosdb" / "lint"
 TIDY = "clang-tidy-19"
+# A moved header changes such lines in most files.
+NO_CODE = re.compile(rb'\s*(#include ".*"|//.*)?')
 
 
 @dataclass(frozen=True)
@@ -135,11 +138,17 @@ def tasks_of(lines_of: dict[str, list[Lines] | None]) -> list[Task]:
     return tasks
 
 
+def has_code(path: str, lines: list[Lines]) -> bool:
+    text = content(ROOT / path).split(b"\n")
+    return any(not NO_CODE.fullmatch(line) for first, last in lines for line in text[first - 1 : last])
+
+
 def changed(base: str | None) -> dict[str, list[Lines] | None]:
     """Sources and headers with the lines that the change adds, most lines first."""
     change = read_change(ROOT, base)
     print(f"what changed since {change.base[:12]}, {change.reason}:")
-    found = [(path, lines) for path, lines in change.lines.items() if path.endswith((".cc", ".h")) and lines]
+    found = [(path, lines) for path, lines in change.lines.items() if path.endswith((".cc", ".h"))]
+    found = [(path, lines) for path, lines in found if has_code(path, lines)]
     return dict(sorted(found, key=lambda item: (-count(item[1]), item[0])))
 
 
