@@ -87,6 +87,7 @@ def sanitized(preset: str, *targets: str) -> tuple[str, ...]:
 
 def only_in_full_tier() -> list[Stage]:
     asan_server = sanitized("asan", "heliosdb")
+    lean = sanitized("postgresql-only", "heliosdb")
     asan_unit = (*sanitized("asan", "all"), *CTEST, "--test-dir", "build/asan")
     threaded = [f"helios_{module}" for module in THREADED_MODULES]
     tsan = (*sanitized("tsan", *(f"{name}_test" for name in threaded)), *CTEST, "-R", f"^({'|'.join(threaded)})$")
@@ -114,6 +115,8 @@ def only_in_full_tier() -> list[Stage]:
             )
             for name, path in upgrades.items()
         ),
+        Stage("postgresql-only", (*lean, PYTHON, "-m", "pytest", "test/postgresql_only"), read_pytest, runs_alone=True),
+        Stage("postgresql-only-sql", (*lean, *SQL, "test/sql"), runs_alone=True),
         Stage("asan-unit", asan_unit, read_ctest, runs_alone=True),
         Stage("asan-sql", (*asan_server, *SQL, "test/sql"), runs_alone=True),
         Stage("asan-differential", (*asan_server, *DIFFERENTIAL, "--reference", "pg"), runs_alone=True),
