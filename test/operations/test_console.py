@@ -324,7 +324,7 @@ def test_members_and_data_groups(open_tab: Open) -> None:
         tab.log_in("helios", leader.info.password)
         tab.go("replication")
         expect(tab.page.get_by_text("streaming")).to_have_count(2)
-        expect(tab.page.get_by_text("Whole")).to_be_visible()
+        expect(tab.page.get_by_text("In sync")).to_be_visible()
         look(tab, "replication-group")
         follower = open_tab(group.followers()[0].http_port)
         follower.log_in("helios", leader.info.password)
