@@ -175,16 +175,16 @@ Status MachineCopy::Pace(size_t byte_count) {
 // wait for the next leader.
 void MachineCopy::HandOver(const std::string& successor) {
   if (member_ == nullptr || !member_->HasSuccessor()) return;
-  cluster::StorageListener& api = link_->api();
-  api.HoldNewTransactions();
+  cluster::StorageListener& listener = link_->listener();
+  listener.HoldNewTransactions();
   const int64_t deadline_us = cluster::DeadlineAfter(kTransactionGraceUs);
   while (cluster::MonotonicUs() < deadline_us) {
     const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
     if (!metrics.has_value() || metrics->active_transactions == 0) break;
     sys::Pause(kGracePauseUs);
   }
-  api.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
-  if (!member_->HandOver(successor)) api.Resume();
+  listener.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
+  if (!member_->HandOver(successor)) listener.Resume();
   // An order that has come meanwhile was made for the old leader.
   const sys::MutexLock lock(mutex_);
   order_.reset();
