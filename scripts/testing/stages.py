@@ -19,6 +19,7 @@ CRASH = (PYTHON, "test/crash/crash.py", "--rounds", "5")
 CTEST = ("ctest", "--output-on-failure", "--no-tests=error", "--timeout", "3600")
 # Each new table has four shards in three groups, and calls of data groups are messages.
 SHARDED = ("HELIOSDB_GROUPS=3", "HELIOSDB_SHARDS=4", "HELIOSDB_FRAGMENTS=bytes")
+FIRST_TIER_UNITS = "-" + ":".join(sorted(listed_for_full_tier(ROOT / "src")))
 # The modules of storage and cluster, whose unit tests run under ThreadSanitizer.
 THREADED_MODULES = (
     *("common_sys", "common_rpc", "storage_kv", "storage_txn", "storage_node"),
@@ -38,7 +39,7 @@ def first_tier(*, is_whole: bool) -> list[Stage]:
         tier = () if is_whole else ("-p", "harness.first_tier")
         return Stage(name, (python, "-m", "pytest", "-q", "-rfEs", *tier, folder), read_pytest, takes_target)
 
-    units = "*" if is_whole else "-" + ":".join(sorted(listed_for_full_tier(ROOT / "src")))
+    units = "*" if is_whole else FIRST_TIER_UNITS
     joins = (*SHARDED, *RANDOM, "--count", "500", "--off", "enable_gathered_join")
     return [
         pytest("drivers", "test/protocol", takes_target=True),
@@ -88,7 +89,8 @@ def sanitized(preset: str, *targets: str) -> tuple[str, ...]:
 def only_in_full_tier() -> list[Stage]:
     asan_server = sanitized("asan", "heliosdb")
     lean = sanitized("postgresql-only", "heliosdb")
-    asan_unit = (*sanitized("asan", "all"), *CTEST, "--test-dir", "build/asan")
+    # The others measure the recall of large vector indexes, which takes hours under ASan.
+    asan_unit = (f"GTEST_FILTER={FIRST_TIER_UNITS}", *sanitized("asan", "all"), *CTEST, "--test-dir", "build/asan")
     threaded = [f"helios_{module}" for module in THREADED_MODULES]
     tsan = (*sanitized("tsan", *(f"{name}_test" for name in threaded)), *CTEST, "-R", f"^({'|'.join(threaded)})$")
     upgrade = 'HELIOSDB_OTHER_BINARY=$(scripts/last-release) && export HELIOSDB_OTHER_BINARY && exec "$@"'
