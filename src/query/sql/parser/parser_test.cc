@@ -197,7 +197,7 @@ TEST(Parser, DeepestAllowedFitsTheStack) {
     close += "))";
   }
   // 8 MB, or more where sanitizers make frames larger.
-  sys::Thread({.name = "parser", .stack_bytes = 16 * kStackReserveBytes}, [&] {
+  sys::Thread(sys::Thread::Options{.name = "parser", .stack_bytes = 16 * kStackReserveBytes}, [&] {
     const auto statements = ParseOk("SELECT " + open + "1" + close);
     ASSERT_EQ(statements.size(), 1u);
     const ast::StatementPtr copy = ast::Clone(*statements[0].statement);
