@@ -59,6 +59,7 @@ class FakeBranches final : public GroupTransactions {
                 decision.timestamp);
   }
   Result<std::vector<InDoubtBranch>> ListBranches() override {
+    HELIOS_TRY(Note("list branches"));
     return std::vector<InDoubtBranch>{{TxnId(30), 1, 2, 31}};
   }
   Result<TxnId> OldestBranch() override {

@@ -97,7 +97,7 @@ TEST(Errors, SyntaxErrorsQuoteTheTextFromWhereTheyAre) {
   };
   constexpr std::string_view kWords =
       "1064 42000 You have an error in your SQL syntax; check the manual that corresponds to your "
-      "Mycompute node version for the right syntax to use near ";
+      "MySQL server version for the right syntax to use near ";
   EXPECT_EQ(heard("select 1 fro t", 14), std::string(kWords) + "'t' at line 1");
   EXPECT_EQ(heard("select\n'ü', from t", 13), std::string(kWords) + "'from t' at line 2");
   EXPECT_EQ(heard("select", 100), std::string(kWords) + "'' at line 1");

@@ -69,7 +69,7 @@ class TestClient {
 std::string DescribeOk(std::string_view payload, uint16_t* status);
 std::string DescribeError(std::string_view payload);
 
-// A Mycompute node over a fake engine, without a listening socket.
+// A MySQL server over a fake engine, without a listening socket.
 class TestServer {
  public:
   explicit TestServer(WireOptions options = {.trusts = true, .linger_us = 1000});

@@ -60,7 +60,7 @@ class TestClient {
   std::vector<Message> messages_;
 };
 
-// A Postgrecompute node over a fake engine, without a listening socket.
+// A PostgreSQL server over a fake engine, without a listening socket.
 class TestServer {
  public:
   explicit TestServer(WireOptions options = {.trusts = true, .linger_us = 1000});

@@ -27,7 +27,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"pg_trgm", "1.6", "text similarity measurement and index searching based on trigrams", ""},
       {"pgcrypto", "1.3", "cryptographic functions", ""},
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},
-      {"postgres_fdw", "1.1", "foreign-data wrapper for remote Postgrecompute nodes", ""},
+      {"postgres_fdw", "1.1", "foreign-data wrapper for remote PostgreSQL servers", ""},
       {"tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", ""},
       {"unaccent", "1.1", "text search dictionary that removes accents", ""},
       {"vector", "0.8.7", "vector data type and ivfflat and hnsw access methods", ""},

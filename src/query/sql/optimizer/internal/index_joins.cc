@@ -116,6 +116,7 @@ bool AccessPaths::TryIndexJoin(plan::JoinNode& join, size_t inner) {
       side->kind == NodeKind::kJoin) {
     return false;
   }
+  if (has_key && outer_rows > kSerialLookupsMax && side->kind != NodeKind::kScan) return false;
   const double pair_cost = has_key ? 0 : outer_rows * side->estimated_rows * kComparedPairCost;
   TreePlanner planner(context_, estimator_, *this);
   if (outer_rows * kIndexLookupCost > pair_cost + planner.TableCost(*side) ||
