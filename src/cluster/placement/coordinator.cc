@@ -287,8 +287,13 @@ void Coordinator::FollowLeader(Group* group) const {
   if (move.is_under_way()) {
     const bool has_new = seen.Find(move.to.machine) != nullptr && seen.version > group->version;
     const bool has_old = move.from != move.to.machine && seen.Find(move.from) != nullptr;
-    // The copy was not lost: the machine's report was older than its folder.
-    const bool is_needless = move.from == move.to.machine &&
+    // The copy was not lost: the machine's report was older than its folder. The leader alone
+    // cannot tell, since it takes an erased member for current until that has been silent for a
+    // while.
+    const MachineReport* const last = survey_.Last(move.from);
+    const CopyReport* const copy = last == nullptr ? nullptr : last->Find(group->number);
+    const bool has_copy = copy != nullptr && copy->version > 0 && copy->version <= report.version;
+    const bool is_needless = move.from == move.to.machine && has_copy &&
                              std::ranges::all_of(report.members, &MemberReport::is_current);
     const bool has_ended = has_new ? !has_old : move.is_canceled || is_needless;
     if (!has_ended) return;

@@ -141,6 +141,22 @@ TEST(Coordinator, AMachineWithAnEmptyDiskGetsItsCopiesBack) {
   EXPECT_EQ(cluster.machine("a").folders.size(), 6);
 }
 
+TEST(Coordinator, ARepairGoesOnWhileTheLeaderTakesTheLostCopyForCurrent) {
+  for (uint64_t seed = 0; seed < 20; ++seed) {
+    PlayedCluster cluster({.group_count = 3});
+    cluster.Start({"a", "b", "c"});
+    ASSERT_EQ(cluster.Settle(), "");
+    cluster.DelayOrders(seed);
+    cluster.machine("a").folders.clear();
+    cluster.machine("a").seems_current = true;
+    cluster.Run(30 * sys::kMicrosPerSecond);
+    EXPECT_EQ(cluster.machine("a").folders.size(), 3) << seed;
+    for (const uint32_t number : {1u, 2u, 3u}) {
+      EXPECT_TRUE(std::ranges::all_of(cluster.group(number).members, &MemberReport::votes)) << seed;
+    }
+  }
+}
+
 TEST(Coordinator, GroupsGetAsManyMembersAsAreWanted) {
   PlayedCluster cluster({.group_count = 3, .copy_count = 1});
   cluster.Start({"a", "b", "c"});

@@ -24,6 +24,7 @@ class PlayedCluster final : private MapStore {
   struct PlayedMachine {
     Machine machine;
     bool is_running = true;
+    bool seems_current = false;  // Leaders have not noticed yet that folders are missing.
     uint64_t free_bytes = uint64_t{1} << 40;
     std::map<uint32_t, uint64_t> folders;  // With the version of each one's list of members.
     std::set<uint32_t> seeds;
@@ -104,7 +105,10 @@ class PlayedCluster final : private MapStore {
     for (MemberReport& seen : group->members) {
       PlayedMachine& home = machine(seen.member.machine);
       seen.is_current = home.is_running && home.folders.contains(number);
-      if (!seen.is_current) continue;
+      if (!seen.is_current) {
+        seen.is_current = home.seems_current;
+        continue;
+      }
       home.folders[number] = group->version;
       if (!seen.votes || seen.member.is_witness || seen.member.machine == other_than) continue;
       candidate = seen.member.machine;
