@@ -50,6 +50,7 @@ class GatheredRows final : public hidb::ScanStream {
       : moment_(std::move(moment)),
         column_count_(ColumnCountOf(request)),
         limit_(request.limit),
+        merged_rows_max_(request.first_rows != 0 ? request.first_rows : kVectorRowsMax),
         work_(request.work),
         here_(std::move(here)) {
     if (here_ != nullptr) {
@@ -217,8 +218,10 @@ class GatheredRows final : public hidb::ScanStream {
 
   Status NextMerged(Chunk* out) {
     const bool may_cut = limit_ != 0 && !filter_.has_value();
-    const size_t row_count_max =
-        may_cut ? std::min<uint64_t>(kVectorRowsMax, limit_ - returned_) : kVectorRowsMax;
+    // Chunks grow as those of the groups do. Otherwise fast groups would be read far ahead.
+    const uint64_t wanted = std::min<uint64_t>(merged_rows_max_, kVectorRowsMax);
+    merged_rows_max_ = wanted * 4;
+    const size_t row_count_max = may_cut ? std::min(wanted, limit_ - returned_) : wanted;
     while (merger_->row_count() < row_count_max) {
       if (const std::optional<size_t> missing = merger_->missing(); missing.has_value()) {
         // The caller can work on what there is, rather than wait for more.
@@ -263,6 +266,7 @@ class GatheredRows final : public hidb::ScanStream {
   const std::unique_ptr<hidb::SnapshotLease> moment_;
   const size_t column_count_;                            // That the caller wants.
   const uint64_t limit_;                                 // 0: none.
+  uint64_t merged_rows_max_;                             // Of the next chunk.
   const std::shared_ptr<const hidb::PartialWork> work_;  // Of the caller; may be null.
   expr::EvalContext no_context_;
   const expr::ExprPtr here_;
