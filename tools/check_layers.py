@@ -211,6 +211,7 @@ def check_dialect_use(name: str, code: str) -> str | None:
 def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
     name = str(path.relative_to(ROOT))
     is_test = path.name.endswith(("_test.cc", "_fuzz.cc", "_bench.cc"))
+    is_banned = not (module == "common/sys" or is_test or path.name.startswith("test_") or name.startswith(UNBANNED))
     lines = path.read_text(encoding="utf-8", errors="replace").splitlines()
     breaches = []
     for number, line in enumerate(lines, 1):
@@ -223,13 +224,10 @@ def check_file(path: Path, module: str, oversize: dict[str, int]) -> list[str]:
             continue
         if not is_test and (problem := check_dialect_use(name, strip_comment(line))):
             breaches.append(f"{name}:{number}: {problem}")
-        for pattern, reason in STYLE_BANS:
-            if pattern.search(line):
-                breaches.append(f"{name}:{number}: {reason}")
-        if module != "common/sys" and not is_test and not path.name.startswith("test_") and not name.startswith(UNBANNED):
-            for pattern, instead in BANS:
-                if pattern.search(strip_comment(line)):
-                    breaches.append(f"{name}:{number}: outside sys use {instead}")
+        breaches += [f"{name}:{number}: {reason}" for pattern, reason in STYLE_BANS if pattern.search(line)]
+        if is_banned:
+            code = strip_comment(line)
+            breaches += [f"{name}:{number}: outside sys use {use}" for pattern, use in BANS if pattern.search(code)]
     limit = oversize.get(name, SIZE_MAX[path.suffix])
     if len(lines) > limit and not path.name.endswith(".gen.cc"):
         breaches.append(f"{name}: {len(lines)} lines, {limit} are allowed")

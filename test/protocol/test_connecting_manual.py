@@ -69,7 +69,7 @@ def run(server: HeliosServer, tmp_path: Path) -> Iterator[Callable[[str, str, li
                 command = shlex.split(program)
             environment = {key: value for key, value in os.environ.items() if not key.startswith("PG")}
             done = subprocess.run(
-                command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=110
+                command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=110, check=False
             )
             assert done.returncode == 0, done.stdout + done.stderr
             return done.stdout
@@ -78,27 +78,27 @@ def run(server: HeliosServer, tmp_path: Path) -> Iterator[Callable[[str, str, li
 
 
 @pytest.mark.parametrize("is_group", [False, True])
-def test_psql(run, is_group: bool) -> None:
+def test_psql(run: Callable[..., str], is_group: bool) -> None:
     [example] = examples("sh")
     answer = run(of_group(example, "psql") if is_group else example, "", ["psql"])
     assert answer.split() == ["current_user", "--------------", "shop", "(1", "row)"]
 
 
 @pytest.mark.parametrize("is_group", [False, True])
-def test_python(run, is_group: bool) -> None:
+def test_python(run: Callable[..., str], is_group: bool) -> None:
     [example] = examples("python")
     program = of_group(example, "psql, psycopg") if is_group else example
     assert run(program, "connect.py", [sys.executable, "connect.py"]) == "shop\n"
 
 
 @pytest.mark.parametrize("number", [0, 1])
-def test_node(run, tmp_path: Path, number: int) -> None:
+def test_node(run: Callable[..., str], tmp_path: Path, number: int) -> None:
     (tmp_path / "node_modules").symlink_to(HERE / "node" / "node_modules")
     assert run(examples("js")[number], "connect.mjs", ["node", "connect.mjs"]) == "shop\n"
 
 
 @pytest.mark.parametrize("is_group", [False, True])
-def test_java(run, is_group: bool) -> None:
+def test_java(run: Callable[..., str], is_group: bool) -> None:
     need("javac")  # `java` compiles a single source with it.
     [example] = examples("java")
     program = of_group(example, "JDBC") if is_group else example
@@ -106,7 +106,7 @@ def test_java(run, is_group: bool) -> None:
 
 
 @pytest.mark.parametrize("is_group", [False, True])
-def test_go(run, tmp_path: Path, is_group: bool) -> None:
+def test_go(run: Callable[..., str], tmp_path: Path, is_group: bool) -> None:
     for file in ("go.mod", "go.sum"):
         shutil.copy(HERE / "go" / file, tmp_path)
     [example] = examples("go")

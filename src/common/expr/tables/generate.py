@@ -4,7 +4,7 @@
 Usage: generate.py PSQL_ARGUMENTS..., as in: generate.py -h /tmp -U postgres
 
 Facts only: OIDs, names, types, strictness, volatility and leakproofness of pg_proc, pg_operator,
-pg_cast and pg_aggregate, for rows whose types are all in common/types/type_table.def.
+pg_cast and pg_aggregate, for rows whose types are all in types/type_table.def.
 """
 import pathlib
 import re
