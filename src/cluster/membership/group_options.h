@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "common/base/status.h"
+
 namespace helios::kv {
 class Encryption;
 }  // namespace helios::kv
