@@ -2,8 +2,10 @@
 #include "query/session/user_variables.h"
 
 #include "query/engine/session_impl.h"
+#include "query/engine/statements/cursor.h"
 #include "query/engine/statements/handlers.h"
 #include "query/session/queries/portal_rows.h"
+#include "query/sql/ast/util.h"
 #include "query/sql/dialect_registry.h"
 
 namespace helios::compute {
