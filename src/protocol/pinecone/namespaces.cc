@@ -98,6 +98,7 @@ Result<Namespace> CreateNamespace(const Target& target, Namespace space) {
   HELIOS_TRY(std::string name, StoredNamespace(space.name));
   if (name.empty()) return Invalid("a new namespace needs a name other than __default__");
   std::vector<std::string> fields;
+  fields.reserve(space.filterable_fields.size());
   for (const std::string& field : space.filterable_fields) fields.push_back(JsonString(field));
   HELIOS_TRY(std::string own,
              CanonicalMetadata(fmt::format(R"({{"filterable":{}}})", JsonbFromElements(fields))));
