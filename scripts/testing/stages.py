@@ -89,7 +89,7 @@ def sanitized(preset: str, *targets: str) -> tuple[str, ...]:
 def only_in_full_tier() -> list[Stage]:
     asan_server = sanitized("asan", "heliosdb")
     lean = sanitized("postgresql-only", "heliosdb")
-    # The others measure the recall of large vector indexes, which takes hours under ASan.
+    # The others build many vector indexes, which takes hours under ASan.
     asan_unit = (f"GTEST_FILTER={FIRST_TIER_UNITS}", *sanitized("asan", "all"), *CTEST, "--test-dir", "build/asan")
     threaded = [f"helios_{module}" for module in THREADED_MODULES]
     tsan = (*sanitized("tsan", *(f"{name}_test" for name in threaded)), *CTEST, "-R", f"^({'|'.join(threaded)})$")
