@@ -113,3 +113,10 @@ def test_a_file_without_a_command_is_linted_too(project: Project, path: str) -> 
     result = project.lint()
     assert result.returncode == 1
     assert "invalid case style for parameter 'Number'" in result.stdout
+
+
+def test_comments_alone_are_not_linted_but_code_beside_one_is(project: Project) -> None:
+    project.commit("src/old.cc", BAD, "// A remark.")
+    assert "0 linted" in project.lint().stdout
+    project.commit("src/old.cc", BAD + "  // A remark.", "")
+    assert project.lint().returncode == 1
