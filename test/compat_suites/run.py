@@ -139,7 +139,7 @@ def main() -> int:
         with server.info.connect() as connection:
             for sql in suite.prepare:
                 connection.query(sql)
-            available = {row[0] for row in connection.query("SELECT name FROM pg_available_extensions")[0].rows}
+            available = {row[0] for row in connection.query("SELECT name FROM pg_available_extensions")[0].text_rows()}
             for extension in available.intersection(suite.extensions):
                 connection.query(f"CREATE EXTENSION {extension}")
         files = suite.files + (suite.more_files if arguments.full else ())
