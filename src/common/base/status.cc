@@ -11,4 +11,13 @@ std::string Status::ToString() const {
   return text;
 }
 
+void Error::SetMessage(fmt::string_view format, fmt::format_args args) {
+  info_.message = fmt::vformat(format, args);
+  if (info_.reason == ErrorReason{}) return;
+  for (int i = 0; args.get(i); ++i) {
+    const auto argument = args.get(i);
+    info_.subjects.push_back(fmt::vformat("{}", fmt::format_args(&argument, 1)));
+  }
+}
+
 }  // namespace helios

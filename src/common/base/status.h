@@ -7,14 +7,17 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "common/base/check.h"
 #include "common/base/error_codes.h"
 
 namespace helios {
 
+enum class ErrorReason : uint16_t;  // error_reasons.h
+
 // What a client is told about an error. Empty strings and a position of 0 mean "not said". The
-// fields are those of PostgreSQL's ErrorResponse.
+// fields up to `constraint` are those of PostgreSQL's ErrorResponse.
 struct ErrorInfo {
   ErrorCode code = ErrorCode::kInternal;
   std::string message;  // Short, lower case, no full stop.
@@ -27,6 +30,15 @@ struct ErrorInfo {
   std::string column;
   std::string datatype;
   std::string constraint;
+  // Which error of its code this is. Dialects choose their numbers by it, never by the message.
+  ErrorReason reason{};
+  // The names and values that the error is about, as error_reasons.def lists them for its reason.
+  std::vector<std::string> subjects;
+
+  // Empty if there are fewer.
+  std::string_view subject(size_t index) const {
+    return index < subjects.size() ? std::string_view(subjects[index]) : std::string_view();
+  }
 };
 
 // Success, or an error with its description. One pointer wide; success allocates nothing.
@@ -61,6 +73,7 @@ class [[nodiscard]] Status {
   }
 
   bool Is(ErrorCode code) const { return info_ != nullptr && info_->code == code; }
+  bool Is(ErrorReason reason) const { return info_ != nullptr && info_->reason == reason; }
 
   // "OK", or "ERROR 42P01: relation \"t\" does not exist" with detail and hint, for logs and tests.
   std::string ToString() const;
@@ -74,10 +87,17 @@ class [[nodiscard]] Status {
 class [[nodiscard]] Error {
  public:
   explicit Error(ErrorCode code) { info_.code = code; }
+  // The arguments of Message become the first subjects.
+  Error(ErrorCode code, ErrorReason reason) : Error(code) { info_.reason = reason; }
 
   template <typename... Args>
   Error&& Message(fmt::format_string<Args...> format, Args&&... args) && {
-    info_.message = fmt::format(format, std::forward<Args>(args)...);
+    SetMessage(format, fmt::make_format_args(args...));
+    return std::move(*this);
+  }
+  // Appends one that the message does not have as an argument. Call it after Message.
+  Error&& Subject(std::string_view subject) && {
+    info_.subjects.emplace_back(subject);
     return std::move(*this);
   }
   template <typename... Args>
@@ -124,6 +144,8 @@ class [[nodiscard]] Error {
   Status ToStatus() && { return Status(std::move(info_)); }
 
  private:
+  void SetMessage(fmt::string_view format, fmt::format_args args);
+
   ErrorInfo info_;
 };
 

@@ -71,6 +71,8 @@ void EncodeError(const Status& status, messages::Error* out) {
   out->set_column(info.column);
   out->set_datatype(info.datatype);
   out->set_constraint(info.constraint);
+  out->set_reason(static_cast<uint32_t>(info.reason));
+  for (const std::string& subject : info.subjects) out->add_subjects(subject);
 }
 
 Status DecodeError(const messages::Error& error) {
@@ -94,6 +96,9 @@ Status DecodeError(const messages::Error& error) {
   info.column = error.column();
   info.datatype = error.datatype();
   info.constraint = error.constraint();
+  // A reason of a later release fits no row of a dialect's table, so the code decides.
+  if (error.reason() <= UINT16_MAX) info.reason = static_cast<ErrorReason>(error.reason());
+  info.subjects.assign(error.subjects().begin(), error.subjects().end());
   return Status(std::move(info));
 }
 
