@@ -8,6 +8,7 @@
 #include "cluster/raft/internal/pulse.h"
 #include "cluster/raft/member.h"
 #include "common/base/check.h"
+#include "common/base/error_reasons.h"
 
 namespace helios::raft {
 namespace {
@@ -24,7 +25,7 @@ Status LeadLost() {
 }  // namespace
 
 Status NotLeading() {
-  return Error(ErrorCode::kReadOnlySqlTransaction)
+  return Error(ErrorCode::kReadOnlySqlTransaction, ErrorReason::kServerIsReadOnly)
       .Message("cannot write: another server leads this group")
       .Hint("Connect with target_session_attrs=read-write and the addresses of all members.");
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/extension_types.h"
 #include "common/catalog/names.h"
@@ -206,7 +207,7 @@ Result<Oid> CatalogTypeLookup::ResolveRelation(std::string_view text) const {
   } else {
     const Schema* schema = SchemaNamed(parts[parts.size() - 2]);
     if (schema == nullptr) {
-      return Error(ErrorCode::kInvalidSchemaName)
+      return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
           .Message("schema \"{}\" does not exist", parts[parts.size() - 2]);
     }
     if (const SystemTable* table = snapshot_->FindSystemTable(schema->oid, name)) return table->oid;
@@ -214,7 +215,8 @@ Result<Oid> CatalogTypeLookup::ResolveRelation(std::string_view text) const {
   }
   std::string shown = parts[0];
   for (size_t part = 1; part < parts.size(); ++part) shown += "." + parts[part];
-  return Error(ErrorCode::kUndefinedTable).Message("relation \"{}\" does not exist", shown);
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
+      .Message("relation \"{}\" does not exist", shown);
 }
 
 const TypeInfo* CatalogTypeLookup::FindExtensionTypeNamed(std::string_view name) const {
@@ -259,7 +261,8 @@ Result<Oid> CatalogTypeLookup::ResolveType(std::string_view text) const {
                                        : kInvalidOid;
   const Oid found = is_array ? array : type;
   if (found != kInvalidOid) return found;
-  return Error(ErrorCode::kUndefinedObject).Message("type \"{}\" does not exist", whole);
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownType)
+      .Message("type \"{}\" does not exist", whole);
 }
 
 // Of a type's name without "[]"; kInvalidOid: there is none.
@@ -303,7 +306,8 @@ Result<Oid> ResolveTextSearchName(const Snapshot& snapshot, Oid reg_type, std::s
   HELIOS_TRY(const std::vector<std::string> parts, ParseQualifiedName(text));
   const std::string schema = parts.size() < 2 ? "pg_catalog" : parts[parts.size() - 2];
   if (snapshot.FindSchema(schema) == nullptr) {
-    return Error(ErrorCode::kInvalidSchemaName).Message("schema \"{}\" does not exist", schema);
+    return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
+        .Message("schema \"{}\" does not exist", schema);
   }
   if (schema == "pg_catalog") {
     const auto* const configuration = textsearch::FindConfigurationNamed(parts.back());
@@ -344,14 +348,14 @@ Result<Oid> ResolveCollation(const Snapshot& snapshot, const std::vector<Oid>& s
     const std::string& schema_name = parts[parts.size() - 2];
     const Schema* schema = FindSchemaNamed(snapshot, search_path, schema_name);
     if (schema == nullptr) {
-      return Error(ErrorCode::kInvalidSchemaName)
+      return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
           .Message("schema \"{}\" does not exist", schema_name);
     }
     found = FindCollation(snapshot, schema->oid, parts.back());
     shown = schema_name + "." + shown;
   }
   if (found != nullptr) return found->oid;
-  return Error(ErrorCode::kUndefinedObject)
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownCollation)
       .Message("collation \"{}\" for encoding \"UTF8\" does not exist", shown);
 }
 
@@ -377,13 +381,14 @@ Result<Oid> CatalogTypeLookup::ResolveName(Oid reg_type, std::string_view text) 
       HELIOS_TRY(const std::vector<std::string> parts, ParseQualifiedName(text));
       const Role* role = snapshot_->FindRole(parts.back());
       if (role != nullptr) return role->oid;
-      return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", parts.back());
+      return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+          .Message("role \"{}\" does not exist", parts.back());
     }
     case type_oid::kRegnamespace: {
       HELIOS_TRY(const std::vector<std::string> parts, ParseQualifiedName(text));
       const Schema* schema = snapshot_->FindSchema(parts.back());
       if (schema != nullptr) return schema->oid;
-      return Error(ErrorCode::kInvalidSchemaName)
+      return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
           .Message("schema \"{}\" does not exist", parts.back());
     }
     case type_oid::kRegcollation:

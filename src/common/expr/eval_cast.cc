@@ -1,5 +1,6 @@
 // Conversions by every CastExpr::Method.
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/eval_node.h"
 #include "common/types/array.h"
 #include "common/types/io.h"
@@ -213,7 +214,7 @@ class DomainCastNode : public EvalNode {
             .Message("domain {} does not allow null values", domain)
             .DataType(domain);
       }
-      return Error(ErrorCode::kCheckViolation)
+      return Error(ErrorCode::kCheckViolation, ErrorReason::kCheckFailed)
           .Message("value for domain {} violates check constraint \"{}\"", domain,
                    condition.constraint)
           .DataType(domain)

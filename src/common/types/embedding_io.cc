@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "common/base/codec.h"
+#include "common/base/error_reasons.h"
 #include "common/distance/vector.h"
 #include "common/types/embedding.h"
 #include "common/types/internal/embedding_layout.h"
@@ -19,7 +20,7 @@ namespace helios {
 namespace {
 
 Status InvalidSyntax(Oid type, std::string_view text, std::string_view detail = "") {
-  return Error(ErrorCode::kInvalidTextRepresentation)
+  return Error(ErrorCode::kInvalidTextRepresentation, ErrorReason::kInvalidValueText)
       .Message("invalid input syntax for type {}: \"{}\"", EmbeddingTypeName(type), text)
       .Detail("{}", detail);
 }

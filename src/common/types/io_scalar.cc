@@ -12,6 +12,7 @@
 #include <type_traits>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 
@@ -20,7 +21,7 @@ namespace helios {
 namespace {
 
 Status InvalidInput(std::string_view type, std::string_view text) {
-  return Error(ErrorCode::kInvalidTextRepresentation)
+  return Error(ErrorCode::kInvalidTextRepresentation, ErrorReason::kInvalidValueText)
       .Message("invalid input syntax for type {}: \"{}\"", type, text);
 }
 
@@ -250,7 +251,8 @@ void FormatFloat64(double value, int32_t extra_float_digits, std::string* out) {
 }
 
 Status OutOfRange(std::string_view type_name) {
-  return Error(ErrorCode::kNumericOutOfRange).Message("{} out of range", type_name);
+  return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kIntegerOverflow)
+      .Message("{} out of range", type_name);
 }
 
 }  // namespace helios

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 
 namespace helios::sql::mysql {
 
@@ -56,8 +57,8 @@ constexpr uint64_t kAll = [] {
 }();
 
 Error UnknownMode(std::string_view name) {
-  return Error(ErrorCode::kInvalidParameterValue)
-      .Message("Variable 'sql_mode' can't be set to the value of '{}'", name);
+  return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kInvalidSettingValue)
+      .Message("Variable '{}' can't be set to the value of '{}'", "sql_mode", name);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "protocol/gateway/held_session.h"
 
+#include "common/base/error_reasons.h"
 #include "protocol/gateway/query_table.h"
 
 namespace helios::protocol::gateway {
@@ -186,7 +187,7 @@ void HeldSession::Watch(int64_t idle_us_max, int64_t idle_in_transaction_us_max)
       if (const Status reason = waiting.query->cancellation(); !reason.ok()) {
         waiting.query->CancelWith(reason);
       } else if (now_us >= waiting.deadline_us) {
-        waiting.query->CancelWith(Error(ErrorCode::kQueryCanceled)
+        waiting.query->CancelWith(Error(ErrorCode::kQueryCanceled, ErrorReason::kStatementTimeout)
                                       .Message("canceling statement due to statement timeout"));
       }
     }

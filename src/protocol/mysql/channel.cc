@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "common/base/codec.h"
+#include "common/base/error_reasons.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -75,10 +76,11 @@ Result<size_t> Channel::CheckHeader() const {
   const size_t payload_bytes = header & kPartBytesMax;
   // The outer packets of a compressed connection have the numbers that count.
   if (compression_ == nullptr && header >> 24 != sequence_) {
-    return Error(ErrorCode::kProtocolViolation).Message("packets out of order");
+    return Error(ErrorCode::kProtocolViolation, ErrorReason::kPacketsOutOfOrder)
+        .Message("packets out of order");
   }
   if (payload_bytes + (is_large_ ? large_.size() : 0) > payload_bytes_max_) {
-    return Error(ErrorCode::kProgramLimitExceeded)
+    return Error(ErrorCode::kProgramLimitExceeded, ErrorReason::kPacketTooLarge)
         .Message("packet is larger than {} bytes", payload_bytes_max_);
   }
   return payload_bytes;

@@ -1,3 +1,4 @@
+#include "common/base/error_reasons.h"
 #include "protocol/mysql/messages.h"
 #include "protocol/mysql/payload.h"
 
@@ -39,7 +40,7 @@ Result<Login> DecodeLogin(std::string_view payload, uint32_t offered) {
   HELIOS_TRY(login.capabilities, reader.Int<uint32_t>());
   login.capabilities &= offered;
   if ((login.capabilities & kProtocol41) == 0) {
-    return Error(ErrorCode::kFeatureNotSupported)
+    return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kUnsupportedAuthentication)
         .Message("client does not support authentication protocol requested by server");
   }
   HELIOS_TRY(reader.Int<uint32_t>());  // The largest packet that it would send.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/sys/crypto.h"
 #include "common/sys/log.h"
 #include "common/sys/randomness.h"
@@ -50,7 +51,7 @@ bool SendsNativeProof(const Login& login) {
 }
 
 Status PluginsAreNeeded() {
-  return Error(ErrorCode::kFeatureNotSupported)
+  return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kUnsupportedAuthentication)
       .Message("client does not support authentication protocol requested by server");
 }
 
@@ -119,7 +120,8 @@ Result<Login> MySqlConnection::ReadLogin() {
   HELIOS_TRY(std::string payload, ReadAnswer());
   Result<Login> first = DecodeLogin(payload, server_.capabilities());
   if (first.status().Is(ErrorCode::kProtocolViolation)) {
-    return Error(ErrorCode::kProtocolViolation).Message("bad handshake");
+    return Error(ErrorCode::kProtocolViolation, ErrorReason::kBadHandshake)
+        .Message("bad handshake");
   }
   HELIOS_TRY(Login login, std::move(first));
   if (login.asks_for_tls) {
@@ -293,8 +295,8 @@ Status MySqlConnection::LogIn() {
   capabilities_ = login_.capabilities;
   const bool is_secret = channel_.stream().is_encrypted() || peer_.is_local_socket;
   if (server_.options().require_tls && !is_secret) {
-    Status refused =
-        Error(ErrorCode::kInvalidAuthorization).Message("connection requires encryption");
+    Status refused = Error(ErrorCode::kInvalidAuthorization, ErrorReason::kEncryptionRequired)
+                         .Message("connection requires encryption");
     server_.authenticator().NoteRefusal(MakeSessionOptions(login_), refused);
     return refused;
   }

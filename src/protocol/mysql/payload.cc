@@ -1,5 +1,7 @@
 #include "protocol/mysql/payload.h"
 
+#include "common/base/error_reasons.h"
+
 namespace helios::protocol::mysql {
 namespace {
 
@@ -44,7 +46,8 @@ void AppendText(std::string_view text, std::string* out) {
 }
 
 Status PayloadReader::Malformed() {
-  return Error(ErrorCode::kProtocolViolation).Message("malformed communication packet");
+  return Error(ErrorCode::kProtocolViolation, ErrorReason::kMalformedPacket)
+      .Message("malformed communication packet");
 }
 
 Result<uint64_t> PayloadReader::LengthEncoded() {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/mysql.h"
 #include "protocol/mysql/internal/mysql_connection.h"
 #include "protocol/mysql/internal/silent_sink.h"
@@ -101,7 +102,7 @@ Result<std::vector<WireValue>> MySqlConnection::ReadValues(ClientStatement& stat
   const size_t count = statement.prepared->description.parameter_types.size();
   std::map<uint16_t, std::string> long_data = std::exchange(statement.long_data, {});
   if (std::exchange(statement.long_bytes, 0) > kLongBytesMax) {
-    return Error(ErrorCode::kProgramLimitExceeded)
+    return Error(ErrorCode::kProgramLimitExceeded, ErrorReason::kPacketTooLarge)
         .Message("packet is larger than {} bytes", kLongBytesMax);
   }
   if (message.has_types) statement.types = std::move(message.types);
@@ -198,7 +199,7 @@ bool MySqlConnection::Fetch(std::string_view payload) {
     HELIOS_TRY(const FetchMessage message, DecodeFetch(payload));
     HELIOS_TRY(ClientStatement* const statement, FindClientStatement(payload, "mysqld_stmt_fetch"));
     if (statement->cursor.empty()) {
-      return Error(ErrorCode::kInvalidCursorState)
+      return Error(ErrorCode::kInvalidCursorState, ErrorReason::kNoOpenCursor)
           .Message("The statement ({}) has no open cursor.", statement->id);
     }
     auto fetch = std::make_unique<sql::ast::FetchStatement>();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/routine.h"
 #include "query/session/access/name_resolution.h"
@@ -85,7 +86,8 @@ bool IsSystemColumnName(std::string_view name) {
 
 Status RequireFreeName(const catalog::Snapshot& snapshot, Oid schema, std::string_view name) {
   if (snapshot.FindRelation(schema, name) == nullptr) return Status::Ok();
-  return Error(ErrorCode::kDuplicateTable).Message("relation \"{}\" already exists", name);
+  return Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation)
+      .Message("relation \"{}\" already exists", name);
 }
 
 Status RequireFreeTableName(const catalog::Snapshot& snapshot, Oid schema, std::string_view name) {
@@ -93,7 +95,8 @@ Status RequireFreeTableName(const catalog::Snapshot& snapshot, Oid schema, std::
   const catalog::UserType* type = snapshot.FindUserType(schema, name);
   if (type == nullptr) return Status::Ok();
   if (type->type_kind == catalog::UserType::TypeKind::kComposite) {  // A kind of relation.
-    return Error(ErrorCode::kDuplicateTable).Message("relation \"{}\" already exists", name);
+    return Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation)
+        .Message("relation \"{}\" already exists", name);
   }
   return Error(ErrorCode::kDuplicateObject)
       .Message("type \"{}\" already exists", name)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/catalog/databases.h"
 #include "common/sys/log.h"
 #include "common/sys/net.h"
@@ -38,7 +39,8 @@ Result<const catalog::Role*> FindUser(const catalog::Snapshot& snapshot,
 }
 
 Status NoDatabase(const std::string& name) {
-  return Error(ErrorCode::kInvalidCatalogName).Message("database \"{}\" does not exist", name);
+  return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kUnknownDatabase)
+      .Message("database \"{}\" does not exist", name);
 }
 
 // MySQL's 'app'@'localhost' is kept out of every port from other machines.
@@ -59,7 +61,7 @@ Status CheckAccess(const catalog::Snapshot& snapshot, const catalog::Role& user,
   if (user.superuser) return Status::Ok();
   if (!HasPrivilege(snapshot, user.oid, database,
                     static_cast<catalog::PrivilegeMask>(catalog::Privilege::kConnect))) {
-    return Error(ErrorCode::kInsufficientPrivilege)
+    return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kPlaceDenied)
         .Message("permission denied for database \"{}\"", database.name)
         .Detail("User does not have CONNECT privilege.");
   }

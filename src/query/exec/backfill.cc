@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "common/base/codec.h"
+#include "common/base/error_reasons.h"
 #include "common/sys/mutex.h"
 #include "query/exec/internal/operator.h"
 #include "query/exec/internal/write/exclusion.h"
@@ -36,6 +37,7 @@ Status Duplicate(QueryState& query, const plan::WriteTarget& target, const plan:
   Status status = UniqueViolation(query, target, index, values, row);
   ErrorInfo& info = status.mutable_info();
   info.message = fmt::format("could not create unique index \"{}\"", index.name);
+  info.reason = ErrorReason::kDuplicateKeyInNewIndex;
   const size_t end = info.detail.rfind(" already exists.");
   info.detail = end == std::string::npos ? "Duplicate keys exist."
                                          : info.detail.substr(0, end) + " is duplicated.";

@@ -1,6 +1,7 @@
 #include "query/session/cancellation.h"
 
 #include "common/base/canceled.h"
+#include "common/base/error_reasons.h"
 
 namespace helios::compute {
 
@@ -54,7 +55,7 @@ Status Cancellation::Explain(Status status) const {
   if (!status.Is(ErrorCode::kQueryCanceled)) return status;
   switch (reason_.load()) {
     case Reason::kTimeout:
-      return Error(ErrorCode::kQueryCanceled)
+      return Error(ErrorCode::kQueryCanceled, ErrorReason::kStatementTimeout)
           .Message("canceling statement due to statement timeout");
     case Reason::kTerminate:
       return Error(ErrorCode::kAdminShutdown)

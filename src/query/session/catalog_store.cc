@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/databases.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/partition_tree.h"
@@ -52,20 +53,27 @@ Status CheckOwners(const CatalogChanges& changes, const catalog::Snapshot& base,
   return Status::Ok();
 }
 
+ErrorReason ReasonOfTaken(const catalog::KindTraits& traits) {
+  if (traits.scope == catalog::NameScope::kRelations) return ErrorReason::kDuplicateRelation;
+  if (traits.kind == catalog::ObjectKind::kSchema) return ErrorReason::kDuplicateSchema;
+  if (traits.kind == catalog::ObjectKind::kDatabase) return ErrorReason::kDuplicateDatabase;
+  return traits.kind == catalog::ObjectKind::kRole ? ErrorReason::kDuplicateRole
+                                                   : ErrorReason::kNone;
+}
+
 Status NameTaken(const catalog::Object& object) {
   const catalog::KindTraits& kind = catalog::TraitsOf(object.kind());
   switch (object.kind()) {
     case catalog::ObjectKind::kRoutine:
-      return Error(kind.taken)
+      return Error(kind.taken, ErrorReason::kDuplicateRoutine)
           .Message("function \"{}\" already exists with same argument types", object.name);
     case catalog::ObjectKind::kCast:
     case catalog::ObjectKind::kOperator:
       return Error(kind.taken).Message("{} {} already exists", kind.name, object.name);
     default:
-      return Error(kind.taken)
-          .Message("{} \"{}\" already exists",
-                   kind.scope == catalog::NameScope::kRelations ? "relation" : kind.name,
-                   object.name);
+      return Error(kind.taken, ReasonOfTaken(kind))
+          .Message("{1} \"{0}\" already exists", object.name,
+                   kind.scope == catalog::NameScope::kRelations ? "relation" : kind.name);
   }
 }
 

@@ -66,7 +66,8 @@ struct Notice {
   enum class Severity : uint8_t { kDebug, kLog, kInfo, kNotice, kWarning };
   Severity severity = Severity::kNotice;
   std::string sqlstate = "00000";
-  ErrorInfo info;  // `info.code` is ignored.
+  ErrorInfo info;        // `info.code` is ignored.
+  bool is_skip = false;  // IF EXISTS or IF NOT EXISTS has skipped something.
 };
 
 struct CopyFormat {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "common/catalog/partition_tree.h"
 #include "query/session/access/built_ins.h"
@@ -381,7 +382,8 @@ Status SessionCatalog::LockRelation(Oid oid, hidb::TableLockMode mode, const std
     if (now == tables || now.empty()) return Status::Ok();
     tables = std::move(now);
   }
-  return Error(ErrorCode::kUndefinedTable).Message("relation \"{}\" does not exist", name);
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
+      .Message("relation \"{}\" does not exist", name);
 }
 
 Status SessionCatalog::RequireUnused(Oid table, const std::string& name) {

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "common/base/error_reasons.h"
 #include "common/base/sqlstate.h"
 
 namespace helios::sql::psm {
@@ -39,12 +40,13 @@ bool ProgramCondition::Matches(uint16_t error_number, std::string_view error_sta
 }
 
 Status WrongColumnCount() {
-  return Error(ErrorCode::kCardinalityViolation)
+  return Error(ErrorCode::kCardinalityViolation, ErrorReason::kIntoWidthDiffers)
       .Message("The used SELECT statements have a different number of columns");
 }
 
 Status MoreThanOneRow() {
-  return Error(ErrorCode::kCardinalityViolation).Message("Result consisted of more than one row");
+  return Error(ErrorCode::kCardinalityViolation, ErrorReason::kIntoHasSeveralRows)
+      .Message("Result consisted of more than one row");
 }
 
 }  // namespace helios::sql::psm

@@ -6,6 +6,7 @@
 
 #include "common/base/canceled.h"
 #include "common/base/check.h"
+#include "common/base/error_reasons.h"
 #include "common/sys/deadline.h"
 #include "storage/txn/internal/lock_types.h"
 
@@ -168,7 +169,7 @@ Result<bool> LockTable::Acquire(TxnId id, const Target& target, uint8_t mode,
   }
   if (options.wait == hidb::LockWait::kSkipLocked) return false;
   if (options.wait == hidb::LockWait::kNoWait) {
-    return Error(ErrorCode::kLockNotAvailable)
+    return Error(ErrorCode::kLockNotAvailable, ErrorReason::kLockNotFree)
         .Message("could not obtain lock on {}{} \"{}\"", is_row ? "row in " : "", "relation",
                  options.relation);
   }

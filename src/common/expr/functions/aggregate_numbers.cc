@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/datetime/datetime.h"
@@ -112,7 +113,8 @@ struct SumFloat {
     return std::isinf(state.sum) & !state.saw_infinity;
   }
   static Status Failure() {
-    return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+    return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+        .Message("value out of range: overflow");
   }
   static Status Combine(AggregateCall&, const uint8_t* source, uint8_t* target) {
     const State& from = StateOf<State>(source);

@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
@@ -212,7 +213,7 @@ Status UpdateMode(AggregateCall&, Arguments arguments, size_t row_count, uint8_t
   const Vector& values = *arguments[0];
   const EqualFunction equal = EqualFunctionOf(values.type().oid, values.physical());
   if (equal == nullptr) {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("could not identify an equality operator for this type");
   }
   for (size_t row = 0; row < row_count; ++row) {

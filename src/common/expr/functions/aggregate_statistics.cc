@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/numeric/numeric.h"
@@ -27,7 +28,8 @@ struct FloatMoments {
   double squares = 0;  // Sum of (x - mean)^2.
 };
 Status Overflow() {
-  return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+  return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+      .Message("value out of range: overflow");
 }
 struct FloatSpread {
   using State = FloatMoments;

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <limits>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/hot_loop.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/io.h"
@@ -97,7 +98,8 @@ struct Same {
 // Float results that pass the range become infinite, those too small become zero; PostgreSQL
 // refuses both when the arguments do not explain them.
 Status FloatOverflow() {
-  return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+  return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+      .Message("value out of range: overflow");
 }
 Status FloatUnderflow() {
   return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: underflow");

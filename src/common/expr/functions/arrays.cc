@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/compare.h"
@@ -240,7 +241,7 @@ Result<EqualFunction> ElementEquality(const FunctionCall& call, const ArrayReade
   const EqualFunction equal = EqualFunctionOf(array.element_type(), array.element_physical());
   if (equal == nullptr ||
       CompareFunctionOf(array.element_type(), array.element_physical()) == nullptr) {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("could not identify an equality operator for type {}",
                  FormatType({array.element_type()}, call.context.text_format.lookup));
   }

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <limits>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/hot_loop.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/bits.h"
@@ -62,8 +63,10 @@ struct DoubleToFloat {
     return (is_infinite & !was_infinite) | ((*r == 0) & (a != 0));
   }
   static Status Failure(double a) {
-    return Error(ErrorCode::kNumericOutOfRange)
-        .Message("value out of range: {}", std::fabs(a) > 1 ? "overflow" : "underflow");
+    const bool is_large = std::fabs(a) > 1;
+    return Error(ErrorCode::kNumericOutOfRange,
+                 is_large ? ErrorReason::kFloatOverflow : ErrorReason::kNone)
+        .Message("value out of range: {}", is_large ? "overflow" : "underflow");
   }
 };
 

@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "common/expr/internal/hot_loop.h"
 #include "common/expr/internal/records.h"
@@ -217,7 +218,8 @@ Status CompareAny(FunctionCall& call, Arguments arguments, size_t row_count, Vec
   const TypeLookup* const lookup = call.context.text_format.lookup;
   const CompareFunction compare = ComparatorFor(call, a);
   const auto refuse = [&](Oid type) -> Status {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction,
+                 is_equality ? ErrorReason::kUnknownOperator : ErrorReason::kNone)
         .Message("could not identify {} for type {}",
                  is_equality ? "an equality operator" : "a comparison function",
                  FormatType({type}, lookup));

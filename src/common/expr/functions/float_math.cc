@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numbers>
 
+#include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "common/expr/kernel/families.h"
 #include "common/sys/randomness.h"
@@ -14,15 +15,17 @@
 namespace helios::expr {
 namespace {
 
-Status OutOfRange(const char* what) {
-  return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: {}", what);
+Status OutOfRange(const char* what, ErrorReason reason = ErrorReason::kNone) {
+  return Error(ErrorCode::kNumericOutOfRange, reason).Message("value out of range: {}", what);
 }
 Status InputOutOfRange() {
   return Error(ErrorCode::kNumericOutOfRange).Message("input is out of range");
 }
 // A result that became infinite or zero although the argument was neither.
 Result<double> Checked(double result, bool may_be_infinite, bool may_be_zero) {
-  if (std::isinf(result) && !may_be_infinite) return OutOfRange("overflow");
+  if (std::isinf(result) && !may_be_infinite) {
+    return OutOfRange("overflow", ErrorReason::kFloatOverflow);
+  }
   if (result == 0 && !may_be_zero) return OutOfRange("underflow");
   return result;
 }

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "common/base/check.h"
+#include "common/base/error_reasons.h"
 #include "common/expr/function_registry.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/types/datetime/datetime.h"
@@ -116,7 +117,8 @@ struct DoubleAverage {
       state.count += arguments[1]->At<int64_t>(row);
       state.saw_infinity |= std::isinf(sum);
       if (std::isinf(state.sum) && !state.saw_infinity) {
-        return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+        return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+            .Message("value out of range: overflow");
       }
     }
     return Status::Ok();

@@ -7,6 +7,7 @@
 #include <array>
 #include <cmath>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/array.h"
 
@@ -18,7 +19,9 @@ namespace {
 Result<int64_t> Shift(int64_t count, int64_t by) {
   int64_t result = 0;
   if (!__builtin_add_overflow(count, by, &result)) return result;
-  return Error(ErrorCode::kNumericOutOfRange).Message("bigint out of range");
+  return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kIntegerOverflow)
+      .Message("bigint out of range")
+      .Subject("bigint");
 }
 Result<int64_t> Increment(int64_t count) { return Shift(count, 1); }
 Result<int64_t> Decrement(int64_t count) { return Shift(count, -1); }
@@ -88,7 +91,8 @@ Result<std::string> Accumulate(std::string_view bytes, double value) {
     squares += difference * difference / (count * old_count);
     if (std::isinf(sum) || std::isinf(squares)) {
       if (!std::isinf(old_sum) && !std::isinf(value)) {
-        return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+        return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+            .Message("value out of range: overflow");
       }
       squares = std::nan("");
     }
@@ -116,7 +120,8 @@ Result<std::string> CombineFloats(std::string_view a, std::string_view b) {
       (std::isinf(sum) && !std::isinf(first[1]) && !std::isinf(second[1])) ||
       (std::isinf(squares) && !std::isinf(first[2]) && !std::isinf(second[2]));
   if (has_overflown) {
-    return Error(ErrorCode::kNumericOutOfRange).Message("value out of range: overflow");
+    return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kFloatOverflow)
+        .Message("value out of range: overflow");
   }
   return WriteState<double, 3>({count, sum, squares});
 }

@@ -4,14 +4,15 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/regex_classes.h"
 #include "common/types/text.h"
 
 namespace helios::expr {
 namespace {
 
-Status Invalid(std::string_view what) {
-  return Error(ErrorCode::kInvalidRegularExpression)
+Status Invalid(std::string_view what, ErrorReason reason = ErrorReason::kNone) {
+  return Error(ErrorCode::kInvalidRegularExpression, reason)
       .Message("invalid regular expression: {}", what);
 }
 
@@ -206,7 +207,9 @@ class Translator {
     }
     if (rest_.starts_with("?#")) {
       const size_t end = rest_.find(')');
-      if (end == std::string_view::npos) return Invalid("parentheses () not balanced");
+      if (end == std::string_view::npos) {
+        return Invalid("parentheses () not balanced", ErrorReason::kUnbalancedParentheses);
+      }
       rest_.remove_prefix(end + 1);
       return Status::Ok();
     }

@@ -6,6 +6,7 @@
 #include <mutex>
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/expr/internal/regex_backtrack.h"
 #include "common/expr/internal/regex_classes.h"
 #include "common/expr/internal/regex_dissect.h"
@@ -15,8 +16,8 @@
 namespace helios::expr {
 namespace {
 
-Status Invalid(std::string_view what) {
-  return Error(ErrorCode::kInvalidRegularExpression)
+Status Invalid(std::string_view what, ErrorReason reason = ErrorReason::kNone) {
+  return Error(ErrorCode::kInvalidRegularExpression, reason)
       .Message("invalid regular expression: {}", what);
 }
 
@@ -54,6 +55,12 @@ std::string_view Explain(RE2::ErrorCode code) {
     default:
       return "invalid regexp (reg version 0.8)";
   }
+}
+
+Status Refused(RE2::ErrorCode code) {
+  const bool is_unbalanced = code == RE2::ErrorMissingParen || code == RE2::ErrorUnexpectedParen;
+  return Invalid(Explain(code),
+                 is_unbalanced ? ErrorReason::kUnbalancedParentheses : ErrorReason::kNone);
 }
 
 Result<std::unique_ptr<BacktrackRegex>> CompileBacktrack(std::string_view pattern,
@@ -103,7 +110,7 @@ Result<std::unique_ptr<Engine>> BuildEngine(std::string_view pattern, const Rege
     HELIOS_TRY(engine->backtrack, CompileBacktrack(pattern, given));
     return engine;
   }
-  if (!engine->re->ok()) return Invalid(Explain(problem));
+  if (!engine->re->ok()) return Refused(problem);
   engine->is_for_all = !for_ascii || (!translation.has_class && !translation.has_word_end);
   engine->dissector = RegexDissector::Compile(translation.pattern, flags, for_ascii);
   const bool shortest = preference.Whole() == RegexPreference::Kind::kShortest;
@@ -113,7 +120,7 @@ Result<std::unique_ptr<Engine>> BuildEngine(std::string_view pattern, const Rege
     const auto quantifiers = shortest ? RegexQuantifiers::kAllLazy : RegexQuantifiers::kAllGreedy;
     HELIOS_TRY(const RegexTranslation whole, TranslateRegex(pattern, false, &again, quantifiers));
     engine->whole = compile(whole.pattern, !shortest);
-    if (!engine->whole->ok()) return Invalid(Explain(engine->whole->error_code()));
+    if (!engine->whole->ok()) return Refused(engine->whole->error_code());
   }
   return engine;
 }

@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/internal/tokens.h"
 #include "common/types/datetime/io.h"
 #include "common/types/text.h"
@@ -515,8 +516,8 @@ Result<Interval> ParseInterval(std::string_view text, int32_t typmod, IntervalSt
   Sum sum;
   const Problem problem = Reader(range, style).Read(text, &sum);
   if (problem == Problem::kFormat) {
-    return Error(ErrorCode::kInvalidDatetimeFormat)
-        .Message("invalid input syntax for type interval: \"{}\"", text);
+    return Error(ErrorCode::kInvalidDatetimeFormat, ErrorReason::kInvalidDatetimeText)
+        .Message("invalid input syntax for type {}: \"{}\"", "interval", text);
   }
   // Months that only overflow when years are counted in months are found late, with another error.
   constexpr int64_t kMonthsOfYearsMax = int64_t{INT32_MAX} * 12 + 11;

@@ -2,6 +2,7 @@
 // split into tokens, which are read from left to right; what a bare number means depends on what is
 // known already and on the date order.
 
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/internal/reader.h"
 #include "common/types/datetime/io.h"
 #include "common/types/datetime/zone.h"
@@ -61,10 +62,10 @@ Status ToError(Problem problem, std::string_view type, std::string_view text,
                std::string_view zone_name) {
   switch (problem) {
     case Problem::kFieldOverflow:
-      return Error(ErrorCode::kDatetimeFieldOverflow)
+      return Error(ErrorCode::kDatetimeFieldOverflow, ErrorReason::kDatetimeFieldOutOfRange)
           .Message("date/time field value out of range: \"{}\"", text);
     case Problem::kMonthDay:
-      return Error(ErrorCode::kDatetimeFieldOverflow)
+      return Error(ErrorCode::kDatetimeFieldOverflow, ErrorReason::kDatetimeFieldOutOfRange)
           .Message("date/time field value out of range: \"{}\"", text)
           .Hint("Perhaps you need a different \"datestyle\" setting.");
     case Problem::kZoneOverflow:
@@ -74,7 +75,7 @@ Status ToError(Problem problem, std::string_view type, std::string_view text,
       return Error(ErrorCode::kInvalidParameterValue)
           .Message("time zone \"{}\" not recognized", zone_name);
     default:
-      return Error(ErrorCode::kInvalidDatetimeFormat)
+      return Error(ErrorCode::kInvalidDatetimeFormat, ErrorReason::kInvalidDatetimeText)
           .Message("invalid input syntax for type {}: \"{}\"", type, text);
   }
 }

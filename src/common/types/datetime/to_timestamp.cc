@@ -7,6 +7,7 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/internal/template_fields.h"
 #include "common/types/datetime/internal/tokens.h"
 #include "common/types/datetime/zone.h"
@@ -199,7 +200,7 @@ class TextReader {
       std::from_chars(text_.data() + begin, text_.data() + at_, value);
     }
     if (strict_ && digits > 6) {
-      return Error(ErrorCode::kDatetimeFieldOverflow)
+      return Error(ErrorCode::kDatetimeFieldOverflow, ErrorReason::kDatetimeFieldOutOfRange)
           .Message("date/time field value out of range: \"{}\"", text_);
     }
     if (element.key == DateKey::kFf) fields_.fraction_digits = element.digits;
@@ -420,7 +421,7 @@ class TextReader {
 };
 
 Status OutOfRange(std::string_view text) {
-  return Error(ErrorCode::kDatetimeFieldOverflow)
+  return Error(ErrorCode::kDatetimeFieldOverflow, ErrorReason::kDatetimeFieldOutOfRange)
       .Message("date/time field value out of range: \"{}\"", text);
 }
 

@@ -1,6 +1,7 @@
 #include "common/types/json/internal/lexer.h"
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "common/types/utf8.h"
 
@@ -199,7 +200,7 @@ std::string JsonLexer::Context() const {
 }
 
 Status JsonLexer::Fail(std::string_view detail) const {
-  return Error(ErrorCode::kInvalidTextRepresentation)
+  return Error(ErrorCode::kInvalidTextRepresentation, ErrorReason::kInvalidJson)
       .Message("invalid input syntax for type json")
       .Detail("{}", detail)
       .Context(Context());

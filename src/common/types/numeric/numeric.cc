@@ -8,6 +8,7 @@
 
 #include "common/base/ascii.h"
 #include "common/base/codec.h"
+#include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "common/types/numeric/internal/big_integer.h"
 #include "common/types/text.h"
@@ -89,8 +90,8 @@ size_t FormatMagnitude(uint128 value, char* end) {
 }
 
 Status InvalidNumeric(std::string_view text) {
-  return Error(ErrorCode::kInvalidTextRepresentation)
-      .Message("invalid input syntax for type numeric: \"{}\"", text);
+  return Error(ErrorCode::kInvalidTextRepresentation, ErrorReason::kInvalidValueText)
+      .Message("invalid input syntax for type {}: \"{}\"", "numeric", text);
 }
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
@@ -468,7 +469,9 @@ Result<int64_t> Numeric::ToInt64() const {
   }
   const Numeric rounded = scale_ == 0 ? *this : Round(0);
   if (rounded.big_ != nullptr || rounded.small_ > INT64_MAX || rounded.small_ < INT64_MIN) {
-    return Error(ErrorCode::kNumericOutOfRange).Message("bigint out of range");
+    return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kIntegerOverflow)
+        .Message("bigint out of range")
+        .Subject("bigint");
   }
   return static_cast<int64_t>(rounded.small_);
 }

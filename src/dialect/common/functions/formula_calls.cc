@@ -1,6 +1,7 @@
 // Chooses the formula of a call, and converts the arguments for it.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/numeric/numeric.h"
 #include "dialect/common/rules/expression_rules.h"
 #include "query/sql/ast/util.h"
@@ -52,7 +53,8 @@ Status NoFormula(const binder::TypeRules& types, std::string_view name, const Op
     list += list.empty() ? "" : ", ";
     list += text != nullptr ? "'" + *text + "'" : types.Name(argument->type.oid);
   }
-  return Error(ErrorCode::kUndefinedFunction).Message("function {}({}) does not exist", name, list);
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
+      .Message("function {} does not exist", fmt::format("{}({})", name, list));
 }
 
 // A sum has the digits of what it adds. Snowflake's clients make whole numbers by them.

@@ -1,4 +1,5 @@
 // What FROM holds: tables, sub-selects and functions, with joins between them.
+#include "common/base/error_reasons.h"
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/queries.h"
 
@@ -98,7 +99,7 @@ void ReadSubqueryAlias(Parser& parser, ast::FromSubquery* item) {
     item->alias->name = fmt::format("_query_{}", item->location);
     return;
   }
-  parser.Fail(Error(ErrorCode::kSyntaxError)
+  parser.Fail(Error(ErrorCode::kSyntaxError, ErrorReason::kSubqueryWithoutAlias)
                   .Message("Every derived table must have its own alias")
                   .Position(item->location + 1)
                   .ToStatus());

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "dialect/common/parser/syntax.h"
 
@@ -170,7 +171,8 @@ void Parser::FailAt(size_t begin) {
                               : rest.empty()     ? "syntax error at end of input"
                                                  : fmt::format("syntax error at or near \"{}\"",
                                                                rest.substr(0, rest.find(' ')));
-  Fail(Error(ErrorCode::kSyntaxError)
+  Fail(Error(ErrorCode::kSyntaxError,
+             explain != nullptr ? ErrorReason::kUnexpectedToken : ErrorReason::kNone)
            .Message("{}", message)
            .Position(lexer_.map().CharOffset(static_cast<int64_t>(begin)) + 1)
            .ToStatus());

@@ -1,4 +1,5 @@
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/functions/special_calls.h"
 
 namespace helios::sql::mysql {
@@ -17,7 +18,7 @@ int ReadPrecision(Parser& parser) {
   int64_t precision = 0;
   if (!parser.Is(Word::kRightParen)) precision = parser.ReadWholeNumber();
   if (precision > kMicroseconds) {
-    parser.Fail(Error(ErrorCode::kInvalidParameterValue)
+    parser.Fail(Error(ErrorCode::kInvalidParameterValue, ErrorReason::kPrecisionTooLarge)
                     .Message("Too-big precision {} specified. Maximum is 6.", precision));
   }
   parser.Expect(Word::kRightParen);

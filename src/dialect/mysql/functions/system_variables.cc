@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/fields.h"
 #include "common/types/datetime/zone.h"
 #include "dialect/mysql/modes.h"
@@ -20,7 +21,7 @@ namespace mysql = sql::mysql;
 namespace {
 
 Error WrongValue(std::string_view name, std::string_view value) {
-  return Error(ErrorCode::kInvalidParameterValue)
+  return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kInvalidSettingValue)
       .Message("Variable '{}' can't be set to the value of '{}'", name, value);
 }
 
@@ -118,7 +119,7 @@ Status SetTimeZone(SessionImpl& session, const std::string& value) {
   } else if (value == "SYSTEM") {
     return ResetSetting(session.catalog(), "TimeZone");
   } else if (TimeZone::Find(value) == nullptr) {
-    return Error(ErrorCode::kInvalidParameterValue)
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kUnknownTimeZone)
         .Message("Unknown or incorrect time zone: '{}'", value);
   }
   return SetSetting(session.catalog(), "TimeZone", zone, /*local=*/false);
@@ -197,7 +198,8 @@ Status SetCharacterSet(SessionImpl& session, std::string_view variable, std::str
   const auto* const found =
       std::ranges::lower_bound(kCharacterSets, std::string_view(lower), {}, &CharacterSet::name);
   if (found == std::end(kCharacterSets) || found->name != lower) {
-    return Error(ErrorCode::kInvalidParameterValue).Message("Unknown character set: '{}'", value);
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kUnknownCharacterSet)
+        .Message("Unknown character set: '{}'", value);
   }
   if (variable == "character_set_client") {
     HELIOS_TRY(SetSetting(session.catalog(), "client_encoding", std::string(found->encoding),
@@ -216,7 +218,7 @@ Result<std::string> Canonical(const mysql::SystemVariable& variable, const std::
     case mysql::VariableKind::kNumber:
     case mysql::VariableKind::kReal:
       if (value.find_first_not_of("-.0123456789") != std::string::npos || value.empty()) {
-        return Error(ErrorCode::kDatatypeMismatch)
+        return Error(ErrorCode::kDatatypeMismatch, ErrorReason::kWrongSettingType)
             .Message("Incorrect argument type to variable '{}'", variable.name);
       }
       return value;
@@ -254,7 +256,8 @@ Result<std::optional<std::string>> GetSystemVariable(SessionImpl& session, std::
   const Settings& settings = state.settings();
   const mysql::SystemVariable* const variable = mysql::FindSystemVariable(name);
   if (variable == nullptr) {
-    return Error(ErrorCode::kUndefinedObject).Message("Unknown system variable '{}'", name);
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
+        .Message("Unknown system variable '{}'", name);
   }
   const auto as_switch = [](bool on) { return std::optional<std::string>(on ? "ON" : "OFF"); };
   if (name == "version") return std::optional<std::string>(mysql::kServerVersion);
@@ -291,7 +294,8 @@ Status SetSystemVariable(SessionImpl& session, std::string_view name,
                          const std::optional<std::string>& value, std::string_view scope) {
   const mysql::SystemVariable* const variable = mysql::FindSystemVariable(name);
   if (variable == nullptr) {
-    return Error(ErrorCode::kUndefinedObject).Message("Unknown system variable '{}'", name);
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
+        .Message("Unknown system variable '{}'", name);
   }
   if (scope == "global" || scope.starts_with("persist")) {
     return Error(ErrorCode::kFeatureNotSupported)
@@ -299,7 +303,7 @@ Status SetSystemVariable(SessionImpl& session, std::string_view name,
         .Hint("The server's configuration file has what holds for all sessions.");
   }
   if (variable->scope == mysql::VariableScope::kGlobal) {
-    return Error(ErrorCode::kInvalidParameterValue)
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kSettingIsGlobal)
         .Message("Variable '{}' is a GLOBAL variable and should be set with SET GLOBAL", name);
   }
   const LastingChange lasting(session);
@@ -321,7 +325,8 @@ Status SetSystemVariable(SessionImpl& session, std::string_view name,
 Status ResetSystemVariable(SessionImpl& session, std::string_view name, std::string_view scope) {
   const mysql::SystemVariable* const variable = mysql::FindSystemVariable(name);
   if (variable == nullptr) {
-    return Error(ErrorCode::kUndefinedObject).Message("Unknown system variable '{}'", name);
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
+        .Message("Unknown system variable '{}'", name);
   }
   const LastingChange lasting(session);
   if (name == "transaction_isolation") {

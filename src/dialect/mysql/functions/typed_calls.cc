@@ -5,6 +5,7 @@
 #include <unordered_map>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 
 namespace helios::sql::mysql {
 
@@ -15,7 +16,7 @@ namespace t = type_oid;
 constexpr uint16_t kMany = TypedCall::kAnyCount;
 
 Status WrongCount(std::string_view name) {
-  return Error(ErrorCode::kUndefinedFunction)
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kWrongArgumentCount)
       .Message("Incorrect parameter count in the call to native function '{}'", name);
 }
 

@@ -1,6 +1,7 @@
 #include "dialect/mysql/parser/joined_writes.h"
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/catalog/objects.h"
 #include "query/sql/ast/util.h"
 
@@ -34,7 +35,7 @@ ast::FromPtr* FindTable(std::vector<ast::FromPtr>& from, std::string_view name) 
 }
 
 Status UnknownTable(const std::string& name, int location) {
-  return Error(ErrorCode::kUndefinedTable)
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownListedTable)
       .Message("Unknown table '{}' in MULTI DELETE or UPDATE", name)
       .Position(location + 1);
 }
@@ -80,11 +81,11 @@ Status NameTables(const catalog::CatalogTypeLookup& lookup, ast::UpdateStatement
       ast::NameList owners;
       for (const ast::FromPtr& item : update->from) FindOwners(*item, column.name, lookup, &owners);
       if (owners.size() > 1) {
-        return Error(ErrorCode::kAmbiguousColumn)
+        return Error(ErrorCode::kAmbiguousColumn, ErrorReason::kAmbiguousColumn)
             .Message("column reference \"{}\" is ambiguous", column.name);
       }
       if (owners.empty()) {
-        return Error(ErrorCode::kUndefinedColumn)
+        return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
             .Message("column \"{}\" does not exist", column.name);
       }
       table = owners[0];

@@ -1,5 +1,6 @@
 // Literals that only MySQL writes so, and variables.
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/datetime_text.h"
 #include "dialect/mysql/system_views/variables.h"
@@ -75,7 +76,7 @@ ast::ExprPtr ReadTemporal(Parser& parser, std::string_view type, int location) {
     return MakeCast(MakeText(iso, location), std::string(type), location,
                     read->has_time ? digits : -1);
   }
-  parser.Fail(Error(ErrorCode::kDataException)
+  parser.Fail(Error(ErrorCode::kDataException, ErrorReason::kInvalidDatetimeLiteral)
                   .Message("Incorrect {} value: '{}'",
                            type == "timestamp" ? "DATETIME" : AsciiUpper(type), text));
   return dialect::MakeNull(location);

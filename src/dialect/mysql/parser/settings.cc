@@ -1,6 +1,7 @@
 // SET, USE and DO. Each becomes a query whose functions do the work, since values are expressions:
 // SET sql_mode = concat(@@sql_mode, ',ANSI_QUOTES').
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/scripts.h"
 #include "dialect/mysql/system_views/variables.h"
@@ -56,9 +57,10 @@ ast::ExprPtr ReadSetting(Parser& parser) {
 const SystemVariable* FindVariable(Parser& parser, std::string_view name) {
   const SystemVariable* const variable = FindSystemVariable(name);
   if (variable == nullptr) {
-    parser.Fail(Error(ErrorCode::kUndefinedObject).Message("Unknown system variable '{}'", name));
+    parser.Fail(Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
+                    .Message("Unknown system variable '{}'", name));
   } else if (variable->scope == VariableScope::kConstant) {
-    parser.Fail(Error(ErrorCode::kObjectNotInPrerequisiteState)
+    parser.Fail(Error(ErrorCode::kObjectNotInPrerequisiteState, ErrorReason::kReadOnlySetting)
                     .Message("Variable '{}' is a read only variable", variable->name));
   }
   return variable;

@@ -1,5 +1,6 @@
 // Types in CAST, and the names of collations.
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/parser/readers.h"
 
 namespace helios::sql::mysql {
@@ -52,7 +53,7 @@ ast::ExprPtr ReadClock(Parser& parser, const char* function, ast::ExprPtr operan
   constexpr int kDigitsMax = 6;
   const int digits = std::max(0, ReadOptionalLength(parser));
   if (digits > kDigitsMax) {
-    parser.Fail(Error(ErrorCode::kInvalidParameterValue)
+    parser.Fail(Error(ErrorCode::kInvalidParameterValue, ErrorReason::kPrecisionTooLarge)
                     .Message("Too-big precision {} specified. Maximum is 6.", digits));
   }
   return MakeConversion(function, std::move(operand), location, digits);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/numeric/numeric.h"
 #include "common/types/sized_types.h"
@@ -339,7 +340,7 @@ Result<ExprPtr> Converter::ToDocument(ExprPtr value) const {
   const ValueKind kind = KindOf(*value);
   if (kind == ValueKind::kJson) return To(std::move(value), t::kJsonb);
   if (IsNumeric(kind) || HasDate(kind) || kind == ValueKind::kTime) {
-    return Error(ErrorCode::kInvalidJsonText)
+    return Error(ErrorCode::kInvalidJsonText, ErrorReason::kWrongTypeForJson)
         .Message("Invalid data type for JSON data; a JSON string or JSON type is required.");
   }
   HELIOS_TRY(value, To(std::move(value), t::kText));

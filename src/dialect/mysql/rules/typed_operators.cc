@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/expr/evaluator.h"
 #include "common/types/datetime/zone.h"
 #include "common/types/integer_range.h"
@@ -144,7 +145,7 @@ Status CompareAsDays(const Converter& converter, ExprPtr* day, ExprPtr* other) {
   if (const auto text = KnownText(**other)) {
     const auto read = ReadMySqlDateTime(*text, MySqlReading::kBeginning);
     if (!read.has_value()) {
-      return Error(ErrorCode::kDataException)
+      return Error(ErrorCode::kDataException, ErrorReason::kInvalidDatetimeLiteral)
           .Message("Incorrect {} value: '{}'", type == t::kDate ? "DATE" : "DATETIME", *text)
           .Position(binder::PositionOf((*other)->location));
     }

@@ -1,6 +1,7 @@
 // SHOW and DESCRIBE are queries over views of the catalog, and so are the tables of
 // information_schema.
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/catalog/objects.h"
 #include "common/catalog/type_lookup.h"
 #include "common/types/text.h"
@@ -321,7 +322,7 @@ ast::FromPtr ReadSchemaTable(Parser& parser) {
   std::string name = parser.ReadName();
   const std::string_view query = FindSchemaTable(is_of_users ? "mysql." + name : name);
   if (query.empty()) {
-    parser.Fail(Error(ErrorCode::kUndefinedTable)
+    parser.Fail(Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownListedTable)
                     .Message("Unknown table '{}' in {}", AsciiUpper(name),
                              is_of_users ? kSchema : "information_schema"));
   }

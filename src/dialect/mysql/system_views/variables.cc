@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/readers.h"
 
@@ -42,7 +43,8 @@ ast::ExprPtr ReadSystemVariable(Parser& parser) {
   }
   const SystemVariable* const variable = FindSystemVariable(name);
   if (variable == nullptr) {
-    parser.Fail(Error(ErrorCode::kUndefinedObject).Message("Unknown system variable '{}'", name));
+    parser.Fail(Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
+                    .Message("Unknown system variable '{}'", name));
     return dialect::MakeNull(location);
   }
   parser.Advance();

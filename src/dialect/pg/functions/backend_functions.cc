@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "common/base/canceled.h"
+#include "common/base/error_reasons.h"
 #include "common/sys/mutex.h"
 #include "common/types/array.h"
 #include "common/types/datetime/datetime.h"
@@ -34,7 +35,7 @@ Status RequireSignalRight(SessionCall& call, int32_t process_id, std::string_vie
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   if (other == kInvalidOid || call.state.IsSuperuser()) return Status::Ok();
   if (RoleOrNobody(*snapshot, other).superuser) {
-    return Error(ErrorCode::kInsufficientPrivilege)
+    return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kNotOwnerOfSession)
         .Message("must be a superuser to {} superuser {}",
                  verb.starts_with("query") ? "cancel" : "terminate",
                  verb.starts_with("query") ? "query" : "process");
@@ -43,7 +44,7 @@ Status RequireSignalRight(SessionCall& call, int32_t process_id, std::string_vie
       HasPredefinedRole(*snapshot, call.state.role(), kPgSignalBackend)) {
     return Status::Ok();
   }
-  return Error(ErrorCode::kInsufficientPrivilege)
+  return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kNotOwnerOfSession)
       .Message("must be a member of the role whose {} or member of pg_signal_backend", verb);
 }
 

@@ -1,6 +1,7 @@
 // Visibility, comments, sizes and properties of objects of the catalog; names to OIDs.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/names.h"
@@ -230,7 +231,7 @@ Status DatabaseSize(SessionCall& call) {
   if (IsStringType(call.TypeOf(0).oid)) {
     database = snapshot->FindDatabase(call.Text(0));
     if (database == nullptr) {
-      return Error(ErrorCode::kInvalidCatalogName)
+      return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kUnknownDatabase)
           .Message("database \"{}\" does not exist", call.Text(0));
     }
   } else {

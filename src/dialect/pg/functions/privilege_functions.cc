@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/databases.h"
 #include "common/catalog/row_security.h"
 #include "dialect/pg/functions/session_call.h"
@@ -105,7 +106,8 @@ Result<Question> Ask(SessionCall& call, size_t object_argument_count) {
     } else {
       const catalog::Role* role = question.snapshot->FindRole(name);
       if (role == nullptr) {
-        return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", name);
+        return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+            .Message("role \"{}\" does not exist", name);
       }
       question.role = role->oid;
     }
@@ -204,7 +206,7 @@ Status ColumnPrivilege(SessionCall& call) {
   const std::string name = call.Text(column_at);
   const catalog::Column* column = table->FindColumn(name);
   if (column == nullptr) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
         .Message("column \"{}\" of relation \"{}\" does not exist", name, table->name);
   }
   return call.ReturnBool(HasAnyOnColumn(question, *table, column->number, wanted));
@@ -234,7 +236,7 @@ Status SchemaPrivilege(SessionCall& call) {
                                       ? question.snapshot->FindSchema(call.Text(question.first))
                                       : question.snapshot->FindSchema(call.AsOid(question.first));
   if (by_name && schema == nullptr) {
-    return Error(ErrorCode::kInvalidSchemaName)
+    return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
         .Message("schema \"{}\" does not exist", call.Text(question.first));
   }
   HELIOS_TRY(const auto wanted, ParsePrivileges(call.Text(question.first + 1), kSchemaWords));
@@ -260,7 +262,8 @@ Status DatabasePrivilege(SessionCall& call) {
     const std::string name = call.Text(question.first);
     database = question.snapshot->FindDatabase(name);
     if (database == nullptr) {
-      return Error(ErrorCode::kInvalidCatalogName).Message("database \"{}\" does not exist", name);
+      return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kUnknownDatabase)
+          .Message("database \"{}\" does not exist", name);
     }
   }
   return call.ReturnBool(HasAny(question, *database, wanted));
@@ -343,7 +346,8 @@ Status HasRole(SessionCall& call) {
     const std::string name = call.Text(question.first);
     const catalog::Role* role = question.snapshot->FindRole(name);
     if (role == nullptr) {
-      return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", name);
+      return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+          .Message("role \"{}\" does not exist", name);
     }
     other = role->oid;
   } else {

@@ -2,6 +2,7 @@
 
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/epoch.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/compute_nodes/all_servers.h"
@@ -11,7 +12,7 @@ namespace helios::compute {
 
 Status FillComputeNodes(SessionCatalog& catalog, SystemRowBuilder& rows) {
   if (!HasPredefinedRole(*catalog.Current(), catalog.role(), kPgReadAllStats)) {
-    return Error(ErrorCode::kInsufficientPrivilege)
+    return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kTableDenied)
         .Message("permission denied for view {}", rows.table().name)
         .Hint("Members of pg_monitor and pg_read_all_stats may read it.");
   }

@@ -1,5 +1,6 @@
 // Views whose rows come from the server around the engine (query/session/server_views.h).
 
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/epoch.h"
 #include "common/types/io.h"
 #include "dialect/pg/system_views/system_catalog.h"
@@ -30,7 +31,7 @@ Status FillFromServerForMonitors(SessionCatalog& catalog, SystemRowBuilder& rows
   if (HasPredefinedRole(*catalog.Current(), catalog.role(), kPgReadAllStats)) {
     return FillFromServer(catalog, rows);
   }
-  return Error(ErrorCode::kInsufficientPrivilege)
+  return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kTableDenied)
       .Message("permission denied for view {}", rows.table().name)
       .Hint("Members of pg_monitor and pg_read_all_stats may read it.");
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "dialect/snowflake/statements/options.h"
 
@@ -129,7 +130,7 @@ Status LeaveDatabase(const Scope& scope) {
 
 Status RequireDatabase(const Scope& scope, std::string_view action) {
   if (scope.state.work().has_database) return Status::Ok();
-  return Error(ErrorCode::kInvalidCatalogName)
+  return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kNoCurrentDatabase)
       .Message(
           "Cannot perform {}. This session does not have a current database. Call 'USE DATABASE', "
           "or use a qualified name.",

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "dialect/snowflake/statements/errors.h"
@@ -67,7 +68,7 @@ Result<Selection> SelectionOf(const CopyPlan& plan) {
   const bool is_one_variant =
       plan.columns.size() == 1 && plan.columns[0].type == gateway::WireType::kJson;
   if (!is_by_name && type != FileFormat::Type::kCsv && !is_one_variant) {
-    return Error(ErrorCode::kFeatureNotSupported)
+    return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kFormatHasOneColumn)
         .Message(
             "{} file format can produce one and only one column of type variant, object, or "
             "array.",

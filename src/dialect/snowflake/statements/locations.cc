@@ -1,5 +1,6 @@
 #include "dialect/snowflake/statements/locations.h"
 
+#include "common/base/error_reasons.h"
 #include "dialect/snowflake/statements/context.h"
 
 namespace helios::protocol::snowflake {
@@ -44,7 +45,8 @@ Result<StageObject> QualifyObject(const Scope& scope, Kind kind, const Names& na
                      .schema = names.size() > 1 ? names[names.size() - 2] : CurrentSchema(scope),
                      .name = names.back()};
   if (!object.schema.empty()) return object;
-  return Error(ErrorCode::kInvalidSchemaName).Message("no schema has been selected");
+  return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kNoCurrentSchema)
+      .Message("no schema has been selected");
 }
 
 Result<StageObject> FindObject(const Scope& scope, Kind kind, const Names& names) {
@@ -75,7 +77,8 @@ Result<Location> FindLocation(const Scope& scope, std::string_view text) {
         .Hint("PUT the files into a stage.");
   }
   if (!text.starts_with('@')) {
-    return Error(ErrorCode::kSyntaxError).Message("invalid URL prefix found in: '{}'", text);
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kInvalidUrl)
+        .Message("invalid URL prefix found in: '{}'", text);
   }
   text.remove_prefix(1);
   const size_t end = EndOfStageName(text);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/datetime/zone.h"
 #include "common/types/io.h"
 #include "common/types/json/json.h"
@@ -90,7 +91,7 @@ Status SessionParameters::Set(std::string_view given_name, std::optional<std::st
   const std::string name = AsciiUpper(given_name);
   const ParameterLine* line = FindParameter(name);
   if (line == nullptr) {
-    return Error(ErrorCode::kInvalidParameterValue)
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kUnknownSessionParameter)
         .Message("invalid parameter '{}'", name)
         .Hint("SHOW PARAMETERS lists those that HeliosDB has.");
   }

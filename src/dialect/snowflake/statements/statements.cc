@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/snowflake/statements/context.h"
 #include "dialect/snowflake/statements/copy_into.h"
 #include "dialect/snowflake/statements/result_scan.h"
@@ -230,8 +231,8 @@ Status AsMissingPlace(const Verb& verb, Status error) {
   const bool names_place = verb.type == StatementType::kUse || verb.type == StatementType::kShow;
   const bool is_missing =
       error.Is(ErrorCode::kInvalidSchemaName) || error.Is(ErrorCode::kInvalidCatalogName);
-  if (!names_place || !is_missing || error.info().message.starts_with("Cannot")) return error;
-  return Error(ErrorCode::kUndefinedObject)
+  if (!names_place || !is_missing || error.Is(ErrorReason::kNoCurrentDatabase)) return error;
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownPlace)
       .Message("Object does not exist, or operation cannot be performed.")
       .Detail("{}", error.info().message);
 }
@@ -269,12 +270,14 @@ void NoteStatementEnd(const Scope& scope, std::string id, bool is_ok) {
 }
 
 Status CheckCount(size_t count, int64_t wanted) {
-  if (count == 0) return Error(ErrorCode::kSyntaxError).Message("Empty SQL statement.");
+  if (count == 0)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kEmptyStatement)
+        .Message("Empty SQL statement.");
   if (count >= ScriptIds::kStatementCountMax) {
     return Error(ErrorCode::kProgramLimitExceeded).Message("too many statements in one request");
   }
   if (wanted == 0 || std::cmp_equal(count, wanted)) return Status::Ok();
-  return Error(ErrorCode::kFeatureNotSupported)
+  return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kWrongStatementCount)
       .Message("Actual statement count {} did not match the desired statement count {}.", count,
                wanted);
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/catalog/built_in_grants.h"
 #include "common/catalog/databases.h"
 #include "common/types/charset.h"
@@ -156,7 +157,7 @@ Result<const catalog::Database*> FindTemplate(SessionCatalog& catalog, const std
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const catalog::Database* source = snapshot->FindDatabase(name);
   if (source == nullptr) {
-    return Error(ErrorCode::kInvalidCatalogName)
+    return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kUnknownDatabase)
         .Message("template database \"{}\" does not exist", name);
   }
   if (source->is_template || IsOwner(*snapshot, catalog.role(), *source)) return source;
@@ -185,7 +186,8 @@ Result<std::shared_ptr<catalog::Database>> MakeRecord(SessionCatalog& catalog,
 
 Status RequireFree(SessionCatalog& catalog, const std::string& name) {
   if (catalog.Current()->FindDatabase(name) == nullptr) return Status::Ok();
-  return Error(ErrorCode::kDuplicateDatabase).Message("database \"{}\" already exists", name);
+  return Error(ErrorCode::kDuplicateDatabase, ErrorReason::kDuplicateDatabase)
+      .Message("database \"{}\" already exists", name);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/databases.h"
 #include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/ddl_editor.h"
@@ -17,6 +18,7 @@
 #include "query/session/access/role_limits.h"
 #include "query/session/compute_nodes/all_servers.h"
 #include "query/session/compute_nodes/session_coordinator.h"
+#include "query/session/notices.h"
 #include "query/session/session_parts.h"
 #include "query/session/settings/session_settings.h"
 #include "query/session/settings/setting_value.h"
@@ -173,7 +175,8 @@ Result<std::unique_ptr<DatabaseClaim>> ClaimForChange(SessionState& state, Oid d
 Result<const catalog::Database*> FindDatabase(SessionCatalog& catalog, const std::string& name) {
   const catalog::Database* database = catalog.Current()->FindDatabase(name);
   if (database != nullptr) return database;
-  return Error(ErrorCode::kInvalidCatalogName).Message("database \"{}\" does not exist", name);
+  return Error(ErrorCode::kInvalidCatalogName, ErrorReason::kUnknownDatabase)
+      .Message("database \"{}\" does not exist", name);
 }
 
 Status RequireCreateDatabase(SessionCatalog& catalog, std::string_view message) {
@@ -265,7 +268,7 @@ Status RenameDatabase(SessionCatalog& catalog, const ast::RenameStatement& state
   HELIOS_TRY(RequireOwner(catalog, *database));
   HELIOS_TRY(RequireCreateDatabase(catalog, "permission denied to rename database"));
   if (catalog.Current()->FindDatabase(statement.new_name) != nullptr) {
-    return Error(ErrorCode::kDuplicateDatabase)
+    return Error(ErrorCode::kDuplicateDatabase, ErrorReason::kDuplicateDatabase)
         .Message("database \"{}\" already exists", statement.new_name);
   }
   if (oid == catalog.state().database_oid()) {
@@ -287,8 +290,8 @@ Status RunDropDatabase(SessionParts& session, const ast::DropDatabaseStatement& 
   const catalog::Database* database = catalog.Current()->FindDatabase(statement.name);
   if (database == nullptr && statement.if_exists) {
     catalog.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("database \"{}\" does not exist, skipping", statement.name));
+        SkipNotice("00000", Error(ErrorCode::kInvalidCatalogName, ErrorReason::kNothingToDrop)
+                                .Message("database \"{}\" does not exist", statement.name)));
     return Status::Ok();
   }
   HELIOS_TRY(database, FindDatabase(catalog, statement.name));

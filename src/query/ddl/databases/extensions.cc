@@ -10,6 +10,7 @@
 #include "query/ddl/objects/kind_actions.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 #include "query/session/session_catalog.h"
 
 namespace helios::compute {
@@ -51,8 +52,7 @@ Status AlreadyExists(SessionCatalog& catalog, const ast::CreateExtensionStatemen
         .Message("extension \"{}\" already exists", statement.name);
   }
   catalog.state().SendNotice(
-      Notice::Severity::kNotice, "42710",
-      fmt::format("extension \"{}\" already exists, skipping", statement.name));
+      SkipNotice("42710", fmt::format("extension \"{}\" already exists", statement.name)));
   return Status::Ok();
 }
 

@@ -1,5 +1,6 @@
 // CREATE SCHEMA, and what other statements ask of schemas.
 
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
@@ -8,6 +9,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
+#include "query/session/notices.h"
 #include "query/session/session_parts.h"
 #include "query/sql/ast/util.h"
 
@@ -81,7 +83,7 @@ Status RenameSchema(SessionCatalog& catalog, const ast::RenameStatement& stateme
              FindSchemaByName(catalog, statement.object.names.back()));
   DdlEditor editor(catalog);
   if (editor.current().FindSchema(statement.new_name) != nullptr) {
-    return Error(ErrorCode::kDuplicateSchema)
+    return Error(ErrorCode::kDuplicateSchema, ErrorReason::kDuplicateSchema)
         .Message("schema \"{}\" already exists", statement.new_name);
   }
   HELIOS_TRY(RequireOwner(catalog, *schema));
@@ -158,10 +160,12 @@ Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& 
   DdlEditor editor(session.catalog());
   if (editor.current().FindSchema(name) != nullptr) {
     if (!statement.if_not_exists) {
-      return Error(ErrorCode::kDuplicateSchema).Message("schema \"{}\" already exists", name);
+      return Error(ErrorCode::kDuplicateSchema, ErrorReason::kDuplicateSchema)
+          .Message("schema \"{}\" already exists", name);
     }
-    session.state().SendNotice(Notice::Severity::kNotice, "42P06",
-                               fmt::format("schema \"{}\" already exists, skipping", name));
+    session.state().SendNotice(
+        SkipNotice("42P06", Error(ErrorCode::kDuplicateSchema, ErrorReason::kDuplicateSchema)
+                                .Message("schema \"{}\" already exists", name)));
     return Status::Ok();
   }
   auto schema = std::make_shared<catalog::Schema>();

@@ -10,6 +10,7 @@
 #include "query/ddl/objects/kind_actions.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 
 namespace helios::compute {
 
@@ -47,7 +48,7 @@ Result<const T*> TakeForeign(SessionCatalog& catalog, const std::string& name) {
 // 42710, or only a notice after IF NOT EXISTS.
 Status ForeignExists(SessionCatalog& catalog, const std::string& message, bool is_conditional) {
   if (!is_conditional) return Error(ErrorCode::kDuplicateObject).Message("{}", message);
-  catalog.state().SendNotice(Notice::Severity::kNotice, "42710", message + ", skipping");
+  catalog.state().SendNotice(SkipNotice("42710", message));
   return Status::Ok();
 }
 
@@ -181,8 +182,7 @@ Status MissingForMapping(SessionCatalog& catalog, const ForeignStatement& statem
       !status.Is(ErrorCode::kUndefinedObject)) {
     return status;
   }
-  catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                             status.info().message + ", skipping");
+  catalog.state().SendNotice(SkipNotice("00000", status.info().message));
   return Status::Ok();
 }
 

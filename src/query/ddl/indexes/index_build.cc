@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/names.h"
@@ -46,7 +47,7 @@ Status ViolatedBySomeRow(const catalog::Table& table, const std::string& check) 
 }
 
 Status ContainsNulls(const catalog::Table& table, const std::string& column) {
-  return Error(ErrorCode::kNotNullViolation)
+  return Error(ErrorCode::kNotNullViolation, ErrorReason::kNullInExistingRow)
       .Message("column \"{}\" of relation \"{}\" contains null values", column, table.name)
       .Table(table.name)
       .Column(column);
@@ -113,17 +114,23 @@ Status CheckReferences(QueryRunner& runner, const catalog::Table& table,
     shown += (part == 0 ? "" : ", ") + std::string(rows.column(part).View(0));
   }
   const std::shared_ptr<const catalog::Snapshot> snapshot = runner.catalog().Current();
-  if (!catalog::IsRestricted(*snapshot, table, runner.catalog().role())) {
-    which = fmt::format("Key ({})=({})", names, shown);
-  }
+  const bool may_read = !catalog::IsRestricted(*snapshot, table, runner.catalog().role());
+  if (may_read) which = fmt::format("Key ({})=({})", names, shown);
   const catalog::Schema* schema = snapshot->FindSchema(table.schema);
-  return Error(ErrorCode::kForeignKeyViolation)
-      .Message("insert or update on table \"{}\" violates foreign key constraint \"{}\"",
-               table.name, key.name)
-      .Detail("{} is not present in table \"{}\".", which, parent->name)
-      .Schema(schema->name)
-      .Table(table.name)
-      .Constraint(key.name);
+  Status error =
+      Error(ErrorCode::kForeignKeyViolation, ErrorReason::kParentRowMissing)
+          .Message("insert or update on table \"{}\" violates foreign key constraint \"{}\"",
+                   table.name, key.name)
+          .Subject(parent->name)
+          .Detail("{} is not present in table \"{}\".", which, parent->name)
+          .Schema(schema->name)
+          .Table(table.name)
+          .Constraint(key.name);
+  if (!may_read) return error;
+  for (const int16_t column : key.columns) {
+    error.mutable_info().subjects.push_back(table.FindColumn(column)->name);
+  }
+  return error;
 }
 
 // The error of a row that was there before, where the rewrite reports one of a new row.

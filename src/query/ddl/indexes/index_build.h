@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/objects.h"
 #include "query/session/session_catalog.h"
@@ -54,7 +55,8 @@ class TableGuard {
     HELIOS_TRY(
         storage_.LockTable(txn_, table, hidb::TableLockMode::kShareUpdateExclusive, options));
     if (catalog.Current()->FindTable(table) != nullptr) return Status::Ok();
-    return Error(ErrorCode::kUndefinedTable).Message("relation \"{}\" does not exist", name);
+    return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
+        .Message("relation \"{}\" does not exist", name);
   }
 
  private:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/names.h"
 #include "common/catalog/vector_opclasses.h"
@@ -80,7 +81,8 @@ Result<const catalog::Index*> TableBuilder::FindUsingIndex(const ast::Constraint
   const std::string& name = definition.using_index;
   const catalog::Object* found = editor_.current().FindRelation(table_->schema, name);
   if (found == nullptr || found->kind() != catalog::ObjectKind::kIndex) {
-    return Error(ErrorCode::kUndefinedObject).Message("index \"{}\" does not exist", name);
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownIndex)
+        .Message("index \"{}\" does not exist", name);
   }
   const auto* index = static_cast<const catalog::Index*>(found);
   if (index->table != table_->oid) {
@@ -154,7 +156,7 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
           .Message("index creation on system columns is not supported");
     }
     if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" does not exist", element.column);
     }
     key.column = column->number;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
@@ -44,11 +45,11 @@ Status CommentOnColumn(SessionCatalog& catalog, const ast::CommentStatement& sta
   const auto& table = static_cast<const catalog::Table&>(*object);
   const catalog::Column* column = FindWrittenColumn(catalog, table, names.back());
   if (column == nullptr) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
         .Message("column \"{}\" of relation \"{}\" does not exist", names.back(), table.name);
   }
   if (!IsOwner(*catalog.Current(), catalog.role(), table)) {
-    return Error(ErrorCode::kInsufficientPrivilege)
+    return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kNotOwner)
         .Message("must be owner of relation {}", table.name);
   }
   DdlEditor editor(catalog);

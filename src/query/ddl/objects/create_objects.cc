@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/partition_tree.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
@@ -19,6 +20,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_creation.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/session/session_parts.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -32,8 +34,9 @@ namespace {
 
 bool SkipExisting(SessionCatalog& catalog, bool if_not_exists, std::string_view name) {
   if (!if_not_exists) return false;
-  catalog.state().SendNotice(Notice::Severity::kNotice, "42P07",
-                             fmt::format("relation \"{}\" already exists, skipping", name));
+  catalog.state().SendNotice(
+      SkipNotice("42P07", Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation)
+                              .Message("relation \"{}\" already exists", name)));
   return true;
 }
 
@@ -198,7 +201,7 @@ Status ApplySequenceOwner(SessionCatalog& catalog, const std::vector<ast::Option
     }
     const catalog::Column* column = table->FindColumn(option.list.back());
     if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
           .Message("column \"{}\" of relation \"{}\" does not exist", option.list.back(),
                    table->name);
     }

@@ -23,6 +23,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/routine_names.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/deparse/deparse.h"
 
@@ -287,11 +288,9 @@ Status DropObjects(QueryRunner& runner, DdlEditor& editor, const std::vector<Oid
     return DependentsExist(what, outside);
   }
   if (outside.size() == 1) {
-    runner.state().SendNotice(Notice::Severity::kNotice, "00000",
-                              fmt::format("drop cascades to {}", outside[0].first));
+    runner.state().SendNotice(CascadeNotice(outside[0].first));
   } else if (outside.size() > 1) {
-    runner.state().SendNotice(Notice::Severity::kNotice, "00000",
-                              fmt::format("drop cascades to {} other objects", outside.size()));
+    runner.state().SendNotice(CascadeNotice(fmt::format("{} other objects", outside.size())));
   }
   return dropper.Finish();
 }
@@ -338,8 +337,7 @@ Status LockTarget(SessionCatalog& catalog, const catalog::Object& object) {
 // A kind of object that the catalog does not keep: there is none of any name.
 Status DropUnknown(SessionCatalog& catalog, const ast::DropStatement& statement) {
   if (statement.if_exists) {
-    catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                               "object does not exist, skipping");
+    catalog.state().SendNotice(SkipNotice("00000", "object does not exist"));
     return Status::Ok();
   }
   const std::string name = statement.objects.empty() ? "" : statement.objects[0].names.back();

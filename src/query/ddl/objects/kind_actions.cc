@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/routine.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
@@ -9,6 +10,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_creation.h"
+#include "query/session/notices.h"
 
 namespace helios::compute {
 
@@ -41,13 +43,16 @@ std::string DescribeObject(SessionCatalog& catalog, const catalog::Object& objec
 
 Status NoSuchObject(catalog::ObjectKind kind, std::string_view name) {
   const catalog::KindTraits& traits = catalog::TraitsOf(kind);
-  return Error(traits.missing).Message("{} \"{}\" does not exist", traits.name, name);
+  const ErrorReason reason =
+      kind == catalog::ObjectKind::kSchema ? ErrorReason::kUnknownSchema : ErrorReason::kNone;
+  return Error(traits.missing, reason).Message("{1} \"{0}\" does not exist", name, traits.name);
 }
 
 const catalog::Object* SkipMissing(SessionCatalog& catalog, std::string_view word,
                                    std::string_view name) {
-  catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                             fmt::format("{} \"{}\" does not exist, skipping", word, name));
+  catalog.state().SendNotice(
+      SkipNotice("00000", Error(ErrorCode::kUndefinedObject, ErrorReason::kNothingToDrop)
+                              .Message("{1} \"{0}\" does not exist", name, word)));
   return nullptr;
 }
 

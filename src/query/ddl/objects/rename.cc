@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/partition_tree.h"
 #include "common/types/io.h"
@@ -52,7 +53,7 @@ Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& stateme
   const catalog::Table before = *editor.Copy<catalog::Table>(object->oid);
   const catalog::Column* column = before.FindColumn(statement.part);
   if (column == nullptr) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
         .Message("column \"{}\" does not exist", statement.part);
   }
   static constexpr std::string_view kSystemColumns[] = {"tableoid", "ctid", "xmin",
@@ -78,7 +79,7 @@ Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& stateme
     const catalog::Table& one = *editor.current().FindTable(oid);
     HELIOS_TRY(RequireOwner(catalog, one));
     if (one.FindColumn(statement.new_name) != nullptr) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
           .Message("column \"{}\" of relation \"{}\" already exists", statement.new_name, one.name);
     }
     HELIOS_TRY(RenameColumnOf(catalog, editor, oid, statement.part, statement.new_name));
@@ -105,11 +106,11 @@ Status RenameAttribute(SessionCatalog& catalog, const ast::RenameStatement& stat
   };
   const auto field = named(statement.part);
   if (field == type.fields.end()) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
         .Message("column \"{}\" does not exist", statement.part);
   }
   if (named(statement.new_name) != type.fields.end()) {
-    return Error(ErrorCode::kDuplicateColumn)
+    return Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
         .Message("column \"{}\" of relation \"{}\" already exists", statement.new_name, type.name);
   }
   DdlEditor editor(catalog);
@@ -178,7 +179,7 @@ Status RenameTableConstraint(SessionCatalog& catalog, const ast::RenameStatement
   DdlEditor editor(catalog);
   auto table = editor.Copy<catalog::Table>(object->oid);
   if (table->FindConstraint(statement.part) == nullptr) {
-    return Error(ErrorCode::kUndefinedObject)
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
         .Message("constraint \"{}\" for table \"{}\" does not exist", statement.part, table->name);
   }
   if (table->FindConstraint(statement.new_name) != nullptr) {

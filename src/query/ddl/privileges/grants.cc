@@ -4,6 +4,7 @@
 #include <bit>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
@@ -109,7 +110,7 @@ Result<Target> MakeTarget(SessionCatalog& catalog, const catalog::Object& object
               ? static_cast<const catalog::Table&>(object).FindColumn(name)
               : nullptr;
       if (column == nullptr) {
-        return Error(ErrorCode::kUndefinedColumn)
+        return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
             .Message("column \"{}\" of relation \"{}\" does not exist", name, object.name);
       }
       target.columns.emplace_back(column->number, mask);
@@ -323,7 +324,8 @@ Result<Oid> FindFunction(SessionCatalog& catalog, const ast::ObjectName& name) {
   text += ')';
   const Result<Oid> found = catalog.Lookup().ResolveName(type_oid::kRegprocedure, text);
   if (found.ok() || !found.status().Is(ErrorCode::kUndefinedFunction)) return found;
-  return Error(ErrorCode::kUndefinedFunction).Message("function {} does not exist", text);
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
+      .Message("function {} does not exist", text);
 }
 
 Result<Oid> FindThing(SessionCatalog& catalog, BuiltIn kind, const ast::ObjectName& name) {

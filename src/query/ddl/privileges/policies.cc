@@ -7,6 +7,7 @@
 #include "common/types/text.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 #include "query/sql/stored/policy.h"
 
 namespace helios::compute {
@@ -208,10 +209,9 @@ Status DropPolicies(SessionCatalog& catalog, const ast::DropStatement& statement
     HELIOS_TRY(std::shared_ptr<catalog::Table> table, TakeTable(catalog, relation, true));
     if (FindPolicy(*table, name) == nullptr) {
       if (!statement.if_exists) return NoPolicy(*table, name);
-      catalog.state().SendNotice(
-          Notice::Severity::kNotice, "00000",
-          fmt::format("policy \"{}\" for relation \"{}\" does not exist, skipping", name,
-                      table->name));
+      catalog.state().SendNotice(SkipNotice(
+          "00000",
+          fmt::format("policy \"{}\" for relation \"{}\" does not exist", name, table->name)));
       continue;
     }
     HELIOS_TRY(ErasePolicy(catalog, name, table.get()));
@@ -353,10 +353,8 @@ Status DropPoliciesReading(SessionCatalog& catalog, DdlEditor& editor,
     HELIOS_TRY(ErasePolicy(catalog, use.policy, user.get()));
     editor.Put(std::move(user));
   }
-  catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                             uses.size() == 1
-                                 ? "drop cascades to " + uses[0].description
-                                 : fmt::format("drop cascades to {} other objects", uses.size()));
+  catalog.state().SendNotice(CascadeNotice(
+      uses.size() == 1 ? uses[0].description : fmt::format("{} other objects", uses.size())));
   return Status::Ok();
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/built_in_grants.h"
 #include "common/catalog/databases.h"
 #include "common/catalog/policy.h"
@@ -16,6 +17,7 @@
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/session/monitoring/audit_events.h"
+#include "query/session/notices.h"
 #include "query/session/session_catalog.h"
 #include "query/session/settings/stored_settings.h"
 
@@ -128,7 +130,8 @@ Result<std::vector<Oid>> RolesNamed(const DdlEditor& editor, const ast::NameList
   for (const std::string& name : names) {
     const Role* role = editor.current().FindRole(name);
     if (role == nullptr) {
-      return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", name);
+      return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+          .Message("role \"{}\" does not exist", name);
     }
     oids.push_back(role->oid);
   }
@@ -364,7 +367,8 @@ Status RunCreateRole(SessionCatalog& catalog, const ast::CreateRoleStatement& st
   HELIOS_TRY(CheckRoleName(role->name));
   if (editor.current().FindRole(role->name) != nullptr) {
     if (statement.if_not_exists) return Status::Ok();
-    return Error(ErrorCode::kDuplicateObject).Message("role \"{}\" already exists", role->name);
+    return Error(ErrorCode::kDuplicateObject, ErrorReason::kDuplicateRole)
+        .Message("role \"{}\" already exists", role->name);
   }
   HELIOS_TRY(role->oid, catalog.NewOid());
   const Oid oid = role->oid;
@@ -429,10 +433,12 @@ Status RunDropRole(SessionCatalog& catalog, const ast::DropRoleStatement& statem
     if (role != nullptr && FindRoleByName(catalog, name).ok()) {
       HELIOS_TRY(DropOne(catalog, editor, *role));
     } else if (statement.if_exists) {
-      catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                                 fmt::format("role \"{}\" does not exist, skipping", name.name));
+      catalog.state().SendNotice(
+          SkipNotice("00000", Error(ErrorCode::kUndefinedObject, ErrorReason::kNothingToDrop)
+                                  .Message("role \"{}\" does not exist", name.name)));
     } else {
-      return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", name.name);
+      return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+          .Message("role \"{}\" does not exist", name.name);
     }
   }
   editor.Save();
@@ -482,7 +488,8 @@ Status RenameRole(SessionCatalog& catalog, const ast::RenameStatement& statement
   }
   DdlEditor editor(catalog);
   if (editor.current().FindRole(new_name) != nullptr) {
-    return Error(ErrorCode::kDuplicateObject).Message("role \"{}\" already exists", new_name);
+    return Error(ErrorCode::kDuplicateObject, ErrorReason::kDuplicateRole)
+        .Message("role \"{}\" already exists", new_name);
   }
   if (!catalog.state().IsSuperuser()) {
     if (role->superuser) {

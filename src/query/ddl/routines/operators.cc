@@ -13,6 +13,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/session/session_type_lookup.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/planner.h"
@@ -348,8 +349,8 @@ Result<const catalog::Object*> FindOwnOperator(SessionCatalog& catalog, ast::Obj
 Result<const catalog::Object*> FindDroppedOperator(SessionCatalog& catalog,
                                                    const ast::DropStatement& statement,
                                                    const ast::ObjectName& name) {
-  const auto skip = [&catalog](std::string what) {
-    catalog.state().SendNotice(Notice::Severity::kNotice, "00000", std::move(what) + ", skipping");
+  const auto skip = [&catalog](const std::string& what) {
+    catalog.state().SendNotice(SkipNotice("00000", what));
     return static_cast<const catalog::Object*>(nullptr);
   };
   const Result<OperandTypes> types = TypesOf(catalog, name);

@@ -1,5 +1,6 @@
 // What statements about any object ask of functions, procedures and aggregates.
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/routine.h"
 #include "common/types/io.h"
 #include "query/ddl/ddl_editor.h"
@@ -7,6 +8,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/routine_names.h"
+#include "query/session/notices.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/planner.h"
 
@@ -60,18 +62,20 @@ Result<const catalog::Object*> FindDroppedRoutine(SessionCatalog& catalog,
         .Hint("Use DROP AGGREGATE to drop aggregate functions.");
   }
   if (found.routine != nullptr) return static_cast<const catalog::Object*>(found.routine);
-  const std::string shown = found.missing.info().message;
   const std::string text = sql::QuoteQualifiedName(name.names);
   if (statement.object_type != ast::ObjectType::kProcedure) {
     HELIOS_TRY(RefuseBuiltIn(catalog, drops_aggregate ? "aggregate" : "function", name));
   }
   if (!statement.if_exists) return std::move(found.missing);
-  const std::string_view end = " does not exist", of_all = "(*) does not exist";
-  catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                             shown.ends_with(end) && !shown.ends_with(of_all)
-                                 ? shown + ", skipping"
-                                 : fmt::format("{} {}() does not exist, skipping",
-                                               drops_aggregate ? "aggregate" : "function", text));
+  // The notice has the types of the arguments, or "()" where none were written.
+  const bool has_types = !found.missing.Is(ErrorReason::kUnknownRoutineName) &&
+                         !found.missing.info().subject(0).ends_with("(*)");
+  if (!has_types) {
+    found.missing = Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
+                        .Message("{1} {0} does not exist", text + "()",
+                                 drops_aggregate ? "aggregate" : "function");
+  }
+  catalog.state().SendNotice(SkipNotice("00000", found.missing));
   return static_cast<const catalog::Object*>(nullptr);
 }
 

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/event_trigger.h"
 #include "common/types/io.h"
 #include "common/types/polymorphic_type.h"
@@ -359,7 +360,7 @@ class Definition {
 };
 
 Status NameTaken(const Routine& routine) {
-  return Error(ErrorCode::kDuplicateFunction)
+  return Error(ErrorCode::kDuplicateFunction, ErrorReason::kDuplicateRoutine)
       .Message("function \"{}\" already exists with same argument types", routine.name);
 }
 

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/trigger.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
@@ -17,6 +18,7 @@
 #include "query/ddl/tables/relations.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/ddl/types/stored_composites.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -49,16 +51,16 @@ Result<catalog::Column*> TableAlteration::Column(const std::string& name, bool i
     if (&column == found) return &column;
   }
   if (if_exists) return static_cast<catalog::Column*>(nullptr);
-  return Error(ErrorCode::kUndefinedColumn)
+  return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
       .Message("column \"{}\" of relation \"{}\" does not exist", name, table_->name);
 }
 
 Status TableAlteration::AddColumn(const ast::AlterCommand& command) {
   if (command.if_not_exists && table_->FindColumn(command.column->name) != nullptr) {
     runner_.state().SendNotice(
-        Notice::Severity::kNotice, "42701",
-        fmt::format("column \"{}\" of relation \"{}\" already exists, skipping",
-                    command.column->name, table_->name));
+        SkipNotice("42701", Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
+                                .Message("column \"{}\" of relation \"{}\" already exists",
+                                         command.column->name, table_->name)));
     return Status::Ok();
   }
   HELIOS_TRY(builder_.AddColumn(*command.column));
@@ -147,9 +149,9 @@ Status TableAlteration::DropColumn(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name, command.if_exists));
   if (column == nullptr) {
     runner_.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("column \"{}\" of relation \"{}\" does not exist, skipping", command.name,
-                    table_->name));
+        SkipNotice("00000", Error(ErrorCode::kUndefinedColumn, ErrorReason::kNothingToDrop)
+                                .Message("column \"{}\" of relation \"{}\" does not exist",
+                                         command.name, table_->name)));
     return Status::Ok();
   }
   const int16_t number = column->number;
@@ -369,11 +371,9 @@ Status TableAlteration::DropExpression(const ast::AlterCommand& command) {
           .Message("column \"{}\" of relation \"{}\" is not a stored generated column",
                    column->name, table_->name);
     }
-    runner_.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("column \"{}\" of relation \"{}\" is not a stored generated "
-                    "column, skipping",
-                    column->name, table_->name));
+    runner_.state().SendNotice(SkipNotice(
+        "00000", fmt::format("column \"{}\" of relation \"{}\" is not a stored generated column",
+                             column->name, table_->name)));
     return Status::Ok();
   }
   column->generated = false;
@@ -427,7 +427,7 @@ Status TableAlteration::SetStorage(const ast::AlterCommand& command) {
 Status TableAlteration::AddIdentity(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
   if (!IsIntegerType(column->type.oid) && column->type.oid != type_oid::kNumeric) {
-    return Error(ErrorCode::kInvalidParameterValue)
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kWrongIdentityType)
         .Message("identity column type must be smallint, integer, or bigint");
   }
   const auto refuse = [&](std::string_view why) -> Status {
@@ -444,10 +444,9 @@ Status TableAlteration::DropIdentity(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
   if (column->identity == catalog::Identity::kNone) {
     if (!command.if_exists) return NoIdentity(*column, *table_);
-    runner_.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("column \"{}\" of relation \"{}\" is not an identity column, skipping",
-                    column->name, table_->name));
+    runner_.state().SendNotice(SkipNotice(
+        "00000", fmt::format("column \"{}\" of relation \"{}\" is not an identity column",
+                             column->name, table_->name)));
     return Status::Ok();
   }
   column->identity = catalog::Identity::kNone;

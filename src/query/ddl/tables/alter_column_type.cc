@@ -1,5 +1,6 @@
 // ALTER TABLE ... ALTER COLUMN ... TYPE.
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/cast.h"
 #include "common/expr/function_registry.h"
 #include "common/types/io.h"
@@ -83,7 +84,7 @@ Result<std::string> TableAlteration::ConversionTo(const SqlType& type,
 Status TableAlteration::ChangeIdentityType(const catalog::Column& column, const SqlType& type) {
   if (type.oid == type_oid::kNumeric && column.type.oid == type.oid) return Status::Ok();
   if (!IsIntegerType(type.oid)) {
-    return Error(ErrorCode::kInvalidParameterValue)
+    return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kWrongIdentityType)
         .Message("identity column type must be smallint, integer, or bigint");
   }
   auto sequence = editor_.Copy<catalog::Sequence>(column.sequence);

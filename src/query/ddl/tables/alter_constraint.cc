@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/trigger.h"
 #include "common/types/text.h"
 #include "query/ddl/tables/alter_table.h"
 #include "query/ddl/triggers/triggers.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 
 namespace helios::compute {
@@ -71,7 +73,7 @@ Status TableAlteration::RemoveReferences(Oid index, const std::string& what, boo
             .Detail("{} depends on {}", name, what)
             .Hint("Use DROP ... CASCADE to drop the dependent objects too.");
       }
-      runner_.state().SendNotice(Notice::Severity::kNotice, "00000", "drop cascades to " + name);
+      runner_.state().SendNotice(CascadeNotice(name));
       std::shared_ptr<catalog::Table> changed =
           is_own ? table_ : editor_.Copy<catalog::Table>(child_oid);
       EraseConstraint(*changed, key);
@@ -136,12 +138,12 @@ Status TableAlteration::DropConstraint(const ast::AlterCommand& command) {
   if (constraint == nullptr) {
     if (command.if_exists) {
       runner_.state().SendNotice(
-          Notice::Severity::kNotice, "00000",
-          fmt::format("constraint \"{}\" of relation \"{}\" does not exist, skipping", command.name,
-                      table_->name));
+          SkipNotice("00000", Error(ErrorCode::kUndefinedObject, ErrorReason::kNothingToDrop)
+                                  .Message("constraint \"{}\" of relation \"{}\" does not exist",
+                                           command.name, table_->name)));
       return Status::Ok();
     }
-    return Error(ErrorCode::kUndefinedObject)
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
         .Message("constraint \"{}\" of relation \"{}\" does not exist", command.name, table_->name);
   }
   return RemoveConstraint(*constraint,
@@ -161,7 +163,7 @@ Status TableAlteration::AlterConstraint(const ast::AlterCommand& command) {
     constraint.initially_deferred = command.constraint->initially_deferred;
     return Status::Ok();
   }
-  return Error(ErrorCode::kUndefinedObject)
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
       .Message("constraint \"{}\" of relation \"{}\" does not exist", command.constraint->name,
                table_->name);
 }
@@ -179,7 +181,7 @@ Status TableAlteration::ValidateConstraint(const ast::AlterCommand& command) {
     constraint.validated = true;
     return Status::Ok();
   }
-  return Error(ErrorCode::kUndefinedObject)
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
       .Message("constraint \"{}\" of relation \"{}\" does not exist", command.name, table_->name);
 }
 

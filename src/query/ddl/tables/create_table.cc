@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/partition.h"
 #include "common/types/io.h"
 #include "query/ddl/databases/tablespaces.h"
@@ -17,6 +18,7 @@
 #include "query/ddl/tables/table_options.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/parser/parser.h"
@@ -54,8 +56,8 @@ Result<bool> IsThereAlready(SessionCatalog& catalog, const ast::CreateTableState
   HELIOS_TRY(catalog.LockName(schema, statement.relation.name));
   if (catalog.Current()->FindRelation(schema, statement.relation.name) == nullptr) return false;
   catalog.state().SendNotice(
-      Notice::Severity::kNotice, "42P07",
-      fmt::format("relation \"{}\" already exists, skipping", statement.relation.name));
+      SkipNotice("42P07", Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation)
+                              .Message("relation \"{}\" already exists", statement.relation.name)));
   return true;
 }
 
@@ -191,7 +193,7 @@ Status TableBuilder::ChangeInherited(const ast::ColumnDefinition& definition) {
     }
     return Status::Ok();
   }
-  return Error(ErrorCode::kUndefinedColumn)
+  return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
       .Message("column \"{}\" does not exist", definition.name);
 }
 
@@ -257,7 +259,7 @@ Status TableBuilder::CopyColumns(const catalog::Table& source, uint32_t includin
   for (const catalog::Column& column : source.columns) {
     if (column.dropped) continue;
     if (IsDefined(column.name)) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", column.name);
     }
     catalog::Column copy;

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/index_methods.h"
 #include "common/expr/function_registry.h"
 #include "common/types/io.h"
@@ -66,7 +67,7 @@ Status CheckOperator(const std::string& name, Oid type, const catalog::IndexMeth
                      const TypeLookup& lookup) {
   const std::string shown = FormatType({type}, &lookup);
   if (!HasOperator(name, type, lookup)) {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("operator does not exist: {} {} {}", shown, name, shown)
         .Hint(
             "No operator matches the given name and argument types. You might need to add explicit "

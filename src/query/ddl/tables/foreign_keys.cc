@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/function_registry.h"
 #include "common/types/io.h"
 #include "query/ddl/partitions/partition_parts.h"
@@ -76,7 +77,7 @@ Status TableBuilder::FindReferencedKey(const catalog::Table& parent,
   for (const std::string& name : definition.referenced_columns) {
     const catalog::Column* column = parent.FindColumn(name);
     if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" referenced in foreign key constraint does not exist", name);
     }
     key->referenced_columns.push_back(column->number);
@@ -184,7 +185,7 @@ Status TableBuilder::AddForeignKey(const ast::Constraint& definition, const std:
   for (const std::string& name : names) {
     const catalog::Column* found = table_->FindColumn(name);
     if (found == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" referenced in foreign key constraint does not exist", name);
     }
     key.columns.push_back(found->number);

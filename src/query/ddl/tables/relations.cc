@@ -1,6 +1,7 @@
 #include "query/ddl/tables/relations.h"
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/objects/kind_actions.h"
@@ -103,9 +104,15 @@ Result<const catalog::Object*> FindDroppedRelation(SessionCatalog& catalog,
   HELIOS_TRY(const catalog::Object* object, LookUpRelation(catalog, relation));
   if (object == nullptr) {
     if (statement.if_exists) return SkipMissing(catalog, word, relation.name);
-    return Error(catalog::TraitsOf(*KindOf(statement.object_type)).missing)
-        .Message("{} \"{}\" does not exist", word,
-                 relation.schema.empty() ? relation.name : relation.schema + "." + relation.name);
+    const catalog::ObjectKind kind = *KindOf(statement.object_type);
+    const ErrorReason reason = kind == catalog::ObjectKind::kIndex ? ErrorReason::kUnknownIndex
+                               : kind == catalog::ObjectKind::kSequence
+                                   ? ErrorReason::kNoSequenceToDrop
+                                   : ErrorReason::kNothingToDrop;
+    return Error(catalog::TraitsOf(kind).missing, reason)
+        .Message("{1} \"{0}\" does not exist",
+                 relation.schema.empty() ? relation.name : relation.schema + "." + relation.name,
+                 word);
   }
   if (KindName(*object) != word) return WrongDrop(*object, word);
   if (object->kind() == ObjectKind::kIndex) {

@@ -16,6 +16,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_creation.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/plan/walk.h"
@@ -31,10 +32,6 @@ namespace ast = sql::ast;
 using catalog::StatisticsObject;
 
 constexpr int32_t kTargetMax = 10'000;
-
-void SendNotice(SessionCatalog& catalog, std::string_view code, std::string text) {
-  catalog.state().SendNotice(Notice::Severity::kNotice, std::string(code), std::move(text));
-}
 
 std::string Dotted(const ast::NameList& names) {
   std::string text;
@@ -315,7 +312,7 @@ Status RunCreateStatistics(SessionCatalog& catalog,
     const std::string message =
         fmt::format("statistics object \"{}\" already exists", object->name);
     if (!statement.if_not_exists) return Error(ErrorCode::kDuplicateObject).Message("{}", message);
-    SendNotice(catalog, "42710", message + ", skipping");
+    catalog.state().SendNotice(SkipNotice("42710", message));
     return Status::Ok();
   }
   HELIOS_TRY(SetMembers(catalog, *table, std::move(members), object.get()));
@@ -344,9 +341,8 @@ Status RunAlterStatistics(SessionCatalog& catalog, const ast::AlterStatisticsSta
   const bool is_missing =
       looked_up.ok() ? *looked_up == nullptr : looked_up.status().Is(ErrorCode::kInvalidSchemaName);
   if (is_missing && statement.if_exists) {
-    SendNotice(
-        catalog, "00000",
-        fmt::format("statistics object \"{}\" does not exist, skipping", Dotted(statement.name)));
+    catalog.state().SendNotice(SkipNotice(
+        "00000", fmt::format("statistics object \"{}\" does not exist", Dotted(statement.name))));
     return Status::Ok();
   }
   HELIOS_TRY(const StatisticsObject* found, FindStatisticsByNames(catalog, statement.name));
@@ -446,7 +442,7 @@ Result<const catalog::Object*> FindDroppedStatistics(SessionCatalog& catalog,
   const bool is_missing = found.status().Is(ErrorCode::kUndefinedObject) ||
                           found.status().Is(ErrorCode::kInvalidSchemaName);
   if (!statement.if_exists || !is_missing) return found;
-  SendNotice(catalog, "00000", found.status().info().message + ", skipping");
+  catalog.state().SendNotice(SkipNotice("00000", found.status().info().message));
   return static_cast<const catalog::Object*>(nullptr);
 }
 

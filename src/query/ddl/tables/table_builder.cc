@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/names.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/expr/function_registry.h"
@@ -65,10 +66,11 @@ Result<int16_t> TableBuilder::ColumnNumber(const std::string& name, std::string_
   const catalog::Column* column = table_->FindColumn(name);
   if (column != nullptr) return column->number;
   if (what.empty()) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
         .Message("column \"{}\" of relation \"{}\" does not exist", name, table_->name);
   }
-  return Error(ErrorCode::kUndefinedColumn).Message("column \"{}\" {} does not exist", name, what);
+  return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
+      .Message("column \"{}\" {} does not exist", name, what);
 }
 
 Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
@@ -78,11 +80,11 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
   }
   if (IsDefined(definition.name)) {
     if (!IsNew()) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
           .Message("column \"{}\" of relation \"{}\" already exists", definition.name,
                    table_->name);
     }
-    return Error(ErrorCode::kDuplicateColumn)
+    return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
         .Message("column \"{}\" specified more than once", definition.name);
   }
   catalog::Column column;
@@ -156,7 +158,7 @@ Status TableBuilder::ApplyColumnConstraint(const ast::Constraint& constraint, si
     case ast::ConstraintKind::kIdentity:
       // Oracle's keys are numerics, and its foreign keys could not refer to a bigint.
       if (!IsIntegerType(column.type.oid) && column.type.oid != type_oid::kNumeric) {
-        return Error(ErrorCode::kInvalidParameterValue)
+        return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kWrongIdentityType)
             .Message("identity column type must be smallint, integer, or bigint");
       }
       if (!column.default_sql.empty()) {
@@ -345,7 +347,7 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
 Status TableBuilder::AddKey(const ast::Constraint& definition, const std::string& column) {
   const bool primary = definition.constraint == ast::ConstraintKind::kPrimaryKey;
   if (primary && table_->PrimaryKey() != nullptr) {
-    return Error(ErrorCode::kInvalidTableDefinition)
+    return Error(ErrorCode::kInvalidTableDefinition, ErrorReason::kSecondPrimaryKey)
         .Message("multiple primary keys for table \"{}\" are not allowed", table_->name)
         .Position(definition.location < 0 ? 0 : definition.location + 1);
   }
@@ -361,13 +363,13 @@ Status TableBuilder::AddKey(const ast::Constraint& definition, const std::string
   for (size_t index = 0; index < spec.columns.size(); ++index) {
     for (size_t other = index + 1; other < spec.columns.size(); ++other) {
       if (spec.columns[index] == spec.columns[other]) {
-        return Error(ErrorCode::kDuplicateColumn)
+        return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnTwiceInKey)
             .Message("column \"{}\" appears twice in {} constraint", spec.columns[index],
                      primary ? "primary key" : "unique");
       }
     }
     if (table_->FindColumn(spec.columns[index]) == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" named in key does not exist", spec.columns[index])
           .Position(definition.location < 0 ? 0 : definition.location + 1);
     }

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/partition_tree.h"
 #include "common/catalog/trigger.h"
@@ -90,7 +91,7 @@ Status AddReferencing(SessionCatalog& catalog, bool cascade, Tables* tables) {
       const catalog::Table* const child = snapshot->FindTable(oid);
       if (child == nullptr || Has(*tables, oid) || catalog.SkipsForeignKeys(oid)) continue;
       if (!cascade) {
-        return Error(ErrorCode::kFeatureNotSupported)
+        return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kTruncateOfReferencedTable)
             .Message("cannot truncate a table referenced in a foreign key constraint")
             .Detail("Table \"{}\" references \"{}\".", child->name, table.name)
             .Hint("Truncate table \"{}\" at the same time, or use TRUNCATE ... CASCADE.",

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/view_triggers.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/triggers/built_in_triggers.h"
@@ -146,11 +147,11 @@ Status SetColumns(const Statement& statement, const catalog::Table& table, Trigg
   for (const std::string& name : statement.update_columns) {
     const catalog::Column* column = table.FindColumn(name);
     if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
           .Message("column \"{}\" of relation \"{}\" does not exist", name, table.name);
     }
     if (std::ranges::count(trigger->columns, column->number) > 0) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", name);
     }
     trigger->columns.push_back(column->number);

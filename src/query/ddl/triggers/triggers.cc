@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/key_triggers.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/parser/parser.h"
 
@@ -87,7 +89,7 @@ catalog::Constraint ConstraintOf(const Trigger& trigger) {
 }
 
 Status NoTrigger(const catalog::Table& table, std::string_view name) {
-  return Error(ErrorCode::kUndefinedObject)
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownTrigger)
       .Message("trigger \"{}\" for table \"{}\" does not exist", name, table.name);
 }
 
@@ -119,10 +121,9 @@ Status DropTriggers(SessionCatalog& catalog, const ast::DropStatement& statement
     HELIOS_TRY(std::shared_ptr<catalog::Table> table, TakeTable(catalog, relation));
     if (FindTrigger(*table, name) == nullptr) {
       if (!statement.if_exists) return NoTrigger(*table, name);
-      catalog.state().SendNotice(
-          Notice::Severity::kNotice, "00000",
-          fmt::format("trigger \"{}\" for relation \"{}\" does not exist, skipping", name,
-                      table->name));
+      catalog.state().SendNotice(SkipNotice(
+          "00000",
+          fmt::format("trigger \"{}\" for relation \"{}\" does not exist", name, table->name)));
       continue;
     }
     HELIOS_TRY(RequireOwnTrigger(catalog, *table, name, "drop"));

@@ -12,6 +12,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/access/routine_names.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/planner.h"
 
@@ -222,7 +223,7 @@ Status CheckMethod(SessionCatalog& catalog, const ast::CreateCastStatement& stat
 Result<const Cast*> FindNamed(SessionCatalog& catalog, const ast::ObjectName& name,
                               bool if_exists) {
   const auto skip = [&catalog](const std::string& what) {
-    catalog.state().SendNotice(Notice::Severity::kNotice, "00000", what + ", skipping");
+    catalog.state().SendNotice(SkipNotice("00000", what));
     return static_cast<const Cast*>(nullptr);
   };
   Oid types[2];

@@ -10,6 +10,7 @@
 #include "query/ddl/objects/kind_actions.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/session/notices.h"
 #include "query/sql/deparse/deparse.h"
 
 namespace helios::compute {
@@ -191,7 +192,7 @@ Status RunCreateCollation(SessionCatalog& catalog, const ast::CreateCollationSta
   if (catalog::FindCollation(editor.current(), schema, collation->name) != nullptr) {
     const std::string message = fmt::format("collation \"{}\" already exists", collation->name);
     if (!statement.if_not_exists) return Error(ErrorCode::kDuplicateObject).Message("{}", message);
-    SendNotice(catalog, "42710", message + ", skipping");
+    catalog.state().SendNotice(SkipNotice("42710", message));
     return Status::Ok();
   }
   HELIOS_TRY(collation->oid, catalog.NewOid());
@@ -280,7 +281,7 @@ Result<const catalog::Object*> FindDroppedCollation(SessionCatalog& catalog,
     if (found.status().Is(ErrorCode::kUndefinedObject)) {
       return SkipMissing(catalog, "collation", name.names.back());
     }
-    SendNotice(catalog, "00000", found.status().info().message + ", skipping");
+    catalog.state().SendNotice(SkipNotice("00000", found.status().info().message));
     return static_cast<const catalog::Object*>(nullptr);
   }
   HELIOS_TRY(const Collation* collation, std::move(found));

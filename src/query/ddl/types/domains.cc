@@ -11,6 +11,7 @@
 #include "query/ddl/types/collations.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -219,9 +220,8 @@ Status AlterConstraint(QueryRunner& runner, const ast::AlterDomainStatement& sta
   }
   if (!statement.if_exists) return NoConstraint(statement.constraint_name, *domain);
   runner.state().SendNotice(
-      Notice::Severity::kNotice, "00000",
-      fmt::format("constraint \"{}\" of domain \"{}\" does not exist, skipping",
-                  statement.constraint_name, domain->name));
+      SkipNotice("00000", fmt::format("constraint \"{}\" of domain \"{}\" does not exist",
+                                      statement.constraint_name, domain->name)));
   return Status::Ok();
 }
 

@@ -8,6 +8,7 @@
 #include "common/types/range_type.h"
 #include "common/types/record.h"
 #include "query/ddl/indexes/index_build.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/parser/parser.h"
 
@@ -144,9 +145,7 @@ Status CheckViewsAfter(QueryRunner& runner, DdlEditor& editor,
   if (views.empty()) return Status::Ok();
   for (const Oid view : views) {
     runner.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("drop cascades to {}",
-                    DescribeObject(runner.catalog(), *editor.current().Find(view))));
+        CascadeNotice(DescribeObject(runner.catalog(), *editor.current().Find(view))));
   }
   return DropObjects(runner, editor, views, true);
 }

@@ -12,6 +12,7 @@
 #include "query/ddl/types/user_ranges.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/planner.h"
@@ -74,8 +75,7 @@ Status AddLabel(SessionCatalog& catalog, const ast::AlterEnumStatement& statemen
           .Message("enum label \"{}\" already exists", statement.new_label);
     }
     catalog.state().SendNotice(
-        Notice::Severity::kNotice, "42710",
-        fmt::format("enum label \"{}\" already exists, skipping", statement.new_label));
+        SkipNotice("42710", fmt::format("enum label \"{}\" already exists", statement.new_label)));
     return Status::Ok();
   }
   auto place = labels.end();
@@ -249,9 +249,8 @@ class CompositeAlteration {
   Status NoAttribute(const ast::AlterCommand& command) {
     if (command.if_exists) {
       runner_.state().SendNotice(
-          Notice::Severity::kNotice, "00000",
-          fmt::format("column \"{}\" of relation \"{}\" does not exist, skipping", command.name,
-                      type_->name));
+          SkipNotice("00000", fmt::format("column \"{}\" of relation \"{}\" does not exist",
+                                          command.name, type_->name)));
       return Status::Ok();
     }
     return Error(ErrorCode::kUndefinedColumn)
@@ -275,8 +274,7 @@ Status RunAlterComposite(QueryRunner& runner, const ast::AlterTableStatement& st
   HELIOS_TRY(const UserType* found, FindTypeByNames(runner.catalog(), names, statement.if_exists));
   if (found == nullptr) {
     runner.state().SendNotice(
-        Notice::Severity::kNotice, "00000",
-        fmt::format("relation \"{}\" does not exist, skipping", names.back()));
+        SkipNotice("00000", fmt::format("relation \"{}\" does not exist", names.back())));
     return Status::Ok();
   }
   if (found->type_kind != UserType::TypeKind::kComposite) {

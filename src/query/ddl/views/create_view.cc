@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "query/ddl/handlers.h"
@@ -64,7 +65,7 @@ Result<std::vector<catalog::Column>> ColumnsOfView(const catalog::Snapshot& snap
   std::vector<catalog::Column> columns;
   for (const sql::plan::OutputColumn& output : definition.columns) {
     if (std::ranges::count(columns, output.name, &catalog::Column::name) > 0) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", output.name);
     }
     catalog::Column column;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
@@ -55,6 +56,7 @@ Status ForNewRows(QueryRunner& runner, Status status, const catalog::Table& view
   if (!concurrently) {
     ErrorInfo& info = status.mutable_info();
     info.message = fmt::format("could not create unique index \"{}\"", info.constraint);
+    info.reason = ErrorReason::kDuplicateKeyInNewIndex;
     const size_t end = info.detail.rfind(" already exists.");
     if (end != std::string::npos) info.detail.replace(end, std::string::npos, " is duplicated.");
     return status;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/names.h"
 #include "common/catalog/view_triggers.h"
 #include "common/types/text.h"
@@ -87,7 +88,7 @@ Result<std::vector<const catalog::Column*>> ChooseColumns(const catalog::Table& 
   for (const auto& name : names) {
     const catalog::Column* column = table.FindColumn(name);
     if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
           .Message("column \"{}\" of relation \"{}\" does not exist", name, table.name);
     }
     if (column->generated) {
@@ -96,7 +97,7 @@ Result<std::vector<const catalog::Column*>> ChooseColumns(const catalog::Table& 
           .Detail("Generated columns cannot be used in COPY.");
     }
     if (std::find(columns.begin(), columns.end(), column) != columns.end()) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", name);
     }
     columns.push_back(column);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "query/session/statement_names.h"
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/object.h"
@@ -42,7 +43,7 @@ Status CheckNoParameters(const sql::ast::Statement& statement) {
   sql::ast::WalkExprs(statement, [&](const sql::ast::Expr& expr) {
     const auto* parameter = sql::ast::TryAs<sql::ast::Parameter>(&expr);
     if (parameter == nullptr || arguments.contains(parameter)) return sql::ast::WalkStep::kDescend;
-    status = Error(ErrorCode::kUndefinedParameter)
+    status = Error(ErrorCode::kUndefinedParameter, ErrorReason::kUnknownParameter)
                  .Message("there is no parameter ${}", parameter->number)
                  .Position(parameter->location < 0 ? 0 : parameter->location + 1);
     return sql::ast::WalkStep::kStop;

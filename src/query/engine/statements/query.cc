@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/objects/temporary_uses.h"
@@ -17,6 +18,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/schema_usage.h"
 #include "query/session/acting_as.h"
+#include "query/session/notices.h"
 #include "query/session/queries/fields.h"
 #include "query/session/statement_names.h"
 #include "query/sql/ast/util.h"
@@ -389,7 +391,7 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
     }
     HELIOS_TRY(RequireTypeUsage(catalog, column.type.oid));
     if (table->FindColumn(column.name) != nullptr) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", column.name);
     }
     table->columns.push_back(std::move(column));
@@ -454,9 +456,9 @@ Status RunCreateTableAs(SessionImpl& session, const ast::CreateTableAsStatement&
   HELIOS_TRY(const Oid schema, CreationSchema(session.catalog(), statement.relation));
   if (statement.if_not_exists &&
       session.catalog().Current()->FindRelation(schema, statement.relation.name) != nullptr) {
-    session.state().SendNotice(
-        Notice::Severity::kNotice, "42P07",
-        fmt::format("relation \"{}\" already exists, skipping", statement.relation.name));
+    session.state().SendNotice(SkipNotice(
+        "42P07", Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation)
+                     .Message("relation \"{}\" already exists", statement.relation.name)));
     return Status::Ok();
   }
   const ast::Statement* query = statement.query.get();

@@ -3,7 +3,9 @@
 #include "query/engine/session_impl.h"
 #include "query/engine/statements/handlers.h"
 #include "query/engine/statements/statement_facts.h"
+#include "query/session/notices.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/psm.h"
 
 namespace helios::compute {
 
@@ -52,8 +54,9 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, co
         status.Is(ErrorCode::kDuplicateFunction) || status.Is(ErrorCode::kDuplicateObject) ||
         status.Is(ErrorCode::kDuplicateTable) || status.Is(ErrorCode::kDuplicateDatabase);
     if (is_duplicate && statement.skips_duplicate) {
-      session.state().SendNotice(Notice::Severity::kNotice, "42710",
-                                 status.info().message + ", skipping");
+      Notice notice = SkipNotice("42710", status);
+      if (sql::psm::SignaledNumber(status.info()) != 0) notice.info.detail = status.info().detail;
+      session.state().SendNotice(std::move(notice));
       break;
     }
     if (!status.ok()) session.deferred_definitions().RollbackTo(deferred_mark);

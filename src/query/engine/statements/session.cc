@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/object_kinds.h"
@@ -370,7 +371,7 @@ Status LockNamed(SessionCatalog& catalog, const ast::RelationName& name, hidb::T
     state.core().catalog.AwaitCommits();
     HELIOS_TRY(catalog.Rebase());
   }
-  return Error(ErrorCode::kLockNotAvailable)
+  return Error(ErrorCode::kLockNotAvailable, ErrorReason::kLockNotFree)
       .Message("could not obtain lock on relation \"{}\"", name.name)
       .Detail("Other sessions have added tables below it all the time.");
 }
@@ -441,7 +442,7 @@ Status RunSetConstraints(SessionImpl& session, const ast::SetConstraintsStatemen
       }
     }
     if (!found) {
-      return Error(ErrorCode::kUndefinedObject)
+      return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
           .Message("constraint \"{}\" does not exist", name.name);
     }
     deferred.SetOne(name.name, statement.deferred);
@@ -513,7 +514,7 @@ Status RunVacuum(SessionImpl& session, const ast::VacuumStatement& statement, Ut
     HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, target.relation));
     for (const std::string& column : target.columns) {
       if (table->FindColumn(column) == nullptr) {
-        return Error(ErrorCode::kUndefinedColumn)
+        return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
             .Message("column \"{}\" of relation \"{}\" does not exist", column, table->name);
       }
     }

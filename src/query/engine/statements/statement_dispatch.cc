@@ -1,5 +1,6 @@
 // From a statement that is not planned to its handler.
 
+#include "common/base/error_reasons.h"
 #include "query/ddl/databases/databases.h"
 #include "query/ddl/foreign_data/foreign_data.h"
 #include "query/ddl/handlers.h"
@@ -217,7 +218,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
         .Message("cannot execute {} in a read-only transaction", StatementName(statement));
   }
   if (state_.storage().is_follower() && NeedsLeader(statement)) {
-    return Error(ErrorCode::kReadOnlySqlTransaction)
+    return Error(ErrorCode::kReadOnlySqlTransaction, ErrorReason::kServerIsReadOnly)
         .Message("cannot execute {} during recovery", StatementName(statement));
   }
   if (const RoutineFrame* const routine = state_.frames().routine()) {

@@ -1,6 +1,7 @@
 // Statements that take values from the variables of a session, or leave them there.
 #include "query/session/user_variables.h"
 
+#include "common/base/error_reasons.h"
 #include "query/engine/session_impl.h"
 #include "query/engine/statements/cursor.h"
 #include "query/engine/statements/handlers.h"
@@ -42,7 +43,11 @@ Status RunPerform(QueryRunner& runner, const ast::PerformStatement& statement, c
                                           state.settings().text_format()));
   }
   if (count > 1) return sql::psm::MoreThanOneRow();
-  if (count == 0) state.SendNotice(Notice::Severity::kWarning, "02000", sql::psm::kNoData);
+  if (count == 0) {
+    state.SendNotice({.severity = Notice::Severity::kWarning,
+                      .sqlstate = "02000",
+                      .info = {.message = sql::psm::kNoData, .reason = ErrorReason::kNoRowFound}});
+  }
   result->facts.affected_rows = count;
   return Status::Ok();
 }

@@ -1,6 +1,7 @@
 #include <optional>
 #include <unordered_map>
 
+#include "common/base/error_reasons.h"
 #include "query/exec/internal/dependencies.h"
 #include "query/exec/internal/operators.h"
 #include "query/exec/internal/write/single_rows.h"
@@ -159,7 +160,7 @@ class Apply : public Operator {
         HELIOS_TRY(Judge());
         if (pending_.row_count() == 0) continue;
         if (apply_.join_type == JoinType::kSingle && (matched_ || pending_.row_count() > 1)) {
-          return Error(ErrorCode::kCardinalityViolation)
+          return Error(ErrorCode::kCardinalityViolation, ErrorReason::kSubqueryHasSeveralRows)
               .Message("more than one row returned by a subquery used as an expression");
         }
         matched_ = true;

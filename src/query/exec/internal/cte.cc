@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/evaluator.h"
 #include "query/exec/internal/dependencies.h"
 #include "query/exec/internal/group_table.h"
@@ -133,7 +134,7 @@ class RecursiveUnion : public Operator {
         break;
       }
       if (++round_count_ > rounds_max_) {
-        return Error(ErrorCode::kProgramLimitExceeded)
+        return Error(ErrorCode::kProgramLimitExceeded, ErrorReason::kRecursionLimit)
             .Message("recursive query aborted after {} iterations", round_count_);
       }
       next_ = NewBuffer();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/numeric/scaled.h"
 
 namespace helios::exec {
@@ -98,7 +99,7 @@ Status HashJoin::NextPairs(Chunk* out, bool* produced) {
     for (size_t i = 0; pending_unmatched_ && i < probe_.pair_count(); ++i) {
       uint8_t& found = probe_.found()[probe_.left_row(i)];
       if (join_.join_type == JoinType::kSingle && found != 0) {
-        return Error(ErrorCode::kCardinalityViolation)
+        return Error(ErrorCode::kCardinalityViolation, ErrorReason::kSubqueryHasSeveralRows)
             .Message("more than one row returned by a subquery used as an expression");
       }
       found = 1;

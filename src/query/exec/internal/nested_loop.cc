@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "query/exec/internal/operators.h"
 
 namespace helios::exec {
@@ -167,7 +168,7 @@ class NestedLoop : public Operator {
     for (SelectionIndex i : *passed) {
       uint8_t& found = found_[by_right_row_ ? i : left_row_];
       if (join_.join_type == JoinType::kSingle && found != 0) {
-        return Error(ErrorCode::kCardinalityViolation)
+        return Error(ErrorCode::kCardinalityViolation, ErrorReason::kSubqueryHasSeveralRows)
             .Message("more than one row returned by a subquery used as an expression");
       }
       found = 1;

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/types/array.h"
 #include "common/types/type_lookup.h"
 #include "query/exec/internal/dependencies.h"
@@ -137,7 +138,7 @@ Result<Value> Subplans::Scalar(const expr::SubplanExpr& expression, Subplan& sub
     count += rows.row_count();
   }
   if (count > 1) {
-    return Error(ErrorCode::kCardinalityViolation)
+    return Error(ErrorCode::kCardinalityViolation, ErrorReason::kSubqueryHasSeveralRows)
         .Message("more than one row returned by a subquery used as an expression");
   }
   return answer;

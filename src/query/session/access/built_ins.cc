@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/known_tablespaces.h"
@@ -111,7 +112,7 @@ Status RequireBuiltInCall(const catalog::CatalogTypeLookup& lookup, Oid role, Oi
   if (HasPrivilege(lookup.snapshot(), role, BuiltIn::kFunction, function, Privilege::kExecute)) {
     return Status::Ok();
   }
-  return Error(ErrorCode::kInsufficientPrivilege)
+  return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kRoutineDenied)
       .Message("permission denied for function {}",
                lookup.NameOf(type_oid::kRegproc, function).value_or("?"));
 }
@@ -123,8 +124,8 @@ Status CheckBuiltIn(SessionCatalog& catalog, Oid role, const sql::plan::Privileg
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const catalog::SystemTable* table = snapshot->FindSystemTable(need.object);
   if (table == nullptr || MayRead(*snapshot, role, *table)) return Status::Ok();
-  return Error(ErrorCode::kInsufficientPrivilege)
-      .Message("permission denied for {} {}", table->is_view ? "view" : "table", table->name);
+  return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kTableDenied)
+      .Message("permission denied for {1} {0}", table->name, table->is_view ? "view" : "table");
 }
 
 }  // namespace helios::compute

@@ -1,9 +1,11 @@
 #include "query/session/access/name_resolution.h"
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/event_trigger.h"
 #include "common/types/io.h"
 #include "query/session/access/routine_names.h"
 #include "query/session/access/schema_usage.h"
+#include "query/session/notices.h"
 #include "query/session/session_catalog.h"
 #include "query/sql/stored/warehouse_tables.h"
 
@@ -18,7 +20,7 @@ std::string ShownName(const sql::ast::RelationName& name) {
 }
 
 Status NoRelation(const sql::ast::RelationName& name) {
-  return Error(ErrorCode::kUndefinedTable)
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
       .Message("relation \"{}\" does not exist", ShownName(name))
       .Position(name.location < 0 ? 0 : name.location + 1);
 }
@@ -57,7 +59,8 @@ Result<const catalog::Schema*> FindSchemaByName(SessionCatalog& catalog, const s
   }
   const catalog::Schema* schema = snapshot->FindSchema(name);
   if (schema != nullptr) return schema;
-  return Error(ErrorCode::kInvalidSchemaName).Message("schema \"{}\" does not exist", name);
+  return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
+      .Message("schema \"{}\" does not exist", name);
 }
 
 bool NamesSystemTable(SessionCatalog& catalog, const sql::ast::RelationName& name) {
@@ -104,8 +107,9 @@ Result<const catalog::Object*> FindRelation(SessionCatalog& catalog,
   HELIOS_TRY(const catalog::Object* found, LookUpRelation(catalog, name));
   if (found != nullptr) return found;
   if (if_exists) {
-    catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
-                               fmt::format("relation \"{}\" does not exist, skipping", name.name));
+    catalog.state().SendNotice(
+        SkipNotice("00000", Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
+                                .Message("relation \"{}\" does not exist", name.name)));
     return found;
   }
   if (!name.schema.empty()) HELIOS_TRY(FindSchemaByName(catalog, name.schema));
@@ -171,7 +175,8 @@ Result<Oid> CreationSchema(SessionCatalog& catalog, const std::vector<std::strin
     }
   }
   if (schema == nullptr) {
-    return Error(ErrorCode::kInvalidSchemaName).Message("no schema has been selected to create in");
+    return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kNoCurrentSchema)
+        .Message("no schema has been selected to create in");
   }
   if (schema->oid == catalog::kPgCatalogSchema || schema->oid == catalog::kInformationSchema) {
     return PermissionDenied(*schema);
@@ -210,7 +215,8 @@ Result<const catalog::Role*> FindRoleByName(SessionCatalog& catalog,
       (name.host == Host::kNotGiven || (name.host == Host::kLocal) == LogsInLocallyOnly(*role))) {
     return role;
   }
-  return Error(ErrorCode::kUndefinedObject).Message("role \"{}\" does not exist", shown);
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)
+      .Message("role \"{}\" does not exist", shown);
 }
 
 Result<const catalog::UserType*> FindTypeByNames(SessionCatalog& catalog,
@@ -232,7 +238,8 @@ Result<const catalog::UserType*> FindTypeByNames(SessionCatalog& catalog,
   if (type != nullptr || if_exists) return type;
   std::string shown = names[0];
   for (size_t part = 1; part < names.size(); ++part) shown += "." + names[part];
-  return Error(ErrorCode::kUndefinedObject).Message("type \"{}\" does not exist", shown);
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownType)
+      .Message("type \"{}\" does not exist", shown);
 }
 
 Result<Oid> OwnerOfNew(SessionCatalog& catalog) {

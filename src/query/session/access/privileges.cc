@@ -1,5 +1,6 @@
 #include "query/session/access/privileges.h"
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/role_members.h"
 #include "common/catalog/routine.h"
@@ -137,19 +138,33 @@ std::string KindName(const catalog::Object& object) {
 
 namespace {
 // Where rights are refused, a domain is a type like any other.
-std::string RefusedName(const catalog::Object& object) {
-  return (object.kind() == ObjectKind::kType ? "type" : KindName(object)) + " " + object.name;
+std::string RefusedKind(const catalog::Object& object) {
+  return object.kind() == ObjectKind::kType ? "type" : KindName(object);
+}
+
+ErrorReason ReasonOfDenial(const catalog::Object& object) {
+  switch (object.kind()) {
+    case ObjectKind::kDatabase:
+    case ObjectKind::kSchema:
+      return ErrorReason::kPlaceDenied;
+    case ObjectKind::kTable:
+      return ErrorReason::kTableDenied;
+    case ObjectKind::kRoutine:
+      return ErrorReason::kRoutineDenied;
+    default:
+      return ErrorReason::kNone;
+  }
 }
 }  // namespace
 
 Status PermissionDenied(const catalog::Object& object) {
-  return Error(ErrorCode::kInsufficientPrivilege)
-      .Message("permission denied for {}", RefusedName(object));
+  return Error(ErrorCode::kInsufficientPrivilege, ReasonOfDenial(object))
+      .Message("permission denied for {1} {0}", object.name, RefusedKind(object));
 }
 
 Status MustBeOwner(const catalog::Object& object) {
-  return Error(ErrorCode::kInsufficientPrivilege)
-      .Message("must be owner of {}", RefusedName(object));
+  return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kNotOwner)
+      .Message("must be owner of {1} {0}", object.name, RefusedKind(object));
 }
 
 std::string PrivilegeLetters(PrivilegeMask privileges, PrivilegeMask grantable) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/schema_usage.h"
@@ -63,14 +64,16 @@ Status Missing(SessionCatalog& catalog, ast::ObjectType type, const ast::ObjectN
   const bool is_aggregate = type == ast::ObjectType::kAggregate;
   const std::string text = sql::QuoteQualifiedName(name.names);
   if (!name.has_args) {
-    return Error(ErrorCode::kUndefinedFunction)
-        .Message("could not find {} {} named \"{}\"", is_aggregate ? "an" : "a", NounOf(type),
-                 text);
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownRoutineName)
+        .Message("could not find {2} {1} named \"{0}\"", text, NounOf(type),
+                 is_aggregate ? "an" : "a");
   }
-  return Error(ErrorCode::kUndefinedFunction)
-      .Message(
-          "{} {} does not exist", NounOf(type),
-          is_aggregate && types.empty() ? text + "(*)" : Signature(catalog, name.names, types));
+  const ErrorReason reason = type == ast::ObjectType::kProcedure ? ErrorReason::kUnknownProcedure
+                                                                 : ErrorReason::kUnknownFunction;
+  return Error(ErrorCode::kUndefinedFunction, reason)
+      .Message("{1} {0} does not exist",
+               is_aggregate && types.empty() ? text + "(*)" : Signature(catalog, name.names, types),
+               NounOf(type));
 }
 
 // Whether the types are those of its input; of a procedure, they may also be those of all
@@ -100,7 +103,7 @@ Result<SqlType> ResolveDeclaredType(SessionCatalog& catalog, const ast::TypeName
   HELIOS_TRY(const catalog::Table* table, FindTableOrView(catalog, relation));
   const catalog::Column* column = table->FindColumn(type.names.back());
   if (column != nullptr) return column->type;
-  return Error(ErrorCode::kUndefinedColumn)
+  return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
       .Message("column \"{}\" of relation \"{}\" does not exist", type.names.back(), table->name);
 }
 

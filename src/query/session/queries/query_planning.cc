@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/catalog/partition_tree.h"
 #include "common/types/io.h"
 #include "query/session/access/row_security.h"
@@ -157,7 +158,7 @@ Status QueryRunner::EnsurePlan(PreparedStatement& prepared, bool may_change_resu
     if (may_change_result) {
       prepared.description.fields = std::move(fields);
     } else if (!SameFields(fields, prepared.description.fields)) {
-      return Error(ErrorCode::kFeatureNotSupported)
+      return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kResultTypeChanged)
           .Message("cached plan must not change result type");
     }
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/session/access/built_ins.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/session_catalog.h"
@@ -11,7 +12,8 @@ namespace helios::compute {
 namespace {
 
 Status NoRole(std::string_view name) {
-  return Error(ErrorCode::kInvalidParameterValue).Message("role \"{}\" does not exist", name);
+  return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kRoleNotUsable)
+      .Message("role \"{}\" does not exist", name);
 }
 
 Status MayNotBeUser(std::string_view name) {
@@ -30,7 +32,7 @@ Status BecomeRole(SessionCatalog& catalog, const std::string& name, bool local) 
   if (role == nullptr) return NoRole(name);
   if (!RoleOrNobody(*snapshot, catalog.state().session_role()).superuser &&
       !IsMemberOf(*snapshot, catalog.state().session_role(), role->oid)) {
-    return Error(ErrorCode::kInsufficientPrivilege)
+    return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kRoleNotUsable)
         .Message("permission denied to set role \"{}\"", name);
   }
   catalog.state().settings().SetInternal("role", name, local);

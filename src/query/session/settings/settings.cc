@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <set>
 
+#include "common/base/error_reasons.h"
 #include "common/textsearch/configuration.h"
 #include "common/types/charset.h"
 #include "common/types/datetime/io.h"
@@ -25,12 +26,12 @@ std::string_view Trim(std::string_view text) {
 }
 
 Status Unrecognized(std::string_view name) {
-  return Error(ErrorCode::kUndefinedObject)
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownSetting)
       .Message("unrecognized configuration parameter \"{}\"", name);
 }
 
 Status Invalid(const SettingDefinition& definition, std::string_view value) {
-  return Error(ErrorCode::kInvalidParameterValue)
+  return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kInvalidSettingValue)
       .Message("invalid value for parameter \"{}\": \"{}\"", definition.name, value);
 }
 
@@ -190,7 +191,7 @@ bool IsReserved(std::string_view name) {
 // Whether a session may change the setting, at its start or later.
 Status CheckContext(const SettingDefinition& definition, bool at_start, bool is_superuser) {
   const auto refuse = [&definition](std::string_view reason) {
-    return Error(ErrorCode::kCannotChangeRuntimeParameter)
+    return Error(ErrorCode::kCannotChangeRuntimeParameter, ErrorReason::kReadOnlySetting)
         .Message("parameter \"{}\" cannot be {}", definition.name, reason)
         .ToStatus();
   };
@@ -257,7 +258,7 @@ Status Settings::Canonicalize(const SettingDefinition& definition, std::string_v
         for (size_t at = 0; (at = shown.find(',', at)) != std::string::npos; at += 2) {
           shown.replace(at, 1, ", ");
         }
-        return Error(ErrorCode::kInvalidParameterValue)
+        return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kInvalidSettingValue)
             .Message("invalid value for parameter \"{}\": \"{}\"", definition.name, value)
             .Hint("Available values: {}.", shown);
       }

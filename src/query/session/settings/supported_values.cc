@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
+
 namespace helios::compute {
 
 namespace {
 
 Status Invalid(const SettingDefinition& definition, std::string_view value, std::string detail) {
-  return Error(ErrorCode::kInvalidParameterValue)
+  return Error(ErrorCode::kInvalidParameterValue, ErrorReason::kInvalidSettingValue)
       .Message("invalid value for parameter \"{}\": \"{}\"", definition.name, value)
       .Detail("{}", detail);
 }

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/objects.h"
 #include "common/types/text.h"
 #include "query/session/changes/change_writer.h"
@@ -489,7 +490,8 @@ void TransactionBlock::AddSavepoint(std::string name) {
 Result<size_t> TransactionBlock::FindSavepoint(const std::string& name) {
   const std::optional<size_t> index = state_.txn().FindSavepoint(name);
   if (index.has_value()) return *index;
-  return Error(ErrorCode::kInvalidSavepoint).Message("savepoint \"{}\" does not exist", name);
+  return Error(ErrorCode::kInvalidSavepoint, ErrorReason::kUnknownSavepoint)
+      .Message("savepoint \"{}\" does not exist", name);
 }
 
 Status TransactionBlock::ReleaseSavepoint(const std::string& name) {

@@ -1,4 +1,5 @@
 // Type names.
+#include "common/base/error_reasons.h"
 #include "common/catalog/snapshot.h"
 #include "common/types/integer_range.h"
 #include "common/types/io.h"
@@ -15,7 +16,8 @@ namespace {
 namespace t = type_oid;
 
 Status UnknownType(const std::string& name) {
-  return Error(ErrorCode::kUndefinedObject).Message("type \"{}\" does not exist", name);
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownType)
+      .Message("type \"{}\" does not exist", name);
 }
 
 // Says which extension is missing, where one would bring the type.
@@ -46,7 +48,8 @@ Result<Oid> FindBaseType(const ast::TypeName& type, const PlannerContext& contex
   if (!schema.empty()) {
     const catalog::Schema* found = context.lookup->SchemaNamed(schema);
     if (found == nullptr) {
-      return Error(ErrorCode::kInvalidSchemaName).Message("schema \"{}\" does not exist", schema);
+      return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
+          .Message("schema \"{}\" does not exist", schema);
     }
     const Oid user = context.snapshot->FindTypeOid(found->oid, name);
     if (user != kInvalidOid) return user;

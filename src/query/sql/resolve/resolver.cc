@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/user_operator.h"
 #include "common/expr/argument_names.h"
 
@@ -214,8 +215,9 @@ void Resolver::AddRoutines(const FunctionQuery& query, std::vector<Candidate>* o
 
 Status Resolver::NotFound(const FunctionQuery& query) const {
   const char* const word = query.procedure ? "procedure" : "function";
-  return Error(ErrorCode::kUndefinedFunction)
-      .Message("{} {} does not exist", word, Signature(query.written_name, query.arguments))
+  return Error(ErrorCode::kUndefinedFunction,
+               query.procedure ? ErrorReason::kUnknownProcedure : ErrorReason::kUnknownFunction)
+      .Message("{1} {0} does not exist", Signature(query.written_name, query.arguments), word)
       .Hint(
           "No {} matches the given name and argument types. You might need to add explicit type "
           "casts.",
@@ -487,7 +489,7 @@ Result<const expr::Operator*> Resolver::ChooseOperator(const OperatorQuery& quer
             "casts.")
         .Position(PositionOf(query.location));
   }
-  return Error(ErrorCode::kUndefinedFunction)
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
       .Message("operator does not exist: {}", text)
       .Hint("{}", is_prefix
                       ? "No operator matches the given name and argument type. You might need to "

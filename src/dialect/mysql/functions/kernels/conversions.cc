@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/kernel/datetime_call.h"
 #include "common/types/bytea.h"
 #include "common/types/embedding.h"
@@ -254,14 +255,14 @@ Result<std::string> ReadDocument(std::string_view text) {
 Result<std::string> StringToVector(std::string_view text) {
   Result<std::string> vector = ParseEmbedding({t::kVector}, text);
   if (vector.ok()) return vector;
-  return Error(ErrorCode::kDataException)
+  return Error(ErrorCode::kDataException, ErrorReason::kInvalidVector)
       .Message("Data cannot be converted to a valid vector: '{}'", TruncateName(text));
 }
 
 // Four bytes for each element, as MySQL's clients send a vector.
 Result<std::string> BytesToVector(std::string_view bytes) {
   if (bytes.empty() || bytes.size() % sizeof(float) != 0) {
-    return Error(ErrorCode::kDataException)
+    return Error(ErrorCode::kDataException, ErrorReason::kInvalidVector)
         .Message("Data cannot be converted to a valid vector: '{} bytes'", bytes.size());
   }
   std::vector<float> elements(bytes.size() / sizeof(float));

@@ -4,6 +4,7 @@
 #include "common/types/json/json.h"
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/functions/kernels/families.h"
 #include "dialect/mysql/functions/kernels/json_path.h"
 
@@ -21,8 +22,8 @@ using JsonOrNull = std::optional<std::string>;
 // MySQL's own bound. It also bounds the recursion here.
 constexpr int64_t kDocumentDepthMax = 100;
 
-Status JsonError(std::string_view message) {
-  return Error(ErrorCode::kInvalidJsonText).Message("{}", message);
+Status JsonError(ErrorReason reason, std::string_view message) {
+  return Error(ErrorCode::kInvalidJsonText, reason).Message("{}", message);
 }
 
 bool IsJsonArray(std::string_view json) { return JsonTypeOf(json) == JsonType::kArray; }
@@ -71,7 +72,7 @@ int64_t DepthOf(std::string_view json) {
 
 Status CheckDepth(std::string_view json) {
   if (DepthOf(json) <= kDocumentDepthMax) return Status::Ok();
-  return JsonError("The JSON document exceeds the maximum depth.");
+  return JsonError(ErrorReason::kJsonTooDeep, "The JSON document exceeds the maximum depth.");
 }
 
 // A path that names one place.
@@ -79,6 +80,7 @@ Result<Legs> ReadPlace(std::string_view text) {
   HELIOS_TRY(Legs path, ReadMySqlJsonPath(text));
   if (!MayFindSeveral(path)) return path;
   return JsonError(
+      ErrorReason::kJsonPathFindsSeveral,
       "In this situation, path expressions may not contain the * and ** tokens or an array range.");
 }
 
@@ -98,6 +100,7 @@ Result<bool> WantsAll(std::string_view word, std::string_view function) {
   if (EqualsIgnoringCase(word, "all")) return true;
   if (EqualsIgnoringCase(word, "one")) return false;
   return JsonError(
+      ErrorReason::kNeitherOneNorAll,
       fmt::format("The oneOrAll argument to {} may take these values: 'one' or 'all'.", function));
 }
 
@@ -120,7 +123,10 @@ Result<std::string> MakeJsonObject(const ArgumentRow& row) {
   KeyedValues members;
   members.reserve(row.size() / 2);
   for (size_t i = 0; i + 1 < row.size(); i += 2) {
-    if (row.IsNull(i)) return JsonError("JSON documents may not contain NULL member names.");
+    if (row.IsNull(i)) {
+      return JsonError(ErrorReason::kNullJsonKey,
+                       "JSON documents may not contain NULL member names.");
+    }
     members.emplace_back(row.Text(i), ValueAt(row, i + 1));
   }
   std::string object = JsonbFromMembers(std::move(members));
@@ -130,7 +136,9 @@ Result<std::string> MakeJsonObject(const ArgumentRow& row) {
 
 Result<std::string> Unquote(std::string_view text) {
   if (text.size() < 2 || !text.starts_with('"') || !text.ends_with('"')) return std::string(text);
-  if (!ValidateJson(text).ok()) return JsonError("Invalid JSON text in argument to json_unquote.");
+  if (!ValidateJson(text).ok()) {
+    return JsonError(ErrorReason::kNone, "Invalid JSON text in argument to json_unquote.");
+  }
   return JsonUnescape(text);
 }
 
@@ -356,7 +364,8 @@ Status AppendCell(const Legs& path, std::string_view value, std::string* documen
 
 Status InsertCell(const Legs& path, std::string_view value, std::string* document) {
   if (path.empty() || path.back().kind != JsonLeg::Kind::kCell) {
-    return JsonError("A path expression is not a path to a cell in an array.");
+    return JsonError(ErrorReason::kJsonPathIsNoArrayCell,
+                     "A path expression is not a path to a cell in an array.");
   }
   const auto array = FindParent(*document, path);
   if (array.has_value() && IsJsonArray(*array)) {
@@ -383,7 +392,10 @@ Result<std::string> RemoveParts(const ArgumentRow& row) {
   std::string document(row.Text(0));
   for (size_t i = 1; i < row.size(); ++i) {
     HELIOS_TRY(const Legs path, ReadPlace(row.Text(i)));
-    if (path.empty()) return JsonError("The path expression '$' is not allowed in this context.");
+    if (path.empty()) {
+      return JsonError(ErrorReason::kJsonPathIsRoot,
+                       "The path expression '$' is not allowed in this context.");
+    }
     const auto parent = FindParent(document, path);
     if (!parent.has_value()) continue;
     std::string rest(*parent);

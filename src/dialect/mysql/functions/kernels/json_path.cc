@@ -4,6 +4,7 @@
 
 #include "common/base/ascii.h"
 #include "common/base/bounded_work.h"
+#include "common/base/error_reasons.h"
 #include "common/types/json/json.h"
 #include "common/types/text.h"
 
@@ -26,7 +27,7 @@ class LegReader {
     bool is_valid = Take("$");
     while (is_valid && !TrimSpaces(rest_).empty()) is_valid = TakeLeg(&path.emplace_back());
     if (is_valid && (path.empty() || path.back().kind != JsonLeg::Kind::kAnyDepth)) return path;
-    return Error(ErrorCode::kInvalidJsonText)
+    return Error(ErrorCode::kInvalidJsonText, ErrorReason::kInvalidJsonPath)
         .Message("Invalid JSON path expression. The error is around character position {}.",
                  size_ - rest_.size());
   }

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/type.h"
@@ -404,7 +405,8 @@ __int128 LeadingWholeNumber(std::string_view text) {
 }
 
 Status OutOfRange(std::string_view type) {
-  return Error(ErrorCode::kNumericOutOfRange).Message("{} value is out of range", type);
+  return Error(ErrorCode::kNumericOutOfRange, ErrorReason::kResultOutOfRange)
+      .Message("{} value is out of range", type);
 }
 
 std::span<const KernelEntry> MySqlNumberKernels() { return kEntries; }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/kernel/find_text.h"
 #include "common/expr/kernel/mysql_letters.h"
@@ -146,7 +147,7 @@ using Matches = std::vector<std::vector<RegexSpan>>;
 Result<Matches> FindMatches(const Regex& regex, std::string_view text, int64_t from,
                             int64_t occurrence) {
   if (from < 1 || from > static_cast<int64_t>(Utf8Length(text)) + 1) {
-    return Error(ErrorCode::kSubstringError)
+    return Error(ErrorCode::kSubstringError, ErrorReason::kSearchStartOutOfBounds)
         .Message("Index out of bounds in regular expression search.");
   }
   const size_t begin = Utf8Offset(text, static_cast<size_t>(from - 1));

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "dialect/tsql/functions/kernels/conversions.h"
 #include "dialect/tsql/procedural/internal/interpreter.h"
@@ -108,7 +109,7 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
   }
   if (!found->may_execute) {
     engine_session_.session().LogError(
-        Error(ErrorCode::kInsufficientPrivilege)
+        Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kRoutineDenied)
             .Message("permission denied for procedure {}", found->name),
         TextOfStep());
     return syntax::Numbered(

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/codec.h"
+#include "common/base/error_reasons.h"
 #include "query/exec/deferred_checks.h"
 #include "query/exec/internal/scan.h"
 #include "query/exec/internal/write/foreign_keys.h"
@@ -19,14 +20,17 @@ constexpr size_t kPendingKeysMax = 65536;
 // The error for a row whose key, shown as `values`, no parent has.
 Status NoParentOf(QueryState& query, const plan::WriteTarget& target,
                   const plan::ReferenceTarget& info, const std::string& values) {
-  return Error(ErrorCode::kForeignKeyViolation)
-      .Message("insert or update on table \"{}\" violates foreign key constraint \"{}\"",
-               target.table_name, info.name)
-      .Detail("{} is not present in table \"{}\".",
-              DescribeKey(query, target, info.columns, values), info.parent_name)
-      .Schema(target.schema_name)
-      .Table(target.table_name)
-      .Constraint(info.name);
+  Status error =
+      Error(ErrorCode::kForeignKeyViolation, ErrorReason::kParentRowMissing)
+          .Message("insert or update on table \"{}\" violates foreign key constraint \"{}\"",
+                   target.table_name, info.name)
+          .Subject(info.parent_name)
+          .Detail("{} is not present in table \"{}\".",
+                  DescribeKey(query, target, info.columns, values), info.parent_name)
+          .Schema(target.schema_name)
+          .Table(target.table_name)
+          .Constraint(info.name);
+  return WithKeyColumns(std::move(error), query, target, info.columns);
 }
 
 // Key values as the parents have them. What is too large for the parents' type has no parent.

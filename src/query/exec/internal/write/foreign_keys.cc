@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "common/base/error_reasons.h"
 #include "common/types/compare.h"
 #include "query/exec/deferred_checks.h"
 #include "query/exec/internal/scan.h"
@@ -173,19 +174,21 @@ Result<bool> ForeignKeys::KeyIsBack(const plan::WriteTarget& target,
 Status ForeignKeys::StillReferenced(const plan::WriteTarget& target,
                                     const plan::ReferencedByTarget& reference,
                                     const std::vector<Value>& key) {
-  return Error(ErrorCode::kForeignKeyViolation)
-      .Message(
-          "update or delete on table \"{}\" violates foreign key constraint \"{}\" on table "
-          "\"{}\"",
-          target.table_name, reference.name, reference.child_name)
-      .Detail(
-          "{} is still referenced from table \"{}\".",
-          DescribeKey(query_, target, reference.key_columns, ShowKey(key, query_.eval.text_format)),
-          reference.child_name)
-      .Schema(reference.child_target != nullptr ? reference.child_target->schema_name
-                                                : target.schema_name)
-      .Table(reference.child_name)
-      .Constraint(reference.name);
+  Status error =
+      Error(ErrorCode::kForeignKeyViolation, ErrorReason::kChildRowsLeft)
+          .Message(
+              "update or delete on table \"{}\" violates foreign key constraint \"{}\" on table "
+              "\"{}\"",
+              target.table_name, reference.name, reference.child_name)
+          .Detail("{} is still referenced from table \"{}\".",
+                  DescribeKey(query_, target, reference.key_columns,
+                              ShowKey(key, query_.eval.text_format)),
+                  reference.child_name)
+          .Schema(reference.child_target != nullptr ? reference.child_target->schema_name
+                                                    : target.schema_name)
+          .Table(reference.child_name)
+          .Constraint(reference.name);
+  return WithKeyColumns(std::move(error), query_, target, reference.key_columns);
 }
 
 Status ForeignKeys::CheckReferencedBy(const plan::WriteTarget& target, size_t index,

@@ -36,4 +36,13 @@ std::string DescribeKey(QueryState& query, const plan::WriteTarget& target,
   return fmt::format("Key {}={}", DescribeNames(target, columns), values);
 }
 
+Status WithKeyColumns(Status error, QueryState& query, const plan::WriteTarget& target,
+                      const std::vector<uint32_t>& columns) {
+  if (!MayReadKey(query, target, columns)) return error;
+  for (const uint32_t column : columns) {
+    error.mutable_info().subjects.push_back(target.column_names[column]);
+  }
+  return error;
+}
+
 }  // namespace helios::exec

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "common/base/error_reasons.h"
 #include "query/exec/internal/write/writer.h"
 
 namespace helios::exec {
@@ -102,7 +103,7 @@ class Merge : public Writer {
       keys.emplace_back(column.View(row));
       HELIOS_TRY(const bool is_new, changed_rows().Insert(keys.back()));
       if (is_new) continue;
-      return Error(ErrorCode::kCardinalityViolation)
+      return Error(ErrorCode::kCardinalityViolation, ErrorReason::kRowMergedTwice)
           .Message("MERGE command cannot affect row a second time")
           .Hint("Ensure that not more than one source row matches any one target row.");
     }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "query/exec/internal/write/table_writer.h"
@@ -126,7 +127,7 @@ std::string DescribeNames(const plan::WriteTarget& target, const std::vector<uin
 }
 
 Status NotNullViolation(const plan::WriteTarget& target, uint32_t column, std::string detail) {
-  return Error(ErrorCode::kNotNullViolation)
+  return Error(ErrorCode::kNotNullViolation, ErrorReason::kNullInNewRow)
       .Message("null value in column \"{}\" of relation \"{}\" violates not-null constraint",
                target.column_names[column], target.table_name)
       .Detail("{}", detail)
@@ -144,7 +145,7 @@ Status CheckViolation(const plan::WriteTarget& target, const plan::CheckTarget& 
         .Schema(target.schema_name)
         .Table(target.table_name);
   }
-  return Error(ErrorCode::kCheckViolation)
+  return Error(ErrorCode::kCheckViolation, ErrorReason::kCheckFailed)
       .Message("new row for relation \"{}\" violates check constraint \"{}\"", target.table_name,
                check.name)
       .Detail("{}", detail)
@@ -154,33 +155,31 @@ Status CheckViolation(const plan::WriteTarget& target, const plan::CheckTarget& 
 }
 
 namespace {
+// The columns of a key and their values. Both are empty where the role may not read them.
+struct ShownKey {
+  std::vector<std::string> names;
+  std::vector<std::string> values;
+
+  // "(a, b)=(1, x)".
+  std::string Text() const { return names.empty() ? "" : Listed(names) + "=" + Listed(values); }
+};
+
 Status DuplicateKey(const plan::WriteTarget& target, const std::string& constraint,
-                    std::string_view detail) {
-  return Error(ErrorCode::kUniqueViolation)
-      .Message("duplicate key value violates unique constraint \"{}\"", constraint)
-      .Detail("{}", detail)
-      .Schema(target.schema_name)
-      .Table(target.table_name)
-      .Constraint(constraint);
-}
-}  // namespace
-
-Status PrimaryKeyViolation(QueryState& query, const plan::WriteTarget& target, const Chunk& rows,
-                           size_t row) {
-  const std::vector<uint32_t>& columns = target.layout->key_columns;
-  std::string detail;
-  if (MayReadKey(query, target, columns)) {
-    detail = fmt::format("Key {}={} already exists.", DescribeNames(target, columns),
-                         DescribeValues(rows, columns, row, query.eval.text_format));
-  }
-  return DuplicateKey(target, target.primary_key_name, detail);
+                    const ShownKey& key) {
+  Status status = Error(ErrorCode::kUniqueViolation, ErrorReason::kDuplicateKey)
+                      .Message("duplicate key value violates unique constraint \"{}\"", constraint)
+                      .Schema(target.schema_name)
+                      .Table(target.table_name)
+                      .Constraint(constraint);
+  ErrorInfo& info = status.mutable_info();
+  if (!key.names.empty()) info.detail = fmt::format("Key {} already exists.", key.Text());
+  info.subjects.insert(info.subjects.end(), key.values.begin(), key.values.end());
+  return status;
 }
 
-namespace {
-// "(a, b)=(1, x)" of an index entry; empty where the role may not read it.
-std::string DescribeEntry(QueryState& query, const plan::WriteTarget& target,
-                          const plan::IndexTarget& index, const Chunk& values, size_t row,
-                          const Chunk* rows = nullptr) {
+ShownKey ShowEntry(QueryState& query, const plan::WriteTarget& target,
+                   const plan::IndexTarget& index, const Chunk& values, size_t row,
+                   const Chunk* rows = nullptr) {
   std::vector<uint32_t> columns;  // That of an expression is none, which nobody may read alone.
   std::vector<std::string> names;
   std::vector<std::string> texts;
@@ -188,7 +187,7 @@ std::string DescribeEntry(QueryState& query, const plan::WriteTarget& target,
     if (const expr::Expr* text = sql::TextOfCollationKey(*index.parts[i])) {
       while (text->kind == expr::ExprKind::kCast) text = text->children[0].get();
       // Nobody can read a key.
-      if (rows == nullptr || text->kind != expr::ExprKind::kColumn) return "";
+      if (rows == nullptr || text->kind != expr::ExprKind::kColumn) return {};
       columns.push_back(expr::As<expr::ColumnExpr>(*text).index);
       names.push_back(target.column_names[columns.back()]);
       texts.push_back(TextOf(rows->column(columns.back()), row, query.eval.text_format));
@@ -200,23 +199,34 @@ std::string DescribeEntry(QueryState& query, const plan::WriteTarget& target,
                                 : expr::ToString(*index.parts[i]));
     texts.push_back(TextOf(values.column(i), row, query.eval.text_format));
   }
-  return MayReadKey(query, target, columns) ? Listed(names) + "=" + Listed(texts) : "";
+  return MayReadKey(query, target, columns) ? ShownKey{names, texts} : ShownKey();
 }
 }  // namespace
+
+Status PrimaryKeyViolation(QueryState& query, const plan::WriteTarget& target, const Chunk& rows,
+                           size_t row) {
+  const std::vector<uint32_t>& columns = target.layout->key_columns;
+  ShownKey key;
+  if (MayReadKey(query, target, columns)) {
+    for (const uint32_t column : columns) {
+      key.names.push_back(target.column_names[column]);
+      key.values.push_back(TextOf(rows.column(column), row, query.eval.text_format));
+    }
+  }
+  return DuplicateKey(target, target.primary_key_name, key);
+}
 
 Status UniqueViolation(QueryState& query, const plan::WriteTarget& target,
                        const plan::IndexTarget& index, const Chunk& values, size_t row,
                        const Chunk* rows) {
-  const std::string entry = DescribeEntry(query, target, index, values, row, rows);
-  return DuplicateKey(target, index.name,
-                      entry.empty() ? "" : fmt::format("Key {} already exists.", entry));
+  return DuplicateKey(target, index.name, ShowEntry(query, target, index, values, row, rows));
 }
 
 Status ExclusionViolation(QueryState& query, const plan::WriteTarget& target,
                           const plan::IndexTarget& index, const Chunk& values, size_t row,
                           const Chunk& other_values, size_t other_row) {
-  const std::string entry = DescribeEntry(query, target, index, values, row);
-  const std::string other = DescribeEntry(query, target, index, other_values, other_row);
+  const std::string entry = ShowEntry(query, target, index, values, row).Text();
+  const std::string other = ShowEntry(query, target, index, other_values, other_row).Text();
   const std::string detail =
       entry.empty() ? "Key conflicts with existing key."
                     : fmt::format("Key {} conflicts with existing key {}.", entry, other);

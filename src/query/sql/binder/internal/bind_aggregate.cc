@@ -1,6 +1,7 @@
 // Aggregates and GROUPING.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
@@ -115,7 +116,7 @@ Status AggregateBinder::UnifyHypothetical() {
     std::vector<CallArgument> types;
     types.reserve(arguments.size());
     for (const ExprPtr& argument : arguments) types.push_back({argument->type.oid, ""});
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
         .Message("function {} does not exist", context_.resolver().Signature(name_, types))
         .Hint(
             "To use the hypothetical-set aggregate {}, the number of hypothetical direct arguments "
@@ -230,13 +231,13 @@ Result<QueryScope*> AggregateBinder::FindOwner() {
   ids.merge(direct);
   for (const PendingAggregate& other : owner->aggregates) {
     if (!ids.contains(other.id)) continue;
-    return Error(ErrorCode::kGroupingError)
+    return Error(ErrorCode::kGroupingError, ErrorReason::kMisplacedAggregate)
         .Message("aggregate function calls cannot be nested")
         .Position(PositionOf(call_.location));
   }
   for (const PendingWindow& other : owner->windows) {
     if (!ids.contains(other.id)) continue;
-    return Error(ErrorCode::kGroupingError)
+    return Error(ErrorCode::kGroupingError, ErrorReason::kMisplacedAggregate)
         .Message("aggregate function calls cannot contain window function calls")
         .Position(PositionOf(call_.location));
   }

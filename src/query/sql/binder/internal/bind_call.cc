@@ -1,4 +1,5 @@
 // Calls of functions, and of sets in select lists.
+#include "common/base/error_reasons.h"
 #include "common/expr/internal_functions.h"
 #include "common/expr/routine_call.h"
 #include "common/types/polymorphic_type.h"
@@ -117,11 +118,11 @@ Status CallBinder::CheckSchema(const std::string& registered, const std::string&
     return Status::Ok();
   }
   if (context_.lookup().SchemaNamed(schema) == nullptr) {
-    return Error(ErrorCode::kInvalidSchemaName)
+    return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
         .Message("schema \"{}\" does not exist", schema)
         .Position(PositionOf(call_.location));
   }
-  return Error(ErrorCode::kUndefinedFunction)
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
       .Message("function {} does not exist", context_.resolver().Signature(written, arguments))
       .Hint(
           "No function matches the given name and argument types. You might need to add "

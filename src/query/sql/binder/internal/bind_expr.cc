@@ -1,5 +1,6 @@
 // Expressions, first part: dispatch, operators, conditions.
 #include "common/base/bounded_result.h"
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
@@ -142,7 +143,7 @@ Result<ExprPtr> ExprBinder::BindOperatorExpr(const ast::Operator& op) {
     HELIOS_TRY(std::vector<ExprPtr> left, BindFields(*left_row));
     HELIOS_TRY(std::vector<ExprPtr> right, BindFields(*right_row));
     if (left.size() != right.size()) {
-      return Error(ErrorCode::kSyntaxError)
+      return Error(ErrorCode::kSyntaxError, ErrorReason::kRowWidthsDiffer)
           .Message("unequal number of entries in row expressions")
           .Position(PositionOf(op.location));
     }

@@ -1,6 +1,7 @@
 // Expressions, second part: IN, CASE, casts, constructors, parts of values.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/expr/collation.h"
 #include "common/types/geometry/shapes.h"
@@ -137,7 +138,7 @@ Result<ExprPtr> ExprBinder::CompareEach(const ast::In& in, ExprPtr operand,
       std::vector<ExprPtr> lefts = CloneAll(fields);
       HELIOS_TRY(std::vector<ExprPtr> rights, BindFields(*right));
       if (rights.size() != lefts.size()) {
-        return Error(ErrorCode::kSyntaxError)
+        return Error(ErrorCode::kSyntaxError, ErrorReason::kRowWidthsDiffer)
             .Message("unequal number of entries in row expressions")
             .Position(PositionOf(in.location));
       }

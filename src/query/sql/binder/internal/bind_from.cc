@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "common/catalog/built_in_grants.h"
 #include "common/expr/internal_functions.h"
@@ -96,7 +97,7 @@ Status AddRelation(BindContext& context, QueryScope& scope, ScopeRelation* relat
         other->table != relation->table && !other->schema.empty() && !relation->schema.empty()) {
       continue;
     }
-    return Error(ErrorCode::kDuplicateAlias)
+    return Error(ErrorCode::kDuplicateAlias, ErrorReason::kDuplicateAlias)
         .Message("table name \"{}\" specified more than once", relation->alias);
   }
   BoundColumns& columns = context.columns();

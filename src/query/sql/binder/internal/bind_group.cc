@@ -1,6 +1,7 @@
 // ORDER BY, GROUP BY, DISTINCT and what aggregation does to the expressions above it.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/any_row.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/call_binder.h"
@@ -95,7 +96,7 @@ Result<size_t> SelectBinder::FindTarget(const ast::Expr& expr, Clause clause) {
       if (targets_[i].junk) continue;
       if (++position == constant->int_value) return i;
     }
-    return Error(ErrorCode::kInvalidColumnReference)
+    return Error(ErrorCode::kInvalidColumnReference, ErrorReason::kUnknownOutputPosition)
         .Message("{} position {} is not in select list", ListName(clause), constant->int_value)
         .Position(PositionOf(constant->location));
   }

@@ -1,6 +1,7 @@
 // JOIN.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/from_binder.h"
@@ -130,7 +131,7 @@ Result<uint32_t> JoinBinder::FindUsing(const ScopeRelation& side, const char* si
   int count = 0;
   const ScopeColumn* found = FindOnce(types_.rules(), side, name, &count);
   if (count == 0) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
         .Message("column \"{}\" specified in USING clause does not exist in {} table", name,
                  side_name);
   }

@@ -1,4 +1,5 @@
 // Expressions that see no columns: literals, parameters and values of the session.
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/resolve/expr_rules.h"
@@ -50,7 +51,7 @@ Result<ExprPtr> BindParameter(BindContext& context, const ast::Parameter& parame
     return (*given)[parameter.number - 1]->Clone();
   }
   if (parameter.number < 1 || parameter.number > 65535) {
-    return Error(ErrorCode::kUndefinedParameter)
+    return Error(ErrorCode::kUndefinedParameter, ErrorReason::kUnknownParameter)
         .Message("there is no parameter ${}", parameter.number)
         .Position(PositionOf(parameter.location));
   }

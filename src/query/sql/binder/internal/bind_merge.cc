@@ -1,6 +1,7 @@
 // MERGE: the source joined with the target, and what is done with each pair.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/dml_binder.h"
@@ -93,7 +94,7 @@ Result<ast::MergeWhen> SpellOutStar(const BindContext& context, const QueryScope
     ast::ExprPtr value = FindInSource(context, scope, column->name);
     if (value == nullptr && column->identity != catalog::Identity::kNone) continue;
     if (value == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn)
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" does not exist in the source of MERGE", column->name);
     }
     if (when.action == ast::MergeAction::kInsert) {

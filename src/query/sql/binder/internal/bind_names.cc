@@ -1,6 +1,7 @@
 // What names mean: columns, relations, tables.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/expr/internal_functions.h"
 #include "common/expr/partition_functions.h"
@@ -41,7 +42,7 @@ size_t EditDistance(const std::string& a, const std::string& b) {
 }
 
 Error AmbiguousColumn(const std::string& name, int location) {
-  return Error(ErrorCode::kAmbiguousColumn)
+  return Error(ErrorCode::kAmbiguousColumn, ErrorReason::kAmbiguousColumn)
       .Message("column reference \"{}\" is ambiguous", name)
       .Position(PositionOf(location));
 }
@@ -160,7 +161,7 @@ Status NameBinder::MissingRelation(const std::string& name, int location) const 
   for (const QueryScope* level = &scope_; level != nullptr; level = level->parent) {
     for (const ScopeRelation* relation : level->relations) {
       if (context_.SameName(NameKind::kRelation, name, relation->alias)) {
-        return Error(ErrorCode::kUndefinedTable)
+        return Error(ErrorCode::kUndefinedTable, ErrorReason::kTableOutOfScope)
             .Message("invalid reference to FROM-clause entry for table \"{}\"", name)
             .Hint(
                 "There is an entry for table \"{}\", but it cannot be referenced from this part "
@@ -170,26 +171,27 @@ Status NameBinder::MissingRelation(const std::string& name, int location) const 
       }
       if (relation->catalog_table != nullptr &&
           context_.SameName(NameKind::kRelation, name, relation->catalog_table->name)) {
-        return Error(ErrorCode::kUndefinedTable)
+        return Error(ErrorCode::kUndefinedTable, ErrorReason::kTableOutOfScope)
             .Message("invalid reference to FROM-clause entry for table \"{}\"", name)
             .Hint("Perhaps you meant to reference the table alias \"{}\".", relation->alias)
             .Position(PositionOf(location));
       }
     }
   }
-  return Error(ErrorCode::kUndefinedTable)
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kTableNotInFrom)
       .Message("missing FROM-clause entry for table \"{}\"", name)
       .Position(PositionOf(location));
 }
 
 Status NameBinder::MissingColumn(const std::string& relation, const std::string& name,
                                  int location) const {
-  auto error = relation.empty() ? Error(ErrorCode::kUndefinedColumn)
-                                      .Message("column \"{}\" does not exist", name)
-                                      .Position(PositionOf(location))
-                                : Error(ErrorCode::kUndefinedColumn)
-                                      .Message("column {}.{} does not exist", relation, name)
-                                      .Position(PositionOf(location));
+  auto error = relation.empty()
+                   ? Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
+                         .Message("column \"{}\" does not exist", name)
+                         .Position(PositionOf(location))
+                   : Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownQualifiedColumn)
+                         .Message("column {}.{} does not exist", relation, name)
+                         .Position(PositionOf(location));
   Status status = std::move(error).ToStatus();
   // The closest name in sight, within three edits and half of the name.
   size_t best = 4;
@@ -386,7 +388,7 @@ Result<ExprPtr> NameBinder::Bind(const ast::ColumnRef& ref) {
   }
   Result<ExprPtr> column = BindColumn(ref);
   if (column.ok() && variable->ok() && conflict == VariableNames::Conflict::kError) {
-    return Error(ErrorCode::kAmbiguousColumn)
+    return Error(ErrorCode::kAmbiguousColumn, ErrorReason::kAmbiguousColumn)
         .Message("column reference \"{}\" is ambiguous", ref.names.back())
         .Detail("It could refer to either a PL/pgSQL variable or a table column.")
         .Position(PositionOf(ref.location));
@@ -486,8 +488,8 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
       if (is_asked) context.needs().AddSchema(*schema);
       if (oid != kInvalidOid && look_in(oid)) return result;
     }
-    return Error(ErrorCode::kUndefinedTable)
-        .Message("relation \"{}.{}\" does not exist", name.schema, name.name)
+    return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
+        .Message("relation \"{}\" does not exist", name.schema + "." + name.name)
         .Position(PositionOf(name.location))
         .Schema(name.schema);
   }
@@ -507,7 +509,7 @@ Result<FoundTable> FindStoredTable(BindContext& context, const ast::RelationName
     if (look_in(oid)) return result;
   }
   if (!catalog_done && look_in(catalog::kPgCatalogSchema)) return result;
-  return Error(ErrorCode::kUndefinedTable)
+  return Error(ErrorCode::kUndefinedTable, ErrorReason::kUnknownRelation)
       .Message("relation \"{}\" does not exist", name.name)
       .Position(PositionOf(name.location));
 }

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
@@ -418,7 +419,7 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   if (has_search_) right_types.push_back(entry_.column_types[width_]);
   if (has_cycle_) right_types.push_back({t::kRecordArray, -1});
   if (right.columns.size() != right_types.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kSetOperandWidthsDiffer)
         .Message("each UNION query must have the same number of columns");
   }
   HELIOS_TRY(CheckTypes(right));

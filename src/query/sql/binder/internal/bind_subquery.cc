@@ -1,4 +1,5 @@
 // Sub-selects in expressions.
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/expr_binder.h"
@@ -10,8 +11,8 @@ namespace t = type_oid;
 using expr::As;
 using Test = expr::SubplanExpr::Test;
 
-Status SyntaxErrorAt(const ast::Subquery& subquery, const char* message) {
-  return Error(ErrorCode::kSyntaxError)
+Status SyntaxErrorAt(const ast::Subquery& subquery, ErrorReason reason, const char* message) {
+  return Error(ErrorCode::kSyntaxError, reason)
       .Message("{}", message)
       .Position(PositionOf(subquery.location));
 }
@@ -113,7 +114,7 @@ Result<ExprPtr> CompareWithSubquery(BindContext& context, const std::string& op,
                                     int location, QueryScope& scope) {
   HELIOS_TRY(std::vector<ExprPtr> rights, BindSubqueryFields(context, subquery, scope));
   if (rights.size() != left.fields.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kRowWidthsDiffer)
         .Message("subquery has too {} columns", rights.size() < left.fields.size() ? "few" : "many")
         .Position(PositionOf(location));
   }
@@ -144,8 +145,12 @@ Result<ExprPtr> BindQuantifiedSubquery(BindContext& context, const ast::Subquery
   HELIOS_TRY(BoundQuery query, BindQuery(context, ast::As<ast::SelectStatement>(*subquery.query),
                                          &scope, scope.ctes));
   const size_t width = query.columns.size();
-  if (width < left.size()) return SyntaxErrorAt(subquery, "subquery has too few columns");
-  if (width > left.size()) return SyntaxErrorAt(subquery, "subquery has too many columns");
+  if (width < left.size()) {
+    return SyntaxErrorAt(subquery, ErrorReason::kRowWidthsDiffer, "subquery has too few columns");
+  }
+  if (width > left.size()) {
+    return SyntaxErrorAt(subquery, ErrorReason::kRowWidthsDiffer, "subquery has too many columns");
+  }
   std::string op = "=";
   if (!subquery.op.empty()) {
     HELIOS_TRY(op, OperatorName(context, subquery.op, subquery.location));
@@ -205,7 +210,8 @@ Result<ExprPtr> BindSubquery(BindContext& context, const ast::Subquery& subquery
   Test test = Test::kExists;
   if (subquery.subquery_kind != ast::SubqueryKind::kExists) {
     if (query.columns.size() != 1) {
-      return SyntaxErrorAt(subquery, "subquery must return only one column");
+      return SyntaxErrorAt(subquery, ErrorReason::kSubqueryNotOneColumn,
+                           "subquery must return only one column");
     }
     const uint32_t id = query.columns[0].id;
     type = columns[id].type;

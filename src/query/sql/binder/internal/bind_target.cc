@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/view_options.h"
 #include "query/sql/ast/dml.h"
 #include "query/sql/binder/internal/dml_target.h"
@@ -39,7 +40,7 @@ Result<uint32_t> Target::Find(const Rules& rules, const ast::AssignmentTarget& c
         .Message("cannot assign to system column \"{}\"", column.name)
         .Position(PositionOf(column.location));
   }
-  return Error(ErrorCode::kUndefinedColumn)
+  return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
       .Message("column \"{}\" of relation \"{}\" does not exist", column.name, name)
       .Position(PositionOf(column.location));
 }

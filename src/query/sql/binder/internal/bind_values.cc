@@ -1,6 +1,7 @@
 // Queries that are no SELECT: VALUES and set operations.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/select_binder.h"
 #include "query/sql/resolve/expr_rules.h"
@@ -67,7 +68,7 @@ Result<BoundQuery> SelectBinder::BindValues() {
       columns.resize(width);
     }
     if (values.size() != width) {
-      return Error(ErrorCode::kSyntaxError)
+      return Error(ErrorCode::kSyntaxError, ErrorReason::kValuesWidthsDiffer)
           .Message("VALUES lists must all be the same length")
           .Position(PositionOf(row.empty() ? -1 : row[0]->location));
     }
@@ -150,7 +151,7 @@ Result<std::vector<SqlType>> SelectBinder::CommonTypes(const BoundQuery& left,
                                                        const BoundQuery& right) {
   const std::string operation = OperationName(select_.op);
   if (left.columns.size() != right.columns.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kSetOperandWidthsDiffer)
         .Message("each {} query must have the same number of columns", operation)
         .Position(PositionOf(TargetLocation(*select_.right, 0)));
   }

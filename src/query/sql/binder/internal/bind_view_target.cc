@@ -1,6 +1,7 @@
 // Writing through views that show columns of one table as they are.
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "common/catalog/view_options.h"
 #include "query/sql/ast/util.h"
@@ -29,7 +30,7 @@ Status NotUpdatable(const catalog::Table& view, WriteVerb verb, std::string_view
   const bool is_insert = verb == WriteVerb::kInsert;
   const bool is_update = verb == WriteVerb::kUpdate;
   const char* command = is_insert ? "INSERT" : is_update ? "UPDATE" : "DELETE";
-  return Error(ErrorCode::kObjectNotInPrerequisiteState)
+  return Error(ErrorCode::kObjectNotInPrerequisiteState, ErrorReason::kViewNotUpdatable)
       .Message("cannot {} view \"{}\"", WordOf(verb), view.name)
       .Detail("{}", why)
       .Hint(

@@ -1,4 +1,5 @@
 // Window functions: calls with OVER.
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/user_aggregates.h"
@@ -128,7 +129,7 @@ Result<const ast::WindowSpec*> WindowBinder::FindBase(const ast::WindowSpec& spe
     }
   }
   if (found == nullptr) {
-    return Error(ErrorCode::kUndefinedObject)
+    return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownWindow)
         .Message("window \"{}\" does not exist", name)
         .Position(PositionOf(spec.location));
   }
@@ -166,7 +167,7 @@ Status WindowBinder::BindPartition(const ast::WindowSpec& spec) {
     HELIOS_TRY(ExprPtr bound, BindExpr(context_, *key, scope_));
     HELIOS_TRY(bound, types_.ResolveUnknown(std::move(bound)));
     if (types_.Less(bound->type.oid) == nullptr) {
-      return Error(ErrorCode::kUndefinedFunction)
+      return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
           .Message("could not identify an ordering operator for type {}",
                    types_.Name(bound->type.oid))
           .Position(PositionOf(key->location));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/expr/routine_call.h"
 #include "common/types/geometry/shapes.h"
 #include "query/sql/ast/util.h"
@@ -158,11 +159,11 @@ Result<std::string> OperatorName(BindContext& context, const ast::NameList& op, 
       return qualified;
     }
     if (context.lookup().SchemaNamed(schema) == nullptr) {
-      return Error(ErrorCode::kInvalidSchemaName)
+      return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
           .Message("schema \"{}\" does not exist", schema)
           .Position(PositionOf(location));
     }
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("operator does not exist: {}.{}", schema, op.back())
         .Position(PositionOf(location))
         .Schema(schema);
@@ -186,7 +187,7 @@ Result<ExprPtr> MakeFunction(BindContext& context, const std::string& name,
   resolved.arguments = std::move(arguments);
   HELIOS_TRY(CoerceArguments(context, &resolved, location));
   if (resolved.callable.scalar == nullptr) {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownFunction)
         .Message("function {} does not exist", context.resolver().Signature(name, types))
         .Position(PositionOf(location));
   }
@@ -267,7 +268,7 @@ ExprPtr MakeScalarCall(const TypeRules& types, ResolvedCall resolved, int locati
 
 Status RequireEquality(TypeRules& types, Oid type, int location) {
   if (types.Equality(type) != nullptr) return Status::Ok();
-  return Error(ErrorCode::kUndefinedFunction)
+  return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
       .Message("could not identify an equality operator for type {}", types.Name(type))
       .Position(PositionOf(location));
 }
@@ -277,7 +278,7 @@ Result<plan::SortKey> MakeSortKey(TypeRules& types, ExprPtr expr, const ast::Sor
   HELIOS_TRY(key.expression, types.ResolveUnknown(std::move(expr)));
   const Oid type = key.expression->type.oid;
   if (types.Less(type) == nullptr) {
-    return Error(ErrorCode::kUndefinedFunction)
+    return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("could not identify an ordering operator for type {}", types.Name(type))
         .Hint("Use an explicit ordering operator or modify the query.")
         .Position(PositionOf(item.expr->location));

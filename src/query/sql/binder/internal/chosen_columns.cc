@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/target_list.h"
 
@@ -110,7 +111,7 @@ Status TargetListBinder::ExpandColumnsCall(const ast::FunctionCall& call,
   }
   for (const StarOption& option : options) {
     if (option.is_used || option.kind == "ilike") continue;
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
         .Message("column \"{}\" does not exist", option.name)
         .Position(PositionOf(option.location));
   }

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <string>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/bind_context.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/resolve/type_rules.h"
@@ -74,7 +75,7 @@ bool Allows(const QueryScope& scope, uint8_t what) { return (RulesOf(scope).allo
 
 Status CheckAggregate(const QueryScope& scope, int location) {
   if (Allows(scope, kAggregates)) return Status::Ok();
-  return Error(ErrorCode::kGroupingError)
+  return Error(ErrorCode::kGroupingError, ErrorReason::kMisplacedAggregate)
       .Message("aggregate functions are not allowed in {}", RulesOf(scope).name)
       .Position(PositionOf(location));
 }
@@ -86,7 +87,7 @@ Status CheckWindowCall(const QueryScope& scope, int location) {
         .Position(PositionOf(location));
   }
   if (!scope.inside_aggregate) return Status::Ok();
-  return Error(ErrorCode::kGroupingError)
+  return Error(ErrorCode::kGroupingError, ErrorReason::kMisplacedAggregate)
       .Message("aggregate function calls cannot contain window function calls")
       .Position(PositionOf(location));
 }

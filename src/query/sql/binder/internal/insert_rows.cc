@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "common/catalog/trigger.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/call_binder.h"
@@ -24,7 +25,7 @@ Status InsertRows::FindColumns() {
       // Several parts of one column may be given, but not a part and the whole.
       const bool both_parts = !name.steps.empty() && !names_[i].steps.empty();
       if (columns_[i] != position || both_parts) continue;
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", name.name)
           .Position(PositionOf(name.location));
     }
@@ -39,7 +40,7 @@ Status InsertRows::FindColumnsOf(const BoundQuery& query) {
     const ast::AssignmentTarget name = {.name = column.name, .steps = {}};
     HELIOS_TRY(const uint32_t position, target_.Find(context_.rules(), name, WriteVerb::kInsert));
     if (std::ranges::count(columns_, position) > 0) {
-      return Error(ErrorCode::kDuplicateColumn)
+      return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnListedTwice)
           .Message("column \"{}\" specified more than once", column.name);
     }
     columns_.push_back(position);
@@ -66,7 +67,7 @@ Status InsertRows::CheckWritable(uint32_t position, bool* use_default) const {
     return Status::Ok();
   }
   if (column.identity == catalog::Identity::kAlways && overriding_ != ast::Overriding::kSystem) {
-    return Error(ErrorCode::kGeneratedAlways)
+    return Error(ErrorCode::kGeneratedAlways, ErrorReason::kValueForIdentity)
         .Message("cannot insert a non-DEFAULT value into column \"{}\"", column.name)
         .Detail("Column \"{}\" is an identity column defined as GENERATED ALWAYS.", column.name)
         .Hint("Use OVERRIDING SYSTEM VALUE to override.");
@@ -154,22 +155,22 @@ Result<InsertRows::GivenRow> InsertRows::ExpandStars(const ast::ExprList& row, Q
 
 Status InsertRows::CheckWidth(const GivenRow& row) const {
   if (row.size() != width_) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kValuesWidthsDiffer)
         .Message("VALUES lists must all be the same length")
         .Position(PositionOf(row.empty() ? -1 : row[0].written->location));
   }
   if (row.size() > columns_.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kTooManyValues)
         .Message("INSERT has more expressions than target columns")
         .Position(PositionOf(row[columns_.size()].written->location));
   }
   const bool wants_all = context_.rules().FollowsColumnOrder() && !row.empty();
   if (names_.empty() && wants_all && row.size() < columns_.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kTooFewValues)
         .Message("INSERT has more target columns than expressions");
   }
   if (!names_.empty() && row.size() < columns_.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kTooFewValues)
         .Message("INSERT has more target columns than expressions")
         .Position(PositionOf(names_[row.size()].location));
   }
@@ -240,13 +241,13 @@ Result<NodePtr> InsertRows::BindSelect(const ast::SelectStatement& source, CteSc
     return i < source.targets.size() ? source.targets[i].expr->location : -1;
   };
   if (query.columns.size() > columns_.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kTooManyValues)
         .Message("INSERT has more expressions than target columns")
         .Position(PositionOf(location_of(columns_.size())));
   }
   if ((!names_.empty() || context_.rules().FollowsColumnOrder()) &&
       query.columns.size() < columns_.size()) {
-    return Error(ErrorCode::kSyntaxError)
+    return Error(ErrorCode::kSyntaxError, ErrorReason::kTooFewValues)
         .Message("INSERT has more target columns than expressions")
         .Position(PositionOf(names_.empty() ? -1 : names_[query.columns.size()].location));
   }

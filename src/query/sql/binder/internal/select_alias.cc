@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/target_list.h"
 #include "query/sql/plan/walk.h"
@@ -64,7 +65,7 @@ Result<ExprPtr> FindAlias(BindContext& context, const QueryScope& scope, const s
   for (const TargetEntry& target : *scope.aliases) {
     if (target.junk || !context.SameName(NameKind::kColumn, name, target.name)) continue;
     if (found != nullptr && !expr::Equal(*found->expr, *target.expr)) {
-      return Error(ErrorCode::kAmbiguousColumn)
+      return Error(ErrorCode::kAmbiguousColumn, ErrorReason::kAmbiguousColumn)
           .Message("column reference \"{}\" is ambiguous", name)
           .Position(PositionOf(location));
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/binder/internal/formula_calls.h"
@@ -25,7 +26,8 @@ Result<ExprPtr> SetListBinder::BindValue(const ast::Expr& value, ExprPtr bound, 
   if (!column.generated && (overrides_identity || column.identity != catalog::Identity::kAlways)) {
     return bound != nullptr ? std::move(bound) : BindExpr(context_, value, scope_);
   }
-  return Error(ErrorCode::kGeneratedAlways)
+  return Error(ErrorCode::kGeneratedAlways,
+               column.generated ? ErrorReason::kNone : ErrorReason::kValueForIdentity)
       .Message("column \"{}\" can only be updated to DEFAULT", column.name)
       .Detail("Column \"{}\" is {}.", column.name,
               column.generated ? "a generated column"

@@ -1,5 +1,6 @@
 #include "query/sql/binder/internal/target_list.h"
 
+#include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/binder/internal/formula_calls.h"
@@ -171,7 +172,7 @@ Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& 
       add(*relation, relation->name_visible ? relation->alias : std::string());
     }
     if (!any) {
-      return Error(ErrorCode::kSyntaxError)
+      return Error(ErrorCode::kSyntaxError, ErrorReason::kStarWithoutTables)
           .Message("SELECT * with no tables specified is not valid")
           .Position(PositionOf(star.location));
     }

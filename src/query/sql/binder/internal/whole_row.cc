@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "common/base/error_reasons.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/resolve/open_row.h"
@@ -55,7 +56,7 @@ Status NoSuchField(BindContext& context, const expr::RowExpr& row, const std::st
   const ScopeRelation* relation =
       is_whole ? context.columns().RelationOf(As<expr::ColumnExpr>(*first).index) : nullptr;
   if (relation != nullptr) {
-    return Error(ErrorCode::kUndefinedColumn)
+    return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownQualifiedColumn)
         .Message("column {}.{} does not exist", relation->alias, field)
         .Position(PositionOf(location));
   }
