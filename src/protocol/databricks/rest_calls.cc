@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/base/error_reasons.h"
 #include "common/types/json/json.h"
 #include "protocol/databricks/internal/calls.h"
 #include "protocol/databricks/internal/errors.h"
@@ -128,7 +129,7 @@ Result<StatementRequest> StatementRequestOf(std::string_view body) {
 }
 
 std::string FailedStatus(const Status& error) {
-  if (error.Is(ErrorCode::kQueryCanceled) && error.info().message.ends_with("user request")) {
+  if (error.Is(ErrorCode::kQueryCanceled) && !error.Is(ErrorReason::kStatementTimeout)) {
     return R"({"state":"CANCELED"})";
   }
   return fmt::format(

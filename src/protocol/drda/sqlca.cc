@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/error_reasons.h"
 #include "protocol/drda/values.h"
 #include "query/sql/lexer/lexer.h"
 
@@ -90,8 +91,7 @@ Sqlca SqlcaOf(const Status& status) {
     sqlca.sqlcode = known->sqlcode;
     sqlca.sqlstate = known->sqlstate;
   }
-  if (info.code == ErrorCode::kForeignKeyViolation &&
-      info.message.starts_with("update or delete")) {
+  if (status.Is(ErrorReason::kChildRowsLeft)) {
     sqlca.sqlcode = -532;
     sqlca.sqlstate = "23504";
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/error_reasons.h"
 #include "dialect/mysql/parser/own_statements.h"
 #include "protocol/mysql/payload.h"
 
@@ -199,7 +200,7 @@ void MySqlSink::SendEnd(std::string_view changes, const compute::StatementFacts&
 }
 
 Status MySqlSink::OnEmptyQuery() {
-  return Error(ErrorCode::kSyntaxError).Message("query was empty");
+  return Error(ErrorCode::kSyntaxError, ErrorReason::kEmptyStatement).Message("query was empty");
 }
 
 Status MySqlSink::OnNotice(const compute::Notice& notice) {
@@ -209,10 +210,9 @@ Status MySqlSink::OnNotice(const compute::Notice& notice) {
   if (options_.conditions.size() >= kConditionsMax) return Status::Ok();
   WireError error = sql::mysql::DescribeNotice(notice.info);
   // What PostgreSQL says in passing, and MySQL does not.
-  const std::string& message = notice.info.message;
-  const bool is_of_script =
-      message.ends_with(", skipping") && (error.number == 1105 || message.starts_with("trigger "));
-  if (notice.sqlstate == "25P01" || message.starts_with("drop cascades to") || is_of_script) {
+  const bool is_of_script = notice.is_skip && error.number == 1105;
+  if (notice.sqlstate == "25P01" || notice.info.reason == ErrorReason::kDropCascades ||
+      is_of_script) {
     return Status::Ok();
   }
   options_.conditions.push_back(
@@ -225,7 +225,8 @@ Status MySqlSink::OnNotice(const compute::Notice& notice) {
 
 Status MySqlSink::OnCopyIn(const compute::CopyFormat&) {
   if ((options_.capabilities & kLocalFiles) == 0) {
-    return Error(ErrorCode::kFeatureNotSupported).Message("loading local data is disabled");
+    return Error(ErrorCode::kFeatureNotSupported, ErrorReason::kLocalFilesDisabled)
+        .Message("loading local data is disabled");
   }
   const std::string file = sql::mysql::LocalFileOf(options_.text, file_count_++);
   if (file.empty()) {

@@ -1,6 +1,7 @@
 #include <charconv>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "common/types/sized_types.h"
 #include "protocol/pg/messages.h"
 
@@ -22,7 +23,7 @@ void AppendField(char code, std::string_view text, std::string* out) {
 // Drivers (asyncpg, pgjdbc) prepare again and retry when PostgreSQL's own routine is named for this
 // error; its SQLSTATE alone says nothing.
 std::string_view RoutineOf(const ErrorInfo& info) {
-  return info.message == "cached plan must not change result type" ? "RevalidateCachedQuery" : "";
+  return info.reason == ErrorReason::kResultTypeChanged ? "RevalidateCachedQuery" : "";
 }
 
 void AppendFields(std::string_view severity, std::string_view sqlstate, const ErrorInfo& info,

@@ -1,4 +1,5 @@
 #include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "dialect/snowflake/parser/statements.h"
@@ -212,7 +213,7 @@ http::Response LogIn(const std::shared_ptr<Services>& services, const http::Requ
   const Status entered = EnterContext(services, request, **session);
   if (entered.ok()) return Success(WelcomeOf(*services, **session));
   (*session)->Close(entered);
-  if (!entered.info().message.contains("role")) return LoginRefusal(data, entered);
+  if (!entered.Is(ErrorReason::kRoleNotUsable)) return LoginRefusal(data, entered);
   return Refusal(kBadRole, fmt::format("Role '{}' specified in the connect string does not exist "
                                        "or not authorized. Create and grant it, or name no role.",
                                        SwapCase(NameIn(request, "roleName"))));

@@ -1,15 +1,14 @@
 #include "dialect/mysql/errors/errors.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <optional>
 #include <span>
 
-#include "common/base/ascii.h"
+#include "common/base/error_reasons.h"
 #include "common/base/sqlstate.h"
 #include "dialect/mysql/parser/statement_text.h"
-#include "dialect/mysql/procedural/program.h"
 
 namespace helios::sql::mysql {
 namespace {
@@ -38,55 +37,35 @@ constexpr const Number* FindNumber(ErrorCode code) {
 #undef HELIOS_ERROR_CODE
 
 struct Words {
-  ErrorCode code;
-  std::string_view message;
+  std::optional<ErrorCode> code;  // Of a row for errors whose reason has no row.
+  ErrorReason reason;
   uint16_t number;
   std::string_view sqlstate;
   std::string_view words;
 };
 constexpr Words kWords[] = {
-#define HELIOS_MYSQL_WORDS(code, message, number, sqlstate, words) \
-  {ErrorCode::code, message, number, sqlstate, words},
+#define HELIOS_MYSQL_REASON(reason, number, sqlstate, words) \
+  {std::nullopt, ErrorReason::reason, number, sqlstate, words},
+#define HELIOS_MYSQL_CODE(code, number, sqlstate, words) \
+  {ErrorCode::code, ErrorReason::kNone, number, sqlstate, words},
 #include "dialect/mysql/errors/error_words.def"
-#undef HELIOS_MYSQL_WORDS
+#undef HELIOS_MYSQL_CODE
+#undef HELIOS_MYSQL_REASON
 };
 
-constexpr uint16_t kNoSuchTable = 1146;
 constexpr std::string_view kWrites[] = {"INSERT", "REPLACE", "UPDATE"};
-constexpr size_t kTextsMax = 3;
-using Texts = std::array<std::string_view, kTextsMax>;
 
-// The texts that the stars of `pattern` stand for, each as short as can be. None: it does not fit.
-std::optional<Texts> Match(std::string_view pattern, std::string_view message) {
-  Texts texts;
-  size_t star = pattern.find('*');
-  if (star == std::string_view::npos) {
-    return pattern == message ? std::optional(texts) : std::nullopt;
-  }
-  if (!message.starts_with(pattern.substr(0, star))) return std::nullopt;
-  message.remove_prefix(star);
-  for (size_t count = 0; star != std::string_view::npos; ++count) {
-    pattern.remove_prefix(star + 1);
-    star = pattern.find('*');
-    const std::string_view behind = pattern.substr(0, star);
-    const bool is_last = star == std::string_view::npos;
-    if (is_last && !message.ends_with(behind)) return std::nullopt;
-    const size_t end = is_last ? message.size() - behind.size() : message.find(behind);
-    if (end == std::string_view::npos) return std::nullopt;
-    if (count < kTextsMax) texts[count] = message.substr(0, end);
-    message.remove_prefix(end + behind.size());
-  }
-  return texts;
+std::string_view Without(std::string_view prefix, std::string_view name) {
+  return name.substr(name.starts_with(prefix) ? prefix.size() : 0);
 }
 
 std::string InDatabase(std::string_view name, std::string_view database) {
-  const bool is_qualified = name.find('.') != std::string_view::npos;
-  return is_qualified || database.empty() ? std::string(name)
-                                          : fmt::format("{}.{}", database, name);
+  return name.contains('.') || database.empty() ? std::string(name)
+                                                : fmt::format("{}.{}", database, name);
 }
 
-std::string FillIn(std::string_view words, const Texts& texts, const ErrorInfo& error,
-                   const ErrorContext& context) {
+std::string FillIn(std::string_view words, const ErrorInfo& error, const ErrorContext& context) {
+  const std::string_view name = error.subject(0);
   std::string out;
   while (true) {
     const size_t dollar = words.find('$');
@@ -96,7 +75,13 @@ std::string FillIn(std::string_view words, const Texts& texts, const ErrorInfo& 
     words.remove_prefix(dollar + 2);
     switch (letter) {
       case 'T':
-        out += InDatabase(texts[0], context.database);
+        out += InDatabase(name, context.database);
+        break;
+      case 'R':
+        out += InDatabase(name.substr(0, name.find('(')), context.database);
+        break;
+      case 'S':
+        out += Without("mysql.", name);
         break;
       case 'V':
         out += FirstWord(context.statement);
@@ -108,78 +93,86 @@ std::string FillIn(std::string_view words, const Texts& texts, const ErrorInfo& 
         out += context.account;
         break;
       default:
-        out += texts[static_cast<size_t>(letter - '1')];
+        out += error.subject(static_cast<size_t>(letter - '1'));
         break;
     }
   }
 }
 
-// The parts of "Key (a, b)=(1, x) already exists.".
-struct KeyDetail {
-  std::string_view columns;
-  std::string_view values;
-};
-KeyDetail ReadKey(std::string_view detail) {
-  constexpr std::string_view kBegin = "Key (";
-  constexpr std::string_view kMiddle = ")=(";
-  const size_t middle = detail.find(kMiddle);
-  const size_t end = detail.rfind(") ");
-  if (!detail.starts_with(kBegin) || middle == std::string_view::npos ||
-      end == std::string_view::npos || end < middle + kMiddle.size()) {
-    return {};
-  }
-  const size_t values = middle + kMiddle.size();
-  return {detail.substr(kBegin.size(), middle - kBegin.size()),
-          detail.substr(values, end - values)};
+WireError Say(const Words& row, const ErrorInfo& error, const ErrorContext& context) {
+  return {row.number, row.sqlstate,
+          row.words.empty() ? error.message : FillIn(row.words, error, context)};
 }
 
-std::string Replaced(std::string_view text, std::string_view what, std::string_view with) {
-  std::string out;
-  while (true) {
-    const size_t at = text.find(what);
-    out.append(text.substr(0, at));
-    if (at == std::string_view::npos) return out;
-    out.append(with);
-    text.remove_prefix(at + what.size());
+// Where the name that an error is about decides what MySQL says.
+std::optional<WireError> DescribeByName(const ErrorInfo& error, const ErrorContext& context) {
+  using enum ErrorReason;
+  const std::string_view name = error.subject(0);
+  const ErrorReason reason = error.reason;
+  if (reason == kUnknownRelation && !name.contains('.') && context.database.empty() &&
+      !context.account.empty()) {
+    return WireError{1046, "3D000", "No database selected"};
   }
+  // The index of a key is called "table.key".
+  if (reason == kDuplicateRelation && name.ends_with(".PRIMARY")) {
+    return WireError{1068, "42000", "Multiple primary key defined"};
+  }
+  if (reason == kDuplicateRelation && name.contains('.')) {
+    return WireError{1061, "42000",
+                     fmt::format("Duplicate key name '{}'", name.substr(name.find('.') + 1))};
+  }
+  if (reason == kUnknownCollation && name.starts_with("pg_catalog.")) {
+    return WireError{1273, "HY000",
+                     fmt::format("Unknown collation: '{}'", Without("pg_catalog.", name))};
+  }
+  // The first one that the engine has no number for.
+  if (reason == kUnknownParameter && name == "65536") {
+    return WireError{1390, "HY000", "Prepared statement contains too many placeholders"};
+  }
+  if (reason == kIntegerOverflow && name == "bigint") {
+    return WireError{1690, "22003", "BIGINT value is out of range"};
+  }
+  if (reason == kInvalidDatetimeText && name.starts_with("timestamp")) {
+    return WireError{1292, "22007",
+                     fmt::format("Incorrect datetime value: '{}'", error.subject(1))};
+  }
+  return std::nullopt;
+}
+
+std::optional<WireError> DescribeByReason(const ErrorInfo& error, const ErrorContext& context) {
+  if (error.reason == ErrorReason::kNone) return std::nullopt;
+  if (std::optional<WireError> wire = DescribeByName(error, context)) return wire;
+  const Words* const row = std::ranges::find(kWords, error.reason, &Words::reason);
+  if (row == std::end(kWords)) return std::nullopt;
+  return Say(*row, error, context);
+}
+
+std::span<const std::string> SubjectsFrom(const ErrorInfo& error, size_t index) {
+  return std::span(error.subjects).subspan(std::min(index, error.subjects.size()));
 }
 
 std::string DuplicateEntry(const ErrorInfo& error) {
   const std::string_view constraint = error.constraint;
   const std::string_view key = constraint.ends_with("_pkey") ? "PRIMARY" : constraint;
-  return fmt::format("Duplicate entry '{}' for key '{}'",
-                     Replaced(ReadKey(error.detail).values, ", ", "-"),
+  return fmt::format("Duplicate entry '{}' for key '{}'", fmt::join(SubjectsFrom(error, 1), "-"),
                      InDatabase(key, error.table));
 }
 
-std::string Quoted(std::string_view names) {
-  return fmt::format("`{}`", Replaced(names, ", ", "`, `"));
-}
-
-// 1452: the row's parent is missing. 1451: children are left.
-void DescribeForeignKey(const ErrorInfo& error, const ErrorContext& context, WireError* wire) {
-  const std::string database =
-      Quoted(error.schema.empty() ? context.database : std::string_view(error.schema));
-  const std::string columns = Quoted(ReadKey(error.detail).columns);
-  if (const auto texts = Match(
-          "update or delete on table \"*\" violates foreign key constraint \"*\" on table \"*\"",
-          error.message)) {
-    const auto& [parent, constraint, child] = *texts;
-    wire->number = 1451;
-    wire->message = fmt::format(
-        "Cannot delete or update a parent row: a foreign key constraint fails ({}.{}, CONSTRAINT "
-        "{} FOREIGN KEY REFERENCES {} ({}))",
-        database, Quoted(child), Quoted(constraint), Quoted(parent), columns);
-    return;
+// 1451: children are left. 1452: the row's parent is missing.
+WireError DescribeForeignKey(const ErrorInfo& error, const ErrorContext& context) {
+  const std::string_view database =
+      error.schema.empty() ? context.database : std::string_view(error.schema);
+  const std::string columns = fmt::format("`{}`", fmt::join(SubjectsFrom(error, 3), "`, `"));
+  if (error.reason == ErrorReason::kChildRowsLeft) {
+    return {1451, "23000",
+            fmt::format("Cannot delete or update a parent row: a foreign key constraint fails "
+                        "(`{}`.`{}`, CONSTRAINT `{}` FOREIGN KEY REFERENCES `{}` ({}))",
+                        database, error.subject(2), error.subject(1), error.subject(0), columns)};
   }
-  const auto texts =
-      Match("insert or update on table \"*\" violates foreign key constraint \"*\"", error.message);
-  const auto parent = Match("* is not present in table \"*\".", error.detail);
-  if (!texts.has_value() || !parent.has_value()) return;
-  wire->message = fmt::format(
-      "Cannot add or update a child row: a foreign key constraint fails ({}.{}, CONSTRAINT {} "
-      "FOREIGN KEY ({}) REFERENCES {})",
-      database, Quoted((*texts)[0]), Quoted((*texts)[1]), columns, Quoted((*parent)[1]));
+  return {1452, "23000",
+          fmt::format("Cannot add or update a child row: a foreign key constraint fails "
+                      "(`{}`.`{}`, CONSTRAINT `{}` FOREIGN KEY ({}) REFERENCES `{}`)",
+                      database, error.subject(0), error.subject(1), columns, error.subject(2))};
 }
 
 }  // namespace
@@ -187,6 +180,14 @@ void DescribeForeignKey(const ErrorInfo& error, const ErrorContext& context, Wir
 WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
   if (const uint16_t number = psm::SignaledNumber(error); number != 0) {
     return {number, SqlState(error.code), error.message};
+  }
+  if (std::optional<WireError> wire = DescribeByReason(error, context)) return std::move(*wire);
+  if (error.reason == ErrorReason::kChildRowsLeft ||
+      error.reason == ErrorReason::kParentRowMissing) {
+    return DescribeForeignKey(error, context);
+  }
+  for (const Words& words : kWords) {
+    if (words.code == error.code) return Say(words, error, context);
   }
   // Codes that functions of users make up have no row.
   const Number* const row = FindNumber(error.code);
@@ -197,19 +198,6 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
   const bool is_stored = error.code == ErrorCode::kCharacterNotInRepertoire &&
                          std::ranges::count(kWrites, FirstWord(context.statement)) != 0;
   if (is_stored) return {1366, "HY000", "Incorrect string value: " + error.message};
-  for (const Words& words : kWords) {
-    if (words.code != error.code) continue;
-    const auto texts = Match(words.message, error.message);
-    if (!texts.has_value()) continue;
-    wire.number = words.number;
-    wire.sqlstate = words.sqlstate;
-    if (!words.words.empty()) wire.message = FillIn(words.words, *texts, error, context);
-    if (wire.number == kNoSuchTable && context.database.empty() && !context.account.empty() &&
-        texts->front().find('.') == std::string_view::npos) {
-      return {.number = 1046, .sqlstate = "3D000", .message = "No database selected"};
-    }
-    return wire;
-  }
   if (error.code == ErrorCode::kSyntaxError && error.position > 0) {
     wire.message = fmt::format(
         "You have an error in your SQL syntax; check the manual that corresponds to your MySQL "
@@ -217,8 +205,6 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
         NearText(context.statement, error.position));
   } else if (error.code == ErrorCode::kUniqueViolation) {
     wire.message = DuplicateEntry(error);
-  } else if (error.code == ErrorCode::kForeignKeyViolation) {
-    DescribeForeignKey(error, context, &wire);
   }
   return wire;
 }
@@ -227,21 +213,13 @@ WireError DescribeNotice(const ErrorInfo& notice) {
   if (const uint16_t number = psm::SignaledNumber(notice); number != 0) {
     return {number, "01000", notice.message};
   }
-  if (notice.message == kNoData) return {1329, "02000", notice.message};
-  // IF EXISTS and IF NOT EXISTS turn errors into notices.
-  constexpr std::string_view kSkipping = ", skipping";
-  ErrorInfo error;
-  error.message = notice.message;
-  if (notice.message.ends_with(kSkipping)) {
-    error.message.resize(error.message.size() - kSkipping.size());
-    for (const Words& words : kWords) {
-      const auto texts = words.message == "*" ? std::nullopt : Match(words.message, error.message);
-      if (!texts.has_value()) continue;
-      return {words.number, words.sqlstate, FillIn(words.words, *texts, error, {})};
-    }
-  }
-  if (notice.message == "Trigger does not exist") return {1360, "HY000", notice.message};
-  return {1105, "HY000", notice.message};
+  // IF EXISTS and IF NOT EXISTS turn errors into notices, which keep their reasons.
+  return DescribeByReason(notice, {}).value_or(WireError{1105, "HY000", notice.message});
+}
+
+std::string RaiseOptions(std::string_view sqlstate, uint16_t number) {
+  return fmt::format("ERRCODE = '{}', DETAIL = '{}'", sqlstate,
+                     Signaled(sqlstate, number, "").info().detail);
 }
 
 WireError AccessDenied(std::string_view account, bool has_password) {

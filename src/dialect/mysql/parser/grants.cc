@@ -6,6 +6,7 @@
 
 #include "common/base/ascii.h"
 #include "common/types/text.h"
+#include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/scripts.h"
 #include "dialect/mysql/parser/users.h"
@@ -110,7 +111,7 @@ class Granter {
   }
 
   std::string RequireUsers() const {
-    return FailWhere("account IS NULL", "undefined_object",
+    return FailWhere("account IS NULL", RaiseOptions("42000", 1133),
                      "Can't find any matching row in the user table");
   }
   std::string RevokeEverything() const;
@@ -127,11 +128,11 @@ class Granter {
   }
   std::string Ownership(const std::string& database) const;
   // Fails if the condition holds for a user, whose OID it calls `account`.
-  std::string FailWhere(std::string_view condition, std::string_view error,
+  std::string FailWhere(std::string_view condition, std::string_view options,
                         std::string_view message) const;
   // ALL is one right here, of which no part can be taken.
   std::string RefusePartOfAll(std::string_view has_all) const {
-    return FailWhere(has_all, "feature_not_supported",
+    return FailWhere(has_all, "ERRCODE = 'feature_not_supported'",
                      "REVOKE of a part of ALL PRIVILEGES is not supported: revoke ALL, then grant "
                      "what is to stay");
   }
@@ -144,13 +145,13 @@ class Granter {
   bool with_option_ = false;
 };
 
-std::string Granter::FailWhere(std::string_view condition, std::string_view error,
+std::string Granter::FailWhere(std::string_view condition, std::string_view options,
                                std::string_view message) const {
   std::string script;
   for (const ast::RoleName& account : accounts_) {
     script += Block(fmt::format("account oid := {};", OidOfUser(account)),
-                    fmt::format("IF {} THEN RAISE {} USING MESSAGE = {}; END IF;", condition, error,
-                                QuoteLiteral(message)));
+                    fmt::format("IF {} THEN RAISE EXCEPTION USING {}, MESSAGE = {}; END IF;",
+                                condition, options, QuoteLiteral(message)));
     script += ';';
   }
   return script;

@@ -58,7 +58,7 @@ struct TriggerPlace {
   bool precedes = false;
   std::string other;
 };
-std::string RequireNoTriggerScript(const ast::NameList& name);
+std::string RequireNoTriggerScript(const ast::NameList& name, bool if_not_exists);
 // `when`: "BEFORE INSERT".
 std::string CreateTriggerScript(std::string_view table, std::string_view trigger,
                                 std::string_view when, std::string_view function,

@@ -28,7 +28,6 @@ inline constexpr std::string_view kTriggerSuffix = ".trigger", kEventSuffix = ".
 
 enum class ProgramKind : uint8_t { kProcedure, kFunction, kTrigger, kEvent };
 
-using psm::kNoData;
 using psm::kNoVariable;
 using psm::Piece;
 using psm::Program;

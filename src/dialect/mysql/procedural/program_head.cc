@@ -14,8 +14,8 @@ namespace helios::sql::mysql {
 
 using DeclaredKind = ProgramVariable::Kind;
 
-void ProgramReader::Fail(ErrorCode code, const std::string& message) {
-  parser_.Fail(Error(code).Message("{}", message));
+void ProgramReader::Fail(std::string_view sqlstate, uint16_t number, const std::string& message) {
+  parser_.Fail(psm::Signaled(sqlstate, number, message));
 }
 
 Program ProgramReader::Read() {
@@ -40,7 +40,7 @@ Program ProgramReader::Read() {
   ReadStep(&program_.body.steps);
   program_.body_text = parser_.TextSince(begin);
   if (kind_ == ProgramKind::kFunction && !has_return_) {
-    Fail(ErrorCode::kInvalidFunctionDefinition, "No RETURN found in FUNCTION");
+    Fail("42000", 1320, "No RETURN found in FUNCTION");
   }
   return std::move(program_);
 }
@@ -70,7 +70,7 @@ void ProgramReader::ReadParameters() {
     parameter.written_name = parser_.ReadName();
     parameter.name = AsciiLower(parameter.written_name);
     if (FindVariable(parameter.name, DeclaredKind::kValue) != kNoVariable) {
-      Fail(ErrorCode::kInvalidFunctionDefinition, "Duplicate parameter: " + parameter.name);
+      Fail("42000", 1330, "Duplicate parameter: " + parameter.name);
     }
     ReadType(&parameter);
     Declare(std::move(parameter), 0);
@@ -147,7 +147,7 @@ uint32_t ProgramReader::Declare(ProgramVariable variable, uint32_t first) {
   const uint32_t same = FindVariable(variable.name, variable.kind);
   if (same != kNoVariable && same >= first) {
     const char* const word = variable.kind == DeclaredKind::kCursor ? "cursor" : "variable";
-    Fail(ErrorCode::kInvalidFunctionDefinition,
+    Fail("42000", variable.kind == DeclaredKind::kCursor ? 1333 : 1331,
          fmt::format("Duplicate {}: {}", word, variable.name));
   }
   variable.previous = newest_;
@@ -169,7 +169,7 @@ void ProgramReader::ReadDeclaration(uint32_t first, Step* block) {
   Step step;
   if (names.size() == 1 && parser_.Take(Word::kCursor, Word::kFor)) {
     if (comes_behind(Step::Kind::kHandler)) {
-      Fail(ErrorCode::kInvalidFunctionDefinition, "Cursor declaration after handler declaration");
+      Fail("42000", 1338, "Cursor declaration after handler declaration");
     }
     const size_t begin = parser_.token().begin;
     dialect::ReadQuery(parser_);
@@ -180,8 +180,7 @@ void ProgramReader::ReadDeclaration(uint32_t first, Step* block) {
     return;
   }
   if (comes_behind(Step::Kind::kCursor) || comes_behind(Step::Kind::kHandler)) {
-    Fail(ErrorCode::kInvalidFunctionDefinition,
-         "Variable or condition declaration after cursor or handler declaration");
+    Fail("42000", 1337, "Variable or condition declaration after cursor or handler declaration");
   }
   if (names.size() == 1 && parser_.Take(Word::kCondition, Word::kFor)) {
     if (!parser_.Is(Word::kSqlstate) && !parser_.Is(TokenKind::kInteger)) parser_.Fail();
@@ -219,7 +218,7 @@ ProgramCondition ProgramReader::ReadCondition() {
     parser_.Take(Word::kValue);
     std::string sqlstate = parser_.ReadText();
     if (!IsSqlState(sqlstate) || sqlstate.starts_with("00")) {
-      Fail(ErrorCode::kInvalidFunctionDefinition, fmt::format("Bad SQLSTATE: '{}'", sqlstate));
+      Fail("42000", 1407, fmt::format("Bad SQLSTATE: '{}'", sqlstate));
     }
     return {.kind = Kind::kState, .sqlstate = std::move(sqlstate)};
   }
@@ -227,7 +226,7 @@ ProgramCondition ProgramReader::ReadCondition() {
   for (auto known = conditions_.rbegin(); known != conditions_.rend(); ++known) {
     if (known->first == name) return known->second;
   }
-  Fail(ErrorCode::kInvalidFunctionDefinition, "Undefined CONDITION: " + name);
+  Fail("42000", 1319, "Undefined CONDITION: " + name);
   return {};
 }
 
@@ -250,8 +249,7 @@ Step ProgramReader::ReadSignal() {
   if (!signal.exits || parser_.Is(Word::kSqlstate) || parser_.IsName()) {
     signal.conditions.push_back(ReadCondition());
     if (signal.conditions[0].kind != ProgramCondition::Kind::kState) {
-      Fail(ErrorCode::kInvalidFunctionDefinition,
-           "SIGNAL/RESIGNAL can only use a CONDITION defined with SQLSTATE");
+      Fail("HY000", 1646, "SIGNAL/RESIGNAL can only use a CONDITION defined with SQLSTATE");
     }
   }
   if (!parser_.Take(Word::kSet)) return signal;

@@ -49,7 +49,7 @@ class ProgramReader {
   ProgramCondition ReadCondition();
   Step ReadSignal();
   Step ReadDiagnostics();
-  void Fail(ErrorCode code, const std::string& message);
+  void Fail(std::string_view sqlstate, uint16_t number, const std::string& message);
 
   // --- program_steps.cc
   void ReadStep(std::vector<Step>* steps);

@@ -1,6 +1,7 @@
 // The scripts of scripts.h for stored programs.
 #include <fmt/format.h>
 
+#include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/parser/scripts.h"
 #include "dialect/mysql/procedural/program.h"
 #include "query/sql/deparse/deparse.h"
@@ -22,10 +23,12 @@ std::string IsThere(const ast::NameList& name) {
 
 }  // namespace
 
-std::string RequireNoTriggerScript(const ast::NameList& name) {
-  return Block("", fmt::format("IF {} THEN RAISE EXCEPTION USING ERRCODE = 'duplicate_object',"
-                               " MESSAGE = 'Trigger already exists'; END IF;",
-                               IsThere(name)));
+std::string RequireNoTriggerScript(const ast::NameList& name, bool if_not_exists) {
+  // A series skips only errors that have the SQLSTATE of a duplicate.
+  return Block(
+      "", fmt::format("IF {} THEN RAISE EXCEPTION USING {}, MESSAGE = 'Trigger already exists';"
+                      " END IF;",
+                      IsThere(name), RaiseOptions(if_not_exists ? "42710" : "HY000", 1359)));
 }
 
 std::string CreateTriggerScript(std::string_view table, std::string_view trigger,
@@ -40,13 +43,14 @@ std::string CreateTriggerScript(std::string_view table, std::string_view trigger
   if (!place.other.empty()) {
     body = fmt::format(
         "SELECT left(tgname, 3)::int + {1} INTO place {0} AND substr(tgname, 5) = {2};"
-        " IF place IS NULL THEN RAISE EXCEPTION USING ERRCODE = 'undefined_object', MESSAGE ="
+        " IF place IS NULL THEN RAISE EXCEPTION USING {4}, MESSAGE ="
         " format('Referenced trigger %L for the given action time and event type does not exist.',"
         " {2}); END IF;"
         " FOR later IN SELECT tgname {0} AND left(tgname, 3)::int >= place ORDER BY 1 DESC LOOP"
         " EXECUTE format('ALTER TRIGGER %I ON %s RENAME TO %I', later, {3},"
         " to_char(left(later, 3)::int + 1, 'FM000') || substr(later, 4)); END LOOP;",
-        others, place.precedes ? 0 : 1, QuoteLiteral(place.other), QuoteLiteral(table));
+        others, place.precedes ? 0 : 1, QuoteLiteral(place.other), QuoteLiteral(table),
+        RaiseOptions("HY000", 3011));
   }
   body += fmt::format(
       " EXECUTE format('CREATE TRIGGER %I {} ON %s FOR EACH ROW EXECUTE FUNCTION %s()',"
@@ -61,9 +65,10 @@ std::string DropTriggerScript(const ast::NameList& name, bool if_exists) {
                            " WHERE tgfoid = to_regproc({0}); IF found.tgname IS NOT NULL THEN"
                            " EXECUTE format('DROP TRIGGER %I ON %s', found.tgname, found.tgrelid);"
                            " EXECUTE 'DROP FUNCTION ' || {0};"
-                           " ELSE RAISE {1} USING ERRCODE = 'undefined_object',"
+                           " ELSE RAISE {1} USING {2},"
                            " MESSAGE = 'Trigger does not exist'; END IF;",
-                           FunctionOf(name), if_exists ? "NOTICE" : "EXCEPTION"));
+                           FunctionOf(name), if_exists ? "NOTICE" : "EXCEPTION",
+                           RaiseOptions("HY000", 1360)));
 }
 
 std::string SetDefinerScript(std::string_view kind, std::string_view name,

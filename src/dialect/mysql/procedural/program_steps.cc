@@ -17,9 +17,9 @@ void ProgramReader::CheckRows(const ast::Expr& expr) {
   const auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
   if (kind_ != ProgramKind::kTrigger || column == nullptr || column->names.size() != 2) return;
   if (!rows_.has_new && EqualsIgnoringCase(column->names[0], "new")) {
-    Fail(ErrorCode::kInvalidFunctionDefinition, "There is no NEW row in on DELETE trigger");
+    Fail("HY000", 1363, "There is no NEW row in on DELETE trigger");
   } else if (!rows_.has_old && EqualsIgnoringCase(column->names[0], "old")) {
-    Fail(ErrorCode::kInvalidFunctionDefinition, "There is no OLD row in on INSERT trigger");
+    Fail("HY000", 1363, "There is no OLD row in on INSERT trigger");
   }
 }
 
@@ -44,7 +44,7 @@ Piece ProgramReader::ReadTest() {
 ProgramTarget ProgramReader::TargetNamed(const std::string& name) {
   if (name.starts_with('@')) return {.name = name.substr(1)};
   const uint32_t variable = FindVariable(name, ProgramVariable::Kind::kValue);
-  if (variable == kNoVariable) Fail(ErrorCode::kUndefinedObject, "Undeclared variable: " + name);
+  if (variable == kNoVariable) Fail("42000", 1327, "Undeclared variable: " + name);
   return {.variable = variable};
 }
 
@@ -115,7 +115,7 @@ void ProgramReader::ReadBlock(Step* block) {
 // A block or a loop.
 Step ProgramReader::ReadLabeled(std::string label) {
   if (!label.empty() && std::ranges::count(labels_, label, &Label::name) > 0) {
-    Fail(ErrorCode::kInvalidFunctionDefinition, "Redefining label " + label);
+    Fail("42000", 1309, "Redefining label " + label);
   }
   const Word word = parser_.token().word;
   Step step{.kind = word == Word::kBegin ? StepKind::kBlock : StepKind::kLoop,
@@ -141,7 +141,7 @@ Step ProgramReader::ReadLabeled(std::string label) {
   if (!label.empty() && parser_.IsName()) {
     const std::string end = AsciiLower(parser_.ReadName());
     if (end != label) {
-      Fail(ErrorCode::kInvalidFunctionDefinition, fmt::format("End-label {} without match", end));
+      Fail("42000", 1310, fmt::format("End-label {} without match", end));
     }
   }
   return step;
@@ -197,7 +197,7 @@ Step ProgramReader::ReadCase() {
 Step ProgramReader::ReadJump() {
   if (parser_.Take(Word::kReturn)) {
     if (kind_ != ProgramKind::kFunction) {
-      Fail(ErrorCode::kInvalidFunctionDefinition, "RETURN is only allowed in a FUNCTION");
+      Fail("42000", 1313, "RETURN is only allowed in a FUNCTION");
     }
     has_return_ = true;
     return {.kind = StepKind::kReturn, .value = ReadValue()};
@@ -207,7 +207,7 @@ Step ProgramReader::ReadJump() {
   const std::string name = AsciiLower(parser_.ReadName());
   const auto label = std::ranges::find(labels_, name, &Label::name);
   if (label == labels_.end() || (!leaves && !label->is_loop)) {
-    Fail(ErrorCode::kInvalidFunctionDefinition,
+    Fail("42000", 1308,
          fmt::format("{} with no matching label: {}", leaves ? "LEAVE" : "ITERATE", name));
     return {};
   }
@@ -224,7 +224,7 @@ Step ProgramReader::ReadCursorStep() {
   const std::string name = parser_.ReadName();
   step.targets.push_back({FindVariable(name, ProgramVariable::Kind::kCursor)});
   if (step.targets[0].variable == kNoVariable) {
-    Fail(ErrorCode::kInvalidCursorName, "Undefined CURSOR: " + name);
+    Fail("42000", 1324, "Undefined CURSOR: " + name);
   }
   if (!fetches) return step;
   parser_.Expect(Word::kInto);
@@ -245,13 +245,11 @@ void ProgramReader::ReadSet(std::vector<Step>* steps) {
     if (row != kNoVariable) {
       const ast::NameList names = parser_.ReadNames();
       if (program_.variables[row].name == "old") {
-        Fail(ErrorCode::kInvalidFunctionDefinition,
-             "Updating of OLD row is not allowed in trigger");
+        Fail("HY000", 1362, "Updating of OLD row is not allowed in trigger");
       } else if (!rows_.has_new) {
-        Fail(ErrorCode::kInvalidFunctionDefinition, "There is no NEW row in on DELETE trigger");
+        Fail("HY000", 1363, "There is no NEW row in on DELETE trigger");
       } else if (!rows_.may_change) {
-        Fail(ErrorCode::kInvalidFunctionDefinition,
-             "Updating of NEW row is not allowed in after trigger");
+        Fail("HY000", 1362, "Updating of NEW row is not allowed in after trigger");
       }
       target = {row, names.back()};
     } else if (parser_.Is(TokenKind::kVariable) ||
@@ -274,8 +272,7 @@ Step ProgramReader::ReadCommand() {
   const size_t begin = parser_.token().begin;
   if (parser_.Is(Word::kUse) || parser_.Is(Word::kLock) || parser_.Is(Word::kUnlock) ||
       parser_.Is(Word::kLoad)) {
-    Fail(ErrorCode::kFeatureNotSupported,
-         AsciiUpper(parser_.token().text) + " is not allowed in stored procedures");
+    Fail("0A000", 1314, AsciiUpper(parser_.token().text) + " is not allowed in stored procedures");
   }
   const ast::StatementPtr statement = dialect::ReadStatement(parser_);
   if (parser_.has_failed()) return {};
@@ -290,12 +287,12 @@ Step ProgramReader::ReadCommand() {
   if (kind_ == ProgramKind::kProcedure || kind_ == ProgramKind::kEvent) return step;
   const auto* const series = ast::TryAs<ast::SeriesStatement>(statement.get());
   if (statement->kind == ast::StatementKind::kSelect) {
-    Fail(ErrorCode::kFeatureNotSupported,
+    Fail("0A000", 1415,
          fmt::format("Not allowed to return a result set from a {}",
                      kind_ == ProgramKind::kFunction ? "function" : "trigger"));
   } else if (statement->kind == ast::StatementKind::kTransaction ||
              (series != nullptr && series->commits)) {
-    Fail(ErrorCode::kInvalidTransactionTermination,
+    Fail("HY000", 1422,
          "Explicit or implicit commit is not allowed in stored function or trigger.");
   }
   return step;

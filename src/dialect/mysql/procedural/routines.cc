@@ -72,7 +72,7 @@ void ReadTrigger(Parser& parser, ast::NameList* name, ast::SeriesStatement* seri
   if (name->size() == 1 && !table.table().schema.empty()) {
     name->insert(name->begin(), table.table().schema);
   }
-  AppendScript(parser, RequireNoTriggerScript(*name), &series->parts);
+  AppendScript(parser, RequireNoTriggerScript(*name, series->skips_duplicate), &series->parts);
   name->back() += kTriggerSuffix;
   ProgramReader reader(parser, ProgramKind::kTrigger);
   reader.set_rows({event != Word::kDelete, event != Word::kInsert, is_before});

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "common/base/error_reasons.h"
 #include "dialect/oracle/errors/error_numbers.h"
 #include "dialect/oracle/errors/errors.h"
 #include "query/sql/lexer/lexer.h"
@@ -20,76 +21,76 @@ struct Wording {
   std::string text;
 };
 
-// The name that a message of the engine is about, as Oracle's clients know it.
-std::string NameIn(std::string_view message) {
-  message = message.substr(0, std::min(message.find(" of relation"), message.find('(')));
-  const size_t open = message.find('"');
-  if (open != std::string_view::npos) {
-    return SwapCase(message.substr(open + 1, message.find('"', open + 1) - open - 1));
-  }
-  message.remove_prefix(message.find(' ') + 1);
-  std::string name = SwapCase(message.substr(0, message.find(' ')));
+// `written` may be qualified, and a function's has the types of its arguments.
+Wording InvalidIdentifier(std::string_view written) {
+  std::string name = SwapCase(written.substr(0, written.find('(')));
   if (name.starts_with("PG_ORACLE.")) name.erase(0, name.find('.') + 1);
   if (const size_t dot = name.find('.'); dot != std::string::npos) name.replace(dot, 1, "\".\"");
-  return name;
+  return {904, fmt::format(R"("{}": invalid identifier)", name)};
 }
 
-// Where the code of an error says too little, or the words have names in them.
-std::optional<Wording> SpecialWording(const ErrorInfo& info) {
-  using enum ErrorCode;
-  const std::string_view message = info.message;
+// Where the code of an error says too little.
+std::optional<Wording> WordingOfReason(const ErrorInfo& info) {
+  using enum ErrorReason;
+  switch (info.reason) {
+    case kDuplicateKeyInNewIndex:
+      return Wording{1452, "cannot CREATE UNIQUE INDEX; duplicate keys found"};
+    case kNullInExistingRow:
+      return Wording{2296, "cannot enable NOT NULL - null values found"};
+    case kUnknownColumn:
+    case kUnknownColumnOfTable:
+    case kTableNotInFrom:
+      return Wording{904, fmt::format(R"("{}": invalid identifier)", SwapCase(info.subject(0)))};
+    case kUnknownQualifiedColumn:
+      return InvalidIdentifier(fmt::format("{}.{}", info.subject(0), info.subject(1)));
+    case kUnknownFunction:
+      return InvalidIdentifier(info.subject(0));
+    case kUnknownOperator:
+      return Wording{932, "inconsistent datatypes"};
+    case kNoSequenceToDrop:
+      return Wording{2289, "sequence does not exist"};
+    case kUnknownIndex:
+      return Wording{1418, "specified index does not exist"};
+    case kUnknownConstraint:
+      return Wording{2443, "Cannot drop constraint - nonexistent constraint"};
+    case kUnknownType:
+      return Wording{902, "invalid datatype"};
+    case kDuplicateColumn:
+      return Wording{1430, "column being added already exists in table"};
+    case kTooManyValues:
+      return Wording{913, "too many values"};
+    case kTooFewValues:
+      return Wording{947, "not enough values"};
+    default:
+      return std::nullopt;
+  }
+}
+
+// The words for a violated constraint have names in them.
+std::optional<Wording> WordingOfViolation(const ErrorInfo& info) {
   const std::string constraint = SwapCase(info.schema) + "." + SwapCase(info.constraint);
-  const auto is = [&](ErrorCode code, std::string_view part = "") {
-    return info.code == code && message.contains(part);
-  };
-  if (is(kUniqueViolation, "could not create")) {
-    return Wording{1452, "cannot CREATE UNIQUE INDEX; duplicate keys found"};
+  const bool is_of_parent = info.reason == ErrorReason::kChildRowsLeft;
+  switch (info.code) {
+    case ErrorCode::kUniqueViolation:
+      return Wording{1, fmt::format("unique constraint ({}) violated", constraint)};
+    case ErrorCode::kForeignKeyViolation:
+      return Wording{is_of_parent ? 2292 : 2291,
+                     fmt::format("integrity constraint ({}) violated - {}", constraint,
+                                 is_of_parent ? "child record found" : "parent key not found")};
+    case ErrorCode::kCheckViolation:
+      return Wording{2290, fmt::format("check constraint ({}) violated", constraint)};
+    case ErrorCode::kNotNullViolation:
+      return Wording{
+          1400, fmt::format(R"(cannot insert NULL into ("{}"."{}"."{}"))", SwapCase(info.schema),
+                            SwapCase(info.table), SwapCase(info.column))};
+    default:
+      return std::nullopt;
   }
-  if (is(kUniqueViolation)) {
-    return Wording{1, fmt::format("unique constraint ({}) violated", constraint)};
-  }
-  if (is(kForeignKeyViolation)) {
-    const bool is_of_parent = message.starts_with("update or delete");
-    return Wording{is_of_parent ? 2292 : 2291,
-                   fmt::format("integrity constraint ({}) violated - {}", constraint,
-                               is_of_parent ? "child record found" : "parent key not found")};
-  }
-  if (is(kCheckViolation)) {
-    return Wording{2290, fmt::format("check constraint ({}) violated", constraint)};
-  }
-  if (is(kNotNullViolation, "contains null")) {
-    return Wording{2296, "cannot enable NOT NULL - null values found"};
-  }
-  if (is(kNotNullViolation)) {
-    return Wording{1400,
-                   fmt::format(R"(cannot insert NULL into ("{}"."{}"."{}"))", SwapCase(info.schema),
-                               SwapCase(info.table), SwapCase(info.column))};
-  }
-  if (is(kUndefinedColumn) || is(kUndefinedTable, "missing FROM-clause") ||
-      (is(kUndefinedFunction) && message.starts_with("function"))) {
-    return Wording{904, fmt::format(R"("{}": invalid identifier)", NameIn(message))};
-  }
-  if (is(kUndefinedFunction, "operator")) return Wording{932, "inconsistent datatypes"};
-  if (is(kUndefinedTable) && message.starts_with("sequence")) {
-    return Wording{2289, "sequence does not exist"};
-  }
-  if (is(kUndefinedObject) && message.starts_with("index")) {
-    return Wording{1418, "specified index does not exist"};
-  }
-  if (is(kUndefinedObject) && message.starts_with("constraint")) {
-    return Wording{2443, "Cannot drop constraint - nonexistent constraint"};
-  }
-  if (is(kUndefinedObject) && message.starts_with("type")) return Wording{902, "invalid datatype"};
-  if (is(kDuplicateColumn, "already exists")) {
-    return Wording{1430, "column being added already exists in table"};
-  }
-  if (is(kSyntaxError, "more expressions than")) return Wording{913, "too many values"};
-  if (is(kSyntaxError, "more target columns")) return Wording{947, "not enough values"};
-  return std::nullopt;
 }
 
 Wording WordingOf(const ErrorInfo& info) {
-  if (std::optional<Wording> special = SpecialWording(info)) return std::move(*special);
+  if (std::optional<Wording> special = WordingOfReason(info)) return std::move(*special);
+  if (std::optional<Wording> special = WordingOfViolation(info)) return std::move(*special);
   const auto* const known = std::ranges::find(sql::dialect::oracle::kKnownErrors,
                                               SqlState(info.code), &KnownError::sqlstate);
   if (known == std::end(sql::dialect::oracle::kKnownErrors)) {

@@ -1,5 +1,6 @@
 #include "dialect/snowflake/statements/errors.h"
 
+#include "common/base/error_reasons.h"
 #include "dialect/snowflake/statements/reading.h"
 
 namespace helios::protocol::snowflake {
@@ -7,13 +8,14 @@ namespace {
 
 struct ErrorNumber {
   ErrorCode code;
-  std::string_view beginning;
+  ErrorReason reason;
   int number;
   std::string_view sqlstate;
+  std::string_view subject = "";
 };
 constexpr ErrorNumber kErrorNumbers[] = {
-#define HELIOS_SNOWFLAKE_ERROR(code, beginning, number, sqlstate) \
-  {ErrorCode::code, beginning, number, sqlstate},
+#define HELIOS_SNOWFLAKE_ERROR(code, reason, ...) \
+  {ErrorCode::code, ErrorReason::reason, __VA_ARGS__},
 #include "dialect/snowflake/statements/error_numbers.def"
 #undef HELIOS_SNOWFLAKE_ERROR
 };
@@ -21,27 +23,24 @@ constexpr int kGeneralErrorNumber = 603;
 
 // Tools look for these words of Snowflake's. Empty: the error has none.
 std::string KnownWords(const ErrorInfo& info) {
-  const size_t begin = info.message.find('"');
-  const size_t end = info.message.rfind('"');
-  if (begin == end) return "";
-  const std::string name = SwapCase(info.message.substr(begin + 1, end - begin - 1));
-  if (name.contains('"')) return "";
+  const std::string name = SwapCase(info.subject(0));
   const auto missing = [&](std::string_view kind) {
-    if (!info.message.ends_with("does not exist")) return std::string();
     return fmt::format("{} '{}' does not exist or not authorized.", kind, name);
   };
-  switch (info.code) {
-    case ErrorCode::kUndefinedTable:
+  switch (info.reason) {
+    case ErrorReason::kUnknownRelation:
+    case ErrorReason::kNothingToDrop:
+    case ErrorReason::kNoSequenceToDrop:
       return missing("Object");
-    case ErrorCode::kInvalidSchemaName:
+    case ErrorReason::kUnknownSchema:
       return missing("Schema");
-    case ErrorCode::kInvalidCatalogName:
+    case ErrorReason::kUnknownDatabase:
       return missing("Database");
-    case ErrorCode::kUndefinedColumn:
+    case ErrorReason::kUnknownColumn:
       return fmt::format("invalid identifier '{}'", name);
-    case ErrorCode::kDuplicateTable:
-    case ErrorCode::kDuplicateSchema:
-    case ErrorCode::kDuplicateDatabase:
+    case ErrorReason::kDuplicateRelation:
+    case ErrorReason::kDuplicateSchema:
+    case ErrorReason::kDuplicateDatabase:
       return fmt::format("Object '{}' already exists.", name);
     default:
       return "";
@@ -65,7 +64,9 @@ ShownError ShowError(const Status& error) {
   constexpr int kLastOfCompilation = 2999;
   ErrorNumber found{.number = kGeneralErrorNumber};
   for (const ErrorNumber& line : kErrorNumbers) {
-    if (!error.Is(line.code) || !error.info().message.starts_with(line.beginning)) continue;
+    if (!error.Is(line.code)) continue;
+    if (line.reason != ErrorReason::kNone && !error.Is(line.reason)) continue;
+    if (!line.subject.empty() && line.subject != error.info().subject(0)) continue;
     found = line;
     break;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "common/base/error_reasons.h"
 #include "common/types/text.h"
 #include "dialect/tsql/functions/kernels/conversions.h"
 #include "dialect/tsql/procedural/batch.h"
@@ -81,14 +82,10 @@ uint8_t SeverityOf(int32_t number) {
   return number >= 102 && number <= 174 ? 15 : 16;
 }
 
-// The name that a message of the engine is about.
-std::string_view QuotedIn(std::string_view message) {
-  const size_t open = message.find('"');
-  if (open == std::string_view::npos) {
-    message.remove_prefix(message.find(' ') + 1);
-    return message.substr(0, message.find(' '));
-  }
-  return message.substr(open + 1, message.rfind('"') - open - 1);
+// The name that an error is about. Empty: it has no reason that says so.
+std::string NameIn(const ErrorInfo& info) {
+  if (info.reason != ErrorReason::kUnknownQualifiedColumn) return std::string(info.subject(0));
+  return fmt::format("{}.{}", info.subject(0), info.subject(1));
 }
 
 }  // namespace
@@ -99,25 +96,23 @@ Message MessageOf(const Status& error) {
   if (message.number == 0) {
     message.number = NumberOfCode(info.code);
     // Applications look for the words of these.
-    if (info.message.starts_with("missing FROM-clause")) {
+    std::string name = NameIn(info);
+    if (error.Is(ErrorReason::kTableNotInFrom)) {
       message.number = 4104;
-    } else if (message.number == 208) {
-      std::string name(QuotedIn(info.message));
+    } else if (message.number == 208 && !name.empty()) {
       if (name.starts_with("public.")) name.replace(0, 6, "dbo");
       message.text = fmt::format("Invalid object name '{}'.", name);
-    } else if (message.number == 207) {
-      message.text =
-          fmt::format("Invalid column name '{}'.",
-                      QuotedIn(info.message.substr(0, info.message.find(" of relation"))));
+    } else if (message.number == 207 && !name.empty()) {
+      message.text = fmt::format("Invalid column name '{}'.", name);
     } else if (message.number == 8134) {
       message.text = "Divide by zero error encountered.";
-    } else if (message.number == 544 && info.detail.find("identity") == std::string::npos) {
+    } else if (message.number == 544 && !error.Is(ErrorReason::kValueForIdentity)) {
       message.number = 271;
     } else if (message.number == 544) {
       message.text = "Cannot give a value for an identity column while IDENTITY_INSERT is OFF.";
     } else if (info.constraint.starts_with("tinyint$")) {
       message = {.number = 220, .text = "Arithmetic overflow error for data type tinyint."};
-    } else if (info.message.starts_with("INSERT has more")) {
+    } else if (error.Is(ErrorReason::kTooManyValues) || error.Is(ErrorReason::kTooFewValues)) {
       message.number = 213;
     } else if (!info.detail.empty()) {
       message.text += ". " + info.detail;

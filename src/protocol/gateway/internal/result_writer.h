@@ -30,7 +30,7 @@ class ResultWriter final : public compute::ResultSink {
   Status OnEmptyQuery() override { return Status::Ok(); }
   // What IF [NOT] EXISTS has skipped counts as a warning, so that an API can tell its client.
   Status OnNotice(const compute::Notice& notice) override {
-    if (notice.info.message.ends_with(", skipping")) ++skipped_count_;
+    if (notice.is_skip) ++skipped_count_;
     return Status::Ok();
   }
   Status OnCopyIn(const compute::CopyFormat&) override {
