@@ -24,13 +24,13 @@ std::shared_ptr<Table> MakeTable(Oid oid, std::string name) {
   column.name = "a";
   column.type = {type_oid::kVarchar, 14};
   column.not_null = true;
-  column.default_sql = "'x'::character varying";
+  column.default_sql.text = "'x'::character varying";
   table->columns = {column};
   Constraint check;
   check.oid = oid + 1;
   check.name = "positive";
   check.columns = {1};
-  check.check_sql = "(a <> ''::text)";
+  check.check_sql.text = "(a <> ''::text)";
   table->constraints = {check};
   table->comments[1] = "the only column";
   return table;
@@ -53,7 +53,7 @@ TEST(ObjectCodecTest, EveryFieldOfATableComesBack) {
   ASSERT_EQ(table.columns.size(), 1u);
   EXPECT_EQ(table.columns[0].type.typmod, 14);
   EXPECT_TRUE(table.columns[0].not_null);
-  EXPECT_EQ(table.constraints[0].check_sql, "(a <> ''::text)");
+  EXPECT_EQ(table.constraints[0].check_sql.text, "(a <> ''::text)");
   EXPECT_EQ(table.comments.at(1), "the only column");
   EXPECT_EQ(EncodeObject(table), bytes);
 }
@@ -118,8 +118,8 @@ TEST(ObjectCodecTest, PartitionsComeBack) {
   table->table_kind = TableKind::kPartitioned;
   table->partition_key = PartitionKey();
   table->partition_key->strategy = PartitionKey::Strategy::kList;
-  table->partition_key->parts = {{1, "", {type_oid::kVarchar, 14}, kInvalidOid},
-                                 {0, "lower(a)", {type_oid::kText}, 100}};
+  table->partition_key->parts = {{1, {}, {type_oid::kVarchar, 14}, kInvalidOid},
+                                 {0, {"lower(a)"}, {type_oid::kText}, 100}};
   table->partitions = {20010, 20020};
   table->partition_of = 20030;
   table->partition_bound = PartitionBound();
@@ -134,7 +134,7 @@ TEST(ObjectCodecTest, PartitionsComeBack) {
   const auto decoded = DecodeObject(bytes);
   ASSERT_TRUE(decoded.ok()) << decoded.status().ToString();
   const auto& read = static_cast<const Table&>(**decoded);
-  EXPECT_EQ(read.partition_key->parts[1].expression_sql, "lower(a)");
+  EXPECT_EQ(read.partition_key->parts[1].expression_sql.text, "lower(a)");
   EXPECT_EQ(read.partitions, table->partitions);
   EXPECT_EQ(read.partition_of, 20030u);
   EXPECT_EQ(read.partition_bound->upper[0].text, "x");

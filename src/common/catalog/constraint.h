@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ids.h"
+#include "common/catalog/definition.h"
 
 namespace helios::catalog {
 
@@ -30,7 +31,7 @@ struct Constraint {
   std::string name;
   ConstraintKind kind = ConstraintKind::kCheck;
   std::vector<int16_t> columns;  // attnums of this table
-  std::string check_sql;         // kCheck: the expression
+  Definition check_sql;          // kCheck: the expression
   // kPrimary, kUnique, kExclusion: its index; kForeignKey: the referenced one.
   Oid index = kInvalidOid;
   std::vector<std::string> operators;  // kExclusion: one for each part of the index: "=", "&&"

@@ -4,14 +4,15 @@
 #include <string>
 
 #include "common/base/ids.h"
+#include "common/catalog/definition.h"
 #include "common/types/type.h"
 
 namespace helios::catalog {
 
 // A column or an expression that an index is ordered by.
 struct IndexKey {
-  int16_t column = 0;          // attnum; 0: an expression
-  std::string expression_sql;  // When column is 0.
+  int16_t column = 0;         // attnum; 0: an expression
+  Definition expression_sql;  // When column is 0.
   SqlType type;
   bool descending = false;
   bool nulls_first = false;

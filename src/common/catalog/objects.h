@@ -13,6 +13,7 @@
 #include "common/catalog/access_token.h"
 #include "common/catalog/acl.h"
 #include "common/catalog/constraint.h"
+#include "common/catalog/definition.h"
 #include "common/catalog/index_key.h"
 #include "common/catalog/object_kind.h"
 #include "common/catalog/shard_move.h"
@@ -83,21 +84,22 @@ struct Column {
   std::string name;
   SqlType type;
   bool not_null = false;
-  // SQL text of the default, or of a generated column's expression; names in it are qualified.
-  std::string default_sql;
+  Definition default_sql;  // The default, or the expression of a generated column.
   bool generated = false;  // GENERATED ALWAYS AS (default_sql) STORED
   Identity identity = Identity::kNone;
-  Oid sequence = kInvalidOid;   // The sequence that serial or identity made.
-  Oid collation = kInvalidOid;  // kInvalidOid: the type's default.
-  bool dropped = false;         // Keeps its number; all else is meaningless.
-  bool is_local = true;         // False: it is there for a table that this one inherits from.
-  char storage = 0;             // ALTER COLUMN SET STORAGE; 0: the type's default.
+  Oid sequence = kInvalidOid;      // The sequence that serial or identity made.
+  Oid collation = kInvalidOid;     // kInvalidOid: the type's default.
+  bool dropped = false;            // Keeps its number; all else is meaningless.
+  bool is_local = true;            // False: it is there for a table that this one inherits from.
+  int16_t statistics_target = -1;  // SET STATISTICS; -1: the default.
+  char storage = 0;                // ALTER COLUMN SET STORAGE; 0: the type's default.
   // ADD COLUMN with a constant default: what older rows show, as a text literal.
   std::optional<std::string> missing_text;
   std::optional<Acl> acl;
   std::shared_ptr<const ColumnStatistics> statistics;  // Null: nobody has analysed the table.
   std::string declared_type;  // Another dialect's name, where `type` does not tell: "OBJECT".
-  std::vector<std::string> foreign_options;  // Of a foreign table: common/catalog/foreign_data.h.
+  std::map<std::string, std::string> options;  // ALTER COLUMN SET (n_distinct = ...)
+  std::vector<std::string> foreign_options;    // Of a foreign table: common/catalog/foreign_data.h.
 };
 
 enum class TableKind : char {
@@ -120,6 +122,7 @@ struct Table : Object {
   ObjectKind kind() const override { return ObjectKind::kTable; }
   TableKind table_kind = TableKind::kTable;
   bool temporary = false;
+  bool unlogged = false;  // As declared. Its rows are logged and replicated like all others.
   enum class OnCommit : uint8_t { kPreserve, kDelete, kDrop } on_commit = OnCommit::kPreserve;
   uint32_t storage_id = 0;  // hidb::SpaceId; 0 for views, and materialized ones without rows.
   // hidb::DataGroup: it has the rows, and the entries of all indexes. 0: the group that runs SQL.
@@ -143,7 +146,7 @@ struct Table : Object {
   std::vector<Oid> inherits;
   std::vector<Oid> indexes;
   std::vector<Oid> referenced_by;  // Tables whose foreign keys point here (this one included).
-  std::string view_sql;            // The view's SELECT, names qualified.
+  Definition view_sql;             // The view's SELECT.
   std::vector<Oid> depends_on;     // Views: tables, views, types and sequences that they use.
   std::map<std::string, std::string> options;  // WITH (...)
   Oid foreign_server = kInvalidOid;            // kForeign
@@ -172,7 +175,7 @@ struct Index : Object {
   std::string method = kDefaultIndexMethod;
   std::vector<IndexKey> keys;
   std::vector<int16_t> included;  // INCLUDE columns
-  std::string predicate_sql;      // Partial index; empty: all rows.
+  Definition predicate_sql;       // Partial index; empty: all rows.
   // Writers maintain an index from kBuilding on; readers use it when kReady.
   enum class State : uint8_t { kBuilding, kReady } state = State::kReady;
   Oid constraint = kInvalidOid;  // The constraint that owns it, if any.
@@ -217,7 +220,7 @@ struct UserType : Object {
   std::vector<EnumLabel> labels;  // In sort order.
   SqlType base;                   // Domains; of ranges the subtype.
   bool not_null = false;
-  std::string default_sql;
+  Definition default_sql;
   std::vector<Constraint> checks;
   std::vector<Column> fields;  // Composites.
   // Ranges.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ids.h"
+#include "common/catalog/definition.h"
 #include "common/types/type.h"
 
 namespace helios::catalog {
@@ -15,8 +16,8 @@ struct PartitionKey {
   // PostgreSQL's letters in pg_partitioned_table.partstrat.
   enum class Strategy : char { kRange = 'r', kList = 'l', kHash = 'h' };
   struct Part {
-    int16_t column = 0;          // attnum; 0: an expression
-    std::string expression_sql;  // When column is 0.
+    int16_t column = 0;         // attnum; 0: an expression
+    Definition expression_sql;  // When column is 0.
     SqlType type;
     Oid collation = kInvalidOid;
   };

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ids.h"
+#include "common/catalog/definition.h"
 
 namespace helios::catalog {
 
@@ -24,9 +25,9 @@ struct Policy {
   Command command = Command::kAll;
   bool permissive = true;  // Else restrictive: it must hold beside the others.
   std::vector<Oid> roles;  // Empty: PUBLIC.
-  // Conditions over the table's columns, other names qualified; empty: there is none.
-  std::string using_sql;
-  std::string check_sql;
+  // Conditions over the table's columns; empty: there is none.
+  Definition using_sql;
+  Definition check_sql;
   std::string comment;
 };
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/catalog/definition.h"
 #include "common/catalog/objects.h"
 #include "common/catalog/snapshot.h"
 
@@ -30,7 +31,7 @@ struct PublishedTable : Object {
   Oid publication = kInvalidOid;
   Oid table = kInvalidOid;
   std::vector<int16_t> columns;  // By number, ascending. Empty: all.
-  std::string filter_sql;        // Empty: all rows.
+  Definition filter_sql;         // Empty: all rows.
 };
 
 // TABLES IN SCHEMA. Its name is MemberName's.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/catalog/aggregate.h"
+#include "common/catalog/definition.h"
 #include "common/catalog/objects.h"
 
 namespace helios::catalog {
@@ -19,7 +20,7 @@ struct RoutineArgument {
   std::string name;  // Empty: it has none.
   SqlType type;
   Mode mode = Mode::kIn;
-  std::string default_sql;  // Names in it are qualified; empty: the caller must give a value.
+  Definition default_sql;  // Empty: the caller must give a value.
 
   bool is_input() const { return mode != Mode::kOut && mode != Mode::kTable; }
   bool is_output() const { return mode != Mode::kIn && mode != Mode::kVariadic; }
@@ -36,8 +37,8 @@ struct Routine : Object {
   bool returns_set = false;
   std::string language;  // "sql", "plpgsql"; none of an aggregate.
   std::string body;      // As it was written behind AS.
-  // RETURN expression and BEGIN ATOMIC: the statements instead of `body`, names qualified.
-  std::string analyzed_body;
+  // RETURN expression and BEGIN ATOMIC: the statements instead of `body`.
+  Definition analyzed_body;
   bool returns_expression = false;  // It was RETURN expression.
   char volatility = 'v';            // As expr::Volatility.
   bool strict = false;

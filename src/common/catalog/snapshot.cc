@@ -4,6 +4,7 @@
 
 #include "common/catalog/cast.h"
 #include "common/catalog/collation.h"
+#include "common/catalog/definition_places.h"
 #include "common/catalog/derived_data.h"
 #include "common/catalog/event_trigger.h"
 #include "common/catalog/foreign_data.h"
@@ -130,6 +131,15 @@ std::vector<Oid> UsedBy(const Object& object) {
     used = UsedByPublishing(object);
   }
   return used;
+}
+
+// What DefinedWith finds the object by; an OID may come more than once.
+std::vector<Oid> NamedByDefinitions(const Object& object) {
+  std::vector<Oid> named;
+  ForEachDefinition(object, [&named](const DefinitionPlace&, const Definition& definition) {
+    std::ranges::copy(definition.UsedObjects(), std::back_inserter(named));
+  });
+  return named;
 }
 
 }  // namespace
@@ -282,6 +292,15 @@ std::vector<const Object*> Snapshot::UsersOf(Oid oid) const {
   return objects;
 }
 
+std::vector<const Object*> Snapshot::DefinedWith(Oid oid) const {
+  std::vector<const Object*> objects;
+  for (auto at = defined_with_.lower_bound({oid, 0}); at != defined_with_.end() && at->first == oid;
+       ++at) {
+    objects.push_back(Find(at->second));
+  }
+  return objects;
+}
+
 const SystemTable* Snapshot::FindSystemTable(Oid schema, std::string_view name) const {
   return internal::SystemTables().Find(schema, name);
 }
@@ -336,6 +355,7 @@ void Editor::Put(std::shared_ptr<const Object> object) {
     if (array != kInvalidOid) next_->array_types_.Put({array, oid});
   }
   for (const Oid used : UsedBy(*object)) next_->users_.Put({used, oid});
+  for (const Oid named : NamedByDefinitions(*object)) next_->defined_with_.Put({named, oid});
   next_->names_.Put(object);
   next_->objects_.Put({oid, std::move(object)});
 }
@@ -355,6 +375,7 @@ void Editor::Remove(Oid oid) {
     next_->array_types_.Erase(static_cast<const UserType&>(*object).array_oid);
   }
   for (const Oid used : UsedBy(*object)) next_->users_.Erase({used, oid});
+  for (const Oid named : NamedByDefinitions(*object)) next_->defined_with_.Erase({named, oid});
   next_->objects_.Erase(oid);
 }
 

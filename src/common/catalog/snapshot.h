@@ -127,6 +127,8 @@ class Snapshot {
   // Objects with this OID in one of their fields, in OID order: the indexes, owned sequences, views
   // and foreign keys of a table, the columns of a type; and the owner of a constraint.
   std::vector<const Object*> UsersOf(Oid oid) const;
+  // Objects with a definition that names this OID, in OID order.
+  std::vector<const Object*> DefinedWith(Oid oid) const;
   std::span<const SystemTable* const> system_tables() const;
   // OIDs of the extensions by name.
   const std::map<std::string, Oid, std::less<>>& extensions() const { return extensions_; }
@@ -153,8 +155,9 @@ class Snapshot {
   Oid database_;
   Objects objects_;
   SharedIndex<std::shared_ptr<const Object>, ByName> names_;
-  SharedIndex<std::pair<Oid, Oid>, BySelf> users_;       // (used, user)
-  SharedIndex<std::pair<Oid, Oid>, ByOid> array_types_;  // (array type, element type)
+  SharedIndex<std::pair<Oid, Oid>, BySelf> users_;         // (used, user)
+  SharedIndex<std::pair<Oid, Oid>, BySelf> defined_with_;  // (named, owner of the definition)
+  SharedIndex<std::pair<Oid, Oid>, ByOid> array_types_;    // (array type, element type)
   SharedIndex<std::shared_ptr<const UserType>, ByRelation> row_types_;
   std::map<std::string, Oid, std::less<>> extensions_;
 };

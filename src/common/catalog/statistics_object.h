@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/catalog/column_statistics.h"
+#include "common/catalog/definition.h"
 #include "common/catalog/objects.h"
 #include "common/catalog/snapshot.h"
 
@@ -54,7 +55,7 @@ struct StatisticsObject : Object {
   void CheckFacts();
 
   struct Expression {
-    std::string sql;  // Names in it are qualified.
+    Definition sql;
     SqlType type;
   };
 

@@ -55,7 +55,7 @@ std::string EncodeTableRoutes(const Snapshot& snapshot, const Table& table) {
     }
     AppendColumnNames(*how.as, how.entry == nullptr ? std::vector<int16_t>() : how.entry->columns,
                       &out);
-    AppendLengthPrefixed(&out, how.entry == nullptr ? "" : how.entry->filter_sql);
+    AppendLengthPrefixed(&out, how.entry == nullptr ? "" : how.entry->filter_sql.text);
   }
   return out;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/base/ids.h"
+#include "common/catalog/definition.h"
 
 namespace helios::catalog {
 
@@ -23,8 +24,8 @@ struct Trigger {
   Oid function = kInvalidOid;
   uint8_t type = 0;
   std::vector<int16_t> columns;  // UPDATE OF, by attnum; empty: any.
-  // WHEN: an expression over `old` and `new`, other names qualified.
-  std::string when_sql;
+  // WHEN: an expression over `old` and `new`.
+  Definition when_sql;
   std::vector<std::string> arguments;
   std::string old_table;  // REFERENCING OLD TABLE AS; empty: there is none.
   std::string new_table;

@@ -1,12 +1,16 @@
 #include "query/ddl/ddl_editor.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/routine.h"
 #include "query/session/access/name_resolution.h"
+#include "query/session/catalog_store.h"
 #include "query/session/session_catalog.h"
+#include "query/sql/definition/follow_changes.h"
+#include "query/sql/stored/marked_keys.h"
 
 namespace helios::compute {
 
@@ -38,6 +42,21 @@ std::shared_ptr<catalog::Object> DdlEditor::CopyObject(Oid oid) const {
   return catalog::CopyOf(*found);
 }
 
+void DdlEditor::Save() {
+  CatalogStore& store = catalog_.state().core().catalog;
+  for (const Oid oid : put_) {
+    for (auto& part : sql::WithMarkedKeyAsPrimary(current(), oid)) editor_.Put(std::move(part));
+  }
+  std::shared_ptr<const catalog::Snapshot> next = editor_.Finish(store.NextPrivateVersion());
+  const sql::ChangedObjects followers = sql::FollowChanges(saved_, next, std::exchange(put_, {}));
+  for (const auto& object : followers) editor_.Put(object);
+  if (!followers.empty()) {
+    replaced_.push_back(std::exchange(next, editor_.Finish(store.NextPrivateVersion())));
+  }
+  saved_ = next;
+  catalog_.Set(base_, std::move(next));
+}
+
 std::string ChooseName(const catalog::Snapshot& snapshot, Oid schema, std::string_view name1,
                        std::string_view name2, std::string_view label,
                        const std::vector<std::string>& taken) {
@@ -50,6 +69,25 @@ std::string ChooseName(const catalog::Snapshot& snapshot, Oid schema, std::strin
       return name;
     }
   }
+}
+
+std::string ChooseConstraintName(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                                 std::string_view about, std::string_view label) {
+  // A name is cut where it is too long, but both parts keep more than this.
+  constexpr size_t kKeptBytes = 20;
+  const std::string_view beginning = std::string_view(table.name).substr(0, kKeptBytes);
+  std::vector<std::string> taken;
+  const auto note = [&](const catalog::Table& one) {
+    for (const catalog::Constraint& constraint : one.constraints) {
+      if (constraint.name.starts_with(beginning)) taken.push_back(constraint.name);
+    }
+  };
+  note(table);
+  for (const catalog::Object* object : snapshot.ObjectsIn(table.schema)) {
+    if (object->kind() != catalog::ObjectKind::kTable || object->oid == table.oid) continue;
+    note(static_cast<const catalog::Table&>(*object));
+  }
+  return ChooseName(snapshot, kInvalidOid, table.name, about, label, taken);
 }
 
 std::vector<const catalog::Sequence*> OwnedSequences(const catalog::Snapshot& snapshot, Oid table) {

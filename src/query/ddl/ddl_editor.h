@@ -1,6 +1,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,7 +23,10 @@ class DdlEditor {
 
   SessionCatalog& catalog() { return catalog_; }
   const catalog::Snapshot& current() const { return editor_.current(); }
-  void Put(std::shared_ptr<const catalog::Object> object) { editor_.Put(std::move(object)); }
+  void Put(std::shared_ptr<const catalog::Object> object) {
+    put_.insert(object->oid);
+    editor_.Put(std::move(object));
+  }
   void Remove(Oid oid) { editor_.Remove(oid); }
 
   // A copy of the present state of the object, to be changed and Put.
@@ -36,19 +40,24 @@ class DdlEditor {
   // The same for an object of any kind.
   std::shared_ptr<catalog::Object> CopyObject(Oid oid) const;
 
-  void Save() {
-    catalog_.Set(base_, editor_.Finish(catalog_.state().core().catalog.NextPrivateVersion()));
-  }
+  // Makes the edits those of the session. Definitions follow what has changed, so an object may be
+  // replaced by a copy (query/sql/definition/follow_changes.h).
+  void Save();
 
  private:
   DdlEditor(SessionCatalog& catalog, const std::shared_ptr<const catalog::Snapshot>& seen)
       : catalog_(catalog),
         editor_(seen),
+        saved_(seen),
         base_(catalog.state().txn().catalog == nullptr ? seen
                                                        : catalog.state().txn().base_catalog) {}
 
   SessionCatalog& catalog_;
   catalog::Editor editor_;
+  std::shared_ptr<const catalog::Snapshot> saved_;  // Without the edits that are not saved,
+  std::set<Oid> put_;                               // which have put these objects.
+  // With the objects that Save has replaced: the statement may still point to them.
+  std::vector<std::shared_ptr<const catalog::Snapshot>> replaced_;
   // What others have committed as far as the editor knows. The transaction's own catalog may have
   // been put onto newer commits meanwhile, while it waited for a lock: with their base, a catalog
   // that lacks them would count as one that removes them.
@@ -62,6 +71,9 @@ inline constexpr size_t kNameBytesMax = 63;
 std::string ChooseName(const catalog::Snapshot& snapshot, Oid schema, std::string_view name1,
                        std::string_view name2, std::string_view label,
                        const std::vector<std::string>& taken = {});
+// Of a check or a foreign key: one that no table of the schema has for a constraint.
+std::string ChooseConstraintName(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                                 std::string_view about, std::string_view label);
 
 // The sequences that are OWNED BY columns of the table.
 std::vector<const catalog::Sequence*> OwnedSequences(const catalog::Snapshot& snapshot, Oid table);

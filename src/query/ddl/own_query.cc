@@ -10,10 +10,14 @@ namespace helios::compute {
 Result<Chunk> RunOwnQuery(QueryRunner& runner, const std::string& text, Oid reader) {
   HELIOS_TRY(std::vector<sql::RawStatement> statements, sql::Parse(text));
   HELIOS_CHECK(statements.size() == 1);
+  return RunOwnQuery(runner, *statements[0].statement, reader);
+}
+
+Result<Chunk> RunOwnQuery(QueryRunner& runner, const sql::ast::Statement& query, Oid reader) {
   sql::PlannerContext context = runner.catalog().MakePlannerContext();
   context.role = reader;
   context.variables = &sql::NamesOfStoredText();
-  HELIOS_TRY(const QueryRunner::PlanPtr plan, runner.MakePlan(*statements[0].statement, context));
+  HELIOS_TRY(const QueryRunner::PlanPtr plan, runner.MakePlan(query, context));
   HELIOS_TRY(CheckCalls(runner.catalog(), plan->privileges));
   HELIOS_TRY(const std::unique_ptr<RowSource> rows, runner.Start(plan, {}));
   Chunk first;

@@ -7,6 +7,7 @@
 #include "common/catalog/databases.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/partition_tree.h"
+#include "query/session/bind_definitions.h"
 #include "query/session/first_catalog.h"
 #include "query/session/large_objects/spaces.h"
 #include "query/session/merge_indexes.h"
@@ -469,12 +470,14 @@ Result<hidb::CatalogNews> CatalogStore::ReadNews(uint64_t known_version) const {
   return news;
 }
 
-Result<std::shared_ptr<const Catalogs>> CatalogStore::Read() {
+Result<std::shared_ptr<const Catalogs>> CatalogStore::Read(
+    std::vector<hidb::CatalogRecord>* bound) {
   HELIOS_TRY(const hidb::CatalogNews news, ReadNews(0));
   HELIOS_CHECK(news.is_whole);
   HELIOS_TRY(Catalogs catalogs, DecodeCatalogs(news.commits.front().records, news.version));
   if (is_remote_) loaded_at_ = news.commits.front().timestamp;
   // Before anybody sees them.
+  *bound = BindDefinitions(nullptr, &catalogs);
   if (groups_ != nullptr) PlaceSpaces(catalogs, *groups_);
   return std::make_shared<const Catalogs>(std::move(catalogs));
 }
@@ -510,6 +513,7 @@ Status CatalogStore::Reload(const Catalogs& before) const {
   for (size_t index = 0; !news.is_whole && index < news.commits.size(); ++index) {
     HELIOS_TRY(std::optional<Catalogs> after, ApplyRecords(next, news.commits[index].records));
     if (after.has_value()) {
+      BindDefinitions(&next, &*after);
       step(*std::move(after), news.commits[index].timestamp);
     } else {
       HELIOS_TRY(news, ReadNews(0));
@@ -517,6 +521,7 @@ Status CatalogStore::Reload(const Catalogs& before) const {
   }
   if (news.is_whole) {
     HELIOS_TRY(Catalogs all, DecodeCatalogs(news.commits.front().records, news.version));
+    BindDefinitions(nullptr, &all);
     // A standby has no transactions with DDL.
     if (!storage_.is_follower()) all = KeepUnchanged(next, std::move(all));
     step(std::move(all), news.commits.front().timestamp);
@@ -539,7 +544,7 @@ Status CatalogStore::Load(const std::function<Result<std::string>()>& first_pass
     for (const auto& database : StandardDatabases()) shared.push_back(database);
     return AddDatabases(shared);
   }
-  HELIOS_TRY(std::shared_ptr<const Catalogs> read, Read());
+  HELIOS_TRY(const std::shared_ptr<const Catalogs> read, ReadAndUpgrade());
   {
     const std::lock_guard lock(mutex_);
     current_ = read;
@@ -573,7 +578,7 @@ Status CatalogStore::AddDatabases(
     }
   }
   HELIOS_TRY(storage_.Commit(request));
-  HELIOS_TRY(std::shared_ptr<const Catalogs> read, Read());
+  HELIOS_TRY(std::shared_ptr<const Catalogs> read, Read(&request.catalog));
   const std::lock_guard lock(mutex_);
   current_ = std::move(read);
   return Status::Ok();

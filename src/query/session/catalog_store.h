@@ -115,8 +115,10 @@ class CatalogStore {
  private:
   // Writes the first records of databases, with those of `shared`, and reads all anew.
   Status AddDatabases(const std::vector<std::shared_ptr<const catalog::Object>>& shared);
-  // What storage has now.
-  Result<std::shared_ptr<const Catalogs>> Read();
+  // What storage has now. `bound`: the records whose definitions were text alone.
+  Result<std::shared_ptr<const Catalogs>> Read(std::vector<hidb::CatalogRecord>* bound);
+  // The same, and it saves those records where it can.
+  Result<std::shared_ptr<const Catalogs>> ReadAndUpgrade();
   Result<hidb::CatalogNews> ReadNews(uint64_t known_version) const;
   Status CommitForgetting(TxnId txn, std::span<const hidb::SpaceId> spaces, uint32_t group);
   void ListDropped(hidb::CommitRequest* request, Catalogs* next) const;

@@ -34,6 +34,9 @@ struct CatalogMarks {
       default_on_null;  // Ends the declared type of a column that takes its default for NULL.
   std::string_view routine_language;  // Of its routines in SQL/PSM.
   std::string_view routine_prefix;    // Begins its routines in PL/pgSQL.
+  // Earlier releases have made a primary key over texts whose case does not count a unique key.
+  std::string_view primary_key_suffix;  // Ends the name of such a key.
+  std::string_view primary_key_option;  // Of its table, with the name of the key.
 };
 
 // Functions, so that a dialect that nobody uses is never set up. Null: it has no such part. A build

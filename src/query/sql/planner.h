@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "common/catalog/definition.h"
 #include "common/catalog/snapshot.h"
 #include "common/catalog/type_lookup.h"
 #include "common/expr/expr.h"
@@ -123,10 +124,9 @@ struct TableColumn {
 };
 
 struct BoundTableExpression {
-  expr::ExprPtr expr;             // Of `expected` type when one was given.
-  std::string sql;                // Canonical text: names qualified.
+  expr::ExprPtr expr;  // Of `expected` type when one was given.
+  catalog::Definition sql;
   std::vector<uint32_t> columns;  // Positions used, ascending.
-  std::vector<Oid> depends_on;    // Sequences and types that it names.
 };
 
 // Binds an expression of a table definition under PostgreSQL's restrictions for `purpose` (0A000,
@@ -161,13 +161,16 @@ Result<std::vector<expr::ExprPtr>> BindDomainChecks(const catalog::Table& table,
 
 struct ViewDefinition {
   std::vector<plan::OutputColumn> columns;
-  std::string sql;              // Canonical: stars expanded, names qualified.
-  std::vector<Oid> depends_on;  // Tables, views, sequences and types.
+  catalog::Definition sql;
+  std::vector<Oid> depends_on;  // What it names; if it binds late, also the relations of today.
   std::vector<plan::PrivilegeNeed> privileges;
+};
+struct ViewOptions {
+  bool binds_late = false;  // As BindsLate (query/sql/stored/warehouse_tables.h).
 };
 // Analyses the query of CREATE VIEW; `column_names` rename the first columns.
 Result<ViewDefinition> AnalyzeView(const ast::Statement& query,
                                    const std::vector<std::string>& column_names,
-                                   PlannerContext& context);
+                                   PlannerContext& context, ViewOptions options = {});
 
 }  // namespace helios::sql

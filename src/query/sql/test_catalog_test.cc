@@ -100,7 +100,7 @@ void TestCatalog::AddConstraint(catalog::Table* table, const ast::Constraint& co
     case ast::ConstraintKind::kCheck:
       item.kind = catalog::ConstraintKind::kCheck;
       if (item.name.empty()) item.name = table->name + "_check";
-      item.check_sql = Deparse(*constraint.expr);
+      item.check_sql.text = Deparse(*constraint.expr);
       break;
     case ast::ConstraintKind::kForeignKey: {
       item.kind = catalog::ConstraintKind::kForeignKey;
@@ -158,7 +158,7 @@ void TestCatalog::CreateTable(const ast::CreateTableStatement& statement) {
       }
       if (constraint.constraint == ast::ConstraintKind::kDefault ||
           constraint.constraint == ast::ConstraintKind::kGenerated) {
-        column.default_sql = Deparse(*constraint.expr);
+        column.default_sql.text = Deparse(*constraint.expr);
         column.generated = constraint.constraint == ast::ConstraintKind::kGenerated;
       }
     }
@@ -210,7 +210,7 @@ void TestCatalog::CreateIndex(const ast::CreateIndexStatement& statement) {
                           : element.nulls == ast::NullsOrder::kFirst;
     index->keys.push_back(key);
   }
-  if (statement.where != nullptr) index->predicate_sql = Deparse(*statement.where);
+  if (statement.where != nullptr) index->predicate_sql.text = Deparse(*statement.where);
   changed->indexes.push_back(index->oid);
   Put(index);
   Put(changed);

@@ -11,64 +11,18 @@
 #include "common/catalog/internal/shard_fields.h"
 #include "common/catalog/internal/small_object_fields.h"
 #include "common/catalog/internal/subscription_fields.h"
+#include "common/catalog/internal/value_fields.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/objects.h"
 #include "common/catalog/partition.h"
 #include "common/catalog/policy.h"
 #include "common/catalog/routine.h"
 #include "common/catalog/trigger.h"
-#include "common/types/bytea.h"
 
 namespace helios::catalog {
 namespace {
 
 using nlohmann::json;
-
-// Keys are any bytes, JSON is text.
-void WriteKeys(const char* name, const std::vector<std::string>& keys, json* to) {
-  if (keys.empty()) return;
-  json list = json::array();
-  for (const std::string& key : keys) {
-    std::string digits;
-    EncodeHex(key, &digits);
-    list.push_back(std::move(digits));
-  }
-  (*to)[name] = std::move(list);
-}
-
-void ReadKeys(const char* name, const json& from, std::vector<std::string>* keys) {
-  const auto found = from.find(name);
-  if (found == from.end()) return;
-  for (const json& digits : *found) {
-    // Whatever is no key any more tells nothing; the next ANALYZE makes new ones.
-    Result<std::string> key = DecodeHex(digits.get<std::string>());
-    if (key.ok()) keys->push_back(std::move(*key));
-  }
-}
-
-json EncodeStatistics(const ColumnStatistics& statistics) {
-  json to = {{"nulls", statistics.null_fraction},
-             {"width", statistics.width_bytes},
-             {"distinct", statistics.distinct},
-             {"correlation", statistics.correlation},
-             {"fractions", statistics.common_fractions}};
-  WriteKeys("common", statistics.common_values, &to);
-  WriteKeys("bounds", statistics.bounds, &to);
-  return to;
-}
-
-std::shared_ptr<const ColumnStatistics> DecodeStatistics(const json& from) {
-  auto statistics = std::make_shared<ColumnStatistics>();
-  statistics->null_fraction = from.value("nulls", 0.0);
-  statistics->width_bytes = from.value("width", 0.0);
-  statistics->distinct = from.value("distinct", 0.0);
-  statistics->correlation = from.value("correlation", 0.0);
-  statistics->common_fractions = from.value("fractions", std::vector<double>());
-  ReadKeys("common", from, &statistics->common_values);
-  ReadKeys("bounds", from, &statistics->bounds);
-  if (statistics->common_values.size() != statistics->common_fractions.size()) return nullptr;
-  return statistics;
-}
 
 // One field list serves both directions: Writer puts fields that differ from the default, Reader
 // overwrites those that are present.
@@ -83,6 +37,10 @@ class Writer {
   template <typename T>
   void Field(const char* name, const std::vector<T>& values) {
     if (!values.empty()) (*to_)[name] = values;
+  }
+  void Field(const char* name, const Definition& definition) {
+    Field(name, definition.text);
+    if (definition.tree != nullptr) (*to_)[TreeKey(name)] = EncodeTree(*definition.tree);
   }
   template <typename E>
   void Enum(const char* name, const E& value) {
@@ -127,6 +85,12 @@ class Reader {
   void Field(const char* name, T& value, const T& = T()) {
     const auto found = from_->find(name);
     if (found != from_->end()) value = found->template get<T>();
+  }
+  void Field(const char* name, Definition& definition) {
+    Field(name, definition.text);
+    if (definition.empty()) return;
+    const auto found = from_->find(TreeKey(name));
+    if (found != from_->end()) definition.tree = DecodeTree(*found);
   }
   template <typename E>
   void Enum(const char* name, E& value) {
@@ -195,6 +159,8 @@ constexpr auto kColumnFields = [](auto& io, Column& column) {
   io.Field("dropped", column.dropped);
   io.Field("local", column.is_local, true);
   io.Field("storage", column.storage);
+  io.Field("statistics_target", column.statistics_target, int16_t{-1});
+  io.Field("options", column.options);
   io.Optional("missing", column.missing_text);
   io.Field("declared_type", column.declared_type);
   io.Field("foreign_options", column.foreign_options);
@@ -343,6 +309,7 @@ template <typename Io>
 void Fields(Io& io, Table& table) {
   io.Enum("table_kind", table.table_kind);
   io.Field("temporary", table.temporary);
+  io.Field("unlogged", table.unlogged);
   io.Enum("on_commit", table.on_commit);
   ShardFields(io, table);
   io.List("columns", table.columns, kColumnFields);

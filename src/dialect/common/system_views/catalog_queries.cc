@@ -65,7 +65,7 @@ columns AS (
       WHEN t.typname LIKE '%time%' THEN a.atttypmod END AS digits,
     CASE WHEN ltrim(t.typname, '_') = 'numeric' AND a.atttypmod >= 0
       THEN (a.atttypmod - 4) & 2047 END AS scale,
-    replace(left(substr(a.attoptions[1], 16), -1), '''''', '''') AS declared,
+    replace(substring(a.attoptions[1] FROM '^declared_type=''(.*)''$'), '''''', '''') AS declared,
     NOT a.attnotnull AS is_nullable,
     CASE WHEN a.attgenerated = '' THEN regexp_replace(pg_get_expr(d.adbin, d.adrelid),
       '^(''.*'')::[a-z0-9 ]+$', '\1') END AS default_text,

@@ -297,7 +297,7 @@ std::vector<std::string> SetMembersOf(Oid type, const catalog::CatalogTypeLookup
   if (domain == nullptr || !domain->name.starts_with(kSetPrefix) || domain->checks.empty()) {
     return members;
   }
-  const Result<ast::ExprPtr> condition = ParseExpression(domain->checks[0].check_sql);
+  const Result<ast::ExprPtr> condition = ParseExpression(domain->checks[0].check_sql.text);
   const auto* const contained =
       condition.ok() ? ast::TryAs<ast::Operator>(condition->get()) : nullptr;
   if (contained == nullptr) return members;

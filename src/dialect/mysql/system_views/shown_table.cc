@@ -7,6 +7,7 @@
 #include "common/base/ascii.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/trigger.h"
+#include "common/catalog/update_time.h"
 #include "common/catalog/view_options.h"
 #include "common/types/integer_range.h"
 #include "common/types/numeric/numeric.h"
@@ -217,21 +218,20 @@ ShownColumn ShownTable::Column(const catalog::Column& column) const {
   if (column.identity != catalog::Identity::kNone || column.sequence != kInvalidOid) {
     shown.extra = "auto_increment";
   } else if (column.generated) {
-    shown.generated = ShowExpression(column.default_sql);
+    shown.generated = ShowExpression(column.default_sql.text);
     shown.extra = "STORED GENERATED";
-  } else if (!column.default_sql.empty() && !column.default_sql.starts_with("NULL")) {
-    const Result<ast::ExprPtr> value = ParseExpression(column.default_sql);
+  } else if (!column.default_sql.empty() && !column.default_sql.text.starts_with("NULL")) {
+    const Result<ast::ExprPtr> value = ParseExpression(column.default_sql.text);
     if (value.ok()) shown.default_value = ShowConstant(**value, column.type);
     shown.default_is_expression = !shown.default_value.has_value();
   }
   if (shown.default_is_expression) {
-    shown.default_value = ShowExpression(column.default_sql);
+    shown.default_value = ShowExpression(column.default_sql.text);
     if (shown.default_value == "now()" || shown.default_value == "CURRENT_TIMESTAMP")
       shown.default_value = now;
     shown.extra = "DEFAULT_GENERATED";
   }
-  if (std::ranges::count(table_.triggers, column.name + ".on_update", &catalog::Trigger::name) !=
-      0) {
+  if (catalog::HasUpdateTime(table_, column.name)) {
     shown.on_update = now;
     shown.extra += (shown.extra.empty() ? "on update " : " on update ") + now;
   }
@@ -267,7 +267,7 @@ ShownKey ShownTable::Key(const catalog::Index& index) const {
     if (stored.column != 0) {
       columns = {table_.FindColumn(stored.column)->name};
     } else if (is_of_words || part.length > 0) {
-      columns = ColumnsIn(stored.expression_sql);
+      columns = ColumnsIn(stored.expression_sql.text);
     }
     for (std::string& name : columns) {
       const catalog::Column* const column = table_.FindColumn(name);
@@ -276,7 +276,7 @@ ShownKey ShownTable::Key(const catalog::Index& index) const {
       key.parts.push_back(part);
     }
     if (!columns.empty()) continue;
-    part.expression = ShowExpression(stored.expression_sql);
+    part.expression = ShowExpression(stored.expression_sql.text);
     part.is_nullable = true;
     key.parts.push_back(std::move(part));
   }
@@ -357,7 +357,7 @@ std::string ShownTable::CreateTable(int64_t next_number) const {
   for (const catalog::Constraint& check : table_.constraints) {
     if (check.kind != catalog::ConstraintKind::kCheck) continue;
     lines.push_back(fmt::format("CONSTRAINT {} CHECK ({})", ShowName(check.name),
-                                ShowExpression(check.check_sql)));
+                                ShowExpression(check.check_sql.text)));
   }
   const std::string comment = CommentOf(table_, 0);
   return fmt::format(
@@ -372,7 +372,7 @@ std::string ShownTable::ViewQuery() const {
   // The owner can set the option to any text, and dumps are made of this.
   const bool is_sound =
       written != table_.options.end() && StaysInStatement(written->second, MySql().QuotingOf({}));
-  return is_sound ? written->second : table_.view_sql;
+  return is_sound ? written->second : table_.view_sql.text;
 }
 
 std::string ShownTable::CreateView() const {

@@ -24,6 +24,7 @@
 #include "query/session/known_tablespaces.h"
 #include "query/session/large_objects/large_objects.h"
 #include "query/session/session_catalog.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/planner.h"
@@ -297,9 +298,9 @@ int32_t WritableEvents(SessionCatalog& catalog, const catalog::Table& table, boo
     if (catalog::HasInsteadOf(table, catalog::Trigger::kInsert)) events |= kInsert;
     if (catalog::HasInsteadOf(table, catalog::Trigger::kDelete)) events |= kDelete;
   }
-  const auto statements = sql::Parse(table.view_sql);
-  if (!statements.ok() || std::ranges::count(above, table.oid) > 0) return events;
-  const auto* query = sql::ast::TryAs<sql::ast::SelectStatement>((*statements)[0].statement.get());
+  const auto loaded = sql::LoadQuery(table.view_sql, catalog.Current());
+  if (!loaded.ok() || std::ranges::count(above, table.oid) > 0) return events;
+  const auto* query = sql::ast::TryAs<sql::ast::SelectStatement>(loaded->get());
   if (query == nullptr || sql::WhyNotUpdatable(*query, *catalog.Current()) != nullptr)
     return events;
   const auto& from = sql::ast::As<sql::ast::FromTable>(*query->from[0]);

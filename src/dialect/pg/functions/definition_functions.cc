@@ -86,7 +86,7 @@ Status ViewDefinition(SessionCall& call) {
   std::string sql;
   std::vector<std::string> names;
   if (const catalog::Table* table = snapshot->FindTable(oid)) {
-    sql = table->view_sql;
+    sql = table->view_sql.text;
     names = NamesOfColumns(*table);
   } else if (const catalog::SystemTable* system = snapshot->FindSystemTable(oid)) {
     sql = system->view_sql;
@@ -107,7 +107,7 @@ Status RuleDefinition(SessionCall& call) {
   return call.ReturnText(
       fmt::format("CREATE RULE \"_RETURN\" AS\n    ON SELECT TO {} DO INSTEAD {};",
                   pretty ? shown.value_or(full_name) : full_name,
-                  ShowQuery(call.catalog, view->view_sql, pretty, NamesOfColumns(*view))));
+                  ShowQuery(call.catalog, view->view_sql.text, pretty, NamesOfColumns(*view))));
 }
 
 Status SerialSequence(SessionCall& call) {

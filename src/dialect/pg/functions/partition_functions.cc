@@ -24,9 +24,9 @@ Status KeyDefinition(SessionCall& call) {
   for (const catalog::PartitionKey::Part& part : table->partition_key->parts) {
     std::string text = sql::ShowPartitionKeyPart(*table, part);
     if (part.column == 0) {
-      const auto tree = sql::ParseExpression(part.expression_sql);
+      const auto tree = sql::ParseExpression(part.expression_sql.text);
       const bool is_call = tree.ok() && (*tree)->kind == sql::ast::ExprKind::kFunctionCall;
-      text = ShowExpression(call.catalog, part.expression_sql, table, {}, false);
+      text = ShowExpression(call.catalog, part.expression_sql.text, table, {}, false);
       if (!is_call) text = "(" + text + ")";
     }
     parts += (parts.empty() ? "" : ", ") + text;

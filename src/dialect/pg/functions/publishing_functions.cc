@@ -75,7 +75,7 @@ Status PublicationTables(const SetCall& call) {
       HELIOS_TRY(columns, ParseTextValue(call.columns[1], TrimSpaces(numbers), TextFormat()));
     }
     if (entry != nullptr && !entry->filter_sql.empty()) {
-      filter = Value::Bytes(call.columns[2], entry->filter_sql);
+      filter = Value::Bytes(call.columns[2], entry->filter_sql.text);
     }
     HELIOS_TRY(rows.Add({Value::Fixed(call.columns[0], table->oid), columns, filter}));
   }

@@ -38,8 +38,8 @@ std::string ShowArgument(SessionCatalog& catalog, const RoutineArgument& argumen
 std::string ShowDefault(SessionCatalog& catalog, const RoutineArgument& argument) {
   const TypeInfo* type = FindType(argument.type.oid);
   const bool is_open = type != nullptr && type->is_pseudo;
-  return ShowExpression(catalog, argument.default_sql, nullptr, is_open ? SqlType{} : argument.type,
-                        false);
+  return ShowExpression(catalog, argument.default_sql.text, nullptr,
+                        is_open ? SqlType{} : argument.type, false);
 }
 
 std::string ShowSetting(const std::string& name, const std::string& value) {
@@ -114,9 +114,9 @@ std::optional<std::string> ShowArgumentDefault(SessionCatalog& catalog, const Ro
 std::optional<std::string> ShowAnalyzedBody(const Routine& routine) {
   if (routine.analyzed_body.empty()) return std::nullopt;
   if (!routine.returns_expression) {
-    return "BEGIN ATOMIC\n " + routine.analyzed_body + ";\nEND";
+    return "BEGIN ATOMIC\n " + routine.analyzed_body.text + ";\nEND";
   }
-  const auto parsed = sql::Parse(routine.analyzed_body);
+  const auto parsed = sql::Parse(routine.analyzed_body.text);
   if (!parsed.ok() || parsed->size() != 1) return std::nullopt;
   const auto& select = sql::ast::As<sql::ast::SelectStatement>(*parsed->front().statement);
   return "RETURN " + sql::Deparse(*select.targets[0].expr, {.analyzed = true});

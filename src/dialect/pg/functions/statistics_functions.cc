@@ -20,7 +20,8 @@ std::string ShowMembers(SessionCatalog& catalog, const StatisticsObject& object,
     text += (text.empty() ? "" : ", ") + QuoteIdentifier(table.FindColumn(number)->name);
   }
   for (const StatisticsObject::Expression& expression : object.expressions) {
-    text += (text.empty() ? "" : ", ") + ShowPart(catalog, expression.sql, table, /*pretty=*/true);
+    text +=
+        (text.empty() ? "" : ", ") + ShowPart(catalog, expression.sql.text, table, /*pretty=*/true);
   }
   return text;
 }
@@ -60,7 +61,7 @@ Status Expressions(SessionCall& call) {
   const catalog::Table* table = snapshot->FindTable(object->table);
   ArrayBuilder texts(type_oid::kText);
   for (const StatisticsObject::Expression& expression : object->expressions) {
-    texts.AddBytes(ShowExpression(call.catalog, expression.sql, table, {}, /*pretty=*/false));
+    texts.AddBytes(ShowExpression(call.catalog, expression.sql.text, table, {}, /*pretty=*/false));
   }
   return call.ReturnText(texts.Finish());
 }

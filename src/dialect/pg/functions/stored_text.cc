@@ -129,7 +129,7 @@ std::string ShowDomainCheck(SessionCatalog& catalog, const catalog::UserType& do
   return ShortenRegclasses(
       catalog,
       sql::ShowStoredExpression(
-          check.check_sql, "", {{sql::kDomainValueName, domain.base}}, {},
+          check.check_sql.text, "", {{sql::kDomainValueName, domain.base}}, {},
           {.pretty = pretty, .multiline = false, .analyzed = true, .domain_value = true}, context));
 }
 
@@ -147,7 +147,7 @@ std::string KeyText(SessionCatalog& catalog, const catalog::Table& table,
     const catalog::Column* column = table.FindColumn(key.column);
     return column == nullptr ? "?" : QuoteIdentifier(column->name);
   }
-  return ShowPart(catalog, key.expression_sql, table, pretty);
+  return ShowPart(catalog, key.expression_sql.text, table, pretty);
 }
 
 // As CREATE INDEX needs it: nothing for the default one, with its schema where the search path does
@@ -293,7 +293,7 @@ std::string ShowIndex(SessionCatalog& catalog, const catalog::Index& index, bool
     text += ")";
   }
   if (!index.predicate_sql.empty()) {
-    text += " WHERE " + ShowExpression(catalog, index.predicate_sql, table, {}, pretty);
+    text += " WHERE " + ShowExpression(catalog, index.predicate_sql.text, table, {}, pretty);
   }
   return text;
 }
@@ -328,7 +328,8 @@ std::string ShowExclusion(SessionCatalog& catalog, const catalog::Table& table,
   text += ")";
   if (!index->included.empty()) text += " INCLUDE " + ColumnList(table, index->included);
   if (index->predicate_sql.empty()) return text;
-  const std::string predicate = ShowExpression(catalog, index->predicate_sql, &table, {}, pretty);
+  const std::string predicate =
+      ShowExpression(catalog, index->predicate_sql.text, &table, {}, pretty);
   return text + " WHERE (" + predicate + ")";
 }
 
@@ -343,10 +344,10 @@ std::string ShowConstraint(SessionCatalog& catalog, const catalog::Object& owner
   switch (constraint.kind) {
     case catalog::ConstraintKind::kCheck:
       text = fmt::format(
-          "CHECK ({})", table == nullptr
-                            ? ShowDomainCheck(catalog, static_cast<const catalog::UserType&>(owner),
-                                              constraint, pretty)
-                            : ShowExpression(catalog, constraint.check_sql, table, {}, pretty));
+          "CHECK ({})",
+          table == nullptr ? ShowDomainCheck(catalog, static_cast<const catalog::UserType&>(owner),
+                                             constraint, pretty)
+                           : ShowExpression(catalog, constraint.check_sql.text, table, {}, pretty));
       if (constraint.no_inherit) text += " NO INHERIT";
       break;
     case catalog::ConstraintKind::kForeignKey:
@@ -412,7 +413,7 @@ std::string ShowTrigger(SessionCatalog& catalog, const catalog::Table& table,
     sql::PlannerContext context = catalog.MakePlannerContext();
     text += fmt::format(" WHEN ({})",
                         sql::ShowTriggerCondition(
-                            trigger.when_sql, ColumnsOf(&table),
+                            trigger.when_sql.text, ColumnsOf(&table),
                             {.pretty = pretty, .multiline = false, .analyzed = true}, context));
   }
   const catalog::Routine* function = snapshot->FindRoutine(trigger.function);

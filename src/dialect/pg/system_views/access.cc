@@ -112,8 +112,8 @@ Status FillPgPolicy(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("polcmd", static_cast<char>(policy.command));
       rows.Set("polpermissive", policy.permissive);
       rows.Set("polroles", is_public ? std::vector<Oid>{kInvalidOid} : policy.roles);
-      rows.SetOrNull("polqual", policy.using_sql);
-      rows.SetOrNull("polwithcheck", policy.check_sql);
+      rows.SetOrNull("polqual", policy.using_sql.text);
+      rows.SetOrNull("polwithcheck", policy.check_sql.text);
       rows.End();
     }
   });

@@ -20,14 +20,10 @@
 #include "dialect/pg/system_views/ranges.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/foreign_data/foreign_data.h"
-#include "query/ddl/objects/stored_names.h"
-#include "query/ddl/privileges/policies.h"
 #include "query/ddl/replication/publications.h"
 #include "query/session/session_catalog.h"
-#include "query/sql/ast/util.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/inverted_index.h"
-#include "query/sql/parser/parser.h"
-#include "query/sql/stored/routine_calls.h"
 #include "query/sql/stored/view_rules.h"
 #include "query/sql/stored/warehouse_tables.h"
 
@@ -39,53 +35,35 @@ using catalog::ObjectKind;
 
 constexpr Oid kPgOpclassOid = 2616;  // Of the catalog itself, for classid columns.
 
-// The sequences that a default counts with.
-std::vector<Oid> SequencesIn(SessionCatalog& catalog, std::string_view sql) {
-  constexpr std::string_view kCall = "nextval('";
-  std::vector<Oid> sequences;
-  for (size_t at = sql.find(kCall); at != sql.npos; at = sql.find(kCall, at)) {
-    at += kCall.size();
-    const std::string_view name = sql.substr(at, sql.find('\'', at) - at);
-    const Result<Oid> oid = catalog.Lookup().ResolveName(type_oid::kRegclass, name);
-    if (oid.ok()) sequences.push_back(*oid);
-  }
-  return sequences;
-}
-
-// The columns that a generated one is made of.
-std::set<int16_t> ColumnsIn(const catalog::Table& table, std::string_view sql) {
+// The columns of its own row that an expression names.
+std::set<int16_t> ColumnsIn(const catalog::Definition& expression) {
   std::set<int16_t> columns;
-  const auto tree = sql::ParseExpression(sql);
-  if (!tree.ok()) return columns;
-  const sql::ast::Expr& root = **tree;
-  sql::ast::WalkExprs(root, [&](const sql::ast::Expr& expr) {
-    const auto* ref = sql::ast::TryAs<sql::ast::ColumnRef>(&expr);
-    const catalog::Column* column = ref == nullptr ? nullptr : table.FindColumn(ref->names.back());
-    if (column != nullptr) columns.insert(column->number);
-    return sql::ast::WalkStep::kDescend;
-  });
+  if (expression.tree == nullptr) return columns;
+  for (const auto& column : expression.tree->row_columns) columns.insert(column.number);
   return columns;
 }
 
-// The columns that a view reads, by relation. `used`: what it depends on, which may become more.
+// The columns that a view names, by relation. `used`: what it depends on, which may become more.
 std::map<Oid, std::set<int16_t>> ColumnsRead(SessionCatalog& catalog, const catalog::Table& view,
                                              std::vector<Oid>* used) {
+  catalog::Definition definition = view.view_sql;
+  // Dumps have to make a view that binds late behind what its names mean now.
+  if (sql::BindsLate(view)) {
+    const auto query = sql::LoadQuery(view.view_sql, catalog.Current());
+    const auto rules = sql::RulesOfView(view);
+    if (!query.ok() || !rules.ok()) return {};
+    sql::PlannerContext context = catalog.MakePlannerContext();
+    context.variables = &sql::NamesOfStoredText();
+    context.view_rules = *rules;
+    const auto now = sql::AnalyzeView(**query, {}, context);
+    if (!now.ok()) return {};
+    *used = now->depends_on;
+    definition = now->sql;
+  }
   std::map<Oid, std::set<int16_t>> read;
-  const auto parsed = sql::Parse(view.view_sql);
-  if (!parsed.ok() || parsed->size() != 1) return read;
-  sql::PlannerContext context = catalog.MakePlannerContext();
-  context.variables = &sql::NamesOfStoredText();
-  const auto rules = sql::RulesOfView(view);
-  if (!rules.ok()) return read;
-  context.view_rules = *rules;
-  const auto definition = sql::AnalyzeView(*parsed->front().statement, {}, context);
-  if (!definition.ok()) return read;
-  // Dumps have to make such a view behind what its names mean now.
-  if (sql::BindsLate(view)) *used = definition->depends_on;
-  for (const sql::plan::PrivilegeNeed& need : definition->privileges) {
-    for (const int16_t column : need.columns) {
-      if (column > 0) read[need.object].insert(column);
-    }
+  if (definition.tree == nullptr) return read;
+  for (const catalog::BoundTree::Use& use : definition.tree->uses) {
+    if (use.column > 0) read[use.object].insert(use.column);
   }
   return read;
 }
@@ -117,6 +95,7 @@ class DependencyRows {
     };
     const auto add_users = [&](Oid oid) {
       for (const catalog::Object* user : snapshot_->UsersOf(oid)) wanted.insert(user->oid);
+      for (const catalog::Object* user : snapshot_->DefinedWith(oid)) wanted.insert(user->oid);
     };
     if (const std::optional<Oid> oid = rows_.Wanted("objid")) {
       add(*oid);
@@ -128,9 +107,10 @@ class DependencyRows {
     const std::optional<Oid> oid = rows_.Wanted("refobjid");
     if (!oid.has_value()) return std::nullopt;
     const catalog::Object* used = snapshot_->Find(*oid);
-    // Defaults name sequences in their text, and schemas have many objects.
+    // Not all that depends on other kinds, such as schemas, is among their users.
     if (used != nullptr && used->kind() != ObjectKind::kTable &&
-        used->kind() != ObjectKind::kIndex && used->kind() != ObjectKind::kType) {
+        used->kind() != ObjectKind::kIndex && used->kind() != ObjectKind::kType &&
+        used->kind() != ObjectKind::kSequence) {
       return std::nullopt;
     }
     add(*oid);
@@ -204,18 +184,12 @@ class DependencyRows {
     Add({catalog_oid, object}, on_catalog, on, on_column, type);
   }
 
-  // What an expression of the object calls. `who`: the part whose expression it is.
-  void AddCalls(const Dependent& who, const catalog::Object& object, const std::string& sql) {
-    // Stored text names what users made with its schema.
-    if (sql.find('.') == sql.npos || !rows_.Wants("objid", who.object) ||
-        !rows_.Wants("classid", who.catalog)) {
-      return;
-    }
-    const auto tree = sql::ParseExpression(sql);
-    if (!tree.ok()) return;
-    sql::PlannerContext context = catalog_.MakePlannerContext();
-    for (const Oid called : sql::CalledIn(ColumnsInTexts(*snapshot_, object), **tree, context)) {
-      Add(who, ClassOf(called), called, 0, 'n');
+  // What an expression names. `who`: the part whose expression it is.
+  void AddUses(const Dependent& who, const catalog::Definition& expression) {
+    for (const Oid used : expression.UsedObjects()) {
+      const catalog::Object* const object = snapshot_->Find(used);
+      if (object == nullptr || object->kind() == ObjectKind::kExtension) continue;
+      Add(who, ClassOf(used), used, 0, 'n');
     }
   }
 
@@ -256,9 +230,9 @@ class DependencyRows {
     }
     for (const catalog::Constraint& check : type.checks) {
       Add(kPgConstraintOid, check.oid, kPgTypeOid, type.oid, 0, 'a');
-      AddCalls({kPgConstraintOid, check.oid}, type, check.check_sql);
+      AddUses({kPgConstraintOid, check.oid}, check.check_sql);
     }
-    AddCalls({kPgTypeOid, type.oid}, type, type.default_sql);
+    AddUses({kPgTypeOid, type.oid}, type.default_sql);
   }
 
   void AddExtension(const catalog::Object& extension) {
@@ -369,10 +343,9 @@ class DependencyRows {
   void AddStatistics(const catalog::StatisticsObject& object) {
     Add(catalog::kPgStatisticExt, object.oid, kPgNamespaceOid, object.schema, 0, 'n');
     std::set<int16_t> columns(object.columns.begin(), object.columns.end());
-    const catalog::Table& table = *snapshot_->FindTable(object.table);
     for (const catalog::StatisticsObject::Expression& expression : object.expressions) {
-      columns.merge(ColumnsIn(table, expression.sql));
-      AddCalls({catalog::kPgStatisticExt, object.oid}, object, expression.sql);
+      columns.merge(ColumnsIn(expression.sql));
+      AddUses({catalog::kPgStatisticExt, object.oid}, expression.sql);
     }
     if (object.columns.empty()) columns.insert(0);
     for (const int16_t column : columns) {
@@ -392,9 +365,9 @@ class DependencyRows {
       Add(kPgClassOid, index.oid, kPgClassOid, index.partition_of, 0, 'P');
       Add(kPgClassOid, index.oid, kPgClassOid, index.table, 0, 'S');
     }
-    AddCalls({kPgClassOid, index.oid}, index, index.predicate_sql);
+    AddUses({kPgClassOid, index.oid}, index.predicate_sql);
     for (const catalog::IndexKey& key : index.keys) {
-      AddCalls({kPgClassOid, index.oid}, index, key.expression_sql);
+      AddUses({kPgClassOid, index.oid}, key.expression_sql);
     }
     if (index.constraint != kInvalidOid) {
       Add(kPgClassOid, index.oid, kPgConstraintOid, index.constraint, 0, 'i');
@@ -424,7 +397,7 @@ class DependencyRows {
       for (const int16_t column : constraint.columns) {
         Add(kPgConstraintOid, constraint.oid, kPgClassOid, table.oid, column, 'a');
       }
-      AddCalls({kPgConstraintOid, constraint.oid}, table, constraint.check_sql);
+      AddUses({kPgConstraintOid, constraint.oid}, constraint.check_sql);
       if (constraint.kind != catalog::ConstraintKind::kForeignKey) continue;
       for (const int16_t column : constraint.referenced_columns) {
         Add(kPgConstraintOid, constraint.oid, kPgClassOid, constraint.referenced_table, column,
@@ -436,12 +409,9 @@ class DependencyRows {
       if (column.dropped || column.default_sql.empty()) continue;
       const Oid value = DefaultOid(table.oid, column.number);
       Add(kPgAttrdefOid, value, kPgClassOid, table.oid, column.number, 'a');
-      for (const Oid sequence : SequencesIn(catalog_, column.default_sql)) {
-        Add(kPgAttrdefOid, value, kPgClassOid, sequence, 0, 'n');
-      }
-      AddCalls({kPgAttrdefOid, value}, table, column.default_sql);
+      AddUses({kPgAttrdefOid, value}, column.default_sql);
       if (!column.generated) continue;
-      for (const int16_t source : ColumnsIn(table, column.default_sql)) {
+      for (const int16_t source : ColumnsIn(column.default_sql)) {
         Add(kPgAttrdefOid, value, kPgClassOid, table.oid, source, 'a');
       }
     }
@@ -451,21 +421,17 @@ class DependencyRows {
   void AddPolicies(const catalog::Table& table) {
     for (const catalog::Policy& policy : table.policies) {
       Add(kPgPolicyOid, policy.oid, kPgClassOid, table.oid, 0, 'a');
-      for (const catalog::Column& column : table.columns) {
-        if (column.dropped || !rows_.Wants("objid", policy.oid)) continue;
-        const auto readers = PoliciesReading(catalog_, table, column.number);
-        if (!readers.ok()) continue;
-        for (const PolicyUse& reader : *readers) {
-          if (reader.table != table.oid || reader.policy != policy.name) continue;
-          Add(kPgPolicyOid, policy.oid, kPgClassOid, table.oid, column.number, 'n');
-        }
+      std::set<catalog::BoundTree::Use> uses;
+      for (const catalog::Definition* condition : {&policy.using_sql, &policy.check_sql}) {
+        for (const int16_t column : ColumnsIn(*condition)) uses.insert({table.oid, column});
+        if (condition->tree == nullptr) continue;
+        uses.insert(condition->tree->uses.begin(), condition->tree->uses.end());
       }
-      for (const Oid on : table.depends_on) {
-        const auto users = PoliciesUsing(catalog_, table, on);
-        if (!users.ok()) continue;
-        for (const PolicyUse& user : *users) {
-          if (user.policy == policy.name) Add(kPgPolicyOid, policy.oid, ClassOf(on), on, 0, 'n');
-        }
+      for (auto at = uses.begin(); at != uses.end(); ++at) {
+        const bool is_table = snapshot_->FindTable(at->object) != nullptr;
+        const bool has_columns = std::next(at) != uses.end() && std::next(at)->object == at->object;
+        if (at->column == 0 ? is_table && has_columns : !is_table) continue;
+        Add(kPgPolicyOid, policy.oid, ClassOf(at->object), at->object, at->column, 'n');
       }
     }
   }
@@ -483,7 +449,7 @@ class DependencyRows {
     if ((used.empty() && !sql::BindsLate(view)) || rows_.Wanted("refobjid") == view.oid) return;
     std::map<Oid, std::set<int16_t>> read = ColumnsRead(catalog_, view, &used);
     // A view that groups by a key shows the other columns too, once the key is there.
-    const bool groups = view.view_sql.find("GROUP BY") != std::string::npos;
+    const bool groups = view.view_sql.text.find("GROUP BY") != std::string::npos;
     for (const Oid on : used) {
       const catalog::Object* object = snapshot_->Find(on);
       if (object != nullptr && object->kind() == ObjectKind::kExtension) continue;

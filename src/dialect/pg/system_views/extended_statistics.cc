@@ -178,7 +178,7 @@ Status FillPgStatisticExt(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("stxkind", LettersOf(*object));
     std::string expressions;
     for (const StatisticsObject::Expression& expression : object->expressions) {
-      expressions += (expressions.empty() ? "" : ", ") + expression.sql;
+      expressions += (expressions.empty() ? "" : ", ") + expression.sql.text;
     }
     rows.SetOrNull("stxexprs", expressions);
     rows.End();
@@ -213,7 +213,8 @@ Status FillPgStatsExt(SessionCatalog& catalog, SystemRowBuilder& rows) {
     for (const int16_t column : object.columns) names.push_back(table.FindColumn(column)->name);
     if (!names.empty()) rows.Set("attnames", names);
     for (const StatisticsObject::Expression& expression : object.expressions) {
-      expressions.push_back(ShowExpression(catalog, expression.sql, &table, {}, /*pretty=*/false));
+      expressions.push_back(
+          ShowExpression(catalog, expression.sql.text, &table, {}, /*pretty=*/false));
     }
     if (!expressions.empty()) rows.Set("exprs", expressions);
     rows.Set("kinds", LettersOf(object));
@@ -240,7 +241,7 @@ Status FillPgStatsExtExprs(SessionCatalog& catalog, SystemRowBuilder& rows) {
       const StatisticsObject::Expression& expression = object.expressions[i];
       const catalog::ColumnStatistics& known = object.facts.expressions[i];
       SetNames(snapshot, object, table, rows);
-      rows.Set("expr", ShowExpression(catalog, expression.sql, &table, {}, /*pretty=*/false));
+      rows.Set("expr", ShowExpression(catalog, expression.sql.text, &table, {}, /*pretty=*/false));
       rows.Set("null_frac", known.null_fraction);
       rows.Set("avg_width", static_cast<int32_t>(known.width_bytes + 0.5));
       rows.Set("n_distinct", known.distinct);

@@ -21,7 +21,8 @@ Status FillPgPartitionedTable(SessionCatalog& catalog, SystemRowBuilder& rows) {
       collations.push_back(part.collation != kInvalidOid
                                ? part.collation
                                : catalog::CollationOf(*snapshot, part.type.oid));
-      if (part.column == 0) expressions += (expressions.empty() ? "" : ", ") + part.expression_sql;
+      if (part.column == 0)
+        expressions += (expressions.empty() ? "" : ", ") + part.expression_sql.text;
     }
     const auto default_partition = std::ranges::find_if(table.partitions, [&](Oid partition) {
       return snapshot->FindTable(partition)->partition_bound->is_default;

@@ -31,7 +31,7 @@ Status FillPgPublicationRel(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("oid", entry->oid);
       rows.Set("prpubid", entry->publication);
       rows.Set("prrelid", entry->table);
-      rows.SetOrNull("prqual", entry->filter_sql);
+      rows.SetOrNull("prqual", entry->filter_sql.text);
       rows.SetOrNull("prattrs", entry->columns);
       rows.End();
     }
@@ -67,7 +67,7 @@ Status FillPgPublicationTables(SessionCatalog& catalog, SystemRowBuilder& rows) 
       }
       rows.SetOrNull("attnames", names);
       if (entry != nullptr && !entry->filter_sql.empty()) {
-        rows.Set("rowfilter", ShowExpression(catalog, entry->filter_sql, table, {}, false));
+        rows.Set("rowfilter", ShowExpression(catalog, entry->filter_sql.text, table, {}, false));
       }
       rows.End();
     }

@@ -116,10 +116,25 @@ struct AttributeRow {
   int16_t inherited_count = 0;
   Oid collation = 0;
   char storage = 0;
-  std::string_view declared_type;
+  const catalog::Column* column = nullptr;  // Of a table.
   const std::vector<std::string>* foreign_options = nullptr;
   const std::optional<catalog::Acl>* acl = nullptr;
 };
+
+// The declared type comes first, where the catalogs of the dialects look for it.
+std::vector<std::string> OptionsOf(const catalog::Column& column) {
+  std::vector<std::string> options;
+  if (!column.declared_type.empty()) {
+    // pg_dump writes the option as it stands here, and raw(4) is no word.
+    std::string quoted = "'";
+    for (const char c : column.declared_type) quoted.append(c == '\'' ? 2 : 1, c);
+    options.push_back(fmt::format("{}={}'", sql::kDeclaredTypeOption, quoted));
+  }
+  for (const auto& [name, value] : column.options) {
+    options.push_back(fmt::format("{}={}", name, value));
+  }
+  return options;
+}
 
 void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
                   SystemRowBuilder& rows) {
@@ -146,7 +161,8 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attrelid", row.relation);
   rows.Set("attname", row.name);
   rows.Set("atttypid", row.dropped ? 0 : row.type.oid);
-  rows.Set("attstattarget", row.number > 0 ? -1 : 0);
+  const int32_t target = row.column == nullptr ? -1 : row.column->statistics_target;
+  rows.Set("attstattarget", row.number > 0 ? target : 0);
   rows.Set("attlen", length);
   rows.Set("attnum", row.number);
   rows.Set("attndims", is_array ? 1 : 0);
@@ -165,13 +181,7 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("attinhcount", row.inherited_count);
   rows.Set("attcollation", collation);
   if (row.foreign_options != nullptr) rows.SetOrNull("attfdwoptions", *row.foreign_options);
-  if (!row.declared_type.empty()) {
-    // pg_dump writes the option as it stands here, and raw(4) is no word.
-    std::string quoted = "'";
-    for (const char c : row.declared_type) quoted.append(c == '\'' ? 2 : 1, c);
-    rows.Set("attoptions",
-             std::vector<std::string>{fmt::format("{}={}'", sql::kDeclaredTypeOption, quoted)});
-  }
+  if (row.column != nullptr) rows.SetOrNull("attoptions", OptionsOf(*row.column));
   if (row.acl != nullptr && row.acl->has_value()) {
     rows.Set("attacl", AclItems(snapshot, **row.acl));
   }
@@ -284,13 +294,16 @@ void AddObjectClass(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
     row.persistence = 't';
   }
   if (object.kind() == ObjectKind::kTable) {
-    DescribeTable(catalog, static_cast<const catalog::Table&>(object), rows, &row);
+    const auto& table = static_cast<const catalog::Table&>(object);
+    if (table.unlogged) row.persistence = 'u';
+    DescribeTable(catalog, table, rows, &row);
   } else if (object.kind() == ObjectKind::kIndex) {
     const auto& index = static_cast<const catalog::Index&>(object);
     const catalog::Table* table = snapshot.FindTable(index.table);
     const bool is_partitioned =
         table != nullptr && table->table_kind == catalog::TableKind::kPartitioned;
     row.kind = is_partitioned ? 'I' : 'i';
+    if (table != nullptr && table->unlogged) row.persistence = 'u';
     row.has_partitions = is_partitioned && !table->partitions.empty();
     row.is_partition = index.partition_of != kInvalidOid;
     row.method = catalog::MethodOf(index).oid;
@@ -353,7 +366,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
     row.not_null = column.not_null;
     row.has_default = !column.default_sql.empty();
     row.has_missing = column.missing_text.has_value();
-    row.declared_type = column.declared_type;
+    row.column = &column;
     if (!column.dropped) row.foreign_options = &column.foreign_options;
     row.identity = column.identity == catalog::Identity::kAlways      ? 'a'
                    : column.identity == catalog::Identity::kByDefault ? 'd'
@@ -473,7 +486,7 @@ Status FillPgAttribute(SessionCatalog& catalog, SystemRowBuilder& rows) {
 const catalog::Column* ColumnWithDefault(const catalog::Table& table, std::string_view sql) {
   const catalog::Column* found = nullptr;
   for (const catalog::Column& column : table.columns) {
-    if (column.dropped || column.default_sql != sql) continue;
+    if (column.dropped || column.default_sql.text != sql) continue;
     if (found != nullptr && !(found->type == column.type)) return nullptr;
     found = &column;
   }
@@ -489,10 +502,11 @@ Status FillPgAttrdef(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("adnum", column.number);
       // pg_get_expr shows it: what nobody looks at need not be bound. It tells the column, and with
       // it the type, by the text.
-      if (rows.Reads("adbin") && ColumnWithDefault(table, column.default_sql) == nullptr) {
-        rows.Set("adbin", ShowExpression(catalog, column.default_sql, &table, column.type, false));
+      if (rows.Reads("adbin") && ColumnWithDefault(table, column.default_sql.text) == nullptr) {
+        rows.Set("adbin",
+                 ShowExpression(catalog, column.default_sql.text, &table, column.type, false));
       } else {
-        rows.Set("adbin", column.default_sql);
+        rows.Set("adbin", column.default_sql.text);
       }
       rows.End();
     }

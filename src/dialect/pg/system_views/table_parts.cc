@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <deque>
+#include <unordered_map>
 
 #include "common/catalog/cast.h"
+#include "common/catalog/derived_data.h"
 #include "common/catalog/event_trigger.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/inheritance.h"
@@ -19,8 +21,8 @@
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/ddl/tables/cluster.h"
 #include "query/ddl/triggers/triggers.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/inverted_index.h"
-#include "query/sql/parser/parser.h"
 #include "query/sql/stored/collation_keys.h"
 
 namespace helios::compute {
@@ -54,7 +56,7 @@ void AddIndex(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                       : entries != nullptr ? entries->oid
                                            : 0x70000000u | (key.type.oid & 0xffffffu));
     if (!key.expression_sql.empty()) {
-      expressions += (expressions.empty() ? "" : ", ") + key.expression_sql;
+      expressions += (expressions.empty() ? "" : ", ") + key.expression_sql.text;
     }
   }
   for (const int16_t column : index.included) columns.push_back(column);
@@ -88,7 +90,7 @@ void AddIndex(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   rows.Set("indclass", classes);
   rows.Set("indoption", options);
   rows.SetOrNull("indexprs", expressions);
-  rows.SetOrNull("indpred", index.predicate_sql);
+  rows.SetOrNull("indpred", index.predicate_sql.text);
   rows.End();
 }
 
@@ -183,8 +185,44 @@ void AddConstraint(const catalog::Snapshot& snapshot, const catalog::Constraint&
   if (constraint.kind == catalog::ConstraintKind::kExclusion) {
     rows.Set("conexclop", ExclusionOperators(snapshot, constraint));
   }
-  rows.SetOrNull("conbin", constraint.check_sql);
+  rows.SetOrNull("conbin", constraint.check_sql.text);
   rows.End();
+}
+
+// The tables and domains of a snapshot by the names of their constraints, and of their triggers.
+struct ConstraintOwners final : catalog::DerivedData::Item {
+  std::unordered_map<std::string_view, std::vector<const catalog::Object*>> by_name;
+
+  explicit ConstraintOwners(const catalog::Snapshot& snapshot) {
+    ForEachObject(snapshot, std::nullopt, [this](const catalog::Object& owner) {
+      const std::vector<catalog::Constraint>* constraints = ConstraintsOf(owner);
+      if (constraints == nullptr) return;
+      for (const catalog::Constraint& constraint : *constraints) Add(constraint.name, owner);
+      if (owner.kind() != ObjectKind::kTable) return;
+      for (const catalog::Trigger& trigger : static_cast<const catalog::Table&>(owner).triggers) {
+        Add(trigger.name, owner);
+      }
+    });
+  }
+
+  void Add(std::string_view name, const catalog::Object& owner) {
+    std::vector<const catalog::Object*>& owners = by_name[name];
+    if (owners.empty() || owners.back() != &owner) owners.push_back(&owner);
+  }
+};
+
+std::vector<const catalog::Object*> OwnersOfConstraint(
+    const std::shared_ptr<const catalog::Snapshot>& snapshot, std::string_view name) {
+  catalog::DerivedData* const kept = catalog::DerivedOf(snapshot);
+  const void* const source = &snapshot->objects();
+  auto item = kept == nullptr ? nullptr : kept->Find(source);
+  if (item == nullptr) {
+    item = std::make_shared<const ConstraintOwners>(*snapshot);
+    if (kept != nullptr) kept->Keep(source, item);
+  }
+  const auto& owners = static_cast<const ConstraintOwners&>(*item).by_name;
+  const auto found = owners.find(name);
+  return found == owners.end() ? std::vector<const catalog::Object*>() : found->second;
 }
 
 }  // namespace
@@ -220,6 +258,8 @@ Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
     ForEachObject(*snapshot, table.value_or(0) != 0 ? table : domain, collect);
   } else if (used.has_value()) {
     for (const catalog::Object* user : snapshot->UsersOf(*used)) collect(*user);
+  } else if (name.has_value()) {
+    for (const catalog::Object* owner : OwnersOfConstraint(snapshot, *name)) collect(*owner);
   } else {
     ForEachObject(*snapshot, std::nullopt, collect);
   }
@@ -279,7 +319,7 @@ Status FillPgTrigger(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("tgnargs", trigger.arguments.size());
       rows.Set("tgattr", trigger.columns);
       rows.Set("tgargs", arguments);
-      rows.SetOrNull("tgqual", trigger.when_sql);
+      rows.SetOrNull("tgqual", trigger.when_sql.text);
       rows.SetOrNull("tgoldtable", trigger.old_table);
       rows.SetOrNull("tgnewtable", trigger.new_table);
       rows.Set("tgconstraint", trigger.constraint);
@@ -395,11 +435,11 @@ std::string NodeToken(std::string_view text) {
 // from.
 std::string ViewAction(SessionCatalog& catalog, const catalog::Table& view) {
   std::string targets;
-  const auto parsed = sql::Parse(view.view_sql);
-  if (parsed.ok() && parsed->size() == 1) {
+  const auto query = sql::LoadQuery(view.view_sql, catalog.Current());
+  if (query.ok()) {
     sql::PlannerContext context = catalog.MakePlannerContext();
     context.variables = &sql::NamesOfStoredText();
-    const auto definition = sql::AnalyzeView(*parsed->front().statement, {}, context);
+    const auto definition = sql::AnalyzeView(**query, {}, context);
     for (size_t i = 0; definition.ok() && i < definition->columns.size(); ++i) {
       const sql::plan::OutputColumn& column = definition->columns[i];
       targets += fmt::format(
@@ -432,7 +472,7 @@ Status FillPgRewrite(SessionCatalog& catalog, SystemRowBuilder& rows) {
   for (const catalog::SystemTable* table : snapshot->system_tables()) {
     if (!table->is_view) continue;
     catalog::Table view;
-    view.view_sql = table->view_sql;
+    view.view_sql.text = table->view_sql;
     add(table->oid, view);
   }
   std::optional<Oid> view = rows.Wanted("ev_class");

@@ -180,7 +180,8 @@ void TypeRows::AddUser(const catalog::UserType& type) {
       row.not_null = type.not_null;
       if (!type.default_sql.empty() &&
           (rows_.Reads("typdefault") || rows_.Reads("typdefaultbin"))) {
-        row.default_text = ShowExpression(catalog_, type.default_sql, nullptr, type.base, false);
+        row.default_text =
+            ShowExpression(catalog_, type.default_sql.text, nullptr, type.base, false);
       }
       row.input = "domain_in";
       if (base != nullptr) row.base_input = base->input_function;

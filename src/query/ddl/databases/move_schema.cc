@@ -1,9 +1,9 @@
 // ALTER ... SET SCHEMA.
 
 #include "common/base/ascii.h"
+#include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/session_catalog.h"
@@ -19,7 +19,8 @@ Status MoveOne(DdlEditor& editor, Oid oid, const catalog::Schema& schema) {
   std::shared_ptr<catalog::Object> copy = editor.CopyObject(oid);
   HELIOS_TRY(ActionsOf(copy->kind()).require_free(editor.current(), schema, *copy));
   copy->schema = schema.oid;
-  return PutUnderNewName(editor, std::move(copy));
+  editor.Put(std::move(copy));
+  return Status::Ok();
 }
 
 Result<const catalog::Object*> FindMovedRelation(SessionCatalog& catalog,
@@ -69,13 +70,21 @@ Status CheckMove(SessionCatalog& catalog, const catalog::Object& object,
       .Detail("Sequence \"{}\" is linked to table \"{}\".", sequence.name, owner->name);
 }
 
+// Other dialects may name none, and mean the current one.
+Result<const catalog::Schema*> FindNewSchema(SessionCatalog& catalog, const std::string& name,
+                                             const catalog::Object& moved) {
+  if (!name.empty()) return FindSchemaByName(catalog, name);
+  HELIOS_TRY(const Oid current, CreationSchema(catalog, std::vector<std::string>{moved.name}));
+  return catalog.Current()->FindSchema(current);
+}
+
 }  // namespace
 
 Status RunAlterObjectSchema(SessionCatalog& catalog,
                             const ast::AlterObjectSchemaStatement& statement, UtilityResult*) {
   HELIOS_TRY(const catalog::Object* object, FindMoved(catalog, statement));
   if (object == nullptr) return Status::Ok();
-  HELIOS_TRY(const catalog::Schema* schema, FindSchemaByName(catalog, statement.new_schema));
+  HELIOS_TRY(const catalog::Schema* schema, FindNewSchema(catalog, statement.new_schema, *object));
   HELIOS_TRY(CheckMove(catalog, *object, *schema));
   if (object->schema == schema->oid) return Status::Ok();
   if (object->kind() == ObjectKind::kTable) {

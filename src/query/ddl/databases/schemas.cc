@@ -5,7 +5,6 @@
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
@@ -94,13 +93,8 @@ Status RenameSchema(SessionCatalog& catalog, const ast::RenameStatement& stateme
         .Detail("The prefix \"pg_\" is reserved for system schemas.");
   }
   auto copy = editor.Copy<catalog::Schema>(schema->oid);
-  NameChange change;
-  change.kind = NameChange::Kind::kSchema;
-  change.old_schema = copy->name;
-  change.new_schema = statement.new_name;
   copy->name = statement.new_name;
   editor.Put(std::move(copy));
-  HELIOS_TRY(FollowNameChange(editor, change));
   editor.Save();
   return Status::Ok();
 }

@@ -55,7 +55,8 @@ Status ContainsNulls(const catalog::Table& table, const std::string& column) {
 
 Status CheckExisting(QueryRunner& runner, const catalog::Table& table,
                      const catalog::Constraint& check) {
-  HELIOS_TRY(const bool violated, AnyRow(runner, table, fmt::format("NOT ({})", check.check_sql)));
+  HELIOS_TRY(const bool violated,
+             AnyRow(runner, table, fmt::format("NOT ({})", check.check_sql.text)));
   if (!violated) return Status::Ok();
   return ViolatedBySomeRow(table, check.name);
 }

@@ -22,6 +22,7 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/inverted_index.h"
+#include "query/sql/output_name.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/collation_keys.h"
 
@@ -72,10 +73,7 @@ Status RequireCalls(SessionCatalog& catalog, const expr::Expr& guarded, Calls as
 
 }  // namespace
 
-std::string NameOfPart(const ast::Expr& expr) {
-  const auto* call = ast::TryAs<ast::FunctionCall>(&expr);
-  return call != nullptr ? call->name.back() : "expr";
-}
+std::string NameOfPart(const ast::Expr& expr) { return sql::OutputNameOf(expr).value_or("expr"); }
 
 Result<const catalog::Index*> TableBuilder::FindUsingIndex(const ast::Constraint& definition) {
   const std::string& name = definition.using_index;
@@ -131,6 +129,7 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::TakeIndex(const ast::Const
   IndexSpec spec;
   spec.name = name;
   spec.unique = spec.primary = true;
+  spec.deferrable = definition.deferrable;
   for (const catalog::IndexKey& key : found->keys) {
     spec.columns.push_back(table_->FindColumn(key.column)->name);
   }
@@ -209,7 +208,7 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
   return key;
 }
 
-Result<std::string> TableBuilder::BindPredicate(const ast::Expr& predicate) {
+Result<catalog::Definition> TableBuilder::BindPredicate(const ast::Expr& predicate) {
   sql::PlannerContext context = catalog_.MakePlannerContext();
   HELIOS_TRY(
       sql::BoundTableExpression bound,
@@ -236,8 +235,6 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
   index->method = spec.method;
   index->options = spec.options;
   if (spec.building) index->state = catalog::Index::State::kBuilding;
-  // The primary key is the order of the rows themselves.
-  index->storage_id = spec.primary ? 0 : index->oid;
   std::string about;
   const auto name_part = [&about](std::string_view part) {
     about += (about.empty() ? "" : "_") + std::string(part);
@@ -263,6 +260,7 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
     name_part(part);
     index->keys.push_back(std::move(key));
   }
+  index->storage_id = spec.primary && CanOrderRows(*index, spec.deferrable) ? 0 : index->oid;
   HELIOS_TRY(CheckIndexKind(*index, catalog_));
   HELIOS_TRY(CheckUniqueInPartitions(*table_, *index));
   HELIOS_TRY(CheckIndexCollations(editor_.current(), *table_, *index));

@@ -6,29 +6,22 @@
 #include <optional>
 
 #include "common/catalog/cast.h"
+#include "common/catalog/definition_places.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/inheritance.h"
-#include "common/catalog/partition.h"
+#include "common/catalog/object_kinds.h"
 #include "common/catalog/partition_tree.h"
-#include "common/catalog/statistics_object.h"
+#include "common/catalog/routine.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/user_operator.h"
 #include "common/catalog/user_ranges.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
-#include "query/ddl/objects/stored_texts.h"
-#include "query/ddl/privileges/policies.h"
 #include "query/ddl/tables/exclusion.h"
 #include "query/session/session_catalog.h"
-#include "query/sql/ast/util.h"
 #include "query/sql/inverted_index.h"
-#include "query/sql/parser/parser.h"
 #include "query/sql/plan/walk.h"
-#include "query/sql/stored/collation_names.h"
-#include "query/sql/stored/extension_functions.h"
-#include "query/sql/stored/routine_calls.h"
 
 namespace helios::compute {
 
@@ -36,40 +29,17 @@ namespace {
 
 using catalog::ObjectKind;
 
-// A policy whose condition cannot be read any more depends on everything.
-void FindPolicies(SessionCatalog& catalog, const catalog::Table& table, Oid oid,
-                  std::vector<Dependent>* dependents) {
-  const Result<std::vector<PolicyUse>> uses = PoliciesUsing(catalog, table, oid);
-  if (!uses.ok()) {
-    dependents->push_back({table.oid, "", 0, false, DescribeObject(catalog, table)});
-    return;
-  }
-  for (const PolicyUse& use : *uses) {
-    dependents->push_back({use.table, "", 0, false, use.description, "", use.policy});
-  }
-}
-
-// Views, policies, and routines whose bodies are stored as views are.
+// Views and routines, by their own lists: those have the functions behind casts and operators too,
+// and what a definition of an earlier release names that no longer binds.
 void FindViewDependents(SessionCatalog& catalog, const catalog::Snapshot& snapshot, Oid oid,
                         std::vector<Dependent>* dependents) {
   for (const catalog::Object* object : snapshot.UsersOf(oid)) {
-    if (object->kind() == ObjectKind::kRoutine && object->oid != oid) {
-      const std::vector<Oid>& used = static_cast<const catalog::Routine&>(*object).depends_on;
-      if (std::ranges::find(used, oid) == used.end()) continue;
-      dependents->push_back({object->oid, "", 0, false, DescribeObject(catalog, *object)});
-      continue;
-    }
-    if (object->kind() != ObjectKind::kTable || object->oid == oid) continue;
-    const auto& table = static_cast<const catalog::Table&>(*object);
-    if (std::find(table.depends_on.begin(), table.depends_on.end(), oid) ==
-        table.depends_on.end()) {
-      continue;
-    }
-    if (table.view_sql.empty()) {
-      FindPolicies(catalog, table, oid, dependents);
-      continue;
-    }
-    dependents->push_back({table.oid, "", 0, false, DescribeObject(catalog, table)});
+    const catalog::Table* const table = snapshot.FindTable(object->oid);
+    const catalog::Routine* const routine = snapshot.FindRoutine(object->oid);
+    const bool is_view = table != nullptr && !table->view_sql.empty();
+    if (object->oid == oid || (!is_view && routine == nullptr)) continue;
+    if (std::ranges::count(is_view ? table->depends_on : routine->depends_on, oid) == 0) continue;
+    dependents->push_back({object->oid, "", 0, false, DescribeObject(catalog, *object)});
   }
 }
 
@@ -215,143 +185,70 @@ void FindUsesOfBtreeGist(SessionCatalog& catalog, const catalog::Snapshot& snaps
   }
 }
 
-void FindSequenceUses(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
-                      const catalog::Sequence& sequence, std::vector<Dependent>* dependents) {
-  const catalog::Schema* schema = snapshot.FindSchema(sequence.schema);
-  const std::string quoted = QuoteIdentifier(sequence.name);
-  const std::string qualified =
-      (schema == nullptr ? "" : QuoteIdentifier(schema->name) + ".") + quoted;
-  for (const auto& [oid, object] : snapshot.objects()) {
-    if (object->kind() != ObjectKind::kTable) continue;
-    const auto& table = static_cast<const catalog::Table&>(*object);
-    for (const catalog::Column& column : table.columns) {
-      const bool uses = column.sequence == sequence.oid ||
-                        column.default_sql.find("'" + qualified + "'") != std::string::npos;
-      if (column.dropped || !uses) continue;
+// The columns that count with the sequence, as identity or serial.
+void FindSequenceUses(SessionCatalog& catalog, const catalog::Snapshot& snapshot, Oid sequence,
+                      std::vector<Dependent>* dependents) {
+  for (const catalog::Object* user : snapshot.UsersOf(sequence)) {
+    const catalog::Table* const table = snapshot.FindTable(user->oid);
+    if (table == nullptr) continue;
+    for (const catalog::Column& column : table->columns) {
+      if (column.dropped || column.sequence != sequence) continue;
       dependents->push_back(
-          {oid, "", column.number, true,
+          {table->oid, "", column.number, true,
            fmt::format("default value for column {} of {}", QuoteIdentifier(column.name),
-                       DescribeObject(catalog, table))});
+                       DescribeObject(catalog, *table))});
     }
   }
 }
 
-bool IsPartedBy(const catalog::Table& table, const std::function<bool(const std::string&)>& calls) {
-  return table.partition_key.has_value() &&
-         std::ranges::any_of(table.partition_key->parts, calls,
-                             &catalog::PartitionKey::Part::expression_sql);
-}
-
-// Whether a stored expression of the object uses what is looked for.
-using StoredUse = std::function<bool(const catalog::Object&, const std::string&)>;
-
-void FindFunctionUses(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
-                      const StoredUse& is_use, std::vector<Dependent>* dependents) {
-  for (const auto& entry : snapshot.objects()) {
-    const Oid oid = entry.first;
-    const std::shared_ptr<const catalog::Object>& object = entry.second;
-    const auto calls = [&](const std::string& sql) { return is_use(*object, sql); };
-    const auto checks = [&](const catalog::Constraint& constraint) {
-      return calls(constraint.check_sql);
-    };
-    if (object->kind() == ObjectKind::kTable) {
-      const auto& table = static_cast<const catalog::Table&>(*object);
-      const auto on = [&] { return DescribeObject(catalog, table); };
-      for (const catalog::Column& column : table.columns) {
-        if (column.dropped || !calls(column.default_sql)) continue;
-        dependents->push_back(
-            {oid, "", column.number, !column.generated,
-             fmt::format("{}column {} of {}", column.generated ? "" : "default value for ",
-                         QuoteIdentifier(column.name), on())});
-      }
-      for (const catalog::Constraint& constraint : table.constraints) {
-        if (!checks(constraint)) continue;
-        dependents->push_back({oid, constraint.name, 0, false,
-                               fmt::format("constraint {} on {}", constraint.name, on())});
-      }
-      for (const catalog::Trigger& trigger : table.triggers) {
-        if (!calls(trigger.when_sql)) continue;
-        dependents->push_back({oid, "", 0, false,
-                               fmt::format("trigger {} on {}", QuoteIdentifier(trigger.name), on()),
-                               trigger.name});
-      }
-      if (IsPartedBy(table, calls)) dependents->push_back({oid, "", 0, false, on()});
-      continue;
-    }
-    bool uses = false;
-    if (object->kind() == ObjectKind::kIndex) {
-      const auto& index = static_cast<const catalog::Index&>(*object);
-      if (calls(index.predicate_sql) ||
-          std::any_of(index.keys.begin(), index.keys.end(),
-                      [&](const catalog::IndexKey& key) { return calls(key.expression_sql); })) {
-        dependents->push_back(DependentIndex(catalog, snapshot, index));
-      }
-    } else if (object->kind() == ObjectKind::kType) {
-      const auto& type = static_cast<const catalog::UserType&>(*object);
-      uses = calls(type.default_sql);
-      for (const catalog::Constraint& check : type.checks) {
-        if (uses || !checks(check)) continue;
-        dependents->push_back({oid, check.name, 0, false, "constraint " + check.name});
-      }
-    } else if (object->kind() != ObjectKind::kRoutine) {
-      VisitExpressions(*object, [&](const std::string& sql) { uses |= calls(sql); });
-    }
-    if (uses) dependents->push_back({oid, "", 0, false, DescribeObject(catalog, *object)});
+// What goes when the definition at this place cannot stay.
+Dependent DependentAt(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
+                      const catalog::Object& object, const catalog::DefinitionPlace& place) {
+  using enum catalog::DefinitionPlace::Kind;
+  const std::string name(place.name);
+  const std::string owner = DescribeObject(catalog, object);
+  const Oid oid = object.oid;
+  switch (place.kind) {
+    case kDefault:
+      return {oid, "", place.column, true,
+              fmt::format("default value for column {} of {}", QuoteIdentifier(name), owner)};
+    case kGenerated:
+      return {oid, "", place.column, false,
+              fmt::format("column {} of {}", QuoteIdentifier(name), owner)};
+    case kCheck:
+      return {oid, name, 0, false, fmt::format("constraint {} on {}", name, owner)};
+    case kDomainCheck:
+      return {oid, name, 0, false, "constraint " + name};
+    case kTriggerWhen:
+      return {oid, "", 0, false, fmt::format("trigger {} on {}", QuoteIdentifier(name), owner),
+              name};
+    case kPolicy:
+      return {oid, "",  0, false, fmt::format("policy {} on {}", QuoteIdentifier(name), owner),
+              "",  name};
+    case kIndexKey:
+    case kIndexPredicate:
+      return DependentIndex(catalog, snapshot, static_cast<const catalog::Index&>(object));
+    default:
+      return {oid, "", 0, false, owner};
   }
 }
 
-// Text has the name of a function or operator. Where others share that, the types of the arguments
-// decide.
-StoredUse CallsOf(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
-                  const catalog::Object& called) {
-  const catalog::Schema* schema = snapshot.FindSchema(called.schema);
-  const std::string schema_name = schema == nullptr ? "" : schema->name;
-  const bool is_operator = called.kind() == ObjectKind::kOperator;
-  const bool is_shared = is_operator ? catalog::OperatorsOfUsers(snapshot, called.name).size() > 1
-                                     : snapshot.FindRoutines(called.schema, called.name).size() > 1;
-  return [&, schema_name, is_operator, is_shared](const catalog::Object& user,
-                                                  const std::string& sql) {
-    const bool has_name = is_operator ? sql::UsesOperator(sql, schema_name, called.name)
-                                      : sql::CallsFunction(sql, schema_name, called.name);
-    if (!has_name || !is_shared) return has_name;
-    const auto tree = sql::ParseExpression(sql);
-    if (!tree.ok()) return true;
-    sql::PlannerContext context = catalog.MakePlannerContext();
-    const std::optional<sql::RoutineCalls> calls =
-        sql::CallsOf(called.oid, ColumnsInTexts(snapshot, user), **tree, context);
-    return !calls.has_value() || !calls->empty();
+// Whether the definition goes with a column of the type anyway: it is the column's default, or it
+// is computed from the column.
+bool GoesWithColumn(const catalog::Snapshot& snapshot, Oid type, const catalog::Object& object,
+                    const catalog::DefinitionPlace& place, const catalog::Definition& definition) {
+  using enum catalog::DefinitionPlace::Kind;
+  const auto has_type = [&](SqlType other) {
+    const catalog::UserType* const found = snapshot.FindUserType(other.oid);
+    return found != nullptr && (found->oid == type || found->relation == type);
   };
-}
-
-// Expressions that cast to the type. Those over a column of the type go with that, as defaults of
-// such columns do.
-void FindCastsTo(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
-                 const catalog::UserType& type, std::vector<Dependent>* dependents) {
-  const catalog::Schema* schema = snapshot.FindSchema(type.schema);
-  if (schema == nullptr) return;
-  const auto has_type = [&type](const catalog::Column* column) {
-    return column != nullptr &&
-           (column->type.oid == type.oid || column->type.oid == type.array_oid);
-  };
-  const auto is_use = [&](const catalog::Object& user, const std::string& sql) {
-    if (!sql::CastsTo(sql, schema->name, type.name)) return false;
-    const catalog::Table* table = TableInTexts(snapshot, user);
-    const auto tree = sql::ParseExpression(sql);
-    if (table == nullptr || !tree.ok()) return true;
-    return sql::ast::WalkExprs(
-        static_cast<const sql::ast::Expr&>(**tree), [&](const sql::ast::Expr& expr) {
-          const auto* named = sql::ast::TryAs<sql::ast::ColumnRef>(&expr);
-          const bool goes_with =
-              named != nullptr && !named->star && has_type(table->FindColumn(named->names.back()));
-          return goes_with ? sql::ast::WalkStep::kStop : sql::ast::WalkStep::kDescend;
-        });
-  };
-  std::vector<Dependent> found;
-  FindFunctionUses(catalog, snapshot, is_use, &found);
-  std::erase_if(found, [&](const Dependent& one) {
-    return one.default_only && has_type(snapshot.FindTable(one.object)->FindColumn(one.column));
+  if (place.kind == kDefault || place.kind == kGenerated) return has_type(place.type);
+  const catalog::Table* const table = snapshot.FindTable(definition.tree->table);
+  if (table == nullptr || place.kind == kPolicy || object.oid == type) return false;
+  return std::ranges::any_of(definition.tree->row_columns, [&](const auto& column) {
+    const catalog::Column* const own = table->FindColumn(column.number);
+    return own != nullptr && has_type(own->type);
   });
-  std::ranges::move(found, std::back_inserter(*dependents));
 }
 
 // Casts, event triggers, range types and operators that call the function.
@@ -384,10 +281,26 @@ void FindTriggers(SessionCatalog& catalog, const catalog::Snapshot& snapshot, Oi
 
 }  // namespace
 
+void FindDefinitions(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
+                     catalog::BoundTree::Use used, std::vector<Dependent>* dependents) {
+  for (const catalog::Object* user : snapshot.DefinedWith(used.object)) {
+    if (user->oid == used.object || catalog::TableOf(*user) == used.object) continue;
+    catalog::ForEachDefinition(*user, [&](const auto& place, const catalog::Definition& one) {
+      if (!one.Uses(used.object, used.column)) return;
+      if (used.column == 0 && GoesWithColumn(snapshot, used.object, *user, place, one)) return;
+      Dependent dependent = DependentAt(catalog, snapshot, *user, place);
+      if (std::ranges::count(*dependents, dependent) == 0) {
+        dependents->push_back(std::move(dependent));
+      }
+    });
+  }
+}
+
 std::vector<Dependent> FindDependents(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                                       const catalog::Object& object) {
   std::vector<Dependent> dependents;
   ActionsOf(object.kind()).find_dependents(catalog, snapshot, object, &dependents);
+  FindDefinitions(catalog, snapshot, {object.oid}, &dependents);
   return dependents;
 }
 
@@ -412,14 +325,13 @@ void FindDependentsOfIndex(SessionCatalog& catalog, const catalog::Snapshot& sna
 
 void FindDependentsOfSequence(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                               const catalog::Object& object, std::vector<Dependent>* dependents) {
-  FindSequenceUses(catalog, snapshot, static_cast<const catalog::Sequence&>(object), dependents);
+  FindSequenceUses(catalog, snapshot, object.oid, dependents);
 }
 
 void FindDependentsOfType(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                           const catalog::Object& object, std::vector<Dependent>* dependents) {
   const auto& type = static_cast<const catalog::UserType&>(object);
   FindUsesOfType(catalog, snapshot, type, dependents);
-  FindCastsTo(catalog, snapshot, type, dependents);
   FindViewDependents(catalog, snapshot, type.oid, dependents);
 }
 
@@ -441,18 +353,11 @@ void FindDependentsOfExtension(SessionCatalog& catalog, const catalog::Snapshot&
   FindUsesOfExtensionTypes(catalog, snapshot, object, dependents);
   FindOpclassUses(catalog, snapshot, object, dependents);
   if (object.name == "btree_gist") FindUsesOfBtreeGist(catalog, snapshot, dependents);
-  FindFunctionUses(
-      catalog, snapshot,
-      [&object](const catalog::Object&, const std::string& sql) {
-        return sql::CallsExtension(sql, static_cast<const catalog::Extension&>(object));
-      },
-      dependents);
   FindViewDependents(catalog, snapshot, object.oid, dependents);
 }
 
 void FindDependentsOfRoutine(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                              const catalog::Object& object, std::vector<Dependent>* dependents) {
-  FindFunctionUses(catalog, snapshot, CallsOf(catalog, snapshot, object), dependents);
   FindViewDependents(catalog, snapshot, object.oid, dependents);
   FindTriggers(catalog, snapshot, object.oid, dependents);
   FindCallers(catalog, snapshot, object.oid, dependents);
@@ -478,19 +383,11 @@ void FindDependentsOfCollation(SessionCatalog& catalog, const catalog::Snapshot&
       dependents->push_back({user->oid, "", 0, false, what});
     }
   }
-  const catalog::Schema* schema = snapshot.FindSchema(collation.schema);
-  FindFunctionUses(
-      catalog, snapshot,
-      [&](const catalog::Object&, const std::string& sql) {
-        return schema != nullptr && sql::NamesCollation(sql, schema->name, collation.name);
-      },
-      dependents);
   FindViewDependents(catalog, snapshot, collation.oid, dependents);
 }
 
 void FindDependentsOfOperator(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                               const catalog::Object& object, std::vector<Dependent>* dependents) {
-  FindFunctionUses(catalog, snapshot, CallsOf(catalog, snapshot, object), dependents);
   FindViewDependents(catalog, snapshot, object.oid, dependents);
 }
 

@@ -3,9 +3,13 @@
 #include <string>
 #include <vector>
 
+#include "common/catalog/definition.h"
 #include "query/session/session_catalog.h"
 
 namespace helios::compute {
+
+class DdlEditor;
+class QueryRunner;
 
 // Something that depends on a dropped object: a whole object, or a part of a table or domain.
 struct Dependent {
@@ -19,6 +23,7 @@ struct Dependent {
   bool is_whole() const {
     return constraint.empty() && column == 0 && trigger.empty() && policy.empty();
   }
+  bool operator==(const Dependent&) const = default;
 };
 
 // What must go before the object can, or with it: views, foreign keys of other tables, columns of a
@@ -46,6 +51,16 @@ void FindDependentsOfCollation(SessionCatalog& catalog, const catalog::Snapshot&
                                std::vector<Dependent>* dependents);
 void FindDependentsOfOperator(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                               const catalog::Object& object, std::vector<Dependent>* dependents);
+
+// Appends what has a definition that names the object, or its column: views, defaults, checks and
+// their like. Parts of the object itself do not count.
+void FindDefinitions(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
+                     catalog::BoundTree::Use used, std::vector<Dependent>* dependents);
+
+// Drops what depends on `what`, a part of an object that stays. Without `cascade`, 2BP01.
+Status DropDependents(QueryRunner& runner, DdlEditor& editor,
+                      const std::vector<Dependent>& dependents, const std::string& what,
+                      bool cascade);
 
 // Foreign keys to tables that the table is a partition of: some of their keys go with it.
 std::vector<Dependent> FindKeysAbove(SessionCatalog& catalog, const catalog::Snapshot& snapshot,

@@ -65,6 +65,16 @@ class Dropper {
     CollectDependents(*object);
   }
 
+  // The same for something that depends on what the text `on` describes.
+  void CollectDependent(Dependent dependent, const std::string& on) {
+    if (!dependent.is_whole()) {
+      parts_.push_back({std::move(dependent), on});
+    } else if (!doomed_.contains(dependent.object)) {
+      dependents_.push_back({dependent.description, on, dependent.object});
+      Collect(dependent.object);
+    }
+  }
+
   // What would have to go that was not named: parts of tables that stay, and whole objects.
   std::vector<std::pair<std::string, std::string>> Outside(const std::set<Oid>& targets) const {
     std::vector<std::pair<std::string, std::string>> outside;
@@ -94,12 +104,7 @@ class Dropper {
   void CollectDependents(const catalog::Object& object) {
     const std::string on = DescribeObject(runner_.catalog(), object);
     for (Dependent& dependent : FindDependents(runner_.catalog(), editor_.current(), object)) {
-      if (!dependent.is_whole()) {
-        parts_.push_back({std::move(dependent), on});
-      } else if (!doomed_.contains(dependent.object)) {
-        dependents_.push_back({dependent.description, on, dependent.object});
-        Collect(dependent.object);
-      }
+      CollectDependent(std::move(dependent), on);
     }
   }
 
@@ -149,7 +154,7 @@ class Dropper {
     if (dependent.default_only) return RemoveDefault(dependent);
     if (!dependent.policy.empty()) {
       auto copy = editor_.Copy<catalog::Table>(dependent.object);
-      HELIOS_TRY(ErasePolicy(runner_.catalog(), dependent.policy, copy.get()));
+      ErasePolicy(dependent.policy, copy.get());
       editor_.Put(std::move(copy));
       return Status::Ok();
     }
@@ -274,7 +279,27 @@ Status DependentsExist(const std::string& object,
       .Hint("Use DROP ... CASCADE to drop the dependent objects too.");
 }
 
+void TellCascade(QueryRunner& runner,
+                 const std::vector<std::pair<std::string, std::string>>& outside) {
+  if (outside.size() == 1) {
+    runner.state().SendNotice(CascadeNotice(outside[0].first));
+  } else if (outside.size() > 1) {
+    runner.state().SendNotice(CascadeNotice(fmt::format("{} other objects", outside.size())));
+  }
+}
+
 }  // namespace
+
+Status DropDependents(QueryRunner& runner, DdlEditor& editor,
+                      const std::vector<Dependent>& dependents, const std::string& what,
+                      bool cascade) {
+  Dropper dropper(runner, editor);
+  for (const Dependent& dependent : dependents) dropper.CollectDependent(dependent, what);
+  const auto outside = dropper.Outside({});
+  if (!outside.empty() && !cascade) return DependentsExist(what, outside);
+  TellCascade(runner, outside);
+  return dropper.Finish();
+}
 
 Status DropObjects(QueryRunner& runner, DdlEditor& editor, const std::vector<Oid>& targets,
                    bool cascade) {
@@ -287,11 +312,7 @@ Status DropObjects(QueryRunner& runner, DdlEditor& editor, const std::vector<Oid
                             : "desired object(s)";
     return DependentsExist(what, outside);
   }
-  if (outside.size() == 1) {
-    runner.state().SendNotice(CascadeNotice(outside[0].first));
-  } else if (outside.size() > 1) {
-    runner.state().SendNotice(CascadeNotice(fmt::format("{} other objects", outside.size())));
-  }
+  TellCascade(runner, outside);
   return dropper.Finish();
 }
 

@@ -6,7 +6,6 @@
 #include "common/catalog/routine.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
-#include "query/ddl/objects/stored_names.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_creation.h"
@@ -70,7 +69,7 @@ Status RenameInSchema(SessionCatalog& catalog, const ast::RenameStatement& state
   HELIOS_TRY(
       ActionsOf(copy->kind())
           .require_free(editor.current(), *editor.current().FindSchema(copy->schema), *copy));
-  HELIOS_TRY(PutUnderNewName(editor, std::move(copy)));
+  editor.Put(std::move(copy));
   editor.Save();
   return Status::Ok();
 }

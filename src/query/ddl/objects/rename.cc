@@ -6,10 +6,11 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/partition_tree.h"
+#include "common/catalog/update_time.h"
 #include "common/types/io.h"
+#include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
 #include "query/ddl/partitions/inheritance.h"
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/ddl/privileges/policies.h"
@@ -25,16 +26,12 @@ namespace {
 using ast::ObjectType;
 using catalog::ObjectKind;
 
-// In one table, and wherever the column is named.
-Status RenameColumnOf(SessionCatalog& catalog, DdlEditor& editor, Oid oid,
-                      const std::string& old_name, const std::string& new_name) {
-  const catalog::Table before = *editor.Copy<catalog::Table>(oid);
-  HELIOS_TRY(FollowFieldChange(catalog, editor, {catalog::RowTypeOf(oid), old_name, new_name}));
-  HELIOS_TRY(FollowColumnChange(editor, before, old_name, new_name));
+void RenameColumnOf(DdlEditor& editor, Oid oid, const std::string& old_name,
+                    const std::string& new_name) {
   auto table = editor.Copy<catalog::Table>(oid);
-  table->columns[static_cast<size_t>(before.FindColumn(old_name)->number - 1)].name = new_name;
+  table->columns[static_cast<size_t>(table->FindColumn(old_name)->number - 1)].name = new_name;
+  catalog::RenameUpdateTime(old_name, new_name, table.get());
   editor.Put(std::move(table));
-  return Status::Ok();
 }
 
 Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& statement) {
@@ -82,7 +79,7 @@ Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& stateme
       return Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
           .Message("column \"{}\" of relation \"{}\" already exists", statement.new_name, one.name);
     }
-    HELIOS_TRY(RenameColumnOf(catalog, editor, oid, statement.part, statement.new_name));
+    RenameColumnOf(editor, oid, statement.part, statement.new_name);
   }
   editor.Save();
   return Status::Ok();
@@ -114,7 +111,6 @@ Status RenameAttribute(SessionCatalog& catalog, const ast::RenameStatement& stat
         .Message("column \"{}\" of relation \"{}\" already exists", statement.new_name, type.name);
   }
   DdlEditor editor(catalog);
-  HELIOS_TRY(FollowFieldChange(catalog, editor, {type.oid, statement.part, statement.new_name}));
   auto copy = editor.Copy<catalog::UserType>(type.oid);
   copy->fields[static_cast<size_t>(field - type.fields.begin())].name = statement.new_name;
   editor.Put(std::move(copy));

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "query/ddl/ddl_editor.h"
-#include "query/ddl/objects/mentioned_names.h"
 
 namespace helios::compute {
 
@@ -25,6 +24,7 @@ Status CheckLasting(SessionCatalog& catalog, const catalog::Snapshot& next,
   std::set<Oid> users;
   const auto add_users = [&](Oid oid) {
     for (const catalog::Object* user : next.UsersOf(oid)) users.insert(user->oid);
+    for (const catalog::Object* user : next.DefinedWith(oid)) users.insert(user->oid);
   };
   for (const catalog::Object* object : next.ObjectsIn(schema->oid)) {
     add_users(object->oid);
@@ -37,7 +37,7 @@ Status CheckLasting(SessionCatalog& catalog, const catalog::Snapshot& next,
   }
   for (const auto& object : stored) {
     if (object->kind() == catalog::ObjectKind::kRoutine) continue;
-    if (!users.contains(object->oid) && !MayMention(*object, schema->name + ".")) continue;
+    if (!users.contains(object->oid)) continue;
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("{} cannot use temporary objects", DescribeObject(catalog, *object))
         .Detail("It would stay when they end with the session.");

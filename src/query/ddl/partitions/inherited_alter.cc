@@ -13,7 +13,7 @@
 #include "query/ddl/tables/alter_table.h"
 #include "query/session/access/name_resolution.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -185,7 +185,8 @@ class ChildAlteration {
       command.constraint->constraint = ast::ConstraintKind::kCheck;
       command.constraint->name = check.name;
       command.constraint->not_valid = !check.validated;
-      HELIOS_TRY(command.constraint->expr, sql::ParseExpression(check.check_sql));
+      HELIOS_TRY(command.constraint->expr,
+                 sql::LoadExpression(check.check_sql, runner_.catalog().Current()));
     }
     if (commands.empty()) return Status::Ok();
     HELIOS_TRY(AlterAlone(runner_, oid, commands).status());

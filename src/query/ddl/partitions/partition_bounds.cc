@@ -50,7 +50,7 @@ Result<PartitionKey::Part> MakeColumnPart(const ast::IndexElement& element, int 
         .Detail("Column \"{}\" is a generated column.", column->name)
         .Position(position);
   }
-  return PartitionKey::Part{column->number, "", column->type, column->collation};
+  return PartitionKey::Part{column->number, {}, column->type, column->collation};
 }
 
 // Rows find their partition by bytes.

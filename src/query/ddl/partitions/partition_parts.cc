@@ -8,7 +8,7 @@
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/tables/alter_table.h"
 #include "query/ddl/triggers/triggers.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -138,14 +138,14 @@ const catalog::Constraint* FindReference(const catalog::Table& above,
 
 namespace {
 
-Result<std::shared_ptr<catalog::Index>> MakeIndex(TableBuilder& builder,
+Result<std::shared_ptr<catalog::Index>> MakeIndex(SessionCatalog& catalog, TableBuilder& builder,
                                                   const catalog::Table& above,
                                                   const catalog::Index& wanted) {
   std::vector<ast::IndexElement> elements;
   for (const catalog::IndexKey& key : wanted.keys) {
     ast::IndexElement& element = elements.emplace_back();
     if (key.column == 0) {
-      HELIOS_TRY(element.expr, sql::ParseExpression(key.expression_sql));
+      HELIOS_TRY(element.expr, sql::LoadExpression(key.expression_sql, catalog.Current(), &above));
     } else {
       element.column = above.FindColumn(key.column)->name;
     }
@@ -156,7 +156,7 @@ Result<std::shared_ptr<catalog::Index>> MakeIndex(TableBuilder& builder,
   }
   ast::ExprPtr predicate;
   if (!wanted.predicate_sql.empty()) {
-    HELIOS_TRY(predicate, sql::ParseExpression(wanted.predicate_sql));
+    HELIOS_TRY(predicate, sql::LoadExpression(wanted.predicate_sql, catalog.Current(), &above));
   }
   TableBuilder::IndexSpec spec;
   spec.unique = wanted.unique;
@@ -211,7 +211,8 @@ Status AddIndexToPartition(QueryRunner& runner, Oid table, Oid wanted_oid, Oid p
   } else if (own == kInvalidOid) {
     DdlEditor editor(runner.catalog());
     TableBuilder builder(runner.catalog(), editor, editor.Copy<catalog::Table>(partition_oid));
-    HELIOS_TRY(const std::shared_ptr<catalog::Index> index, MakeIndex(builder, above, wanted));
+    HELIOS_TRY(const std::shared_ptr<catalog::Index> index,
+               MakeIndex(runner.catalog(), builder, above, wanted));
     HELIOS_TRY(builder.Finish());
     own = index->oid;
     editor.Save();
@@ -242,7 +243,7 @@ Status AddConstraintsToPartition(QueryRunner& runner, Oid table, Oid partition_o
       written.constraint = ast::ConstraintKind::kCheck;
       written.name = constraint.name;
       written.not_valid = !constraint.validated;
-      HELIOS_TRY(written.expr, sql::ParseExpression(constraint.check_sql));
+      HELIOS_TRY(written.expr, sql::LoadExpression(constraint.check_sql, snapshot, &above));
     }
     HELIOS_TRY(AddToPartition(runner, partition_oid, std::move(written)));
   }

@@ -36,7 +36,7 @@ Status AdaptColumn(const catalog::Table& above, ast::ColumnDefinition* definitio
   if (column->default_sql.empty()) return Status::Ok();
   ast::Constraint& value = definition->constraints.emplace_back();
   value.constraint = ast::ConstraintKind::kDefault;
-  HELIOS_TRY(value.expr, sql::ParseExpression(column->default_sql));
+  HELIOS_TRY(value.expr, sql::ParseExpression(column->default_sql.text));
   return Status::Ok();
 }
 

@@ -328,8 +328,8 @@ Status Detach(QueryRunner& runner, Oid parent_oid, const ast::AlterCommand& comm
   if (keeps_condition) {
     catalog::Constraint check;
     HELIOS_TRY(check.oid, catalog.NewOid());
-    check.check_sql = sql::PartitionCondition(*partition, *partition->partition_bound,
-                                              editor.current(), catalog.Lookup());
+    check.check_sql.text = sql::PartitionCondition(*partition, *partition->partition_bound,
+                                                   editor.current(), catalog.Lookup());
     std::vector<std::string> names;
     for (const catalog::Constraint& other : partition->constraints) names.push_back(other.name);
     for (const catalog::PartitionKey::Part& part : parent->partition_key->parts) {

@@ -135,7 +135,7 @@ Status RevokeEverything(SessionCatalog& catalog, DdlEditor& editor, const std::v
       continue;
     }
     if (has_policy) {
-      HELIOS_TRY(EraseRoles(catalog, roles, static_cast<catalog::Table*>(copy.get())));
+      EraseRoles(roles, static_cast<catalog::Table*>(copy.get()));
     }
     for (const Oid role : roles) {
       EraseRole(&copy->acl, role);

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 #include "common/catalog/policy.h"
 #include "common/types/text.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/notices.h"
+#include "query/sql/definition/bind_text.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/stored/policy.h"
 
 namespace helios::compute {
@@ -79,33 +82,16 @@ Result<std::shared_ptr<catalog::Table>> TakeTable(SessionCatalog& catalog,
   return std::make_shared<catalog::Table>(*catalog.Current()->FindTable(oid));
 }
 
-// What the conditions of a policy use. `visit` returns whether it has seen enough.
-Status ForEachCondition(SessionCatalog& catalog, const catalog::Table& table, const Policy& policy,
-                        const std::function<bool(const sql::ViewDefinition&)>& visit) {
-  for (const std::string& text : {policy.using_sql, policy.check_sql}) {
-    if (text.empty()) continue;
-    sql::PlannerContext context = catalog.MakePlannerContext();
-    HELIOS_TRY(const sql::ViewDefinition used, sql::AnalyzePolicy(text, table, context));
-    if (visit(used)) return Status::Ok();
-  }
-  return Status::Ok();
-}
-
 // A table depends on what its policies name.
-Status UpdateDependencies(SessionCatalog& catalog, catalog::Table* table) {
-  std::vector<Oid> all;
+void UpdateDependencies(catalog::Table* table) {
+  std::set<Oid> all;
   for (const Policy& policy : table->policies) {
-    HELIOS_TRY(ForEachCondition(catalog, *table, policy, [&](const sql::ViewDefinition& used) {
-      all.insert(all.end(), used.depends_on.begin(), used.depends_on.end());
-      return false;
-    }));
+    for (const catalog::Definition* condition : {&policy.using_sql, &policy.check_sql}) {
+      std::ranges::copy(condition->UsedObjects(), std::inserter(all, all.end()));
+    }
   }
-  std::erase(all, table->oid);
-  std::ranges::sort(all);
-  const auto repeated = std::ranges::unique(all);
-  all.erase(repeated.begin(), repeated.end());
-  table->depends_on = std::move(all);
-  return Status::Ok();
+  all.erase(table->oid);
+  table->depends_on.assign(all.begin(), all.end());
 }
 
 void Save(SessionCatalog& catalog, std::shared_ptr<catalog::Table> table) {
@@ -135,10 +121,10 @@ Status SetRoles(SessionCatalog& catalog, const std::vector<ast::RoleName>& names
 
 Status SetConditions(SessionCatalog& catalog, const ast::CreatePolicyStatement& statement,
                      const catalog::Table& table, Policy* policy) {
-  const auto bind = [&](const ast::ExprPtr& expr, std::string* text) -> Status {
+  const auto bind = [&](const ast::ExprPtr& expr, catalog::Definition* condition) -> Status {
     if (expr == nullptr) return Status::Ok();
     sql::PlannerContext context = catalog.MakePlannerContext();
-    HELIOS_TRY(*text, sql::BindPolicy(*expr, table, context));
+    HELIOS_TRY(*condition, sql::BindPolicy(*expr, table, context));
     return Status::Ok();
   };
   HELIOS_TRY(bind(statement.using_expr, &policy->using_sql));
@@ -173,7 +159,7 @@ Status AlterPolicy(SessionCatalog& catalog, const ast::CreatePolicyStatement& st
   if (!statement.roles.empty()) policy->roles = std::move(scratch.roles);
   if (statement.using_expr != nullptr) policy->using_sql = std::move(scratch.using_sql);
   if (statement.check_expr != nullptr) policy->check_sql = std::move(scratch.check_sql);
-  HELIOS_TRY(UpdateDependencies(catalog, table.get()));
+  UpdateDependencies(table.get());
   Save(catalog, std::move(table));
   return Status::Ok();
 }
@@ -193,7 +179,7 @@ Status RunCreatePolicy(SessionCatalog& catalog, const ast::CreatePolicyStatement
   if (FindPolicy(*table, policy.name) != nullptr) return PolicyExists(*table, policy.name);
   HELIOS_TRY(policy.oid, catalog.NewOid());
   table->policies.push_back(std::move(policy));
-  HELIOS_TRY(UpdateDependencies(catalog, table.get()));
+  UpdateDependencies(table.get());
   Save(catalog, std::move(table));
   return Status::Ok();
 }
@@ -214,7 +200,7 @@ Status DropPolicies(SessionCatalog& catalog, const ast::DropStatement& statement
           fmt::format("policy \"{}\" for relation \"{}\" does not exist", name, table->name)));
       continue;
     }
-    HELIOS_TRY(ErasePolicy(catalog, name, table.get()));
+    ErasePolicy(name, table.get());
     Save(catalog, std::move(table));
   }
   return Status::Ok();
@@ -258,78 +244,62 @@ Status CopyPolicies(SessionCatalog& catalog, const catalog::Table& from, catalog
   table->has_row_security = from.has_row_security;
   table->forces_row_security = from.forces_row_security;
   table->policies = from.policies;
-  return from.policies.empty() ? Status::Ok() : UpdateDependencies(catalog, table);
+  // Their names now mean the new table and its columns.
+  for (Policy& policy : table->policies) {
+    for (catalog::Definition* condition : {&policy.using_sql, &policy.check_sql}) {
+      if (condition->empty()) continue;
+      HELIOS_TRY(*condition,
+                 sql::BindText(condition->text, {catalog::DefinitionPlace::Kind::kPolicy}, *table,
+                               catalog.Current()));
+    }
+  }
+  if (!from.policies.empty()) UpdateDependencies(table);
+  return Status::Ok();
 }
 
-Status ErasePolicy(SessionCatalog& catalog, std::string_view name, catalog::Table* table) {
+void ErasePolicy(std::string_view name, catalog::Table* table) {
   std::erase_if(table->policies, [name](const Policy& policy) { return policy.name == name; });
-  return UpdateDependencies(catalog, table);
+  UpdateDependencies(table);
 }
 
-Status EraseRoles(SessionCatalog& catalog, const std::vector<Oid>& roles, catalog::Table* table) {
+void EraseRoles(const std::vector<Oid>& roles, catalog::Table* table) {
   std::erase_if(table->policies, [&roles](Policy& policy) {
     const size_t erased = std::erase_if(
         policy.roles, [&roles](Oid role) { return std::ranges::count(roles, role) > 0; });
     return erased > 0 && policy.roles.empty();  // It would be for everybody.
   });
-  return UpdateDependencies(catalog, table);
+  UpdateDependencies(table);
 }
 
-namespace {
-
-Result<std::vector<PolicyUse>> PoliciesThat(
-    SessionCatalog& catalog, const catalog::Table& user,
-    const std::function<bool(const sql::ViewDefinition&)>& uses) {
-  std::vector<PolicyUse> found;
-  for (const Policy& policy : user.policies) {
-    bool does = false;
-    HELIOS_TRY(ForEachCondition(
-        catalog, user, policy, [&](const sql::ViewDefinition& used) { return does = uses(used); }));
-    if (!does) continue;
-    found.push_back({user.oid, policy.name,
-                     fmt::format("policy {} on {}", QuoteIdentifier(policy.name),
-                                 DescribeObject(catalog, user))});
-  }
-  return found;
-}
-
-}  // namespace
-
-Result<std::vector<PolicyUse>> PoliciesUsing(SessionCatalog& catalog, const catalog::Table& user,
-                                             Oid object) {
-  return PoliciesThat(catalog, user, [object](const sql::ViewDefinition& used) {
-    return std::ranges::count(used.depends_on, object) > 0;
-  });
-}
-
-Result<std::vector<PolicyUse>> PoliciesReading(SessionCatalog& catalog, const catalog::Table& table,
-                                               int16_t column) {
-  // To read a column is to need the privilege for it.
-  const auto reads = [&](const sql::ViewDefinition& used) {
-    return std::ranges::any_of(used.privileges, [&](const sql::plan::PrivilegeNeed& need) {
-      return need.object == table.oid && std::ranges::count(need.columns, column) > 0;
-    });
-  };
+std::vector<PolicyUse> PoliciesReading(SessionCatalog& catalog, const catalog::Table& table,
+                                       int16_t column) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   std::vector<PolicyUse> found;
-  const auto add = [&](const catalog::Table& user) -> Status {
-    HELIOS_TRY(std::vector<PolicyUse> uses, PoliciesThat(catalog, user, reads));
-    std::ranges::move(uses, std::back_inserter(found));
-    return Status::Ok();
-  };
   const catalog::Table* own = snapshot->FindTable(table.oid);
   if (own == nullptr || own->FindColumn(column) == nullptr) return found;  // It is new.
-  HELIOS_TRY(add(*own));
-  for (const catalog::Object* user : snapshot->UsersOf(table.oid)) {
-    if (user->kind() != catalog::ObjectKind::kTable || user->oid == table.oid) continue;
-    HELIOS_TRY(add(static_cast<const catalog::Table&>(*user)));
+  const auto add = [&](const catalog::Table& user) {
+    const auto reads = [&](const catalog::Definition& condition) {
+      return condition.Uses(table.oid, column) ||
+             (&user == own && sql::NamesRowColumn(condition, own->FindColumn(column)->name));
+    };
+    for (const Policy& policy : user.policies) {
+      if (!reads(policy.using_sql) && !reads(policy.check_sql)) continue;
+      found.push_back({user.oid, policy.name,
+                       fmt::format("policy {} on {}", QuoteIdentifier(policy.name),
+                                   DescribeObject(catalog, user))});
+    }
+  };
+  add(*own);
+  for (const catalog::Object* user : snapshot->DefinedWith(table.oid)) {
+    if (user->kind() != catalog::ObjectKind::kTable || user == own) continue;
+    add(static_cast<const catalog::Table&>(*user));
   }
   return found;
 }
 
 Status DropPoliciesReading(SessionCatalog& catalog, DdlEditor& editor,
                            const catalog::Column& column, bool cascade, catalog::Table* table) {
-  HELIOS_TRY(const std::vector<PolicyUse> uses, PoliciesReading(catalog, *table, column.number));
+  const std::vector<PolicyUse> uses = PoliciesReading(catalog, *table, column.number);
   if (uses.empty()) return Status::Ok();
   if (!cascade) {
     const std::string what = fmt::format("column {} of table {}", column.name, table->name);
@@ -345,12 +315,12 @@ Status DropPoliciesReading(SessionCatalog& catalog, DdlEditor& editor,
   }
   for (const PolicyUse& use : uses) {
     if (use.table == table->oid) {
-      HELIOS_TRY(ErasePolicy(catalog, use.policy, table));
+      ErasePolicy(use.policy, table);
       continue;
     }
     auto user = editor.Copy<catalog::Table>(use.table);
     HELIOS_TRY(catalog.LockRelation(use.table, hidb::TableLockMode::kAccessExclusive, user->name));
-    HELIOS_TRY(ErasePolicy(catalog, use.policy, user.get()));
+    ErasePolicy(use.policy, user.get());
     editor.Put(std::move(user));
   }
   catalog.state().SendNotice(CascadeNotice(

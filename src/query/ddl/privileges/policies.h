@@ -22,10 +22,10 @@ void SetRowSecurity(sql::ast::AlterAction action, catalog::Table* table);
 // Gives a table the row security of the one whose name it has taken.
 Status CopyPolicies(SessionCatalog& catalog, const catalog::Table& from, catalog::Table* table);
 // Takes the policy out of its table, with what only it needs of other objects.
-Status ErasePolicy(SessionCatalog& catalog, std::string_view name, catalog::Table* table);
+void ErasePolicy(std::string_view name, catalog::Table* table);
 // The same for one of a role's policies, where the role is the last that it is for. Others lose the
 // role alone.
-Status EraseRoles(SessionCatalog& catalog, const std::vector<Oid>& roles, catalog::Table* table);
+void EraseRoles(const std::vector<Oid>& roles, catalog::Table* table);
 
 // A use of something by a policy of any table.
 struct PolicyUse {
@@ -33,12 +33,9 @@ struct PolicyUse {
   std::string policy;
   std::string description;  // "policy p on table t"
 };
-// The policies whose conditions name the object. `user`: a table that has some.
-Result<std::vector<PolicyUse>> PoliciesUsing(SessionCatalog& catalog, const catalog::Table& user,
-                                             Oid object);
 // Those that read the column.
-Result<std::vector<PolicyUse>> PoliciesReading(SessionCatalog& catalog, const catalog::Table& table,
-                                               int16_t column);
+std::vector<PolicyUse> PoliciesReading(SessionCatalog& catalog, const catalog::Table& table,
+                                       int16_t column);
 // Before the column goes: 2BP01 when policies read it, or with `cascade` without these. `table`:
 // its table, as ALTER TABLE is changing it.
 Status DropPoliciesReading(SessionCatalog& catalog, DdlEditor& editor,

@@ -11,9 +11,9 @@
 #include "query/ddl/databases/databases.h"
 #include "query/ddl/objects/kind_actions.h"
 #include "query/ddl/replication/published_tables.h"
-#include "query/ddl/tables/own_columns.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -327,7 +327,7 @@ std::vector<const catalog::Object*> PublishersOf(const catalog::Snapshot& snapsh
   std::vector<const catalog::Object*> entries;
   for (const catalog::PublishedTable* entry : catalog::PublishedTablesOf(snapshot, table)) {
     if (std::ranges::count(entry->columns, column.number) > 0 ||
-        (!entry->filter_sql.empty() && NamesColumn(entry->filter_sql, column.name))) {
+        sql::NamesRowColumn(entry->filter_sql, column.name)) {
       entries.push_back(entry);
     }
   }

@@ -94,8 +94,8 @@ Status CheckFilterWords(SessionCatalog& catalog, const catalog::Table& table,
   return why.empty() ? Status::Ok() : InvalidRowFilter(why);
 }
 
-Result<std::string> ReadRowFilter(SessionCatalog& catalog, const catalog::Table& table,
-                                  const ast::Expr& filter) {
+Result<catalog::Definition> ReadRowFilter(SessionCatalog& catalog, const catalog::Table& table,
+                                          const ast::Expr& filter) {
   HELIOS_TRY(CheckFilterWords(catalog, table, filter));
   std::vector<sql::TableColumn> columns;
   std::vector<Oid> collations;

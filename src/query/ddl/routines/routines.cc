@@ -21,6 +21,7 @@
 #include "query/session/settings/routine_settings.h"
 #include "query/session/settings/session_settings.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/dialect_registry.h"
 
@@ -116,14 +117,13 @@ class Definition {
     return Status::Ok();
   }
 
-  Result<std::string> ReadDefault(const ast::Expr& value, const RoutineArgument& argument) {
+  Result<catalog::Definition> ReadDefault(const ast::Expr& value, const RoutineArgument& argument) {
     sql::PlannerContext context = catalog_.MakePlannerContext();
     const SqlType expected = IsPolymorphicType(argument.type.oid) ? SqlType{} : argument.type;
     HELIOS_TRY(sql::BoundTableExpression bound,
                sql::BindTableExpression(value, "", {}, sql::ExpressionPurpose::kDefault, expected,
                                         argument.name, context));
-    std::vector<Oid>& used = routine_.depends_on;
-    used.insert(used.end(), bound.depends_on.begin(), bound.depends_on.end());
+    std::ranges::copy(bound.sql.UsedObjects(), std::back_inserter(routine_.depends_on));
     return std::move(bound.sql);
   }
 
@@ -346,7 +346,7 @@ class Definition {
       for (const SqlType& type : types) context.parameter_types.push_back(type.oid);
       HELIOS_TRY(sql::ViewDefinition query, sql::AnalyzeView(*part, {}, context));
       HELIOS_TRY(CheckSchemas(catalog_, query.privileges));
-      routine_.analyzed_body += (routine_.analyzed_body.empty() ? "" : ";\n ") + query.sql;
+      sql::AppendStatement(query.sql, &routine_.analyzed_body);
       std::vector<Oid>& used = routine_.depends_on;
       used.insert(used.end(), query.depends_on.begin(), query.depends_on.end());
     }

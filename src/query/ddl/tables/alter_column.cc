@@ -6,7 +6,10 @@
 #include <optional>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/primary_key.h"
+#include "common/catalog/routine.h"
 #include "common/catalog/trigger.h"
+#include "common/catalog/update_time.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "query/ddl/indexes/index_build.h"
@@ -14,21 +17,14 @@
 #include "query/ddl/replication/publications.h"
 #include "query/ddl/replication/replica_identity.h"
 #include "query/ddl/tables/alter_table.h"
-#include "query/ddl/tables/own_columns.h"
 #include "query/ddl/tables/relations.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/ddl/types/stored_composites.h"
 #include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
-#include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
-#include "query/sql/parser/parser.h"
-#include "query/sql/routines.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/stored/column_order.h"
 #include "query/sql/stored/foreign_table.h"
-#include "query/sql/stored/named_columns.h"
-#include "query/sql/stored/view_rules.h"
-#include "query/sql/stored/warehouse_tables.h"
 
 namespace helios::compute {
 
@@ -74,7 +70,7 @@ std::string TableAlteration::DomainDefault(Oid type) const {
   while (domain != nullptr && domain->default_sql.empty()) {
     domain = editor_.current().FindUserType(domain->base.oid);
   }
-  return domain == nullptr ? "" : domain->default_sql;
+  return domain == nullptr ? "" : domain->default_sql.text;
 }
 
 // Decides what the rows that are there get in a new column.
@@ -85,7 +81,7 @@ Status TableAlteration::FillNewColumn(catalog::Column& column) {
     rewrite_ = true;
     new_values_[column.number] = sequenced && column.default_sql.empty()
                                      ? fmt::format("nextval({}::oid::regclass)", column.sequence)
-                                     : (column.generated ? "NULL" : column.default_sql);
+                                     : (column.generated ? "NULL" : column.default_sql.text);
     return Status::Ok();
   }
   // Of the column, or of its domain; for a domain with conditions even NULL has to pass them.
@@ -102,7 +98,7 @@ Status TableAlteration::FillNewColumn(catalog::Column& column) {
   if (expr::ContainsVolatile(*values[0])) {
     rewrite_ = true;
     new_values_[column.number] =
-        column.default_sql.empty() ? DomainDefault(column.type.oid) : column.default_sql;
+        column.default_sql.empty() ? DomainDefault(column.type.oid) : column.default_sql.text;
     return Status::Ok();
   }
   if (column.default_sql.empty()) {
@@ -174,20 +170,18 @@ Status TableAlteration::DropColumn(const ast::AlterCommand& command) {
     HELIOS_TRY(DropColumn(also));
   }
   HELIOS_TRY(DropPoliciesReading(runner_.catalog(), editor_, *column, cascade, table_.get()));
-  HELIOS_TRY(const std::vector<const catalog::Object*> readers, ReadersOf(*column));
   std::vector<Oid> reader_oids;
-  for (const catalog::Object* reader : readers) {
+  for (const catalog::Object* reader : ReadersOf(*column)) {
     if (!cascade) return has_dependent(DescribeObject(runner_.catalog(), *reader));
     reader_oids.push_back(reader->oid);
   }
-  for (size_t i = table_->triggers.size(); i-- > 0;) {
-    const catalog::Trigger& trigger = table_->triggers[i];
-    if (!UsesColumn(trigger, *column)) continue;
-    if (!cascade) {
-      return has_dependent(fmt::format("trigger {} on table {}", trigger.name, table_->name));
-    }
-    table_->triggers.erase(table_->triggers.begin() + static_cast<ptrdiff_t>(i));
+  const auto uses = [column](const catalog::Trigger& one) { return UsesColumn(one, *column); };
+  const auto trigger = std::ranges::find_if(table_->triggers, uses);
+  if (trigger != table_->triggers.end() && !cascade) {
+    return has_dependent(fmt::format("trigger {} on table {}", trigger->name, table_->name));
   }
+  std::erase_if(table_->triggers, uses);
+  catalog::DropUpdateTime(column->name, table_.get());
   for (const catalog::Constraint& constraint : ConstraintsOver(*table_, number)) {
     HELIOS_TRY(RemoveConstraint(constraint, what, cascade));
   }
@@ -212,15 +206,13 @@ Status TableAlteration::DropColumn(const ast::AlterCommand& command) {
     editor_.Put(std::make_shared<catalog::Table>(*table_));
     HELIOS_TRY(DropObjects(runner_, editor_, reader_oids, true));
   }
-  if (!ColumnHolding(editor_.current(), catalog::RowTypeOf(table_->oid))) return Status::Ok();
-  // Views may read the column out of rows that other tables store.
-  return CheckViewsAfter(runner_, editor_, std::make_shared<catalog::Table>(*table_),
-                         {what, cascade});
+  // Other tables may compute with the column in rows that they store.
+  return DropUsesOfField(runner_, editor_, table_->oid, number, {what, cascade});
 }
 
 const catalog::Column* TableAlteration::GeneratedFrom(const catalog::Column& column) const {
   for (const catalog::Column& other : table_->columns) {
-    if (other.generated && NamesColumn(other.default_sql, column.name)) return &other;
+    if (other.generated && sql::NamesRowColumn(other.default_sql, column.name)) return &other;
   }
   return nullptr;
 }
@@ -230,11 +222,11 @@ Status TableAlteration::DropIndexesOf(const catalog::Column& column, const std::
   for (const Oid oid : std::vector<Oid>(table_->indexes)) {
     const catalog::Index* index = editor_.current().FindIndex(oid);
     if (index == nullptr) continue;
-    bool uses = NamesColumn(index->predicate_sql, column.name) ||
+    bool uses = sql::NamesRowColumn(index->predicate_sql, column.name) ||
                 std::find(index->included.begin(), index->included.end(), column.number) !=
                     index->included.end();
     for (const catalog::IndexKey& key : index->keys) {
-      uses |= key.column == column.number || NamesColumn(key.expression_sql, column.name);
+      uses |= key.column == column.number || sql::NamesRowColumn(key.expression_sql, column.name);
     }
     if (!uses) continue;
     const auto owner =
@@ -252,59 +244,25 @@ Status TableAlteration::DropIndexesOf(const catalog::Column& column, const std::
   return Status::Ok();
 }
 
-namespace {
-
-// Whether queries that are stored read the column. `body`: the function that they are of; null:
-// they are a view's.
-Result<bool> Read(const std::string& queries, const catalog::Routine* body, Oid table,
-                  const catalog::Column& column, const sql::PlannerContext& context) {
-  HELIOS_TRY(const std::vector<sql::RawStatement> statements, sql::Parse(queries));
-  bool reads = false;
-  for (const sql::RawStatement& raw : statements) {
-    std::optional<sql::BodyContext> inside;
-    if (body != nullptr) inside.emplace(*body, *raw.statement, context);
-    sql::PlannerContext own = context;
-    own.variables = &sql::NamesOfStoredText();
-    HELIOS_TRY(const sql::ViewDefinition definition,
-               sql::AnalyzeView(*raw.statement, {}, body == nullptr ? own : inside->planner()));
-    // To read a column is to need the privilege for it.
-    const auto is_read = [&](const sql::plan::PrivilegeNeed& need) {
-      return need.object == table && std::ranges::count(need.columns, column.number) > 0;
-    };
-    if (std::ranges::none_of(definition.privileges, is_read)) continue;
-    HELIOS_TRY(const std::set<sql::ColumnName> named,
-               sql::FindNamedColumns(*raw.statement, body == nullptr ? own : inside->planner()));
-    reads |= named.contains({table, column.number});
-  }
-  return reads;
-}
-
-}  // namespace
-
-Result<std::vector<const catalog::Object*>> TableAlteration::ReadersOf(
+std::vector<const catalog::Object*> TableAlteration::ReadersOf(
     const catalog::Column& column) const {
-  std::vector<const catalog::Object*> readers;
-  if (before_.FindColumn(column.number) == nullptr) return readers;  // Added by this statement.
-  readers = PublishersOf(editor_.current(), table_->oid, column);
-  sql::PlannerContext context = runner_.catalog().MakePlannerContext();
-  for (const catalog::Object* object : editor_.current().UsersOf(table_->oid)) {
-    const catalog::Table* view = editor_.current().FindTable(object->oid);
-    const catalog::Routine* routine = editor_.current().FindRoutine(object->oid);
-    // A table here has policies that read this one, or belongs to it.
-    if (view != nullptr && view->view_sql.empty()) view = nullptr;
-    if (view == nullptr && routine == nullptr) continue;
-    const std::vector<Oid>& used = view != nullptr ? view->depends_on : routine->depends_on;
-    if (std::ranges::count(used, table_->oid) == 0) continue;
-    const std::string& queries = view != nullptr ? view->view_sql : routine->analyzed_body;
-    context.view_rules = &sql::binder::PostgreSqlRules();
-    if (view != nullptr) {
-      HELIOS_TRY(context.view_rules, sql::RulesOfView(*view));
+  const catalog::Snapshot& snapshot = editor_.current();
+  if (before_.FindColumn(column.number) == nullptr) return {};  // Added by this statement.
+  std::vector<const catalog::Object*> readers = PublishersOf(snapshot, table_->oid, column);
+  for (const catalog::Object* object : snapshot.UsersOf(table_->oid)) {
+    // Nobody knows what a view reads that does not bind.
+    const catalog::Table* const view = snapshot.FindTable(object->oid);
+    if (view != nullptr && !view->view_sql.empty() && view->view_sql.tree == nullptr) {
+      readers.push_back(view);
     }
-    const Result<bool> reads = Read(queries, routine, table_->oid, column, context);
-    // Functions of earlier releases may name columns that have gone, or have another name now.
-    if (!reads.ok() && routine != nullptr) continue;
-    HELIOS_TRY(reads.status());
-    if (*reads) readers.push_back(object);
+  }
+  for (const catalog::Object* object : snapshot.DefinedWith(table_->oid)) {
+    const catalog::Table* const view = snapshot.FindTable(object->oid);
+    const catalog::Routine* const routine = snapshot.FindRoutine(object->oid);
+    if ((view != nullptr && view->view_sql.Uses(table_->oid, column.number)) ||
+        (routine != nullptr && routine->analyzed_body.Uses(table_->oid, column.number))) {
+      readers.push_back(object);
+    }
   }
   return readers;
 }
@@ -335,7 +293,7 @@ Status TableAlteration::SetDefault(const ast::AlterCommand& command) {
                                column->type, column->name, context));
   const bool is_null = bound.expr->kind == expr::ExprKind::kConstant &&
                        expr::As<expr::ConstantExpr>(*bound.expr).value.is_null();
-  column->default_sql = is_null ? "" : std::move(bound.sql);
+  column->default_sql = is_null ? catalog::Definition() : std::move(bound.sql);
   return Status::Ok();
 }
 
@@ -348,8 +306,7 @@ Status TableAlteration::SetNotNull(const ast::AlterCommand& command) {
 
 Status TableAlteration::DropNotNull(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
-  if (std::find(table_->primary_key.begin(), table_->primary_key.end(), column->number) !=
-      table_->primary_key.end()) {
+  if (catalog::IsInPrimaryKey(*table_, column->number)) {
     return Error(ErrorCode::kInvalidTableDefinition)
         .Message("column \"{}\" is in a primary key", column->name);
   }
@@ -392,12 +349,17 @@ Status TableAlteration::MoveColumn(const ast::AlterCommand& command) {
   return Status::Ok();
 }
 
-Status TableAlteration::SetColumnOptions(const ast::AlterCommand& command) {
-  for (const ast::Option& option : command.options) {
-    if (option.name != sql::kDeclaredTypeOption) continue;
-    HELIOS_TRY(catalog::Column* const column, Column(command.name));
-    column->declared_type = option.text;
-  }
+Status TableAlteration::SetUpdateTime(const ast::AlterCommand& command) {
+  HELIOS_TRY(const catalog::Column* const column, Column(command.name));
+  HELIOS_TRY(const Oid trigger, runner_.catalog().NewOid());
+  catalog::SetUpdateTime(column->name, trigger, table_.get());
+  return Status::Ok();
+}
+
+Status TableAlteration::ResetColumn(const ast::AlterCommand& command) {
+  HELIOS_TRY(const catalog::Column* const column, Column(command.name));
+  catalog::DropUpdateTime(column->name, table_.get());
+  table_->comments.erase(column->number);
   return Status::Ok();
 }
 

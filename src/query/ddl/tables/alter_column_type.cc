@@ -16,7 +16,7 @@
 #include "query/session/access/schema_usage.h"
 #include "query/session/queries/query_runner.h"
 #include "query/session/schema_events.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/stored/collation_keys.h"
 
 namespace helios::compute {
@@ -69,7 +69,7 @@ Result<std::string> TableAlteration::ConversionTo(const SqlType& type,
                sql::BindTableExpression(
                    *WithoutSchema(*command.expr, editor_.current(), *table_), table_->name,
                    OldColumns(), sql::ExpressionPurpose::kAlterUsing, type, column.name, context));
-    return bound.sql;
+    return bound.sql.text;
   }
   // Without USING the change must be one that an assignment would make.
   if (!IsAssignable(runner_.catalog(), column.type.oid, type.oid)) {
@@ -104,7 +104,7 @@ Status TableAlteration::CheckReadersOf(const catalog::Column& column) const {
         .Message("cannot alter type of a column used by a generated column")
         .Detail("Column \"{}\" is used by generated column \"{}\".", column.name, generated->name);
   }
-  HELIOS_TRY(const std::vector<const catalog::Object*> readers, ReadersOf(column));
+  const std::vector<const catalog::Object*> readers = ReadersOf(column);
   if (!readers.empty() && readers[0]->kind() == catalog::ObjectKind::kPublishedTable) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("cannot alter type of a column used by a publication WHERE clause")
@@ -119,8 +119,8 @@ Status TableAlteration::CheckReadersOf(const catalog::Column& column) const {
         .Detail("{}{} depends on column \"{}\"", is_view ? "rule _RETURN on " : "",
                 DescribeObject(runner_.catalog(), *readers[0]), column.name);
   }
-  HELIOS_TRY(const std::vector<PolicyUse> policies,
-             PoliciesReading(runner_.catalog(), before_, column.number));
+  const std::vector<PolicyUse> policies =
+      PoliciesReading(runner_.catalog(), before_, column.number);
   if (policies.empty()) return Status::Ok();
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("cannot alter type of a column used in a policy definition")
@@ -130,7 +130,8 @@ Status TableAlteration::CheckReadersOf(const catalog::Column& column) const {
 // The default, or the expression of a generated column, has to give values of the new type.
 Status TableAlteration::ConvertDefault(const SqlType& type, catalog::Column* column) {
   if (column->default_sql.empty()) return Status::Ok();
-  HELIOS_TRY(ast::ExprPtr parsed, sql::ParseExpression(column->default_sql));
+  HELIOS_TRY(ast::ExprPtr parsed,
+             sql::LoadExpression(column->default_sql, runner_.catalog().Current(), table_.get()));
   sql::PlannerContext context = runner_.catalog().MakePlannerContext();
   context.variables = &sql::NamesOfStoredText();
   Result<sql::BoundTableExpression> bound = sql::BindTableExpression(
@@ -157,6 +158,16 @@ Status TableAlteration::ChangeKeyTypes(const catalog::Column& column) {
     for (catalog::IndexKey& key : copy->keys) {
       if (key.column == column.number) key.type = column.type;
     }
+    if (copy->storage_id == 0 &&
+        NondeterministicCollationOf(editor_.current(), *table_, *copy) != nullptr) {
+      if (!table_->shard_groups.empty()) {
+        return Error(ErrorCode::kFeatureNotSupported)
+            .Message("nondeterministic collations are not supported for shard keys");
+      }
+      // The rows cannot lie in the order of this primary key any longer.
+      copy->storage_id = copy->oid;
+      table_->primary_key.clear();
+    }
     HELIOS_TRY(CheckIndexKind(*copy, runner_.catalog()));
     HELIOS_TRY(CheckIndexCollations(editor_.current(), *table_, *copy));
     sql::NoteOrderVersions(*table_, context, copy.get());
@@ -178,7 +189,11 @@ int32_t KeptScale(const SqlType& type) {
 Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
   sql::PlannerContext context = runner_.catalog().MakePlannerContext();
-  HELIOS_TRY(const SqlType type, sql::ResolveTypeName(*command.column->type, context));
+  SqlType type = column->type;
+  if (command.column->type != nullptr) {
+    HELIOS_TRY(type, sql::ResolveTypeName(*command.column->type, context));
+    column->declared_type.clear();
+  }
   HELIOS_TRY(RequireTypeUsage(runner_.catalog(), type.oid));
   HELIOS_TRY(
       CheckMember(editor_.current(), catalog::RowTypeOf(table_->oid), table_->name, type.oid));
@@ -198,7 +213,6 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
                  column->name);
   }
   HELIOS_TRY(CheckReadersOf(*column));
-  column->declared_type.clear();
   // A generated value is computed anew.
   std::string value = "NULL";
   if (!column->generated) {

@@ -115,7 +115,7 @@ Status TableAlteration::RemoveConstraint(const catalog::Constraint& removed,
       constraint.kind == catalog::ConstraintKind::kUnique ||
       constraint.kind == catalog::ConstraintKind::kExclusion) {
     HELIOS_TRY(DropIndex(constraint.index, what, cascade));
-    if (constraint.kind == catalog::ConstraintKind::kPrimary) {
+    if (constraint.kind == catalog::ConstraintKind::kPrimary && !table_->primary_key.empty()) {
       table_->primary_key.clear();
       rewrite_ = true;
     }

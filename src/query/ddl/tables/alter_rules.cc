@@ -7,9 +7,10 @@
 
 #include "common/catalog/inheritance.h"
 #include "common/catalog/partition.h"
+#include "common/catalog/primary_key.h"
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -75,16 +76,7 @@ bool IsKeyColumn(const Subject& subject) {
   if (column == nullptr || !table.partition_key.has_value()) return false;
   return std::ranges::any_of(table.partition_key->parts, [&](const auto& part) {
     if (part.column != 0) return part.column == column->number;
-    const Result<ast::ExprPtr> tree = sql::ParseExpression(part.expression_sql);
-    bool found = false;
-    if (tree.ok()) {
-      ast::WalkExprs(static_cast<const ast::Expr&>(**tree), [&](const ast::Expr& expr) {
-        const auto* named = ast::TryAs<ast::ColumnRef>(&expr);
-        found |= named != nullptr && named->names.back() == name;
-        return ast::WalkStep::kDescend;
-      });
-    }
-    return found;
+    return sql::NamesRowColumn(part.expression_sql, name);
   });
 }
 
@@ -109,8 +101,7 @@ bool IsNotNullAbove(const Subject& subject) {
   const catalog::Column* const column = above.FindColumn(subject.command.name);
   const catalog::Column* const own = subject.table.FindColumn(subject.command.name);
   return column != nullptr && column->not_null && own != nullptr &&
-         std::ranges::find(subject.table.primary_key, own->number) ==
-             subject.table.primary_key.end();
+         !catalog::IsInPrimaryKey(subject.table, own->number);
 }
 
 bool IsForPartitionedAlone(const Subject& subject) {
@@ -280,6 +271,7 @@ bool ChangesColumnsBelow(AlterAction action) {
     case AlterAction::kDropExpression:
     case AlterAction::kAlterType:
     case AlterAction::kSetStorage:
+    case AlterAction::kSetStatistics:
       return true;
     default:
       return false;

@@ -16,6 +16,7 @@
 #include "query/ddl/sharding/shards.h"
 #include "query/ddl/tables/alter_rules.h"
 #include "query/ddl/tables/cluster.h"
+#include "query/ddl/tables/derived_commands.h"
 #include "query/ddl/tables/rewrite_reason.h"
 #include "query/ddl/tables/statistics_objects.h"
 #include "query/ddl/tables/table_options.h"
@@ -106,6 +107,26 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return ValidateConstraint(command);
     case AlterAction::kAlterConstraint:
       return AlterConstraint(command);
+    case AlterAction::kSetStorage:
+      return SetStorage(command);
+    case AlterAction::kMoveColumn:
+      return MoveColumn(command);
+    case AlterAction::kSetColumnOptions:
+    case AlterAction::kResetColumnOptions:
+      return SetColumnOptions(command);
+    case AlterAction::kSetStatistics:
+      return SetStatistics(command);
+    case AlterAction::kSetUpdateTime:
+      return SetUpdateTime(command);
+    case AlterAction::kResetColumn:
+      return ResetColumn(command);
+    default:
+      return ApplyToTable(command);
+  }
+}
+
+Status TableAlteration::ApplyToTable(const ast::AlterCommand& command) {
+  switch (command.action) {
     case AlterAction::kOwnerTo:
       return ChangeOwner(command);
     case AlterAction::kEnableTrigger:
@@ -119,10 +140,6 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
     case AlterAction::kNoForceRowSecurity:
       SetRowSecurity(command.action, table_.get());
       return Status::Ok();
-    case AlterAction::kSetStorage:
-      return SetStorage(command);
-    case AlterAction::kMoveColumn:
-      return MoveColumn(command);
     case AlterAction::kInherit:
     case AlterAction::kNoInherit:
       return ChangeParents(runner_.catalog(), command, table_.get());
@@ -136,16 +153,12 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return MoveTo(command.name);
     case AlterAction::kForeignOptions:
       return ChangeOptionsOfForeign(runner_.catalog(), command.name, command.options, table_.get());
-    case AlterAction::kSetColumnOptions:
-      return SetColumnOptions(command);
     case AlterAction::kReplicaIdentity:
       return SetReplicaIdentity(editor_.current(), command, table_.get());
-    // Hints about a storage that works otherwise: accepted, nothing to do.
-    case AlterAction::kSetStatistics:
-    case AlterAction::kResetColumnOptions:
-    case AlterAction::kSetCompression:
     case AlterAction::kSetLogged:
     case AlterAction::kSetUnlogged:
+      return SetLogged(command.action == AlterAction::kSetLogged);
+    case AlterAction::kSetCompression:  // Segments choose their own encodings.
       return Status::Ok();
     default:
       return Error(ErrorCode::kFeatureNotSupported)
@@ -256,7 +269,9 @@ Status TableAlteration::MoveRows() {
   }
   HELIOS_TRY(builder_.Finish());
   editor_.Save();
-  return RewriteTable(runner_, before_, *table_, values);
+  // The saved table has its expressions bound for the new types.
+  const catalog::Table saved = *editor_.current().FindTable(table_->oid);
+  return RewriteTable(runner_, before_, saved, values);
 }
 
 Status TableBuilder::AddIdentity(int16_t number, const ast::Constraint& constraint) {
@@ -483,6 +498,27 @@ Status ChangeSequenceOwner(SessionCatalog& catalog, DdlEditor& editor,
   return Status::Ok();
 }
 
+// ALTER SEQUENCE ... OWNER TO, ALTER INDEX ... SET and their like.
+Status AlterWithoutColumns(SessionCatalog& catalog, const catalog::Object& object,
+                           const ast::AlterTableStatement& statement) {
+  DdlEditor editor(catalog);
+  for (const ast::AlterCommand& command : statement.commands) {
+    if (IsDerived(command.action)) {
+      return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not a table", object.name);
+    }
+    if (command.action == AlterAction::kAttachPartition) {
+      return AttachIndex(catalog, object, command);
+    }
+    HELIOS_TRY(CheckWithoutColumns(catalog, object, command));
+    HELIOS_TRY(SetIndexOptions(catalog, editor, object, command));
+    if (command.action != AlterAction::kOwnerTo) continue;
+    HELIOS_TRY(const catalog::Role* role, FindRoleByName(catalog, *command.owner));
+    HELIOS_TRY(ChangeSequenceOwner(catalog, editor, object, *role));
+  }
+  editor.Save();
+  return Status::Ok();
+}
+
 }  // namespace
 
 Status RunAlterTable(SessionParts& session, const ast::AlterTableStatement& statement,
@@ -495,21 +531,8 @@ Status RunAlterTable(SessionParts& session, const ast::AlterTableStatement& stat
              FindRelation(runner.catalog(), statement.relation, statement.if_exists));
   if (object == nullptr) return Status::Ok();
   HELIOS_TRY(RequireOwner(runner.catalog(), *object));
-  DdlEditor editor(runner.catalog());
   if (object->kind() != catalog::ObjectKind::kTable) {
-    // ALTER SEQUENCE ... OWNER TO, ALTER INDEX ... SET and their like.
-    for (const ast::AlterCommand& command : statement.commands) {
-      if (command.action == AlterAction::kAttachPartition) {
-        return AttachIndex(runner.catalog(), *object, command);
-      }
-      HELIOS_TRY(CheckWithoutColumns(runner.catalog(), *object, command));
-      HELIOS_TRY(SetIndexOptions(runner.catalog(), editor, *object, command));
-      if (command.action != AlterAction::kOwnerTo) continue;
-      HELIOS_TRY(const catalog::Role* role, FindRoleByName(runner.catalog(), *command.owner));
-      HELIOS_TRY(ChangeSequenceOwner(runner.catalog(), editor, *object, *role));
-    }
-    editor.Save();
-    return Status::Ok();
+    return AlterWithoutColumns(runner.catalog(), *object, statement);
   }
   const auto& table = static_cast<const catalog::Table&>(*object);
   HELIOS_TRY(CheckRelationKind(statement, table));
@@ -535,6 +558,7 @@ Status RunAlterTable(SessionParts& session, const ast::AlterTableStatement& stat
       runner.catalog().LockRelation(oid, hidb::TableLockMode::kAccessExclusive, object->name));
   HELIOS_TRY(LockRelatives(runner.catalog(), oid, statement));
   const std::shared_ptr<const catalog::Snapshot> snapshot = runner.catalog().Current();
+  if (IsDerived(first.action)) return RunDerived(session, *snapshot->FindTable(oid), statement);
   HELIOS_TRY(CheckAlterInTree(*snapshot, *snapshot->FindTable(oid), statement));
   return AlterTable(runner, oid, statement);
 }

@@ -46,18 +46,23 @@ class TableAlteration {
   Status DropNotNull(const sql::ast::AlterCommand& command);
   Status DropExpression(const sql::ast::AlterCommand& command);
   Status SetStorage(const sql::ast::AlterCommand& command);
-  // PostgreSQL's own are hints for its optimizer, and are passed over.
-  Status SetColumnOptions(const sql::ast::AlterCommand& command);
+  Status SetUpdateTime(const sql::ast::AlterCommand& command);
+  Status ResetColumn(const sql::ast::AlterCommand& command);
   Status MoveColumn(const sql::ast::AlterCommand& command);
   Status AddIdentity(const sql::ast::AlterCommand& command);
   Status DropIdentity(const sql::ast::AlterCommand& command);
   Status SetIdentity(const sql::ast::AlterCommand& command);
   // The views that read the column, and the functions whose stored bodies do.
-  Result<std::vector<const catalog::Object*>> ReadersOf(const catalog::Column& column) const;
+  std::vector<const catalog::Object*> ReadersOf(const catalog::Column& column) const;
   // The generated column that is computed from this one, or null.
   const catalog::Column* GeneratedFrom(const catalog::Column& column) const;
   // Drops the indexes that have the column in a key, an expression or the predicate.
   Status DropIndexesOf(const catalog::Column& column, const std::string& what, bool cascade);
+
+  // --- alter_column_options.cc
+  Status SetColumnOptions(const sql::ast::AlterCommand& command);
+  Status SetStatistics(const sql::ast::AlterCommand& command);
+  Status SetLogged(bool is_logged);
 
   // --- the type of a column (alter_column_type.cc)
   Status AlterType(const sql::ast::AlterCommand& command);
@@ -83,6 +88,8 @@ class TableAlteration {
   Status RemoveReferences(Oid index, const std::string& what, bool cascade);
   void EraseConstraint(catalog::Table& table, const catalog::Constraint& removed);
 
+  // A command that is about no column or constraint.
+  Status ApplyToTable(const sql::ast::AlterCommand& command);
   Status ChangeOwner(const sql::ast::AlterCommand& command);
   Status ChangeOptions(const sql::ast::AlterCommand& command);
   Status MoveTo(const std::string& tablespace);

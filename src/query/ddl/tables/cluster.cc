@@ -59,7 +59,7 @@ std::string OrderOf(SessionCatalog& catalog, const catalog::Table& table,
   for (const catalog::IndexKey& key : index.keys) {
     order += order.empty() ? "" : ", ";
     order += key.column != 0 ? QuoteIdentifier(table.FindColumn(key.column)->name)
-                             : "(" + key.expression_sql + ")";
+                             : "(" + key.expression_sql.text + ")";
     if (key.collation != kInvalidOid) {
       const auto name = catalog.Lookup().NameOf(type_oid::kRegcollation, key.collation);
       if (name.has_value()) order += " COLLATE " + *name;

@@ -4,6 +4,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/partition.h"
+#include "common/catalog/update_time.h"
 #include "common/types/io.h"
 #include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/foreign_data/foreign_tables.h"
@@ -21,6 +22,7 @@
 #include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/parser/parser.h"
 
 namespace helios::compute {
@@ -68,6 +70,8 @@ Result<std::shared_ptr<catalog::Table>> BeginTable(SessionCatalog& catalog,
   HELIOS_TRY(const Oid schema, CreationSchema(catalog, statement.relation));
   auto table = std::make_shared<catalog::Table>();
   table->temporary = schema == catalog.temporary_schema();
+  table->unlogged =
+      !table->temporary && statement.relation.persistence == ast::Persistence::kUnlogged;
   if (statement.partition_by != nullptr) table->table_kind = catalog::TableKind::kPartitioned;
   if (statement.server.empty()) {
     HELIOS_TRY(table->group, GroupOfNewTable(catalog, statement.tablespace, *table,
@@ -201,10 +205,10 @@ namespace {
 
 // 0A000 when a stored expression of the source takes its rows as a whole: those of the new table
 // are of another type. `detail` says what has the expression.
-Status RefuseWholeRows(const std::string& stored, const catalog::Table& source,
+Status RefuseWholeRows(const catalog::Definition& stored, const catalog::Table& source,
                        const std::string& detail) {
   if (stored.empty()) return Status::Ok();
-  HELIOS_TRY(const ast::ExprPtr tree, sql::ParseExpression(stored));
+  HELIOS_TRY(const ast::ExprPtr tree, sql::ParseExpression(stored.text));
   const bool has_columns_alone = ast::WalkExprs(*tree, [&source](const ast::Expr& node) {
     const auto* named = ast::TryAs<ast::ColumnRef>(&node);
     if (named == nullptr) return ast::WalkStep::kDescend;
@@ -282,6 +286,11 @@ Status TableBuilder::CopyColumns(const catalog::Table& source, uint32_t includin
     HELIOS_TRY(const size_t index, PlaceColumn(std::move(copy)));
     (*numbers)[column.number] = table_->columns[index].number;
     if (identity) HELIOS_TRY(AddSequence(index, {}, /*identity=*/true));
+    if ((including & ast::LikeClause::kUpdateTimes) != 0 &&
+        catalog::HasUpdateTime(source, column.name)) {
+      HELIOS_TRY(const Oid trigger, catalog_.NewOid());
+      catalog::SetUpdateTime(column.name, trigger, table_.get());
+    }
     if ((including & ast::LikeClause::kComments) != 0) {
       const auto comment = source.comments.find(column.number);
       if (comment != source.comments.end()) {
@@ -305,6 +314,7 @@ Status TableBuilder::CopyIndex(const catalog::Table& source, const catalog::Inde
       std::ranges::find(source.constraints, index.constraint, &catalog::Constraint::oid);
   spec.excludes =
       owner != source.constraints.end() && owner->kind == catalog::ConstraintKind::kExclusion;
+  spec.deferrable = owner != source.constraints.end() && owner->deferrable;
   const std::string what =
       fmt::format("Index \"{}\" contains a whole-row table reference.", index.name);
   HELIOS_TRY(RefuseWholeRows(index.predicate_sql, source, what));
@@ -314,7 +324,8 @@ Status TableBuilder::CopyIndex(const catalog::Table& source, const catalog::Inde
       continue;
     }
     HELIOS_TRY(RefuseWholeRows(part.expression_sql, source, what));
-    HELIOS_TRY(const ast::ExprPtr expr, sql::ParseExpression(part.expression_sql));
+    HELIOS_TRY(const ast::ExprPtr expr,
+               sql::LoadExpression(part.expression_sql, catalog_.Current(), &source));
     spec.columns.push_back(NameOfPart(*expr));
   }
   for (const int16_t number : index.included) {
@@ -322,21 +333,13 @@ Status TableBuilder::CopyIndex(const catalog::Table& source, const catalog::Inde
   }
   HELIOS_TRY(std::shared_ptr<catalog::Index> copy, AddIndex(spec));
   if (with_comments) copy->comments = index.comments;
-  if (index.constraint == kInvalidOid) return Status::Ok();
+  if (owner == source.constraints.end()) return Status::Ok();
   catalog::Constraint key;
-  HELIOS_TRY(key.oid, catalog_.NewOid());
-  key.kind = index.primary ? catalog::ConstraintKind::kPrimary : catalog::ConstraintKind::kUnique;
-  if (spec.excludes) {
-    key.kind = catalog::ConstraintKind::kExclusion;
-    key.operators = owner->operators;
-  }
-  key.name = copy->name;
-  key.index = copy->oid;
-  for (const catalog::IndexKey& part : copy->keys) key.columns.push_back(part.column);
-  if (index.primary) table_->primary_key = key.columns;
-  copy->constraint = key.oid;
-  table_->constraints.push_back(std::move(key));
-  return Status::Ok();
+  key.kind = owner->kind;
+  key.operators = owner->operators;
+  key.deferrable = owner->deferrable;
+  key.initially_deferred = owner->initially_deferred;
+  return AddKeyOf(*copy, std::move(key));
 }
 
 namespace {

@@ -206,8 +206,7 @@ Status TableBuilder::AddForeignKey(const ast::Constraint& definition, const std:
   }
   key.name = definition.name;
   if (key.name.empty()) {
-    key.name =
-        ChooseName(editor_.current(), kInvalidOid, table_->name, about, "fkey", ConstraintNames());
+    key.name = ChooseConstraintName(editor_.current(), *table_, about, "fkey");
   } else if (table_->FindConstraint(key.name) != nullptr) {
     return Error(ErrorCode::kDuplicateObject)
         .Message("constraint \"{}\" for relation \"{}\" already exists", key.name, table_->name);

@@ -2,7 +2,6 @@
 
 #include "common/catalog/objects.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::compute {
 
@@ -24,20 +23,6 @@ ast::ExprPtr WithoutSchema(const ast::Expr& expr, const catalog::Snapshot& snaps
     return ast::WalkStep::kDescend;
   });
   return copy;
-}
-
-bool NamesColumn(const std::string& expression, const std::string& column) {
-  if (expression.empty()) return false;
-  const Result<ast::ExprPtr> tree = sql::ParseExpression(expression);
-  bool found = false;
-  if (tree.ok()) {
-    ast::WalkExprs(static_cast<const ast::Expr&>(**tree), [&](const ast::Expr& expr) {
-      const auto* name = ast::TryAs<ast::ColumnRef>(&expr);
-      found |= name != nullptr && !name->star && name->names.back() == column;
-      return found ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-    });
-  }
-  return found;
 }
 
 }  // namespace helios::compute

@@ -10,7 +10,4 @@ namespace helios::compute {
 sql::ast::ExprPtr WithoutSchema(const sql::ast::Expr& expr, const catalog::Snapshot& snapshot,
                                 const catalog::Table& table);
 
-// Whether a stored expression of a table names the column. To take the whole row is not to name it.
-bool NamesColumn(const std::string& expression, const std::string& column);
-
 }  // namespace helios::compute

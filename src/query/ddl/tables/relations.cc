@@ -5,7 +5,6 @@
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_creation.h"
@@ -145,7 +144,7 @@ Status RenameRelation(SessionCatalog& catalog, const ast::RenameStatement& state
   }
   std::shared_ptr<catalog::Object> copy = editor.CopyObject(object->oid);
   copy->name = statement.new_name;
-  HELIOS_TRY(PutUnderNewName(editor, copy));
+  editor.Put(copy);
   if (copy->kind() == ObjectKind::kIndex) {
     RenameConstraintOf(editor, static_cast<const catalog::Index&>(*copy), statement.new_name);
   }

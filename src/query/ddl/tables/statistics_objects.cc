@@ -18,6 +18,7 @@
 #include "query/session/access/schema_usage.h"
 #include "query/session/notices.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/planner.h"
@@ -183,7 +184,7 @@ Status CheckDuplicates(const StatisticsObject& object) {
   }
   std::set<std::string_view> texts;
   for (const StatisticsObject::Expression& expression : object.expressions) {
-    if (texts.insert(expression.sql).second) continue;
+    if (texts.insert(expression.sql.text).second) continue;
     return Error(ErrorCode::kDuplicateColumn)
         .Message("duplicate expression in statistics definition");
   }
@@ -396,9 +397,7 @@ Status FollowColumns(SessionCatalog& catalog, DdlEditor& editor, const catalog::
     const auto uses = [&](const catalog::Column& column) {
       if (std::ranges::count(object->columns, column.number) > 0) return true;
       return std::ranges::any_of(object->expressions, [&](const auto& expression) {
-        const Result<ast::ExprPtr> tree = sql::ParseExpression(expression.sql);
-        return tree.ok() &&
-               NamesColumn(**tree, [&](const std::string& name) { return name == column.name; });
+        return sql::NamesRowColumn(expression.sql, column.name);
       });
     };
     bool is_dropped = false, is_changed = false;
@@ -418,7 +417,7 @@ Status FollowColumns(SessionCatalog& catalog, DdlEditor& editor, const catalog::
       HELIOS_TRY(CheckColumn(catalog, *after.FindColumn(number)));
     }
     for (StatisticsObject::Expression& expression : copy->expressions) {
-      HELIOS_TRY(const ast::ExprPtr tree, sql::ParseExpression(expression.sql));
+      HELIOS_TRY(const ast::ExprPtr tree, sql::ParseExpression(expression.sql.text));
       HELIOS_TRY(expression, BindExpression(catalog, *tree, after, &sql::NamesOfStoredText()));
       HELIOS_TRY(CheckExpression(catalog, expression.type, copy->member_count() == 1));
     }

@@ -22,6 +22,7 @@
 #include "query/session/access/schema_usage.h"
 #include "query/session/session_catalog.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/inverted_index.h"
 #include "query/sql/plan/walk.h"
@@ -194,14 +195,14 @@ Status TableBuilder::SetDefault(size_t index, const ast::Expr& expr) {
                                       column.type, column.name, context));
   // DEFAULT NULL is no default, but PostgreSQL keeps it for domains and types with a length.
   const bool is_null =
-      bound.sql == "NULL" || (bound.expr->kind == expr::ExprKind::kConstant &&
-                              expr::As<expr::ConstantExpr>(*bound.expr).value.is_null());
+      bound.sql.text == "NULL" || (bound.expr->kind == expr::ExprKind::kConstant &&
+                                   expr::As<expr::ConstantExpr>(*bound.expr).value.is_null());
   const Oid base = BaseTypeOf(catalog_, column.type.oid);
   if (!is_null) {
     column.default_sql = std::move(bound.sql);
   } else if (column.type.typmod >= 0 || base != column.type.oid) {
     // "character" alone would have the length 1.
-    column.default_sql =
+    column.default_sql.text =
         "NULL::" +
         (base == type_oid::kBpchar ? "bpchar" : FormatType({base, -1}, &catalog_.Lookup()));
   }
@@ -237,7 +238,7 @@ Status TableBuilder::AddSequence(size_t index, const std::vector<ast::Option>& o
     const catalog::Schema* schema = editor_.current().FindSchema(table_->schema);
     std::string name = QuoteIdentifier(sequence->name);
     if (schema != nullptr) name = QuoteIdentifier(schema->name) + "." + name;
-    column.default_sql = "nextval(" + sql::QuoteLiteral(name) + "::regclass)";
+    column.default_sql.text = "nextval(" + sql::QuoteLiteral(name) + "::regclass)";
   }
   catalog_.state().SendNotice(
       Notice::Severity::kDebug, "00000",
@@ -273,8 +274,7 @@ Status TableBuilder::FinishConstraints() {
   }
   generated_.clear();
   // Keys first: a foreign key of the table to itself needs them.
-  const std::vector<Waiting> waiting = std::move(waiting_);
-  waiting_.clear();
+  const std::vector<Waiting> waiting = WithoutRepeatedKeys(std::exchange(waiting_, {}));
   for (const bool keys : {true, false}) {
     for (const Waiting& item : waiting) {
       const ast::ConstraintKind kind = item.constraint->constraint;
@@ -283,7 +283,7 @@ Status TableBuilder::FinishConstraints() {
       if (is_key != keys) continue;
       HELIOS_TRY(CheckForeignConstraint(*table_, *item.constraint));
       HELIOS_TRY(CheckNewIndexTablespace(catalog_, item.constraint->tablespace, *table_));
-      if (is_key) HELIOS_TRY(AddKey(*item.constraint, item.column));
+      if (is_key) HELIOS_TRY(AddKey(item));
       if (kind == ast::ConstraintKind::kCheck) HELIOS_TRY(AddCheck(*item.constraint));
       if (kind == ast::ConstraintKind::kForeignKey) {
         HELIOS_TRY(AddForeignKey(*item.constraint, item.column));
@@ -319,7 +319,8 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
   }
   for (const uint32_t position : bound.columns) {
     const int16_t number = live[position];
-    if (NamesColumn(bound.sql, table_->FindColumn(number)->name)) check.columns.push_back(number);
+    if (sql::NamesRowColumn(bound.sql, table_->FindColumn(number)->name))
+      check.columns.push_back(number);
   }
   check.name = definition.name;
   check.check_sql = std::move(bound.sql);
@@ -333,7 +334,7 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
     const std::string about = check.columns.size() == 1 && bound.columns.size() == 1
                                   ? table_->FindColumn(check.columns[0])->name
                                   : "";
-    check.name = ChooseName(editor_.current(), kInvalidOid, table_->name, about, "check", names);
+    check.name = ChooseConstraintName(editor_.current(), *table_, about, "check");
   } else if (std::find(names.begin(), names.end(), check.name) != names.end()) {
     return Error(ErrorCode::kDuplicateObject)
         .Message("{}constraint \"{}\"{} already exists", is_new ? "check " : "", check.name,
@@ -341,74 +342,6 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
   }
   added_constraints_.push_back(check.oid);
   table_->constraints.push_back(std::move(check));
-  return Status::Ok();
-}
-
-Status TableBuilder::AddKey(const ast::Constraint& definition, const std::string& column) {
-  const bool primary = definition.constraint == ast::ConstraintKind::kPrimaryKey;
-  if (primary && table_->PrimaryKey() != nullptr) {
-    return Error(ErrorCode::kInvalidTableDefinition, ErrorReason::kSecondPrimaryKey)
-        .Message("multiple primary keys for table \"{}\" are not allowed", table_->name)
-        .Position(definition.location < 0 ? 0 : definition.location + 1);
-  }
-  IndexSpec spec;
-  spec.columns = definition.columns;
-  if (spec.columns.empty() && !column.empty()) spec.columns = {column};
-  spec.unique = true;
-  spec.primary = primary;
-  spec.nulls_distinct = !definition.nulls_not_distinct;
-  spec.included = definition.including;
-  for (const ast::Option& option : definition.options) spec.options[option.name] = option.text;
-  spec.name = definition.name;
-  for (size_t index = 0; index < spec.columns.size(); ++index) {
-    for (size_t other = index + 1; other < spec.columns.size(); ++other) {
-      if (spec.columns[index] == spec.columns[other]) {
-        return Error(ErrorCode::kDuplicateColumn, ErrorReason::kColumnTwiceInKey)
-            .Message("column \"{}\" appears twice in {} constraint", spec.columns[index],
-                     primary ? "primary key" : "unique");
-      }
-    }
-    if (table_->FindColumn(spec.columns[index]) == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
-          .Message("column \"{}\" named in key does not exist", spec.columns[index])
-          .Position(definition.location < 0 ? 0 : definition.location + 1);
-    }
-  }
-  std::shared_ptr<catalog::Index> index;
-  if (!definition.using_index.empty()) {
-    HELIOS_TRY(index, TakeIndex(definition, primary));
-  } else {
-    HELIOS_TRY(RequireCreate(catalog_, table_->schema));
-    HELIOS_TRY(index, AddIndex(spec));
-    catalog_.state().SendNotice(
-        Notice::Severity::kDebug, "00000",
-        fmt::format("{} {} will create implicit index \"{}\" for table \"{}\"",
-                    IsNew() ? "CREATE TABLE /" : "ALTER TABLE / ADD",
-                    primary ? "PRIMARY KEY" : "UNIQUE", index->name, table_->name));
-  }
-  const std::vector<std::string> names = ConstraintNames();
-  if (std::find(names.begin(), names.end(), index->name) != names.end()) {
-    return Error(ErrorCode::kDuplicateObject)
-        .Message("constraint \"{}\" for relation \"{}\" already exists", index->name, table_->name);
-  }
-  catalog::Constraint key;
-  key.kind = primary ? catalog::ConstraintKind::kPrimary : catalog::ConstraintKind::kUnique;
-  HELIOS_TRY(key.oid, catalog_.NewOid());
-  key.name = index->name;
-  for (const catalog::IndexKey& part : index->keys) key.columns.push_back(part.column);
-  key.index = index->oid;
-  key.deferrable = definition.deferrable;
-  key.initially_deferred = definition.initially_deferred;
-  index->constraint = key.oid;
-  added_constraints_.push_back(key.oid);
-  table_->constraints.push_back(std::move(key));
-  if (primary) {
-    for (const catalog::IndexKey& part : index->keys) {
-      table_->primary_key.push_back(part.column);
-      table_->columns[part.column - 1].not_null = true;
-    }
-  }
-  editor_.Put(std::move(index));
   return Status::Ok();
 }
 

@@ -54,6 +54,7 @@ class TableBuilder {
     std::string name;
     bool unique = false;
     bool primary = false;
+    bool deferrable = false;
     bool nulls_distinct = true;
     bool building = false;  // Writers keep it up; readers wait for it to become ready.
     std::string method = catalog::kDefaultIndexMethod;
@@ -81,7 +82,20 @@ class TableBuilder {
   struct Waiting {
     const sql::ast::Constraint* constraint;
     std::string column;
+    std::string name = constraint->name;
+
+    std::vector<std::string> KeyColumns() const;
   };
+
+  // --- table_keys.cc
+  // A key that the statement says twice is made once, as the primary key if one of them is.
+  std::vector<Waiting> WithoutRepeatedKeys(std::vector<Waiting> waiting) const;
+  Status CheckKeyColumns(const Waiting& key) const;
+  Status AddKey(const Waiting& key);
+  // Makes the constraint that the new index is of, with what `key` has already.
+  Status AddKeyOf(catalog::Index& index, catalog::Constraint key);
+  // Whether the rows can lie in the order of this primary key. Else it has entries of its own.
+  bool CanOrderRows(const catalog::Index& key, bool is_deferrable) const;
 
   // --- inherited_columns.cc
   Status CheckSameColumn(std::string_view word, const catalog::Column& known,
@@ -111,7 +125,6 @@ class TableBuilder {
                      std::map<int16_t, int16_t>* numbers);
   Status CopyIndex(const catalog::Table& source, const catalog::Index& index, bool with_comments);
   Status AddCheck(const sql::ast::Constraint& constraint);
-  Status AddKey(const sql::ast::Constraint& constraint, const std::string& column);
   Status AddExclusion(const sql::ast::Constraint& constraint);
   // ADD CONSTRAINT ... USING INDEX: `spec` gets the index's columns and name.
   Result<const catalog::Index*> FindUsingIndex(const sql::ast::Constraint& constraint);
@@ -129,7 +142,7 @@ class TableBuilder {
   Result<catalog::IndexKey> MakeIndexKey(const sql::ast::IndexElement& element,
                                          const catalog::IndexMethod& method, std::string* name);
   // The text to keep of an index's WHERE.
-  Result<std::string> BindPredicate(const sql::ast::Expr& predicate);
+  Result<catalog::Definition> BindPredicate(const sql::ast::Expr& predicate);
   Result<int16_t> ColumnNumber(const std::string& name, std::string_view what) const;
   std::vector<std::string> ConstraintNames() const;
 

@@ -6,6 +6,7 @@
 
 #include "common/base/sqlstate.h"
 #include "common/catalog/trigger.h"
+#include "common/catalog/update_time.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/record.h"
 #include "query/sql/plan/write_nodes.h"
@@ -15,7 +16,7 @@ namespace {
 
 namespace t = type_oid;
 
-constexpr Oid kUpdateTime = 12960;
+constexpr Oid kUpdateTime = catalog::kUpdateTimeFunction;
 constexpr std::string_view kUpdateTimeFunction = "update_time_trigger";
 
 Status RequireUpdateOfRow(const exec::TriggerCall& call) {

@@ -11,8 +11,7 @@
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/notices.h"
-#include "query/sql/ast/util.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -174,17 +173,8 @@ Status SetTriggerState(const ast::AlterCommand& command, catalog::Table* table) 
 }
 
 bool UsesColumn(const Trigger& trigger, const catalog::Column& column) {
-  if (std::ranges::count(trigger.columns, column.number) > 0) return true;
-  if (trigger.when_sql.empty()) return false;
-  const Result<ast::ExprPtr> when = sql::ParseExpression(trigger.when_sql);
-  bool found = !when.ok();
-  if (found) return true;
-  ast::WalkExprs(**when, [&](const ast::Expr& expr) {
-    const auto* name = ast::TryAs<ast::ColumnRef>(&expr);
-    found |= name != nullptr && !name->star && name->names.back() == column.name;
-    return found ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-  });
-  return found;
+  return std::ranges::count(trigger.columns, column.number) > 0 ||
+         sql::NamesRowColumn(trigger.when_sql, column.name);
 }
 
 }  // namespace helios::compute

@@ -5,7 +5,7 @@
 #include "common/catalog/trigger.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/types/casts.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/planner.h"
 #include "query/sql/stored/stored_expressions.h"
 
@@ -48,9 +48,8 @@ class Binding {
  private:
   bool BindsTable(const catalog::Table& table) {
     if (!table.view_sql.empty()) {
-      const auto parsed = sql::Parse(table.view_sql);
-      return parsed.ok() && parsed->size() == 1 &&
-             sql::AnalyzeView(*parsed->front().statement, {}, context_).ok();
+      const auto query = sql::LoadQuery(table.view_sql, context_.snapshot);
+      return query.ok() && sql::AnalyzeView(**query, {}, context_).ok();
     }
     bool binds = true;
     for (const catalog::Column& column : table.columns) {

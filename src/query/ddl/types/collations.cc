@@ -238,25 +238,26 @@ Status CheckChangedCollation(const catalog::Snapshot& snapshot, const catalog::T
   return is_referenced || has_key(table) ? CheckReferenceCollation(snapshot, column) : Status::Ok();
 }
 
-Status CheckIndexCollations(const catalog::Snapshot& snapshot, const catalog::Table& table,
-                            const catalog::Index& index) {
-  if (!index.primary && catalog::MethodOf(index).has_nondeterministic_collations)
-    return Status::Ok();
+const Collation* NondeterministicCollationOf(const catalog::Snapshot& snapshot,
+                                             const catalog::Table& table,
+                                             const catalog::Index& index) {
   for (const catalog::IndexKey& key : index.keys) {
     const Collation* collation =
         catalog::FindCollation(snapshot, catalog::CollationOf(snapshot, table, key));
-    if (collation == nullptr || collation->deterministic) continue;
-    if (!index.primary) {
-      return Error(ErrorCode::kFeatureNotSupported)
-          .Message("nondeterministic collations are not supported for access method \"{}\"",
-                   index.method);
-    }
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("primary keys under nondeterministic collation \"{}\" are not supported",
-                 collation->name)
-        .Hint("A UNIQUE constraint on a column that is NOT NULL does the same.");
+    if (collation != nullptr && !collation->deterministic) return collation;
   }
-  return Status::Ok();
+  return nullptr;
+}
+
+Status CheckIndexCollations(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                            const catalog::Index& index) {
+  if (catalog::MethodOf(index).has_nondeterministic_collations ||
+      NondeterministicCollationOf(snapshot, table, index) == nullptr) {
+    return Status::Ok();
+  }
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("nondeterministic collations are not supported for access method \"{}\"",
+               index.method);
 }
 
 namespace {

@@ -23,6 +23,10 @@ Status CheckReferenceCollation(const catalog::Snapshot& snapshot, const catalog:
 Status CheckChangedCollation(const catalog::Snapshot& snapshot, const catalog::Table& table,
                              const catalog::Column& column);
 
+// Of a part of the index, under which texts with different bytes may be equal. Null: none has one.
+const catalog::Collation* NondeterministicCollationOf(const catalog::Snapshot& snapshot,
+                                                      const catalog::Table& table,
+                                                      const catalog::Index& index);
 // 0A000 for an index that could not tell which texts are equal under the collation of a part.
 Status CheckIndexCollations(const catalog::Snapshot& snapshot, const catalog::Table& table,
                             const catalog::Index& index);

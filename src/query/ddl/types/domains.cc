@@ -185,7 +185,7 @@ Result<std::string> OverColumn(const std::string& check_sql, const std::string& 
 Status CheckValues(QueryRunner& runner, const UserType& domain, const catalog::Constraint& check) {
   HELIOS_TRY(const std::vector<DomainColumn> columns, FindColumns(runner.catalog(), domain));
   for (const auto& [table, column] : columns) {
-    HELIOS_TRY(const std::string condition, OverColumn(check.check_sql, column->name));
+    HELIOS_TRY(const std::string condition, OverColumn(check.check_sql.text, column->name));
     HELIOS_TRY(const bool violated, AnyRow(runner, *table, fmt::format("NOT ({})", condition)));
     if (!violated) continue;
     return Error(ErrorCode::kCheckViolation)

@@ -8,9 +8,9 @@
 #include "common/types/range_type.h"
 #include "common/types/record.h"
 #include "query/ddl/indexes/index_build.h"
+#include "query/ddl/objects/dependents.h"
 #include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::compute {
 
@@ -37,23 +37,6 @@ std::vector<const catalog::Table*> TablesHolding(const catalog::Snapshot& snapsh
   std::vector<const catalog::Table*> tables;
   for (const auto& [oid, table] : found) tables.push_back(table);
   return tables;
-}
-
-// A planner's view of a catalog that is not the session's yet.
-struct TrialContext {
-  TrialContext(SessionCatalog& catalog, std::shared_ptr<const catalog::Snapshot> snapshot)
-      : lookup(snapshot, catalog.SearchPath()), context(catalog.MakePlannerContext()) {
-    context.snapshot = std::move(snapshot);
-    context.lookup = &lookup;
-    context.variables = &sql::NamesOfStoredText();
-  }
-  const catalog::CatalogTypeLookup lookup;
-  sql::PlannerContext context;
-};
-
-Status AnalyzeText(const std::string& view_sql, sql::PlannerContext& context) {
-  HELIOS_TRY(std::vector<sql::RawStatement> statements, sql::Parse(view_sql));
-  return sql::AnalyzeView(*statements[0].statement, {}, context).status();
 }
 
 }  // namespace
@@ -121,33 +104,11 @@ Status LockTablesHolding(SessionCatalog& catalog, Oid type) {
   return Status::Ok();
 }
 
-Status CheckViewsAfter(QueryRunner& runner, DdlEditor& editor,
-                       std::shared_ptr<const catalog::Object> changed, const LostAttribute& lost) {
-  catalog::Editor trial(runner.catalog().Current());
-  trial.Put(std::move(changed));
-  TrialContext after(runner.catalog(), trial.Finish(0));
-  std::vector<Oid> views;
-  for (const auto& [oid, object] : editor.current().objects()) {
-    if (object->kind() != catalog::ObjectKind::kTable) continue;
-    const auto& view = static_cast<const catalog::Table&>(*object);
-    if (view.table_kind != catalog::TableKind::kView) continue;
-    if (AnalyzeText(view.view_sql, after.context).ok()) continue;
-    sql::PlannerContext now = runner.catalog().MakePlannerContext();
-    if (!AnalyzeText(view.view_sql, now).ok()) continue;  // Something else is wrong with it.
-    if (!lost.cascade) {
-      return Error(ErrorCode::kDependentObjectsStillExist)
-          .Message("cannot drop {} because other objects depend on it", lost.what)
-          .Detail("{} depends on {}", DescribeObject(runner.catalog(), view), lost.what)
-          .Hint("Use DROP ... CASCADE to drop the dependent objects too.");
-    }
-    views.push_back(oid);
-  }
-  if (views.empty()) return Status::Ok();
-  for (const Oid view : views) {
-    runner.state().SendNotice(
-        CascadeNotice(DescribeObject(runner.catalog(), *editor.current().Find(view))));
-  }
-  return DropObjects(runner, editor, views, true);
+Status DropUsesOfField(QueryRunner& runner, DdlEditor& editor, Oid type, int16_t field,
+                       const LostAttribute& lost) {
+  std::vector<Dependent> uses;
+  FindDefinitions(runner.catalog(), editor.current(), {type, field}, &uses);
+  return DropDependents(runner, editor, uses, lost.what, lost.cascade);
 }
 
 Status StoredComposites::Prepare(DdlEditor& editor) {

@@ -27,14 +27,14 @@ Status CheckMember(const catalog::Snapshot& snapshot, Oid type, std::string_view
 // made.
 Status LockTablesHolding(SessionCatalog& catalog, Oid type);
 
-// What reads `attribute` of the changed type or table, "column a of composite type t": 2BP01, or
-// with `cascade` dropped.
+// The definitions that name a field of a composite type, "column a of composite type t": 2BP01, or
+// with `cascade` they are dropped. For `type`, a table stands for its row type.
 struct LostAttribute {
   std::string what;
   bool cascade = false;
 };
-Status CheckViewsAfter(QueryRunner& runner, DdlEditor& editor,
-                       std::shared_ptr<const catalog::Object> changed, const LostAttribute& lost);
+Status DropUsesOfField(QueryRunner& runner, DdlEditor& editor, Oid type, int16_t field,
+                       const LostAttribute& lost);
 
 // The stored values of a composite type or of a table's row type, when attributes come and go:
 // values lie with their fields by position, so that every table that holds some is written anew.

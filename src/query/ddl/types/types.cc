@@ -6,7 +6,7 @@
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/objects/stored_names.h"
+#include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/types/collations.h"
 #include "query/ddl/types/stored_composites.h"
 #include "query/ddl/types/user_ranges.h"
@@ -225,12 +225,13 @@ class CompositeAlteration {
     const auto field = FindAttribute(type_->fields, command.name);
     if (field == type_->fields.end()) return NoAttribute(command);
     sources_.erase(sources_.begin() + (field - type_->fields.begin()));
+    const int16_t number = field->number;
     type_->fields.erase(field);
     moves_ = true;
     const LostAttribute lost{
         fmt::format("column {} of composite type {}", command.name, type_->name),
         command.behavior == ast::DropBehavior::kCascade};
-    return CheckViewsAfter(runner_, editor_, std::make_shared<UserType>(*type_), lost);
+    return DropUsesOfField(runner_, editor_, type_->oid, number, lost);
   }
 
   Status ChangeType(const ast::AlterCommand& command) {
@@ -326,7 +327,9 @@ Status RunAlterEnum(SessionCatalog& catalog, const ast::AlterEnumStatement& stat
     HELIOS_TRY(AddLabel(catalog, statement, type.get()));
   } else {
     HELIOS_TRY(RenameLabel(statement, type.get()));
-    HELIOS_TRY(FollowLabelChange(catalog, editor, type));
+    catalog::Editor renamed(catalog.Current());
+    renamed.Put(type);
+    HELIOS_TRY(RenameInBounds(editor, catalog::CatalogTypeLookup(renamed.Finish(0), {})));
   }
   editor.Put(std::move(type));
   editor.Save();
@@ -383,7 +386,7 @@ Status RenameType(SessionCatalog& catalog, const ast::RenameStatement& statement
   HELIOS_TRY(RequireFreeTypeName(editor.current(), type->schema, statement.new_name));
   auto copy = editor.Copy<UserType>(type->oid);
   copy->name = statement.new_name;
-  HELIOS_TRY(PutUnderNewName(editor, std::move(copy)));
+  editor.Put(std::move(copy));
   editor.Save();
   return Status::Ok();
 }

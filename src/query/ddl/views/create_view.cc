@@ -55,7 +55,7 @@ Status CheckReplacement(SessionCatalog& catalog, const catalog::Table& view,
 }
 
 bool IsUsed(const catalog::Snapshot& snapshot, const catalog::Table& view) {
-  return !snapshot.UsersOf(view.oid).empty() ||
+  return !snapshot.UsersOf(view.oid).empty() || !snapshot.DefinedWith(view.oid).empty() ||
          !snapshot.UsersOf(catalog::RowTypeOf(view.oid)).empty();
 }
 
@@ -125,7 +125,8 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   HELIOS_TRY(SetOptions(statement.options, &with_options));
   HELIOS_TRY(context.view_rules, sql::RulesOfView(with_options));
   HELIOS_TRY(sql::ViewDefinition definition,
-             sql::AnalyzeView(*statement.query, statement.columns, context));
+             sql::AnalyzeView(*statement.query, statement.columns, context,
+                              {.binds_late = sql::BindsLate(with_options)}));
   HELIOS_TRY(LockRead(catalog, *seen, definition.depends_on));
   if (schema != catalog.temporary_schema() && ReadsTemporary(catalog, definition.depends_on)) {
     catalog.state().SendNotice(

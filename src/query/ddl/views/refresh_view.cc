@@ -12,7 +12,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
 #include "query/session/queries/query_runner.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::compute {
 
@@ -65,7 +65,7 @@ Status ForNewRows(QueryRunner& runner, Status status, const catalog::Table& view
              RunOwnQuery(runner,
                          fmt::format("SELECT q::text FROM ({}) q WHERE q IS NOT NULL "
                                      "GROUP BY 1 HAVING count(*) > 1 LIMIT 1",
-                                     view.view_sql),
+                                     view.view_sql.text),
                          runner.catalog().role()));
   if (twice.row_count() == 0) return status;
   return Error(ErrorCode::kCardinalityViolation)
@@ -110,17 +110,14 @@ Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& stat
   editor.Put(view);
   editor.Save();
   if (!statement.with_data) return Status::Ok();
-  HELIOS_TRY(std::vector<sql::RawStatement> query, sql::Parse(view->view_sql));
-  if (query.size() != 1 || query[0].statement->kind != ast::StatementKind::kSelect) {
-    return Error(ErrorCode::kDataCorrupted)
-        .Message("the stored query of materialized view \"{}\" is no query", view->name);
-  }
+  HELIOS_TRY(const ast::StatementPtr query,
+             sql::LoadQuery(view->view_sql, runner.catalog().Current()));
   // The view shows what its owner may see, whoever refreshes it.
   const ActingAs owner(runner.state(), view->owner, ActingAs::Kind::kRestricted);
   const auto make = [&] {
     sql::PlannerContext context = runner.catalog().MakePlannerContext();
     context.variables = &sql::NamesOfStoredText();
-    return runner.MakePlan(*query[0].statement, context);
+    return runner.MakePlan(*query, context);
   };
   HELIOS_TRY(std::shared_ptr<const sql::plan::Plan> plan, runner.PlanLocked(make));
   return ForNewRows(runner, FillTable(runner, std::move(plan), {}, *view).status(), *view,

@@ -4,9 +4,11 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "common/base/canceled.h"
+#include "common/catalog/column_options.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/engine/analyze/joint_analysis.h"
@@ -25,8 +27,22 @@ struct Sketch {
 
   // All of them have seen the same rows.
   uint64_t row_count() const { return parts[0].row_count(); }
-  catalog::ColumnStatistics Summarize(size_t column) const {
-    return parts[column % parts.size()].Summarize(column / parts.size());
+  // As SET STATISTICS and n_distinct of the column say. Null: it is to have none.
+  std::shared_ptr<const catalog::ColumnStatistics> Summarize(const catalog::Table& table,
+                                                             size_t position) const {
+    auto live = table.columns | std::views::filter([](const auto& one) { return !one.dropped; });
+    const catalog::Column& column = *std::next(live.begin(), static_cast<ptrdiff_t>(position));
+    if (column.statistics_target == 0) return nullptr;
+    const size_t target = column.statistics_target < 0
+                              ? TableSketch::kDefaultTarget
+                              : static_cast<size_t>(column.statistics_target);
+    catalog::ColumnStatistics found =
+        parts[position % parts.size()].Summarize(position / parts.size(), target);
+    const auto option = column.options.find(catalog::kDistinctOption);
+    const double told =
+        option == column.options.end() ? 0 : catalog::ParseDistinct(option->second).value_or(0);
+    if (told != 0) found.distinct = told;
+    return std::make_shared<const catalog::ColumnStatistics>(std::move(found));
   }
 };
 
@@ -183,7 +199,7 @@ Status AnalyzeTable(QueryRunner& runner, Oid oid, const std::vector<std::string>
   const Sketch& sketch = *read;
   std::vector<std::shared_ptr<const catalog::ColumnStatistics>> statistics(seen.columns.size());
   HELIOS_TRY(reader.ForEachColumn([&](size_t index) {
-    statistics[index] = std::make_shared<const catalog::ColumnStatistics>(sketch.Summarize(index));
+    statistics[index] = sketch.Summarize(seen, index);
     return Status::Ok();
   }));
   // An expression may fail for some row. That is for a user to see, who would run ANALYZE.
@@ -207,7 +223,7 @@ Status AnalyzeTable(QueryRunner& runner, Oid oid, const std::vector<std::string>
     if (!columns.empty() && std::ranges::find(columns, read.name) == columns.end()) continue;
     for (catalog::Column& column : changed->columns) {
       if (column.number != read.number || column.dropped || column.type != read.type) continue;
-      column.statistics = statistics[index];
+      if (statistics[index] != nullptr) column.statistics = statistics[index];
     }
   }
   editor.Put(changed);

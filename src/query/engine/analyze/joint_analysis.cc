@@ -57,7 +57,7 @@ std::string QueryFor(SessionCatalog& catalog, const catalog::Table& table,
       add(QuoteIdentifier(table.FindColumn(number)->name));
     }
     for (const StatisticsObject::Expression& expression : object.expressions) {
-      add("(" + expression.sql + ")");
+      add("(" + expression.sql.text + ")");
     }
   }
   // A partitioned table has no rows of its own.

@@ -16,8 +16,6 @@ namespace {
 // PostgreSQL's at its default statistics target of 100: enough for bounds that are a tenth off at
 // most (Chaudhuri and others, 1998).
 constexpr size_t kSampleRowsMax = 30'000;
-constexpr size_t kCommonValuesMax = 100;
-constexpr size_t kBoundsMax = 101;
 // Wider values are counted, but neither compared nor kept.
 constexpr size_t kValueBytesMax = 1024;
 // A value is common when it is so many times as frequent as the average one.
@@ -225,11 +223,11 @@ double TableSketch::AverageWidth(const Column& column) {
 
 // Largest first.
 std::vector<TableSketch::Run> TableSketch::FindCommon(const std::vector<Run>& runs, bool has_all,
-                                                      double average_count) {
+                                                      double average_count, size_t target) {
   // When all rows are in the sample, what is there twice is common; else chance plays a part, but
   // not with few values that are each met again and again.
   const bool is_certain =
-      has_all || (runs.size() <= kCommonValuesMax &&
+      has_all || (runs.size() <= target &&
                   std::ranges::all_of(runs, [](const Run& run) { return run.count > 1; }));
   std::vector<Run> common;
   for (const Run& run : runs) {
@@ -239,14 +237,13 @@ std::vector<TableSketch::Run> TableSketch::FindCommon(const std::vector<Run>& ru
     }
   }
   std::ranges::stable_sort(common, std::greater(), &Run::count);
-  if (common.size() > kCommonValuesMax) common.resize(kCommonValuesMax);
+  if (common.size() > target) common.resize(target);
   return common;
 }
 
 // Over what is not common.
 std::vector<std::string> TableSketch::FindBounds(const std::vector<Item>& items,
-                                                 const std::vector<Run>& common,
-                                                 size_t value_count) {
+                                                 const std::vector<Run>& common, size_t count) {
   std::vector<bool> is_common(items.size(), false);
   for (const Run& run : common) {
     std::fill_n(is_common.begin() + static_cast<ptrdiff_t>(run.begin), run.count, true);
@@ -256,7 +253,6 @@ std::vector<std::string> TableSketch::FindBounds(const std::vector<Item>& items,
     if (!is_common[i]) others.push_back(i);
   }
   std::vector<std::string> bounds;
-  const size_t count = std::min(kBoundsMax, value_count);
   if (count < 2) return bounds;
   for (size_t bound = 0; bound < count; ++bound) {
     bounds.push_back(items[others[bound * (others.size() - 1) / (count - 1)]].key);
@@ -276,7 +272,7 @@ std::vector<std::optional<std::string>> TableSketch::SampledKeys(size_t index) c
   return keys;
 }
 
-catalog::ColumnStatistics TableSketch::Summarize(size_t index) const {
+catalog::ColumnStatistics TableSketch::Summarize(size_t index, size_t target) const {
   const Column& column = columns_[index];
   const uint64_t filled_count = row_count_ - column.null_count;
   catalog::ColumnStatistics result;
@@ -299,13 +295,14 @@ catalog::ColumnStatistics TableSketch::Summarize(size_t index) const {
 
   const double distinct = result.distinct < 0 ? -result.distinct * row_count : result.distinct;
   const double average_count = static_cast<double>(items.size()) / std::max(distinct, 1.0);
-  const std::vector<Run> common = FindCommon(runs, items.size() == filled_count, average_count);
+  const std::vector<Run> common =
+      FindCommon(runs, items.size() == filled_count, average_count, target);
   for (const Run& run : common) {
     result.common_values.push_back(items[run.begin].key);
     result.common_fractions.push_back(static_cast<double>(run.count) /
                                       static_cast<double>(places_.size()));
   }
-  result.bounds = FindBounds(items, common, runs.size() - common.size());
+  result.bounds = FindBounds(items, common, std::min(target + 1, runs.size() - common.size()));
   return result;
 }
 

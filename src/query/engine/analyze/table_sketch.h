@@ -30,7 +30,9 @@ class TableSketch {
   void Add(const Chunk& rows);
 
   uint64_t row_count() const { return row_count_; }
-  catalog::ColumnStatistics Summarize(size_t column) const;
+  // `target`: so many common values are kept at most, and as many steps of the histogram.
+  static constexpr size_t kDefaultTarget = 100;
+  catalog::ColumnStatistics Summarize(size_t column, size_t target = kDefaultTarget) const;
   // The column's values of the sampled rows as keys, in the same order for each column. An empty
   // key is NULL; none: the value is too wide, or cannot be a key.
   std::vector<std::optional<std::string>> SampledKeys(size_t column) const;
@@ -64,9 +66,9 @@ class TableSketch {
   std::vector<Item> SortedSample(const Column& column) const;
   static double AverageWidth(const Column& column);
   static std::vector<Run> FindCommon(const std::vector<Run>& runs, bool has_all,
-                                     double average_count);
+                                     double average_count, size_t target);
   static std::vector<std::string> FindBounds(const std::vector<Item>& items,
-                                             const std::vector<Run>& common, size_t value_count);
+                                             const std::vector<Run>& common, size_t count);
   double CountDistinct(const Column& column, size_t item_count, size_t run_count) const;
 
   std::vector<Column> columns_;

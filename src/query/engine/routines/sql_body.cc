@@ -10,6 +10,7 @@
 #include "query/engine/session_impl.h"
 #include "query/session/access/schema_usage.h"
 #include "query/session/statement_names.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/parser/parser.h"
 
 namespace helios::compute {
@@ -31,19 +32,21 @@ class SqlBody : public RoutineBody {
 
   Status Parse() {
     const catalog::Routine& routine = shape_.routine();
-    const std::string& text = routine.analyzed_body.empty() ? routine.body : routine.analyzed_body;
-    HELIOS_TRY(std::vector<sql::RawStatement> parsed, sql::Parse(text));
-    for (sql::RawStatement& raw : parsed) {
+    const std::string& text =
+        routine.analyzed_body.empty() ? routine.body : routine.analyzed_body.text;
+    HELIOS_TRY(std::vector<sql::ast::StatementPtr> loaded,
+               sql::LoadBody(routine, session_.catalog().Current()));
+    for (sql::ast::StatementPtr& statement : loaded) {
       auto prepared = std::make_shared<PreparedStatement>();
       prepared->text = text;
       auto names = std::make_shared<sql::VariableNames>(
-          sql::ArgumentNames(routine, shape_.arguments, *raw.statement));
+          sql::ArgumentNames(routine, shape_.arguments, *statement));
       // The standard's bodies were bound when they were made, before any call.
       names->is_stored = !routine.analyzed_body.empty();
       if (!names->is_stored) names->collation = shape_.collation;
       prepared->variables = std::move(names);
       for (const SqlType& type : shape_.arguments) prepared->declared_types.push_back(type.oid);
-      prepared->statement = std::move(raw.statement);
+      prepared->statement = std::move(statement);
       statements_.push_back(std::move(prepared));
     }
     const bool is_any_row =

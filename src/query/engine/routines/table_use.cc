@@ -120,7 +120,8 @@ class Search {
     const bool is_sql = routine.language == "sql";
     if (sql::IsPsmLanguage(routine.language)) return true;
     if (!is_sql && routine.language != "plpgsql") return false;
-    const std::string& body = routine.analyzed_body.empty() ? routine.body : routine.analyzed_body;
+    const std::string& body =
+        routine.analyzed_body.empty() ? routine.body : routine.analyzed_body.text;
     return FindsStatement(body, is_sql) || FindsRoutine(body) || FindsOperator(body);
   }
 

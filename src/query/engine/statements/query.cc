@@ -419,6 +419,7 @@ Result<uint64_t> CreateFromQuery(QueryRunner& runner, TableFromQuery wanted) {
   HELIOS_TRY(const Oid schema, CreationSchema(runner.catalog(), wanted.name));
   HELIOS_TRY(const std::shared_ptr<catalog::Table> table,
              PlaceTable(runner.catalog(), wanted, schema));
+  table->unlogged = !table->temporary && wanted.name.persistence == ast::Persistence::kUnlogged;
   HELIOS_TRY(runner.catalog().LockName(schema, wanted.name.name));
   HELIOS_TRY(RequireFreeTableName(*runner.catalog().Current(), schema, wanted.name.name));
   HELIOS_TRY(std::shared_ptr<const sql::plan::Plan> plan, PlanQuery(runner, wanted));

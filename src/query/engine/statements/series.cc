@@ -28,6 +28,18 @@ Status TakeRows(Portal& portal, UtilityResult* result) {
   return Status::Ok();
 }
 
+// Whether the error is what IF EXISTS passes over, of a statement that has no such words itself.
+bool LacksItsObject(const ast::Statement& part, const Status& error) {
+  using enum ErrorCode;
+  const bool lacks_container = error.Is(kInvalidSchemaName) || error.Is(kInvalidCatalogName);
+  if (part.kind == ast::StatementKind::kComment) {
+    return lacks_container || error.Is(kUndefinedTable) || error.Is(kUndefinedColumn) ||
+           error.Is(kUndefinedObject) || error.Is(kUndefinedFunction);
+  }
+  return lacks_container &&
+         (part.kind == ast::StatementKind::kAlterOwner || part.kind == ast::StatementKind::kRename);
+}
+
 }  // namespace
 
 Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, const Portal& whole,
@@ -59,6 +71,7 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, co
       session.state().SendNotice(std::move(notice));
       break;
     }
+    if (statement.may_end_early && i == statement.main && LacksItsObject(*part, status)) break;
     if (!status.ok()) session.deferred_definitions().RollbackTo(deferred_mark);
     HELIOS_TRY(std::move(status));
     const StatementFacts facts = FactsOf(*part, portal, 0);

@@ -5,6 +5,7 @@
 
 #include "common/base/check.h"
 #include "common/base/codec.h"
+#include "common/catalog/primary_key.h"
 #include "common/catalog/publication.h"
 #include "common/catalog/table_routes.h"
 #include "common/types/io.h"
@@ -57,7 +58,7 @@ LoggedTable::LoggedTable(const catalog::Snapshot& snapshot, const catalog::Table
                          .type = from.type,
                          .value_type = from.type,
                          .is_identity = std::ranges::count(identity, from.number) > 0,
-                         .is_key = std::ranges::count(table.primary_key, from.number) > 0,
+                         .is_key = catalog::IsInPrimaryKey(table, from.number),
                          .is_generated = from.generated,
                          .not_null = from.not_null};
     if (layout != nullptr) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/catalog/collation.h"
+#include "common/catalog/primary_key.h"
 #include "common/types/type_lookup.h"
 
 namespace helios::compute {
@@ -46,8 +47,7 @@ std::optional<FieldOrigin> OriginOf(const catalog::Snapshot& snapshot,
     origin.collation = found->name;
   }
   origin.is_not_null = column->not_null;
-  origin.is_in_primary_key =
-      std::ranges::find(table->primary_key, column->number) != table->primary_key.end();
+  origin.is_in_primary_key = catalog::IsInPrimaryKey(*table, column->number);
   origin.is_in_unique_key = std::ranges::any_of(table->indexes, [&](Oid oid) {
     const catalog::Index* const index = snapshot.FindIndex(oid);
     return index != nullptr && index->unique && !index->primary &&

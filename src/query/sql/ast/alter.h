@@ -53,6 +53,18 @@ enum class AlterAction : uint8_t {
   kDetachPartition,
   kForeignOptions,  // Of the column `name`, or else of the table.
   kMoveColumn,      // Behind the column `word`, or to the front: query/sql/stored/column_order.h.
+  kSetUpdateTime,   // ON UPDATE CURRENT_TIMESTAMP of the column.
+  kResetColumn,     // Takes that, and the comment, from the column.
+  // What the next ones mean depends on the table. Each stands alone in its statement, and becomes
+  // some of those above: query/ddl/tables/derived_commands.h.
+  kDropPrimaryKey,
+  kAllowNull,         // DROP NOT NULL, unless the column is in the primary key.
+  kShrinkKeys,        // Keys and indexes lose the `columns`, unless they have no others.
+  kIndexColumns,      // Makes the index `name` over the `columns`, unless one begins with them.
+  kKeepBytes,         // Makes a column of bytes one of texts (`word` "text"), or the reverse.
+  kSetCollation,      // Gives all columns of texts the collation of `column`.
+  kEnsureIdentity,    // Makes the column an identity column that goes on behind its values.
+  kContinueIdentity,  // The identity goes on at `number`, or behind the column's values.
 };
 
 enum class DropBehavior : uint8_t { kRestrict, kCascade };
@@ -77,10 +89,11 @@ struct AlterCommand {
   bool concurrently = false;  // kDetachPartition
   std::unique_ptr<TypeName> of_type;
   bool keeps_scale = false;  // kAlterType: refused if a number would lose digits of its scale.
+  NameList columns;
 
   HELIOS_AST_FIELDS(AlterCommand, action, name, column_number, if_exists, if_not_exists, behavior,
                     column, expr, constraint, options, owner, number, word, relation, bound,
-                    concurrently, of_type, keeps_scale)
+                    concurrently, of_type, keeps_scale, columns)
 };
 
 // `object_type` says which word the user wrote: TABLE, INDEX, VIEW, SEQUENCE, TYPE, ...

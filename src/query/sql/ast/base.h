@@ -2,9 +2,9 @@
 // items, statements), their kinds, and the list of fields from which copies, comparisons and walks
 // are made (ast_util.h).
 //
-// The tree is a value: each node owns its children. Nothing in it is bound: names are as the user
-// wrote them after case folding. A `location` is a character offset into the statement's text,
-// from 0, or -1 when unknown; it never takes part in a comparison.
+// The tree is a value: each node owns its children. From a parser, names are as the user wrote them
+// after case folding, and no `binding` is set. A `location` is a character offset into the
+// statement's text, from 0, or -1 when unknown. Neither takes part in a comparison.
 #pragma once
 
 #include <cstdint>
@@ -57,6 +57,16 @@ enum class StatementKind : uint8_t {
 #undef HELIOS_AST_STATEMENT
 };
 
+// What a node of a stored definition means, whatever its names are by now.
+// docs/formats/definitions.md has the meaning of the numbers for each kind of node; 0: not set.
+struct Binding {
+  uint32_t object = 0;
+  uint32_t part = 0;
+  uint32_t argument_type = 0;
+
+  bool operator==(const Binding&) const = default;
+};
+
 struct Expr {
   virtual ~Expr() = default;
   Expr(const Expr&) = delete;
@@ -64,6 +74,7 @@ struct Expr {
 
   const ExprKind kind;
   int location = -1;
+  Binding binding;
 
  protected:
   explicit Expr(ExprKind k) : kind(k) {}
@@ -76,6 +87,7 @@ struct FromItem {
 
   const FromKind kind;
   int location = -1;
+  Binding binding;
 
  protected:
   explicit FromItem(FromKind k) : kind(k) {}
@@ -144,7 +156,9 @@ T* TryAs(Base* node) {
 
 // HELIOS_AST_FIELDS(Type, a, b, ...) inside `struct Type` names every field that makes two nodes
 // equal or different. `Type::ForEachField(f)` calls f(&Type::a), f(&Type::b), ...
+// Stored definitions have the names of these fields in them (docs/formats/definitions.md).
 #define HELIOS_AST_FIELDS(Type, ...)                                  \
+  static constexpr const char* kFieldNames = #__VA_ARGS__;            \
   template <typename F>                                               \
   static void ForEachField([[maybe_unused]] F&& f) {                  \
     __VA_OPT__(HELIOS_AST_EXPAND(HELIOS_AST_EACH(Type, __VA_ARGS__))) \

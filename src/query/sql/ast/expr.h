@@ -15,6 +15,7 @@ struct TypeName {
   bool set_of = false;            // SETOF
   bool percent_type = false;      // name%TYPE
   int location = -1;
+  Binding binding = {};
 
   HELIOS_AST_FIELDS(TypeName, names, modifiers, array_bounds, set_of, percent_type)
 };

@@ -93,6 +93,7 @@ struct IndirectionStep {
   std::string field;  // kField
   ExprPtr lower;      // kSlice, may be null: [:3]
   ExprPtr upper;      // kSubscript; kSlice, may be null: [2:]
+  Binding binding = {};
 
   HELIOS_AST_FIELDS(IndirectionStep, step, field, lower, upper)
 };

@@ -22,6 +22,7 @@ struct RelationName {
   int location = -1;
   Hold hold = Hold::kNone;
   std::string first_schema = {};  // Without `schema`, it is looked for here before the search path.
+  Binding binding = {};
 
   HELIOS_AST_FIELDS(RelationName, catalog, schema, name, only, persistence, hold, first_schema)
 };

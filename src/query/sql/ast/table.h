@@ -143,6 +143,7 @@ struct LikeClause {
   static constexpr uint32_t kComments = 1, kCompression = 2, kConstraints = 4, kDefaults = 8,
                             kGenerated = 16, kIdentity = 32, kIndexes = 64, kStatistics = 128,
                             kStorage = 256;
+  static constexpr uint32_t kUpdateTimes = 1U << 31;  // Of MySQL; INCLUDING ALL leaves it out.
   RelationName relation;
   uint32_t including = 0;    // Bits from above.
   size_t before_column = 0;  // How many column definitions stood before it.

@@ -14,6 +14,7 @@ template <typename T>
 void CopyFields(T& to, const T& from) {
   T::ForEachField([&](auto member) { CopyValue(to.*member, from.*member); });
   if constexpr (requires { to.location; }) to.location = from.location;
+  if constexpr (requires { to.binding; }) to.binding = from.binding;
   if constexpr (requires { to.is_of_server; }) to.is_of_server = from.is_of_server;
   if constexpr (requires { to.target_location; }) to.target_location = from.target_location;
 }
@@ -274,6 +275,10 @@ void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit) 
 }
 
 void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& change) {
+  NameWalker<RelationName>(change).Node(root);
+}
+
+void ChangeRelations(Expr& root, const std::function<void(RelationName&)>& change) {
   NameWalker<RelationName>(change).Node(root);
 }
 

@@ -45,6 +45,7 @@ bool WalkExprs(const Statement& root, const ConstExprVisitor& visit);
 using RelationVisitor = std::function<void(const RelationName&)>;
 void WalkRelations(const Statement& root, const RelationVisitor& visit);
 void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& change);
+void ChangeRelations(Expr& root, const std::function<void(RelationName&)>& change);
 
 // Visits every text in the tree: names, words and constants.
 void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit);

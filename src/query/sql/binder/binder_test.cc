@@ -235,7 +235,7 @@ TEST_F(BinderTest, TableExpressions) {
     auto tree = ParseExpression(sql);
     HELIOS_CHECK(tree.ok());
     auto bound = BindTableExpression(**tree, "t", columns, purpose, type, "x", context);
-    return bound.ok() ? bound->sql : TestCatalog::ErrorText(bound.status());
+    return bound.ok() ? bound->sql.text : TestCatalog::ErrorText(bound.status());
   };
   const SqlType int4{type_oid::kInt4, -1};
   EXPECT_EQ(bind("a > 1", ExpressionPurpose::kCheck, {}), "(a > 1)");

@@ -77,6 +77,7 @@ Result<ExprPtr> TypeRules::CoerceUnknownConstant(const expr::ConstantExpr& const
   if (constant.value.is_null()) {
     Value null = Value::Null({base.oid, -1});
     null.SetPhysical(Physical(base.oid));
+    if (Category(base.oid) != TypeCategory::kPseudo) NoteConstant(null, at, context);
     result = std::make_unique<expr::ConstantExpr>(std::move(null));
     result->location = at;
     if (base.oid != target.oid) return CoerceToDomain(std::move(result), target, context, location);
@@ -140,7 +141,8 @@ void TypeRules::NoteConstant(const Value& value, int location, CastContext conte
   if (shown_casts_ == nullptr || location < 0 || context == CastContext::kExplicit) return;
   ShownCast shown{value.type(), std::nullopt};
   // Names of objects stay as written: what they are shown as depends on who looks.
-  if (Category(value.type().oid) != TypeCategory::kString && !IsRegType(value.type().oid)) {
+  if (!value.is_null() && Category(value.type().oid) != TypeCategory::kString &&
+      !IsRegType(value.type().oid)) {
     auto text = FormatTextValue(value, *format_);
     if (text.ok()) shown.text = std::move(text).value();
   }
@@ -149,6 +151,10 @@ void TypeRules::NoteConstant(const Value& value, int location, CastContext conte
 
 void TypeRules::NoteSessionLiteral(const Value& value, std::string_view text, int location) {
   const SqlType type = value.type();
+  if (IsRegType(type.oid) || type.oid >= kFirstUserOid) {
+    session_literals_->named[{location, std::string(text)}] = {
+        type.oid, IsRegType(type.oid) ? value.As<uint32_t>() : kInvalidOid};
+  }
   if (IsRegType(type.oid) || IsRegType(Element(type.oid))) {
     session_literals_->has_names |= text.find('.') == std::string_view::npos && !IsNumber(text);
     return;
@@ -157,7 +163,11 @@ void TypeRules::NoteSessionLiteral(const Value& value, std::string_view text, in
   TextFormat fixed;
   fixed.lookup = format_->lookup;
   auto written = FormatTextValue(value, fixed);
-  if (written.ok()) session_literals_->texts[location] = std::move(written).value();
+  if (!written.ok()) return;
+  session_literals_->texts[location] = std::move(written).value();
+  // Constants that a dialect has made may share their location.
+  session_literals_->named.try_emplace({location, std::string(text)},
+                                       SessionLiterals::Named{type.oid});
 }
 
 // Casts of an assignment are not shown: reading the text back assigns again.

@@ -44,6 +44,10 @@ class FormulaBinder {
   virtual SqlType AggregatedType(const expr::Expr& value) = 0;
 };
 
+// schema._own(expression) reads the expression by the rules of the schema's dialect, whoever reads
+// the text around it: so a CHECK constraint means what the same words mean in WHERE.
+inline constexpr char kOwnRulesCall[] = "_own";
+
 // Under these rules a name that is no column may be an earlier item of the select list, and $2 is
 // the second column.
 //

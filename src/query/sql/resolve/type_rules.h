@@ -47,6 +47,12 @@ struct SessionLiterals {
   std::map<int, std::string> texts;
   // There are others, names that a search path resolves, for which there is no such text.
   bool has_names = false;
+  // Those that name an object or have a user's type, by their location and text.
+  struct Named {
+    Oid type = kInvalidOid;
+    Oid object = kInvalidOid;  // The value of a regclass, or of its like.
+  };
+  std::map<std::pair<int, std::string>, Named> named;
 
   bool empty() const { return texts.empty() && !has_names; }
 };
@@ -62,11 +68,13 @@ class TypeRules {
  public:
   TypeRules(const catalog::CatalogTypeLookup* lookup, const TextFormat* format,
             ParameterTypes* parameters, const Rules& rules)
-      : lookup_(lookup), format_(format), parameters_(parameters), rules_(rules) {}
+      : lookup_(lookup), format_(format), parameters_(parameters), rules_(&rules) {}
 
   // Those of what is being bound. Text of the catalog keeps PostgreSQL's: a view means the same to
   // all dialects.
-  const Rules& rules() const { return names_are_granted_ ? *stored_rules_ : rules_; }
+  const Rules& rules() const { return names_are_granted_ ? *stored_rules_ : *rules_; }
+  // Those of what the statement itself says. Never null.
+  const Rules*& written_rules() { return rules_; }
   // Those of the catalog's text. Only a view may have others than PostgreSQL's. Never null.
   const Rules*& stored_rules() { return stored_rules_; }
 
@@ -169,7 +177,7 @@ class TypeRules {
   const catalog::CatalogTypeLookup* lookup_;
   const TextFormat* format_;
   ParameterTypes* parameters_;
-  const Rules& rules_;
+  const Rules* rules_;
   const Rules* stored_rules_ = &PostgreSqlRules();
   ShownCasts* shown_casts_ = nullptr;
   SessionLiterals* session_literals_ = nullptr;

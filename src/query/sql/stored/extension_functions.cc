@@ -5,10 +5,6 @@
 #include "common/catalog/objects.h"
 #include "common/expr/function_library.h"
 #include "common/expr/function_registry.h"
-#include "query/sql/ast/expr_forms.h"
-#include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::sql {
 
@@ -87,63 +83,6 @@ void NameBySearchPath(const catalog::CatalogTypeLookup& lookup, ast::FunctionCal
   call->name = {function};
   if (ExtensionOfFunction(call->name, lookup) == extension) return;
   call->name = {lookup.snapshot().FindSchema(extension->schema)->name, function};
-}
-
-bool CallsFunction(std::string_view stored_sql, std::string_view schema, std::string_view name) {
-  if (stored_sql.find(name) == std::string_view::npos) return false;
-  const auto tree = ParseExpression(stored_sql);
-  if (!tree.ok()) return false;
-  const ast::Expr& root = **tree;
-  return !ast::WalkExprs(root, [&](const ast::Expr& expr) {
-    const auto* call = ast::TryAs<ast::FunctionCall>(&expr);
-    const bool calls = call != nullptr && call->name.size() == 2 && call->name[0] == schema &&
-                       call->name[1] == name;
-    return calls ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-  });
-}
-
-bool UsesOperator(std::string_view stored_sql, std::string_view schema, std::string_view name) {
-  if (stored_sql.find("OPERATOR(") == std::string_view::npos) return false;
-  const auto tree = ParseExpression(stored_sql);
-  if (!tree.ok()) return false;
-  const ast::Expr& root = **tree;
-  return !ast::WalkExprs(root, [&](const ast::Expr& expr) {
-    const auto* op = ast::TryAs<ast::Operator>(&expr);
-    const bool uses =
-        op != nullptr && op->op.size() == 2 && op->op[0] == schema && op->op[1] == name;
-    return uses ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-  });
-}
-
-bool CastsTo(std::string_view stored_sql, std::string_view schema, std::string_view name) {
-  if (stored_sql.find("::" + QuoteQualifiedName({std::string(schema), std::string(name)})) ==
-      std::string_view::npos) {
-    return false;
-  }
-  const auto tree = ParseExpression(stored_sql);
-  if (!tree.ok()) return false;
-  const ast::Expr& root = **tree;
-  return !ast::WalkExprs(root, [&](const ast::Expr& expr) {
-    const auto* cast = ast::TryAs<ast::Cast>(&expr);
-    const bool names_it = cast != nullptr && cast->type.names.size() == 2 &&
-                          cast->type.names[0] == schema && cast->type.names[1] == name;
-    return names_it ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-  });
-}
-
-bool CallsExtension(std::string_view stored_sql, const catalog::Extension& extension) {
-  if (stored_sql.find(extension.name) == std::string_view::npos) return false;
-  const auto tree = ParseExpression(stored_sql);
-  if (!tree.ok()) return false;
-  const ast::Expr& root = **tree;
-  return !ast::WalkExprs(root, [&extension](const ast::Expr& expr) {
-    const auto* call = ast::TryAs<ast::FunctionCall>(&expr);
-    const auto* cast = ast::TryAs<ast::Cast>(&expr);
-    const bool calls =
-        (call != nullptr && call->name.size() == 2 && call->name[0] == extension.name) ||
-        (cast != nullptr && cast->type.names.size() == 2 && cast->type.names[0] == extension.name);
-    return calls ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
-  });
 }
 
 }  // namespace helios::sql

@@ -29,14 +29,4 @@ void NameByExtension(const catalog::CatalogTypeLookup& lookup, ast::FunctionCall
 // The reverse for users: with the schema, or without it where the search path finds the function.
 void NameBySearchPath(const catalog::CatalogTypeLookup& lookup, ast::FunctionCall* call);
 
-// Whether the stored expression calls a function of this name, after its schema as stored text has
-// it.
-bool CallsFunction(std::string_view stored_sql, std::string_view schema, std::string_view name);
-// Whether the stored expression uses an operator of this name that a user made.
-bool UsesOperator(std::string_view stored_sql, std::string_view schema, std::string_view name);
-// Whether the stored expression casts to a type of this name, or to arrays of it.
-bool CastsTo(std::string_view stored_sql, std::string_view schema, std::string_view name);
-// Whether the stored expression calls a function of the extension.
-bool CallsExtension(std::string_view stored_sql, const catalog::Extension& extension);
-
 }  // namespace helios::sql

@@ -99,7 +99,7 @@ Result<std::vector<expr::ExprPtr>> BindPartitionKey(const catalog::Table& table,
 }
 
 std::string ShowPartitionKeyPart(const catalog::Table& table, const PartitionKey::Part& part) {
-  if (part.column == 0) return part.expression_sql;
+  if (part.column == 0) return part.expression_sql.text;
   const catalog::Column* column = table.FindColumn(part.column);
   return column == nullptr ? "" : QuoteIdentifier(column->name);
 }

@@ -5,6 +5,8 @@
 
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
+#include "query/sql/definition/define.h"
+#include "query/sql/definition/expand.h"
 #include "query/sql/name_rights.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/stored/table_expr.h"
@@ -42,33 +44,13 @@ std::unordered_set<const ast::ColumnRef*> OwnColumns(const ast::Expr& root) {
   return own;
 }
 
-// A copy with the relation of each column that a sub-select names without.
-ast::ExprPtr WithRelations(const ast::Expr& expr, const binder::RecordedNames& recorded) {
-  const std::unordered_set<const ast::ColumnRef*> own = OwnColumns(expr);
-  std::vector<const ast::ColumnRef*> originals;
-  ast::WalkExprs(expr, [&originals](const ast::Expr& node) {
-    if (const auto* column = ast::TryAs<ast::ColumnRef>(&node)) originals.push_back(column);
-    return ast::WalkStep::kDescend;
-  });
-  ast::ExprPtr copy = ast::Clone(expr);
-  size_t index = 0;
-  ast::WalkExprs(*copy, [&](ast::Expr& node) {
-    auto* column = ast::TryAs<ast::ColumnRef>(&node);
-    if (column == nullptr) return ast::WalkStep::kDescend;
-    const ast::ColumnRef* original = originals[index++];
-    const auto relation = recorded.column_relations.find(original);
-    const bool is_named = original->names.size() > 1;
-    if (relation != recorded.column_relations.end() && !is_named && !own.contains(original)) {
-      column->names.insert(column->names.begin(), relation->second);
-    }
-    return ast::WalkStep::kDescend;
-  });
-  return copy;
-}
+}  // namespace
 
-// The errors are those of the condition itself, not of a query around it.
-Result<ast::ExprPtr> Check(const ast::Expr& expr, const catalog::Table& table,
-                           PlannerContext& context) {
+Result<catalog::Definition> BindPolicy(const ast::Expr& expr, const catalog::Table& table,
+                                       PlannerContext& context) {
+  // What other policies hide is no matter of this one's definition.
+  const Temporarily role(context.role, Oid{catalog::kBootstrapRole});
+  ast::ExprPtr root = ast::Clone(expr);
   plan::Plan scratch;
   binder::BindContext binding(context, &scratch);
   binding.RecordNames();
@@ -84,32 +66,13 @@ Result<ast::ExprPtr> Check(const ast::Expr& expr, const catalog::Table& table,
     row->schema = schema->name;
   }
   row->catalog_table = &table;
-  Result<expr::ExprPtr> found = binder::BindExpr(binding, expr, scope);
+  Result<expr::ExprPtr> found = binder::BindExpr(binding, *root, scope);
   if (!found.ok()) return RefuseClosed(std::move(found).status(), context);
   HELIOS_TRY(RequireNames(scratch.privileges, context));
   expr::ExprPtr bound = std::move(found).value();
   HELIOS_TRY(bound, binding.types().CoerceBoolean(std::move(bound), "POLICY"));
-  return WithRelations(expr, binding.recorded());
-}
-
-}  // namespace
-
-Result<std::string> BindPolicy(const ast::Expr& expr, const catalog::Table& table,
-                               PlannerContext& context) {
-  // What other policies hide is no matter of this one's text.
-  const Temporarily role(context.role, Oid{catalog::kBootstrapRole});
-  HELIOS_TRY(ast::ExprPtr condition, Check(expr, table, context));
-  HELIOS_TRY(const ViewDefinition analyzed,
-             AnalyzeView(*QueryOver(std::move(condition), table, *context.snapshot), {}, context));
-  HELIOS_TRY(std::vector<RawStatement> parsed, Parse(analyzed.sql));
-  return ConditionOf(ast::As<ast::SelectStatement>(*parsed[0].statement));
-}
-
-Result<ViewDefinition> AnalyzePolicy(const std::string& sql, const catalog::Table& table,
-                                     PlannerContext& context) {
-  HELIOS_TRY(ast::ExprPtr condition, ParseExpression(sql));
-  const Temporarily names(context.variables, &NamesOfStoredText());
-  return AnalyzeView(*QueryOver(std::move(condition), table, *context.snapshot), {}, context);
+  if (definition::Expand(binding.recorded(), &root)) return BindPolicy(*root, table, context);
+  return definition::Define(std::move(root), binding, {.own_rows = scope.relations});
 }
 
 Result<ast::StatementPtr> QueryOfPolicy(const std::string& sql, const catalog::Table& table,

@@ -43,7 +43,7 @@ std::shared_ptr<RoutineFunction> Describe(std::shared_ptr<const catalog::Object>
     scalar.arguments.push_back(argument.type.oid);
     scalar.argument_names.push_back(argument.name);
     scalar.variadic |= argument.mode == RoutineArgument::Mode::kVariadic;
-    if (!argument.default_sql.empty()) scalar.default_sql.push_back(argument.default_sql);
+    if (!argument.default_sql.empty()) scalar.default_sql.push_back(argument.default_sql.text);
   }
   scalar.default_count = static_cast<uint32_t>(scalar.default_sql.size());
   for (size_t i = 0; i < function->fields.size(); ++i) {

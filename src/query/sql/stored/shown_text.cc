@@ -100,11 +100,8 @@ class Annotator {
     const auto found = casts_.find({expr.location, false});
     if (found == casts_.end()) return nullptr;
     switch (expr.kind) {
-      case ast::ExprKind::kConstant: {
-        const auto& constant = ast::As<ast::Constant>(expr);
-        if (constant.constant_kind == ast::ConstantKind::kNull) return nullptr;
-        return ShowConstant(constant, found->second, context_);
-      }
+      case ast::ExprKind::kConstant:
+        return ShowConstant(ast::As<ast::Constant>(expr), found->second, context_);
       case ast::ExprKind::kColumnRef:
       case ast::ExprKind::kFunctionCall:
       case ast::ExprKind::kOperator:
@@ -174,11 +171,14 @@ void ShortenNames(ast::Expr& root, const binder::RecordedNames& recorded,
     return ast::WalkStep::kDescend;
   });
   ast::WalkTypes(root, [&context](ast::TypeName& name) {
-    if (name.names.size() != 2) return;
     const auto type = ResolveGrantedTypeName(name, context);
-    const TypeInfo* known = type.ok() ? FindType(type->oid) : nullptr;
-    if (!type.ok() || (known != nullptr && known->extension.empty())) return;
-    auto shown = ParseTypeName(FormatType(*type, context.lookup));
+    if (!type.ok()) return;
+    const TypeInfo* known = FindType(type->oid);
+    const bool is_built_in = known != nullptr && known->extension.empty();
+    // One of the server's gets its standard name: `timestamptz` is `timestamp with time zone`.
+    if (name.names.size() != (is_built_in ? 1 : 2)) return;
+    auto shown = ParseTypeName(is_built_in ? FormatExactType(*type, context.lookup)
+                                           : FormatType(*type, context.lookup));
     if (shown.ok()) name = std::move(shown).value();
   });
 }

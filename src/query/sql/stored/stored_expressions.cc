@@ -8,7 +8,7 @@
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/binder/internal/guard.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/partitions.h"
 #include "query/sql/stored/table_expr.h"
@@ -17,10 +17,10 @@ namespace helios::sql::binder {
 
 namespace {
 
-// Text in an object of the catalog.
+// An expression in an object of the catalog.
 struct StoredText {
   const void* place;  // The member of the object that it belongs to.
-  const std::string& sql;
+  const catalog::Definition& definition;
   SqlType type;                  // Of the value that is wanted.
   std::string_view column = "";  // Named in errors.
   // What its columns may be: of a table, or VALUE of a domain. Null: it has none.
@@ -64,7 +64,7 @@ Status Collate(const StoredText& text, BindContext& binding, ExprPtr* expr) {
 
 // `literals`: where to note those that depend on the session.
 Result<ExprPtr> Bind(const StoredText& text, PlannerContext& context, SessionLiterals* literals) {
-  HELIOS_TRY(ast::ExprPtr tree, ParseExpression(text.sql));
+  HELIOS_TRY(ast::ExprPtr tree, LoadExpression(text.definition, context.snapshot, text.table));
   plan::Plan scratch;
   const Temporarily variables(context.variables, static_cast<const VariableNames*>(nullptr));
   BindContext binding(context, &scratch);
@@ -241,8 +241,8 @@ Result<SharedExpr> BoundPartitionCheck(const catalog::Table& partition, PlannerC
     const auto kept = std::static_pointer_cast<const KeptExpression>(derived->Find(place));
     if (kept != nullptr && kept->expr != nullptr) return kept->expr;
   }
-  const std::string sql =
-      PartitionCondition(partition, *partition.partition_bound, *context.snapshot, *context.lookup);
+  const catalog::Definition sql{PartitionCondition(partition, *partition.partition_bound,
+                                                   *context.snapshot, *context.lookup)};
   const StoredText text{place, sql, {type_oid::kBool, -1}, "", &partition};
   return BindOnce(text, is_kept, context);
 }
@@ -265,7 +265,7 @@ Result<SharedExpr> BoundDefault(const catalog::Table& table, const catalog::Colu
   while (domain != nullptr && domain->default_sql.empty()) {
     domain = FindDomain(domain->base.oid, context);
   }
-  static const std::string kNull = "NULL";
+  static const catalog::Definition kNull{"NULL"};
   const StoredText text{&column.default_sql, domain == nullptr ? kNull : domain->default_sql,
                         column.type, column.name};
   HELIOS_TRY(SharedExpr value, BindOnce(text, is_kept, context));

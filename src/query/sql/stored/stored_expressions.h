@@ -1,11 +1,10 @@
-// Expressions that objects of the catalog hold as text, bound.
+// The expressions of the catalog, ready to be computed.
 //
-// Each is parsed and bound once for each catalog snapshot, and kept with that: it refers to types,
-// functions and sequences as the snapshot has them. The bound form holds for all sessions, because
-// the text is canonical (names that a search path would resolve are qualified) and is bound without
-// a search path, a role or settings. Where a literal means something else under other settings
-// ('1/2/2020'::date, 'now'), nothing is kept and each caller gets the expression as its own session
-// reads it.
+// Each is made from its definition once for each catalog snapshot, and kept with that: it refers to
+// types, functions and sequences as the snapshot has them. It holds for all sessions, because it is
+// made without a search path, a role or settings. Where a literal means something else under other
+// settings ('now'), nothing is kept and each caller gets the expression as its own session reads
+// it.
 #pragma once
 
 #include <memory>

@@ -10,14 +10,11 @@
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/binder/internal/guard.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/definition/define.h"
+#include "query/sql/definition/expand.h"
 #include "query/sql/name_rights.h"
-#include "query/sql/parser/parser.h"
 #include "query/sql/plan/walk.h"
-#include "query/sql/stored/collation_names.h"
-#include "query/sql/stored/extension_functions.h"
 #include "query/sql/stored/stored_expressions.h"
-#include "query/sql/stored/written_out.h"
 
 namespace helios::sql {
 
@@ -199,70 +196,22 @@ Status RefuseColumns(const ast::Expr& tree) {
       .Position(PositionOf(column->location));
 }
 
-// nextval('s') becomes nextval('schema.s'::regclass), which DROP SEQUENCE looks for.
-void QualifySequence(ast::FunctionCall* call, const PlannerContext& context) {
-  const std::string& name = call->name.back();
-  if ((name != "nextval" && name != "currval" && name != "setval") || call->args.empty()) return;
-  ast::ExprPtr& argument = call->args[0];
-  auto* cast = ast::TryAs<ast::Cast>(argument.get());
-  auto* constant =
-      ast::TryAs<ast::Constant>(cast == nullptr ? argument.get() : cast->operand.get());
-  if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kString ||
-      (cast != nullptr && cast->type.names.back() != "regclass")) {
-    return;
-  }
-  const Result<Oid> oid = context.lookup->ResolveName(t::kRegclass, constant->text);
-  const catalog::Object* found = oid.ok() ? context.snapshot->Find(*oid) : nullptr;
-  const catalog::Schema* schema =
-      found == nullptr ? nullptr : context.snapshot->FindSchema(found->schema);
-  if (schema == nullptr) return;
-  constant->text = QuoteQualifiedName({schema->name, found->name});
-  if (cast != nullptr) return;
-  auto regclass = std::make_unique<ast::Cast>();
-  regclass->type.names = {"regclass"};
-  regclass->operand = std::move(argument);
-  argument = std::move(regclass);
-}
-
-// Names that depend on the search path are written in full, and literals that depend on settings as
-// what they are now, so that the text means the same for ever.
-std::string CanonicalText(const ast::Expr& tree, const binder::RecordedNames& recorded,
-                          const PlannerContext& context, bool has_table) {
-  // The clone has the same shape, so the n-th cast of one is the n-th of the other.
-  std::vector<const ast::Cast*> casts;
-  std::vector<const ast::FunctionCall*> original_calls;
-  std::vector<const ast::Expr*> originals;
-  ast::WalkExprs(tree, [&](const ast::Expr& node) {
-    originals.push_back(&node);
-    if (const auto* cast = ast::TryAs<ast::Cast>(&node)) casts.push_back(cast);
-    if (const auto* call = ast::TryAs<ast::FunctionCall>(&node)) original_calls.push_back(call);
-    return ast::WalkStep::kDescend;
-  });
-  ast::ExprPtr copy = ast::Clone(tree);
-  std::vector<ast::FunctionCall*> calls;
-  size_t index = 0;
-  size_t node_index = 0;
-  ast::WalkExprs(*copy, [&](ast::Expr& node) {
-    binder::NameOperatorBySchema(recorded, *originals[node_index++], node);
-    binder::FixLiterals(recorded.literals, node);
-    NameCollationBySchema(*context.lookup, node);
-    if (auto* call = ast::TryAs<ast::FunctionCall>(&node)) calls.push_back(call);
-    if (auto* cast = ast::TryAs<ast::Cast>(&node)) {
-      const auto& schemas = recorded.type_schemas;
-      const auto found = schemas.find(&casts[index++]->type);
-      if (found != schemas.end() && cast->type.names.size() == 1) {
-        cast->type.names.insert(cast->type.names.begin(), found->second);
-      }
+// nextval('s') is shown as nextval('s'::regclass), which tools look for.
+void CastSequenceNames(const binder::RecordedNames& recorded, ast::Expr& root) {
+  ast::WalkExprs(root, [&recorded](ast::Expr& expr) {
+    auto* const call = ast::TryAs<ast::FunctionCall>(&expr);
+    if (call == nullptr || call->args.empty()) return ast::WalkStep::kDescend;
+    const std::string& name = call->name.back();
+    const auto* const constant = ast::TryAs<ast::Constant>(call->args[0].get());
+    if ((name == "nextval" || name == "currval" || name == "setval") && constant != nullptr &&
+        recorded.literals.named.contains({constant->location, constant->text})) {
+      auto regclass = std::make_unique<ast::Cast>();
+      regclass->type.names = {"regclass"};
+      regclass->operand = std::move(call->args[0]);
+      call->args[0] = std::move(regclass);
     }
     return ast::WalkStep::kDescend;
   });
-  if (has_table) binder::DropQualifiers(*copy);
-  for (size_t i = 0; i < calls.size(); ++i) {
-    binder::NameBySchema(recorded, *original_calls[i], calls[i]);
-    QualifySequence(calls[i], context);
-    NameByExtension(*context.lookup, calls[i]);
-  }
-  return Deparse(*copy);
 }
 }  // namespace
 
@@ -293,8 +242,7 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
   Result<expr::ExprPtr> bound = binder::BindExpr(binding, tree, scope);
   if (!bound.ok()) return RefuseClosed(std::move(bound).status(), context);
   result.expr = std::move(bound).value();
-  if (HasTurnedNames(binding.recorded())) {
-    TurnNames(binding.recorded(), &own);
+  if (definition::Expand(binding.recorded(), &own)) {
     return BindTableExpression(*own, table_name, columns, purpose, expected, expected_column,
                                context);
   }
@@ -370,8 +318,9 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
     HELIOS_TRY(binder::ApplyCollations(binding, nullptr, &result.expr));
   }
   result.expr = binder::Guard(binding, std::move(result.expr));
-  result.sql = CanonicalText(tree, binding.recorded(), context, !is_trigger);
-  result.depends_on = binding.needs().dependencies();
+  CastSequenceNames(binding.recorded(), *own);
+  HELIOS_TRY(result.sql,
+             definition::Define(std::move(own), binding, {.own_rows = scope.relations}));
   return result;
 }
 
@@ -397,49 +346,6 @@ void AddTriggerRows(BindContext& context, QueryScope& scope,
                     const std::vector<TableColumn>& columns) {
   AddDefinitionRelation(context, scope, "old", columns);
   AddDefinitionRelation(context, scope, "new", columns);
-}
-
-void AddNamedRows(BindContext& context, QueryScope& scope, const std::vector<TableColumn>& columns,
-                  const ast::Expr& stored) {
-  // Other expressions name no relation. A whole row looks like a column, which may be there too.
-  const bool is_condition = !ast::WalkExprs(stored, [&columns](const ast::Expr& node) {
-    const auto* named = ast::TryAs<ast::ColumnRef>(&node);
-    if (named == nullptr || named->names.empty()) return ast::WalkStep::kDescend;
-    const std::string& row = named->names[0];
-    const bool is_column = named->names.size() == 1 && !named->star &&
-                           std::ranges::find(columns, row, &TableColumn::name) != columns.end();
-    return (row == "old" || row == "new") && !is_column ? ast::WalkStep::kStop
-                                                        : ast::WalkStep::kDescend;
-  });
-  if (is_condition) {
-    AddTriggerRows(context, scope, columns);
-  } else {
-    AddDefinitionRelation(context, scope, "", columns);
-  }
-}
-
-void NameBySchema(const RecordedNames& recorded, const ast::FunctionCall& original,
-                  ast::FunctionCall* copy) {
-  const auto found = recorded.function_schemas.find(&original);
-  if (found != recorded.function_schemas.end()) copy->name = {found->second, copy->name.back()};
-}
-
-void NameOperatorBySchema(const RecordedNames& recorded, const ast::Expr& original,
-                          ast::Expr& copy) {
-  const auto found = recorded.operator_schemas.find(&original);
-  if (found == recorded.operator_schemas.end()) return;
-  if (auto* op = ast::TryAs<ast::Operator>(&copy)) op->op = {found->second, op->op.back()};
-  if (auto* like = ast::TryAs<ast::Like>(&copy)) like->schema = found->second;
-}
-
-void FixLiterals(const SessionLiterals& literals, ast::Expr& expr) {
-  auto* constant = ast::TryAs<ast::Constant>(&expr);
-  const auto found = literals.texts.find(expr.location);
-  if (constant == nullptr || constant->constant_kind != ast::ConstantKind::kString ||
-      found == literals.texts.end()) {
-    return;
-  }
-  constant->text = found->second;
 }
 
 Result<ExprPtr> CastColumn(uint32_t index, SqlType from, SqlType to, PlannerContext& context) {

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "common/catalog/objects.h"
-#include "query/sql/binder/internal/recorded_names.h"
 #include "query/sql/planner.h"
 #include "query/sql/resolve/type_rules.h"
 
@@ -20,18 +19,6 @@ void DropQualifiers(ast::Expr& root);
 // The rows that WHEN of a trigger sees, `old` and `new`, one behind the other.
 void AddTriggerRows(BindContext& context, QueryScope& scope,
                     const std::vector<TableColumn>& columns);
-// What a stored expression of an object may name: those rows if it is the condition of a trigger,
-// else the columns.
-void AddNamedRows(BindContext& context, QueryScope& scope, const std::vector<TableColumn>& columns,
-                  const ast::Expr& stored);
-// Gives a literal that other sessions could read as something else the text that was noted for it.
-void FixLiterals(const SessionLiterals& literals, ast::Expr& expr);
-// Gives a call of a user's function the schema in which it was found.
-void NameBySchema(const RecordedNames& recorded, const ast::FunctionCall& original,
-                  ast::FunctionCall* copy);
-// The same for an operator that a user made; other expressions stay as they are.
-void NameOperatorBySchema(const RecordedNames& recorded, const ast::Expr& original,
-                          ast::Expr& copy);
 // Column `index` of type `from`, cast to `to`.
 Result<expr::ExprPtr> CastColumn(uint32_t index, SqlType from, SqlType to, PlannerContext& context);
 // $slot, as UPDATE would assign it to the column.

@@ -69,6 +69,9 @@ Status AssignArguments(TypeRules& types, const catalog::Routine& routine,
 std::vector<RoutinePtr> CallBinder::RoutinesMeant(BindContext& context,
                                                   const ast::FunctionCall& call) {
   if (call.sql_syntax || context.formula_arguments() != nullptr) return {};
+  if (const catalog::Routine* bound = context.snapshot().FindRoutine(call.binding.object)) {
+    return {FunctionOf(*bound, context.planner().snapshot)};
+  }
   // Text that is stored has the schema of each user's function. Without one it means the server's,
   // whatever users have made since.
   if (!context.SeesOverloads() && call.name.size() < 2 &&
@@ -97,6 +100,9 @@ Status CallBinder::BindArguments(ResolvedCall* resolved, std::vector<CallArgumen
     if (bound->kind == ExprKind::kParameter && bound->type.oid == t::kVoid) continue;
     listed->push_back({bound->type.oid, named_argument == nullptr ? "" : named_argument->name});
     named = named_argument != nullptr;
+    if (RecordedNames* notes = context_.notes(); notes != nullptr && !routines_.empty()) {
+      notes->argument_types[arg.get()] = bound->type.oid;
+    }
     resolved->arguments.push_back(std::move(bound));
   }
   if (!call_.within_group) return Status::Ok();
@@ -141,10 +147,7 @@ void CallBinder::NoteNeeds(const Callable& callable) {
         context_.snapshot().FindSchema(callable.routine->record->schema);
     const bool is_named = call_.name.size() > 1 && !types_.names_are_granted();
     if (is_named && schema != nullptr) context_.needs().AddSchema(*schema);
-    if (RecordedNames* notes = context_.notes()) {
-      if (schema != nullptr) notes->function_schemas[&call_] = schema->name;
-      notes->called[&call_] = function;
-    }
+    if (RecordedNames* notes = context_.notes()) notes->objects[&call_] = function;
     return;
   }
   // What a view calls, its reader calls.

@@ -53,14 +53,12 @@ Result<SqlType> BindContext::ResolveType(const ast::TypeName& type) {
   if (const TypeInfo* known = FindType(resolved->oid);
       known != nullptr && !known->extension.empty()) {
     needs_.AddDependency(catalog::ExtensionOfType(snapshot(), *known)->oid);
-    notes_->type_schemas[&type] = known->extension;
+    notes_->types[&type] = known->oid;
   }
   if (resolved->oid < kFirstUserOid) return resolved;
   if (const catalog::UserType* user = snapshot().FindUserType(resolved->oid)) {
     needs_.AddDependency(user->oid);
-    if (const catalog::Schema* schema = snapshot().FindSchema(user->schema)) {
-      notes_->type_schemas[&type] = schema->name;
-    }
+    notes_->types[&type] = resolved->oid;
   }
   return resolved;
 }

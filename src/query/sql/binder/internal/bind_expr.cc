@@ -181,6 +181,7 @@ Result<ExprPtr> ExprBinder::BindLike(const ast::Like& like) {
     arguments.push_back(std::move(escape));
     HELIOS_TRY(pattern, MakeFunction(context_, "like_escape", std::move(arguments), like.location));
   }
+  if (!like.schema.empty()) op = like.schema + "." + op;
   return MakeOperator(context_, op, std::move(operand), std::move(pattern), like.location, &like);
 }
 

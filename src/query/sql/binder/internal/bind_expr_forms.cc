@@ -283,6 +283,7 @@ Result<ExprPtr> ExprBinder::BindCollate(const ast::Collate& collate) {
                                  : types_.lookup()->ResolveName(t::kRegcollation, name);
   if (!found.ok()) return AtLocation(std::move(found).status(), collate.location);
   if (*found >= kFirstUserOid) context_.needs().AddDependency(*found);
+  if (RecordedNames* notes = context_.notes()) notes->objects[&collate] = *found;
   context_.has_collate() = true;
   auto mark = std::make_unique<expr::FunctionExpr>(
       expr::GetCollationFunction(expr::CollationFunction::kMark), operand->type);

@@ -13,8 +13,8 @@
 #include "query/sql/binder/internal/from_binder.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/row_security.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/deparse/server_query.h"
-#include "query/sql/parser/parser.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/collation_keys.h"
 #include "query/sql/stored/column_order.h"
@@ -72,7 +72,7 @@ catalog::Table SequenceAsView(const catalog::Object& sequence) {
   catalog::Table view;
   view.name = sequence.name;
   view.owner = catalog::kBootstrapRole;
-  view.view_sql = fmt::format(
+  view.view_sql.text = fmt::format(
       "SELECT last_value, log_cnt, is_called FROM pg_catalog.helios_sequence_state "
       "WHERE seqrelid = {}",
       sequence.oid);
@@ -199,6 +199,15 @@ Result<NodePtr> FromBinder::BindList(const std::vector<ast::FromPtr>& items) {
 
 Result<NodePtr> FromBinder::Bind(const ast::FromItem& item) {
   HELIOS_TRY(CheckStack());
+  HELIOS_TRY(NodePtr node, BindItem(item));
+  RecordedNames* const notes = context_.notes();
+  if (notes != nullptr && item.kind != ast::FromKind::kJoin) {
+    notes->from_items[&item] = scope_.relations.back();
+  }
+  return node;
+}
+
+Result<NodePtr> FromBinder::BindItem(const ast::FromItem& item) {
   switch (item.kind) {
     case ast::FromKind::kTable:
       return BindTable(ast::As<ast::FromTable>(item));
@@ -240,7 +249,8 @@ Result<NodePtr> FromBinder::BindTable(const ast::FromTable& item) {
   relation->alias = item.relation.name;
   relation->schema = SchemaName(found.schema, context_.snapshot());
   if (RecordedNames* notes = context_.notes()) {
-    notes->relation_schemas[&item.relation] = relation->schema;
+    notes->relations[&item.relation] = {found.object == nullptr ? kInvalidOid : found.object->oid,
+                                        found.schema, relation->schema};
   }
   NodePtr node;
   if (found.system != nullptr) {
@@ -348,11 +358,8 @@ Result<NodePtr> FromBinder::BindView(const catalog::Table& view, ScopeRelation* 
         .Message("infinite recursion detected in rules for relation \"{}\"", view.name)
         .Position(PositionOf(location));
   }
-  HELIOS_TRY(auto statements, Parse(view.view_sql));
-  if (statements.size() != 1 || statements[0].statement->kind != ast::StatementKind::kSelect) {
-    return Error(ErrorCode::kDataCorrupted).Message("view \"{}\" has no query", view.name);
-  }
-  const ast::Statement& tree = context_.Keep(std::move(statements[0].statement));
+  HELIOS_TRY(ast::StatementPtr loaded, LoadQuery(view.view_sql, context_.planner().snapshot));
+  const ast::Statement& tree = context_.Keep(std::move(loaded));
   auto query = context_.InView(view, [&] {
     return BindQuery(context_, ast::As<ast::SelectStatement>(tree), nullptr, nullptr);
   });
@@ -407,7 +414,7 @@ Result<NodePtr> FromBinder::BindSystemTable(const catalog::SystemTable& table,
   if (!table.view_sql.empty()) {
     catalog::Table view;
     view.name = table.name;
-    view.view_sql = table.view_sql;
+    view.view_sql.text = table.view_sql;
     view.owner = catalog::kBootstrapRole;
     int16_t number = 0;
     for (const catalog::SystemColumn& column : table.columns) {

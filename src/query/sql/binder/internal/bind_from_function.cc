@@ -1,5 +1,6 @@
 // Functions in FROM.
 #include <algorithm>
+#include <map>
 
 #include "common/types/array.h"
 #include "query/sql/ast/util.h"
@@ -154,10 +155,10 @@ class FromFunctionBinder {
   const ast::FromFunction& item_;
   QueryScope& scope_;
   std::unique_ptr<plan::TableFunctionNode> node_ = std::make_unique<plan::TableFunctionNode>();
-  std::vector<std::string> names_;  // Of all calls' columns.
-  std::string first_name_;          // Of the first function.
+  std::vector<std::string> names_;                          // Of all calls' columns.
+  std::map<size_t, std::pair<Oid, int16_t>> named_fields_;  // Those that are a field of a type.
+  std::string first_name_;                                  // Of the first function.
   std::vector<std::pair<uint32_t, ExprPtr>> fields_;
-  bool gives_fields_ = false;  // Some columns are called as the fields of a composite type.
 };
 
 Result<NodePtr> FromFunctionBinder::BindAsView(const char* view) {
@@ -311,13 +312,13 @@ Status FromFunctionBinder::AddScalar(const ast::FromFunctionItem& item,
     if (ReadsJson(call)) GiveShape(definition, call.column_types, &call.scalar->children[0]);
   } else if (user != nullptr && types_.IsComposite(base)) {
     call.expand_record = true;
-    gives_fields_ = true;
     if (base != type.oid && ReadsJson(call)) {
       // The condition of a domain is about the whole value, which no column has.
       HELIOS_TRY(call.scalar, types_.AskDomains(std::move(call.scalar)));
     }
     for (const catalog::Column& column : user->fields) {
       call.column_types.push_back(column.type);
+      named_fields_[names_.size()] = {user->oid, column.number};
       names_.push_back(column.name);
     }
   } else {
@@ -380,12 +381,13 @@ void FromFunctionBinder::GiveShape(const Definition& definition, std::span<const
 
 Status FromFunctionBinder::AddFields(const catalog::UserType& type, uint32_t whole,
                                      ScopeRelation* relation) {
-  gives_fields_ = true;
   for (const catalog::Column& field : type.fields) {
     HELIOS_TRY(ExprPtr value, SelectField(context_, columns_.Make(whole), field.name, -1));
     HELIOS_TRY(value, types_.AskDomains(std::move(value)));
     const uint32_t id = columns_.Add(field.name, field.type);
     relation->columns.push_back({field.name, id});
+    if (RecordedNames* notes = context_.notes())
+      notes->field_columns[id] = {type.oid, field.number};
     fields_.emplace_back(id, std::move(value));
   }
   return Status::Ok();
@@ -414,6 +416,10 @@ Status FromFunctionBinder::AddColumns(ScopeRelation* relation) {
       const uint32_t id = columns_.Add(name, type);
       columns_.records().NoteElements(id, call.arguments);
       relation->columns.push_back({name, id});
+      if (const auto field = named_fields_.find(index - 1);
+          field != named_fields_.end() && context_.notes() != nullptr) {
+        context_.notes()->field_columns[id] = field->second;
+      }
       if (ReadsJson(call) && type.oid >= kFirstUserOid) {
         // These functions do not know the conditions of domains.
         const uint32_t read = columns_.Add(name, type);
@@ -468,10 +474,9 @@ Result<NodePtr> FromFunctionBinder::Bind() {
   if (RecordedNames* notes = context_.notes(); notes != nullptr && !is_defined) {
     std::vector<std::string>& names = notes->function_columns[&item_];
     for (const ScopeColumn& column : relation->columns) names.push_back(column.name);
-    if (gives_fields_) notes->row_functions.insert(&item_);
   }
   // A whole row of a scalar function is its value.
-  if (relation->columns.size() == 1 && fields_.empty() && !is_defined &&
+  if (relation->columns.size() == 1 && fields_.empty() && named_fields_.empty() && !is_defined &&
       relation->columns[0].name != relation->alias) {
     relation->columns.push_back({relation->alias, relation->columns[0].id});
     relation->hidden_count = 1;

@@ -322,9 +322,11 @@ bool SelectBinder::AddDependentColumn(uint32_t id) {
   if (relation == nullptr || relation->catalog_table == nullptr || several_sets_) {
     return false;
   }
-  const std::vector<int16_t>& key = relation->catalog_table->primary_key;
-  if (key.empty() || relation->scan == nullptr) return false;
-  for (int16_t number : key) {
+  const catalog::Constraint* const key = relation->catalog_table->PrimaryKey();
+  if (key == nullptr || relation->scan == nullptr) return false;
+  // Two rows may have the same values for a while.
+  if (key->deferrable && relation->catalog_table->primary_key.empty()) return false;
+  for (int16_t number : key->columns) {
     const bool grouped = std::any_of(groups_.begin(), groups_.end(), [&](const ExprPtr& group) {
       if (group->kind != ExprKind::kColumn) return false;
       const uint32_t group_id = As<expr::ColumnExpr>(*group).index;

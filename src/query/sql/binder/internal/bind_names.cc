@@ -63,6 +63,13 @@ bool HasCollation(const catalog::Snapshot& snapshot, const Variable& variable) {
          });
 }
 
+// The whole row of a function with one column is that value, under the function's name.
+bool IsScalarFunction(const ScopeRelation& relation) {
+  return relation.table == kInvalidOid && !relation.is_query &&
+         relation.columns.size() - relation.hidden_count == 1 &&
+         relation.columns.back().name == relation.alias;
+}
+
 // So that the text of a view can name the column's relation.
 void NoteColumn(const ast::ColumnRef& ref, const expr::Expr& column, const BoundColumns& columns,
                 RecordedNames* notes) {
@@ -307,21 +314,31 @@ Result<ExprPtr> NameBinder::FindSystemColumn(const std::string& name, int locati
   return ExprPtr();
 }
 
+ExprPtr NameBinder::BindWholeRow(const ast::ColumnRef& ref, const ScopeRelation& relation) {
+  ExprPtr row = MakeWholeRow(relation, ref.location);
+  if (RecordedNames* notes = context_.notes()) {
+    notes->whole_rows[&ref] = row->type;
+    notes->column_sources[&ref] = {&relation};
+  }
+  return row;
+}
+
 Result<ExprPtr> NameBinder::BindUnqualified(const ast::ColumnRef& ref) {
   const std::string& name = ref.names[0];
   HELIOS_TRY(ExprPtr item, FindAlias(context_, scope_, name, ref.location));
   if (item != nullptr) return item;
   HELIOS_TRY(ExprPtr column, FindColumn(name, ref.location));
   if (column != nullptr) {
-    if (RecordedNames* notes = context_.notes()) NoteColumn(ref, *column, columns_, notes);
+    if (RecordedNames* notes = context_.notes()) {
+      NoteColumn(ref, *column, columns_, notes);
+      if (column->kind == ExprKind::kColumn) {
+        notes->column_sources[&ref] = SourceOf(As<expr::ColumnExpr>(*column).index, name);
+      }
+    }
     return column;
   }
   HELIOS_TRY(const ScopeRelation* relation, FindRelation("", name, ref.location));
-  if (relation != nullptr) {
-    ExprPtr row = MakeWholeRow(*relation, ref.location);
-    if (RecordedNames* notes = context_.notes()) notes->whole_rows[&ref] = row->type;
-    return row;
-  }
+  if (relation != nullptr) return BindWholeRow(ref, *relation);
   HELIOS_TRY(column, FindSystemColumn(name, ref.location));
   if (column != nullptr) return column;
   return MissingColumn("", name, ref.location);
@@ -338,16 +355,21 @@ Result<ExprPtr> NameBinder::BindQualified(const ast::ColumnRef& ref) {
     return MissingRelation(names.size() == 2 ? table : schema + "." + table, ref.location);
   }
   uint32_t found = kNoColumn;
+  int position = RecordedNames::ColumnSource::kSystemColumn;
   for (const ScopeColumn& column : relation->columns) {
     if (!context_.SameName(NameKind::kColumn, names.back(), column.name)) continue;
     if (found != kNoColumn) return AmbiguousColumn(names.back(), ref.location);
     found = column.id;
+    position = static_cast<int>(&column - relation->columns.data());
+  }
+  RecordedNames* const notes = context_.notes();
+  if (notes != nullptr) {
+    notes->column_sources[&ref] = {relation, position, {names.begin(), names.end() - 1}};
   }
   if (found != kNoColumn) {
     context_.NoteRead(found);
     ExprPtr column = columns_.Make(found, ref.location);
     // The alias of a USING names columns of the joined relations.
-    RecordedNames* const notes = context_.notes();
     if (notes != nullptr && columns_.RelationOf(found) != relation) {
       NoteColumn(ref, *column, columns_, notes);
     }
@@ -358,12 +380,19 @@ Result<ExprPtr> NameBinder::BindQualified(const ast::ColumnRef& ref) {
   HELIOS_TRY(ExprPtr call, CallByName(context_, scope_, MakeWholeRow(*relation, ref.location),
                                       names.back(), ref.location));
   if (call == nullptr) return MissingColumn(table, names.back(), ref.location);
-  if (RecordedNames* notes = context_.notes()) notes->calls_as_columns.insert(&ref);
+  if (notes != nullptr) notes->calls_as_columns.insert(&ref);
   return call;
 }
 
 Result<ExprPtr> NameBinder::Bind(const ast::ColumnRef& ref) {
   if (ref.star && !ref.names.empty()) {  // t.* as a value is the whole row.
+    const ast::NameList& names = ref.names;
+    HELIOS_TRY(
+        const ScopeRelation* relation,
+        FindRelation(names.size() < 2 ? "" : names[names.size() - 2], names.back(), ref.location));
+    if (relation != nullptr && FindVariable(names) == nullptr && !IsScalarFunction(*relation)) {
+      return BindWholeRow(ref, *relation);
+    }
     ast::ColumnRef whole;
     whole.names = ref.names;
     whole.location = ref.location;
@@ -397,8 +426,11 @@ Result<ExprPtr> NameBinder::Bind(const ast::ColumnRef& ref) {
                       !column.status().Is(ErrorCode::kUndefinedTable))) {
     return column;
   }
-  if (variable->ok()) return BindVariable(ref.names, **variable, ref.location);
-  return AtLocation(variable->status(), ref.location);
+  if (!variable->ok()) return AtLocation(variable->status(), ref.location);
+  if (RecordedNames* notes = context_.notes(); notes != nullptr && (*variable)->name_count > 1) {
+    notes->qualified_arguments.insert(&ref);
+  }
+  return BindVariable(ref.names, **variable, ref.location);
 }
 
 const Result<Variable>* NameBinder::FindVariable(const ast::NameList& names) const {

@@ -7,7 +7,6 @@
 // the columns of the row before through its reference to the query: they are appended to its
 // select list, and computed on above it.
 #include <algorithm>
-#include <map>
 
 #include "common/base/error_reasons.h"
 #include "query/sql/ast/util.h"
@@ -102,45 +101,6 @@ Status CheckForm(const BindContext& context, const ast::CommonTable& table) {
         .Position(PositionOf(table.location));
   }
   return Status::Ok();
-}
-
-// What was noted of `copy`, a copy of `original` with more columns, is noted of `original` too.
-void TakeNotes(const ast::SelectStatement& copy, const ast::SelectStatement& original,
-               RecordedNames* notes) {
-  const auto take = [](auto* noted, const auto* from, const auto* to) {
-    const auto found = noted->find(from);
-    if (found == noted->end()) return;
-    auto value = found->second;
-    noted->emplace(to, std::move(value));
-  };
-  std::vector<const ast::RelationName*> relations;
-  ast::WalkRelations(copy, [&](const ast::RelationName& name) { relations.push_back(&name); });
-  size_t next = 0;
-  ast::WalkRelations(original, [&](const ast::RelationName& name) {
-    take(&notes->relation_schemas, relations[next++], &name);
-  });
-  std::map<std::pair<int, ast::ExprKind>, const ast::Expr*> exprs;
-  ast::WalkExprs(copy, [&](const ast::Expr& expr) {
-    exprs.emplace(std::pair(expr.location, expr.kind), &expr);
-    return ast::WalkStep::kDescend;
-  });
-  ast::WalkExprs(original, [&](const ast::Expr& expr) {
-    const auto found = exprs.find({expr.location, expr.kind});
-    if (found == exprs.end()) return ast::WalkStep::kDescend;
-    const ast::Expr* from = found->second;
-    take(&notes->called, from, &expr);
-    take(&notes->operator_schemas, from, &expr);
-    if (expr.kind == ast::ExprKind::kColumnRef) {
-      take(&notes->column_relations, &ast::As<ast::ColumnRef>(*from),
-           &ast::As<ast::ColumnRef>(expr));
-    } else if (expr.kind == ast::ExprKind::kFunctionCall) {
-      take(&notes->function_schemas, &ast::As<ast::FunctionCall>(*from),
-           &ast::As<ast::FunctionCall>(expr));
-    } else if (expr.kind == ast::ExprKind::kCast) {
-      take(&notes->type_schemas, &ast::As<ast::Cast>(*from).type, &ast::As<ast::Cast>(expr).type);
-    }
-    return ast::WalkStep::kDescend;
-  });
 }
 
 // Binds one recursive query.
@@ -412,7 +372,7 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   options.targets = types;
   HELIOS_TRY(BoundQuery right, BindQuery(context_, *term, parent, ctes, options));
   if (context_.notes() != nullptr && has_sequence) {
-    TakeNotes(*term, *select.right, context_.notes());
+    context_.notes()->TakeOver(*term, *select.right);
   }
   entry_.recursive_open = false;
   std::vector<SqlType> right_types = types;

@@ -9,7 +9,7 @@
 #include "query/sql/binder/internal/dml_target.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/opened_view.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/updatable_view.h"
 #include "query/sql/stored/warehouse_tables.h"
@@ -79,12 +79,8 @@ Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target
   if (BindsLate(view)) {
     return NotUpdatable(view, verb, "Late-binding views are not updatable.");
   }
-  HELIOS_TRY(auto statements, Parse(view.view_sql));
-  if (statements.size() != 1 || statements[0].statement->kind != ast::StatementKind::kSelect) {
-    return Error(ErrorCode::kDataCorrupted).Message("view \"{}\" has no query", view.name);
-  }
-  const auto& query =
-      ast::As<ast::SelectStatement>(context_.Keep(std::move(statements[0].statement)));
+  HELIOS_TRY(ast::StatementPtr loaded, LoadQuery(view.view_sql, context_.planner().snapshot));
+  const auto& query = ast::As<ast::SelectStatement>(context_.Keep(std::move(loaded)));
   if (const char* why = WhyNotUpdatable(query, context_.snapshot())) {
     return NotUpdatable(view, verb, why);
   }

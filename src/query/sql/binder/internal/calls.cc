@@ -10,6 +10,7 @@
 #include "query/sql/binder/internal/dialect_exprs.h"
 #include "query/sql/binder/internal/guard.h"
 #include "query/sql/binder/internal/user_operators.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/stored/extension_functions.h"
 
@@ -196,21 +197,51 @@ Result<ExprPtr> MakeFunction(BindContext& context, const std::string& name,
 
 namespace {
 
+// The argument of a user's routine whose default has this text; null: the function is built in.
+const catalog::RoutineArgument* FindDefaulted(const Callable& callable, const std::string& sql,
+                                              size_t position) {
+  if (callable.routine == nullptr) return nullptr;
+  const Oid type =
+      position < callable.arguments.size() ? callable.arguments[position] : kInvalidOid;
+  const catalog::RoutineArgument* found = nullptr;
+  for (const catalog::RoutineArgument& argument : callable.routine->routine().arguments) {
+    if (argument.default_sql.text != sql) continue;
+    if (found == nullptr || argument.type.oid == type) found = &argument;
+  }
+  return found;
+}
+
 // Appends the values of arguments that were left out.
 Status AddDefaults(BindContext& context, ResolvedCall* resolved) {
   const Temporarily variables(context.planner().variables,
                               static_cast<const VariableNames*>(nullptr));
   // It is stored text.
   const Temporarily granted(context.types().names_are_granted(), true);
+  // What a default names belongs to the routine, not to the definition that calls it.
+  const Temporarily literals(context.types().session_literals(),
+                             static_cast<SessionLiterals*>(nullptr));
+  const Callable& callable = resolved->callable;
   QueryScope empty;
-  for (const std::string& sql : resolved->callable.defaults) {
-    HELIOS_TRY(ast::ExprPtr tree, ParseExpression(sql));
+  for (const std::string& sql : callable.defaults) {
+    size_t position = resolved->arguments.size();
+    if (!callable.order.empty()) {
+      position = std::ranges::find(callable.order, position) - callable.order.begin();
+    }
+    const catalog::RoutineArgument* const argument = FindDefaulted(callable, sql, position);
+    HELIOS_TRY(ast::ExprPtr tree, argument == nullptr ? ParseExpression(sql)
+                                                      : LoadExpression(argument->default_sql,
+                                                                       context.planner().snapshot));
     // Their text is not the statement's, and no place in it is one there.
     ast::WalkExprs(*tree, [](ast::Expr& expr) {
       expr.location = -1;
       return ast::WalkStep::kDescend;
     });
     HELIOS_TRY(ExprPtr bound, BindExpr(context, *tree, empty));
+    const TypeInfo* const known = argument == nullptr ? nullptr : FindType(argument->type.oid);
+    if (argument != nullptr && (known == nullptr || !known->is_pseudo)) {
+      HELIOS_TRY(bound, context.types().CoerceAssignment(std::move(bound), {argument->type.oid},
+                                                         argument->name, -1));
+    }
     resolved->arguments.push_back(std::move(bound));
   }
   return Status::Ok();

@@ -99,7 +99,7 @@ Status TargetListBinder::ExpandColumnsCall(const ast::FunctionCall& call,
   HELIOS_TRY(ExpandChosen(star, is_wanted, &columns, &record));
   std::vector<RecordedNames::ChosenColumn> chosen;
   for (size_t i = 0; i < record.columns.size(); ++i) {
-    const auto& [qualifier, name] = record.columns[i];
+    const std::string& name = record.columns[i].back();
     int value_index = -1;
     for (StarOption& option : options) {
       if (names(option, "rename", name)) columns[i].name = option.new_name;
@@ -107,7 +107,7 @@ Status TargetListBinder::ExpandColumnsCall(const ast::FunctionCall& call,
       value_index = option.value_index;
       HELIOS_TRY(columns[i].expr, BindExpr(context_, *call.args[value_index], scope_));
     }
-    chosen.push_back({qualifier, name, columns[i].name, value_index});
+    chosen.push_back({record.columns[i], columns[i].name, value_index});
   }
   for (const StarOption& option : options) {
     if (option.is_used || option.kind == "ilike") continue;

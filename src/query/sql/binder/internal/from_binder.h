@@ -21,6 +21,7 @@ class FromBinder {
   Result<NodePtr> BindView(const catalog::Table& view, ScopeRelation* relation, int location);
 
  private:
+  Result<NodePtr> BindItem(const ast::FromItem& item);
   Result<NodePtr> BindCteReference(CteEntry& cte, const ast::FromTable& item);
   // Fills the relation's columns.
   Result<NodePtr> BindObject(const catalog::Object& object, const ast::RelationName& name,

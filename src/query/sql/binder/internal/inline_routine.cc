@@ -7,7 +7,7 @@
 #include "common/expr/routine_call.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 
 namespace helios::sql::binder {
 
@@ -20,11 +20,10 @@ using expr::Volatility;
 constexpr size_t kDepthMax = 16;
 
 // The one expression that the body selects; null: there is more to it.
-ast::ExprPtr OnlyExpression(const catalog::Routine& routine) {
-  const std::string& text = routine.analyzed_body.empty() ? routine.body : routine.analyzed_body;
-  auto statements = Parse(text);
+ast::ExprPtr OnlyExpression(const catalog::Routine& routine, const PlannerContext& context) {
+  const auto statements = LoadBody(routine, context.snapshot);
   if (!statements.ok() || statements->size() != 1) return nullptr;
-  auto* select = ast::TryAs<ast::SelectStatement>((*statements)[0].statement.get());
+  auto* select = ast::TryAs<ast::SelectStatement>(statements->front().get());
   if (select == nullptr || select->targets.size() != 1) return nullptr;
   ast::ExprPtr expr = std::move(select->targets[0].expr);
   select->targets.clear();
@@ -150,7 +149,7 @@ Result<ExprPtr> InlineRoutine(BindContext& context, const ResolvedCall& call, bo
       std::ranges::find(outer, routine.oid) != outer.end()) {
     return ExprPtr();
   }
-  const ast::ExprPtr tree = OnlyExpression(routine);
+  const ast::ExprPtr tree = OnlyExpression(routine, planner);
   if (tree == nullptr) return ExprPtr();
 
   PlannerContext inner = planner;

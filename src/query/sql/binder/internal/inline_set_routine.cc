@@ -6,7 +6,7 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/inline_routine.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/routines.h"
 
@@ -86,10 +86,10 @@ Result<plan::NodePtr> InlineSetRoutine(BindContext& context,
     return plan::NodePtr();
   const catalog::Routine* const routine = context.snapshot().FindRoutine(call.function->oid);
   if (routine == nullptr || !MayInline(context, *routine, call)) return plan::NodePtr();
-  auto statements = Parse(routine->analyzed_body.empty() ? routine->body : routine->analyzed_body);
+  auto statements = LoadBody(*routine, context.planner().snapshot);
   if (!statements.ok() || statements->size() != 1) return plan::NodePtr();
   const auto* const select =
-      ast::TryAs<ast::SelectStatement>(&context.Keep(std::move((*statements)[0].statement)));
+      ast::TryAs<ast::SelectStatement>(&context.Keep(std::move(statements->front())));
   if (select == nullptr || select->into != nullptr) return plan::NodePtr();
 
   std::vector<SqlType> types;

@@ -20,6 +20,10 @@ class NameBinder {
   // A name in FROM; null: there is none. `schema` may be empty.
   Result<ScopeRelation*> FindRelation(const std::string& schema, const std::string& name,
                                       int location);
+  // How a name written here reaches a column that is in sight as `name`. No relation: none does.
+  RecordedNames::ColumnSource SourceOf(uint32_t id, const std::string& name);
+  // The names that find the relation from here; empty: none do.
+  ast::NameList QualifierOf(const ScopeRelation& relation);
   // What the names mean beside columns; null: nothing.
   const Result<Variable>* FindVariable(const ast::NameList& names) const;
   // The variable, or the part of it that the names go on to.
@@ -31,6 +35,8 @@ class NameBinder {
   Result<ExprPtr> BindColumn(const ast::ColumnRef& ref);
   Result<ExprPtr> BindUnqualified(const ast::ColumnRef& ref);
   Result<ExprPtr> BindQualified(const ast::ColumnRef& ref);
+  // `t` or `t.*` as a value.
+  ExprPtr BindWholeRow(const ast::ColumnRef& ref, const ScopeRelation& relation);
   ExprPtr MakeWholeRow(const ScopeRelation& relation, int location);
   // tableoid, ctid, xmin and the like; null: the relation has no such column.
   Result<ExprPtr> FindSystemColumn(const std::string& name, const ScopeRelation& relation,

@@ -98,7 +98,7 @@ class PublishedWriteCheck {
   static std::string_view FindFault(const catalog::Publishing& how, const catalog::Table& table,
                                     const ColumnNames& identity) {
     if (how.entry == nullptr) return {};
-    if (!how.entry->filter_sql.empty() && !ReadsOnly(how.entry->filter_sql, identity)) {
+    if (!how.entry->filter_sql.empty() && !ReadsOnly(how.entry->filter_sql.text, identity)) {
       return "Column used in the publication WHERE expression is not part of the replica identity.";
     }
     size_t covered_count = 0;

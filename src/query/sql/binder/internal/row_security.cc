@@ -7,7 +7,7 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/barrier.h"
 #include "query/sql/binder/internal/binder.h"
-#include "query/sql/parser/parser.h"
+#include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 
 namespace helios::sql::binder {
@@ -61,12 +61,12 @@ RowSecurity::Conditions RowSecurity::ConditionsFor(Command command, Part part) c
       continue;
     }
     const bool has_check = part == Part::kCheck && !policy.check_sql.empty();
-    const std::string& text = has_check ? policy.check_sql : policy.using_sql;
-    if (text.empty()) continue;
+    const catalog::Definition& definition = has_check ? policy.check_sql : policy.using_sql;
+    if (definition.empty()) continue;
     if (policy.permissive) {
-      found.permissive.push_back(&text);
+      found.permissive.push_back(&definition);
     } else {
-      found.restrictive.emplace_back(policy.name, &text);
+      found.restrictive.emplace_back(policy.name, &definition);
     }
   }
   if (found.permissive.empty()) found.restrictive.clear();
@@ -107,11 +107,13 @@ Result<ExprPtr> RowSecurity::BindOverRow(const ast::Expr& expr, const std::vecto
   return bound;
 }
 
-Result<ExprPtr> RowSecurity::Bind(const std::string& text, const std::vector<uint32_t>& ids) {
-  HELIOS_TRY(auto statements, Parse("SELECT " + text));
-  const auto& select =
-      ast::As<ast::SelectStatement>(context_.Keep(std::move(statements[0].statement)));
-  const ast::Expr& expr = *select.targets[0].expr;
+Result<ExprPtr> RowSecurity::Bind(const catalog::Definition& condition,
+                                  const std::vector<uint32_t>& ids) {
+  // The context keeps statements.
+  auto select = std::make_unique<ast::SelectStatement>();
+  HELIOS_TRY(select->where, LoadExpression(condition, context_.planner().snapshot, &table_));
+  const ast::Expr& expr = *select->where;
+  context_.Keep(std::move(select));
   // Functions and policies stand in one list, of what is being bound: OIDs tell them apart.
   std::vector<Oid> open = context_.planner().inlined;
   if (HasSubquery(expr)) {
@@ -129,12 +131,12 @@ Result<ExprPtr> RowSecurity::Bind(const std::string& text, const std::vector<uin
   return status;
 }
 
-Result<ExprPtr> RowSecurity::BindAny(const std::vector<const std::string*>& texts,
+Result<ExprPtr> RowSecurity::BindAny(const std::vector<const catalog::Definition*>& definitions,
                                      const std::vector<uint32_t>& ids) {
-  if (texts.empty()) return Never();
+  if (definitions.empty()) return Never();
   auto any = std::make_unique<expr::OrExpr>();
-  for (const std::string* text : texts) {
-    HELIOS_TRY(ExprPtr condition, Bind(*text, ids));
+  for (const catalog::Definition* definition : definitions) {
+    HELIOS_TRY(ExprPtr condition, Bind(*definition, ids));
     any->children.push_back(std::move(condition));
   }
   return any->children.size() == 1 ? std::move(any->children[0]) : ExprPtr(std::move(any));
@@ -147,8 +149,8 @@ Result<ExprPtr> RowSecurity::Visible(const std::vector<Command>& commands,
   for (const Command command : commands) {
     Conditions conditions = ConditionsFor(command, Part::kUsing);
     if (std::ranges::find(known, conditions) != known.end()) continue;
-    for (const auto& [name, text] : conditions.restrictive) {
-      HELIOS_TRY(ExprPtr condition, Bind(*text, ids));
+    for (const auto& [name, definition] : conditions.restrictive) {
+      HELIOS_TRY(ExprPtr condition, Bind(*definition, ids));
       all.push_back(std::move(condition));
     }
     HELIOS_TRY(ExprPtr any, BindAny(conditions.permissive, ids));
@@ -164,8 +166,8 @@ Status RowSecurity::AddChecks(Command command, Part part, bool of_existing,
   const Conditions conditions = ConditionsFor(command, part);
   HELIOS_TRY(ExprPtr any, BindAny(conditions.permissive, ids));
   checks->push_back({std::move(any), "", of_existing});
-  for (const auto& [name, text] : conditions.restrictive) {
-    HELIOS_TRY(ExprPtr condition, Bind(*text, ids));
+  for (const auto& [name, definition] : conditions.restrictive) {
+    HELIOS_TRY(ExprPtr condition, Bind(*definition, ids));
     checks->push_back({std::move(condition), name, of_existing});
   }
   return Status::Ok();

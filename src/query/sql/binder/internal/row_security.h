@@ -47,15 +47,16 @@ class RowSecurity {
 
  private:
   struct Conditions {
-    std::vector<std::pair<std::string, const std::string*>> restrictive;  // With their names.
-    std::vector<const std::string*> permissive;  // None: nothing is allowed.
+    std::vector<std::pair<std::string, const catalog::Definition*>>
+        restrictive;                                     // With their names.
+    std::vector<const catalog::Definition*> permissive;  // None: nothing is allowed.
     bool operator==(const Conditions&) const = default;
   };
   Conditions ConditionsFor(Command command, Part part) const;
-  Result<ExprPtr> BindAny(const std::vector<const std::string*>& texts,
+  Result<ExprPtr> BindAny(const std::vector<const catalog::Definition*>& definitions,
                           const std::vector<uint32_t>& ids);
-  Result<ExprPtr> Bind(const std::string& text, const std::vector<uint32_t>& ids);
-  // The policy's text over the columns `ids`, in a scope of its own.
+  Result<ExprPtr> Bind(const catalog::Definition& condition, const std::vector<uint32_t>& ids);
+  // The policy's condition over the columns `ids`, in a scope of its own.
   Result<ExprPtr> BindOverRow(const ast::Expr& expr, const std::vector<uint32_t>& ids);
 
   BindContext& context_;

@@ -28,7 +28,26 @@ void VisitFrom(ast::Statement& statement, const SelectVisitor& visit) {
   for (const ast::FromPtr& item : select->from) VisitFrom(*item, visit);
 }
 
+void VisitItem(ast::FromPtr& item, const std::function<void(ast::FromPtr&)>& visit) {
+  if (auto* join = ast::TryAs<ast::FromJoin>(item.get())) {
+    VisitItem(join->left, visit);
+    VisitItem(join->right, visit);
+  }
+  visit(item);
+}
+
 }  // namespace
+
+void VisitFromItems(ast::SelectStatement& select, const std::function<void(ast::FromPtr&)>& visit) {
+  for (ast::FromPtr& item : select.from) VisitItem(item, visit);
+}
+
+void VisitSelects(ast::Expr& root, const SelectVisitor& visit) {
+  ast::WalkExprs(root, [&](ast::Expr& expr) {
+    if (auto* subquery = ast::TryAs<ast::Subquery>(&expr)) VisitFrom(*subquery->query, visit);
+    return ast::WalkStep::kDescend;
+  });
+}
 
 void VisitSelects(ast::Statement& query, const SelectVisitor& visit) {
   VisitFrom(query, visit);

@@ -143,17 +143,30 @@ std::string TargetName(const ast::Expr& expr) {
 }
 
 Status TargetListBinder::ExpandStar(const ast::ColumnRef& star, std::vector<TargetEntry>* targets) {
-  RecordedNames::Star record{&star, {}};
+  RecordedNames::Star record;
   HELIOS_TRY(ExpandChosen(star, nullptr, targets, &record));
-  RecordedNames* const notes = context_.notes();
-  if (notes != nullptr && record.star != nullptr) notes->stars.push_back(std::move(record));
+  if (RecordedNames* notes = context_.notes()) notes->stars[&star] = std::move(record);
   return Status::Ok();
+}
+
+void TargetListBinder::NoteInStar(const ScopeColumn& column, RecordedNames::Star* record) {
+  ast::NameList& written = record->columns.emplace_back();
+  if (context_.notes() != nullptr) {
+    NameBinder names(context_, scope_);
+    written = names.SourceOf(column.id, column.name).qualifier;
+    if (written.empty()) {
+      const Result<ExprPtr> found = names.FindColumn(column.name, -1);
+      record->has_names &= found.ok() && *found != nullptr &&
+                           expr::Equal(**found, *context_.columns().Make(column.id));
+    }
+  }
+  written.push_back(column.name);
 }
 
 Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& is_wanted,
                                       std::vector<TargetEntry>* targets,
                                       RecordedNames::Star* record) {
-  const auto add = [&](const ScopeRelation& relation, const std::string& qualifier) {
+  const auto add = [&](const ScopeRelation& relation) {
     const size_t shown_count = relation.columns.size() - relation.hidden_count;
     for (size_t i = 0; i < shown_count; ++i) {
       const ScopeColumn& column = relation.columns[i];
@@ -161,7 +174,7 @@ Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& 
       context_.NoteRead(column.id);
       targets->push_back(
           {context_.columns().Make(column.id, star.location), column.name, star.location});
-      record->columns.push_back({qualifier, column.name});
+      if (is_wanted || context_.notes() != nullptr) NoteInStar(column, record);
     }
   };
   if (star.names.empty()) {
@@ -169,7 +182,7 @@ Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& 
     for (const ScopeRelation* relation : scope_.relations) {
       if (!relation->columns_visible || relation->lateral_only) continue;
       any = true;
-      add(*relation, relation->name_visible ? relation->alias : std::string());
+      add(*relation);
     }
     if (!any) {
       return Error(ErrorCode::kSyntaxError, ErrorReason::kStarWithoutTables)
@@ -186,13 +199,13 @@ Status TargetListBinder::ExpandChosen(const ast::ColumnRef& star, const Choice& 
     if (variable != nullptr) {
       if (!variable->ok()) return AtLocation(variable->status(), star.location);
       HELIOS_TRY(ExprPtr row, names.BindVariable(star.names, **variable, star.location));
-      record->star = nullptr;  // The fields of a variable are no columns.
+      record->has_names = false;  // The fields of a variable are no columns.
       ast::Indirection whole;
       whole.location = star.location;
       return ExpandRow(whole, std::move(row), targets);
     }
     if (relation == nullptr) return names.MissingRelation(name, star.location);
-    add(*relation, relation->alias);
+    add(*relation);
   }
   return Status::Ok();
 }
@@ -204,9 +217,8 @@ Status TargetListBinder::ExpandRow(const ast::Indirection& star,
   HELIOS_TRY(ExpandRow(star, std::move(row), targets));
   RecordedNames* notes = context_.notes();
   if (notes == nullptr) return Status::Ok();
-  RecordedNames::RowStar record{&star, {}};
-  for (size_t i = first; i < targets->size(); ++i) record.fields.push_back((*targets)[i].name);
-  notes->row_stars.push_back(std::move(record));
+  std::vector<std::string>& fields = notes->row_stars[&star] = {};
+  for (size_t i = first; i < targets->size(); ++i) fields.push_back((*targets)[i].name);
   return Status::Ok();
 }
 

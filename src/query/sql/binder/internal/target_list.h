@@ -34,6 +34,8 @@ class TargetListBinder {
                       std::vector<TargetEntry>* targets, RecordedNames::Star* record);
 
  private:
+  // Appends the names that find the column from here.
+  void NoteInStar(const ScopeColumn& column, RecordedNames::Star* record);
   // `*` with options.
   Status ExpandColumnsCall(const ast::FunctionCall& call, std::vector<TargetEntry>* targets);
   // `(expression).*`.

@@ -33,8 +33,7 @@ Callable FunctionOfOperator(BindContext& context, const catalog::UserOperator& o
 }
 
 // What a view names, its reader calls.
-void NoteNeeds(BindContext& context, const catalog::UserOperator& op, const std::string& schema,
-               const ast::Expr& written) {
+void NoteNeeds(BindContext& context, const catalog::UserOperator& op, const ast::Expr& written) {
   const auto* named = ast::TryAs<ast::Operator>(&written);
   if (named != nullptr && named->op.size() > 1 && !context.types().names_are_granted()) {
     context.needs().AddSchema(*context.snapshot().FindSchema(op.schema));
@@ -44,10 +43,14 @@ void NoteNeeds(BindContext& context, const catalog::UserOperator& op, const std:
   if (context.snapshot().FindRoutine(op.function) != nullptr) {
     context.needs().AddDependency(op.function);
   }
-  if (RecordedNames* notes = context.notes()) {
-    notes->operator_schemas[&written] = schema;
-    notes->called[&written] = op.oid;
-  }
+  if (RecordedNames* notes = context.notes()) notes->objects[&written] = op.oid;
+}
+
+void NoteOperands(const ast::Expr& written, Oid left, Oid right, RecordedNames* notes) {
+  const auto* op = ast::TryAs<ast::Operator>(&written);
+  if (notes == nullptr || op == nullptr) return;
+  if (op->left != nullptr) notes->argument_types[op->left.get()] = left;
+  notes->argument_types[op->right.get()] = right;
 }
 
 }  // namespace
@@ -84,7 +87,10 @@ Result<ExprPtr> MakeUserOperator(BindContext& context, const std::string& name, 
   // Text that is stored has the schema of each user's operator. Without one it means the server's,
   // whatever users have made since.
   if (!context.SeesOverloads() && !expr::OperatorsNamed(name).empty()) return ExprPtr();
-  const std::vector<expr::Operator> users = UserOperatorsNamed(context.lookup(), name);
+  std::vector<expr::Operator> users = UserOperatorsNamed(context.lookup(), name);
+  if (const Oid bound = written.binding.object; bound != kInvalidOid) {
+    std::erase_if(users, [bound](const expr::Operator& other) { return other.oid != bound; });
+  }
   if (users.empty()) return ExprPtr();
   const int location = written.location;
   const Oid left_type = *left == nullptr ? kInvalidOid : (*left)->type.oid;
@@ -100,7 +106,8 @@ Result<ExprPtr> MakeUserOperator(BindContext& context, const std::string& name, 
         .Position(PositionOf(location));
   }
   const std::string& schema = context.snapshot().FindSchema(op->schema)->name;
-  NoteNeeds(context, *op, schema, written);
+  NoteNeeds(context, *op, written);
+  NoteOperands(written, left_type, (*right)->type.oid, context.notes());
   if (*left != nullptr) call.arguments.push_back(std::move(*left));
   call.arguments.push_back(std::move(*right));
   HELIOS_TRY(CoerceArguments(context, &call, location));

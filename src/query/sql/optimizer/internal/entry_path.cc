@@ -199,7 +199,7 @@ std::vector<IndexedPart> PartsOf(const catalog::Table& table, const catalog::Ind
     IndexedPart& part = parts.emplace_back();
     if (key.column == 0) {
       part.expression = paths.IndexExpression(table, index, key, scan);
-      part.shown = "(" + key.expression_sql + ")";
+      part.shown = "(" + key.expression_sql.text + ")";
       continue;
     }
     part.shown = table.FindColumn(key.column)->name;

@@ -275,7 +275,8 @@ void KeySender::FindLookup(const plan::ScanNode& scan, plan::ScanNode::JoinKeys*
   if (best != nullptr) {
     keys->index = BuildIndexLayout(*best, *table, context_.planner);
     keys->index_name = best->name;
-  } else if (const catalog::Constraint* constraint = table->PrimaryKey()) {
+  } else if (const catalog::Constraint* constraint = table->PrimaryKey();
+             constraint != nullptr && !table->primary_key.empty()) {
     keys->index_name = constraint->name;
   }
 }

@@ -140,8 +140,8 @@ class VectorOrder {
       scan->nearest->distance_operator = opclass->distance_operator;
       scan->nearest->distance_max = FarthestOf(*scan, key);
       const catalog::IndexKey& part = index.keys[0];
-      scan->nearest->indexed =
-          part.column == 0 ? "(" + part.expression_sql + ")" : table.FindColumn(part.column)->name;
+      scan->nearest->indexed = part.column == 0 ? "(" + part.expression_sql.text + ")"
+                                                : table.FindColumn(part.column)->name;
       return true;
     }
     return false;

@@ -294,7 +294,8 @@ void TablePaths::Take(TablePath path, plan::ScanNode* scan) const {
   if (path.index != nullptr) {
     scan->index = access_.LayoutOf(*path.index, table_);
     scan->index_name = path.index->name;
-  } else if (const catalog::Constraint* const primary = table_.PrimaryKey()) {
+  } else if (const catalog::Constraint* const primary = table_.PrimaryKey();
+             primary != nullptr && !table_.primary_key.empty()) {
     scan->index_name = primary->name;
   }
   std::vector<ExprPtr> rest;
