@@ -77,6 +77,23 @@ def test_a_directory_opens(samples: Path) -> None:
     assert_opens(samples / "plain", "server")
 
 
+def test_definitions_are_bound_once_and_marked_keys_become_primary(samples: Path) -> None:
+    with contextlib.closing(HeliosServer(data_dir=samples / "plain", options=OPTIONS)) as server:
+        server.start()
+        server.kill()
+        server.restart()
+        log = server.log_path.read_text()
+        assert log.count("bound the definitions of an earlier release") == 1
+        assert "does not bind" not in log
+        with server.info.connect() as connection:
+            key = connection.query("SELECT contype FROM pg_constraint WHERE conrelid = 'my_code'::regclass")
+            assert key[0].text_rows() == [("p",)]
+            connection.query("ALTER TABLE my_item RENAME name TO title; ALTER TABLE my_code RENAME at TO changed")
+            connection.query("ALTER TABLE my_item ADD name text; UPDATE my_code SET n = 2")
+            assert connection.query("SELECT s FROM my_view")[0].text_rows() == [("Tea!",)]
+            assert connection.query("SELECT count(changed) FROM my_code")[0].text_rows() == [("2",)]
+
+
 def test_an_encrypted_directory_opens(samples: Path) -> None:
     key = samples / "master.key"
     key.write_text("ab" * 32)

@@ -9,7 +9,8 @@ namespace helios::sql::mysql {
 inline constexpr CatalogMarks kMarks = {.dialect = "MySQL",
                                         .view_option = kMySqlQueryOption,
                                         .type_schema = "mysql",
-                                        .routine_language = kProgramLanguage};
+                                        .routine_language = kProgramLanguage,
+                                        .primary_key_suffix = ".PRIMARY"};
 
 // Hands the dialect to the engine. Requires: as RegisterDialect.
 void Register();

@@ -1,4 +1,3 @@
-#include "dialect/mysql/parser/column_scripts.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/scripts.h"
 #include "query/sql/ast/util.h"
@@ -17,9 +16,8 @@ class Changes {
   Changes(Parser& parser, const ast::RelationName& table) : parser_(parser), table_(table) {}
 
   ast::AlterCommand& Add(AlterAction action, std::string name = "") {
-    if (parts_.empty() || parts_.back()->kind != ast::StatementKind::kAlterTable) Begin();
-    ast::AlterCommand& command =
-        ast::As<ast::AlterTableStatement>(*parts_.back()).commands.emplace_back();
+    if (open_ == nullptr) Begin();
+    ast::AlterCommand& command = open_->commands.emplace_back();
     command.action = action;
     command.name = std::move(name);
     return command;
@@ -28,22 +26,34 @@ class Changes {
   void Begin() {
     auto alter = Make<ast::AlterTableStatement>(table_.location);
     alter->relation = table_;
+    open_ = alter.get();
     parts_.push_back(std::move(alter));
   }
-  void Add(ast::StatementPtr part) { parts_.push_back(std::move(part)); }
-  void Run(const std::string& script) { AppendScript(parser_, script, &parts_); }
+  // In a statement of its own.
+  ast::AlterCommand& AddAlone(AlterAction action, std::string name = "") {
+    Add(MakeAlter(table_, action, std::move(name)));
+    return ast::As<ast::AlterTableStatement>(*parts_.back()).commands[0];
+  }
+  void Add(ast::StatementPtr part) {
+    parts_.push_back(std::move(part));
+    open_ = nullptr;
+  }
+  void Run(const std::string& script) {
+    AppendScript(parser_, script, &parts_);
+    open_ = nullptr;
+  }
   void NoteDropped(std::string column) {
     if (dropped_.empty()) first_drop_ = std::ssize(parts_);
     dropped_.push_back(std::move(column));
+    open_ = nullptr;
   }
   std::vector<ast::StatementPtr> Take() {
     // Keys lose all dropped columns at once: one that loses all of them need not be unique on the
     // way.
     if (!dropped_.empty()) {
-      std::vector<ast::StatementPtr> shrink;
-      AppendScript(parser_, ShrinkKeysScript(dialect::QuoteRelation(table_), dropped_), &shrink);
-      parts_.insert(parts_.begin() + first_drop_, std::make_move_iterator(shrink.begin()),
-                    std::make_move_iterator(shrink.end()));
+      auto shrink = MakeAlter(table_, AlterAction::kShrinkKeys);
+      shrink->commands[0].columns = std::move(dropped_);
+      parts_.insert(parts_.begin() + first_drop_, std::move(shrink));
     }
     return std::move(parts_);
   }
@@ -52,6 +62,7 @@ class Changes {
   Parser& parser_;
   const ast::RelationName& table_;
   std::vector<ast::StatementPtr> parts_;
+  ast::AlterTableStatement* open_ = nullptr;  // The last part, if it takes more commands.
   ast::NameList dropped_;
   ptrdiff_t first_drop_ = 0;  // In parts_.
 };
@@ -65,12 +76,11 @@ struct Alter {
 void AddConstraints(std::vector<ast::Constraint> constraints, const Alter& alter) {
   AddForeignKeys(&constraints, &alter.definition);
   for (ast::Constraint& constraint : constraints) {
-    if (constraint.constraint == ast::ConstraintKind::kPrimaryKey) {
-      alter.changes.Run(AddPrimaryKeyScript(alter.definition.QuotedTable(), constraint));
-    } else {
-      alter.changes.Add(AlterAction::kAddConstraint).constraint =
-          std::make_unique<ast::Constraint>(std::move(constraint));
-    }
+    const bool is_primary = constraint.constraint == ast::ConstraintKind::kPrimaryKey;
+    // That one moves the rows, which must have their new values by then.
+    ast::AlterCommand& command = is_primary ? alter.changes.AddAlone(AlterAction::kAddConstraint)
+                                            : alter.changes.Add(AlterAction::kAddConstraint);
+    command.constraint = std::make_unique<ast::Constraint>(std::move(constraint));
   }
 }
 
@@ -123,7 +133,7 @@ void DropPart(const Alter& alter) {
   const std::string table = alter.definition.QuotedTable();
   if (parser.Take(Word::kPrimary)) {
     parser.Expect(Word::kKey);
-    alter.changes.Run(DropPrimaryKeyScript(table));
+    alter.changes.AddAlone(AlterAction::kDropPrimaryKey);
   } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
     alter.changes.Run(DropKeyScript(table, parser.ReadName()));
   } else if (parser.Take(Word::kForeign)) {
@@ -137,7 +147,6 @@ void DropPart(const Alter& alter) {
     parser.Take(Word::kColumn);
     const std::string column = parser.ReadName();
     alter.changes.NoteDropped(column);
-    alter.changes.Run(ForgetColumnScript(table, column));
     alter.changes.Add(AlterAction::kDropColumn, column);
   }
 }
@@ -183,15 +192,15 @@ void ChangeColumn(const Alter& alter) {
   ast::ExprPtr default_value = std::move(read.default_value);
   std::vector<ast::Constraint> constraints = std::move(read.constraints);
   Changes& changes = alter.changes;
-  changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), name));
+  changes.AddAlone(AlterAction::kResetColumn, name);
   if (!counts) {
     changes.Add(AlterAction::kDropIdentity, name).if_exists = true;
     changes.Begin();
     changes.Add(AlterAction::kDropDefault, name);
   }
   if (HoldsTexts(*read.column.type) || HoldsBytes(*read.column.type)) {
-    changes.Run(
-        KeepBytesScript(alter.definition.QuotedTable(), name, HoldsTexts(*read.column.type)));
+    changes.AddAlone(AlterAction::kKeepBytes, name).word =
+        HoldsTexts(*read.column.type) ? "text" : "bytea";
   }
   ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
   type.expr = MakeConverted(read.column);
@@ -202,14 +211,14 @@ void ChangeColumn(const Alter& alter) {
   if (is_not_null || counts) {
     changes.Add(AlterAction::kSetNotNull, name);
   } else {
-    changes.Run(AllowNullScript(alter.definition.QuotedTable(), name));
+    changes.AddAlone(AlterAction::kAllowNull, name);
   }
   if (default_value != nullptr) {
     changes.Add(AlterAction::kSetDefault, name).expr = std::move(default_value);
   }
   ReadPlace(alter, name);
   AddConstraints(std::move(constraints), alter);
-  if (counts) changes.Run(AddIdentityScript(alter.definition.QuotedTable(), name));
+  if (counts) changes.AddAlone(AlterAction::kEnsureIdentity, name);
 }
 
 ast::StatementPtr MakeRename(const ast::RelationName& table, const std::string& column,
@@ -230,7 +239,6 @@ void ChangePart(const Alter& alter) {
                                  ? std::string_view(alter.parser.token().value)
                                  : alter.parser.token().text);
   if (old_name != new_name) {
-    alter.changes.Run(ForgetColumnScript(alter.definition.QuotedTable(), old_name));
     alter.changes.Add(MakeRename(alter.definition.table(), old_name, new_name));
   }
   ChangeColumn(alter);
@@ -278,8 +286,9 @@ void ConvertTexts(const Alter& alter) {
   if (!parser.Take(Word::kCharset)) parser.Expect(Word::kCharacter, Word::kSet);
   if (!parser.Take(Word::kBinary)) parser.ReadText();
   const std::string collation = parser.Take(Word::kCollate) ? parser.ReadText() : kDefaultCollation;
-  alter.changes.Run(SetCollationScript(alter.definition.QuotedTable(),
-                                       QuoteQualifiedName(CollationOf(collation))));
+  ast::AlterCommand& command = alter.changes.AddAlone(AlterAction::kSetCollation);
+  command.column = std::make_unique<ast::ColumnDefinition>();
+  command.column->collation = CollationOf(collation);
 }
 
 void ReadChangeOfTable(const Alter& alter, ast::RelationName* new_name) {
@@ -343,7 +352,7 @@ ast::StatementPtr ReadAlterTable(Parser& parser) {
   }
   definition.FinishKeys();
   if (definition.next_number > 0) {
-    definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
+    definition.AlterAfter(AlterAction::kContinueIdentity).number = definition.next_number;
   }
   if (!new_name.name.empty()) AddTableRename(definition.table(), new_name, &definition);
   std::vector<ast::StatementPtr> statements = changes.Take();

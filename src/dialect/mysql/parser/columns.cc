@@ -74,15 +74,7 @@ void ReadDefault(Parser& parser, const ColumnType& type, ColumnRead* read) {
 void ReadOnUpdate(Parser& parser, const std::string& column, Definition* definition) {
   ast::ExprPtr now;
   if (!TakeNow(parser, &now)) parser.Fail();
-  auto trigger = Make<ast::CreateTriggerStatement>(parser.location());
-  trigger->name = column + ".on_update";
-  trigger->or_replace = true;
-  trigger->relation = definition->table();
-  trigger->on_update = true;
-  trigger->for_each_row = true;
-  trigger->function = {"pg_catalog", "update_time_trigger"};
-  trigger->args = {column};
-  definition->AddAfter(std::move(trigger));
+  definition->AlterAfter(ast::AlterAction::kSetUpdateTime, column);
 }
 
 void ReadGenerated(Parser& parser, ColumnRead* read) {

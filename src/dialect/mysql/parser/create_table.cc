@@ -19,7 +19,8 @@ ast::StatementPtr ReadModel(Parser& parser, Definition* definition, bool if_not_
   like.relation = parser.ReadRelation();
   like.including = ast::LikeClause::kComments | ast::LikeClause::kConstraints |
                    ast::LikeClause::kDefaults | ast::LikeClause::kGenerated |
-                   ast::LikeClause::kIdentity | ast::LikeClause::kIndexes;
+                   ast::LikeClause::kIdentity | ast::LikeClause::kIndexes |
+                   ast::LikeClause::kUpdateTimes;
   return definition->Take(std::move(create), if_not_exists);
 }
 
@@ -78,29 +79,6 @@ void SpellKeys(ast::CreateTableStatement* create) {
   }
 }
 
-// Rows are found by their primary key, whose texts must differ where their letters do. A key over
-// others is a unique one.
-void AdaptPrimaryKey(ast::CreateTableStatement* create) {
-  const auto key = std::ranges::find(create->constraints, ast::ConstraintKind::kPrimaryKey,
-                                     &ast::Constraint::constraint);
-  if (key == create->constraints.end()) return;
-  std::vector<ast::ColumnDefinition*> columns;
-  for (ast::ColumnDefinition& column : create->columns) {
-    if (std::ranges::count(key->columns, column.name) != 0) columns.push_back(&column);
-  }
-  const bool is_plain = std::ranges::all_of(columns, [](const ast::ColumnDefinition* column) {
-    return column->collation.empty() || column->collation.back() == "C";
-  });
-  if (is_plain) return;
-  key->constraint = ast::ConstraintKind::kUnique;
-  for (ast::ColumnDefinition* const column : columns) {
-    const bool is_not_null = std::ranges::count(column->constraints, ast::ConstraintKind::kNotNull,
-                                                &ast::Constraint::constraint) != 0;
-    if (is_not_null) continue;
-    column->constraints.emplace_back().constraint = ast::ConstraintKind::kNotNull;
-  }
-}
-
 }  // namespace
 
 ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
@@ -132,13 +110,12 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
   if (columns.empty()) parser.Fail();
   CheckColumns(parser, columns);
   if (definition.next_number > 1) {
-    definition.AddAfter(SetNextNumberScript(definition.QuotedTable(), definition.next_number));
+    definition.AlterAfter(ast::AlterAction::kContinueIdentity).number = definition.next_number;
   }
   for (ColumnRead& read : columns) {
     create->columns.push_back(FinishColumn(std::move(read), definition));
   }
   SpellKeys(create.get());
-  AdaptPrimaryKey(create.get());
   if (!is_temporary) definition.AddAfter(MakeLaterKeysScript(definition.table().name));
   AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);

@@ -4,6 +4,21 @@
 
 namespace helios::sql::mysql {
 
+std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
+                                                    ast::AlterAction action, std::string name) {
+  auto alter = Make<ast::AlterTableStatement>(table.location);
+  alter->relation = table;
+  ast::AlterCommand& command = alter->commands.emplace_back();
+  command.action = action;
+  command.name = std::move(name);
+  return alter;
+}
+
+ast::AlterCommand& Definition::AlterAfter(ast::AlterAction action, std::string name) {
+  after_.push_back(MakeAlter(table_, action, std::move(name)));
+  return ast::As<ast::AlterTableStatement>(*after_.back()).commands[0];
+}
+
 void Definition::Warn(const std::string& text) {
   const int location = table_.location;
   after_.push_back(MakePerform(

@@ -17,6 +17,10 @@ using dialect::MakeComment;
 using dialect::TakeIfExists;
 using dialect::TakeIfNotExists;
 
+// With this one command, which the caller may complete.
+std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
+                                                    ast::AlterAction action, std::string name = "");
+
 // The parts of a statement, in the order in which they run.
 class Definition {
  public:
@@ -29,6 +33,8 @@ class Definition {
   void AddAfter(ast::StatementPtr part) { after_.push_back(std::move(part)); }
   const std::vector<ast::StatementPtr>& after() const { return after_; }
   void AddAfter(const std::string& script) { AppendScript(parser_, script, &after_); }
+  // A command of ALTER TABLE, in a statement of its own.
+  ast::AlterCommand& AlterAfter(ast::AlterAction action, std::string name = "");
   // Tells the client of something that is accepted and does nothing.
   void Warn(const std::string& text);
   // `may_end_early`: where the statement itself does nothing, what is behind it does not run.

@@ -39,8 +39,25 @@ std::string Describe(const ast::Statement& statement) {
   return text;
 }
 
+// Of an ALTER TABLE that PostgreSQL has no words for.
+std::optional<ast::AlterAction> OwnActionOf(const ast::Statement& statement) {
+  const auto* const alter = ast::TryAs<ast::AlterTableStatement>(&statement);
+  if (alter == nullptr || alter->commands.size() != 1) return std::nullopt;
+  const ast::AlterAction action = alter->commands[0].action;
+  return action >= ast::AlterAction::kSetUpdateTime ? std::optional(action) : std::nullopt;
+}
+
+std::vector<ast::AlterAction> OwnActionsOf(std::string_view text) {
+  const ast::StatementPtr series = MySql().ReadOnlyStatement(text, DefaultModes()).value();
+  std::vector<ast::AlterAction> actions;
+  for (const ast::StatementPtr& part : ast::As<ast::SeriesStatement>(*series).parts) {
+    if (const auto action = OwnActionOf(*part)) actions.push_back(*action);
+  }
+  return actions;
+}
+
 // Empty: the statement is the series of those that PostgreSQL's parser finds in `expected`. Blocks
-// of PL/pgSQL are not compared; "DO" stands for one.
+// of PL/pgSQL are not compared; "DO" stands for one. What OwnActionOf knows is left out.
 std::string Differs(std::string_view text, std::string_view expected) {
   const auto read = MySql().ReadOnlyStatement(text, DefaultModes());
   if (!read.ok()) return read.status().ToString();
@@ -49,7 +66,8 @@ std::string Differs(std::string_view text, std::string_view expected) {
   // Each new table makes the foreign keys that wait for it.
   std::erase_if(series->parts, [](const ast::StatementPtr& part) {
     const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
-    return block != nullptr && block->code.contains("take_deferred");
+    return (block != nullptr && block->code.contains("take_deferred")) ||
+           OwnActionOf(*part).has_value();
   });
   std::string sql(expected);
   for (size_t at = sql.find("DO;"); at != std::string::npos; at = sql.find("DO;", at + 1)) {
@@ -108,7 +126,7 @@ TEST(MySqlDefinitions, KeysOfATableAreItsConstraintsAndIndexes) {
               ", a int, b int, CONSTRAINT \"t.PRIMARY\" PRIMARY KEY (id),"
               " CONSTRAINT \"t.u\" UNIQUE (a, b));"
               "CREATE INDEX \"t.b\" ON s.t (b NULLS FIRST);"
-              "CREATE INDEX \"t.d\" ON s.t (a DESC NULLS LAST); DO;"),
+              "CREATE INDEX \"t.d\" ON s.t (a DESC NULLS LAST)"),
       "");
 }
 
@@ -138,16 +156,23 @@ TEST(MySqlDefinitions, ConditionsAreWrittenAsPostgreSqlReadsThem) {
 
 TEST(MySqlDefinitions, AlterTableIsDoneInParts) {
   EXPECT_EQ(
-      Differs(
-          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0, DROP COLUMN b,"
-          " ADD INDEX (a), DROP FOREIGN KEY f, ALGORITHM=INPLACE, LOCK=NONE",
-          "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0; DO; DO; ALTER TABLE t DROP COLUMN b,"
-          " DROP CONSTRAINT f; CREATE INDEX \"t.(new 0)\" ON t (a NULLS FIRST); DO;"),
+      Differs("ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0, DROP COLUMN b,"
+              " ADD INDEX (a), DROP FOREIGN KEY f, ALGORITHM=INPLACE, LOCK=NONE",
+              "ALTER TABLE t ADD COLUMN a int NOT NULL DEFAULT 0; ALTER TABLE t DROP COLUMN b,"
+              " DROP CONSTRAINT f; CREATE INDEX \"t.(new 0)\" ON t (a NULLS FIRST); DO;"),
       "");
   EXPECT_EQ(Differs("ALTER TABLE t DROP INDEX k, ADD UNIQUE KEY k (a)",
                     "DO; ALTER TABLE t ADD CONSTRAINT \"t.k\" UNIQUE (a)"),
             "");
   EXPECT_EQ(Differs("ALTER TABLE t RENAME TO u", "ALTER TABLE t RENAME TO u; DO;"), "");
+}
+
+TEST(MySqlDefinitions, WhatDependsOnTheTableIsLeftToTheEngine) {
+  using enum ast::AlterAction;
+  EXPECT_EQ(OwnActionsOf("CREATE TABLE t (a timestamp ON UPDATE now()) AUTO_INCREMENT = 7"),
+            (std::vector{kSetUpdateTime, kContinueIdentity}));
+  EXPECT_EQ(OwnActionsOf("ALTER TABLE t DROP PRIMARY KEY, DROP a, DROP b, MODIFY c text"),
+            (std::vector{kDropPrimaryKey, kShrinkKeys, kResetColumn, kKeepBytes, kAllowNull}));
 }
 
 TEST(MySqlDefinitions, DatabasesAreSchemas) {

@@ -278,8 +278,8 @@ static void IndexForeignKeys(const std::vector<ast::Constraint>& constraints,
     }
     const std::string name = key.name.empty() ? definition->NameKey(key.columns[0]) : key.name;
     if (definition->is_alter) {
-      definition->AddAfter(IndexColumnsScript(definition->QuotedTable(),
-                                              IndexNameOf(definition->table(), name), key.columns));
+      const std::string index = IndexNameOf(definition->table(), name);
+      definition->AlterAfter(ast::AlterAction::kIndexColumns, index).columns = key.columns;
       continue;
     }
     ast::StatementPtr index = MakeIndex(definition->table(), name, false, std::move(parts));

@@ -3,7 +3,6 @@
 #include "common/base/ascii.h"
 #include "dialect/common/parser/queries.h"
 #include "dialect/mysql/mysql.h"
-#include "dialect/mysql/parser/column_scripts.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/scripts.h"
 #include "dialect/mysql/parser/users.h"

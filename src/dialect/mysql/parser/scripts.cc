@@ -53,52 +53,6 @@ std::string DropKeyScript(std::string_view table, std::string_view key) {
   return Block(kFound, FindIndex(table, key, CannotDrop(key)) + drop);
 }
 
-std::string AddPrimaryKeyScript(std::string_view table, const ast::Constraint& key) {
-  const std::string add =
-      fmt::format("ALTER TABLE {} ADD CONSTRAINT {}", table, QuoteIdentifier(key.name));
-  const std::string columns = ListOf(key.columns, QuoteIdentifier);
-  std::string unique = fmt::format("{} UNIQUE ({})", add, columns);
-  for (const std::string& column : key.columns) {
-    unique += fmt::format(", ALTER {} SET NOT NULL", QuoteIdentifier(column));
-  }
-  return Block("", fmt::format("IF EXISTS (SELECT FROM {} AND attcollation IN (SELECT oid FROM"
-                               " pg_catalog.pg_collation WHERE NOT collisdeterministic))"
-                               " THEN {}; ELSE {} PRIMARY KEY ({}); END IF;",
-                               ColumnsOf(table, key.columns), unique, add, columns));
-}
-
-std::string IndexColumnsScript(std::string_view table, std::string_view index,
-                               const ast::NameList& columns) {
-  std::string begins;
-  for (size_t i = 0; i < columns.size(); ++i) {
-    begins +=
-        fmt::format(" AND indkey[{}] = (SELECT attnum FROM {})", i, ColumnsOf(table, {columns[i]}));
-  }
-  return Block("", fmt::format("IF NOT EXISTS (SELECT FROM pg_catalog.pg_index"
-                               " WHERE indrelid = {}::pg_catalog.regclass{}) THEN"
-                               " CREATE INDEX IF NOT EXISTS {} ON {} ({}); END IF;",
-                               QuoteLiteral(table), begins, QuoteIdentifier(index), table,
-                               ListOf(columns, QuoteIdentifier)));
-}
-
-std::string ForgetColumnScript(std::string_view table, std::string_view column) {
-  return Block("", fmt::format("DROP TRIGGER IF EXISTS {1} ON {0};"
-                               " COMMENT ON COLUMN {0}.{2} IS NULL;"
-                               " EXCEPTION WHEN undefined_column THEN NULL;",
-                               table, QuoteIdentifier(fmt::format("{}.on_update", column)),
-                               QuoteIdentifier(column)));
-}
-
-std::string AllowNullScript(std::string_view table, std::string_view column) {
-  return Block("", fmt::format("IF NOT EXISTS (SELECT FROM pg_catalog.pg_constraint"
-                               " WHERE conrelid = {}::pg_catalog.regclass"
-                               " AND (contype = 'p' OR conname LIKE '%.PRIMARY')"
-                               " AND (SELECT attnum FROM {}) = ANY (conkey)) THEN"
-                               " ALTER TABLE {} ALTER {} DROP NOT NULL; END IF;",
-                               QuoteLiteral(table), ColumnsOf(table, {std::string(column)}), table,
-                               QuoteIdentifier(column)));
-}
-
 std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members) {
   return Block("", fmt::format("CREATE DOMAIN {} AS text CHECK (pg_catalog.string_to_array(VALUE"
                                " COLLATE \"C\", ',') OPERATOR(pg_catalog.<@) ARRAY[{}]::text[]);"
@@ -115,17 +69,6 @@ std::string DropTablesScript(const std::vector<std::string>& tables) {
                   " IF tables IS NOT NULL THEN EXECUTE 'DROP TABLE IF EXISTS ' || tables;"
                   " END IF;",
                   ListOf(tables, QuoteLiteral)));
-}
-
-std::string DropPrimaryKeyScript(std::string_view table) {
-  return Block("key text;",
-               fmt::format("SELECT conname INTO key FROM pg_catalog.pg_constraint"
-                           " WHERE conrelid = {0}::pg_catalog.regclass"
-                           " AND (contype = 'p' OR conname LIKE '%.PRIMARY');"
-                           " IF key IS NULL THEN RAISE EXCEPTION USING ERRCODE ="
-                           " 'undefined_object', MESSAGE = {1}; END IF;"
-                           " EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', {0}, key);",
-                           QuoteLiteral(table), QuoteLiteral(CannotDrop("PRIMARY"))));
 }
 
 std::string DropConstraintScript(std::string_view table, std::string_view constraint) {
@@ -180,18 +123,6 @@ std::string RenameKeysScript(std::string_view table, std::string_view new_name) 
                            " found.name, {1} || substr(found.name, strpos(found.name, '.')));"
                            " END LOOP;",
                            QuoteLiteral(table), QuoteLiteral(new_name)));
-}
-
-std::string SetNextNumberScript(std::string_view table, int64_t next) {
-  return Block(
-      "counted text; next bigint;",
-      fmt::format("SELECT attname INTO counted FROM pg_catalog.pg_attribute"
-                  " WHERE attrelid = {0}::pg_catalog.regclass AND attidentity <> '';"
-                  " IF counted IS NOT NULL THEN"
-                  " EXECUTE format('SELECT greatest(max(%I) + 1, %s) FROM %s', counted, {1}, {0})"
-                  " INTO next;"
-                  " PERFORM setval(pg_get_serial_sequence({0}, counted), next, false); END IF;",
-                  QuoteLiteral(table), next));
 }
 
 namespace {
@@ -301,16 +232,28 @@ std::string KeepDependentsScript(const std::vector<std::string>& tables) {
                fmt::format("IF {} THEN {} {} END IF;", kChecksAreOff, keys, views));
 }
 
-std::string SetCollationScript(std::string_view table, std::string_view collation) {
-  return Block("found record;",
-               fmt::format("FOR found IN SELECT attname AS name,"
-                           " mysql.column_fact(attrelid, attnum, 'own type')"
-                           " AS type FROM pg_catalog.pg_attribute"
-                           " WHERE attrelid = {0}::pg_catalog.regclass AND attnum > 0"
-                           " AND NOT attisdropped AND attcollation <> 0 LOOP"
-                           " EXECUTE format('ALTER TABLE %s ALTER %I TYPE %s COLLATE %s', {0},"
-                           " found.name, found.type, {1}); END LOOP;",
-                           QuoteLiteral(table), QuoteLiteral(collation)));
+// The name of such a type says its labels, so one of the same name beside the table will do.
+std::string KeepUsedTypesScript(std::string_view database) {
+  return Block("one record; twin regtype;", fmt::format(R"sql(
+LOOP
+  SELECT t.oid::regtype AS type, t.typname, c.oid::regclass AS relation, c.relnamespace, a.attname,
+    substring(pg_get_expr(d.adbin, d.adrelid) FROM '^''(?:[^'']|'''')*''') AS fallback INTO one
+  FROM pg_type AS t JOIN pg_namespace AS n ON n.oid = t.typnamespace
+    JOIN pg_attribute AS a ON a.atttypid = t.oid AND NOT a.attisdropped
+    JOIN pg_class AS c ON c.oid = a.attrelid AND c.relkind IN ('r', 'p')
+    LEFT JOIN pg_attrdef AS d ON d.adrelid = c.oid AND d.adnum = a.attnum
+  WHERE n.nspname = {0} AND c.relnamespace <> n.oid AND c.relpersistence <> 't' LIMIT 1;
+  EXIT WHEN NOT FOUND;
+  SELECT oid INTO twin FROM pg_type WHERE typnamespace = one.relnamespace AND typname = one.typname;
+  IF twin IS NULL THEN
+    EXECUTE format('ALTER TYPE %s SET SCHEMA %s', one.type, one.relnamespace::regnamespace);
+  ELSE
+    EXECUTE format('ALTER TABLE %1$s ALTER %2$I DROP DEFAULT, ALTER %2$I TYPE %3$s'
+                   || ' USING %2$I::text::%3$s, ALTER %2$I SET DEFAULT %4$s',
+                   one.relation, one.attname, twin, coalesce(one.fallback, 'NULL'));
+  END IF;
+END LOOP;)sql",
+                                                        QuoteLiteral(database)));
 }
 
 }  // namespace helios::sql::mysql

@@ -18,16 +18,6 @@ using dialect::Block;
 using dialect::ListOf;
 
 std::string DropKeyScript(std::string_view table, std::string_view key);
-// Over texts whose case does not count it is a unique key of columns without NULL.
-std::string AddPrimaryKeyScript(std::string_view table, const ast::Constraint& key);
-std::string DropPrimaryKeyScript(std::string_view table);
-// Makes the index unless one begins with the columns.
-std::string IndexColumnsScript(std::string_view table, std::string_view index,
-                               const ast::NameList& columns);
-// Takes ON UPDATE and the comment from a column.
-std::string ForgetColumnScript(std::string_view table, std::string_view column);
-// Unless the column is part of the primary key.
-std::string AllowNullScript(std::string_view table, std::string_view column);
 // The domain of SET(…), unless it is there.
 std::string CreateSetScript(std::string_view type, const std::vector<std::string>& members);
 // DROP TABLE IF EXISTS, for which a view is no table.
@@ -39,8 +29,9 @@ std::string RenameKeyScript(std::string_view table, std::string_view key, std::s
 std::string NameKeyScript(std::string_view table, std::string_view key, std::string_view name);
 // Behind a change of the table's name, which its keys have in front of theirs.
 std::string RenameKeysScript(std::string_view table, std::string_view new_name);
-// The next number is `next`, or the one behind the greatest in the table.
-std::string SetNextNumberScript(std::string_view table, int64_t next);
+// Before a database is dropped: the types of ENUM and SET move out that other databases' columns
+// have.
+std::string KeepUsedTypesScript(std::string_view database);
 
 // --- foreign keys. Dumps make tables in any order, with foreign_key_checks off. A key whose parent
 // is not there waits then until the parent is made, or the checks are on again.
@@ -67,8 +58,5 @@ std::string DropTriggerScript(const ast::NameList& name, bool if_exists);
 // `kind`: "FUNCTION", "PROCEDURE" or "VIEW". Warns if there is no such role.
 std::string SetDefinerScript(std::string_view kind, std::string_view name,
                              std::string_view definer);
-
-// Texts get another collation.
-std::string SetCollationScript(std::string_view table, std::string_view collation);
 
 }  // namespace helios::sql::mysql

@@ -56,12 +56,6 @@ Result<int64_t> NextNumberOf(SessionImpl& session, const catalog::Table& table) 
   return int64_t{0};
 }
 
-// As PostgreSQL's statements name it.
-std::string OwnNameOf(SqlType type, const catalog::CatalogTypeLookup& lookup) {
-  return ByteBoundOf(type).has_value() ? "mysql." + mysql::ShowType(type, lookup)
-                                       : FormatType(type, &lookup);
-}
-
 // Of "decimal(10,2) unsigned": its name, and what stands in the parentheses.
 Fact TypeFact(SqlType type, const catalog::CatalogTypeLookup& lookup, std::string_view name) {
   const std::string shown = mysql::ShowType(type, lookup);
@@ -69,7 +63,6 @@ Fact TypeFact(SqlType type, const catalog::CatalogTypeLookup& lookup, std::strin
   const std::string base = shown.substr(0, end);
   if (name == "type") return shown;
   if (name == "base type") return base;
-  if (name == "own type") return OwnNameOf(type, lookup);
   const int64_t length = end < shown.size() ? std::atoll(shown.c_str() + end + 1) : 0;
   if (name == "letters" || name == "bytes") {
     if (base.ends_with("char")) return std::to_string(name == "bytes" ? 4 * length : length);

@@ -109,7 +109,7 @@ SELECT 'def' AS "CONSTRAINT_CATALOG", n.nspname AS "CONSTRAINT_SCHEMA",
   CASE WHEN o.contype = 'p' THEN 'PRIMARY' WHEN o.contype = 'u'
     THEN substr(o.conname, strpos(o.conname, '.') + 1) ELSE o.conname END AS "CONSTRAINT_NAME",
   n.nspname AS "TABLE_SCHEMA", c.relname AS "TABLE_NAME",
-  CASE WHEN o.contype = 'p' OR o.conname LIKE '%.PRIMARY' THEN 'PRIMARY KEY'
+  CASE WHEN o.contype = 'p' THEN 'PRIMARY KEY'
     WHEN o.contype = 'u' THEN 'UNIQUE' WHEN o.contype = 'f' THEN 'FOREIGN KEY'
     ELSE 'CHECK' END AS "CONSTRAINT_TYPE", 'YES' AS "ENFORCED"
 FROM pg_catalog.pg_constraint AS o
@@ -206,7 +206,7 @@ JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
 JOIN pg_catalog.pg_proc AS p ON p.oid = t.tgfoid
 JOIN (VALUES (4, 'INSERT'), (8, 'DELETE'), (16, 'UPDATE')) AS e(bit, event)
   ON t.tgtype & e.bit = e.bit
-WHERE NOT t.tgisinternal AND t.tgname NOT LIKE '%.on_update')sql";
+WHERE NOT t.tgisinternal AND t.tgfoid <> 12960 /* update_time_trigger */)sql";
 
 constexpr std::string_view kProcesslist = R"sql(
 SELECT pid::int8 AS "ID", usename AS "USER", coalesce(host(client_addr) || ':' || client_port,
