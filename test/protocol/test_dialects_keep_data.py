@@ -1,5 +1,7 @@
 """Statements of other systems that would lose data if they meant what they mean in PostgreSQL."""
 
+from collections.abc import Callable
+
 import pymssql
 import pytest
 from harness.helios import HeliosServer
@@ -76,3 +78,40 @@ def test_a_table_variable_is_not_read_without_the_rows_that_a_rollback_took(all_
     assert sql_server(all_ports, batch.format("COMMIT"))[1] == [(1,)]
     with pytest.raises(RefusedError):
         sql_server(all_ports, batch.format("ROLLBACK"))
+
+
+@pytest.mark.parametrize("maker", [mysql, sql_server])
+def test_a_key_of_texts_is_the_primary_key_for_all(
+    all_ports: HeliosServer, maker: Callable[[HeliosServer, str], object]
+) -> None:
+    table = f"codes_of_{maker.__name__}"
+    maker(all_ports, f"CREATE TABLE {table} (code varchar(10) PRIMARY KEY, n int)")
+    postgres(all_ports, f"CREATE PUBLICATION {table} FOR TABLE {table}")
+    maker(all_ports, f"INSERT INTO {table} VALUES ('Ab', 1)")
+    maker(all_ports, f"UPDATE {table} SET n = 2 WHERE code = 'aB'")
+    assert postgres(all_ports, f"SELECT n FROM {table}")[1] == [(2,)]
+    kind = f"SELECT constraint_type FROM information_schema.table_constraints WHERE table_name = '{table}'"
+    for reader in (postgres, mysql, sql_server):
+        assert reader(all_ports, f"{kind} AND constraint_type <> 'CHECK'")[1] == [("PRIMARY KEY",)]
+
+
+def test_conditions_of_a_table_mean_what_they_mean_in_where(all_ports: HeliosServer) -> None:
+    sql_server(
+        all_ports,
+        "CREATE TABLE flags (a bit, code varchar(5), day date, CHECK (isnull(a, 0) = 1 OR code = 7),"
+        " kind AS CASE WHEN a = 1 AND day > '2020-01-01' THEN 'new' ELSE 'old' END)",
+    )
+    sql_server(all_ports, "CREATE UNIQUE INDEX one_a_day ON flags (day) WHERE a = 1 AND day > '2020-01-01'")
+    sql_server(all_ports, "INSERT INTO flags (a, code, day) VALUES (1, '1', '2021-01-01'), (0, '07', '2021-01-01')")
+    for refused in ("NULL, '8', NULL", "1, '2', '2021-01-01'"):
+        with pytest.raises(RefusedError):
+            sql_server(all_ports, f"INSERT INTO flags (a, code, day) VALUES ({refused})")
+    assert postgres(all_ports, "SELECT kind FROM flags ORDER BY a")[1] == [("old",), ("new",)]
+
+
+def test_signs_in_names_of_sql_server_stay(all_ports: HeliosServer) -> None:
+    sql_server(all_ports, "CREATE TABLE signs ([a=b] int CONSTRAINT five DEFAULT 5, [x]]y] int)")
+    sql_server(all_ports, "CREATE INDEX [k$1] ON signs ([a=b]); EXEC sp_rename 'signs.[x]]y]', 'z', 'COLUMN'")
+    assert sql_server(all_ports, "SELECT name FROM sys.indexes WHERE object_id = object_id('signs')")[1] == [("k$1",)]
+    sql_server(all_ports, "ALTER TABLE signs DROP CONSTRAINT five; INSERT INTO signs (z) VALUES (1)")
+    assert sql_server(all_ports, "SELECT * FROM signs")[1] == [(None, 1)]

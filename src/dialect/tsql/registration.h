@@ -9,7 +9,8 @@ inline constexpr CatalogMarks kMarks = {.dialect = "T-SQL",
                                         .view_option = kViewOption,
                                         .views_bind_late = true,
                                         .option_prefix = kOptionPrefix,
-                                        .routine_prefix = kRoutineMark};
+                                        .routine_prefix = kRoutineMark,
+                                        .primary_key_option = kPrimaryKeyOption};
 
 // Hands the dialect to the engine. Requires: as RegisterDialect.
 void Register();

@@ -151,12 +151,15 @@ std::string ScriptOfRenamedColumn(const StoredTable& table, const std::string& c
 Result<std::string> ScriptOfRenamedPart(EngineSession& engine_session, const std::string& written,
                                         const std::string& new_name, const std::string& kind) {
   // A table's name with its schema and a column looks like one with a database.
-  const size_t dot =
-      written.rfind('.', written.ends_with(']') ? written.rfind('[') : written.size());
+  const bool is_quoted = written.ends_with(']') && written.contains(".[");
+  const size_t dot = written.rfind(is_quoted ? ".[" : ".");
   if (dot == std::string::npos) return std::string();
   HELIOS_TRY(const ast::RelationName owner, syntax::ReadObjectName(written.substr(0, dot), ""));
   std::string part = written.substr(dot + 1);
-  if (part.starts_with('[') && part.ends_with(']')) part = part.substr(1, part.size() - 2);
+  if (is_quoted) {
+    HELIOS_TRY(const ast::RelationName unquoted, syntax::ReadObjectName(part, ""));
+    part = unquoted.name;
+  }
   HELIOS_TRY(const std::optional<StoredObject> object, FindObject(engine_session, owner));
   if (!object.has_value()) return std::string();
   HELIOS_TRY(const StoredTable table, FindTable(engine_session, owner));

@@ -30,23 +30,23 @@ Result<std::string> FindName(EngineSession& engine_session, std::string_view col
   return rows.empty() ? "" : TextIn(rows[0][0]);
 }
 
-// Kind, name, a text and three truths.
+// Kind, name, a text and two truths.
 constexpr std::string_view kPartsOfTable = R"sql(
 SELECT * FROM (
 SELECT 'column' AS kind, attname::text, format_type(atttypid, atttypmod), attidentity IN ('a', 'd'),
-  atthasdef, attcollation IN (SELECT oid FROM pg_collation WHERE NOT collisdeterministic), attnum::int4 AS place
+  atthasdef, attnum::int4 AS place
 FROM pg_attribute WHERE attrelid = {0} AND attnum > 0 AND NOT attisdropped
-UNION ALL SELECT 'national', attname::text, '', false, false, false, 2000 FROM pg_attribute
+UNION ALL SELECT 'national', attname::text, '', false, false, 2000 FROM pg_attribute
 WHERE attrelid = {0} AND attnum > 0 AND atttypid::regtype IN ('text', 'varchar', 'bpchar')
   AND COALESCE(attoptions[1], '') !~ '=.(var)?char'
-UNION ALL SELECT 'constraint', conname::text, '', false, false, false, 0 FROM pg_constraint WHERE conrelid = {0}
-UNION ALL SELECT 'index', relname::text, '', false, false, false, 0
+UNION ALL SELECT 'constraint', conname::text, '', false, false, 0 FROM pg_constraint WHERE conrelid = {0}
+UNION ALL SELECT 'index', relname::text, '', false, false, 0
 FROM pg_index JOIN pg_class ON oid = indexrelid WHERE indrelid = {0}
-UNION ALL SELECT 'option', split_part(o, '=', 1), substr(o, strpos(o, '=') + 1), false, false, false, 0
+UNION ALL SELECT 'option', split_part(o, '=', 1), substr(o, strpos(o, '=') + 1), false, false, 0
 FROM pg_class, unnest(reloptions) o WHERE oid = {0}
-UNION ALL SELECT 'key', attname::text, '', false, false, false, array_position(conkey, attnum)
-FROM pg_constraint k, pg_class c, pg_attribute WHERE conrelid = {0} AND c.oid = {0} AND attrelid = {0}
-  AND attnum = ANY (conkey) AND (contype = 'p' OR 'tsql_primary_key=' || conname = ANY (reloptions))
+UNION ALL SELECT 'key', attname::text, '', false, false, array_position(conkey, attnum)
+FROM pg_constraint, pg_attribute WHERE conrelid = {0} AND attrelid = {0}
+  AND attnum = ANY (conkey) AND contype = 'p'
 ) parts ORDER BY place)sql";
 
 }  // namespace
@@ -78,7 +78,10 @@ std::string StoredTable::DefaultName(const std::string& column) const {
 }
 
 std::string DefaultOption(std::string_view column) {
-  return std::string(TruncateName(fmt::format("{}{}", syntax::kDefaultOptionPrefix, column)));
+  std::string option = syntax::kDefaultOptionPrefix;
+  // That sign ends the name of an option.
+  for (const char c : column) option += c == '=' ? "%3D" : std::string(1, c);
+  return std::string(TruncateName(option));
 }
 
 Result<std::optional<StoredObject>> FindObject(EngineSession& engine_session,
@@ -117,8 +120,7 @@ Result<StoredTable> FindTable(EngineSession& engine_session, const ast::Relation
   for (const Row& part : parts) {
     const std::string kind = TextIn(part[0]), own = TextIn(part[1]);
     const auto holds = [&part](size_t index) { return part[index].As<uint8_t>() != 0; };
-    if (kind == "column")
-      table.columns.push_back({own, TextIn(part[2]), holds(3), holds(4), holds(5)});
+    if (kind == "column") table.columns.push_back({own, TextIn(part[2]), holds(3), holds(4)});
     if (kind == "national") {
       for (StoredColumn& column : table.columns) column.is_national |= column.name == own;
     }

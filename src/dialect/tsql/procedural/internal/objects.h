@@ -27,7 +27,6 @@ struct StoredColumn {
   std::string type;  // As PostgreSQL's text has it.
   bool is_identity = false;
   bool has_default = false;
-  bool ignores_case = false;
   bool is_national = false;
 };
 

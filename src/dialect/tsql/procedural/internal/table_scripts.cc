@@ -6,10 +6,10 @@
 #include "common/base/ascii.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
-#include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/scripts.h"
 #include "dialect/tsql/functions/text_bytes.h"
 #include "dialect/tsql/procedural/internal/objects.h"
+#include "dialect/tsql/procedural/internal/stored_conditions.h"
 #include "dialect/tsql/tsql.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -31,24 +31,6 @@ std::string CollationOf(const ColumnSpec& column) {
 }
 std::string RangeCheckName(const std::string& column) {
   return std::string(TruncateName("tinyint$" + column));
-}
-
-// The catalog's text has PostgreSQL's operators, which compare a bit with '1' but not with 1.
-void QuoteZeroAndOne(ast::Expr& value) {
-  const auto quote = [](const ast::ExprPtr& column, ast::ExprPtr& other) {
-    auto* const number = ast::TryAs<ast::Constant>(other.get());
-    if (column == nullptr || column->kind != ast::ExprKind::kColumnRef || number == nullptr ||
-        number->constant_kind != ast::ConstantKind::kInteger || (number->int_value & ~1) != 0) {
-      return;
-    }
-    other = sql::dialect::MakeText(std::to_string(number->int_value), -1);
-  };
-  if (auto* const comparison = ast::TryAs<ast::Operator>(&value)) {
-    quote(comparison->left, comparison->right);
-    quote(comparison->right, comparison->left);
-  } else if (auto* const list = ast::TryAs<ast::In>(&value)) {
-    for (ast::ExprPtr& item : list->items) quote(list->operand, item);
-  }
 }
 
 // Collects the statements for one table, and keeps `table` as they will leave it.
@@ -112,9 +94,8 @@ class TableScript {
 
   // In parentheses, with the columns as they are stored.
   std::string TextOf(const ast::Expr& written) const {
-    const ast::ExprPtr tree = ast::Clone(written);
+    ast::ExprPtr tree = ast::Clone(written);
     ast::WalkExprs(*tree, [this](ast::Expr& part) {
-      QuoteZeroAndOne(part);
       syntax::SettleTextBytes(part, [this](const std::string& name) {
         const StoredColumn* const column = table_.FindColumn(name);
         return column != nullptr && column->is_national;
@@ -126,6 +107,7 @@ class TableScript {
       if (column != nullptr) reference->names = {column->name};
       return ast::WalkStep::kDescend;
     });
+    KeepOwnRules(table_, tree);
     return "(" + sql::Deparse(*tree) + ")";
   }
 
@@ -310,23 +292,7 @@ class TableScript {
       HELIOS_TRY(const std::string reference, ReferenceText(key));
       return fmt::format("{}FOREIGN KEY ({}) {}{}", head, columns, reference, validity);
     }
-    const bool ignores_case = std::ranges::any_of(key.columns, [this](const std::string& name) {
-      return table_.FindColumn(name)->ignores_case;
-    });
-    if (!ignores_case) return fmt::format("{}PRIMARY KEY ({})", head, columns);
-    // The table's name may have been another table's, which has kept its key.
-    HELIOS_TRY(const std::vector<Row> number,
-               engine_session_.Query("SELECT left(gen_random_uuid()::text, 8)"));
-    const std::string name =
-        !key.name.empty()
-            ? key.name
-            : fmt::format("PK__{}__{}", table_.name.substr(0, Utf8Offset(table_.name, 12)),
-                          TextIn(number[0][0]));
-    SetOption(syntax::kPrimaryKeyOption, name);
-    for (const std::string& column : key.columns) {
-      Later(fmt::format("ALTER {} SET NOT NULL", QuoteIdentifier(table_.FindColumn(column)->name)));
-    }
-    return fmt::format("CONSTRAINT {} UNIQUE ({})", QuoteIdentifier(name), columns);
+    return fmt::format("{}PRIMARY KEY ({})", head, columns);
   }
 
   Status NoteNewParts() {
@@ -340,8 +306,6 @@ class TableScript {
       table_.columns.push_back(
           {.name = column.name,
            .type = has_type ? FormatType(syntax::StoredType(*column.type), nullptr) : "",
-           .ignores_case = has_type && HoldsText(*column.type) &&
-                           CollationOf(column).find("_ci") != std::string::npos,
            .is_national = has_type && column.type->is_national()});
     }
     for (const KeySpec& key : definition_.keys) {
@@ -406,8 +370,6 @@ class TableScript {
     const std::string constraint = table_.FindConstraint(written);
     if (constraint.empty()) return Missing(3728, "constraint", written);
     Later("DROP CONSTRAINT " + QuoteIdentifier(constraint));
-    const auto key = table_.options.find(syntax::kPrimaryKeyOption);
-    if (key != table_.options.end() && key->second == constraint) ResetOption(key->first);
     return Status::Ok();
   }
 
