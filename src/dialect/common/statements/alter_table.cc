@@ -204,24 +204,23 @@ bool ReadChange(Parser& parser, const System& system, Alteration* change) {
 }
 
 // The first step becomes the main part of the series.
-void AddRename(std::string_view kind, const ast::RelationName& from, const ast::RelationName& to,
+void AddRename(ast::ObjectType kind, const ast::RelationName& from, const ast::RelationName& to,
                bool if_exists, Series* series) {
-  const auto rename = [kind](const ast::RelationName& relation, const std::string& name,
-                             bool may_miss) {
-    return fmt::format("ALTER {} {}{} RENAME TO {}", kind, may_miss ? "IF EXISTS " : "",
-                       QuoteObject(relation), QuoteIdentifier(name));
-  };
   series->RequireDatabase(to.catalog);
-  if (from.schema == to.schema) return series->AddMain(rename(from, to.name, if_exists));
   // Its old name may be taken in the new schema, and its new name in the old one.
   ast::RelationName interim = InterimNameOf(from);
-  series->AddMain(rename(from, interim.name, if_exists));
-  const std::string schema = to.schema.empty() ? "current_schema()" : QuoteLiteral(to.schema);
-  series->Add(Block("", fmt::format("EXECUTE format('ALTER {} %s SET SCHEMA %I', {}, {});", kind,
-                                    QuoteLiteral(QuoteRelation(interim)), schema)));
+  auto rename = MakeRename(kind, from, from.schema == to.schema ? to.name : interim.name);
+  rename->if_exists = if_exists;
+  series->AddMain(std::move(rename));
+  if (from.schema == to.schema) return;
+  auto move = Make<ast::AlterObjectSchemaStatement>(from.location);
+  move->object_type = kind;
+  move->relation = interim;
+  move->new_schema = to.schema;
+  series->Add(std::move(move));
   interim.catalog = to.catalog;
   interim.schema = to.schema;
-  series->Add(rename(interim, to.name, false));
+  series->Add(MakeRename(kind, interim, to.name));
 }
 
 // Behind SWAP WITH.
@@ -230,12 +229,13 @@ ast::StatementPtr ReadSwap(Parser& parser, const System& system, const ast::Rela
   const ast::RelationName other = ReadObjectName(parser, system);
   ast::RelationName aside = InterimNameOf(InterimNameOf(table));
   Series series(parser);
-  series.AddMain(fmt::format("ALTER TABLE {}{} RENAME TO {}", if_exists ? "IF EXISTS " : "",
-                             QuoteObject(table), QuoteIdentifier(aside.name)));
+  auto rename = MakeRename(ast::ObjectType::kTable, table, aside.name);
+  rename->if_exists = if_exists;
+  series.AddMain(std::move(rename));
   series.set_may_end_early(if_exists);
   const auto add = [&](const ast::RelationName& from, const ast::RelationName& to) {
     Series step(parser);
-    AddRename("TABLE", from, to, /*if_exists=*/false, &step);
+    AddRename(ast::ObjectType::kTable, from, to, /*if_exists=*/false, &step);
     series.Add(step.Take(/*commits=*/false));
   };
   add(other, table);
@@ -250,15 +250,16 @@ ast::StatementPtr ReadRenamePart(Parser& parser, const ast::RelationName& table,
   const std::string old_name = parser.ReadName();
   parser.Expect(Word::kTo);
   Series series(parser);
-  series.Add(fmt::format("ALTER TABLE {}{} RENAME {} {} TO {}", if_exists ? "IF EXISTS " : "",
-                         QuoteObject(table), is_constraint ? "CONSTRAINT" : "COLUMN",
-                         QuoteIdentifier(old_name), QuoteIdentifier(parser.ReadName())));
+  const auto type = is_constraint ? ast::ObjectType::kTableConstraint : ast::ObjectType::kColumn;
+  auto rename = MakeRenamePart(type, table, old_name, parser.ReadName());
+  rename->if_exists = if_exists;
+  series.Add(std::move(rename));
   return series.Take();
 }
 
 }  // namespace
 
-ast::StatementPtr ReadRename(Parser& parser, const System& system, std::string_view kind,
+ast::StatementPtr ReadRename(Parser& parser, const System& system, ast::ObjectType kind,
                              const ast::RelationName& old_name, bool if_exists) {
   ast::RelationName new_name = ReadObjectName(parser, system);
   // To Snowflake a name without a schema is one of the current schema, here as anywhere.
@@ -269,10 +270,10 @@ ast::StatementPtr ReadRename(Parser& parser, const System& system, std::string_v
   return series.Take();
 }
 
-ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, std::string_view kind) {
+ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, ast::ObjectType kind) {
   Alteration change;
   change.statement = Make<ast::AlterTableStatement>(parser.location());
-  const bool is_view = kind == "VIEW";
+  const bool is_view = kind == ast::ObjectType::kView;
   const bool if_exists = TakeIfExists(parser);
   const ast::RelationName table = ReadObjectName(parser, system);
   if (parser.Take(Word::kRename, Word::kTo))
@@ -281,11 +282,11 @@ ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, std::s
   if (!is_view && TakeWords(parser, "swap", "with"))
     return ReadSwap(parser, system, table, if_exists);
   if (is_view && parser.Take(Word::kAs)) return ReadNewViewQuery(parser, system, table);
-  change.statement->object_type = is_view ? ast::ObjectType::kView : ast::ObjectType::kTable;
+  change.statement->object_type = kind;
   change.statement->relation = table;
   change.statement->if_exists = if_exists;
   if (!ReadChange(parser, system, &change)) {
-    return RefuseWord(parser, fmt::format("ALTER {} with", kind));
+    return RefuseWord(parser, is_view ? "ALTER VIEW with" : "ALTER TABLE with");
   }
   // Also a hint asks whether the table is there, and whether the client owns it.
   if (change.statement->commands.empty()) change.Add(AlterAction::kResetOptions);
@@ -293,7 +294,7 @@ ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, std::s
   series.AddMain(std::move(change.statement));
   series.set_may_end_early(if_exists);
   AddNotes(change.notes, table, &series);
-  AddComment(fmt::format("{} {}", kind, QuoteObject(table)), change.comment, &series);
+  AddComment(kind, ObjectNamed(NamesOf(table)), change.comment, &series);
   if (!change.script.empty()) series.Add(change.script);
   return series.Take();
 }

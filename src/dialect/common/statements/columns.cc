@@ -253,17 +253,10 @@ bool ReadNumberingOption(Parser& parser, Numbering* numbering) {
 }
 
 std::vector<ast::Option> OptionsOf(const Numbering& numbering) {
-  std::vector<ast::Option> options;
-  const auto add = [&options](std::string name, int64_t number) {
-    options.push_back(MakeOption(std::move(name), std::to_string(number)));
-    options.back().value_kind = ast::OptionValueKind::kInteger;
-    options.back().integer = number;
-  };
-  add("start", numbering.start);
-  add("increment", numbering.increment);
   // PostgreSQL's numbers begin at 1, or at -1 if they fall.
-  add(numbering.increment < 0 ? "maxvalue" : "minvalue", numbering.start);
-  return options;
+  return {MakeNumberOption("start", numbering.start),
+          MakeNumberOption("increment", numbering.increment),
+          MakeNumberOption(numbering.increment < 0 ? "maxvalue" : "minvalue", numbering.start)};
 }
 
 }  // namespace helios::sql::dialect::warehouse

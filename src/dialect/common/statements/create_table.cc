@@ -4,13 +4,11 @@
 // one may be made from the old one, and readers wait only for the last two steps.
 #include <algorithm>
 
-#include "common/types/text.h"
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/queries.h"
 #include "dialect/common/statements/definitions.h"
 #include "dialect/common/view_options.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 #include "query/sql/stored/warehouse_tables.h"
 
 namespace helios::sql::dialect::warehouse {
@@ -19,7 +17,7 @@ namespace {
 
 // A table or view on its way into the catalog.
 struct NewRelation {
-  std::string_view kind;  // "TABLE" or "VIEW"
+  ast::ObjectType kind = ast::ObjectType::kTable;  // Or kView.
   CreateWords words;
   ast::RelationName name;
   bool if_not_exists = false;
@@ -32,18 +30,18 @@ struct NewRelation {
   ast::RelationName MadeAs() const { return words.or_replace ? InterimNameOf(name) : name; }
 };
 
-// The numbers of a clone's identity columns go on behind those of its rows.
-std::string ContinueNumbersScript(const ast::RelationName& table) {
-  return Block(
-      "one record;",
-      fmt::format("FOR one IN SELECT attname, seqrelid, seqincrement FROM pg_catalog.pg_attribute"
-                  " JOIN pg_catalog.pg_sequence ON seqrelid ="
-                  " to_regclass(pg_get_serial_sequence({0}, attname))"
-                  " WHERE attrelid = to_regclass({0}) AND attidentity <> '' LOOP"
-                  " EXECUTE format('SELECT pg_catalog.setval(%s, pg_catalog.max(%I)) FROM %s"
-                  " WHERE %2$I > 0 HAVING pg_catalog.count(*) > 0',"
-                  " one.seqrelid, one.attname, {0}); END LOOP;",
-                  QuoteLiteral(QuoteRelation(table))));
+// The rows, and behind them the numbers of identity columns.
+void AddClonedRows(const ast::RelationName& model, const ast::RelationName& clone, Series* series) {
+  auto insert = Make<ast::InsertStatement>(clone.location);
+  insert->relation = clone;
+  insert->overriding = ast::Overriding::kSystem;
+  insert->source = MakeSelectAll(model);
+  insert->is_of_server = true;
+  series->Add(std::move(insert));
+  auto alter = Make<ast::AlterTableStatement>(clone.location);
+  alter->relation = clone;
+  alter->commands.push_back({.action = ast::AlterAction::kContinueIdentity, .number = 1});
+  series->Add(std::move(alter));
 }
 
 void ReadNewName(Parser& parser, const System& system, NewRelation* made) {
@@ -66,7 +64,7 @@ std::vector<ast::Option> Place(NewRelation* made) {
 ast::StatementPtr MakeReplacement(const NewRelation& made) {
   using Replace = ast::RenameStatement::Replace;
   auto rename = Make<ast::RenameStatement>(made.name.location);
-  rename->object_type = made.kind == "VIEW" ? ast::ObjectType::kView : ast::ObjectType::kTable;
+  rename->object_type = made.kind;
   rename->relation = made.MadeAs();
   rename->new_name = made.name.name;
   rename->replace = made.options.copies_grants ? Replace::kWithGrants : Replace::kWithoutGrants;
@@ -76,9 +74,8 @@ ast::StatementPtr MakeReplacement(const NewRelation& made) {
 // All that follows the statement that makes the object.
 ast::StatementPtr FinishRelation(const NewRelation& made, Series& series) {
   const ast::RelationName interim = made.MadeAs();
-  const std::string quoted = fmt::format("{} {}", made.kind, QuoteRelation(interim));
   AddNotes(made.parts.notes, interim, &series);
-  AddComment(quoted, made.options.comment, &series);
+  AddComment(made.kind, ObjectNamed(NamesOf(interim)), made.options.comment, &series);
   if (made.words.or_replace) series.Add(MakeReplacement(made));
   series.set_may_end_early(made.if_not_exists);
   return series.Take();
@@ -160,9 +157,7 @@ void AddTableFromColumns(const System& system, NewRelation* made, std::vector<as
   if (made->like.has_value()) create->likes.push_back({*made->like, ~uint32_t{0}, 0});
   series->AddMain(std::move(create));
   if (made->is_clone) {
-    series->Add(fmt::format("INSERT INTO {} OVERRIDING SYSTEM VALUE SELECT * FROM {}",
-                            QuoteRelation(made->MadeAs()), QuoteObject(*made->like)));
-    series->Add(ContinueNumbersScript(made->MadeAs()));
+    AddClonedRows(*made->like, made->MadeAs(), series);
   } else if (made->query != nullptr) {
     auto insert = Make<ast::InsertStatement>(made->name.location);
     insert->relation = made->MadeAs();
@@ -207,7 +202,6 @@ ast::RelationName InterimNameOf(const ast::RelationName& table) {
 
 ast::StatementPtr ReadCreateTable(Parser& parser, const System& system, const CreateWords& words) {
   NewRelation made;
-  made.kind = "TABLE";
   made.words = words;
   ReadNewName(parser, system, &made);
   ReadTableBody(parser, system, &made);
@@ -231,7 +225,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, const System& system, const Cr
 
 ast::StatementPtr ReadCreateView(Parser& parser, const System& system, const CreateWords& words) {
   NewRelation made;
-  made.kind = "VIEW";
+  made.kind = ast::ObjectType::kView;
   made.words = words;
   ReadNewName(parser, system, &made);
   if (parser.Is(Word::kLeftParen)) {
@@ -252,7 +246,7 @@ ast::StatementPtr ReadCreateView(Parser& parser, const System& system, const Cre
 ast::StatementPtr ReadNewViewQuery(Parser& parser, const System& system,
                                    const ast::RelationName& view) {
   NewRelation made;
-  made.kind = "VIEW";
+  made.kind = ast::ObjectType::kView;
   made.words.or_replace = true;
   made.name = view;
   made.options.copies_grants = true;

@@ -77,9 +77,9 @@ bool ReadObjectOption(Parser& parser, ObjectOptions* options);
 bool IsHintParameter(const Parser& parser);
 // The list of TBLPROPERTIES, as options of a table.
 std::vector<ast::Option> ReadProperties(Parser& parser, bool has_values);
-// `quoted`: "SCHEMA s", as COMMENT ON has it.
-void AddComment(const std::string& quoted, const std::optional<std::string>& comment,
-                Series* series);
+// Nothing is added without a comment.
+void AddComment(ast::ObjectType type, ast::ObjectName object,
+                const std::optional<std::string>& comment, Series* series);
 
 // --- tables and views (create_table.cc, alter_table.cc). Each is called behind TABLE or VIEW.
 
@@ -88,23 +88,26 @@ ast::StatementPtr ReadCreateView(Parser& parser, const System& system, const Cre
 // Behind AS: the query that replaces the view's.
 ast::StatementPtr ReadNewViewQuery(Parser& parser, const System& system,
                                    const ast::RelationName& view);
-// `kind`: "TABLE" or "VIEW".
-ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, std::string_view kind);
+// `kind`: kTable or kView.
+ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, ast::ObjectType kind);
 // The name that a table has while another one still has its own.
 ast::RelationName InterimNameOf(const ast::RelationName& table);
 // Behind RENAME TO, of a table, a view or a sequence.
-ast::StatementPtr ReadRename(Parser& parser, const System& system, std::string_view kind,
+ast::StatementPtr ReadRename(Parser& parser, const System& system, ast::ObjectType kind,
                              const ast::RelationName& old_name, bool if_exists);
 
 // --- functions (sql_functions.cc), called behind FUNCTION
 
 ast::StatementPtr ReadCreateFunction(Parser& parser, const System& system,
                                      const CreateWords& words);
-// `f(NUMBER)` or `f`, as PostgreSQL's statements name it.
-std::string ReadFunctionName(Parser& parser, const System& system, Series* series);
+// `f(NUMBER)` or `f`.
+ast::ObjectName ReadFunctionName(Parser& parser, const System& system, Series* series);
 
-// --- users and roles (roles.cc), called at USER or ROLE
+// --- users and roles (roles.cc)
 
+// 42939 for a name that no role may have.
+std::string ReadNewRoleName(Parser& parser);
+// These are called at USER or ROLE.
 ast::StatementPtr ReadCreateRole(Parser& parser, const CreateWords& words);
 ast::StatementPtr ReadAlterRole(Parser& parser);
 

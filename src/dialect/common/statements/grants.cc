@@ -2,45 +2,40 @@
 #include <algorithm>
 
 #include "common/base/ascii.h"
-#include "common/types/text.h"
 #include "dialect/common/statements/definitions.h"
+#include "query/sql/ast/util.h"
 
 namespace helios::sql::dialect::warehouse {
 
 namespace {
 
+using enum ast::ObjectType;
+
 // What privileges are about.
 struct Securable {
-  std::string kind;    // "TABLE", "SEQUENCE", "FUNCTION", "SCHEMA", "DATABASE" or "WAREHOUSE"
-  std::string quoted;  // The object; with `is_all` or `is_future` its schema.
+  ast::ObjectType kind = kNone;  // kNone: a warehouse.
+  ast::ObjectName object;        // With `is_all` or `is_future` the schema.
   bool is_all = false;
   bool is_future = false;
   ast::GrantStatement::Relations relations = ast::GrantStatement::Relations::kAll;
 };
 
 struct PrivilegeWords {
-  std::string_view kind, written, stored;
+  ast::ObjectType kind;
+  std::string_view written, stored;
 };
-constexpr std::string_view kModify = "INSERT, UPDATE, DELETE, TRUNCATE";
-constexpr PrivilegeWords kPrivilegeWords[] = {{"TABLE", "select", "SELECT"},
-                                              {"TABLE", "insert", "INSERT"},
-                                              {"TABLE", "update", "UPDATE"},
-                                              {"TABLE", "delete", "DELETE"},
-                                              {"TABLE", "truncate", "TRUNCATE"},
-                                              {"TABLE", "references", "REFERENCES"},
-                                              {"TABLE", "modify", kModify},
-                                              {"SEQUENCE", "usage", "USAGE"},
-                                              {"FUNCTION", "usage", "EXECUTE"},
-                                              {"FUNCTION", "execute", "EXECUTE"},
-                                              {"SCHEMA", "usage", "USAGE"},
-                                              {"SCHEMA", "use schema", "USAGE"},
-                                              {"SCHEMA", "create table", "CREATE"},
-                                              {"SCHEMA", "create view", "CREATE"},
-                                              {"SCHEMA", "create sequence", "CREATE"},
-                                              {"SCHEMA", "create function", "CREATE"},
-                                              {"DATABASE", "usage", "CONNECT"},
-                                              {"DATABASE", "use catalog", "CONNECT"},
-                                              {"DATABASE", "create schema", "CREATE"}};
+constexpr PrivilegeWords kPrivilegeWords[] = {
+    {kTable, "select", "select"},           {kTable, "insert", "insert"},
+    {kTable, "update", "update"},           {kTable, "delete", "delete"},
+    {kTable, "truncate", "truncate"},       {kTable, "references", "references"},
+    {kTable, "modify", "insert"},           {kTable, "modify", "update"},
+    {kTable, "modify", "delete"},           {kTable, "modify", "truncate"},
+    {kSequence, "usage", "usage"},          {kFunction, "usage", "execute"},
+    {kFunction, "execute", "execute"},      {kSchema, "usage", "usage"},
+    {kSchema, "use schema", "usage"},       {kSchema, "create table", "create"},
+    {kSchema, "create view", "create"},     {kSchema, "create sequence", "create"},
+    {kSchema, "create function", "create"}, {kDatabase, "usage", "connect"},
+    {kDatabase, "use catalog", "connect"},  {kDatabase, "create schema", "create"}};
 
 // Each in lower case, with blanks between its words.
 ast::NameList ReadPrivilegeNames(Parser& parser) {
@@ -60,12 +55,12 @@ ast::NameList ReadPrivilegeNames(Parser& parser) {
 void ReadSecurables(Parser& parser, const System& system, Series* series, Securable* on) {
   using enum ast::GrantStatement::Relations;
   if (const bool is_views = parser.Take("views"); is_views || parser.Take("tables")) {
-    on->kind = "TABLE";
+    on->kind = kTable;
     on->relations = is_views ? kViews : kTables;
   } else if (parser.Take("sequences")) {
-    on->kind = "SEQUENCE";
+    on->kind = kSequence;
   } else if (parser.Take("functions")) {
-    on->kind = "FUNCTION";
+    on->kind = kFunction;
   } else {
     RefuseWord(parser, "a privilege on");
   }
@@ -73,7 +68,7 @@ void ReadSecurables(Parser& parser, const System& system, Series* series, Secura
   if (!parser.Take(Word::kSchema)) RefuseWord(parser, "a privilege on all objects of a");
   const SchemaName schema = ReadSchemaName(parser, system);
   series->RequireDatabase(schema.database);
-  on->quoted = QuoteIdentifier(schema.name);
+  on->object.names = {schema.name};
 }
 
 Securable ReadSecurable(Parser& parser, const System& system, Series* series) {
@@ -85,13 +80,13 @@ Securable ReadSecurable(Parser& parser, const System& system, Series* series) {
   } else if (parser.Take(Word::kSchema) || (!system.is_snowflake && parser.Take(Word::kDatabase))) {
     const SchemaName schema = ReadSchemaName(parser, system);
     series->RequireDatabase(schema.database);
-    on = {"SCHEMA", QuoteIdentifier(schema.name)};
+    on = {kSchema, ObjectNamed({schema.name})};
   } else if (parser.Take(Word::kDatabase) || parser.Take("catalog")) {
-    on = {"DATABASE", QuoteIdentifier(ReadDatabaseName(parser, system))};
+    on = {kDatabase, ObjectNamed({ReadDatabaseName(parser, system)})};
   } else if (parser.Take(Word::kFunction)) {
-    on = {"FUNCTION", ReadFunctionName(parser, system, series)};
+    on = {kFunction, ReadFunctionName(parser, system, series)};
   } else if (system.is_snowflake && parser.Take("warehouse")) {
-    on = {"WAREHOUSE", parser.ReadName()};
+    parser.ReadName();
   } else {
     const bool is_sequence = system.is_snowflake && parser.Take("sequence");
     const bool has_word = is_sequence || parser.Take(Word::kTable) || parser.Take(Word::kView);
@@ -100,69 +95,74 @@ Securable ReadSecurable(Parser& parser, const System& system, Series* series) {
     if (!has_word && (!is_name || parser.Is("account") || parser.Is("metastore"))) {
       RefuseWord(parser, "a privilege on");
     }
-    on = {is_sequence ? "SEQUENCE" : "TABLE", QuoteObject(ReadObjectName(parser, system))};
+    on = {is_sequence ? kSequence : kTable, ObjectNamed(NamesOf(ReadObjectName(parser, system)))};
   }
   return on;
 }
 
-std::string ReadGrantee(Parser& parser, const System& system) {
+ast::RoleName ReadGrantee(Parser& parser, const System& system) {
   if (system.is_snowflake && !parser.Take(Word::kRole)) parser.Take(Word::kUser);
   const std::string name = parser.ReadName();
-  const bool is_everyone = name == (system.is_snowflake ? "public" : "account users");
-  return is_everyone ? "PUBLIC" : QuoteIdentifier(name);
+  return RoleNamed(!system.is_snowflake && name == "account users" ? "public" : name);
 }
 
-// One statement's words around its privileges and its object.
-struct GrantWords {
-  std::string front;  // "GRANT", "REVOKE GRANT OPTION FOR"
-  std::string back;   // "TO analyst WITH GRANT OPTION"
-};
-
-void AddGrant(const GrantWords& words, std::string_view privilege, const Securable& on,
-              Series* series) {
+// `model` has who gets or loses them, and how. No privileges: all.
+void AddGrant(const ast::GrantStatement& model, const std::vector<ast::Privilege>& privileges,
+              const Securable& on, Series* series) {
+  const auto make = [&](ast::GrantTarget target) {
+    std::unique_ptr<ast::GrantStatement> grant(
+        &ast::As<ast::GrantStatement>(*ast::Clone(model).release()));
+    grant->target = target;
+    grant->object_type = on.kind;
+    grant->privileges = privileges;
+    grant->relations = on.relations;
+    return grant;
+  };
   if (on.is_future) {
-    series->AddMain(fmt::format("ALTER DEFAULT PRIVILEGES IN SCHEMA {} {} {} ON {}S {}", on.quoted,
-                                words.front, privilege, on.kind, words.back));
-    if (auto* const later = ast::TryAs<ast::AlterDefaultPrivilegesStatement>(series->last())) {
-      later->action->relations = on.relations;
-    }
+    auto later = std::make_unique<ast::AlterDefaultPrivilegesStatement>();
+    later->schemas = on.object.names;
+    later->action = make(ast::GrantTarget::kDefaults);
+    series->AddMain(std::move(later));
   }
   if (on.is_future && !on.is_all) return;
-  const std::string kind = on.is_all ? fmt::format("ALL {}S IN SCHEMA", on.kind) : on.kind;
-  series->AddMain(
-      fmt::format("{} {} ON {} {} {}", words.front, privilege, kind, on.quoted, words.back));
-  if (auto* const grant = ast::TryAs<ast::GrantStatement>(series->last())) {
-    grant->relations = on.relations;
+  auto grant = make(on.is_all ? ast::GrantTarget::kAllInSchema : ast::GrantTarget::kObjects);
+  ast::ObjectName& object = grant->objects.emplace_back(ObjectNamed(on.object.names));
+  object.has_args = on.object.has_args;
+  for (const auto& argument : on.object.args) {
+    object.args.emplace_back().type = ast::Clone(argument.type);
   }
+  series->AddMain(std::move(grant));
 }
 
 // False: the object has no such privilege here.
-bool AddPrivilege(const System& system, const GrantWords& words, const std::string& name,
+bool AddPrivilege(const System& system, const ast::GrantStatement& model, const std::string& name,
                   const Securable& on, Series* series) {
   // A privilege on Databricks' schema holds for its tables too, also for later ones.
-  const bool is_inherited = !system.is_snowflake && on.kind == "SCHEMA" &&
+  const bool is_inherited = !system.is_snowflake && on.kind == kSchema &&
                             (name == "select" || name == "modify" || name == "all");
-  if (is_inherited) AddPrivilege(system, words, name, {"TABLE", on.quoted, true, true}, series);
-  if (name == "all") {
-    AddGrant(words, "ALL", on, series);
-    return true;
+  if (is_inherited) {
+    const Securable tables{kTable, ObjectNamed(on.object.names), true, true};
+    AddPrivilege(system, model, name, tables, series);
   }
+  std::vector<ast::Privilege> privileges;
   for (const PrivilegeWords& known : kPrivilegeWords) {
     if (known.kind != on.kind || known.written != name) continue;
-    AddGrant(words, known.stored, on, series);
-    return true;
+    privileges.push_back({.name = std::string(known.stored)});
   }
-  return is_inherited;
+  if (privileges.empty() && name != "all") return is_inherited;
+  AddGrant(model, privileges, on, series);
+  return true;
 }
 
 // Behind ROLE.
 ast::StatementPtr ReadRoleGrant(Parser& parser, const System& system, bool grants) {
-  ast::NameList roles;
-  ReadList(parser, [&] { roles.push_back(parser.ReadName()); });
+  auto grant = Make<ast::GrantRoleStatement>(parser.location());
+  grant->grant = grants;
+  ReadList(parser, [&] { grant->roles.push_back(parser.ReadName()); });
   parser.Expect(grants ? Word::kTo : Word::kFrom);
+  grant->grantees.push_back(ReadGrantee(parser, system));
   Series series(parser);
-  series.Add(fmt::format("{} {} {} {}", grants ? "GRANT" : "REVOKE", ListOf(roles, QuoteIdentifier),
-                         grants ? "TO" : "FROM", ReadGrantee(parser, system)));
+  series.Add(std::move(grant));
   return series.Take();
 }
 
@@ -173,26 +173,26 @@ ast::StatementPtr ReadGrant(Parser& parser, const System& system) {
   const bool grants = parser.Is(Word::kGrant);
   parser.Advance();
   if (system.is_snowflake && parser.Take(Word::kRole)) return ReadRoleGrant(parser, system, grants);
-  GrantWords words{grants ? "GRANT" : "REVOKE", ""};
+  ast::GrantStatement model;
+  model.grant = grants;
   if (!grants && TakeWords(parser, "grant", "option")) {
     parser.Expect(Word::kFor);
-    words.front += " GRANT OPTION FOR";
+    model.grant_option = true;
   }
   const ast::NameList privileges = ReadPrivilegeNames(parser);
   parser.Expect(Word::kOn);
   Series series(parser);
-  const Securable on = ReadSecurable(parser, system, &series);
+  Securable on = ReadSecurable(parser, system, &series);
   parser.Expect(grants ? Word::kTo : Word::kFrom);
-  const std::string grantee = ReadGrantee(parser, system);
-  words.back = (grants ? "TO " : "FROM ") + grantee;
+  model.grantees = {ReadGrantee(parser, system)};
   if (grants && TakeWords(parser, "with", "grant")) {
     parser.Expect(Word::kOption);
-    words.back += " WITH GRANT OPTION";
+    model.grant_option = true;
   }
   if (!grants && !parser.Take(Word::kRestrict) && parser.Take(Word::kCascade)) {
-    words.back += " CASCADE";
+    model.behavior = ast::DropBehavior::kCascade;
   }
-  if (on.kind == "WAREHOUSE") {
+  if (on.kind == kNone) {
     // Every role may name every warehouse. So nobody must believe that this keeps one out.
     if (!grants) parser.Refuse("REVOKE on a warehouse", location);
     return series.Take();
@@ -200,11 +200,11 @@ ast::StatementPtr ReadGrant(Parser& parser, const System& system) {
   if (grants && privileges == ast::NameList{"ownership"} && !on.is_all && !on.is_future) {
     if (TakeWords(parser, "copy", "current")) parser.Expect("grants");
     if (parser.Is(Word::kRevoke)) parser.Refuse("REVOKE CURRENT GRANTS");
-    series.AddMain(fmt::format("ALTER {} {} OWNER TO {}", on.kind, on.quoted, grantee));
+    series.AddMain(MakeChangeOwner(on.kind, std::move(on.object), model.grantees[0]));
     return series.Take();
   }
   for (const std::string& name : privileges) {
-    if (AddPrivilege(system, words, name, on, &series)) continue;
+    if (AddPrivilege(system, model, name, on, &series)) continue;
     parser.Refuse(fmt::format("the privilege {} on this kind of object", AsciiUpper(name)),
                   location);
   }

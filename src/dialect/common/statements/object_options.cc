@@ -95,10 +95,12 @@ std::vector<ast::Option> ReadProperties(Parser& parser, bool has_values) {
   return properties;
 }
 
-void AddComment(const std::string& quoted, const std::optional<std::string>& comment,
-                Series* series) {
+void AddComment(ast::ObjectType type, ast::ObjectName object,
+                const std::optional<std::string>& comment, Series* series) {
   if (!comment.has_value()) return;
-  series->Add(fmt::format("COMMENT ON {} IS {}", quoted, QuoteLiteral(*comment)));
+  ast::StatementPtr statement = MakeComment(type, {}, *comment, -1);
+  ast::As<ast::CommentStatement>(*statement).object = std::move(object);
+  series->Add(std::move(statement));
 }
 
 }  // namespace helios::sql::dialect::warehouse

@@ -1,13 +1,13 @@
 // CREATE, ALTER, DROP and COMMENT: which reader each kind of object has, and those of schemas,
 // databases, sequences and warehouses.
 #include "common/base/ascii.h"
-#include "common/types/text.h"
 #include "dialect/common/statements/definitions.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
 namespace {
+
+using ast::ObjectType;
 
 // To Databricks a database is a schema, and a catalog is what others call a database.
 bool TakeSchemaWord(Parser& parser, const System& system) {
@@ -22,7 +22,11 @@ bool IsRoleWord(const Parser& parser, const System& system) {
   return system.is_snowflake && (parser.Is(Word::kUser) || parser.Is(Word::kRole));
 }
 
-const char* IfExists(bool if_exists) { return if_exists ? "IF EXISTS " : ""; }
+ast::StatementPtr MakeDropSchema(const std::string& name, bool if_exists, bool cascades) {
+  auto drop = MakeDrop(ObjectType::kSchema, ObjectNamed({name}), if_exists);
+  if (cascades) drop->behavior = ast::DropBehavior::kCascade;
+  return drop;
+}
 
 ObjectOptions ReadOptionsOfContainer(Parser& parser) {
   ObjectOptions options;
@@ -66,34 +70,39 @@ ast::StatementPtr ReadCreateSchema(Parser& parser, const System& system, const C
   const SchemaName schema = ReadSchemaName(parser, system);
   if (parser.Is("clone")) parser.Refuse("CLONE of a schema");
   const ObjectOptions options = ReadOptionsOfContainer(parser);
-  const std::string name = QuoteIdentifier(schema.name);
+  auto create = Make<ast::CreateSchemaStatement>(parser.location());
+  create->name = schema.name;
+  create->if_not_exists = if_not_exists;
   Series series(parser);
   series.RequireDatabase(schema.database);
-  if (words.or_replace) series.Add(fmt::format("DROP SCHEMA IF EXISTS {} CASCADE", name));
-  series.AddMain(fmt::format("CREATE SCHEMA {}{}", if_not_exists ? "IF NOT EXISTS " : "", name));
+  if (words.or_replace) {
+    series.Add(MakeDropSchema(schema.name, /*if_exists=*/true, /*cascades=*/true));
+  }
+  series.AddMain(std::move(create));
   series.set_may_end_early(if_not_exists);
-  AddComment("SCHEMA " + name, options.comment, &series);
-  if (system.is_snowflake) series.Add("SET search_path TO " + name);
+  AddComment(ObjectType::kSchema, ObjectNamed({schema.name}), options.comment, &series);
+  if (system.is_snowflake) series.Add(MakeSet("search_path", schema.name));
   return series.Take();
 }
 
 ast::StatementPtr ReadCreateDatabase(Parser& parser, const System& system,
                                      const CreateWords& words) {
   const bool if_not_exists = !words.or_replace && TakeIfNotExists(parser);
-  const std::string name = QuoteIdentifier(ReadDatabaseName(parser, system));
-  std::string create = "CREATE DATABASE " + name;
+  const std::string name = ReadDatabaseName(parser, system);
+  auto create = Make<ast::CreateDatabaseStatement>(parser.location());
+  create->name = name;
   if (parser.Take("clone")) {
     // A copy can fail, and by then the old database would be gone.
     if (words.or_replace) parser.Refuse("OR REPLACE with CLONE of a database");
-    create += " TEMPLATE " + QuoteIdentifier(ReadDatabaseName(parser, system));
+    create->options.push_back(MakeOption("template", ReadDatabaseName(parser, system)));
   }
   if (parser.Is(Word::kFrom)) parser.Refuse("a database FROM a share");
   const ObjectOptions options = ReadOptionsOfContainer(parser);
   Series series(parser);
-  if (words.or_replace) series.Add(fmt::format("DROP DATABASE IF EXISTS {} WITH (FORCE)", name));
-  series.AddMain(create);
+  if (words.or_replace) series.Add(MakeDropDatabase(name, /*if_exists=*/true));
+  series.AddMain(std::move(create));
   series.set_skips_duplicate(if_not_exists);
-  AddComment("DATABASE " + name, options.comment, &series);
+  AddComment(ObjectType::kDatabase, ObjectNamed({name}), options.comment, &series);
   return series.Take();
 }
 
@@ -102,7 +111,7 @@ ast::StatementPtr ReadCreateSequence(Parser& parser, const System& system,
   auto create = Make<ast::CreateSequenceStatement>(parser.location());
   create->if_not_exists = !words.or_replace && TakeIfNotExists(parser);
   create->relation = ReadObjectName(parser, system);
-  const std::string quoted = QuoteObject(create->relation);
+  const ast::NameList names = NamesOf(create->relation);
   parser.Take(Word::kWith);
   Numbering numbering;
   ObjectOptions options;
@@ -112,42 +121,38 @@ ast::StatementPtr ReadCreateSequence(Parser& parser, const System& system,
   create->options = OptionsOf(numbering);
   Series series(parser);
   series.set_may_end_early(create->if_not_exists);
-  if (words.or_replace) series.Add("DROP SEQUENCE IF EXISTS " + quoted);
+  if (words.or_replace) {
+    series.Add(MakeDrop(ObjectType::kSequence, ObjectNamed(names), /*if_exists=*/true));
+  }
   series.AddMain(std::move(create));
-  AddComment("SEQUENCE " + quoted, options.comment, &series);
+  AddComment(ObjectType::kSequence, ObjectNamed(names), options.comment, &series);
   return series.Take();
 }
 
 // --- ALTER
 
-// Of a schema or a database. `quoted`: "SCHEMA s".
-ast::StatementPtr ReadContainerChange(Parser& parser, const System& system,
-                                      const std::string& quoted, bool if_exists, Series& series) {
-  const bool is_schema = quoted.starts_with("SCHEMA");
-  std::string change;
+// Of a schema or a database.
+ast::StatementPtr ReadContainerChange(Parser& parser, const System& system, ObjectType type,
+                                      const std::string& name, Series& series) {
+  const bool is_schema = type == ObjectType::kSchema;
   if (parser.Take(Word::kRename, Word::kTo)) {
-    const SchemaName name = is_schema ? ReadSchemaName(parser, system)
-                                      : SchemaName{"", ReadDatabaseName(parser, system)};
-    series.RequireDatabase(name.database);
-    change = fmt::format("ALTER {} RENAME TO {}", quoted, QuoteIdentifier(name.name));
+    const SchemaName to = is_schema ? ReadSchemaName(parser, system)
+                                    : SchemaName{"", ReadDatabaseName(parser, system)};
+    series.RequireDatabase(to.database);
+    series.AddMain(MakeRename(type, name, to.name));
   } else if (TakeWords(parser, "owner", "to") || TakeWords(parser, "set", "owner")) {
     parser.Take(Word::kTo);
-    change = fmt::format("ALTER {} OWNER TO {}", quoted, QuoteIdentifier(parser.ReadName()));
+    series.AddMain(MakeChangeOwner(type, ObjectNamed({name}), RoleNamed(parser.ReadName())));
   } else if (TakeWords(parser, "unset", "comment")) {
-    change = fmt::format("COMMENT ON {} IS NULL", quoted);
+    series.AddMain(MakeComment(type, {name}, "", -1));
   } else if (parser.Take(Word::kSet)) {
     const ObjectOptions options = ReadOptionsOfContainer(parser);
     if (!AtStatementEnd(parser)) return RefuseWord(parser, "ALTER with SET");
-    if (!options.comment.has_value()) return series.Take();
-    change = fmt::format("COMMENT ON {} IS {}", quoted, QuoteLiteral(*options.comment));
+    if (options.comment.has_value())
+      series.AddMain(MakeComment(type, {name}, *options.comment, -1));
   } else {
     return RefuseWord(parser, is_schema ? "ALTER SCHEMA with" : "ALTER DATABASE with");
   }
-  if (if_exists) {
-    change = Block("", fmt::format("{}; EXCEPTION WHEN {} THEN NULL;", change,
-                                   is_schema ? "invalid_schema_name" : "invalid_catalog_name"));
-  }
-  series.AddMain(change);
   return series.Take();
 }
 
@@ -155,15 +160,18 @@ ast::StatementPtr ReadAlterSequence(Parser& parser, const System& system) {
   const bool if_exists = TakeIfExists(parser);
   const ast::RelationName name = ReadObjectName(parser, system);
   if (parser.Take(Word::kRename, Word::kTo)) {
-    return ReadRename(parser, system, "SEQUENCE", name, if_exists);
+    return ReadRename(parser, system, ObjectType::kSequence, name, if_exists);
   }
   parser.Take(Word::kSet);
   Numbering numbering;
   if (!parser.Is("increment")) return RefuseWord(parser, "ALTER SEQUENCE with");
   ReadNumberingOption(parser, &numbering);
   Series series(parser);
-  series.Add(fmt::format("ALTER SEQUENCE {}{} INCREMENT BY {}", IfExists(if_exists),
-                         QuoteObject(name), numbering.increment));
+  auto alter = Make<ast::AlterSequenceStatement>(name.location);
+  alter->relation = name;
+  alter->if_exists = if_exists;
+  alter->options.push_back(MakeNumberOption("increment", numbering.increment));
+  series.Add(std::move(alter));
   return series.Take();
 }
 
@@ -174,11 +182,11 @@ bool ReadCascade(Parser& parser, bool otherwise) {
   return parser.Take(Word::kCascade) || (!parser.Take(Word::kRestrict) && otherwise);
 }
 
-// "TABLE", "VIEW" or "SEQUENCE"; empty: none of these words is here.
-std::string_view TakeRelationWord(Parser& parser, const System& system) {
-  if (parser.Take(Word::kTable)) return "TABLE";
-  if (parser.Take(Word::kView)) return "VIEW";
-  return system.is_snowflake && parser.Take("sequence") ? "SEQUENCE" : "";
+// TABLE, VIEW or SEQUENCE; kNone: none of these words is here.
+ObjectType TakeRelationWord(Parser& parser, const System& system) {
+  if (parser.Take(Word::kTable)) return ObjectType::kTable;
+  if (parser.Take(Word::kView)) return ObjectType::kView;
+  return system.is_snowflake && parser.Take("sequence") ? ObjectType::kSequence : ObjectType::kNone;
 }
 
 }  // namespace
@@ -205,9 +213,9 @@ ast::StatementPtr ReadCreate(Parser& parser, const System& system) {
 
 ast::StatementPtr ReadAlter(Parser& parser, const System& system) {
   parser.Expect(Word::kAlter);
-  const std::string_view kind = TakeRelationWord(parser, system);
-  if (kind == "SEQUENCE") return ReadAlterSequence(parser, system);
-  if (!kind.empty()) return ReadAlterRelation(parser, system, kind);
+  const ObjectType kind = TakeRelationWord(parser, system);
+  if (kind == ObjectType::kSequence) return ReadAlterSequence(parser, system);
+  if (kind != ObjectType::kNone) return ReadAlterRelation(parser, system, kind);
   if (IsRoleWord(parser, system)) return ReadAlterRole(parser);
   if (system.is_snowflake && parser.Take("warehouse")) return SkipWarehouse(parser);
   const bool is_schema = TakeSchemaWord(parser, system);
@@ -217,18 +225,17 @@ ast::StatementPtr ReadAlter(Parser& parser, const System& system) {
       is_schema ? ReadSchemaName(parser, system) : SchemaName{"", ReadDatabaseName(parser, system)};
   Series series(parser);
   series.RequireDatabase(name.database);
-  return ReadContainerChange(parser, system,
-                             (is_schema ? "SCHEMA " : "DATABASE ") + QuoteIdentifier(name.name),
-                             if_exists, series);
+  series.set_may_end_early(if_exists);
+  return ReadContainerChange(
+      parser, system, is_schema ? ObjectType::kSchema : ObjectType::kDatabase, name.name, series);
 }
 
 ast::StatementPtr ReadDrop(Parser& parser, const System& system) {
   parser.Expect(Word::kDrop);
   Series series(parser);
-  if (const std::string_view kind = TakeRelationWord(parser, system); !kind.empty()) {
+  if (const ObjectType kind = TakeRelationWord(parser, system); kind != ObjectType::kNone) {
     const bool if_exists = TakeIfExists(parser);
-    series.Add(fmt::format("DROP {} {}{}", kind, IfExists(if_exists),
-                           QuoteObject(ReadObjectName(parser, system))));
+    series.Add(MakeDrop(kind, ObjectNamed(NamesOf(ReadObjectName(parser, system))), if_exists));
     // CASCADE is about foreign keys. It never takes a view along.
     ReadCascade(parser, true);
     parser.Take("purge");
@@ -236,25 +243,22 @@ ast::StatementPtr ReadDrop(Parser& parser, const System& system) {
     const bool if_exists = TakeIfExists(parser);
     const SchemaName schema = ReadSchemaName(parser, system);
     series.RequireDatabase(schema.database);
-    series.AddMain(fmt::format("DROP SCHEMA {}{} {}", IfExists(if_exists),
-                               QuoteIdentifier(schema.name),
-                               ReadCascade(parser, system.is_snowflake) ? "CASCADE" : "RESTRICT"));
+    series.AddMain(
+        MakeDropSchema(schema.name, if_exists, ReadCascade(parser, system.is_snowflake)));
   } else if (TakeDatabaseWord(parser, system)) {
     const bool if_exists = TakeIfExists(parser);
-    series.Add(fmt::format("DROP DATABASE {}{} WITH (FORCE)", IfExists(if_exists),
-                           QuoteIdentifier(ReadDatabaseName(parser, system))));
+    series.Add(MakeDropDatabase(ReadDatabaseName(parser, system), if_exists));
     // A session cannot see whether another database is empty.
     if (!ReadCascade(parser, system.is_snowflake))
       parser.Refuse("DROP of a database without CASCADE");
   } else if (parser.Take(Word::kFunction)) {
     const bool if_exists = TakeIfExists(parser);
-    const std::string name = ReadFunctionName(parser, system, &series);
-    series.AddMain(fmt::format("DROP FUNCTION {}{}", IfExists(if_exists), name));
+    ast::ObjectName name = ReadFunctionName(parser, system, &series);
+    series.AddMain(MakeDrop(ObjectType::kFunction, std::move(name), if_exists));
   } else if (IsRoleWord(parser, system)) {
     parser.Advance();
     const bool if_exists = TakeIfExists(parser);
-    series.Add(
-        fmt::format("DROP ROLE {}{}", IfExists(if_exists), QuoteIdentifier(parser.ReadName())));
+    series.Add(MakeDropRole(parser.ReadName(), if_exists));
   } else if (system.is_snowflake && parser.Take("warehouse")) {
     return SkipWarehouse(parser);
   } else {
@@ -268,38 +272,41 @@ ast::StatementPtr ReadCommentOn(Parser& parser, const System& system) {
   const bool if_exists = TakeIfExists(parser);
   parser.Expect(Word::kOn);
   Series series(parser);
-  std::string object;
-  if (const std::string_view kind = TakeRelationWord(parser, system); !kind.empty()) {
-    object = fmt::format("{} {}", kind, QuoteObject(ReadObjectName(parser, system)));
+  auto comment = Make<ast::CommentStatement>(parser.location());
+  ObjectType& type = comment->object_type = TakeRelationWord(parser, system);
+  ast::NameList& names = comment->object.names;
+  if (type != ObjectType::kNone) {
+    names = NamesOf(ReadObjectName(parser, system));
   } else if (parser.Take(Word::kColumn)) {
-    ast::NameList names = parser.ReadNames();
+    type = ObjectType::kColumn;
+    names = parser.ReadNames();
     for (size_t i = 0; i + 1 < names.size() && !system.is_snowflake; ++i) {
       names[i] = AsciiLower(names[i]);
       if (i + 3 == names.size() && names[i] == "default") names[i] = "public";
     }
-    object = "COLUMN " + QuoteQualifiedName(names);
   } else if (TakeSchemaWord(parser, system)) {
     const SchemaName schema = ReadSchemaName(parser, system);
     series.RequireDatabase(schema.database);
-    object = "SCHEMA " + QuoteIdentifier(schema.name);
+    type = ObjectType::kSchema;
+    names = {schema.name};
   } else if (TakeDatabaseWord(parser, system)) {
-    object = "DATABASE " + QuoteIdentifier(ReadDatabaseName(parser, system));
+    type = ObjectType::kDatabase;
+    names = {ReadDatabaseName(parser, system)};
   } else if (parser.Take(Word::kFunction)) {
-    object = "FUNCTION " + ReadFunctionName(parser, system, &series);
+    type = ObjectType::kFunction;
+    comment->object = ReadFunctionName(parser, system, &series);
   } else if (IsRoleWord(parser, system)) {
     parser.Advance();
-    object = "ROLE " + QuoteIdentifier(parser.ReadName());
+    type = ObjectType::kRole;
+    names = {parser.ReadName()};
   } else {
     return RefuseWord(parser, "COMMENT ON");
   }
   parser.Expect(Word::kIs);
-  const std::string text = parser.Take(Word::kNull) ? "" : ReadString(parser);
-  const std::string comment = fmt::format("COMMENT ON {} IS {}", object, QuoteLiteral(text));
-  series.AddMain(!if_exists ? comment
-                            : Block("", comment + "; EXCEPTION WHEN undefined_table OR"
-                                                  " undefined_column OR undefined_object OR"
-                                                  " undefined_function OR invalid_schema_name OR"
-                                                  " invalid_catalog_name THEN NULL;"));
+  if (!parser.Take(Word::kNull)) comment->text = ReadString(parser);
+  comment->is_null = comment->text.empty();
+  series.AddMain(std::move(comment));
+  series.set_may_end_early(if_exists);
   return series.Take();
 }
 

@@ -4,7 +4,6 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "dialect/common/statements/definitions.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -19,8 +18,15 @@ std::string SettingOfProperty(const std::string& property) {
   return std::ranges::count(kKept, property) > 0 ? "snowflake." + property : "";
 }
 
-// `role`: quoted. `is_set`: a value follows. Else the property is taken away.
-void ReadRoleProperty(Parser& parser, const std::string& role, bool is_set, Series* series) {
+ast::StatementPtr MakeAlterRole(const ast::RoleName& role, ast::Option option) {
+  auto alter = std::make_unique<ast::AlterRoleStatement>();
+  alter->role = role;
+  alter->options.push_back(std::move(option));
+  return alter;
+}
+
+// `is_set`: a value follows. Else the property is taken away.
+void ReadRoleProperty(Parser& parser, const ast::RoleName& role, bool is_set, Series* series) {
   const int location = parser.location();
   const std::string property = AsciiLower(parser.ReadLabel());
   if (is_set) parser.Expect(Word::kEquals);
@@ -31,23 +37,25 @@ void ReadRoleProperty(Parser& parser, const std::string& role, bool is_set, Seri
   // A role is named as it is stored, and a warehouse as it is shown.
   if (property == "default_role" && is_text) value = AsciiLower(value);
   if (property == "default_warehouse") value = is_text ? AsciiUpper(value) : SwapCase(value);
-  const std::string literal = has_value ? QuoteLiteral(value) : "NULL";
   const bool is_true = EqualsIgnoringCase(value, "true");
   if (property == "password") {
-    series->Add(fmt::format("ALTER ROLE {} PASSWORD {}", role, literal));
+    series->Add(MakeAlterRole(
+        role, has_value ? MakeOption(property, value) : ast::Option{.name = property}));
   } else if (property == "disabled") {
-    series->Add(fmt::format("ALTER ROLE {} {}", role, is_true ? "NOLOGIN" : "LOGIN"));
-  } else if (property == "comment") {
-    AddComment("ROLE " + role, value, series);
+    series->Add(MakeAlterRole(role, MakeFlagOption("canlogin", !is_true)));
+  } else if (property == "comment" && !role.name.empty()) {
+    AddComment(ast::ObjectType::kRole, ObjectNamed({role.name}), value, series);
   } else if (!setting.empty()) {
-    series->Add(has_value ? fmt::format("ALTER ROLE {} SET {} TO {}", role, setting, literal)
-                          : fmt::format("ALTER ROLE {} RESET {}", role, setting));
+    auto alter = Make<ast::AlterSettingStatement>(location);
+    alter->role = std::make_unique<ast::RoleName>(role);
+    alter->set = MakeSet(setting, has_value ? std::optional(value) : std::nullopt);
+    series->Add(std::move(alter));
   } else if (property != "must_change_password" || is_true) {
     parser.Refuse("the property " + AsciiUpper(property), location);
   }
 }
 
-void ReadRoleProperties(Parser& parser, const std::string& role, bool is_set, Series* series) {
+void ReadRoleProperties(Parser& parser, const ast::RoleName& role, bool is_set, Series* series) {
   while (!AtStatementEnd(parser)) {
     ReadRoleProperty(parser, role, is_set, series);
     parser.Take(Word::kComma);
@@ -56,14 +64,25 @@ void ReadRoleProperties(Parser& parser, const std::string& role, bool is_set, Se
 
 }  // namespace
 
+std::string ReadNewRoleName(Parser& parser) {
+  std::string name = parser.ReadName();
+  if (name == "public" || name == "none") {
+    parser.Fail(Error(ErrorCode::kReservedName).Message("role name \"{}\" is reserved", name));
+  }
+  return name;
+}
+
 ast::StatementPtr ReadCreateRole(Parser& parser, const CreateWords& words) {
   const bool is_user = parser.Is(Word::kUser);
   parser.Advance();
   const bool if_not_exists = !words.or_replace && TakeIfNotExists(parser);
-  const std::string role = QuoteIdentifier(parser.ReadName());
+  auto create = Make<ast::CreateRoleStatement>(parser.location());
+  create->form = is_user ? ast::RoleForm::kUser : ast::RoleForm::kRole;
+  create->name = ReadNewRoleName(parser);
+  const ast::RoleName role = RoleNamed(create->name);
   Series series(parser);
-  if (words.or_replace) series.Add("DROP ROLE IF EXISTS " + role);
-  series.AddMain(fmt::format("CREATE {} {}", is_user ? "USER" : "ROLE", role));
+  if (words.or_replace) series.Add(MakeDropRole(role.name, /*if_exists=*/true));
+  series.AddMain(std::move(create));
   series.set_skips_duplicate(if_not_exists);
   parser.Take(Word::kWith);
   ReadRoleProperties(parser, role, /*is_set=*/true, &series);
@@ -74,10 +93,11 @@ ast::StatementPtr ReadAlterRole(Parser& parser) {
   parser.Advance();
   if (parser.Is(Word::kIf)) parser.Refuse("ALTER of a user or role with IF EXISTS");
   const bool is_own = parser.Is(Word::kSet) || parser.Is("unset");
-  const std::string role = is_own ? "SESSION_USER" : QuoteIdentifier(parser.ReadName());
+  const ast::RoleName role =
+      is_own ? ast::RoleName{.role = ast::RoleKind::kSessionUser} : RoleNamed(parser.ReadName());
   Series series(parser);
   if (parser.Take(Word::kRename, Word::kTo)) {
-    series.Add(fmt::format("ALTER ROLE {} RENAME TO {}", role, QuoteIdentifier(parser.ReadName())));
+    series.Add(MakeRename(ast::ObjectType::kRole, role.name, ReadNewRoleName(parser)));
     return series.Take();
   }
   const bool is_set = parser.Take(Word::kSet);

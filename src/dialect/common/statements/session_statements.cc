@@ -5,7 +5,6 @@
 #include "dialect/common/statements/statements.h"
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -33,16 +32,21 @@ ast::StatementPtr ReadUseSchema(Parser& parser, const System& system) {
   const SchemaName schema = ReadSchemaName(parser, system);
   Series series(parser);
   series.RequireDatabase(schema.database);
-  const std::string quoted = QuoteIdentifier(schema.name);
-  series.Add(Block("", fmt::format("PERFORM {}::pg_catalog.regnamespace;", QuoteLiteral(quoted))));
-  series.AddMain("SET search_path TO " + quoted);
+  auto query = std::make_unique<ast::SelectStatement>();
+  query->is_of_server = true;
+  query->targets.emplace_back().expr =
+      MakeCast(MakeText(QuoteIdentifier(schema.name), -1), "regnamespace", -1);
+  auto check = Make<ast::PerformStatement>(parser.location());
+  check->query = std::move(query);
+  series.Add(std::move(check));
+  series.AddMain(MakeSet("search_path", schema.name));
   return series.Take(/*commits=*/false);
 }
 
 ast::StatementPtr ReadUseDatabase(Parser& parser, const System& system) {
   Series series(parser);
   series.RequireDatabase(ReadDatabaseName(parser, system));
-  series.AddMain(std::string("SET search_path TO public"));
+  series.AddMain(MakeSet("search_path", "public"));
   return series.Take(/*commits=*/false);
 }
 

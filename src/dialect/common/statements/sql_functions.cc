@@ -1,6 +1,7 @@
 // CREATE FUNCTION in SQL. The body is stored as PostgreSQL's text, and finds its tables when it
 // runs.
-#include "common/types/text.h"
+#include <algorithm>
+
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/queries.h"
 #include "dialect/common/statements/definitions.h"
@@ -12,47 +13,65 @@ namespace helios::sql::dialect::warehouse {
 namespace {
 
 struct SqlFunction {
-  ast::NameList parameters;       // As PostgreSQL defines them.
-  ast::NameList parameter_types;  // What tells it from others of its name.
-  std::string returns;
-  std::optional<ast::TypeName> scalar;  // None: it gives a table.
+  std::vector<ast::FunctionParameter> parameters;  // With the columns of a table that it gives.
+  std::optional<ast::TypeName> scalar;             // None: it gives a table.
   bool is_strict = false;
   std::optional<std::string> comment;
 };
 
-std::string AsItIs(std::string_view text) { return std::string(text); }
-
-// `a NUMBER`, of a parameter or of a column of the result. Appends its type to `types`.
-std::string ReadTypedName(Parser& parser, const System& system, ast::NameList* types) {
-  const std::string name = QuoteIdentifier(parser.ReadName());
-  types->push_back(Deparse(system.read_type(parser).type));
-  std::string definition = name + " " + types->back();
-  if (parser.Take(Word::kDefault)) {
-    const ast::ExprPtr value = ReadExpr(parser);
-    if (!parser.has_failed()) definition += " DEFAULT " + Deparse(*value);
+// `a NUMBER`, of a parameter or of a column of the result.
+void ReadTypedName(Parser& parser, const System& system, ast::ParameterMode mode,
+                   SqlFunction* function) {
+  ast::FunctionParameter& parameter = function->parameters.emplace_back();
+  parameter.mode = mode;
+  parameter.name = parser.ReadName();
+  parameter.type = system.read_type(parser).type;
+  if (mode == ast::ParameterMode::kIn && parser.Take(Word::kDefault)) {
+    parameter.default_value = ReadExpr(parser);
   }
   if (parser.Take(Word::kComment)) ReadString(parser);
-  return definition;
 }
 
 void ReadSignature(Parser& parser, const System& system, SqlFunction* function) {
   parser.Expect(Word::kLeftParen);
   if (!parser.Is(Word::kRightParen)) {
-    ReadList(parser, [&] {
-      function->parameters.push_back(ReadTypedName(parser, system, &function->parameter_types));
-    });
+    ReadList(parser, [&] { ReadTypedName(parser, system, ast::ParameterMode::kIn, function); });
   }
   parser.Expect(Word::kRightParen);
   if (!parser.Take("returns")) parser.Refuse("a function without RETURNS");
   if (!parser.Take(Word::kTable)) {
     function->scalar = system.read_type(parser).type;
-    function->returns = Deparse(*function->scalar);
     return;
   }
-  ast::NameList columns, types;
   if (!parser.Is(Word::kLeftParen)) parser.Refuse("RETURNS TABLE without columns");
-  ReadListInParentheses(parser, [&] { columns.push_back(ReadTypedName(parser, system, &types)); });
-  function->returns = fmt::format("TABLE ({})", ListOf(columns, AsItIs));
+  ReadListInParentheses(
+      parser, [&] { ReadTypedName(parser, system, ast::ParameterMode::kTable, function); });
+}
+
+ast::TypeName ResultOf(const SqlFunction& function) {
+  if (function.scalar.has_value()) return ast::Clone(*function.scalar);
+  const bool has_one_column = std::ranges::count(function.parameters, ast::ParameterMode::kTable,
+                                                 &ast::FunctionParameter::mode) == 1;
+  ast::TypeName row =
+      has_one_column ? ast::Clone(function.parameters.back().type) : MakeType("record", -1);
+  row.set_of = true;
+  return row;
+}
+
+// Without its database.
+ast::ObjectName FunctionNamed(ast::RelationName name) {
+  name.catalog.clear();
+  return ObjectNamed(NamesOf(name));
+}
+
+ast::ObjectName SignatureOf(const ast::RelationName& name, const SqlFunction& function) {
+  ast::ObjectName object = FunctionNamed(name);
+  object.has_args = true;
+  for (const ast::FunctionParameter& parameter : function.parameters) {
+    if (parameter.mode != ast::ParameterMode::kIn) continue;
+    object.args.emplace_back().type = ast::Clone(parameter.type);
+  }
+  return object;
 }
 
 // False: none is here. What only lets an optimizer call the function less often is passed over.
@@ -136,29 +155,35 @@ ast::StatementPtr ReadCreateFunction(Parser& parser, const System& system,
   // Its names mean what they mean now, whichever schema a caller uses.
   bool reads_tables = false;
   ast::WalkRelations(*body, [&](const ast::RelationName&) { reads_tables = true; });
+  ast::ObjectName signature = SignatureOf(name, function);
+  auto create = Make<ast::CreateFunctionStatement>(name.location);
+  create->or_replace = words.or_replace;
+  create->name = signature.names;
+  create->returns = std::make_unique<ast::TypeName>(ResultOf(function));
+  create->parameters = std::move(function.parameters);
+  create->options = {
+      MakeOption("language", "sql"),
+      MakeFlagOption("strict", function.is_strict),
+      {.name = "as", .value_kind = ast::OptionValueKind::kList, .list = {Deparse(*body)}}};
+  if (reads_tables) create->options.push_back({.name = "set", .text = "search_path"});
   series.RequireDatabase(name.catalog);
-  series.AddMain(fmt::format(
-      "CREATE {}FUNCTION {}({}) RETURNS {} LANGUAGE sql {} {} AS {}",
-      words.or_replace ? "OR REPLACE " : "", QuoteRelation(name),
-      ListOf(function.parameters, AsItIs), function.returns, function.is_strict ? "STRICT" : "",
-      reads_tables ? "SET search_path FROM CURRENT" : "", QuoteLiteral(Deparse(*body))));
+  series.AddMain(std::move(create));
   series.set_skips_duplicate(if_not_exists);
-  AddComment(
-      fmt::format("FUNCTION {}({})", QuoteRelation(name), ListOf(function.parameter_types, AsItIs)),
-      function.comment, &series);
+  AddComment(ast::ObjectType::kFunction, std::move(signature), function.comment, &series);
   return series.Take();
 }
 
-std::string ReadFunctionName(Parser& parser, const System& system, Series* series) {
+ast::ObjectName ReadFunctionName(Parser& parser, const System& system, Series* series) {
   const ast::RelationName name = ReadObjectName(parser, system);
   series->RequireDatabase(name.catalog);
-  if (!parser.Take(Word::kLeftParen)) return QuoteRelation(name);
-  ast::NameList types;
+  ast::ObjectName function = FunctionNamed(name);
+  function.has_args = parser.Take(Word::kLeftParen);
+  if (!function.has_args) return function;
   if (!parser.Is(Word::kRightParen)) {
-    ReadList(parser, [&] { types.push_back(Deparse(system.read_type(parser).type)); });
+    ReadList(parser, [&] { function.args.emplace_back().type = system.read_type(parser).type; });
   }
   parser.Expect(Word::kRightParen);
-  return fmt::format("{}({})", QuoteRelation(name), ListOf(types, AsItIs));
+  return function;
 }
 
 }  // namespace helios::sql::dialect::warehouse

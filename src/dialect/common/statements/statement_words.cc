@@ -6,6 +6,7 @@
 
 #include "common/base/ascii.h"
 #include "common/types/text.h"
+#include "dialect/common/parser/expressions.h"
 #include "dialect/common/statements/statements.h"
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/util.h"
@@ -56,21 +57,26 @@ void Series::Add(const std::string& script) {
   }
 }
 
-void Series::AddCheck(const std::string& query) {
+void Series::AddCheck(std::unique_ptr<ast::SelectStatement> query) {
+  query->limit = MakeInteger(0, -1);
   auto perform = Make<ast::PerformStatement>(parser_.location());
-  std::vector<ast::StatementPtr> parsed;
-  AppendScript(parser_, query + " LIMIT 0", &parsed);
-  if (!parsed.empty()) perform->query = std::move(parsed.front());
+  perform->query = std::move(query);
   Add(std::move(perform));
+}
+
+void Series::RequireTable(ast::RelationName table) {
+  auto query = MakeSelectAll(std::move(table));
+  query->targets.clear();
+  AddCheck(std::move(query));
 }
 
 void Series::RequireDatabase(const std::string& database) {
   if (database.empty()) return;
-  AddCheck(fmt::format("SELECT FROM {}.pg_catalog.pg_namespace", QuoteIdentifier(database)));
+  RequireTable({.catalog = database, .schema = "pg_catalog", .name = "pg_namespace"});
 }
 
 ast::StatementPtr Series::Take(bool commits) {
-  if (series_->parts.empty()) AddCheck("SELECT");
+  if (series_->parts.empty()) AddCheck(std::make_unique<ast::SelectStatement>());
   series_->commits = commits;
   return std::move(series_);
 }
@@ -153,28 +159,12 @@ std::string ReadDatabaseName(Parser& parser, const System& system) {
   return StoredCase(system, names.back());
 }
 
-ast::NameList NamesOf(const ast::RelationName& relation) {
-  ast::NameList names;
-  if (!relation.catalog.empty()) names.push_back(relation.catalog);
-  if (!relation.schema.empty()) names.push_back(relation.schema);
-  names.push_back(relation.name);
-  return names;
-}
-
 std::string QuoteObject(const ast::RelationName& relation) {
   return QuoteQualifiedName(NamesOf(relation));
 }
 
 bool IsSameName(const System& system, std::string_view a, std::string_view b) {
   return system.is_snowflake ? a == b : EqualsIgnoringCase(a, b);
-}
-
-ast::Option MakeOption(std::string name, std::string text) {
-  ast::Option option;
-  option.name = std::move(name);
-  option.value_kind = ast::OptionValueKind::kString;
-  option.text = std::move(text);
-  return option;
 }
 
 }  // namespace helios::sql::dialect::warehouse

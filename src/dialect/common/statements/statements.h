@@ -10,9 +10,13 @@
 #include <vector>
 
 #include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "query/sql/ast/utility.h"
 
 namespace helios::sql::dialect::warehouse {
+
+using dialect::MakeOption;
+using dialect::NamesOf;
 
 struct ColumnType {
   ast::TypeName type;
@@ -33,8 +37,6 @@ class Series {
       : parser_(parser), series_(Make<ast::SeriesStatement>(parser.location())) {}
 
   void Add(ast::StatementPtr part) { series_->parts.push_back(std::move(part)); }
-  // Null: there is no part yet.
-  ast::Statement* last() { return series_->parts.empty() ? nullptr : series_->parts.back().get(); }
   // Its names stay whole, where PostgreSQL's grammar would cut them.
   void Add(const std::string& script);
   // The part that names the series, and gets its parameters.
@@ -43,8 +45,8 @@ class Series {
     series_->main = series_->parts.size();
     Add(std::forward<Part>(part));
   }
-  // A query that only has to find what it names.
-  void AddCheck(const std::string& query);
+  // Fails when it runs unless the table can be read.
+  void RequireTable(ast::RelationName table);
   // 0A000 when it runs, unless the name is empty or that of the session's database.
   void RequireDatabase(const std::string& database);
   // Parts behind the main one run only if that has changed the catalog: IF [NOT] EXISTS.
@@ -55,6 +57,9 @@ class Series {
   ast::StatementPtr Take(bool commits = true);
 
  private:
+  // A query that only has to find what it names.
+  void AddCheck(std::unique_ptr<ast::SelectStatement> query);
+
   Parser& parser_;
   std::unique_ptr<ast::SeriesStatement> series_;
 };
@@ -86,12 +91,9 @@ struct SchemaName {
 ast::RelationName ReadObjectName(Parser& parser, const System& system);
 SchemaName ReadSchemaName(Parser& parser, const System& system);
 std::string ReadDatabaseName(Parser& parser, const System& system);
-// The parts that are given.
-ast::NameList NamesOf(const ast::RelationName& relation);
-// The same with quotes and dots.
+// With quotes and dots.
 std::string QuoteObject(const ast::RelationName& relation);
 bool IsSameName(const System& system, std::string_view a, std::string_view b);
-ast::Option MakeOption(std::string name, std::string text);
 
 // --- statements. Each is called at its first word.
 

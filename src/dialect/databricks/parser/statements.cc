@@ -9,6 +9,7 @@
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/databricks/parser/types.h"
 #include "dialect/databricks/system_views/show.h"
+#include "query/sql/ast/maintenance.h"
 #include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::databricks {
@@ -176,7 +177,10 @@ ast::StatementPtr ReadAnalyze(Parser& parser) {
     if (!is_all) ReadList(parser, [&] { parser.ReadName(); });
   }
   warehouse::Series series(parser);
-  series.Add("ANALYZE " + warehouse::QuoteObject(table));
+  auto analyze = Make<ast::VacuumStatement>(table.location);
+  analyze->analyze_only = true;
+  analyze->targets.push_back({.relation = table});
+  series.Add(std::move(analyze));
   return series.Take();
 }
 
@@ -203,7 +207,7 @@ ast::StatementPtr ReadUpkeep(Parser& parser) {
   }
   if (!warehouse::AtStatementEnd(parser)) return warehouse::RefuseWord(parser, name + " with");
   warehouse::Series series(parser);
-  if (!if_exists) series.AddCheck("SELECT FROM " + warehouse::QuoteObject(table));
+  if (!if_exists) series.RequireTable(table);
   return series.Take(/*commits=*/false);
 }
 

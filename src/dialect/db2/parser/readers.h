@@ -44,8 +44,6 @@ ast::FromPtr ReadCatalogView(Parser& parser);
 // --- statements.cc, definitions.cc
 
 std::span<const StatementRule> StatementRules();
-// The one statement of a text of PostgreSQL.
-ast::StatementPtr StatementOfScript(Parser& parser, const std::string& script);
 ast::StatementPtr ReadCreateObject(Parser& parser);
 ast::StatementPtr ReadAlterTable(Parser& parser);
 ast::StatementPtr ReadDropObject(Parser& parser);

@@ -9,8 +9,8 @@
 
 #include "common/types/text.h"
 #include "dialect/common/parser/queries.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/db2/parser/readers.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::db2 {
 namespace {
@@ -41,46 +41,45 @@ ast::StatementPtr ReadWholeQuery(Parser& parser) {
   return query;
 }
 
-std::string ReadSavepointName(Parser& parser) { return QuoteIdentifier(parser.ReadName()); }
-
 ast::StatementPtr ReadEndOfWork(Parser& parser) {
-  std::string script = parser.ReadLabel();
+  using enum ast::TransactionKind;
+  const bool commits = parser.ReadLabel() == "commit";
   parser.Take(Word::kWork);
-  if (script == "rollback" && parser.Take(Word::kTo, Word::kSavepoint)) {
-    script += " TO SAVEPOINT " + ReadSavepointName(parser);
+  if (!commits && parser.Take(Word::kTo, Word::kSavepoint)) {
+    return MakeTransaction(kRollbackTo, parser.ReadName());
   }
-  return StatementOfScript(parser, script);
+  return MakeTransaction(commits ? kCommit : kRollback);
 }
 
 ast::StatementPtr ReadSavepoint(Parser& parser) {
   parser.Expect(Word::kSavepoint);
-  const std::string name = ReadSavepointName(parser);
+  std::string name = parser.ReadName();
   if (parser.Is(Word::kUnique)) parser.Refuse("SAVEPOINT UNIQUE");
   while (parser.Take(Word::kOn, Word::kRollback)) {
     parser.Expect("retain");
     if (!parser.Take("locks")) parser.Expect("cursors");
   }
-  return StatementOfScript(parser, "SAVEPOINT " + name);
+  return MakeTransaction(ast::TransactionKind::kSavepoint, std::move(name));
 }
 
 ast::StatementPtr ReadRelease(Parser& parser) {
   parser.Expect(Word::kRelease);
   parser.Take(Word::kTo);
   parser.Expect(Word::kSavepoint);
-  return StatementOfScript(parser, "RELEASE SAVEPOINT " + ReadSavepointName(parser));
+  return MakeTransaction(ast::TransactionKind::kRelease, parser.ReadName());
 }
 
-// DB2's REPEATABLE READ is the standard's SERIALIZABLE.
-std::string ReadIsolation(Parser& parser) {
+// DB2's REPEATABLE READ is the standard's SERIALIZABLE. Nothing: the default.
+std::optional<std::string> ReadIsolation(Parser& parser) {
   using warehouse::TakeWords;
-  if (parser.Take("ur") || TakeWords(parser, "read", "uncommitted")) return "'read uncommitted'";
-  if (parser.Take("cs") || TakeWords(parser, "read", "committed")) return "'read committed'";
-  if (parser.Take("rs")) return "'repeatable read'";
-  if (parser.Take(Word::kReset)) return "DEFAULT";
+  if (parser.Take("ur") || TakeWords(parser, "read", "uncommitted")) return "read uncommitted";
+  if (parser.Take("cs") || TakeWords(parser, "read", "committed")) return "read committed";
+  if (parser.Take("rs")) return "repeatable read";
+  if (parser.Take(Word::kReset)) return std::nullopt;
   if (!parser.Take("rr") && !TakeWords(parser, "repeatable", "read")) {
     parser.Expect(Word::kSerializable);
   }
-  return "'serializable'";
+  return "serializable";
 }
 
 ast::StatementPtr ReadSetRegister(Parser& parser) {
@@ -91,38 +90,24 @@ ast::StatementPtr ReadSetRegister(Parser& parser) {
   const int location = parser.location();
   const std::string name = prefix + parser.ReadLabel();
   if (!parser.Take(Word::kEquals)) parser.Take(Word::kTo);
-  if (name == "isolation") {
-    return StatementOfScript(parser,
-                             "SET default_transaction_isolation = " + ReadIsolation(parser));
-  }
+  if (name == "isolation") return MakeSet("default_transaction_isolation", ReadIsolation(parser));
   if (name == "schema" || name == "current_schema" || name == "sqlid") {
-    if (parser.Take(Word::kUser)) return StatementOfScript(parser, "SET search_path = '$user'");
+    if (parser.Take(Word::kUser)) return MakeSet("search_path", "$user");
     const std::string schema =
         parser.Is(TokenKind::kText) ? SwapCase(parser.ReadText()) : parser.ReadName();
-    return StatementOfScript(parser, "SET search_path = " + QuoteLiteral(schema));
+    return MakeSet("search_path", schema);
   }
   // In seconds. Derby's client sends it for Statement.setQueryTimeout.
   if (name == "statement_timeout") {
-    return StatementOfScript(
-        parser, parser.Take(Word::kDefault)
-                    ? "RESET statement_timeout"
-                    : fmt::format("SET statement_timeout = '{}s'", parser.ReadWholeNumber()));
+    if (parser.Take(Word::kDefault)) return MakeSet(name, std::nullopt);
+    return MakeSet(name, fmt::format("{}s", parser.ReadWholeNumber()));
   }
   const std::string setting = SettingOfRegister(name);
   if (setting.empty()) parser.Refuse("SET " + SwapCase(name), location);
-  return StatementOfScript(
-      parser, fmt::format("SET {} = {}", setting, QuoteLiteral(warehouse::ReadString(parser))));
+  return MakeSet(setting, warehouse::ReadString(parser));
 }
 
 }  // namespace
-
-ast::StatementPtr StatementOfScript(Parser& parser, const std::string& script) {
-  std::vector<ast::StatementPtr> statements;
-  if (!parser.has_failed()) AppendScript(parser, script, &statements);
-  if (statements.size() == 1) return std::move(statements.front());
-  parser.Fail();
-  return Make<ast::SelectStatement>(parser.location());
-}
 
 std::span<const StatementRule> StatementRules() {
   using warehouse::ReadFor;

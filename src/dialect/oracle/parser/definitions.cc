@@ -1,7 +1,7 @@
-// CREATE, ALTER, DROP and the other definitions, written out as PostgreSQL's statements. Each
-// commits what is open, and itself.
+// CREATE, ALTER, DROP and the other definitions. Each commits what is open, and itself.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,6 +12,7 @@
 #include "dialect/common/view_options.h"
 #include "dialect/oracle/parser/readers.h"
 #include "dialect/oracle/parser/table_parts.h"
+#include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/object.h"
 #include "query/sql/ast/table.h"
 #include "query/sql/deparse/deparse.h"
@@ -20,27 +21,16 @@
 namespace helios::sql::dialect::oracle {
 namespace {
 
+using ast::ObjectType;
 using warehouse::RefuseWord;
 using warehouse::Series;
 using warehouse::TakeWords;
 
-std::string ReadQuoted(Parser& parser) { return QuoteIdentifier(parser.ReadName()); }
-std::string ReadQuotedObject(Parser& parser) { return QuoteRelation(parser.ReadRelation()); }
-const char* ReadIfNotExists(Parser& parser) {
-  return TakeIfNotExists(parser) ? "IF NOT EXISTS " : "";
-}
-
-std::string WithCommas(const std::vector<std::string>& items) {
-  std::string text;
-  for (const std::string& item : items) text += (text.empty() ? "" : ", ") + item;
-  return text;
-}
-
-ast::StatementPtr DefinitionOf(Parser& parser, const std::string& script,
+ast::StatementPtr DefinitionOf(Parser& parser, ast::StatementPtr statement,
                                const ColumnNotes& notes = {}, const ast::RelationName& table = {},
                                bool may_end_early = false) {
   Series series(parser);
-  if (!parser.has_failed()) series.AddMain(script);
+  series.AddMain(std::move(statement));
   warehouse::AddNotes(notes, table, &series);
   series.set_may_end_early(may_end_early);
   return series.Take();
@@ -54,15 +44,13 @@ ast::StatementPtr ReadTableOfQuery(Parser& parser, ast::RelationName table, ast:
   create->if_not_exists = if_not_exists;
   create->columns = std::move(columns);
   create->query = ReadQuery(parser);
-  Series series(parser);
-  series.AddMain(std::move(create));
-  return series.Take();
+  return DefinitionOf(parser, std::move(create));
 }
 
 ast::StatementPtr ReadNewTable(Parser& parser) {
   const bool if_not_exists = TakeIfNotExists(parser);
   ast::RelationName table = parser.ReadRelation();
-  std::vector<std::string> elements;
+  std::vector<ast::AlterCommand> elements;
   ast::NameList names;  // Of the columns of a query.
   ColumnNotes notes;
   if (parser.Is(Word::kLeftParen)) {
@@ -80,32 +68,42 @@ ast::StatementPtr ReadNewTable(Parser& parser) {
   }
   if (!warehouse::AtStatementEnd(parser)) return RefuseWord(parser, "this CREATE TABLE with");
   if (elements.empty() || !names.empty()) parser.Fail();
-  return DefinitionOf(parser,
-                      fmt::format("CREATE TABLE {}{} ({})", if_not_exists ? "IF NOT EXISTS " : "",
-                                  QuoteRelation(table), WithCommas(elements)),
-                      notes, table, if_not_exists);
+  auto create = Make<ast::CreateTableStatement>(table.location);
+  create->relation = table;
+  create->if_not_exists = if_not_exists;
+  for (ast::AlterCommand& element : elements) {
+    if (element.column != nullptr) create->columns.push_back(std::move(*element.column));
+    if (element.constraint != nullptr)
+      create->constraints.push_back(std::move(*element.constraint));
+  }
+  return DefinitionOf(parser, std::move(create), notes, table, if_not_exists);
 }
 
-// An index lies in the schema of its table.
 ast::StatementPtr ReadNewIndex(Parser& parser, bool is_unique) {
-  std::string script =
-      fmt::format("CREATE {}INDEX {}", is_unique ? "UNIQUE " : "", ReadIfNotExists(parser));
-  script += QuoteIdentifier(parser.ReadNames().back());
+  auto create = Make<ast::CreateIndexStatement>(parser.location());
+  create->unique = is_unique;
+  create->access_method = "btree";
+  create->if_not_exists = TakeIfNotExists(parser);
+  create->name = parser.ReadNames().back();  // An index lies in the schema of its table.
   parser.Expect(Word::kOn);
-  script += " ON " + ReadQuotedObject(parser);
-  std::vector<std::string> keys;
+  create->relation = parser.ReadRelation();
   ReadListInParentheses(parser, [&] {
+    ast::IndexElement& element = create->elements.emplace_back();
     ast::ExprPtr key = ReadExpr(parser);
     const auto* const column = ast::TryAs<ast::ColumnRef>(key.get());
-    keys.push_back(column != nullptr
-                       ? QuoteIdentifier(column->names.back())
-                       : TextOfExpr(parser, *MakeFormula("_key", -1, std::move(key))));
-    if (!parser.Take(Word::kAsc) && parser.Take(Word::kDesc)) keys.back() += " DESC";
+    if (column != nullptr && !column->star) {
+      element.column = column->names.back();
+    } else {
+      element.expr = MakeFormula("_key", -1, std::move(key));
+    }
+    if (!parser.Take(Word::kAsc) && parser.Take(Word::kDesc)) {
+      element.direction = ast::SortDirection::kDescending;
+    }
   });
   SkipStorageOptions(parser);
   if (!warehouse::AtStatementEnd(parser)) return RefuseWord(parser, "an index with");
-  return DefinitionOf(parser, script + " (" + WithCommas(keys) + ")" +
-                                  (is_unique ? UniqueKeyOptions(keys.size()) : ""));
+  if (is_unique) create->options = UniqueKeyOptions(create->elements.size());
+  return DefinitionOf(parser, std::move(create));
 }
 
 // A view binds late: its tables may change and go, as Oracle's do. Nobody can write through it.
@@ -138,41 +136,51 @@ void ReadOneOrList(Parser& parser, const Read& read) {
   read();
 }
 
-void ReadDroppedPart(Parser& parser, std::vector<std::string>* commands) {
-  if (parser.Take(Word::kConstraint)) {
-    commands->push_back("DROP CONSTRAINT " + ReadQuoted(parser));
-    if (parser.Take(Word::kCascade)) commands->back() += " CASCADE";
-    TakeWords(parser, "drop", "index");
-    return;
-  }
-  if (!parser.Take(Word::kColumn) && !parser.Is(Word::kLeftParen)) {
-    RefuseWord(parser, "ALTER TABLE with DROP");
-  }
+void ReadDroppedPart(Parser& parser, std::vector<ast::AlterCommand>* commands) {
   const size_t first = commands->size();
-  ReadOneOrList(parser, [&] { commands->push_back("DROP COLUMN " + ReadQuoted(parser)); });
-  if (!TakeWords(parser, "cascade", "constraints")) return;
-  for (size_t i = first; i < commands->size(); ++i) (*commands)[i] += " CASCADE";
+  bool cascades = false;
+  if (parser.Take(Word::kConstraint)) {
+    commands->push_back({.action = ast::AlterAction::kDropConstraint, .name = parser.ReadName()});
+    cascades = parser.Take(Word::kCascade);
+    TakeWords(parser, "drop", "index");
+  } else {
+    if (!parser.Take(Word::kColumn) && !parser.Is(Word::kLeftParen)) {
+      RefuseWord(parser, "ALTER TABLE with DROP");
+    }
+    ReadOneOrList(parser, [&] {
+      commands->push_back({.action = ast::AlterAction::kDropColumn, .name = parser.ReadName()});
+    });
+    cascades = TakeWords(parser, "cascade", "constraints");
+  }
+  for (size_t i = first; cascades && i < commands->size(); ++i) {
+    (*commands)[i].behavior = ast::DropBehavior::kCascade;
+  }
 }
 
-std::string ReadRenaming(Parser& parser) {
-  std::string text = " RENAME";
-  if (parser.Is(Word::kColumn) || parser.Is(Word::kConstraint)) {
-    text += " " + parser.ReadLabel();
-    text += " " + ReadQuoted(parser);
+// Behind RENAME.
+ast::StatementPtr ReadRenaming(Parser& parser, ObjectType type, const ast::RelationName& relation) {
+  const bool is_column = type == ObjectType::kTable && parser.Take(Word::kColumn);
+  if (is_column || (type == ObjectType::kTable && parser.Take(Word::kConstraint))) {
+    std::string part = parser.ReadName();
+    parser.Expect(Word::kTo);
+    return DefinitionOf(
+        parser, MakeRenamePart(is_column ? ObjectType::kColumn : ObjectType::kTableConstraint,
+                               relation, std::move(part), parser.ReadName()));
   }
   parser.Expect(Word::kTo);
-  return text + " TO " + ReadQuoted(parser);
+  return DefinitionOf(parser, MakeRename(type, relation, parser.ReadName()));
 }
 
 ast::StatementPtr ReadTableChanges(Parser& parser) {
   const ast::RelationName table = parser.ReadRelation();
-  const std::string head = "ALTER TABLE " + QuoteRelation(table);
-  if (parser.Take(Word::kRename)) return DefinitionOf(parser, head + ReadRenaming(parser));
-  std::vector<std::string> commands;
+  if (parser.Take(Word::kRename)) return ReadRenaming(parser, ObjectType::kTable, table);
+  auto alter = Make<ast::AlterTableStatement>(table.location);
+  alter->relation = table;
+  std::vector<ast::AlterCommand>& commands = alter->commands;
   ColumnNotes notes;
   do {
     if (parser.Take(Word::kAdd)) {
-      ReadOneOrList(parser, [&] { commands.push_back("ADD " + ReadTableElement(parser, &notes)); });
+      ReadOneOrList(parser, [&] { commands.push_back(ReadTableElement(parser, &notes)); });
     } else if (parser.Take(Word::kModify)) {
       if (parser.Is(Word::kConstraint)) parser.Refuse("MODIFY CONSTRAINT");
       ReadOneOrList(parser, [&] { ReadModifiedColumn(parser, &commands, &notes); });
@@ -183,7 +191,44 @@ ast::StatementPtr ReadTableChanges(Parser& parser) {
     }
   } while (!warehouse::AtStatementEnd(parser));
   if (commands.empty()) parser.Fail();
-  return DefinitionOf(parser, head + " " + WithCommas(commands), notes, table);
+  return DefinitionOf(parser, std::move(alter), notes, table);
+}
+
+// What follows the privileges or roles.
+struct Grantees {
+  std::vector<ast::RoleName> roles;
+  bool may_pass_on = false;
+};
+
+// `option`: the word in WITH ... OPTION.
+Grantees ReadGrantees(Parser& parser, bool grants, std::string_view option) {
+  Grantees grantees;
+  parser.Expect(grants ? Word::kTo : Word::kFrom);
+  ReadList(parser, [&] { grantees.roles.push_back(RoleNamed(parser.ReadName())); });
+  grantees.may_pass_on = grants && parser.Take(Word::kWith);
+  if (grantees.may_pass_on) {
+    parser.Expect(option);
+    parser.Expect(Word::kOption);
+  }
+  return grantees;
+}
+
+ast::StatementPtr ReadGrantOn(Parser& parser, bool grants, std::vector<ast::Privilege> privileges) {
+  auto grant = Make<ast::GrantStatement>(parser.location());
+  grant->grant = grants;
+  const bool is_all = privileges[0].name.empty() && privileges[0].columns.empty();
+  if (privileges.size() > 1 && std::ranges::count(privileges, "", &ast::Privilege::name) != 0) {
+    parser.Fail();
+  }
+  if (!is_all) grant->privileges = std::move(privileges);
+  parser.Expect(Word::kOn);
+  grant->objects.push_back(ObjectNamed(NamesOf(parser.ReadRelation())));
+  Grantees grantees = ReadGrantees(parser, grants, "grant");
+  grant->grantees = std::move(grantees.roles);
+  grant->grant_option = grantees.may_pass_on;
+  // What a grantee has passed on goes too.
+  if (!grants) grant->behavior = ast::DropBehavior::kCascade;
+  return DefinitionOf(parser, std::move(grant));
 }
 
 }  // namespace
@@ -203,73 +248,96 @@ ast::StatementPtr ReadCreateStatement(Parser& parser) {
   // A bitmap gives the rows that any other index does.
   if (!is_unique) parser.Take("bitmap");
   if (parser.Take(Word::kIndex)) return ReadNewIndex(parser, is_unique);
-  if (parser.Take(Word::kRole)) return DefinitionOf(parser, "CREATE ROLE " + ReadQuoted(parser));
+  if (parser.Take(Word::kRole)) {
+    auto role = Make<ast::CreateRoleStatement>(parser.location());
+    role->name = warehouse::ReadNewRoleName(parser);
+    return DefinitionOf(parser, std::move(role));
+  }
   if (!parser.Take("sequence")) return RefuseWord(parser, "CREATE");
-  std::string script = fmt::format("CREATE SEQUENCE {}", ReadIfNotExists(parser));
-  script += ReadQuotedObject(parser);
-  return DefinitionOf(parser, script + ReadSequenceOptions(parser));
+  auto sequence = Make<ast::CreateSequenceStatement>(parser.location());
+  sequence->if_not_exists = TakeIfNotExists(parser);
+  sequence->relation = parser.ReadRelation();
+  sequence->options = ReadSequenceOptions(parser);
+  return DefinitionOf(parser, std::move(sequence));
 }
 
 ast::StatementPtr ReadAlterStatement(Parser& parser) {
   parser.Expect(Word::kAlter);
   if (parser.Take(Word::kSession)) return ReadSessionChange(parser);
   if (parser.Take(Word::kTable)) return ReadTableChanges(parser);
-  const bool is_index = parser.Take(Word::kIndex);
-  if (!is_index && !parser.Take("sequence")) return RefuseWord(parser, "ALTER");
-  const std::string name = ReadQuotedObject(parser);
-  if (!is_index)
-    return DefinitionOf(parser, "ALTER SEQUENCE " + name + ReadSequenceOptions(parser));
-  if (parser.Take(Word::kRename))
-    return DefinitionOf(parser, "ALTER INDEX " + name + ReadRenaming(parser));
+  if (parser.Take("sequence")) {
+    auto alter = Make<ast::AlterSequenceStatement>(parser.location());
+    alter->relation = parser.ReadRelation();
+    if (warehouse::AtStatementEnd(parser)) parser.Fail();
+    alter->options = ReadSequenceOptions(parser);
+    return DefinitionOf(parser, std::move(alter));
+  }
+  if (!parser.Take(Word::kIndex)) return RefuseWord(parser, "ALTER");
+  const ast::RelationName index = parser.ReadRelation();
+  if (parser.Take(Word::kRename)) return ReadRenaming(parser, ObjectType::kIndex, index);
   if (!parser.Take(Word::kRebuild)) return RefuseWord(parser, "ALTER INDEX with");
   SkipStorageOptions(parser);
-  return DefinitionOf(parser, "REINDEX INDEX " + name);
+  auto reindex = Make<ast::ReindexStatement>(index.location);
+  reindex->target = ast::ReindexTarget::kIndex;
+  reindex->relation = index;
+  return DefinitionOf(parser, std::move(reindex));
 }
 
 ast::StatementPtr ReadDropStatement(Parser& parser) {
+  static constexpr std::pair<std::string_view, ObjectType> kTypes[] = {
+      {"table", ObjectType::kTable},
+      {"view", ObjectType::kView},
+      {"index", ObjectType::kIndex},
+      {"sequence", ObjectType::kSequence}};
   parser.Expect(Word::kDrop);
   parser.Take("public");
-  if (!parser.Is(Word::kTable) && !parser.Is(Word::kView) && !parser.Is(Word::kIndex) &&
-      !parser.Is("sequence") && !parser.Is(Word::kRole)) {
-    return RefuseWord(parser, "DROP");
+  if (parser.Take(Word::kRole)) {
+    const bool if_exists = TakeIfExists(parser);
+    return DefinitionOf(parser, MakeDropRole(parser.ReadName(), if_exists));
   }
-  std::string script = "DROP " + parser.ReadLabel();
-  script += TakeIfExists(parser) ? " IF EXISTS " : " ";
-  script += ReadQuotedObject(parser);
-  if (TakeWords(parser, "cascade", "constraints") || TakeWords(parser, "cascade", "constraint")) {
-    script += " CASCADE";
+  for (const auto& [word, type] : kTypes) {
+    if (!parser.Take(word)) continue;
+    const bool if_exists = TakeIfExists(parser);
+    auto drop = MakeDrop(type, ObjectNamed(NamesOf(parser.ReadRelation())), if_exists);
+    if (TakeWords(parser, "cascade", "constraints") || TakeWords(parser, "cascade", "constraint")) {
+      drop->behavior = ast::DropBehavior::kCascade;
+    }
+    parser.Take(Word::kPurge);  // There is no recycle bin.
+    return DefinitionOf(parser, std::move(drop));
   }
-  // There is no recycle bin.
-  parser.Take(Word::kPurge);
-  return DefinitionOf(parser, script);
+  return RefuseWord(parser, "DROP");
 }
 
 ast::StatementPtr ReadRenameStatement(Parser& parser) {
   parser.Expect(Word::kRename);
-  const std::string head = "ALTER TABLE " + ReadQuotedObject(parser);
-  return DefinitionOf(parser, head + ReadRenaming(parser));
+  return ReadRenaming(parser, ObjectType::kTable, parser.ReadRelation());
 }
 
 ast::StatementPtr ReadTruncateStatement(Parser& parser) {
+  auto truncate = Make<ast::TruncateStatement>(parser.location());
   parser.Expect(Word::kTruncate, Word::kTable);
-  const std::string table = ReadQuotedObject(parser);
+  truncate->relations.push_back(parser.ReadRelation());
   if (!parser.Take(Word::kDrop, Word::kStorage)) parser.Take(Word::kReuse, Word::kStorage);
   if (parser.Is(Word::kCascade)) parser.Refuse("TRUNCATE with CASCADE");
-  return DefinitionOf(parser, "TRUNCATE " + table);
+  return DefinitionOf(parser, std::move(truncate));
 }
 
 ast::StatementPtr ReadCommentStatement(Parser& parser) {
   parser.Expect(Word::kComment, Word::kOn);
   const bool is_of_column = parser.Take(Word::kColumn);
   if (!is_of_column && !parser.Take(Word::kTable)) return RefuseWord(parser, "COMMENT ON");
-  std::string rest = QuoteQualifiedName(parser.ReadNames());
+  ast::NameList names = parser.ReadNames();
   parser.Expect(Word::kIs);
-  rest += " IS " + QuoteLiteral(warehouse::ReadString(parser));
-  if (is_of_column) return DefinitionOf(parser, "COMMENT ON COLUMN " + rest);
+  std::string text = warehouse::ReadString(parser);
+  if (is_of_column) {
+    return DefinitionOf(parser, MakeComment(ObjectType::kColumn, std::move(names), text, -1));
+  }
   // A view is a table here too.
-  return DefinitionOf(parser, Block("", fmt::format("COMMENT ON TABLE {0}; EXCEPTION WHEN "
-                                                    "wrong_object_type THEN COMMENT ON VIEW {0};",
-                                                    rest)));
+  Series series(parser);
+  series.AddMain(Block("", fmt::format("COMMENT ON TABLE {0} IS {1}; EXCEPTION WHEN "
+                                       "wrong_object_type THEN COMMENT ON VIEW {0} IS {1};",
+                                       QuoteQualifiedName(names), QuoteLiteral(text))));
+  return series.Take();
 }
 
 // Of rights on tables, views and sequences, and of roles.
@@ -277,7 +345,8 @@ ast::StatementPtr ReadGrantStatement(Parser& parser) {
   const bool grants = parser.Is(Word::kGrant);
   const Word behind = grants ? Word::kTo : Word::kFrom;
   parser.Advance();
-  std::vector<std::string> rights, roles, grantees;
+  std::vector<ast::Privilege> rights;
+  ast::NameList roles;
   ReadList(parser, [&] {
     const int location = parser.location();
     const std::string word = parser.ReadLabel();
@@ -288,27 +357,19 @@ ast::StatementPtr ReadGrantStatement(Parser& parser) {
       if (!parser.Is(Word::kComma) && !parser.Is(behind)) {
         parser.Refuse("the privilege " + AsciiUpper(word) + " in this form", location);
       }
-      return roles.push_back(QuoteIdentifier(word));
+      return roles.push_back(word);
     }
-    rights.push_back(word + ReadColumnListText(parser));
+    rights.push_back({word == "all" ? "" : word, parser.ReadOptionalNameList()});
   });
-  std::string script =
-      (grants ? "GRANT " : "REVOKE ") + WithCommas(rights.empty() ? roles : rights);
-  if (!rights.empty()) {
-    if (!roles.empty()) parser.Fail();
-    parser.Expect(Word::kOn);
-    script += " ON " + ReadQuotedObject(parser);
-  }
-  parser.Expect(behind);
-  ReadList(parser, [&] { grantees.push_back(ReadQuoted(parser)); });
-  script += (grants ? " TO " : " FROM ") + WithCommas(grantees);
-  if (grants && parser.Take(Word::kWith)) {
-    parser.Expect(rights.empty() ? "admin" : "grant");
-    parser.Expect(Word::kOption);
-    script += rights.empty() ? " WITH ADMIN OPTION" : " WITH GRANT OPTION";
-  }
-  // What a grantee has passed on goes too.
-  return DefinitionOf(parser, grants || rights.empty() ? script : script + " CASCADE");
+  if (!rights.empty() && !roles.empty()) parser.Fail();
+  if (!rights.empty()) return ReadGrantOn(parser, grants, std::move(rights));
+  auto grant = Make<ast::GrantRoleStatement>(parser.location());
+  grant->grant = grants;
+  grant->roles = std::move(roles);
+  Grantees grantees = ReadGrantees(parser, grants, "admin");
+  grant->grantees = std::move(grantees.roles);
+  grant->admin_option = grantees.may_pass_on;
+  return DefinitionOf(parser, std::move(grant));
 }
 
 }  // namespace helios::sql::dialect::oracle

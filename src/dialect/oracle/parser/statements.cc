@@ -1,21 +1,17 @@
 // The first words of Oracle's statements; queries, transactions and locks.
 #include "dialect/common/statements/statements.h"
 
-#include <fmt/format.h>
-
 #include <string>
 #include <utility>
 
-#include "common/types/text.h"
 #include "dialect/common/parser/queries.h"
-#include "dialect/db2/parser/readers.h"
 #include "dialect/oracle/parser/readers.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/ast/maintenance.h"
 
 namespace helios::sql::dialect::oracle {
 namespace {
 
-using db2::StatementOfScript;
+using ast::TransactionKind;
 
 ast::StatementPtr ReadSelectStatement(Parser& parser) {
   ast::StatementPtr query = ReadQueryStatement(parser);
@@ -34,69 +30,76 @@ ast::StatementPtr ReadCommit(Parser& parser) {
            parser.Take("batch")) {
     }
   }
-  return StatementOfScript(parser, "COMMIT");
+  return MakeTransaction(TransactionKind::kCommit);
 }
 
 ast::StatementPtr ReadRollback(Parser& parser) {
   parser.Expect(Word::kRollback);
   parser.Take(Word::kWork);
   if (parser.Is(Word::kForce)) parser.Refuse("ROLLBACK FORCE");
-  if (!parser.Take(Word::kTo)) return StatementOfScript(parser, "ROLLBACK");
+  if (!parser.Take(Word::kTo)) return MakeTransaction(TransactionKind::kRollback);
   parser.Take(Word::kSavepoint);
-  return StatementOfScript(parser, "ROLLBACK TO " + QuoteIdentifier(parser.ReadName()));
+  return MakeTransaction(TransactionKind::kRollbackTo, parser.ReadName());
 }
 
 ast::StatementPtr ReadNewSavepoint(Parser& parser) {
   parser.Expect(Word::kSavepoint);
-  return StatementOfScript(parser, "SAVEPOINT " + QuoteIdentifier(parser.ReadName()));
+  return MakeTransaction(TransactionKind::kSavepoint, parser.ReadName());
 }
 
 // Oracle's SERIALIZABLE and READ ONLY both keep one snapshot, which is REPEATABLE READ here.
 ast::StatementPtr ReadSetTransaction(Parser& parser) {
   parser.Expect(Word::kSet);
   if (parser.Take("constraints") || parser.Take(Word::kConstraint)) {
-    std::string names = parser.Take(Word::kAll) ? "ALL" : "";
-    while (names.empty() || parser.Take(Word::kComma)) {
-      names += (names.empty() ? " " : ", ") + QuoteQualifiedName(parser.ReadNames());
+    auto set = Make<ast::SetConstraintsStatement>(parser.location());
+    if (!parser.Take(Word::kAll)) {
+      ReadList(parser, [&] { set->constraints.push_back(parser.ReadRelation()); });
     }
-    const bool is_deferred = parser.Take("deferred");
-    if (!is_deferred) parser.Expect("immediate");
-    return StatementOfScript(parser, fmt::format("SET CONSTRAINTS {} {}", names,
-                                                 is_deferred ? "DEFERRED" : "IMMEDIATE"));
+    set->deferred = parser.Take("deferred");
+    if (!set->deferred) parser.Expect("immediate");
+    return set;
   }
   if (!parser.Take(Word::kTransaction)) return warehouse::RefuseWord(parser, "SET");
-  std::string mode = "READ WRITE";
+  using enum ast::IsolationLevel;
+  auto set = Make<ast::SetStatement>(parser.location());
+  set->set = ast::SetKind::kTransaction;
+  set->modes = {.read_only = ast::Choice::kNo};
   if (parser.Take(Word::kRead, Word::kOnly)) {
-    mode = "ISOLATION LEVEL REPEATABLE READ, READ ONLY";
+    set->modes = {.isolation = kRepeatableRead, .read_only = ast::Choice::kYes};
   } else if (parser.Take(Word::kIsolation, Word::kLevel)) {
     const bool keeps_snapshot = parser.Take(Word::kSerializable);
     if (!keeps_snapshot) parser.Expect(Word::kRead, Word::kCommitted);
-    mode = keeps_snapshot ? "ISOLATION LEVEL REPEATABLE READ" : "ISOLATION LEVEL READ COMMITTED";
+    set->modes = {.isolation = keeps_snapshot ? kRepeatableRead : kReadCommitted};
   } else if (!parser.Is("name")) {
     parser.Expect(Word::kRead, Word::kWrite);
   }
   // The name only labels the transaction in views that are not here.
   if (parser.Take("name")) warehouse::ReadString(parser);
-  return StatementOfScript(parser, "SET TRANSACTION " + mode);
+  return set;
+}
+
+ast::TableLockMode ReadLockMode(Parser& parser) {
+  using enum ast::TableLockMode;
+  if (parser.Take(Word::kRow, Word::kShare)) return kRowShare;
+  if (parser.Take(Word::kRow, Word::kExclusive)) return kRowExclusive;
+  if (parser.Take(Word::kExclusive)) return kExclusive;
+  parser.Expect(Word::kShare);
+  if (parser.Take(Word::kUpdate)) {
+    return parser.Take(Word::kExclusive) ? kShareUpdateExclusive : kRowShare;
+  }
+  return parser.Take(Word::kRow, Word::kExclusive) ? kShareRowExclusive : kShare;
 }
 
 ast::StatementPtr ReadLockTable(Parser& parser) {
   parser.Expect(Word::kLock, Word::kTable);
-  std::string tables;
-  ReadList(parser, [&] {
-    tables += (tables.empty() ? "" : ", ") + QuoteQualifiedName(parser.ReadNames());
-  });
+  auto lock = Make<ast::LockStatement>(parser.location());
+  ReadList(parser, [&] { lock->relations.push_back(parser.ReadRelation()); });
   parser.Expect(Word::kIn);
-  std::string mode;
-  while (parser.Is(Word::kRow) || parser.Is(Word::kShare) || parser.Is(Word::kExclusive) ||
-         parser.Is(Word::kUpdate)) {
-    mode += parser.ReadLabel() + " ";
-  }
+  lock->mode = ReadLockMode(parser);
   parser.Expect(Word::kMode);
-  if (mode == "share update ") mode = "row share ";
   if (parser.Is(Word::kWait)) parser.Refuse("LOCK TABLE with WAIT");
-  return StatementOfScript(parser, fmt::format("LOCK TABLE {} IN {}MODE{}", tables, mode,
-                                               parser.Take(Word::kNowait) ? " NOWAIT" : ""));
+  lock->nowait = parser.Take(Word::kNowait);
+  return lock;
 }
 
 ast::StatementPtr RefuseExplainPlan(Parser& parser) {

@@ -1,23 +1,23 @@
 #include "dialect/oracle/parser/table_parts.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <utility>
 
 #include "common/catalog/index_methods.h"
-#include "common/types/text.h"
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/oracle/parser/readers.h"
 #include "dialect/oracle/parser/types.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/parser/parser.h"
 
 namespace helios::sql::dialect::oracle {
 namespace {
 
+using ast::AlterAction;
+using ast::ConstraintKind;
 using warehouse::TakeWords;
 
 bool TakeAnyOf(Parser& parser, std::initializer_list<std::string_view> words) {
@@ -49,13 +49,12 @@ int64_t ReadSequenceBound(Parser& parser) {
 }
 
 // DEFERRABLE, USING INDEX, ENABLE and the like.
-std::string ReadConstraintState(Parser& parser, bool may_skip_rows) {
-  std::string text;
+void ReadConstraintState(Parser& parser, bool may_skip_rows, ast::Constraint* constraint) {
   while (true) {
     if (parser.Take("deferrable")) {
-      text += " DEFERRABLE";
+      constraint->deferrable = true;
     } else if (TakeWords(parser, "initially", "deferred")) {
-      text += " INITIALLY DEFERRED";
+      constraint->deferrable = constraint->initially_deferred = true;
     } else if (parser.Take(Word::kUsing, Word::kIndex)) {
       SkipStorageOptions(parser);
       const bool ends = parser.Is(Word::kEnable) || parser.Is(Word::kComma) ||
@@ -64,60 +63,64 @@ std::string ReadConstraintState(Parser& parser, bool may_skip_rows) {
     } else if (parser.Is(Word::kDisable) || (parser.Is("novalidate") && !may_skip_rows)) {
       warehouse::RefuseWord(parser, "this constraint with");
     } else if (parser.Take("novalidate")) {
-      text += " NOT VALID";
+      constraint->not_valid = true;
     } else if (!TakeWords(parser, "not", "deferrable") &&
                !TakeWords(parser, "initially", "immediate") &&
                !TakeAnyOf(parser, {"enable", "validate", "rely", "norely"})) {
-      return text;
+      return;
     }
   }
 }
 
-// Behind CONSTRAINT and its name. Empty: no key and no check is here.
-std::string ReadConstraintBody(Parser& parser, bool is_of_table) {
-  std::string text;
-  const bool is_primary = parser.Take(Word::kPrimary, Word::kKey);
-  if (is_primary || parser.Take(Word::kUnique)) {
-    const ast::NameList columns = parser.ReadOptionalNameList();
-    text = is_primary ? " PRIMARY KEY" : " UNIQUE";
-    if (!columns.empty()) text += " (" + ListOf(columns, QuoteIdentifier) + ")";
-    if (!is_primary) text += UniqueKeyOptions(columns.size());
-    return text + ReadConstraintState(parser, /*may_skip_rows=*/false);
-  }
-  if (parser.Is(Word::kCheck) && parser.IsAhead(Word::kLeftParen)) {
-    parser.Advance();
-    text = " CHECK " + TextOfExpr(parser, *ReadExpr(parser, power::kOperand));
-    return text + ReadConstraintState(parser, is_of_table);
-  }
-  if (is_of_table) {
-    if (!parser.Take(Word::kForeign, Word::kKey)) return "";
-    text = " FOREIGN KEY" + ReadColumnListText(parser);
-  } else if (!parser.Is(Word::kReferences)) {
-    return "";
-  }
+void ReadReferences(Parser& parser, ast::Constraint* key) {
   parser.Expect(Word::kReferences);
-  text += " REFERENCES " + QuoteQualifiedName(parser.ReadNames());
-  text += ReadColumnListText(parser);
-  if (parser.Take(Word::kOn, Word::kDelete)) {
-    const bool cascades = parser.Take(Word::kCascade);
-    if (!cascades) parser.Expect(Word::kSet, Word::kNull);
-    text += cascades ? " ON DELETE CASCADE" : " ON DELETE SET NULL";
+  key->constraint = ConstraintKind::kForeignKey;
+  key->referenced = parser.ReadRelation();
+  key->referenced_columns = parser.ReadOptionalNameList();
+  if (!parser.Take(Word::kOn, Word::kDelete)) return;
+  const bool cascades = parser.Take(Word::kCascade);
+  if (!cascades) parser.Expect(Word::kSet, Word::kNull);
+  key->on_delete = cascades ? ast::ForeignKeyAction::kCascade : ast::ForeignKeyAction::kSetNull;
+}
+
+// Behind CONSTRAINT and its name. Nothing: no key and no check is here.
+std::optional<ast::Constraint> ReadConstraintBody(Parser& parser, const std::string& name,
+                                                  bool is_of_table) {
+  ast::Constraint constraint{.name = name, .location = parser.location()};
+  const bool is_primary = parser.Take(Word::kPrimary, Word::kKey);
+  const bool is_key = is_primary || parser.Take(Word::kUnique);
+  if (is_key) {
+    constraint.constraint = is_primary ? ConstraintKind::kPrimaryKey : ConstraintKind::kUnique;
+    if (is_of_table) constraint.columns = parser.ReadNameList();
+    if (!is_primary) constraint.options = UniqueKeyOptions(constraint.columns.size());
+  } else if (parser.Is(Word::kCheck) && parser.IsAhead(Word::kLeftParen)) {
+    parser.Advance();
+    constraint.constraint = ConstraintKind::kCheck;
+    constraint.expr = ReadExpr(parser, power::kOperand);
+  } else if (is_of_table ? parser.Take(Word::kForeign, Word::kKey) : parser.Is(Word::kReferences)) {
+    if (is_of_table) constraint.columns = parser.ReadNameList();
+    ReadReferences(parser, &constraint);
+  } else {
+    if (!name.empty()) parser.Fail();
+    return std::nullopt;
   }
-  return text + ReadConstraintState(parser, is_of_table);
+  ReadConstraintState(parser, /*may_skip_rows=*/is_of_table && !is_key, &constraint);
+  if (constraint.expr != nullptr && constraint.deferrable) parser.Refuse("a deferred CHECK");
+  return constraint;
 }
 
 std::string ReadConstraintName(Parser& parser) {
-  return parser.Take(Word::kConstraint) ? " CONSTRAINT " + QuoteIdentifier(parser.ReadName()) : "";
+  return parser.Take(Word::kConstraint) ? parser.ReadName() : "";
 }
 
-// What may follow the name and the type of a column, each part in PostgreSQL's words.
+// What may follow the name of a column.
 struct ColumnClauses {
   std::optional<DataType> type;
-  std::string fallback;   // Of DEFAULT.
-  std::string generated;  // An identity or a computed column.
+  ast::ExprPtr fallback;                     // Of DEFAULT.
+  std::optional<ast::Constraint> generated;  // An identity or a computed column.
   std::optional<bool> is_nullable;
   bool replaces_null = false;
-  std::vector<std::string> constraints;
+  std::vector<ast::Constraint> constraints;
 };
 
 bool TakeOnNull(Parser& parser, ColumnClauses* column) {
@@ -128,7 +131,7 @@ bool TakeOnNull(Parser& parser, ColumnClauses* column) {
 }
 
 // Stored text follows PostgreSQL's rules, so Oracle's conversions are written out.
-std::string ReadDefaultValue(Parser& parser, const std::optional<DataType>& type) {
+ast::ExprPtr ReadDefaultValue(Parser& parser, const std::optional<DataType>& type) {
   ast::ExprPtr value = ReadExpr(parser, power::kTerm);
   const auto* const literal = ast::TryAs<ast::Constant>(value.get());
   const bool is_text = literal != nullptr && literal->constant_kind == ast::ConstantKind::kString;
@@ -141,7 +144,7 @@ std::string ReadDefaultValue(Parser& parser, const std::optional<DataType>& type
     value = MakeFormula("_convert", -1, std::move(value),
                         warehouse::MakeExpression(parser, "NULL::" + type->text));
   }
-  return TextOfExpr(parser, *value);
+  return value;
 }
 
 // At GENERATED or AS.
@@ -154,17 +157,16 @@ void ReadGeneration(Parser& parser, ColumnClauses* column) {
   }
   parser.Expect(Word::kAs);
   if (!parser.Take("identity")) {
-    const std::string value = TextOfExpr(parser, *ReadExpr(parser, power::kOperand));
+    column->generated = {.constraint = ConstraintKind::kGenerated,
+                         .expr = ReadExpr(parser, power::kOperand)};
     parser.Take(Word::kVirtual);
-    column->generated = " GENERATED ALWAYS AS " + value + " STORED";
     return;
   }
   const bool has_parentheses = parser.Take(Word::kLeftParen);
-  const std::string options = ReadSequenceOptions(parser);
+  column->generated = {.constraint = ConstraintKind::kIdentity,
+                       .identity_always = !is_default,
+                       .options = ReadSequenceOptions(parser)};
   if (has_parentheses) parser.Expect(Word::kRightParen);
-  column->generated =
-      fmt::format(" GENERATED {} AS IDENTITY{}", is_default ? "BY DEFAULT" : "ALWAYS",
-                  options.empty() ? "" : " (" + options + ")");
 }
 
 bool BeginsColumnType(const Parser& parser) {
@@ -190,14 +192,12 @@ ColumnClauses ReadColumnClauses(Parser& parser) {
                parser.Is(Word::kNull) || parser.Is(Word::kNot)) {
       column.is_nullable = !parser.Take(Word::kNot);
       parser.Expect(Word::kNull);
-      if (!ReadConstraintState(parser, /*may_skip_rows=*/false).empty()) {
-        parser.Refuse("a deferred NOT NULL");
-      }
-    } else if (const std::string body = ReadConstraintBody(parser, /*is_of_table=*/false);
-               !body.empty()) {
-      column.constraints.push_back(name + body);
+      ast::Constraint state;
+      ReadConstraintState(parser, /*may_skip_rows=*/false, &state);
+      if (state.deferrable) parser.Refuse("a deferred NOT NULL");
+    } else if (auto constraint = ReadConstraintBody(parser, name, /*is_of_table=*/false)) {
+      column.constraints.push_back(std::move(*constraint));
     } else {
-      if (!name.empty()) parser.Fail();
       return column;
     }
   }
@@ -209,35 +209,24 @@ void NoteDeclaredType(const std::string& name, const ColumnClauses& column, Colu
   if (!declared.empty()) notes->push_back({name, std::move(declared), std::nullopt});
 }
 
-// A constraint of a column as one of its table.
-std::string ConstraintOfTable(std::string text, const std::string& column) {
-  // The name of the constraint may hold any words, but is in quotes then.
-  const size_t begin = text.starts_with(" CONSTRAINT \"") ? text.find("\" ", 13) : 0;
-  size_t first = std::string::npos;
-  for (const std::string_view word : {" PRIMARY KEY", " UNIQUE", " REFERENCES ", " CHECK "}) {
-    first = std::min(first, text.find(word, begin));
-  }
-  if (first == std::string::npos) return text;
-  const std::string_view rest = std::string_view(text).substr(first);
-  if (rest.starts_with(" REFERENCES")) return text.insert(first, " FOREIGN KEY (" + column + ")");
-  if (rest.starts_with(" CHECK")) return text;
-  return text.insert(first + (rest.starts_with(" UNIQUE") ? 7 : 12), " (" + column + ")");
+std::unique_ptr<ast::ColumnDefinition> MakeDefinition(Parser& parser, const DataType& type) {
+  auto column = std::make_unique<ast::ColumnDefinition>();
+  Result<ast::TypeName> name = ParseTypeName(type.text);
+  if (!name.ok()) parser.Fail(name.status());
+  column->type = std::make_unique<ast::TypeName>(name.ok() ? std::move(*name) : ast::TypeName());
+  return column;
+}
+
+ast::AlterCommand Adding(ast::Constraint constraint) {
+  return {.action = AlterAction::kAddConstraint,
+          .constraint = std::make_unique<ast::Constraint>(std::move(constraint))};
 }
 
 }  // namespace
 
-std::string ReadColumnListText(Parser& parser) {
-  if (!parser.Is(Word::kLeftParen)) return "";
-  return " (" + ListOf(parser.ReadNameList(), QuoteIdentifier) + ")";
-}
-
-std::string UniqueKeyOptions(size_t column_count) {
-  return column_count > 1 ? fmt::format(" WITH ({} = off)", catalog::kPartialNullsDistinctOption)
-                          : "";
-}
-
-std::string TextOfExpr(const Parser& parser, const ast::Expr& expr) {
-  return parser.has_failed() ? "" : "(" + Deparse(expr) + ")";
+std::vector<ast::Option> UniqueKeyOptions(size_t column_count) {
+  if (column_count <= 1) return {};
+  return {MakeOption(std::string(catalog::kPartialNullsDistinctOption), "off")};
 }
 
 void SkipStorageOptions(Parser& parser) {
@@ -264,76 +253,89 @@ void SkipStorageOptions(Parser& parser) {
   }
 }
 
-std::string ReadSequenceOptions(Parser& parser) {
-  std::string text;
+std::vector<ast::Option> ReadSequenceOptions(Parser& parser) {
+  std::vector<ast::Option> options;
   while (true) {
     if (parser.Take("restart")) {
-      text += " RESTART";
-      if (TakeWords(parser, "start", "with")) text += fmt::format(" {}", ReadSequenceBound(parser));
+      options.push_back(TakeWords(parser, "start", "with")
+                            ? MakeNumberOption("restart", ReadSequenceBound(parser))
+                            : ast::Option{.name = "restart"});
     } else if (TakeWords(parser, "start", "with")) {
-      text += fmt::format(" START {}", warehouse::ReadSignedNumber(parser));
+      options.push_back(MakeNumberOption("start", warehouse::ReadSignedNumber(parser)));
     } else if (TakeWords(parser, "increment", "by")) {
-      text += fmt::format(" INCREMENT {}", warehouse::ReadSignedNumber(parser));
+      options.push_back(MakeNumberOption("increment", warehouse::ReadSignedNumber(parser)));
     } else if (parser.Is("minvalue") || parser.Is("maxvalue")) {
-      text += " " + parser.ReadLabel();
-      text += fmt::format(" {}", ReadSequenceBound(parser));
-    } else if (parser.Is("nominvalue") || parser.Is("nomaxvalue") || parser.Is("nocycle")) {
-      text += " NO " + parser.ReadLabel().substr(2);
-    } else if (parser.Take("cycle")) {
-      text += " CYCLE";
+      std::string name = parser.ReadLabel();
+      options.push_back(MakeNumberOption(std::move(name), ReadSequenceBound(parser)));
+    } else if (parser.Is("nominvalue") || parser.Is("nomaxvalue")) {
+      options.push_back({.name = parser.ReadLabel().substr(2)});
+    } else if (parser.Is("cycle") || parser.Is("nocycle")) {
+      options.push_back(MakeFlagOption("cycle", parser.ReadLabel() == "cycle"));
     } else if (parser.Take(Word::kCache)) {
       // Oracle's sessions share their cache. A cache for each would give numbers out of order.
       parser.ReadWholeNumber();
     } else if (!TakeAnyOf(parser, {"nocache", "order", "noorder", "nokeep", "noscale", "global"})) {
-      return text;
+      return options;
     }
   }
 }
 
-std::string ReadTableElement(Parser& parser, ColumnNotes* notes) {
+ast::AlterCommand ReadTableElement(Parser& parser, ColumnNotes* notes) {
   const std::string constraint_name = ReadConstraintName(parser);
-  const std::string constraint = ReadConstraintBody(parser, /*is_of_table=*/true);
-  if (!constraint.empty()) return constraint_name + constraint;
-  if (!constraint_name.empty()) parser.Fail();
+  if (auto constraint = ReadConstraintBody(parser, constraint_name, /*is_of_table=*/true)) {
+    return Adding(std::move(*constraint));
+  }
   const int location = parser.location();
   const std::string name = parser.ReadName();
-  const ColumnClauses column = ReadColumnClauses(parser);
-  if (!column.type.has_value()) {
-    parser.Refuse("a column without a type", location);
-    return "";
+  ColumnClauses clauses = ReadColumnClauses(parser);
+  if (!clauses.type.has_value()) parser.Refuse("a column without a type", location);
+  NoteDeclaredType(name, clauses, notes);
+  auto column = MakeDefinition(parser, clauses.type.value_or(DataType{"text"}));
+  column->name = name;
+  column->location = location;
+  std::vector<ast::Constraint>& constraints = column->constraints;
+  if (clauses.generated.has_value()) constraints.push_back(std::move(*clauses.generated));
+  if (clauses.fallback != nullptr) {
+    constraints.push_back(
+        {.constraint = ConstraintKind::kDefault, .expr = std::move(clauses.fallback)});
   }
-  NoteDeclaredType(name, column, notes);
-  std::string text =
-      fmt::format("{} {}{}", QuoteIdentifier(name), column.type->text, column.generated);
-  if (!column.fallback.empty()) text += " DEFAULT " + column.fallback;
-  if (!column.is_nullable.value_or(true)) text += " NOT NULL";
-  for (const std::string& one : column.constraints) text += one;
-  return text;
+  if (!clauses.is_nullable.value_or(true)) {
+    constraints.push_back({.constraint = ConstraintKind::kNotNull});
+  }
+  std::ranges::move(clauses.constraints, std::back_inserter(constraints));
+  return {.action = AlterAction::kAddColumn, .column = std::move(column)};
 }
 
-void ReadModifiedColumn(Parser& parser, std::vector<std::string>* commands, ColumnNotes* notes) {
+void ReadModifiedColumn(Parser& parser, std::vector<ast::AlterCommand>* commands,
+                        ColumnNotes* notes) {
   const int location = parser.location();
-  const std::string name = parser.ReadName(), quoted = QuoteIdentifier(name);
-  const ColumnClauses column = ReadColumnClauses(parser);
-  if (!column.generated.empty()) parser.Refuse("MODIFY with GENERATED", location);
+  const std::string name = parser.ReadName();
+  ColumnClauses column = ReadColumnClauses(parser);
+  if (column.generated.has_value()) parser.Refuse("MODIFY with GENERATED", location);
   if (column.replaces_null && !column.type.has_value()) {
     parser.Refuse("MODIFY with DEFAULT ON NULL and without the type", location);
   }
   NoteDeclaredType(name, column, notes);
-  const auto add = [&](const std::string& change) {
-    commands->push_back(fmt::format("ALTER {} {}", quoted, change));
+  const auto add = [&](AlterAction action) -> ast::AlterCommand& {
+    return commands->emplace_back(ast::AlterCommand{.action = action, .name = name});
   };
   if (column.type.has_value()) {
+    ast::AlterCommand& change = add(AlterAction::kAlterType);
+    change.column = MakeDefinition(parser, *column.type);
     // A text that is too long fails by itself. Other values must not be rounded.
     const std::string& type = column.type->text;
-    const bool is_text = type.find("char") != std::string::npos || type.ends_with("text");
-    add(is_text ? "TYPE " + type
-                : fmt::format("TYPE {0} USING pg_oracle._unchanged({1}, NULL::{0})", type, quoted));
+    if (!type.contains("char") && !type.ends_with("text")) {
+      change.expr = MakeFormula("_unchanged", location, MakeColumn({name}, location),
+                                warehouse::MakeExpression(parser, "NULL::" + type));
+    }
   }
-  if (!column.fallback.empty()) add("SET DEFAULT " + column.fallback);
-  if (column.is_nullable.has_value()) add(*column.is_nullable ? "DROP NOT NULL" : "SET NOT NULL");
-  for (const std::string& one : column.constraints) {
-    commands->push_back("ADD" + ConstraintOfTable(one, quoted));
+  if (column.fallback != nullptr) add(AlterAction::kSetDefault).expr = std::move(column.fallback);
+  if (column.is_nullable.has_value()) {
+    add(*column.is_nullable ? AlterAction::kDropNotNull : AlterAction::kSetNotNull);
+  }
+  for (ast::Constraint& constraint : column.constraints) {
+    if (constraint.constraint != ConstraintKind::kCheck) constraint.columns = {name};
+    commands->push_back(Adding(std::move(constraint)));
   }
 }
 

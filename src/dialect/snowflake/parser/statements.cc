@@ -21,9 +21,9 @@ ast::StatementPtr ReadUse(Parser& parser) {
   warehouse::Series series(parser);
   if (parser.Take("warehouse")) {
     const std::string name = SwapCase(warehouse::ReadDatabaseName(parser, kSystem));
-    series.Add("SET snowflake.warehouse TO " + QuoteLiteral(name));
+    series.Add(MakeSet("snowflake.warehouse", name));
   } else if (parser.Take(Word::kRole)) {
-    series.Add("SET ROLE " + QuoteIdentifier(warehouse::ReadDatabaseName(parser, kSystem)));
+    series.Add(MakeSet("role", warehouse::ReadDatabaseName(parser, kSystem)));
   } else if (parser.Is("secondary")) {
     parser.Refuse("USE SECONDARY ROLES");
   } else if (parser.Take(Word::kDatabase) || !parser.IsAhead(Word::kDot)) {
