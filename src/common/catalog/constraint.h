@@ -44,6 +44,7 @@ struct Constraint {
   bool deferrable = false;
   bool initially_deferred = false;
   bool validated = true;
+  bool enforced = true;  // False: writes pass over this check or foreign key. It is not validated.
   bool no_inherit = false;
   bool is_local = true;  // False: a check that is there for a table that this one inherits from.
   std::string comment;

@@ -18,6 +18,8 @@ struct IndexKey {
   bool nulls_first = false;
   Oid collation = kInvalidOid;
   std::string opclass;  // When named other than the default.
+  // KEY (a(10)); 0: none. Only a unique key cuts its values, by its expression.
+  int32_t prefix_length = 0;
 };
 
 }  // namespace helios::catalog

@@ -75,6 +75,7 @@ struct Database : Object {
 struct Schema : Object {
   ObjectKind kind() const override { return ObjectKind::kSchema; }
   std::vector<DefaultPrivileges> default_privileges;  // On top of the database's.
+  std::string default_collation;  // New tables take it as theirs, in dialects that have one.
 };
 
 enum class Identity : uint8_t { kNone, kAlways, kByDefault };
@@ -84,8 +85,10 @@ struct Column {
   std::string name;
   SqlType type;
   bool not_null = false;
-  Definition default_sql;  // The default, or the expression of a generated column.
-  bool generated = false;  // GENERATED ALWAYS AS (default_sql) STORED
+  Definition default_sql;      // The default, or the expression of a generated column.
+  std::string default_name;    // In dialects where a default is a constraint.
+  std::string default_source;  // With a name: the expression as that dialect has written it.
+  bool generated = false;      // GENERATED ALWAYS AS (default_sql) STORED
   Identity identity = Identity::kNone;
   Oid sequence = kInvalidOid;      // The sequence that serial or identity made.
   Oid collation = kInvalidOid;     // kInvalidOid: the type's default.
@@ -148,6 +151,10 @@ struct Table : Object {
   std::vector<Oid> referenced_by;  // Tables whose foreign keys point here (this one included).
   Definition view_sql;             // The view's SELECT.
   std::vector<Oid> depends_on;     // Views: tables, views, types and sequences that they use.
+  std::string view_dialect;        // By whose rules the view is read. Empty: PostgreSQL's.
+  bool binds_late = false;         // The view finds its tables by name, each time it is read.
+  // A predefined collation, for new columns that ask for their table's. Empty: their dialect's.
+  std::string default_collation;
   std::map<std::string, std::string> options;  // WITH (...)
   Oid foreign_server = kInvalidOid;            // kForeign
   std::vector<std::string> foreign_options;
@@ -167,6 +174,7 @@ inline constexpr char kDefaultIndexMethod[] = "btree";  // Of those in index_met
 
 struct Index : Object {
   ObjectKind kind() const override { return ObjectKind::kIndex; }
+  std::string local_name;  // Its name within its table (index_names.h). Empty: `name`.
   Oid table = kInvalidOid;
   uint32_t storage_id = 0;  // 0: the primary key, which is the order of the rows themselves.
   bool unique = false;
@@ -222,7 +230,8 @@ struct UserType : Object {
   bool not_null = false;
   Definition default_sql;
   std::vector<Constraint> checks;
-  std::vector<Column> fields;  // Composites.
+  std::vector<std::string> set_members;  // Of the domain of a SET column, in their order.
+  std::vector<Column> fields;            // Composites.
   // Ranges.
   Oid collation = kInvalidOid;     // None: that of the subtype.
   Oid subtype_diff = kInvalidOid;  // A function, built in or a user's; shown only.

@@ -36,6 +36,7 @@ struct Routine : Object {
   SqlType result = {type_oid::kVoid};
   bool returns_set = false;
   std::string language;  // "sql", "plpgsql"; none of an aggregate.
+  std::string dialect;   // In whose procedural language it is written. Empty: PostgreSQL's.
   std::string body;      // As it was written behind AS.
   // RETURN expression and BEGIN ATOMIC: the statements instead of `body`.
   Definition analyzed_body;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "common/base/check.h"
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/internal/publication_fields.h"
 #include "common/catalog/internal/shard_fields.h"
@@ -72,6 +73,10 @@ class Writer {
     if (statistics != nullptr) (*to_)[name] = EncodeStatistics(*statistics);
   }
   void Keys(const char* name, const std::vector<std::string>& keys) { WriteKeys(name, keys, to_); }
+  template <typename T>
+  void Options(const T& object) {
+    Field("options", RecordOptions(object));
+  }
 
  private:
   json* to_;
@@ -122,6 +127,11 @@ class Reader {
     if (found != from_->end()) statistics = DecodeStatistics(*found);
   }
   void Keys(const char* name, std::vector<std::string>& keys) { ReadKeys(name, *from_, &keys); }
+  template <typename T>
+  void Options(T& object) {
+    Field("options", object.options);
+    MoveOptionsToFields(&object);
+  }
 
  private:
   const json* from_;
@@ -185,6 +195,7 @@ constexpr auto kConstraintFields = [](auto& io, Constraint& constraint) {
   io.Field("deferrable", constraint.deferrable);
   io.Field("initially_deferred", constraint.initially_deferred);
   io.Field("validated", constraint.validated, true);
+  io.Field("enforced", constraint.enforced, true);
   io.Field("no_inherit", constraint.no_inherit);
   io.Field("local", constraint.is_local, true);
   io.Field("comment", constraint.comment);
@@ -278,6 +289,7 @@ void Fields(Io& io, Database& database) {
 template <typename Io>
 void Fields(Io& io, Schema& schema) {
   io.List("default_privileges", schema.default_privileges, kDefaultPrivilegesFields);
+  io.Field("default_collation", schema.default_collation);
 }
 
 // How the table is divided, and what it holds of the table that it is a part of.
@@ -322,7 +334,10 @@ void Fields(Io& io, Table& table) {
   io.Field("referenced_by", table.referenced_by);
   io.Field("view_sql", table.view_sql);
   io.Field("depends_on", table.depends_on);
-  io.Field("options", table.options);
+  io.Field("view_dialect", table.view_dialect);
+  io.Field("binds_late", table.binds_late);
+  io.Field("default_collation", table.default_collation);
+  io.Options(table);
   io.Field("foreign_server", table.foreign_server);
   io.Field("foreign_options", table.foreign_options);
   io.Field("primary_key", table.primary_key);
@@ -360,7 +375,8 @@ void Fields(Io& io, Index& index) {
   io.Enum("state", index.state);
   io.Field("constraint", index.constraint);
   io.Field("partition_of", index.partition_of);
-  io.Field("options", index.options);
+  io.Field("local_name", index.local_name);
+  io.Options(index);
 }
 
 template <typename Io>
@@ -390,6 +406,7 @@ void Fields(Io& io, UserType& type) {
   io.Field("not_null", type.not_null);
   io.Field("default", type.default_sql);
   io.List("checks", type.checks, kConstraintFields);
+  io.Field("set_members", type.set_members);
   io.List("fields", type.fields, kColumnFields);
   io.Field("collation", type.collation);
   io.Field("subtype_diff", type.subtype_diff);
@@ -409,6 +426,7 @@ void Fields(Io& io, Routine& routine) {
   TypeFields(io, routine.result);
   io.Field("returns_set", routine.returns_set);
   io.Field("language", routine.language);
+  io.Field("dialect", routine.dialect);
   io.Field("body", routine.body);
   io.Field("analyzed_body", routine.analyzed_body);
   io.Field("returns_expression", routine.returns_expression);

@@ -4,6 +4,7 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/index_methods.h"
+#include "common/catalog/index_names.h"
 #include "common/catalog/names.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/policy.h"
@@ -390,6 +391,20 @@ Status IndexProperty(SessionCall& call) {
   return call.ReturnNull();
 }
 
+Status LocalIndexName(SessionCall& call) {
+  const catalog::Index* const index = call.catalog.Glance().FindIndex(call.AsOid(0));
+  return index == nullptr ? call.ReturnNull() : call.ReturnText(catalog::LocalNameOf(*index));
+}
+
+// Of the table and its constraint.
+Status IsConstraintEnforced(SessionCall& call) {
+  const catalog::Table* const table = call.catalog.Glance().FindTable(call.AsOid(0));
+  if (table == nullptr) return call.ReturnNull();
+  const auto found =
+      std::ranges::find(table->constraints, call.AsOid(1), &catalog::Constraint::oid);
+  return found == table->constraints.end() ? call.ReturnNull() : call.ReturnBool(found->enforced);
+}
+
 Status IndexColumnProperty(SessionCall& call) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   const catalog::Index* index = snapshot->FindIndex(call.AsOid(0));
@@ -504,6 +519,8 @@ void AddCatalogFunctions(SessionFunctionTable* table) {
                  {"pg_is_other_temp_schema", IsOtherTempSchema},
                  {"pg_indexam_has_property", AccessMethodProperty},
                  {"pg_index_has_property", IndexProperty},
+                 {"helios_index_name", LocalIndexName},
+                 {"helios_constraint_is_enforced", IsConstraintEnforced},
                  {"pg_index_column_has_property", IndexColumnProperty},
                  {"information_schema._pg_index_position", IndexPosition},
                  {"pg_collation_actual_version", CollationActualVersion},

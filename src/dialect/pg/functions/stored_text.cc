@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/names.h"
 #include "common/catalog/routine.h"
@@ -279,7 +280,7 @@ std::string ShowIndex(SessionCatalog& catalog, const catalog::Index& index, bool
   text += ")";
   if (!index.included.empty()) text += " INCLUDE " + ColumnList(*table, index.included);
   if (!index.nulls_distinct) text += " NULLS NOT DISTINCT";
-  auto options = index.options;
+  auto options = catalog::ShownOptions(*catalog.Current(), index);
   options.erase(std::string(sql::kOrderVersionsOption));
   if (!options.empty()) {
     text += " WITH (";
@@ -287,7 +288,7 @@ std::string ShowIndex(SessionCatalog& catalog, const catalog::Index& index, bool
     for (const auto& [name, value] : options) {
       const bool is_word = QuoteIdentifier(value) == value;
       text += fmt::format("{}{}={}", is_first ? "" : ", ", name,
-                          is_word ? value : fmt::format("'{}'", value));
+                          is_word ? value : sql::QuoteLiteral(value));
       is_first = false;
     }
     text += ")";

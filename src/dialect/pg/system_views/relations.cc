@@ -1,5 +1,6 @@
 // pg_class, pg_attribute and pg_attrdef.
 
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/names.h"
@@ -51,7 +52,7 @@ struct ClassRow {
   std::string partition_bound;
   Oid row_type = 0;
   const catalog::Object* object = nullptr;
-  const std::map<std::string, std::string>* options = nullptr;
+  catalog::Options options;
   std::string sort_key;  // How users write that option.
   std::string shard_key;
 };
@@ -86,16 +87,14 @@ void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowB
     rows.Set("relacl", AclItems(snapshot, *row.object->acl));
   }
   std::vector<std::string> options;
-  if (row.options != nullptr) {
-    for (const auto& [name, value] : *row.options) {
-      const std::string& shown = name == sql::kSortKeyOption    ? row.sort_key
-                                 : name == sql::kShardKeyOption ? row.shard_key
-                                                                : value;
-      // A list is empty when its columns are gone.
-      const bool is_hidden = name == sql::kOrderVersionsOption || name == kClusteredOption ||
-                             name == sql::kColumnOrderOption || shown.empty();
-      if (!is_hidden) options.push_back(name + "=" + shown);
-    }
+  for (const auto& [name, value] : row.options) {
+    const std::string& shown = name == sql::kSortKeyOption    ? row.sort_key
+                               : name == sql::kShardKeyOption ? row.shard_key
+                                                              : value;
+    // A list is empty when its columns are gone.
+    const bool is_hidden = name == sql::kOrderVersionsOption || name == kClusteredOption ||
+                           name == sql::kColumnOrderOption || shown.empty();
+    if (!is_hidden) options.push_back(name + "=" + shown);
   }
   if (!options.empty()) rows.Set("reloptions", options);
   rows.End();
@@ -261,7 +260,7 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
         sql::ShowPartitionBound(*above.partition_key, *table.partition_bound, format);
     if (bound.ok()) row->partition_bound = *bound;
   }
-  row->options = &table.options;
+  if (rows.Reads("reloptions")) row->options = catalog::ShownOptions(table);
   row->sort_key = sql::ShowSortKey(table);
   row->shard_key = sql::ShowShardKey(table);
   row->populated = row->kind != 'm' || table.storage_id != 0;
@@ -313,7 +312,7 @@ void AddObjectClass(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
       row.bytes = catalog.state().storage().Statistics(row.storage).total_bytes;
     }
     row.column_count = static_cast<int16_t>(index.keys.size() + index.included.size());
-    row.options = &index.options;
+    if (rows.Reads("reloptions")) row.options = catalog::ShownOptions(snapshot, index);
     row.row_count = 0;
   } else if (object.kind() == ObjectKind::kSequence) {
     row.kind = 'S';

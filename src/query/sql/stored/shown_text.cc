@@ -19,6 +19,7 @@
 #include "query/sql/stored/shown_keys.h"
 #include "query/sql/stored/shown_relations.h"
 #include "query/sql/stored/table_expr.h"
+#include "query/sql/type_name.h"
 
 namespace helios::sql {
 
@@ -38,7 +39,7 @@ bool LooksLikeInteger(std::string_view text) {
 }
 
 ast::ExprPtr Wrap(ast::ExprPtr operand, SqlType type, const PlannerContext& context) {
-  auto name = ParseTypeName(FormatExactType(type, context.lookup));
+  auto name = NameOfType(type, context.lookup);
   if (!name.ok()) return operand;
   auto cast = std::make_unique<ast::Cast>();
   cast->location = operand->location;

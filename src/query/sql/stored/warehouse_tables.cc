@@ -14,11 +14,7 @@ bool IsWarehouseOption(std::string_view name) {
          FindDialectIf(&CatalogMarks::option_prefix, begins) != nullptr;
 }
 
-bool BindsLate(const catalog::Table& view) {
-  if (view.table_kind != catalog::TableKind::kView) return false;
-  const DialectParts* const parts = DialectOfView(view);
-  return parts != nullptr && parts->marks.views_bind_late;
-}
+bool BindsLate(const catalog::Table& view) { return view.binds_late; }
 
 const catalog::Table* FindTemporaryIn(const catalog::Snapshot& snapshot, std::span<const Oid> path,
                                       const ast::RelationName& name) {
@@ -38,13 +34,6 @@ const catalog::Table* FindTemporaryIn(const catalog::Snapshot& snapshot, std::sp
   const bool hides = schema->second.empty() ? current != nullptr && current->name == name.schema
                                             : schema->second == name.schema;
   return hides ? table : nullptr;
-}
-
-std::string DeclaredTypeOf(const catalog::Snapshot& snapshot, Oid table, int16_t column_number) {
-  const catalog::Table* const source = snapshot.FindTable(table);
-  const catalog::Column* const column =
-      source == nullptr ? nullptr : source->FindColumn(column_number);
-  return column == nullptr ? "" : column->declared_type;
 }
 
 }  // namespace helios::sql

@@ -32,7 +32,4 @@ bool BindsLate(const catalog::Table& view);
 const catalog::Table* FindTemporaryIn(const catalog::Snapshot& snapshot, std::span<const Oid> path,
                                       const ast::RelationName& name);
 
-// What a new table or view keeps of a column that it takes unchanged from `table`.
-std::string DeclaredTypeOf(const catalog::Snapshot& snapshot, Oid table, int16_t column_number);
-
 }  // namespace helios::sql

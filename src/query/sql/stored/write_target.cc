@@ -193,6 +193,7 @@ Status TargetBuilder::AddTriggers(const catalog::Table& table, plan::WriteTarget
 Status TargetBuilder::AddConstraint(const catalog::Table& table,
                                     const catalog::Constraint& constraint,
                                     plan::WriteTarget* target) {
+  if (!constraint.enforced) return Status::Ok();
   switch (constraint.kind) {
     case catalog::ConstraintKind::kCheck: {
       HELIOS_TRY(const SharedExpr check, binder::BoundCheck(table, constraint, context_));
@@ -329,7 +330,7 @@ Status TargetBuilder::AddReferencedBy(const catalog::Table& table, plan::WriteTa
       if (child == nullptr) continue;
       for (const catalog::Constraint& constraint : child->constraints) {
         if (constraint.kind == catalog::ConstraintKind::kForeignKey &&
-            constraint.referenced_table == one->oid &&
+            constraint.referenced_table == one->oid && constraint.enforced &&
             !catalog::IsOff(table, constraint.oid, catalog::kCheckReferenced)) {
           by_age[constraint.oid] = {child, &constraint};
         }
