@@ -8,7 +8,11 @@
 namespace helios::expr {
 
 Expr::Expr(const Expr& other)
-    : kind(other.kind), type(other.type), physical(other.physical), location(other.location) {
+    : kind(other.kind),
+      type(other.type),
+      physical(other.physical),
+      location(other.location),
+      declared_type(other.declared_type) {
   children.reserve(other.children.size());
   for (const ExprPtr& child : other.children) children.push_back(child->Clone());
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "common/types/type.h"
@@ -48,6 +49,8 @@ struct Expr {
   SqlType type;
   PhysicalType physical;  // Differs from PhysicalTypeOf for user-defined enums (kInt64).
   int location = -1;      // Character offset in the statement's text, from 0; -1 unknown.
+  // As catalog::Column::declared_type; null: none. Only binding reads it. Shared by the copies.
+  std::shared_ptr<const std::string> declared_type;
   std::vector<std::unique_ptr<Expr>> children;
 
  protected:

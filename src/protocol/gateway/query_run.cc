@@ -3,7 +3,9 @@
 #include "common/types/io.h"
 #include "protocol/gateway/held_session.h"
 #include "protocol/gateway/internal/result_writer.h"
+#include "query/sql/ast/util.h"
 #include "query/sql/dialect.h"
+#include "query/sql/parser/parser.h"
 
 namespace helios::protocol::gateway {
 namespace {
@@ -41,6 +43,13 @@ Result<std::vector<Value>> ValuesOf(compute::Session& session, std::span<const O
   return values;
 }
 
+Result<compute::PreparedPtr> PrepareEither(compute::Session& session, std::string_view text,
+                                           const sql::ast::Statement* tree,
+                                           std::span<const Oid> types) {
+  if (tree == nullptr) return session.Prepare(text, types);
+  return session.Prepare(sql::ast::Clone(*tree), std::string(text), types);
+}
+
 }  // namespace
 
 compute::Session& QueryRun::session() { return *held_.session_; }
@@ -49,10 +58,11 @@ const std::string& QueryRun::database() const { return held_.database_; }
 
 void QueryRun::Keep(ResultPtr result) { query_.results_.push_back(std::move(result)); }
 
-Status QueryRun::ExecuteEach(std::string_view sql, std::span<const Parameters> lists,
-                             compute::ResultSink& sink) {
+Status QueryRun::ExecuteEach(std::string_view sql, const sql::ast::Statement* tree,
+                             std::span<const Parameters> lists, compute::ResultSink& sink) {
   compute::Session& session = *held_.session_;
-  HELIOS_TRY(const compute::PreparedPtr prepared, session.Prepare(sql, DeclaredTypes(lists)));
+  HELIOS_TRY(const compute::PreparedPtr prepared,
+             PrepareEither(session, sql, tree, DeclaredTypes(lists)));
   compute::PortalPtr portal;
   for (const Parameters& list : lists) {
     Result<std::vector<Value>> values =
@@ -70,10 +80,10 @@ Status QueryRun::ExecuteEach(std::string_view sql, std::span<const Parameters> l
   return Status::Ok();
 }
 
-Status QueryRun::ExecuteAll(std::string_view sql, std::span<const Parameters> lists,
-                            compute::ResultSink& sink) {
+Status QueryRun::ExecuteAll(std::string_view sql, const sql::ast::Statement* tree,
+                            std::span<const Parameters> lists, compute::ResultSink& sink) {
   const auto run = [&] {
-    const Status status = ExecuteEach(sql, lists, sink);
+    const Status status = ExecuteEach(sql, tree, lists, sink);
     const Status ended = session().EndMessage(sink);
     return status.ok() ? ended : status;
   };
@@ -91,39 +101,42 @@ Status QueryRun::AllOrNone(const std::function<Status()>& work) {
   return status.ok() && is_idle && commits ? ExecutePostgreSql("COMMIT").status() : status;
 }
 
-Result<ResultPtr> QueryRun::ExecutePostgreSql(std::string_view postgresql, CopySource copy_source) {
-  compute::Session& session = *held_.session_;
-  ResultWriter writer(session, query_, held_.services_.queries, std::move(copy_source));
-  const auto run = [&]() -> Status {
-    HELIOS_TRY(const auto prepared, session.PrepareServerSql(postgresql));
-    compute::PortalPtr portal;
-    HELIOS_TRY(session.Bind(prepared, {}, &portal));
-    if (const auto* fields = session.DescribePortal(*portal)) HELIOS_TRY(writer.OnFields(*fields));
-    return session.Execute(*portal, 0, writer).status();
-  };
-  const Status status = run();
-  const Status ended = session.EndMessage(writer);
-  HELIOS_TRY(status.ok() ? ended : status);
+Result<ResultPtr> QueryRun::ExecutePostgreSql(std::string_view postgresql) {
+  HELIOS_TRY(std::vector<sql::RawStatement> parsed, sql::ParseServerSql(postgresql));
+  HELIOS_CHECK(parsed.size() == 1);
+  return ExecuteOwn(std::move(parsed[0].statement), postgresql);
+}
+
+Result<ResultPtr> QueryRun::ExecuteOwn(sql::ast::StatementPtr statement, std::string_view text,
+                                       CopySource copy_source) {
+  ResultWriter writer(session(), query_, held_.services_.queries, std::move(copy_source));
+  statement->is_of_server = true;
+  HELIOS_TRY(session().ExecuteTree(std::move(statement), std::string(text), writer));
   return writer.Finish();
 }
 
 Status QueryRun::ExecuteInto(std::string_view sql, std::span<const Parameters> lists,
                              compute::ResultSink& sink) {
   HELIOS_TRY(query_.cancellation());
-  return lists.empty() ? session().ExecuteSimple(sql, sink) : ExecuteAll(sql, lists, sink);
+  return lists.empty() ? session().ExecuteSimple(sql, sink) : ExecuteAll(sql, nullptr, lists, sink);
 }
 
-Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists) {
+Result<ResultPtr> QueryRun::Execute(std::string_view sql, std::span<const Parameters> lists,
+                                    const sql::ast::Statement* tree) {
   ResultWriter writer(session(), query_, held_.services_.queries);
   if (lists.size() == 1 && lists.front().empty()) lists = {};
-  HELIOS_TRY(ExecuteInto(sql, lists, writer));
+  const Parameters none;
+  HELIOS_TRY(tree == nullptr
+                 ? ExecuteInto(sql, lists, writer)
+                 : ExecuteAll(sql, tree, lists.empty() ? std::span(&none, 1) : lists, writer));
   return writer.Finish();
 }
 
-Result<ResultPtr> QueryRun::Describe(std::string_view sql, std::vector<Oid>* parameter_types) {
+Result<ResultPtr> QueryRun::Describe(std::string_view sql, std::vector<Oid>* parameter_types,
+                                     const sql::ast::Statement* tree) {
   HELIOS_TRY(query_.cancellation());
   ResultWriter writer(session(), query_, held_.services_.queries);
-  const Result<compute::PreparedPtr> prepared = session().Prepare(sql, {});
+  const Result<compute::PreparedPtr> prepared = PrepareEither(session(), sql, tree, {});
   Status status = prepared.status();
   if (prepared.ok()) {
     const compute::StatementDescription& description = (*prepared)->description;

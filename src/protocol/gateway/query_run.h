@@ -36,17 +36,24 @@ class QueryRun {
   compute::Session& session();
   const Query& query() const { return query_; }
 
+  // `tree`, here and below: what the API has read from `sql` itself. Null: the session reads it.
+  //
   // Runs one statement. With several lists of parameters it runs once for each, all or none; the
   // result then has the sum of the affected rows. 53400: there is no room for the result.
-  Result<ResultPtr> Execute(std::string_view sql, std::span<const Parameters> lists = {});
+  Result<ResultPtr> Execute(std::string_view sql, std::span<const Parameters> lists = {},
+                            const sql::ast::Statement* tree = nullptr);
   // The same, but all results go to the sink as they come, and none is stored.
   Status ExecuteInto(std::string_view sql, std::span<const Parameters> lists,
                      compute::ResultSink& sink);
   // The result that the statement would have, without rows. `parameter_types` may be null.
-  Result<ResultPtr> Describe(std::string_view sql, std::vector<Oid>* parameter_types = nullptr);
+  Result<ResultPtr> Describe(std::string_view sql, std::vector<Oid>* parameter_types = nullptr,
+                             const sql::ast::Statement* tree = nullptr);
   // A statement of the API's own, in PostgreSQL's dialect. It runs for a canceled query too, so
   // that it can clean up.
-  Result<ResultPtr> ExecutePostgreSql(std::string_view sql, CopySource copy_source = nullptr);
+  Result<ResultPtr> ExecutePostgreSql(std::string_view sql);
+  // The same from a tree. `text`: for the log.
+  Result<ResultPtr> ExecuteOwn(sql::ast::StatementPtr statement, std::string_view text,
+                               CopySource copy_source = nullptr);
   // If the work fails, all that its statements have done is undone. Calls may nest.
   Status AllOrNone(const std::function<Status()>& work);
   // A result of the API's own. Each value is a text that the field's type reads.
@@ -66,10 +73,10 @@ class QueryRun {
                      std::vector<std::pair<std::string, std::string>> settings = {});
 
  private:
-  Status ExecuteAll(std::string_view sql, std::span<const Parameters> lists,
-                    compute::ResultSink& sink);
-  Status ExecuteEach(std::string_view sql, std::span<const Parameters> lists,
-                     compute::ResultSink& sink);
+  Status ExecuteAll(std::string_view sql, const sql::ast::Statement* tree,
+                    std::span<const Parameters> lists, compute::ResultSink& sink);
+  Status ExecuteEach(std::string_view sql, const sql::ast::Statement* tree,
+                     std::span<const Parameters> lists, compute::ResultSink& sink);
 
   HeldSession& held_;
   Query& query_;

@@ -22,9 +22,9 @@ Status ResultWriter::OnFields(std::span<const compute::FieldDescription> fields)
   for (const compute::FieldDescription& field : fields) {
     const std::optional<compute::FieldOrigin> origin = session_.FindOrigin(field);
     columns.push_back(ColumnOf(field));
+    columns.back().declared_type = field.declared_type;
     if (!origin.has_value()) continue;
     columns.back().is_not_null = origin->is_not_null;
-    columns.back().declared_type = origin->declared_type;
   }
   result_ = std::make_shared<StoredResult>();
   builder_.emplace(std::move(columns));

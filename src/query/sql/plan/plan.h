@@ -29,6 +29,7 @@ struct OutputColumn {
   SqlType type;
   Oid table = kInvalidOid;  // When it is a plain column of a table.
   int16_t column_number = 0;
+  std::string declared_type = {};  // As catalog::Column::declared_type.
 };
 
 struct TableLockNeed {

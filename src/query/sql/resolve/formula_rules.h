@@ -64,6 +64,14 @@ class FormulaRules : public Rules {
                                       std::string_view /*declared*/) const {
     return value;
   }
+  // The declared type of a CASE or UNION with these two branches. Empty: it has none.
+  struct Branch {
+    SqlType type;
+    std::string_view declared;
+  };
+  virtual std::string_view CommonDeclared(const Branch& a, const Branch& b) const {
+    return a.declared == b.declared ? a.declared : std::string_view();
+  }
   // Whether a.b may be the field b of the column a: _field(a, 'b') of the schema.
   virtual bool HasFields() const { return false; }
   // The type of a recursive query's column that begins with this one.
@@ -73,6 +81,12 @@ class FormulaRules : public Rules {
   FormulaRules() = default;
   explicit FormulaRules(WithVariants with) : Rules(with) {}
 };
+
+// Gives the value this declared type. Empty: none.
+inline ExprPtr WithDeclaredType(ExprPtr value, std::string_view declared) {
+  value->declared_type = declared.empty() ? nullptr : std::make_shared<const std::string>(declared);
+  return value;
+}
 
 // Null: the dialect has none.
 inline const FormulaRules* FormulaRulesOf(const Rules& rules) {

@@ -5,6 +5,7 @@
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/user_aggregates.h"
 #include "query/sql/plan/walk.h"
 
@@ -264,6 +265,8 @@ Result<ExprPtr> AggregateBinder::Bind() {
     if (SameCall(other.call, bound_)) return context_.columns().Make(other.id, call_.location);
   }
   const uint32_t id = context_.columns().Add(name_, bound_.type, owner);
+  context_.columns().Declare(id,
+                             DeclaredTypeOverRows(context_, name_, bound_.type, bound_.arguments));
   owner->aggregates.push_back({std::move(bound_), id});
   return context_.columns().Make(id, call_.location);
 }

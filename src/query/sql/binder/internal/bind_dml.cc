@@ -8,6 +8,7 @@
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/child_tables.h"
 #include "query/sql/binder/internal/clause.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/dml_binder.h"
 #include "query/sql/binder/internal/from_binder.h"
 #include "query/sql/binder/internal/name_binder.h"
@@ -60,6 +61,7 @@ Status DmlBinder::BindReturning(const std::vector<ast::TargetItem>& items, Query
   for (TargetEntry& target : targets) {
     HELIOS_TRY(target.expr, types_.ResolveUnknown(std::move(target.expr)));
     const uint32_t id = columns_.Add(target.name, target.expr->type);
+    columns_.Declare(id, DeclaredTypeOf(context_, *target.expr));
     if (target.expr->kind == ExprKind::kColumn) {
       const plan::ColumnRecord& from = columns_[As<expr::ColumnExpr>(*target.expr).index];
       columns_[id].table = from.table;

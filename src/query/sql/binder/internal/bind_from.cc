@@ -148,6 +148,7 @@ NodePtr MakeScan(BindContext& context, const catalog::Table& table, ScopeRelatio
     const uint32_t id = columns.Add(column.name, column.type);
     columns[id].table = table.oid;
     columns[id].column_number = column.number;
+    columns.Declare(id, column.declared_type);
     context.has_collate() |= HasOwnCollation(context.snapshot(), column);
     relation->columns.push_back({column.name, id});
     relation->column_numbers.push_back(column.number);
@@ -388,6 +389,7 @@ Result<NodePtr> FromBinder::BindView(const catalog::Table& view, ScopeRelation* 
     relation->columns.push_back({shown[i].first, id});
     relation->column_numbers.push_back(shown[i].second);
     if (columns_[id].type.oid == t::kJsonb) columns_.records().NoteCopy(id, from);
+    columns_.Declare(id, columns_.DeclaredOf(from));
     hand_on(from, id);
   }
   relation->inner_relations = query->lockable;
@@ -449,6 +451,7 @@ NodePtr FromBinder::CopyRepeated(BoundQuery* query) {
     if (seen.insert(column.id).second) continue;
     const uint32_t id = columns_.Add(column.name, columns_[column.id].type);
     copies.emplace_back(column.id, id);
+    columns_.Declare(id, columns_.DeclaredOf(column.id));
     if (const RecordShapes::Fields* fields = columns_.records().Find(column.id)) {
       columns_.records()[id] = RecordShapes::Fields(*fields);
     }
@@ -518,6 +521,7 @@ Result<NodePtr> FromBinder::BindCteReference(CteEntry& cte, const ast::FromTable
     if (cte.column_types[i].oid == t::kJsonb && i < cte.column_ids.size()) {
       columns_.records().NoteCopy(id, cte.column_ids[i]);
     }
+    if (i < cte.column_ids.size()) columns_.Declare(id, columns_.DeclaredOf(cte.column_ids[i]));
     relation->columns.push_back({cte.column_names[i], id});
     ids.push_back(id);
   }

@@ -6,6 +6,7 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/select_binder.h"
@@ -353,6 +354,7 @@ ExprPtr SelectBinder::TakeFromAnyRow(uint32_t id, int location) {
   columns_[pending.id].table = column.table;
   columns_[pending.id].column_number = column.column_number;
   columns_.records().Note(pending.id, *pending.call.arguments[0]);
+  columns_.Declare(pending.id, columns_.DeclaredOf(id));
   any_rows_.emplace_back(id, pending.id);
   scope_.aggregates.push_back(std::move(pending));
   return columns_.Make(any_rows_.back().second, location);
@@ -472,6 +474,7 @@ Status SelectBinder::BuildAggregate(NodePtr* node) {
     } else {
       const std::string name = column != kNoColumn ? columns_[column].name : "";
       group_ids_.push_back(columns_.Add(name, group->type));
+      columns_.Declare(group_ids_.back(), DeclaredTypeOf(context_, *group));
     }
   }
   HELIOS_TRY(ReplaceGroupsAbove());

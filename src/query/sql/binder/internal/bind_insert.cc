@@ -76,6 +76,7 @@ std::vector<uint32_t> DmlBinder::NewRowIds(const Target& target) {
     const uint32_t id = columns_.Add(column->name, column->type);
     columns_[id].table = target.table->oid;
     columns_[id].column_number = column->number;
+    columns_.Declare(id, column->declared_type);
     context_.has_collate() |= HasOwnCollation(context_.snapshot(), *column);
     ids.push_back(id);
   }

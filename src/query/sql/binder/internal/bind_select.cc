@@ -4,6 +4,7 @@
 #include "common/base/stack.h"
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/from_binder.h"
 #include "query/sql/binder/internal/row_security.h"
@@ -267,7 +268,9 @@ void SelectBinder::BuildProjection(NodePtr* node) {
     TargetEntry& target = targets_[i];
     if (target.expr->kind == ExprKind::kColumn) {
       const uint32_t id = As<expr::ColumnExpr>(*target.expr).index;
-      if (is_in((*node)->ids, id)) {
+      // A cast may have changed nothing but the declared type.
+      if (is_in((*node)->ids, id) &&
+          DeclaredTypeOf(context_, *target.expr) == columns_.DeclaredOf(id)) {
         target.id = id;
         if (is_in(project->ids, id)) continue;
         project->ids.push_back(id);
@@ -277,6 +280,7 @@ void SelectBinder::BuildProjection(NodePtr* node) {
     }
     target.id = columns_.Add(target.name, target.expr->type);
     columns_.records().Note(target.id, *target.expr);
+    columns_.Declare(target.id, DeclaredTypeOf(context_, *target.expr));
     if (RunsAfterSort(i)) {
       late_targets_.push_back(i);
       continue;

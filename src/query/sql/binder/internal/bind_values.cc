@@ -3,6 +3,7 @@
 
 #include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/select_binder.h"
 #include "query/sql/resolve/expr_rules.h"
 
@@ -80,6 +81,7 @@ Result<BoundQuery> SelectBinder::BindValues() {
     HELIOS_TRY(const SqlType type, UnifyValues(i, &columns[i]));
     const std::string name = "column" + std::to_string(i + 1);
     const uint32_t id = columns_.Add(name, type);
+    columns_.Declare(id, DeclaredTypeOfAny(context_, columns[i]));
     node->ids.push_back(id);
     for (size_t r = 0; r < columns[i].size(); ++r) {
       node->rows[r].push_back(std::move(columns[i][r]));
@@ -135,6 +137,8 @@ Result<BoundQuery> SelectBinder::BindSetOperation() {
   node->operation = OperationOf(select_);
   for (size_t i = 0; i < types.size(); ++i) {
     const uint32_t id = columns_.Add(left.columns[i].name, types[i], &scope_);
+    const ExprPtr sides[] = {columns_.Make(left.columns[i].id), columns_.Make(right.columns[i].id)};
+    columns_.Declare(id, DeclaredTypeOfAny(context_, sides));
     node->ids.push_back(id);
     AddColumnTarget(left.columns[i].name, id);
   }

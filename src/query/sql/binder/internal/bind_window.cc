@@ -2,6 +2,7 @@
 #include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/user_aggregates.h"
 #include "query/sql/plan/walk.h"
 
@@ -271,6 +272,8 @@ Result<ExprPtr> WindowBinder::Bind(ResolvedCall resolved) {
                FunctionFor(context_, resolved, &window_.call, call_.location));
   }
   const uint32_t id = context_.columns().Add(call_.name.back(), window_.call.type, &scope_);
+  context_.columns().Declare(id, DeclaredTypeOverRows(context_, call_.name.back(),
+                                                      window_.call.type, window_.call.arguments));
   window_.id = id;
   scope_.windows.push_back(std::move(window_));
   return context_.columns().Make(id, call_.location);

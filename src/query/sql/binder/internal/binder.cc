@@ -182,7 +182,8 @@ Status BindBeforeCollations(BindContext& context, const ast::Statement& statemen
   std::vector<uint32_t> ids;
   for (const ResultColumn& column : query.columns) {
     const plan::ColumnRecord& record = context.columns()[column.id];
-    plan.output.push_back({column.name, record.type, record.table, record.column_number});
+    plan.output.push_back({column.name, record.type, record.table, record.column_number,
+                           std::string(context.columns().DeclaredOf(column.id))});
     ids.push_back(column.id);
   }
   if (context.planner().keep_row_keys) AddRowSources(query, &plan, &ids);

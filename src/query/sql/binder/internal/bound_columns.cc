@@ -16,6 +16,7 @@ expr::ExprPtr BoundColumns::Make(uint32_t id, int location) const {
   auto column = std::make_unique<expr::ColumnExpr>(id, record.type);
   column->physical = record.physical;
   column->name = record.name;
+  if (id < places_.size()) column->declared_type = places_[id].declared;
   if (const RecordShapes::Fields* fields = records_.Find(id)) {
     auto names = std::make_shared<std::vector<std::string>>();
     for (const auto& [name, type] : *fields) names->push_back(name);

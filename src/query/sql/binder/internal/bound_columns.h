@@ -40,6 +40,15 @@ class BoundColumns {
   const ScopeRelation* RelationOf(uint32_t id) const { return places_[id].relation; }
   void SetRelation(uint32_t id, const ScopeRelation* relation) { places_[id].relation = relation; }
 
+  // As catalog::Column::declared_type. Expressions of the column have it.
+  void Declare(uint32_t id, std::string_view declared) {
+    if (!declared.empty()) places_[id].declared = std::make_shared<const std::string>(declared);
+  }
+  std::string_view DeclaredOf(uint32_t id) const {
+    return id >= places_.size() || places_[id].declared == nullptr ? std::string_view()
+                                                                   : *places_[id].declared;
+  }
+
   // The fields of columns that hold anonymous records.
   RecordShapes& records() { return records_; }
 
@@ -47,6 +56,7 @@ class BoundColumns {
   struct Place {
     const QueryScope* owner = nullptr;
     const ScopeRelation* relation = nullptr;
+    std::shared_ptr<const std::string> declared = nullptr;  // Shared with its expressions.
   };
 
   const TypeRules& types_;

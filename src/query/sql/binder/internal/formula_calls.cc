@@ -2,8 +2,10 @@
 
 #include <charconv>
 
+#include "common/types/type_lookup.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
+#include "query/sql/binder/internal/declared_types.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/target_list.h"
 #include "query/sql/dialect_registry.h"
@@ -24,8 +26,12 @@ class ScopedFormulaBinder final : public FormulaBinder {
     return context_.Share(std::move(bound), arguments);
   }
 
-  // An aggregate gives one of its values, or an array of them.
   std::string DeclaredType(const expr::Expr& written) override {
+    if (written.type.oid != type_oid::kJsonb &&
+        ElementTypeOf(written.type.oid, nullptr) == kInvalidOid) {
+      return std::string(DeclaredTypeOf(context_, written));
+    }
+    // The shape of a nested value. An aggregate gives one of its values, or an array of them.
     const expr::Expr* const aggregated = FindAggregated(RecordShapes::SourceOf(written));
     const expr::Expr& value = RecordShapes::SourceOf(aggregated != nullptr ? *aggregated : written);
     const std::string_view noted = context_.columns().records().DeclaredOf(value);
