@@ -127,6 +127,8 @@ constexpr SettingDefinition kSettings[] = {
     {"log_min_messages", kEnum, "warning", kNone, kSuperuser, false, 0, 0,
      "debug5,debug4,debug3,debug2,debug1,debug,info,notice,warning,error,log,fatal,panic"},
     {"log_statement", kEnum, "none", kNone, kSuperuser, false, 0, 0, "none,ddl,mod,all"},
+    {"long_names", kBool, "off", kNone, kUser, false, 0, 0, "",
+     "Keeps names of more than 63 bytes whole, as other dialects do."},
     {"maintenance_work_mem", kInteger, "65536", kKilobytes, kUser, false, 1024, kInt32Max},
     {"max_connections", kInteger, "10000", kNone, kServer, false, 1, 1000000},
     {"max_function_args", kInteger, "100", kNone, kInternal},

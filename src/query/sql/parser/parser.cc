@@ -106,9 +106,10 @@ Result<std::vector<RawStatement>> RunGrammar(std::string_view text, size_t begin
   const std::string_view piece = text.substr(begin, end - begin);
   const CountedBytes counted(EstimateParserBytes(piece));
   Result<std::vector<RawStatement>> statements = std::vector<RawStatement>();
-  const auto error = pg::ReadTree(std::string(piece), [&](const PgQuery__ParseResult& tree) {
-    statements = TranslateAll(tree, piece, begin, map, options);
-  });
+  const auto error =
+      pg::ReadTree(std::string(piece), options.cuts_names, [&](const PgQuery__ParseResult& tree) {
+        statements = TranslateAll(tree, piece, begin, map, options);
+      });
   if (!error.has_value()) return statements;
   const int shift = error->position > 0 ? map.CharOffset(static_cast<int64_t>(begin)) : 0;
   return MakeParseError(error->message, error->position + shift, text, map);

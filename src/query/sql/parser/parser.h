@@ -17,6 +17,8 @@ struct ParseOptions {
   // end.
   int nesting_depth_max = 1000;
   int parameter_number_max = 65535;
+  // To 63 bytes, as for the text of PostgreSQL's clients. Other dialects make longer names.
+  bool cuts_names = false;
 };
 
 // One statement of a text.

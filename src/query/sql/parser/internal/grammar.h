@@ -18,6 +18,7 @@ using TreeReader = std::function<void(const PgQuery__ParseResult&)>;
 
 // Calls `read` with the tree of the text, unless that is empty or wrong. The tree lives during the
 // call. Requires: `read` does not run the grammar.
-std::optional<SyntaxError> ReadTree(const std::string& text, const TreeReader& read);
+std::optional<SyntaxError> ReadTree(const std::string& text, bool cuts_names,
+                                    const TreeReader& read);
 
 }  // namespace helios::sql::pg
