@@ -10,7 +10,7 @@
 #include "query/session/catalog_store.h"
 #include "query/session/session_catalog.h"
 #include "query/sql/definition/follow_changes.h"
-#include "query/sql/stored/marked_keys.h"
+#include "query/sql/stored/dialect_marks.h"
 
 namespace helios::compute {
 
@@ -45,7 +45,9 @@ std::shared_ptr<catalog::Object> DdlEditor::CopyObject(Oid oid) const {
 void DdlEditor::Save() {
   CatalogStore& store = catalog_.state().core().catalog;
   for (const Oid oid : put_) {
-    for (auto& part : sql::WithMarkedKeyAsPrimary(current(), oid)) editor_.Put(std::move(part));
+    const sql::ChangedObjects converted = sql::WithMarksAsFields(current(), oid);
+    if (!converted.empty()) replaced_.push_back(editor_.Finish(store.NextPrivateVersion()));
+    for (const auto& part : converted) editor_.Put(part);
   }
   std::shared_ptr<const catalog::Snapshot> next = editor_.Finish(store.NextPrivateVersion());
   const sql::ChangedObjects followers = sql::FollowChanges(saved_, next, std::exchange(put_, {}));

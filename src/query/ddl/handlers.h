@@ -27,6 +27,7 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
 Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& statement);
 Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& statement,
                        ResultSink& sink);
+Status RunAlterSchema(SessionCatalog& catalog, const ast::AlterSchemaStatement& statement);
 Status RunCreateType(SessionCatalog& catalog, const ast::CreateTypeStatement& statement);
 // ALTER TYPE of a composite's attributes comes as an ALTER TABLE.
 Status RunAlterComposite(QueryRunner& runner, const ast::AlterTableStatement& statement);

@@ -22,10 +22,33 @@
 #include "query/session/transactions/newest_catalog.h"
 #include "query/session/transactions/savepoints.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/long_names.h"
 
 namespace helios::compute {
 
 namespace {
+
+struct OpenedText {
+  std::unique_ptr<sql::StatementSource> statements;
+  std::vector<std::string> cut_names;
+  bool has_long_names = false;  // Then the catalog and a setting decide what it means.
+};
+
+Result<OpenedText> OpenClientText(SessionCatalog& catalog, std::string_view text,
+                                  const sql::StatementSource::Visit& visit) {
+  const SessionState& state = catalog.state();
+  OpenedText opened;
+  HELIOS_TRY(opened.statements, state.dialect().Open(text, state.modes(), visit));
+  opened.cut_names = state.dialect().FindCutNames(text, state.modes());
+  opened.has_long_names = !opened.cut_names.empty();
+  if (opened.has_long_names &&
+      (state.settings().Bool("long_names") || sql::UsesLongName(text, catalog.Glance()))) {
+    HELIOS_TRY(opened.statements,
+               state.dialect().Open(text, sql::kLongNames, [](const sql::ast::Statement&) {}));
+    opened.cut_names.clear();
+  }
+  return opened;
+}
 
 // What a prepared statement takes, with what its last run has left: roughly so much, and its text
 // several times over, in trees and constants.
@@ -93,10 +116,9 @@ Status SessionImpl::ExecuteSimple(std::string_view sql, ResultSink& sink) {
     const auto begin = [&log](const sql::ast::Statement& each) { log.Begin(each); };
     // The first statement's time includes reading the text.
     std::optional<StatementTimer> timer(std::in_place, state_);
-    HELIOS_TRY(const std::unique_ptr<sql::StatementSource> text,
-               state_.dialect().Open(sql, state_.modes(), begin));
-    sql::StatementSource& statements = *text;
-    for (const std::string& name : state_.dialect().FindCutNames(sql, state_.modes())) {
+    HELIOS_TRY(const OpenedText text, OpenClientText(catalog_, sql, begin));
+    sql::StatementSource& statements = *text.statements;
+    for (const std::string& name : text.cut_names) {
       state_.SendNotice(
           Notice::Severity::kNotice, "42622",
           fmt::format("identifier \"{}\" will be truncated to \"{}\"", name, TruncateName(name)));
@@ -241,9 +263,9 @@ Result<std::shared_ptr<PreparedStatement>> SessionImpl::PrepareText(std::string_
     if (again != nullptr) return again;
   }
   // A reader, since the trees of a long script would take many times the room of its text.
-  HELIOS_TRY(const std::unique_ptr<sql::StatementSource> text,
-             state_.dialect().Open(sql, state_.modes(), [](const sql::ast::Statement&) {}));
-  sql::StatementSource& statements = *text;
+  HELIOS_TRY(const OpenedText text,
+             OpenClientText(catalog_, sql, [](const sql::ast::Statement&) {}));
+  sql::StatementSource& statements = *text.statements;
   sql::ast::StatementPtr parsed;  // Null: an empty query.
   if (!statements.AtEnd()) {
     HELIOS_TRY(sql::RawStatement first, statements.Next());
@@ -258,7 +280,7 @@ Result<std::shared_ptr<PreparedStatement>> SessionImpl::PrepareText(std::string_
   HELIOS_TRY(std::shared_ptr<PreparedStatement> prepared,
              MakePrepared(std::string(sql), std::move(parsed), types));
   if (known != nullptr) {
-    known->is_rejected = !KnownStatements::IsWorthKeeping(*prepared);
+    known->is_rejected = text.has_long_names || !KnownStatements::IsWorthKeeping(*prepared);
     if (!known->is_rejected) known->prepared = prepared;
   }
   return prepared;

@@ -6,7 +6,7 @@
 #include "common/sys/log.h"
 #include "query/session/catalog_store.h"
 #include "query/sql/definition/follow_changes.h"
-#include "query/sql/stored/marked_keys.h"
+#include "query/sql/stored/dialect_marks.h"
 
 namespace helios::compute {
 
@@ -52,11 +52,13 @@ std::vector<hidb::CatalogRecord> BindDefinitions(const Catalogs* known, Catalogs
     };
     const sql::ChangedObjects objects = NewObjects(old, *read);
     for (const auto& object : objects) {
-      if (auto bound = sql::WithTextsBound(*object, read, report)) put(std::move(bound));
+      for (auto& part : sql::WithMarksAsFields(editor.current(), object->oid)) put(std::move(part));
     }
+    // A view is bound by the rules of its dialect, which is one of those fields.
+    const SnapshotPtr converted = changed.empty() ? read : editor.Finish(read->version());
     for (const auto& object : objects) {
-      for (auto& part : sql::WithMarkedKeyAsPrimary(editor.current(), object->oid)) {
-        put(std::move(part));
+      if (auto bound = sql::WithTextsBound(*converted->Find(object->oid), converted, report)) {
+        put(std::move(bound));
       }
     }
     if (changed.empty()) continue;

@@ -1,13 +1,12 @@
 #pragma once
 
 #include <deque>
-#include <optional>
 #include <string>
-#include <string_view>
 
 #include "common/base/ids.h"
 #include "common/base/memory.h"
 #include "common/base/status.h"
+#include "query/sql/ast/base.h"
 
 namespace helios::compute {
 
@@ -20,15 +19,16 @@ class DeferredDefinitions {
   struct Key {
     Oid role = kInvalidOid;
     // Of a foreign key. In a search, an empty one matches all.
-    std::string table, parent;
+    Oid table = kInvalidOid;
+    std::string parent;
   };
 
   explicit DeferredDefinitions(MemoryTracker* memory) : memory_(memory) {}
 
-  Status Add(Key key, std::string sql);
+  Status Add(Key key, sql::ast::StatementPtr statement);
   size_t Count(const Key& wanted) const;
-  // Removes the oldest one that matches.
-  std::optional<std::string> Take(const Key& wanted);
+  // Removes the oldest one that matches. Null: there is none.
+  sql::ast::StatementPtr Take(const Key& wanted);
 
   // A statement that fails takes back what it has added since its mark.
   uint64_t Mark() const { return added_count_; }
@@ -37,7 +37,7 @@ class DeferredDefinitions {
  private:
   struct Entry {
     Key key;
-    std::string sql;
+    sql::ast::StatementPtr statement;
     uint64_t number;
     MemoryReservation memory;
 

@@ -22,6 +22,7 @@ struct FieldDescription {
   PhysicalType physical = PhysicalType::kVarlen;  // Of the column in chunks.
   Oid table = kInvalidOid;                        // When the column is a plain table column.
   int16_t column_number = 0;
+  std::string declared_type = {};  // As catalog::Column::declared_type.
 };
 
 // The column that a field shows, for protocols that tell their clients (Session::FindOrigin).
@@ -29,8 +30,7 @@ struct FieldOrigin {
   std::string schema;
   std::string table;
   std::string column;
-  std::string collation;      // Empty: the type has none.
-  std::string declared_type;  // As catalog::Column::declared_type.
+  std::string collation;  // Empty: the type has none.
   bool is_not_null = false;
   bool is_in_primary_key = false;
   bool is_in_unique_key = false;  // Of another unique index.

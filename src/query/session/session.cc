@@ -13,4 +13,17 @@ Result<PreparedPtr> Session::PrepareServerSql(std::string_view text,
   return Prepare(std::move(parsed[0].statement), std::string(text), parameter_types);
 }
 
+Status Session::ExecuteTree(sql::ast::StatementPtr statement, std::string text, ResultSink& sink) {
+  const auto run = [&]() -> Status {
+    HELIOS_TRY(const PreparedPtr prepared, Prepare(std::move(statement), std::move(text), {}));
+    PortalPtr portal;
+    HELIOS_TRY(Bind(prepared, {}, &portal));
+    if (const auto* fields = DescribePortal(*portal)) HELIOS_TRY(sink.OnFields(*fields));
+    return Execute(*portal, 0, sink).status();
+  };
+  const Status status = run();
+  const Status ended = EndMessage(sink);
+  return status.ok() ? ended : status;
+}
+
 }  // namespace helios::compute

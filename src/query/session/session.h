@@ -95,6 +95,8 @@ class Session {
   // From a tree that the protocol has made itself. `text`: for the log, and for error positions.
   virtual Result<PreparedPtr> Prepare(sql::ast::StatementPtr statement, std::string text,
                                       std::span<const Oid> parameter_types) = 0;
+  // As ExecuteSimple, for such a tree without parameters.
+  Status ExecuteTree(sql::ast::StatementPtr statement, std::string text, ResultSink& sink);
   // One statement that the protocol has written: see sql::ParseServerSql.
   Result<PreparedPtr> PrepareServerSql(std::string_view text,
                                        std::span<const Oid> parameter_types = {});

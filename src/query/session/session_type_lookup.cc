@@ -55,7 +55,7 @@ const FunctionNames& Names() {
 
 // What the grammar has its own words for: int, decimal, varchar(20).
 std::optional<Oid> GrammarType(std::string_view text) {
-  const Result<sql::ast::TypeName> parsed = sql::ParseTypeName(text);
+  const Result<sql::ast::TypeName> parsed = sql::ParseTypeName(text, {.cuts_names = true});
   if (!parsed.ok() || parsed->names.size() != 2 || parsed->names[0] != "pg_catalog") {
     return std::nullopt;
   }

@@ -43,6 +43,9 @@ Statements ClassOf(const PreparedStatements& prepared, const sql::ast::Statement
       return ClassOf(prepared, *sql::ast::As<sql::ast::PrepareStatement>(statement).query);
     case StatementKind::kExplain:
       return ClassOf(prepared, *sql::ast::As<sql::ast::ExplainStatement>(statement).query);
+    case StatementKind::kDerived:
+      return sql::ast::As<sql::ast::DerivedStatement>(statement).only_reads ? Statements::kAll
+                                                                            : Statements::kDdl;
     case StatementKind::kSeries:
       return ClassOf(prepared, sql::ast::As<sql::ast::SeriesStatement>(statement).MainPart());
     case StatementKind::kExecute: {

@@ -221,6 +221,10 @@ std::string_view StatementName(const ast::Statement& statement) {
       return "SELECT";
     case StatementKind::kTransaction:
       return TransactionName(ast::As<ast::TransactionStatement>(statement));
+    case StatementKind::kAlterSchema:
+      return "ALTER SCHEMA";
+    case StatementKind::kDerived:
+      return ast::As<ast::DerivedStatement>(statement).name;
     case StatementKind::kSeries:
       return StatementName(ast::As<ast::SeriesStatement>(statement).MainPart());
     case StatementKind::kSet: {

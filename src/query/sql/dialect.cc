@@ -1,5 +1,6 @@
 #include "query/sql/dialect.h"
 
+#include "query/sql/long_names.h"
 #include "query/sql/parser/statement_reader.h"
 
 namespace helios::sql {
@@ -17,8 +18,9 @@ namespace {
 class PostgreSqlDialect : public Dialect {
  public:
   Result<std::unique_ptr<StatementSource>> Open(
-      std::string_view text, Modes, const StatementSource::Visit& visit) const override {
-    HELIOS_TRY(StatementReader reader, StatementReader::Open(text, visit));
+      std::string_view text, Modes modes, const StatementSource::Visit& visit) const override {
+    HELIOS_TRY(StatementReader reader,
+               StatementReader::Open(text, visit, {.cuts_names = modes != kLongNames}));
     return std::unique_ptr<StatementSource>(std::make_unique<StatementReader>(std::move(reader)));
   }
 
@@ -26,7 +28,8 @@ class PostgreSqlDialect : public Dialect {
     return sql::Normalize(text);
   }
 
-  std::vector<std::string> FindCutNames(std::string_view text, Modes) const override {
+  std::vector<std::string> FindCutNames(std::string_view text, Modes modes) const override {
+    if (modes == kLongNames) return {};
     return FindLongIdentifiers(text);
   }
 

@@ -31,18 +31,11 @@ const DialectParts* FindDialect(std::string_view CatalogMarks::*mark, std::strin
 }
 
 const DialectParts* DialectOfView(const catalog::Table& view) {
-  if (view.options.empty()) return nullptr;
-  return FindDialectIf(&CatalogMarks::view_option, [&](std::string_view option) {
-    return view.options.contains(std::string(option));
-  });
+  return FindDialect(&CatalogMarks::dialect, view.view_dialect);
 }
 
 const DialectParts* DialectOfRoutine(const catalog::Routine& routine) {
-  if (const auto* parts = FindDialect(&CatalogMarks::routine_language, routine.language)) {
-    return parts;
-  }
-  return FindDialectIf(&CatalogMarks::routine_prefix,
-                       [&](std::string_view prefix) { return routine.body.starts_with(prefix); });
+  return FindDialect(&CatalogMarks::dialect, routine.dialect);
 }
 
 bool IsPsmLanguage(std::string_view language) {

@@ -24,7 +24,7 @@ class ExprRules;
 // How the catalog tells what a dialect has made. Part of the format on disk. Empty: it has no such
 // mark.
 struct CatalogMarks {
-  std::string_view dialect;           // For messages.
+  std::string_view dialect;           // Its name in views and routines, and in messages.
   std::string_view view_option;       // Its views have it, with their text as it was written.
   bool view_option_is_query = false;  // The dialect reads it again, so it must be one query.
   bool views_bind_late = false;       // They find their tables by name, each time they are read.
@@ -37,6 +37,7 @@ struct CatalogMarks {
   // Earlier releases have made a primary key over texts whose case does not count a unique key.
   std::string_view primary_key_suffix;  // Ends the name of such a key.
   std::string_view primary_key_option;  // Of its table, with the name of the key.
+  std::string_view set_prefix;          // Begins the name of the domain of a SET column.
 };
 
 // Functions, so that a dialect that nobody uses is never set up. Null: it has no such part. A build

@@ -1,4 +1,6 @@
 // Puts the arguments of a call into the text of its macro.
+#include <array>
+
 #include "common/types/text.h"
 #include "dialect/common/statements/readers.h"
 #include "query/sql/ast/util.h"
@@ -7,9 +9,10 @@ namespace helios::sql::dialect::warehouse {
 
 namespace {
 
-// The text with the names of a lambda's parameters for {x} and {y}. The lambda becomes its body.
-std::string WithLambdaNames(Parser& parser, const Formula& macro, ast::FunctionCall& call) {
-  std::string names[] = {"_first", "_second"};
+// The names of a lambda's parameters. The lambda becomes its body.
+std::array<std::string, 2> TakeLambdaNames(Parser& parser, const Formula& macro,
+                                           ast::FunctionCall& call) {
+  std::array<std::string, 2> names = {"_first", "_second"};
   for (size_t i = 0; i < call.args.size(); ++i) {
     if (macro.ParameterAt(i).kind != "lambda") continue;
     auto* const lambda = ast::TryAs<ast::FunctionCall>(call.args[i].get());
@@ -20,18 +23,12 @@ std::string WithLambdaNames(Parser& parser, const Formula& macro, ast::FunctionC
     }
     for (size_t k = 0; k + 1 < lambda->args.size(); ++k) {
       const auto* const name = ast::TryAs<ast::ColumnRef>(lambda->args[k].get());
-      if (name != nullptr && !name->names.empty()) names[k] = QuoteIdentifier(name->names[0]);
+      if (name != nullptr && !name->names.empty()) names[k] = name->names[0];
     }
     ast::ExprPtr body = std::move(lambda->args.back());
     call.args[i] = std::move(body);
   }
-  std::string text;
-  for (std::string_view rest = macro.row.text; !rest.empty();) {
-    const bool is_name = rest.starts_with("{x}") || rest.starts_with("{y}");
-    text += is_name ? std::string_view(names[rest[1] - 'x']) : rest.substr(0, 1);
-    rest.remove_prefix(is_name ? 3 : 1);
-  }
-  return text;
+  return names;
 }
 
 // What stands around the arguments of `call` goes to the aggregate.
@@ -54,14 +51,17 @@ void HandOnForm(Parser& parser, const ast::FunctionCall& call, ast::FunctionCall
 }  // namespace
 
 ast::ExprPtr ExpandMacro(Parser& parser, const Formula& macro, ast::FunctionCall& call) {
-  const std::string text = WithLambdaNames(parser, macro, call);
+  const std::array<std::string, 2> names = TakeLambdaNames(parser, macro, call);
   if (parser.has_failed()) return MakeNull(call.location);
-  Result<ast::ExprPtr> read = FlavorOf(parser).formulas().Read(text, call.location);
+  Result<ast::ExprPtr> read = FlavorOf(parser).formulas().Read(macro.row.text, call.location);
   if (!read.ok()) {
     parser.Fail(std::move(read).status());
     return MakeNull(call.location);
   }
   ast::ExprPtr tree = std::move(*read);
+  ast::WalkTexts(*tree, [&names](std::string& name) {
+    if (name == "_first" || name == "_second") name = names[name == "_first" ? 0 : 1];
+  });
   ast::ExprList arguments = std::exchange(call.args, {});
   if (macro.is_variadic) {
     const size_t last = macro.parameters.size();

@@ -16,13 +16,39 @@ namespace {
 constexpr int kHeightMax = 1000;
 }  // namespace
 
-Parser::Parser(std::string_view text, const Syntax& syntax, const Lexis& lexis)
-    : text_(text), syntax_(syntax), lexis_(lexis), lexer_(text, lexis, syntax.signs()) {
-  lexer_.Next(&token_);
+Parser::Parser(std::string_view text, const Syntax& syntax, const Lexis& lexis,
+               const Substitutions* substitutions)
+    : text_(text),
+      syntax_(syntax),
+      lexis_(lexis),
+      lexer_(text, lexis, syntax.signs()),
+      substitutions_(substitutions) {
+  ReadToken(&token_);
+}
+
+void Parser::ReadToken(Token* token) {
+  if (substitutes_.empty()) {
+    lexer_.Next(token);
+    if (substitutions_ == nullptr) return;
+    const auto found = substitutions_->find(token->begin);
+    if (found == substitutions_->end()) return;
+    substitutes_ = found->second.tokens;
+    substituted_begin_ = token->begin;
+    substituted_location_ = token->location;
+    while (token->kind != TokenKind::kEnd &&
+           token->begin + token->text.size() < found->second.end) {
+      lexer_.Next(token);
+    }
+  }
+  *token = substitutes_.front();
+  if (token->text.empty()) token->text = substitutes_.front().value;
+  token->begin = substituted_begin_;
+  token->location = substituted_location_;
+  substitutes_ = substitutes_.subspan(1);
 }
 
 const Token& Parser::Ahead() {
-  if (!has_ahead_ && !has_failed()) lexer_.Next(&ahead_);
+  if (!has_ahead_ && !has_failed()) ReadToken(&ahead_);
   has_ahead_ = true;
   return ahead_;
 }
@@ -30,12 +56,13 @@ const Token& Parser::Ahead() {
 void Parser::Advance() {
   if (has_failed()) return;
   last_begin_ = token_.begin;
-  last_end_ = token_.begin + token_.text.size();
+  last_end_ =
+      IsSubstituted() ? substitutions_->at(token_.begin).end : token_.begin + token_.text.size();
   if (has_ahead_) {
     std::swap(token_, ahead_);
     has_ahead_ = false;
   } else {
-    lexer_.Next(&token_);
+    ReadToken(&token_);
   }
 }
 
@@ -218,6 +245,18 @@ void Parser::AddHeight() {
 
 void Parser::CheckHeight() {
   if (depth_ + height_ > kHeightMax || StackIsLow()) Fail(StackDepthExceeded());
+}
+
+bool TakeIfExists(Parser& parser) {
+  if (!parser.Take(Word::kIf)) return false;
+  parser.Expect(Word::kExists);
+  return true;
+}
+
+bool TakeIfNotExists(Parser& parser) {
+  if (!parser.Take(Word::kIf)) return false;
+  parser.Expect(Word::kNot, Word::kExists);
+  return true;
 }
 
 }  // namespace helios::sql::dialect

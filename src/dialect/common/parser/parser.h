@@ -5,7 +5,9 @@
 // nothing. So nobody has to ask for errors on the way: only whoever takes the tree does.
 #pragma once
 
+#include <map>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,10 +27,19 @@ std::unique_ptr<T> Make(int location) {
   return node;
 }
 
-// Thread safety: none. Lifetime: text and syntax outlive it.
+// Tokens that are read in place of a piece of the text, such as the value of a bind. They never
+// pass the lexer, so no value can end its own quotes.
+struct Substitution {
+  size_t end = 0;             // Of the piece, in bytes.
+  std::vector<Token> tokens;  // At least one. A token without a `text` has its `value` as that.
+};
+using Substitutions = std::map<size_t, Substitution>;  // By where the piece begins.
+
+// Thread safety: none. Lifetime: text, syntax and substitutions outlive it.
 class Parser {
  public:
-  Parser(std::string_view text, const Syntax& syntax, const Lexis& lexis);
+  Parser(std::string_view text, const Syntax& syntax, const Lexis& lexis,
+         const Substitutions* substitutions = nullptr);
 
   const Syntax& syntax() const { return syntax_; }
   const Lexis& lexis() const { return lexis_; }
@@ -39,6 +50,9 @@ class Parser {
   // The one behind the present token.
   const Token& Ahead();
   void Advance();
+  bool IsSubstituted() const {
+    return substitutions_ != nullptr && substitutions_->contains(token_.begin);
+  }
   bool AtEnd() const { return token_.kind == TokenKind::kEnd; }
   bool Is(Word word) const { return token_.word == word; }
   bool Is(TokenKind kind) const { return token_.kind == kind; }
@@ -120,6 +134,7 @@ class Parser {
   void AddHeight();
 
  private:
+  void ReadToken(Token* token);
   void FailAt(size_t begin);
   void CheckHeight();
 
@@ -127,6 +142,10 @@ class Parser {
   const Syntax& syntax_;
   const Lexis lexis_;
   Lexer lexer_;
+  const Substitutions* const substitutions_;
+  std::span<const Token> substitutes_;  // Those that are still to come,
+  size_t substituted_begin_ = 0;        // and where their piece begins.
+  int substituted_location_ = 0;
   Token token_;
   Token ahead_;
   bool has_ahead_ = false;
@@ -139,6 +158,9 @@ class Parser {
   ast::NameList into_;
   Status error_;
 };
+
+bool TakeIfExists(Parser& parser);
+bool TakeIfNotExists(Parser& parser);
 
 // Calls `read` for each item of a list with commas.
 template <typename Read>

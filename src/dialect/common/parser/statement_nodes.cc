@@ -1,5 +1,6 @@
 #include "dialect/common/parser/statement_nodes.h"
 
+#include "common/catalog/objects.h"
 #include "dialect/common/parser/expressions.h"
 #include "query/sql/ast/object.h"
 
@@ -13,6 +14,17 @@ ast::NameList NamesOf(const ast::RelationName& relation) {
   if (!relation.schema.empty()) names.push_back(relation.schema);
   names.push_back(relation.name);
   return names;
+}
+
+ast::RelationName RelationNamed(const ast::NameList& names) {
+  ast::RelationName relation{.name = names.back()};
+  if (names.size() > 1) relation.schema = names[names.size() - 2];
+  if (names.size() > 2) relation.catalog = names[0];
+  return relation;
+}
+
+ast::RelationName NameOfObject(const catalog::Snapshot& snapshot, const catalog::Object& object) {
+  return {.schema = snapshot.FindSchema(object.schema)->name, .name = object.name};
 }
 
 ast::ObjectName ObjectNamed(ast::NameList names) {
@@ -103,11 +115,8 @@ ast::StatementPtr MakeChangeOwner(ObjectType type, ast::ObjectName object, ast::
     return alter;
   }
   auto alter = std::make_unique<ast::AlterTableStatement>();
-  const ast::NameList& names = object.names;
   alter->object_type = type;
-  alter->relation.name = names.back();
-  if (names.size() > 1) alter->relation.schema = names[names.size() - 2];
-  if (names.size() > 2) alter->relation.catalog = names[0];
+  alter->relation = RelationNamed(object.names);
   ast::AlterCommand& command = alter->commands.emplace_back();
   command.action = ast::AlterAction::kOwnerTo;
   command.owner = std::make_unique<ast::RoleName>(std::move(owner));
@@ -129,15 +138,38 @@ ast::StatementPtr MakeTransaction(ast::TransactionKind kind, std::string savepoi
   return statement;
 }
 
-std::unique_ptr<ast::SelectStatement> MakeSelectAll(ast::RelationName table) {
+std::unique_ptr<ast::SelectStatement> MakeSelectAll(ast::RelationName table,
+                                                    const ast::NameList& columns) {
   auto star = std::make_unique<ast::ColumnRef>();
   star->star = true;
   auto from = std::make_unique<ast::FromTable>();
   from->relation = std::move(table);
   auto select = std::make_unique<ast::SelectStatement>();
-  select->targets.emplace_back().expr = std::move(star);
+  if (columns.empty()) select->targets.emplace_back().expr = std::move(star);
+  for (const std::string& name : columns) select->targets.push_back({MakeColumn({name}, -1)});
   select->from.push_back(std::move(from));
   return select;
+}
+
+std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
+                                                    ast::AlterAction action, std::string name) {
+  auto alter = Make<ast::AlterTableStatement>(table.location);
+  alter->relation = table;
+  ast::AlterCommand& command = alter->commands.emplace_back();
+  command.action = action;
+  command.name = std::move(name);
+  return alter;
+}
+
+ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::string text,
+                              int location) {
+  auto comment = Make<ast::CommentStatement>(location);
+  comment->object_type = type;
+  comment->object.names = std::move(names);
+  comment->object.location = location;
+  comment->is_null = text.empty();
+  comment->text = std::move(text);
+  return comment;
 }
 
 }  // namespace helios::sql::dialect

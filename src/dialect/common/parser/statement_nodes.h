@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "common/catalog/snapshot.h"
 #include "query/sql/ast/access.h"
 #include "query/sql/ast/alter.h"
 #include "query/sql/ast/utility.h"
@@ -13,6 +14,10 @@ namespace helios::sql::dialect {
 
 // The parts that are given.
 ast::NameList NamesOf(const ast::RelationName& relation);
+// Requires: one to three names.
+ast::RelationName RelationNamed(const ast::NameList& names);
+// With its schema.
+ast::RelationName NameOfObject(const catalog::Snapshot& snapshot, const catalog::Object& object);
 ast::ObjectName ObjectNamed(ast::NameList names);
 ast::RoleName RoleNamed(std::string name);
 
@@ -39,11 +44,19 @@ std::unique_ptr<ast::RenameStatement> MakeRenamePart(ast::ObjectType type, ast::
 ast::StatementPtr MakeChangeOwner(ast::ObjectType type, ast::ObjectName object,
                                   ast::RoleName owner);
 
+// With this one command, which the caller may complete.
+std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
+                                                    ast::AlterAction action, std::string name = "");
+// An empty text takes the comment away.
+ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::string text,
+                              int location);
+
 // Without a value: RESET.
 std::unique_ptr<ast::SetStatement> MakeSet(std::string name, std::optional<std::string> value);
 // `savepoint`: empty where the kind has none.
 ast::StatementPtr MakeTransaction(ast::TransactionKind kind, std::string savepoint = "");
-// SELECT * FROM the table.
-std::unique_ptr<ast::SelectStatement> MakeSelectAll(ast::RelationName table);
+// SELECT the columns FROM the table. None: *.
+std::unique_ptr<ast::SelectStatement> MakeSelectAll(ast::RelationName table,
+                                                    const ast::NameList& columns = {});
 
 }  // namespace helios::sql::dialect

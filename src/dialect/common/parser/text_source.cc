@@ -11,8 +11,9 @@ constexpr size_t kTextBytesMax = size_t{64} << 20;
 
 class TextSource final : public StatementSource {
  public:
-  TextSource(std::string_view text, const Syntax& syntax, const Lexis& lexis, Visit visit)
-      : visit_(std::move(visit)), parser_(text, syntax, lexis) {
+  TextSource(std::string_view text, const Syntax& syntax, const Lexis& lexis, Visit visit,
+             const Substitutions* substitutions)
+      : visit_(std::move(visit)), parser_(text, syntax, lexis, substitutions) {
     SkipSemicolons();
   }
 
@@ -61,13 +62,14 @@ class TextSource final : public StatementSource {
 
 Result<std::unique_ptr<StatementSource>> OpenText(std::string_view text, const Syntax& syntax,
                                                   const Lexis& lexis,
-                                                  const StatementSource::Visit& visit) {
+                                                  const StatementSource::Visit& visit,
+                                                  const Substitutions* substitutions) {
   if (text.size() > kTextBytesMax) {
     return Error(ErrorCode::kProgramLimitExceeded)
         .Message("statement of {} bytes is too long", text.size())
         .Detail("At most {} bytes are allowed.", kTextBytesMax);
   }
-  auto source = std::make_unique<TextSource>(text, syntax, lexis, visit);
+  auto source = std::make_unique<TextSource>(text, syntax, lexis, visit, substitutions);
   HELIOS_TRY(source->ReadFirst());
   return std::unique_ptr<StatementSource>(std::move(source));
 }

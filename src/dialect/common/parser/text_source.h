@@ -13,7 +13,8 @@ namespace helios::sql::dialect {
 // asked for, so those before an error run. Lifetime: text and syntax outlive the source.
 Result<std::unique_ptr<StatementSource>> OpenText(std::string_view text, const Syntax& syntax,
                                                   const Lexis& lexis,
-                                                  const StatementSource::Visit& visit);
+                                                  const StatementSource::Visit& visit,
+                                                  const Substitutions* substitutions = nullptr);
 
 // One statement, without a semicolon. It may be a part of another one.
 ast::StatementPtr ReadStatement(Parser& parser);

@@ -5,7 +5,8 @@
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/statements/definitions.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/definition/load.h"
+#include "query/sql/derivation.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -18,7 +19,7 @@ struct Alteration {
   std::unique_ptr<ast::AlterTableStatement> statement;
   std::vector<ColumnNote> notes;
   std::optional<std::string> comment;
-  std::string script;
+  ast::StatementPtr derived;  // May be null.
 
   ast::AlterCommand& Add(AlterAction action, std::string name = "") const {
     ast::AlterCommand& command = statement->commands.emplace_back();
@@ -71,16 +72,38 @@ void ReadAdd(Parser& parser, const System& system, Alteration* change) {
   change->notes = std::move(parts.notes);
 }
 
-std::string DropPrimaryKeyScript(const ast::RelationName& table, bool if_exists) {
-  return Block("key text;",
-               fmt::format("SELECT conname INTO key FROM pg_catalog.pg_constraint"
-                           " WHERE conrelid = {0}::pg_catalog.regclass AND (contype = 'p'"
-                           " OR conbin::text LIKE '(true OR (ROW(%, ''PRIMARY KEY''%');"
-                           " IF key IS NOT NULL THEN"
-                           " EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', {0}, key);"
-                           " ELSIF {1} THEN RAISE EXCEPTION USING ERRCODE = 'undefined_object',"
-                           " MESSAGE = 'the table has no primary key'; END IF;",
-                           QuoteLiteral(QuoteRelation(table)), !if_exists));
+// Of a check that MakeKeyCheck has made: true OR ROW(columns, 'PRIMARY KEY') IS NULL.
+bool DeclaresPrimaryKey(const ast::Expr& check) {
+  const auto* const either = ast::TryAs<ast::Boolean>(&check);
+  if (either == nullptr || either->args.size() != 2 ||
+      !ast::Equal(*either->args[0], *MakeTruth(true, -1))) {
+    return false;
+  }
+  bool is_primary = false;
+  ast::WalkExprs(std::as_const(*either->args[1]), [&is_primary](const ast::Expr& part) {
+    const auto* const kind = ast::TryAs<ast::Constant>(&part);
+    if (kind == nullptr) return ast::WalkStep::kDescend;
+    is_primary = kind->text == "PRIMARY KEY";
+    return ast::WalkStep::kStop;
+  });
+  return is_primary;
+}
+
+ast::StatementPtr MakeDropPrimaryKey(const ast::RelationName& name, bool if_exists) {
+  return MakeDerived("ALTER TABLE", [=](DerivationHost& host) -> Status {
+    HELIOS_TRY(const catalog::Table* const table, host.LockTable(name));
+    for (const catalog::Constraint& key : table->constraints) {
+      bool is_primary = key.kind == catalog::ConstraintKind::kPrimary;
+      if (key.kind == catalog::ConstraintKind::kCheck) {
+        HELIOS_TRY(const ast::ExprPtr check,
+                   LoadExpression(key.check_sql, host.ShareSnapshot(), table));
+        is_primary = DeclaresPrimaryKey(*check);
+      }
+      if (is_primary) return host.Run(MakeAlter(name, AlterAction::kDropConstraint, key.name));
+    }
+    if (if_exists) return Status::Ok();
+    return Error(ErrorCode::kUndefinedObject).Message("the table has no primary key");
+  });
 }
 
 void ReadDropPart(Parser& parser, const System& system, Alteration* change) {
@@ -90,7 +113,7 @@ void ReadDropPart(Parser& parser, const System& system, Alteration* change) {
     change->Add(AlterAction::kDropConstraint, ReadDatabaseName(parser, system)).if_exists =
         if_exists;
   } else if (parser.Take(Word::kPrimary, Word::kKey)) {
-    change->script = DropPrimaryKeyScript(change->statement->relation, TakeIfExists(parser));
+    change->derived = MakeDropPrimaryKey(change->statement->relation, TakeIfExists(parser));
   } else if (parser.Is(Word::kForeign) || parser.Is(Word::kUnique) || parser.Is(Word::kPartition)) {
     RefuseWord(parser, "ALTER TABLE with DROP");
   } else {
@@ -295,7 +318,7 @@ ast::StatementPtr ReadAlterRelation(Parser& parser, const System& system, ast::O
   series.set_may_end_early(if_exists);
   AddNotes(change.notes, table, &series);
   AddComment(kind, ObjectNamed(NamesOf(table)), change.comment, &series);
-  if (!change.script.empty()) series.Add(change.script);
+  if (change.derived != nullptr) series.Add(std::move(change.derived));
   return series.Take();
 }
 

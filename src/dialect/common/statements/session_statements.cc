@@ -29,14 +29,17 @@ ast::StatementPtr ReadTransaction(Parser& parser) {
 }
 
 ast::StatementPtr ReadUseSchema(Parser& parser, const System& system) {
-  const SchemaName schema = ReadSchemaName(parser, system);
-  Series series(parser);
+  return MakeUseSchema(ReadSchemaName(parser, system));
+}
+
+ast::StatementPtr MakeUseSchema(const SchemaName& schema) {
+  Series series;
   series.RequireDatabase(schema.database);
   auto query = std::make_unique<ast::SelectStatement>();
   query->is_of_server = true;
   query->targets.emplace_back().expr =
-      MakeCast(MakeText(QuoteIdentifier(schema.name), -1), "regnamespace", -1);
-  auto check = Make<ast::PerformStatement>(parser.location());
+      MakeCast(MakeText(NameAsValue({schema.name}), -1), "regnamespace", -1);
+  auto check = Make<ast::PerformStatement>(-1);
   check->query = std::move(query);
   series.Add(std::move(check));
   series.AddMain(MakeSet("search_path", schema.name));

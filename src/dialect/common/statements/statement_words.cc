@@ -1,18 +1,8 @@
 // Words and names that many statements read.
 
-#include <algorithm>
-#include <map>
-#include <span>
-
 #include "common/base/ascii.h"
-#include "common/types/text.h"
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/statements/statements.h"
-#include "query/sql/ast/maintenance.h"
-#include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
-#include "query/sql/lexemes.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -30,36 +20,9 @@ std::string StoredSchema(const System& system, std::string name) {
 
 }  // namespace
 
-void Series::Add(const std::string& script) {
-  const std::vector<std::string> long_names = FindLongIdentifiers(script);
-  std::map<std::string, std::string> names;  // By the short ones that the grammar gets.
-  std::string text = long_names.empty() ? script : "";
-  LexemeScanner scanner(script, {});
-  for (std::string_view token; !long_names.empty() && !scanner.AtEnd();) {
-    scanner.Next(false, &token);
-    const auto name = std::ranges::find(long_names, token, QuoteIdentifier);
-    if (name == long_names.end()) {
-      text += token;
-      continue;
-    }
-    text += QuoteIdentifier(names.emplace(fmt::format("\x01{}", names.size()), *name).first->first);
-  }
-  const size_t first = series_->parts.size();
-  AppendScript(parser_, text, &series_->parts);
-  for (const ast::StatementPtr& part : std::span(series_->parts).subspan(first)) {
-    const auto* const block = ast::TryAs<ast::DoStatement>(part.get());
-    if (block != nullptr && !FindLongIdentifiers(block->code).empty()) {
-      parser_.Refuse("a name of more than 63 bytes in this statement");
-    }
-    ast::WalkTexts(*part, [&names](std::string& one) {
-      if (const auto name = names.find(one); name != names.end()) one = name->second;
-    });
-  }
-}
-
 void Series::AddCheck(std::unique_ptr<ast::SelectStatement> query) {
   query->limit = MakeInteger(0, -1);
-  auto perform = Make<ast::PerformStatement>(parser_.location());
+  auto perform = Make<ast::PerformStatement>(series_->location);
   perform->query = std::move(query);
   Add(std::move(perform));
 }
@@ -157,10 +120,6 @@ std::string ReadDatabaseName(Parser& parser, const System& system) {
   const ast::NameList names = parser.ReadNames();
   if (names.size() > 1) parser.FailBefore();
   return StoredCase(system, names.back());
-}
-
-std::string QuoteObject(const ast::RelationName& relation) {
-  return QuoteQualifiedName(NamesOf(relation));
 }
 
 bool IsSameName(const System& system, std::string_view a, std::string_view b) {

@@ -1,7 +1,7 @@
 // The statements that Snowflake and Databricks share. Each reader takes both systems' spellings
 // where they cannot be confused, and asks `System` where they can.
 //
-// A definition is written out as PostgreSQL's statements, which run as a series with the client's
+// A definition becomes trees of PostgreSQL's statements, which run as a series with the client's
 // rights. Errors are the parser's.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "query/sql/ast/utility.h"
 
@@ -30,20 +30,17 @@ struct System {
 
 // The parts of a definition, in the order in which they run. It commits what is open, and itself.
 //
-// Thread safety: none. Lifetime: the parser outlives it.
+// Thread safety: none.
 class Series {
  public:
-  explicit Series(Parser& parser)
-      : parser_(parser), series_(Make<ast::SeriesStatement>(parser.location())) {}
+  Series() = default;
+  explicit Series(const Parser& parser) { series_->location = parser.location(); }
 
   void Add(ast::StatementPtr part) { series_->parts.push_back(std::move(part)); }
-  // Its names stay whole, where PostgreSQL's grammar would cut them.
-  void Add(const std::string& script);
   // The part that names the series, and gets its parameters.
-  template <typename Part>
-  void AddMain(Part&& part) {
+  void AddMain(ast::StatementPtr part) {
     series_->main = series_->parts.size();
-    Add(std::forward<Part>(part));
+    Add(std::move(part));
   }
   // Fails when it runs unless the table can be read.
   void RequireTable(ast::RelationName table);
@@ -60,8 +57,7 @@ class Series {
   // A query that only has to find what it names.
   void AddCheck(std::unique_ptr<ast::SelectStatement> query);
 
-  Parser& parser_;
-  std::unique_ptr<ast::SeriesStatement> series_;
+  std::unique_ptr<ast::SeriesStatement> series_ = Make<ast::SeriesStatement>(-1);
 };
 
 // --- words and names (statement_words.cc)
@@ -91,8 +87,6 @@ struct SchemaName {
 ast::RelationName ReadObjectName(Parser& parser, const System& system);
 SchemaName ReadSchemaName(Parser& parser, const System& system);
 std::string ReadDatabaseName(Parser& parser, const System& system);
-// With quotes and dots.
-std::string QuoteObject(const ast::RelationName& relation);
 bool IsSameName(const System& system, std::string_view a, std::string_view b);
 
 // --- statements. Each is called at its first word.
@@ -115,6 +109,7 @@ ast::StatementPtr ReadExecute(Parser& parser);
 ast::StatementPtr ReadExplain(Parser& parser);
 // USE SCHEMA, behind its words.
 ast::StatementPtr ReadUseSchema(Parser& parser, const System& system);
+ast::StatementPtr MakeUseSchema(const SchemaName& schema);
 // USE DATABASE, behind its words. Only a door can give a session another database.
 ast::StatementPtr ReadUseDatabase(Parser& parser, const System& system);
 

@@ -5,7 +5,6 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "dialect/common/parser/expressions.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -214,46 +213,48 @@ std::string ShownSchema(const System& system, std::string_view name) {
 }
 
 ast::ExprPtr MakeExpression(Parser& parser, const std::string& sql) {
-  std::vector<ast::StatementPtr> parsed;
-  AppendScript(parser, "SELECT " + sql, &parsed);
-  if (parsed.empty()) return MakeNull(parser.location());
-  return std::move(ast::As<ast::SelectStatement>(*parsed[0]).targets[0].expr);
+  const auto query = MakeServerSelect(parser, "SELECT " + sql);
+  return parser.has_failed() ? MakeNull(parser.location()) : std::move(query->targets[0].expr);
+}
+
+void CatalogQuery::RequireTable(ast::RelationName table) {
+  auto check = MakeSelectAll(std::move(table));
+  check->targets.clear();
+  checks_.push_back(std::move(check));
 }
 
 void CatalogQuery::RequireDatabase(const std::string& database) {
   if (database.empty()) return;
-  AppendScript(parser_,
-               fmt::format("SELECT FROM {}.pg_catalog.pg_namespace", QuoteIdentifier(database)),
-               &checks_);
+  RequireTable({.catalog = database, .schema = "pg_catalog", .name = "pg_namespace"});
 }
 
 std::string CatalogQuery::InSchema(const SchemaName& schema) {
   RequireDatabase(schema.database);
   if (schema.name.empty()) return "schema_name = " + ShownSchema(system_, "current_schema()");
-  AppendScript(
-      parser_,
-      fmt::format("SELECT {}::pg_catalog.regnamespace", QuoteLiteral(QuoteIdentifier(schema.name))),
-      &checks_);
-  return "schema_name = " + ShownSchema(system_, QuoteLiteral(schema.name));
+  auto check = Make<ast::SelectStatement>(-1);
+  check->targets.push_back(
+      {MakeCast(MakeText(NameAsValue({schema.name}), -1), "regnamespace", -1)});
+  checks_.push_back(std::move(check));
+  return "schema_name = " + ShownSchema(system_, Value(schema.name));
 }
 
 std::string CatalogQuery::OfTable(const ast::RelationName& table) {
-  AppendScript(parser_, "SELECT FROM " + QuoteObject(table), &checks_);
-  const std::string name = QuoteLiteral(table.name);
+  RequireTable(table);
+  const std::string name = Value(table.name) + "::pg_catalog.text";
   // A temporary table hides the other one of its name.
   return fmt::format(
       "table_oid = (SELECT oid FROM stored WHERE {} = {} AND ({})"
       " ORDER BY is_temporary DESC, relname = {} DESC LIMIT 1)",
       system_.is_snowflake ? "relname" : "lower(relname)", name,
       table.schema.empty() ? "is_temporary OR nspname = ANY (current_schemas(false))"
-                           : "nspname = " + QuoteLiteral(table.schema),
+                           : "nspname = " + Value(table.schema),
       name);
 }
 
 std::unique_ptr<ast::FromSubquery> CatalogQuery::AsTable(std::string_view own_tables,
                                                          const std::string& sql) {
   auto table = MakeServerTable(parser_, WithClauseFor(system_, own_tables, sql) + sql, "shown",
-                               parser_.location());
+                               parser_.location(), values_);
   if (system_.is_snowflake) SwapResultNames(ast::As<ast::SelectStatement>(*table->query));
   if (checks_.empty()) return table;
   // The checks are the client's own text: its rights and its temporary tables count.

@@ -41,6 +41,9 @@ class CatalogQuery {
  public:
   CatalogQuery(Parser& parser, const System& system) : parser_(parser), system_(system) {}
 
+  // What stands for a client's text in the query.
+  std::string Value(std::string text) { return values_.Add(std::move(text)); }
+
   // These give conditions on the columns above, and make the statement fail if the object is not
   // there. An empty database is the session's, and an empty schema its current one.
   void RequireDatabase(const std::string& database);
@@ -52,8 +55,11 @@ class CatalogQuery {
   ast::StatementPtr AsStatement(std::string_view own_tables, const std::string& sql);
 
  private:
+  void RequireTable(ast::RelationName table);
+
   Parser& parser_;
   const System& system_;
+  QueryValues values_;
   std::vector<ast::StatementPtr> checks_;  // Queries that are bound and never run.
 };
 

@@ -5,6 +5,7 @@
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
+#include "query/ddl/tables/table_options.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
@@ -165,6 +166,8 @@ Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& 
   auto schema = std::make_shared<catalog::Schema>();
   HELIOS_TRY(schema->oid, session.catalog().NewOid());
   schema->name = name;
+  HELIOS_TRY(CheckDefaultCollation(statement.default_collation));
+  schema->default_collation = statement.default_collation;
   schema->owner = owner;
   if (owner == kInvalidOid) {
     HELIOS_TRY(schema->owner, OwnerOfNew(session.catalog()));
@@ -173,6 +176,19 @@ Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& 
   editor.Put(schema);
   editor.Save();
   return RunSchemaElements(session, statement, *schema, sink);
+}
+
+Status RunAlterSchema(SessionCatalog& catalog, const ast::AlterSchemaStatement& statement) {
+  HELIOS_TRY(CheckDefaultCollation(statement.default_collation));
+  HELIOS_TRY(catalog.LockName(kInvalidOid, statement.name));
+  HELIOS_TRY(const catalog::Schema* const schema, FindSchemaByName(catalog, statement.name));
+  HELIOS_TRY(RequireOwner(catalog, *schema));
+  DdlEditor editor(catalog);
+  auto copy = editor.Copy<catalog::Schema>(schema->oid);
+  copy->default_collation = statement.default_collation;
+  editor.Put(std::move(copy));
+  editor.Save();
+  return Status::Ok();
 }
 
 }  // namespace helios::compute

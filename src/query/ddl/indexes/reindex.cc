@@ -64,6 +64,7 @@ Result<Oid> AddTwin(SessionCatalog& catalog, Oid table_oid, Oid index_oid) {
   auto table = editor.Copy<catalog::Table>(table_oid);
   auto twin = editor.Copy<catalog::Index>(index_oid);
   HELIOS_TRY(twin->oid, catalog.NewOid());
+  twin->local_name.clear();
   twin->storage_id = twin->oid;
   twin->name = ChooseName(editor.current(), twin->schema, twin->name, "", "ccnew", {});
   twin->constraint = kInvalidOid;

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
+#include "common/catalog/index_names.h"
 #include "common/catalog/names.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/expr/function_registry.h"
@@ -123,6 +125,7 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::TakeIndex(const ast::Const
   }
   if (!primary) {
     auto index = editor_.Copy<catalog::Index>(found->oid);
+    if (index->name != name) index->local_name.clear();
     index->name = name;
     return index;
   }
@@ -258,9 +261,11 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
     std::string part;
     HELIOS_TRY(catalog::IndexKey key, MakeIndexKey(*element, catalog::MethodOf(*index), &part));
     name_part(part);
+    if (!spec.prefix_lengths.empty()) key.prefix_length = spec.prefix_lengths[index->keys.size()];
     index->keys.push_back(std::move(key));
   }
   index->storage_id = spec.primary && CanOrderRows(*index, spec.deferrable) ? 0 : index->oid;
+  catalog::MoveOptionsToFields(index.get());
   HELIOS_TRY(CheckIndexKind(*index, catalog_));
   HELIOS_TRY(CheckUniqueInPartitions(*table_, *index));
   HELIOS_TRY(CheckIndexCollations(editor_.current(), *table_, *index));
@@ -275,6 +280,16 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
     HELIOS_TRY(index->predicate_sql, BindPredicate(*spec.predicate));
   }
   if (spec.like != nullptr) index->predicate_sql = spec.like->predicate_sql;
+  HELIOS_TRY(NameIndex(spec, about, index.get()));
+  table_->indexes.push_back(index->oid);
+  added_indexes_.push_back(index->oid);
+  editor_.Put(index);
+  return index;
+}
+
+Status TableBuilder::NameIndex(const IndexSpec& spec, const std::string& about,
+                               catalog::Index* index) const {
+  if (!spec.local_name.name.empty()) return NameLocally(spec.local_name, index);
   index->name = spec.name;
   if (index->name.empty()) {
     const bool from_constraint =
@@ -286,10 +301,24 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
   } else {
     HELIOS_TRY(RequireFreeName(editor_.current(), table_->schema, index->name));
   }
-  table_->indexes.push_back(index->oid);
-  added_indexes_.push_back(index->oid);
-  editor_.Put(index);
-  return index;
+  return Status::Ok();
+}
+
+Status TableBuilder::NameLocally(const ast::LocalName& name, catalog::Index* index) const {
+  const catalog::Snapshot& snapshot = editor_.current();
+  index->local_name = name.name;
+  for (int number = 2;; ++number) {
+    const catalog::Index* const other =
+        catalog::FindLocalIndex(snapshot, *table_, index->local_name);
+    if (other == nullptr || other->oid == index->oid) break;
+    if (!name.may_number) {
+      return Error(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateLocalIndex)
+          .Message("index \"{}\" of table \"{}\" already exists", name.name, table_->name);
+    }
+    index->local_name = fmt::format("{}_{}", name.name, number);
+  }
+  index->name = catalog::ChooseIndexName(snapshot, *table_, *index, name.begins_with_table);
+  return Status::Ok();
 }
 
 }  // namespace helios::compute

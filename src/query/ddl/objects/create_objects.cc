@@ -126,6 +126,8 @@ Status RunCreateIndex(SessionParts& session, const ast::CreateIndexStatement& st
   TableBuilder builder(session.catalog(), editor, editor.Copy<catalog::Table>(table_oid));
   TableBuilder::IndexSpec spec;
   spec.name = statement.name;
+  spec.local_name = statement.local_name;
+  spec.prefix_lengths = statement.prefix_lengths;
   spec.unique = statement.unique;
   spec.building = online;
   spec.nulls_distinct = !statement.nulls_not_distinct;

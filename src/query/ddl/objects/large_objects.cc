@@ -179,4 +179,11 @@ Result<std::vector<std::string>> LargeObjectHoldings(SessionCatalog& catalog, Oi
   return lines;
 }
 
+Result<bool> OwnLargeObjects(SessionCatalog& catalog, const std::vector<Oid>& roles) {
+  HELIOS_TRY(const std::vector<LargeObject> found,
+             ObjectsOf(catalog, catalog.state().database_oid(), roles));
+  return std::ranges::any_of(
+      found, [&roles](const LargeObject& one) { return IsOneOf(one.owner, roles); });
+}
+
 }  // namespace helios::compute

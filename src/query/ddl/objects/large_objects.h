@@ -23,4 +23,6 @@ Result<std::vector<std::string>> LargeObjectHoldings(SessionCatalog& catalog, Oi
 // How many objects of another database do so.
 Result<size_t> CountLargeObjectHoldings(SessionCatalog& catalog, Oid database, Oid role);
 
+Result<bool> OwnLargeObjects(SessionCatalog& catalog, const std::vector<Oid>& roles);
+
 }  // namespace helios::compute

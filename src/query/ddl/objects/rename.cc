@@ -206,6 +206,7 @@ Status RenameTableConstraint(SessionCatalog& catalog, const ast::RenameStatement
     HELIOS_TRY(RequireFreeName(editor.current(), table->schema, statement.new_name));
     auto index = editor.Copy<catalog::Index>(constraint.index);
     index->name = statement.new_name;
+    index->local_name.clear();
     editor.Put(std::move(index));
   }
   editor.Put(std::move(table));

@@ -141,7 +141,7 @@ Status TableBuilder::InheritCheck(const catalog::Table& parent, const catalog::C
     number = table_->FindColumn(parent.FindColumn(number)->name)->number;
   }
   check.is_local = false;
-  check.validated = true;  // There are no rows.
+  check.validated = check.enforced = true;  // There are no rows.
   check.comment.clear();
   table_->constraints.push_back(std::move(check));
   return Status::Ok();

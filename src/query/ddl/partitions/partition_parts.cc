@@ -44,8 +44,10 @@ ast::NameList NamesOf(const catalog::Table& table, const std::vector<int16_t>& c
   return names;
 }
 
-ast::Constraint AsWritten(const catalog::Snapshot& snapshot, const catalog::Table& table,
-                          const catalog::Constraint& constraint) {
+}  // namespace
+
+ast::Constraint KeyAsWritten(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                             const catalog::Constraint& constraint) {
   ast::Constraint written;
   written.columns = NamesOf(table, constraint.columns);
   written.deferrable = constraint.deferrable;
@@ -76,10 +78,9 @@ ast::Constraint AsWritten(const catalog::Snapshot& snapshot, const catalog::Tabl
   written.on_update = ActionOf(constraint.on_update);
   written.on_delete_columns = NamesOf(table, constraint.on_delete_set_columns);
   written.not_valid = !constraint.validated;
+  written.not_enforced = !constraint.enforced;
   return written;
 }
-
-}  // namespace
 
 bool IsSameIndex(const catalog::Table& above, const catalog::Index& wanted,
                  const catalog::Table& partition, const catalog::Index& own) {
@@ -204,7 +205,7 @@ Status AddIndexToPartition(QueryRunner& runner, Oid table, Oid wanted_oid, Oid p
   if (own == kInvalidOid && wanted.constraint != kInvalidOid) {
     const auto constraint =
         std::ranges::find(above.constraints, wanted.constraint, &catalog::Constraint::oid);
-    HELIOS_TRY(AddToPartition(runner, partition_oid, AsWritten(*snapshot, above, *constraint)));
+    HELIOS_TRY(AddToPartition(runner, partition_oid, KeyAsWritten(*snapshot, above, *constraint)));
     const catalog::Snapshot& now = *runner.catalog().Current();
     own = FindSameIndex(now, above, wanted, *now.FindTable(partition_oid));
     HELIOS_CHECK(own != kInvalidOid);
@@ -237,7 +238,7 @@ Status AddConstraintsToPartition(QueryRunner& runner, Oid table, Oid partition_o
     ast::Constraint written;
     if (is_reference) {
       if (FindReference(above, constraint, partition) != nullptr) continue;
-      written = AsWritten(*snapshot, above, constraint);
+      written = KeyAsWritten(*snapshot, above, constraint);
       if (same != nullptr) written.name.clear();  // Another constraint has it.
     } else {
       written.constraint = ast::ConstraintKind::kCheck;
@@ -285,7 +286,7 @@ std::vector<ast::Constraint> KeysAsWritten(const catalog::Snapshot& snapshot,
   std::vector<ast::Constraint> keys;
   for (const catalog::Constraint& constraint : table.constraints) {
     if (constraint.kind == ConstraintKind::kCheck) continue;
-    keys.push_back(AsWritten(snapshot, table, constraint));
+    keys.push_back(KeyAsWritten(snapshot, table, constraint));
   }
   return keys;
 }

@@ -37,4 +37,8 @@ const catalog::Constraint* FindReference(const catalog::Table& above,
 bool IsInherited(const catalog::Snapshot& snapshot, const catalog::Table& partition,
                  const catalog::Constraint& constraint);
 
+// A primary key, unique constraint or foreign key as a statement would say it.
+sql::ast::Constraint KeyAsWritten(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                                  const catalog::Constraint& constraint);
+
 }  // namespace helios::compute

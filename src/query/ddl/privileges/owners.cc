@@ -212,6 +212,15 @@ Status RunReassignOwned(SessionCatalog& catalog, const ast::ReassignOwnedStateme
 Status RunDropOwned(QueryRunner& runner, const ast::DropOwnedStatement& statement) {
   HELIOS_TRY(const std::vector<Oid> roles,
              RolesToEmpty(runner.catalog(), statement.roles, "drop", "drop"));
+  if (statement.refuses_owners) {
+    HELIOS_TRY(const bool has_large_objects, OwnLargeObjects(runner.catalog(), roles));
+    const catalog::Snapshot& snapshot = runner.catalog().Glance();
+    const auto would_go = [&snapshot](Oid oid) { return snapshot.FindDatabase(oid) == nullptr; };
+    if (has_large_objects || std::ranges::any_of(OwnedBy(snapshot, roles), would_go)) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("REVOKE ALL PRIVILEGES from a user who owns objects is not supported");
+    }
+  }
   HELIOS_TRY(DropLargeObjectsOf(runner.catalog(), roles));
   DdlEditor editor(runner.catalog());
   std::vector<Oid> targets = OwnedBy(editor.current(), roles);

@@ -282,6 +282,7 @@ Status TableAlteration::SetDefault(const ast::AlterCommand& command) {
   }
   // The sequence of a serial stays the column's own, but nothing needs it any more.
   column->sequence = kInvalidOid;
+  column->default_name.clear();
   if (command.action == AlterAction::kDropDefault) {
     column->default_sql.clear();
     return Status::Ok();

@@ -11,6 +11,7 @@
 #include "query/ddl/tables/alter_table.h"
 #include "query/ddl/tables/own_columns.h"
 #include "query/ddl/tables/rewrite_reason.h"
+#include "query/ddl/tables/table_options.h"
 #include "query/ddl/types/collations.h"
 #include "query/ddl/types/stored_composites.h"
 #include "query/session/access/schema_usage.h"
@@ -192,7 +193,7 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   SqlType type = column->type;
   if (command.column->type != nullptr) {
     HELIOS_TRY(type, sql::ResolveTypeName(*command.column->type, context));
-    column->declared_type.clear();
+    column->declared_type = command.column->declared_type;
   }
   HELIOS_TRY(RequireTypeUsage(runner_.catalog(), type.oid));
   HELIOS_TRY(
@@ -200,7 +201,8 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   // Without COLLATE it is that of the type again.
   Oid collation = kInvalidOid;
   if (!command.column->collation.empty()) {
-    HELIOS_TRY(collation, ResolveCollation(runner_.catalog(), command.column->collation, type));
+    HELIOS_TRY(collation, ResolveCollation(runner_.catalog(),
+                                           CollationOfNewColumn(*command.column, *table_), type));
   }
   if (column->generated && command.expr != nullptr) {
     return Error(ErrorCode::kInvalidColumnDefinition)

@@ -177,6 +177,10 @@ Status TableAlteration::ValidateConstraint(const ast::AlterCommand& command) {
           .Message("constraint \"{}\" of relation \"{}\" is not a foreign key or check constraint",
                    constraint.name, table_->name);
     }
+    if (!constraint.enforced) {
+      return Error(ErrorCode::kObjectNotInPrerequisiteState)
+          .Message("cannot validate disabled constraint \"{}\"", constraint.name);
+    }
     if (!constraint.validated) to_validate_.push_back(constraint.oid);
     constraint.validated = true;
     return Status::Ok();

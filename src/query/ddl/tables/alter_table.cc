@@ -68,7 +68,7 @@ Status TableAlteration::ChangeOwner(const ast::AlterCommand& command) {
 Status TableAlteration::ChangeOptions(const ast::AlterCommand& command) {
   asks_for_shards_ |= HasShardOptions(command.options);
   if (command.action == AlterAction::kResetOptions) {
-    for (const ast::Option& option : command.options) table_->options.erase(option.name);
+    for (const ast::Option& option : command.options) HELIOS_TRY(ResetOption(option.name));
     return Status::Ok();
   }
   HELIOS_TRY(SetOptions(command.options, table_.get()));
@@ -161,8 +161,7 @@ Status TableAlteration::ApplyToTable(const ast::AlterCommand& command) {
     case AlterAction::kSetCompression:  // Segments choose their own encodings.
       return Status::Ok();
     default:
-      return Error(ErrorCode::kFeatureNotSupported)
-          .Message("this form of ALTER TABLE is not supported");
+      return ApplyDialectCommand(command);
   }
 }
 

@@ -64,6 +64,13 @@ class TableAlteration {
   Status SetStatistics(const sql::ast::AlterCommand& command);
   Status SetLogged(bool is_logged);
 
+  // --- what only other dialects say (alter_dialect_fields.cc)
+  // 0A000 for any other command.
+  Status ApplyDialectCommand(const sql::ast::AlterCommand& command);
+  Status SwitchConstraint(const std::string& name, bool is_enforced);
+  Status RenameIndex(const sql::ast::AlterCommand& command);
+  Status ResetOption(const std::string& name);
+
   // --- the type of a column (alter_column_type.cc)
   Status AlterType(const sql::ast::AlterCommand& command);
   Status CheckReadersOf(const catalog::Column& column) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/index_names.h"
 #include "common/catalog/partition.h"
 #include "common/catalog/update_time.h"
 #include "common/types/io.h"
@@ -86,6 +87,9 @@ Result<std::shared_ptr<catalog::Table>> BeginTable(SessionCatalog& catalog,
   table->schema = schema;
   HELIOS_TRY(table->owner, OwnerOfNewIn(catalog, schema));
   HELIOS_TRY(SetOnCommit(statement.on_commit, table.get()));
+  if (statement.takes_schema_collation) {
+    table->default_collation = snapshot->FindSchema(schema)->default_collation;
+  }
   HELIOS_TRY(SetOptions(statement.options, table.get()));
   if (!statement.server.empty()) HELIOS_TRY(MakeForeign(catalog, statement, table.get()));
   ApplyDefaultPrivileges(catalog, table.get());
@@ -232,6 +236,9 @@ Status TableBuilder::AddLike(const ast::LikeClause& like) {
   const bool with_comments = (like.including & ast::LikeClause::kComments) != 0;
   std::map<int16_t, int16_t> numbers;
   HELIOS_TRY(CopyColumns(*source, like.including, &numbers));
+  if ((like.including & ast::LikeClause::kDialectFields) != 0) {
+    table_->default_collation = source->default_collation;
+  }
   if ((like.including & ast::LikeClause::kConstraints) != 0) {
     for (const catalog::Constraint& constraint : source->constraints) {
       if (constraint.kind != catalog::ConstraintKind::kCheck) continue;
@@ -253,7 +260,7 @@ Status TableBuilder::AddLike(const ast::LikeClause& like) {
   }
   if ((like.including & ast::LikeClause::kIndexes) == 0) return Status::Ok();
   for (const Oid oid : source->indexes) {
-    HELIOS_TRY(CopyIndex(*source, *editor_.current().FindIndex(oid), with_comments));
+    HELIOS_TRY(CopyIndex(*source, *editor_.current().FindIndex(oid), like.including));
   }
   return Status::Ok();
 }
@@ -286,7 +293,7 @@ Status TableBuilder::CopyColumns(const catalog::Table& source, uint32_t includin
     HELIOS_TRY(const size_t index, PlaceColumn(std::move(copy)));
     (*numbers)[column.number] = table_->columns[index].number;
     if (identity) HELIOS_TRY(AddSequence(index, {}, /*identity=*/true));
-    if ((including & ast::LikeClause::kUpdateTimes) != 0 &&
+    if ((including & ast::LikeClause::kDialectFields) != 0 &&
         catalog::HasUpdateTime(source, column.name)) {
       HELIOS_TRY(const Oid trigger, catalog_.NewOid());
       catalog::SetUpdateTime(column.name, trigger, table_.get());
@@ -302,8 +309,11 @@ Status TableBuilder::CopyColumns(const catalog::Table& source, uint32_t includin
 }
 
 Status TableBuilder::CopyIndex(const catalog::Table& source, const catalog::Index& index,
-                               bool with_comments) {
+                               uint32_t including) {
   IndexSpec spec;
+  if ((including & ast::LikeClause::kDialectFields) != 0) {
+    spec.local_name = {.name = catalog::LocalNameOf(index), .begins_with_table = true};
+  }
   spec.unique = index.unique;
   spec.primary = index.primary;
   spec.nulls_distinct = index.nulls_distinct;
@@ -332,7 +342,7 @@ Status TableBuilder::CopyIndex(const catalog::Table& source, const catalog::Inde
     spec.included.push_back(source.FindColumn(number)->name);
   }
   HELIOS_TRY(std::shared_ptr<catalog::Index> copy, AddIndex(spec));
-  if (with_comments) copy->comments = index.comments;
+  if ((including & ast::LikeClause::kComments) != 0) copy->comments = index.comments;
   if (owner == source.constraints.end()) return Status::Ok();
   catalog::Constraint key;
   key.kind = owner->kind;

@@ -35,6 +35,10 @@ std::unique_ptr<ast::FunctionCall> CallOn(std::string function, const catalog::C
   return call;
 }
 
+ast::LocalName KeptName(const catalog::Index& index) {
+  return {.name = index.local_name, .begins_with_table = index.name != index.local_name};
+}
+
 // Thread safety: none. Lifetime: what it is made of outlives it.
 class Derivation {
  public:
@@ -142,7 +146,9 @@ class Derivation {
       drop.objects.emplace_back().names = {steps_.relation.schema, index.name};
       UtilityResult result;
       HELIOS_TRY(RunDrop(session_.runner(), drop, &result));
-      return RunCreateIndex(session_, *MakeIndex(index.name, keys, index.unique));
+      const auto create = MakeIndex(KeptName(index), keys, index.unique);
+      if (index.local_name.empty()) create->name = index.name;
+      return RunCreateIndex(session_, *create);
     }
     if (owner->kind == catalog::ConstraintKind::kExclusion) return Status::Ok();
     Add(AlterAction::kDropConstraint, owner->name);
@@ -151,6 +157,7 @@ class Derivation {
     key->constraint =
         index.primary ? ast::ConstraintKind::kPrimaryKey : ast::ConstraintKind::kUnique;
     key->name = owner->name;
+    key->local_name = KeptName(index);
     for (const catalog::IndexKey& part : keys) {
       key->columns.push_back(table_.FindColumn(part.column)->name);
     }
@@ -158,16 +165,17 @@ class Derivation {
     return RunSteps();
   }
 
-  std::unique_ptr<ast::CreateIndexStatement> MakeIndex(const std::string& name,
+  std::unique_ptr<ast::CreateIndexStatement> MakeIndex(const ast::LocalName& name,
                                                        const std::vector<catalog::IndexKey>& keys,
                                                        bool is_unique) const {
     auto index = std::make_unique<ast::CreateIndexStatement>();
-    index->name = name;
+    index->local_name = name;
     index->relation = steps_.relation;
     index->unique = is_unique;
     index->access_method = "btree";
     for (const catalog::IndexKey& key : keys) {
       ast::IndexElement& element = index->elements.emplace_back();
+      index->prefix_lengths.push_back(key.prefix_length);
       element.column = table_.FindColumn(key.column)->name;
       if (key.descending) element.direction = ast::SortDirection::kDescending;
       element.nulls = key.nulls_first ? ast::NullsOrder::kFirst : ast::NullsOrder::kLast;
@@ -185,10 +193,9 @@ class Derivation {
     });
     if (is_there) return Status::Ok();
     std::vector<catalog::IndexKey> keys;
-    for (const int16_t number : columns) keys.emplace_back().column = number;
-    const auto index = MakeIndex(command_.name, keys, /*is_unique=*/false);
-    index->if_not_exists = true;
-    return RunCreateIndex(session_, *index);
+    keys.reserve(columns.size());
+    for (const int16_t number : columns) keys.push_back({.column = number, .nulls_first = true});
+    return RunCreateIndex(session_, *MakeIndex(command_.local_name, keys, /*is_unique=*/false));
   }
 
   // --- texts

@@ -238,7 +238,8 @@ Status TableBuilder::AddForeignKey(const ast::Constraint& definition, const std:
   key.match_full = definition.match == ast::ForeignKeyMatch::kFull;
   key.deferrable = definition.deferrable;
   key.initially_deferred = definition.initially_deferred;
-  key.validated = !definition.not_valid;
+  key.enforced = !definition.not_enforced;
+  key.validated = key.enforced && !definition.not_valid;
   added_constraints_.push_back(key.oid);
   const Oid parent_oid = key.referenced_table;
   table_->constraints.push_back(std::move(key));

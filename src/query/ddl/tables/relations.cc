@@ -143,6 +143,7 @@ Status RenameRelation(SessionCatalog& catalog, const ast::RenameStatement& state
     HELIOS_TRY(RequireFreeTableName(editor.current(), object->schema, statement.new_name));
   }
   std::shared_ptr<catalog::Object> copy = editor.CopyObject(object->oid);
+  if (copy->kind() == ObjectKind::kIndex) static_cast<catalog::Index&>(*copy).local_name.clear();
   copy->name = statement.new_name;
   editor.Put(copy);
   if (copy->kind() == ObjectKind::kIndex) {

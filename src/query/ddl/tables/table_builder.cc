@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/field_options.h"
 #include "common/catalog/names.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/expr/function_registry.h"
@@ -15,6 +16,7 @@
 #include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/tables/exclusion.h"
 #include "query/ddl/tables/own_columns.h"
+#include "query/ddl/tables/table_options.h"
 #include "query/ddl/types/collations.h"
 #include "query/ddl/types/stored_composites.h"
 #include "query/session/access/name_resolution.h"
@@ -91,6 +93,7 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
   catalog::Column column;
   column.number = static_cast<int16_t>(table_->columns.size() + 1);
   column.name = definition.name;
+  column.declared_type = definition.declared_type;
   const Oid serial = SerialType(*definition.type);
   if (serial != kInvalidOid) {
     column.type = {serial};
@@ -108,7 +111,8 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
                            column.type.oid));
   }
   if (!definition.collation.empty()) {
-    HELIOS_TRY(column.collation, ResolveCollation(catalog_, definition.collation, column.type));
+    HELIOS_TRY(column.collation,
+               ResolveCollation(catalog_, CollationOfNewColumn(definition, *table_), column.type));
   }
   HELIOS_TRY(const size_t index, PlaceColumn(std::move(column)));
   if (serial != kInvalidOid) {
@@ -324,7 +328,8 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
   }
   check.name = definition.name;
   check.check_sql = std::move(bound.sql);
-  check.validated = !definition.not_valid;
+  check.enforced = !definition.not_enforced;
+  check.validated = check.enforced && !definition.not_valid;
   check.no_inherit = definition.no_inherit;
   HELIOS_TRY(const bool is_known, MergeCheck(check));
   if (is_known) return Status::Ok();
@@ -346,6 +351,10 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
 }
 
 Status TableBuilder::Finish() {
+  if (table_->options.contains(catalog::kDisabledConstraintsOption) ||
+      !std::ranges::all_of(table_->constraints, &catalog::Constraint::enforced)) {
+    HELIOS_TRY(CheckMayDisableConstraints(editor_.current(), *table_));
+  }
   editor_.Put(table_);
   return Status::Ok();
 }

@@ -66,8 +66,12 @@ class TableBuilder {
     std::vector<std::string> included;
     const sql::ast::Expr* predicate = nullptr;
     std::map<std::string, std::string> options;
+    sql::ast::LocalName local_name;       // Instead of `name`.
+    std::vector<int32_t> prefix_lengths;  // Empty, or one for each element.
   };
   Result<std::shared_ptr<catalog::Index>> AddIndex(const IndexSpec& spec);
+  // Gives the index both its names. 42P07: another index of the table has the local one.
+  Status NameLocally(const sql::ast::LocalName& name, catalog::Index* index) const;
 
   // Names and types of the live columns, as expressions of the table see them.
   std::vector<sql::TableColumn> ExpressionColumns() const;
@@ -123,7 +127,7 @@ class TableBuilder {
   // The parts of AddLike. `numbers` gets the new number of each column of the source.
   Status CopyColumns(const catalog::Table& source, uint32_t including,
                      std::map<int16_t, int16_t>* numbers);
-  Status CopyIndex(const catalog::Table& source, const catalog::Index& index, bool with_comments);
+  Status CopyIndex(const catalog::Table& source, const catalog::Index& index, uint32_t including);
   Status AddCheck(const sql::ast::Constraint& constraint);
   Status AddExclusion(const sql::ast::Constraint& constraint);
   // ADD CONSTRAINT ... USING INDEX: `spec` gets the index's columns and name.
@@ -141,6 +145,8 @@ class TableBuilder {
   // `name` gets the part that an index without a name takes from this element.
   Result<catalog::IndexKey> MakeIndexKey(const sql::ast::IndexElement& element,
                                          const catalog::IndexMethod& method, std::string* name);
+  // `about`: its keys, for a name that has to be made.
+  Status NameIndex(const IndexSpec& spec, const std::string& about, catalog::Index* index) const;
   // The text to keep of an index's WHERE.
   Result<catalog::Definition> BindPredicate(const sql::ast::Expr& predicate);
   Result<int16_t> ColumnNumber(const std::string& name, std::string_view what) const;
@@ -166,5 +172,8 @@ Status ApplySequenceOptions(SessionCatalog& catalog, const std::vector<sql::ast:
 
 // What an index calls a part of it that is an expression.
 std::string NameOfPart(const sql::ast::Expr& expr);
+
+// 0A000 for a table that shares its constraints with others.
+Status CheckMayDisableConstraints(const catalog::Snapshot& snapshot, const catalog::Table& table);
 
 }  // namespace helios::compute

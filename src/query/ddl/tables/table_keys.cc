@@ -49,8 +49,8 @@ std::vector<TableBuilder::Waiting> TableBuilder::WithoutRepeatedKeys(
     // Whoever names both, as MySQL's clients do, will drop each by its name.
     const auto twin = std::ranges::find_if(kept, [&one](const Waiting& other) {
       return MakesIndex(*one.constraint) && !IsPrimary(*one.constraint) &&
-             MakesIndex(*other.constraint) && (one.name.empty() || other.name.empty()) &&
-             one.KeyColumns() == other.KeyColumns() &&
+             MakesIndex(*other.constraint) && one.constraint->local_name.name.empty() &&
+             (one.name.empty() || other.name.empty()) && one.KeyColumns() == other.KeyColumns() &&
              HaveSameProperties(*one.constraint, *other.constraint);
     });
     if (twin == kept.end()) {
@@ -98,7 +98,8 @@ Status TableBuilder::AddKey(const Waiting& key) {
                    .deferrable = definition.deferrable,
                    .nulls_distinct = !definition.nulls_not_distinct,
                    .columns = key.KeyColumns(),
-                   .included = definition.including};
+                   .included = definition.including,
+                   .local_name = definition.local_name};
     for (const ast::Option& option : definition.options) spec.options[option.name] = option.text;
     HELIOS_TRY(RequireCreate(catalog_, table_->schema));
     HELIOS_TRY(index, AddIndex(spec));

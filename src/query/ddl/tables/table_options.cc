@@ -7,6 +7,10 @@
 
 #include "common/base/ascii.h"
 #include "common/base/compression_mode.h"
+#include "common/base/error_reasons.h"
+#include "common/catalog/collation.h"
+#include "common/catalog/field_options.h"
+#include "common/catalog/names.h"
 #include "common/types/io.h"
 #include "query/ddl/sharding/shards.h"
 #include "query/sql/dialect_registry.h"
@@ -115,6 +119,12 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
       HELIOS_TRY(sql::CheckWrittenQuery(name, value));
     } else if (table->table_kind == catalog::TableKind::kView) {
       HELIOS_TRY(CheckViewOption(name, value));
+    } else if (name == catalog::kDefaultCollationOption) {
+      HELIOS_TRY(CheckDefaultCollation(value));
+      table->default_collation = value;
+      continue;
+    } else if (name == catalog::kDisabledConstraintsOption) {
+      HELIOS_TRY(catalog::ParseNameList(value));
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.
     } else {
@@ -154,6 +164,21 @@ Status ResolveColumnLists(const std::vector<sql::ast::Option>& options, const Ty
     HELIOS_TRY(key, sql::ReadShardKey(key, *table));
   }
   return Status::Ok();
+}
+
+Status CheckDefaultCollation(const std::string& name) {
+  if (name.empty() ||
+      std::ranges::count(catalog::PredefinedCollations(), name, &catalog::Collation::name) != 0) {
+    return Status::Ok();
+  }
+  return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownCollation)
+      .Message("collation \"{}\" does not exist", "pg_catalog." + name);
+}
+
+sql::ast::NameList CollationOfNewColumn(const sql::ast::ColumnDefinition& column,
+                                        const catalog::Table& table) {
+  if (!column.takes_table_collation || table.default_collation.empty()) return column.collation;
+  return {"pg_catalog", table.default_collation};
 }
 
 }  // namespace helios::compute

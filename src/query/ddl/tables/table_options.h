@@ -5,6 +5,7 @@
 #include "common/catalog/objects.h"
 #include "common/types/type_lookup.h"
 #include "query/sql/ast/dml.h"
+#include "query/sql/ast/table.h"
 
 namespace helios::compute {
 
@@ -15,5 +16,11 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
 // 22023 for columns that there are not, and for those that nothing can be sorted by.
 Status ResolveColumnLists(const std::vector<sql::ast::Option>& options, const TypeLookup& types,
                           catalog::Table* table);
+
+// 42704 unless the name is empty, or that of a predefined collation.
+Status CheckDefaultCollation(const std::string& name);
+// What the definition says, or the table's default where it asks for that. Empty: the type's.
+sql::ast::NameList CollationOfNewColumn(const sql::ast::ColumnDefinition& column,
+                                        const catalog::Table& table);
 
 }  // namespace helios::compute

@@ -18,6 +18,7 @@
 #include "query/session/session_parts.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
+#include "query/sql/stored/dialect_marks.h"
 #include "query/sql/stored/result_collations.h"
 #include "query/sql/stored/view_rules.h"
 #include "query/sql/stored/warehouse_tables.h"
@@ -59,8 +60,7 @@ bool IsUsed(const catalog::Snapshot& snapshot, const catalog::Table& view) {
          !snapshot.UsersOf(catalog::RowTypeOf(view.oid)).empty();
 }
 
-Result<std::vector<catalog::Column>> ColumnsOfView(const catalog::Snapshot& snapshot,
-                                                   const sql::ViewDefinition& definition,
+Result<std::vector<catalog::Column>> ColumnsOfView(const sql::ViewDefinition& definition,
                                                    const std::vector<Oid>& collations) {
   std::vector<catalog::Column> columns;
   for (const sql::plan::OutputColumn& output : definition.columns) {
@@ -73,7 +73,7 @@ Result<std::vector<catalog::Column>> ColumnsOfView(const catalog::Snapshot& snap
     if (!collations.empty()) column.collation = collations[columns.size()];
     column.name = output.name;
     column.type = output.type;
-    column.declared_type = sql::DeclaredTypeOf(snapshot, output.table, output.column_number);
+    column.declared_type = output.declared_type;
     columns.push_back(std::move(column));
   }
   return columns;
@@ -123,6 +123,7 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   catalog::Table with_options;
   with_options.table_kind = catalog::TableKind::kView;
   HELIOS_TRY(SetOptions(statement.options, &with_options));
+  sql::SetViewDialect(&with_options);
   HELIOS_TRY(context.view_rules, sql::RulesOfView(with_options));
   HELIOS_TRY(sql::ViewDefinition definition,
              sql::AnalyzeView(*statement.query, statement.columns, context,
@@ -160,10 +161,11 @@ Status RunCreateView(SessionCatalog& catalog, const ast::CreateViewStatement& st
   }
   HELIOS_TRY(const std::vector<Oid> collations,
              sql::ResultCollations(*statement.query, /*is_view=*/true, context));
-  HELIOS_TRY(view->columns, ColumnsOfView(*seen, definition, collations));
+  HELIOS_TRY(view->columns, ColumnsOfView(definition, collations));
   view->view_sql = std::move(definition.sql);
   view->depends_on = std::move(definition.depends_on);
   view->options = std::move(with_options.options);
+  sql::SetViewDialect(view.get());
   if (const catalog::Table* const old = editor.current().FindTable(view->oid)) {
     KeepColumnGrants(*old, view.get());
     if (sql::BindsLate(*view)) KeepViewSecurity(*old, view.get());

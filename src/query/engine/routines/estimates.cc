@@ -33,7 +33,8 @@ class EstimateRows : public expr::TableFunctionState {
 
  private:
   Status StartQuery(double confidence) {
-    HELIOS_TRY(const std::vector<sql::RawStatement> statements, sql::Parse(text_));
+    HELIOS_TRY(const std::vector<sql::RawStatement> statements,
+               sql::Parse(text_, {.cuts_names = true}));
     if (statements.size() != 1) {
       return Error(ErrorCode::kSyntaxError).Message("exactly one statement is expected here");
     }

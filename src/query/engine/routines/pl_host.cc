@@ -99,7 +99,7 @@ Result<SqlType> PlHost::ResolveType(std::string_view text) {
     name.percent_type = true;
     HELIOS_TRY(type, ResolveDeclaredType(catalog, name));
   } else {
-    HELIOS_TRY(const sql::ast::TypeName name, sql::ParseTypeName(text));
+    HELIOS_TRY(const sql::ast::TypeName name, sql::ParseTypeName(text, {.cuts_names = true}));
     HELIOS_TRY(type, ResolveDeclaredType(catalog, name));
   }
   HELIOS_TRY(NoteUse(type));

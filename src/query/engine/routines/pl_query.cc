@@ -10,6 +10,7 @@
 #include "query/session/statement_names.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/dialect_registry.h"
+#include "query/sql/long_names.h"
 #include "query/sql/parser/parser.h"
 #include "query/sql/plan/node.h"
 #include "query/sql/plan/source_nodes.h"
@@ -99,7 +100,8 @@ Status ParseAssignment(const std::string& text, PlQuery::Parsed* parsed) {
 }
 
 // `routine`: the one that the text is of; null: it is PostgreSQL's.
-Status ParsePiece(const pl::QueryText& text, const RoutineFrame* routine, PlQuery::Parsed* parsed) {
+Status ParsePiece(const pl::QueryText& text, const RoutineFrame* routine, bool cuts_names,
+                  PlQuery::Parsed* parsed) {
   switch (text.kind) {
     case pl::QueryKind::kExpression:
       parsed->text = std::string(kSelect) + text.text;
@@ -117,7 +119,8 @@ Status ParsePiece(const pl::QueryText& text, const RoutineFrame* routine, PlQuer
                routine->dialect->ReadOnlyStatement(parsed->text, routine->modes));
     if (parsed->statement != nullptr) return Status::Ok();
   }
-  HELIOS_TRY(std::vector<sql::RawStatement> statements, sql::Parse(parsed->text));
+  HELIOS_TRY(std::vector<sql::RawStatement> statements,
+             sql::Parse(parsed->text, {.cuts_names = cuts_names}));
   if (statements.size() != 1) {
     return Error(ErrorCode::kSyntaxError).Message("exactly one statement is expected here");
   }
@@ -173,12 +176,13 @@ Result<std::unique_ptr<PlQuery>> PlQuery::Make(SessionImpl& session, const pl::Q
 
 Status PlQuery::CheckSyntax(const pl::QueryText& text) {
   Parsed parsed;
-  Status status = ParsePiece(text, nullptr, &parsed);
+  Status status = ParsePiece(text, nullptr, /*cuts_names=*/true, &parsed);
   return Placed(std::move(status), parsed.prefix_length);
 }
 
 Status PlQuery::Parse(const pl::QueryText& text) {
-  HELIOS_TRY(ParsePiece(text, session_.state().frames().routine(), &parsed_));
+  HELIOS_TRY(ParsePiece(text, session_.state().frames().routine(),
+                        !sql::UsesLongName(text.text, session_.catalog().Glance()), &parsed_));
   prepared_ = std::make_shared<PreparedStatement>();
   prepared_->rules = &session_.state().rules();
   // The routine itself gives the row to the variables.

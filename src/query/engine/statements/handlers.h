@@ -79,6 +79,7 @@ Status RunCopy(QueryRunner& runner, const ast::CopyStatement& statement, ResultS
 Status RunCall(SessionImpl& session, const ast::CallStatement& statement, const Portal& portal,
                ResultSink& sink, UtilityResult* result);
 Status RunDo(SessionImpl& session, const ast::DoStatement& statement);
+Status RunDerived(SessionImpl& session, const ast::DerivedStatement& statement, ResultSink& sink);
 // What clients are told of a CALL before it runs. `declared`: the types of its parameters.
 Result<StatementDescription> DescribeCall(SessionImpl& session, const ast::CallStatement& statement,
                                           const std::vector<Oid>& declared);

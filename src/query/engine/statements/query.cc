@@ -382,8 +382,7 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
     column.name =
         index < wanted.column_names.size() ? wanted.column_names[index] : plan.output[index].name;
     column.type = plan.output[index].type;
-    column.declared_type = sql::DeclaredTypeOf(*catalog.Current(), plan.output[index].table,
-                                               plan.output[index].column_number);
+    column.declared_type = plan.output[index].declared_type;
     if (column.type.oid == type_oid::kUnknown) column.type = kText;
     if (column.type.oid == type_oid::kRecord) {
       return Error(ErrorCode::kInvalidTableDefinition)

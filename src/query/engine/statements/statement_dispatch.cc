@@ -36,6 +36,7 @@ bool IsAllowedReadOnly(const ast::Statement& statement) {
     case StatementKind::kSet:
     case StatementKind::kPerform:  // What they run is looked at for itself.
     case StatementKind::kSeries:
+    case StatementKind::kDerived:
     case StatementKind::kShow:
     case StatementKind::kPrepare:
     case StatementKind::kExecute:
@@ -254,6 +255,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(*this, Set, &result)
       HELIOS_RUN(runner_, Perform, portal, &result)
       HELIOS_RUN(*this, Series, portal, sink, &result)
+      HELIOS_RUN(*this, Derived, sink)
       HELIOS_RUN(*this, Show, &result)
       HELIOS_RUN(*this, Prepare, text)
       HELIOS_RUN(*this, Execute, sink, &result)
@@ -284,6 +286,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, CreateView)
       HELIOS_RUN(runner_, RefreshView)
       HELIOS_RUN(*this, CreateSchema, sink)
+      HELIOS_RUN(catalog_, AlterSchema)
       HELIOS_RUN(catalog_, CreateType)
       HELIOS_RUN(catalog_, AlterEnum)
       HELIOS_RUN(catalog_, CreateDomain)

@@ -104,6 +104,7 @@ std::string_view EventOfUtility(const sql::ast::Statement& statement) {
       return "ddl";
     // What these run is audited for itself.
     case Kind::kSeries:
+    case Kind::kDerived:
     case Kind::kPrepare:
     case Kind::kExecute:
     case Kind::kExplain:

@@ -14,6 +14,7 @@ std::vector<FieldDescription> FieldsOf(const sql::plan::Plan& plan, const TypeLo
     fields.push_back(MakeField(column.name, column.type, lookup));
     fields.back().table = column.table;
     fields.back().column_number = column.column_number;
+    fields.back().declared_type = column.declared_type;
   }
   return fields;
 }
@@ -55,7 +56,6 @@ std::optional<FieldOrigin> OriginOf(const catalog::Snapshot& snapshot,
                index->keys.end();
   });
   origin.is_identity = column->sequence != kInvalidOid;
-  origin.declared_type = column->declared_type;
   return origin;
 }
 

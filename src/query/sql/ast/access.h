@@ -109,7 +109,9 @@ struct DropOwnedStatement : StatementOf<StatementKind::kDropOwned> {
   std::vector<RoleName> roles;
   DropBehavior behavior = DropBehavior::kRestrict;
 
-  HELIOS_AST_FIELDS(DropOwnedStatement, roles, behavior)
+  bool refuses_owners = false;  // Of other dialects: 0A000 if more than privileges would go.
+
+  HELIOS_AST_FIELDS(DropOwnedStatement, roles, behavior, refuses_owners)
 };
 
 }  // namespace helios::sql::ast

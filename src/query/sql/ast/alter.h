@@ -51,16 +51,20 @@ enum class AlterAction : uint8_t {
   kNoForceRowSecurity,
   kAttachPartition,
   kDetachPartition,
-  kForeignOptions,  // Of the column `name`, or else of the table.
-  kMoveColumn,      // Behind the column `word`, or to the front: query/sql/stored/column_order.h.
-  kSetUpdateTime,   // ON UPDATE CURRENT_TIMESTAMP of the column.
-  kResetColumn,     // Takes that, and the comment, from the column.
+  kForeignOptions,    // Of the column `name`, or else of the table.
+  kMoveColumn,        // Behind the column `word`, or to the front: query/sql/stored/column_order.h.
+  kSetUpdateTime,     // ON UPDATE CURRENT_TIMESTAMP of the column.
+  kResetColumn,       // Takes that, and the comment, from the column.
+  kNameDefault,       // The column's default is called `word`, and was written as `source`.
+  kEnableConstraint,  // A check or foreign key counts for new rows again.
+  kDisableConstraint,
+  kRenameIndex,  // The index `name` of the schema gets the `local_name`.
   // What the next ones mean depends on the table. Each stands alone in its statement, and becomes
   // some of those above: query/ddl/tables/derived_commands.h.
   kDropPrimaryKey,
   kAllowNull,         // DROP NOT NULL, unless the column is in the primary key.
   kShrinkKeys,        // Keys and indexes lose the `columns`, unless they have no others.
-  kIndexColumns,      // Makes the index `name` over the `columns`, unless one begins with them.
+  kIndexColumns,      // Makes the index `local_name`, unless one begins with the `columns`.
   kKeepBytes,         // Makes a column of bytes one of texts (`word` "text"), or the reverse.
   kSetCollation,      // Gives all columns of texts the collation of `column`.
   kEnsureIdentity,    // Makes the column an identity column that goes on behind its values.
@@ -90,10 +94,12 @@ struct AlterCommand {
   std::unique_ptr<TypeName> of_type;
   bool keeps_scale = false;  // kAlterType: refused if a number would lose digits of its scale.
   NameList columns;
+  LocalName local_name;
+  std::string source;
 
   HELIOS_AST_FIELDS(AlterCommand, action, name, column_number, if_exists, if_not_exists, behavior,
                     column, expr, constraint, options, owner, number, word, relation, bound,
-                    concurrently, of_type, keeps_scale, columns)
+                    concurrently, of_type, keeps_scale, columns, local_name, source)
 };
 
 // `object_type` says which word the user wrote: TABLE, INDEX, VIEW, SEQUENCE, TYPE, ...

@@ -52,8 +52,17 @@ struct CreateSchemaStatement : StatementOf<StatementKind::kCreateSchema> {
   std::unique_ptr<RoleName> owner;
   bool if_not_exists = false;
   std::vector<StatementPtr> elements;
+  std::string default_collation;  // Of other dialects: catalog::Schema.
 
-  HELIOS_AST_FIELDS(CreateSchemaStatement, name, owner, if_not_exists, elements)
+  HELIOS_AST_FIELDS(CreateSchemaStatement, name, owner, if_not_exists, elements, default_collation)
+};
+
+// Of other dialects.
+struct AlterSchemaStatement : StatementOf<StatementKind::kAlterSchema> {
+  std::string name;
+  std::string default_collation;
+
+  HELIOS_AST_FIELDS(AlterSchemaStatement, name, default_collation)
 };
 
 enum class TypeForm : uint8_t { kEnum, kComposite, kRange, kShell, kBase };

@@ -1,8 +1,8 @@
-// Tables, columns, constraints and indexes: CREATE TABLE, CREATE TABLE AS, ALTER TABLE, CREATE
-// INDEX.
+// Tables, columns and constraints: CREATE TABLE and CREATE TABLE AS.
 #pragma once
 
 #include "query/sql/ast/dml.h"
+#include "query/sql/ast/index.h"
 
 namespace helios::sql::ast {
 
@@ -115,13 +115,15 @@ struct Constraint {
   bool initially_deferred = false;
   bool no_inherit = false;
   bool not_valid = false;
+  bool not_enforced = false;  // kCheck, kForeignKey
+  LocalName local_name;       // kPrimaryKey, kUnique: instead of `name`.
   int location = -1;
 
   HELIOS_AST_FIELDS(Constraint, constraint, name, expr, identity_always, options, columns,
                     including, nulls_not_distinct, using_index, tablespace, exclusions,
                     access_method, where, referenced, referenced_columns, match, on_update,
                     on_delete, on_delete_columns, deferrable, initially_deferred, no_inherit,
-                    not_valid)
+                    not_valid, not_enforced, local_name)
 };
 
 struct ColumnDefinition {
@@ -133,9 +135,11 @@ struct ColumnDefinition {
   std::vector<Constraint> constraints;
   std::vector<Option> foreign_options;
   int location = -1;
+  bool takes_table_collation = false;  // Instead of `collation`, if the table has a default.
+  std::string declared_type;           // For catalog::Column::declared_type.
 
   HELIOS_AST_FIELDS(ColumnDefinition, name, type, collation, storage, compression, constraints,
-                    foreign_options)
+                    foreign_options, takes_table_collation, declared_type)
 };
 
 // LIKE relation INCLUDING ...
@@ -143,7 +147,8 @@ struct LikeClause {
   static constexpr uint32_t kComments = 1, kCompression = 2, kConstraints = 4, kDefaults = 8,
                             kGenerated = 16, kIdentity = 32, kIndexes = 64, kStatistics = 128,
                             kStorage = 256;
-  static constexpr uint32_t kUpdateTimes = 1U << 31;  // Of MySQL; INCLUDING ALL leaves it out.
+  // ON UPDATE, local names of indexes and the default collation. INCLUDING ALL leaves them out.
+  static constexpr uint32_t kDialectFields = 1U << 31;
   RelationName relation;
   uint32_t including = 0;    // Bits from above.
   size_t before_column = 0;  // How many column definitions stood before it.
@@ -191,9 +196,11 @@ struct CreateTableStatement : StatementOf<StatementKind::kCreateTable> {
   std::string server;  // Of CREATE FOREIGN TABLE, like the next; empty otherwise.
   std::vector<Option> foreign_options;
 
-  HELIOS_AST_FIELDS(CreateTableStatement, relation, if_not_exists, columns, constraints, likes,
-                    inherits, partition_of, partition_by, of_type, options, on_commit, tablespace,
-                    access_method, server, foreign_options)
+  bool takes_schema_collation = false;  // As its default, unless an option names one.
+
+  HELIOS_AST_FIELDS(CreateTableStatement, takes_schema_collation, relation, if_not_exists, columns,
+                    constraints, likes, inherits, partition_of, partition_by, of_type, options,
+                    on_commit, tablespace, access_method, server, foreign_options)
 };
 
 // CREATE TABLE AS and CREATE MATERIALIZED VIEW. SELECT INTO stays a SelectStatement with `into`.
@@ -211,25 +218,6 @@ struct CreateTableAsStatement : StatementOf<StatementKind::kCreateTableAs> {
 
   HELIOS_AST_FIELDS(CreateTableAsStatement, relation, if_not_exists, materialized_view, columns,
                     options, on_commit, tablespace, access_method, with_data, query)
-};
-
-struct CreateIndexStatement : StatementOf<StatementKind::kCreateIndex> {
-  std::string name;  // Empty: to be chosen.
-  RelationName relation;
-  bool unique = false;
-  bool concurrently = false;
-  bool if_not_exists = false;
-  bool nulls_not_distinct = false;
-  std::string access_method;  // "btree" unless given.
-  std::vector<IndexElement> elements;
-  NameList including;
-  std::vector<Option> options;
-  std::string tablespace;
-  ExprPtr where;
-
-  HELIOS_AST_FIELDS(CreateIndexStatement, name, relation, unique, concurrently, if_not_exists,
-                    nulls_not_distinct, access_method, elements, including, options, tablespace,
-                    where)
 };
 
 }  // namespace helios::sql::ast

@@ -270,7 +270,7 @@ bool WalkExprs(const Statement& root, const ConstExprVisitor& visit) {
   return WalkExprs(const_cast<Statement&>(root), [&visit](Expr& expr) { return visit(expr); });
 }
 
-void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit) {
+void WalkTexts(Expr& root, const std::function<void(std::string&)>& visit) {
   NameWalker<std::string>(visit).Node(root);
 }
 
@@ -295,5 +295,7 @@ void WalkTypes(Statement& root, const TypeVisitor& visit) {
 }
 
 void ReplaceExprs(ExprPtr& root, const ExprReplacer& replace) { Replacer(replace).Node(*root); }
+
+void ReplaceExprs(Statement& root, const ExprReplacer& replace) { Replacer(replace).Node(root); }
 
 }  // namespace helios::sql::ast

@@ -48,7 +48,7 @@ void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& 
 void ChangeRelations(Expr& root, const std::function<void(RelationName&)>& change);
 
 // Visits every text in the tree: names, words and constants.
-void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit);
+void WalkTexts(Expr& root, const std::function<void(std::string&)>& visit);
 
 // Visits every name of a type: those of casts, and of columns that functions in FROM have.
 using TypeVisitor = std::function<void(TypeName&)>;
@@ -59,5 +59,6 @@ void WalkTypes(Statement& root, const TypeVisitor& visit);
 // one.
 using ExprReplacer = std::function<ExprPtr(Expr&)>;
 void ReplaceExprs(ExprPtr& root, const ExprReplacer& replace);
+void ReplaceExprs(Statement& root, const ExprReplacer& replace);
 
 }  // namespace helios::sql::ast

@@ -91,6 +91,7 @@ struct SeriesStatement : StatementOf<StatementKind::kSeries> {
   // The transaction that is open is committed first, and what the parts have done behind them.
   bool commits = false;
   // Parts behind the main one only run if it has changed the catalog: CREATE TABLE IF NOT EXISTS.
+  // It is also the IF EXISTS of a main part that has none: COMMENT, OWNER TO and RENAME.
   bool may_end_early = false;
   // A part that finds its object there already ends the series with a notice.
   bool skips_duplicate = false;
@@ -98,6 +99,17 @@ struct SeriesStatement : StatementOf<StatementKind::kSeries> {
   const Statement& MainPart() const { return *parts[main]; }
 
   HELIOS_AST_FIELDS(SeriesStatement, parts, main, commits, may_end_early, skips_duplicate)
+};
+
+struct Derivation;  // query/sql/derivation.h
+
+// A statement of a dialect whose steps depend on the catalog.
+struct DerivedStatement : StatementOf<StatementKind::kDerived> {
+  std::string_view name;  // As SQL calls it: "DROP TABLE". Lives for ever.
+  bool only_reads = false;
+  std::shared_ptr<const Derivation> derivation;  // Shared by the copies of the statement.
+
+  HELIOS_AST_FIELDS(DerivedStatement, name, only_reads, derivation)
 };
 
 // ALTER ROLE|DATABASE ... SET|RESET; ALTER ROLE ALL has neither role nor database.

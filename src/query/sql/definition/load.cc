@@ -5,6 +5,7 @@
 #include "common/catalog/routine.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/definition/naming.h"
+#include "query/sql/long_names.h"
 #include "query/sql/parser/parser.h"
 
 namespace helios::sql {
@@ -50,8 +51,9 @@ Result<std::vector<Tree>> LoadTrees(const BoundTree& bound, const SnapshotPtr& s
   return trees;
 }
 
-Result<std::vector<ast::StatementPtr>> ParseStatements(const std::string& text) {
-  HELIOS_TRY(std::vector<RawStatement> parsed, Parse(text));
+Result<std::vector<ast::StatementPtr>> ParseStatements(const std::string& text,
+                                                       const ParseOptions& options = {}) {
+  HELIOS_TRY(std::vector<RawStatement> parsed, Parse(text, options));
   std::vector<ast::StatementPtr> statements;
   statements.reserve(parsed.size());
   for (RawStatement& raw : parsed) statements.push_back(std::move(raw.statement));
@@ -93,7 +95,9 @@ Result<ast::StatementPtr> LoadQuery(const catalog::Definition& definition,
 
 Result<std::vector<ast::StatementPtr>> LoadBody(const catalog::Routine& routine,
                                                 const SnapshotPtr& snapshot) {
-  if (routine.analyzed_body.empty()) return ParseStatements(routine.body);
+  if (routine.analyzed_body.empty()) {
+    return ParseStatements(routine.body, {.cuts_names = !UsesLongName(routine.body, *snapshot)});
+  }
   return LoadStatements(routine.analyzed_body, snapshot, &routine);
 }
 

@@ -2,6 +2,8 @@
 // and the target type reads that. Casts that agree with PostgreSQL's do not come here.
 #include "dialect/common/functions/kernels/conversions.h"
 
+#include <utility>
+
 #include "common/base/ascii.h"
 #include "common/base/sqlstate.h"
 #include "common/expr/kernel/datetime_call.h"
@@ -239,6 +241,12 @@ Result<Numeric> DivideWithSixDigits(const Numeric& dividend, const Numeric& divi
   return quotient.Round(digits);
 }
 
+Result<std::string_view> CheckByteCount(std::string_view bytes, int32_t count_max) {
+  if (std::cmp_less_equal(bytes.size(), count_max)) return bytes;
+  return Error(ErrorCode::kStringTooLong)
+      .Message("value of {} bytes is too long for a column of {}", bytes.size(), count_max);
+}
+
 Result<bool> RaiseUsersError(std::string_view message) {
   HELIOS_TRY(const ErrorCode code, ErrorCodeOf("P0001"));
   return Error(code).Message("{}", message);
@@ -253,6 +261,7 @@ std::span<const KernelEntry> WarehouseConversionKernels() {
       {"warehouse_as_databricks", ConvertAs<kConvertsAsDatabricks>},
       {"warehouse_raise_error", Map<RaiseUsersError>},
       {"warehouse_divide", Map<DivideWithSixDigits>},
+      {"warehouse_fit_bytes", Map<CheckByteCount>},
   };
   return kKernels;
 }
