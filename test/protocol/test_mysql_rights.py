@@ -99,8 +99,10 @@ def test_a_trigger_writes_where_its_user_may_not(shop: Database) -> None:
 
 def test_a_caller_gets_no_statement_into_a_definers_procedure(shop: Database) -> None:
     shop.ask("CREATE PROCEDURE loads() SET foreign_key_checks = 1", f"GRANT EXECUTE ON {shop.name}.* TO reader")
-    ask_as(shop, "reader", "DO mysql.defer('', '', 'DELETE FROM parent')", "CALL loads()")
-    assert shop.ask("SELECT * FROM parent") == [(1,)]
+    shop.ask(f"GRANT CREATE ON {shop.name}.* TO reader", "CREATE PROCEDURE makes() CREATE TABLE late (id INT KEY)")
+    waits = "CREATE TABLE own (id INT, FOREIGN KEY (id) REFERENCES late (id))"
+    ask_as(shop, "reader", "SET foreign_key_checks = 0", waits, "CALL makes()", "CALL loads()")
+    assert "FOREIGN KEY" not in str(shop.ask("SHOW CREATE TABLE own"))
 
 
 def test_a_view_waits_for_its_table_whatever_its_text_holds(shop: Database) -> None:

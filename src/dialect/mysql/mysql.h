@@ -11,6 +11,8 @@ const Dialect& MySql();
 namespace mysql {
 // Among the options of a view: its query as it was written.
 inline constexpr char kMySqlQueryOption[] = "mysql_query";
+// Begins the name of the domain that a SET column has.
+inline constexpr char kSetPrefix[] = "set(";
 
 // What clients are told, and the number by which texts ask for it: /*!80036 … */.
 inline constexpr std::string_view kServerVersion = "8.0.36-HeliosDB";

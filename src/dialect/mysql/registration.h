@@ -10,7 +10,8 @@ inline constexpr CatalogMarks kMarks = {.dialect = "MySQL",
                                         .view_option = kMySqlQueryOption,
                                         .type_schema = "mysql",
                                         .routine_language = kProgramLanguage,
-                                        .primary_key_suffix = ".PRIMARY"};
+                                        .primary_key_suffix = ".PRIMARY",
+                                        .set_prefix = kSetPrefix};
 
 // Hands the dialect to the engine. Requires: as RegisterDialect.
 void Register();

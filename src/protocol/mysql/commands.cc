@@ -16,12 +16,6 @@ constexpr int64_t kGoodbyeUs = 2 * sys::kMicrosPerSecond;
 
 int64_t NowUs() { return sys::SystemClock().MonotonicMicros(); }
 
-std::string QuoteName(std::string_view name) {
-  std::string quoted = "`";
-  for (const char c : name) quoted.append(c == '`' ? 2 : 1, c);
-  return quoted + '`';
-}
-
 }  // namespace
 
 MySqlConnection::MySqlConnection(Server& server, sys::ListeningSocket::Accepted accepted,
@@ -290,7 +284,13 @@ Status MySqlConnection::RunQuietly(std::string_view text) {
 }
 
 Status MySqlConnection::UseDatabase(std::string_view name) {
-  HELIOS_TRY(RunQuietly("USE " + QuoteName(name)));
+  std::string decoded;
+  HELIOS_TRY(const std::string_view database, ToUtf8(name, &decoded));
+  HELIOS_TRY(ValidateUtf8(database));
+  const std::string logged = fmt::format("USE `{}`", database);
+  SilentSink sink;
+  HELIOS_TRY(ToldOutcome(
+      session()->ExecuteTree(sql::mysql::MakeUse(std::string(database)), logged, sink)));
   FollowSettings();
   return Status::Ok();
 }
@@ -384,8 +384,8 @@ bool MySqlConnection::ListFields(std::string_view payload) {
   std::string decoded;
   const auto name = ToUtf8(*table, &decoded);
   if (!name.ok()) return AnswerStatus(name.status());
-  const std::string text = "SELECT * FROM " + QuoteName(*name);
-  const auto prepared = session()->Prepare(text, {});
+  const std::string text = "SELECT";
+  const auto prepared = session()->Prepare(sql::mysql::MakeFieldList(std::string(*name)), text, {});
   MySqlSink sink = MakeSink(text);
   if (!prepared.ok()) return EndCommand(prepared.status(), sink, text);
   for (const compute::FieldDescription& field : *(*prepared)->description.fields) {

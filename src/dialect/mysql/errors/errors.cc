@@ -113,14 +113,6 @@ std::optional<WireError> DescribeByName(const ErrorInfo& error, const ErrorConte
       !context.account.empty()) {
     return WireError{1046, "3D000", "No database selected"};
   }
-  // The index of a key is called "table.key".
-  if (reason == kDuplicateRelation && name.ends_with(".PRIMARY")) {
-    return WireError{1068, "42000", "Multiple primary key defined"};
-  }
-  if (reason == kDuplicateRelation && name.contains('.')) {
-    return WireError{1061, "42000",
-                     fmt::format("Duplicate key name '{}'", name.substr(name.find('.') + 1))};
-  }
   if (reason == kUnknownCollation && name.starts_with("pg_catalog.")) {
     return WireError{1273, "HY000",
                      fmt::format("Unknown collation: '{}'", Without("pg_catalog.", name))};
@@ -215,11 +207,6 @@ WireError DescribeNotice(const ErrorInfo& notice) {
   }
   // IF EXISTS and IF NOT EXISTS turn errors into notices, which keep their reasons.
   return DescribeByReason(notice, {}).value_or(WireError{1105, "HY000", notice.message});
-}
-
-std::string RaiseOptions(std::string_view sqlstate, uint16_t number) {
-  return fmt::format("ERRCODE = '{}', DETAIL = '{}'", sqlstate,
-                     Signaled(sqlstate, number, "").info().detail);
 }
 
 WireError AccessDenied(std::string_view account, bool has_password) {

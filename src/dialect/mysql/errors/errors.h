@@ -25,9 +25,6 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context);
 // What a notice would be among MySQL's warnings. 1105: nothing that it knows.
 WireError DescribeNotice(const ErrorInfo& notice);
 
-// The options of a RAISE in a generated script that give its error this SQLSTATE and number.
-std::string RaiseOptions(std::string_view sqlstate, uint16_t number);
-
 // 1045. The client hears whether it has sent a password.
 WireError AccessDenied(std::string_view account, bool has_password);
 

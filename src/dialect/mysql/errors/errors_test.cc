@@ -73,8 +73,9 @@ TEST(Errors, SomeNamesHaveNumbersOfTheirOwn) {
         Failure(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateRelation, {std::move(name)}));
   };
   EXPECT_EQ(taken("t"), "1050 42S01 Table 't' already exists");
-  EXPECT_EQ(taken("t.k"), "1061 42000 Duplicate key name 'k'");
-  EXPECT_EQ(taken("t.PRIMARY"), "1068 42000 Multiple primary key defined");
+  EXPECT_EQ(taken("t.k"), "1050 42S01 Table 't.k' already exists");
+  EXPECT_EQ(Heard(Failure(ErrorCode::kDuplicateTable, ErrorReason::kDuplicateLocalIndex, {"k"})),
+            "1061 42000 Duplicate key name 'k'");
   EXPECT_EQ(
       Heard(Failure(ErrorCode::kUndefinedParameter, ErrorReason::kUnknownParameter, {"65536"})),
       "1390 HY000 Prepared statement contains too many placeholders");

@@ -9,6 +9,7 @@
 #include "common/catalog/objects.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/mysql/functions/system_variables.h"
 #include "dialect/mysql/parser/text_search.h"
 #include "dialect/mysql/rules/fit.h"
@@ -114,7 +115,8 @@ Status UseDatabase(const Call& call) {
     return Error(ErrorCode::kInvalidCatalogName).Message("Unknown database '{}'", name);
   }
   const LastingChange lasting(call.session);
-  HELIOS_TRY(SetSetting(catalog, "search_path", QuoteIdentifier(name), /*local=*/false));
+  HELIOS_TRY(
+      SetSetting(catalog, "search_path", sql::dialect::NameAsValue({name}), /*local=*/false));
   return call.ReturnNull();
 }
 
@@ -174,28 +176,6 @@ Status PrepareStatement(const Call& call) {
 Status Warn(const Call& call) {
   call.session.state().SendNotice(Notice::Severity::kWarning, "01000", call.Text(0));
   return call.ReturnNull();
-}
-
-// --- definitions that wait. The first arguments name a table and its parent.
-
-DeferredDefinitions::Key DeferredKey(const Call& call) {
-  return {call.session.state().role(), call.Text(0), call.Text(1)};
-}
-
-Status Defer(const Call& call) {
-  HELIOS_TRY(call.session.deferred_definitions().Add(DeferredKey(call), call.Text(2)));
-  return call.ReturnNull();
-}
-
-Status CountDeferred(const Call& call) {
-  return call.Return(
-      static_cast<int64_t>(call.session.deferred_definitions().Count(DeferredKey(call))));
-}
-
-Status TakeDeferred(const Call& call) {
-  const std::optional<std::string> sql =
-      call.session.deferred_definitions().Take(DeferredKey(call));
-  return sql.has_value() ? call.Return(*sql) : call.ReturnNull();
 }
 
 // --- values
@@ -308,8 +288,6 @@ struct Function {
 };
 constexpr Function kFunctions[] = {
     {"column_fact", TellFact<ColumnFact>},
-    {"defer", Defer},
-    {"deferred_count", CountDeferred},
     {"fit", Fit},
     {"found_rows", FoundRows},
     {"get_lock", GetLock},
@@ -323,6 +301,7 @@ constexpr Function kFunctions[] = {
     {"reset_system_variable", ResetSystem},
     {"routine_fact", TellFact<RoutineFact>},
     {"row_count", RowCount},
+    {"schema_fact", TellFact<SchemaFact>},
     {"search_query", SearchQuery},
     {"set_last_insert_id", SetLastInsertId},
     {"set_system_variable", SetSystem},
@@ -333,7 +312,6 @@ constexpr Function kFunctions[] = {
     {"system_real", SystemReal},
     {"system_text", SystemText},
     {"table_fact", TellFact<TableFact>},
-    {"take_deferred", TakeDeferred},
     {"unlock_tables", UnlockTables},
     {"use_database", UseDatabase},
     {"user_bytes", GetUser},

@@ -9,6 +9,7 @@
 #include "common/types/datetime/zone.h"
 #include "dialect/mysql/modes.h"
 #include "dialect/mysql/mysql.h"
+#include "dialect/mysql/system_views/shown_table.h"
 #include "dialect/mysql/system_views/variables.h"
 #include "query/engine/session_impl.h"
 #include "query/session/settings/session_settings.h"
@@ -248,6 +249,15 @@ Status SetOther(SessionImpl& session, const mysql::SystemVariable& variable,
   return Keep(session, variable.name, canonical);
 }
 
+std::string CollationOfDatabase(SessionCatalog& catalog) {
+  for (const Oid oid : catalog.SearchPath()) {
+    if (oid != catalog::kPgCatalogSchema && oid != catalog.temporary_schema()) {
+      return mysql::ShowCollation(catalog.Glance().FindSchema(oid)->default_collation);
+    }
+  }
+  return mysql::ShowCollation("");
+}
+
 }  // namespace
 
 Result<std::optional<std::string>> GetSystemVariable(SessionImpl& session, std::string_view name,
@@ -267,6 +277,7 @@ Result<std::optional<std::string>> GetSystemVariable(SessionImpl& session, std::
   if (name == "autocommit") {
     return as_switch(state.policy().implicit_end != SessionPolicy::ImplicitEnd::kCommit);
   }
+  if (name == "collation_database") return std::optional(CollationOfDatabase(session.catalog()));
   if (name == "sql_mode") return std::optional<std::string>(mysql::NamesOf(state.modes()));
   if (name == "transaction_isolation") {
     return std::optional<std::string>(

@@ -103,6 +103,11 @@ Result<ExprPtr> TypedCharset(const Converter& converter, Operands& arguments) {
 
 // CAST(x AS CHAR(n)), CAST(x AS BINARY(n))
 Result<ExprPtr> CastToChar(const Converter& converter, Operands& arguments) {
+  // The text of a SET has no bits.
+  if (arguments[0]->kind == expr::ExprKind::kCast &&
+      converter.types().IsDomain(arguments[0]->children[0]->type.oid)) {
+    arguments[0] = converter.Call("mysql._text", std::move(arguments[0]));
+  }
   if (arguments.size() == 1) return std::move(arguments[0]);
   return CallClosest(converter, "left", arguments);
 }

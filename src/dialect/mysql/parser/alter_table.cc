@@ -1,7 +1,6 @@
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::mysql {
 
@@ -13,7 +12,7 @@ using ast::AlterAction;
 // between its commands.
 class Changes {
  public:
-  Changes(Parser& parser, const ast::RelationName& table) : parser_(parser), table_(table) {}
+  explicit Changes(const ast::RelationName& table) : table_(table) {}
 
   ast::AlterCommand& Add(AlterAction action, std::string name = "") {
     if (open_ == nullptr) Begin();
@@ -38,10 +37,8 @@ class Changes {
     parts_.push_back(std::move(part));
     open_ = nullptr;
   }
-  void Run(const std::string& script) {
-    AppendScript(parser_, script, &parts_);
-    open_ = nullptr;
-  }
+  // Before all others, wherever the statement says it.
+  void AddFirst(ast::StatementPtr part) { first_.push_back(std::move(part)); }
   void NoteDropped(std::string column) {
     if (dropped_.empty()) first_drop_ = std::ssize(parts_);
     dropped_.push_back(std::move(column));
@@ -55,13 +52,13 @@ class Changes {
       shrink->commands[0].columns = std::move(dropped_);
       parts_.insert(parts_.begin() + first_drop_, std::move(shrink));
     }
-    return std::move(parts_);
+    std::ranges::move(parts_, std::back_inserter(first_));
+    return std::move(first_);
   }
 
  private:
-  Parser& parser_;
   const ast::RelationName& table_;
-  std::vector<ast::StatementPtr> parts_;
+  std::vector<ast::StatementPtr> first_, parts_;
   ast::AlterTableStatement* open_ = nullptr;  // The last part, if it takes more commands.
   ast::NameList dropped_;
   ptrdiff_t first_drop_ = 0;  // In parts_.
@@ -102,8 +99,7 @@ void AddColumn(const Alter& alter) {
                           read.column.type->names.back() != "vector";
   if (fills_rows) read.default_value = dialect::MakeText(read.implicit_default, -1);
   ast::AlterCommand& command = alter.changes.Add(AlterAction::kAddColumn);
-  command.column =
-      std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
+  command.column = std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read)));
   if (fills_rows) {
     alter.changes.Begin();
     alter.changes.Add(AlterAction::kDropDefault, name);
@@ -130,17 +126,17 @@ void AddPart(const Alter& alter) {
 
 void DropPart(const Alter& alter) {
   Parser& parser = alter.parser;
-  const std::string table = alter.definition.QuotedTable();
+  const ast::RelationName& table = alter.definition.table();
   if (parser.Take(Word::kPrimary)) {
     parser.Expect(Word::kKey);
     alter.changes.AddAlone(AlterAction::kDropPrimaryKey);
   } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
-    alter.changes.Run(DropKeyScript(table, parser.ReadName()));
+    alter.changes.AddFirst(MakeDropKey(table, parser.ReadName()));
   } else if (parser.Take(Word::kForeign)) {
     parser.Expect(Word::kKey);
-    alter.changes.Add(AlterAction::kDropConstraint, parser.ReadName());
+    alter.changes.AddFirst(MakeAlter(table, AlterAction::kDropConstraint, parser.ReadName()));
   } else if (parser.Take(Word::kCheck) || parser.Take(Word::kConstraint)) {
-    alter.changes.Run(DropConstraintScript(table, parser.ReadName()));
+    alter.changes.AddFirst(MakeDropConstraint(table, parser.ReadName()));
   } else if (parser.Is(Word::kPartition)) {
     parser.Refuse("DROP PARTITION");
   } else {
@@ -204,8 +200,7 @@ void ChangeColumn(const Alter& alter) {
   }
   ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
   type.expr = MakeConverted(read.column);
-  type.column =
-      std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read), alter.definition));
+  type.column = std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read)));
   type.column->constraints.clear();
   changes.Begin();
   if (is_not_null || counts) {
@@ -221,17 +216,6 @@ void ChangeColumn(const Alter& alter) {
   if (counts) changes.AddAlone(AlterAction::kEnsureIdentity, name);
 }
 
-ast::StatementPtr MakeRename(const ast::RelationName& table, const std::string& column,
-                             std::string new_name) {
-  auto rename = Make<ast::RenameStatement>(table.location);
-  rename->object_type = ast::ObjectType::kColumn;
-  rename->relation_type = ast::ObjectType::kTable;
-  rename->relation = table;
-  rename->part = column;
-  rename->new_name = std::move(new_name);
-  return rename;
-}
-
 void ChangePart(const Alter& alter) {
   alter.parser.Take(Word::kColumn);
   const std::string old_name = alter.parser.ReadName();
@@ -239,15 +223,23 @@ void ChangePart(const Alter& alter) {
                                  ? std::string_view(alter.parser.token().value)
                                  : alter.parser.token().text);
   if (old_name != new_name) {
-    alter.changes.Add(MakeRename(alter.definition.table(), old_name, new_name));
+    alter.changes.Add(dialect::MakeRenamePart(ast::ObjectType::kColumn, alter.definition.table(),
+                                              old_name, new_name));
   }
   ChangeColumn(alter);
 }
 
 void AlterColumn(const Alter& alter) {
   Parser& parser = alter.parser;
-  if (parser.Is(Word::kIndex) || parser.Is(Word::kCheck) || parser.Is(Word::kConstraint)) {
-    parser.Refuse("a change of how keys and checks are used");
+  if (parser.Is(Word::kIndex)) parser.Refuse("ALTER INDEX");
+  if (parser.Take(Word::kCheck) || parser.Take(Word::kConstraint)) {
+    const std::string check = parser.ReadName();
+    const bool is_enforced = !parser.Take(Word::kNot);
+    parser.Expect(Word::kEnforced);
+    alter.changes.Add(
+        is_enforced ? AlterAction::kEnableConstraint : AlterAction::kDisableConstraint, check);
+    if (is_enforced) alter.changes.Add(AlterAction::kValidateConstraint, check);
+    return;
   }
   parser.Take(Word::kColumn);
   std::string name = parser.ReadName();
@@ -269,11 +261,12 @@ void RenamePart(const Alter& alter, ast::RelationName* new_name) {
   if (parser.Take(Word::kColumn)) {
     const std::string column = parser.ReadName();
     parser.Expect(Word::kTo);
-    alter.changes.Add(MakeRename(alter.definition.table(), column, parser.ReadName()));
+    alter.changes.Add(dialect::MakeRenamePart(ast::ObjectType::kColumn, alter.definition.table(),
+                                              column, parser.ReadName()));
   } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
     const std::string key = parser.ReadName();
     parser.Expect(Word::kTo);
-    alter.changes.Run(RenameKeyScript(alter.definition.QuotedTable(), key, parser.ReadName()));
+    alter.changes.Add(MakeRenameKey(alter.definition.table(), key, parser.ReadName()));
   } else {
     if (!parser.Take(Word::kTo)) parser.Take(Word::kAs);
     *new_name = parser.ReadRelation();
@@ -283,12 +276,12 @@ void RenamePart(const Alter& alter, ast::RelationName* new_name) {
 void ConvertTexts(const Alter& alter) {
   Parser& parser = alter.parser;
   parser.Expect(Word::kTo);
-  if (!parser.Take(Word::kCharset)) parser.Expect(Word::kCharacter, Word::kSet);
-  if (!parser.Take(Word::kBinary)) parser.ReadText();
-  const std::string collation = parser.Take(Word::kCollate) ? parser.ReadText() : kDefaultCollation;
+  std::string& collation = alter.definition.collation;
+  if (!ReadDefaultCollation(parser, &collation)) parser.Fail();
+  ReadDefaultCollation(parser, &collation);
   ast::AlterCommand& command = alter.changes.AddAlone(AlterAction::kSetCollation);
   command.column = std::make_unique<ast::ColumnDefinition>();
-  command.column->collation = CollationOf(collation);
+  command.column->collation = {"pg_catalog", collation};
 }
 
 void ReadChangeOfTable(const Alter& alter, ast::RelationName* new_name) {
@@ -327,30 +320,31 @@ void AddTableRename(const ast::RelationName& table, const ast::RelationName& new
   rename->object_type = ast::ObjectType::kTable;
   rename->relation = table;
   rename->new_name = new_name.name;
-  ast::NameList names = {new_name.name};
-  if (!table.schema.empty()) names.insert(names.begin(), table.schema);
   if (new_name.name != table.name) definition->AddAfter(std::move(rename));
+  definition->AddAfter(MakeKeysFollow({.schema = table.schema, .name = new_name.name}));
   if (!new_name.schema.empty() && new_name.schema != table.schema) {
     auto move = Make<ast::AlterObjectSchemaStatement>(table.location);
     move->relation = table;
     move->relation.name = new_name.name;
     move->new_schema = new_name.schema;
     definition->AddAfter(std::move(move));
-    names = {new_name.schema, new_name.name};
   }
-  definition->AddAfter(RenameKeysScript(QuoteQualifiedName(names), new_name.name));
 }
 
 ast::StatementPtr ReadAlterTable(Parser& parser) {
-  Definition definition(parser, parser.ReadRelation());
+  Definition definition(parser.ReadRelation());
   definition.is_alter = true;
-  Changes changes(parser, definition.table());
+  Changes changes(definition.table());
   const Alter alter{parser, definition, changes};
   ast::RelationName new_name;
   if (!parser.AtEnd() && !parser.Is(Word::kSemicolon)) {
     dialect::ReadList(parser, [&] { ReadChangeOfTable(alter, &new_name); });
   }
-  definition.FinishKeys();
+  if (!definition.collation.empty()) {
+    auto set = MakeAlter(definition.table(), AlterAction::kSetOptions);
+    set->commands[0].options = {MakeCollationOption(definition.collation)};
+    changes.AddFirst(std::move(set));
+  }
   if (definition.next_number > 0) {
     definition.AlterAfter(AlterAction::kContinueIdentity).number = definition.next_number;
   }

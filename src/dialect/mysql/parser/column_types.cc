@@ -1,11 +1,11 @@
 #include "common/base/ascii.h"
 #include "common/base/hash.h"
 #include "common/types/text.h"
+#include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/rules/fit.h"
 #include "query/sql/deparse/deparse.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::sql::mysql {
 
@@ -48,13 +48,6 @@ bool ReadUnsigned(Parser& parser, Definition* definition) {
       return is_unsigned;
     }
   }
-}
-
-// The parser's own conditions are written as texts: they are PostgreSQL's.
-ast::ExprPtr Condition(const std::string& sql) {
-  auto parsed = ParseExpression(sql);
-  HELIOS_CHECK(parsed.ok());
-  return std::move(*parsed);
 }
 
 std::vector<std::string> ReadLabels(Parser& parser) {
@@ -101,7 +94,7 @@ void ReadSet(Parser& parser, int location, Definition* definition, ColumnType* t
   const std::vector<std::string> members = ReadLabels(parser);
   type->type = TypeBeside(definition->table(), TypeNameOf(kSetPrefix, members), location);
   type->is_text = true;
-  definition->AddBefore(CreateSetScript(QuoteQualifiedName(type->type.names), members));
+  definition->AddBefore(MakeSetType(type->type.names, members));
 }
 
 struct IntegerWord {
@@ -184,7 +177,10 @@ bool ReadOtherNumber(Parser& parser, const std::string& column, Definition* defi
     type->is_number = false;
     return false;
   }
-  if (ReadUnsigned(parser, definition)) type->check = Condition(QuoteIdentifier(column) + " >= 0");
+  if (ReadUnsigned(parser, definition)) {
+    type->check = dialect::MakeOperator({">="}, dialect::MakeColumn({column}, location),
+                                        dialect::MakeInteger(0, location), location);
+  }
   return true;
 }
 
@@ -319,10 +315,7 @@ ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition*
     type.type =
         TypeWith("vector", location, dimensions.empty() ? std::vector{kDimensions} : dimensions);
     type.type.names = {"vector", "vector"};  // The extension's, in whatever schema it is.
-    definition->AddBefore(
-        Block("",
-              "IF NOT EXISTS (SELECT FROM pg_catalog.pg_extension WHERE extname = 'vector')"
-              " THEN CREATE EXTENSION vector SCHEMA public; END IF;"));
+    definition->AddBefore(MakeVectorExtension());
   } else if (parser.IsName()) {
     // Types that MySQL has not.
     type.type.names = parser.ReadNames();

@@ -89,23 +89,11 @@ void ReadGenerated(Parser& parser, ColumnRead* read) {
   read->column.constraints.push_back(std::move(generated));
 }
 
-void ReadCheck(Parser& parser, std::string name, ColumnRead* read) {
-  ast::Constraint check = MakeConstraint(ast::ConstraintKind::kCheck, parser.location());
-  check.name = std::move(name);
-  parser.Expect(Word::kLeftParen);
-  check.expr = dialect::ReadExpr(parser);
-  TranslateCondition(check.expr);
-  parser.Expect(Word::kRightParen);
-  if (parser.Is(Word::kNot) && parser.IsAhead(Word::kEnforced)) parser.Refuse("NOT ENFORCED");
-  parser.Take(Word::kEnforced);
-  read->constraints.push_back(std::move(check));
-}
-
 void AddKey(const std::string& column, bool is_primary, int location, Definition* definition,
             ColumnRead* read) {
   ast::Constraint key = MakeConstraint(
       is_primary ? ast::ConstraintKind::kPrimaryKey : ast::ConstraintKind::kUnique, location);
-  key.name = IndexNameOf(definition->table(), is_primary ? "PRIMARY" : definition->NameKey(column));
+  key.local_name = definition->NameKey(is_primary ? "PRIMARY" : "", column);
   key.columns = {column};
   read->constraints.push_back(std::move(key));
 }
@@ -150,9 +138,9 @@ bool ReadAttribute(Parser& parser, const ColumnType& type, Definition* definitio
     std::string constraint;
     if (!parser.Is(Word::kCheck)) constraint = parser.ReadName();
     parser.Expect(Word::kCheck);
-    ReadCheck(parser, std::move(constraint), read);
+    read->constraints.push_back(ReadCheck(parser, std::move(constraint)));
   } else if (parser.Take(Word::kCheck)) {
-    ReadCheck(parser, "", read);
+    read->constraints.push_back(ReadCheck(parser, ""));
   } else if (parser.Is(Word::kReferences)) {
     ast::Constraint unused;
     ReadReferences(parser, &unused);
@@ -195,11 +183,11 @@ ColumnRead ReadColumn(Parser& parser, Definition* definition) {
   return read;
 }
 
-ast::ColumnDefinition FinishColumn(ColumnRead read, const Definition& definition) {
+ast::ColumnDefinition FinishColumn(ColumnRead read) {
   const int location = read.column.location;
   if (!read.has_own_collation) {
-    read.column.collation =
-        definition.collation.empty() ? CollationOf(kDefaultCollation) : definition.collation;
+    read.column.collation = CollationOf(kDefaultCollation);
+    read.column.takes_table_collation = true;
   }
   if (read.is_not_null) {
     read.column.constraints.push_back(MakeConstraint(ast::ConstraintKind::kNotNull, location));

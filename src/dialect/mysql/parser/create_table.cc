@@ -5,7 +5,7 @@
 #include "dialect/common/parser/queries.h"
 #include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 
 namespace helios::sql::mysql {
 
@@ -20,7 +20,7 @@ ast::StatementPtr ReadModel(Parser& parser, Definition* definition, bool if_not_
   like.including = ast::LikeClause::kComments | ast::LikeClause::kConstraints |
                    ast::LikeClause::kDefaults | ast::LikeClause::kGenerated |
                    ast::LikeClause::kIdentity | ast::LikeClause::kIndexes |
-                   ast::LikeClause::kUpdateTimes;
+                   ast::LikeClause::kDialectFields;
   return definition->Take(std::move(create), if_not_exists);
 }
 
@@ -38,6 +38,8 @@ ast::StatementPtr ReadSource(Parser& parser, Definition* definition, bool if_not
   auto create = Make<ast::CreateTableAsStatement>(definition->table().location);
   create->relation = definition->table();
   create->if_not_exists = if_not_exists;
+  if (!definition->collation.empty())
+    create->options = {MakeCollationOption(definition->collation)};
   create->query = dialect::ReadQuery(parser);
   return definition->Take(std::move(create), if_not_exists);
 }
@@ -86,7 +88,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
   if (if_not_exists) parser.Expect(Word::kNot, Word::kExists);
   ast::RelationName name = parser.ReadRelation();
   if (is_temporary) name.persistence = ast::Persistence::kTemporary;
-  Definition definition(parser, std::move(name));
+  Definition definition(std::move(name));
   definition.is_temporary = is_temporary;
   if (parser.Take(Word::kLike)) return ReadModel(parser, &definition, if_not_exists);
   if (parser.Take(Word::kLeftParen, Word::kLike)) {
@@ -113,10 +115,12 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
     definition.AlterAfter(ast::AlterAction::kContinueIdentity).number = definition.next_number;
   }
   for (ColumnRead& read : columns) {
-    create->columns.push_back(FinishColumn(std::move(read), definition));
+    create->columns.push_back(FinishColumn(std::move(read)));
   }
   SpellKeys(create.get());
-  if (!is_temporary) definition.AddAfter(MakeLaterKeysScript(definition.table().name));
+  create->takes_schema_collation = true;
+  if (!definition.collation.empty()) create->options = {MakeCollationOption(definition.collation)};
+  if (!is_temporary) definition.AddAfter(MakeKeysWaitingFor(definition.table().name));
   AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);
 }

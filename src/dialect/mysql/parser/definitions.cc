@@ -1,18 +1,6 @@
 #include "dialect/mysql/parser/definitions.h"
 
-#include "dialect/mysql/parser/scripts.h"
-
 namespace helios::sql::mysql {
-
-std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
-                                                    ast::AlterAction action, std::string name) {
-  auto alter = Make<ast::AlterTableStatement>(table.location);
-  alter->relation = table;
-  ast::AlterCommand& command = alter->commands.emplace_back();
-  command.action = action;
-  command.name = std::move(name);
-  return alter;
-}
 
 ast::AlterCommand& Definition::AlterAfter(ast::AlterAction action, std::string name) {
   after_.push_back(MakeAlter(table_, action, std::move(name)));
@@ -44,26 +32,18 @@ ast::StatementPtr Definition::Take(std::vector<ast::StatementPtr> statements) {
   return series;
 }
 
-void Definition::FinishKeys() {
-  for (ast::StatementPtr& part : std::exchange(last_, {})) after_.push_back(std::move(part));
-}
-
 void Definition::MoveAfter(std::vector<ast::StatementPtr>* parts) {
   for (ast::StatementPtr& part : after_) parts->push_back(std::move(part));
   after_.clear();
 }
 
-std::string Definition::NameKey(const std::string& column) {
-  if (is_alter) {
-    // Only the catalog knows which names are free.
-    std::string interim = fmt::format("(new {})", last_.size());
-    AppendScript(parser_, NameKeyScript(QuotedTable(), interim, column), &last_);
-    return interim;
-  }
-  const int count = ++named_keys_[column];
-  return count == 1 ? column : fmt::format("{}_{}", column, count);
+ast::LocalName Definition::NameKey(const std::string& name, const std::string& column) {
+  if (!name.empty()) return {.name = name, .begins_with_table = true};
+  // The keys of a new table are numbered in the order of the text, which is not that of the parts.
+  const int count = is_alter ? 1 : ++named_keys_[column];
+  return {.name = count == 1 ? column : fmt::format("{}_{}", column, count),
+          .may_number = true,
+          .begins_with_table = true};
 }
-
-std::string Definition::QuotedTable() const { return dialect::QuoteRelation(table_); }
 
 }  // namespace helios::sql::mysql

@@ -1,38 +1,31 @@
 // What CREATE TABLE and ALTER TABLE share: columns, keys and options of tables.
 //
 // One statement of MySQL becomes several: the types of its enums, the table, its other indexes,
-// comments. All text of the catalog is PostgreSQL's, so defaults and conditions are written out as
-// PostgreSQL reads them.
+// comments. Defaults and conditions are translated, so that they mean the same to all clients.
 #pragma once
 
 #include <map>
 
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/parser/readers.h"
 
 namespace helios::sql::mysql {
 
-using dialect::AppendScript;
+using dialect::MakeAlter;
 using dialect::MakeComment;
 using dialect::TakeIfExists;
 using dialect::TakeIfNotExists;
 
-// With this one command, which the caller may complete.
-std::unique_ptr<ast::AlterTableStatement> MakeAlter(const ast::RelationName& table,
-                                                    ast::AlterAction action, std::string name = "");
-
 // The parts of a statement, in the order in which they run.
 class Definition {
  public:
-  Definition(Parser& parser, ast::RelationName table) : parser_(parser), table_(std::move(table)) {}
+  explicit Definition(ast::RelationName table) : table_(std::move(table)) {}
 
   const ast::RelationName& table() const { return table_; }
   // In front of the statement itself: types.
   void AddBefore(ast::StatementPtr part) { before_.push_back(std::move(part)); }
-  void AddBefore(const std::string& script) { AppendScript(parser_, script, &before_); }
   void AddAfter(ast::StatementPtr part) { after_.push_back(std::move(part)); }
   const std::vector<ast::StatementPtr>& after() const { return after_; }
-  void AddAfter(const std::string& script) { AppendScript(parser_, script, &after_); }
   // A command of ALTER TABLE, in a statement of its own.
   ast::AlterCommand& AlterAfter(ast::AlterAction action, std::string name = "");
   // Tells the client of something that is accepted and does nothing.
@@ -43,24 +36,19 @@ class Definition {
 
   // For a statement that is more than this.
   void MoveAfter(std::vector<ast::StatementPtr>* parts);
-  // The table's name as text, for scripts.
-  std::string QuotedTable() const;
   bool is_alter = false;
   // Only the session sees the table, and nothing is committed for it.
   bool is_temporary = false;
   // Where the table's numbers go on; 0: nobody has said it.
   int64_t next_number = 0;
-  // Of texts that name none; empty: the server's own.
-  ast::NameList collation;
-  // Of a key that the statement does not name: after its first column, as MySQL does.
-  std::string NameKey(const std::string& column);
-  // Of ALTER TABLE, behind its last change: such keys get their names.
-  void FinishKeys();
+  // The table's new default for texts; empty: the statement names none.
+  std::string collation;
+  // Without a `name`, a key is called after its first column.
+  ast::LocalName NameKey(const std::string& name, const std::string& column = "");
 
  private:
-  Parser& parser_;
   const ast::RelationName table_;
-  std::vector<ast::StatementPtr> before_, after_, last_;
+  std::vector<ast::StatementPtr> before_, after_;
   std::map<std::string, int> named_keys_;  // How many have the name of the column.
 };
 
@@ -91,9 +79,9 @@ struct ColumnRead {
 // The name and all that follows it, up to the comma.
 ColumnRead ReadColumn(Parser& parser, Definition* definition);
 // The parts as constraints of the column, as CREATE TABLE and ADD COLUMN take them.
-ast::ColumnDefinition FinishColumn(ColumnRead read, const Definition& definition);
+ast::ColumnDefinition FinishColumn(ColumnRead read);
 
-// --- what goes into the catalog (written_out.cc)
+// --- what goes into the catalog (translation.cc)
 void TranslateValue(ast::Expr& expr);
 void TranslateCondition(ast::ExprPtr& expr);
 
@@ -106,13 +94,16 @@ void AddForeignKeys(std::vector<ast::Constraint>* constraints, Definition* defin
 // CREATE INDEX, behind CREATE.
 ast::StatementPtr ReadCreateIndex(Parser& parser);
 void ReadReferences(Parser& parser, ast::Constraint* key);
-// What the key's index is called. Names of keys belong to their table in MySQL and to the schema
-// here: `orders.by_day`.
-std::string IndexNameOf(const ast::RelationName& table, std::string_view key);
+// Behind CHECK: (a > 0) NOT ENFORCED
+ast::Constraint ReadCheck(Parser& parser, std::string name);
 
 // --- options (table_options.cc)
 // ENGINE = InnoDB and others, as many as there are.
 void ReadTableOptions(Parser& parser, Definition* definition);
+// CHARACTER SET or COLLATE, as a default for texts. False: neither is here.
+bool ReadDefaultCollation(Parser& parser, std::string* collation);
+// The option that gives a table this default.
+ast::Option MakeCollationOption(const std::string& collation);
 // ALGORITHM = INPLACE and LOCK = NONE: how a change is made, which the server decides here.
 void SkipAlgorithm(Parser& parser);
 

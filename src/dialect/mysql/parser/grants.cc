@@ -1,16 +1,14 @@
 // GRANT and REVOKE. MySQL's privileges that change definitions are those of an owner here: the role
 // `shop.*` owns the database `shop` and its tables, and ALL on `shop`.* makes a user its member.
-#include <fmt/ranges.h>
-
 #include <set>
 
 #include "common/base/ascii.h"
-#include "common/types/text.h"
 #include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
 #include "dialect/mysql/parser/users.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/session/access/privileges.h"
+#include "query/sql/ast/util.h"
+#include "query/sql/derivation.h"
 
 namespace helios::sql::mysql {
 
@@ -28,7 +26,7 @@ struct Privileges {
   bool all = false;
   bool has_columns = false;
   std::set<std::string, std::less<>> named;
-  std::vector<std::string> of_tables;  // As PostgreSQL reads them, with their columns.
+  std::vector<ast::Privilege> of_tables;  // Empty with `all`.
 
   bool Has(std::string_view name) const { return all || named.contains(name); }
   bool HasAny(std::span<const std::string_view> names) const {
@@ -39,27 +37,22 @@ struct Privileges {
     return Has("select") && Has("insert") && Has("update") && Has("delete") && Has("create") &&
            Has("drop") && Has("alter");
   }
-  std::string ForTables() const {
-    return all ? "ALL" : fmt::format("{}", fmt::join(of_tables, ", "));
-  }
 };
 
 void ReadPrivilege(Parser& parser, Privileges* privileges) {
   const int location = parser.location();
-  std::string name, columns;
+  std::string name;
   while (parser.Is(TokenKind::kWord) && !parser.Is(Word::kOn)) {
     name += (name.empty() ? "" : " ") + AsciiLower(parser.token().text);
     parser.Advance();
   }
-  for (const std::string& column : parser.ReadOptionalNameList()) {
-    columns += (columns.empty() ? " (" : ", ") + QuoteIdentifier(column);
-  }
+  const ast::NameList columns = parser.ReadOptionalNameList();
   const auto is_among = [&](std::span<const std::string_view> names) {
     return std::ranges::count(names, name) != 0;
   };
   privileges->has_columns |= !columns.empty();
   if (is_among(kOfTables)) {
-    privileges->of_tables.push_back(name + (columns.empty() ? "" : columns + ")"));
+    privileges->of_tables.push_back({name, columns});
   } else if (!is_among(kOfCreators) && !is_among(kOfOwners) && !is_among(kOfAll) &&
              name != "execute" && name != "process") {
     name.empty() ? parser.Fail() : parser.Refuse("privilege " + AsciiUpper(name), location);
@@ -69,14 +62,16 @@ void ReadPrivilege(Parser& parser, Privileges* privileges) {
 
 // What privileges are about: *.*, shop.*, a table or a routine.
 struct Level {
-  std::string kind = "TABLE";
-  std::string database;  // Without quotes. Empty: all, or the current one.
-  std::string object;    // Quoted, with its database. Empty: all.
+  ast::ObjectType kind = ast::ObjectType::kTable;
+  std::string database;  //  Empty: all, or the current one.
+  ast::NameList object;  // With its database. Empty: all.
 };
 
 Level ReadLevel(Parser& parser) {
   Level level;
-  if (parser.Take(Word::kProcedure) || parser.Take(Word::kFunction)) level.kind = "ROUTINE";
+  if (parser.Take(Word::kProcedure) || parser.Take(Word::kFunction)) {
+    level.kind = ast::ObjectType::kRoutine;
+  }
   parser.Take(Word::kTable);
   if (parser.Take(Word::kStar)) {
     if (!parser.Take(Word::kDot, Word::kStar)) parser.Refuse("a privilege on *");
@@ -85,186 +80,234 @@ Level ReadLevel(Parser& parser) {
   const int location = parser.location();
   std::string name = parser.ReadName();
   if (!parser.Take(Word::kDot)) {
-    level.object = QuoteIdentifier(name);
+    level.object = {name};
     return level;
   }
   if (parser.Take(Word::kStar)) {
     if (name.find('%') != name.npos) parser.Refuse("a pattern of databases", location);
     std::erase(name, '\\');  // `my\_shop`
   } else {
-    level.object = QuoteQualifiedName({name, parser.ReadName()});
+    level.object = {name, parser.ReadName()};
   }
   level.database = std::move(name);
   return level;
 }
 
+constexpr std::string_view kOwnerRoleSuffix = ".*";
+
+std::string OwnerRoleOf(const std::string& database) {
+  return database + std::string(kOwnerRoleSuffix);
+}
+
+// Who gets or loses something.
+struct Grantees {
+  bool grants = true;
+  std::vector<ast::RoleName> users;
+  bool with_option = false;
+
+  ast::StatementPtr Role(const std::string& role) const {
+    auto grant = std::make_unique<ast::GrantRoleStatement>();
+    grant->grant = grants;
+    grant->roles = {role};
+    grant->grantees = users;
+    grant->admin_option = with_option;
+    return grant;
+  }
+
+  std::unique_ptr<ast::GrantStatement> On(
+      ast::ObjectType type, ast::NameList object, std::vector<ast::Privilege> privileges,
+      ast::GrantTarget target = ast::GrantTarget::kObjects) const {
+    auto grant = std::make_unique<ast::GrantStatement>();
+    grant->grant = grants;
+    grant->target = target;
+    grant->object_type = type;
+    if (!object.empty()) grant->objects.push_back(dialect::ObjectNamed(std::move(object)));
+    grant->privileges = std::move(privileges);
+    grant->grantees = users;
+    grant->grant_option = with_option;
+    return grant;
+  }
+};
+
+// ALL is one right here, of which no part can be taken.
+Status RefusePartOfAll(bool has_all) {
+  if (!has_all) return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message(
+          "REVOKE of a part of ALL PRIVILEGES is not supported: revoke ALL, then grant what is to "
+          "stay");
+}
+
+// The role takes over what belongs to the database's owner. Routines keep their definers.
+Status ShareOwnership(DerivationHost& host, const Grantees& grantees, const std::string& database) {
+  const ast::RoleName role = {.name = OwnerRoleOf(database)};
+  if (host.snapshot().FindRole(role.name) == nullptr) {
+    if (!grantees.grants) return Status::Ok();
+    auto create = std::make_unique<ast::CreateRoleStatement>();
+    create->name = role.name;
+    HELIOS_TRY(host.Run(std::move(create)));
+  }
+  HELIOS_TRY(host.Run(grantees.Role(role.name)));
+  const catalog::Schema* const schema = host.snapshot().FindSchema(database);
+  if (!grantees.grants || schema == nullptr) return Status::Ok();
+  HELIOS_TRY(host.Run(
+      dialect::MakeChangeOwner(ast::ObjectType::kSchema, dialect::ObjectNamed({database}), role)));
+  const catalog::Snapshot& snapshot = host.snapshot();
+  for (const catalog::Object* const object : snapshot.ObjectsIn(schema->oid)) {
+    const catalog::Table* const table = snapshot.FindTable(object->oid);
+    if (table == nullptr || table->table_kind == catalog::TableKind::kForeign) continue;
+    HELIOS_TRY(host.Run(dialect::MakeChangeOwner(
+        ast::ObjectType::kTable, dialect::ObjectNamed({database, table->name}), role)));
+  }
+  return host.Run(Grantees{.users = {role}}.On(ast::ObjectType::kRoutine, {database}, {{"execute"}},
+                                               ast::GrantTarget::kAllInSchema));
+}
+
+// Reads the users, and adds the parts of the statement to a series.
+//
+// Thread safety: none. Lifetime: what it is made of outlives it.
 class Granter {
  public:
-  Granter(Parser& parser, bool grants, const Privileges& privileges)
-      : parser_(parser), grants_(grants), privileges_(privileges) {
+  Granter(Parser& parser, bool grants, const Privileges& privileges, ast::SeriesStatement* series)
+      : parser_(parser), privileges_(privileges), series_(*series), to_{.grants = grants} {
     parser.Expect(grants ? Word::kTo : Word::kFrom);
-    dialect::ReadList(parser, [&] {
-      users_.push_back(QuoteIdentifier(accounts_.emplace_back(ReadUser(parser)).name));
-    });
-    with_option_ = grants && parser.Take(Word::kWith);
-    if (with_option_) parser.Expect(Word::kGrant, Word::kOption);
+    dialect::ReadList(parser, [&] { to_.users.push_back(ReadUser(parser)); });
+    to_.with_option = grants && parser.Take(Word::kWith);
+    if (to_.with_option) parser.Expect(Word::kGrant, Word::kOption);
+    ForEachUser([](DerivationHost&, const catalog::Role&) { return Status::Ok(); });
   }
 
-  std::string RequireUsers() const {
-    return FailWhere("account IS NULL", RaiseOptions("42000", 1133),
-                     "Can't find any matching row in the user table");
-  }
-  std::string RevokeEverything() const;
-  std::string OnServer() const;
-  std::string OnDatabase(const std::string& database) const;
-  std::string OnObject(const Level& level) const;
-  std::string Role(std::string_view role) const { return Statement(role, "ADMIN"); }
+  void RevokeEverything();
+  void OnServer();
+  void OnDatabase(const std::string& database);
+  void OnObject(const Level& level);
+  void OnRole(const std::string& role) { Add(to_.Role(role)); }
 
  private:
-  std::string Statement(std::string_view what, std::string_view option = "GRANT") const {
-    return fmt::format("{} {} {} {}{};", grants_ ? "GRANT" : "REVOKE", what,
-                       grants_ ? "TO" : "FROM", fmt::join(users_, ", "),
-                       with_option_ ? fmt::format(" WITH {} OPTION", option) : "");
+  void Add(ast::StatementPtr part) { series_.parts.push_back(std::move(part)); }
+  void Derive(ast::Derivation::Steps steps) {
+    Add(MakeDerived(to_.grants ? "GRANT" : "REVOKE", std::move(steps)));
   }
-  std::string Ownership(const std::string& database) const;
-  // Fails if the condition holds for a user, whose OID it calls `account`.
-  std::string FailWhere(std::string_view condition, std::string_view options,
-                        std::string_view message) const;
-  // ALL is one right here, of which no part can be taken.
-  std::string RefusePartOfAll(std::string_view has_all) const {
-    return FailWhere(has_all, "ERRCODE = 'feature_not_supported'",
-                     "REVOKE of a part of ALL PRIVILEGES is not supported: revoke ALL, then grant "
-                     "what is to stay");
+  // 1133 if one of them is not there.
+  void ForEachUser(std::function<Status(DerivationHost&, const catalog::Role&)> step) {
+    Derive([users = to_.users, step = std::move(step)](DerivationHost& host) -> Status {
+      for (const ast::RoleName& name : users) {
+        const Result<const catalog::Role*> user = host.FindRole(name);
+        if (!user.ok()) {
+          return Signaled("42000", 1133, "Can't find any matching row in the user table");
+        }
+        HELIOS_TRY(step(host, **user));
+      }
+      return Status::Ok();
+    });
+  }
+  // What is granted on a database goes for its later objects too.
+  void OnAllIn(const std::string& database, ast::ObjectType type,
+               const std::vector<ast::Privilege>& privileges) {
+    Add(to_.On(type, {database}, privileges, ast::GrantTarget::kAllInSchema));
+    auto later = std::make_unique<ast::AlterDefaultPrivilegesStatement>();
+    later->schemas = {database};
+    later->action = to_.On(type == ast::ObjectType::kRoutine ? ast::ObjectType::kFunction : type,
+                           {}, privileges, ast::GrantTarget::kDefaults);
+    Add(std::move(later));
   }
 
   Parser& parser_;
-  const bool grants_;
   const Privileges& privileges_;
-  std::vector<ast::RoleName> accounts_;
-  std::vector<std::string> users_;  // Their quoted names.
-  bool with_option_ = false;
+  ast::SeriesStatement& series_;
+  Grantees to_;
 };
 
-std::string Granter::FailWhere(std::string_view condition, std::string_view options,
-                               std::string_view message) const {
-  std::string script;
-  for (const ast::RoleName& account : accounts_) {
-    script += Block(fmt::format("account oid := {};", OidOfUser(account)),
-                    fmt::format("IF {} THEN RAISE EXCEPTION USING {}, MESSAGE = {}; END IF;",
-                                condition, options, QuoteLiteral(message)));
-    script += ';';
-  }
-  return script;
-}
-
-std::string Granter::RevokeEverything() const {
-  std::string script = OnServer();
-  for (const ast::RoleName& account : accounts_) {
-    script += Block(
-        "owner text;",
-        fmt::format("FOR owner IN SELECT pg_get_userbyid(roleid) FROM pg_catalog.pg_auth_members"
-                    " WHERE member = {} AND pg_get_userbyid(roleid) LIKE '%.*' LOOP"
-                    " EXECUTE format('REVOKE %I FROM %I', owner, {}); END LOOP;",
-                    OidOfUser(account), QuoteLiteral(account.name)));
-    script += ";" + RevokeAllScript(account, /*is_required=*/true) + ";";
-  }
-  return script;
-}
-
-std::string Granter::OnServer() const {
-  std::string script;
-  if (!grants_ && !privileges_.all) {
-    script = RefusePartOfAll("(SELECT rolsuper FROM pg_catalog.pg_roles WHERE oid = account)");
-  }
-  if (privileges_.all) {
-    for (const std::string& user : users_) {
-      script += fmt::format("ALTER ROLE {} {}SUPERUSER;", user, grants_ ? "" : "NO");
+void Granter::RevokeEverything() {
+  OnServer();
+  ForEachUser([](DerivationHost& host, const catalog::Role& user) -> Status {
+    const Grantees from = {.grants = false, .users = {{.name = user.name}}};
+    for (const Oid oid : user.member_of) {
+      const catalog::Role* const role = host.snapshot().FindRole(oid);
+      if (role != nullptr && role->name.ends_with(kOwnerRoleSuffix)) {
+        HELIOS_TRY(host.Run(from.Role(role->name)));
+      }
     }
-    if (grants_) return script;
+    return host.Run(MakeRevokeAll(from.users[0]));
+  });
+}
+
+void Granter::OnServer() {
+  if (privileges_.all) {
+    for (const ast::RoleName& user : to_.users) {
+      auto alter = std::make_unique<ast::AlterRoleStatement>();
+      alter->role = user;
+      alter->options = {dialect::MakeFlagOption("superuser", to_.grants)};
+      Add(std::move(alter));
+    }
+    if (to_.grants) return;
+  } else if (!to_.grants) {
+    ForEachUser(
+        [](DerivationHost&, const catalog::Role& user) { return RefusePartOfAll(user.superuser); });
   }
   const int writes =
       privileges_.Has("insert") + privileges_.Has("update") + privileges_.Has("delete");
   const bool is_more = privileges_.HasAny(kOfCreators) || privileges_.HasAny(kOfOwners) ||
                        privileges_.Has("execute") || writes % 3 != 0;
   if (is_more && !privileges_.all) parser_.Refuse("this choice of privileges on *.*");
-  if (privileges_.Has("select")) script += Role("pg_read_all_data");
-  if (writes > 0) script += Role("pg_write_all_data");
-  if (privileges_.Has("process")) script += Role("pg_read_all_stats");
-  return script;
+  if (privileges_.Has("select")) OnRole("pg_read_all_data");
+  if (writes > 0) OnRole("pg_write_all_data");
+  if (privileges_.Has("process")) OnRole("pg_read_all_stats");
 }
 
-// The role takes over what belongs to the database's owner. Routines keep their definers.
-std::string Granter::Ownership(const std::string& database) const {
-  const std::string role = database + ".*";
-  const std::string is_there = fmt::format(
-      "EXISTS (SELECT FROM pg_catalog.pg_roles WHERE rolname = {})", QuoteLiteral(role));
-  const std::string membership = Role(QuoteIdentifier(role));
-  if (!grants_) return Block("", fmt::format("IF {} THEN {} END IF;", is_there, membership)) + ";";
-  return Block(
-             "found record; former oid;",
-             fmt::format(
-                 "IF NOT {0} THEN CREATE ROLE {1}; END IF; {2}"
-                 " SELECT nspowner INTO former FROM pg_catalog.pg_namespace WHERE nspname = {3};"
-                 " IF former IS NULL THEN RETURN; END IF; ALTER SCHEMA {4} OWNER TO {1};"
-                 " FOR found IN SELECT oid::regclass AS name FROM pg_catalog.pg_class"
-                 " WHERE relnamespace = {5}::regnamespace AND relkind IN ('r', 'p', 'v', 'm') LOOP"
-                 " EXECUTE format('ALTER TABLE %s OWNER TO %I', found.name, {6}); END LOOP;"
-                 " GRANT EXECUTE ON ALL ROUTINES IN SCHEMA {4} TO {1};",
-                 is_there, QuoteIdentifier(role), membership, QuoteLiteral(database),
-                 QuoteIdentifier(database), QuoteLiteral(QuoteIdentifier(database)),
-                 QuoteLiteral(role))) +
-         ";";
-}
-
-// What is granted on a database goes for its later tables too.
-std::string Granter::OnDatabase(const std::string& database) const {
-  const std::string schema = QuoteIdentifier(database);
-  std::string script;
-  if (grants_ && privileges_.AreAnOwners()) return Ownership(database);
-  if (privileges_.Has("process") && !privileges_.all) parser_.Refuse("PROCESS on a database");
-  if (!grants_ && privileges_.AreAnOwners()) {
-    script = Ownership(database);
-  } else if (!grants_) {
-    script =
-        RefusePartOfAll(fmt::format("EXISTS (SELECT FROM pg_catalog.pg_auth_members"
-                                    " WHERE member = account AND pg_get_userbyid(roleid) = {})",
-                                    QuoteLiteral(database + ".*")));
+void Granter::OnDatabase(const std::string& database) {
+  if (privileges_.AreAnOwners()) {
+    Derive(
+        [to = to_, database](DerivationHost& host) { return ShareOwnership(host, to, database); });
+    if (to_.grants) return;
+  } else if (!to_.grants) {
+    ForEachUser([database](DerivationHost& host, const catalog::Role& user) {
+      const catalog::Role* const owner = host.snapshot().FindRole(OwnerRoleOf(database));
+      return RefusePartOfAll(owner != nullptr &&
+                             std::ranges::count(user.member_of, owner->oid) != 0);
+    });
   } else if (privileges_.HasAny(kOfOwners)) {
-    script =
-        Block("", "RAISE WARNING 'ALTER, DROP and INDEX come only with ALL on a database';") + ";";
+    Derive([](DerivationHost& host) {
+      host.Warn("ALTER, DROP and INDEX come only with ALL on a database");
+      return Status::Ok();
+    });
   }
-  if (grants_ || privileges_.all) script += Statement("USAGE ON SCHEMA " + schema);
-  if (privileges_.HasAny(kOfCreators)) script += Statement("CREATE ON SCHEMA " + schema);
-  const auto on_all = [&](const std::string& list, std::string_view kind) {
-    script += Statement(fmt::format("{} ON ALL {} IN SCHEMA {}", list, kind, schema));
-    script += fmt::format("ALTER DEFAULT PRIVILEGES IN SCHEMA {} {}", schema,
-                          Statement(fmt::format("{} ON {}", list, kind)));
-  };
-  if (privileges_.HasAny(kOfTables)) on_all(privileges_.ForTables(), "TABLES");
-  if (privileges_.Has("execute")) on_all("EXECUTE", "ROUTINES");
-  return script;
+  if (privileges_.Has("process") && !privileges_.all) parser_.Refuse("PROCESS on a database");
+  using enum ast::ObjectType;
+  if (to_.grants || privileges_.all) Add(to_.On(ast::ObjectType::kSchema, {database}, {{"usage"}}));
+  if (privileges_.HasAny(kOfCreators))
+    Add(to_.On(ast::ObjectType::kSchema, {database}, {{"create"}}));
+  if (privileges_.HasAny(kOfTables)) OnAllIn(database, kTable, privileges_.of_tables);
+  if (privileges_.Has("execute")) OnAllIn(database, kRoutine, {{"execute"}});
 }
 
-std::string Granter::OnObject(const Level& level) const {
-  const std::string list = level.kind == "TABLE" ? privileges_.ForTables() : "EXECUTE";
-  if (list.empty() || (level.kind == "ROUTINE" && !privileges_.Has("execute"))) {
+void Granter::OnObject(const Level& level) {
+  const bool is_table = level.kind == ast::ObjectType::kTable;
+  if (is_table ? !privileges_.HasAny(kOfTables) : !privileges_.Has("execute")) {
     parser_.Refuse("a privilege that only the owner has");
   }
-  std::string script = Statement(fmt::format("{} ON {} {}", list, level.kind, level.object));
-  if (!grants_ && level.kind == "TABLE") {
-    return RefusePartOfAll(
-               fmt::format("EXISTS (SELECT FROM pg_catalog.pg_class WHERE oid = {}::regclass"
-                           " AND pg_has_role(account, relowner, 'USAGE')"
-                           " AND account NOT IN (SELECT grantee FROM aclexplode(relacl)))",
-                           QuoteLiteral(level.object))) +
-           script;
+  if (!to_.grants && is_table) {
+    ForEachUser([name = dialect::RelationNamed(level.object)](DerivationHost& host,
+                                                              const catalog::Role& user) -> Status {
+      HELIOS_TRY(const catalog::Table* const table, host.FindTable(name));
+      return RefusePartOfAll(table != nullptr &&
+                             compute::IsOwner(host.snapshot(), user.oid, *table) &&
+                             std::ranges::count(table->acl.value_or(catalog::Acl()), user.oid,
+                                                &catalog::AclEntry::grantee) == 0);
+    });
   }
-  if (!grants_) return script;
-  const std::string schema =
-      level.database.empty() ? "current_schema()" : QuoteLiteral(level.database);
-  return script +
-         Block("", fmt::format("EXECUTE format('GRANT USAGE ON SCHEMA %I TO %s', {}, {});", schema,
-                               QuoteLiteral(fmt::format("{}", fmt::join(users_, ", ")))));
+  Add(to_.On(level.kind, level.object,
+             is_table ? privileges_.of_tables : std::vector<ast::Privilege>{{"execute"}}));
+  if (!to_.grants) return;
+  Derive([to = Grantees{.users = to_.users},
+          database = level.database](DerivationHost& host) -> Status {
+    std::string name = database;
+    if (name.empty()) {
+      HELIOS_TRY(const catalog::Schema* const current, host.CurrentSchema());
+      name = current->name;
+    }
+    return host.Run(to.On(ast::ObjectType::kSchema, {name}, {{"usage"}}));
+  });
 }
 
 // GRANT reader TO app
@@ -272,7 +315,7 @@ bool BeginsRoles(Parser& parser) {
   return !parser.Is(TokenKind::kWord) || parser.IsAhead(Word::kTo) || parser.IsAhead(Word::kFrom);
 }
 
-std::string ReadPrivilegeScript(Parser& parser, bool grants) {
+void ReadPrivileges(Parser& parser, bool grants, ast::SeriesStatement* series) {
   Privileges privileges;
   privileges.all = parser.Take(Word::kAll);
   if (privileges.all) {
@@ -282,8 +325,8 @@ std::string ReadPrivilegeScript(Parser& parser, bool grants) {
   }
   if (!grants && privileges.all && parser.Take(Word::kComma)) {
     parser.Expect(Word::kGrant, Word::kOption);
-    const Granter granter(parser, grants, privileges);
-    return granter.RequireUsers() + granter.RevokeEverything();
+    Granter(parser, grants, privileges, series).RevokeEverything();
+    return;
   }
   const auto is_of_all = [](const std::string& name) {
     return name != "usage" && std::ranges::count(kOfAll, name) > 0;
@@ -295,27 +338,26 @@ std::string ReadPrivilegeScript(Parser& parser, bool grants) {
   const Level level = ReadLevel(parser);
   if (privileges.has_columns && level.object.empty())
     parser.Refuse("a privilege on columns of all tables");
-  const Granter granter(parser, grants, privileges);
-  return granter.RequireUsers() + (!level.object.empty()     ? granter.OnObject(level)
-                                   : !level.database.empty() ? granter.OnDatabase(level.database)
-                                                             : granter.OnServer());
+  Granter granter(parser, grants, privileges, series);
+  if (!level.object.empty()) {
+    granter.OnObject(level);
+  } else if (!level.database.empty()) {
+    granter.OnDatabase(level.database);
+  } else {
+    granter.OnServer();
+  }
 }
 
 ast::StatementPtr ReadPrivilegeStatement(Parser& parser, bool grants) {
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->commits = true;
   parser.Advance();
-  std::string script;
   if (BeginsRoles(parser)) {
-    const Privileges privileges;
-    const std::string role = QuoteIdentifier(ReadUser(parser).name);
-    const Granter granter(parser, grants, privileges);
-    script = granter.RequireUsers() + granter.Role(role);
+    const std::string role = ReadUser(parser).name;
+    Granter(parser, grants, {}, series.get()).OnRole(role);
   } else {
-    script = ReadPrivilegeScript(parser, grants);
+    ReadPrivileges(parser, grants, series.get());
   }
-  if (!parser.has_failed()) AppendScript(parser, script, &series->parts);
-  if (series->parts.empty()) series->parts.push_back(MakePerform(dialect::MakeNull(-1)));
   return series;
 }
 

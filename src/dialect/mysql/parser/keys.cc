@@ -1,13 +1,10 @@
 // Keys, foreign keys and checks of CREATE TABLE and ALTER TABLE, and CREATE INDEX.
 #include <algorithm>
-#include <span>
 
-#include "common/base/hash.h"
-#include "common/types/text.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/parser/text_search.h"
-#include "dialect/mysql/system_views/shown_table.h"
+#include "query/sql/ast/util.h"
 
 namespace helios::sql::mysql {
 
@@ -85,22 +82,15 @@ void ReadKeyOptions(Parser& parser) {
   }
 }
 
-ast::StatementPtr MakeIndex(const ast::RelationName& table, const std::string& key, bool is_unique,
-                            std::vector<KeyPart> parts) {
+ast::StatementPtr MakeIndex(const ast::RelationName& table, const ast::LocalName& key,
+                            bool is_unique, std::vector<KeyPart> parts) {
   auto index = Make<ast::CreateIndexStatement>(table.location);
-  index->name = IndexNameOf(table, key);
+  index->local_name = key;
   index->relation = table;
   index->unique = is_unique;
   index->access_method = "btree";
-  if (std::ranges::any_of(parts, &KeyPart::length)) {
-    std::string lengths;
-    for (const KeyPart& part : parts)
-      lengths += (lengths.empty() ? "" : " ") + std::to_string(part.length);
-    index->options.push_back({.name = kPrefixLengthsOption,
-                              .value_kind = ast::OptionValueKind::kString,
-                              .text = std::move(lengths)});
-  }
   for (KeyPart& part : parts) {
+    index->prefix_lengths.push_back(static_cast<int32_t>(part.length));
     // Only a unique key has to know where the prefix ends. Others serve more queries in full.
     if (is_unique && part.length > 0) {
       auto column = Make<ast::ColumnRef>(table.location);
@@ -116,7 +106,7 @@ ast::StatementPtr MakeIndex(const ast::RelationName& table, const std::string& k
   return index;
 }
 
-ast::StatementPtr MakeSearchIndex(const ast::RelationName& table, const std::string& key,
+ast::StatementPtr MakeSearchIndex(const ast::RelationName& table, const ast::LocalName& key,
                                   const std::vector<KeyPart>& parts) {
   ast::ExprList columns;
   for (const KeyPart& part : parts) {
@@ -133,7 +123,7 @@ ast::StatementPtr MakeSearchIndex(const ast::RelationName& table, const std::str
 }
 
 void ReadPrimaryKey(Parser& parser, int location, std::vector<ast::Constraint>* constraints,
-                    const Definition& definition) {
+                    Definition& definition) {
   if (!parser.Is(Word::kUsing) && !parser.Is(Word::kLeftParen)) parser.ReadName();
   TakeMethod(parser);
   const std::vector<KeyPart> parts = ReadParts(parser);
@@ -144,7 +134,7 @@ void ReadPrimaryKey(Parser& parser, int location, std::vector<ast::Constraint>* 
   ast::Constraint& key = constraints->emplace_back();
   key.constraint = ast::ConstraintKind::kPrimaryKey;
   key.location = location;
-  key.name = IndexNameOf(definition.table(), "PRIMARY");
+  key.local_name = definition.NameKey("PRIMARY");
   for (const KeyPart& part : parts) key.columns.push_back(part.element.column);
 }
 
@@ -157,15 +147,15 @@ void ReadIndex(Parser& parser, std::string name, bool is_unique, int location,
   TakeMethod(parser);
   std::vector<KeyPart> parts = ReadParts(parser);
   ReadKeyOptions(parser);
-  if (name.empty()) name = definition->NameKey(FirstColumn(parts));
+  const ast::LocalName local = definition->NameKey(name, FirstColumn(parts));
   if (!is_unique || !IsPlain(parts)) {
-    definition->AddAfter(MakeIndex(definition->table(), name, is_unique, std::move(parts)));
+    definition->AddAfter(MakeIndex(definition->table(), local, is_unique, std::move(parts)));
     return;
   }
   ast::Constraint& key = constraints->emplace_back();
   key.constraint = ast::ConstraintKind::kUnique;
   key.location = location;
-  key.name = IndexNameOf(definition->table(), name);
+  key.local_name = local;
   for (KeyPart& part : parts) key.columns.push_back(std::move(part.element.column));
 }
 
@@ -180,13 +170,6 @@ ast::ForeignKeyAction ReadAction(Parser& parser) {
   if (parser.Take(Word::kDefault)) return ast::ForeignKeyAction::kSetDefault;
   parser.Expect(Word::kNull);
   return ast::ForeignKeyAction::kSetNull;
-}
-
-// Whether the index serves whoever looks for rows by the key's columns.
-bool BeginsWith(const ast::CreateIndexStatement& index, const ast::NameList& columns) {
-  if (index.elements.size() < columns.size()) return false;
-  return std::ranges::equal(columns, std::span(index.elements).first(columns.size()), {}, {},
-                            &ast::IndexElement::column);
 }
 
 void ReadForeignKey(Parser& parser, std::string name, int location,
@@ -204,34 +187,17 @@ void ReadForeignKey(Parser& parser, std::string name, int location,
   constraints->push_back(std::move(key));
 }
 
-void ReadCheck(Parser& parser, std::string name, int location,
-               std::vector<ast::Constraint>* constraints) {
-  ast::Constraint check;
-  check.constraint = ast::ConstraintKind::kCheck;
-  check.location = location;
-  check.name = std::move(name);
+}  // namespace
+
+ast::Constraint ReadCheck(Parser& parser, std::string name) {
+  ast::Constraint check{.constraint = ast::ConstraintKind::kCheck, .name = std::move(name)};
+  check.location = parser.location();
   parser.Expect(Word::kLeftParen);
   check.expr = dialect::ReadExpr(parser);
   TranslateCondition(check.expr);
   parser.Expect(Word::kRightParen);
-  if (parser.Is(Word::kNot)) parser.Refuse("NOT ENFORCED");
-  parser.Take(Word::kEnforced);
-  constraints->push_back(std::move(check));
-}
-
-}  // namespace
-
-std::string IndexNameOf(const ast::RelationName& table, std::string_view key) {
-  std::string name = fmt::format("{}.{}", table.name, key);
-  // The first dot ends the table's part.
-  if (name.size() <= kNameBytesMax && !table.name.contains('.')) return name;
-  // Clients see the key's own name, so the table's gives way.
-  if (key.size() < kNameBytesMax - 1) {
-    const std::string hash = fmt::format("{:016x}", HashBytes(table.name));
-    return fmt::format("{}.{}", hash.substr(0, kNameBytesMax - 1 - key.size()), key);
-  }
-  const std::string hash = fmt::format("~{:08x}", static_cast<uint32_t>(HashBytes(name)));
-  return std::string(TruncateName(name)).substr(0, kNameBytesMax - hash.size()) + hash;
+  check.not_enforced = !parser.Take(Word::kEnforced) && parser.Take(Word::kNot, Word::kEnforced);
+  return check;
 }
 
 void ReadReferences(Parser& parser, ast::Constraint* key) {
@@ -260,31 +226,11 @@ static void IndexForeignKeys(const std::vector<ast::Constraint>& constraints,
                              Definition* definition) {
   for (const ast::Constraint& key : constraints) {
     if (key.constraint != ast::ConstraintKind::kForeignKey) continue;
-    const bool is_key = std::ranges::any_of(constraints, [&](const ast::Constraint& other) {
-      const bool has_index = other.constraint == ast::ConstraintKind::kPrimaryKey ||
-                             other.constraint == ast::ConstraintKind::kUnique;
-      return has_index && other.columns.size() >= key.columns.size() &&
-             std::ranges::equal(key.columns, std::span(other.columns).first(key.columns.size()));
-    });
-    const bool has_index = std::ranges::any_of(definition->after(), [&](const auto& part) {
-      const auto* const index = ast::TryAs<ast::CreateIndexStatement>(part.get());
-      return index != nullptr && BeginsWith(*index, key.columns);
-    });
-    if (is_key || has_index) continue;
-    std::vector<KeyPart> parts;
-    for (const std::string& column : key.columns) {
-      parts.emplace_back().element.column = column;
-      parts.back().element.nulls = ast::NullsOrder::kFirst;
-    }
-    const std::string name = key.name.empty() ? definition->NameKey(key.columns[0]) : key.name;
-    if (definition->is_alter) {
-      const std::string index = IndexNameOf(definition->table(), name);
-      definition->AlterAfter(ast::AlterAction::kIndexColumns, index).columns = key.columns;
-      continue;
-    }
-    ast::StatementPtr index = MakeIndex(definition->table(), name, false, std::move(parts));
-    ast::As<ast::CreateIndexStatement>(*index).if_not_exists = true;
-    definition->AddAfter(std::move(index));
+    ast::AlterCommand& index = definition->AlterAfter(ast::AlterAction::kIndexColumns);
+    index.columns = key.columns;
+    index.local_name = {.name = key.name.empty() ? key.columns[0] : key.name,
+                        .may_number = true,
+                        .begins_with_table = true};
   }
 }
 
@@ -292,7 +238,7 @@ void AddForeignKeys(std::vector<ast::Constraint>* constraints, Definition* defin
   IndexForeignKeys(*constraints, definition);
   for (const ast::Constraint& key : *constraints) {
     if (key.constraint != ast::ConstraintKind::kForeignKey) continue;
-    definition->AddAfter(AddForeignKeyScript(definition->QuotedTable(), key));
+    definition->AddAfter(MakeAddForeignKey(definition->table(), ast::Clone(key)));
   }
   std::erase_if(*constraints, [](const ast::Constraint& constraint) {
     return constraint.constraint == ast::ConstraintKind::kForeignKey;
@@ -314,7 +260,7 @@ bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definiti
     parser.Expect(Word::kKey);
     ReadForeignKey(parser, std::move(name), location, constraints);
   } else if (parser.Take(Word::kCheck)) {
-    ReadCheck(parser, std::move(name), location, constraints);
+    constraints->push_back(ReadCheck(parser, std::move(name)));
   } else if (is_constraint) {
     parser.Fail();
   } else if (parser.Take(Word::kKey) || parser.Take(Word::kIndex)) {
@@ -324,8 +270,8 @@ bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definiti
     if (parser.IsName()) name = parser.ReadName();
     const std::vector<KeyPart> parts = ReadParts(parser);
     ReadKeyOptions(parser);
-    if (name.empty()) name = definition->NameKey(FirstColumn(parts));
-    definition->AddAfter(MakeSearchIndex(definition->table(), name, parts));
+    const ast::LocalName local = definition->NameKey(name, FirstColumn(parts));
+    definition->AddAfter(MakeSearchIndex(definition->table(), local, parts));
   } else if (parser.Is(Word::kSpatial)) {
     parser.Refuse("SPATIAL");
   } else {
@@ -341,10 +287,10 @@ ast::StatementPtr ReadCreateIndex(Parser& parser) {
   const bool is_of_words = parser.Take(Word::kFulltext);
   const bool is_unique = !is_of_words && parser.Take(Word::kUnique);
   parser.Expect(Word::kIndex);
-  const std::string name = parser.ReadName();
+  const ast::LocalName name = {.name = parser.ReadName(), .begins_with_table = true};
   TakeMethod(parser);
   parser.Expect(Word::kOn);
-  Definition definition(parser, parser.ReadRelation());
+  Definition definition(parser.ReadRelation());
   std::vector<KeyPart> parts = ReadParts(parser);
   ReadKeyOptions(parser);
   SkipAlgorithm(parser);

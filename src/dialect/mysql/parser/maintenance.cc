@@ -2,10 +2,9 @@
 #include "query/sql/ast/maintenance.h"
 
 #include "common/base/ascii.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/readers.h"
-#include "dialect/mysql/parser/scripts.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::mysql {
 
@@ -133,6 +132,33 @@ ast::StatementPtr ReadCallStatement(Parser& parser) {
   return statement;
 }
 
+namespace {
+
+ast::StatementPtr MakeAnalyze(const ast::RelationName& table) {
+  auto analyze = Make<ast::VacuumStatement>(table.location);
+  analyze->analyze_only = true;
+  analyze->targets.push_back({table});
+  return analyze;
+}
+
+// max(length(ROW(t.*)::text)) reads all columns of all rows.
+ast::StatementPtr MakeFullRead(const ast::RelationName& table) {
+  auto query = dialect::MakeSelectAll(table);
+  ast::ExprPtr& value = query->targets[0].expr;
+  ast::As<ast::ColumnRef>(*value).names = {table.name};
+  auto row = Make<ast::Row>(-1);
+  row->explicit_row = true;
+  row->fields.push_back(std::move(value));
+  value = dialect::MakeCast(std::move(row), "text", -1);
+  for (const char* name : {"length", "max"})
+    value = MakeCall({"pg_catalog", name}, -1, std::move(value));
+  auto perform = Make<ast::PerformStatement>(table.location);
+  perform->query = std::move(query);
+  return perform;
+}
+
+}  // namespace
+
 // ANALYZE and OPTIMIZE tell the optimizer what is in the tables. CHECK and REPAIR read all rows,
 // which verifies their checksums. Each table gets a line in the result.
 ast::StatementPtr ReadAnalyze(Parser& parser) {
@@ -145,18 +171,13 @@ ast::StatementPtr ReadAnalyze(Parser& parser) {
   auto series = Make<ast::SeriesStatement>(location);
   series->commits = true;
   std::string lines;
+  dialect::QueryValues values;
   dialect::ReadList(parser, [&] {
-    const Definition definition(parser, parser.ReadRelation());
-    const ast::RelationName& name = definition.table();
-    const std::string table = definition.QuotedTable();
-    AppendScript(parser,
-                 analyzes
-                     ? "ANALYZE " + table
-                     : Block("", fmt::format("PERFORM max(length(t::text)) FROM {} AS t;", table)),
-                 &series->parts);
+    const ast::RelationName name = parser.ReadRelation();
+    series->parts.push_back(analyzes ? MakeAnalyze(name) : MakeFullRead(name));
     lines += fmt::format("{}({} || '.' || {})", lines.empty() ? "" : ", ",
-                         name.schema.empty() ? "current_schema()" : QuoteLiteral(name.schema),
-                         QuoteLiteral(name.name));
+                         name.schema.empty() ? "current_schema()" : values.Add(name.schema),
+                         values.Add(name.name));
   });
   series->main = series->parts.size();
   series->parts.push_back(MakeServerQuery(
@@ -164,7 +185,7 @@ ast::StatementPtr ReadAnalyze(Parser& parser) {
       fmt::format(R"(SELECT *, '{}' AS "Op", 'status' AS "Msg_type", 'OK' AS "Msg_text")"
                   R"( FROM (VALUES {}) AS tables("Table"))",
                   operation, lines),
-      nullptr, location));
+      values, nullptr, location));
   return series;
 }
 
@@ -187,7 +208,7 @@ ast::StatementPtr ReadLock(Parser& parser) {
   if (!parser.Take(Word::kTables)) parser.Expect(Word::kTable);
   std::map<std::string, bool> writes;
   dialect::ReadList(parser, [&] {
-    bool& is_written = writes[Definition(parser, parser.ReadRelation()).QuotedTable()];
+    bool& is_written = writes[dialect::NameAsValue(dialect::NamesOf(parser.ReadRelation()))];
     if (parser.Take(Word::kAs) || parser.IsName()) parser.ReadName();
     if (parser.Take(Word::kRead)) {
       parser.Take(Word::kLocal);

@@ -4,10 +4,10 @@
 #include "dialect/common/parser/queries.h"
 #include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/parser/users.h"
 #include "dialect/mysql/procedural/routines.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/derivation.h"
 #include "query/sql/stored/view_rules.h"
 
 namespace helios::sql::mysql {
@@ -28,31 +28,38 @@ bool TakeDatabase(Parser& parser) {
 
 // --- databases
 
-// DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin. Tables say it again, or have the server's.
-void ReadDatabaseOptions(Parser& parser) {
-  while (true) {
+// DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin. Gives the collation; empty: the server's.
+std::string ReadDatabaseOptions(Parser& parser) {
+  std::string collation;
+  do {
     parser.Take(Word::kDefault);
-    if (parser.Take(Word::kCharset) || parser.Take(Word::kCharacter, Word::kSet)) {
-      parser.Take(Word::kEquals);
-      parser.ReadText();
-    } else if (parser.Is(Word::kCollate)) {
-      const int location = parser.location();
-      parser.Advance();
-      parser.Take(Word::kEquals);
-      // Tables would need it, and cannot see it.
-      const ast::NameList collation = CollationOf(parser.ReadText());
-      if (collation.back() == "C") parser.Refuse("a binary collation for a database", location);
-    } else {
-      return;
+  } while (ReadDefaultCollation(parser, &collation));
+  return collation == kDefaultCollation ? "" : collation;
+}
+
+ast::StatementPtr ReadAlterDatabase(Parser& parser) {
+  const std::string name = parser.IsName() && !parser.Is(Word::kCharset) ? parser.ReadName() : "";
+  if (parser.AtEnd() || parser.Is(Word::kSemicolon)) parser.Fail();
+  const std::string collation = ReadDatabaseOptions(parser);
+  return Commit(MakeDerived("ALTER SCHEMA", [=](DerivationHost& host) -> Status {
+    const catalog::Schema* schema = host.snapshot().FindSchema(name);
+    if (name.empty()) {
+      HELIOS_TRY(schema, host.CurrentSchema());
     }
-  }
+    // Dumps say it around their routines, whoever loads them.
+    if (schema != nullptr && schema->default_collation == collation) return Status::Ok();
+    auto alter = std::make_unique<ast::AlterSchemaStatement>();
+    alter->name = schema == nullptr ? name : schema->name;
+    alter->default_collation = collation;
+    return host.Run(std::move(alter));
+  }));
 }
 
 ast::StatementPtr ReadCreateDatabase(Parser& parser, int location) {
   auto create = Make<ast::CreateSchemaStatement>(location);
   create->if_not_exists = TakeIfNotExists(parser);
   create->name = parser.ReadName();
-  ReadDatabaseOptions(parser);
+  create->default_collation = ReadDatabaseOptions(parser);
   return Commit(std::move(create));
 }
 
@@ -106,9 +113,10 @@ ast::StatementPtr ReadView(Parser& parser, const std::string& definer, bool or_r
   ReadViewSecurity(parser, view.get());
   parser.Expect(Word::kView);
   ReadViewQuery(parser, view.get());
-  Definition definition(parser, view->relation);
+  Definition definition(view->relation);
   if (!definer.empty()) {
-    definition.AddAfter(SetDefinerScript("VIEW", definition.QuotedTable(), definer));
+    definition.AddAfter(
+        MakeSetDefiner(ast::ObjectType::kTable, dialect::NamesOf(view->relation), definer));
   }
   return definition.Take(std::move(view));
 }
@@ -133,7 +141,7 @@ ast::StatementPtr Fail(Parser& parser) {
 
 // --- DROP
 
-ast::StatementPtr ReadDropOf(Parser& parser, ast::ObjectType type, int location) {
+std::unique_ptr<ast::DropStatement> ReadDropOf(Parser& parser, ast::ObjectType type, int location) {
   auto drop = Make<ast::DropStatement>(location);
   drop->object_type = type;
   drop->if_exists = TakeIfExists(parser);
@@ -148,21 +156,7 @@ ast::StatementPtr ReadDropOf(Parser& parser, ast::ObjectType type, int location)
 }
 
 ast::StatementPtr ReadDropTables(Parser& parser, ast::ObjectType type, int location) {
-  ast::StatementPtr drop = ReadDropOf(parser, type, location);
-  std::vector<std::string> tables;
-  for (const ast::ObjectName& table : ast::As<ast::DropStatement>(*drop).objects) {
-    tables.push_back(QuoteQualifiedName(table.names));
-  }
-  auto series = Make<ast::SeriesStatement>(location);
-  series->commits = true;
-  AppendScript(parser, KeepDependentsScript(tables), &series->parts);
-  series->main = series->parts.size();
-  if (type == ast::ObjectType::kTable && ast::As<ast::DropStatement>(*drop).if_exists) {
-    AppendScript(parser, DropTablesScript(tables), &series->parts);
-  } else {
-    series->parts.push_back(std::move(drop));
-  }
-  return series;
+  return Commit(MakeDropRelations(ReadDropOf(parser, type, location)));
 }
 
 ast::StatementPtr ReadDropDatabase(Parser& parser, int location) {
@@ -174,7 +168,7 @@ ast::StatementPtr ReadDropDatabase(Parser& parser, int location) {
   drop->objects.emplace_back().names = {name};
   auto series = Make<ast::SeriesStatement>(location);
   series->commits = true;
-  AppendScript(parser, KeepUsedTypesScript(name), &series->parts);
+  series->parts.push_back(MakeKeepUsedTypes(name));
   series->main = series->parts.size();
   series->parts.push_back(std::move(drop));
   return series;
@@ -183,12 +177,9 @@ ast::StatementPtr ReadDropDatabase(Parser& parser, int location) {
 ast::StatementPtr ReadDropIndex(Parser& parser) {
   const std::string key = parser.Take(Word::kPrimary) ? "PRIMARY" : parser.ReadName();
   parser.Expect(Word::kOn);
-  const Definition definition(parser, parser.ReadRelation());
+  const ast::RelationName table = parser.ReadRelation();
   SkipAlgorithm(parser);
-  auto series = Make<ast::SeriesStatement>(definition.table().location);
-  series->commits = true;
-  AppendScript(parser, DropKeyScript(definition.QuotedTable(), key), &series->parts);
-  return series;
+  return Commit(MakeDropKey(table, key));
 }
 
 }  // namespace
@@ -219,11 +210,7 @@ ast::StatementPtr ReadAlter(Parser& parser) {
   if (BeginsRoutine(parser)) parser.Refuse("ALTER of a stored program");
   if (BeginsDefined(parser)) return ReadDefined(parser, /*or_replace=*/true, location);
   if (parser.Is(Word::kUser)) return ReadAlterUser(parser);
-  if (!TakeDatabase(parser)) return Fail(parser);
-  // It can only say what holds for all databases. Dumps do, around their routines.
-  if (parser.IsName() && !parser.Is(Word::kCharset)) parser.ReadName();
-  ReadDatabaseOptions(parser);
-  return Commit(MakePerform(dialect::MakeNull(location)));
+  return TakeDatabase(parser) ? ReadAlterDatabase(parser) : Fail(parser);
 }
 
 ast::StatementPtr ReadDrop(Parser& parser) {
@@ -255,12 +242,16 @@ ast::StatementPtr ReadRename(Parser& parser) {
   if (!parser.Take(Word::kTable)) parser.Expect(Word::kTables);
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->commits = true;
+  auto renames = Make<ast::SeriesStatement>(parser.location());
+  std::vector<ast::RelationName> new_names;
   dialect::ReadList(parser, [&] {
-    Definition definition(parser, parser.ReadRelation());
+    Definition definition(parser.ReadRelation());
     parser.Expect(Word::kTo);
-    AddTableRename(definition.table(), parser.ReadRelation(), &definition);
-    definition.MoveAfter(&series->parts);
+    new_names.push_back(parser.ReadRelation());
+    AddTableRename(definition.table(), new_names.back(), &definition);
+    definition.MoveAfter(&renames->parts);
   });
+  series->parts.push_back(MakeRenames(std::move(renames), std::move(new_names)));
   return series;
 }
 

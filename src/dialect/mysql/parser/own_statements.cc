@@ -3,6 +3,8 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "dialect/common/parser/statement_nodes.h"
+#include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/parser/statement_text.h"
 
 namespace helios::sql::mysql {
@@ -66,6 +68,15 @@ bool IsUnlimitedQuery(std::string_view text) {
     if (depth == 0 && EqualsIgnoringCase(reader.token(), "limit")) return false;
   }
   return true;
+}
+
+ast::StatementPtr MakeUse(std::string database) {
+  return MakePerform(
+      dialect::MakeCall({kSchema, "use_database"}, -1, dialect::MakeText(std::move(database), -1)));
+}
+
+ast::StatementPtr MakeFieldList(std::string table) {
+  return dialect::MakeSelectAll({.name = std::move(table)});
 }
 
 }  // namespace helios::sql::mysql

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "query/sql/ast/base.h"
+
 namespace helios::sql::mysql {
 
 // SHOW WARNINGS, SHOW ERRORS and SHOW COUNT(*) WARNINGS: they are about what the client was told,
@@ -24,5 +26,9 @@ std::string LocalFileOf(std::string_view text, size_t index = 0);
 
 // sql_select_limit is about queries without a LIMIT of their own.
 bool IsUnlimitedQuery(std::string_view text);
+
+// What the commands COM_INIT_DB and COM_FIELD_LIST stand for.
+ast::StatementPtr MakeUse(std::string database);
+ast::StatementPtr MakeFieldList(std::string table);
 
 }  // namespace helios::sql::mysql

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "dialect/common/parser/expressions.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/mysql/modes.h"
 #include "query/sql/ast/utility.h"
 
@@ -130,7 +131,8 @@ ast::StatementPtr ReadKill(Parser& parser);
 ast::StatementPtr ReadShow(Parser& parser);
 ast::StatementPtr ReadDescribe(Parser& parser);
 // The rows of a query of the server's own, in PostgreSQL's dialect. `where` may be null.
-ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
+ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql,
+                                  const dialect::QueryValues& values, ast::ExprPtr where,
                                   int location);
 // A table of information_schema; null: something else stands here.
 ast::FromPtr ReadSchemaTable(Parser& parser);

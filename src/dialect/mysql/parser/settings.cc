@@ -3,7 +3,8 @@
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
+#include "dialect/mysql/parser/own_statements.h"
 #include "dialect/mysql/system_views/variables.h"
 
 namespace helios::sql::mysql {
@@ -27,8 +28,8 @@ class SetList {
                  AsText(std::move(value)), MakeText(std::string(scope), location)));
   }
   // A statement for when the variables are set.
-  void RunAfter(std::string script) { after_ = std::move(script); }
-  const std::string& after() const { return after_; }
+  void RunAfter(ast::StatementPtr statement) { after_ = std::move(statement); }
+  ast::StatementPtr TakeAfter() { return std::move(after_); }
   ast::StatementPtr Take() {
     perform_->query = std::move(select_);
     return std::move(perform_);
@@ -37,7 +38,7 @@ class SetList {
  private:
   std::unique_ptr<ast::PerformStatement> perform_;
   std::unique_ptr<ast::SelectStatement> select_;
-  std::string after_;
+  ast::StatementPtr after_;
 };
 
 // Words are texts here, as in `SET character_set_client = utf8mb4`. Null: DEFAULT.
@@ -74,7 +75,7 @@ void ReadSystemSetting(Parser& parser, std::string_view name, std::string_view s
                        SetList* list) {
   const SystemVariable* const variable = FindVariable(parser, name);
   if (variable == nullptr) return;
-  if (variable->name == "foreign_key_checks") list->RunAfter(MakeLaterKeysScript());
+  if (variable->name == "foreign_key_checks") list->RunAfter(MakeAllWaiting());
   ReadEquals(parser);
   ast::ExprPtr value = ReadSetting(parser);
   if (value == nullptr) {
@@ -206,10 +207,11 @@ ast::StatementPtr ReadSet(Parser& parser) {
     parser.Refuse("SET of passwords and roles");
   }
   dialect::ReadList(parser, [&] { ReadItem(parser, &list); });
-  if (list.after().empty()) return list.Take();
+  ast::StatementPtr after = list.TakeAfter();
+  if (after == nullptr) return list.Take();
   auto series = Make<ast::SeriesStatement>(parser.location());
   series->parts.push_back(list.Take());
-  AppendScript(parser, list.after(), &series->parts);
+  series->parts.push_back(std::move(after));
   return series;
 }
 
@@ -220,11 +222,8 @@ ast::StatementPtr MakePerform(ast::ExprPtr call) {
 }
 
 ast::StatementPtr ReadUse(Parser& parser) {
-  const int location = parser.location();
-  SetList list(location);
   parser.Expect(Word::kUse);
-  list.Add(MakeCall({kSchema, "use_database"}, location, MakeText(parser.ReadName(), location)));
-  return list.Take();
+  return MakeUse(parser.ReadName());
 }
 
 ast::StatementPtr ReadDo(Parser& parser) {

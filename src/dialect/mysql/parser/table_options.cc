@@ -1,5 +1,6 @@
 // What follows the parenthesis of CREATE TABLE: ENGINE = InnoDB DEFAULT CHARSET = utf8mb4.
 #include "common/base/ascii.h"
+#include "common/catalog/field_options.h"
 #include "dialect/mysql/parser/definitions.h"
 
 namespace helios::sql::mysql {
@@ -20,11 +21,6 @@ void ReadEngine(Parser& parser, Definition* definition) {
   definition->Warn("ENGINE " + engine + " is read as InnoDB");
 }
 
-void ReadDefaultCharacterSet(Parser& parser) {
-  parser.Take(Word::kEquals);
-  if (!parser.Take(Word::kBinary)) parser.ReadText();  // All texts are UTF-8.
-}
-
 // A number, a word or a text.
 void SkipValue(Parser& parser) {
   parser.Take(Word::kEquals);
@@ -38,12 +34,8 @@ void SkipValue(Parser& parser) {
 bool ReadOption(Parser& parser, Definition* definition) {
   const int location = parser.location();
   const bool has_default = parser.Take(Word::kDefault);
-  if (parser.Take(Word::kCharset) || parser.Take(Word::kCharacter, Word::kSet)) {
-    ReadDefaultCharacterSet(parser);
-  } else if (parser.Take(Word::kCollate)) {
-    parser.Take(Word::kEquals);
-    definition->collation = CollationOf(parser.ReadText());
-  } else if (has_default) {
+  if (ReadDefaultCollation(parser, &definition->collation)) return true;
+  if (has_default) {
     parser.Fail();
   } else if (parser.Take(Word::kEngine)) {
     ReadEngine(parser, definition);
@@ -79,6 +71,27 @@ void ReadTableOptions(Parser& parser, Definition* definition) {
 
 void SkipAlgorithm(Parser& parser) {
   while (parser.Take(Word::kAlgorithm) || parser.Take(Word::kLock)) SkipValue(parser);
+}
+
+bool ReadDefaultCollation(Parser& parser, std::string* collation) {
+  const bool is_collation = parser.Take(Word::kCollate);
+  if (!is_collation && !parser.Take(Word::kCharset) && !parser.Take(Word::kCharacter, Word::kSet)) {
+    return false;
+  }
+  parser.Take(Word::kEquals);
+  const std::string name = parser.Take(Word::kBinary) ? "binary" : parser.ReadText();
+  // All texts are UTF-8, so a character set only chooses the collation.
+  if (is_collation || EqualsIgnoringCase(name, "binary")) {
+    *collation = CollationOf(name).back();
+  } else if (collation->empty()) {
+    *collation = kDefaultCollation;
+  }
+  return true;
+}
+
+ast::Option MakeCollationOption(const std::string& collation) {
+  return dialect::MakeOption(catalog::kDefaultCollationOption,
+                             collation == kDefaultCollation ? "" : collation);
 }
 
 }  // namespace helios::sql::mysql

@@ -1,9 +1,7 @@
 #include "dialect/mysql/parser/users.h"
 
-#include "common/types/text.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/derivation.h"
 
 namespace helios::sql::mysql {
 
@@ -52,35 +50,24 @@ void ReadAccountOptions(Parser& parser, std::vector<ast::Option>* options) {
   options->push_back(MakeOption("canlogin", !is_locked));
 }
 
-}  // namespace
-
-std::string OidOfUser(const ast::RoleName& user) {
-  using Host = ast::RoleName::Host;
-  const std::string host =
-      user.host == Host::kNotGiven
-          ? ""
-          : fmt::format(" AND coalesce('mysql.host=localhost' = ANY (rolconfig), false) = {}",
-                        user.host == Host::kLocal);
-  return fmt::format("(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = {}{})",
-                     QuoteLiteral(user.name), host);
+// Where that is not possible, DROP ROLE says what is in the way.
+ast::StatementPtr MakeRevokeBeforeDrop(const ast::RoleName& user) {
+  return MakeDerived("REVOKE", [user](DerivationHost& host) {
+    if (!host.FindRole(user).ok()) return Status::Ok();
+    Status revoked = host.Try(*MakeRevokeAll(user));
+    const bool is_refused = revoked.Is(ErrorCode::kInsufficientPrivilege) ||
+                            revoked.Is(ErrorCode::kFeatureNotSupported);
+    return is_refused ? Status::Ok() : std::move(revoked);
+  });
 }
 
-// An owner keeps its objects: its routines would run with the rights of their next owner.
-std::string RevokeAllScript(const ast::RoleName& user, bool is_required) {
-  return Block(
-      fmt::format("role oid := {};", OidOfUser(user)),
-      fmt::format(
-          "IF role IS NOT NULL AND role NOT IN (SELECT relowner FROM pg_catalog.pg_class"
-          " UNION ALL SELECT proowner FROM pg_catalog.pg_proc"
-          " UNION ALL SELECT typowner FROM pg_catalog.pg_type"
-          " UNION ALL SELECT nspowner FROM pg_catalog.pg_namespace"
-          " UNION ALL SELECT lomowner FROM pg_catalog.pg_largeobject_metadata)"
-          " THEN DROP OWNED BY {}; {}",
-          QuoteIdentifier(user.name),
-          is_required
-              ? "ELSE RAISE feature_not_supported USING MESSAGE ="
-                " 'REVOKE ALL PRIVILEGES from a user who owns objects is not supported'; END IF;"
-              : "END IF; EXCEPTION WHEN insufficient_privilege THEN NULL;"));
+}  // namespace
+
+ast::StatementPtr MakeRevokeAll(const ast::RoleName& user) {
+  auto revoke = std::make_unique<ast::DropOwnedStatement>();
+  revoke->roles = {user};
+  revoke->refuses_owners = true;
+  return revoke;
 }
 
 ast::RoleName ReadUser(Parser& parser) {
@@ -133,10 +120,10 @@ ast::StatementPtr ReadCreateUser(Parser& parser) {
     steps->may_end_early = if_not_exists;
     steps->parts.push_back(std::move(create));
     if (user.host == ast::RoleName::Host::kLocal) {
-      AppendScript(
-          parser,
-          fmt::format("ALTER ROLE {} SET mysql.host = localhost", QuoteIdentifier(user.name)),
-          &steps->parts);
+      auto local = Make<ast::AlterSettingStatement>(-1);
+      local->role = std::make_unique<ast::RoleName>(ast::RoleName{.name = user.name});
+      local->set = dialect::MakeSet("mysql.host", "localhost");
+      steps->parts.push_back(std::move(local));
     }
     series->parts.push_back(std::move(steps));
   });
@@ -171,7 +158,7 @@ ast::StatementPtr ReadDropUser(Parser& parser) {
   }
   dialect::ReadList(parser, [&] {
     const ast::RoleName& user = drop->roles.emplace_back(ReadUser(parser));
-    if (!user.name.empty()) AppendScript(parser, RevokeAllScript(user, false), &series->parts);
+    series->parts.push_back(MakeRevokeBeforeDrop(user));
   });
   series->main = series->parts.size();
   series->parts.push_back(std::move(drop));

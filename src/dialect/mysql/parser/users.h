@@ -8,11 +8,9 @@ namespace helios::sql::mysql {
 // 'app'@'%' or 'app'@'localhost'. Other hosts are refused: the server's configuration says who may
 // come from where.
 ast::RoleName ReadUser(Parser& parser);
-// A sub-select of the user's OID. It is NULL if there is no such user at that host.
-std::string OidOfUser(const ast::RoleName& user);
-// Takes all that has been granted to the user on objects, unless it owns something.
-// `is_required`: that is an error then.
-std::string RevokeAllScript(const ast::RoleName& user, bool is_required);
+// Takes all that has been granted to the user on objects. 0A000 if it owns something: its routines
+// would run with the rights of their next owner.
+ast::StatementPtr MakeRevokeAll(const ast::RoleName& user);
 // DEFINER = 'app'@'%'. Empty: it is not there, or names the current user.
 std::string ReadDefiner(Parser& parser);
 

@@ -48,7 +48,7 @@ Program ProgramReader::Read() {
 void ProgramReader::ReadType(ProgramVariable* variable) {
   const size_t begin = parser_.token().begin;
   const bool has_labels = parser_.Is(Word::kEnum) || parser_.Is(Word::kSet);
-  Definition unused(parser_, {});
+  Definition unused(ast::RelationName{});
   ColumnType type = ReadColumnType(parser_, "value", &unused);
   variable->written_type = parser_.TextSince(begin);
   variable->type = has_labels ? dialect::MakeType("text", -1) : std::move(type.type);

@@ -2,10 +2,9 @@
 
 #include "dialect/common/parser/expressions.h"
 #include "dialect/mysql/parser/definitions.h"
-#include "dialect/mysql/parser/scripts.h"
+#include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/procedural/program_reader.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::mysql {
 
@@ -18,10 +17,6 @@ ProgramKind TakeKind(Parser& parser) {
                                                         : ProgramKind::kEvent;
   parser.Advance();
   return kind;
-}
-
-ast::Option MakeOption(const char* name, std::string text) {
-  return {.name = name, .value_kind = ast::OptionValueKind::kString, .text = std::move(text)};
 }
 
 // Reads the program, and makes the routine of it.
@@ -42,7 +37,7 @@ std::unique_ptr<ast::CreateFunctionStatement> ReadRoutine(Parser& parser, Progra
                                                           ? dialect::MakeType("trigger", -1)
                                                           : std::move(program.result.type));
   }
-  create->options.push_back(MakeOption("language", kProgramLanguage));
+  create->options.push_back(dialect::MakeOption("language", kProgramLanguage));
   create->options.push_back({.name = "as",
                              .value_kind = ast::OptionValueKind::kList,
                              .list = {StoredProgram(parser.TextSince(begin), program.modes)}});
@@ -59,7 +54,8 @@ void ReadTrigger(Parser& parser, ast::NameList* name, ast::SeriesStatement* seri
   const Word event = parser.token().word;
   if (!parser.Take(Word::kInsert) && !parser.Take(Word::kUpdate)) parser.Expect(Word::kDelete);
   parser.Expect(Word::kOn);
-  const Definition table(parser, parser.ReadRelation());
+  auto trigger = Make<ast::CreateTriggerStatement>(series->location);
+  trigger->relation = parser.ReadRelation();
   parser.Expect(Word::kFor, Word::kEach);
   parser.Expect(Word::kRow);
   TriggerPlace place;
@@ -68,12 +64,12 @@ void ReadTrigger(Parser& parser, ast::NameList* name, ast::SeriesStatement* seri
     parser.Advance();
     place.other = parser.ReadText();
   }
-  const std::string trigger = name->back();
-  if (name->size() == 1 && !table.table().schema.empty()) {
-    name->insert(name->begin(), table.table().schema);
+  trigger->name = name->back();
+  if (name->size() == 1 && !trigger->relation.schema.empty()) {
+    name->insert(name->begin(), trigger->relation.schema);
   }
-  AppendScript(parser, RequireNoTriggerScript(*name, series->skips_duplicate), &series->parts);
   name->back() += kTriggerSuffix;
+  series->parts.push_back(MakeRequireNoTrigger(*name, series->skips_duplicate));
   ProgramReader reader(parser, ProgramKind::kTrigger);
   reader.set_rows({event != Word::kDelete, event != Word::kInsert, is_before});
   auto function = ReadRoutine(parser, reader, ProgramKind::kTrigger, *name);
@@ -81,11 +77,13 @@ void ReadTrigger(Parser& parser, ast::NameList* name, ast::SeriesStatement* seri
   function->or_replace = true;  // That of a trigger whose table has gone.
   series->main = series->parts.size();
   series->parts.push_back(std::move(function));
-  const std::string when = fmt::format("{} {}", is_before ? "BEFORE" : "AFTER", TextOf(event));
-  AppendScript(
-      parser,
-      CreateTriggerScript(table.QuotedTable(), trigger, when, QuoteQualifiedName(*name), place),
-      &series->parts);
+  trigger->timing = is_before ? ast::TriggerTiming::kBefore : ast::TriggerTiming::kAfter;
+  trigger->on_insert = event == Word::kInsert;
+  trigger->on_update = event == Word::kUpdate;
+  trigger->on_delete = event == Word::kDelete;
+  trigger->for_each_row = true;
+  trigger->function = *name;
+  series->parts.push_back(MakePlacedTrigger(std::move(trigger), place));
 }
 
 }  // namespace
@@ -120,10 +118,8 @@ ast::StatementPtr ReadCreateRoutine(Parser& parser, const std::string& definer, 
   }
   const bool is_procedure = kind == ProgramKind::kProcedure || kind == ProgramKind::kEvent;
   if (!definer.empty()) {
-    AppendScript(parser,
-                 SetDefinerScript(is_procedure ? "PROCEDURE" : "FUNCTION", QuoteQualifiedName(name),
-                                  definer),
-                 &series->parts);
+    series->parts.push_back(MakeSetDefiner(
+        is_procedure ? ast::ObjectType::kProcedure : ast::ObjectType::kFunction, name, definer));
   }
   return series;
 }
@@ -137,7 +133,8 @@ ast::StatementPtr ReadDropRoutine(Parser& parser, int location) {
   auto series = Make<ast::SeriesStatement>(location);
   series->commits = true;
   if (kind == ProgramKind::kTrigger) {
-    AppendScript(parser, DropTriggerScript(name, drop->if_exists), &series->parts);
+    name.back() += kTriggerSuffix;
+    series->parts.push_back(MakeDropTrigger(name, drop->if_exists));
     return series;
   }
   if (kind == ProgramKind::kEvent) name.back() += kEventSuffix;

@@ -6,6 +6,7 @@
 #include "common/types/datetime/datetime.h"
 #include "common/types/numeric/numeric.h"
 #include "common/types/sized_types.h"
+#include "dialect/mysql/rules/fit.h"
 
 namespace helios::sql::mysql {
 
@@ -250,6 +251,16 @@ Result<ExprPtr> Converter::Simplify(ExprPtr value, Oid target) const {
     const uint64_t number = NumberOfHex(*value);
     if (number <= uint64_t{INT64_MAX}) return Constant(Value::Int8(static_cast<int64_t>(number)));
     return Constant(Value::Bytes({t::kNumeric}, Numeric::FromParts(number, 0).Encode()));
+  }
+  if (IsPlainNumber(target) && value->kind == expr::ExprKind::kCast && types_.lookup() != nullptr) {
+    // Plain has made a text of a SET.
+    const std::vector<std::string> members =
+        SetMembersOf(value->children[0]->type.oid, *types_.lookup());
+    if (!members.empty()) {
+      HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kText));
+      return Unsigned(Call("mysql._set_bits", std::move(value),
+                           Constant(Value::Text(fmt::format("{}", fmt::join(members, ","))))));
+    }
   }
   if (KindOf(*value) == ValueKind::kEnum) {
     if (IsPlainNumber(target)) return PlaceOfLabel(std::move(value));

@@ -13,7 +13,6 @@
 #include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/rules/datetime_text.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::sql::mysql {
 
@@ -292,21 +291,8 @@ std::string ImplicitDefault(SqlType type, const catalog::CatalogTypeLookup& look
 }
 
 std::vector<std::string> SetMembersOf(Oid type, const catalog::CatalogTypeLookup& lookup) {
-  std::vector<std::string> members;
   const catalog::UserType* const domain = lookup.snapshot().FindUserType(type);
-  if (domain == nullptr || !domain->name.starts_with(kSetPrefix) || domain->checks.empty()) {
-    return members;
-  }
-  const Result<ast::ExprPtr> condition = ParseExpression(domain->checks[0].check_sql.text);
-  const auto* const contained =
-      condition.ok() ? ast::TryAs<ast::Operator>(condition->get()) : nullptr;
-  if (contained == nullptr) return members;
-  ast::WalkExprs(*contained->right, [&members](const ast::Expr& expr) {
-    if (const auto* const member = ast::TryAs<ast::Constant>(&expr))
-      members.push_back(member->text);
-    return ast::WalkStep::kDescend;
-  });
-  return members;
+  return domain == nullptr ? std::vector<std::string>() : domain->set_members;
 }
 
 }  // namespace helios::sql::mysql

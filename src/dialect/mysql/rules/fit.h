@@ -30,8 +30,6 @@ Result<Fitted> FitText(std::string_view text, SqlType type, std::string_view col
 // What a column of the type has where NULL may not stand and nobody has said more, as Fitted::text.
 std::string ImplicitDefault(SqlType type, const catalog::CatalogTypeLookup& lookup);
 
-// SET('a','b') is a domain over text whose name begins so, and whose condition lists the members.
-inline constexpr std::string_view kSetPrefix = "set(";
 // Empty: the type is none.
 std::vector<std::string> SetMembersOf(Oid type, const catalog::CatalogTypeLookup& lookup);
 

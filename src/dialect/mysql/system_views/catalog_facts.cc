@@ -218,4 +218,10 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
   return TypeFact(type, lookup, name);
 }
 
+Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view name) {
+  const catalog::Schema* const schema = session.catalog().Glance().FindSchema(oid);
+  if (schema == nullptr || name != "collation") return Fact();
+  return Fact(mysql::ShowCollation(schema->default_collation));
+}
+
 }  // namespace helios::compute

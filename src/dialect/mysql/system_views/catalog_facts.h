@@ -25,4 +25,7 @@ Result<Fact> KeyFact(SessionImpl& session, Oid table, int32_t place, std::string
 // `place`: of a parameter, from 1; 0: the routine itself, and its result.
 Result<Fact> RoutineFact(SessionImpl& session, Oid routine, int32_t place, std::string_view name);
 
+// "collation"
+Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view name);
+
 }  // namespace helios::compute

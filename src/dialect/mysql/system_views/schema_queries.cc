@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kSchemata = R"sql(
 SELECT 'def' AS "CATALOG_NAME", nspname AS "SCHEMA_NAME",
-  'utf8mb4' AS "DEFAULT_CHARACTER_SET_NAME", 'utf8mb4_0900_ai_ci' AS "DEFAULT_COLLATION_NAME",
+  'utf8mb4' AS "DEFAULT_CHARACTER_SET_NAME", mysql.schema_fact(oid, 'collation') AS "DEFAULT_COLLATION_NAME",
   NULL::text AS "SQL_PATH", 'NO' AS "DEFAULT_ENCRYPTION"
 FROM pg_catalog.pg_namespace
 WHERE nspname NOT LIKE 'pg\_%' AND has_schema_privilege(oid, 'USAGE'))sql";
@@ -88,7 +88,7 @@ WHERE c.relkind IN ('r', 'p', 'm'))sql";
 constexpr std::string_view kKeyColumnUsage = R"sql(
 SELECT 'def' AS "CONSTRAINT_CATALOG", n.nspname AS "CONSTRAINT_SCHEMA",
   CASE WHEN o.contype = 'p' THEN 'PRIMARY' WHEN o.contype = 'u'
-    THEN substr(o.conname, strpos(o.conname, '.') + 1) ELSE o.conname END AS "CONSTRAINT_NAME",
+    THEN helios_index_name(o.conindid) ELSE o.conname END AS "CONSTRAINT_NAME",
   'def' AS "TABLE_CATALOG", n.nspname AS "TABLE_SCHEMA", c.relname AS "TABLE_NAME",
   a.attname AS "COLUMN_NAME", k.place AS "ORDINAL_POSITION",
   CASE WHEN o.contype = 'f' THEN k.place END AS "POSITION_IN_UNIQUE_CONSTRAINT",
@@ -107,11 +107,12 @@ WHERE o.contype IN ('p', 'u', 'f'))sql";
 constexpr std::string_view kTableConstraints = R"sql(
 SELECT 'def' AS "CONSTRAINT_CATALOG", n.nspname AS "CONSTRAINT_SCHEMA",
   CASE WHEN o.contype = 'p' THEN 'PRIMARY' WHEN o.contype = 'u'
-    THEN substr(o.conname, strpos(o.conname, '.') + 1) ELSE o.conname END AS "CONSTRAINT_NAME",
+    THEN helios_index_name(o.conindid) ELSE o.conname END AS "CONSTRAINT_NAME",
   n.nspname AS "TABLE_SCHEMA", c.relname AS "TABLE_NAME",
   CASE WHEN o.contype = 'p' THEN 'PRIMARY KEY'
     WHEN o.contype = 'u' THEN 'UNIQUE' WHEN o.contype = 'f' THEN 'FOREIGN KEY'
-    ELSE 'CHECK' END AS "CONSTRAINT_TYPE", 'YES' AS "ENFORCED"
+    ELSE 'CHECK' END AS "CONSTRAINT_TYPE",
+  CASE WHEN helios_constraint_is_enforced(o.conrelid, o.oid) THEN 'YES' ELSE 'NO' END AS "ENFORCED"
 FROM pg_catalog.pg_constraint AS o
 JOIN pg_catalog.pg_class AS c ON c.oid = o.conrelid
 JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
@@ -122,7 +123,7 @@ SELECT 'def' AS "CONSTRAINT_CATALOG", n.nspname AS "CONSTRAINT_SCHEMA",
   o.conname AS "CONSTRAINT_NAME", 'def' AS "UNIQUE_CONSTRAINT_CATALOG",
   rn.nspname AS "UNIQUE_CONSTRAINT_SCHEMA",
   (SELECT CASE WHEN u.indisprimary THEN 'PRIMARY'
-      ELSE substr(x.relname, strpos(x.relname, '.') + 1) END
+      ELSE helios_index_name(x.oid) END
     FROM pg_catalog.pg_index AS u JOIN pg_catalog.pg_class AS x ON x.oid = u.indexrelid
     WHERE u.indexrelid = o.conindid) AS "UNIQUE_CONSTRAINT_NAME",
   'NONE' AS "MATCH_OPTION", u.rule AS "UPDATE_RULE", d.rule AS "DELETE_RULE",

@@ -4,9 +4,9 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/objects.h"
 #include "common/catalog/type_lookup.h"
-#include "common/types/text.h"
 #include "dialect/common/parser/queries.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/common/parser/text_source.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/parser/users.h"
@@ -17,8 +17,6 @@
 #include "dialect/mysql/system_views/variables.h"
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::sql::mysql {
 
@@ -70,11 +68,28 @@ ast::ExprPtr MakeColumn(std::string name, int location) {
 }
 
 using dialect::MakeServerTable;
-using dialect::QuoteRelation;
+using dialect::NameAsValue;
+using dialect::NamesOf;
 
-// Of a table, which has to be there.
-std::string OidOf(std::string_view table) {
-  return QuoteLiteral(table) + "::pg_catalog.regclass::oid";
+// It has to be there. `name`: as regclass reads it.
+void SetTable(std::string name, ShowValues* values) {
+  values->pieces["table"] = values->given.Add(std::move(name)) + "::pg_catalog.regclass::oid";
+}
+
+// Its OID is NULL if there is no such user at that host.
+void SetUser(const ast::RoleName& user, ShowValues* values) {
+  using Host = ast::RoleName::Host;
+  const std::string host =
+      user.host == Host::kNotGiven
+          ? ""
+          : fmt::format(" AND coalesce('mysql.host=localhost' = ANY (rolconfig), false) = {}",
+                        user.host == Host::kLocal);
+  values->pieces["user"] = fmt::format("(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = {}{})",
+                                       values->given.Add(user.name), host);
+}
+
+ast::FromSubquery& ShownRowsOf(ast::Statement& query) {
+  return ast::As<ast::FromSubquery>(*ast::As<ast::SelectStatement>(query).from[0]);
 }
 
 bool TakeFrom(Parser& parser) { return parser.Take(Word::kFrom) || parser.Take(Word::kIn); }
@@ -86,14 +101,14 @@ std::string ReadPlace(Parser& parser, Place place, ShowValues* values) {
     if (!TakeFrom(parser)) parser.Fail();
     ast::RelationName table = parser.ReadRelation();
     if (TakeFrom(parser)) table.schema = parser.ReadName();
-    (*values)["table"] = OidOf(QuoteRelation(table));
+    SetTable(NameAsValue(NamesOf(table)), values);
   } else if (place == Place::kSchema) {
     if (TakeFrom(parser)) schema = parser.ReadName();
-    (*values)["schema"] = schema.empty() ? "pg_catalog.current_schema()"
-                                         : fmt::format(
-                                               "(SELECT nspname FROM pg_catalog.pg_namespace"
-                                               " WHERE oid = {}::pg_catalog.regnamespace)",
-                                               QuoteLiteral(QuoteIdentifier(schema)));
+    values->pieces["schema"] = schema.empty() ? "pg_catalog.current_schema()"
+                                              : fmt::format(
+                                                    "(SELECT nspname FROM pg_catalog.pg_namespace"
+                                                    " WHERE oid = {}::pg_catalog.regnamespace)",
+                                                    values->given.Add(NameAsValue({schema})));
   }
   return schema;
 }
@@ -143,14 +158,14 @@ const char* ReadShownRoutine(Parser& parser, ShowValues* values) {
   kind[0] = AsciiUpper(kind)[0];
   parser.Advance();
   ast::NameList name = parser.ReadNames();
-  (*values)["name"] = QuoteLiteral(name.back());
-  (*values)["kind"] = QuoteIdentifier(kind);
-  (*values)["create"] = QuoteIdentifier("Create " + kind);
-  (*values)["zone"] = word == Word::kEvent ? " 'SYSTEM' AS time_zone," : "";
+  values->pieces["name"] = values->given.Add(name.back());
+  values->pieces["kind"] = fmt::format("\"{}\"", kind);
+  values->pieces["create"] = fmt::format("\"Create {}\"", kind);
+  values->pieces["zone"] = word == Word::kEvent ? " 'SYSTEM' AS time_zone," : "";
   if (word == Word::kTrigger || word == Word::kEvent) {
     name.back() += word == Word::kTrigger ? kTriggerSuffix : kEventSuffix;
   }
-  (*values)["routine"] = QuoteLiteral(QuoteQualifiedName(name)) + "::pg_catalog.regproc::oid";
+  values->pieces["routine"] = values->given.Add(NameAsValue(name)) + "::pg_catalog.regproc::oid";
   return word == Word::kTrigger ? "create trigger" : "create routine";
 }
 
@@ -162,37 +177,37 @@ ast::StatementPtr ReadShowCreate(Parser& parser, int location) {
   if (parser.Take(Word::kDatabase) || parser.Take(Word::kSchema)) {
     name = "create database";
     if (parser.Take(Word::kIf)) parser.Expect(Word::kNot, Word::kExists);
-    values["schema"] = QuoteLiteral(QuoteIdentifier(parser.ReadName()));
+    values.pieces["schema"] = values.given.Add(NameAsValue({parser.ReadName()}));
   } else if (parser.Is(Word::kTable) || parser.Is(Word::kView)) {
     if (parser.Is(Word::kView)) name = "create view";
     parser.Advance();
     relation = parser.ReadRelation();
-    values["table"] = OidOf(QuoteRelation(relation));
+    SetTable(NameAsValue(NamesOf(relation)), &values);
   } else if (BeginsRoutine(parser)) {
     name = ReadShownRoutine(parser, &values);
   } else {
     parser.Refuse("SHOW CREATE of this kind");
     return Make<ast::SelectStatement>(location);
   }
-  ast::StatementPtr query = MakeServerQuery(parser, ShowQuery(name, values), nullptr, location);
+  ast::StatementPtr query =
+      MakeServerQuery(parser, ShowQuery(name, values), values.given, nullptr, location);
   if (std::string_view(name) == "create table") {
-    auto& from = ast::As<ast::FromSubquery>(*ast::As<ast::SelectStatement>(*query).from[0]);
-    from.alias->name = kShownTable + QuoteRelation(relation);
+    ShownRowsOf(*query).alias->name = kShownTable + NameAsValue(NamesOf(relation));
   }
   return query;
 }
 
 ast::StatementPtr ReadShowGrants(Parser& parser, int location) {
   ShowValues values;
-  values["user"] = "(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = current_user)";
+  values.pieces["user"] = "(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = current_user)";
   if (parser.Take(Word::kFor)) {
     if (parser.Take(Word::kCurrentUser)) {
       if (parser.Take(Word::kLeftParen)) parser.Expect(Word::kRightParen);
     } else {
-      values["user"] = OidOfUser(ReadUser(parser));
+      SetUser(ReadUser(parser), &values);
     }
   }
-  return MakeServerQuery(parser, ShowQuery("grants", values), nullptr, location);
+  return MakeServerQuery(parser, ShowQuery("grants", values), values.given, nullptr, location);
 }
 
 bool ReadsPlan(Parser& parser) {
@@ -224,13 +239,14 @@ ast::StatementPtr ReadExplain(Parser& parser, int location) {
 
 }  // namespace
 
-ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql, ast::ExprPtr where,
+ast::StatementPtr MakeServerQuery(Parser& parser, const std::string& sql,
+                                  const dialect::QueryValues& values, ast::ExprPtr where,
                                   int location) {
   auto select = Make<ast::SelectStatement>(location);
   auto star = Make<ast::ColumnRef>(location);
   star->star = true;
   select->targets.emplace_back().expr = std::move(star);
-  select->from.push_back(MakeServerTable(parser, sql, "shown", location));
+  select->from.push_back(MakeServerTable(parser, sql, "shown", location, values));
   select->where = std::move(where);
   return select;
 }
@@ -247,10 +263,11 @@ Result<ast::StatementPtr> ShowViewInstead(const ast::SelectStatement& select,
   const catalog::Table* const table = lookup.snapshot().FindTable(oid);
   if (table == nullptr || table->table_kind != catalog::TableKind::kView)
     return ast::StatementPtr();
-  HELIOS_TRY(auto parsed, Parse(ShowQuery("create view", {{"table", OidOf(name)}})));
+  ShowValues values;
+  SetTable(name, &values);
   ast::StatementPtr copy = ast::Clone(select);
-  ast::As<ast::FromSubquery>(*ast::As<ast::SelectStatement>(*copy).from[0]).query =
-      std::move(parsed.front().statement);
+  HELIOS_TRY(ShownRowsOf(*copy).query,
+             dialect::ParseServerQuery(ShowQuery("create view", values), values.given));
   return copy;
 }
 
@@ -272,9 +289,9 @@ ast::StatementPtr ReadShow(Parser& parser) {
     return Make<ast::SelectStatement>(location);
   }
   ShowValues values;
-  values["scope"] = is_global ? "'global'" : "'session'";
-  values["routine"] = parser.Is(Word::kProcedure) ? "'PROCEDURE'" : "'FUNCTION'";
-  if (shown->first == Word::kVariables) values["variables"] = ListVariables();
+  values.pieces["scope"] = is_global ? "'global'" : "'session'";
+  values.pieces["routine"] = parser.Is(Word::kProcedure) ? "'PROCEDURE'" : "'FUNCTION'";
+  if (shown->first == Word::kVariables) values.pieces["variables"] = ListVariables();
   parser.Advance();
   if (shown->second != kNone) parser.Advance();
   const std::string schema = ReadPlace(parser, shown->place, &values);
@@ -282,12 +299,13 @@ ast::StatementPtr ReadShow(Parser& parser) {
   const std::string tables_column = FindTablesColumn(nullptr, schema);
   ast::ExprPtr where =
       ReadFilter(parser, is_of_tables ? tables_column : std::string(shown->column));
-  if (is_of_tables) {
-    values["tables_in"] = QuoteIdentifier(FindTablesColumn(where.get(), schema));
-  }
+  const std::string first_column = FindTablesColumn(where.get(), schema);
   const bool has_full = is_full && (is_of_tables || shown->name == "columns");
   const std::string name = has_full ? "full " + std::string(shown->name) : std::string(shown->name);
-  return MakeServerQuery(parser, ShowQuery(name, values), std::move(where), location);
+  ast::StatementPtr query =
+      MakeServerQuery(parser, ShowQuery(name, values), values.given, std::move(where), location);
+  if (is_of_tables) ShownRowsOf(*query).alias->columns = {first_column};
+  return query;
 }
 
 // DESCRIBE t, DESCRIBE t 'a%', and EXPLAIN in all its spellings.
@@ -296,7 +314,7 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
   parser.Advance();
   if (ReadsPlan(parser)) return ReadExplain(parser, location);
   ShowValues values;
-  values["table"] = OidOf(QuoteRelation(parser.ReadRelation()));
+  SetTable(NameAsValue(NamesOf(parser.ReadRelation())), &values);
   ast::ExprPtr where;
   if (parser.IsName() || parser.Is(TokenKind::kText)) {
     auto like = Make<ast::Like>(parser.location());
@@ -305,7 +323,8 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
     like->pattern = dialect::MakeText(parser.ReadText(), location);
     where = std::move(like);
   }
-  return MakeServerQuery(parser, ShowQuery("columns", values), std::move(where), location);
+  return MakeServerQuery(parser, ShowQuery("columns", values), values.given, std::move(where),
+                         location);
 }
 
 ast::FromPtr ReadSchemaTable(Parser& parser) {

@@ -52,11 +52,11 @@ constexpr std::string_view kDatabases = R"sql(
 SELECT "SCHEMA_NAME" AS "Database" FROM {schemata} AS s ORDER BY 1)sql";
 
 constexpr std::string_view kTables = R"sql(
-SELECT "TABLE_NAME" AS {tables_in} FROM {tables} AS t WHERE "TABLE_SCHEMA" = {schema}
+SELECT "TABLE_NAME" FROM {tables} AS t WHERE "TABLE_SCHEMA" = {schema}
 ORDER BY 1)sql";
 
 constexpr std::string_view kFullTables = R"sql(
-SELECT "TABLE_NAME" AS {tables_in}, "TABLE_TYPE" AS "Table_type" FROM {tables} AS t
+SELECT "TABLE_NAME", "TABLE_TYPE" AS "Table_type" FROM {tables} AS t
 WHERE "TABLE_SCHEMA" = {schema} ORDER BY 1)sql";
 
 constexpr std::string_view kColumns = R"sql(
@@ -182,7 +182,8 @@ SELECT mysql.table_fact({table}, 'name') AS "View",
 
 constexpr std::string_view kCreateDatabase = R"sql(
 SELECT nspname AS "Database", 'CREATE DATABASE ' || mysql.show_name(nspname) ||
-  ' /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_0900_ai_ci */' AS "Create Database"
+  ' /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE ' || mysql.schema_fact(oid, 'collation') || ' */'
+  AS "Create Database"
 FROM pg_catalog.pg_namespace WHERE oid = {schema}::pg_catalog.regnamespace)sql";
 
 constexpr std::string_view kCreateRoutine = R"sql(
@@ -249,8 +250,8 @@ std::string ShowQuery(std::string_view name, const ShowValues& values) {
     const size_t end = rest.find('}', begin);
     const std::string_view key = rest.substr(begin + 1, end - begin - 1);
     rest.remove_prefix(end + 1);
-    const auto value = values.find(key);
-    if (value != values.end()) {
+    const auto value = values.pieces.find(key);
+    if (value != values.pieces.end()) {
       query += value->second;
     } else {
       const std::string_view table = FindSchemaTable(key);

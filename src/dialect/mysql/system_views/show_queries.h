@@ -5,12 +5,16 @@
 #include <string_view>
 
 #include "common/catalog/type_lookup.h"
+#include "dialect/common/parser/server_query.h"
 #include "query/sql/ast/ast.h"
 
 namespace helios::sql::mysql {
 
-// What stands for the names in braces, as text of SQL.
-using ShowValues = std::map<std::string, std::string, std::less<>>;
+// What stands for the names in braces.
+struct ShowValues {
+  std::map<std::string, std::string, std::less<>> pieces;  // SQL of the server, with parameters
+  dialect::QueryValues given;                              // for what the client has written.
+};
 
 // The query of a SHOW: "full tables", "create table". It is text of PostgreSQL's dialect, for
 // ast::FromSubquery::of_server. Requires: there is such a query, and values for all its names that

@@ -2,10 +2,9 @@
 
 #include <fmt/ranges.h>
 
-#include <sstream>
-
 #include "common/base/ascii.h"
 #include "common/catalog/collation.h"
+#include "common/catalog/index_names.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/update_time.h"
 #include "common/catalog/view_options.h"
@@ -183,6 +182,12 @@ std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup) {
   }
 }
 
+std::string ShowCollation(const std::string& name) {
+  if (name.empty()) return kDefaultCollation;
+  if (name == "und-x-icu") return "utf8mb4_0900_as_cs";
+  return name.starts_with("utf8mb4_") ? name : "utf8mb4_bin";
+}
+
 std::string ShowDefiner(const catalog::Object& object, const catalog::Snapshot& snapshot) {
   const catalog::Role* const owner = snapshot.FindRole(object.owner);
   return fmt::format("DEFINER={}@`%`", ShowName(owner == nullptr ? "" : owner->name));
@@ -206,7 +211,7 @@ std::optional<std::string> ShownTable::CollationOf(const catalog::Column& column
   }
   const catalog::Collation* const own =
       catalog::FindCollation(lookup_.snapshot(), column.collation);
-  return own != nullptr && own->name.starts_with("utf8mb4_") ? own->name : "utf8mb4_bin";
+  return ShowCollation(own == nullptr ? "C" : own->name);
 }
 
 ShownColumn ShownTable::Column(const catalog::Column& column) const {
@@ -252,15 +257,11 @@ std::string ShownTable::KeyOf(const catalog::Column& column) const {
 }
 
 ShownKey ShownTable::Key(const catalog::Index& index) const {
-  // `table.key`, unless PostgreSQL's clients have made it.
-  ShownKey key{.name = index.primary ? "PRIMARY" : index.name.substr(index.name.find('.') + 1),
+  ShownKey key{.name = index.primary ? "PRIMARY" : catalog::LocalNameOf(index),
                .kind = AsciiUpper(index.method),
                .is_unique = index.unique};
-  const auto option = index.options.find(kPrefixLengthsOption);
-  std::istringstream lengths(option == index.options.end() ? "" : option->second);
   for (const catalog::IndexKey& stored : index.keys) {
-    ShownKey::Part part{.is_descending = stored.descending};
-    lengths >> part.length;
+    ShownKey::Part part{.length = stored.prefix_length, .is_descending = stored.descending};
     const bool is_of_words = index.method == "gin" && stored.type.oid == t::kTsvector;
     if (is_of_words) key.kind = "FULLTEXT";
     std::vector<std::string> columns;
@@ -296,15 +297,7 @@ std::vector<ShownKey> ShownTable::Keys() const {
   return keys;
 }
 
-std::string ShownTable::Collation() const {
-  for (const catalog::Column* const column : Columns()) {
-    const std::optional<std::string> collation = CollationOf(*column);
-    if (collation.has_value() && collation != "utf8mb4_bin" && column->collation != kInvalidOid) {
-      return *collation;
-    }
-  }
-  return kDefaultCollation;
-}
+std::string ShownTable::Collation() const { return ShowCollation(table_.default_collation); }
 
 std::string ShownTable::ColumnLine(const catalog::Column& column,
                                    const std::string& collation) const {
@@ -356,8 +349,9 @@ std::string ShownTable::CreateTable(int64_t next_number) const {
   }
   for (const catalog::Constraint& check : table_.constraints) {
     if (check.kind != catalog::ConstraintKind::kCheck) continue;
-    lines.push_back(fmt::format("CONSTRAINT {} CHECK ({})", ShowName(check.name),
-                                ShowExpression(check.check_sql.text)));
+    lines.push_back(fmt::format("CONSTRAINT {} CHECK ({}){}", ShowName(check.name),
+                                ShowExpression(check.check_sql.text),
+                                check.enforced ? "" : " /*!80016 NOT ENFORCED */"));
   }
   const std::string comment = CommentOf(table_, 0);
   return fmt::format(

@@ -11,9 +11,6 @@
 
 namespace helios::sql::mysql {
 
-// Among the options of an index: for each part how many letters MySQL would index, or 0.
-inline constexpr char kPrefixLengthsOption[] = "prefix_lengths";
-
 struct ShownColumn {
   std::string type;  // "int unsigned", "enum('a','b')"
   std::optional<std::string> collation;
@@ -53,7 +50,7 @@ class ShownTable {
   std::string KeyOf(const catalog::Column& column) const;
   // The primary key first, then the unique ones.
   std::vector<ShownKey> Keys() const;
-  // That of its first text.
+  // The default for new columns.
   std::string Collation() const;
 
   // `next_number`: of AUTO_INCREMENT.
@@ -72,6 +69,8 @@ class ShownTable {
 };
 
 std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup);
+// Of a collation of the engine. Empty: the server's default.
+std::string ShowCollation(const std::string& name);
 // DEFINER=`app`@`%`
 std::string ShowDefiner(const catalog::Object& object, const catalog::Snapshot& snapshot);
 

@@ -2,6 +2,7 @@
 // default collation does. Each has an exact twin for binary strings and binary collations.
 
 #include <algorithm>
+#include <ranges>
 
 #include "common/base/error_reasons.h"
 #include "common/expr/kernel/families.h"
@@ -48,6 +49,16 @@ int64_t FindInSet(std::string_view text, std::string_view list) {
     if (comma == std::string_view::npos) return 0;
     rest.remove_prefix(comma + 1);
   }
+}
+
+// The number of a SET: a bit for each of the members that the value has.
+int64_t SetBits(std::string_view value, std::string_view members) {
+  uint64_t bits = 0;
+  for (const auto member : std::views::split(value, ',')) {
+    const int64_t position = FindInSet<true>({member.begin(), member.end()}, members);
+    if (position > 0 && position <= 64) bits |= uint64_t{1} << (position - 1);
+  }
+  return static_cast<int64_t>(bits);
 }
 
 // FIELD('b', 'a', 'b'), of arguments that all have one type. NULL is found nowhere.
@@ -225,6 +236,7 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_locate_exact", MapRow<Locate<true>>},
     {"mysql_find_in_set", Map<FindInSet<false>>},
     {"mysql_find_in_set_exact", Map<FindInSet<true>>},
+    {"mysql_set_bits", Map<SetBits>},
     {"mysql_field", MapRow<Field<false>>},
     {"mysql_field_exact", MapRow<Field<true>>},
     {"mysql_regexp_like", MapRow<RegexpLike<false>>},
