@@ -25,8 +25,8 @@ inline constexpr std::string_view kOptionPrefix = "tsql_";
 inline constexpr char kViewOption[] = "tsql_view";
 // Of a table: the unique constraint that is its primary key. Storage orders no rows by a collation.
 inline constexpr char kPrimaryKeyOption[] = "tsql_primary_key";
-// With a column's name: its default's name, a line break, and the default or formula as written.
-inline constexpr char kDefaultOptionPrefix[] = "tsql_default_";
+// Begins the name of the check that keeps a tinyint within 0 and 255.
+inline constexpr char kRangeCheckPrefix[] = "tinyint$";
 // Begins the body of a routine. Comments with its definition follow, and it has T-SQL's rules.
 inline constexpr std::string_view kRoutineMark = "--T-SQL\n";
 

@@ -7,6 +7,7 @@
 #include "common/types/text.h"
 #include "dialect/tsql/functions/kernels/conversions.h"
 #include "dialect/tsql/procedural/batch.h"
+#include "dialect/tsql/tsql.h"
 
 namespace helios::tsql {
 
@@ -99,6 +100,8 @@ Message MessageOf(const Status& error) {
     std::string name = NameIn(info);
     if (error.Is(ErrorReason::kTableNotInFrom)) {
       message.number = 4104;
+    } else if (error.Is(ErrorReason::kDuplicateLocalIndex)) {
+      message.number = 1913;
     } else if (message.number == 208 && !name.empty()) {
       if (name.starts_with("public.")) name.replace(0, 6, "dbo");
       message.text = fmt::format("Invalid object name '{}'.", name);
@@ -110,7 +113,7 @@ Message MessageOf(const Status& error) {
       message.number = 271;
     } else if (message.number == 544) {
       message.text = "Cannot give a value for an identity column while IDENTITY_INSERT is OFF.";
-    } else if (info.constraint.starts_with("tinyint$")) {
+    } else if (info.constraint.starts_with(sql::dialect::tsql::kRangeCheckPrefix)) {
       message = {.number = 220, .text = "Arithmetic overflow error for data type tinyint."};
     } else if (error.Is(ErrorReason::kTooManyValues) || error.Is(ErrorReason::kTooFewValues)) {
       message.number = 213;

@@ -2,7 +2,7 @@
 // columns have names that no argument can mean.
 #include <algorithm>
 
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/tsql/functions/formulas.h"
 #include "dialect/tsql/parser/readers.h"
 #include "query/sql/ast/util.h"
@@ -20,9 +20,10 @@ struct LookUp {
   std::string_view value = "\"(0)\"";
 };
 
+// Sequences, and what earlier releases have made, have their names cut.
 constexpr std::string_view kIsNamedObject =
-    R"sql("(2)" = own.parsename($1, 1)::name::text AND ("(1)" IS NULL OR
-          "(1)" = COALESCE(own.parsename($1, 2), own.schema_name())))sql";
+    R"sql(("(2)" = own.parsename($1, 1) OR "(2)" = own.parsename($1, 1)::name::text) AND
+          ("(1)" IS NULL OR "(1)" = COALESCE(own.parsename($1, 2), own.schema_name())))sql";
 
 constexpr LookUp kLookUps[] = {
     {"object_id", 1, "objects", "object_id, schema, name", "{object}"},
@@ -83,7 +84,7 @@ std::unique_ptr<ast::FromSubquery> MakeCatalogTable(Parser& parser, const std::s
   if (++ReaderOf(parser).program.expansion_count > kTablesMax) {
     parser.Refuse("a batch that looks into the catalog in more than 1000 places", location);
   }
-  return MakeServerTable(parser, parser.has_failed() ? "" : query, std::move(alias), location);
+  return MakeServerTable(parser, query, std::move(alias), location);
 }
 
 bool IsCatalogCall(std::string_view name) {

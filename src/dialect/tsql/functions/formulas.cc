@@ -5,6 +5,7 @@
 #include <map>
 
 #include "dialect/tsql/functions/text_bytes.h"
+#include "dialect/tsql/rules/data_type.h"
 #include "dialect/tsql/tsql.h"
 #include "query/sql/ast/util.h"
 
@@ -46,7 +47,7 @@ bool Fits(const warehouse::FormulaParameter& parameter, const expr::Expr& value,
 }
 
 // What a conversion has to know of the value beside its type. The engine's timestamp(3) is a
-// datetime unless a column says otherwise.
+// datetime unless it is declared otherwise.
 int32_t BitsOfSource(binder::FormulaBinder& binder, const expr::Expr& value) {
   if (value.type.oid != t::kTimestamp && value.type.oid != t::kNumeric) return 0;
   const std::string declared = binder.DeclaredType(value);
@@ -88,6 +89,20 @@ Status NoFormulaFits(const binder::TypeRules& types, std::string_view name,
                name.substr(name.starts_with('_') ? 1 : 0), list);
 }
 
+// What a conversion with these bits declares. Empty: they do not tell.
+std::string DeclaredByBits(SqlType target, int32_t bits) {
+  using enum TypeKind;
+  if ((bits & expr::kTSqlToTinyInt) != 0) return "tinyint";
+  if ((bits & expr::kTSqlCodePage) != 0 && IsStringType(target.oid)) {
+    return TextOf(DataTypeOf(target, target.oid == t::kBpchar ? "char" : "varchar"));
+  }
+  if ((bits & expr::kTSqlToOtherKind) == 0) return "";
+  for (const TypeKind kind : {kMoney, kSmallMoney, kSmallDateTime}) {
+    if (StoredType({kind}) == target) return std::string(NameOf(kind));
+  }
+  return TextOf(DataTypeOf(target));
+}
+
 // Of the value, something of the wanted type, the bits and the style.
 Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arguments) {
   const std::optional<int32_t> bits = KnownNumber(*arguments[2]);
@@ -99,8 +114,13 @@ Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arg
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("CONVERT with a style that is no constant is not supported");
   }
-  const int32_t all_bits = *bits | BitsOfSource(binder, *arguments[0]);
-  return Convert(binder.types(), std::move(arguments[0]), target, all_bits, *style);
+  const std::string declared =
+      *bits == 0 ? binder.DeclaredType(*arguments[1]) : DeclaredByBits(target, *bits);
+  int32_t all_bits = (*bits & ~expr::kTSqlToOtherKind) | BitsOfSource(binder, *arguments[0]);
+  if (declared == "tinyint") all_bits |= expr::kTSqlToTinyInt;
+  HELIOS_TRY(expr::ExprPtr value,
+             Convert(binder.types(), std::move(arguments[0]), target, all_bits, *style));
+  return binder::WithDeclaredType(std::move(value), declared);
 }
 
 // PostgreSQL's LIKE is faster, and an index can serve it. A char matches with its padding or
@@ -126,6 +146,7 @@ Result<expr::ExprPtr> MakeOwnCall(binder::FormulaBinder& binder, std::string_vie
   if (name == "_cast") return MakeConversion(binder, std::move(arguments));
   if (name == "_text_bytes") return BindTextBytes(binder, std::move(arguments));
   if (name == "_total" || name == "_average") {
+    if (IsMoney(binder, *arguments[0])) return MakeMoney(binder, std::move(arguments[0]));
     const SqlType type = TypeOfTotal(binder.AggregatedType(*arguments[0]), name == "_average");
     if (!type.valid()) return std::move(arguments[0]);
     return Convert(binder.types(), std::move(arguments[0]), type);

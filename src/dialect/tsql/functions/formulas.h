@@ -48,4 +48,9 @@ SqlType TypeOfTotal(SqlType added, bool is_average);
 // The value of an int. None: it is no constant, or NULL.
 std::optional<int32_t> KnownNumber(const expr::Expr& value);
 
+// Also smallmoney.
+bool IsMoney(binder::FormulaBinder& binder, const expr::Expr& value);
+// The number with the four digits of money.
+Result<expr::ExprPtr> MakeMoney(binder::FormulaBinder& binder, expr::ExprPtr number);
+
 }  // namespace helios::sql::dialect::tsql

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "dialect/tsql/rules/data_type.h"
-#include "query/sql/ast/select.h"
+#include "query/sql/ast/table.h"
 
 namespace helios::sql::dialect::tsql {
 
@@ -43,7 +43,8 @@ struct KeySpec {
   StoredExpr expr;  // Of a check or a default, or the filter of an index.
   ast::RelationName referenced;
   ast::NameList referenced_columns;
-  std::string actions;  // " ON DELETE CASCADE"
+  ast::ForeignKeyAction on_delete = ast::ForeignKeyAction::kNoAction;
+  ast::ForeignKeyAction on_update = ast::ForeignKeyAction::kNoAction;
 };
 
 struct Definition {
@@ -53,6 +54,8 @@ struct Definition {
     kAlterColumn,
     kDropColumns,
     kDropConstraints,
+    kEnableConstraints,
+    kDisableConstraints,
     kDropIndex,
     kTruncate,
     kCreateView,
@@ -65,22 +68,22 @@ struct Definition {
 
   Kind kind = Kind::kCreateTable;
   ast::RelationName name;
-  // As PostgreSQL calls it: "TABLE", "PROCEDURE", "SCHEMA". Of kGrant: "GRANT SELECT".
-  std::string object;
+  ast::ObjectType object = ast::ObjectType::kTable;
   Creation creation = Creation::kCreate;
   bool if_exists = false;
   bool checks_rows = true;  // Not WITH NOCHECK.
   std::vector<ColumnSpec> columns;
   std::vector<KeySpec> keys;
-  ast::NameList parts;      // What is dropped, or the columns of a view.
-  ast::StatementPtr query;  // Of a view.
-  std::string sample;  // Of a function that gives a table: a query with the types of its columns.
-  std::string body;    // Of a routine: from LANGUAGE on.
-  std::string rest;    // PostgreSQL's text behind the name. Of a view: its definition.
+  ast::NameList parts;  // What is dropped, enabled or disabled. Empty: ALL.
+  // Of a view, routine, sequence or grant: all but the object's name.
+  ast::StatementPtr statement;
+  // Of a function that gives a table: a query with the types of its columns.
+  ast::StatementPtr sample;
 };
 
-// As PostgreSQL's text has it: "pg_catalog.varchar(20)".
-std::string StoredTypeText(const DataType& type);
+// "table". Requires: a Definition has the type.
+std::string_view WordOf(ast::ObjectType type);
+ast::TypeName StoredTypeName(const DataType& type);
 // The definition in the body of a routine; empty: it is none of T-SQL.
 std::string DefinitionInBody(std::string_view body);
 

@@ -1,8 +1,9 @@
 // CREATE, ALTER, DROP, TRUNCATE, GRANT and REVOKE. Words about files and pages are passed over.
 #include "common/base/ascii.h"
 #include "common/types/text.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/tsql/parser/readers.h"
+#include "dialect/tsql/tsql.h"
 
 namespace helios::sql::dialect::tsql {
 
@@ -11,7 +12,25 @@ namespace {
 using DefinitionKind = Definition::Kind;
 using KeyKind = KeySpec::Kind;
 
-std::string ReadStoredName(Parser& parser) { return std::string(TruncateName(parser.ReadName())); }
+struct ObjectWord {
+  std::string_view word;
+  ast::ObjectType type;
+};
+constexpr ObjectWord kObjectWords[] = {
+    {"table", ast::ObjectType::kTable},       {"view", ast::ObjectType::kView},
+    {"index", ast::ObjectType::kIndex},       {"procedure", ast::ObjectType::kProcedure},
+    {"proc", ast::ObjectType::kProcedure},    {"function", ast::ObjectType::kFunction},
+    {"sequence", ast::ObjectType::kSequence}, {"schema", ast::ObjectType::kSchema},
+    {"database", ast::ObjectType::kDatabase},
+};
+
+// kNone: no such word is here.
+ast::ObjectType TakeObjectWord(Parser& parser) {
+  for (const auto& [word, type] : kObjectWords) {
+    if (parser.Take(word)) return type;
+  }
+  return ast::ObjectType::kNone;
+}
 
 StoredExpr ReadStored(Parser& parser, uint8_t power) {
   const size_t begin = parser.token().begin;
@@ -52,7 +71,7 @@ void SkipClustering(Parser& parser) {
 
 void ReadKeyColumns(Parser& parser, KeySpec* key) {
   ReadListInParentheses(parser, [&] {
-    key->columns.push_back(ReadStoredName(parser));
+    key->columns.push_back(parser.ReadName());
     key->is_descending.push_back(!parser.Take(Word::kAsc) && parser.Take(Word::kDesc));
   });
 }
@@ -70,15 +89,16 @@ void ReadReference(Parser& parser, KeySpec* key) {
   key->referenced = ReadTableName(parser);
   key->referenced_columns = parser.ReadOptionalNameList();
   while (parser.Take(Word::kOn)) {
-    key->actions += parser.Is(Word::kDelete) ? " ON DELETE " : " ON UPDATE ";
+    using enum ast::ForeignKeyAction;
+    ast::ForeignKeyAction& action = parser.Is(Word::kDelete) ? key->on_delete : key->on_update;
     if (!parser.Take(Word::kDelete)) parser.Expect(Word::kUpdate);
     if (parser.Take(Word::kCascade)) {
-      key->actions += "CASCADE";
+      action = kCascade;
     } else if (parser.Take(Word::kNo, Word::kAction)) {
-      key->actions += "NO ACTION";
+      action = kNoAction;
     } else {
       parser.Expect(Word::kSet);
-      key->actions += parser.Is(Word::kNull) ? "SET NULL" : "SET DEFAULT";
+      action = parser.Is(Word::kNull) ? kSetNull : kSetDefault;
       if (!parser.Take(Word::kNull)) parser.Expect(Word::kDefault);
     }
   }
@@ -92,7 +112,7 @@ bool BeginsKey(const Parser& parser) {
 // `column`: the one that it stands behind, or empty.
 KeySpec ReadKey(Parser& parser, const std::string& column) {
   KeySpec key;
-  if (parser.Take(Word::kConstraint)) key.name = ReadStoredName(parser);
+  if (parser.Take(Word::kConstraint)) key.name = parser.ReadName();
   if (parser.Take(Word::kCheck)) {
     key.kind = KeyKind::kCheck;
     key.expr = ReadStored(parser, power::kOperand);
@@ -100,13 +120,13 @@ KeySpec ReadKey(Parser& parser, const std::string& column) {
     key.kind = KeyKind::kDefault;
     key.expr = ReadStored(parser, power::kTerm);
     if (column.empty()) parser.Expect(Word::kFor);
-    if (column.empty()) key.columns = {ReadStoredName(parser)};
+    if (column.empty()) key.columns = {parser.ReadName()};
   } else if (parser.Is(Word::kReferences) || parser.Take(Word::kForeign, Word::kKey)) {
     key.columns = parser.ReadOptionalNameList();
     ReadReference(parser, &key);
   } else {
     if (parser.Take(Word::kIndex)) {
-      key.name = ReadStoredName(parser);
+      key.name = parser.ReadName();
       key.kind = parser.Take(Word::kUnique) ? KeyKind::kUniqueIndex : KeyKind::kIndex;
     } else {
       key.kind = parser.Take(Word::kPrimary, Word::kKey) ? KeyKind::kPrimary : KeyKind::kUnique;
@@ -132,7 +152,7 @@ void ReadIdentity(Parser& parser, ColumnSpec* column) {
 
 void ReadColumn(Parser& parser, Definition* table) {
   ColumnSpec column;
-  column.name = ReadStoredName(parser);
+  column.name = parser.ReadName();
   if (parser.Take(Word::kAs)) {
     column.value = ReadStored(parser, power::kTerm);
     parser.Take("persisted");
@@ -187,51 +207,62 @@ Definition ReadCreateIndex(Parser& parser) {
   if (parser.Take(Word::kUnique)) index.kind = KeyKind::kUniqueIndex;
   SkipClustering(parser);
   if (!parser.Take(Word::kIndex)) RefuseWord(parser, "an index that is");
-  index.name = ReadStoredName(parser);
+  index.name = parser.ReadName();
   parser.Expect(Word::kOn);
   definition.name = ReadTableName(parser);
   ReadIndexRest(parser, &index);
   return definition;
 }
 
-void ReadView(Parser& parser, Definition* view) {
+void ReadView(Parser& parser, size_t begin, Definition* view) {
+  auto create = std::make_unique<ast::CreateViewStatement>();
+  view->object = ast::ObjectType::kView;
   view->kind = DefinitionKind::kCreateView;
   view->name = ReadTableName(parser);
-  view->parts = parser.ReadOptionalNameList();
+  create->columns = parser.ReadOptionalNameList();
   if (parser.Take(Word::kWith)) RefuseWord(parser, "a view WITH");
   parser.Expect(Word::kAs);
   ReaderOf(parser).is_stored = true;
   std::unique_ptr<ast::SelectStatement> query = ReadQuery(parser);
   ReaderOf(parser).is_stored = false;
-  if (view->parts.empty() &&
+  if (create->columns.empty() &&
       std::ranges::count(query->targets, kNoColumnName, &ast::TargetItem::name) > 0) {
     FailWith(parser, 4511, "A view needs a name for each column.", query->location);
   }
   if (parser.Is(Word::kWith) && parser.IsAhead(Word::kCheck)) parser.Refuse("WITH CHECK OPTION");
   if (!parser.parameter_names().empty()) parser.Refuse("a variable in a definition");
-  view->query = std::move(query);
+  create->query = std::move(query);
+  create->options = {MakeOption(kViewOption, std::string(parser.TextSince(begin)))};
+  view->statement = std::move(create);
 }
 
-std::string ReadSequenceOptions(Parser& parser) {
-  std::string options;
-  if (parser.Take(Word::kAs)) options = " AS " + StoredTypeText(ReadDataType(parser, 1));
+ast::StatementPtr ReadSequenceOptions(Parser& parser) {
+  auto create = std::make_unique<ast::CreateSequenceStatement>();
+  std::vector<ast::Option>& options = create->options;
+  if (parser.Take(Word::kAs)) {
+    options.push_back(MakeOption("as", StoredTypeName(ReadDataType(parser, 1)).names.back()));
+  }
   while (IsAnyOf(parser, {"start", "increment", "minvalue", "maxvalue", "no", "cycle", "cache"})) {
     const bool is_negated = parser.Take(Word::kNo);
     const std::string word = ReadLowerWord(parser);
     if (!parser.Take(Word::kWith)) parser.Take(Word::kBy);
-    const bool has_number = parser.Is(TokenKind::kInteger) || parser.Is(Word::kMinus);
-    const std::string number = has_number ? std::to_string(ReadSignedNumber(parser)) : "";
-    if (is_negated && word != "minvalue" && word != "maxvalue" && word != "cycle") continue;
-    if (word != "cache") options += fmt::format(" {}{} {}", is_negated ? "no " : "", word, number);
+    if (word == "cycle") {
+      options.push_back(MakeFlagOption(word, !is_negated));
+    } else if (word == "cache") {
+      if (parser.Is(TokenKind::kInteger)) parser.Advance();
+    } else if (!is_negated) {
+      options.push_back(MakeNumberOption(word, ReadSignedNumber(parser)));
+    }
   }
-  return options;
+  return create;
 }
 
 std::vector<Definition> ReadAlterTable(Parser& parser) {
   std::vector<Definition> list(1);
   Definition& table = list[0];
   table.name = ReadTableName(parser);
-  if (parser.Take(Word::kWith) && !parser.Take(Word::kCheck)) {
+  const bool has_with = parser.Take(Word::kWith);
+  if (has_with && !parser.Take(Word::kCheck)) {
     parser.Expect("nocheck");
     table.checks_rows = false;
   }
@@ -250,11 +281,16 @@ std::vector<Definition> ReadAlterTable(Parser& parser) {
     if (!drops_columns) parser.Take(Word::kConstraint);
     table.kind = drops_columns ? DefinitionKind::kDropColumns : DefinitionKind::kDropConstraints;
     table.if_exists = parser.Take(Word::kIf, Word::kExists);
-    ReadList(parser, [&] { table.parts.push_back(ReadStoredName(parser)); });
-  } else if (parser.Take(Word::kCheck, Word::kConstraint)) {
-    // No constraint can be switched off, so each is on.
-    table.kind = DefinitionKind::kAddParts;
-    ReadList(parser, [&] { parser.ReadLabel(); });
+    ReadList(parser, [&] { table.parts.push_back(parser.ReadName()); });
+  } else if (IsAnyOf(parser, {"check", "nocheck"})) {
+    table.kind = parser.Is(Word::kCheck) ? DefinitionKind::kEnableConstraints
+                                         : DefinitionKind::kDisableConstraints;
+    table.checks_rows &= has_with;
+    parser.Advance();
+    parser.Expect(Word::kConstraint);
+    if (!parser.Take(Word::kAll)) {
+      ReadList(parser, [&] { table.parts.push_back(parser.ReadName()); });
+    }
   } else {
     RefuseWord(parser, "ALTER TABLE");
   }
@@ -271,17 +307,16 @@ Definition ReadCreate(Parser& parser, Definition::Creation creation, size_t begi
     return ReadCreateIndex(parser);
   }
   if (parser.Take(Word::kView)) {
-    ReadView(parser, &made);
-    made.rest = parser.TextSince(begin);
+    ReadView(parser, begin, &made);
   } else if (IsAnyOf(parser, {"proc", "procedure", "function"})) {
     ReadRoutine(parser, begin, &made);
   } else if (creates && IsAnyOf(parser, {"schema", "database", "sequence"})) {
     made.kind = DefinitionKind::kCreateObject;
-    made.object = AsciiUpper(parser.ReadLabel());
+    made.object = TakeObjectWord(parser);
     made.name = ReadTableName(parser);
-    if (made.object == "SEQUENCE") {
-      made.name.name = AsciiLower(made.name.name);
-      made.rest = ReadSequenceOptions(parser);
+    if (made.object == ast::ObjectType::kSequence) {
+      made.name.name = AsciiLower(TruncateName(made.name.name));
+      made.statement = ReadSequenceOptions(parser);
     } else if (parser.Take("authorization") && !EqualsIgnoringCase(parser.ReadName(), "dbo")) {
       parser.Refuse("CREATE SCHEMA for another owner");
     }
@@ -294,21 +329,18 @@ Definition ReadCreate(Parser& parser, Definition::Creation creation, size_t begi
 // --- DROP and GRANT
 
 std::vector<Definition> ReadDrop(Parser& parser) {
-  if (!IsAnyOf(parser, {"table", "view", "index", "proc", "procedure", "function", "sequence",
-                        "schema", "database"})) {
-    RefuseWord(parser, "DROP");
-  }
-  std::string object = AsciiUpper(parser.ReadLabel());
-  if (object == "PROC") object = "PROCEDURE";
+  const ast::ObjectType object = TakeObjectWord(parser);
+  if (object == ast::ObjectType::kNone) RefuseWord(parser, "DROP");
   const bool if_exists = parser.Take(Word::kIf, Word::kExists);
   std::vector<Definition> list;
   ReadList(parser, [&] {
     Definition& drop = list.emplace_back();
-    drop.kind = object == "INDEX" ? DefinitionKind::kDropIndex : DefinitionKind::kDropObject;
+    drop.kind = object == ast::ObjectType::kIndex ? DefinitionKind::kDropIndex
+                                                  : DefinitionKind::kDropObject;
     drop.object = object;
     drop.if_exists = if_exists;
     drop.name = ReadTableName(parser);
-    if (object != "INDEX") return;
+    if (object != ast::ObjectType::kIndex) return;
     drop.parts = {drop.name.name};
     if (drop.name.schema.empty()) {
       parser.Expect(Word::kOn);
@@ -321,14 +353,15 @@ std::vector<Definition> ReadDrop(Parser& parser) {
 }
 
 Definition ReadGrant(Parser& parser) {
-  const bool grants = parser.Is(Word::kGrant);
-  Definition grant{.kind = DefinitionKind::kGrant, .object = AsciiUpper(parser.ReadLabel())};
-  std::string_view separator = " ";
+  auto statement = std::make_unique<ast::GrantStatement>();
+  statement->grant = parser.Is(Word::kGrant);
+  parser.Advance();
+  Definition grant{.kind = DefinitionKind::kGrant};
   ReadList(parser, [&] {
     if (!IsAnyOf(parser, {"select", "insert", "update", "delete", "references", "execute"})) {
       RefuseWord(parser, "the permission");
     }
-    grant.object += std::string(std::exchange(separator, ", ")) + ReadLowerWord(parser);
+    statement->privileges.push_back({ReadLowerWord(parser)});
   });
   if (!parser.Take(Word::kOn)) parser.Refuse("a permission that is not on one object");
   if (parser.IsAhead(Word::kColonColon)) {
@@ -337,16 +370,15 @@ Definition ReadGrant(Parser& parser) {
   }
   grant.name = ReadTableName(parser);
   if (!parser.Take(Word::kTo)) parser.Expect(Word::kFrom);
-  separator = grants ? " TO " : " FROM ";
   ReadList(parser, [&] {
     const std::string role = parser.ReadName();
-    grant.rest += std::exchange(separator, ", ");
-    grant.rest += EqualsIgnoringCase(role, "public") ? "PUBLIC" : QuoteIdentifier(role);
+    statement->grantees.push_back(RoleNamed(EqualsIgnoringCase(role, "public") ? "public" : role));
   });
-  if (grants && parser.Take(Word::kWith, Word::kGrant)) {
+  if (statement->grant && parser.Take(Word::kWith, Word::kGrant)) {
     parser.Expect(Word::kOption);
-    grant.rest += " WITH GRANT OPTION";
+    statement->grant_option = true;
   }
+  grant.statement = std::move(statement);
   return grant;
 }
 
@@ -380,6 +412,10 @@ std::vector<Definition> ReadDefinitions(Parser& parser) {
     list.push_back(ReadGrant(parser));
   }
   return list;
+}
+
+std::string_view WordOf(ast::ObjectType type) {
+  return std::ranges::find(kObjectWords, type, &ObjectWord::type)->word;
 }
 
 }  // namespace helios::sql::dialect::tsql

@@ -3,10 +3,11 @@
 
 #include "common/base/ascii.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/text.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/tsql/functions/kernels/conversions.h"
 #include "dialect/tsql/parser/readers.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::tsql {
 
@@ -14,23 +15,18 @@ namespace {
 
 constexpr uint8_t kSuffixPower = 110;
 
-ast::TypeName StoredTypeName(const DataType& type) {
-  const SqlType stored = StoredType(type);
-  std::string name(FindType(stored.oid)->name);
-  if (stored.typmod < 0) return MakeType(std::move(name), -1);
-  if (stored.oid == type_oid::kNumeric) {
-    return MakeType(std::move(name), -1,
-                    {NumericTypmodPrecision(stored.typmod), NumericTypmodScale(stored.typmod)});
-  }
-  return MakeType(std::move(name), -1,
-                  {type.kind >= TypeKind::kChar ? type.length : stored.typmod});
-}
-
 ast::ExprPtr Typed(ast::ExprPtr value, const DataType& type) {
   auto cast = Make<ast::Cast>(value->location);
   cast->operand = std::move(value);
   cast->type = StoredTypeName(type);
   return cast;
+}
+
+// See kTSqlToOtherKind.
+bool IsOtherKind(const DataType& type) {
+  using enum TypeKind;
+  return type.kind == kMoney || type.kind == kSmallMoney || type.kind == kSmallDateTime ||
+         (type.kind == kDateTime2 && type.scale == 3);
 }
 
 // --- operators
@@ -115,10 +111,10 @@ ast::ExprPtr ReadNextValue(Parser& parser, const Prefix&) {
   parser.Expect(Word::kValue, Word::kFor);
   const ast::RelationName name = ReadTableName(parser);
   // Sequences are made with names in lower case, so that this one is found in any case.
-  ast::NameList names = {AsciiLower(name.name)};
+  ast::NameList names = {AsciiLower(TruncateName(name.name))};
   if (!name.schema.empty()) names.insert(names.begin(), name.schema);
   return MakeCall({"pg_catalog", "nextval"}, location,
-                  MakeCast(MakeText(QuoteQualifiedName(names), location), "regclass", location));
+                  MakeCast(MakeText(NameAsValue(names), location), "regclass", location));
 }
 
 ast::ExprPtr ReadServerValue(Parser& parser) {
@@ -211,7 +207,17 @@ std::optional<DataType> TypeOfSessionValue(std::string_view name) {
   return DataType{.kind = TypeKind::kDecimal, .precision = 38};
 }
 
-std::string StoredTypeText(const DataType& type) { return Deparse(StoredTypeName(type)); }
+ast::TypeName StoredTypeName(const DataType& type) {
+  const SqlType stored = StoredType(type);
+  std::string name(FindType(stored.oid)->name);
+  if (stored.typmod < 0) return MakeType(std::move(name), -1);
+  if (stored.oid == type_oid::kNumeric) {
+    return MakeType(std::move(name), -1,
+                    {NumericTypmodPrecision(stored.typmod), NumericTypmodScale(stored.typmod)});
+  }
+  return MakeType(std::move(name), -1,
+                  {type.kind >= TypeKind::kChar ? type.length : stored.typmod});
+}
 
 ast::ExprPtr MakeVariable(Parser& parser, const std::string& name, int location) {
   constexpr size_t kParametersMax = 2100 * 2;
@@ -231,6 +237,12 @@ ast::ExprPtr MakeVariable(Parser& parser, const std::string& name, int location)
   const DataType type = declared != reader.program.variables.end()
                             ? declared->second
                             : TypeOfSessionValue(name).value_or(DataType());
+  // Nobody has cut the argument of a function to its length yet.
+  const bool is_sized_text = type.is_text() && type.length != DataType::kMax && reader.is_stored;
+  if (type.kind == TypeKind::kTinyInt || type.kind == TypeKind::kChar || IsOtherKind(type) ||
+      is_sized_text) {
+    return MakeConversion(std::move(parameter), type);
+  }
   // Parameters have no modifiers, and results of decimals and times depend on them.
   if (type.kind >= TypeKind::kChar || StoredType(type).typmod < 0) return parameter;
   return Typed(std::move(parameter), type);
@@ -240,6 +252,7 @@ ast::ExprPtr MakeConversion(ast::ExprPtr value, const DataType& type, int32_t bi
                             ast::ExprPtr style) {
   const int location = value->location;
   if (type.kind == TypeKind::kTinyInt) bits |= expr::kTSqlToTinyInt;
+  if (IsOtherKind(type)) bits |= expr::kTSqlToOtherKind;
   if (type.is_text()) bits |= type.is_national() ? expr::kTSqlUtf16 : expr::kTSqlCodePage;
   if (type.kind == TypeKind::kBinary) bits |= expr::kTSqlPads;
   if (StoredType(type).oid == type_oid::kBytea && type.length > 0) {

@@ -33,7 +33,7 @@ bool IsText(const Parser& parser) {
 }
 
 std::string ReadColumnAlias(Parser& parser) {
-  if (!IsText(parser)) return std::string(TruncateName(parser.ReadName()));
+  if (!IsText(parser)) return parser.ReadName();
   std::string alias = parser.token().value;
   parser.Advance();
   return alias.empty() ? kNoColumnName : alias;
@@ -86,7 +86,7 @@ void ReadItem(Parser& parser, ast::SelectStatement* select) {
   if (parser.Take(Word::kAs) || IsText(parser) || IsBareAlias(parser)) {
     item.name = ReadColumnAlias(parser);
   } else {
-    item.name = column != nullptr ? TruncateName(column->names.back()) : kNoColumnName;
+    item.name = column != nullptr ? std::string_view(column->names.back()) : kNoColumnName;
   }
 }
 
@@ -370,7 +370,7 @@ bool IsBareAlias(Parser& parser) {
 
 std::unique_ptr<ast::Alias> ReadAlias(Parser& parser) {
   if (!parser.Take(Word::kAs) && !IsBareAlias(parser)) return nullptr;
-  return warehouse::MakeAlias(std::string(TruncateName(parser.ReadName())));
+  return warehouse::MakeAlias(parser.ReadName());
 }
 
 std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table) {

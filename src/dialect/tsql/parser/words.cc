@@ -171,8 +171,8 @@ ast::RelationName ReadObject(Parser& parser) {
   ast::NameList names = {parser.ReadName()};
   while (parser.Take(Word::kDot)) names.push_back(parser.Is(Word::kDot) ? "" : parser.ReadLabel());
   if (names.size() > 3) parser.Refuse("a linked server", object.location);
-  object.name = TruncateName(names.back());
-  if (names.size() > 1) object.schema = TruncateName(names[names.size() - 2]);
+  object.name = names.back();
+  if (names.size() > 1) object.schema = names[names.size() - 2];
   if (EqualsIgnoringCase(object.schema, "dbo")) object.schema = kDboSchema;
   if (names.size() > 2 && !EqualsIgnoringCase(names[0], ReaderOf(parser).database)) {
     object.catalog = AsciiLower(names[0]);

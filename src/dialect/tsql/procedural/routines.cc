@@ -8,6 +8,7 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "dialect/common/parser/routine_source.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/tsql/parser/readers.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -18,14 +19,24 @@ namespace {
 
 constexpr DeparseOptions kOnOneLine = {.multiline = false};
 
-std::string BodyText(std::string_view definition, std::string_view code) {
-  return " LANGUAGE plpgsql AS " + QuoteLiteral(BodyWithSource(kRoutineMark, definition, code));
+std::unique_ptr<ast::CreateFunctionStatement> MakeRoutine(std::string_view definition,
+                                                          std::string_view code) {
+  auto create = std::make_unique<ast::CreateFunctionStatement>();
+  create->options = {MakeOption("language", "plpgsql"),
+                     {.name = "as",
+                      .value_kind = ast::OptionValueKind::kList,
+                      .list = {BodyWithSource(kRoutineMark, definition, code)}}};
+  return create;
 }
 
+// As PL/pgSQL cuts it.
+std::string NameOfVariable(const std::string& name) { return std::string(TruncateName(name)); }
+
 std::string TypeOfVariable(const DataType& type) {
-  return StoredTypeText(type) + (type.kind >= TypeKind::kChar && type.kind <= TypeKind::kNVarChar
-                                     ? fmt::format(" COLLATE pg_catalog.{}", kCollation)
-                                     : "");
+  return Deparse(StoredTypeName(type)) +
+         (type.kind >= TypeKind::kChar && type.kind <= TypeKind::kNVarChar
+              ? fmt::format(" COLLATE pg_catalog.{}", kCollation)
+              : "");
 }
 
 // The statement with the names of variables for its parameters.
@@ -35,7 +46,9 @@ ast::StatementPtr WithNames(const Sql& sql) {
   ast::ExprPtr root = std::move(query);
   ast::ReplaceExprs(root, [&sql](ast::Expr& part) -> ast::ExprPtr {
     const auto* const parameter = ast::TryAs<ast::Parameter>(&part);
-    return parameter == nullptr ? nullptr : MakeColumn({sql.parameters[parameter->number - 1]}, -1);
+    return parameter == nullptr
+               ? nullptr
+               : MakeColumn({NameOfVariable(sql.parameters[parameter->number - 1])}, -1);
   });
   return std::move(ast::As<ast::Subquery>(*root).query);
 }
@@ -108,13 +121,17 @@ std::string ReadTableCode(Parser& parser, Definition* definition) {
   parser.Expect(Word::kReturn);
   const Sql query = TakeSql(parser, ReadQueryStatement(parser));
   if (parser.has_failed()) return "";
-  std::string nulls;
-  for (const Parameter& parameter : ReaderOf(parser).program.parameters) {
-    nulls += fmt::format(", NULL::{} AS {}", StoredTypeText(parameter.type),
-                         QuoteIdentifier(parameter.name));
-  }
+  definition->sample = ast::Clone(*query.statement);
+  ast::ReplaceExprs(*definition->sample, [&](ast::Expr& part) -> ast::ExprPtr {
+    const auto* const parameter = ast::TryAs<ast::Parameter>(&part);
+    if (parameter == nullptr) return nullptr;
+    auto null = Make<ast::Cast>(-1);
+    null->operand = MakeNull(-1);
+    null->type = StoredTypeName(
+        ReaderOf(parser).program.variables.at(query.parameters[parameter->number - 1]));
+    return null;
+  });
   const std::string text = Deparse(*WithNames(query), kOnOneLine);
-  definition->sample = fmt::format("SELECT q.* FROM (SELECT 1{}) p, LATERAL ({}) q", nulls, text);
   return fmt::format("#variable_conflict use_column\nBEGIN RETURN QUERY {}; END", text);
 }
 
@@ -135,14 +152,13 @@ void ReadFunction(Parser& parser, size_t begin, Definition* definition) {
   if (!gives_table) ReadSteps(parser);
   const std::string code =
       gives_table ? ReadTableCode(parser, definition) : ScalarCode(parser, result);
-  std::string list;
+  auto create = MakeRoutine(parser.TextSince(begin), code);
   for (const Parameter& parameter : ReaderOf(parser).program.parameters) {
-    list += fmt::format("{}{} {}", list.empty() ? "" : ", ", QuoteIdentifier(parameter.name),
-                        StoredTypeText(parameter.type));
+    create->parameters.push_back({NameOfVariable(parameter.name), StoredTypeName(parameter.type)});
   }
-  definition->rest =
-      fmt::format("({}) RETURNS {}", list, gives_table ? "TABLE" : StoredTypeText(result));
-  definition->body = " STABLE" + BodyText(parser.TextSince(begin), code);
+  if (!gives_table) create->returns = std::make_unique<ast::TypeName>(StoredTypeName(result));
+  create->options.push_back(MakeOption("volatility", "stable"));
+  definition->statement = std::move(create);
 }
 
 }  // namespace
@@ -183,23 +199,25 @@ ast::RelationName ReadProcedureRest(Parser& parser) {
 void ReadRoutine(Parser& parser, size_t begin, Definition* definition) {
   Reader& reader = ReaderOf(parser);
   definition->kind = Definition::Kind::kCreateRoutine;
-  definition->object = parser.Is(Word::kFunction) ? "FUNCTION" : "PROCEDURE";
+  definition->object =
+      parser.Is(Word::kFunction) ? ast::ObjectType::kFunction : ast::ObjectType::kProcedure;
   // Its body is the rest of the batch.
   if (reader.statement_count > 1 || !reader.program.variables.empty()) {
     return FailWith(parser, 111,
                     fmt::format("'CREATE/ALTER {}' must be the first statement in a query batch.",
-                                definition->object),
+                                AsciiUpper(WordOf(definition->object))),
                     parser.location());
   }
   parser.Advance();
-  if (definition->object == "FUNCTION") {
+  if (definition->object == ast::ObjectType::kFunction) {
     ReadFunction(parser, begin, definition);
   } else {
     definition->name = ReadProcedureRest(parser);
-    definition->rest = "()";
-    definition->body = BodyText(parser.TextSince(begin),
-                                "BEGIN RAISE feature_not_supported USING MESSAGE = "
-                                "'only T-SQL can call this procedure'; END");
+    auto create = MakeRoutine(parser.TextSince(begin),
+                              "BEGIN RAISE feature_not_supported USING MESSAGE = "
+                              "'only T-SQL can call this procedure'; END");
+    create->procedure = true;
+    definition->statement = std::move(create);
   }
   reader.is_stored = false;
   reader.program = Program();

@@ -5,6 +5,7 @@
 
 #include "common/types/numeric/numeric.h"
 #include "dialect/tsql/functions/formulas.h"
+#include "dialect/tsql/rules/data_type.h"
 
 namespace helios::sql::dialect::tsql {
 
@@ -111,6 +112,16 @@ Result<expr::ExprPtr> MakeArithmetic(binder::FormulaBinder& binder, char sign, O
     }
   }
   HELIOS_TRY(MakeAlike(types, &operands[0], &operands[1]));
+  const int money_count = IsMoney(binder, *operands[0]) + IsMoney(binder, *operands[1]);
+  if (money_count == 2 || (money_count == 1 && has(Kind::kInteger))) {
+    constexpr int32_t kMoneyScale = 4;
+    if (sign == '/') {
+      operands.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(kMoneyScale)));
+    }
+    HELIOS_TRY(expr::ExprPtr result,
+               MakeFormulaCall(binder, FormulaOfSign(sign), std::move(operands)));
+    return MakeMoney(binder, std::move(result));
+  }
   if (has(Kind::kDecimal) && !has(Kind::kFloat)) {
     return MakeDecimal(binder, sign, std::move(operands));
   }
@@ -124,6 +135,15 @@ SqlType TypeOfTotal(SqlType added, bool is_average) {
   const int scale = NumericTypmodScale(added.typmod);
   if (scale < 0 || scale > kDecimalDigitsMax) return {};
   return DecimalOf({kDecimalDigitsMax, std::max(scale, is_average ? kQuotientScaleMin : 0)});
+}
+
+bool IsMoney(binder::FormulaBinder& binder, const expr::Expr& value) {
+  return value.type.oid == t::kNumeric && binder.DeclaredType(value).ends_with("money");
+}
+
+Result<expr::ExprPtr> MakeMoney(binder::FormulaBinder& binder, expr::ExprPtr number) {
+  HELIOS_TRY(number, Convert(binder.types(), std::move(number), StoredType({TypeKind::kMoney})));
+  return binder::WithDeclaredType(std::move(number), "money");
 }
 
 }  // namespace helios::sql::dialect::tsql

@@ -1,16 +1,16 @@
 // What T-SQL's statements mean where PostgreSQL's mean something else.
 #include <algorithm>
 
-#include "common/base/ascii.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/objects.h"
-#include "common/types/text.h"
 #include "dialect/common/parser/expressions.h"
 #include "dialect/tsql/functions/formulas.h"
 #include "dialect/tsql/parser/readers.h"
+#include "dialect/tsql/rules/names.h"
 #include "dialect/tsql/tsql.h"
 #include "query/sql/ast/dml.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/long_names.h"
 #include "query/sql/planner.h"
 #include "query/sql/resolve/expr_rules.h"
 
@@ -22,35 +22,10 @@ namespace t = type_oid;
 using binder::TypeRules;
 using expr::ExprPtr;
 
-bool IsSameName(std::string_view written, std::string_view stored) {
-  return EqualsIgnoringCase(TruncateName(written), stored);
-}
-
 const catalog::Table* FindWrittenTable(const ast::RelationName& name,
                                        const catalog::CatalogTypeLookup& lookup) {
-  const catalog::Snapshot& snapshot = lookup.snapshot();
-  std::vector<Oid> schemas;
-  if (name.schema.empty()) {
-    schemas = lookup.search_path();
-  } else if (const catalog::Schema* const exact = lookup.SchemaNamed(name.schema)) {
-    schemas = {exact->oid};
-  } else {
-    for (const auto& [oid, object] : snapshot.objects()) {
-      const bool is_schema = object->kind() == catalog::ObjectKind::kSchema;
-      if (is_schema && IsSameName(name.schema, object->name)) schemas.push_back(oid);
-    }
-  }
-  for (const Oid schema : schemas) {
-    if (const catalog::Object* const exact = snapshot.FindRelation(schema, name.name)) {
-      return snapshot.FindTable(exact->oid);
-    }
-    for (const catalog::Object* const object : snapshot.ObjectsIn(schema)) {
-      if (object->kind() == catalog::ObjectKind::kTable && IsSameName(name.name, object->name)) {
-        return snapshot.FindTable(object->oid);
-      }
-    }
-  }
-  return nullptr;
+  const catalog::Object* const found = FindWrittenObject(name, lookup);
+  return found == nullptr ? nullptr : lookup.snapshot().FindTable(found->oid);
 }
 
 // What INSERT fills if it names no columns: all but those that are numbered or computed.
@@ -197,12 +172,30 @@ class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
   // No client could read a value outside the range of the type.
   Result<ExprPtr> FitDeclared(binder::FormulaBinder& binder, ExprPtr value,
                               std::string_view declared) const override {
-    if (declared != "datetime" && declared != "smalldatetime") return value;
     Operands arguments;
+    const int length =
+        declared.contains("binary(") ? DataTypeOf({t::kBytea}, declared).length : DataType::kMax;
+    if (length != DataType::kMax) {
+      HELIOS_TRY(arguments.emplace_back(),
+                 Assign(binder.types(), std::move(value), {t::kBytea}, "", -1));
+      arguments.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(length)));
+      return MakeFormulaCall(binder, "_varbinary", std::move(arguments));
+    }
+    if (declared != "datetime" && declared != "smalldatetime") return value;
     HELIOS_TRY(arguments.emplace_back(),
                Assign(binder.types(), std::move(value), {t::kTimestamp}, "", -1));
     return MakeFormulaCall(binder, declared == "datetime" ? "_datetime" : "_smalldatetime",
                            std::move(arguments));
+  }
+  std::string_view CommonDeclared(const Branch& a, const Branch& b) const override {
+    const auto both = [&](const auto& is) { return is(a) && is(b); };
+    if (a.declared == b.declared) return a.declared;
+    if (both([](const Branch& one) { return one.declared.ends_with("money"); })) return "money";
+    const auto is_datetime = [](const Branch& one) {
+      return one.declared.empty() ? one.type == SqlType{t::kTimestamp, 3}
+                                  : one.declared.ends_with("datetime");
+    };
+    return both(is_datetime) ? "datetime" : "";
   }
   binder::IdentityRule identity_rule() const override {
     return binder::IdentityRule::kMovesFromZero;
@@ -263,7 +256,7 @@ class TSqlDialect final : public Dialect {
  public:
   Result<std::unique_ptr<StatementSource>> Open(
       std::string_view text, Modes, const StatementSource::Visit& visit) const override {
-    return PostgreSql().Open(text, Modes(), visit);
+    return PostgreSql().Open(text, kLongNames, visit);
   }
   std::optional<NormalizedStatement> Normalize(std::string_view, Modes) const override {
     return std::nullopt;

@@ -18,6 +18,8 @@ inline constexpr int32_t kTSqlFromMoney = 16;    // The numeric is money.
 // The bytes of a text: of an nvarchar, or of a varchar. Without either bit they are UTF-8, as
 // definitions from format 4 expect.
 inline constexpr int32_t kTSqlUtf16 = 32, kTSqlCodePage = 64;
+// The numeric is money, the timestamp(0) a smalldatetime, or the timestamp(3) a datetime2.
+inline constexpr int32_t kTSqlToOtherKind = 128;
 inline constexpr int32_t kTSqlBinaryLengthShift = 8;  // The bits above hold it; 0: any length.
 
 inline constexpr int32_t kTSqlNoStyle = -1;

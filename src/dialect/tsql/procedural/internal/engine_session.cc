@@ -1,8 +1,6 @@
 #include "dialect/tsql/procedural/internal/engine_session.h"
 
-#include "dialect/common/parser/queries.h"
 #include "query/sql/ast/utility.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::tsql {
 
@@ -37,36 +35,15 @@ Status EngineSession::Execute(std::string_view statement) {
   return session().ExecuteSimple(statement, nothing);
 }
 
-Status EngineSession::ExecuteAll(const std::string& statements, std::string_view text) {
-  HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(statements));
+Status EngineSession::Execute(ast::StatementPtr statement, std::string_view text) {
   RowSink nothing;
-  if (parts.empty()) return Status::Ok();
-  if (auto* const routine = ast::TryAs<ast::CreateFunctionStatement>(parts[0].statement.get())) {
-    routine->may_change_signature = routine->or_replace;
-  }
-  if (parts.size() == 1) return Run(std::move(parts[0].statement), text, nothing);
-  auto series = std::make_unique<ast::SeriesStatement>();
-  for (sql::RawStatement& part : parts) series->parts.push_back(std::move(part.statement));
-  return Run(std::move(series), text, nothing);
+  return Run(std::move(statement), text, nothing);
 }
 
-Result<std::vector<Row>> EngineSession::Query(const std::string& query) {
-  constexpr size_t kKeptQueriesMax = 32;
-  if (!queries_.contains(query)) {
-    HELIOS_TRY(std::vector<sql::RawStatement> parts, sql::Parse(query));
-    HELIOS_CHECK(parts.size() == 1);
-    std::unique_ptr<ast::SelectStatement> outer =
-        sql::dialect::SelectFrom(std::unique_ptr<ast::SelectStatement>(
-            &ast::As<ast::SelectStatement>(*parts[0].statement.release())));
-    ast::As<ast::FromSubquery>(*outer->from[0]).of_server = true;
-    HELIOS_TRY(compute::PreparedPtr prepared, session().Prepare(std::move(outer), query, {}));
-    if (queries_.size() >= kKeptQueriesMax) queries_.clear();
-    queries_.emplace(query, std::move(prepared));
-  }
-  std::vector<Row> rows;
-  RowSink sink(Collect(&rows));
-  HELIOS_TRY(Run(queries_.at(query), {}, sink));
-  return rows;
+Status EngineSession::ReadCatalog(ast::Derivation::Steps read) {
+  auto statement = sql::MakeDerived("SHOW", std::move(read));
+  statement->only_reads = true;
+  return Execute(std::move(statement), "(catalog lookup)");
 }
 
 }  // namespace helios::tsql

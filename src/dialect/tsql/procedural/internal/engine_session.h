@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -12,6 +11,7 @@
 #include "dialect/tsql/conversation.h"
 #include "dialect/tsql/procedural/batch.h"
 #include "query/session/taking_sink.h"
+#include "query/sql/derivation.h"
 
 namespace helios::tsql {
 
@@ -61,19 +61,15 @@ class EngineSession {
   // Ends what a statement that was only prepared has begun.
   Status EndStatement();
 
-  // PostgreSQL's text, which has nothing of a client but literals and quoted names.
+  // PostgreSQL's text, which has nothing of a client.
   Status Execute(std::string_view statement);
-  // Several statements as one: all of them or none.
-  Status ExecuteAll(const std::string& statements, std::string_view text);
-  // A query over the catalog, under PostgreSQL's rules.
-  Result<std::vector<Row>> Query(const std::string& query);
-
-  // Before the session is replaced.
-  void ForgetQueries() { queries_.clear(); }
+  // One that gives no rows. `text`: for the log.
+  Status Execute(ast::StatementPtr statement, std::string_view text);
+  // Calls `read` once or more, inside a statement.
+  Status ReadCatalog(ast::Derivation::Steps read);
 
  private:
   SessionHost& host_;
-  std::map<std::string, compute::PreparedPtr> queries_;  // Each EXEC asks for its procedure.
 };
 
 // Empty for NULL. Requires: a text.

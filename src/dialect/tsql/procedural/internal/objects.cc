@@ -2,142 +2,144 @@
 
 #include <algorithm>
 
-#include "common/base/ascii.h"
+#include "common/catalog/index_names.h"
+#include "common/catalog/primary_key.h"
+#include "common/catalog/routine.h"
 #include "common/types/text.h"
+#include "dialect/tsql/rules/names.h"
 #include "dialect/tsql/tsql.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::tsql {
 
 namespace {
 
-using sql::QuoteLiteral;
-
-std::string FindWritten(const ast::NameList& names, std::string_view written) {
-  const auto found = std::ranges::find_if(names, [written](const std::string& name) {
-    return EqualsIgnoringCase(name, TruncateName(written));
-  });
-  return found == names.end() ? "" : *found;
+template <typename Part>
+const Part* FindWritten(const std::vector<Part>& parts, std::string_view written) {
+  auto found = std::ranges::find(parts, written, &Part::name);
+  if (found == parts.end()) {
+    found = std::ranges::find_if(
+        parts, [written](const Part& part) { return syntax::IsSameName(written, part.name); });
+  }
+  return found == parts.end() ? nullptr : &*found;
 }
 
-Result<std::string> FindName(EngineSession& engine_session, std::string_view column,
-                             std::string_view table, const std::string& written) {
-  HELIOS_TRY(
-      const std::vector<Row> rows,
-      engine_session.Query(fmt::format("SELECT {0}::text FROM pg_catalog.{1} WHERE lower({0}) = "
-                                       "lower({2}) ORDER BY {0} <> {2} LIMIT 1",
-                                       column, table, QuoteLiteral(written))));
-  return rows.empty() ? "" : TextIn(rows[0][0]);
+Result<std::string> FindContainer(EngineSession& engine_session, catalog::ObjectKind kind,
+                                  const std::string& written) {
+  std::string name;
+  HELIOS_TRY(engine_session.ReadCatalog([&](sql::DerivationHost& host) {
+    const catalog::Object* const found =
+        syntax::FindWrittenContainer(kind, written, host.snapshot());
+    if (found != nullptr) name = found->name;
+    return Status::Ok();
+  }));
+  return name;
 }
 
-// Kind, name, a text and two truths.
-constexpr std::string_view kPartsOfTable = R"sql(
-SELECT * FROM (
-SELECT 'column' AS kind, attname::text, format_type(atttypid, atttypmod), attidentity IN ('a', 'd'),
-  atthasdef, attnum::int4 AS place
-FROM pg_attribute WHERE attrelid = {0} AND attnum > 0 AND NOT attisdropped
-UNION ALL SELECT 'national', attname::text, '', false, false, 2000 FROM pg_attribute
-WHERE attrelid = {0} AND attnum > 0 AND atttypid::regtype IN ('text', 'varchar', 'bpchar')
-  AND COALESCE(attoptions[1], '') !~ '=.(var)?char'
-UNION ALL SELECT 'constraint', conname::text, '', false, false, 0 FROM pg_constraint WHERE conrelid = {0}
-UNION ALL SELECT 'index', relname::text, '', false, false, 0
-FROM pg_index JOIN pg_class ON oid = indexrelid WHERE indrelid = {0}
-UNION ALL SELECT 'option', split_part(o, '=', 1), substr(o, strpos(o, '=') + 1), false, false, 0
-FROM pg_class, unnest(reloptions) o WHERE oid = {0}
-UNION ALL SELECT 'key', attname::text, '', false, false, array_position(conkey, attnum)
-FROM pg_constraint, pg_attribute WHERE conrelid = {0} AND attrelid = {0}
-  AND attnum = ANY (conkey) AND contype = 'p'
-) parts ORDER BY place)sql";
+StoredObject DescribeObject(sql::DerivationHost& host, const catalog::Object& object) {
+  using enum ast::ObjectType;
+  const catalog::Snapshot& snapshot = host.snapshot();
+  const catalog::Schema& schema = *snapshot.FindSchema(object.schema);
+  StoredObject stored{.schema = schema.name, .name = object.name, .kind = kSequence};
+  if (const catalog::Table* const table = snapshot.FindTable(object.oid)) {
+    stored.kind = table->table_kind == catalog::TableKind::kView ? kView : kTable;
+  } else if (const catalog::Routine* const routine = snapshot.FindRoutine(object.oid)) {
+    stored.kind = routine->is_procedure() ? kProcedure : kFunction;
+    stored.body = routine->body;
+    stored.may_execute = host.HasPrivilege(*routine, catalog::Privilege::kExecute) &&
+                         host.HasPrivilege(schema, catalog::Privilege::kUsage);
+  }
+  return stored;
+}
+
+bool IsRangeCheck(const catalog::Constraint& check) {
+  return check.columns.size() == 1 && check.name.starts_with(syntax::kRangeCheckPrefix);
+}
+
+void DescribeParts(const catalog::Snapshot& snapshot, const catalog::Table& table,
+                   StoredTable* stored) {
+  for (const catalog::Column& column : table.columns) {
+    if (column.dropped) continue;
+    StoredColumn own{
+        .name = column.name,
+        .type = column.type,
+        .is_identity = column.identity != catalog::Identity::kNone,
+        .is_national = IsStringType(column.type.oid) &&
+                       syntax::DataTypeOf(column.type, column.declared_type).is_national(),
+        .default_name = column.default_name};
+    if (own.default_name.empty() && !column.default_sql.empty()) {
+      own.default_name = stored->MakeDefaultName(column.name);
+    }
+    own.has_default = !column.default_sql.empty();
+    for (const catalog::Constraint& check : table.constraints) {
+      if (IsRangeCheck(check) && check.columns[0] == column.number) own.range_check = check.name;
+    }
+    stored->columns.push_back(std::move(own));
+  }
+  for (const catalog::Constraint& one : table.constraints) {
+    using enum catalog::ConstraintKind;
+    const bool may_be_disabled =
+        one.kind == kForeignKey || (one.kind == kCheck && !IsRangeCheck(one));
+    stored->constraints.push_back({one.name, one.name, may_be_disabled});
+  }
+  for (const Oid oid : table.indexes) {
+    const catalog::Index& index = *snapshot.FindIndex(oid);
+    stored->indexes.push_back({catalog::LocalNameOf(index), index.name});
+  }
+  for (const int16_t number : catalog::PrimaryKeyColumns(table)) {
+    stored->primary_key.push_back(table.FindColumn(number)->name);
+  }
+}
 
 }  // namespace
 
-std::string StoredObject::Quoted() const {
-  return schema.empty() ? QuoteIdentifier(name) : sql::QuoteQualifiedName({schema, name});
-}
-
 const StoredColumn* StoredTable::FindColumn(std::string_view written) const {
-  const auto found = std::ranges::find_if(columns, [written](const StoredColumn& column) {
-    return EqualsIgnoringCase(column.name, TruncateName(written));
-  });
-  return found == columns.end() ? nullptr : &*found;
+  return FindWritten(columns, written);
 }
 
-std::string StoredTable::FindConstraint(std::string_view written) const {
+const StoredPart* StoredTable::FindConstraint(std::string_view written) const {
   return FindWritten(constraints, written);
 }
 
-std::string StoredTable::FindIndex(std::string_view written) const {
-  const std::string plain = FindWritten(indexes, written);
-  return plain.empty() ? FindWritten(indexes, fmt::format("{}${}", written, oid)) : plain;
+const StoredPart* StoredTable::FindIndex(std::string_view written) const {
+  return FindWritten(indexes, written);
 }
 
-std::string StoredTable::DefaultName(const std::string& column) const {
-  const auto option = options.find(DefaultOption(column));
-  if (option != options.end()) return option->second.substr(0, option->second.find('\n'));
+std::string StoredTable::MakeDefaultName(const std::string& column) const {
   return std::string(TruncateName(fmt::format("DF__{}__{}", name, column)));
-}
-
-std::string DefaultOption(std::string_view column) {
-  std::string option = syntax::kDefaultOptionPrefix;
-  // That sign ends the name of an option.
-  for (const char c : column) option += c == '=' ? "%3D" : std::string(1, c);
-  return std::string(TruncateName(option));
 }
 
 Result<std::optional<StoredObject>> FindObject(EngineSession& engine_session,
                                                const ast::RelationName& name) {
-  const std::string schema = name.name.find_first_of("#@") == 0 ? "n.oid = pg_my_temp_schema()"
-                             : name.schema.empty() ? "n.nspname = ANY (current_schemas(false))"
-                                                   : fmt::format("lower(n.nspname) = lower({})",
-                                                                 QuoteLiteral(name.schema));
-  HELIOS_TRY(const std::vector<Row> rows,
-             engine_session.Query(fmt::format(R"sql(
-SELECT n.nspname::text, o.name::text, o.kind, o.oid::int8, o.body,
-  CASE WHEN o.body <> '' THEN has_function_privilege(o.oid, 'EXECUTE') AND has_schema_privilege(n.oid, 'USAGE') ELSE false END
-FROM pg_namespace n JOIN (
-  SELECT oid, relname AS name, relnamespace AS space, '' AS body,
-    CASE relkind WHEN 'v' THEN 'VIEW' WHEN 'S' THEN 'SEQUENCE' ELSE 'TABLE' END AS kind
-  FROM pg_class WHERE lower(relname) = lower({0}) AND relkind IN ('r', 'p', 'v', 'S')
-  UNION ALL SELECT oid, proname, pronamespace, prosrc, CASE prokind WHEN 'p' THEN 'PROCEDURE' ELSE 'FUNCTION' END
-  FROM pg_proc WHERE oid >= 16384 AND lower(proname) = lower({0})) o ON o.space = n.oid
-WHERE {1} ORDER BY array_position(current_schemas(false), n.nspname), o.name <> {0} LIMIT 1)sql",
-                                              QuoteLiteral(name.name), schema)));
-  if (rows.empty()) return std::optional<StoredObject>();
-  const Row& row = rows[0];
-  return std::optional(StoredObject{TextIn(row[0]), TextIn(row[1]), TextIn(row[2]),
-                                    row[3].As<int64_t>(), TextIn(row[4]),
-                                    row[5].As<uint8_t>() != 0});
+  std::optional<StoredObject> stored;
+  HELIOS_TRY(engine_session.ReadCatalog([&](sql::DerivationHost& host) {
+    const catalog::Object* const found = syntax::FindWrittenObject(name, host.lookup());
+    if (found != nullptr) stored = DescribeObject(host, *found);
+    return Status::Ok();
+  }));
+  return stored;
 }
 
 Result<StoredTable> FindTable(EngineSession& engine_session, const ast::RelationName& name) {
-  HELIOS_TRY(std::optional<StoredObject> object, FindObject(engine_session, name));
-  if (!object.has_value() || (object->kind != "TABLE" && object->kind != "VIEW")) {
-    return syntax::Numbered(208, fmt::format("Invalid object name '{}'.", name.name));
-  }
-  StoredTable table{std::move(*object)};
-  HELIOS_TRY(const std::vector<Row> parts,
-             engine_session.Query(fmt::format(kPartsOfTable, table.oid)));
-  for (const Row& part : parts) {
-    const std::string kind = TextIn(part[0]), own = TextIn(part[1]);
-    const auto holds = [&part](size_t index) { return part[index].As<uint8_t>() != 0; };
-    if (kind == "column") table.columns.push_back({own, TextIn(part[2]), holds(3), holds(4)});
-    if (kind == "national") {
-      for (StoredColumn& column : table.columns) column.is_national |= column.name == own;
+  StoredTable stored;
+  HELIOS_TRY(engine_session.ReadCatalog([&](sql::DerivationHost& host) {
+    const catalog::CatalogTypeLookup& lookup = host.lookup();
+    const catalog::Object* const found = syntax::FindWrittenObject(name, lookup);
+    if (found != nullptr && found->kind() == catalog::ObjectKind::kTable) {
+      stored = {DescribeObject(host, *found)};
+      DescribeParts(lookup.snapshot(), *lookup.snapshot().FindTable(found->oid), &stored);
     }
-    if (kind == "constraint") table.constraints.push_back(own);
-    if (kind == "index") table.indexes.push_back(own);
-    if (kind == "option") table.options[own] = TextIn(part[2]);
-    if (kind == "key") table.primary_key.push_back(own);
-  }
-  return table;
+    return Status::Ok();
+  }));
+  if (stored.kind != ast::ObjectType::kNone) return stored;
+  return syntax::Numbered(208, fmt::format("Invalid object name '{}'.", name.name));
 }
 
 Result<std::string> FindSchema(EngineSession& engine_session, const std::string& written) {
-  return FindName(engine_session, "nspname", "pg_namespace", written);
+  return FindContainer(engine_session, catalog::ObjectKind::kSchema, written);
 }
 
 Result<std::string> FindDatabase(EngineSession& engine_session, const std::string& written) {
-  return FindName(engine_session, "datname", "pg_database", written);
+  return FindContainer(engine_session, catalog::ObjectKind::kDatabase, written);
 }
 
 }  // namespace helios::tsql

@@ -1,7 +1,6 @@
 // What the catalog has of an object whose name may be written in another case.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,41 +10,45 @@
 namespace helios::tsql {
 
 struct StoredObject {
-  // With its schema, and in quotes where it needs them.
-  std::string Quoted() const;
+  ast::RelationName relation() const { return {.schema = schema, .name = name}; }
 
   std::string schema;
   std::string name;
-  std::string kind;  // "TABLE", "VIEW", "SEQUENCE", "PROCEDURE" or "FUNCTION".
-  int64_t oid = 0;
+  // A table, view, sequence, procedure or function. kNone: it is not there yet.
+  ast::ObjectType kind = ast::ObjectType::kNone;
   std::string body;  // Of a routine.
   bool may_execute = false;
 };
 
 struct StoredColumn {
   std::string name;
-  std::string type;  // As PostgreSQL's text has it.
+  SqlType type;  // Invalid: it is computed, and not there yet.
   bool is_identity = false;
-  bool has_default = false;
   bool is_national = false;
+  std::string default_name;  // Empty: it has no default.
+  std::string range_check;   // The constraint of a tinyint.
+  bool has_default = false;  // Other than NULL.
+};
+
+// A constraint or an index.
+struct StoredPart {
+  std::string name;  // As T-SQL calls it.
+  std::string engine_name;
+  bool may_be_disabled = false;
 };
 
 struct StoredTable : StoredObject {
   // Null: there is none.
   const StoredColumn* FindColumn(std::string_view written) const;
-  // Empty: there is none.
-  std::string FindConstraint(std::string_view written) const;
-  std::string FindIndex(std::string_view written) const;
-  // The name of the column's default, whether it was given one or not.
-  std::string DefaultName(const std::string& column) const;
+  const StoredPart* FindConstraint(std::string_view written) const;
+  const StoredPart* FindIndex(std::string_view written) const;
+  // Of a default that is given none.
+  std::string MakeDefaultName(const std::string& column) const;
 
   std::vector<StoredColumn> columns;
-  ast::NameList constraints, indexes, primary_key;
-  std::map<std::string, std::string> options;
+  std::vector<StoredPart> constraints, indexes;
+  ast::NameList primary_key;
 };
-
-// The option of a table that has the name and the text of this column's default.
-std::string DefaultOption(std::string_view column);
 
 Result<std::optional<StoredObject>> FindObject(EngineSession& engine_session,
                                                const ast::RelationName& name);
@@ -62,10 +65,14 @@ Status RunDefinition(EngineSession& engine_session, const syntax::Definition& de
 Status Rename(EngineSession& engine_session, const std::string& database,
               const std::string& written, const std::string& new_name, const std::string& kind);
 
-// The statements that make a table, or change one.
-Result<std::string> ScriptOfNewTable(EngineSession& engine_session,
-                                     const syntax::Definition& definition, StoredObject table);
-Result<std::string> ScriptOfAlteration(EngineSession& engine_session,
-                                       const syntax::Definition& definition);
+// Does nothing if there is none.
+Status DropTemporaryTable(EngineSession& engine_session, const std::string& name);
+
+// Indexes have their names within their tables. This makes one give up the name in the schema.
+ast::StatementPtr MakeFreeName(const ast::RelationName& name);
+// The statements that make the table, or change it. Null: there is nothing to do.
+Result<ast::StatementPtr> MakeTableStatements(EngineSession& engine_session,
+                                              const syntax::Definition& definition,
+                                              StoredTable table);
 
 }  // namespace helios::tsql

@@ -4,12 +4,12 @@
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "common/types/text.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/tsql/functions/kernels/conversions.h"
 #include "dialect/tsql/procedural/internal/interpreter.h"
 #include "dialect/tsql/procedural/internal/objects.h"
 #include "dialect/tsql/system_views/catalog_procedures.h"
 #include "dialect/tsql/tsql.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::tsql {
 
@@ -49,10 +49,12 @@ Status SetDescription(EngineSession& engine_session, const std::map<std::string,
   const StoredColumn* const column = table.FindColumn(lower("@level2name"));
   if (is_of_column && column == nullptr)
     return syntax::Numbered(15135, "The column does not exist.");
+  ast::NameList names = {table.schema, table.name};
+  if (is_of_column) names.push_back(column->name);
   return engine_session.Execute(
-      fmt::format("COMMENT ON {} {}{} IS {}", is_of_column ? "COLUMN" : table.kind, table.Quoted(),
-                  is_of_column ? "." + QuoteIdentifier(column->name) : "",
-                  drops ? "NULL" : sql::QuoteLiteral(TextIn(given.at("@value")))));
+      sql::dialect::MakeComment(is_of_column ? ast::ObjectType::kColumn : table.kind,
+                                std::move(names), drops ? "" : TextIn(given.at("@value")), -1),
+      "COMMENT");
 }
 
 }  // namespace
@@ -104,7 +106,7 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
   }
   HELIOS_TRY(const ast::RelationName meant, InOwnSchema(name));
   HELIOS_TRY(const std::optional<StoredObject> found, FindObject(engine_session_, meant));
-  if (!found.has_value() || found->kind != "PROCEDURE" || !name.catalog.empty()) {
+  if (!found.has_value() || found->kind != ast::ObjectType::kProcedure || !name.catalog.empty()) {
     return syntax::Numbered(2812, fmt::format("Could not find stored procedure '{}'.", written));
   }
   if (!found->may_execute) {
@@ -184,8 +186,7 @@ Result<ast::RelationName> Interpreter::InOwnSchema(const ast::RelationName& name
 void Interpreter::Leave(Frame& frame) {
   for (const std::string& table : frame.tables) {
     // One that stays goes with the session, and the request has its own outcome.
-    static_cast<void>(
-        engine_session_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(table)).ok());
+    static_cast<void>(DropTemporaryTable(engine_session_, table).ok());
   }
   std::erase_if(cursors_, [&frame](const auto& cursor) { return cursor.first.first == &frame; });
   frame_ = frame.caller;

@@ -3,13 +3,12 @@
 
 #include "common/base/ascii.h"
 #include "common/types/text.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/tsql/procedural/internal/interpreter.h"
 #include "dialect/tsql/procedural/internal/objects.h"
 #include "dialect/tsql/procedural/internal/text_size.h"
 #include "query/sql/ast/table.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::tsql {
 
@@ -129,11 +128,14 @@ std::vector<Column> Interpreter::ColumnsOf(const std::vector<compute::FieldDescr
   for (const compute::FieldDescription& field : fields) {
     const compute::FieldOrigin origin =
         engine_session_.session().FindOrigin(field).value_or(compute::FieldOrigin());
-    columns.push_back({.name = field.name == syntax::kNoColumnName ? "" : field.name,
-                       .type = syntax::DataTypeOf(field.type, origin.declared_type),
-                       .field = field,
-                       .is_nullable = !origin.is_not_null || !KeepsNotNull(statement),
-                       .is_identity = origin.is_identity});
+    // A text is not cut down to a code page on the server, and nvarchar loses nothing of it.
+    const bool is_computed_text = IsStringType(field.type.oid) && origin.column.empty();
+    columns.push_back(
+        {.name = field.name == syntax::kNoColumnName ? "" : field.name,
+         .type = syntax::DataTypeOf(field.type, is_computed_text ? "" : field.declared_type),
+         .field = field,
+         .is_nullable = !origin.is_not_null || !KeepsNotNull(statement),
+         .is_identity = origin.is_identity});
   }
   return columns;
 }
@@ -315,10 +317,8 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
 Result<Interpreter::Flow> Interpreter::Do(const syntax::BulkStep& step) {
   HELIOS_TRY(
       const compute::PreparedPtr query,
-      engine_session_.session().Prepare(
-          fmt::format("SELECT {} FROM {}", sql::dialect::ListOf(step.columns, QuoteIdentifier),
-                      sql::dialect::QuoteRelation(step.table)),
-          {}));
+      engine_session_.session().Prepare(sql::dialect::MakeSelectAll(step.table, step.columns),
+                                        std::string(TextOfStep()), {}));
   bulk_ = {{ColumnsOf(*query->description.fields, nullptr)}, step};
   HELIOS_TRY(engine_session_.EndStatement());
   return Flow::kOn;
@@ -331,9 +331,8 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::Definition& step) {
     // A loop declares its variable once. A rollback may have brought back one of an earlier batch.
     if (std::ranges::count(frame_->tables, step.name.name) > 0) return Flow::kOn;
     transactions_.ForgetTableVariable(step.name.name);
-    HELIOS_TRY(
-        engine_session_.Execute("DROP TABLE IF EXISTS pg_temp." + QuoteIdentifier(step.name.name)));
-  } else if (step.object != "DATABASE") {
+    HELIOS_TRY(DropTemporaryTable(engine_session_, step.name.name));
+  } else if (step.object != ast::ObjectType::kDatabase) {
     HELIOS_TRY(transactions_.BeforeStatement());
     HELIOS_TRY(transactions_.CheckWritable());
   }

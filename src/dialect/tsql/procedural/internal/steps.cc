@@ -308,8 +308,10 @@ Status Interpreter::Use(const std::string& database) {
   if (stored != old) {
     // Some drivers keep a transaction open at all times. One that has done nothing can move along.
     const int open_count = transactions_.count();
-    HELIOS_TRY(const std::vector<Row> writes,
-               engine_session_.Query("SELECT txid_current_if_assigned()"));
+    std::vector<Row> writes;
+    RowSink sink(Collect(&writes));
+    HELIOS_TRY(engine_session_.session().ExecuteSimple(
+        "SELECT pg_catalog.txid_current_if_assigned()", sink));
     if (!writes[0][0].is_null() || frame_->depth > 0) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message(
@@ -317,7 +319,6 @@ Status Interpreter::Use(const std::string& database) {
               "is not committed");
     }
     plans_.clear();
-    engine_session_.ForgetQueries();
     run_.reset();
     const Status replaced = engine_session_.host().ReplaceSession(stored);
     run_.emplace(engine_session_.session(), TextOfStep());

@@ -32,8 +32,8 @@ bool IsReadAlike(const StoredTable& table, const ast::Expr& root) {
     const StoredColumn* const column = reference == nullptr || reference->star
                                            ? nullptr
                                            : table.FindColumn(reference->names.back());
-    if (column == nullptr || column->type == "boolean") return ast::WalkStep::kStop;
-    const bool is_text = column->type == "text" || column->type.starts_with("character");
+    if (column == nullptr || column->type.oid == type_oid::kBool) return ast::WalkStep::kStop;
+    const bool is_text = IsStringType(column->type.oid);
     (is_text ? has_text : has_other) = true;
     return ast::WalkStep::kDescend;
   });

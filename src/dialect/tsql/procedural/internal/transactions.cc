@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/types/text.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "query/sql/ast/dml.h"
 #include "query/sql/ast/util.h"
 
@@ -84,7 +85,9 @@ Status Transactions::Rollback(const std::string& name) {
   }
   if (!name.empty() && name != name_) {
     HELIOS_TRY(CheckWritable());
-    HELIOS_TRY(engine_session_.Execute("ROLLBACK TO SAVEPOINT " + QuoteIdentifier(name)));
+    HELIOS_TRY(engine_session_.Execute(
+        sql::dialect::MakeTransaction(ast::TransactionKind::kRollbackTo, name),
+        "ROLLBACK TRANSACTION"));
     undone_variables_.merge(written_variables_);
     return was_applied_inside_ ? engine_session_.Execute(applied_) : Status::Ok();
   }
@@ -98,7 +101,8 @@ Status Transactions::Save(const std::string& name) {
                             "Cannot issue SAVE TRANSACTION when there is no active transaction.");
   }
   HELIOS_TRY(CheckWritable());
-  return engine_session_.Execute("SAVEPOINT " + QuoteIdentifier(name));
+  return engine_session_.Execute(
+      sql::dialect::MakeTransaction(ast::TransactionKind::kSavepoint, name), "SAVE TRANSACTION");
 }
 
 Status Transactions::UseTableVariables(const ast::Statement& statement) {

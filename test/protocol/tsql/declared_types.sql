@@ -1,0 +1,34 @@
+DECLARE @m money = 1234.7
+SELECT CAST(@m AS int), CAST(COALESCE(@m, @m) AS int), CAST(@m + @m + @m + @m AS int), CAST(CAST(1234.7 AS decimal(19,4)) AS int)
+> 1235|1235|4939|1234
+
+CREATE TABLE prices (id int, price money, code varbinary(2), amount decimal(19,4))
+INSERT prices VALUES (1, 2.75, 0x0102, 2.75), (2, 2.75, NULL, 2.75)
+
+CREATE VIEW priced AS SELECT id, CAST(amount AS money) AS price FROM prices
+
+SELECT CAST(p AS int) FROM (SELECT MAX(price) AS p FROM prices) s;
+WITH w AS (SELECT price FROM prices UNION SELECT price FROM priced) SELECT CAST(price AS int) FROM w
+SELECT CAST(SUM(price) AS int), CAST(SUM(amount) AS int) FROM prices
+SELECT CAST((SELECT price FROM priced WHERE id = 1) AS int)
+SELECT CAST(CASE WHEN id = 1 THEN price END AS int), price / 3 FROM prices WHERE id = 1
+> 3
+> 3
+> 6|5
+> 3
+> 3|0.9166
+
+SELECT DISTINCT CAST(amount AS money) FROM prices ORDER BY CAST(amount AS money)
+SELECT CAST(amount AS money), COUNT(*) FROM prices GROUP BY CAST(amount AS money)
+SELECT CAST(amount AS money), CAST(CAST(amount AS money) AS int), CAST(amount AS int) FROM prices GROUP BY amount
+> 2.75
+> 2.75|2
+> 2.75|3|2
+
+INSERT prices (code) VALUES (0x010203)
+> error 2628
+
+CREATE FUNCTION dbo.echo (@s varchar(3)) RETURNS varchar(10) AS BEGIN RETURN @s END
+
+SELECT dbo.echo('abcdef')
+> abc
