@@ -23,7 +23,7 @@ void ConfigureSession(compute::SessionOptions* options);
 struct Column {
   std::string name;  // As Oracle's clients know it: ID for the column id.
   compute::FieldDescription field;
-  std::string declared_type;  // Of a plain column of a table, as FieldOrigin has it.
+  std::string declared_type;  // As the field has it.
   bool is_nullable = true;
 };
 

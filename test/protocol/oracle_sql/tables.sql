@@ -116,3 +116,16 @@ CREATE UNIQUE INDEX other_pair ON pairs (a, c)
 > error 1452
 SELECT COUNT(*) FROM pairs
 > 5
+CREATE TABLE loaded (n NUMBER CONSTRAINT is_positive CHECK (n > 0) DISABLE, code RAW(2))
+INSERT INTO loaded (n) VALUES (-1)
+SELECT status, validated FROM user_constraints WHERE constraint_name = 'IS_POSITIVE'
+> DISABLED|NOT VALIDATED
+ALTER TABLE loaded ENABLE CONSTRAINT is_positive
+> error 2293
+ALTER TABLE loaded ENABLE NOVALIDATE CONSTRAINT is_positive
+INSERT INTO loaded (n) VALUES (-2)
+> error 2290
+ALTER TABLE loaded MODIFY CONSTRAINT is_positive DISABLE
+INSERT INTO loaded (n) VALUES (-2)
+INSERT INTO loaded (code) VALUES ('010203')
+> error 12899

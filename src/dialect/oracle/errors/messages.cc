@@ -78,6 +78,10 @@ std::optional<Wording> WordingOfViolation(const ErrorInfo& info) {
                      fmt::format("integrity constraint ({}) violated - {}", constraint,
                                  is_of_parent ? "child record found" : "parent key not found")};
     case ErrorCode::kCheckViolation:
+      if (info.reason != ErrorReason::kCheckFailed && !info.constraint.empty()) {
+        return Wording{2293,
+                       fmt::format("cannot validate ({}) - check constraint violated", constraint)};
+      }
       return Wording{2290, fmt::format("check constraint ({}) violated", constraint)};
     case ErrorCode::kNotNullViolation:
       return Wording{

@@ -15,7 +15,7 @@
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/object.h"
 #include "query/sql/ast/table.h"
-#include "query/sql/deparse/deparse.h"
+#include "query/sql/derivation.h"
 #include "query/sql/stored/warehouse_tables.h"
 
 namespace helios::sql::dialect::oracle {
@@ -171,6 +171,24 @@ ast::StatementPtr ReadRenaming(Parser& parser, ObjectType type, const ast::Relat
   return DefinitionOf(parser, MakeRename(type, relation, parser.ReadName()));
 }
 
+// ENABLE or DISABLE, perhaps with NOVALIDATE. Without a `name`, CONSTRAINT and the name follow.
+void ReadConstraintSwitch(Parser& parser, std::string name,
+                          std::vector<ast::AlterCommand>* commands) {
+  using enum ast::AlterAction;
+  const bool enables = parser.Take(Word::kEnable);
+  if (!enables && !parser.Take(Word::kDisable)) RefuseWord(parser, "MODIFY CONSTRAINT with");
+  if (parser.Take("validate") && !enables) parser.Refuse("DISABLE VALIDATE");
+  const bool checks_rows = !parser.Take("novalidate") && enables;
+  if (name.empty()) {
+    if (!parser.Take(Word::kConstraint)) {
+      RefuseWord(parser, enables ? "ALTER TABLE with ENABLE" : "ALTER TABLE with DISABLE");
+    }
+    name = parser.ReadName();
+  }
+  commands->push_back({.action = enables ? kEnableConstraint : kDisableConstraint, .name = name});
+  if (checks_rows) commands->push_back({.action = kValidateConstraint, .name = name});
+}
+
 ast::StatementPtr ReadTableChanges(Parser& parser) {
   const ast::RelationName table = parser.ReadRelation();
   if (parser.Take(Word::kRename)) return ReadRenaming(parser, ObjectType::kTable, table);
@@ -181,8 +199,11 @@ ast::StatementPtr ReadTableChanges(Parser& parser) {
   do {
     if (parser.Take(Word::kAdd)) {
       ReadOneOrList(parser, [&] { commands.push_back(ReadTableElement(parser, &notes)); });
+    } else if (parser.Is(Word::kEnable) || parser.Is(Word::kDisable)) {
+      ReadConstraintSwitch(parser, "", &commands);
+    } else if (parser.Take(Word::kModify, Word::kConstraint)) {
+      ReadConstraintSwitch(parser, parser.ReadName(), &commands);
     } else if (parser.Take(Word::kModify)) {
-      if (parser.Is(Word::kConstraint)) parser.Refuse("MODIFY CONSTRAINT");
       ReadOneOrList(parser, [&] { ReadModifiedColumn(parser, &commands, &notes); });
     } else if (parser.Take(Word::kDrop)) {
       ReadDroppedPart(parser, &commands);
@@ -333,11 +354,14 @@ ast::StatementPtr ReadCommentStatement(Parser& parser) {
     return DefinitionOf(parser, MakeComment(ObjectType::kColumn, std::move(names), text, -1));
   }
   // A view is a table here too.
-  Series series(parser);
-  series.AddMain(Block("", fmt::format("COMMENT ON TABLE {0} IS {1}; EXCEPTION WHEN "
-                                       "wrong_object_type THEN COMMENT ON VIEW {0} IS {1};",
-                                       QuoteQualifiedName(names), QuoteLiteral(text))));
-  return series.Take();
+  if (names.size() > 3) parser.FailBefore();
+  return DefinitionOf(
+      parser, MakeDerived("COMMENT", [=](DerivationHost& host) -> Status {
+        HELIOS_TRY(const catalog::Table* const table, host.FindTable(RelationNamed(names)));
+        const bool is_view = table != nullptr && table->table_kind == catalog::TableKind::kView;
+        return host.Run(
+            MakeComment(is_view ? ObjectType::kView : ObjectType::kTable, names, text, -1));
+      }));
 }
 
 // Of rights on tables, views and sequences, and of roles.

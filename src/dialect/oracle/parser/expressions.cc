@@ -14,7 +14,6 @@
 #include "dialect/oracle/errors/errors.h"
 #include "dialect/oracle/parser/readers.h"
 #include "dialect/oracle/parser/types.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::oracle {
 namespace {
@@ -68,10 +67,11 @@ ast::ExprPtr ReadIntervalUnits(Parser& parser, std::string text, int location) {
   if (text.empty() || text.find_first_not_of("0123456789 :.-") != std::string::npos) {
     parser.Fail(Numbered(1867, "the interval is invalid", location + 1));
   }
-  if (parser.has_failed()) return MakeNull(location);
-  return warehouse::MakeExpression(
-      parser, fmt::format("{}pg_catalog.justify_hours(INTERVAL {} {})", is_negative ? "-" : "",
-                          QuoteLiteral(text), units));
+  QueryValues values;
+  const std::string sql = fmt::format("SELECT {}pg_catalog.justify_hours({}::INTERVAL {})",
+                                      is_negative ? "-" : "", values.Add(std::move(text)), units);
+  const auto query = MakeServerSelect(parser, sql, values);
+  return parser.has_failed() ? MakeNull(location) : std::move(query->targets[0].expr);
 }
 
 }  // namespace
@@ -102,7 +102,7 @@ ast::ExprPtr ReadColumnEnd(Parser& parser, std::unique_ptr<ast::ColumnRef> colum
     std::string function = std::move(names.back());
     names.pop_back();
     return MakeCall({"pg_catalog", std::move(function)}, location,
-                    MakeText(QuoteQualifiedName(names), location));
+                    MakeText(NameAsValue(names), location));
   }
   if (is_quoted && names.size() == 1) return column;
   if (names.back() == "ora_rowscn") parser.Refuse("ORA_ROWSCN", location);

@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "dialect/common/parser/queries.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/common/statements/readers.h"
 #include "dialect/common/statements/statements.h"
 #include "dialect/oracle/errors/errors.h"
@@ -36,13 +36,6 @@ ast::FunctionCall* HierarchyOf(ast::SelectStatement& select) {
 }
 
 ast::ExprPtr OfParent(std::string column) { return MakeColumn({kParent, std::move(column)}, -1); }
-
-SelectPtr SelectOfScript(Parser& parser, const std::string& script) {
-  std::vector<ast::StatementPtr> parsed;
-  AppendScript(parser, script, &parsed);
-  if (parsed.empty()) return Make<ast::SelectStatement>(-1);
-  return SelectPtr(&ast::As<ast::SelectStatement>(*parsed[0].release()));
-}
 
 // Thread safety: none. Lifetime: the parser and the SELECT outlive it.
 class HierarchyWriter {
@@ -203,9 +196,9 @@ class HierarchyWriter {
       return nullptr;
     }
     SelectPtr rows =
-        SelectOfScript(parser_,
-                       "SELECT 'X'::pg_catalog.varchar(1) AS dummy, n AS \"(level)\" FROM "
-                       "pg_catalog.generate_series(1, 1) AS n");
+        MakeServerSelect(parser_,
+                         "SELECT 'X'::pg_catalog.varchar(1) AS dummy, n AS \"(level)\" FROM "
+                         "pg_catalog.generate_series(1, 1) AS n");
     if (parser_.has_failed()) return rows;
     ast::ExprPtr count = MakeFormula(test->op.back() == "<" ? "_rows_below" : "_rows_at_most",
                                      test->location, std::move(test->right));
@@ -229,7 +222,7 @@ class HierarchyWriter {
       // Without the columns of FROM, whose names would be ambiguous.
       const std::string parents = fmt::format("SELECT {} FROM \"(tree)\"{}", list, SoundRows());
       member->from.push_back(
-          warehouse::MakeItem(SelectOfScript(parser_, parents), warehouse::MakeAlias(kParent)));
+          warehouse::MakeItem(MakeServerSelect(parser_, parents), warehouse::MakeAlias(kParent)));
     }
     for (const ast::FromPtr& item : select_.from) member->from.push_back(ast::Clone(*item));
     if (is_root && clause_.args.size() == 1) return member;
@@ -258,7 +251,7 @@ class HierarchyWriter {
                                  R"sql( WHERE "(loops)") THEN 1 ELSE 0 END AS "(cycle)")sql",
                                  order, parent);
     }
-    SelectPtr rows = SelectOfScript(
+    SelectPtr rows = MakeServerSelect(
         parser_,
         fmt::format(R"sql(SELECT {} FROM "(tree)"{} ORDER BY "{}")sql", items, SoundRows(), order));
     auto tree = Make<ast::SelectStatement>(clause_.location);

@@ -50,6 +50,8 @@ int64_t ReadSequenceBound(Parser& parser) {
 
 // DEFERRABLE, USING INDEX, ENABLE and the like.
 void ReadConstraintState(Parser& parser, bool may_skip_rows, ast::Constraint* constraint) {
+  const bool may_be_off = constraint->constraint == ast::ConstraintKind::kCheck ||
+                          constraint->constraint == ast::ConstraintKind::kForeignKey;
   while (true) {
     if (parser.Take("deferrable")) {
       constraint->deferrable = true;
@@ -60,6 +62,10 @@ void ReadConstraintState(Parser& parser, bool may_skip_rows, ast::Constraint* co
       const bool ends = parser.Is(Word::kEnable) || parser.Is(Word::kComma) ||
                         parser.Is(Word::kRightParen) || warehouse::AtStatementEnd(parser);
       if (!ends) parser.Refuse("USING INDEX with an index of its own");
+    } else if (may_be_off && parser.Take(Word::kDisable)) {
+      if (parser.Is("validate")) parser.Refuse("DISABLE VALIDATE");
+      parser.Take("novalidate");
+      constraint->not_enforced = true;
     } else if (parser.Is(Word::kDisable) || (parser.Is("novalidate") && !may_skip_rows)) {
       warehouse::RefuseWord(parser, "this constraint with");
     } else if (parser.Take("novalidate")) {

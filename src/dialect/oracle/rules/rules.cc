@@ -1,6 +1,7 @@
 // What Oracle's statements mean where PostgreSQL's mean something else. Arithmetic and functions
 // are formulas, so only comparisons and assignments are left.
 #include <algorithm>
+#include <charconv>
 #include <string>
 #include <utility>
 
@@ -121,6 +122,25 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
   Result<ExprPtr> MakeCall(binder::FormulaBinder& binder, std::string_view name, Operands arguments,
                            int) const override {
     return MakeFormulaCall(binder, name, std::move(arguments));
+  }
+
+  // A DATE beside a TIMESTAMP(0) becomes one too.
+  std::string_view CommonDeclared(const Branch& a, const Branch& b) const override {
+    if (a.type == b.type && a.declared.starts_with("timestamp")) return a.declared;
+    if (a.type == b.type && b.declared.starts_with("timestamp")) return b.declared;
+    return FormulaRules::CommonDeclared(a, b);
+  }
+  Result<ExprPtr> FitDeclared(binder::FormulaBinder& binder, ExprPtr value,
+                              std::string_view declared) const override {
+    constexpr std::string_view kRaw = "raw(";
+    if (!declared.starts_with(kRaw)) return value;
+    int32_t length = INT32_MAX;
+    std::from_chars(declared.begin() + kRaw.size(), declared.end(), length);
+    Operands arguments;
+    HELIOS_TRY(arguments.emplace_back(),
+               Assign(binder.types(), std::move(value), {type_oid::kBytea}, "", -1));
+    arguments.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(length)));
+    return MakeFormulaCall(binder, "_fit_bytes", std::move(arguments));
   }
 
   // Of ExprRules only what keeps a DATE a DATE is needed.

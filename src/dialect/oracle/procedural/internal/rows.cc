@@ -22,8 +22,8 @@ std::vector<Column> ColumnsOf(compute::Session& session,
   columns.reserve(fields.size());
   for (const compute::FieldDescription& field : fields) {
     Column& column = columns.emplace_back(Column{sql::dialect::SwapCase(field.name), field});
-    if (std::optional<compute::FieldOrigin> origin = session.FindOrigin(field)) {
-      column.declared_type = std::move(origin->declared_type);
+    column.declared_type = field.declared_type;
+    if (const std::optional<compute::FieldOrigin> origin = session.FindOrigin(field)) {
       column.is_nullable = !origin->is_not_null;
     }
   }

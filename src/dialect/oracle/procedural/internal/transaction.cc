@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "dialect/common/parser/server_query.h"
 #include "dialect/oracle/procedural/internal/rows.h"
 #include "query/session/program_support.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
-#include "query/sql/parser/parser.h"
 
 namespace helios::oracle {
 
@@ -142,10 +142,12 @@ Status Transaction::ChangeSession(const ast::Statement& statement, std::string_v
 }
 
 Status Transaction::Set(std::string_view name, std::string_view value) {
-  const std::string text = fmt::format("SELECT pg_catalog.set_config({}, {}, false)",
-                                       sql::QuoteLiteral(name), sql::QuoteLiteral(value));
-  HELIOS_TRY(const std::vector<sql::RawStatement> parsed, sql::Parse(text));
-  return ChangeSession(*parsed[0].statement, text);
+  sql::dialect::QueryValues values;
+  values.Add(std::string(name));
+  values.Add(std::string(value));
+  HELIOS_TRY(const auto query,
+             sql::dialect::ParseServerQuery("SELECT pg_catalog.set_config($1, $2, false)", values));
+  return ChangeSession(*query, sql::Deparse(*query));
 }
 
 Status Transaction::RepeatChanges() {

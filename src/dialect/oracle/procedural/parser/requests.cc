@@ -7,7 +7,7 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "dialect/common/parser/routine_source.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/oracle/errors/errors.h"
 #include "dialect/oracle/oracle.h"
 #include "dialect/oracle/procedural/parser/reader.h"
@@ -173,7 +173,9 @@ std::string Reader::ReadTriggerEvents() {
     if (!parser_.Take("of")) continue;
     ast::NameList columns;
     ReadList(parser_, [&] { columns.push_back(parser_.ReadName()); });
-    events += " OF " + ListOf(columns, QuoteIdentifier);
+    for (const std::string& column : columns) {
+      events += (&column == &columns.front() ? " OF " : ", ") + QuoteIdentifier(column);
+    }
   } while (parser_.Take(Word::kOr));
   return events;
 }
@@ -222,8 +224,9 @@ void Reader::ReadTrigger(Definition* definition) {
   if (!routine.ok()) return parser_.Fail(std::move(routine).status());
   definition->routine = std::move(*routine);
   const std::string_view timing = is_before ? "BEFORE" : is_instead ? "INSTEAD OF" : "AFTER";
-  definition->trigger = fmt::format("{} {} ON {} FOR EACH {}", timing, events, QuoteRelation(table),
-                                    is_for_rows ? "ROW" : "STATEMENT");
+  definition->trigger =
+      fmt::format("{} {} ON {} FOR EACH {}", timing, events,
+                  QuoteQualifiedName(dialect::NamesOf(table)), is_for_rows ? "ROW" : "STATEMENT");
 }
 
 void Reader::ReadDefinition(Definition* definition) {
