@@ -32,14 +32,8 @@ std::string ArrowZoneOf(const compute::Session& session) {
   return zone.contains('/') && !zone.contains(',') ? zone : NativeTypes().zone;
 }
 
-std::string InBackticks(std::string_view name) {
-  std::string quoted = "`";
-  for (const char c : name) quoted.append(c == '`' ? 2 : 1, c);
-  return quoted + "`";
-}
-
 Result<ResultPtr> UseSchema(QueryRun& run, std::string_view schema) {
-  return run.Execute("USE SCHEMA " + InBackticks(schema));
+  return run.Execute("USE SCHEMA", {}, sql::dialect::databricks::MakeUseSchema(schema).get());
 }
 
 // Names match in any case, and catalogs that Databricks' dialect makes are in lower case.

@@ -262,12 +262,15 @@ TEST(Rows, ALongTextAmongTheFirstMakesLargeObjects) {
   EXPECT_EQ(NextRow(late), "22001");
 }
 
-TEST(OwnStatements, ArgumentsOfCallsStayLiterals) {
+TEST(OwnStatements, ArgumentsOfCallsAreParameters) {
   const OwnStatement call = ReadOwnStatement("call SYSIBM.SQLPRIMARYKEYS('', NULL, ?, '')").value();
   ASSERT_EQ(call.parameter_count(), 1U);
-  EXPECT_EQ(QueryOfCall(call, {{WireValue::Kind::kText, "a' OR '"}}).value(),
-            "SELECT * FROM sysibm.sqlprimarykeys WHERE TRUE AND table_name = 'a'' OR ''' "
-            "ORDER BY column_name");
+  const CallQuery query = QueryOfCall(call, {{WireValue::Kind::kText, "a' OR '"}}).value();
+  EXPECT_EQ(
+      query.sql,
+      "SELECT * FROM sysibm.sqlprimarykeys WHERE TRUE AND table_name = ? ORDER BY column_name");
+  ASSERT_EQ(query.parameters.size(), 1U);
+  EXPECT_EQ(query.parameters[0].text, "a' OR '");
   EXPECT_FALSE(ReadOwnStatement("CALL SYSIBM.SQLCAMESSAGE(?)").ok());
   EXPECT_FALSE(QueryOfCall(ReadOwnStatement("CALL SYSIBM.SQLTABLES()").value(), {}).ok());
 }

@@ -14,12 +14,16 @@
 
 namespace helios::protocol::drda {
 
+using sql::dialect::db2::MakeSetSchema;
 using sql::dialect::db2::OwnStatement;
-using sql::dialect::db2::QuoteText;
 using sql::dialect::db2::ReadOwnStatement;
 
+struct CallQuery {
+  std::string sql;
+  std::vector<WireValue> parameters;  // Of the type text.
+};
 // The query in DB2's dialect that gives the rows of a call. 0A000: there is no such procedure.
 // Requires: there is a value for each parameter.
-Result<std::string> QueryOfCall(const OwnStatement& call, const std::vector<WireValue>& parameters);
+Result<CallQuery> QueryOfCall(const OwnStatement& call, const std::vector<WireValue>& parameters);
 
 }  // namespace helios::protocol::drda

@@ -11,52 +11,70 @@
 namespace helios::protocol::drda {
 namespace {
 
-// A condition for an argument. NULL stands for all.
-std::string Matching(std::string_view column, const WireValue& pattern) {
-  if (pattern.kind == WireValue::Kind::kNull) return "";
-  return fmt::format(" AND {} LIKE {} ESCAPE '\\'", column, QuoteText(pattern.text));
-}
+// The conditions that the arguments of a call stand for. NULL stands for all.
+class Conditions {
+ public:
+  // `condition` has one parameter.
+  Conditions& Add(std::string_view condition, const WireValue& value) {
+    if (value.kind == WireValue::Kind::kNull) return *this;
+    sql_ += fmt::format(" AND {}", condition);
+    parameters_.push_back({WireValue::Kind::kText, value.text});
+    return *this;
+  }
+  Conditions& Matching(std::string_view column, const WireValue& pattern) {
+    return Add(fmt::format("{} LIKE ? ESCAPE '\\'", column), pattern);
+  }
+  Conditions& Equal(std::string_view column, const WireValue& name) {
+    return Add(fmt::format("{} = ?", column), name);
+  }
 
-std::string Equal(std::string_view column, const WireValue& name) {
-  if (name.kind == WireValue::Kind::kNull) return "";
-  return fmt::format(" AND {} = {}", column, QuoteText(name.text));
-}
+  // `head` ends in a condition.
+  CallQuery Behind(std::string_view head, std::string_view order) const {
+    return {fmt::format("{}{} ORDER BY {}", head, sql_, order), parameters_};
+  }
+  CallQuery Listing(std::string_view table, std::string_view order,
+                    std::string_view own = "TRUE") const {
+    return Behind(fmt::format("SELECT * FROM sysibm.{} WHERE {}", table, own), order);
+  }
 
-std::string Listing(std::string_view table, const std::string& conditions, std::string_view order) {
-  return fmt::format("SELECT * FROM sysibm.{} WHERE TRUE{} ORDER BY {}", table, conditions, order);
-}
+ private:
+  std::string sql_;
+  std::vector<WireValue> parameters_;
+};
 
 // The last argument, options, may ask for other lists.
-std::string TablesQuery(const std::vector<WireValue>& in) {
+CallQuery TablesQuery(const std::vector<WireValue>& in) {
   const auto asks = [&](std::string_view option) {
     return in[4].text.find(option) != std::string::npos;
   };
-  if (asks("GETCATALOGS=1")) return "SELECT '' AS table_cat FROM sysibm.sysdummy1 WHERE FALSE";
+  if (asks("GETCATALOGS=1")) return {"SELECT '' AS table_cat FROM sysibm.sysdummy1 WHERE FALSE"};
   if (asks("GETTABLETYPES=1")) {
-    return "SELECT * FROM (VALUES 'SYSTEM TABLE', 'TABLE', 'VIEW') AS t(table_type)";
+    return {"SELECT * FROM (VALUES 'SYSTEM TABLE', 'TABLE', 'VIEW') AS t(table_type)"};
   }
+  Conditions conditions;
   if (asks("GETSCHEMAS=")) {
-    return fmt::format(
+    if (asks("GETSCHEMAS=2")) conditions.Matching("schemaname", in[1]);
+    return conditions.Behind(
         "SELECT schemaname AS table_schem, CAST(NULL AS VARCHAR(128)) AS table_catalog "
-        "FROM syscat.schemata WHERE TRUE{} ORDER BY 1",
-        asks("GETSCHEMAS=2") ? Matching("schemaname", in[1]) : "");
+        "FROM syscat.schemata WHERE TRUE",
+        "1");
   }
-  std::string conditions = Matching("table_schem", in[1]) + Matching("table_name", in[2]);
+  conditions.Matching("table_schem", in[1]).Matching("table_name", in[2]);
   // A list of types, each in quotes.
   if (in[3].kind != WireValue::Kind::kNull && in[3].text != "%") {
-    conditions +=
-        fmt::format(" AND LOCATE('''' || table_type || '''', {}) > 0", QuoteText(in[3].text));
+    conditions.Add("LOCATE('''' || table_type || '''', ?) > 0", in[3]);
   }
-  return Listing("sqltables", conditions, "table_type, table_schem, table_name");
+  return conditions.Listing("sqltables", "table_type, table_schem, table_name");
 }
 
 // An empty name of a table stands for all.
-std::string ForeignKeysQuery(const std::vector<WireValue>& in) {
-  std::string conditions = Equal("pktable_schem", in[1]) + Equal("fktable_schem", in[4]);
-  if (!in[2].text.empty()) conditions += Equal("pktable_name", in[2]);
-  if (!in[5].text.empty()) conditions += Equal("fktable_name", in[5]);
-  return Listing("sqlforeignkeys", conditions,
-                 "pktable_schem, pktable_name, fktable_schem, fktable_name, key_seq");
+CallQuery ForeignKeysQuery(const std::vector<WireValue>& in) {
+  Conditions conditions;
+  conditions.Equal("pktable_schem", in[1]).Equal("fktable_schem", in[4]);
+  if (!in[2].text.empty()) conditions.Equal("pktable_name", in[2]);
+  if (!in[5].text.empty()) conditions.Equal("fktable_name", in[5]);
+  return conditions.Listing("sqlforeignkeys",
+                            "pktable_schem, pktable_name, fktable_schem, fktable_name, key_seq");
 }
 
 std::string CapabilitiesQuery() {
@@ -74,8 +92,7 @@ std::string CapabilitiesQuery() {
 
 }  // namespace
 
-Result<std::string> QueryOfCall(const OwnStatement& call,
-                                const std::vector<WireValue>& parameters) {
+Result<CallQuery> QueryOfCall(const OwnStatement& call, const std::vector<WireValue>& parameters) {
   std::vector<WireValue> in;
   in.reserve(call.arguments.size());
   size_t next = 0;
@@ -86,27 +103,33 @@ Result<std::string> QueryOfCall(const OwnStatement& call,
   const auto is = [&](std::string_view name, size_t count) {
     return call.procedure == name && in.size() == count;
   };
-  if (is("metadata", 0)) return CapabilitiesQuery();
+  if (is("metadata", 0)) return CallQuery{CapabilitiesQuery()};
   if (is("sqltables", 5)) return TablesQuery(in);
   if (is("sqlforeignkeys", 7)) return ForeignKeysQuery(in);
   if (is("sqlcolumns", 5)) {
-    return Listing("sqlcolumns",
-                   Matching("table_schem", in[1]) + Matching("table_name", in[2]) +
-                       Matching("column_name", in[3]),
-                   "table_schem, table_name, ordinal_position");
+    return Conditions()
+        .Matching("table_schem", in[1])
+        .Matching("table_name", in[2])
+        .Matching("column_name", in[3])
+        .Listing("sqlcolumns", "table_schem, table_name, ordinal_position");
   }
   if (is("sqlprimarykeys", 4)) {
-    return Listing("sqlprimarykeys", Equal("table_schem", in[1]) + Equal("table_name", in[2]),
-                   "column_name");
+    return Conditions()
+        .Equal("table_schem", in[1])
+        .Equal("table_name", in[2])
+        .Listing("sqlprimarykeys", "column_name");
   }
   if (is("sqlstatistics", 6)) {
-    return Listing("sqlstatistics",
-                   Equal("table_schem", in[1]) + Equal("table_name", in[2]) +
-                       (in[3].text == "0" ? " AND NOT non_unique" : ""),
-                   "non_unique, index_name, ordinal_position");
+    return Conditions()
+        .Equal("table_schem", in[1])
+        .Equal("table_name", in[2])
+        .Listing("sqlstatistics", "non_unique, index_name, ordinal_position",
+                 in[3].text == "0" ? "NOT non_unique" : "TRUE");
   }
   if (is("sqlgettypeinfo", 2)) {
-    return Listing("sqltypeinfo", in[0].text == "0" ? "" : Equal("data_type", in[0]), "data_type");
+    Conditions conditions;
+    if (in[0].text != "0") conditions.Add("data_type = CAST(? AS INTEGER)", in[0]);
+    return conditions.Listing("sqltypeinfo", "data_type");
   }
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("the procedure SYSIBM.{} with {} arguments is not supported",

@@ -74,9 +74,11 @@ Status DrdaConnection::CallForRows(const Command& command, const std::vector<Wir
   }
   section.cursor.reset();
   section.holds_cursor = true;
-  HELIOS_TRY(const std::string query, QueryOfCall(section.own, values));
-  HELIOS_TRY(const compute::PreparedPtr prepared, PrepareInSession(query));
-  HELIOS_TRY(OpenCursor(prepared, {}, section));
+  HELIOS_TRY(const CallQuery query, QueryOfCall(section.own, values));
+  HELIOS_TRY(
+      const compute::PreparedPtr prepared,
+      PrepareInSession(query.sql, std::vector<Oid>(query.parameters.size(), type_oid::kText)));
+  HELIOS_TRY(OpenCursor(prepared, query.parameters, section));
   const std::string name = EncodeObject(kPkgnamcsn, *FindObject(command.parameters, kPkgnamcsn));
   Reply(kRslsetrm, Severity::kInfo, EncodeObject(kPkgsnlst, name));
   SendSqlca({});

@@ -121,7 +121,7 @@ void DrdaConnection::SetRegisters(const Command& command) {
     if (status.ok() && kind != Kind::kSetRegister && kind != Kind::kSetTimeout) {
       status = Error(ErrorCode::kFeatureNotSupported).Message("EXCSQLSET only sets registers");
     }
-    if (status.ok()) status = SetRegister(section.text);
+    if (status.ok()) status = SetRegister({section.text});
     if (!status.ok()) return SendError(status);
     has_timeout_ |= kind == Kind::kSetTimeout;
   }
@@ -205,14 +205,14 @@ void DrdaConnection::Execute(const Command& command, Section& section) {
       break;
     case Kind::kSetSchemaToParameter:
       status = ValidateUtf8(values->front().text);
-      if (status.ok()) status = SetRegister("SET SCHEMA " + QuoteText(values->front().text));
+      if (status.ok()) status = SetRegister({section.text, values->front().text});
       break;
     case Kind::kSetIsolation:
       status = Commit();
       [[fallthrough]];
     case Kind::kSetRegister:
     case Kind::kSetTimeout:
-      if (status.ok()) status = SetRegister(section.text);
+      if (status.ok()) status = SetRegister({section.text});
   }
   if (status.ok()) return SendSqlca({});
   SendError(status);

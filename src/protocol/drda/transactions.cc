@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/text.h"
 #include "protocol/drda/internal/drda_connection.h"
 
 namespace helios::protocol::drda {
@@ -12,19 +13,26 @@ Status DrdaConnection::RunQuietly(std::string_view text) {
 }
 
 // A client with autocommit sends no commit behind a prepare, which must not keep locks then.
-Result<compute::PreparedPtr> DrdaConnection::PrepareInSession(std::string_view text) {
+Result<compute::PreparedPtr> DrdaConnection::PrepareInSession(std::string_view text,
+                                                              std::span<const Oid> types) {
   const bool was_idle = IsIdle();
-  auto prepared = session()->Prepare(text, {});
+  auto prepared = session()->Prepare(text, types);
   CountingSink sink;
   HELIOS_TRY(session()->EndMessage(sink));
   if (was_idle && !IsIdle()) HELIOS_TRY(RunQuietly("ROLLBACK"));
   return prepared;
 }
 
-Status DrdaConnection::SetRegister(const std::string& text) {
+Status DrdaConnection::SetRegister(const RegisterChange& change) {
+  const auto run = [&]() -> Status {
+    if (!change.schema.has_value()) return RunQuietly(change.text);
+    HELIOS_TRY(ValidateUtf8(*change.schema));
+    CountingSink sink;
+    return session()->ExecuteTree(MakeSetSchema(*change.schema), change.text, sink);
+  };
   constexpr size_t kChangeCountMax = 1000;
   if (IsIdle()) {
-    const Status status = RunQuietly(text);
+    const Status status = run();
     if (!IsIdle()) HELIOS_TRY(RunQuietly("COMMIT"));
     return status;
   }
@@ -32,22 +40,24 @@ Status DrdaConnection::SetRegister(const std::string& text) {
     return Error(ErrorCode::kProgramLimitExceeded)
         .Message("a transaction has set registers to {} different values", kChangeCountMax);
   }
-  HELIOS_TRY(RunQuietly(text));
-  std::erase(register_changes_, text);
-  register_changes_.push_back(text);
+  HELIOS_TRY(run());
+  std::erase(register_changes_, change);
+  register_changes_.push_back(change);
   return Status::Ok();
 }
 
 void DrdaConnection::RestoreRegisters() {
-  for (const std::string& text : std::exchange(register_changes_, {})) {
+  for (const RegisterChange& change : std::exchange(register_changes_, {})) {
     // It has worked before. If it fails now, the session is ending.
-    if (const Status status = SetRegister(text); !status.ok()) session()->LogError(status, text);
+    if (const Status status = SetRegister(change); !status.ok()) {
+      session()->LogError(status, change.text);
+    }
   }
 }
 
 void DrdaConnection::ResetTimeout() {
   if (!std::exchange(has_timeout_, false)) return;
-  const Status status = SetRegister("SET STATEMENT_TIMEOUT DEFAULT");
+  const Status status = SetRegister({"SET STATEMENT_TIMEOUT DEFAULT"});
   if (!status.ok()) session()->LogError(status, "");
 }
 

@@ -11,7 +11,7 @@ constexpr size_t kSmallBodyBytesMax = size_t{1} << 20;
 constexpr size_t kQueryBodyBytesMax = size_t{64} << 20;
 
 http::Route InSession(const std::shared_ptr<Services>& services,
-                      http::Response (*handle)(const Call&), Token token = Token::kSession) {
+                      http::Response (*handle)(const Call&), TokenUse token = TokenUse::kSession) {
   const auto handler = [services, handle, token](const http::Request& request) {
     auto found = FindSession(*services, request, token);
     if (auto* refusal = std::get_if<http::Response>(&found)) return std::move(*refusal);
@@ -40,7 +40,7 @@ void Api::AddRoutes(http::Router* router) {
                                "supported. Use a password, an access token or a key pair."});
   });
   open("POST", "/telemetry/", [](const http::Request&) { return Success(); });
-  router->Add("POST", "/session/token-request", InSession(services, RenewToken, Token::kMaster));
+  router->Add("POST", "/session/token-request", InSession(services, RenewToken, TokenUse::kMaster));
   router->Add("POST", "/session/heartbeat",
               InSession(services, [](const Call&) { return Success(); }));
   router->Add("POST", "/session", InSession(services, LogOut));

@@ -8,14 +8,18 @@
 namespace helios::protocol::snowflake {
 namespace {
 
-// The statement and its first list of parameters, or the error's number.
+// The statement's tokens and its first list of parameters, or the error's number.
 std::string Bound(std::string_view sql, std::string_view json, bool writes_out = false) {
   const Result<Binds> binds = DecodeBinds(json);
   if (!binds.ok()) return ShowError(binds.status()).code;
   size_t position = 0;
   const Result<BoundStatement> bound = BindStatement(sql, *binds, writes_out, &position);
   if (!bound.ok()) return ShowError(bound.status()).code;
-  std::string text = bound->sql;
+  std::string text;
+  for (Parser parser = bound->Open(); !parser.AtEnd(); parser.Advance()) {
+    const bool is_quoted = parser.Is(TokenKind::kText) || parser.Is(TokenKind::kName);
+    text += is_quoted ? "<" + parser.token().value + ">" : std::string(parser.token().text);
+  }
   if (bound->lists.empty()) return text;
   for (const gateway::Parameter& value : bound->lists[0]) text += "|" + value.text.value_or("NULL");
   return text;
@@ -26,26 +30,26 @@ std::string OneBind(std::string_view type, std::string_view value) {
 }
 
 TEST(SnowflakeBinds, DateTimesAreCountedFrom1970) {
-  EXPECT_EQ(Bound("?", OneBind("DATE", "-86400000")), " ? |1969-12-31");
-  EXPECT_EQ(Bound("?", OneBind("TIME", "3723000004000")), " ? |01:02:03.000004");
-  EXPECT_EQ(Bound("?", OneBind("TIMESTAMP_NTZ", "-1")), " ? |1969-12-31 23:59:59.999999");
+  EXPECT_EQ(Bound("?", OneBind("DATE", "-86400000")), "?|1969-12-31");
+  EXPECT_EQ(Bound("?", OneBind("TIME", "3723000004000")), "?|01:02:03.000004");
+  EXPECT_EQ(Bound("?", OneBind("TIMESTAMP_NTZ", "-1")), "?|1969-12-31 23:59:59.999999");
   EXPECT_EQ(Bound("?", OneBind("TIMESTAMP_TZ", "253402300799000000000 1500")),
-            " ? |9999-12-31 23:59:59+00");
-  EXPECT_EQ(Bound("?", OneBind("DATE", "2024-02-29")), " ? |2024-02-29");
+            "?|9999-12-31 23:59:59+00");
+  EXPECT_EQ(Bound("?", OneBind("DATE", "2024-02-29")), "?|2024-02-29");
 }
 
 TEST(SnowflakeBinds, AColonBehindAValueIsNoMarker) {
   const std::string_view binds =
       R"({"1": {"type": "FIXED", "value": "7"}, "a": {"type": "TEXT", "value": null}})";
   EXPECT_EQ(Bound("select v:a, {'k':1}, ':1', :a, :1+:a", binds),
-            "select v:a, {'k':1}, ':1',  :1 ,  :2 + :1 |NULL|7");
+            "selectv:a,{<k>:1},<:1>,:1,:2+:1|NULL|7");
 }
 
 TEST(SnowflakeBinds, WhatIsWrittenOutStaysOneValue) {
-  EXPECT_EQ(Bound("?", OneBind("TEXT", R"(\' --)"), true), R"( '\\'' --' )");
-  EXPECT_EQ(Bound("1-?", OneBind("FIXED", "-1"), true), "1- (-1) ");
+  EXPECT_EQ(Bound("?", OneBind("TEXT", R"(\' --)"), true), R"(<\' -->)");
+  EXPECT_EQ(Bound("1-?", OneBind("FIXED", "-1"), true), "1-(-1)");
   EXPECT_EQ(Bound("?", OneBind("FIXED", "1 or true"), true), "100038");
-  EXPECT_EQ(Bound("identifier(?)", OneBind("TEXT", R"(a."b""c")")), R"( "A"."b""c" )");
+  EXPECT_EQ(Bound("identifier(?)", OneBind("TEXT", R"(a."b""c")")), R"(<A>.<b"c>)");
   EXPECT_EQ(Bound("identifier(?)", OneBind("TEXT", "a; b")), "001003");
 }
 

@@ -184,14 +184,14 @@ ShownToken TokenOf(Services& services, const http::Request& request) {
 
 std::variant<gateway::SessionPtr, http::Response> FindSession(Services& services,
                                                               const http::Request& request,
-                                                              Token token) {
+                                                              TokenUse token) {
   auto [session, content] = TokenOf(services, request);
-  if (!content.has_value() || (*content == kMasterContent) != (token == Token::kMaster)) {
-    return Refusal(token == Token::kMaster ? kMasterTokenHasExpired : kSessionIsGone,
+  if (!content.has_value() || (*content == kMasterContent) != (token == TokenUse::kMaster)) {
+    return Refusal(token == TokenUse::kMaster ? kMasterTokenHasExpired : kSessionIsGone,
                    "Session no longer exists. New login required to access the service." +
                        (session.ok() ? "" : "\n" + WholeMessage(session.status())));
   }
-  if (token == Token::kSession &&
+  if (token == TokenUse::kSession &&
       ParseInt64(*content).value() <= services.clock.MonotonicMicros()) {
     return Refusal(kTokenHasExpired, "Session token has expired.");
   }

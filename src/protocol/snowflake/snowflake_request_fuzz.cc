@@ -20,7 +20,8 @@ void FuzzRequest(std::string_view body) {
   HELIOS_CHECK(CheckJsonObject("{\"a\":" + parameters.ToJson() + "}").ok());
   for (const bool writes_out : {false, true}) {
     size_t position = 0;
-    (void)BindStatement(request->sql, request->binds, writes_out, &position).ok();
+    const auto bound = BindStatement(request->sql, request->binds, writes_out, &position);
+    if (bound.ok()) (void)bound->Read().ok();
   }
   std::string shown;
   AppendVariant(body, 2, &shown);
@@ -36,7 +37,8 @@ void FuzzCopy(std::string_view text) {
   const Result<CopyStatement> copy = ReadCopyStatement(parser);
   const Result<FileFormat> format = MakeFileFormat(copy.ok() ? copy->format : Options());
   if (!format.ok()) return;
-  const Selection selection = ReadSelection(copy.ok() ? copy->select_list : "$1", format->type);
+  const Selection selection = ReadSelection(
+      copy.ok() && !copy->select_list.empty() ? copy->select_list : TokensOf("$1"), format->type);
   if (format->type == FileFormat::Type::kParquet) return;
   auto rows = ReadTextRows(std::make_unique<TextOfString>(text.substr(end + 1)), *format);
   if (!rows.ok()) return;

@@ -55,11 +55,16 @@ TEST(SnowflakeJson, ValuesFollowEachOther) {
 }
 
 TEST(SnowflakeCopy, AListOfPlainValuesNeedsNoQuery) {
-  const Selection plain = ReadSelection("$1:\"a b\", t.$1:c, $1", FileFormat::Type::kParquet);
+  const Selection plain =
+      ReadSelection(TokensOf("$1:\"a b\", t.$1:c, $1"), FileFormat::Type::kParquet);
   ASSERT_EQ(plain.picks.size(), 3);
-  EXPECT_EQ(plain.sql + plain.picks[0].field + plain.picks[1].field, "a bc");
+  EXPECT_TRUE(plain.list.empty());
+  EXPECT_EQ(plain.picks[0].field + plain.picks[1].field, "a bc");
   EXPECT_EQ(plain.picks[2].kind, Pick::Kind::kWholeRow);
-  EXPECT_EQ(ReadSelection("$1:a.b::int, '$1'", FileFormat::Type::kParquet).sql, " c1:b::int, '$1'");
+  const Selection cast = ReadSelection(TokensOf("$1:a.b::int, '$1'"), FileFormat::Type::kParquet);
+  std::string list;
+  for (const Token& token : cast.list) list += token.text.empty() ? token.value : token.text;
+  EXPECT_EQ(list, "C1:b::int,'$1'");
 }
 
 class SnowflakeStages : public testing::Test {

@@ -1,6 +1,8 @@
 #include "dialect/databricks/parser/own_statements.h"
 
+#include "common/base/ascii.h"
 #include "dialect/common/parser/parser.h"
+#include "dialect/common/statements/statements.h"
 #include "dialect/databricks/databricks.h"
 
 namespace helios::sql::dialect::databricks {
@@ -27,6 +29,11 @@ OwnStatement ReadOwnStatement(std::string_view text) {
     if (names.size() == 2 && is_whole()) return UseCatalog{names[0], names[1]};
   }
   return {};
+}
+
+ast::StatementPtr MakeUseSchema(std::string_view name) {
+  const std::string lower = AsciiLower(name);
+  return warehouse::MakeUseSchema({.name = lower == "default" ? "public" : lower});
 }
 
 }  // namespace helios::sql::dialect::databricks

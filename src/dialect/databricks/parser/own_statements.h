@@ -6,6 +6,8 @@
 #include <string_view>
 #include <variant>
 
+#include "query/sql/ast/base.h"
+
 namespace helios::sql::dialect::databricks {
 
 struct UseCatalog {
@@ -19,5 +21,8 @@ using OwnStatement = std::variant<std::monostate, UseCatalog, SetAutocommit>;
 
 // std::monostate: the text is another statement.
 OwnStatement ReadOwnStatement(std::string_view text);
+
+// USE SCHEMA, for the name that a request has.
+ast::StatementPtr MakeUseSchema(std::string_view name);
 
 }  // namespace helios::sql::dialect::databricks

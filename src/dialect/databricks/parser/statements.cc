@@ -10,7 +10,6 @@
 #include "dialect/databricks/parser/types.h"
 #include "dialect/databricks/system_views/show.h"
 #include "query/sql/ast/maintenance.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::databricks {
 
@@ -127,28 +126,29 @@ ast::StatementPtr ReadSet(Parser& parser) {
   }
   const bool is_zone = parser.Is("time");
   const SetParameter parameter = ReadParameterKey(parser);
-  const std::string setting = QuoteLiteral(parameter.setting);
+  warehouse::CatalogQuery query(parser, kSystem);
+  const auto value_of = [&query](std::string_view text) { return query.Value(std::string(text)); };
+  const std::string setting = value_of(parameter.setting);
   std::string value =
       fmt::format("coalesce(nullif(current_setting({}, true), ''), {})", setting,
-                  QuoteLiteral(parameter.only.empty() ? "<undefined>" : parameter.only));
+                  value_of(parameter.only.empty() ? "<undefined>" : parameter.only));
   if (is_zone || parser.Take(Word::kEquals)) {
     const int location = parser.location();
     std::string text = ReadParameterValue(parser);
     if (!parameter.only.empty() && !EqualsIgnoringCase(text, parameter.only)) {
       parser.Refuse(fmt::format("{} = {}", parameter.key, text), location);
     }
-    const std::string shown = QuoteLiteral(text);
+    const std::string shown = value_of(text);
     if (parameter.setting == "statement_timeout") text += "s";
     // An offset alone counts westwards to PostgreSQL.
     if (parameter.setting == "timezone" && (text.starts_with('+') || text.starts_with('-'))) {
       text[0] = text[0] == '+' ? '-' : '+';
     }
     value = fmt::format("CASE WHEN set_config({}, {}, false) IS NOT NULL THEN {} END", setting,
-                        EqualsIgnoringCase(text, "local") ? "NULL" : QuoteLiteral(text), shown);
+                        EqualsIgnoringCase(text, "local") ? "NULL" : value_of(text), shown);
   }
-  return warehouse::CatalogQuery(parser, kSystem)
-      .AsStatement(
-          "", fmt::format("SELECT {} AS key, {} AS value", QuoteLiteral(parameter.key), value));
+  return query.AsStatement(
+      "", fmt::format("SELECT {} AS key, {} AS value", value_of(parameter.key), value));
 }
 
 ast::StatementPtr ReadReset(Parser& parser) {

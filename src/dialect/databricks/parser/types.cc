@@ -111,7 +111,12 @@ class TypeReader {
   std::string ReadFields() {
     std::string fields;
     do {
-      fields += (fields.empty() ? "" : ",") + parser_.ReadLabel() + ":";
+      const std::string name = parser_.ReadLabel();
+      // They would end the name in the type's text.
+      if (name.find_first_of("<>,:") != std::string::npos) {
+        parser_.Refuse("one of the signs < > , : in the name of a struct's field");
+      }
+      fields += (fields.empty() ? "" : ",") + name + ":";
       parser_.Take(Word::kColon);
       fields += Read().declared;
       if (has_closed_) break;

@@ -3,7 +3,6 @@
 #include "common/base/ascii.h"
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/databricks/parser/types.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::databricks {
 
@@ -86,7 +85,8 @@ constexpr std::string_view kShowCreate = R"sql(
 SELECT 'CREATE ' || CASE kind WHEN 'v' THEN 'VIEW `' ELSE 'TABLE `' END || database_name || '`.`'
   || schema_name || '`.`' || replace(name, '`', '``') || E'` (\n  '
   || (SELECT string_agg('`' || replace(c.name, '`', '``') || '`' || CASE WHEN one.kind = 'v' THEN ''
-      ELSE ' ' || CASE WHEN full_type LIKE '%struct%' THEN full_type ELSE upper(full_type) END
+      ELSE ' ' || CASE WHEN full_type LIKE '%struct%' THEN regexp_replace(replace(full_type, '`', '``'),
+          '([<,])([^<>,:]*[^<>,:A-Za-z0-9_][^<>,:]*|[0-9][^<>,:]*):', '\1`\2`:', 'g') ELSE upper(full_type) END
         || CASE WHEN is_nullable THEN '' ELSE ' NOT NULL' END
         || coalesce(' DEFAULT ' || default_text, ' GENERATED ALWAYS AS (' || generated_text || ')',
           ' GENERATED ' || identity || ' AS IDENTITY (START WITH ' || identity_start
@@ -117,8 +117,8 @@ FROM relations LEFT JOIN (
 WHERE kind <> 'S' AND {} AND {} ORDER BY name)sql";
 
 // `sql` reads kPartsOfTable.
-ast::StatementPtr QueryParts(Parser& parser, const ast::RelationName& table, std::string_view sql) {
-  CatalogQuery query(parser, kSystem);
+ast::StatementPtr QueryParts(CatalogQuery& query, const ast::RelationName& table,
+                             std::string_view sql) {
   return query.AsStatement(fmt::format(kPartsOfTable, kTypedColumns, query.OfTable(table)),
                            std::string(sql));
 }
@@ -127,10 +127,10 @@ bool TakeFromOrIn(Parser& parser) { return parser.Take(Word::kFrom) || parser.Ta
 
 // [LIKE] 'a*|b', if it is there, as a condition on the column. But for `*` it is a regular
 // expression.
-std::string ReadPattern(Parser& parser, std::string_view column = "name") {
+std::string ReadPattern(Parser& parser, CatalogQuery& query, std::string_view column = "name") {
   if (!parser.Take(Word::kLike) && !parser.Is(TokenKind::kText)) return "true";
   return std::string(column) + fmt::format(" ~* ('^(' || replace(btrim({}), '*', '.*') || ')$')",
-                                           QuoteLiteral(warehouse::ReadString(parser)));
+                                           query.Value(warehouse::ReadString(parser)));
 }
 
 // What a schema holds. `has_schema`: FROM or IN has been read.
@@ -141,8 +141,9 @@ ast::StatementPtr ReadShowInSchema(Parser& parser, bool has_schema, std::string_
       has_schema ? warehouse::ReadSchemaName(parser, kSystem) : warehouse::SchemaName());
   const bool has_temporary = from.contains("relations");
   return query.AsStatement(
-      "", fmt::format("SELECT {} FROM {} AS x WHERE ({}{}) AND {} ORDER BY name", columns, from,
-                      in_schema, has_temporary ? " OR is_temporary" : "", ReadPattern(parser)));
+      "",
+      fmt::format("SELECT {} FROM {} AS x WHERE ({}{}) AND {} ORDER BY name", columns, from,
+                  in_schema, has_temporary ? " OR is_temporary" : "", ReadPattern(parser, query)));
 }
 
 // What drivers ask over REST, behind TABLES IN or COLUMNS IN: CATALOG c SCHEMA LIKE 's' LIKE 't'.
@@ -153,11 +154,11 @@ ast::StatementPtr ReadShowInCatalog(Parser& parser, bool shows_columns) {
     query.RequireDatabase(warehouse::ReadDatabaseName(parser, kSystem));
   }
   std::string condition;
-  if (parser.Take(Word::kSchema)) condition += ReadPattern(parser, "schema_name") + " AND ";
+  if (parser.Take(Word::kSchema)) condition += ReadPattern(parser, query, "schema_name") + " AND ";
   if (shows_columns && parser.Take(Word::kTable)) {
-    condition += ReadPattern(parser, "table_name") + " AND ";
+    condition += ReadPattern(parser, query, "table_name") + " AND ";
   }
-  condition += ReadPattern(parser);
+  condition += ReadPattern(parser, query);
   if (!shows_columns) {
     return query.AsStatement("", fmt::format(R"sql(
 SELECT schema_name AS namespace, name AS "tableName", is_temporary AS "isTemporary",
@@ -186,8 +187,9 @@ bool BeginsCatalog(Parser& parser) {
 }
 
 ast::StatementPtr ReadShowOfTable(Parser& parser) {
+  CatalogQuery query(parser, kSystem);
   if (parser.Take(Word::kCreate, Word::kTable)) {
-    return QueryParts(parser, warehouse::ReadObjectName(parser, kSystem), kShowCreate);
+    return QueryParts(query, warehouse::ReadObjectName(parser, kSystem), kShowCreate);
   }
   if (parser.Take(Word::kColumns)) {
     if (!TakeFromOrIn(parser)) parser.Fail();
@@ -198,7 +200,7 @@ ast::StatementPtr ReadShowOfTable(Parser& parser) {
       table.catalog = schema.database;
       table.schema = schema.name;
     }
-    return QueryParts(parser, table, "SELECT name AS col_name FROM own_columns ORDER BY position");
+    return QueryParts(query, table, "SELECT name AS col_name FROM own_columns ORDER BY position");
   }
   if (parser.Take("tblproperties")) {
     const ast::RelationName table = warehouse::ReadObjectName(parser, kSystem);
@@ -207,10 +209,10 @@ ast::StatementPtr ReadShowOfTable(Parser& parser) {
       std::string key = warehouse::ReadValue(parser);
       while (parser.Take(Word::kDot)) key += "." + parser.ReadLabel();
       parser.Expect(Word::kRightParen);
-      condition = "key = " + QuoteLiteral(key);
+      condition = "key = " + query.Value(key);
     }
     return QueryParts(
-        parser, table,
+        query, table,
         fmt::format("SELECT key, value FROM properties WHERE {} ORDER BY key", condition));
   }
   if (!parser.Take("grants") && !parser.Take(Word::kGrant)) {
@@ -221,7 +223,6 @@ ast::StatementPtr ReadShowOfTable(Parser& parser) {
     return warehouse::RefuseWord(parser, "SHOW GRANTS ON");
   }
   if (!parser.Take(Word::kTable)) parser.Take(Word::kView);
-  CatalogQuery query(parser, kSystem);
   return query.AsStatement("",
                            fmt::format(R"sql(
 SELECT DISTINCT CASE grantee WHEN 'public' THEN 'account users' ELSE grantee END AS "Principal",
@@ -252,13 +253,13 @@ ast::StatementPtr ReadShow(Parser& parser) {
   if (parser.Take("catalogs")) {
     return query.AsStatement(
         "", fmt::format("SELECT name AS catalog FROM databases WHERE {} ORDER BY 1",
-                        ReadPattern(parser)));
+                        ReadPattern(parser, query)));
   }
   if (parser.Take("schemas") || parser.Take("databases")) {
     if (TakeFromOrIn(parser)) query.RequireDatabase(warehouse::ReadDatabaseName(parser, kSystem));
     return query.AsStatement(
         "", fmt::format(R"(SELECT name AS "databaseName" FROM schemas WHERE {} ORDER BY 1)",
-                        ReadPattern(parser)));
+                        ReadPattern(parser, query)));
   }
   if (parser.Take("tables")) {
     const bool has_place = TakeFromOrIn(parser);
@@ -286,7 +287,7 @@ ast::StatementPtr ReadShow(Parser& parser) {
         query.InSchema(TakeFromOrIn(parser) ? warehouse::ReadSchemaName(parser, kSystem)
                                             : warehouse::SchemaName());
     return query.AsStatement(kTypedColumns,
-                             fmt::format(kShowExtended, in_schema, ReadPattern(parser)));
+                             fmt::format(kShowExtended, in_schema, ReadPattern(parser, query)));
   }
   return ReadShowOfTable(parser);
 }
@@ -302,11 +303,12 @@ ast::StatementPtr ReadDescribe(Parser& parser) {
   const bool is_extended = !is_name && (parser.Take("extended") || parser.Take("formatted"));
   if (!is_name && !is_table && !is_extended) return warehouse::RefuseWord(parser, "DESCRIBE");
   const ast::RelationName table = warehouse::ReadObjectName(parser, kSystem);
+  CatalogQuery query(parser, kSystem);
   if (is_extended && warehouse::TakeWords(parser, "as", "json")) {
-    return QueryParts(parser, table, kDescribeAsJson);
+    return QueryParts(query, table, kDescribeAsJson);
   }
   if (!warehouse::AtStatementEnd(parser)) parser.Refuse("DESCRIBE of a column or a partition");
-  return QueryParts(parser, table,
+  return QueryParts(query, table,
                     is_extended ? kDescribeExtended
                                 : "SELECT name AS col_name, full_type AS data_type, comment"
                                   " FROM own_columns ORDER BY position");

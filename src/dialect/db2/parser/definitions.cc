@@ -4,7 +4,7 @@
 
 #include "common/types/text.h"
 #include "dialect/common/parser/queries.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/common/statements/statements.h"
 #include "dialect/db2/parser/readers.h"

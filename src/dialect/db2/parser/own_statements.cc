@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "dialect/common/parser/parser.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/db2/db2.h"
 
 namespace helios::sql::dialect::db2 {
@@ -83,10 +84,8 @@ Result<OwnStatement> ReadOwnStatement(std::string_view text) {
   return own;
 }
 
-std::string QuoteText(std::string_view text) {
-  std::string quoted = "'";
-  for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
-  return quoted + "'";
+ast::StatementPtr MakeSetSchema(std::string_view name) {
+  return MakeSet("search_path", SwapCase(name));
 }
 
 }  // namespace helios::sql::dialect::db2

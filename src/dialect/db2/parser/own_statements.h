@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/status.h"
+#include "query/sql/ast/base.h"
 
 namespace helios::sql::dialect::db2 {
 
@@ -44,7 +45,7 @@ struct OwnStatement {
 // By its first words. The dialect checks the rest, except for calls.
 Result<OwnStatement> ReadOwnStatement(std::string_view text);
 
-// As DB2's dialect reads it.
-std::string QuoteText(std::string_view text);
+// SET SCHEMA with the value of its parameter.
+ast::StatementPtr MakeSetSchema(std::string_view name);
 
 }  // namespace helios::sql::dialect::db2

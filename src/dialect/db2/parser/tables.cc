@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "dialect/common/parser/queries.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/common/statements/readers.h"
 #include "dialect/common/table_dialect.h"
 #include "dialect/db2/db2.h"
 #include "dialect/db2/parser/readers.h"
 #include "dialect/snowflake/parser/query_readers.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::db2 {
 namespace {
@@ -49,7 +49,7 @@ ast::ExprPtr ReadNextValueFor(Parser& parser, const Prefix&) {
   if (!parser.Take(Word::kNext, Word::kValue)) return ReadNamed(parser);
   parser.Expect(Word::kFor);
   return MakeCall({"pg_catalog", "nextval"}, location,
-                  MakeText(QuoteQualifiedName(parser.ReadNames()), location));
+                  MakeText(NameAsValue(parser.ReadNames()), location));
 }
 
 ast::ExprPtr ReadDateTimeLiteral(Parser& parser) {

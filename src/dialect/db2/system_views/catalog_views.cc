@@ -7,7 +7,7 @@
 
 #include "common/base/ascii.h"
 #include "dialect/common/parser/queries.h"
-#include "dialect/common/parser/scripts.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/db2/parser/readers.h"
 

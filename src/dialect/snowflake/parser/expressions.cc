@@ -1,8 +1,8 @@
 // Operands and operators that Snowflake has alone, and the names of result columns.
 #include "common/base/ascii.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/snowflake/parser/query_readers.h"
 #include "dialect/snowflake/parser/types.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::snowflake {
 
@@ -77,7 +77,7 @@ ast::ExprPtr ReadSpecialToken(Parser& parser) {
 ast::ExprPtr ReadNextValue(const ast::NameList& names, int location) {
   if (names.back() != "nextval") return nullptr;
   return MakeCall({"pg_catalog", "nextval"}, location,
-                  MakeText(QuoteQualifiedName({names.begin(), names.end() - 1}), location));
+                  MakeText(dialect::NameAsValue({names.begin(), names.end() - 1}), location));
 }
 
 bool ReadOwnNames(Parser& parser, ast::NameList* names) {

@@ -7,7 +7,6 @@
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/snowflake/parser/types.h"
 #include "dialect/snowflake/system_views/show.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::snowflake {
 
@@ -120,7 +119,7 @@ ast::ExprPtr ReadSessionCall(Parser& parser, std::string_view name, int /*locati
   } else if (name == "current_warehouse") {
     sql = "NULLIF(pg_catalog.current_setting('snowflake.warehouse', true), '')";
   } else if (name == "current_version") {
-    sql = QuoteLiteral(kServerVersion) + "::pg_catalog.text";
+    sql = fmt::format("'{}'::pg_catalog.text", kServerVersion);
   } else {
     return nullptr;
   }

@@ -7,6 +7,7 @@
 #include "common/types/datetime/io.h"
 #include "common/types/io.h"
 #include "common/types/json/json.h"
+#include "common/types/text.h"
 #include "dialect/snowflake/statements/json.h"
 #include "dialect/snowflake/statements/reading.h"
 
@@ -107,44 +108,53 @@ Result<Bind> DecodeBind(std::string_view json) {
   return bind;
 }
 
-Result<std::string> LiteralOf(const Bind& bind) {
+Result<Tokens> LiteralOf(const Bind& bind) {
   if (bind.is_array) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("an array of binds is not supported in this place");
   }
   const std::optional<std::string>& value = bind.values.front();
-  if (!value.has_value()) return "NULL";
+  if (!value.has_value()) return TokensOf("NULL");
+  HELIOS_TRY(ValidateUtf8(*value));
+  const Tokens text = {TextToken(*value)};
   switch (bind.type) {
     case kInvalidOid:
-      return QuotedText(*value);
+      return text;
     case type_oid::kBytea:
-      return fmt::format("TO_BINARY({})", QuotedText(value->substr(2)));
+      return TokensOf("TO_BINARY(?)", {{TextToken(value->substr(2))}});
     case type_oid::kJsonb:
-      return fmt::format("PARSE_JSON({})", QuotedText(*value));
+      return TokensOf("PARSE_JSON(?)", {text});
     case type_oid::kFloat8:
-      return QuotedText(*value) + "::DOUBLE";
+      return TokensOf("?::DOUBLE", {text});
     case type_oid::kDate:
-      return QuotedText(*value) + "::DATE";
+      return TokensOf("?::DATE", {text});
     case type_oid::kTime:
-      return QuotedText(*value) + "::TIME";
+      return TokensOf("?::TIME", {text});
     case type_oid::kTimestamp:
-      return QuotedText(*value) + "::TIMESTAMP_NTZ";
+      return TokensOf("?::TIMESTAMP_NTZ", {text});
     case type_oid::kTimestamptz:
-      return QuotedText(*value) + "::TIMESTAMP_LTZ";
+      return TokensOf("?::TIMESTAMP_LTZ", {text});
     case type_oid::kBool: {
       HELIOS_TRY(const bool is_true, ParseBool(*value));
-      return is_true ? "TRUE" : "FALSE";
+      return TokensOf(is_true ? "TRUE" : "FALSE");
     }
     default: {
       // Only what has been read as a number may stand without quotes.
       HELIOS_TRY(const Value number, ParseTextValue({type_oid::kNumeric}, *value, {}));
-      HELIOS_TRY(const std::string text, FormatTextValue(number, {}));
-      return text.starts_with('-') ? "(" + text + ")" : text;
+      HELIOS_TRY(std::string digits, FormatTextValue(number, {}));
+      if (digits.find_first_not_of("-.0123456789") != std::string::npos) {
+        return TokensOf("?::DOUBLE", {text});
+      }
+      const bool is_negative = digits.starts_with('-');
+      digits.erase(0, is_negative ? 1 : 0);
+      const Token token = {.kind = digits.contains('.') ? TokenKind::kDecimal : TokenKind::kInteger,
+                           .value = digits};
+      return TokensOf(is_negative ? "(-?)" : "?", {{token}});
     }
   }
 }
 
-// Copies a statement, and replaces its markers on the way.
+// Finds the markers of a statement, and what stands in their place.
 class Binder {
  public:
   Binder(std::string_view sql, const Binds& binds, bool writes_out, size_t* position)
@@ -158,22 +168,21 @@ class Binder {
         Pass();
         Pass();
       }
-      const bool is_positional = parser_.Is(TokenKind::kParameter);
+
       HELIOS_TRY(const Bind* bind, TakeMarker());
       if (bind == nullptr) {
         Pass();
         continue;
       }
       if (is_name) parser_.Expect(Word::kRightParen);
-      HELIOS_TRY(const std::string text, is_name       ? NameOf(*bind)
-                                         : writes_out_ ? LiteralOf(*bind)
-                                                       : MarkerOf(*bind, is_positional));
-      out_.sql.append(sql_.substr(copied_, begin - copied_)).append(" " + text + " ");
-      copied_ = begin + parser_.TextSince(begin).size();
+      HELIOS_TRY(Tokens tokens, is_name       ? NameOf(*bind)
+                                : writes_out_ ? LiteralOf(*bind)
+                                              : MarkerOf(*bind, parser_.TextSince(begin)));
+      if (!tokens.empty()) out_.Substitute(parser_, begin, std::move(tokens));
       is_behind_value_ = true;
     }
     HELIOS_TRY(parser_.error());
-    out_.sql.append(sql_.substr(copied_));
+    out_.sql = sql_;
     HELIOS_TRY(MakeLists());
     return std::move(out_);
   }
@@ -206,22 +215,26 @@ class Binder {
     return Error(ErrorCode::kUndefinedParameter).Message("Bind variable :{} not set.", key);
   }
 
-  static Result<std::string> NameOf(const Bind& bind) {
+  static Result<Tokens> NameOf(const Bind& bind) {
     if (bind.is_array || !bind.values.front().has_value()) {
       return Error(ErrorCode::kInvalidParameterValue).Message("IDENTIFIER wants one name");
     }
     HELIOS_TRY(const Names names, ReadNamesOf(*bind.values.front()));
-    return QuotedNames(names);
+    return NameTokens(names);
   }
 
-  Result<std::string> MarkerOf(const Bind& bind, bool is_positional) {
+  // Empty: it stays as it is written.
+  Result<Tokens> MarkerOf(const Bind& bind, std::string_view written) {
+    const bool is_positional = written == "?";
     if (!used_.empty() && is_positional != are_positional_) {
       return Error(ErrorCode::kSyntaxError).Message("a statement cannot have both ? and :1");
     }
     are_positional_ = is_positional;
     const auto [entry, is_new] = numbers_.try_emplace(&bind, used_.size() + 1);
     if (is_new) used_.push_back(&bind);
-    return is_positional ? "?" : fmt::format(":{}", entry->second);
+    const Token number = {.kind = TokenKind::kInteger, .value = std::to_string(entry->second)};
+    return is_positional || written.substr(1) == number.value ? Tokens()
+                                                              : TokensOf(":?", {{number}});
   }
 
   Status MakeLists() {
@@ -244,7 +257,6 @@ class Binder {
   const bool writes_out_;
   size_t& position_;
   Parser parser_ = ParserOf(sql_);
-  size_t copied_ = 0;
   bool is_behind_value_ = false;
   size_t word_end_ = std::string_view::npos;  // Of the last token, if that is a word.
   bool are_positional_ = false;
@@ -267,7 +279,7 @@ Result<Binds> DecodeBinds(std::string_view json) {
 
 Result<BoundStatement> BindStatement(std::string_view sql, const Binds& binds, bool writes_out,
                                      size_t* position) {
-  if (binds.empty()) return BoundStatement{.sql = std::string(sql)};
+  if (binds.empty()) return BoundStatement{{.sql = std::string(sql)}};
   return Binder(sql, binds, writes_out, position).Run();
 }
 

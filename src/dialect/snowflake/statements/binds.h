@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "dialect/snowflake/statements/tokens.h"
 #include "protocol/gateway/query_run.h"
 
 namespace helios::protocol::snowflake {
@@ -22,12 +23,11 @@ using Binds = std::map<std::string, Bind, std::less<>>;
 // `json`: the request's "bindings", checked. 22023 for an unknown type.
 Result<Binds> DecodeBinds(std::string_view json);
 
-struct BoundStatement {
-  std::string sql;
+struct BoundStatement : SubstitutedText {
   std::vector<gateway::Parameters> lists;
 };
-// Takes the values for one statement's `?`, `:1` and `:name`. IDENTIFIER(?) becomes the name in
-// quotes. Where a statement cannot have parameters, `writes_out` makes literals of all of them.
+// Takes the values for one statement's `?`, `:1` and `:name`. IDENTIFIER(?) becomes the name.
+// Where a statement cannot have parameters, `writes_out` makes literals of all of them.
 // `position` counts the `?` of a text's statements. 22023 or 42P02 when the values do not fit.
 Result<BoundStatement> BindStatement(std::string_view sql, const Binds& binds, bool writes_out,
                                      size_t* position);

@@ -37,7 +37,7 @@ Status EnterSchema(const Scope& scope, const std::string& database, const std::s
   const std::string database_before = scope.run.database();
   const Settings before = SettingsNow(scope);
   HELIOS_TRY(SwitchDatabase(scope, database, before));
-  Status used = scope.run.Execute("USE SCHEMA " + QuotedName(schema)).status();
+  Status used = scope.Execute("USE SCHEMA ?", {NameTokens({schema})}).status();
   if (used.ok()) {
     scope.state.work().has_database = true;
   } else {
@@ -79,8 +79,7 @@ Settings SettingsOf(const SessionParameters& parameters) {
 Status ApplySettings(const Scope& scope, const Settings& settings) {
   for (const auto& [name, value] : settings) {
     if (scope.run.session().GetSetting(name) == value) continue;
-    HELIOS_TRY(scope.Ask(fmt::format("SELECT pg_catalog.set_config({}, {}, false)",
-                                     PostgreSqlText(name), PostgreSqlText(value))));
+    HELIOS_TRY(scope.Ask("SELECT pg_catalog.set_config($1, $2, false)", {name, value}));
   }
   return Status::Ok();
 }
@@ -173,7 +172,9 @@ Result<Answer> RunAlterSession(const Scope& scope, Parser& parser) {
   for (const auto& [name, value] : values) {
     HELIOS_TRY(after.Set(name, value.empty() ? std::nullopt : std::optional(value.front())));
   }
-  if (values.contains("AUTOCOMMIT") && scope.IsInTransaction()) HELIOS_TRY(scope.Ask("COMMIT"));
+  if (values.contains("AUTOCOMMIT") && scope.IsInTransaction()) {
+    HELIOS_TRY(scope.run.ExecutePostgreSql("COMMIT"));
+  }
   Settings settings;
   if (values.contains("TIMEZONE")) settings.emplace_back("TimeZone", after.Text("TIMEZONE"));
   if (values.contains("LOCK_TIMEOUT")) settings.emplace_back("lock_timeout", LockTimeoutOf(after));

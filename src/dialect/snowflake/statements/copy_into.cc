@@ -7,11 +7,11 @@
 #include "common/base/error_reasons.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
+#include "dialect/common/parser/server_query.h"
 #include "dialect/snowflake/statements/errors.h"
 #include "dialect/snowflake/statements/locations.h"
 #include "dialect/snowflake/statements/picker.h"
 #include "dialect/snowflake/statements/table_load.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -43,12 +43,6 @@ struct FileOutcome {
     if (!error.info().column.empty()) first_column = SwapCase(error.info().column);
   }
 };
-
-std::string ListOf(const Names& names) {
-  std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "" : ", ") + QuotedName(name);
-  return list;
-}
 
 bool IsOfData(const Status& error) {
   const std::string_view state = SqlState(error.code());
@@ -93,20 +87,18 @@ Result<CopyPlan> PlanCopy(const Scope& scope, CopyStatement copy, const Location
   CopyPlan plan{.copy = std::move(copy)};
   HELIOS_TRY(plan.format, ResolveFormat(scope, plan.copy.format.empty() ? location.stage.format
                                                                         : plan.copy.format));
-  const std::string list = plan.copy.columns.empty() ? "*" : ListOf(plan.copy.columns);
-  HELIOS_TRY(
-      const gateway::ResultPtr target,
-      scope.run.Describe(fmt::format("SELECT {} FROM {}", list, QuotedNames(plan.copy.table))));
+  HELIOS_TRY(const gateway::ResultPtr target,
+             scope.DescribeTable(plan.copy.table, plan.copy.columns));
   plan.columns = target->columns();
   plan.table = plan.copy.table;
   if (plan.table.size() == 3) plan.table.erase(plan.table.begin());
   HELIOS_TRY(plan.selection, SelectionOf(plan));
-  if (plan.selection.sql.empty() && plan.selection.picks.size() != plan.columns.size()) {
+  if (plan.selection.list.empty() && plan.selection.picks.size() != plan.columns.size()) {
     return Error(ErrorCode::kDatatypeMismatch)
         .Message("the query of COPY gives {} values for {} columns", plan.selection.picks.size(),
                  plan.columns.size());
   }
-  if (!plan.selection.sql.empty() && plan.copy.on_error == OnError::kContinue) {
+  if (!plan.selection.list.empty() && plan.copy.on_error == OnError::kContinue) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("ON_ERROR = CONTINUE is not supported where the query of COPY has expressions");
   }
@@ -125,7 +117,7 @@ class FileLoad {
         outcome_(*outcome) {}
 
   Status Run() {
-    if (!plan_.selection.sql.empty()) return RunQuery();
+    if (!plan_.selection.list.empty()) return RunQuery();
     HELIOS_TRY(outcome_.loaded, LoadRows(scope_, plan_.table, plan_.ColumnNames(),
                                          [&](TextRow* out) { return NextConverted(out); }));
     return Status::Ok();
@@ -196,15 +188,15 @@ class FileLoad {
     if (types.empty()) types.push_back({type_oid::kText});
     while (names.size() < types.size()) names.push_back(fmt::format("c{}", names.size() + 1));
     ScratchTables tables(scope_);
-    HELIOS_TRY(const std::string table, tables.Add(names, types, [&](TextRow* out) {
+    HELIOS_TRY(const Names table, tables.Add(names, types, [&](TextRow* out) {
       Result<bool> has_row = NextPicked(out);
       out->resize(names.size());
       return has_row;
     }));
     HELIOS_TRY(const gateway::ResultPtr result,
-               scope_.run.Execute(fmt::format("INSERT INTO {} ({}) SELECT {} FROM {}",
-                                              QuotedNames(plan_.table), ListOf(plan_.ColumnNames()),
-                                              plan_.selection.sql, table)));
+               scope_.Execute("INSERT INTO ? (?) SELECT ? FROM ?",
+                              {NameTokens(plan_.table), NameTokens(plan_.ColumnNames(), ","),
+                               plan_.selection.list, NameTokens(table)}));
     outcome_.loaded = result->facts().affected_rows.value_or(0);
     return Status::Ok();
   }
@@ -252,9 +244,9 @@ Result<std::vector<FilePtr>> ChooseFiles(const Scope& scope, const CopyStatement
 // Changes when the table is replaced or truncated, after which Snowflake loads a file again.
 Result<std::string> HistoryKeyOf(const Scope& scope, const Names& table) {
   HELIOS_TRY(const std::string storage,
-             scope.Ask(fmt::format("SELECT pg_catalog.format('%s/%s', oid, relfilenode) FROM "
-                                   "pg_catalog.pg_class WHERE oid = pg_catalog.to_regclass({})",
-                                   PostgreSqlText(sql::QuoteQualifiedName(table)))));
+             scope.Ask("SELECT pg_catalog.format('%s/%s', oid, relfilenode) FROM "
+                       "pg_catalog.pg_class WHERE oid = pg_catalog.to_regclass($1)",
+                       {sql::dialect::NameAsValue(table)}));
   return storage + "/" + scope.run.database();
 }
 

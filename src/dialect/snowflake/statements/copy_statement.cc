@@ -10,11 +10,10 @@ namespace {
 // Behind the parenthesis: SELECT list FROM @stage [alias] )
 void ReadCopyQuery(Parser& parser, CopyStatement* copy) {
   parser.Expect("select");
-  const size_t begin = parser.token().begin;
   for (int depth = 0; !parser.AtEnd() && (depth > 0 || !parser.Is("from")); parser.Advance()) {
     depth += parser.Is(Word::kLeftParen) ? 1 : parser.Is(Word::kRightParen) ? -1 : 0;
+    copy->select_list.push_back(parser.token());
   }
-  copy->select_list = parser.TextSince(begin);
   if (copy->select_list.empty()) parser.Fail();
   parser.Expect("from");
   copy->location = ReadLocationText(parser);
@@ -100,14 +99,14 @@ Result<CopyStatement> ReadCopyStatement(Parser& parser) {
   return copy;
 }
 
-Selection ReadSelection(std::string_view select_list, FileFormat::Type type) {
+Selection ReadSelection(const Tokens& select_list, FileFormat::Type type) {
   Selection selection;
-  size_t copied = 0;
   bool is_plain = true;  // Picks and commas have taken turns.
   bool wants_pick = true;
-  Parser parser = ParserOf(select_list);
+  const SubstitutedText text = SubstitutedText::Of(select_list);
+  Parser parser = text.Open();
   while (!parser.AtEnd()) {
-    const size_t begin = parser.token().begin;
+    const Token token = parser.token();
     std::optional<Pick> pick = PickOfWord(parser.token());
     const bool is_comma = parser.Is(Word::kComma);
     parser.Advance();
@@ -118,18 +117,19 @@ Selection ReadSelection(std::string_view select_list, FileFormat::Type type) {
     }
     is_plain = is_plain && (wants_pick ? pick.has_value() : is_comma);
     wants_pick = is_comma;
-    if (!pick.has_value()) continue;
+    if (!pick.has_value()) {
+      selection.list.push_back(token);
+      continue;
+    }
     const bool is_row = pick->kind == Pick::Kind::kPosition && pick->position == 0;
     if (is_row && type == FileFormat::Type::kParquet) ReadParquetField(parser, &*pick);
     // The rest of a path is a path into the column.
     const bool has_path = pick->kind == Pick::Kind::kField && parser.Take(Word::kDot);
     selection.picks.push_back(std::move(*pick));
-    selection.sql.append(select_list.substr(copied, begin - copied))
-        .append(fmt::format(" c{}{}", selection.picks.size(), has_path ? ":" : ""));
-    copied = begin + parser.TextSince(begin).size();
+    selection.list.push_back(NameTokens({fmt::format("c{}", selection.picks.size())})[0]);
+    if (has_path) selection.list.push_back(TokensOf(":")[0]);
   }
-  selection.sql.append(select_list.substr(copied));
-  if (is_plain && !wants_pick) selection.sql.clear();
+  if (is_plain && !wants_pick) selection.list.clear();
   return selection;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "dialect/snowflake/statements/file_format.h"
+#include "dialect/snowflake/statements/tokens.h"
 
 namespace helios::protocol::snowflake {
 
@@ -16,8 +17,8 @@ struct CopyStatement {
   Names table;
   Names columns;
   std::string location;
-  std::string select_list;  // Of FROM (SELECT ... FROM @stage). Empty: it has no such query.
-  Options format;           // Empty: that of the stage.
+  Tokens select_list;  // Of FROM (SELECT ... FROM @stage). Empty: it has no such query.
+  Options format;      // Empty: that of the stage.
   std::vector<std::string> files;
   std::string pattern;
   OnError on_error = OnError::kAbort;
@@ -46,8 +47,9 @@ struct Pick {
 struct Selection {
   std::vector<Pick> picks;
   // The select list over columns c1, c2, ... that hold the picks. Empty: the picks are the list.
-  std::string sql;
+  Tokens list;
 };
-Selection ReadSelection(std::string_view select_list, FileFormat::Type type);
+// Requires: the list is not empty, and the text of its tokens outlives the result.
+Selection ReadSelection(const Tokens& select_list, FileFormat::Type type);
 
 }  // namespace helios::protocol::snowflake

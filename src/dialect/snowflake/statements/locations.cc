@@ -30,7 +30,7 @@ Result<StageObject> FindStage(const Scope& scope, std::string name) {
   if (percent != std::string::npos) name.erase(name.find('%', percent), 1);
   HELIOS_TRY(const Names names, ReadNamesOf(name));
   if (percent == std::string::npos) return FindObject(scope, Kind::kStage, names);
-  HELIOS_TRY(scope.run.Describe("SELECT 1 FROM " + QuotedNames(names)));
+  HELIOS_TRY(scope.DescribeTable(names));
   HELIOS_TRY(const StageObject stage, QualifyObject(scope, Kind::kImplicitStage, names));
   return FindImplicitStage(scope, stage);
 }
@@ -92,12 +92,11 @@ Result<std::vector<FilePtr>> FilesAt(const Scope& scope, const Location& locatio
       scope.services.stages.Files(scope.state.role(), location.stage.id, location.prefix);
   if (pattern.empty()) return files;
   std::vector<FilePtr> chosen;
-  const std::string whole = PostgreSqlText("^(?:" + pattern + ")$");
+  const std::string whole = "^(?:" + pattern + ")$";
   for (FilePtr& file : files) {
     // Snowflake's statements differ in how much of the path they match.
-    HELIOS_TRY(const std::string fits,
-               scope.Ask(fmt::format("SELECT {0} ~ {2} OR {1} ~ {2}", PostgreSqlText(file->name),
-                                     PostgreSqlText(location.ShownName(*file)), whole)));
+    HELIOS_TRY(const std::string fits, scope.Ask("SELECT $1 ~ $3 OR $2 ~ $3",
+                                                 {file->name, location.ShownName(*file), whole}));
     if (fits == "true") chosen.push_back(std::move(file));
   }
   return chosen;

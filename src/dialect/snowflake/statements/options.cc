@@ -11,12 +11,14 @@ namespace {
 std::string ReadOptionValue(Parser& parser) {
   if (parser.Is(TokenKind::kText)) return parser.ReadText();
   const size_t begin = parser.token().begin;
-  parser.Take(Word::kMinus);
-  if (parser.Is(TokenKind::kInteger) || parser.Is(TokenKind::kDecimal)) {
+  std::string value = parser.Take(Word::kMinus) ? "-" : "";
+  if (parser.Is(TokenKind::kInteger) || parser.Is(TokenKind::kDecimal) ||
+      (parser.Is(TokenKind::kWord) && parser.IsSubstituted())) {
+    value += parser.token().text;
     parser.Advance();
-    return std::string(parser.TextSince(begin));
+    return value;
   }
-  const bool is_indirect = parser.Is("identifier");
+  const bool is_indirect = parser.Is("identifier") || parser.IsSubstituted();
   const Names names = ReadObjectName(parser);
   return is_indirect ? QuotedNames(names) : std::string(parser.TextSince(begin));
 }

@@ -84,12 +84,6 @@ std::string QuotedNames(const Names& names) {
   return quoted;
 }
 
-std::string QuotedText(std::string_view text) {
-  std::string quoted = "'";
-  for (const char c : text) quoted.append(c == '\'' || c == '\\' ? 2 : 1, c);
-  return quoted + '\'';
-}
-
 bool Mentions(std::string_view sql, std::string_view word) {
   return std::search(sql.begin(), sql.end(), word.begin(), word.end(), [](char given, char wanted) {
            return AsciiLower(given) == wanted;

@@ -1,4 +1,4 @@
-// Looks into a client's SQL, and writes names and texts into it. Names are as the catalog stores
+// Looks into a client's SQL. Names are as the catalog stores
 // them, unless a function says otherwise.
 #pragma once
 
@@ -28,10 +28,9 @@ Result<Names> ReadNamesOf(std::string_view text);
 // A name in a connection's options, which needs no quotes even where SQL would want them.
 std::string NameOfOption(std::string_view given);
 
-// As Snowflake's dialect reads them back.
+// As clients are shown them, and as the values of options and locations have them.
 std::string QuotedName(std::string_view name);
 std::string QuotedNames(const Names& names);
-std::string QuotedText(std::string_view text);
 
 // `word` in lower case. Also true where it stands in a text or a longer word.
 bool Mentions(std::string_view sql, std::string_view word);

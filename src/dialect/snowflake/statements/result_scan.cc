@@ -37,13 +37,13 @@ Result<std::string> ReadQueryId(const Scope& scope, Parser& parser) {
     return IdOfStatement(scope, ReadStatementNumber(parser));
   }
   if (parser.Is(TokenKind::kText) && parser.IsAhead(Word::kRightParen)) return parser.ReadText();
-  const size_t begin = parser.token().begin;
+  Tokens value;
   for (int depth = 0; !parser.AtEnd() && (depth > 0 || !parser.Is(Word::kRightParen));) {
     depth += parser.Is(Word::kLeftParen) ? 1 : parser.Is(Word::kRightParen) ? -1 : 0;
+    value.push_back(parser.token());
     parser.Advance();
   }
-  HELIOS_TRY(const ResultPtr id,
-             scope.run.Execute(fmt::format("SELECT {}", parser.TextSince(begin))));
+  HELIOS_TRY(const ResultPtr id, scope.Execute("SELECT ?", {value}));
   return FirstValueOf(*id);
 }
 
@@ -79,7 +79,7 @@ void ReadRowOf(const gateway::StoredResult& result, const gateway::Page& page, s
   }
 }
 
-Result<std::string> TableOf(const gateway::StoredResult& result, ScratchTables* tables) {
+Result<Names> TableOf(const gateway::StoredResult& result, ScratchTables* tables) {
   constexpr size_t kStemBytesMax = 50;
   Names names;
   std::vector<SqlType> types;
@@ -131,25 +131,24 @@ Result<ResultPtr> TakeScan(const Scope& scope, Parser& parser) {
 }
 
 struct Scanned {
-  std::string sql;
-  ResultPtr whole;  // Instead, where the statement only selects * from one scan.
+  sql::ast::StatementPtr tree;  // As of SubstitutedText::Read.
+  ResultPtr whole;              // Instead, where the statement only selects * from one scan.
 };
 
-Result<Scanned> ReplaceScans(const Scope& scope, std::string_view sql, ScratchTables* tables) {
-  Scanned scanned;
-  size_t copied = 0;
-  Parser parser = ParserOf(sql);
+Result<Scanned> ReplaceScans(const Scope& scope, SubstitutedText text, ScratchTables* tables) {
+  const bool may_have_scans = MayHaveScans(text.sql);
+  Parser parser = text.Open();
   bool is_first = parser.Take("select") && parser.Take(Word::kStar) && parser.Take("from");
-  for (; !parser.AtEnd(); is_first = false) {
+  for (; may_have_scans && !parser.AtEnd(); is_first = false) {
     const size_t begin = parser.token().begin;
     HELIOS_TRY(ResultPtr result, TakeScan(scope, parser));
     if (result == nullptr) continue;
     if (is_first && parser.AtEnd()) return Scanned{.whole = std::move(result)};
-    HELIOS_TRY(const std::string table, TableOf(*result, tables));
-    scanned.sql.append(sql.substr(copied, begin - copied)).append(" " + table + " ");
-    copied = begin + parser.TextSince(begin).size();
+    HELIOS_TRY(const Names table, TableOf(*result, tables));
+    text.Substitute(parser, begin, NameTokens(table));
   }
-  scanned.sql.append(sql.substr(copied));
+  Scanned scanned;
+  HELIOS_TRY(scanned.tree, text.Read());
   return scanned;
 }
 
@@ -164,11 +163,9 @@ Status ChargeFor(const Scope& scope, const gateway::StoredResult& result) {
 
 }  // namespace
 
-Result<std::string> WithLastQueryIds(const Scope& scope, std::string sql) {
-  if (!Mentions(sql, "last_query_id")) return sql;
-  std::string out;
-  size_t copied = 0;
-  Parser parser = ParserOf(sql);
+Status SubstituteLastQueryIds(const Scope& scope, SubstitutedText* text) {
+  if (!Mentions(text->sql, "last_query_id")) return Status::Ok();
+  Parser parser = text->Open();
   while (!parser.AtEnd()) {
     const size_t begin = parser.token().begin;
     const bool is_call = parser.Is("last_query_id") && parser.IsAhead(Word::kLeftParen);
@@ -177,12 +174,9 @@ Result<std::string> WithLastQueryIds(const Scope& scope, std::string sql) {
     parser.Advance();
     const std::string id = IdOfStatement(scope, ReadStatementNumber(parser));
     parser.Expect(Word::kRightParen);
-    out.append(sql, copied, begin - copied)
-        .append(id.empty() ? " NULL " : " " + QuotedText(id) + " ");
-    copied = begin + parser.TextSince(begin).size();
+    text->Substitute(parser, begin, id.empty() ? TokensOf("NULL") : Tokens{TextToken(id)});
   }
-  HELIOS_TRY(parser.error());
-  return out.append(sql, copied);
+  return parser.error();
 }
 
 bool MayHaveScans(std::string_view sql) {
@@ -190,20 +184,22 @@ bool MayHaveScans(std::string_view sql) {
 }
 
 Result<ResultPtr> ExecuteWithScans(const Scope& scope, const BoundStatement& statement) {
-  if (!MayHaveScans(statement.sql)) return scope.run.Execute(statement.sql, statement.lists);
   ScratchTables tables(scope);
-  HELIOS_TRY(Scanned scanned, ReplaceScans(scope, statement.sql, &tables));
-  if (scanned.whole == nullptr) return scope.run.Execute(scanned.sql, statement.lists);
+  HELIOS_TRY(Scanned scanned, ReplaceScans(scope, statement, &tables));
+  if (scanned.whole == nullptr) {
+    return scope.run.Execute(statement.sql, statement.lists, scanned.tree.get());
+  }
   HELIOS_TRY(ChargeFor(scope, *scanned.whole));
   return std::move(scanned.whole);
 }
 
-Result<ResultPtr> DescribeWithScans(const Scope& scope, std::string_view sql,
+Result<ResultPtr> DescribeWithScans(const Scope& scope, const BoundStatement& statement,
                                     std::vector<Oid>* parameter_types) {
-  if (!MayHaveScans(sql)) return scope.run.Describe(sql, parameter_types);
   ScratchTables tables(scope);
-  HELIOS_TRY(Scanned scanned, ReplaceScans(scope, sql, &tables));
-  if (scanned.whole == nullptr) return scope.run.Describe(scanned.sql, parameter_types);
+  HELIOS_TRY(Scanned scanned, ReplaceScans(scope, statement, &tables));
+  if (scanned.whole == nullptr) {
+    return scope.run.Describe(statement.sql, parameter_types, scanned.tree.get());
+  }
   HELIOS_TRY(ChargeFor(scope, *scanned.whole));
   return std::move(scanned.whole);
 }

@@ -12,13 +12,13 @@
 namespace helios::protocol::snowflake {
 
 // Puts a literal in place of each LAST_QUERY_ID().
-Result<std::string> WithLastQueryIds(const Scope& scope, std::string sql);
+Status SubstituteLastQueryIds(const Scope& scope, SubstitutedText* text);
 
 // False: it has none. The arguments of a scan cannot be parameters.
 bool MayHaveScans(std::string_view sql);
 // As QueryRun's calls. Each scan is a temporary table while the statement runs.
 Result<gateway::ResultPtr> ExecuteWithScans(const Scope& scope, const BoundStatement& statement);
-Result<gateway::ResultPtr> DescribeWithScans(const Scope& scope, std::string_view sql,
+Result<gateway::ResultPtr> DescribeWithScans(const Scope& scope, const BoundStatement& statement,
                                              std::vector<Oid>* parameter_types);
 
 // DESCRIBE RESULT 'id'. The parser is behind the heading.

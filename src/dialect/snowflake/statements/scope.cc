@@ -1,7 +1,8 @@
 #include "dialect/snowflake/statements/scope.h"
 
 #include "common/base/ascii.h"
-#include "query/sql/deparse/deparse.h"
+#include "common/types/text.h"
+#include "dialect/common/parser/server_query.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -44,9 +45,30 @@ Result<Answer> Scope::Say(StatementType type, std::string text) const {
   return Table(type, {{"status", type_oid::kText}}, {&row, 1});
 }
 
-Result<std::string> Scope::Ask(std::string_view postgresql) const {
-  HELIOS_TRY(const gateway::ResultPtr result, run.ExecutePostgreSql(postgresql));
+Result<std::string> Scope::Ask(const char* postgresql,
+                               const std::vector<std::string>& values) const {
+  sql::dialect::QueryValues given;
+  for (const std::string& value : values) {
+    HELIOS_TRY(ValidateUtf8(value));
+    given.Add(value);
+  }
+  HELIOS_TRY(auto query, sql::dialect::ParseServerQuery(postgresql, given));
+  HELIOS_TRY(const gateway::ResultPtr result, run.ExecuteOwn(std::move(query), postgresql));
   return FirstValueOf(*result);
+}
+
+Result<gateway::ResultPtr> Scope::Execute(const char* words,
+                                          const std::vector<Tokens>& parts) const {
+  HELIOS_TRY(const sql::ast::StatementPtr tree, SubstitutedText::Of(TokensOf(words, parts)).Read());
+  return run.Execute(words, {}, tree.get());
+}
+
+Result<gateway::ResultPtr> Scope::DescribeTable(const Names& table, const Names& columns) const {
+  static constexpr char kWords[] = "SELECT ? FROM ?";
+  const Tokens list = columns.empty() ? TokensOf("*") : NameTokens(columns, ",");
+  HELIOS_TRY(const sql::ast::StatementPtr tree,
+             SubstitutedText::Of(TokensOf(kWords, {list, NameTokens(table)})).Read());
+  return run.Describe(kWords, nullptr, tree.get());
 }
 
 Result<std::string> FirstValueOf(const gateway::StoredResult& result) {
@@ -56,8 +78,6 @@ Result<std::string> FirstValueOf(const gateway::StoredResult& result) {
   if (!page.columns[0].IsNull(0)) AppendText(result.columns()[0], page.columns[0], 0, &text);
   return text;
 }
-
-std::string PostgreSqlText(std::string_view text) { return sql::QuoteLiteral(text); }
 
 void ReadLike(Parser& parser, size_t name_column, std::vector<TextRow>* rows) {
   if (!parser.Take("like")) return;

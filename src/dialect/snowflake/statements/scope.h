@@ -9,6 +9,7 @@
 #include "dialect/snowflake/statements/reading.h"
 #include "dialect/snowflake/statements/services.h"
 #include "dialect/snowflake/statements/session_state.h"
+#include "dialect/snowflake/statements/tokens.h"
 #include "protocol/gateway/query_run.h"
 
 namespace helios::protocol::snowflake {
@@ -34,13 +35,16 @@ struct Scope {
   Result<Answer> Say(StatementType type,
                      std::string text = "Statement executed successfully.") const;
   // The first value of a query in PostgreSQL's dialect, as text. Empty: NULL, or no row.
-  Result<std::string> Ask(std::string_view postgresql) const;
+  // `values` stand for $1, $2 and so on.
+  Result<std::string> Ask(const char* postgresql, const std::vector<std::string>& values) const;
+  // A statement of the API's own in Snowflake's dialect: see TokensOf.
+  Result<gateway::ResultPtr> Execute(const char* words, const std::vector<Tokens>& parts) const;
+  // The result that a query of these columns would have. None: all.
+  Result<gateway::ResultPtr> DescribeTable(const Names& table, const Names& columns = {}) const;
 };
 
 // The same of any result.
 Result<std::string> FirstValueOf(const gateway::StoredResult& result);
-// A text as PostgreSQL's dialect reads it back.
-std::string PostgreSqlText(std::string_view text);
 // What may follow SHOW and its object: LIKE 'a%' leaves the rows whose name fits, in any case.
 void ReadLike(Parser& parser, size_t name_column, std::vector<TextRow>* rows);
 

@@ -37,8 +37,7 @@ Status CheckSchemaOf(const Scope& scope, const StageObject& object) {
         .Hint("USE DATABASE first.");
   }
   HELIOS_TRY(const std::string may_use,
-             scope.Ask(fmt::format("SELECT pg_catalog.has_schema_privilege({}, 'USAGE')",
-                                   PostgreSqlText(object.schema))));
+             scope.Ask("SELECT pg_catalog.has_schema_privilege($1, 'USAGE')", {object.schema}));
   if (may_use == "true") return Status::Ok();
   return Error(ErrorCode::kInsufficientPrivilege)
       .Message("permission denied for schema {}", object.schema);

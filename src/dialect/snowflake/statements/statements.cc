@@ -121,7 +121,7 @@ Status PrepareDefinition(const Scope& scope, const Heading& heading) {
   if (heading.object == "database") {
     const bool drops = heading.verb == "drop" || heading.replaces;
     if (!drops || heading.name.back() != scope.run.database()) return Status::Ok();
-    if (scope.IsInTransaction()) HELIOS_TRY(scope.Ask("COMMIT"));
+    if (scope.IsInTransaction()) HELIOS_TRY(scope.run.ExecutePostgreSql("COMMIT"));
     SetPolicy(scope, false);
     return LeaveDatabase(scope);
   }
@@ -177,7 +177,7 @@ Result<Answer> RunInDialect(const Scope& scope, const Heading& heading,
 }
 
 Result<Answer> Dispatch(const Scope& scope, const BoundStatement& statement) {
-  Parser parser = ParserOf(statement.sql);
+  Parser parser = statement.Open();
   const Heading heading = ReadHeading(parser);
   const std::string& verb = heading.verb;
   if (verb == "alter" && heading.object == "session") return RunAlterSession(scope, parser);
@@ -203,7 +203,7 @@ Result<Answer> Describe(const Scope& scope, const Verb& verb, const BoundStateme
     HELIOS_TRY(answer, Dispatch(scope, statement));
   } else if (verb.type == StatementType::kSelect || !verb.count_name.empty()) {
     std::vector<Oid> types;
-    HELIOS_TRY(answer.result, DescribeWithScans(scope, statement.sql, &types));
+    HELIOS_TRY(answer.result, DescribeWithScans(scope, statement, &types));
     if (!verb.count_name.empty()) {
       HELIOS_TRY(answer, CountAnswer(scope, verb, statement.sql, 0));
     }
@@ -245,7 +245,7 @@ Result<Answer> RunStatement(const Scope& scope, const QueryRequest& request, std
       (verb.type == StatementType::kSelect || !verb.count_name.empty()) && !MayHaveScans(sql);
   HELIOS_TRY(BoundStatement statement,
              BindStatement(sql, request.binds, !takes_parameters, bind_position));
-  HELIOS_TRY(statement.sql, WithLastQueryIds(scope, std::move(statement.sql)));
+  HELIOS_TRY(SubstituteLastQueryIds(scope, &statement));
   SetPolicy(scope, !request.describes_only && BeginsTransaction(verb, sql));
   Result<Answer> answer =
       request.describes_only ? Describe(scope, verb, statement) : Dispatch(scope, statement);
@@ -318,7 +318,7 @@ std::string QueryToCancel(const QueryRequest& request) {
   size_t position = 0;
   const Result<BoundStatement> bound = BindStatement(request.sql, request.binds, true, &position);
   if (!bound.ok()) return "";
-  Parser parser = ParserOf(bound->sql);
+  Parser parser = bound->Open();
   if (!parser.Take("call")) parser.Expect("select");
   parser.Expect("system$cancel_query");
   parser.Expect(Word::kLeftParen);

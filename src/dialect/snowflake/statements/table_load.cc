@@ -1,8 +1,7 @@
 #include "dialect/snowflake/statements/table_load.h"
 
-#include "common/types/io.h"
-#include "common/types/text.h"
-#include "query/sql/deparse/deparse.h"
+#include "dialect/common/parser/statement_nodes.h"
+#include "query/sql/type_name.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -37,9 +36,6 @@ void AppendCopyLine(const TextRow& row, std::string* out) {
 
 Result<uint64_t> LoadRows(const Scope& scope, const Names& table, const Names& columns,
                           const NextRow& next) {
-  std::string list;
-  for (const std::string& name : columns)
-    list += (list.empty() ? "" : ", ") + QuoteIdentifier(name);
   TextRow row;
   bool has_more = true;
   const auto read = [&](std::string* data) -> Result<bool> {
@@ -50,32 +46,39 @@ Result<uint64_t> LoadRows(const Scope& scope, const Names& table, const Names& c
     }
     return data->size() > size_before;
   };
-  const std::string sql =
-      fmt::format("COPY {} ({}) FROM STDIN", sql::QuoteQualifiedName(table), list);
-  HELIOS_TRY(const gateway::ResultPtr result, scope.run.ExecutePostgreSql(sql, read));
+  auto copy = std::make_unique<sql::ast::CopyStatement>();
+  copy->relation = std::make_unique<sql::ast::RelationName>(sql::dialect::RelationNamed(table));
+  copy->columns = columns;
+  copy->from = true;
+  HELIOS_TRY(const gateway::ResultPtr result,
+             scope.run.ExecuteOwn(std::move(copy), "COPY FROM STDIN", read));
   return result->facts().affected_rows.value_or(0);
 }
 
 ScratchTables::~ScratchTables() {
   for (const Names& table : tables_) {
+    auto drop = sql::dialect::MakeDrop(sql::ast::ObjectType::kTable,
+                                       sql::dialect::ObjectNamed(table), /*if_exists=*/true);
+    drop->behavior = sql::ast::DropBehavior::kCascade;
     // If this fails, the table goes with its transaction or its session.
-    (void)scope_.Ask("DROP TABLE IF EXISTS " + sql::QuoteQualifiedName(table) + " CASCADE").ok();
+    (void)scope_.run.ExecuteOwn(std::move(drop), "DROP TABLE").ok();
   }
 }
 
-Result<std::string> ScratchTables::Add(const Names& columns, std::span<const SqlType> types,
-                                       const NextRow& next) {
-  const Names table = {"pg_temp",
-                       fmt::format("helios_rows_{}", ++scope_.state.work().scratch_count)};
-  std::string list;
+Result<Names> ScratchTables::Add(const Names& columns, std::span<const SqlType> types,
+                                 const NextRow& next) {
+  Names table = {"pg_temp", fmt::format("helios_rows_{}", ++scope_.state.work().scratch_count)};
+  auto create = std::make_unique<sql::ast::CreateTableStatement>();
+  create->relation = {.name = table[1], .persistence = sql::ast::Persistence::kTemporary};
   for (size_t index = 0; index < columns.size(); ++index) {
-    list += fmt::format("{}{} {}", index == 0 ? "" : ", ", QuoteIdentifier(columns[index]),
-                        FormatType(types[index], nullptr));
+    HELIOS_TRY(sql::ast::TypeName type, sql::NameOfType(types[index], nullptr));
+    create->columns.push_back(
+        {columns[index], std::make_unique<sql::ast::TypeName>(std::move(type))});
   }
-  HELIOS_TRY(scope_.Ask(fmt::format("CREATE TEMPORARY TABLE {} ({})", table[1], list)));
+  HELIOS_TRY(scope_.run.ExecuteOwn(std::move(create), "CREATE TEMPORARY TABLE"));
   tables_.push_back(table);
   HELIOS_TRY(LoadRows(scope_, table, columns, next));
-  return QuotedNames(table);
+  return table;
 }
 
 }  // namespace helios::protocol::snowflake

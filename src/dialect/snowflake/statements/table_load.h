@@ -26,9 +26,8 @@ class ScratchTables {
   ~ScratchTables();
   ScratchTables(const ScratchTables&) = delete;
 
-  // Gives its name in Snowflake's dialect. Requires: the types are built in.
-  Result<std::string> Add(const Names& columns, std::span<const SqlType> types,
-                          const NextRow& next);
+  // Gives its name. Requires: the types are built in.
+  Result<Names> Add(const Names& columns, std::span<const SqlType> types, const NextRow& next);
 
  private:
   const Scope& scope_;

@@ -4,7 +4,6 @@
 
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/snowflake/parser/types.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::snowflake {
 
@@ -234,8 +233,6 @@ std::string ReadScope(Parser& parser, Scope scope, CatalogQuery* query) {
   return query->OfTable(warehouse::ReadObjectName(parser, kSystem));
 }
 
-std::string ReadShowLiteral(Parser& parser) { return QuoteLiteral(warehouse::ReadString(parser)); }
-
 ast::StatementPtr MakeListing(CatalogQuery& query, const Listing& listing, std::string_view columns,
                               const std::string& condition, const std::string& limit) {
   return query.AsStatement(listing.from == "typed" ? kTypedColumns : "",
@@ -266,16 +263,17 @@ ast::StatementPtr ReadShow(Parser& parser) {
   if (listing == std::end(kListings)) return warehouse::RefuseWord(parser, "SHOW");
   if (parser.Is("history")) parser.Refuse("time travel with HISTORY");
   CatalogQuery query(parser, kSystem);
+  const auto read_value = [&] { return query.Value(warehouse::ReadString(parser)); };
   std::string condition;
-  if (parser.Take(Word::kLike)) condition = "name ILIKE " + ReadShowLiteral(parser) + " AND ";
+  if (parser.Take(Word::kLike)) condition = "name ILIKE " + read_value() + " AND ";
   condition += ReadScope(parser, listing->scope, &query);
   if (warehouse::TakeWords(parser, "starts", "with")) {
-    condition += fmt::format(" AND starts_with(name, {})", ReadShowLiteral(parser));
+    condition += fmt::format(" AND starts_with(name, {})", read_value());
   }
   std::string limit;
   if (parser.Take(Word::kLimit)) {
     limit = fmt::format("LIMIT {}", parser.ReadWholeNumber());
-    if (parser.Take(Word::kFrom)) condition += " AND name > " + ReadShowLiteral(parser);
+    if (parser.Take(Word::kFrom)) condition += " AND name > " + read_value();
   }
   const bool has_fewer = is_terse && !listing->terse.empty();
   return MakeListing(query, *listing, has_fewer ? listing->terse : listing->columns, condition,

@@ -98,9 +98,16 @@ class DrdaConnection final : public SessionConnection {
   void SendMessageText(const std::vector<WireValue>& values);
 
   // --- transactions.cc
-  Result<compute::PreparedPtr> PrepareInSession(std::string_view text);
+  Result<compute::PreparedPtr> PrepareInSession(std::string_view text,
+                                                std::span<const Oid> types = {});
   Status RunQuietly(std::string_view text);
-  Status SetRegister(const std::string& text);
+  struct RegisterChange {
+    std::string text;
+    std::optional<std::string> schema = {};  // The parameter of SET SCHEMA ?
+
+    bool operator==(const RegisterChange&) const = default;
+  };
+  Status SetRegister(const RegisterChange& change);
   void RestoreRegisters();
   Status Commit();
   void Rollback();
@@ -147,7 +154,7 @@ class DrdaConnection final : public SessionConnection {
   bool has_updated_ = false;  // In this transaction.
   bool has_timeout_ = false;
   // The SET statements of the open transaction. DB2's registers outlive a rollback.
-  std::vector<std::string> register_changes_;
+  std::vector<RegisterChange> register_changes_;
 };
 
 }  // namespace helios::protocol::drda

@@ -19,11 +19,11 @@ struct Call {
 };
 
 // --- login_routes.cc
-enum class Token : uint8_t { kSession, kMaster };
+enum class TokenUse : uint8_t { kSession, kMaster };
 // The session whose token the request has, or the answer that tells the driver what to do.
 std::variant<gateway::SessionPtr, http::Response> FindSession(Services& services,
                                                               const http::Request& request,
-                                                              Token token);
+                                                              TokenUse token);
 // Also one that has expired: the driver is told so only once its request has been read.
 bool HasTokenOfSession(Services& services, const http::Request& request);
 http::Response LogIn(const std::shared_ptr<Services>& services, const http::Request& request);
