@@ -3,7 +3,8 @@
 
 Includes go down the layers only. Third-party headers stay in the module that owns them. Only `sys`
 asks for clocks, threads, sockets and random numbers. Every module has a README, and the sources that
-it names exist. Files keep their size. The engine names no dialect, and protocols parse no SQL.
+it names exist. Files keep their size. The engine names no dialect, protocols parse no SQL, and
+dialects write none.
 
 Prints one line for each breach, and exits with 1 if there is any.
 """
@@ -126,12 +127,19 @@ KNOW_DIALECTS = ("src/dialect/", "src/protocol/", "src/server/", "src/tools/")
 DIALECT_NAME = re.compile(
     r"[Mm]y[Ss]ql|\btsql|TSql|[Pp]l[Ss]ql|[Ss]nowflake|[Dd]atabricks|[Dd]b2|\bOracle|oracle::|pg_oracle"
 )
-# And these sources: collations and logins that stored data depend on, and the lexer's escapes.
+# And these sources: collations, options and logins that stored data depend on, and the lexer's escapes.
 NAME_DIALECTS = re.compile(
-    r".*/(collation|mysql_letters|lexer/lexer|lexer/lexis|setting_definitions|privileges/roles|engine/engine"
+    r".*/(collation|field_options|mysql_letters|lexer/lexer|lexer/lexis|setting_definitions|privileges/roles|engine/engine"
     r"|access/(oracle_verifiers|password|privileges))\.(h|cc)"
 )
 SQL_READER = re.compile(r"\bdialect::(Parser|Lexer)\b|\b(TokenReader|LexemeScanner|ParserOf)\b|\bsql::Parse\(")
+
+# Dialects build trees (docs/adr/0093-dialects-build-trees.md).
+SQL_WRITER = re.compile(r"\b(Quote(Literal|Identifier|QualifiedName)|Deparse)\(")
+# Those that print definitions for people, names as values, or bodies of routines.
+WRITE_SQL = re.compile(
+    r"src/dialect/(pg/.*|\w+/procedural/.*|.*/(column_types|dictionary|server_query|shown_expression|sql_functions)\.cc)"
+)
 
 SIZE_MAX = {".cc": 600, ".h": 250}
 # Sources that a page names, as in `node.h` or `internal/read_point.h`.
@@ -203,6 +211,8 @@ def strip_comment(line: str) -> str:
 def check_dialect_use(name: str, code: str) -> str | None:
     if name.startswith("src/protocol/") and SQL_READER.search(code):
         return "a protocol parses no SQL: ask its dialect"
+    if name.startswith("src/dialect/") and SQL_WRITER.search(code) and not WRITE_SQL.fullmatch(name):
+        return "a dialect writes no SQL: build a tree"
     if not name.startswith(KNOW_DIALECTS) and DIALECT_NAME.search(code) and not NAME_DIALECTS.fullmatch(name):
         return "the engine names no dialect: ask query/sql/dialect_registry.h"
     return None

@@ -16,5 +16,11 @@ def test_only_what_lies_above_the_engine_names_a_dialect() -> None:
     assert not check_dialect_use("src/storage/txn/a.cc", "TimestampOracle& oracle")
 
 
+def test_a_dialect_writes_no_sql() -> None:
+    code = '"DROP TABLE " + QuoteIdentifier(name)'
+    assert check_dialect_use("src/dialect/mysql/parser/a.cc", code)
+    assert not check_dialect_use("src/dialect/pg/functions/a.cc", code)
+
+
 def test_a_protocol_parses_no_sql() -> None:
     assert check_dialect_use("src/protocol/drda/a.cc", "using sql::dialect::Parser;")
