@@ -77,7 +77,7 @@ def test_a_directory_opens(samples: Path) -> None:
     assert_opens(samples / "plain", "server")
 
 
-def test_definitions_are_bound_once_and_dialect_marks_become_primary(samples: Path) -> None:
+def test_definitions_are_bound_once_and_marked_keys_become_primary(samples: Path) -> None:
     with contextlib.closing(HeliosServer(data_dir=samples / "plain", options=OPTIONS)) as server:
         server.start()
         server.kill()
