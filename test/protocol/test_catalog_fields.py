@@ -69,6 +69,17 @@ def test_long_names_stay_apart(reopened: HeliosServer) -> None:
     assert sql_server(reopened, defaults)[1] == [("new_word",)]
 
 
+def test_a_disabled_check_is_not_inherited(all_ports: HeliosServer) -> None:
+    mysql(all_ports, "CREATE TABLE lax (n INT, CHECK (n > 0) NOT ENFORCED)")
+    for statement in (
+        "CREATE TABLE other () INHERITS (lax)",
+        "CREATE TABLE other (n int); ALTER TABLE lax INHERIT other",
+        "CREATE TABLE other (n int) PARTITION BY LIST (n); ALTER TABLE other ATTACH PARTITION lax DEFAULT",
+    ):
+        with pytest.raises(RefusedError, match="0A000"):
+            postgres(all_ports, statement)
+
+
 def test_postgresql_cuts_its_own_names(all_ports: HeliosServer) -> None:
     postgres(all_ports, f"CREATE TABLE {LONG} AS SELECT 1")
     assert postgres(all_ports, f"TABLE {LONG[:63]} UNION TABLE {LONG}other")[1] == [(1,)]

@@ -5,6 +5,7 @@
 #include "common/catalog/inheritance.h"
 #include "common/catalog/trigger.h"
 #include "query/ddl/partitions/partitions.h"
+#include "query/ddl/tables/table_builder.h"
 #include "query/exec/transition_tables.h"
 #include "query/session/access/name_resolution.h"
 #include "query/sql/stored/foreign_table.h"
@@ -154,6 +155,8 @@ Status CheckChecks(const catalog::Table& parent, const catalog::Table& table) {
 Status AddParent(SessionCatalog& catalog, const catalog::Table& parent, catalog::Table* table) {
   HELIOS_TRY(CheckMayInherit(catalog, parent, *table));
   HELIOS_TRY(CheckColumns(catalog, parent, *table));
+  HELIOS_TRY(CheckMayShareConstraints(parent));
+  HELIOS_TRY(CheckMayShareConstraints(*table));
   HELIOS_TRY(CheckChecks(parent, *table));
   table->inherits.push_back(parent.oid);
   return Status::Ok();

@@ -11,6 +11,7 @@
 #include "query/ddl/own_query.h"
 #include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/partitions/partition_parts.h"
+#include "query/ddl/tables/table_builder.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/exec/transition_tables.h"
 #include "query/session/access/name_resolution.h"
@@ -222,6 +223,7 @@ Status AttachPartition(QueryRunner& runner, Oid parent_oid, const ast::AlterComm
   const catalog::Table& table = *snapshot->FindTable(oid);
   HELIOS_TRY(CheckMayAttach(catalog, parent, table));
   HELIOS_TRY(CheckFits(catalog, parent, table));
+  HELIOS_TRY(CheckMayShareConstraints(table));
   HELIOS_TRY(catalog::PartitionBound bound,
              MakePartitionBound(runner, *command.bound, parent, table.name));
   catalog::Table placed = table;

@@ -4,7 +4,6 @@
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/field_options.h"
-#include "common/catalog/inheritance.h"
 #include "query/ddl/tables/alter_table.h"
 #include "query/sql/dialect_registry.h"
 
@@ -78,9 +77,9 @@ Status TableAlteration::ResetOption(const std::string& name) {
   return Status::Ok();
 }
 
-Status CheckMayDisableConstraints(const catalog::Snapshot& snapshot, const catalog::Table& table) {
-  if (table.table_kind == catalog::TableKind::kTable && table.partition_of == kInvalidOid &&
-      table.inherits.empty() && catalog::ChildrenOf(snapshot, table).empty()) {
+Status CheckMayShareConstraints(const catalog::Table& table) {
+  if (!table.options.contains(catalog::kDisabledConstraintsOption) &&
+      std::ranges::all_of(table.constraints, &catalog::Constraint::enforced)) {
     return Status::Ok();
   }
   return Error(ErrorCode::kFeatureNotSupported)

@@ -122,6 +122,9 @@ Status RunCreateTable(QueryRunner& runner, const ast::CreateTableStatement& stat
     HELIOS_TRY(parent_oid, TakeParent(catalog, statement.inherits.front()));
   }
   HELIOS_TRY(const std::vector<Oid> parents, TakeInherited(catalog, statement));
+  for (const Oid oid : parents) {
+    HELIOS_TRY(CheckMayShareConstraints(*catalog.Glance().FindTable(oid)));
+  }
   HELIOS_TRY(const std::shared_ptr<catalog::Table> table,
              BeginTable(catalog, statement, parent_oid));
   DdlEditor editor(catalog);

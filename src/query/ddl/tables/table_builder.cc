@@ -4,6 +4,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/field_options.h"
+#include "common/catalog/inheritance.h"
 #include "common/catalog/names.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/expr/function_registry.h"
@@ -351,9 +352,11 @@ Status TableBuilder::AddCheck(const ast::Constraint& definition) {
 }
 
 Status TableBuilder::Finish() {
-  if (table_->options.contains(catalog::kDisabledConstraintsOption) ||
-      !std::ranges::all_of(table_->constraints, &catalog::Constraint::enforced)) {
-    HELIOS_TRY(CheckMayDisableConstraints(editor_.current(), *table_));
+  if (Status shared = CheckMayShareConstraints(*table_);
+      !shared.ok() &&
+      (table_->table_kind != catalog::TableKind::kTable || table_->partition_of != kInvalidOid ||
+       !table_->inherits.empty() || !catalog::ChildrenOf(editor_.current(), *table_).empty())) {
+    return shared;
   }
   editor_.Put(table_);
   return Status::Ok();

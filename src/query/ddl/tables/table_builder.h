@@ -173,7 +173,7 @@ Status ApplySequenceOptions(SessionCatalog& catalog, const std::vector<sql::ast:
 // What an index calls a part of it that is an expression.
 std::string NameOfPart(const sql::ast::Expr& expr);
 
-// 0A000 for a table that shares its constraints with others.
-Status CheckMayDisableConstraints(const catalog::Snapshot& snapshot, const catalog::Table& table);
+// 0A000 for a table with disabled constraints: it can be no partition, parent or child.
+Status CheckMayShareConstraints(const catalog::Table& table);
 
 }  // namespace helios::compute
