@@ -1,5 +1,8 @@
 #include "dialect/mysql/rules/converter.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "common/base/error_reasons.h"

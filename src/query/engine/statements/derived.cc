@@ -1,5 +1,6 @@
 // Runs the function of a dialect that derives statements from the catalog: query/sql/derivation.h.
 #include "common/base/error_reasons.h"
+#include "common/catalog/object_kinds.h"
 #include "query/engine/session_impl.h"
 #include "query/engine/statements/handlers.h"
 #include "query/session/access/name_resolution.h"
