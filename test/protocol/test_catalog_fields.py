@@ -80,6 +80,14 @@ def test_a_disabled_check_is_not_inherited(all_ports: HeliosServer) -> None:
             postgres(all_ports, statement)
 
 
+def test_a_relation_is_found_by_its_row_type(all_ports: HeliosServer) -> None:
+    postgres(all_ports, "CREATE TYPE pair AS (a int, b int); CREATE TABLE pairs (p pair)")
+    find = "SELECT relname FROM pg_class WHERE reltype = '{}'::regtype::oid"
+    for name in ("pair", "pairs", "pg_class"):
+        assert postgres(all_ports, find.format(name))[1] == [(name,)]
+    assert postgres(all_ports, find.format("pairs[]"))[1] == []
+
+
 def test_postgresql_cuts_its_own_names(all_ports: HeliosServer) -> None:
     postgres(all_ports, f"CREATE TABLE {LONG} AS SELECT 1")
     assert postgres(all_ports, f"TABLE {LONG[:63]} UNION TABLE {LONG}other")[1] == [(1,)]

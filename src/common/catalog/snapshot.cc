@@ -253,12 +253,21 @@ std::vector<const Routine*> Snapshot::FindRoutines(Oid schema, std::string_view 
   return routines;
 }
 
-std::vector<const Object*> Snapshot::Named(std::string_view name) const {
-  std::vector<const Object*> objects;
+std::vector<const Object*> Snapshot::Schemas() const {
+  std::vector<const Object*> schemas;
   for (auto at = names_.lower_bound({ObjectKind::kSchema, kInvalidOid, ""});
        at != names_.end() && (*at)->kind() == ObjectKind::kSchema; ++at) {
+    schemas.push_back(at->get());
+  }
+  std::ranges::sort(schemas, {}, &Object::oid);
+  return schemas;
+}
+
+std::vector<const Object*> Snapshot::Named(std::string_view name) const {
+  std::vector<const Object*> objects;
+  for (const Object* const schema : Schemas()) {
     for (const ObjectKind kind : {ObjectKind::kTable, ObjectKind::kType}) {
-      if (const Object* found = FindNamed(kind, (*at)->oid, name)) objects.push_back(found);
+      if (const Object* found = FindNamed(kind, schema->oid, name)) objects.push_back(found);
     }
   }
   std::ranges::sort(objects, {}, &Object::oid);

@@ -120,6 +120,8 @@ class Snapshot {
 
   // All objects in OID order; the system tables apart.
   const Objects& objects() const { return objects_; }
+  // In OID order.
+  std::vector<const Object*> Schemas() const;
   // The relations and types of this name in any schema, in OID order.
   std::vector<const Object*> Named(std::string_view name) const;
   // The relations, types, routines, operators and extensions of a schema, in OID order.

@@ -11,9 +11,10 @@
 namespace helios::compute {
 
 Status FillPgNamespace(SessionCatalog& catalog, SystemRowBuilder& rows) {
-  for (const auto& [oid, object] : catalog.Current()->objects()) {
-    if (object->kind() != catalog::ObjectKind::kSchema || !rows.Wants("oid", oid)) continue;
-    rows.Set("oid", oid);
+  const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
+  for (const catalog::Object* const object : snapshot->Schemas()) {
+    if (!rows.Wants("oid", object->oid)) continue;
+    rows.Set("oid", object->oid);
     rows.Set("nspname", object->name);
     rows.Set("nspowner", object->owner);
     if (object->acl.has_value()) {

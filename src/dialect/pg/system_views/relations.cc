@@ -335,7 +335,13 @@ void AddObjectClass(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
 Status FillPgClass(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const std::optional<std::string_view> name = rows.WantedName("relname");
+  std::optional<Oid> oid = rows.Wanted("oid");
+  if (const catalog::UserType* const type =
+          snapshot->FindUserType(rows.Wanted("reltype").value_or(kInvalidOid))) {
+    oid = type->relation == kInvalidOid ? type->oid : type->relation;
+  }
   for (const catalog::SystemTable* table : snapshot->system_tables()) {
+    if (oid.value_or(table->oid) != table->oid) continue;
     if (name.has_value() && table->name != *name) continue;
     AddSystemClass(*snapshot, *table, rows);
   }
@@ -345,7 +351,7 @@ Status FillPgClass(SessionCatalog& catalog, SystemRowBuilder& rows) {
     }
     return Status::Ok();
   }
-  ForEachObject(*snapshot, rows.Wanted("oid"), [&](const catalog::Object& object) {
+  ForEachObject(*snapshot, oid, [&](const catalog::Object& object) {
     AddObjectClass(catalog, *snapshot, object, rows);
   });
   return Status::Ok();
