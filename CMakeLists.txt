@@ -11,6 +11,7 @@ include(HeliosPrecompiled)
 include(HeliosCold)
 include(HeliosBatches)
 include(HeliosRust)
+include(HeliosGrammar)
 
 # A folder with a CMakeLists.txt is a module. tools/check_layers.py has their levels.
 file(GLOB_RECURSE modules RELATIVE "${CMAKE_SOURCE_DIR}" CONFIGURE_DEPENDS src/*/CMakeLists.txt)

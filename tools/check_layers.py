@@ -61,7 +61,8 @@ ROLES = [
 OWNERS = {
     "rocksdb/": ["storage/kv"],
     "pg_query": ["query/sql"],
-    "protobuf": ["query/sql", "common/rpc", "storage_api"],
+    "postgres.h": ["query/sql"],
+    "protobuf": ["common/rpc", "storage_api"],
     "google/protobuf": ["common/rpc", "storage_api", "protocol/pinecone"],
     "grpc": ["common/rpc", "storage_api"],
     "rdma/": ["common/rpc"],

@@ -1,5 +1,4 @@
-find_library(PG_QUERY_LIBRARY pg_query REQUIRED)
-find_library(PROTOBUF_C_LIBRARY protobuf-c REQUIRED)
+# parser/internal/grammar.cc is compiled alone: it includes C headers in an order of its own.
 helios_module(NAME query/sql
               DEPS common/base common/types query/files common/catalog common/expr storage_api
-              LIBS ${PG_QUERY_LIBRARY} ${PROTOBUF_C_LIBRARY})
+              LIBS helios_pg_grammar)

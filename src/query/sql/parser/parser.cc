@@ -1,7 +1,7 @@
 // Runs libpg_query over a text and translates what it returns.
 #include "query/sql/parser/parser.h"
 
-#include <pg_query.h>
+
 
 #include <algorithm>
 #include <optional>
@@ -13,7 +13,6 @@
 #include "query/sql/lexemes.h"
 #include "query/sql/parser/internal/grammar.h"
 #include "query/sql/parser/internal/nesting.h"
-#include "query/sql/parser/internal/parse_error.h"
 #include "query/sql/parser/internal/parse_piece.h"
 #include "query/sql/parser/internal/pg_tree.h"
 #include "query/sql/parser/internal/text_map.h"
@@ -22,8 +21,7 @@
 namespace helios::sql {
 namespace {
 
-// libpg_query recurses over the messages of the tree and asks for no bound. Nothing that recurses
-// over a syntax tree takes more stack than this for each message.
+// Nothing that recurses over a syntax tree takes more stack than this for each of its nodes.
 constexpr size_t kStackBytesPerMessage = 1024;
 
 bool IsSpace(char c) {
@@ -62,18 +60,19 @@ Status CheckText(std::string_view text, const TextMap& map, const ParseOptions& 
 namespace {
 
 // `begin_of_text`: where the text of the tree begins in the whole one, of which `map` is.
-Result<std::vector<RawStatement>> TranslateAll(const PgQuery__ParseResult& tree,
+Result<std::vector<RawStatement>> TranslateAll(pg::Nodes tree,
                                                std::string_view text, size_t begin_of_text,
                                                const TextMap& map, const ParseOptions& options) {
   std::vector<RawStatement> statements;
-  statements.reserve(tree.n_stmts);
+  statements.reserve(tree.size());
   Translator translator(map, begin_of_text, options.parameter_number_max);
-  for (size_t i = 0; i < tree.n_stmts; ++i) {
-    const PgQuery__RawStmt& raw = *tree.stmts[i];
-    const size_t begin = std::min(static_cast<size_t>(raw.stmt_location), text.size());
-    std::string_view slice = text.substr(begin);
-    if (raw.stmt_len > 0) slice = slice.substr(0, static_cast<size_t>(raw.stmt_len));
-    while (!slice.empty() && IsSpace(slice.front())) slice.remove_prefix(1);
+  size_t begin = 0;
+for (const pg::Node* node : tree) { const ::RawStmt& raw = *pg::As<::RawStmt>(node);// The grammar begins a statement at its first token. The comments before that belong to it here.
+const size_t end = raw.stmt_len > 0 ? static_cast<size_t>(raw.stmt_location) + static_cast<size_t>(raw.stmt_len) : text.size();
+begin = std::min(text.find_first_not_of("; \t\r\n", begin), static_cast<size_t>(raw.stmt_location));
+std::string_view slice = text.substr(begin, end - begin);
+begin = end;
+while (!slice.empty() && IsSpace(slice.front())) slice.remove_prefix(1);
     while (!slice.empty() && IsSpace(slice.back())) slice.remove_suffix(1);
 
     RawStatement& statement = statements.emplace_back();
@@ -88,8 +87,8 @@ Result<std::vector<RawStatement>> TranslateAll(const PgQuery__ParseResult& tree,
   return statements;
 }
 
-// About what libpg_query and protobuf-c allocate for a text. They cannot be stopped half-way, so
-// it is asked for before they begin.
+// About what the grammar allocates for a text. It cannot be stopped half-way, so this is asked
+// for before it begins.
 size_t EstimateParserBytes(std::string_view text) {
   constexpr size_t kSmallTextBytes = 32 << 10, kBytesPerToken = 200, kCopiesOfText = 4;
   if (text.size() < kSmallTextBytes) return 0;
@@ -106,13 +105,11 @@ Result<std::vector<RawStatement>> RunGrammar(std::string_view text, size_t begin
   const std::string_view piece = text.substr(begin, end - begin);
   const CountedBytes counted(EstimateParserBytes(piece));
   Result<std::vector<RawStatement>> statements = std::vector<RawStatement>();
-  const auto error =
-      pg::ReadTree(std::string(piece), options.cuts_names, [&](const PgQuery__ParseResult& tree) {
-        statements = TranslateAll(tree, piece, begin, map, options);
-      });
-  if (!error.has_value()) return statements;
-  const int shift = error->position > 0 ? map.CharOffset(static_cast<int64_t>(begin)) : 0;
-  return MakeParseError(error->message, error->position + shift, text, map);
+  Status read = pg::ReadTree(std::string(piece), {.cuts = options.cuts_names}, [&](const ::List* tree) {
+statements = TranslateAll(tree, piece, begin, map, options); });
+if (read.ok()) return statements;
+if (int& position = read.mutable_info().position; position > 0) position += map.CharOffset(static_cast<int64_t>(begin));
+return read;
 }
 
 }  // namespace
@@ -219,47 +216,22 @@ bool MayHaveLongIdentifier(std::string_view text) {
   return false;
 }
 
-// What an identifier token stands for: unquoted, or in lower case.
-std::string IdentifierOf(std::string_view token) {
-  std::string name;
-  const bool quoted = token.size() >= 2 && token.front() == '"';
-  for (size_t at = quoted ? 1 : 0; at < token.size() - (quoted ? 1 : 0); ++at) {
-    const char c = token[at];
-    if (quoted && c == '"') ++at;  // Doubled.
-    name.push_back(!quoted && c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c);
-  }
-  return name;
-}
 
-void FindLongIdentifiersIn(std::string_view text, std::vector<std::string>* names) {
-  const PgQueryScanResult scanned = pg_query_scan(std::string(text).c_str());
-  PgQuery__ScanResult* tokens =
-      scanned.error != nullptr
-          ? nullptr
-          : pg_query__scan_result__unpack(nullptr, scanned.pbuf.len,
-                                          reinterpret_cast<const uint8_t*>(scanned.pbuf.data));
-  for (size_t i = 0; tokens != nullptr && i < tokens->n_tokens; ++i) {
-    const PgQuery__ScanToken& token = *tokens->tokens[i];
-    if (token.token != PG_QUERY__TOKEN__IDENT) continue;
-    std::string name = IdentifierOf(text.substr(static_cast<size_t>(token.start),
-                                                static_cast<size_t>(token.end - token.start)));
-    if (name.size() > kIdentifierBytesMax) names->push_back(std::move(name));
-  }
-  if (tokens != nullptr) pg_query__scan_result__free_unpacked(tokens, nullptr);
-  pg_query_free_scan_result(scanned);
-}
+
+
 
 }  // namespace
 
 std::vector<std::string> FindLongIdentifiers(std::string_view text) {
   std::vector<std::string> names;
   if (!MayHaveLongIdentifier(text)) return names;
-  // The scanner's tokens take many times the room of the text.
+  // The grammar's trees take many times the room of the text.
   std::vector<size_t> ends = MeasureNesting(text, ParseOptions().nesting_depth_max).cuts;
   ends.push_back(text.size());
   size_t begin = 0;
   for (const size_t end : ends) {
-    FindLongIdentifiersIn(text.substr(begin, end - begin), &names);
+    // Whoever parses the text reports its error.
+(void)pg::ReadTree(std::string(text.substr(begin, end - begin)), {.long_names = &names}, [](const ::List*) {});
     begin = end;
   }
   return names;

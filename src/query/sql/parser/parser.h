@@ -1,4 +1,4 @@
-// SQL text in, syntax tree out. The grammar is PostgreSQL 15's own.
+// SQL text in, syntax tree out. The grammar is PostgreSQL 18's own.
 #pragma once
 
 #include <cstdint>

@@ -122,8 +122,8 @@ TEST(Parser, ScannerErrorsHaveTheirCodes) {
   EXPECT_EQ(ParseError("SELECT E'\\u12'").code(), ErrorCode::kInvalidEscapeSequence);
   EXPECT_EQ(ParseError("SELECT E'\\u12'").info().hint,
             "Unicode escapes must be \\uXXXX or \\UXXXXXXXX.");
-  EXPECT_EQ(ParseError("SELECT 1_000").info().message,
-            "trailing junk after numeric literal at or near \"1_000\"");
+  EXPECT_EQ(ParseError("SELECT 1abc").info().message,
+            "trailing junk after numeric literal at or near \"1abc\"");
   EXPECT_EQ(ParseError("CREATE TABLE t (CHECK (a) DEFERRABLE)").code(),
             ErrorCode::kFeatureNotSupported);
   EXPECT_EQ(ParseError("SELECT $65536").code(), ErrorCode::kUndefinedParameter);

@@ -8,10 +8,10 @@ namespace helios::sql {
 // libpg_query reads `date $1`, for those who look at statements without their constants.
 // PostgreSQL's own grammar has no parameter there: callers refuse the one that this finds. Null:
 // there is none.
-inline const PgQuery__ParamRef* ParameterIn(const pg::Node* node) {
-  return pg::CaseOf(node) == PG_QUERY__NODE__NODE_PARAM_REF ? node->param_ref : nullptr;
+inline const ::ParamRef* ParameterIn(const pg::Node* node) {
+  return pg::TagOf(node) == T_ParamRef ? pg::As<::ParamRef>(node) : nullptr;
 }
-inline Error MisplacedParameter(const PgQuery__ParamRef& parameter) {
+inline Error MisplacedParameter(const ::ParamRef& parameter) {
   return Error(ErrorCode::kSyntaxError)
       .Message("syntax error at or near \"${}\"", parameter.number);
 }

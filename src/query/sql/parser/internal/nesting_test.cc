@@ -2,57 +2,33 @@
 #include "query/sql/parser/internal/nesting.h"
 
 #include <gtest/gtest.h>
-#include <pg_query.h>
-#include <pg_query/pg_query.pb-c.h>
 
 #include <algorithm>
 #include <random>
 #include <string>
+#include "query/sql/parser/internal/grammar.h"
+
+// NOLINTNEXTLINE(readability-identifier-naming): of libpg_query.
+extern "C" char* pg_query_nodes_to_json(const void* statements);
 
 namespace helios::sql {
 namespace {
 
 constexpr int kNoLimit = 1 << 30;
 
-// Messages inside one another, which is what the reader of the grammar's tree recurses over.
-int MessageDepth(const ProtobufCMessage& message) {
-  const ProtobufCMessageDescriptor& type = *message.descriptor;
-  int deepest = 0;
-  for (unsigned i = 0; i < type.n_fields; ++i) {
-    const ProtobufCFieldDescriptor& field = type.fields[i];
-    if (field.type != PROTOBUF_C_TYPE_MESSAGE) continue;
-    const char* base = reinterpret_cast<const char*>(&message);
-    const void* place = base + field.offset;
-    if (field.label == PROTOBUF_C_LABEL_REPEATED) {
-      const size_t count = *reinterpret_cast<const size_t*>(base + field.quantifier_offset);
-      const auto* items = *static_cast<const ProtobufCMessage* const* const*>(place);
-      for (size_t item = 0; item < count; ++item) {
-        deepest = std::max(deepest, MessageDepth(*items[item]));
-      }
-      continue;
-    }
-    if ((field.flags & PROTOBUF_C_FIELD_FLAG_ONEOF) != 0 &&
-        *reinterpret_cast<const uint32_t*>(base + field.quantifier_offset) != field.id) {
-      continue;
-    }
-    const auto* inner = *static_cast<const ProtobufCMessage* const*>(place);
-    if (inner != nullptr) deepest = std::max(deepest, MessageDepth(*inner));
-  }
-  return deepest + 1;
-}
+
 
 // 0: the grammar refuses the text.
 int TreeDepth(const std::string& text) {
-  const PgQueryProtobufParseResult result = pg_query_parse_protobuf(text.c_str());
-  int depth = 0;
-  if (result.error == nullptr) {
-    PgQuery__ParseResult* tree = pg_query__parse_result__unpack(
-        nullptr, result.parse_tree.len, reinterpret_cast<const uint8_t*>(result.parse_tree.data));
-    depth = MessageDepth(tree->base);
-    pg_query__parse_result__free_unpacked(tree, nullptr);
-  }
-  pg_query_free_protobuf_parse_result(result);
-  return depth;
+  int deepest = 0;
+  const Status read = pg::ReadTree(text, {}, [&](const ::List* statements) {
+    int depth = 0;
+    for (const char c : std::string_view(pg_query_nodes_to_json(statements))) {
+      if (c == '{') deepest = std::max(deepest, ++depth);
+      if (c == '}') --depth;
+    }
+  });
+  return read.ok() ? deepest : 0;
 }
 
 int Measure(const std::string& text) { return MeasureNesting(text, kNoLimit).depth; }

@@ -1,38 +1,68 @@
-// Reads libpg_query's tree: short names for its types, and strings and lists without nulls.
+// Reads PostgreSQL's parse tree: nodes by their tags, and strings and lists without nulls.
 #pragma once
 
-#include <pg_query/pg_query.pb-c.h>
-
+#include <cstddef>
 #include <span>
-#include <string>
 #include <string_view>
+
+extern "C" {
+#include <postgres.h>
+// The others need that one first.
+#include <nodes/parsenodes.h>
+}
+
+// Macros of PostgreSQL that would change our code or the standard library's.
+#undef Max
+#undef Min
+#undef _
+#undef foreach
+#undef fprintf
+#undef gettext
+#undef dgettext
+#undef ngettext
+#undef dngettext
+#undef printf
+#undef qsort
+#undef snprintf
+#undef sprintf
+#undef strerror
+#undef vfprintf
+#undef vprintf
+#undef vsnprintf
+#undef vsprintf
 
 namespace helios::sql::pg {
 
-using Node = PgQuery__Node;
-using Nodes = std::span<Node* const>;
+using Node = ::Node;
+
+// The items of a list. PostgreSQL's empty list is null.
+struct Nodes : std::span<const Node* const> {
+  Nodes() = default;
+  Nodes(const ::List* list)  // NOLINT(google-explicit-constructor): a view, as string_view is.
+      : span(list != nullptr ? reinterpret_cast<const Node* const*>(list->elements) : nullptr,
+             static_cast<size_t>(list_length(list))) {}
+};
+static_assert(sizeof(::ListCell) == sizeof(void*));
 
 inline std::string_view Str(const char* text) { return text != nullptr ? text : ""; }
 
-// The node's case; NOT_SET for a null, which lists may hold.
-inline PgQuery__Node__NodeCase CaseOf(const Node* node) {
-  return node != nullptr ? node->node_case : PG_QUERY__NODE__NODE__NOT_SET;
-}
+// T_Invalid for a null, which lists may hold.
+inline ::NodeTag TagOf(const Node* node) { return node != nullptr ? node->type : T_Invalid; }
 
-inline bool IsSet(const Node* node) { return CaseOf(node) != PG_QUERY__NODE__NODE__NOT_SET; }
+// Requires: the node has the tag of T.
+template <typename T>
+const T* As(const Node* node) { return reinterpret_cast<const T*>(node); }
+template <typename T>
+const Node* NodeOf(const T* node) { return reinterpret_cast<const Node*>(node); }
 
 // The text of a String node, else nothing.
 inline std::string_view StringOf(const Node* node) {
-  return CaseOf(node) == PG_QUERY__NODE__NODE_STRING ? Str(node->string->sval) : "";
+  return TagOf(node) == T_String ? Str(As<::String>(node)->sval) : "";
 }
 
-inline Nodes ItemsOf(const Node* node) {
-  if (CaseOf(node) != PG_QUERY__NODE__NODE_LIST) return {};
-  return {node->list->items, node->list->n_items};
-}
+inline Nodes ItemsOf(const Node* node) { return TagOf(node) == T_List ? As<::List>(node) : nullptr; }
+
+// The Integer, Float, Boolean, String or BitString in a constant; null for NULL.
+inline const Node* ValueOf(const ::A_Const& constant) { return constant.isnull ? nullptr : &constant.val.node; }
 
 }  // namespace helios::sql::pg
-
-// The span of a repeated field.
-#define HELIOS_PG_LIST(message, field) \
-  ::helios::sql::pg::Nodes((message).field, (message).n_##field)

@@ -8,74 +8,74 @@ using namespace ast;  // NOLINT: every line here builds nodes of the tree.
 namespace {
 
 struct ActionName {
-  PgQuery__AlterTableType type;
+  ::AlterTableType type;
   AlterAction action;
   std::string_view word;
 };
 
 constexpr ActionName kActions[] = {
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AddColumn, AlterAction::kAddColumn, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropColumn, AlterAction::kDropColumn, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ColumnDefault, AlterAction::kSetDefault, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetNotNull, AlterAction::kSetNotNull, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropNotNull, AlterAction::kDropNotNull, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropExpression, AlterAction::kDropExpression, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetStatistics, AlterAction::kSetStatistics, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetOptions, AlterAction::kSetColumnOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ResetOptions, AlterAction::kResetColumnOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetStorage, AlterAction::kSetStorage, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetCompression, AlterAction::kSetCompression, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnType, AlterAction::kAlterType, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AddIdentity, AlterAction::kAddIdentity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetIdentity, AlterAction::kSetIdentity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropIdentity, AlterAction::kDropIdentity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AddConstraint, AlterAction::kAddConstraint, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AlterConstraint, AlterAction::kAlterConstraint, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ValidateConstraint, AlterAction::kValidateConstraint, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropConstraint, AlterAction::kDropConstraint, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ChangeOwner, AlterAction::kOwnerTo, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ClusterOn, AlterAction::kClusterOn, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropCluster, AlterAction::kSetWithoutCluster, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetLogged, AlterAction::kSetLogged, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetUnLogged, AlterAction::kSetUnlogged, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetAccessMethod, AlterAction::kSetAccessMethod, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetTableSpace, AlterAction::kSetTablespace, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_SetRelOptions, AlterAction::kSetOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ReplaceRelOptions, AlterAction::kSetOptions, "replace"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ResetRelOptions, AlterAction::kResetOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableTrig, AlterAction::kEnableTrigger, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableAlwaysTrig, AlterAction::kEnableTrigger, "always"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableReplicaTrig, AlterAction::kEnableTrigger, "replica"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableTrigAll, AlterAction::kEnableTrigger, "all"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableTrigUser, AlterAction::kEnableTrigger, "user"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableTrig, AlterAction::kDisableTrigger, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableTrigAll, AlterAction::kDisableTrigger, "all"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableTrigUser, AlterAction::kDisableTrigger, "user"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableRule, AlterAction::kEnableRule, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableAlwaysRule, AlterAction::kEnableRule, "always"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableReplicaRule, AlterAction::kEnableRule, "replica"},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableRule, AlterAction::kDisableRule, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AddInherit, AlterAction::kInherit, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropInherit, AlterAction::kNoInherit, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_GenericOptions, AlterAction::kForeignOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AlterColumnGenericOptions, AlterAction::kForeignOptions, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AddOf, AlterAction::kOf, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DropOf, AlterAction::kNotOf, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ReplicaIdentity, AlterAction::kReplicaIdentity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_EnableRowSecurity, AlterAction::kEnableRowSecurity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DisableRowSecurity, AlterAction::kDisableRowSecurity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_ForceRowSecurity, AlterAction::kForceRowSecurity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_NoForceRowSecurity, AlterAction::kNoForceRowSecurity, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_AttachPartition, AlterAction::kAttachPartition, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DetachPartition, AlterAction::kDetachPartition, ""},
-    {PG_QUERY__ALTER_TABLE_TYPE__AT_DetachPartitionFinalize, AlterAction::kDetachPartition,
+    {AT_AddColumn, AlterAction::kAddColumn, ""},
+    {AT_DropColumn, AlterAction::kDropColumn, ""},
+    {AT_ColumnDefault, AlterAction::kSetDefault, ""},
+    {AT_SetNotNull, AlterAction::kSetNotNull, ""},
+    {AT_DropNotNull, AlterAction::kDropNotNull, ""},
+    {AT_DropExpression, AlterAction::kDropExpression, ""},
+    {AT_SetStatistics, AlterAction::kSetStatistics, ""},
+    {AT_SetOptions, AlterAction::kSetColumnOptions, ""},
+    {AT_ResetOptions, AlterAction::kResetColumnOptions, ""},
+    {AT_SetStorage, AlterAction::kSetStorage, ""},
+    {AT_SetCompression, AlterAction::kSetCompression, ""},
+    {AT_AlterColumnType, AlterAction::kAlterType, ""},
+    {AT_AddIdentity, AlterAction::kAddIdentity, ""},
+    {AT_SetIdentity, AlterAction::kSetIdentity, ""},
+    {AT_DropIdentity, AlterAction::kDropIdentity, ""},
+    {AT_AddConstraint, AlterAction::kAddConstraint, ""},
+    {AT_AlterConstraint, AlterAction::kAlterConstraint, ""},
+    {AT_ValidateConstraint, AlterAction::kValidateConstraint, ""},
+    {AT_DropConstraint, AlterAction::kDropConstraint, ""},
+    {AT_ChangeOwner, AlterAction::kOwnerTo, ""},
+    {AT_ClusterOn, AlterAction::kClusterOn, ""},
+    {AT_DropCluster, AlterAction::kSetWithoutCluster, ""},
+    {AT_SetLogged, AlterAction::kSetLogged, ""},
+    {AT_SetUnLogged, AlterAction::kSetUnlogged, ""},
+    {AT_SetAccessMethod, AlterAction::kSetAccessMethod, ""},
+    {AT_SetTableSpace, AlterAction::kSetTablespace, ""},
+    {AT_SetRelOptions, AlterAction::kSetOptions, ""},
+    {AT_ReplaceRelOptions, AlterAction::kSetOptions, "replace"},
+    {AT_ResetRelOptions, AlterAction::kResetOptions, ""},
+    {AT_EnableTrig, AlterAction::kEnableTrigger, ""},
+    {AT_EnableAlwaysTrig, AlterAction::kEnableTrigger, "always"},
+    {AT_EnableReplicaTrig, AlterAction::kEnableTrigger, "replica"},
+    {AT_EnableTrigAll, AlterAction::kEnableTrigger, "all"},
+    {AT_EnableTrigUser, AlterAction::kEnableTrigger, "user"},
+    {AT_DisableTrig, AlterAction::kDisableTrigger, ""},
+    {AT_DisableTrigAll, AlterAction::kDisableTrigger, "all"},
+    {AT_DisableTrigUser, AlterAction::kDisableTrigger, "user"},
+    {AT_EnableRule, AlterAction::kEnableRule, ""},
+    {AT_EnableAlwaysRule, AlterAction::kEnableRule, "always"},
+    {AT_EnableReplicaRule, AlterAction::kEnableRule, "replica"},
+    {AT_DisableRule, AlterAction::kDisableRule, ""},
+    {AT_AddInherit, AlterAction::kInherit, ""},
+    {AT_DropInherit, AlterAction::kNoInherit, ""},
+    {AT_GenericOptions, AlterAction::kForeignOptions, ""},
+    {AT_AlterColumnGenericOptions, AlterAction::kForeignOptions, ""},
+    {AT_AddOf, AlterAction::kOf, ""},
+    {AT_DropOf, AlterAction::kNotOf, ""},
+    {AT_ReplicaIdentity, AlterAction::kReplicaIdentity, ""},
+    {AT_EnableRowSecurity, AlterAction::kEnableRowSecurity, ""},
+    {AT_DisableRowSecurity, AlterAction::kDisableRowSecurity, ""},
+    {AT_ForceRowSecurity, AlterAction::kForceRowSecurity, ""},
+    {AT_NoForceRowSecurity, AlterAction::kNoForceRowSecurity, ""},
+    {AT_AttachPartition, AlterAction::kAttachPartition, ""},
+    {AT_DetachPartition, AlterAction::kDetachPartition, ""},
+    {AT_DetachPartitionFinalize, AlterAction::kDetachPartition,
      "finalize"},
 };
 
-std::string_view ReplicaIdentityWord(std::string_view letter) {
-  if (letter == "n") return "nothing";
-  if (letter == "f") return "full";
-  if (letter == "i") return "index";
+std::string_view ReplicaIdentityWord(char letter) {
+  if (letter == 'n') return "nothing";
+  if (letter == 'f') return "full";
+  if (letter == 'i') return "index";
   return "default";
 }
 
@@ -85,7 +85,7 @@ bool IsAddOf(AlterAction action) {
 
 }  // namespace
 
-AlterCommand Translator::Command(const PgQuery__AlterTableCmd& node) {
+AlterCommand Translator::Command(const ::AlterTableCmd& node) {
   AlterCommand command;
   const ActionName* found = nullptr;
   for (const ActionName& entry : kActions) {
@@ -106,36 +106,48 @@ AlterCommand Translator::Command(const PgQuery__AlterTableCmd& node) {
   return command;
 }
 
-void Translator::CommandDefinition(const PgQuery__AlterTableCmd& node, AlterCommand& command) {
+void Translator::CommandDefinition(const ::AlterTableCmd& node, AlterCommand& command) {
   const Node* def = node.def;
-  switch (pg::CaseOf(def)) {
-    case PG_QUERY__NODE__NODE__NOT_SET:
+  switch (pg::TagOf(def)) {
+    case T_Invalid:
       if (command.action == AlterAction::kSetDefault) command.action = AlterAction::kDropDefault;
+if (command.action == AlterAction::kSetStatistics) command.number = -1;  // DEFAULT
+
       return;
-    case PG_QUERY__NODE__NODE_COLUMN_DEF:
-      command.column = std::make_unique<ColumnDefinition>(Column(*def->column_def));
+    case T_ColumnDef:
+      command.column = std::make_unique<ColumnDefinition>(Column(*pg::As<::ColumnDef>(def)));
       if (command.action == AlterAction::kAlterType) {
-        command.expr = Expression(def->column_def->raw_default);
+        command.expr = Expression(pg::As<::ColumnDef>(def)->raw_default);
         command.column->name = command.name;
       }
       return;
-    case PG_QUERY__NODE__NODE_CONSTRAINT:
-      command.constraint = std::make_unique<Constraint>(ConstraintOf(*def->constraint));
+    case T_Constraint:
+      command.constraint = std::make_unique<Constraint>(ConstraintOf(*pg::As<::Constraint>(def)));
       return;
-    case PG_QUERY__NODE__NODE_RANGE_VAR:
-      command.relation = Relation(def->range_var);
+    case T_ATAlterConstraint: {
+const ::ATAlterConstraint& change = *pg::As<::ATAlterConstraint>(def);
+if (change.alterInheritability) Unsupported("ALTER CONSTRAINT ... INHERIT", -1);
+if (change.alterEnforceability) Unsupported("ALTER CONSTRAINT ... ENFORCED", -1);
+command.constraint = std::make_unique<Constraint>();
+command.constraint->name = pg::Str(change.conname);
+command.constraint->deferrable = change.deferrable;
+command.constraint->initially_deferred = change.initdeferred;
+return;
+}
+case T_RangeVar:
+      command.relation = Relation(pg::As<::RangeVar>(def));
       return;
-    case PG_QUERY__NODE__NODE_TYPE_NAME:
-      command.of_type = std::make_unique<TypeName>(Type(def->type_name));
+    case T_TypeName:
+      command.of_type = std::make_unique<TypeName>(Type(pg::As<::TypeName>(def)));
       return;
-    case PG_QUERY__NODE__NODE_PARTITION_CMD:
-      command.relation = Relation(def->partition_cmd->name);
-      command.bound = Bound(def->partition_cmd->bound);
-      command.concurrently = def->partition_cmd->concurrent;
+    case T_PartitionCmd:
+      command.relation = Relation(pg::As<::PartitionCmd>(def)->name);
+      command.bound = Bound(pg::As<::PartitionCmd>(def)->bound);
+      command.concurrently = pg::As<::PartitionCmd>(def)->concurrent;
       return;
-    case PG_QUERY__NODE__NODE_REPLICA_IDENTITY_STMT:
-      command.word = ReplicaIdentityWord(pg::Str(def->replica_identity_stmt->identity_type));
-      command.name = pg::Str(def->replica_identity_stmt->name);
+    case T_ReplicaIdentityStmt:
+      command.word = ReplicaIdentityWord(pg::As<::ReplicaIdentityStmt>(def)->identity_type);
+      command.name = pg::Str(pg::As<::ReplicaIdentityStmt>(def)->name);
       return;
     default:
       break;
@@ -145,7 +157,7 @@ void Translator::CommandDefinition(const PgQuery__AlterTableCmd& node, AlterComm
       command.expr = Expression(def);
       return;
     case AlterAction::kSetStatistics:
-      if (pg::CaseOf(def) == PG_QUERY__NODE__NODE_INTEGER) command.number = def->integer->ival;
+      if (pg::TagOf(def) == T_Integer) command.number = pg::As<::Integer>(def)->ival;
       return;
     case AlterAction::kSetStorage:
     case AlterAction::kSetCompression:
@@ -157,43 +169,44 @@ void Translator::CommandDefinition(const PgQuery__AlterTableCmd& node, AlterComm
   }
 }
 
-StatementPtr Translator::AlterTable(const PgQuery__AlterTableStmt& node) {
+StatementPtr Translator::AlterTable(const ::AlterTableStmt& node) {
   auto alter = std::make_unique<AlterTableStatement>();
   alter->object_type = ObjectTypeOf(node.objtype);
   alter->relation = Relation(node.relation);
   alter->if_exists = node.missing_ok;
-  for (const Node* command : HELIOS_PG_LIST(node, cmds)) {
-    if (pg::CaseOf(command) != PG_QUERY__NODE__NODE_ALTER_TABLE_CMD) continue;
-    alter->commands.push_back(Command(*command->alter_table_cmd));
+  for (const Node* command : Nodes(node.cmds)) {
+    if (pg::TagOf(command) != T_AlterTableCmd) continue;
+    if (pg::As<::AlterTableCmd>(command)->subtype == AT_DropOids) continue;  // No table has any.
+alter->commands.push_back(Command(*pg::As<::AlterTableCmd>(command)));
   }
   return alter;
 }
 
-StatementPtr Translator::Drop(const PgQuery__DropStmt& node) {
+StatementPtr Translator::Drop(const ::DropStmt& node) {
   auto drop = std::make_unique<DropStatement>();
-  drop->object_type = ObjectTypeOf(node.remove_type);
-  drop->objects = Objects(HELIOS_PG_LIST(node, objects));
+  drop->object_type = ObjectTypeOf(node.removeType);
+  drop->objects = Objects(node.objects);
   drop->if_exists = node.missing_ok;
   drop->concurrently = node.concurrent;
   drop->behavior = Behavior(node.behavior);
   return drop;
 }
 
-StatementPtr Translator::Rename(const PgQuery__RenameStmt& node) {
+StatementPtr Translator::Rename(const ::RenameStmt& node) {
   auto rename = std::make_unique<RenameStatement>();
-  rename->object_type = ObjectTypeOf(node.rename_type);
-  if (node.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_COLUMN ||
-      node.rename_type == PG_QUERY__OBJECT_TYPE__OBJECT_ATTRIBUTE) {
-    rename->relation_type = ObjectTypeOf(node.relation_type);
+  rename->object_type = ObjectTypeOf(node.renameType);
+  if (node.renameType == OBJECT_COLUMN ||
+      node.renameType == OBJECT_ATTRIBUTE) {
+    rename->relation_type = ObjectTypeOf(node.relationType);
   }
   rename->relation = Relation(node.relation);
-  if (pg::IsSet(node.object)) {
+  if (node.object != nullptr) {
     rename->object = Object(node.object);
   } else if (node.relation == nullptr) {
     // Databases, roles, tablespaces: the old name stands where parts of relations do.
     rename->object.names.emplace_back(pg::Str(node.subname));
   }
-  if (node.relation != nullptr || pg::IsSet(node.object)) rename->part = pg::Str(node.subname);
+  if (node.relation != nullptr || node.object != nullptr) rename->part = pg::Str(node.subname);
   rename->new_name = pg::Str(node.newname);
   rename->behavior = Behavior(node.behavior);
   rename->if_exists = node.missing_ok;
@@ -201,46 +214,46 @@ StatementPtr Translator::Rename(const PgQuery__RenameStmt& node) {
 }
 
 StatementPtr Translator::AlterStatement(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_ALTER_TABLE_STMT:
-      return AlterTable(*node->alter_table_stmt);
-    case PG_QUERY__NODE__NODE_DROP_STMT:
-      return Drop(*node->drop_stmt);
-    case PG_QUERY__NODE__NODE_RENAME_STMT:
-      return Rename(*node->rename_stmt);
-    case PG_QUERY__NODE__NODE_ALTER_OWNER_STMT: {
-      const PgQuery__AlterOwnerStmt& source = *node->alter_owner_stmt;
+  switch (pg::TagOf(node)) {
+    case T_AlterTableStmt:
+      return AlterTable(*pg::As<::AlterTableStmt>(node));
+    case T_DropStmt:
+      return Drop(*pg::As<::DropStmt>(node));
+    case T_RenameStmt:
+      return Rename(*pg::As<::RenameStmt>(node));
+    case T_AlterOwnerStmt: {
+      const ::AlterOwnerStmt& source = *pg::As<::AlterOwnerStmt>(node);
       auto alter = std::make_unique<AlterOwnerStatement>();
-      alter->object_type = ObjectTypeOf(source.object_type);
+      alter->object_type = ObjectTypeOf(source.objectType);
       alter->object = Object(source.object);
       alter->owner = Role(source.newowner);
       return alter;
     }
-    case PG_QUERY__NODE__NODE_ALTER_OBJECT_SCHEMA_STMT: {
-      const PgQuery__AlterObjectSchemaStmt& source = *node->alter_object_schema_stmt;
+    case T_AlterObjectSchemaStmt: {
+      const ::AlterObjectSchemaStmt& source = *pg::As<::AlterObjectSchemaStmt>(node);
       auto alter = std::make_unique<AlterObjectSchemaStatement>();
-      alter->object_type = ObjectTypeOf(source.object_type);
+      alter->object_type = ObjectTypeOf(source.objectType);
       alter->relation = Relation(source.relation);
-      if (pg::IsSet(source.object)) alter->object = Object(source.object);
+      if (source.object != nullptr) alter->object = Object(source.object);
       alter->new_schema = pg::Str(source.newschema);
       alter->if_exists = source.missing_ok;
       return alter;
     }
-    case PG_QUERY__NODE__NODE_COMMENT_STMT: {
+    case T_CommentStmt: {
       auto comment = std::make_unique<CommentStatement>();
-      comment->object_type = ObjectTypeOf(node->comment_stmt->objtype);
-      comment->object = Object(node->comment_stmt->object);
-      comment->text = pg::Str(node->comment_stmt->comment);
+      comment->object_type = ObjectTypeOf(pg::As<::CommentStmt>(node)->objtype);
+      comment->object = Object(pg::As<::CommentStmt>(node)->object);
+      comment->text = pg::Str(pg::As<::CommentStmt>(node)->comment);
       comment->is_null = comment->text.empty();
       return comment;
     }
-    case PG_QUERY__NODE__NODE_TRUNCATE_STMT: {
+    case T_TruncateStmt: {
       auto truncate = std::make_unique<TruncateStatement>();
-      for (const Node* relation : HELIOS_PG_LIST(*node->truncate_stmt, relations)) {
+      for (const Node* relation : Nodes(pg::As<::TruncateStmt>(node)->relations)) {
         truncate->relations.push_back(RelationOf(relation));
       }
-      truncate->restart_identity = node->truncate_stmt->restart_seqs;
-      truncate->behavior = Behavior(node->truncate_stmt->behavior);
+      truncate->restart_identity = pg::As<::TruncateStmt>(node)->restart_seqs;
+      truncate->behavior = Behavior(pg::As<::TruncateStmt>(node)->behavior);
       return truncate;
     }
     default:

@@ -15,35 +15,35 @@ ExprList Translator::Expressions(Nodes nodes) {
 
 ExprPtr Translator::Expression(const Node* node) {
   if (IsTooDeep()) return nullptr;
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE__NOT_SET:
+  switch (pg::TagOf(node)) {
+    case T_Invalid:
       return nullptr;
-    case PG_QUERY__NODE__NODE_A_CONST:
-      return ConstantOf(*node->a_const);
-    case PG_QUERY__NODE__NODE_COLUMN_REF:
-      return ColumnOf(*node->column_ref);
-    case PG_QUERY__NODE__NODE_PARAM_REF:
-      return ParameterOf(*node->param_ref);
-    case PG_QUERY__NODE__NODE_A_EXPR:
-      return OperatorOf(*node->a_expr);
-    case PG_QUERY__NODE__NODE_FUNC_CALL:
-      return FunctionOf(*node->func_call);
-    case PG_QUERY__NODE__NODE_TYPE_CAST:
-      return CastOf(*node->type_cast);
-    case PG_QUERY__NODE__NODE_SUB_LINK:
-      return SubqueryOf(*node->sub_link);
-    case PG_QUERY__NODE__NODE_CASE_EXPR:
-      return CaseExprOf(*node->case_expr);
-    case PG_QUERY__NODE__NODE_A_INDIRECTION:
-      return IndirectionOf(*node->a_indirection);
-    case PG_QUERY__NODE__NODE_SQLVALUE_FUNCTION:
-      return SqlValueOf(*node->sqlvalue_function);
-    case PG_QUERY__NODE__NODE_BOOL_EXPR: {
-      const PgQuery__BoolExpr& source = *node->bool_expr;
+    case T_A_Const:
+      return ConstantOf(*pg::As<::A_Const>(node));
+    case T_ColumnRef:
+      return ColumnOf(*pg::As<::ColumnRef>(node));
+    case T_ParamRef:
+      return ParameterOf(*pg::As<::ParamRef>(node));
+    case T_A_Expr:
+      return OperatorOf(*pg::As<::A_Expr>(node));
+    case T_FuncCall:
+      return FunctionOf(*pg::As<::FuncCall>(node));
+    case T_TypeCast:
+      return CastOf(*pg::As<::TypeCast>(node));
+    case T_SubLink:
+      return SubqueryOf(*pg::As<::SubLink>(node));
+    case T_CaseExpr:
+      return CaseExprOf(*pg::As<::CaseExpr>(node));
+    case T_A_Indirection:
+      return IndirectionOf(*pg::As<::A_Indirection>(node));
+    case T_SQLValueFunction:
+      return SqlValueOf(*pg::As<::SQLValueFunction>(node));
+    case T_BoolExpr: {
+      const ::BoolExpr& source = *pg::As<::BoolExpr>(node);
       auto expr = std::make_unique<Boolean>();
-      if (source.boolop == PG_QUERY__BOOL_EXPR_TYPE__OR_EXPR) expr->op = BooleanOp::kOr;
-      if (source.boolop == PG_QUERY__BOOL_EXPR_TYPE__NOT_EXPR) expr->op = BooleanOp::kNot;
-      expr->args = Expressions(HELIOS_PG_LIST(source, args));
+      if (source.boolop == OR_EXPR) expr->op = BooleanOp::kOr;
+      if (source.boolop == NOT_EXPR) expr->op = BooleanOp::kNot;
+      expr->args = Expressions(source.args);
       expr->location = At(source.location);
       return expr;
     }
@@ -52,30 +52,30 @@ ExprPtr Translator::Expression(const Node* node) {
   }
 }
 
-ExprPtr Translator::ConstantOf(const PgQuery__AConst& node) {
+ExprPtr Translator::ConstantOf(const ::A_Const& node) {
   auto constant = std::make_unique<Constant>();
   constant->location = At(node.location);
   if (node.isnull) return constant;
-  switch (node.val_case) {
-    case PG_QUERY__A__CONST__VAL_IVAL:
+  switch (node.val.node.type) {
+    case T_Integer:
       constant->constant_kind = ConstantKind::kInteger;
-      constant->int_value = node.ival->ival;
+      constant->int_value = node.val.ival.ival;
       break;
-    case PG_QUERY__A__CONST__VAL_FVAL:
+    case T_Float:
       constant->constant_kind = ConstantKind::kFloat;
-      constant->text = pg::Str(node.fval->fval);
+      constant->text = pg::Str(node.val.fval.fval);
       break;
-    case PG_QUERY__A__CONST__VAL_BOOLVAL:
+    case T_Boolean:
       constant->constant_kind = ConstantKind::kBoolean;
-      constant->bool_value = node.boolval->boolval;
+      constant->bool_value = node.val.boolval.boolval;
       break;
-    case PG_QUERY__A__CONST__VAL_SVAL:
+    case T_String:
       constant->constant_kind = ConstantKind::kString;
-      constant->text = pg::Str(node.sval->sval);
+      constant->text = pg::Str(node.val.sval.sval);
       break;
-    case PG_QUERY__A__CONST__VAL_BSVAL:
+    case T_BitString:
       constant->constant_kind = ConstantKind::kBitString;
-      constant->text = pg::Str(node.bsval->bsval);
+      constant->text = pg::Str(node.val.bsval.bsval);
       break;
     default:
       break;
@@ -83,11 +83,11 @@ ExprPtr Translator::ConstantOf(const PgQuery__AConst& node) {
   return constant;
 }
 
-ExprPtr Translator::ColumnOf(const PgQuery__ColumnRef& node) {
+ExprPtr Translator::ColumnOf(const ::ColumnRef& node) {
   auto column = std::make_unique<ColumnRef>();
   column->location = At(node.location);
-  for (const Node* field : HELIOS_PG_LIST(node, fields)) {
-    if (pg::CaseOf(field) == PG_QUERY__NODE__NODE_A_STAR) {
+  for (const Node* field : Nodes(node.fields)) {
+    if (pg::TagOf(field) == T_A_Star) {
       column->star = true;
     } else {
       column->names.emplace_back(pg::StringOf(field));
@@ -96,7 +96,7 @@ ExprPtr Translator::ColumnOf(const PgQuery__ColumnRef& node) {
   return column;
 }
 
-ExprPtr Translator::ParameterOf(const PgQuery__ParamRef& node) {
+ExprPtr Translator::ParameterOf(const ::ParamRef& node) {
   if (node.number < 1 || node.number > parameter_number_max_) {
     Fail(Error(ErrorCode::kUndefinedParameter).Message("there is no parameter ${}", node.number),
          node.location);
@@ -107,38 +107,38 @@ ExprPtr Translator::ParameterOf(const PgQuery__ParamRef& node) {
   return parameter;
 }
 
-ExprPtr Translator::OperatorOf(const PgQuery__AExpr& node) {
-  const Nodes name = HELIOS_PG_LIST(node, name);
+ExprPtr Translator::OperatorOf(const ::A_Expr& node) {
+  const Nodes name = node.name;
   const std::string_view op = name.empty() ? "" : pg::StringOf(name.back());
   ExprPtr result;
   switch (node.kind) {
-    case PG_QUERY__A__EXPR__KIND__AEXPR_OP_ANY:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_OP_ALL: {
+    case AEXPR_OP_ANY:
+    case AEXPR_OP_ALL: {
       auto expr = std::make_unique<Quantified>();
       expr->op = Names(name);
-      expr->all = node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_OP_ALL;
+      expr->all = node.kind == AEXPR_OP_ALL;
       expr->left = Expression(node.lexpr);
       expr->right = Expression(node.rexpr);
       result = std::move(expr);
       break;
     }
-    case PG_QUERY__A__EXPR__KIND__AEXPR_DISTINCT:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_NOT_DISTINCT: {
+    case AEXPR_DISTINCT:
+    case AEXPR_NOT_DISTINCT: {
       auto expr = std::make_unique<IsDistinct>();
-      expr->negated = node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_DISTINCT;
+      expr->negated = node.kind == AEXPR_NOT_DISTINCT;
       expr->left = Expression(node.lexpr);
       expr->right = Expression(node.rexpr);
       result = std::move(expr);
       break;
     }
-    case PG_QUERY__A__EXPR__KIND__AEXPR_NULLIF: {
+    case AEXPR_NULLIF: {
       auto expr = std::make_unique<NullIf>();
       expr->left = Expression(node.lexpr);
       expr->right = Expression(node.rexpr);
       result = std::move(expr);
       break;
     }
-    case PG_QUERY__A__EXPR__KIND__AEXPR_IN: {
+    case AEXPR_IN: {
       auto expr = std::make_unique<In>();
       expr->negated = op == "<>";
       expr->operand = Expression(node.lexpr);
@@ -146,15 +146,15 @@ ExprPtr Translator::OperatorOf(const PgQuery__AExpr& node) {
       result = std::move(expr);
       break;
     }
-    case PG_QUERY__A__EXPR__KIND__AEXPR_LIKE:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_ILIKE:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_SIMILAR:
+    case AEXPR_LIKE:
+    case AEXPR_ILIKE:
+    case AEXPR_SIMILAR:
       result = LikeOf(node);
       break;
-    case PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN_SYM:
-    case PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM:
+    case AEXPR_BETWEEN:
+    case AEXPR_NOT_BETWEEN:
+    case AEXPR_BETWEEN_SYM:
+    case AEXPR_NOT_BETWEEN_SYM:
       result = BetweenOf(node);
       break;
     default: {
@@ -170,19 +170,19 @@ ExprPtr Translator::OperatorOf(const PgQuery__AExpr& node) {
   return result;
 }
 
-ExprPtr Translator::LikeOf(const PgQuery__AExpr& node) {
+ExprPtr Translator::LikeOf(const ::A_Expr& node) {
   auto like = std::make_unique<Like>();
-  if (node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_ILIKE) like->like_kind = LikeKind::kILike;
-  if (node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_SIMILAR) like->like_kind = LikeKind::kSimilar;
-  const Nodes name = HELIOS_PG_LIST(node, name);
+  if (node.kind == AEXPR_ILIKE) like->like_kind = LikeKind::kILike;
+  if (node.kind == AEXPR_SIMILAR) like->like_kind = LikeKind::kSimilar;
+  const Nodes name = node.name;
   like->negated = !name.empty() && pg::StringOf(name.back()).starts_with('!');
   like->operand = Expression(node.lexpr);
   // The grammar wraps the pattern in like_escape(pattern, escape) or similar_to_escape(...).
-  const bool is_call = pg::CaseOf(node.rexpr) == PG_QUERY__NODE__NODE_FUNC_CALL;
+  const bool is_call = pg::TagOf(node.rexpr) == T_FuncCall;
   if (is_call) {
-    const PgQuery__FuncCall& call = *node.rexpr->func_call;
-    const NameList names = Names(HELIOS_PG_LIST(call, funcname));
-    const Nodes args = HELIOS_PG_LIST(call, args);
+    const ::FuncCall& call = *pg::As<::FuncCall>(node.rexpr);
+    const NameList names = Names(call.funcname);
+    const Nodes args = call.args;
     const bool wraps =
         names.size() == 2 && names[0] == "pg_catalog" &&
         names[1] == (like->like_kind == LikeKind::kSimilar ? "similar_to_escape" : "like_escape");
@@ -196,12 +196,10 @@ ExprPtr Translator::LikeOf(const PgQuery__AExpr& node) {
   return like;
 }
 
-ExprPtr Translator::BetweenOf(const PgQuery__AExpr& node) {
+ExprPtr Translator::BetweenOf(const ::A_Expr& node) {
   auto between = std::make_unique<Between>();
-  between->negated = node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN ||
-                     node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
-  between->symmetric = node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_BETWEEN_SYM ||
-                       node.kind == PG_QUERY__A__EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
+  between->negated = node.kind == AEXPR_NOT_BETWEEN || node.kind == AEXPR_NOT_BETWEEN_SYM;
+  between->symmetric = node.kind == AEXPR_BETWEEN_SYM || node.kind == AEXPR_NOT_BETWEEN_SYM;
   between->operand = Expression(node.lexpr);
   const Nodes bounds = pg::ItemsOf(node.rexpr);
   HELIOS_CHECK(bounds.size() == 2);
@@ -210,24 +208,24 @@ ExprPtr Translator::BetweenOf(const PgQuery__AExpr& node) {
   return between;
 }
 
-SortDirection Translator::Direction(PgQuery__SortByDir direction) {
+SortDirection Translator::Direction(::SortByDir direction) {
   switch (direction) {
-    case PG_QUERY__SORT_BY_DIR__SORTBY_ASC:
+    case SORTBY_ASC:
       return SortDirection::kAscending;
-    case PG_QUERY__SORT_BY_DIR__SORTBY_DESC:
+    case SORTBY_DESC:
       return SortDirection::kDescending;
-    case PG_QUERY__SORT_BY_DIR__SORTBY_USING:
+    case SORTBY_USING:
       return SortDirection::kUsing;
     default:
       return SortDirection::kDefault;
   }
 }
 
-NullsOrder Translator::Nulls(PgQuery__SortByNulls nulls) {
+NullsOrder Translator::Nulls(::SortByNulls nulls) {
   switch (nulls) {
-    case PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_FIRST:
+    case SORTBY_NULLS_FIRST:
       return NullsOrder::kFirst;
-    case PG_QUERY__SORT_BY_NULLS__SORTBY_NULLS_LAST:
+    case SORTBY_NULLS_LAST:
       return NullsOrder::kLast;
     default:
       return NullsOrder::kDefault;
@@ -236,12 +234,12 @@ NullsOrder Translator::Nulls(PgQuery__SortByNulls nulls) {
 
 SortItem Translator::Sort(const Node* node) {
   SortItem item;
-  if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_SORT_BY) return item;
-  const PgQuery__SortBy& sort = *node->sort_by;
+  if (pg::TagOf(node) != T_SortBy) return item;
+  const ::SortBy& sort = *pg::As<::SortBy>(node);
   item.expr = Expression(sort.node);
   item.direction = Direction(sort.sortby_dir);
   item.nulls = Nulls(sort.sortby_nulls);
-  item.using_op = Names(HELIOS_PG_LIST(sort, use_op));
+  item.using_op = Names(sort.useOp);
   item.location = At(sort.location);
   return item;
 }
@@ -274,14 +272,14 @@ FrameBoundKind BoundKind(int options, int unbounded_preceding, int preceding, in
 
 }  // namespace
 
-WindowSpec Translator::Window(const PgQuery__WindowDef& node) {
+WindowSpec Translator::Window(const ::WindowDef& node) {
   WindowSpec window;
   window.name = pg::Str(node.name);
   window.base_window = pg::Str(node.refname);
-  window.partition_by = Expressions(HELIOS_PG_LIST(node, partition_clause));
-  window.order_by = Sorts(HELIOS_PG_LIST(node, order_clause));
+  window.partition_by = Expressions(node.partitionClause);
+  window.order_by = Sorts(node.orderClause);
   window.location = At(node.location);
-  const int options = node.frame_options;
+  const int options = node.frameOptions;
   window.has_frame = (options & kFrameNonDefault) != 0;
   if (!window.has_frame) return window;
   window.between = (options & kFrameBetween) != 0;
@@ -291,29 +289,29 @@ WindowSpec Translator::Window(const PgQuery__WindowDef& node) {
                                  kStartOffsetFollowing, kStartUnboundedFollowing);
   window.end.bound = BoundKind(options, kEndUnboundedPreceding, kEndOffsetPreceding,
                                kEndOffsetFollowing, kEndUnboundedFollowing);
-  window.start.offset = Expression(node.start_offset);
-  window.end.offset = Expression(node.end_offset);
+  window.start.offset = Expression(node.startOffset);
+  window.end.offset = Expression(node.endOffset);
   if ((options & kExcludeCurrentRow) != 0) window.exclusion = FrameExclusion::kCurrentRow;
   if ((options & kExcludeGroup) != 0) window.exclusion = FrameExclusion::kGroup;
   if ((options & kExcludeTies) != 0) window.exclusion = FrameExclusion::kTies;
   return window;
 }
 
-ExprPtr Translator::FunctionOf(const PgQuery__FuncCall& node) {
+ExprPtr Translator::FunctionOf(const ::FuncCall& node) {
   auto call = std::make_unique<FunctionCall>();
-  call->name = Names(HELIOS_PG_LIST(node, funcname));
-  call->args = Expressions(HELIOS_PG_LIST(node, args));
+  call->name = Names(node.funcname);
+  call->args = Expressions(node.args);
   call->star = node.agg_star;
   call->distinct = node.agg_distinct;
   call->variadic = node.func_variadic;
   call->within_group = node.agg_within_group;
-  call->sql_syntax = node.funcformat == PG_QUERY__COERCION_FORM__COERCE_SQL_SYNTAX;
+  call->sql_syntax = node.funcformat == COERCE_SQL_SYNTAX;
   if (call->sql_syntax && call->name.back() == "extract") {
-    if (const auto* parameter = ParameterIn(node.args[0])) {
+    if (const auto* parameter = ParameterIn(Nodes(node.args)[0])) {
       Fail(MisplacedParameter(*parameter), parameter->location);
     }
   }
-  call->order_by = Sorts(HELIOS_PG_LIST(node, agg_order));
+  call->order_by = Sorts(node.agg_order);
   call->filter = Expression(node.agg_filter);
   if (node.over != nullptr) {
     call->over = std::make_unique<WindowSpec>(Window(*node.over));

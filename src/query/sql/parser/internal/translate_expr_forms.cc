@@ -6,36 +6,30 @@ namespace helios::sql {
 
 using namespace ast;  // NOLINT: every line here builds nodes of the tree.
 
-ExprPtr Translator::CastOf(const PgQuery__TypeCast& node) {
-  // The grammar writes TRUE as a cast of a constant at no place.
-  const bool is_constant = pg::CaseOf(node.arg) == PG_QUERY__NODE__NODE_A_CONST;
-  if (is_constant && node.location < 0 &&
-      node.arg->a_const->val_case == PG_QUERY__A__CONST__VAL_BOOLVAL) {
-    return ConstantOf(*node.arg->a_const);
-  }
+ExprPtr Translator::CastOf(const ::TypeCast& node) {
   // Only a type before its literal has no place of its own: date '2020-01-01'.
   const auto* parameter = node.location < 0 ? ParameterIn(node.arg) : nullptr;
   if (parameter != nullptr) Fail(MisplacedParameter(*parameter), parameter->location);
   auto cast = std::make_unique<Cast>();
   cast->operand = Expression(node.arg);
-  cast->type = Type(node.type_name);
+  cast->type = Type(node.typeName);
   cast->location = At(node.location);
   return cast;
 }
 
-ExprPtr Translator::SubqueryOf(const PgQuery__SubLink& node) {
+ExprPtr Translator::SubqueryOf(const ::SubLink& node) {
   auto subquery = std::make_unique<Subquery>();
-  switch (node.sub_link_type) {
-    case PG_QUERY__SUB_LINK_TYPE__EXISTS_SUBLINK:
+  switch (node.subLinkType) {
+    case EXISTS_SUBLINK:
       subquery->subquery_kind = SubqueryKind::kExists;
       break;
-    case PG_QUERY__SUB_LINK_TYPE__ALL_SUBLINK:
+    case ALL_SUBLINK:
       subquery->subquery_kind = SubqueryKind::kAll;
       break;
-    case PG_QUERY__SUB_LINK_TYPE__ANY_SUBLINK:
+    case ANY_SUBLINK:
       subquery->subquery_kind = SubqueryKind::kAny;
       break;
-    case PG_QUERY__SUB_LINK_TYPE__ARRAY_SUBLINK:
+    case ARRAY_SUBLINK:
       subquery->subquery_kind = SubqueryKind::kArray;
       break;
     default:
@@ -43,72 +37,72 @@ ExprPtr Translator::SubqueryOf(const PgQuery__SubLink& node) {
       break;
   }
   subquery->left = Expression(node.testexpr);
-  subquery->op = Names(HELIOS_PG_LIST(node, oper_name));
+  subquery->op = Names(node.operName);
   subquery->query = TranslateStatement(node.subselect);
   subquery->location = At(node.location);
   return subquery;
 }
 
-ExprPtr Translator::CaseExprOf(const PgQuery__CaseExpr& node) {
+ExprPtr Translator::CaseExprOf(const ::CaseExpr& node) {
   auto expr = std::make_unique<Case>();
   expr->operand = Expression(node.arg);
-  for (const Node* item : HELIOS_PG_LIST(node, args)) {
-    if (pg::CaseOf(item) != PG_QUERY__NODE__NODE_CASE_WHEN) continue;
+  for (const Node* item : Nodes(node.args)) {
+    if (pg::TagOf(item) != T_CaseWhen) continue;
     CaseWhen& when = expr->whens.emplace_back();
-    when.condition = Expression(item->case_when->expr);
-    when.result = Expression(item->case_when->result);
-    when.location = At(item->case_when->location);
+    when.condition = Expression(pg::As<::CaseWhen>(item)->expr);
+    when.result = Expression(pg::As<::CaseWhen>(item)->result);
+    when.location = At(pg::As<::CaseWhen>(item)->location);
   }
   expr->else_result = Expression(node.defresult);
   expr->location = At(node.location);
   return expr;
 }
 
-ExprPtr Translator::SqlValueOf(const PgQuery__SQLValueFunction& node) {
+ExprPtr Translator::SqlValueOf(const ::SQLValueFunction& node) {
   auto expr = std::make_unique<SqlValue>();
   expr->location = At(node.location);
   bool has_precision = false;
   switch (node.op) {
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIME_N:
+    case SVFOP_CURRENT_TIME_N:
       has_precision = true;
       [[fallthrough]];
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIME:
+    case SVFOP_CURRENT_TIME:
       expr->value = SqlValueKind::kCurrentTime;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIMESTAMP_N:
+    case SVFOP_CURRENT_TIMESTAMP_N:
       has_precision = true;
       [[fallthrough]];
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_TIMESTAMP:
+    case SVFOP_CURRENT_TIMESTAMP:
       expr->value = SqlValueKind::kCurrentTimestamp;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIME_N:
+    case SVFOP_LOCALTIME_N:
       has_precision = true;
       [[fallthrough]];
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIME:
+    case SVFOP_LOCALTIME:
       expr->value = SqlValueKind::kLocalTime;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIMESTAMP_N:
+    case SVFOP_LOCALTIMESTAMP_N:
       has_precision = true;
       [[fallthrough]];
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_LOCALTIMESTAMP:
+    case SVFOP_LOCALTIMESTAMP:
       expr->value = SqlValueKind::kLocalTimestamp;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_ROLE:
+    case SVFOP_CURRENT_ROLE:
       expr->value = SqlValueKind::kCurrentRole;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_USER:
+    case SVFOP_CURRENT_USER:
       expr->value = SqlValueKind::kCurrentUser;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_USER:
+    case SVFOP_USER:
       expr->value = SqlValueKind::kUser;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_SESSION_USER:
+    case SVFOP_SESSION_USER:
       expr->value = SqlValueKind::kSessionUser;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_CATALOG:
+    case SVFOP_CURRENT_CATALOG:
       expr->value = SqlValueKind::kCurrentCatalog;
       break;
-    case PG_QUERY__SQLVALUE_FUNCTION_OP__SVFOP_CURRENT_SCHEMA:
+    case SVFOP_CURRENT_SCHEMA:
       expr->value = SqlValueKind::kCurrentSchema;
       break;
     default:
@@ -123,15 +117,15 @@ std::vector<IndirectionStep> Translator::Steps(Nodes nodes) {
   std::vector<IndirectionStep> steps;
   for (const Node* node : nodes) {
     IndirectionStep& step = steps.emplace_back();
-    switch (pg::CaseOf(node)) {
-      case PG_QUERY__NODE__NODE_A_STAR:
+    switch (pg::TagOf(node)) {
+      case T_A_Star:
         step.step = IndirectionKind::kStar;
         break;
-      case PG_QUERY__NODE__NODE_A_INDICES:
+      case T_A_Indices:
         step.step =
-            node->a_indices->is_slice ? IndirectionKind::kSlice : IndirectionKind::kSubscript;
-        step.lower = Expression(node->a_indices->lidx);
-        step.upper = Expression(node->a_indices->uidx);
+            pg::As<::A_Indices>(node)->is_slice ? IndirectionKind::kSlice : IndirectionKind::kSubscript;
+        step.lower = Expression(pg::As<::A_Indices>(node)->lidx);
+        step.upper = Expression(pg::As<::A_Indices>(node)->uidx);
         break;
       default:
         step.field = pg::StringOf(node);
@@ -141,27 +135,27 @@ std::vector<IndirectionStep> Translator::Steps(Nodes nodes) {
   return steps;
 }
 
-ExprPtr Translator::IndirectionOf(const PgQuery__AIndirection& node) {
+ExprPtr Translator::IndirectionOf(const ::A_Indirection& node) {
   auto expr = std::make_unique<Indirection>();
   expr->operand = Expression(node.arg);
-  expr->steps = Steps(HELIOS_PG_LIST(node, indirection));
+  expr->steps = Steps(node.indirection);
   expr->location = expr->operand ? expr->operand->location : -1;
   return expr;
 }
 
 namespace {
 
-BooleanTestKind TestKind(PgQuery__BoolTestType type) {
+BooleanTestKind TestKind(::BoolTestType type) {
   switch (type) {
-    case PG_QUERY__BOOL_TEST_TYPE__IS_NOT_TRUE:
+    case IS_NOT_TRUE:
       return BooleanTestKind::kNotTrue;
-    case PG_QUERY__BOOL_TEST_TYPE__IS_FALSE:
+    case IS_FALSE:
       return BooleanTestKind::kFalse;
-    case PG_QUERY__BOOL_TEST_TYPE__IS_NOT_FALSE:
+    case IS_NOT_FALSE:
       return BooleanTestKind::kNotFalse;
-    case PG_QUERY__BOOL_TEST_TYPE__IS_UNKNOWN:
+    case IS_UNKNOWN:
       return BooleanTestKind::kUnknown;
-    case PG_QUERY__BOOL_TEST_TYPE__IS_NOT_UNKNOWN:
+    case IS_NOT_UNKNOWN:
       return BooleanTestKind::kNotUnknown;
     default:
       return BooleanTestKind::kTrue;
@@ -180,75 +174,75 @@ std::unique_ptr<T> New(int location) {
 
 // NOLINTNEXTLINE(readability-function-size): one case a form: long, but a list.
 ExprPtr Translator::ExpressionForm(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_NAMED_ARG_EXPR: {
-      auto expr = New<NamedArgument>(At(node->named_arg_expr->location));
-      expr->name = pg::Str(node->named_arg_expr->name);
-      expr->value = Expression(node->named_arg_expr->arg);
+  switch (pg::TagOf(node)) {
+    case T_NamedArgExpr: {
+      auto expr = New<NamedArgument>(At(pg::As<::NamedArgExpr>(node)->location));
+      expr->name = pg::Str(pg::As<::NamedArgExpr>(node)->name);
+      expr->value = Expression(pg::As<::NamedArgExpr>(node)->arg);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_COALESCE_EXPR: {
-      auto expr = New<Coalesce>(At(node->coalesce_expr->location));
-      expr->args = Expressions(HELIOS_PG_LIST(*node->coalesce_expr, args));
+    case T_CoalesceExpr: {
+      auto expr = New<Coalesce>(At(pg::As<::CoalesceExpr>(node)->location));
+      expr->args = Expressions(pg::As<::CoalesceExpr>(node)->args);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_MIN_MAX_EXPR: {
-      auto expr = New<MinMax>(At(node->min_max_expr->location));
-      expr->greatest = node->min_max_expr->op == PG_QUERY__MIN_MAX_OP__IS_GREATEST;
-      expr->args = Expressions(HELIOS_PG_LIST(*node->min_max_expr, args));
+    case T_MinMaxExpr: {
+      auto expr = New<MinMax>(At(pg::As<::MinMaxExpr>(node)->location));
+      expr->greatest = pg::As<::MinMaxExpr>(node)->op == IS_GREATEST;
+      expr->args = Expressions(pg::As<::MinMaxExpr>(node)->args);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_COLLATE_CLAUSE: {
-      auto expr = New<Collate>(At(node->collate_clause->location));
-      expr->operand = Expression(node->collate_clause->arg);
-      expr->collation = Names(HELIOS_PG_LIST(*node->collate_clause, collname));
+    case T_CollateClause: {
+      auto expr = New<Collate>(At(pg::As<::CollateClause>(node)->location));
+      expr->operand = Expression(pg::As<::CollateClause>(node)->arg);
+      expr->collation = Names(pg::As<::CollateClause>(node)->collname);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_A_ARRAY_EXPR: {
-      auto expr = New<Array>(At(node->a_array_expr->location));
-      expr->elements = Expressions(HELIOS_PG_LIST(*node->a_array_expr, elements));
+    case T_A_ArrayExpr: {
+      auto expr = New<Array>(At(pg::As<::A_ArrayExpr>(node)->location));
+      expr->elements = Expressions(pg::As<::A_ArrayExpr>(node)->elements);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_ROW_EXPR: {
-      auto expr = New<Row>(At(node->row_expr->location));
-      expr->fields = Expressions(HELIOS_PG_LIST(*node->row_expr, args));
+    case T_RowExpr: {
+      auto expr = New<Row>(At(pg::As<::RowExpr>(node)->location));
+      expr->fields = Expressions(pg::As<::RowExpr>(node)->args);
       expr->explicit_row =
-          node->row_expr->row_format == PG_QUERY__COERCION_FORM__COERCE_EXPLICIT_CALL;
+          pg::As<::RowExpr>(node)->row_format == COERCE_EXPLICIT_CALL;
       return expr;
     }
-    case PG_QUERY__NODE__NODE_NULL_TEST: {
-      auto expr = New<NullTest>(At(node->null_test->location));
-      expr->negated = node->null_test->nulltesttype == PG_QUERY__NULL_TEST_TYPE__IS_NOT_NULL;
-      expr->operand = Expression(node->null_test->arg);
+    case T_NullTest: {
+      auto expr = New<NullTest>(At(pg::As<::NullTest>(node)->location));
+      expr->negated = pg::As<::NullTest>(node)->nulltesttype == IS_NOT_NULL;
+      expr->operand = Expression(pg::As<::NullTest>(node)->arg);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_BOOLEAN_TEST: {
-      auto expr = New<BooleanTest>(At(node->boolean_test->location));
-      expr->test = TestKind(node->boolean_test->booltesttype);
-      expr->operand = Expression(node->boolean_test->arg);
+    case T_BooleanTest: {
+      auto expr = New<BooleanTest>(At(pg::As<::BooleanTest>(node)->location));
+      expr->test = TestKind(pg::As<::BooleanTest>(node)->booltesttype);
+      expr->operand = Expression(pg::As<::BooleanTest>(node)->arg);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_GROUPING_FUNC: {
-      auto expr = New<Grouping>(At(node->grouping_func->location));
-      expr->args = Expressions(HELIOS_PG_LIST(*node->grouping_func, args));
+    case T_GroupingFunc: {
+      auto expr = New<Grouping>(At(pg::As<::GroupingFunc>(node)->location));
+      expr->args = Expressions(pg::As<::GroupingFunc>(node)->args);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_CURRENT_OF_EXPR: {
+    case T_CurrentOfExpr: {
       auto expr = std::make_unique<CurrentOf>();
-      expr->cursor = pg::Str(node->current_of_expr->cursor_name);
+      expr->cursor = pg::Str(pg::As<::CurrentOfExpr>(node)->cursor_name);
       return expr;
     }
-    case PG_QUERY__NODE__NODE_SET_TO_DEFAULT:
-      return New<Default>(At(node->set_to_default->location));
-    case PG_QUERY__NODE__NODE_XML_EXPR:
-      Unsupported("XML", node->xml_expr->location);
+    case T_SetToDefault:
+      return New<Default>(At(pg::As<::SetToDefault>(node)->location));
+    case T_XmlExpr:
+      Unsupported("XML", pg::As<::XmlExpr>(node)->location);
       return nullptr;
-    case PG_QUERY__NODE__NODE_XML_SERIALIZE:
-      Unsupported("XML", node->xml_serialize->location);
+    case T_XmlSerialize:
+      Unsupported("XML", pg::As<::XmlSerialize>(node)->location);
       return nullptr;
-    case PG_QUERY__NODE__NODE_INTEGER:
-    case PG_QUERY__NODE__NODE_FLOAT:
-    case PG_QUERY__NODE__NODE_STRING: {
+    case T_Integer:
+    case T_Float:
+    case T_String: {
       // A bare value where the grammar keeps no constant node.
       auto constant = std::make_unique<Constant>();
       constant->constant_kind = ConstantKind::kString;

@@ -18,15 +18,15 @@ StatementPtr Translator::ForeignStatement(  // NOLINT(readability-function-size)
   const auto wrapper = [&](ForeignAction action, const auto& from) {
     auto statement = begin(action);
     statement->wrapper = pg::Str(from.fdwname);
-    statement->functions = Options(HELIOS_PG_LIST(from, func_options));
-    statement->options = Options(HELIOS_PG_LIST(from, options));
+    statement->functions = Options(from.func_options);
+    statement->options = Options(from.options);
     return statement;
   };
   const auto server = [&](ForeignAction action, const auto& from) {
     auto statement = begin(action);
     statement->server = pg::Str(from.servername);
     statement->version = pg::Str(from.version);
-    statement->options = Options(HELIOS_PG_LIST(from, options));
+    statement->options = Options(from.options);
     return statement;
   };
   const auto mapping = [&](ForeignAction action, const auto& from) {
@@ -35,62 +35,62 @@ StatementPtr Translator::ForeignStatement(  // NOLINT(readability-function-size)
     statement->user = Role(from.user);
     return statement;
   };
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_CREATE_FDW_STMT:
-      return wrapper(ForeignAction::kCreateWrapper, *node->create_fdw_stmt);
-    case PG_QUERY__NODE__NODE_ALTER_FDW_STMT:
-      return wrapper(ForeignAction::kAlterWrapper, *node->alter_fdw_stmt);
-    case PG_QUERY__NODE__NODE_CREATE_FOREIGN_SERVER_STMT: {
-      const auto& from = *node->create_foreign_server_stmt;
+  switch (pg::TagOf(node)) {
+    case T_CreateFdwStmt:
+      return wrapper(ForeignAction::kCreateWrapper, *pg::As<::CreateFdwStmt>(node));
+    case T_AlterFdwStmt:
+      return wrapper(ForeignAction::kAlterWrapper, *pg::As<::AlterFdwStmt>(node));
+    case T_CreateForeignServerStmt: {
+      const auto& from = *pg::As<::CreateForeignServerStmt>(node);
       auto create = server(ForeignAction::kCreateServer, from);
       create->wrapper = pg::Str(from.fdwname);
       create->server_type = pg::Str(from.servertype);
       create->is_conditional = from.if_not_exists;
       return create;
     }
-    case PG_QUERY__NODE__NODE_ALTER_FOREIGN_SERVER_STMT: {
-      auto alter = server(ForeignAction::kAlterServer, *node->alter_foreign_server_stmt);
-      alter->has_version = node->alter_foreign_server_stmt->has_version;
+    case T_AlterForeignServerStmt: {
+      auto alter = server(ForeignAction::kAlterServer, *pg::As<::AlterForeignServerStmt>(node));
+      alter->has_version = pg::As<::AlterForeignServerStmt>(node)->has_version;
       return alter;
     }
-    case PG_QUERY__NODE__NODE_CREATE_USER_MAPPING_STMT: {
-      const auto& from = *node->create_user_mapping_stmt;
+    case T_CreateUserMappingStmt: {
+      const auto& from = *pg::As<::CreateUserMappingStmt>(node);
       auto create = mapping(ForeignAction::kCreateMapping, from);
       create->is_conditional = from.if_not_exists;
-      create->options = Options(HELIOS_PG_LIST(from, options));
+      create->options = Options(from.options);
       return create;
     }
-    case PG_QUERY__NODE__NODE_ALTER_USER_MAPPING_STMT: {
-      const auto& from = *node->alter_user_mapping_stmt;
+    case T_AlterUserMappingStmt: {
+      const auto& from = *pg::As<::AlterUserMappingStmt>(node);
       auto alter = mapping(ForeignAction::kAlterMapping, from);
-      alter->options = Options(HELIOS_PG_LIST(from, options));
+      alter->options = Options(from.options);
       return alter;
     }
-    case PG_QUERY__NODE__NODE_DROP_USER_MAPPING_STMT: {
-      auto drop = mapping(ForeignAction::kDropMapping, *node->drop_user_mapping_stmt);
-      drop->is_conditional = node->drop_user_mapping_stmt->missing_ok;
+    case T_DropUserMappingStmt: {
+      auto drop = mapping(ForeignAction::kDropMapping, *pg::As<::DropUserMappingStmt>(node));
+      drop->is_conditional = pg::As<::DropUserMappingStmt>(node)->missing_ok;
       return drop;
     }
-    case PG_QUERY__NODE__NODE_CREATE_FOREIGN_TABLE_STMT: {
-      const auto& from = *node->create_foreign_table_stmt;
-      StatementPtr statement = CreateTable(*from.base_stmt);
+    case T_CreateForeignTableStmt: {
+      const auto& from = *pg::As<::CreateForeignTableStmt>(node);
+      StatementPtr statement = CreateTable(from.base);
       auto& create = As<CreateTableStatement>(*statement);
       create.server = pg::Str(from.servername);
-      create.foreign_options = Options(HELIOS_PG_LIST(from, options));
+      create.foreign_options = Options(from.options);
       return statement;
     }
-    case PG_QUERY__NODE__NODE_IMPORT_FOREIGN_SCHEMA_STMT: {
-      const auto& from = *node->import_foreign_schema_stmt;
+    case T_ImportForeignSchemaStmt: {
+      const auto& from = *pg::As<::ImportForeignSchemaStmt>(node);
       auto statement = std::make_unique<ImportForeignSchemaStatement>();
       statement->server = pg::Str(from.server_name);
       statement->remote_schema = pg::Str(from.remote_schema);
       statement->local_schema = pg::Str(from.local_schema);
       statement->is_limited =
-          from.list_type == PG_QUERY__IMPORT_FOREIGN_SCHEMA_TYPE__FDW_IMPORT_SCHEMA_LIMIT_TO;
-      for (const Node* table : HELIOS_PG_LIST(from, table_list)) {
+          from.list_type == FDW_IMPORT_SCHEMA_LIMIT_TO;
+      for (const Node* table : Nodes(from.table_list)) {
         statement->tables.push_back(RelationOf(table).name);
       }
-      statement->options = Options(HELIOS_PG_LIST(from, options));
+      statement->options = Options(from.options);
       return statement;
     }
     default:

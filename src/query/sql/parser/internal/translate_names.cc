@@ -34,15 +34,15 @@ NameList Translator::Names(Nodes nodes) {
   NameList names;
   names.reserve(nodes.size());
   for (const Node* node : nodes) {
-    switch (pg::CaseOf(node)) {
-      case PG_QUERY__NODE__NODE_STRING:
-        names.emplace_back(pg::Str(node->string->sval));
+    switch (pg::TagOf(node)) {
+      case T_String:
+        names.emplace_back(pg::Str(pg::As<::String>(node)->sval));
         break;
-      case PG_QUERY__NODE__NODE_A_STAR:
+      case T_A_Star:
         names.emplace_back("*");
         break;
-      case PG_QUERY__NODE__NODE_ROLE_SPEC:
-        names.push_back(Role(node->role_spec).name);
+      case T_RoleSpec:
+        names.push_back(Role(pg::As<::RoleSpec>(node)).name);
         break;
       default:
         names.push_back(ConstantText(node));
@@ -61,41 +61,41 @@ std::string Translator::DottedName(Nodes nodes) {
   return name;
 }
 
-RelationName Translator::Relation(const PgQuery__RangeVar* relation) {
+RelationName Translator::Relation(const ::RangeVar* relation) {
   RelationName name;
   if (relation == nullptr) return name;
   name.catalog = pg::Str(relation->catalogname);
   name.schema = pg::Str(relation->schemaname);
   name.name = pg::Str(relation->relname);
   name.only = !relation->inh;
-  const std::string_view persistence = pg::Str(relation->relpersistence);
-  if (persistence == "t") name.persistence = Persistence::kTemporary;
-  if (persistence == "u") name.persistence = Persistence::kUnlogged;
+  const char persistence = relation->relpersistence;
+  if (persistence == 't') name.persistence = Persistence::kTemporary;
+  if (persistence == 'u') name.persistence = Persistence::kUnlogged;
   name.location = At(relation->location);
   return name;
 }
 
 RelationName Translator::RelationOf(const Node* node) {
-  if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_RANGE_VAR) return {};
-  return Relation(node->range_var);
+  if (pg::TagOf(node) != T_RangeVar) return {};
+  return Relation(pg::As<::RangeVar>(node));
 }
 
-std::unique_ptr<Alias> Translator::AliasOf(const PgQuery__Alias* alias) {
+std::unique_ptr<Alias> Translator::AliasOf(const ::Alias* alias) {
   if (alias == nullptr) return nullptr;
   auto result = std::make_unique<Alias>();
   result->name = pg::Str(alias->aliasname);
-  result->columns = Names(HELIOS_PG_LIST(*alias, colnames));
+  result->columns = Names(alias->colnames);
   return result;
 }
 
-TypeName Translator::Type(const PgQuery__TypeName* type) {
+TypeName Translator::Type(const ::TypeName* type) {
   TypeName result;
   if (type == nullptr) return result;
-  result.names = Names(HELIOS_PG_LIST(*type, names));
-  result.modifiers = Expressions(HELIOS_PG_LIST(*type, typmods));
-  for (const Node* bound : HELIOS_PG_LIST(*type, array_bounds)) {
-    const bool is_integer = pg::CaseOf(bound) == PG_QUERY__NODE__NODE_INTEGER;
-    result.array_bounds.push_back(is_integer ? bound->integer->ival : -1);
+  result.names = Names(type->names);
+  result.modifiers = Expressions(type->typmods);
+  for (const Node* bound : Nodes(type->arrayBounds)) {
+    const bool is_integer = pg::TagOf(bound) == T_Integer;
+    result.array_bounds.push_back(is_integer ? pg::As<::Integer>(bound)->ival : -1);
   }
   result.set_of = type->setof;
   result.percent_type = type->pct_type;
@@ -103,48 +103,32 @@ TypeName Translator::Type(const PgQuery__TypeName* type) {
   return result;
 }
 
-std::unique_ptr<TypeName> Translator::TypeOrNull(const PgQuery__TypeName* type) {
+std::unique_ptr<TypeName> Translator::TypeOrNull(const ::TypeName* type) {
   return type != nullptr ? std::make_unique<TypeName>(Type(type)) : nullptr;
 }
 
 std::string Translator::ConstantText(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_STRING:
-      return std::string(pg::Str(node->string->sval));
-    case PG_QUERY__NODE__NODE_INTEGER:
-      return fmt::format("{}", node->integer->ival);
-    case PG_QUERY__NODE__NODE_FLOAT:
-      return std::string(pg::Str(node->float_->fval));
-    case PG_QUERY__NODE__NODE_BOOLEAN:
-      return node->boolean->boolval ? "true" : "false";
-    case PG_QUERY__NODE__NODE_BIT_STRING:
-      return std::string(pg::Str(node->bit_string->bsval));
-    case PG_QUERY__NODE__NODE_A_CONST: {
-      const PgQuery__AConst& constant = *node->a_const;
-      switch (constant.val_case) {
-        case PG_QUERY__A__CONST__VAL_IVAL:
-          return fmt::format("{}", constant.ival->ival);
-        case PG_QUERY__A__CONST__VAL_FVAL:
-          return std::string(pg::Str(constant.fval->fval));
-        case PG_QUERY__A__CONST__VAL_SVAL:
-          return std::string(pg::Str(constant.sval->sval));
-        case PG_QUERY__A__CONST__VAL_BSVAL:
-          return std::string(pg::Str(constant.bsval->bsval));
-        case PG_QUERY__A__CONST__VAL_BOOLVAL:
-          return constant.boolval->boolval ? "true" : "false";
-        default:
-          return "";
-      }
-    }
-    case PG_QUERY__NODE__NODE_TYPE_NAME: {
-      const NameList names = Names(HELIOS_PG_LIST(*node->type_name, names));
+  switch (pg::TagOf(node)) {
+    case T_String:
+      return std::string(pg::Str(pg::As<::String>(node)->sval));
+    case T_Integer:
+      return fmt::format("{}", pg::As<::Integer>(node)->ival);
+    case T_Float:
+      return std::string(pg::Str(pg::As<::Float>(node)->fval));
+    case T_Boolean:
+      return pg::As<::Boolean>(node)->boolval ? "true" : "false";
+    case T_BitString:
+      return std::string(pg::Str(pg::As<::BitString>(node)->bsval));
+    case T_A_Const: return ConstantText(pg::ValueOf(*pg::As<::A_Const>(node)));
+case T_TypeName: {
+      const NameList names = Names(pg::As<::TypeName>(node)->names);
       const bool built_in = names.size() == 2 && names[0] == "pg_catalog";
       return built_in ? names[1] : fmt::format("{}", fmt::join(names, "."));
     }
-    case PG_QUERY__NODE__NODE_LIST:
+    case T_List:
       return DottedName(pg::ItemsOf(node));
-    case PG_QUERY__NODE__NODE_DEF_ELEM:
-      return std::string(pg::Str(node->def_elem->defname));
+    case T_DefElem:
+      return std::string(pg::Str(pg::As<::DefElem>(node)->defname));
     default:
       return "";
   }
@@ -155,61 +139,46 @@ void Translator::SetOptionValue(Option& option, const Node* value) {
     Fail(MisplacedParameter(*parameter), parameter->location);
   }
   option.text = ConstantText(value);
-  switch (pg::CaseOf(value)) {
-    case PG_QUERY__NODE__NODE__NOT_SET:
+  switch (pg::TagOf(value)) {
+    case T_Invalid:
       option.value_kind = OptionValueKind::kNone;
       break;
-    case PG_QUERY__NODE__NODE_INTEGER:
+    case T_Integer:
       option.value_kind = OptionValueKind::kInteger;
-      option.integer = value->integer->ival;
+      option.integer = pg::As<::Integer>(value)->ival;
       break;
-    case PG_QUERY__NODE__NODE_FLOAT:
+    case T_Float:
       option.value_kind = OptionValueKind::kFloat;
       break;
-    case PG_QUERY__NODE__NODE_BOOLEAN:
+    case T_Boolean:
       option.value_kind = OptionValueKind::kBoolean;
-      option.boolean = value->boolean->boolval;
+      option.boolean = pg::As<::Boolean>(value)->boolval;
       break;
-    case PG_QUERY__NODE__NODE_A_STAR:
+    case T_A_Star:
       option.value_kind = OptionValueKind::kStar;
       option.text = "*";
       break;
-    case PG_QUERY__NODE__NODE_LIST:
+    case T_List:
       option.value_kind = OptionValueKind::kList;
       option.list = Names(pg::ItemsOf(value));
       break;
-    case PG_QUERY__NODE__NODE_ROLE_SPEC:
+    case T_RoleSpec:
       option.value_kind = OptionValueKind::kString;
-      option.text = Role(value->role_spec).name;
+      option.text = Role(pg::As<::RoleSpec>(value)).name;
       break;
-    case PG_QUERY__NODE__NODE_VARIABLE_SET_STMT: {
-      const PgQuery__VariableSetStmt& set = *value->variable_set_stmt;
+    case T_VariableSetStmt: {
+      const ::VariableSetStmt& set = *pg::As<::VariableSetStmt>(value);
       option.value_kind = OptionValueKind::kList;
       option.text = pg::Str(set.name);
-      option.list = Names(HELIOS_PG_LIST(set, args));
-      if (set.kind == PG_QUERY__VARIABLE_SET_KIND__VAR_SET_CURRENT) {
+      option.list = Names(set.args);
+      if (set.kind == VAR_SET_CURRENT) {
         option.value_kind = OptionValueKind::kNone;
-      } else if (set.kind != PG_QUERY__VARIABLE_SET_KIND__VAR_SET_VALUE) {
+      } else if (set.kind != VAR_SET_VALUE) {
         option.action = OptionAction::kDrop;
       }
       break;
     }
-    case PG_QUERY__NODE__NODE_A_CONST:
-      switch (value->a_const->val_case) {
-        case PG_QUERY__A__CONST__VAL_IVAL:
-          option.value_kind = OptionValueKind::kInteger;
-          option.integer = value->a_const->ival->ival;
-          break;
-        case PG_QUERY__A__CONST__VAL_FVAL:
-          option.value_kind = OptionValueKind::kFloat;
-          break;
-        case PG_QUERY__A__CONST__VAL__NOT_SET:
-          option.value_kind = OptionValueKind::kNone;
-          break;
-        default:
-          option.value_kind = OptionValueKind::kString;
-          break;
-      }
+    case T_A_Const: SetOptionValue(option, pg::ValueOf(*pg::As<::A_Const>(value)));
       break;
     default:
       option.value_kind = OptionValueKind::kString;
@@ -219,19 +188,19 @@ void Translator::SetOptionValue(Option& option, const Node* value) {
 
 Option Translator::OptionOf(const Node* node) {
   Option option;
-  if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_DEF_ELEM) return option;
-  const PgQuery__DefElem& element = *node->def_elem;
+  if (pg::TagOf(node) != T_DefElem) return option;
+  const ::DefElem& element = *pg::As<::DefElem>(node);
   option.space = pg::Str(element.defnamespace);
   option.name = pg::Str(element.defname);
   option.location = At(element.location);
   switch (element.defaction) {
-    case PG_QUERY__DEF_ELEM_ACTION__DEFELEM_SET:
+    case DEFELEM_SET:
       option.action = OptionAction::kSet;
       break;
-    case PG_QUERY__DEF_ELEM_ACTION__DEFELEM_ADD:
+    case DEFELEM_ADD:
       option.action = OptionAction::kAdd;
       break;
-    case PG_QUERY__DEF_ELEM_ACTION__DEFELEM_DROP:
+    case DEFELEM_DROP:
       option.action = OptionAction::kDrop;
       break;
     default:
@@ -248,21 +217,21 @@ std::vector<Option> Translator::Options(Nodes nodes) {
   return options;
 }
 
-RoleName Translator::Role(const PgQuery__RoleSpec* role) {
+RoleName Translator::Role(const ::RoleSpec* role) {
   RoleName result;
   if (role == nullptr) return result;
   result.location = At(role->location);
   switch (role->roletype) {
-    case PG_QUERY__ROLE_SPEC_TYPE__ROLESPEC_CURRENT_ROLE:
+    case ROLESPEC_CURRENT_ROLE:
       result.role = RoleKind::kCurrentRole;
       break;
-    case PG_QUERY__ROLE_SPEC_TYPE__ROLESPEC_CURRENT_USER:
+    case ROLESPEC_CURRENT_USER:
       result.role = RoleKind::kCurrentUser;
       break;
-    case PG_QUERY__ROLE_SPEC_TYPE__ROLESPEC_SESSION_USER:
+    case ROLESPEC_SESSION_USER:
       result.role = RoleKind::kSessionUser;
       break;
-    case PG_QUERY__ROLE_SPEC_TYPE__ROLESPEC_PUBLIC:
+    case ROLESPEC_PUBLIC:
       result.role = RoleKind::kPublic;
       break;
     default:
@@ -275,26 +244,26 @@ RoleName Translator::Role(const PgQuery__RoleSpec* role) {
 std::vector<RoleName> Translator::Roles(Nodes nodes) {
   std::vector<RoleName> roles;
   for (const Node* node : nodes) {
-    if (pg::CaseOf(node) == PG_QUERY__NODE__NODE_ROLE_SPEC) roles.push_back(Role(node->role_spec));
+    if (pg::TagOf(node) == T_RoleSpec) roles.push_back(Role(pg::As<::RoleSpec>(node)));
   }
   return roles;
 }
 
-ast::FunctionParameter Translator::Parameter(const PgQuery__FunctionParameter& parameter) {
+ast::FunctionParameter Translator::Parameter(const ::FunctionParameter& parameter) {
   FunctionParameter result;
   result.name = pg::Str(parameter.name);
-  result.type = Type(parameter.arg_type);
+  result.type = Type(parameter.argType);
   switch (parameter.mode) {
-    case PG_QUERY__FUNCTION_PARAMETER_MODE__FUNC_PARAM_OUT:
+    case FUNC_PARAM_OUT:
       result.mode = ParameterMode::kOut;
       break;
-    case PG_QUERY__FUNCTION_PARAMETER_MODE__FUNC_PARAM_INOUT:
+    case FUNC_PARAM_INOUT:
       result.mode = ParameterMode::kInOut;
       break;
-    case PG_QUERY__FUNCTION_PARAMETER_MODE__FUNC_PARAM_VARIADIC:
+    case FUNC_PARAM_VARIADIC:
       result.mode = ParameterMode::kVariadic;
       break;
-    case PG_QUERY__FUNCTION_PARAMETER_MODE__FUNC_PARAM_TABLE:
+    case FUNC_PARAM_TABLE:
       result.mode = ParameterMode::kTable;
       break;
     default:
@@ -306,50 +275,50 @@ ast::FunctionParameter Translator::Parameter(const PgQuery__FunctionParameter& p
 
 ObjectName Translator::Object(const Node* node) {
   ObjectName object;
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_STRING:
+  switch (pg::TagOf(node)) {
+    case T_String:
       object.names.emplace_back(pg::StringOf(node));
       break;
-    case PG_QUERY__NODE__NODE_RANGE_VAR: {
-      const RelationName relation = Relation(node->range_var);
+    case T_RangeVar: {
+      const RelationName relation = Relation(pg::As<::RangeVar>(node));
       if (!relation.catalog.empty()) object.names.push_back(relation.catalog);
       if (!relation.schema.empty()) object.names.push_back(relation.schema);
       object.names.push_back(relation.name);
       object.location = relation.location;
       break;
     }
-    case PG_QUERY__NODE__NODE_TYPE_NAME:
-      object.type = TypeOrNull(node->type_name);
+    case T_TypeName:
+      object.type = TypeOrNull(pg::As<::TypeName>(node));
       object.names = object.type->names;
       object.location = object.type->location;
       break;
-    case PG_QUERY__NODE__NODE_OBJECT_WITH_ARGS: {
-      const PgQuery__ObjectWithArgs& with_args = *node->object_with_args;
-      object.names = Names(HELIOS_PG_LIST(with_args, objname));
+    case T_ObjectWithArgs: {
+      const ::ObjectWithArgs& with_args = *pg::As<::ObjectWithArgs>(node);
+      object.names = Names(with_args.objname);
       object.has_args = !with_args.args_unspecified;
-      for (const Node* parameter : HELIOS_PG_LIST(with_args, objfuncargs)) {
-        if (pg::CaseOf(parameter) != PG_QUERY__NODE__NODE_FUNCTION_PARAMETER) continue;
-        object.args.push_back(Parameter(*parameter->function_parameter));
+      for (const Node* parameter : Nodes(with_args.objfuncargs)) {
+        if (pg::TagOf(parameter) != T_FunctionParameter) continue;
+        object.args.push_back(Parameter(*pg::As<::FunctionParameter>(parameter)));
       }
       if (!object.args.empty()) break;
-      for (const Node* type : HELIOS_PG_LIST(with_args, objargs)) {
+      for (const Node* type : Nodes(with_args.objargs)) {
         FunctionParameter& parameter = object.args.emplace_back();
-        if (pg::CaseOf(type) == PG_QUERY__NODE__NODE_TYPE_NAME) {
-          parameter.type = Type(type->type_name);
+        if (pg::TagOf(type) == T_TypeName) {
+          parameter.type = Type(pg::As<::TypeName>(type));
         }
       }
       break;
     }
-    case PG_QUERY__NODE__NODE_LIST:
-      if (std::ranges::count(pg::ItemsOf(node), PG_QUERY__NODE__NODE_TYPE_NAME, pg::CaseOf) == 2) {
+    case T_List:
+      if (std::ranges::count(pg::ItemsOf(node), T_TypeName, pg::TagOf) == 2) {
         for (const Node* item : pg::ItemsOf(node)) {  // A cast.
-          object.args.emplace_back().type = Type(item->type_name);
+          object.args.emplace_back().type = Type(pg::As<::TypeName>(item));
         }
         break;
       }
       for (const Node* item : pg::ItemsOf(node)) {
-        if (pg::CaseOf(item) == PG_QUERY__NODE__NODE_TYPE_NAME) {
-          object.type = TypeOrNull(item->type_name);
+        if (pg::TagOf(item) == T_TypeName) {
+          object.type = TypeOrNull(pg::As<::TypeName>(item));
           object.names.insert(object.names.end(), object.type->names.begin(),
                               object.type->names.end());
         } else {
@@ -370,8 +339,8 @@ std::vector<ObjectName> Translator::Objects(Nodes nodes) {
   return objects;
 }
 
-DropBehavior Translator::Behavior(PgQuery__DropBehavior behavior) {
-  return behavior == PG_QUERY__DROP_BEHAVIOR__DROP_CASCADE ? DropBehavior::kCascade
+DropBehavior Translator::Behavior(::DropBehavior behavior) {
+  return behavior == DROP_CASCADE ? DropBehavior::kCascade
                                                            : DropBehavior::kRestrict;
 }
 
@@ -393,10 +362,10 @@ TransactionModes Translator::Modes(Nodes nodes) {
   return modes;
 }
 
-ObjectType Translator::ObjectTypeOf(PgQuery__ObjectType type) {
+ObjectType Translator::ObjectTypeOf(::ObjectType type) {
   switch (type) {
 #define HELIOS_OBJECT_TYPE(pg_name, name)       \
-  case PG_QUERY__OBJECT_TYPE__OBJECT_##pg_name: \
+  case OBJECT_##pg_name: \
     return ObjectType::name
     HELIOS_OBJECT_TYPE(ACCESS_METHOD, kAccessMethod);
     HELIOS_OBJECT_TYPE(AGGREGATE, kAggregate);

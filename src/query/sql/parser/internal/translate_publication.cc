@@ -7,39 +7,39 @@ namespace helios::sql {
 ast::StatementPtr Translator::Publication(const Node* node) {
   auto statement = std::make_unique<ast::PublicationStatement>();
   Nodes members;
-  if (pg::CaseOf(node) == PG_QUERY__NODE__NODE_CREATE_PUBLICATION_STMT) {
-    const PgQuery__CreatePublicationStmt& source = *node->create_publication_stmt;
+  if (pg::TagOf(node) == T_CreatePublicationStmt) {
+    const ::CreatePublicationStmt& source = *pg::As<::CreatePublicationStmt>(node);
     statement->name = pg::Str(source.pubname);
     statement->all_tables = source.for_all_tables != 0;
-    statement->options = Options(HELIOS_PG_LIST(source, options));
-    members = HELIOS_PG_LIST(source, pubobjects);
+    statement->options = Options(source.options);
+    members = source.pubobjects;
   } else {
-    const PgQuery__AlterPublicationStmt& source = *node->alter_publication_stmt;
+    const ::AlterPublicationStmt& source = *pg::As<::AlterPublicationStmt>(node);
     statement->name = pg::Str(source.pubname);
-    statement->options = Options(HELIOS_PG_LIST(source, options));
-    members = HELIOS_PG_LIST(source, pubobjects);
+    statement->options = Options(source.options);
+    members = source.pubobjects;
     if (members.empty()) {
       statement->action = ast::PublicationAction::kSetOptions;
-    } else if (source.action == PG_QUERY__ALTER_PUBLICATION_ACTION__AP_AddObjects) {
+    } else if (source.action == AP_AddObjects) {
       statement->action = ast::PublicationAction::kAdd;
-    } else if (source.action == PG_QUERY__ALTER_PUBLICATION_ACTION__AP_DropObjects) {
+    } else if (source.action == AP_DropObjects) {
       statement->action = ast::PublicationAction::kDrop;
     } else {
       statement->action = ast::PublicationAction::kSet;
     }
   }
   for (const Node* item : members) {
-    const PgQuery__PublicationObjSpec& source = *item->publication_obj_spec;
+    const ::PublicationObjSpec& source = *pg::As<::PublicationObjSpec>(item);
     ast::PublicationMember& member = statement->members.emplace_back();
     member.is_schema =
-        source.pubobjtype != PG_QUERY__PUBLICATION_OBJ_SPEC_TYPE__PUBLICATIONOBJ_TABLE;
+        source.pubobjtype != PUBLICATIONOBJ_TABLE;
     if (member.is_schema) {
       member.schema = pg::Str(source.name);
       continue;
     }
     member.table = Relation(source.pubtable->relation);
-    member.columns = Names(HELIOS_PG_LIST(*source.pubtable, columns));
-    member.where = Expression(source.pubtable->where_clause);
+    member.columns = Names(source.pubtable->columns);
+    member.where = Expression(source.pubtable->whereClause);
   }
   return statement;
 }

@@ -7,13 +7,13 @@ using namespace ast;  // NOLINT: every line here builds nodes of the tree.
 
 namespace {
 
-SetOperation OperationOf(PgQuery__SetOperation op) {
+SetOperation OperationOf(::SetOperation op) {
   switch (op) {
-    case PG_QUERY__SET_OPERATION__SETOP_UNION:
+    case SETOP_UNION:
       return SetOperation::kUnion;
-    case PG_QUERY__SET_OPERATION__SETOP_INTERSECT:
+    case SETOP_INTERSECT:
       return SetOperation::kIntersect;
-    case PG_QUERY__SET_OPERATION__SETOP_EXCEPT:
+    case SETOP_EXCEPT:
       return SetOperation::kExcept;
     default:
       return SetOperation::kNone;
@@ -22,7 +22,7 @@ SetOperation OperationOf(PgQuery__SetOperation op) {
 
 }  // namespace
 
-std::unique_ptr<SelectStatement> Translator::Select(const PgQuery__SelectStmt& node) {
+std::unique_ptr<SelectStatement> Translator::Select(const ::SelectStmt& node) {
   auto select = std::make_unique<SelectStatement>();
   if (IsTooDeep()) return select;
   select->op = OperationOf(node.op);
@@ -33,39 +33,39 @@ std::unique_ptr<SelectStatement> Translator::Select(const PgQuery__SelectStmt& n
   } else {
     SelectBody(node, *select);
   }
-  select->with = With(node.with_clause);
-  select->order_by = Sorts(HELIOS_PG_LIST(node, sort_clause));
-  select->offset = Expression(node.limit_offset);
-  select->limit = Expression(node.limit_count);
-  select->with_ties = node.limit_option == PG_QUERY__LIMIT_OPTION__LIMIT_OPTION_WITH_TIES;
-  for (const Node* item : HELIOS_PG_LIST(node, locking_clause)) {
-    if (pg::CaseOf(item) != PG_QUERY__NODE__NODE_LOCKING_CLAUSE) continue;
-    select->locking.push_back(Locking(*item->locking_clause));
+  select->with = With(node.withClause);
+  select->order_by = Sorts(node.sortClause);
+  select->offset = Expression(node.limitOffset);
+  select->limit = Expression(node.limitCount);
+  select->with_ties = node.limitOption == LIMIT_OPTION_WITH_TIES;
+  for (const Node* item : Nodes(node.lockingClause)) {
+    if (pg::TagOf(item) != T_LockingClause) continue;
+    select->locking.push_back(Locking(*pg::As<::LockingClause>(item)));
   }
   return select;
 }
 
-void Translator::SelectBody(const PgQuery__SelectStmt& node, SelectStatement& select) {
-  for (const Node* row : HELIOS_PG_LIST(node, values_lists)) {
+void Translator::SelectBody(const ::SelectStmt& node, SelectStatement& select) {
+  for (const Node* row : Nodes(node.valuesLists)) {
     select.values.push_back(Expressions(pg::ItemsOf(row)));
   }
-  const Nodes distinct = HELIOS_PG_LIST(node, distinct_clause);
+  const Nodes distinct = node.distinctClause;
   select.distinct = !distinct.empty();
-  if (select.distinct && pg::IsSet(distinct[0])) select.distinct_on = Expressions(distinct);
-  select.targets = Targets(HELIOS_PG_LIST(node, target_list));
-  if (node.into_clause != nullptr) {
-    select.into = std::make_unique<RelationName>(Relation(node.into_clause->rel));
+  if (select.distinct && distinct[0] != nullptr) select.distinct_on = Expressions(distinct);
+  select.targets = Targets(node.targetList);
+  if (node.intoClause != nullptr) {
+    select.into = std::make_unique<RelationName>(Relation(node.intoClause->rel));
   }
-  select.from = FromList(HELIOS_PG_LIST(node, from_clause));
-  select.where = Expression(node.where_clause);
-  for (const Node* item : HELIOS_PG_LIST(node, group_clause)) {
+  select.from = FromList(node.fromClause);
+  select.where = Expression(node.whereClause);
+  for (const Node* item : Nodes(node.groupClause)) {
     select.group_by.push_back(GroupingOf(item));
   }
-  select.group_distinct = node.group_distinct;
-  select.having = Expression(node.having_clause);
-  for (const Node* item : HELIOS_PG_LIST(node, window_clause)) {
-    if (pg::CaseOf(item) != PG_QUERY__NODE__NODE_WINDOW_DEF) continue;
-    select.windows.push_back(Window(*item->window_def));
+  select.group_distinct = node.groupDistinct;
+  select.having = Expression(node.havingClause);
+  for (const Node* item : Nodes(node.windowClause)) {
+    if (pg::TagOf(item) != T_WindowDef) continue;
+    select.windows.push_back(Window(*pg::As<::WindowDef>(item)));
   }
 }
 
@@ -73,101 +73,101 @@ std::vector<TargetItem> Translator::Targets(Nodes nodes) {
   std::vector<TargetItem> targets;
   targets.reserve(nodes.size());
   for (const Node* node : nodes) {
-    if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_RES_TARGET) continue;
+    if (pg::TagOf(node) != T_ResTarget) continue;
     TargetItem& target = targets.emplace_back();
-    target.expr = Expression(node->res_target->val);
-    target.name = pg::Str(node->res_target->name);
-    target.location = At(node->res_target->location);
+    target.expr = Expression(pg::As<::ResTarget>(node)->val);
+    target.name = pg::Str(pg::As<::ResTarget>(node)->name);
+    target.location = At(pg::As<::ResTarget>(node)->location);
   }
   return targets;
 }
 
 GroupingItem Translator::GroupingOf(const Node* node) {
   GroupingItem item;
-  if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_GROUPING_SET) {
+  if (pg::TagOf(node) != T_GroupingSet) {
     item.expr = Expression(node);
     item.location = item.expr ? item.expr->location : -1;
     return item;
   }
-  const PgQuery__GroupingSet& set = *node->grouping_set;
+  const ::GroupingSet& set = *pg::As<::GroupingSet>(node);
   item.location = At(set.location);
   switch (set.kind) {
-    case PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_ROLLUP:
+    case GROUPING_SET_ROLLUP:
       item.grouping = GroupingKind::kRollup;
       break;
-    case PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_CUBE:
+    case GROUPING_SET_CUBE:
       item.grouping = GroupingKind::kCube;
       break;
-    case PG_QUERY__GROUPING_SET_KIND__GROUPING_SET_SETS:
+    case GROUPING_SET_SETS:
       item.grouping = GroupingKind::kSets;
       break;
     default:
       item.grouping = GroupingKind::kEmpty;
       break;
   }
-  for (const Node* content : HELIOS_PG_LIST(set, content))
+  for (const Node* content : Nodes(set.content))
     item.items.push_back(GroupingOf(content));
   return item;
 }
 
-LockingClause Translator::Locking(const PgQuery__LockingClause& node) {
+LockingClause Translator::Locking(const ::LockingClause& node) {
   LockingClause locking;
   switch (node.strength) {
-    case PG_QUERY__LOCK_CLAUSE_STRENGTH__LCS_FORKEYSHARE:
+    case LCS_FORKEYSHARE:
       locking.strength = LockStrength::kKeyShare;
       break;
-    case PG_QUERY__LOCK_CLAUSE_STRENGTH__LCS_FORSHARE:
+    case LCS_FORSHARE:
       locking.strength = LockStrength::kShare;
       break;
-    case PG_QUERY__LOCK_CLAUSE_STRENGTH__LCS_FORNOKEYUPDATE:
+    case LCS_FORNOKEYUPDATE:
       locking.strength = LockStrength::kNoKeyUpdate;
       break;
     default:
       locking.strength = LockStrength::kUpdate;
       break;
   }
-  if (node.wait_policy == PG_QUERY__LOCK_WAIT_POLICY__LockWaitSkip) {
+  if (node.waitPolicy == LockWaitSkip) {
     locking.wait = LockWait::kSkipLocked;
-  } else if (node.wait_policy == PG_QUERY__LOCK_WAIT_POLICY__LockWaitError) {
+  } else if (node.waitPolicy == LockWaitError) {
     locking.wait = LockWait::kNoWait;
   }
-  for (const Node* relation : HELIOS_PG_LIST(node, locked_rels)) {
+  for (const Node* relation : Nodes(node.lockedRels)) {
     locking.tables.push_back(RelationOf(relation));
   }
   return locking;
 }
 
-std::unique_ptr<WithClause> Translator::With(const PgQuery__WithClause* node) {
+std::unique_ptr<WithClause> Translator::With(const ::WithClause* node) {
   if (node == nullptr) return nullptr;
   auto with = std::make_unique<WithClause>();
   with->recursive = node->recursive;
   with->location = At(node->location);
-  for (const Node* item : HELIOS_PG_LIST(*node, ctes)) {
-    if (pg::CaseOf(item) != PG_QUERY__NODE__NODE_COMMON_TABLE_EXPR) continue;
-    with->tables.push_back(CommonTableOf(*item->common_table_expr));
+  for (const Node* item : Nodes(node->ctes)) {
+    if (pg::TagOf(item) != T_CommonTableExpr) continue;
+    with->tables.push_back(CommonTableOf(*pg::As<::CommonTableExpr>(item)));
   }
   return with;
 }
 
-CommonTable Translator::CommonTableOf(const PgQuery__CommonTableExpr& node) {
+CommonTable Translator::CommonTableOf(const ::CommonTableExpr& node) {
   CommonTable table;
   table.name = pg::Str(node.ctename);
-  table.columns = Names(HELIOS_PG_LIST(node, aliascolnames));
+  table.columns = Names(node.aliascolnames);
   table.location = At(node.location);
-  if (node.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeAlways) {
+  if (node.ctematerialized == CTEMaterializeAlways) {
     table.materialize = CteMaterialize::kAlways;
-  } else if (node.ctematerialized == PG_QUERY__CTEMATERIALIZE__CTEMaterializeNever) {
+  } else if (node.ctematerialized == CTEMaterializeNever) {
     table.materialize = CteMaterialize::kNever;
   }
   table.query = TranslateStatement(node.ctequery);
   if (node.search_clause != nullptr) {
-    table.search_columns = Names(HELIOS_PG_LIST(*node.search_clause, search_col_list));
+    table.search_columns = Names(node.search_clause->search_col_list);
     table.search_breadth_first = node.search_clause->search_breadth_first;
     table.search_column = pg::Str(node.search_clause->search_seq_column);
   }
   if (node.cycle_clause != nullptr) {
-    const PgQuery__CTECycleClause& cycle = *node.cycle_clause;
-    table.cycle_columns = Names(HELIOS_PG_LIST(cycle, cycle_col_list));
+    const ::CTECycleClause& cycle = *node.cycle_clause;
+    table.cycle_columns = Names(cycle.cycle_col_list);
     table.cycle_mark = pg::Str(cycle.cycle_mark_column);
     table.cycle_value = Expression(cycle.cycle_mark_value);
     table.cycle_default = Expression(cycle.cycle_mark_default);
@@ -185,29 +185,29 @@ std::vector<FromPtr> Translator::FromList(Nodes nodes) {
 
 FromPtr Translator::From(const Node* node) {
   if (IsTooDeep()) return nullptr;
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_RANGE_VAR: {
+  switch (pg::TagOf(node)) {
+    case T_RangeVar: {
       auto table = std::make_unique<FromTable>();
-      table->relation = Relation(node->range_var);
-      table->alias = AliasOf(node->range_var->alias);
+      table->relation = Relation(pg::As<::RangeVar>(node));
+      table->alias = AliasOf(pg::As<::RangeVar>(node)->alias);
       table->location = table->relation.location;
       return table;
     }
-    case PG_QUERY__NODE__NODE_RANGE_SUBSELECT: {
+    case T_RangeSubselect: {
       auto subquery = std::make_unique<FromSubquery>();
-      subquery->lateral = node->range_subselect->lateral;
-      subquery->query = TranslateStatement(node->range_subselect->subquery);
-      subquery->alias = AliasOf(node->range_subselect->alias);
+      subquery->lateral = pg::As<::RangeSubselect>(node)->lateral;
+      subquery->query = TranslateStatement(pg::As<::RangeSubselect>(node)->subquery);
+      subquery->alias = AliasOf(pg::As<::RangeSubselect>(node)->alias);
       return subquery;
     }
-    case PG_QUERY__NODE__NODE_RANGE_FUNCTION:
-      return FromFunctionOf(*node->range_function);
-    case PG_QUERY__NODE__NODE_JOIN_EXPR:
-      return JoinOf(*node->join_expr);
-    case PG_QUERY__NODE__NODE_RANGE_TABLE_SAMPLE:
-      return SampleOf(*node->range_table_sample);
-    case PG_QUERY__NODE__NODE_RANGE_TABLE_FUNC:
-      Unsupported("XMLTABLE", node->range_table_func->location);
+    case T_RangeFunction:
+      return FromFunctionOf(*pg::As<::RangeFunction>(node));
+    case T_JoinExpr:
+      return JoinOf(*pg::As<::JoinExpr>(node));
+    case T_RangeTableSample:
+      return SampleOf(*pg::As<::RangeTableSample>(node));
+    case T_RangeTableFunc:
+      Unsupported("XMLTABLE", pg::As<::RangeTableFunc>(node)->location);
       return nullptr;
     default:
       Unsupported("this form of table expression", -1);
@@ -215,7 +215,7 @@ FromPtr Translator::From(const Node* node) {
   }
 }
 
-FromPtr Translator::SampleOf(const PgQuery__RangeTableSample& node) {
+FromPtr Translator::SampleOf(const ::RangeTableSample& node) {
   FromPtr item = From(node.relation);
   auto* table = TryAs<FromTable>(item.get());
   if (table == nullptr) {
@@ -223,8 +223,8 @@ FromPtr Translator::SampleOf(const PgQuery__RangeTableSample& node) {
     return item;
   }
   table->sample = std::make_unique<TableSample>();
-  table->sample->method = Names(HELIOS_PG_LIST(node, method));
-  table->sample->args = Expressions(HELIOS_PG_LIST(node, args));
+  table->sample->method = Names(node.method);
+  table->sample->args = Expressions(node.args);
   table->sample->repeatable = Expression(node.repeatable);
   table->sample->location = At(node.location);
   return item;
@@ -233,25 +233,25 @@ FromPtr Translator::SampleOf(const PgQuery__RangeTableSample& node) {
 std::vector<FunctionColumn> Translator::FunctionColumns(Nodes nodes) {
   std::vector<FunctionColumn> columns;
   for (const Node* node : nodes) {
-    if (pg::CaseOf(node) != PG_QUERY__NODE__NODE_COLUMN_DEF) continue;
-    const PgQuery__ColumnDef& source = *node->column_def;
+    if (pg::TagOf(node) != T_ColumnDef) continue;
+    const ::ColumnDef& source = *pg::As<::ColumnDef>(node);
     FunctionColumn& column = columns.emplace_back();
     column.name = pg::Str(source.colname);
-    column.type = Type(source.type_name);
-    if (source.coll_clause != nullptr) {
-      column.collation = Names(HELIOS_PG_LIST(*source.coll_clause, collname));
+    column.type = Type(source.typeName);
+    if (source.collClause != nullptr) {
+      column.collation = Names(source.collClause->collname);
     }
     column.location = At(source.location);
   }
   return columns;
 }
 
-FromPtr Translator::FromFunctionOf(const PgQuery__RangeFunction& node) {
+FromPtr Translator::FromFunctionOf(const ::RangeFunction& node) {
   auto result = std::make_unique<FromFunction>();
   result->lateral = node.lateral;
   result->with_ordinality = node.ordinality;
   result->rows_from = node.is_rowsfrom;
-  for (const Node* function : HELIOS_PG_LIST(node, functions)) {
+  for (const Node* function : Nodes(node.functions)) {
     // Each is a pair: the call and its column definitions.
     const Nodes pair = pg::ItemsOf(function);
     FromFunctionItem& item = result->functions.emplace_back();
@@ -260,29 +260,29 @@ FromPtr Translator::FromFunctionOf(const PgQuery__RangeFunction& node) {
     if (result->location < 0 && item.call) result->location = item.call->location;
   }
   result->alias = AliasOf(node.alias);
-  result->columns = FunctionColumns(HELIOS_PG_LIST(node, coldeflist));
+  result->columns = FunctionColumns(node.coldeflist);
   return result;
 }
 
-FromPtr Translator::JoinOf(const PgQuery__JoinExpr& node) {
+FromPtr Translator::JoinOf(const ::JoinExpr& node) {
   auto join = std::make_unique<FromJoin>();
   switch (node.jointype) {
-    case PG_QUERY__JOIN_TYPE__JOIN_LEFT:
+    case JOIN_LEFT:
       join->join = JoinKind::kLeft;
       break;
-    case PG_QUERY__JOIN_TYPE__JOIN_RIGHT:
+    case JOIN_RIGHT:
       join->join = JoinKind::kRight;
       break;
-    case PG_QUERY__JOIN_TYPE__JOIN_FULL:
+    case JOIN_FULL:
       join->join = JoinKind::kFull;
       break;
     default:
       break;
   }
-  join->natural = node.is_natural;
+  join->natural = node.isNatural;
   join->left = From(node.larg);
   join->right = From(node.rarg);
-  join->using_columns = Names(HELIOS_PG_LIST(node, using_clause));
+  join->using_columns = Names(node.usingClause);
   join->using_alias = AliasOf(node.join_using_alias);
   join->on = Expression(node.quals);
   join->alias = AliasOf(node.alias);

@@ -9,66 +9,56 @@ using namespace ast;  // NOLINT: every line here builds nodes of the tree.
 
 namespace {
 
-// Statements that are not called as their messages are.
-constexpr std::pair<std::string_view, std::string_view> kStatementWords[] = {
-    {"AlterOpFamilyStmt", "ALTER OPERATOR FAMILY"},
-    {"AlterTSConfigurationStmt", "ALTER TEXT SEARCH CONFIGURATION"},
-    {"AlterTSDictionaryStmt", "ALTER TEXT SEARCH DICTIONARY"},
-    {"AlterTableSpaceOptionsStmt", "ALTER TABLESPACE"},
-    {"CreateAmStmt", "CREATE ACCESS METHOD"},
-    {"CreateOpClassStmt", "CREATE OPERATOR CLASS"},
-    {"CreateOpFamilyStmt", "CREATE OPERATOR FAMILY"},
-    {"CreateTableSpaceStmt", "CREATE TABLESPACE"},
-    {"DefineStmt", "CREATE TEXT SEARCH"},
-    {"DropTableSpaceStmt", "DROP TABLESPACE"},
-    {"RuleStmt", "CREATE RULE"},
-    {"SecLabelStmt", "SECURITY LABEL"},
+// The statements of the grammar that have no tree here.
+constexpr std::pair<::NodeTag, std::string_view> kMissingStatements[] = {
+{T_AlterObjectDependsStmt, "ALTER ... DEPENDS ON EXTENSION"},
+{T_AlterOpFamilyStmt, "ALTER OPERATOR FAMILY"},
+{T_AlterOperatorStmt, "ALTER OPERATOR"},
+{T_AlterTableMoveAllStmt, "ALTER ... ALL IN TABLESPACE"},
+{T_AlterTableSpaceOptionsStmt, "ALTER TABLESPACE"},
+{T_AlterTypeStmt, "ALTER TYPE"},
+{T_CreateAmStmt, "CREATE ACCESS METHOD"},
+{T_CreateConversionStmt, "CREATE CONVERSION"},
+{T_CreateOpClassStmt, "CREATE OPERATOR CLASS"},
+{T_CreateOpFamilyStmt, "CREATE OPERATOR FAMILY"},
+{T_CreatePLangStmt, "CREATE LANGUAGE"},
+{T_CreateTableSpaceStmt, "CREATE TABLESPACE"},
+{T_CreateTransformStmt, "CREATE TRANSFORM"},
+{T_DefineStmt, "CREATE TEXT SEARCH PARSER or TEMPLATE"},
+{T_DropTableSpaceStmt, "DROP TABLESPACE"},
+{T_SecLabelStmt, "SECURITY LABEL"},
 };
-
-// "CreateConversionStmt" -> "CREATE CONVERSION".
-std::string StatementWords(std::string_view message_name) {
-  const auto* const known = std::ranges::find(
-      kStatementWords, message_name, &std::pair<std::string_view, std::string_view>::first);
-  if (known != std::end(kStatementWords)) return std::string(known->second);
-  if (message_name.ends_with("Stmt")) message_name.remove_suffix(4);
-  std::string words;
-  for (const char c : message_name) {
-    if (c >= 'A' && c <= 'Z' && !words.empty()) words += ' ';
-    words += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  }
-  return words;
-}
 
 }  // namespace
 
 StatementPtr Translator::TranslateStatement(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE__NOT_SET:
+  switch (pg::TagOf(node)) {
+    case T_Invalid:
       return nullptr;
-    case PG_QUERY__NODE__NODE_SELECT_STMT:
-      return Select(*node->select_stmt);
-    case PG_QUERY__NODE__NODE_INSERT_STMT:
-      return Insert(*node->insert_stmt);
-    case PG_QUERY__NODE__NODE_UPDATE_STMT:
-      return Update(*node->update_stmt);
-    case PG_QUERY__NODE__NODE_DELETE_STMT:
-      return Delete(*node->delete_stmt);
-    case PG_QUERY__NODE__NODE_MERGE_STMT:
-      return Merge(*node->merge_stmt);
-    case PG_QUERY__NODE__NODE_COPY_STMT:
-      return Copy(*node->copy_stmt);
-    case PG_QUERY__NODE__NODE_CREATE_STMT:
-      return CreateTable(*node->create_stmt);
-    case PG_QUERY__NODE__NODE_CREATE_TABLE_AS_STMT:
-      return CreateTableAs(*node->create_table_as_stmt);
-    case PG_QUERY__NODE__NODE_INDEX_STMT:
-      return CreateIndex(*node->index_stmt);
-    case PG_QUERY__NODE__NODE_CREATE_PUBLICATION_STMT:
-    case PG_QUERY__NODE__NODE_ALTER_PUBLICATION_STMT:
+    case T_SelectStmt:
+      return Select(*pg::As<::SelectStmt>(node));
+    case T_InsertStmt:
+      return Insert(*pg::As<::InsertStmt>(node));
+    case T_UpdateStmt:
+      return Update(*pg::As<::UpdateStmt>(node));
+    case T_DeleteStmt:
+      return Delete(*pg::As<::DeleteStmt>(node));
+    case T_MergeStmt:
+      return Merge(*pg::As<::MergeStmt>(node));
+    case T_CopyStmt:
+      return Copy(*pg::As<::CopyStmt>(node));
+    case T_CreateStmt:
+      return CreateTable(*pg::As<::CreateStmt>(node));
+    case T_CreateTableAsStmt:
+      return CreateTableAs(*pg::As<::CreateTableAsStmt>(node));
+    case T_IndexStmt:
+      return CreateIndex(*pg::As<::IndexStmt>(node));
+    case T_CreatePublicationStmt:
+    case T_AlterPublicationStmt:
       return Publication(node);
-    case PG_QUERY__NODE__NODE_CREATE_SUBSCRIPTION_STMT:
-    case PG_QUERY__NODE__NODE_ALTER_SUBSCRIPTION_STMT:
-    case PG_QUERY__NODE__NODE_DROP_SUBSCRIPTION_STMT:
+    case T_CreateSubscriptionStmt:
+    case T_AlterSubscriptionStmt:
+    case T_DropSubscriptionStmt:
       return Subscription(node);
     default:
       break;
@@ -82,10 +72,9 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
   if (StatementPtr statement = ForeignStatement(node)) return statement;
   if (StatementPtr statement = AccessStatement(node)) return statement;
   if (StatementPtr statement = MaintenanceStatement(node)) return statement;
-  // Every case of the union is a message, whose own descriptor has its name.
-  const auto* message = reinterpret_cast<const ProtobufCMessage*>(node->alias);
-  Unsupported(StatementWords(pg::Str(message->descriptor->short_name)), -1);
-  return nullptr;
+  const auto* missing = std::ranges::find(kMissingStatements, node->type, &std::pair<::NodeTag, std::string_view>::first);
+Unsupported(missing != std::end(kMissingStatements) ? missing->second : "this statement", -1);
+return nullptr;
 }
 
 }  // namespace helios::sql

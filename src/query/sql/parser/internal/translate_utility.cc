@@ -7,25 +7,25 @@ using namespace ast;  // NOLINT: every line here builds nodes of the tree.
 
 namespace {
 
-TransactionKind TransactionKindOf(PgQuery__TransactionStmtKind kind) {
+TransactionKind TransactionKindOf(::TransactionStmtKind kind) {
   switch (kind) {
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_START:
+    case TRANS_STMT_START:
       return TransactionKind::kStart;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT:
+    case TRANS_STMT_COMMIT:
       return TransactionKind::kCommit;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK:
+    case TRANS_STMT_ROLLBACK:
       return TransactionKind::kRollback;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_SAVEPOINT:
+    case TRANS_STMT_SAVEPOINT:
       return TransactionKind::kSavepoint;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_RELEASE:
+    case TRANS_STMT_RELEASE:
       return TransactionKind::kRelease;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_TO:
+    case TRANS_STMT_ROLLBACK_TO:
       return TransactionKind::kRollbackTo;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_PREPARE:
+    case TRANS_STMT_PREPARE:
       return TransactionKind::kPrepare;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_COMMIT_PREPARED:
+    case TRANS_STMT_COMMIT_PREPARED:
       return TransactionKind::kCommitPrepared;
-    case PG_QUERY__TRANSACTION_STMT_KIND__TRANS_STMT_ROLLBACK_PREPARED:
+    case TRANS_STMT_ROLLBACK_PREPARED:
       return TransactionKind::kRollbackPrepared;
     default:
       return TransactionKind::kBegin;
@@ -34,35 +34,35 @@ TransactionKind TransactionKindOf(PgQuery__TransactionStmtKind kind) {
 
 }  // namespace
 
-StatementPtr Translator::Transaction(const PgQuery__TransactionStmt& node) {
+StatementPtr Translator::Transaction(const ::TransactionStmt& node) {
   auto transaction = std::make_unique<TransactionStatement>();
   transaction->transaction = TransactionKindOf(node.kind);
-  transaction->modes = Modes(HELIOS_PG_LIST(node, options));
+  transaction->modes = Modes(node.options);
   const std::string_view savepoint = pg::Str(node.savepoint_name);
   transaction->name = savepoint.empty() ? pg::Str(node.gid) : savepoint;
   transaction->chain = node.chain;
   return transaction;
 }
 
-StatementPtr Translator::Set(const PgQuery__VariableSetStmt& node) {
+StatementPtr Translator::Set(const ::VariableSetStmt& node) {
   auto set = std::make_unique<SetStatement>();
   set->name = pg::Str(node.name);
   set->local = node.is_local;
-  const Nodes args = HELIOS_PG_LIST(node, args);
+  const Nodes args = node.args;
   switch (node.kind) {
-    case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_DEFAULT:
+    case VAR_SET_DEFAULT:
       set->set = SetKind::kDefault;
       break;
-    case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_CURRENT:
+    case VAR_SET_CURRENT:
       set->set = SetKind::kFromCurrent;
       break;
-    case PG_QUERY__VARIABLE_SET_KIND__VAR_RESET:
+    case VAR_RESET:
       set->set = SetKind::kReset;
       break;
-    case PG_QUERY__VARIABLE_SET_KIND__VAR_RESET_ALL:
+    case VAR_RESET_ALL:
       set->set = SetKind::kResetAll;
       break;
-    case PG_QUERY__VARIABLE_SET_KIND__VAR_SET_MULTI:
+    case VAR_SET_MULTI:
       if (set->name == "SESSION CHARACTERISTICS") {
         set->set = SetKind::kSessionCharacteristics;
         set->modes = Modes(args);
@@ -83,16 +83,16 @@ StatementPtr Translator::Set(const PgQuery__VariableSetStmt& node) {
   return set;
 }
 
-StatementPtr Translator::Do(const PgQuery__DoStmt& node) {
+StatementPtr Translator::Do(const ::DoStmt& node) {
   auto statement = std::make_unique<DoStatement>();
-  for (const Option& option : Options(HELIOS_PG_LIST(node, args))) {
+  for (const Option& option : Options(node.args)) {
     if (option.name == "as") statement->code = option.text;
     if (option.name == "language") statement->language = option.text;
   }
   return statement;
 }
 
-StatementPtr Translator::DeclareCursor(const PgQuery__DeclareCursorStmt& node) {
+StatementPtr Translator::DeclareCursor(const ::DeclareCursorStmt& node) {
   // Bits of DeclareCursorStmt.options (PostgreSQL's parsenodes.h).
   constexpr int kBinary = 0x1, kScroll = 0x2, kNoScroll = 0x4, kInsensitive = 0x8,
                 kAsensitive = 0x10, kHold = 0x20;
@@ -120,98 +120,98 @@ StatementPtr Translator::DeclareCursor(const PgQuery__DeclareCursorStmt& node) {
 
 // NOLINTNEXTLINE(readability-function-size): one case a statement: long, but a list.
 StatementPtr Translator::UtilityStatement(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_TRANSACTION_STMT:
-      return Transaction(*node->transaction_stmt);
-    case PG_QUERY__NODE__NODE_VARIABLE_SET_STMT:
-      return Set(*node->variable_set_stmt);
-    case PG_QUERY__NODE__NODE_VARIABLE_SHOW_STMT: {
+  switch (pg::TagOf(node)) {
+    case T_TransactionStmt:
+      return Transaction(*pg::As<::TransactionStmt>(node));
+    case T_VariableSetStmt:
+      return Set(*pg::As<::VariableSetStmt>(node));
+    case T_VariableShowStmt: {
       auto show = std::make_unique<ShowStatement>();
-      show->name = pg::Str(node->variable_show_stmt->name);
+      show->name = pg::Str(pg::As<::VariableShowStmt>(node)->name);
       return show;
     }
-    case PG_QUERY__NODE__NODE_ALTER_ROLE_SET_STMT: {
-      const PgQuery__AlterRoleSetStmt& source = *node->alter_role_set_stmt;
+    case T_AlterRoleSetStmt: {
+      const ::AlterRoleSetStmt& source = *pg::As<::AlterRoleSetStmt>(node);
       auto alter = std::make_unique<AlterSettingStatement>();
       if (source.role != nullptr) alter->role = std::make_unique<RoleName>(Role(source.role));
       alter->database = pg::Str(source.database);
       alter->set = Set(*source.setstmt);
       return alter;
     }
-    case PG_QUERY__NODE__NODE_ALTER_DATABASE_SET_STMT: {
+    case T_AlterDatabaseSetStmt: {
       auto alter = std::make_unique<AlterSettingStatement>();
-      alter->database = pg::Str(node->alter_database_set_stmt->dbname);
-      alter->set = Set(*node->alter_database_set_stmt->setstmt);
+      alter->database = pg::Str(pg::As<::AlterDatabaseSetStmt>(node)->dbname);
+      alter->set = Set(*pg::As<::AlterDatabaseSetStmt>(node)->setstmt);
       return alter;
     }
-    case PG_QUERY__NODE__NODE_ALTER_SYSTEM_STMT: {
+    case T_AlterSystemStmt: {
       auto alter = std::make_unique<AlterSystemStatement>();
-      alter->set = Set(*node->alter_system_stmt->setstmt);
+      alter->set = Set(*pg::As<::AlterSystemStmt>(node)->setstmt);
       return alter;
     }
-    case PG_QUERY__NODE__NODE_PREPARE_STMT: {
+    case T_PrepareStmt: {
       auto prepare = std::make_unique<PrepareStatement>();
-      prepare->name = pg::Str(node->prepare_stmt->name);
-      for (const Node* type : HELIOS_PG_LIST(*node->prepare_stmt, argtypes)) {
-        if (pg::CaseOf(type) != PG_QUERY__NODE__NODE_TYPE_NAME) continue;
-        prepare->types.push_back(Type(type->type_name));
+      prepare->name = pg::Str(pg::As<::PrepareStmt>(node)->name);
+      for (const Node* type : Nodes(pg::As<::PrepareStmt>(node)->argtypes)) {
+        if (pg::TagOf(type) != T_TypeName) continue;
+        prepare->types.push_back(Type(pg::As<::TypeName>(type)));
       }
-      prepare->query = TranslateStatement(node->prepare_stmt->query);
+      prepare->query = TranslateStatement(pg::As<::PrepareStmt>(node)->query);
       return prepare;
     }
-    case PG_QUERY__NODE__NODE_EXECUTE_STMT: {
+    case T_ExecuteStmt: {
       auto execute = std::make_unique<ExecuteStatement>();
-      execute->name = pg::Str(node->execute_stmt->name);
-      execute->args = Expressions(HELIOS_PG_LIST(*node->execute_stmt, params));
+      execute->name = pg::Str(pg::As<::ExecuteStmt>(node)->name);
+      execute->args = Expressions(pg::As<::ExecuteStmt>(node)->params);
       return execute;
     }
-    case PG_QUERY__NODE__NODE_DEALLOCATE_STMT: {
+    case T_DeallocateStmt: {
       auto deallocate = std::make_unique<DeallocateStatement>();
-      deallocate->name = pg::Str(node->deallocate_stmt->name);
+      deallocate->name = pg::Str(pg::As<::DeallocateStmt>(node)->name);
       return deallocate;
     }
-    case PG_QUERY__NODE__NODE_DECLARE_CURSOR_STMT:
-      return DeclareCursor(*node->declare_cursor_stmt);
-    case PG_QUERY__NODE__NODE_FETCH_STMT: {
-      const PgQuery__FetchStmt& source = *node->fetch_stmt;
+    case T_DeclareCursorStmt:
+      return DeclareCursor(*pg::As<::DeclareCursorStmt>(node));
+    case T_FetchStmt: {
+      const ::FetchStmt& source = *pg::As<::FetchStmt>(node);
       auto fetch = std::make_unique<FetchStatement>();
       fetch->move = source.ismove;
       switch (source.direction) {
-        case PG_QUERY__FETCH_DIRECTION__FETCH_BACKWARD:
+        case FETCH_BACKWARD:
           fetch->direction = FetchDirection::kBackward;
           break;
-        case PG_QUERY__FETCH_DIRECTION__FETCH_ABSOLUTE:
+        case FETCH_ABSOLUTE:
           fetch->direction = FetchDirection::kAbsolute;
           break;
-        case PG_QUERY__FETCH_DIRECTION__FETCH_RELATIVE:
+        case FETCH_RELATIVE:
           fetch->direction = FetchDirection::kRelative;
           break;
         default:
           break;
       }
-      fetch->count = source.how_many;
+      fetch->count = source.howMany;
       fetch->cursor = pg::Str(source.portalname);
       return fetch;
     }
-    case PG_QUERY__NODE__NODE_CLOSE_PORTAL_STMT: {
+    case T_ClosePortalStmt: {
       auto close = std::make_unique<CloseCursorStatement>();
-      close->name = pg::Str(node->close_portal_stmt->portalname);
+      close->name = pg::Str(pg::As<::ClosePortalStmt>(node)->portalname);
       return close;
     }
-    case PG_QUERY__NODE__NODE_LISTEN_STMT: {
+    case T_ListenStmt: {
       auto listen = std::make_unique<ListenStatement>();
-      listen->channel = pg::Str(node->listen_stmt->conditionname);
+      listen->channel = pg::Str(pg::As<::ListenStmt>(node)->conditionname);
       return listen;
     }
-    case PG_QUERY__NODE__NODE_NOTIFY_STMT: {
+    case T_NotifyStmt: {
       auto notify = std::make_unique<NotifyStatement>();
-      notify->channel = pg::Str(node->notify_stmt->conditionname);
-      notify->payload = pg::Str(node->notify_stmt->payload);
+      notify->channel = pg::Str(pg::As<::NotifyStmt>(node)->conditionname);
+      notify->payload = pg::Str(pg::As<::NotifyStmt>(node)->payload);
       return notify;
     }
-    case PG_QUERY__NODE__NODE_UNLISTEN_STMT: {
+    case T_UnlistenStmt: {
       auto unlisten = std::make_unique<UnlistenStatement>();
-      unlisten->channel = pg::Str(node->unlisten_stmt->conditionname);
+      unlisten->channel = pg::Str(pg::As<::UnlistenStmt>(node)->conditionname);
       return unlisten;
     }
     default:
@@ -221,79 +221,79 @@ StatementPtr Translator::UtilityStatement(const Node* node) {
 
 // NOLINTNEXTLINE(readability-function-size): one case a statement: long, but a list.
 StatementPtr Translator::MaintenanceStatement(const Node* node) {
-  switch (pg::CaseOf(node)) {
-    case PG_QUERY__NODE__NODE_EXPLAIN_STMT: {
+  switch (pg::TagOf(node)) {
+    case T_ExplainStmt: {
       auto explain = std::make_unique<ExplainStatement>();
-      explain->options = Options(HELIOS_PG_LIST(*node->explain_stmt, options));
-      explain->query = TranslateStatement(node->explain_stmt->query);
+      explain->options = Options(pg::As<::ExplainStmt>(node)->options);
+      explain->query = TranslateStatement(pg::As<::ExplainStmt>(node)->query);
       return explain;
     }
-    case PG_QUERY__NODE__NODE_VACUUM_STMT: {
+    case T_VacuumStmt: {
       auto vacuum = std::make_unique<VacuumStatement>();
-      vacuum->analyze_only = !node->vacuum_stmt->is_vacuumcmd;
-      vacuum->options = Options(HELIOS_PG_LIST(*node->vacuum_stmt, options));
-      for (const Node* item : HELIOS_PG_LIST(*node->vacuum_stmt, rels)) {
-        if (pg::CaseOf(item) != PG_QUERY__NODE__NODE_VACUUM_RELATION) continue;
+      vacuum->analyze_only = !pg::As<::VacuumStmt>(node)->is_vacuumcmd;
+      vacuum->options = Options(pg::As<::VacuumStmt>(node)->options);
+      for (const Node* item : Nodes(pg::As<::VacuumStmt>(node)->rels)) {
+        if (pg::TagOf(item) != T_VacuumRelation) continue;
         VacuumTarget& target = vacuum->targets.emplace_back();
-        target.relation = Relation(item->vacuum_relation->relation);
-        target.columns = Names(HELIOS_PG_LIST(*item->vacuum_relation, va_cols));
+        target.relation = Relation(pg::As<::VacuumRelation>(item)->relation);
+        target.columns = Names(pg::As<::VacuumRelation>(item)->va_cols);
       }
       return vacuum;
     }
-    case PG_QUERY__NODE__NODE_REINDEX_STMT: {
-      const PgQuery__ReindexStmt& source = *node->reindex_stmt;
+    case T_ReindexStmt: {
+      const ::ReindexStmt& source = *pg::As<::ReindexStmt>(node);
       auto reindex = std::make_unique<ReindexStatement>();
       reindex->target = static_cast<ReindexTarget>(
-          source.kind - PG_QUERY__REINDEX_OBJECT_TYPE__REINDEX_OBJECT_INDEX);
+          source.kind - REINDEX_OBJECT_INDEX);
       reindex->relation = Relation(source.relation);
       reindex->name = pg::Str(source.name);
-      reindex->options = Options(HELIOS_PG_LIST(source, params));
+      reindex->options = Options(source.params);
       return reindex;
     }
-    case PG_QUERY__NODE__NODE_CLUSTER_STMT: {
+    case T_ClusterStmt: {
       auto cluster = std::make_unique<ClusterStatement>();
-      if (node->cluster_stmt->relation != nullptr) {
-        cluster->relation = std::make_unique<RelationName>(Relation(node->cluster_stmt->relation));
+      if (pg::As<::ClusterStmt>(node)->relation != nullptr) {
+        cluster->relation = std::make_unique<RelationName>(Relation(pg::As<::ClusterStmt>(node)->relation));
       }
-      cluster->index = pg::Str(node->cluster_stmt->indexname);
-      cluster->options = Options(HELIOS_PG_LIST(*node->cluster_stmt, params));
+      cluster->index = pg::Str(pg::As<::ClusterStmt>(node)->indexname);
+      cluster->options = Options(pg::As<::ClusterStmt>(node)->params);
       return cluster;
     }
-    case PG_QUERY__NODE__NODE_CHECK_POINT_STMT:
+    case T_CheckPointStmt:
       return std::make_unique<CheckpointStatement>();
-    case PG_QUERY__NODE__NODE_DISCARD_STMT: {
+    case T_DiscardStmt: {
       auto discard = std::make_unique<DiscardStatement>();
-      discard->target = static_cast<DiscardTarget>(node->discard_stmt->target -
-                                                   PG_QUERY__DISCARD_MODE__DISCARD_ALL);
+      discard->target = static_cast<DiscardTarget>(pg::As<::DiscardStmt>(node)->target -
+                                                   DISCARD_ALL);
       return discard;
     }
-    case PG_QUERY__NODE__NODE_LOCK_STMT: {
+    case T_LockStmt: {
       auto lock = std::make_unique<LockStatement>();
-      for (const Node* relation : HELIOS_PG_LIST(*node->lock_stmt, relations)) {
+      for (const Node* relation : Nodes(pg::As<::LockStmt>(node)->relations)) {
         lock->relations.push_back(RelationOf(relation));
       }
-      lock->mode = static_cast<TableLockMode>(node->lock_stmt->mode);
-      lock->nowait = node->lock_stmt->nowait;
+      lock->mode = static_cast<TableLockMode>(pg::As<::LockStmt>(node)->mode);
+      lock->nowait = pg::As<::LockStmt>(node)->nowait;
       return lock;
     }
-    case PG_QUERY__NODE__NODE_DO_STMT:
-      return Do(*node->do_stmt);
-    case PG_QUERY__NODE__NODE_CALL_STMT: {
+    case T_DoStmt:
+      return Do(*pg::As<::DoStmt>(node));
+    case T_CallStmt: {
       auto call = std::make_unique<CallStatement>();
-      call->call = FunctionOf(*node->call_stmt->funccall);
+      call->call = FunctionOf(*pg::As<::CallStmt>(node)->funccall);
       return call;
     }
-    case PG_QUERY__NODE__NODE_CONSTRAINTS_SET_STMT: {
+    case T_ConstraintsSetStmt: {
       auto set = std::make_unique<SetConstraintsStatement>();
-      for (const Node* name : HELIOS_PG_LIST(*node->constraints_set_stmt, constraints)) {
+      for (const Node* name : Nodes(pg::As<::ConstraintsSetStmt>(node)->constraints)) {
         set->constraints.push_back(RelationOf(name));
       }
-      set->deferred = node->constraints_set_stmt->deferred;
+      set->deferred = pg::As<::ConstraintsSetStmt>(node)->deferred;
       return set;
     }
-    case PG_QUERY__NODE__NODE_LOAD_STMT: {
+    case T_LoadStmt: {
       auto load = std::make_unique<LoadStatement>();
-      load->library = pg::Str(node->load_stmt->filename);
+      load->library = pg::Str(pg::As<::LoadStmt>(node)->filename);
       return load;
     }
     default:

@@ -42,91 +42,94 @@ class Translator {
   // Names and other small things (translate_names.cc).
   ast::NameList Names(Nodes nodes);
   std::string DottedName(Nodes nodes);
-  ast::RelationName Relation(const PgQuery__RangeVar* relation);
+  ast::RelationName Relation(const ::RangeVar* relation);
   ast::RelationName RelationOf(const Node* node);
-  std::unique_ptr<ast::Alias> AliasOf(const PgQuery__Alias* alias);
-  ast::TypeName Type(const PgQuery__TypeName* type);
-  std::unique_ptr<ast::TypeName> TypeOrNull(const PgQuery__TypeName* type);
+  std::unique_ptr<ast::Alias> AliasOf(const ::Alias* alias);
+  ast::TypeName Type(const ::TypeName* type);
+  std::unique_ptr<ast::TypeName> TypeOrNull(const ::TypeName* type);
   // The value of an option that may name a type: CREATE TYPE ... AS RANGE (subtype = float8).
   ast::TypeName OptionType(const Node* option);
   ast::Option OptionOf(const Node* node);
   std::vector<ast::Option> Options(Nodes nodes);
   void SetOptionValue(ast::Option& option, const Node* value);
-  ast::RoleName Role(const PgQuery__RoleSpec* role);
+  ast::RoleName Role(const ::RoleSpec* role);
   std::vector<ast::RoleName> Roles(Nodes nodes);
   ast::ObjectName Object(const Node* node);
   std::vector<ast::ObjectName> Objects(Nodes nodes);
-  ast::FunctionParameter Parameter(const PgQuery__FunctionParameter& parameter);
-  ast::ObjectType ObjectTypeOf(PgQuery__ObjectType type);
-  ast::DropBehavior Behavior(PgQuery__DropBehavior behavior);
+  ast::FunctionParameter Parameter(const ::FunctionParameter& parameter);
+  ast::ObjectType ObjectTypeOf(::ObjectType type);
+  ast::DropBehavior Behavior(::DropBehavior behavior);
   ast::TransactionModes Modes(Nodes nodes);
   std::string ConstantText(const Node* node);
 
   // Expressions (translate_expr.cc, translate_expr_forms.cc).
   ast::ExprPtr Expression(const Node* node);  // Null for null.
-  ast::ExprPtr ExpressionForm(const Node* node);
+  ast::ExprPtr Expression(const ::Expr* node) { return Expression(pg::NodeOf(node)); }
+ast::ExprPtr ExpressionForm(const Node* node);
   ast::ExprList Expressions(Nodes nodes);
-  ast::ExprPtr ConstantOf(const PgQuery__AConst& node);
-  ast::ExprPtr ColumnOf(const PgQuery__ColumnRef& node);
-  ast::ExprPtr ParameterOf(const PgQuery__ParamRef& node);
-  ast::ExprPtr OperatorOf(const PgQuery__AExpr& node);
-  ast::ExprPtr LikeOf(const PgQuery__AExpr& node);
-  ast::ExprPtr BetweenOf(const PgQuery__AExpr& node);
-  ast::ExprPtr FunctionOf(const PgQuery__FuncCall& node);
-  ast::ExprPtr CastOf(const PgQuery__TypeCast& node);
-  ast::ExprPtr SubqueryOf(const PgQuery__SubLink& node);
-  ast::ExprPtr CaseExprOf(const PgQuery__CaseExpr& node);
-  ast::ExprPtr SqlValueOf(const PgQuery__SQLValueFunction& node);
-  ast::ExprPtr IndirectionOf(const PgQuery__AIndirection& node);
+  ast::ExprPtr ConstantOf(const ::A_Const& node);
+  ast::ExprPtr ColumnOf(const ::ColumnRef& node);
+  ast::ExprPtr ParameterOf(const ::ParamRef& node);
+  ast::ExprPtr OperatorOf(const ::A_Expr& node);
+  ast::ExprPtr LikeOf(const ::A_Expr& node);
+  ast::ExprPtr BetweenOf(const ::A_Expr& node);
+  ast::ExprPtr FunctionOf(const ::FuncCall& node);
+  ast::ExprPtr CastOf(const ::TypeCast& node);
+  ast::ExprPtr SubqueryOf(const ::SubLink& node);
+  ast::ExprPtr CaseExprOf(const ::CaseExpr& node);
+  ast::ExprPtr SqlValueOf(const ::SQLValueFunction& node);
+  ast::ExprPtr IndirectionOf(const ::A_Indirection& node);
   std::vector<ast::IndirectionStep> Steps(Nodes nodes);
   ast::SortItem Sort(const Node* node);
   std::vector<ast::SortItem> Sorts(Nodes nodes);
-  ast::WindowSpec Window(const PgQuery__WindowDef& node);
+  ast::WindowSpec Window(const ::WindowDef& node);
 
   // Queries (translate_select.cc).
-  std::unique_ptr<ast::SelectStatement> Select(const PgQuery__SelectStmt& node);
-  void SelectBody(const PgQuery__SelectStmt& node, ast::SelectStatement& select);
-  std::unique_ptr<ast::WithClause> With(const PgQuery__WithClause* node);
-  ast::CommonTable CommonTableOf(const PgQuery__CommonTableExpr& node);
+  std::unique_ptr<ast::SelectStatement> Select(const ::SelectStmt& node);
+  void SelectBody(const ::SelectStmt& node, ast::SelectStatement& select);
+  std::unique_ptr<ast::WithClause> With(const ::WithClause* node);
+  ast::CommonTable CommonTableOf(const ::CommonTableExpr& node);
   std::vector<ast::TargetItem> Targets(Nodes nodes);
   ast::GroupingItem GroupingOf(const Node* node);
-  ast::LockingClause Locking(const PgQuery__LockingClause& node);
+  ast::LockingClause Locking(const ::LockingClause& node);
   ast::FromPtr From(const Node* node);
   std::vector<ast::FromPtr> FromList(Nodes nodes);
-  ast::FromPtr FromFunctionOf(const PgQuery__RangeFunction& node);
-  ast::FromPtr JoinOf(const PgQuery__JoinExpr& node);
-  ast::FromPtr SampleOf(const PgQuery__RangeTableSample& node);
+  ast::FromPtr FromFunctionOf(const ::RangeFunction& node);
+  ast::FromPtr JoinOf(const ::JoinExpr& node);
+  ast::FromPtr SampleOf(const ::RangeTableSample& node);
   std::vector<ast::FunctionColumn> FunctionColumns(Nodes nodes);
 
   // Data changes (translate_dml.cc).
-  ast::StatementPtr Insert(const PgQuery__InsertStmt& node);
-  ast::StatementPtr Update(const PgQuery__UpdateStmt& node);
-  ast::StatementPtr Delete(const PgQuery__DeleteStmt& node);
-  ast::StatementPtr Merge(const PgQuery__MergeStmt& node);
-  ast::StatementPtr Copy(const PgQuery__CopyStmt& node);
-  std::vector<ast::Assignment> Assignments(Nodes nodes);
-  ast::AssignmentTarget Target(const PgQuery__ResTarget& node);
+  ast::StatementPtr Insert(const ::InsertStmt& node);
+  ast::StatementPtr Update(const ::UpdateStmt& node);
+  ast::StatementPtr Delete(const ::DeleteStmt& node);
+  ast::StatementPtr Merge(const ::MergeStmt& node);
+  ast::StatementPtr Copy(const ::CopyStmt& node);
+  template <typename Write>
+void Returning(const ::ReturningClause* node, Write& statement);
+std::vector<ast::Assignment> Assignments(Nodes nodes);
+  ast::AssignmentTarget Target(const ::ResTarget& node);
   std::vector<ast::AssignmentTarget> TargetNames(Nodes nodes);
-  std::unique_ptr<ast::OnConflict> Conflict(const PgQuery__OnConflictClause* node);
-  ast::Overriding OverridingOf(PgQuery__OverridingKind kind);
-  ast::IndexElement IndexElementOf(const PgQuery__IndexElem& node);
+  std::unique_ptr<ast::OnConflict> Conflict(const ::OnConflictClause* node);
+  ast::Overriding OverridingOf(::OverridingKind kind);
+  ast::IndexElement IndexElementOf(const ::IndexElem& node);
   std::vector<ast::IndexElement> IndexElements(Nodes nodes);
-  ast::SortDirection Direction(PgQuery__SortByDir direction);
-  ast::NullsOrder Nulls(PgQuery__SortByNulls nulls);
+  ast::SortDirection Direction(::SortByDir direction);
+  ast::NullsOrder Nulls(::SortByNulls nulls);
 
   // Tables (translate_table.cc, translate_alter.cc).
-  ast::StatementPtr CreateTable(const PgQuery__CreateStmt& node);
-  ast::StatementPtr CreateTableAs(const PgQuery__CreateTableAsStmt& node);
-  ast::StatementPtr CreateIndex(const PgQuery__IndexStmt& node);
-  ast::ColumnDefinition Column(const PgQuery__ColumnDef& node);
-  ast::Constraint ConstraintOf(const PgQuery__Constraint& node);
+  ast::StatementPtr CreateTable(const ::CreateStmt& node);
+  ast::StatementPtr CreateTableAs(const ::CreateTableAsStmt& node);
+  ast::StatementPtr CreateIndex(const ::IndexStmt& node);
+  ast::ColumnDefinition Column(const ::ColumnDef& node);
+  ast::Constraint ConstraintOf(const ::Constraint& node);
   std::vector<ast::Constraint> ColumnConstraints(Nodes nodes);
-  std::unique_ptr<ast::PartitionBound> Bound(const PgQuery__PartitionBoundSpec* node);
-  std::unique_ptr<ast::PartitionKey> PartitionKeyOf(const PgQuery__PartitionSpec* node);
-  ast::OnCommit OnCommitOf(PgQuery__OnCommitAction action);
-  ast::StatementPtr AlterTable(const PgQuery__AlterTableStmt& node);
-  ast::AlterCommand Command(const PgQuery__AlterTableCmd& node);
-  void CommandDefinition(const PgQuery__AlterTableCmd& node, ast::AlterCommand& command);
+  std::unique_ptr<ast::PartitionBound> Bound(const ::PartitionBoundSpec* node);
+  std::unique_ptr<ast::PartitionKey> PartitionKeyOf(const ::PartitionSpec* node);
+  ast::OnCommit OnCommitOf(::OnCommitAction action);
+  ast::StatementPtr AlterTable(const ::AlterTableStmt& node);
+  ast::AlterCommand Command(const ::AlterTableCmd& node);
+  void CommandDefinition(const ::AlterTableCmd& node, ast::AlterCommand& command);
 
   // Everything else, by the header of the tree that holds it. Null when the node is none of theirs.
   ast::StatementPtr AlterStatement(const Node* node);        // translate_alter.cc
@@ -138,21 +141,21 @@ class Translator {
   ast::StatementPtr AccessStatement(const Node* node);       // translate_access.cc
   ast::StatementPtr UtilityStatement(const Node* node);      // translate_utility.cc
   ast::StatementPtr MaintenanceStatement(const Node* node);  // translate_utility.cc
-  ast::StatementPtr Drop(const PgQuery__DropStmt& node);
-  ast::StatementPtr Rename(const PgQuery__RenameStmt& node);
-  ast::StatementPtr AlterDomain(const PgQuery__AlterDomainStmt& node);
-  ast::StatementPtr CreateFunction(const PgQuery__CreateFunctionStmt& node);
-  ast::StatementPtr Define(const PgQuery__DefineStmt& node);
-  ast::StatementPtr CreateAggregate(const PgQuery__DefineStmt& node);
-  ast::StatementPtr CreateStatistics(const PgQuery__CreateStatsStmt& node);
+  ast::StatementPtr Drop(const ::DropStmt& node);
+  ast::StatementPtr Rename(const ::RenameStmt& node);
+  ast::StatementPtr AlterDomain(const ::AlterDomainStmt& node);
+  ast::StatementPtr CreateFunction(const ::CreateFunctionStmt& node);
+  ast::StatementPtr Define(const ::DefineStmt& node);
+  ast::StatementPtr CreateAggregate(const ::DefineStmt& node);
+  ast::StatementPtr CreateStatistics(const ::CreateStatsStmt& node);
   ast::StatementPtr Publication(const Node* node);   // translate_publication.cc
   ast::StatementPtr Subscription(const Node* node);  // translate_subscription.cc
-  ast::StatementPtr CreateTrigger(const PgQuery__CreateTrigStmt& node);
-  std::unique_ptr<ast::GrantStatement> Grant(const PgQuery__GrantStmt& node);
-  ast::StatementPtr Transaction(const PgQuery__TransactionStmt& node);
-  ast::StatementPtr Set(const PgQuery__VariableSetStmt& node);
-  ast::StatementPtr Do(const PgQuery__DoStmt& node);
-  ast::StatementPtr DeclareCursor(const PgQuery__DeclareCursorStmt& node);
+  ast::StatementPtr CreateTrigger(const ::CreateTrigStmt& node);
+  std::unique_ptr<ast::GrantStatement> Grant(const ::GrantStmt& node);
+  ast::StatementPtr Transaction(const ::TransactionStmt& node);
+  ast::StatementPtr Set(const ::VariableSetStmt& node);
+  ast::StatementPtr Do(const ::DoStmt& node);
+  ast::StatementPtr DeclareCursor(const ::DeclareCursorStmt& node);
 
   const TextMap& map_;
   const size_t begin_;
