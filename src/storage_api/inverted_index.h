@@ -28,6 +28,9 @@ enum class EntryClass : uint8_t {
   kTrigrams,    // common/types/trigrams.h
   kHstore,      // The names of an hstore, and each with its value.
   kLexemes,     // Those of a tsvector.
+  kRange,       // One word, like the next two: the cell where it begins, in a grid of its size.
+  kShape,       // Points, boxes, polygons and circles.
+  kNetwork,
 };
 
 // What the index answers, with the indexed value on the left.
@@ -52,6 +55,11 @@ enum class EntryOperator : uint8_t {
   kHasSimilarWord,        // %>
   kHasSimilarWholeWords,  // %>>
   kMatchesQuery,          // @@ of a tsvector
+  kIsLeft,                // <<
+  kIsRight,               // >>
+  kIsBelow,               // <<|
+  kIsAbove,               // |>>
+  kIsNear,                // <-> is at most the threshold.
 };
 // The operator of this name, for values of the class on the left or on the right. None: the index
 // does not answer it.
@@ -90,9 +98,9 @@ struct EntryPart {
 Status AppendWords(const EntryPart& part, const Vector& values, size_t row,
                    std::vector<std::string>* words);
 
-// The rows whose value may answer the operator with this argument. `similarity_min` is what the
-// three operators of similarity ask for.
+// The rows whose value may answer the operator with this argument. `threshold` is what kIsNear
+// and the three operators of similarity ask for.
 Result<EntryQuery> MakeEntryQuery(const EntryPart& part, EntryOperator op, const Value& argument,
-                                  double similarity_min);
+                                  double threshold);
 
 }  // namespace helios::hidb

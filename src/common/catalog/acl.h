@@ -21,6 +21,7 @@ enum class Privilege : uint16_t {
   kCreate = 1 << 9,      // C
   kTemporary = 1 << 10,  // T
   kConnect = 1 << 11,    // c
+  kMaintain = 1 << 14,   // m
 };
 using PrivilegeMask = uint16_t;
 

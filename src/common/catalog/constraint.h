@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,8 @@ struct Constraint {
   ForeignKeyAction on_delete = ForeignKeyAction::kNoAction;
   ForeignKeyAction on_update = ForeignKeyAction::kNoAction;
   std::vector<int16_t> on_delete_set_columns;  // SET NULL (a, b)
+  // kExclusion that was declared as a key WITHOUT OVERLAPS: kPrimary or kUnique.
+  std::optional<ConstraintKind> temporal_key;
   bool match_full = false;
   bool deferrable = false;
   bool initially_deferred = false;

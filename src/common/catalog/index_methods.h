@@ -56,6 +56,7 @@ struct IndexMethod {
 const IndexMethod* FindIndexMethod(std::string_view name);
 const IndexMethod* FindIndexMethod(Oid oid);
 std::span<const IndexMethod> IndexMethods();
+// The kind of GiST differs from index to index.
 const IndexMethod& MethodOf(const Index& index);
 
 // A parameter of unique indexes, "on" or "off". Off is Oracle's rule: (1, NULL) is a duplicate of

@@ -26,7 +26,10 @@ enum class ObjectKind : uint8_t {
   kPublication,   // common/catalog/publication.h, like the next two
   kPublishedTable,
   kPublishedSchema,
-  kSubscription,  // common/catalog/subscription.h
+  kSubscription,         // common/catalog/subscription.h
+  kSearchConfiguration,  // common/catalog/text_search.h, like the next
+  kSearchDictionary,
+  kRule,  // common/catalog/rule.h
 };
 
 }  // namespace helios::catalog

@@ -12,6 +12,7 @@
 #include "common/base/status.h"
 #include "common/catalog/access_token.h"
 #include "common/catalog/acl.h"
+#include "common/catalog/column.h"
 #include "common/catalog/constraint.h"
 #include "common/catalog/definition.h"
 #include "common/catalog/index_key.h"
@@ -21,11 +22,10 @@
 
 namespace helios::catalog {
 
-struct ColumnStatistics;  // column_statistics.h
-struct PartitionBound;    // partition.h
-struct PartitionKey;      // partition.h
-struct Policy;            // policy.h
-struct Trigger;           // trigger.h
+struct PartitionBound;  // partition.h
+struct PartitionKey;    // partition.h
+struct Policy;          // policy.h
+struct Trigger;         // trigger.h
 
 // What every object has. Objects are immutable once in a snapshot.
 struct Object {
@@ -51,18 +51,28 @@ struct Role : Object {
   int32_t connection_limit = -1;
   std::string password;  // A SCRAM verifier in PostgreSQL's text form; empty: none.
   std::optional<int64_t> valid_until_us;
-  std::vector<Oid> member_of;                   // Roles whose privileges this role has.
-  std::vector<Oid> admin_of;                    // The subset it may grant on.
+  std::vector<Oid> member_of;         // Roles whose privileges this role has.
+  std::vector<Oid> admin_of;          // The subset it may grant on.
+  std::vector<Oid> cannot_set;        // The subset that SET ROLE refuses.
+  std::map<Oid, bool> inherits_from;  // GRANT ... WITH INHERIT, which overrides `inherit`.
   std::map<std::string, std::string> settings;  // ALTER ROLE ... SET
   std::vector<AccessToken> tokens;
 };
 
 struct Extension : Object {  // While it is there, its built-in functions are found in its schema.
   ObjectKind kind() const override { return ObjectKind::kExtension; }
+  // The fields are for those that come from files.
+  std::string version;  // Empty: it is built in.
+  bool is_relocatable = false;
+  bool is_installing = false;                // Its script is running.
+  std::vector<Oid> required;                 // Other extensions.
+  std::vector<Oid> members;                  // Ascending.
+  std::map<Oid, std::string> dumped_tables;  // Whose rows pg_dump writes, each with its WHERE.
 };
 
 struct Database : Object {
   ObjectKind kind() const override { return ObjectKind::kDatabase; }
+  std::string locale;        // As CREATE DATABASE has named it. Empty: texts sort by code points.
   bool is_template = false;  // Whoever may make databases may copy it.
   bool allows_connections = true;
   bool logs_changes = false;  // It has replication slots, so commits add to the change log.
@@ -76,33 +86,6 @@ struct Schema : Object {
   ObjectKind kind() const override { return ObjectKind::kSchema; }
   std::vector<DefaultPrivileges> default_privileges;  // On top of the database's.
   std::string default_collation;  // New tables take it as theirs, in dialects that have one.
-};
-
-enum class Identity : uint8_t { kNone, kAlways, kByDefault };
-
-struct Column {
-  int16_t number = 0;  // attnum, from 1, never reused.
-  std::string name;
-  SqlType type;
-  bool not_null = false;
-  Definition default_sql;      // The default, or the expression of a generated column.
-  std::string default_name;    // In dialects where a default is a constraint.
-  std::string default_source;  // With a name: the expression as that dialect has written it.
-  bool generated = false;      // GENERATED ALWAYS AS (default_sql) STORED
-  Identity identity = Identity::kNone;
-  Oid sequence = kInvalidOid;      // The sequence that serial or identity made.
-  Oid collation = kInvalidOid;     // kInvalidOid: the type's default.
-  bool dropped = false;            // Keeps its number; all else is meaningless.
-  bool is_local = true;            // False: it is there for a table that this one inherits from.
-  int16_t statistics_target = -1;  // SET STATISTICS; -1: the default.
-  char storage = 0;                // ALTER COLUMN SET STORAGE; 0: the type's default.
-  // ADD COLUMN with a constant default: what older rows show, as a text literal.
-  std::optional<std::string> missing_text;
-  std::optional<Acl> acl;
-  std::shared_ptr<const ColumnStatistics> statistics;  // Null: nobody has analysed the table.
-  std::string declared_type;  // Another dialect's name, where `type` does not tell: "OBJECT".
-  std::map<std::string, std::string> options;  // ALTER COLUMN SET (n_distinct = ...)
-  std::vector<std::string> foreign_options;    // Of a foreign table: common/catalog/foreign_data.h.
 };
 
 enum class TableKind : char {
@@ -181,6 +164,7 @@ struct Index : Object {
   bool primary = false;
   bool nulls_distinct = true;
   std::string method = kDefaultIndexMethod;
+  bool has_cells = false;  // A GiST index that is inverted. Else it is in the order of its values.
   std::vector<IndexKey> keys;
   std::vector<int16_t> included;  // INCLUDE columns
   Definition predicate_sql;       // Partial index; empty: all rows.

@@ -50,6 +50,9 @@ inline constexpr Oid RowTypeOf(Oid relation) { return kRowTypeBase | relation; }
 struct SystemColumn {
   std::string name;
   SqlType type;
+  // Where `*` has it at each version of PostgreSQL, from 1. 0: only its name finds it.
+  int16_t place_in_15 = 0;
+  int16_t place_in_18 = 0;
 };
 // A table whose rows compute makes from snapshots and live state (pg_class, pg_stat_activity).
 struct SystemTable {

@@ -41,6 +41,8 @@ struct PlannerSettings {
   bool enable_foreign_pushdown = true;  // Off: foreign servers send whole tables.
   bool enable_optimizer = true;         // Off: the plan as bound, only made runnable.
   int join_collapse_limit = 10;         // Relations joined by exhaustive search; more: greedily.
+  int postgresql_version = 15;
+  bool is_replica = false;  // session_replication_role, which decides what rules apply.
 };
 
 // Thread safety: none; one statement at a time.

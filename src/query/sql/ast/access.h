@@ -69,10 +69,12 @@ struct GrantRoleStatement : StatementOf<StatementKind::kGrantRole> {
   NameList roles;
   std::vector<RoleName> grantees;
   bool admin_option = false;
+  std::vector<Option> options;  // "admin", "inherit" and "set". REVOKE gives false.
   std::unique_ptr<RoleName> granted_by;
   DropBehavior behavior = DropBehavior::kRestrict;
 
-  HELIOS_AST_FIELDS(GrantRoleStatement, grant, roles, grantees, admin_option, granted_by, behavior)
+  HELIOS_AST_FIELDS(GrantRoleStatement, grant, roles, grantees, admin_option, options, granted_by,
+                    behavior)
 };
 
 struct AlterDefaultPrivilegesStatement : StatementOf<StatementKind::kAlterDefaultPrivileges> {

@@ -14,6 +14,7 @@ enum class AlterAction : uint8_t {
   kSetNotNull,
   kDropNotNull,
   kDropExpression,
+  kSetExpression,
   kSetStatistics,
   kSetColumnOptions,
   kResetColumnOptions,
@@ -90,7 +91,9 @@ struct AlterCommand {
                           // "replica"; kReplicaIdentity: "nothing", "full", "default", "index".
   RelationName relation;  // kInherit, kAttachPartition, kDetachPartition
   std::unique_ptr<PartitionBound> bound;
-  bool concurrently = false;  // kDetachPartition
+  bool concurrently = false;     // kDetachPartition
+  bool changes_deferral = true;  // kAlterConstraint, like the next.
+  bool changes_enforcement = false;
   std::unique_ptr<TypeName> of_type;
   bool keeps_scale = false;  // kAlterType: refused if a number would lose digits of its scale.
   NameList columns;
@@ -99,7 +102,8 @@ struct AlterCommand {
 
   HELIOS_AST_FIELDS(AlterCommand, action, name, column_number, if_exists, if_not_exists, behavior,
                     column, expr, constraint, options, owner, number, word, relation, bound,
-                    concurrently, of_type, keeps_scale, columns, local_name, source)
+                    concurrently, changes_deferral, changes_enforcement, of_type, keeps_scale,
+                    columns, local_name, source)
 };
 
 // `object_type` says which word the user wrote: TABLE, INDEX, VIEW, SEQUENCE, TYPE, ...

@@ -47,6 +47,8 @@ enum class ExprKind : uint8_t {
   kGrouping,
   kCurrentOf,
   kDefault,
+  kJsonCall,
+  kXmlCall,
 };
 
 enum class FromKind : uint8_t { kTable, kSubquery, kFunction, kJoin };

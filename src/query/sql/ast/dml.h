@@ -31,6 +31,7 @@ struct AssignmentTarget {
   int location = -1;
   // As OVERRIDING SYSTEM VALUE of INSERT: an identity column takes the value. SQL cannot say so.
   bool overrides_identity = false;
+  Binding binding = {};
 
   HELIOS_AST_FIELDS(AssignmentTarget, name, steps, overrides_identity)
 };
@@ -54,6 +55,7 @@ struct IndexElement {
   SortDirection direction = SortDirection::kDefault;
   NullsOrder nulls = NullsOrder::kDefault;
   std::string index_column_name;  // The name that the index column has been given, if any.
+  Binding binding = {};
 
   HELIOS_AST_FIELDS(IndexElement, column, expr, collation, op_class, op_class_options, direction,
                     nulls, index_column_name)
@@ -77,6 +79,14 @@ struct OnConflict {
                     where)
 };
 
+// RETURNING WITH (OLD AS o, NEW AS n). An empty name is not given.
+struct RowAliases {
+  std::string old_row;
+  std::string new_row;
+
+  HELIOS_AST_FIELDS(RowAliases, old_row, new_row)
+};
+
 enum class Overriding : uint8_t { kNone, kUser, kSystem };
 
 struct InsertStatement : StatementOf<StatementKind::kInsert> {
@@ -88,11 +98,12 @@ struct InsertStatement : StatementOf<StatementKind::kInsert> {
   std::unique_ptr<SelectStatement> source;  // Null: DEFAULT VALUES.
   std::unique_ptr<OnConflict> on_conflict;
   std::vector<TargetItem> returning;
+  std::unique_ptr<RowAliases> row_aliases;
   bool is_lenient = false;  // Values are made to fit their columns: Rules::Lenient.
   bool by_name = false;     // The names of the query's columns say where its values go.
 
   HELIOS_AST_FIELDS(InsertStatement, with, relation, alias, columns, overriding, source,
-                    on_conflict, returning, is_lenient, by_name)
+                    on_conflict, returning, row_aliases, is_lenient, by_name)
 };
 
 // Of the rows that meet WHERE, those that UPDATE and DELETE change: the first so many of an order.
@@ -112,13 +123,14 @@ struct UpdateStatement : StatementOf<StatementKind::kUpdate> {
   ExprPtr where;
   ChosenRows chosen;
   std::vector<TargetItem> returning;
+  std::unique_ptr<RowAliases> row_aliases;
   bool is_lenient = false;  // As of InsertStatement.
   // Not empty: `from` has the tables that change too, and `relation` is none. For each assignment
   // its table, or an empty name. Rules::Rewrite makes a plain statement of it.
   NameList assigned_tables;
 
   HELIOS_AST_FIELDS(UpdateStatement, with, relation, alias, assignments, from, where, chosen,
-                    returning, is_lenient, assigned_tables)
+                    returning, row_aliases, is_lenient, assigned_tables)
 };
 
 struct DeleteStatement : StatementOf<StatementKind::kDelete> {
@@ -129,8 +141,10 @@ struct DeleteStatement : StatementOf<StatementKind::kDelete> {
   ExprPtr where;
   ChosenRows chosen;
   std::vector<TargetItem> returning;
+  std::unique_ptr<RowAliases> row_aliases;
 
-  HELIOS_AST_FIELDS(DeleteStatement, with, relation, alias, using_items, where, chosen, returning)
+  HELIOS_AST_FIELDS(DeleteStatement, with, relation, alias, using_items, where, chosen, returning,
+                    row_aliases)
 };
 
 enum class MergeAction : uint8_t { kNothing, kInsert, kUpdate, kDelete };
@@ -158,8 +172,11 @@ struct MergeStatement : StatementOf<StatementKind::kMerge> {
   FromPtr source;
   ExprPtr on;
   std::vector<MergeWhen> whens;
+  std::vector<TargetItem> returning;
+  std::unique_ptr<RowAliases> row_aliases;
 
-  HELIOS_AST_FIELDS(MergeStatement, with, relation, alias, source, on, whens)
+  HELIOS_AST_FIELDS(MergeStatement, with, relation, alias, source, on, whens, returning,
+                    row_aliases)
 };
 
 // COPY table (columns) FROM|TO file|STDIN|STDOUT, or COPY (query) TO ...

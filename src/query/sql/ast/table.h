@@ -45,7 +45,9 @@ enum class ObjectType : uint8_t {
   kTable,
   kTableConstraint,
   kTablespace,
-  kTextSearch,
+  kTextSearch,  // Parsers and templates.
+  kTextSearchConfiguration,
+  kTextSearchDictionary,
   kTransform,
   kTrigger,
   kType,
@@ -115,15 +117,17 @@ struct Constraint {
   bool initially_deferred = false;
   bool no_inherit = false;
   bool not_valid = false;
-  bool not_enforced = false;  // kCheck, kForeignKey
-  LocalName local_name;       // kPrimaryKey, kUnique: instead of `name`.
+  bool not_enforced = false;      // kCheck, kForeignKey
+  bool is_virtual = false;        // kGenerated
+  bool without_overlaps = false;  // kPrimaryKey, kUnique: of the last column.
+  LocalName local_name;           // kPrimaryKey, kUnique: instead of `name`.
   int location = -1;
 
   HELIOS_AST_FIELDS(Constraint, constraint, name, expr, identity_always, options, columns,
                     including, nulls_not_distinct, using_index, tablespace, exclusions,
                     access_method, where, referenced, referenced_columns, match, on_update,
                     on_delete, on_delete_columns, deferrable, initially_deferred, no_inherit,
-                    not_valid, not_enforced, local_name)
+                    not_valid, not_enforced, is_virtual, without_overlaps, local_name)
 };
 
 struct ColumnDefinition {

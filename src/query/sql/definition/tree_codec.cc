@@ -28,7 +28,8 @@ bool FindKind(const F& f) {
            HELIOS_KIND(Collate) || HELIOS_KIND(Subquery) || HELIOS_KIND(Array) ||
            HELIOS_KIND(Row) || HELIOS_KIND(Indirection) || HELIOS_KIND(NullTest) ||
            HELIOS_KIND(BooleanTest) || HELIOS_KIND(SqlValue) || HELIOS_KIND(Grouping) ||
-           HELIOS_KIND(CurrentOf) || HELIOS_KIND(Default);
+           HELIOS_KIND(CurrentOf) || HELIOS_KIND(Default) || HELIOS_KIND(JsonCall) ||
+           HELIOS_KIND(XmlCall);
   } else if constexpr (std::is_same_v<Family, ast::FromItem>) {
     return HELIOS_KIND(FromTable) || HELIOS_KIND(FromSubquery) || HELIOS_KIND(FromFunction) ||
            HELIOS_KIND(FromJoin);

@@ -7,11 +7,16 @@
 #include "query/sql/ast/cast.h"
 #include "query/sql/ast/collation.h"
 #include "query/sql/ast/event_trigger.h"
+#include "query/sql/ast/extension.h"
 #include "query/sql/ast/foreign_data.h"
+#include "query/sql/ast/json.h"
 #include "query/sql/ast/operator.h"
 #include "query/sql/ast/publication.h"
+#include "query/sql/ast/rule.h"
 #include "query/sql/ast/statistics.h"
 #include "query/sql/ast/subscription.h"
+#include "query/sql/ast/text_search.h"
+#include "query/sql/ast/xml.h"
 
 namespace helios::sql::ast {
 
@@ -53,6 +58,8 @@ auto DispatchExpr(Base& node, F&& f) {
     HELIOS_AST_CASE(Grouping);
     HELIOS_AST_CASE(CurrentOf);
     HELIOS_AST_CASE(Default);
+    HELIOS_AST_CASE(JsonCall);
+    HELIOS_AST_CASE(XmlCall);
 #undef HELIOS_AST_CASE
   }
   HELIOS_CHECK(false);

@@ -1,8 +1,6 @@
 // Runs libpg_query over a text and translates what it returns.
 #include "query/sql/parser/parser.h"
 
-
-
 #include <algorithm>
 #include <optional>
 
@@ -60,19 +58,25 @@ Status CheckText(std::string_view text, const TextMap& map, const ParseOptions& 
 namespace {
 
 // `begin_of_text`: where the text of the tree begins in the whole one, of which `map` is.
-Result<std::vector<RawStatement>> TranslateAll(pg::Nodes tree,
-                                               std::string_view text, size_t begin_of_text,
-                                               const TextMap& map, const ParseOptions& options) {
+Result<std::vector<RawStatement>> TranslateAll(pg::Nodes tree, std::string_view text,
+                                               size_t begin_of_text, const TextMap& map,
+                                               const ParseOptions& options) {
   std::vector<RawStatement> statements;
   statements.reserve(tree.size());
   Translator translator(map, begin_of_text, options.parameter_number_max);
   size_t begin = 0;
-for (const pg::Node* node : tree) { const ::RawStmt& raw = *pg::As<::RawStmt>(node);// The grammar begins a statement at its first token. The comments before that belong to it here.
-const size_t end = raw.stmt_len > 0 ? static_cast<size_t>(raw.stmt_location) + static_cast<size_t>(raw.stmt_len) : text.size();
-begin = std::min(text.find_first_not_of("; \t\r\n", begin), static_cast<size_t>(raw.stmt_location));
-std::string_view slice = text.substr(begin, end - begin);
-begin = end;
-while (!slice.empty() && IsSpace(slice.front())) slice.remove_prefix(1);
+  for (const pg::Node* node : tree) {
+    const ::RawStmt& raw =
+        *pg::As<::RawStmt>(node);  // The grammar begins a statement at its first token. The
+                                   // comments before that belong to it here.
+    const size_t end = raw.stmt_len > 0 ? static_cast<size_t>(raw.stmt_location) +
+                                              static_cast<size_t>(raw.stmt_len)
+                                        : text.size();
+    begin =
+        std::min(text.find_first_not_of("; \t\r\n", begin), static_cast<size_t>(raw.stmt_location));
+    std::string_view slice = text.substr(begin, end - begin);
+    begin = end;
+    while (!slice.empty() && IsSpace(slice.front())) slice.remove_prefix(1);
     while (!slice.empty() && IsSpace(slice.back())) slice.remove_suffix(1);
 
     RawStatement& statement = statements.emplace_back();
@@ -105,11 +109,13 @@ Result<std::vector<RawStatement>> RunGrammar(std::string_view text, size_t begin
   const std::string_view piece = text.substr(begin, end - begin);
   const CountedBytes counted(EstimateParserBytes(piece));
   Result<std::vector<RawStatement>> statements = std::vector<RawStatement>();
-  Status read = pg::ReadTree(std::string(piece), {.cuts = options.cuts_names}, [&](const ::List* tree) {
-statements = TranslateAll(tree, piece, begin, map, options); });
-if (read.ok()) return statements;
-if (int& position = read.mutable_info().position; position > 0) position += map.CharOffset(static_cast<int64_t>(begin));
-return read;
+  Status read = pg::ReadTree(
+      std::string(piece), {.cuts = options.cuts_names},
+      [&](const ::List* tree) { statements = TranslateAll(tree, piece, begin, map, options); });
+  if (read.ok()) return statements;
+  if (int& position = read.mutable_info().position; position > 0)
+    position += map.CharOffset(static_cast<int64_t>(begin));
+  return read;
 }
 
 }  // namespace
@@ -216,10 +222,6 @@ bool MayHaveLongIdentifier(std::string_view text) {
   return false;
 }
 
-
-
-
-
 }  // namespace
 
 std::vector<std::string> FindLongIdentifiers(std::string_view text) {
@@ -231,7 +233,8 @@ std::vector<std::string> FindLongIdentifiers(std::string_view text) {
   size_t begin = 0;
   for (const size_t end : ends) {
     // Whoever parses the text reports its error.
-(void)pg::ReadTree(std::string(text.substr(begin, end - begin)), {.long_names = &names}, [](const ::List*) {});
+    (void)pg::ReadTree(std::string(text.substr(begin, end - begin)), {.long_names = &names},
+                       [](const ::List*) {});
     begin = end;
   }
   return names;

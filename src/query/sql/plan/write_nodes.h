@@ -154,6 +154,8 @@ struct InsertNode : Node {
   // table's columns; their ids while the plan is made.
   bool with_system_columns = false;
   std::vector<uint32_t> system_ids;
+  // Behind those it sees the row as it was, or NULLs for a new one. Empty: it does not ask.
+  std::vector<uint32_t> old_ids;
   Oid foreign_role = kInvalidOid;  // As ForeignRead::role, in the next two nodes too.
 };
 
@@ -203,6 +205,10 @@ struct MergeNode : Node {
   const WriteTarget* target = nullptr;  // Owned by Plan::write_targets.
   // For each row the first that fits does its work.
   std::vector<Action> actions;
+  // Over the child's columns, the row as it is now (of a deleted one: as it was), and the action.
+  std::vector<expr::ExprPtr> returning;
+  bool has_returning = false;
+  std::vector<uint32_t> returned_ids;  // While the plan is made: of those behind the child's.
   std::vector<uint32_t> unread_columns;
 };
 

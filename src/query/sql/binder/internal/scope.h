@@ -63,6 +63,7 @@ struct ScopeRelation {
   uint32_t writer = kNoColumn;     // xmin.
   uint32_t xmax = kNoColumn;       // Of INSERT's rows: 0 unless they were there before.
   plan::ScanNode* scan = nullptr;  // Of a plain table; valid while binding.
+  bool is_row_version = false;     // OLD or NEW, which no item of FROM has brought.
   bool has_child_tables = false;   // Rows may be of those too: row keys tell which.
   bool written = false;            // What UPDATE or INSERT writes: RETURNING sees the new row.
   bool name_visible = true;        // t.a works.
@@ -134,8 +135,9 @@ struct QueryScope {
   std::vector<PendingWindow> windows;
   std::vector<PendingSet> sets;
   const std::vector<ast::WindowSpec>* window_clause = nullptr;
-  bool lateral_active = false;  // Binding a LATERAL item: lateral_only relations are visible.
-  bool self_reference = false;  // FROM names the recursive query whose term this is.
+  bool lateral_active = false;        // Binding a LATERAL item: lateral_only relations are visible.
+  uint32_t merge_action = kNoColumn;  // In RETURNING of MERGE.
+  bool self_reference = false;        // FROM names the recursive query whose term this is.
   bool inside_aggregate = false;
   // Set-returning functions cannot stand in this construct, "CASE" or kAggregateArguments. Null:
   // the clause decides.

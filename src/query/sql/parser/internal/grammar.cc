@@ -1,9 +1,11 @@
 #include "query/sql/parser/internal/grammar.h"
 
 #include <pg_query.h>
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
+
 #include "common/base/sqlstate.h"
 #include "common/types/text.h"
 
@@ -20,7 +22,9 @@ namespace helios::sql::pg {
 namespace {
 
 // Keywords since version 16 that cannot stand wherever a name can.
-constexpr std::string_view kNewKeywords[] = {"json", "json_array", "json_arrayagg", "json_exists", "json_object", "json_objectagg", "json_query", "json_scalar", "json_serialize", "json_table", "json_value", "merge_action"};
+constexpr std::string_view kNewKeywords[] = {
+    "json",       "json_array",  "json_arrayagg",  "json_exists", "json_object", "json_objectagg",
+    "json_query", "json_scalar", "json_serialize", "json_table",  "json_value",  "merge_action"};
 // Never a keyword here: the binder calls the function where no column has this name.
 constexpr std::string_view kSystemUser = "system_user";
 
@@ -78,7 +82,8 @@ const ErrorData* RunParser(const char* text, const ::List** statements) {
 
 Status StatusOf(const ErrorData& error) {
   std::string state;
-  for (int bits = error.sqlerrcode; state.size() < 5; bits >>= 6) state += static_cast<char>(PGUNSIXBIT(bits));
+  for (int bits = error.sqlerrcode; state.size() < 5; bits >>= 6)
+    state += static_cast<char>(PGUNSIXBIT(bits));
   ErrorInfo info;
   HELIOS_TRY(info.code, ErrorCodeOf(state));
   info.message = Str(error.message);
@@ -103,7 +108,8 @@ Status ReadTree(const std::string& text, NameHandling names, const TreeReader& r
     if (second == nullptr || second->cursorpos > error->cursorpos) error = second;
   }
   if (names.long_names != nullptr) {
-    for (const Node* name : Nodes(current_scan.long_names)) names.long_names->emplace_back(StringOf(name));
+    for (const Node* name : Nodes(current_scan.long_names))
+      names.long_names->emplace_back(StringOf(name));
   }
   if (error != nullptr) return StatusOf(*error);
   read(statements);

@@ -4,13 +4,14 @@
 #include <functional>
 #include <string>
 #include <vector>
+
 #include "common/base/status.h"
 #include "query/sql/parser/internal/pg_tree.h"
 
 namespace helios::sql::pg {
 
 struct NameHandling {
-  bool cuts = false;  // To 63 bytes.
+  bool cuts = false;                               // To 63 bytes.
   std::vector<std::string>* long_names = nullptr;  // Gets those that are longer.
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <random>
 #include <string>
+
 #include "query/sql/parser/internal/grammar.h"
 
 // NOLINTNEXTLINE(readability-identifier-naming): of libpg_query.
@@ -15,8 +16,6 @@ namespace helios::sql {
 namespace {
 
 constexpr int kNoLimit = 1 << 30;
-
-
 
 // 0: the grammar refuses the text.
 int TreeDepth(const std::string& text) {

@@ -51,18 +51,26 @@ inline ::NodeTag TagOf(const Node* node) { return node != nullptr ? node->type :
 
 // Requires: the node has the tag of T.
 template <typename T>
-const T* As(const Node* node) { return reinterpret_cast<const T*>(node); }
+const T* As(const Node* node) {
+  return reinterpret_cast<const T*>(node);
+}
 template <typename T>
-const Node* NodeOf(const T* node) { return reinterpret_cast<const Node*>(node); }
+const Node* NodeOf(const T* node) {
+  return reinterpret_cast<const Node*>(node);
+}
 
 // The text of a String node, else nothing.
 inline std::string_view StringOf(const Node* node) {
   return TagOf(node) == T_String ? Str(As<::String>(node)->sval) : "";
 }
 
-inline Nodes ItemsOf(const Node* node) { return TagOf(node) == T_List ? As<::List>(node) : nullptr; }
+inline Nodes ItemsOf(const Node* node) {
+  return TagOf(node) == T_List ? As<::List>(node) : nullptr;
+}
 
 // The Integer, Float, Boolean, String or BitString in a constant; null for NULL.
-inline const Node* ValueOf(const ::A_Const& constant) { return constant.isnull ? nullptr : &constant.val.node; }
+inline const Node* ValueOf(const ::A_Const& constant) {
+  return constant.isnull ? nullptr : &constant.val.node;
+}
 
 }  // namespace helios::sql::pg

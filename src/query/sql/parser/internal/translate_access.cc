@@ -68,9 +68,9 @@ StatementPtr Translator::AccessStatement(const Node* node) {
       }
       grant->grantees = Roles(source.grantee_roles);
       for (const Option& option : Options(source.opt)) {
-if (option.name != "admin") Unsupported("this option of a membership", -1);
-grant->admin_option = true;
-}
+        if (option.name != "admin") Unsupported("this option of a membership", -1);
+        grant->admin_option = true;
+      }
       if (source.grantor != nullptr) {
         grant->granted_by = std::make_unique<RoleName>(Role(source.grantor));
       }

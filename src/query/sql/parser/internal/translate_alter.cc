@@ -68,8 +68,7 @@ constexpr ActionName kActions[] = {
     {AT_NoForceRowSecurity, AlterAction::kNoForceRowSecurity, ""},
     {AT_AttachPartition, AlterAction::kAttachPartition, ""},
     {AT_DetachPartition, AlterAction::kDetachPartition, ""},
-    {AT_DetachPartitionFinalize, AlterAction::kDetachPartition,
-     "finalize"},
+    {AT_DetachPartitionFinalize, AlterAction::kDetachPartition, "finalize"},
 };
 
 std::string_view ReplicaIdentityWord(char letter) {
@@ -111,7 +110,7 @@ void Translator::CommandDefinition(const ::AlterTableCmd& node, AlterCommand& co
   switch (pg::TagOf(def)) {
     case T_Invalid:
       if (command.action == AlterAction::kSetDefault) command.action = AlterAction::kDropDefault;
-if (command.action == AlterAction::kSetStatistics) command.number = -1;  // DEFAULT
+      if (command.action == AlterAction::kSetStatistics) command.number = -1;  // DEFAULT
 
       return;
     case T_ColumnDef:
@@ -125,16 +124,16 @@ if (command.action == AlterAction::kSetStatistics) command.number = -1;  // DEFA
       command.constraint = std::make_unique<Constraint>(ConstraintOf(*pg::As<::Constraint>(def)));
       return;
     case T_ATAlterConstraint: {
-const ::ATAlterConstraint& change = *pg::As<::ATAlterConstraint>(def);
-if (change.alterInheritability) Unsupported("ALTER CONSTRAINT ... INHERIT", -1);
-if (change.alterEnforceability) Unsupported("ALTER CONSTRAINT ... ENFORCED", -1);
-command.constraint = std::make_unique<Constraint>();
-command.constraint->name = pg::Str(change.conname);
-command.constraint->deferrable = change.deferrable;
-command.constraint->initially_deferred = change.initdeferred;
-return;
-}
-case T_RangeVar:
+      const ::ATAlterConstraint& change = *pg::As<::ATAlterConstraint>(def);
+      if (change.alterInheritability) Unsupported("ALTER CONSTRAINT ... INHERIT", -1);
+      if (change.alterEnforceability) Unsupported("ALTER CONSTRAINT ... ENFORCED", -1);
+      command.constraint = std::make_unique<Constraint>();
+      command.constraint->name = pg::Str(change.conname);
+      command.constraint->deferrable = change.deferrable;
+      command.constraint->initially_deferred = change.initdeferred;
+      return;
+    }
+    case T_RangeVar:
       command.relation = Relation(pg::As<::RangeVar>(def));
       return;
     case T_TypeName:
@@ -177,7 +176,7 @@ StatementPtr Translator::AlterTable(const ::AlterTableStmt& node) {
   for (const Node* command : Nodes(node.cmds)) {
     if (pg::TagOf(command) != T_AlterTableCmd) continue;
     if (pg::As<::AlterTableCmd>(command)->subtype == AT_DropOids) continue;  // No table has any.
-alter->commands.push_back(Command(*pg::As<::AlterTableCmd>(command)));
+    alter->commands.push_back(Command(*pg::As<::AlterTableCmd>(command)));
   }
   return alter;
 }
@@ -195,8 +194,7 @@ StatementPtr Translator::Drop(const ::DropStmt& node) {
 StatementPtr Translator::Rename(const ::RenameStmt& node) {
   auto rename = std::make_unique<RenameStatement>();
   rename->object_type = ObjectTypeOf(node.renameType);
-  if (node.renameType == OBJECT_COLUMN ||
-      node.renameType == OBJECT_ATTRIBUTE) {
+  if (node.renameType == OBJECT_COLUMN || node.renameType == OBJECT_ATTRIBUTE) {
     rename->relation_type = ObjectTypeOf(node.relationType);
   }
   rename->relation = Relation(node.relation);

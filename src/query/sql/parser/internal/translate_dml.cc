@@ -109,9 +109,9 @@ std::unique_ptr<OnConflict> Translator::Conflict(const ::OnConflictClause* node)
 
 template <typename Write>
 void Translator::Returning(const ::ReturningClause* node, Write& statement) {
-if (node == nullptr) return;
-statement.returning = Targets(node->exprs);
-if (node->options != nullptr) Unsupported("RETURNING WITH", -1);
+  if (node == nullptr) return;
+  statement.returning = Targets(node->exprs);
+  if (node->options != nullptr) Unsupported("RETURNING WITH", -1);
 }
 
 StatementPtr Translator::Insert(const ::InsertStmt& node) {
@@ -121,8 +121,7 @@ StatementPtr Translator::Insert(const ::InsertStmt& node) {
   insert->alias = AliasOf(node.relation->alias);
   insert->columns = TargetNames(node.cols);
   insert->overriding = OverridingOf(node.override);
-  if (node.selectStmt != nullptr)
-    insert->source = TakeSelect(TranslateStatement(node.selectStmt));
+  if (node.selectStmt != nullptr) insert->source = TakeSelect(TranslateStatement(node.selectStmt));
   insert->on_conflict = Conflict(node.onConflictClause);
   Returning(node.returningClause, *insert);
   return insert;
@@ -163,7 +162,7 @@ StatementPtr Translator::Merge(const ::MergeStmt& node) {
     const ::MergeWhenClause& source = *pg::As<::MergeWhenClause>(item);
     MergeWhen& when = merge->whens.emplace_back();
     when.matched = source.matchKind != MERGE_WHEN_NOT_MATCHED_BY_TARGET;
-when.by_source = source.matchKind == MERGE_WHEN_NOT_MATCHED_BY_SOURCE;
+    when.by_source = source.matchKind == MERGE_WHEN_NOT_MATCHED_BY_SOURCE;
     when.condition = Expression(source.condition);
     when.overriding = OverridingOf(source.override);
     switch (source.commandType) {
@@ -185,7 +184,7 @@ when.by_source = source.matchKind == MERGE_WHEN_NOT_MATCHED_BY_SOURCE;
     }
   }
   if (node.returningClause != nullptr) Unsupported("RETURNING of MERGE", -1);
-return merge;
+  return merge;
 }
 
 StatementPtr Translator::Copy(const ::CopyStmt& node) {

@@ -122,8 +122,8 @@ std::vector<IndirectionStep> Translator::Steps(Nodes nodes) {
         step.step = IndirectionKind::kStar;
         break;
       case T_A_Indices:
-        step.step =
-            pg::As<::A_Indices>(node)->is_slice ? IndirectionKind::kSlice : IndirectionKind::kSubscript;
+        step.step = pg::As<::A_Indices>(node)->is_slice ? IndirectionKind::kSlice
+                                                        : IndirectionKind::kSubscript;
         step.lower = Expression(pg::As<::A_Indices>(node)->lidx);
         step.upper = Expression(pg::As<::A_Indices>(node)->uidx);
         break;
@@ -206,8 +206,7 @@ ExprPtr Translator::ExpressionForm(const Node* node) {
     case T_RowExpr: {
       auto expr = New<Row>(At(pg::As<::RowExpr>(node)->location));
       expr->fields = Expressions(pg::As<::RowExpr>(node)->args);
-      expr->explicit_row =
-          pg::As<::RowExpr>(node)->row_format == COERCE_EXPLICIT_CALL;
+      expr->explicit_row = pg::As<::RowExpr>(node)->row_format == COERCE_EXPLICIT_CALL;
       return expr;
     }
     case T_NullTest: {

@@ -85,8 +85,7 @@ StatementPtr Translator::ForeignStatement(  // NOLINT(readability-function-size)
       statement->server = pg::Str(from.server_name);
       statement->remote_schema = pg::Str(from.remote_schema);
       statement->local_schema = pg::Str(from.local_schema);
-      statement->is_limited =
-          from.list_type == FDW_IMPORT_SCHEMA_LIMIT_TO;
+      statement->is_limited = from.list_type == FDW_IMPORT_SCHEMA_LIMIT_TO;
       for (const Node* table : Nodes(from.table_list)) {
         statement->tables.push_back(RelationOf(table).name);
       }

@@ -119,8 +119,9 @@ std::string Translator::ConstantText(const Node* node) {
       return pg::As<::Boolean>(node)->boolval ? "true" : "false";
     case T_BitString:
       return std::string(pg::Str(pg::As<::BitString>(node)->bsval));
-    case T_A_Const: return ConstantText(pg::ValueOf(*pg::As<::A_Const>(node)));
-case T_TypeName: {
+    case T_A_Const:
+      return ConstantText(pg::ValueOf(*pg::As<::A_Const>(node)));
+    case T_TypeName: {
       const NameList names = Names(pg::As<::TypeName>(node)->names);
       const bool built_in = names.size() == 2 && names[0] == "pg_catalog";
       return built_in ? names[1] : fmt::format("{}", fmt::join(names, "."));
@@ -178,7 +179,8 @@ void Translator::SetOptionValue(Option& option, const Node* value) {
       }
       break;
     }
-    case T_A_Const: SetOptionValue(option, pg::ValueOf(*pg::As<::A_Const>(value)));
+    case T_A_Const:
+      SetOptionValue(option, pg::ValueOf(*pg::As<::A_Const>(value)));
       break;
     default:
       option.value_kind = OptionValueKind::kString;
@@ -340,8 +342,7 @@ std::vector<ObjectName> Translator::Objects(Nodes nodes) {
 }
 
 DropBehavior Translator::Behavior(::DropBehavior behavior) {
-  return behavior == DROP_CASCADE ? DropBehavior::kCascade
-                                                           : DropBehavior::kRestrict;
+  return behavior == DROP_CASCADE ? DropBehavior::kCascade : DropBehavior::kRestrict;
 }
 
 TransactionModes Translator::Modes(Nodes nodes) {
@@ -364,8 +365,8 @@ TransactionModes Translator::Modes(Nodes nodes) {
 
 ObjectType Translator::ObjectTypeOf(::ObjectType type) {
   switch (type) {
-#define HELIOS_OBJECT_TYPE(pg_name, name)       \
-  case OBJECT_##pg_name: \
+#define HELIOS_OBJECT_TYPE(pg_name, name) \
+  case OBJECT_##pg_name:                  \
     return ObjectType::name
     HELIOS_OBJECT_TYPE(ACCESS_METHOD, kAccessMethod);
     HELIOS_OBJECT_TYPE(AGGREGATE, kAggregate);

@@ -71,8 +71,7 @@ StatementPtr Translator::CreateAggregate(const ::DefineStmt& node) {
   create->is_old_style = node.oldstyle;
   // A list of parameters, and how many of them stand before ORDER BY.
   for (const Node* part : Nodes(node.args)) {
-    if (pg::TagOf(part) == T_Integer)
-      create->direct_count = pg::As<::Integer>(part)->ival;
+    if (pg::TagOf(part) == T_Integer) create->direct_count = pg::As<::Integer>(part)->ival;
     for (const Node* parameter : pg::ItemsOf(part)) {
       if (pg::TagOf(parameter) != T_FunctionParameter) continue;
       create->parameters.push_back(Parameter(*pg::As<::FunctionParameter>(parameter)));
@@ -143,8 +142,7 @@ StatementPtr Translator::CreateTrigger(const ::CreateTrigStmt& node) {
 }
 
 TypeName Translator::OptionType(const Node* option) {
-  const Node* value =
-      pg::TagOf(option) == T_DefElem ? pg::As<::DefElem>(option)->arg : nullptr;
+  const Node* value = pg::TagOf(option) == T_DefElem ? pg::As<::DefElem>(option)->arg : nullptr;
   if (pg::TagOf(value) == T_TypeName) return Type(pg::As<::TypeName>(value));
   TypeName name;
   name.names = {ConstantText(value)};
@@ -309,7 +307,7 @@ StatementPtr Translator::ObjectStatement(const Node* node) {
     case T_AlterFunctionStmt: {
       auto alter = std::make_unique<AlterFunctionStatement>();
       alter->object_type = ObjectTypeOf(pg::As<::AlterFunctionStmt>(node)->objtype);
-      
+
       alter->function = Object(pg::NodeOf(pg::As<::AlterFunctionStmt>(node)->func));
       alter->options = Options(pg::As<::AlterFunctionStmt>(node)->actions);
       return alter;
@@ -323,7 +321,6 @@ StatementPtr Translator::ObjectStatement(const Node* node) {
       create->target = Type(source.targettype);
       create->through_text = source.inout;
       if (source.func != nullptr) {
-        
         create->function = std::make_unique<ObjectName>(Object(pg::NodeOf(source.func)));
       }
       if (source.context == COERCION_IMPLICIT) {
@@ -348,7 +345,7 @@ StatementPtr Translator::ObjectStatement(const Node* node) {
       alter->name = Names(pg::As<::AlterStatsStmt>(node)->defnames);
       alter->if_exists = pg::As<::AlterStatsStmt>(node)->missing_ok;
       const Node* target = pg::As<::AlterStatsStmt>(node)->stxstattarget;
-alter->target = target != nullptr ? pg::As<::Integer>(target)->ival : -1;
+      alter->target = target != nullptr ? pg::As<::Integer>(target)->ival : -1;
       return alter;
     }
     case T_CreateEventTrigStmt: {
@@ -365,7 +362,7 @@ alter->target = target != nullptr ? pg::As<::Integer>(target)->ival : -1;
       auto alter = std::make_unique<CreateEventTriggerStatement>();
       alter->name = pg::Str(source.trigname);
       alter->enabled = source.tgenabled;
-return alter;
+      return alter;
     }
     case T_CreateExtensionStmt: {
       auto create = std::make_unique<CreateExtensionStatement>();

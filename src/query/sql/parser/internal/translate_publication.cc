@@ -31,8 +31,7 @@ ast::StatementPtr Translator::Publication(const Node* node) {
   for (const Node* item : members) {
     const ::PublicationObjSpec& source = *pg::As<::PublicationObjSpec>(item);
     ast::PublicationMember& member = statement->members.emplace_back();
-    member.is_schema =
-        source.pubobjtype != PUBLICATIONOBJ_TABLE;
+    member.is_schema = source.pubobjtype != PUBLICATIONOBJ_TABLE;
     if (member.is_schema) {
       member.schema = pg::Str(source.name);
       continue;

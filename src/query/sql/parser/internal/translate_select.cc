@@ -105,8 +105,7 @@ GroupingItem Translator::GroupingOf(const Node* node) {
       item.grouping = GroupingKind::kEmpty;
       break;
   }
-  for (const Node* content : Nodes(set.content))
-    item.items.push_back(GroupingOf(content));
+  for (const Node* content : Nodes(set.content)) item.items.push_back(GroupingOf(content));
   return item;
 }
 

@@ -11,22 +11,22 @@ namespace {
 
 // The statements of the grammar that have no tree here.
 constexpr std::pair<::NodeTag, std::string_view> kMissingStatements[] = {
-{T_AlterObjectDependsStmt, "ALTER ... DEPENDS ON EXTENSION"},
-{T_AlterOpFamilyStmt, "ALTER OPERATOR FAMILY"},
-{T_AlterOperatorStmt, "ALTER OPERATOR"},
-{T_AlterTableMoveAllStmt, "ALTER ... ALL IN TABLESPACE"},
-{T_AlterTableSpaceOptionsStmt, "ALTER TABLESPACE"},
-{T_AlterTypeStmt, "ALTER TYPE"},
-{T_CreateAmStmt, "CREATE ACCESS METHOD"},
-{T_CreateConversionStmt, "CREATE CONVERSION"},
-{T_CreateOpClassStmt, "CREATE OPERATOR CLASS"},
-{T_CreateOpFamilyStmt, "CREATE OPERATOR FAMILY"},
-{T_CreatePLangStmt, "CREATE LANGUAGE"},
-{T_CreateTableSpaceStmt, "CREATE TABLESPACE"},
-{T_CreateTransformStmt, "CREATE TRANSFORM"},
-{T_DefineStmt, "CREATE TEXT SEARCH PARSER or TEMPLATE"},
-{T_DropTableSpaceStmt, "DROP TABLESPACE"},
-{T_SecLabelStmt, "SECURITY LABEL"},
+    {T_AlterObjectDependsStmt, "ALTER ... DEPENDS ON EXTENSION"},
+    {T_AlterOpFamilyStmt, "ALTER OPERATOR FAMILY"},
+    {T_AlterOperatorStmt, "ALTER OPERATOR"},
+    {T_AlterTableMoveAllStmt, "ALTER ... ALL IN TABLESPACE"},
+    {T_AlterTableSpaceOptionsStmt, "ALTER TABLESPACE"},
+    {T_AlterTypeStmt, "ALTER TYPE"},
+    {T_CreateAmStmt, "CREATE ACCESS METHOD"},
+    {T_CreateConversionStmt, "CREATE CONVERSION"},
+    {T_CreateOpClassStmt, "CREATE OPERATOR CLASS"},
+    {T_CreateOpFamilyStmt, "CREATE OPERATOR FAMILY"},
+    {T_CreatePLangStmt, "CREATE LANGUAGE"},
+    {T_CreateTableSpaceStmt, "CREATE TABLESPACE"},
+    {T_CreateTransformStmt, "CREATE TRANSFORM"},
+    {T_DefineStmt, "CREATE TEXT SEARCH PARSER or TEMPLATE"},
+    {T_DropTableSpaceStmt, "DROP TABLESPACE"},
+    {T_SecLabelStmt, "SECURITY LABEL"},
 };
 
 }  // namespace
@@ -72,9 +72,10 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
   if (StatementPtr statement = ForeignStatement(node)) return statement;
   if (StatementPtr statement = AccessStatement(node)) return statement;
   if (StatementPtr statement = MaintenanceStatement(node)) return statement;
-  const auto* missing = std::ranges::find(kMissingStatements, node->type, &std::pair<::NodeTag, std::string_view>::first);
-Unsupported(missing != std::end(kMissingStatements) ? missing->second : "this statement", -1);
-return nullptr;
+  const auto* missing = std::ranges::find(kMissingStatements, node->type,
+                                          &std::pair<::NodeTag, std::string_view>::first);
+  Unsupported(missing != std::end(kMissingStatements) ? missing->second : "this statement", -1);
+  return nullptr;
 }
 
 }  // namespace helios::sql

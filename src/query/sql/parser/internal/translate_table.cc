@@ -47,9 +47,9 @@ ConstraintKind KindOf(::ConstrType type) {
 }
 
 std::string_view StrategyWord(int strategy) {
-if (strategy == PARTITION_STRATEGY_LIST) return "list";
-if (strategy == PARTITION_STRATEGY_RANGE) return "range";
-return strategy == PARTITION_STRATEGY_HASH ? "hash" : "";
+  if (strategy == PARTITION_STRATEGY_LIST) return "list";
+  if (strategy == PARTITION_STRATEGY_RANGE) return "range";
+  return strategy == PARTITION_STRATEGY_HASH ? "hash" : "";
 }
 
 bool MayDefer(const Constraint& constraint) {
@@ -87,7 +87,8 @@ Constraint Translator::ConstraintOf(const ::Constraint& node) {
   result.nulls_not_distinct = node.nulls_not_distinct;
   result.using_index = pg::Str(node.indexname);
   result.tablespace = pg::Str(node.indexspace);
-  result.access_method = pg::Str(node.access_method); result.where = Expression(node.where_clause);
+  result.access_method = pg::Str(node.access_method);
+  result.where = Expression(node.where_clause);
   for (const Node* pair : Nodes(node.exclusions)) {
     const Nodes parts = pg::ItemsOf(pair);
     if (parts.size() != 2 || pg::TagOf(parts[0]) != T_IndexElem) continue;
@@ -109,9 +110,12 @@ Constraint Translator::ConstraintOf(const ::Constraint& node) {
   const bool is_checked = is_foreign || result.constraint == ConstraintKind::kCheck;
   result.not_valid = is_checked && node.skip_validation;
   result.not_enforced = is_checked && !node.is_enforced;
-if (node.fk_with_period || node.pk_with_period) Unsupported("PERIOD in a foreign key", node.location);
-if (node.without_overlaps || node.generated_kind == 'v' || (node.contype == CONSTR_NOTNULL && node.keys != nullptr)) Unsupported("this constraint", node.location);
-result.location = At(node.location);
+  if (node.fk_with_period || node.pk_with_period)
+    Unsupported("PERIOD in a foreign key", node.location);
+  if (node.without_overlaps || node.generated_kind == 'v' ||
+      (node.contype == CONSTR_NOTNULL && node.keys != nullptr))
+    Unsupported("this constraint", node.location);
+  result.location = At(node.location);
   return result;
 }
 
@@ -129,22 +133,23 @@ std::vector<Constraint> Translator::ColumnConstraints(Nodes nodes) {
       continue;
     }
     if (type == CONSTR_ATTR_ENFORCED || type == CONSTR_ATTR_NOT_ENFORCED) {
-const bool is_off = type == CONSTR_ATTR_NOT_ENFORCED;
-if (!constraints.empty() && (constraints.back().constraint == ConstraintKind::kCheck || constraints.back().constraint == ConstraintKind::kForeignKey)) {
-constraints.back().not_enforced = is_off;
-} else {
-Fail(Error(ErrorCode::kSyntaxError).Message("misplaced {}ENFORCED clause", is_off ? "NOT " : ""), source.location);
-}
-continue;
-}
-// [NOT] DEFERRABLE and INITIALLY come as constraints of their own behind the one they qualify.
-    const bool is_initially = type == CONSTR_ATTR_DEFERRED ||
-                              type == CONSTR_ATTR_IMMEDIATE;
-    const std::string_view clause =
-        type == CONSTR_ATTR_DEFERRABLE       ? "DEFERRABLE"
-        : type == CONSTR_ATTR_NOT_DEFERRABLE ? "NOT DEFERRABLE"
-        : type == CONSTR_ATTR_DEFERRED       ? "INITIALLY DEFERRED"
-                                                                    : "INITIALLY IMMEDIATE";
+      const bool is_off = type == CONSTR_ATTR_NOT_ENFORCED;
+      if (!constraints.empty() && (constraints.back().constraint == ConstraintKind::kCheck ||
+                                   constraints.back().constraint == ConstraintKind::kForeignKey)) {
+        constraints.back().not_enforced = is_off;
+      } else {
+        Fail(Error(ErrorCode::kSyntaxError)
+                 .Message("misplaced {}ENFORCED clause", is_off ? "NOT " : ""),
+             source.location);
+      }
+      continue;
+    }
+    // [NOT] DEFERRABLE and INITIALLY come as constraints of their own behind the one they qualify.
+    const bool is_initially = type == CONSTR_ATTR_DEFERRED || type == CONSTR_ATTR_IMMEDIATE;
+    const std::string_view clause = type == CONSTR_ATTR_DEFERRABLE       ? "DEFERRABLE"
+                                    : type == CONSTR_ATTR_NOT_DEFERRABLE ? "NOT DEFERRABLE"
+                                    : type == CONSTR_ATTR_DEFERRED       ? "INITIALLY DEFERRED"
+                                                                         : "INITIALLY IMMEDIATE";
     if (constraints.empty() || !MayDefer(constraints.back())) {
       Fail(Error(ErrorCode::kSyntaxError).Message("misplaced {} clause", clause), source.location);
       continue;
@@ -181,7 +186,7 @@ ColumnDefinition Translator::Column(const ::ColumnDef& node) {
     column.collation = Names(node.collClause->collname);
   }
   if (node.storage_name != nullptr) Unsupported("STORAGE", node.location);
-column.compression = pg::Str(node.compression);
+  column.compression = pg::Str(node.compression);
   column.foreign_options = Options(node.fdwoptions);
   column.constraints = ColumnConstraints(node.constraints);
   column.location = At(node.location);
@@ -192,7 +197,7 @@ std::unique_ptr<PartitionBound> Translator::Bound(const ::PartitionBoundSpec* no
   if (node == nullptr) return nullptr;
   auto bound = std::make_unique<PartitionBound>();
   bound->strategy = StrategyWord(node->strategy);
-  bound->is_default = node->is_default;
+  bound->is_default = node->isDefault;
   bound->modulus = node->modulus;
   bound->remainder = node->remainder;
   bound->values = Expressions(node->listdatums);

@@ -243,8 +243,7 @@ StatementPtr Translator::MaintenanceStatement(const Node* node) {
     case T_ReindexStmt: {
       const ::ReindexStmt& source = *pg::As<::ReindexStmt>(node);
       auto reindex = std::make_unique<ReindexStatement>();
-      reindex->target = static_cast<ReindexTarget>(
-          source.kind - REINDEX_OBJECT_INDEX);
+      reindex->target = static_cast<ReindexTarget>(source.kind - REINDEX_OBJECT_INDEX);
       reindex->relation = Relation(source.relation);
       reindex->name = pg::Str(source.name);
       reindex->options = Options(source.params);
@@ -253,7 +252,8 @@ StatementPtr Translator::MaintenanceStatement(const Node* node) {
     case T_ClusterStmt: {
       auto cluster = std::make_unique<ClusterStatement>();
       if (pg::As<::ClusterStmt>(node)->relation != nullptr) {
-        cluster->relation = std::make_unique<RelationName>(Relation(pg::As<::ClusterStmt>(node)->relation));
+        cluster->relation =
+            std::make_unique<RelationName>(Relation(pg::As<::ClusterStmt>(node)->relation));
       }
       cluster->index = pg::Str(pg::As<::ClusterStmt>(node)->indexname);
       cluster->options = Options(pg::As<::ClusterStmt>(node)->params);
@@ -263,8 +263,8 @@ StatementPtr Translator::MaintenanceStatement(const Node* node) {
       return std::make_unique<CheckpointStatement>();
     case T_DiscardStmt: {
       auto discard = std::make_unique<DiscardStatement>();
-      discard->target = static_cast<DiscardTarget>(pg::As<::DiscardStmt>(node)->target -
-                                                   DISCARD_ALL);
+      discard->target =
+          static_cast<DiscardTarget>(pg::As<::DiscardStmt>(node)->target - DISCARD_ALL);
       return discard;
     }
     case T_LockStmt: {

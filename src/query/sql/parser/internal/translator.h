@@ -65,7 +65,7 @@ class Translator {
   // Expressions (translate_expr.cc, translate_expr_forms.cc).
   ast::ExprPtr Expression(const Node* node);  // Null for null.
   ast::ExprPtr Expression(const ::Expr* node) { return Expression(pg::NodeOf(node)); }
-ast::ExprPtr ExpressionForm(const Node* node);
+  ast::ExprPtr ExpressionForm(const Node* node);
   ast::ExprList Expressions(Nodes nodes);
   ast::ExprPtr ConstantOf(const ::A_Const& node);
   ast::ExprPtr ColumnOf(const ::ColumnRef& node);
@@ -106,8 +106,8 @@ ast::ExprPtr ExpressionForm(const Node* node);
   ast::StatementPtr Merge(const ::MergeStmt& node);
   ast::StatementPtr Copy(const ::CopyStmt& node);
   template <typename Write>
-void Returning(const ::ReturningClause* node, Write& statement);
-std::vector<ast::Assignment> Assignments(Nodes nodes);
+  void Returning(const ::ReturningClause* node, Write& statement);
+  std::vector<ast::Assignment> Assignments(Nodes nodes);
   ast::AssignmentTarget Target(const ::ResTarget& node);
   std::vector<ast::AssignmentTarget> TargetNames(Nodes nodes);
   std::unique_ptr<ast::OnConflict> Conflict(const ::OnConflictClause* node);
