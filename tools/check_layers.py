@@ -80,7 +80,7 @@ OWNERS = {
     "roaring": ["common/base"],
     "lz4": ["storage/column", "query/files", "common/base"],
     "snappy": ["query/files"],
-    "zlib": ["query/files", "common/base"],
+    "zlib": ["query/files", "common/base", "common/expr"],
     "zstd": ["storage/column", "query/files", "common/base"],
     "re2/": ["common/expr"],
     "unicode/": ["common/expr", "common/types"],

@@ -1,6 +1,6 @@
 helios_module(NAME common/expr
               DEPS common/base common/distance common/sys common/types common/textsearch
-              LIBS re2 icui18n icuuc icudata)
+              LIBS re2 icui18n icuuc icudata z)
 
 # Hot loops are vectorised in release builds.
 set_source_files_properties(

@@ -9,6 +9,7 @@
 #include "common/expr/function_library.h"
 #include "common/expr/internal/text_search_functions.h"
 #include "common/expr/kernel/families.h"
+#include "common/expr/newer_functions.h"
 #include "common/types/compare.h"
 #include "common/types/range_type.h"
 #include "common/types/reg_type.h"
@@ -66,6 +67,23 @@ constexpr ProcRow kProcs[] = {
      "ss--", 0, "", "", ""},
 };
 
+constexpr ProcRow kNewerProcs[] = {
+#define HELIOS_PROC(...) {__VA_ARGS__},
+#include "common/expr/tables/generated/newer_functions.def"
+#undef HELIOS_PROC
+    // PostgreSQL has given the older functions a second argument, which stored calls lack.
+    {8901, "json_strip_nulls", "json_strip_nulls_in", "114 16", 114, "si--", 0,
+     "target,strip_in_arrays", "", ""},
+    {8902, "jsonb_strip_nulls", "json_strip_nulls_in", "3802 16", 3802, "si--", 0,
+     "target,strip_in_arrays", "", ""},
+};
+
+constexpr AggregateRow kNewerAggregates[] = {
+#define HELIOS_AGGREGATE(...) {__VA_ARGS__, ""},
+#include "common/expr/tables/generated/newer_aggregates.def"
+#undef HELIOS_AGGREGATE
+};
+
 constexpr OperatorRow kOperators[] = {
 #define HELIOS_OPERATOR(oid, name, left, right, result, function, commutator, negator) \
   {oid, name, left, right, result, function, commutator, negator, ""},
@@ -97,6 +115,7 @@ constexpr AggregateRow kAggregates[] = {
 #define HELIOS_AGGREGATE(oid, name, arguments, result, flags, direct) \
   {oid, name, arguments, result, flags, direct, ""},
 #include "common/expr/tables/generated/aggregates.def"
+#include "common/expr/tables/generated/newer_aggregates.def"
 #undef HELIOS_AGGREGATE
 #define HELIOS_EXTENSION_AGGREGATE(extension, oid, name, arguments, result) \
   {oid, name, arguments, result, "n-", 0, extension},
@@ -233,7 +252,13 @@ void Registry::AddFunctions() {
   for (const auto& entry : WithLibraries<TableKernelEntry>({}, &FunctionLibrary::table_kernels)) {
     starts.emplace(entry.key, entry.start);
   }
-  const std::vector<ProcRow> procs = WithLibraries<ProcRow>(kProcs, &FunctionLibrary::functions);
+  std::vector<ProcRow> procs = WithLibraries<ProcRow>(kProcs, &FunctionLibrary::functions);
+  for (const ProcRow& row : kNewerProcs) {
+    // The session answers by name, and would mistake a new overload for an older one.
+    const bool is_session =
+        IsSessionFunction(row.name) && std::ranges::count(kProcs, row.name, &ProcRow::name) == 0;
+    if (is_session || kernels.contains(row.key) || starts.contains(row.key)) procs.push_back(row);
+  }
   // A name with one kernel brings all its overloads: resolution must choose as PostgreSQL does.
   std::unordered_map<std::string_view, bool> known_names;
   for (const ProcRow& row : procs) {
@@ -532,5 +557,10 @@ std::span<const TableFunction* const> AllTableFunctions() { return TheRegistry()
 std::span<const AggregateFunction* const> AllAggregates() { return TheRegistry().aggregates.All(); }
 std::span<const WindowFunction* const> AllWindowFunctions() { return TheRegistry().windows.All(); }
 std::span<const Operator* const> AllOperators() { return TheRegistry().operators.All(); }
+
+bool IsNewerFunction(Oid function) {
+  return std::ranges::count(kNewerProcs, function, &ProcRow::oid) > 0 ||
+         std::ranges::count(kNewerAggregates, function, &AggregateRow::oid) > 0;
+}
 
 }  // namespace helios::expr

@@ -5,6 +5,7 @@
 #include <cstring>
 #include <utility>
 
+#include "common/expr/any_row.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/internal/kept_value.h"
 #include "common/expr/kernel/families.h"
@@ -512,6 +513,12 @@ struct ArrayAggregate {
     return builder.Finish();
   }
 };
+AggregateFunction MakeAnyValue() {
+  AggregateFunction function = *AnyRowAggregate();
+  function.ignores_nulls = true;
+  return function;
+}
+
 AggregateFunction MakeArrayAggregate(bool of_arrays) {
   AggregateFunction function;
   function.ignores_nulls = false;
@@ -532,6 +539,7 @@ std::span<const AggregateEntry> ValueAggregates() {
       {"max", "*", MakeExtreme<true>()},
       {"sum", "1700", MakeNumericSum(FinalizeNumericSum)},
       {"avg", "1700", MakeNumericSum(FinalizeEach<AverageNumeric>)},
+      {"any_value", "*", MakeAnyValue()},
       {"string_agg", "*", MakeStringAggregate()},
       {"array_agg", "2776", MakeArrayAggregate(false)},
       {"array_agg", "2277", MakeArrayAggregate(true)},

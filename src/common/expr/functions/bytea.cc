@@ -2,10 +2,13 @@
 
 #include "common/types/bytea.h"
 
+#include <zlib.h>
+
 #include <algorithm>
 #include <bit>
 
 #include "common/base/ascii.h"
+#include "common/base/crc32c.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/kernel/find_text.h"
 #include "common/sys/crypto.h"
@@ -232,6 +235,13 @@ Result<std::string> Decode(std::string_view text, std::string_view encoding) {
   return UnknownEncoding(encoding);
 }
 
+std::string ReverseBytes(std::string_view bytes) { return {bytes.rbegin(), bytes.rend()}; }
+int64_t Checksum(std::string_view bytes) {
+  return static_cast<int64_t>(
+      crc32_z(0, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size()));
+}
+int64_t CastagnoliChecksum(std::string_view bytes) { return Crc32c(bytes); }
+
 constexpr KernelEntry kKernels[] = {
     {"bytea_substr", Map<Substring>},
     {"bytea_substr_no_len", Map<SubstringToEnd>},
@@ -271,6 +281,9 @@ constexpr KernelEntry kKernels[] = {
     {"sha512_bytea", Map<sys::Sha512>},
     {"binary_encode", Map<Encode>},
     {"binary_decode", Map<Decode>},
+    {"bytea_reverse", Map<ReverseBytes>},
+    {"crc32_bytea", Map<Checksum>},
+    {"crc32c_bytea", Map<CastagnoliChecksum>},
 };
 
 }  // namespace

@@ -179,11 +179,6 @@ bool IntervalIsFinite(const Interval&) { return true; }
 
 int64_t TransactionStart(FunctionCall& call) { return call.context.transaction_start_us; }
 int64_t StatementStart(FunctionCall& call) { return call.context.statement_start_us; }
-int64_t ClockNow(FunctionCall& call) {
-  const sys::Clock& clock =
-      call.context.clock == nullptr ? sys::SystemClock() : *call.context.clock;
-  return clock.UnixMicros() - kSqlEpochUnixMicros;
-}
 
 // "Wed Feb 26 22:12:00.123456 2025 CET"
 std::string TimeOfDay(FunctionCall& call) {
@@ -283,6 +278,15 @@ Status Overlaps(FunctionCall& call, Arguments arguments, size_t row_count, Vecto
 constexpr EndKind kPoint = EndKind::kPoint;
 constexpr EndKind kLength = EndKind::kLength;
 
+template <bool kSubtracts>
+Result<int64_t> AddInZone(int64_t utc, Interval interval, std::string_view zone_name) {
+  HELIOS_TRY(const TimeZone* zone, TimeZone::FindOrError(zone_name));
+  if (kSubtracts) {
+    HELIOS_TRY(interval, Negated(interval));
+  }
+  return AddIntervalZoned(utc, interval, *zone);
+}
+
 constexpr KernelEntry kKernels[] = {
     {"date_pli", Map<AddDays>},
     {"sql_2550", Map<DaysPlusDate>},
@@ -361,10 +365,18 @@ constexpr KernelEntry kKernels[] = {
     {"sql_2042", Overlaps<int64_t, kLength, kLength>},
     {"sql_2043", Overlaps<int64_t, kPoint, kLength>},
     {"sql_2044", Overlaps<int64_t, kLength, kPoint>},
+    {"timestamptz_pl_interval_at_zone", Map<AddInZone<false>>},
+    {"timestamptz_mi_interval_at_zone", Map<AddInZone<true>>},
 };
 
 }  // namespace
 
 std::span<const KernelEntry> DateTimeKernels() { return kKernels; }
+
+int64_t ClockNow(FunctionCall& call) {
+  const sys::Clock& clock =
+      call.context.clock == nullptr ? sys::SystemClock() : *call.context.clock;
+  return clock.UnixMicros() - kSqlEpochUnixMicros;
+}
 
 }  // namespace helios::expr

@@ -229,6 +229,16 @@ Result<std::optional<Numeric>> NumberOfText(std::string_view text, std::string_v
   return std::optional<Numeric>(std::move(value));
 }
 
+Result<int64_t> UtcAtLocal(FunctionCall& call, int64_t utc) {
+  return TimestampFromTimestamptz(utc, ZoneOf(call));
+}
+Result<int64_t> LocalAtLocal(FunctionCall& call, int64_t local) {
+  return TimestamptzFromTimestamp(local, ZoneOf(call));
+}
+Result<TimeTz> TimeTzAtLocal(FunctionCall& call, const TimeTz& time) {
+  return TimeTzAtZone(time, ZoneOf(call), call.context.transaction_start_us);
+}
+
 constexpr KernelEntry kKernels[] = {
     {"extract_date", Extract<type_oid::kDate>},
     {"extract_time", Extract<type_oid::kTime>},
@@ -271,6 +281,9 @@ constexpr KernelEntry kKernels[] = {
     {"to_date", Map<ToDate>},
     {"to_timestamp", Map<TimestampOfText>},
     {"numeric_to_number", Map<NumberOfText>},
+    {"timestamptz_at_local", Map<UtcAtLocal>},
+    {"timestamp_at_local", Map<LocalAtLocal>},
+    {"timetz_at_local", Map<TimeTzAtLocal>},
 };
 
 }  // namespace

@@ -1,12 +1,14 @@
 // Mathematical functions of double precision, random numbers, width_bucket.
 
 #include <atomic>
+#include <bit>
 #include <cmath>
 #include <numbers>
 
 #include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "common/expr/kernel/families.h"
+#include "common/expr/kernel/random.h"
 #include "common/sys/randomness.h"
 #include "common/types/array.h"
 #include "common/types/compare.h"
@@ -308,6 +310,54 @@ Status WidthBucketArray(FunctionCall&, Arguments arguments, size_t row_count, Ve
   return Status::Ok();
 }
 
+Status BoundsOutOfOrder() {
+  return Error(ErrorCode::kInvalidParameterValue)
+      .Message("lower bound must be less than or equal to upper bound");
+}
+
+template <typename T>
+Result<T> RandomInteger(FunctionCall& call, T low, T high) {
+  if (low > high) return BoundsOutOfOrder();
+  const auto base = static_cast<uint64_t>(low);
+  return static_cast<T>(base + RandomUpTo(call, static_cast<uint64_t>(high) - base));
+}
+
+Result<Numeric> RandomNumeric(FunctionCall& call, const Numeric& low, const Numeric& high) {
+  if (!low.is_finite() || !high.is_finite()) {
+    return Error(ErrorCode::kInvalidParameterValue).Message("bounds cannot be NaN or infinity");
+  }
+  HELIOS_TRY(const Numeric width, Numeric::Subtract(high, low));
+  if (width.Sign() < 0) return BoundsOutOfOrder();
+  const std::string maximum = width.CoefficientDigits();
+  std::string digits = maximum;
+  do {
+    for (char& digit : digits) digit = static_cast<char>('0' + RandomUpTo(call, 9));
+  } while (digits > maximum);
+  HELIOS_TRY(const Numeric step, Numeric::Parse(fmt::format("0{}e-{}", digits, width.scale())));
+  return Numeric::Add(low, step);
+}
+
+// By Box and Muller.
+double RandomNormal(FunctionCall& call, double mean, double deviation) {
+  const auto draw = [&call] { return 1 - static_cast<double>(RandomBits(call) >> 11) * 0x1.0p-53; };
+  const double radius = std::sqrt(-2 * std::log(draw()));
+  return mean + deviation * radius * std::sin(2 * std::numbers::pi * draw());
+}
+
+double ErrorFunction(double x) { return std::erf(x); }
+double ComplementaryError(double x) { return std::erfc(x); }
+
+template <bool kLogarithm>
+Result<double> Gamma(double x) {
+  int sign = 0;
+  const double result = kLogarithm ? lgamma_r(x, &sign) : std::tgamma(x);
+  const bool is_lost = !kLogarithm && result == 0;
+  if (std::isnan(x) || (std::isinf(x) && std::isinf(result)) || (std::isfinite(result) && !is_lost))
+    return result;
+  return Error(ErrorCode::kNumericValueOutOfRange)
+      .Message("value out of range: {}flow", is_lost ? "under" : "over");
+}
+
 constexpr KernelEntry kKernels[] = {
     {"dsqrt", Map<Sqrt>},
     {"dexp", Map<Exp>},
@@ -349,10 +399,30 @@ constexpr KernelEntry kKernels[] = {
     {"setseed", Map<SetSeed>},
     {"width_bucket_float8", Map<WidthBucket>},
     {"width_bucket_array", WidthBucketArray},
+    {"int4random", Map<RandomInteger<int32_t>>},
+    {"int8random", Map<RandomInteger<int64_t>>},
+    {"numeric_random", Map<RandomNumeric>},
+    {"drandom_normal", Map<RandomNormal>},
+    {"derf", Map<ErrorFunction>},
+    {"derfc", Map<ComplementaryError>},
+    {"dgamma", Map<Gamma<false>>},
+    {"dlgamma", Map<Gamma<true>>},
 };
 
 }  // namespace
 
 std::span<const KernelEntry> FloatMathKernels() { return kKernels; }
+
+uint64_t RandomBits(FunctionCall& call) {
+  return HashInt(RandomState(call).fetch_add(kRandomStep, std::memory_order_relaxed) + kRandomStep);
+}
+
+uint64_t RandomUpTo(FunctionCall& call, uint64_t maximum) {
+  while (maximum > 0) {
+    const uint64_t drawn = RandomBits(call) >> std::countl_zero(maximum);
+    if (drawn <= maximum) return drawn;
+  }
+  return 0;
+}
 
 }  // namespace helios::expr

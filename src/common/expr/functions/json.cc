@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/base/stack.h"
 #include "common/expr/internal/text_rows.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
@@ -295,6 +296,32 @@ StateResult StartKeys(EvalContext&, Arguments arguments, size_t row, std::span<c
   return state;
 }
 
+Status AppendWithoutNullElements(std::string_view json, std::string* out) {
+  HELIOS_TRY(CheckStack());
+  const JsonType type = JsonTypeOf(json);
+  if (type != JsonType::kArray && type != JsonType::kObject) {
+    *out += json;
+    return Status::Ok();
+  }
+  *out += json.front();
+  const size_t begin = out->size();
+  for (const JsonMember& member : JsonMembers(json)) {
+    if (member.value == "null") continue;
+    if (out->size() > begin) *out += ',';
+    if (!member.key.empty()) out->append(member.key).append(":");
+    HELIOS_TRY(AppendWithoutNullElements(member.value, out));
+  }
+  *out += json.back();
+  return Status::Ok();
+}
+
+Result<std::string> StripNullsIn(FunctionCall& call, std::string_view json, bool in_arrays) {
+  std::string stripped = JsonStripNulls(json);
+  if (in_arrays) HELIOS_TRY(AppendWithoutNullElements(std::exchange(stripped, {}), &stripped));
+  if (call.result_type.oid == type_oid::kJsonb) return ParseJsonb(stripped);
+  return stripped;
+}
+
 constexpr KernelEntry kKernels[] = {
     {"json_object_field", WithStringsRead<Map<Field>>},
     {"json_object_field_text", WithStringsRead<Map<FieldText>>},
@@ -335,6 +362,7 @@ constexpr KernelEntry kKernels[] = {
     {"jsonb_int8", Map<ToInt64>},
     {"jsonb_float4", Map<ToFloat>},
     {"jsonb_float8", Map<ToDouble>},
+    {"json_strip_nulls_in", Map<StripNullsIn>},
 };
 
 constexpr TableKernelEntry kTableKernels[] = {

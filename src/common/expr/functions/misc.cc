@@ -16,13 +16,6 @@ namespace helios::expr {
 namespace {
 
 // Version 4, random.
-Uuid RandomUuid() {
-  Uuid uuid;
-  sys::FillSecureRandom(uuid.bytes, sizeof(uuid.bytes));
-  uuid.bytes[6] = static_cast<uint8_t>((uuid.bytes[6] & 0x0f) | 0x40);
-  uuid.bytes[8] = static_cast<uint8_t>((uuid.bytes[8] & 0x3f) | 0x80);
-  return uuid;
-}
 
 template <bool kNulls>
 Status CountNulls(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
@@ -225,7 +218,7 @@ Status HashAny(FunctionCall& call, Arguments arguments, size_t row_count, Vector
 }
 
 constexpr KernelEntry kKernels[] = {
-    {"gen_random_uuid", Map<RandomUuid>},
+
     {"pg_num_nulls", CountNulls<true>},
     {"pg_num_nonnulls", CountNulls<false>},
     {"pg_typeof", TypeOf},

@@ -111,6 +111,9 @@ StateResult StartTimestamps(EvalContext& context, Arguments arguments, size_t ro
   if (IntervalSpan(step) == 0) return ZeroStep();
   const TimeZone* zone = context.text_format.zone;
   if (zone == nullptr) zone = &TimeZone::Utc();
+  if (arguments.size() > 3) {
+    HELIOS_TRY(zone, TimeZone::FindOrError(arguments[3]->View(row)));
+  }
   return std::make_unique<TimestampSeries>(arguments[0]->At<int64_t>(row),
                                            arguments[1]->At<int64_t>(row), step,
                                            kZoned ? zone : nullptr);
@@ -231,6 +234,7 @@ constexpr TableKernelEntry kKernels[] = {
     {"generate_series_step_numeric", StartNumerics},
     {"generate_series_timestamp", StartTimestamps<false>},
     {"generate_series_timestamptz", StartTimestamps<true>},
+    {"generate_series_timestamptz_at_zone", StartTimestamps<true>},
     {"generate_subscripts", StartSubscripts},
     {"generate_subscripts_nodir", StartSubscripts},
     {"array_unnest", StartUnnest},

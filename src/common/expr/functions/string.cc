@@ -447,6 +447,15 @@ std::string NameWithOid(std::string_view name, uint32_t oid) {
   return std::string(name) + suffix;
 }
 
+template <typename T>
+std::string ToBinary(T value) {
+  return fmt::format("{:b}", static_cast<std::make_unsigned_t<T>>(value));
+}
+template <typename T>
+std::string ToOctal(T value) {
+  return fmt::format("{:o}", static_cast<std::make_unsigned_t<T>>(value));
+}
+
 constexpr KernelEntry kKernels[] = {
     {"textlen", Map<Length>},
     {"bpcharlen", Map<BlankTrimmedLength>},
@@ -491,6 +500,11 @@ constexpr KernelEntry kKernels[] = {
     {"unistr", Map<DecodeEscapes>},
     {"to_ascii_default", Map<ToAsciiDefault>},
     {"to_ascii_encname", Map<ToAscii>},
+    {"to_bin32", Map<ToBinary<int32_t>>},
+    {"to_bin64", Map<ToBinary<int64_t>>},
+    {"to_oct32", Map<ToOctal<int32_t>>},
+    {"to_oct64", Map<ToOctal<int64_t>>},
+    {"casefold", Map<Lower>},
 };
 
 }  // namespace

@@ -11,4 +11,7 @@ inline const TimeZone& ZoneOf(const FunctionCall& call) {
   return zone == nullptr ? TimeZone::Utc() : *zone;
 }
 
+// clock_timestamp()
+int64_t ClockNow(FunctionCall& call);
+
 }  // namespace helios::expr

@@ -13,17 +13,17 @@ namespace helios::expr {
 
 std::span<const std::span<const KernelEntry>> ScalarFamilies() {
   static const std::span<const KernelEntry> kFamilies[] = {
-      ArithmeticKernels(),  ComparisonKernels(), NumericKernels(),       FloatMathKernels(),
-      CastKernels(),        StringKernels(),     StringFormatKernels(),  LikeKernels(),
-      RegexpKernels(),      DateTimeKernels(),   DateTimeFieldKernels(), ArrayKernels(),
-      MiscKernels(),        ByteaKernels(),      JsonKernels(),          JsonBuildKernels(),
-      JsonRecordKernels(),  JsonPathKernels(),   AclKernels(),           ExtensionKernels(),
-      NetworkKernels(),     HashKernels(),       CharsetKernels(),       SendKernels(),
-      TransactionKernels(), EmbeddingKernels(),  MoneyKernels(),         StandardTypeKernels(),
-      TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
-      HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
-      LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
-      RecordKernels(),
+      ArithmeticKernels(),    ComparisonKernels(),   NumericKernels(),       FloatMathKernels(),
+      CastKernels(),          StringKernels(),       StringFormatKernels(),  LikeKernels(),
+      RegexpKernels(),        DateTimeKernels(),     DateTimeFieldKernels(), ArrayKernels(),
+      MiscKernels(),          ByteaKernels(),        JsonKernels(),          JsonBuildKernels(),
+      JsonRecordKernels(),    JsonPathKernels(),     ArrayOrderKernels(),    UuidKernels(),
+      AclKernels(),           ExtensionKernels(),    NetworkKernels(),       HashKernels(),
+      CharsetKernels(),       SendKernels(),         TransactionKernels(),   EmbeddingKernels(),
+      MoneyKernels(),         StandardTypeKernels(), TrigramKernels(),       CitextKernels(),
+      FuzzyKernels(),         UnaccentKernels(),     HstoreKernels(),        RangeKernels(),
+      TextSearchKernels(),    TsvectorKernels(),     LtreeKernels(),         GeometryKernels(),
+      GeometryCurveKernels(), TransitionKernels(),   RecordKernels(),
   };
   return kFamilies;
 }

@@ -33,6 +33,8 @@ std::span<const KernelEntry> JsonKernels();
 std::span<const KernelEntry> JsonBuildKernels();
 std::span<const KernelEntry> JsonRecordKernels();
 std::span<const KernelEntry> JsonPathKernels();
+std::span<const KernelEntry> ArrayOrderKernels();
+std::span<const KernelEntry> UuidKernels();
 std::span<const KernelEntry> AclKernels();
 std::span<const KernelEntry> StandardTypeKernels();
 std::span<const KernelEntry> ExtensionKernels();

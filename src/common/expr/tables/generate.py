@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the tables in generated/ from a running PostgreSQL 15.
+"""Writes the tables in generated/ from a running PostgreSQL 15. From 18 it writes newer_*.def.
 
 Usage: generate.py PSQL_ARGUMENTS..., as in: generate.py -h /tmp -U postgres
 
@@ -15,14 +15,14 @@ HERE = pathlib.Path(__file__).resolve().parent
 TYPES = sorted(
     int(oid)
     for oid in re.findall(
-        r"^HELIOS_TYPE\((\d+)", (HERE.parents[1] / "types/type_table.def").read_text(), re.M
+        r"^HELIOS_TYPE\((\d+)", (HERE.parents[1] / "types/type_table.def").read_text(), re.MULTILINE
     )
     if int(oid) not in (32, 142, 143, 2281, 2279, 3838)
 )
 SEPARATOR = "\x1f"
 
 
-def query(sql):
+def query(sql: str) -> list[list[str]]:
     sql = sql.replace("$TYPES", ",".join(map(str, TYPES)))
     out = subprocess.run(
         ["psql", *sys.argv[1:], "-X", "-A", "-t", "-F", SEPARATOR, "-R", "\x1e", "-c", sql],
@@ -32,22 +32,27 @@ def query(sql):
     )
     if out.returncode != 0:
         sys.exit(out.stderr)
-    out = out.stdout
-    return [line.split(SEPARATOR) for line in out.rstrip("\n").split("\x1e") if line]
+    return [line.split(SEPARATOR) for line in out.stdout.rstrip("\n").split("\x1e") if line]
 
 
-def quote(text):
+def quote(text: str) -> str:
     return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
-def write(name, header, lines):
-    text = f"// {header}\n// Written by generate.py from PostgreSQL 15's catalogs; not edited.\n"
+def write(name: str, header: str, lines: list[str]) -> None:
+    version = int(query("SHOW server_version_num")[0][0]) // 10000
+    if version > 15:
+        if name not in ("functions.def", "aggregates.def"):
+            return
+        known = {line.partition(",")[0] for line in (HERE / "generated" / name).read_text().splitlines()}
+        name, lines = f"newer_{name}", [line for line in lines if line.partition(",")[0] not in known]
+    text = f"// {header}\n// Written by generate.py from PostgreSQL {version}'s catalogs; not edited.\n"
     (HERE / "generated" / name).write_text(text + "".join(line + "\n" for line in lines))
 
 
 KNOWN = """
-  NOT EXISTS (SELECT FROM unnest(p.proargtypes::oid[]) t(o) WHERE o NOT IN ($TYPES))
-  AND p.prorettype IN ($TYPES) AND p.pronamespace = 11
+  NOT EXISTS (SELECT FROM unnest(p.proargtypes::oid[]) t(o) WHERE o NOT IN ($TYPES, 142))
+  AND p.prorettype IN ($TYPES, 142, 143) AND p.pronamespace = 11
 """
 FUNCTION_FIELDS = """
   p.oid, p.proname, CASE WHEN l.lanname = 'internal' THEN p.prosrc ELSE 'sql_' || p.oid END,
@@ -66,7 +71,7 @@ FUNCTION_FIELDS = """
 """
 
 
-def main():
+def main() -> None:
     functions = query(
         f"""SELECT {FUNCTION_FIELDS} FROM pg_proc p JOIN pg_language l ON l.oid = p.prolang
         WHERE p.prokind = 'f' AND {KNOWN} AND p.prorettype <> 2275

@@ -155,6 +155,10 @@ bool Printer::PutSqlSyntax(const FunctionCall& call) {
     Put(" AT TIME ZONE ");
     Print(*args[0]);
     Put(")");
+  } else if (name == "timezone" && count == 1) {
+    Put("(");
+    Print(*args[0]);
+    Put(" AT LOCAL)");
   } else if (name == "extract" && count == 2) {
     const Constant* field = StringConstant(*args[0]);
     Put("EXTRACT(");

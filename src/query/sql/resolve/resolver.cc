@@ -5,6 +5,7 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/user_operator.h"
 #include "common/expr/argument_names.h"
+#include "common/expr/newer_functions.h"
 
 namespace helios::sql::binder {
 
@@ -132,16 +133,19 @@ void Resolver::AddCandidate(const FunctionQuery& query, const F& function,
 void Resolver::CollectCandidates(const FunctionQuery& query, std::vector<Candidate>* out) const {
   const std::vector<std::string> none;
   for (const auto* f : expr::ScalarFunctionsNamed(query.name)) {
+    if (!query.sees_newer && expr::IsNewerFunction(f->oid)) continue;
     Candidate candidate;
     candidate.callable.scalar = f;
     AddCandidate(query, *f, f->argument_names, f->default_sql, f->variadic, candidate, out);
   }
   for (const auto* f : expr::TableFunctionsNamed(query.name)) {
+    if (!query.sees_newer && expr::IsNewerFunction(f->oid)) continue;
     Candidate candidate;
     candidate.callable.table = f;
     AddCandidate(query, *f, expr::ArgumentNamesOf(*f), f->default_sql, f->variadic, candidate, out);
   }
   for (const auto* f : expr::AggregatesNamed(query.name)) {
+    if (!query.sees_newer && expr::IsNewerFunction(f->oid)) continue;
     if (!types_->HasExtension(f->extension)) continue;
     Candidate candidate;
     candidate.callable.aggregate = f;

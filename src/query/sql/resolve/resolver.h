@@ -50,6 +50,7 @@ class Resolver {
     // Functions of the catalog by that name, those of earlier schemas first.
     std::span<const RoutinePtr> routines;
     bool procedure = false;  // CALL: for messages.
+    bool sees_newer = true;  // Those of expr::IsNewerFunction.
   };
   // 42883, 42725 with PostgreSQL's texts.
   Result<Callable> FindFunction(const FunctionQuery& query) const;

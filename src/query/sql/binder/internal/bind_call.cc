@@ -183,6 +183,7 @@ void CallBinder::NoteShownSchema(const ResolvedCall& resolved) {
   query.star = call_.star;
   query.variadic = call_.variadic || callable.expanded_variadic;
   query.routines = routines;
+  query.sees_newer = routines.empty() || context_.planner().settings.postgresql_version > 15;
   query.procedure = is_procedure_;
   const Result<Callable> found = context_.resolver().FindFunction(query);
   const bool is_found = found.ok() && OidOf(*found) == OidOf(callable);
@@ -244,6 +245,9 @@ Result<ResolvedCall> CallBinder::Resolve() {
   query.may_cast = !call_.star && !call_.distinct && call_.order_by.empty() && !is_named &&
                    call_.filter == nullptr && call_.over == nullptr && !is_procedure_;
   query.routines = routines_;
+  // Other dialects mean something else by some of these names.
+  query.sees_newer = &context_.rules() == &PostgreSqlRules() &&
+                     (routines_.empty() || context_.planner().settings.postgresql_version > 15);
   query.procedure = is_procedure_;
   Result<Callable> callable = context_.resolver().FindFunction(query);
   if (!callable.ok()) {

@@ -7,6 +7,7 @@
 #include "common/expr/partition_functions.h"
 #include "common/types/codec/row_codec.h"
 #include "common/types/tid.h"
+#include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/name_binder.h"
@@ -341,6 +342,10 @@ Result<ExprPtr> NameBinder::BindUnqualified(const ast::ColumnRef& ref) {
   if (relation != nullptr) return BindWholeRow(ref, *relation);
   HELIOS_TRY(column, FindSystemColumn(name, ref.location));
   if (column != nullptr) return column;
+  if (name == "system_user" && &context_.rules() == &PostgreSqlRules() &&
+      FindVariable(ref.names) == nullptr) {
+    return MakeFunction(context_, name, {}, ref.location);
+  }
   return MissingColumn("", name, ref.location);
 }
 

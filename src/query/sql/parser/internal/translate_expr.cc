@@ -1,4 +1,5 @@
 // Expressions.
+#include "common/types/numeric/spelling.h"
 #include "query/sql/parser/internal/misplaced_parameter.h"
 #include "query/sql/parser/internal/translator.h"
 
@@ -63,7 +64,7 @@ ExprPtr Translator::ConstantOf(const ::A_Const& node) {
       break;
     case T_Float:
       constant->constant_kind = ConstantKind::kFloat;
-      constant->text = pg::Str(node.val.fval.fval);
+      constant->text = PlainNumber(node.val.fval.fval).value_or(node.val.fval.fval);
       break;
     case T_Boolean:
       constant->constant_kind = ConstantKind::kBoolean;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "common/types/numeric/spelling.h"
 #include "query/sql/parser/internal/misplaced_parameter.h"
 #include "query/sql/parser/internal/translator.h"
 
@@ -114,7 +115,7 @@ std::string Translator::ConstantText(const Node* node) {
     case T_Integer:
       return fmt::format("{}", pg::As<::Integer>(node)->ival);
     case T_Float:
-      return std::string(pg::Str(pg::As<::Float>(node)->fval));
+      return PlainNumber(pg::As<::Float>(node)->fval).value_or(pg::As<::Float>(node)->fval);
     case T_Boolean:
       return pg::As<::Boolean>(node)->boolval ? "true" : "false";
     case T_BitString:
