@@ -23,6 +23,7 @@ constexpr ProcRow kProcs[] = {
   {oid, name, key, arguments, result, flags, defaults, names, outputs, sql},
 #include "common/expr/tables/extension_functions.def"
 #include "common/expr/tables/generated/functions.def"
+#include "common/expr/tables/syntax_functions.def"
 #undef HELIOS_PROC
     // Of the extension with this name, but always there.
     {8970, "pg_stat_statements_reset", "pg_stat_statements_reset", "26 26 20", type_oid::kVoid,

@@ -5,6 +5,7 @@
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/kernel/json_writer.h"
+#include "common/expr/sql_json.h"
 #include "common/types/json/json.h"
 
 namespace helios::expr {
@@ -148,8 +149,10 @@ Status ObjectOfTexts(FunctionCall&, Arguments arguments, size_t row_count, Vecto
 
 struct JsonState {
   ArenaBuffer text;
+  ArenaBuffer skipped_keys;  // As members, each with a comma behind it.
   bool has_value = false;
 };
+template <bool kSkipsNulls>
 Status UpdateArray(AggregateCall& call, Arguments arguments, size_t row_count,
                    uint8_t* const* states) {
   JsonWriter writer(call.context);
@@ -159,13 +162,15 @@ Status UpdateArray(AggregateCall& call, Arguments arguments, size_t row_count,
   for (size_t row = 0; row < row_count; ++row) {
     JsonState& state = StateOf<JsonState>(states[row]);
     json.clear();
-    if (state.has_value) json = structured && !arguments[0]->IsNull(row) ? ", \n " : ", ";
-    HELIOS_TRY(writer.Value(*arguments[0], row, &json));
     state.has_value = true;
+    if (kSkipsNulls && arguments[0]->IsNull(row)) continue;
+    if (state.text.size > 0) json = structured && !arguments[0]->IsNull(row) ? ", \n " : ", ";
+    HELIOS_TRY(writer.Value(*arguments[0], row, &json));
     state.text.Append(call.arena, json);
   }
   return Status::Ok();
 }
+template <bool kSkipsNulls>
 Status UpdateObject(AggregateCall& call, Arguments arguments, size_t row_count,
                     uint8_t* const* states) {
   JsonWriter writer(call.context);
@@ -176,16 +181,21 @@ Status UpdateObject(AggregateCall& call, Arguments arguments, size_t row_count,
       return Error(ErrorCode::kInvalidParameterValue).Message("field name must not be null");
     }
     json.clear();
-    if (state.has_value) json = ", ";
+    state.has_value = true;
+    if (kSkipsNulls && arguments[1]->IsNull(row)) {
+      HELIOS_TRY(writer.Key(*arguments[0], row, &json));
+      state.skipped_keys.Append(call.arena, json + ":0,");
+      continue;
+    }
+    if (state.text.size > 0) json = ", ";
     HELIOS_TRY(writer.Key(*arguments[0], row, &json));
     json.append(" : ");
     HELIOS_TRY(writer.Value(*arguments[1], row, &json));
-    state.has_value = true;
     state.text.Append(call.arena, json);
   }
   return Status::Ok();
 }
-template <bool kObject>
+template <bool kObject, bool kUniqueKeys = false>
 Status Finalize(AggregateCall&, uint8_t* const* states, size_t count, Vector* out,
                 size_t first_row) {
   std::string json;
@@ -195,6 +205,11 @@ Status Finalize(AggregateCall&, uint8_t* const* states, size_t count, Vector* ou
       out->SetNull(first_row + i);
       continue;
     }
+    if (kUniqueKeys) {
+      json = fmt::format("{{{}{}", state.skipped_keys.view(), state.text.view());
+      if (state.text.size == 0) json.pop_back();
+      HELIOS_TRY(CheckUniqueKeys(json + "}", 1));
+    }
     json = kObject ? "{ " : "[";
     json.append(state.text.view()).append(kObject ? " }" : "]");
     out->validity().SetValid(first_row + i);
@@ -202,14 +217,15 @@ Status Finalize(AggregateCall&, uint8_t* const* states, size_t count, Vector* ou
   }
   return Status::Ok();
 }
+template <bool kSkipsNulls = false, bool kUniqueKeys = false>
 AggregateFunction MakeAggregate(bool object) {
   AggregateFunction function;
   function.ignores_nulls = false;
   function.order_matters = true;
   function.state_bytes = sizeof(JsonState);
   function.init = InitState<JsonState>;
-  function.update = object ? UpdateObject : UpdateArray;
-  function.finalize = object ? Finalize<true> : Finalize<false>;
+  function.update = object ? UpdateObject<kSkipsNulls> : UpdateArray<kSkipsNulls>;
+  function.finalize = object ? Finalize<true, kUniqueKeys> : Finalize<false>;
   return function;
 }
 
@@ -244,6 +260,15 @@ std::span<const AggregateEntry> JsonAggregates() {
       {"jsonb_agg", "*", MakeAggregate(false)},
       {"json_object_agg", "*", MakeAggregate(true)},
       {"jsonb_object_agg", "*", MakeAggregate(true)},
+      {"json_agg_strict", "*", MakeAggregate<true>(false)},
+      {"json_object_agg_strict", "*", MakeAggregate<true>(true)},
+      {"json_object_agg_unique", "*", MakeAggregate<false, true>(true)},
+      {"json_object_agg_unique_strict", "*", MakeAggregate<true, true>(true)},
+      {"jsonb_agg_strict", "*", MakeAggregate<true>(false)},
+      {"jsonb_object_agg_strict", "*", MakeAggregate<true>(true)},
+      {"jsonb_object_agg_unique", "*", MakeAggregate<false, true>(true)},
+      {"jsonb_object_agg_unique_strict", "*", MakeAggregate<true, true>(true)},
+
   };
   return *entries;
 }

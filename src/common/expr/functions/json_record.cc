@@ -1,5 +1,6 @@
 // json_populate_record, json_to_record and their set forms: json objects as rows of known types.
 
+#include "common/expr/internal/json_reader.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/io.h"
@@ -320,5 +321,10 @@ constexpr TableKernelEntry kTableKernels[] = {
 
 std::span<const KernelEntry> JsonRecordKernels() { return kKernels; }
 std::span<const TableKernelEntry> JsonRecordFunctions() { return kTableKernels; }
+
+Status ReadJsonAs(SqlType type, std::string_view json, EvalContext& context, Vector* out,
+                  size_t row) {
+  return JsonReader(context).Read(json, type, out, row);
+}
 
 }  // namespace helios::expr

@@ -262,7 +262,12 @@ class PathRunner {
     return out;
   }
   Status AddMethodResults(const PathNode& node, std::string_view item, int64_t id, Items* out) {
-    if (node.text == "datetime") {
+    if (auto converted = ConvertPathItem(node, item)) {
+      HELIOS_TRY(std::string result, *std::move(converted));
+      out->push_back(std::move(result));
+      return Status::Ok();
+    }
+    if (node.text.starts_with("date") || node.text.starts_with("time")) {
       HELIOS_TRY(std::string result, DateTimeMethod(node, item));
       out->push_back(std::move(result));
       return Status::Ok();
@@ -285,10 +290,16 @@ class PathRunner {
   }
   Result<std::string> DateTimeMethod(const PathNode& node, std::string_view item) {
     if (TypeOf(item) != JsonType::kString) {
-      return Structural(ErrorCode::kInvalidJsonDatetimeArgument,
-                        "jsonpath item method .datetime() can only be applied to a string");
+      return Structural(
+          ErrorCode::kInvalidJsonDatetimeArgument,
+          "jsonpath item method ." + node.text + "() can only be applied to a string");
     }
     HELIOS_TRY(const std::string text, JsonUnescape(item));
+    if (node.text != "datetime") {
+      HELIOS_TRY(const int32_t digits,
+                 ParseInt32(node.children.size() < 2 ? "6" : node.children[1]->text));
+      return ConvertPathDateTime(text, node.text, digits, zone_);
+    }
     if (node.children.size() < 2) return MakePathDateTime(text, std::nullopt);
     HELIOS_TRY(const std::string format, JsonUnescape(node.children[1]->text));
     return MakePathDateTime(text, format);
@@ -557,6 +568,11 @@ Result<bool> JsonPathFinds(const JsonPathExpr& path, std::string_view json, std:
 // The data exceptions: not a missing variable, nor a cancelled statement.
 bool IsSilencedByJsonPath(const Status& status) {
   return SqlState(status.code()).starts_with("22");
+}
+
+Result<std::vector<std::string>> FindPathItems(const JsonPathExpr& path, std::string_view json,
+                                               std::string_view vars, const PathZone& zone) {
+  return PathRunner(path, json, vars, zone).Run(*path.tree.root, json);
 }
 
 }  // namespace helios::expr

@@ -27,10 +27,18 @@ struct JsonPathExpr {
 Result<std::vector<std::string>> RunJsonPath(const JsonPathExpr& path, std::string_view json,
                                              std::string_view vars, bool silent,
                                              const PathZone& zone = {});
+// The same with errors, and with dates and times as jsonpath_datetime.h has them.
+Result<std::vector<std::string>> FindPathItems(const JsonPathExpr& path, std::string_view json,
+                                               std::string_view vars, const PathZone& zone);
+
 // Whether `path` finds any item.
 Result<bool> JsonPathFinds(const JsonPathExpr& path, std::string_view json, std::string_view vars,
                            const PathZone& zone = {});
 // Whether `silent` forgives this error of a path.
 bool IsSilencedByJsonPath(const Status& status);
+
+// What bigint(), boolean(), decimal(), integer(), number() or string() make of an item. None: the
+// method is another one.
+std::optional<Result<std::string>> ConvertPathItem(const PathNode& method, std::string_view item);
 
 }  // namespace helios::expr

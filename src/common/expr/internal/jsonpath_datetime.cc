@@ -1,5 +1,6 @@
 #include "common/expr/internal/jsonpath_datetime.h"
 
+#include <algorithm>
 #include <cstring>
 
 #include "common/types/datetime/by_template.h"
@@ -121,6 +122,42 @@ Result<std::optional<int>> ComparePathDateTimes(std::string_view a, std::string_
     return std::optional(order != 0 ? order : Order(right.seconds_east, left.seconds_east));
   }
   return std::optional(Order(left.value, right.value));
+}
+
+Oid SqlTypeOfPathDateTime(std::string_view item) {
+  constexpr Oid kTypes[] = {type_oid::kDate, type_oid::kTime, type_oid::kTimetz,
+                            type_oid::kTimestamp, type_oid::kTimestamptz};
+  return kTypes[static_cast<size_t>(Unpack(item).kind)];
+}
+
+Result<std::string> ConvertPathDateTime(std::string_view text, std::string_view method,
+                                        int32_t digits, const PathZone& zone) {
+  constexpr std::string_view kMethods[] = {"date", "time", "time_tz", "timestamp", "timestamp_tz"};
+  const auto wanted = static_cast<Kind>(std::ranges::find(kMethods, method) - kMethods);
+  HELIOS_TRY(TemplateDateTime value, ReadIso(text));
+  if (IsTimeOfDay(wanted)
+          ? value.kind == Kind::kDate || (value.kind == Kind::kTimestamp && HasZone(wanted))
+          : IsTimeOfDay(value.kind)) {
+    return Error(ErrorCode::kInvalidJsonDatetimeArgument)
+        .Message("{} format is not recognized: \"{}\"", method, text);
+  }
+  if (HasZone(wanted) != HasZone(value.kind) && (HasZone(wanted) || !zone.is_known))
+    HELIOS_TRY(AddZone(wanted, zone, &value));
+  if (value.kind == Kind::kDate) value.value *= kMicrosPerDay;
+  if (value.kind == Kind::kTimestampTz && wanted != Kind::kTimestampTz) {
+    value.seconds_east =
+        (zone.zone == nullptr ? TimeZone::Utc() : *zone.zone).AtUtc(value.value).seconds_east;
+    value.value += value.seconds_east * kMicrosPerSecond;
+  }
+  const int64_t of_day = (value.value % kMicrosPerDay + kMicrosPerDay) % kMicrosPerDay;
+  if (wanted == Kind::kDate) value.value = (value.value - of_day) / kMicrosPerDay;
+  if (IsTimeOfDay(wanted) && !IsTimeOfDay(value.kind)) value.value = of_day;
+  int64_t unit = 1;
+  for (int32_t digit = std::max(digits, 0); digit < 6; ++digit) unit *= 10;
+  value.value = (value.value + (value.value < 0 ? -unit : unit) / 2) / unit * unit;
+  value.kind = wanted;
+  if (!HasZone(wanted)) value.seconds_east = 0;
+  return Pack(value);
 }
 
 }  // namespace helios::expr

@@ -8,6 +8,7 @@
 
 #include "common/base/status.h"
 #include "common/types/datetime/zone.h"
+#include "common/types/type.h"
 
 namespace helios::expr {
 
@@ -20,6 +21,10 @@ struct PathZone {
 
 // The item that a text stands for. Without a template: one of the ISO formats. 22031, 22007, 22008.
 Result<std::string> MakePathDateTime(std::string_view text, std::optional<std::string_view> format);
+// The same as the kind that the method names, such as "time_tz", with so many digits of a second.
+Result<std::string> ConvertPathDateTime(std::string_view text, std::string_view method,
+                                        int32_t digits, const PathZone& zone);
+
 // Such items are no JSON. The others work on nothing else.
 bool IsPathDateTime(std::string_view item);
 std::string_view TypeOfPathDateTime(std::string_view item);
@@ -29,5 +34,8 @@ std::string JsonOfPathDateTime(std::string_view item);
 // known.
 Result<std::optional<int>> ComparePathDateTimes(std::string_view a, std::string_view b,
                                                 const PathZone& zone);
+
+// The type of SQL.
+Oid SqlTypeOfPathDateTime(std::string_view item);
 
 }  // namespace helios::expr

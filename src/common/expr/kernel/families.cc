@@ -13,17 +13,18 @@ namespace helios::expr {
 
 std::span<const std::span<const KernelEntry>> ScalarFamilies() {
   static const std::span<const KernelEntry> kFamilies[] = {
-      ArithmeticKernels(),    ComparisonKernels(),   NumericKernels(),       FloatMathKernels(),
-      CastKernels(),          StringKernels(),       StringFormatKernels(),  LikeKernels(),
-      RegexpKernels(),        DateTimeKernels(),     DateTimeFieldKernels(), ArrayKernels(),
-      MiscKernels(),          ByteaKernels(),        JsonKernels(),          JsonBuildKernels(),
-      JsonRecordKernels(),    JsonPathKernels(),     ArrayOrderKernels(),    UuidKernels(),
-      AclKernels(),           ExtensionKernels(),    NetworkKernels(),       HashKernels(),
-      CharsetKernels(),       SendKernels(),         TransactionKernels(),   EmbeddingKernels(),
-      MoneyKernels(),         StandardTypeKernels(), TrigramKernels(),       CitextKernels(),
-      FuzzyKernels(),         UnaccentKernels(),     HstoreKernels(),        RangeKernels(),
-      TextSearchKernels(),    TsvectorKernels(),     LtreeKernels(),         GeometryKernels(),
-      GeometryCurveKernels(), TransitionKernels(),   RecordKernels(),
+      ArithmeticKernels(),  ComparisonKernels(), NumericKernels(),       FloatMathKernels(),
+      CastKernels(),        StringKernels(),     StringFormatKernels(),  LikeKernels(),
+      RegexpKernels(),      DateTimeKernels(),   DateTimeFieldKernels(), ArrayKernels(),
+      MiscKernels(),        ByteaKernels(),      JsonKernels(),          JsonBuildKernels(),
+      JsonRecordKernels(),  JsonPathKernels(),   XmlKernels(),           SqlJsonKernels(),
+      ArrayOrderKernels(),  UuidKernels(),       AclKernels(),           ExtensionKernels(),
+      NetworkKernels(),     HashKernels(),       CharsetKernels(),       SendKernels(),
+      TransactionKernels(), EmbeddingKernels(),  MoneyKernels(),         StandardTypeKernels(),
+      TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
+      HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
+      LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
+      RecordKernels(),
   };
   return kFamilies;
 }
@@ -55,8 +56,8 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
 
 std::span<const std::span<const AggregateEntry>> AggregateFamilies() {
   static const std::span<const AggregateEntry> kFamilies[] = {
-      NumberAggregates(),     ValueAggregates(),     JsonAggregates(),  StatisticsAggregates(),
-      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
+      NumberAggregates(),     ValueAggregates(),      JsonAggregates(),      XmlAggregates(),
+      StatisticsAggregates(), OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
   };
   return kFamilies;
 }

@@ -33,6 +33,8 @@ std::span<const KernelEntry> JsonKernels();
 std::span<const KernelEntry> JsonBuildKernels();
 std::span<const KernelEntry> JsonRecordKernels();
 std::span<const KernelEntry> JsonPathKernels();
+std::span<const KernelEntry> XmlKernels();
+std::span<const KernelEntry> SqlJsonKernels();
 std::span<const KernelEntry> ArrayOrderKernels();
 std::span<const KernelEntry> UuidKernels();
 std::span<const KernelEntry> AclKernels();
@@ -77,6 +79,7 @@ struct AggregateEntry {
 std::span<const AggregateEntry> NumberAggregates();
 std::span<const AggregateEntry> ValueAggregates();
 std::span<const AggregateEntry> JsonAggregates();
+std::span<const AggregateEntry> XmlAggregates();
 std::span<const AggregateEntry> StatisticsAggregates();
 std::span<const AggregateEntry> OrderedSetAggregates();
 std::span<const AggregateEntry> EmbeddingAggregates();

@@ -159,6 +159,7 @@ class Printer {
       case Kind::kMethod:
         out_ += '.' + node.text + '(';
         if (node.children.size() > 1) Put(*node.children[1], false);
+        if (node.children.size() > 2) PutIn(",", *node.children[2], "");
         out_ += ')';
         return;
       default:

@@ -514,8 +514,10 @@ class PathParser {
     return node;
   }
   Result<Node> Method(Node path, std::string_view written) {
-    static constexpr std::string_view kMethods[] = {"abs",   "ceiling",  "datetime", "double",
-                                                    "floor", "keyvalue", "size",     "type"};
+    static constexpr std::string_view kMethods[] = {
+        "abs",    "bigint",  "boolean",   "ceiling",      "date",   "datetime", "decimal",
+        "double", "floor",   "integer",   "keyvalue",     "number", "size",     "string",
+        "time",   "time_tz", "timestamp", "timestamp_tz", "type"};
     const std::string name = AsciiLower(written);
     if (!std::binary_search(std::begin(kMethods), std::end(kMethods), name)) return Bad();
     Take("(");
@@ -524,6 +526,17 @@ class PathParser {
     if (name == "datetime" && rest_.starts_with("\"")) {
       HELIOS_TRY(const std::string format, QuotedText());
       node->children.push_back(Make(Kind::kLiteral, JsonString(format)));
+    }
+    const int number_count_max = name == "decimal" ? 2 : name.starts_with("time") ? 1 : 0;
+    for (int i = 0; i < number_count_max && !rest_.starts_with(")"); ++i) {
+      if (i > 0 && !Take(",")) return Bad();
+      const std::string sign = name == "decimal" && Take("-") ? "-" : "";
+      Skip();
+      const std::string digits(rest_.substr(0, rest_.find_first_not_of("0123456789")));
+      if (digits.empty()) return Bad();
+      rest_.remove_prefix(digits.size());
+      node->children.push_back(Make(Kind::kLiteral, sign + digits));
+      Skip();
     }
     if (!Take(")")) return Bad();
     node->text = std::move(name);

@@ -13,7 +13,7 @@ enum class JsonForm : uint8_t {
   kSerialize,
   kObject,  // The arguments are keys and values in turn.
   kArray,
-  kArrayOfQuery,     // The argument is ARRAY(SELECT ...).
+  kArrayOfQuery,     // The argument is a sub-select with JSON_ARRAYAGG.
   kObjectAggregate,  // The argument is the call of the aggregate, as for the next.
   kArrayAggregate,
   kExists,
@@ -85,6 +85,13 @@ constexpr std::string_view KeywordOf(JsonForm form) {
                                             "json_table"};
   const auto index = static_cast<size_t>(form);
   return index < std::size(kKeywords) ? kKeywords[index] : "";
+}
+
+// Null unless it is JSON_OBJECTAGG or JSON_ARRAYAGG.
+inline const FunctionCall* AggregateOf(const JsonCall& json) {
+  const bool is_aggregate =
+      json.form == JsonForm::kObjectAggregate || json.form == JsonForm::kArrayAggregate;
+  return is_aggregate ? TryAs<FunctionCall>(json.args[0].get()) : nullptr;
 }
 
 }  // namespace helios::sql::ast

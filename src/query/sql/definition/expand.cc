@@ -82,6 +82,10 @@ ast::ExprPtr ColumnOf(ast::Indirection& node) {
 
 // Null: the expression stays.
 ast::ExprPtr Turn(ast::Expr& expr, const RecordedNames& recorded) {
+  if (const auto call = recorded.forms_as_calls.find(&expr);
+      call != recorded.forms_as_calls.end()) {
+    return ast::Clone(*call->second);
+  }
   if (auto* column = ast::TryAs<ast::ColumnRef>(&expr)) {
     return recorded.calls_as_columns.contains(column) ? CallOf(*column) : nullptr;
   }

@@ -249,6 +249,10 @@ void Printer::PutCall(const FunctionCall& call) {
     Separated(call.order_by, [this](const SortItem& item) { PutSort(item); });
   }
   Put(")");
+  PutFilterAndWindow(call);
+}
+
+void Printer::PutFilterAndWindow(const FunctionCall& call) {
   if (call.filter != nullptr) {
     Put(" FILTER (WHERE ");
     Print(*call.filter);
@@ -338,6 +342,10 @@ void Printer::PutForm(const Expr& expr) {
       const auto& min_max = As<MinMax>(expr);
       return call(min_max.greatest ? "GREATEST" : "LEAST", min_max.args);
     }
+    case ExprKind::kJsonCall:
+      return PutJson(As<JsonCall>(expr));
+    case ExprKind::kXmlCall:
+      return PutXml(As<XmlCall>(expr));
     case ExprKind::kGrouping:
       return call("GROUPING", As<Grouping>(expr).args);
     case ExprKind::kNullIf: {

@@ -61,6 +61,8 @@ bool IsPrimary(const Expr& expr) {
     case ExprKind::kIndirection:
     case ExprKind::kSqlValue:
     case ExprKind::kGrouping:
+    case ExprKind::kJsonCall:
+    case ExprKind::kXmlCall:
     case ExprKind::kCast:
     case ExprKind::kDefault:
       return true;

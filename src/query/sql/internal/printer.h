@@ -6,6 +6,8 @@
 
 #include "common/types/text.h"
 #include "query/sql/ast/ast.h"
+#include "query/sql/ast/json.h"
+#include "query/sql/ast/xml.h"
 #include "query/sql/deparse/deparse.h"
 
 namespace helios::sql {
@@ -85,6 +87,16 @@ class Printer {
   void PutSortKey(const ast::Expr& expr);  // Of ORDER BY, GROUP BY, PARTITION BY.
   void PutSqlValue(const ast::SqlValue& value);
   void PutForm(const ast::Expr& expr);
+  void PutFilterAndWindow(const ast::FunctionCall& call);
+
+  // json.cc and xml.cc
+  void PutJson(const ast::JsonCall& json);
+  void PutJsonConstructor(const ast::JsonCall& json);
+  void PutJsonClauses(const ast::JsonCall& json);
+  void PutJsonColumn(const ast::JsonCall& column);
+  void PutLabeled(const ast::ExprList& named);  // value AS name, ...
+  void PutXml(const ast::XmlCall& xml);
+  void PutXmlTable(const ast::XmlCall& xml);
 
   // Queries (deparse_select.cc).
   void PutWith(const ast::WithClause& with);

@@ -61,6 +61,8 @@ bool HasExtensionAggregate(std::string_view schema, std::string_view name,
 std::string RegisteredName(const ast::NameList& name, const catalog::CatalogTypeLookup& lookup) {
   const catalog::Extension* extension = ExtensionOfFunction(name, lookup);
   if (extension != nullptr) return extension->name + "." + name.back();
+  if (name.back().starts_with("syntax.")) return "";  // Their arguments are the binder's to make.
+
   if (name.size() < 2 || name[name.size() - 2] == "pg_catalog" ||
       HasExtensionAggregate(name[name.size() - 2], name.back(), lookup)) {
     return name.back();

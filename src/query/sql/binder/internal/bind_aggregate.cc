@@ -1,5 +1,6 @@
 // Aggregates and GROUPING.
 #include <algorithm>
+#include <array>
 
 #include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/aggregates.h"
@@ -157,10 +158,10 @@ Status AggregateBinder::BindOrder() {
 }
 
 void AggregateBinder::PassRecordsAsJson() {
-  if (name_ != "json_agg" && name_ != "jsonb_agg" && name_ != "json_object_agg" &&
-      name_ != "jsonb_object_agg") {
+  const auto is_of = [this](std::string_view family) { return name_.starts_with(family); };
+  if (std::ranges::none_of(
+          std::array{"json_agg", "jsonb_agg", "json_object_agg", "jsonb_object_agg"}, is_of))
     return;
-  }
   // Only the expression of a record knows its fields' names: it becomes json before it is passed as
   // a value. The typmod tells json_agg, which shows rows on lines of their own.
   const Oid record[] = {t::kRecord};

@@ -5,6 +5,7 @@
 #include "query/sql/binder/internal/aggregates.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/call_binder.h"
+#include "query/sql/binder/internal/document_forms.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/target_list.h"
@@ -91,6 +92,10 @@ Result<ExprPtr> ExprBinder::Bind(const ast::Expr& expr) {
       return BindBooleanTest(ast::As<ast::BooleanTest>(expr));
     case ast::ExprKind::kSqlValue:
       return BindSqlValue(context_, ast::As<ast::SqlValue>(expr));
+    case ast::ExprKind::kJsonCall:
+      return BindJson(context_, ast::As<ast::JsonCall>(expr), scope_);
+    case ast::ExprKind::kXmlCall:
+      return BindXml(context_, ast::As<ast::XmlCall>(expr), scope_);
     case ast::ExprKind::kGrouping:
       return BindGrouping(context_, ast::As<ast::Grouping>(expr), scope_);
     case ast::ExprKind::kCurrentOf:

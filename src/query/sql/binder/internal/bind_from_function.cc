@@ -6,6 +6,7 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/call_binder.h"
+#include "query/sql/binder/internal/document_forms.h"
 #include "query/sql/binder/internal/from_binder.h"
 #include "query/sql/binder/internal/inline_routine.h"
 #include "query/sql/binder/internal/target_list.h"
@@ -222,6 +223,8 @@ Status FromFunctionBinder::DefineColumns(const Definition& definition,
 
 Result<std::unique_ptr<PendingSet>> FromFunctionBinder::BindSet(const ast::FromFunctionItem& item) {
   const auto* written = ast::TryAs<ast::FunctionCall>(item.call.get());
+  if (const auto* json = ast::TryAs<ast::JsonCall>(item.call.get()))
+    written = AsUserCall(context_, *json);
   if (written == nullptr) return nullptr;
   CallBinder call(context_, *written, scope_);
   if (expr::TableFunctionsNamed(RegisteredName(written->name, context_.lookup())).empty() &&
@@ -489,6 +492,7 @@ Result<NodePtr> FromFunctionBinder::Bind() {
 
 Result<NodePtr> BindFromFunction(BindContext& context, const ast::FromFunction& item,
                                  QueryScope& scope) {
+  if (IsDocumentTable(item)) return BindDocumentTable(context, item, scope);
   if (ReadsFile(context, item)) return BindFromFile(context, item, scope);
   return FromFunctionBinder(context, item, scope).Bind();
 }

@@ -83,6 +83,7 @@ struct RecordedNames {
   std::unordered_set<const ast::IndirectionStep*> calls_as_steps;
   std::unordered_set<const ast::ColumnRef*> calls_as_columns;
   std::unordered_set<const ast::FunctionCall*> fields_as_calls;
+  std::unordered_map<const ast::Expr*, const ast::FunctionCall*> forms_as_calls;  // AsUserCall
   ShownCasts casts;
   SessionLiterals literals;
 

@@ -1,6 +1,8 @@
 #include "query/sql/binder/internal/target_list.h"
 
 #include "common/base/error_reasons.h"
+#include "query/sql/ast/json.h"
+#include "query/sql/ast/xml.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/expr_binder.h"
 #include "query/sql/binder/internal/formula_calls.h"
@@ -122,6 +124,12 @@ void FigureName::Look(const ast::Expr& expr) {
       return;
     case ast::ExprKind::kMinMax:
       name = ast::As<ast::MinMax>(expr).greatest ? "greatest" : "least";
+      return;
+    case ast::ExprKind::kJsonCall:
+      name = KeywordOf(ast::As<ast::JsonCall>(expr).form);
+      return;
+    case ast::ExprKind::kXmlCall:
+      name = KeywordOf(ast::As<ast::XmlCall>(expr).form);
       return;
     case ast::ExprKind::kGrouping:
       name = "grouping";

@@ -234,11 +234,9 @@ ExprPtr Translator::ExpressionForm(const Node* node) {
     case T_SetToDefault:
       return New<Default>(At(pg::As<::SetToDefault>(node)->location));
     case T_XmlExpr:
-      Unsupported("XML", pg::As<::XmlExpr>(node)->location);
-      return nullptr;
+      return XmlOf(*pg::As<::XmlExpr>(node));
     case T_XmlSerialize:
-      Unsupported("XML", pg::As<::XmlSerialize>(node)->location);
-      return nullptr;
+      return XmlSerializeOf(*pg::As<::XmlSerialize>(node));
     case T_Integer:
     case T_Float:
     case T_String: {
@@ -249,6 +247,7 @@ ExprPtr Translator::ExpressionForm(const Node* node) {
       return constant;
     }
     default:
+      if (ExprPtr json = JsonOf(node)) return json;
       Unsupported("this form of expression", -1);
       return nullptr;
   }

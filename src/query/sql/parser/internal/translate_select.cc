@@ -206,8 +206,9 @@ FromPtr Translator::From(const Node* node) {
     case T_RangeTableSample:
       return SampleOf(*pg::As<::RangeTableSample>(node));
     case T_RangeTableFunc:
-      Unsupported("XMLTABLE", pg::As<::RangeTableFunc>(node)->location);
-      return nullptr;
+      return XmlTableOf(*pg::As<::RangeTableFunc>(node));
+    case T_JsonTable:
+      return JsonTableOf(*pg::As<::JsonTable>(node));
     default:
       Unsupported("this form of table expression", -1);
       return nullptr;
@@ -261,6 +262,15 @@ FromPtr Translator::FromFunctionOf(const ::RangeFunction& node) {
   result->alias = AliasOf(node.alias);
   result->columns = FunctionColumns(node.coldeflist);
   return result;
+}
+
+FromPtr Translator::FromCall(ExprPtr call, const ::Alias* alias, bool is_lateral) {
+  auto item = std::make_unique<FromFunction>();
+  item->location = call->location;
+  item->lateral = is_lateral;
+  item->alias = AliasOf(alias);
+  item->functions.emplace_back().call = std::move(call);
+  return item;
 }
 
 FromPtr Translator::JoinOf(const ::JoinExpr& node) {

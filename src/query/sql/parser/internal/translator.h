@@ -8,6 +8,8 @@
 #include "common/base/stack.h"
 #include "common/base/status.h"
 #include "query/sql/ast/ast.h"
+#include "query/sql/ast/json.h"
+#include "query/sql/ast/xml.h"
 #include "query/sql/parser/internal/pg_tree.h"
 #include "query/sql/parser/internal/text_map.h"
 
@@ -84,6 +86,28 @@ class Translator {
   std::vector<ast::SortItem> Sorts(Nodes nodes);
   ast::WindowSpec Window(const ::WindowDef& node);
 
+  // SQL/JSON (translate_json.cc).
+  using JsonPtr = std::unique_ptr<ast::JsonCall>;
+  ast::ExprPtr JsonOf(const Node* node);  // Null for other nodes.
+  JsonPtr NewJson(ast::JsonForm form, const ::JsonOutput* output, int byte_offset);
+  bool HasFormat(const ::JsonFormat* format);
+  ast::ExprPtr Formatted(ast::ExprPtr value, const ::JsonFormat* format);
+  ast::ExprPtr JsonValue(const ::JsonValueExpr* node);
+  ast::JsonFallback Fallback(const ::JsonBehavior* node);
+  ast::ExprList Passing(Nodes nodes);
+  ast::ExprPtr JsonAggregate(JsonPtr json, const ::JsonAggConstructor& node);
+  ast::ExprPtr JsonArrayOfQuery(const ::JsonArrayQueryConstructor& node);
+  ast::ExprPtr JsonQuery(const ::JsonFuncExpr& node);
+  ast::ExprPtr JsonConstructor(const Node* node);
+  ast::ExprList JsonColumns(Nodes nodes);
+  ast::FromPtr JsonTableOf(const ::JsonTable& node);
+
+  // SQL/XML (translate_xml.cc).
+  ast::ExprPtr XmlOf(const ::XmlExpr& node);
+  ast::ExprPtr XmlSerializeOf(const ::XmlSerialize& node);
+  ast::ExprList XmlNamed(Nodes nodes, bool needs_names);
+  ast::FromPtr XmlTableOf(const ::RangeTableFunc& node);
+
   // Queries (translate_select.cc).
   std::unique_ptr<ast::SelectStatement> Select(const ::SelectStmt& node);
   void SelectBody(const ::SelectStmt& node, ast::SelectStatement& select);
@@ -95,6 +119,7 @@ class Translator {
   ast::FromPtr From(const Node* node);
   std::vector<ast::FromPtr> FromList(Nodes nodes);
   ast::FromPtr FromFunctionOf(const ::RangeFunction& node);
+  ast::FromPtr FromCall(ast::ExprPtr call, const ::Alias* alias, bool is_lateral);
   ast::FromPtr JoinOf(const ::JoinExpr& node);
   ast::FromPtr SampleOf(const ::RangeTableSample& node);
   std::vector<ast::FunctionColumn> FunctionColumns(Nodes nodes);
