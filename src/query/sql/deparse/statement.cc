@@ -20,9 +20,16 @@ void Printer::PutAssignments(const std::vector<Assignment>& assignments) {
   });
 }
 
-void Printer::PutReturning(const std::vector<TargetItem>& returning) {
+void Printer::PutReturning(const std::vector<TargetItem>& returning, const RowAliases* aliases) {
   if (returning.empty()) return;
   Put(" RETURNING");
+  if (aliases != nullptr) {
+    Put(" WITH (");
+    if (!aliases->old_row.empty()) Put("OLD AS " + QuoteIdentifier(aliases->old_row));
+    if (!aliases->old_row.empty() && !aliases->new_row.empty()) Put(", ");
+    if (!aliases->new_row.empty()) Put("NEW AS " + QuoteIdentifier(aliases->new_row));
+    Put(")");
+  }
   PutTargets(returning);
 }
 
@@ -119,7 +126,7 @@ void Printer::PutInsert(const InsertStatement& insert) {
     Print(*insert.source);
   }
   if (insert.on_conflict != nullptr) PutConflict(*insert.on_conflict);
-  PutReturning(insert.returning);
+  PutReturning(insert.returning, insert.row_aliases.get());
 }
 
 // Of other dialects: PostgreSQL has no words for it.
@@ -146,7 +153,7 @@ void Printer::PutUpdate(const UpdateStatement& update) {
     Print(*update.where);
   }
   PutChosen(update.chosen);
-  PutReturning(update.returning);
+  PutReturning(update.returning, update.row_aliases.get());
 }
 
 void Printer::PutDelete(const DeleteStatement& statement) {
@@ -160,7 +167,7 @@ void Printer::PutDelete(const DeleteStatement& statement) {
     Print(*statement.where);
   }
   PutChosen(statement.chosen);
-  PutReturning(statement.returning);
+  PutReturning(statement.returning, statement.row_aliases.get());
 }
 
 void Printer::PutMerge(const MergeStatement& merge) {
@@ -173,7 +180,9 @@ void Printer::PutMerge(const MergeStatement& merge) {
   Put(" ON ");
   Print(*merge.on);
   for (const MergeWhen& when : merge.whens) {
-    Put(when.matched ? " WHEN MATCHED" : " WHEN NOT MATCHED");
+    Put(when.by_source ? " WHEN NOT MATCHED BY SOURCE"
+        : when.matched ? " WHEN MATCHED"
+                       : " WHEN NOT MATCHED");
     if (when.condition != nullptr) {
       Put(" AND ");
       Print(*when.condition);
@@ -208,6 +217,7 @@ void Printer::PutMerge(const MergeStatement& merge) {
         break;
     }
   }
+  PutReturning(merge.returning, merge.row_aliases.get());
 }
 
 void Printer::PutCreateIndex(const CreateIndexStatement& create) {

@@ -126,7 +126,7 @@ class Printer {
   void PutChosen(const ast::ChosenRows& chosen);
   void PutAssignments(const std::vector<ast::Assignment>& assignments);
   void PutTarget(const ast::AssignmentTarget& target);
-  void PutReturning(const std::vector<ast::TargetItem>& returning);
+  void PutReturning(const std::vector<ast::TargetItem>& returning, const ast::RowAliases* aliases);
   void PutForeignKey(const ast::Constraint& constraint);
 
   const DeparseOptions options_;

@@ -88,6 +88,7 @@ class ExprLister {
       case NodeKind::kDelete:
         return All(As<DeleteNode>(node).returning);
       case NodeKind::kMerge:
+        All(As<MergeNode>(node).returning);
         for (auto& action : As<MergeNode>(node).actions) {
           One(action.condition);
           Values(action.set);
@@ -223,6 +224,10 @@ void CollectOuter(const Node& node, const std::vector<NodePtr>& subplans, IdSet*
   if (node.kind == NodeKind::kInsert) {
     const auto& system = static_cast<const InsertNode&>(node).system_ids;
     provided->insert(system.begin(), system.end());
+    for (const uint32_t id : static_cast<const InsertNode&>(node).old_ids) provided->insert(id);
+  }
+  if (node.kind == NodeKind::kMerge) {
+    for (const uint32_t id : static_cast<const MergeNode&>(node).returned_ids) provided->insert(id);
   }
   if (node.kind == NodeKind::kUpdate && static_cast<const UpdateNode&>(node).with_new_key) {
     provided->insert(static_cast<const UpdateNode&>(node).new_key_id);

@@ -154,7 +154,7 @@ struct InsertNode : Node {
   // table's columns; their ids while the plan is made.
   bool with_system_columns = false;
   std::vector<uint32_t> system_ids;
-  // Behind those it sees the row as it was, or NULLs for a new one. Empty: it does not ask.
+  // Behind those it sees the row as it was, unless xmax is 0. Empty: it does not ask.
   std::vector<uint32_t> old_ids;
   Oid foreign_role = kInvalidOid;  // As ForeignRead::role, in the next two nodes too.
 };

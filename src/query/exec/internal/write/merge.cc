@@ -10,15 +10,16 @@
 namespace helios::exec {
 namespace {
 
-const std::vector<expr::ExprPtr> kNoReturning;
-
 class Merge : public Writer {
  public:
   Merge(QueryState& query, const plan::MergeNode& node, OperatorPtr child)
-      : Writer(query, node, std::move(child), *node.target, kNoReturning, false) {
+      : Writer(query, node, std::move(child), *node.target, node.returning, node.has_returning) {
     writer_.ShowMovesApart();
     // The actions of a chunk come one after the other, the triggers of its rows in their order.
     evaluates_single_rows_ = node.actions.size() > 1 && HasAfterRowTriggers(*node.target);
+    // RETURNING needs the source of each row, and a trigger may drop some.
+    evaluates_single_rows_ |= node.has_returning && (!node.target->triggers.empty() ||
+                                                     node.target->partitions != nullptr);
     for (const plan::MergeNode::Action& action : node.actions) {
       Branch& branch = branches_.emplace_back(action, *node.target, query.eval);
       branch.stored = StoredColumnsOf(node.unread_columns, action.set);
@@ -73,7 +74,7 @@ class Merge : public Writer {
       HELIOS_TRY(const size_t count, Run(branch, part));
       affected += count;
     }
-    *written = Chunk();
+    *written = std::exchange(returned_, {});
     written->SetRowCount(affected);
     return Status::Ok();
   }
@@ -117,6 +118,7 @@ class Merge : public Writer {
       const Chunk old_rows = FirstColumns(rows, writer_.width());
       HELIOS_TRY(writer_.CheckUntouched(old_rows, keys, branch.stored));
       HELIOS_TRY(writer_.Delete(old_rows, keys, branch.stored));
+      NoteReturned(rows, old_rows, "DELETE");
       return keys.size();
     }
     Chunk new_rows = FirstColumns(rows, writer_.width());
@@ -133,6 +135,7 @@ class Merge : public Writer {
                                      &branch.changed_policies));
     HELIOS_TRY(CompareRows(keys, old_rows, new_rows, branch.stored));
     HELIOS_TRY(writer_.Update(old_rows, keys, new_rows, branch.stored));
+    NoteReturned(rows, new_rows, "UPDATE");
     return keys.size();
   }
 
@@ -149,10 +152,23 @@ class Merge : public Writer {
     std::vector<std::string> keys;
     HELIOS_TRY(writer_.MakeRowKeys(new_rows, &keys));
     HELIOS_TRY(writer_.Insert(new_rows, keys));
+    NoteReturned(rows, new_rows, "INSERT");
     return keys.size();
   }
 
+  void NoteReturned(Chunk rows, const Chunk& now, std::string_view action) {
+    if (!has_returning_) return;
+    for (size_t i = 0; i < writer_.width(); ++i) rows.AddColumn(now.column(i));
+    rows.AddColumn(Value::Text(action).ToConstant());
+    if (returned_.row_count() == 0) {
+      returned_ = CopyChunk(rows);
+    } else {
+      AppendRows(rows, 0, kVectorRowsMax, &returned_);
+    }
+  }
+
   std::vector<Branch> branches_;
+  Chunk returned_;
 };
 
 }  // namespace

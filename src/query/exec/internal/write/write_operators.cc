@@ -84,7 +84,8 @@ class Insert : public Writer {
 
  private:
   // What RETURNING may ask of a row besides its columns.
-  void AddSystemColumns(const std::vector<std::string>& row_keys, uint32_t xmax, Chunk* rows) {
+  void AddSystemColumns(const std::vector<std::string>& row_keys, uint32_t xmax, Chunk* rows,
+                        const Chunk* old_rows = nullptr) {
     if (!insert_.with_system_columns) return;
     Vector keys(SqlType{type_oid::kBytea});
     Vector xmaxes(SqlType{type_oid::kXid});
@@ -94,6 +95,9 @@ class Insert : public Writer {
     }
     rows->AddColumn(std::move(keys));
     rows->AddColumn(std::move(xmaxes));
+    for (size_t i = 0; i < insert_.old_ids.size(); ++i) {
+      rows->AddColumn(Vector((old_rows != nullptr ? old_rows : rows)->column(i)));
+    }
   }
 
   Status Add(const Chunk& rows, std::vector<std::string>* row_keys) {
@@ -390,7 +394,7 @@ class Insert : public Writer {
     }
     for (const std::string& key : keys) HELIOS_TRY(changed_rows().Insert(key).status());
     *updated = std::move(new_rows);
-    AddSystemColumns(keys, hidb::XidOf(query_.context.txn), updated);
+    AddSystemColumns(keys, hidb::XidOf(query_.context.txn), updated, &old_rows);
     return Status::Ok();
   }
 

@@ -353,6 +353,11 @@ Result<ExprPtr> CallBinder::BindOn(ExprPtr argument) {
 }
 
 Result<ExprPtr> CallBinder::Bind() {
+  if (call_.args.empty() && call_.name.size() == 1 && call_.name[0] == "merge_action") {
+    for (const QueryScope* level = &scope_; level != nullptr; level = level->parent) {
+      if (level->merge_action != kNoColumn) return context_.columns().Make(level->merge_action);
+    }
+  }
   if (const ExprRules* const maker = given_ == nullptr ? MakerOfCall(context_, call_) : nullptr) {
     return BindDialectCall(context_, *maker, call_, scope_);
   }

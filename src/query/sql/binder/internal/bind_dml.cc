@@ -263,6 +263,12 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
     ScopeRelation& row = *scope.relations.front();
     node->new_key_id = columns_.Add("(new row key)", {t::kBytea, -1});
     if (row.row_key != kNoColumn) row.row_key = node->new_key_id;
+    HELIOS_TRY(const ast::RowAliases names,
+               VersionNames(update.returning, update.row_aliases.get(), scope));
+    if (!names.old_row.empty()) {
+      HELIOS_TRY(AddVersion(names.old_row, target, KeepOldRow(target, &child), nullptr, scope));
+    }
+    HELIOS_TRY(AddVersion(names.new_row, target, scan_ids_, nullptr, scope));
     HELIOS_TRY(BindReturning(update.returning, scope, &node->returning, &node->ids, &columns));
     plan::IdSet used;
     for (const ExprPtr& expr : node->returning) {
@@ -271,6 +277,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
     node->with_new_key = used.contains(node->new_key_id);
   }
   HELIOS_TRY(Secure(target, node.get()));
+  if (target.views.empty()) targets_.ReplaceComputed(*node);  // The child must give what OLD reads.
   node->children.push_back(ShapeForWrite(std::move(child), *node));
   targets_.NeedReadsBelow(target, shown_ids_);
   return Finish(std::move(node), std::move(columns));
@@ -295,6 +302,11 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   std::vector<ResultColumn> columns;
   if (!statement.returning.empty()) {
     node->has_returning = true;
+    HELIOS_TRY(const ast::RowAliases names,
+               VersionNames(statement.returning, statement.row_aliases.get(), scope));
+    HELIOS_TRY(AddVersion(names.old_row, target, scan_ids_, nullptr, scope));
+    HELIOS_TRY(AddVersion(names.new_row, target, scan_ids_,
+                          std::make_unique<expr::ConstantExpr>(Value::Bool(false)), scope));
     HELIOS_TRY(BindReturning(statement.returning, scope, &node->returning, &node->ids, &columns));
   }
   HELIOS_TRY(Secure(target, node.get()));

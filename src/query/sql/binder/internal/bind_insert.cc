@@ -161,9 +161,10 @@ void DmlBinder::NeedInserts(const Target& target, const std::vector<uint32_t>& c
   }
 }
 
-Status DmlBinder::BindInsertReturning(const std::vector<ast::TargetItem>& items, QueryScope& scope,
-                                      plan::InsertNode* node, std::vector<ResultColumn>* columns) {
-  if (items.empty()) return Status::Ok();
+Status DmlBinder::BindInsertReturning(const ast::InsertStatement& insert, const Target& target,
+                                      QueryScope& scope, plan::InsertNode* node,
+                                      std::vector<ResultColumn>* columns) {
+  if (insert.returning.empty()) return Status::Ok();
   ScopeRelation& row = *scope.relations.front();
   row.written = true;
   node->system_ids = {columns_.Add("ctid", {t::kBytea, -1}), columns_.Add("xmax", {t::kXid, -1})};
@@ -172,12 +173,14 @@ Status DmlBinder::BindInsertReturning(const std::vector<ast::TargetItem>& items,
     row.xmax = node->system_ids[1];
   }
   node->has_returning = true;
-  HELIOS_TRY(BindReturning(items, scope, &node->returning, &node->ids, columns));
+  HELIOS_TRY(AddInsertVersions(insert, target, scope, node));
+  HELIOS_TRY(BindReturning(insert.returning, scope, &node->returning, &node->ids, columns));
   plan::IdSet used;
   for (const ExprPtr& expr : node->returning) {
     plan::CollectIds(*expr, context_.subplans(), &used);
   }
-  node->with_system_columns = used.contains(row.row_key) || used.contains(row.xmax);
+  node->with_system_columns =
+      used.contains(row.row_key) || used.contains(row.xmax) || !node->old_ids.empty();
   return Status::Ok();
 }
 
@@ -226,7 +229,7 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   LockParents(*target.write, &context_.needs());
   NeedParents(*target.write, nullptr, context_.snapshot(), &context_.needs());
   std::vector<ResultColumn> columns;
-  HELIOS_TRY(BindInsertReturning(insert.returning, row_scope, node.get(), &columns));
+  HELIOS_TRY(BindInsertReturning(insert, target, row_scope, node.get(), &columns));
   HELIOS_TRY(Secure(target, node.get()));
   if (node->on_conflict == plan::InsertNode::OnConflict::kUpdate) {
     std::string checked_view;

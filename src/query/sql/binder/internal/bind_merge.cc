@@ -247,10 +247,12 @@ Result<BoundQuery> DmlBinder::BindMerge(const ast::MergeStatement& merge) {
     }
     node->actions.push_back(std::move(action));
   }
+  std::vector<ResultColumn> columns;
+  HELIOS_TRY(BindMergeReturning(merge, target, scope, node.get(), &columns));
   NoteReadsIn(*join);
   HELIOS_TRY(Secure(target, node.get()));
   node->children.push_back(ShapeForWrite(std::move(join), *node));
-  return Finish(std::move(node), {});
+  return Finish(std::move(node), std::move(columns));
 }
 
 }  // namespace helios::sql::binder

@@ -259,6 +259,7 @@ Result<ExprPtr> NameBinder::FindSystemColumn(const std::string& name, const Scop
   }
   const catalog::Table* table = relation.catalog_table;
   if (table != nullptr && table->table_kind == catalog::TableKind::kView) return ExprPtr();
+  if (relation.is_row_version) return NoSystemColumn(name, location);
   if (name != "tableoid") HELIOS_TRY(RefuseForeign(table, "the system column " + name));
   // Nobody grants them one by one: they take the privilege on the whole table.
   constexpr int16_t kNoColumnOfItsOwn = -1;
@@ -304,7 +305,8 @@ Result<ExprPtr> NameBinder::FindSystemColumn(const std::string& name, int locati
   for (const QueryScope* level = &scope_; level != nullptr; level = level->parent) {
     ExprPtr found;
     for (const ScopeRelation* candidate : level->relations) {
-      if (!candidate->name_visible || candidate->lateral_only) continue;
+      if (!candidate->name_visible || candidate->lateral_only || candidate->is_row_version)
+        continue;
       HELIOS_TRY(ExprPtr column, FindSystemColumn(name, *candidate, location));
       if (column == nullptr) continue;
       if (found != nullptr) return AmbiguousColumn(name, location);

@@ -52,6 +52,22 @@ class DmlBinder {
   // The columns in the order in which writers take them.
   NodePtr ShapeForWrite(NodePtr node, const plan::Node& writer);
 
+  // --- row_versions.cc
+  // What RETURNING calls the row before and after the change. An empty name is not used.
+  Result<ast::RowAliases> VersionNames(const std::vector<ast::TargetItem>& items,
+                                       const ast::RowAliases* given, const QueryScope& scope);
+  // Shows the columns `ids` as one of these. `exists`: false where there is no such row; null:
+  // never.
+  Status AddVersion(const std::string& name, const Target& target, std::vector<uint32_t> ids,
+                    ExprPtr exists, QueryScope& scope);
+  // Gives the rows a second set of the target's columns, which the write leaves alone.
+  std::vector<uint32_t> KeepOldRow(const Target& target, NodePtr* rows);
+  Status AddInsertVersions(const ast::InsertStatement& insert, const Target& target,
+                           QueryScope& scope, plan::InsertNode* node);
+  Status BindMergeReturning(const ast::MergeStatement& merge, const Target& target,
+                            QueryScope& scope, plan::MergeNode* node,
+                            std::vector<ResultColumn>* columns);
+
   // --- dml_security.cc
   // The policies of the table for the role that gets there, through the views above it.
   RowSecurity SecurityOf(const Target& target);
@@ -80,8 +96,9 @@ class DmlBinder {
                       plan::InsertNode* node);
   Status BindConflictUpdate(const ast::OnConflict& conflict, const Target& target,
                             QueryScope& scope, plan::InsertNode* node);
-  Status BindInsertReturning(const std::vector<ast::TargetItem>& items, QueryScope& scope,
-                             plan::InsertNode* node, std::vector<ResultColumn>* columns);
+  Status BindInsertReturning(const ast::InsertStatement& insert, const Target& target,
+                             QueryScope& scope, plan::InsertNode* node,
+                             std::vector<ResultColumn>* columns);
 
   // --- bind_merge.cc
   // `in_source`: gets the column that is NULL where the source has no row, if a clause asks that.

@@ -114,6 +114,7 @@ Status DmlBinder::Secure(const Target& target, plan::MergeNode* node) {
         break;
       case plan::MergeNode::ActionKind::kInsert:
         HELIOS_TRY(add(Command::kInsert, Part::kCheck, false));
+        if (node->has_returning) HELIOS_TRY(add(Command::kSelect, Part::kUsing, false));
         break;
       case plan::MergeNode::ActionKind::kDelete:
         HELIOS_TRY(add(Command::kDelete, Part::kUsing, true));

@@ -66,6 +66,8 @@ class TargetBinder {
   // replaces by their expressions.
   Result<std::vector<uint32_t>> AddComputed(const Target& target, std::vector<uint32_t> ids);
   void ReplaceComputed(plan::Node& node);
+  // Lets it replace this id too.
+  void Compute(uint32_t id, ExprPtr value) { computed_[id] = std::move(value); }
   // The views' WHERE clauses over the columns `ids`; with `checked` only those that WITH CHECK
   // OPTION covers, and the name of the view to blame.
   Result<ExprPtr> ViewConditions(const Target& target, const std::vector<uint32_t>& ids,

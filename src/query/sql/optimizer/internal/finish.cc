@@ -225,7 +225,9 @@ void Finisher::ResolveAll(std::vector<ExprPtr>& exprs, const Positions& position
 void Finisher::ResolveWrite(plan::Node& node) {
   const std::vector<uint32_t>& child = node.children[0]->ids;
   if (node.kind == NodeKind::kMerge) {
-    const Positions inputs = PositionsOf(child);
+    std::vector<uint32_t> ids = child;
+    std::ranges::copy(static_cast<plan::MergeNode&>(node).returned_ids, std::back_inserter(ids));
+    const Positions inputs = PositionsOf(ids);
     plan::ForEachExpr(node, [&](ExprPtr& expr) { ResolveExpr(expr, inputs); });
     return;
   }
@@ -237,6 +239,7 @@ void Finisher::ResolveWrite(plan::Node& node) {
     const auto width = static_cast<ptrdiff_t>(insert.target->layout->columns.size());
     std::vector<uint32_t> returned(insert.row_ids.begin(), insert.row_ids.begin() + width);
     returned.insert(returned.end(), insert.system_ids.begin(), insert.system_ids.end());
+    returned.insert(returned.end(), insert.old_ids.begin(), insert.old_ids.end());
     ResolveAll(insert.returning, PositionsOf(returned));
     if (insert.check_option != nullptr) ResolveExpr(insert.check_option, rows);
     for (plan::PolicyCheck& check : insert.policy_checks) ResolveExpr(check.condition, rows);

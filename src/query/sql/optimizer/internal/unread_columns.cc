@@ -36,13 +36,14 @@ class UnreadMarker {
         const bool moves =
             std::any_of(merge.actions.begin(), merge.actions.end(),
                         [&](const auto& action) { return MovesRows(*merge.target, action.set); });
-        if (!moves) MarkChild(node, *merge.target, &merge.unread_columns);
+        if (!moves && !merge.has_returning) MarkChild(node, *merge.target, &merge.unread_columns);
         return;
       }
       case NodeKind::kInsert: {
         auto& insert = static_cast<plan::InsertNode&>(node);
         if (insert.on_conflict != plan::InsertNode::OnConflict::kUpdate ||
-            insert.check_option != nullptr || MovesRows(*insert.target, insert.set)) {
+            insert.check_option != nullptr || !insert.old_ids.empty() ||
+            MovesRows(*insert.target, insert.set)) {
           return;
         }
         insert.unread_columns = NotUsed(node, insert.row_ids, *insert.target);

@@ -24,9 +24,9 @@ namespace {
 // Keywords since version 16 that cannot stand wherever a name can.
 constexpr std::string_view kNewKeywords[] = {
     "json",       "json_array",  "json_arrayagg",  "json_exists", "json_object", "json_objectagg",
-    "json_query", "json_scalar", "json_serialize", "json_table",  "json_value",  "merge_action"};
-// Never a keyword here: the binder calls the function where no column has this name.
-constexpr std::string_view kSystemUser = "system_user";
+    "json_query", "json_scalar", "json_serialize", "json_table",  "json_value"};
+// Never keywords here: the binder knows them where no column or function has their name.
+constexpr std::string_view kSystemUser = "system_user", kMergeAction = "merge_action";
 
 // What the scanner's callbacks share with ReadTree. They allocate only from PostgreSQL's memory,
 // because the end of bounded work must not unwind the library.
@@ -121,7 +121,7 @@ extern "C" int HeliosFindKeyword(const char* word, const ScanKeywordList* keywor
   const int number = ScanKeywordLookup(word, keywords);
   if (number < 0) return number;
   const std::string_view keyword = GetScanKeyword(number, keywords);
-  if (keyword == kSystemUser) return -1;
+  if (keyword == kSystemUser || keyword == kMergeAction) return -1;
   if (std::ranges::find(kNewKeywords, keyword) == std::end(kNewKeywords)) return number;
   current_scan.met_new_keyword = true;
   return current_scan.has_new_keywords ? number : -1;

@@ -111,7 +111,18 @@ template <typename Write>
 void Translator::Returning(const ::ReturningClause* node, Write& statement) {
   if (node == nullptr) return;
   statement.returning = Targets(node->exprs);
-  if (node->options != nullptr) Unsupported("RETURNING WITH", -1);
+  if (node->options != nullptr) statement.row_aliases = std::make_unique<RowAliases>();
+  for (const Node* item : Nodes(node->options)) {
+    const ::ReturningOption& option = *pg::As<::ReturningOption>(item);
+    const bool is_old = option.option == RETURNING_OPTION_OLD;
+    std::string& alias = is_old ? statement.row_aliases->old_row : statement.row_aliases->new_row;
+    if (!alias.empty()) {
+      Fail(Error(ErrorCode::kSyntaxError)
+               .Message("{} cannot be specified multiple times", is_old ? "OLD" : "NEW"),
+           option.location);
+    }
+    alias = option.value;
+  }
 }
 
 StatementPtr Translator::Insert(const ::InsertStmt& node) {
@@ -183,7 +194,7 @@ StatementPtr Translator::Merge(const ::MergeStmt& node) {
         break;
     }
   }
-  if (node.returningClause != nullptr) Unsupported("RETURNING of MERGE", -1);
+  Returning(node.returningClause, *merge);
   return merge;
 }
 
