@@ -84,7 +84,7 @@ OWNERS = {
     "zlib": ["query/files", "common/base", "common/expr"],
     "zstd": ["storage/column", "query/files", "common/base"],
     "re2/": ["common/expr"],
-    "unicode/": ["common/expr", "common/types"],
+    "unicode/": ["common/expr", "common/textsearch", "common/types"],
     "libstemmer": ["common/textsearch"],
     "date/": ["common/types"],
     "spdlog/": ["common/sys"],

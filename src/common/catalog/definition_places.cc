@@ -4,6 +4,7 @@
 #include "common/catalog/policy.h"
 #include "common/catalog/publication.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/statistics_object.h"
 #include "common/catalog/trigger.h"
 
@@ -54,6 +55,9 @@ void ChangeAll(Object& object, const Change& change) {
     }
   } else if (auto* statistics = dynamic_cast<StatisticsObject*>(&object)) {
     for (auto& expression : statistics->expressions) change({Kind::kStatistics}, expression.sql);
+  } else if (auto* rule = dynamic_cast<Rule*>(&object)) {
+    change({Kind::kRule}, rule->condition);
+    for (Definition& action : rule->actions) change({Kind::kRule}, action);
   } else if (auto* published = dynamic_cast<PublishedTable*>(&object)) {
     change({Kind::kRowFilter}, published->filter_sql);
   }

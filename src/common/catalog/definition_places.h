@@ -28,6 +28,7 @@ struct DefinitionPlace {
     kDomainCheck,
     kArgumentDefault,
     kRoutineBody,
+    kRule,
   };
 
   Kind kind;

@@ -1,6 +1,7 @@
 #include "common/catalog/object_kinds.h"
 
 #include "common/catalog/publication.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/statistics_object.h"
 
 namespace helios::catalog {
@@ -34,6 +35,8 @@ Oid TableOf(const Object& object) {
       return static_cast<const Sequence&>(object).owned_by_table;
     case ObjectKind::kStatistics:
       return static_cast<const StatisticsObject&>(object).table;
+    case ObjectKind::kRule:
+      return static_cast<const Rule&>(object).table;
     case ObjectKind::kPublishedTable:
       return static_cast<const PublishedTable&>(object).table;
     default:

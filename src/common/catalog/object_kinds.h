@@ -176,6 +176,23 @@ inline constexpr auto kObjectKinds = std::to_array<KindTraits>({
      .name = "subscription",
      .catalog = 6100,
      .catalog_name = "pg_subscription"},
+    {.kind = ObjectKind::kSearchConfiguration,
+     .name = "text search configuration",
+     .catalog = 3602,
+     .catalog_name = "pg_ts_config",
+     .scope = NameScope::kSchema,
+     .taken = ErrorCode::kUniqueViolation},
+    {.kind = ObjectKind::kSearchDictionary,
+     .name = "text search dictionary",
+     .catalog = 3600,
+     .catalog_name = "pg_ts_dict",
+     .scope = NameScope::kSchema,
+     .taken = ErrorCode::kUniqueViolation},
+    {.kind = ObjectKind::kRule,
+     .name = "rule",
+     .catalog = 2618,
+     .catalog_name = "pg_rewrite",
+     .has_owner = false},
 });
 
 constexpr const KindTraits& TraitsOf(ObjectKind kind) {

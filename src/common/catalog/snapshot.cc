@@ -13,8 +13,10 @@
 #include "common/catalog/policy.h"
 #include "common/catalog/publication.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/statistics_object.h"
 #include "common/catalog/subscription.h"
+#include "common/catalog/text_search.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/user_operator.h"
 #include "common/types/range_type.h"
@@ -36,8 +38,12 @@ std::string_view SignatureOf(const Object& object) {
   return static_cast<const Routine&>(object).signature;
 }
 
-// Nothing for other objects than subscriptions, publications and their members.
-std::vector<Oid> UsedByPublishing(const Object& object) {
+// Of rules, text search, extensions and logical replication. Nothing for other objects.
+std::vector<Oid> UsedByOthers(const Object& object) {
+  if (const auto* rule = dynamic_cast<const Rule*>(&object)) return {kPgRewrite, rule->table};
+  if (const auto* search = dynamic_cast<const SearchConfiguration*>(&object))
+    return search->Dictionaries();
+  if (const auto* extension = dynamic_cast<const Extension*>(&object)) return extension->required;
   if (object.kind() == ObjectKind::kPublication) return {kPgPublication};
   if (object.kind() == ObjectKind::kSubscription) return {kPgSubscription};
   if (object.kind() == ObjectKind::kPublishedTable) {
@@ -128,7 +134,7 @@ std::vector<Oid> UsedBy(const Object& object) {
   } else if (object.kind() == ObjectKind::kStatistics) {
     used = {kPgStatisticExt, static_cast<const StatisticsObject&>(object).table};
   } else if (used.empty()) {
-    used = UsedByPublishing(object);
+    used = UsedByOthers(object);
   }
   return used;
 }
@@ -191,6 +197,7 @@ const Routine* Snapshot::FindRoutine(Oid oid) const {
 
 Snapshot::Name Snapshot::NameOf(const Object& object) {
   const ObjectKind kind = object.kind();
+  if (kind == ObjectKind::kRule) return {kind, TableOf(object), object.name};
   switch (TraitsOf(kind).scope) {
     case NameScope::kRelations:
       return {ObjectKind::kTable, object.schema, object.name};
@@ -227,6 +234,8 @@ const UserType* Snapshot::FindUserType(Oid schema, std::string_view name) const 
   if (const Object* type = FindNamed(ObjectKind::kType, schema, name)) {
     return static_cast<const UserType*>(type);
   }
+  if (const SystemTable* system = FindSystemTable(schema, name))
+    return FindUserType(RowTypeOf(system->oid));
   const Object* relation = FindRelation(schema, name);
   return relation == nullptr ? nullptr : FindUserType(RowTypeOf(relation->oid));
 }

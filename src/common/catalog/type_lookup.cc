@@ -7,6 +7,7 @@
 #include "common/catalog/extension_types.h"
 #include "common/catalog/names.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/text_search.h"
 #include "common/catalog/user_ranges.h"
 #include "common/textsearch/configuration.h"
 #include "common/types/io.h"
@@ -301,23 +302,15 @@ Result<Oid> CatalogTypeLookup::FindTypeOid(std::string_view text) const {
 
 namespace {
 
-Result<Oid> ResolveTextSearchName(const Snapshot& snapshot, Oid reg_type, std::string_view text) {
-  const bool is_configuration = reg_type == type_oid::kRegconfig;
+ObjectKind SearchKindOf(Oid reg_type) {
+  return reg_type == type_oid::kRegconfig ? ObjectKind::kSearchConfiguration
+                                          : ObjectKind::kSearchDictionary;
+}
+
+Result<Oid> ResolveTextSearchName(const CatalogTypeLookup& lookup, Oid reg_type,
+                                  std::string_view text) {
   HELIOS_TRY(const std::vector<std::string> parts, ParseQualifiedName(text));
-  const std::string schema = parts.size() < 2 ? "pg_catalog" : parts[parts.size() - 2];
-  if (snapshot.FindSchema(schema) == nullptr) {
-    return Error(ErrorCode::kInvalidSchemaName, ErrorReason::kUnknownSchema)
-        .Message("schema \"{}\" does not exist", schema);
-  }
-  if (schema == "pg_catalog") {
-    const auto* const configuration = textsearch::FindConfigurationNamed(parts.back());
-    const auto* const dictionary = textsearch::FindDictionaryNamed(parts.back());
-    if (is_configuration && configuration != nullptr) return configuration->oid;
-    if (!is_configuration && dictionary != nullptr) return dictionary->oid;
-  }
-  return Error(ErrorCode::kUndefinedObject)
-      .Message("text search {} \"{}\" does not exist",
-               is_configuration ? "configuration" : "dictionary", text);
+  return FindSearchObject(lookup, SearchKindOf(reg_type), parts);
 }
 
 // Where names without a schema are searched, pg_catalog first unless it is listed.
@@ -395,7 +388,7 @@ Result<Oid> CatalogTypeLookup::ResolveName(Oid reg_type, std::string_view text) 
       return ResolveCollation(*snapshot_, search_path_, text);
     case type_oid::kRegconfig:
     case type_oid::kRegdictionary:
-      return ResolveTextSearchName(*snapshot_, reg_type, text);
+      return ResolveTextSearchName(*this, reg_type, text);
     default:
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("names of this kind cannot be resolved");
@@ -431,15 +424,12 @@ std::optional<std::string> CatalogTypeLookup::NameOf(Oid reg_type, Oid oid) cons
     }
     case type_oid::kRegcollation:
       return NameOfCollation(*snapshot_, search_path_, oid);
-    case type_oid::kRegconfig: {
-      const auto* const configuration = textsearch::FindConfiguration(oid);
-      if (configuration == nullptr) return std::nullopt;
-      return std::string(configuration->name);
-    }
+    case type_oid::kRegconfig:
     case type_oid::kRegdictionary: {
-      const auto* const dictionary = textsearch::FindDictionary(oid);
-      if (dictionary == nullptr) return std::nullopt;
-      return std::string(dictionary->name);
+      const auto names = NameOfSearchObject(*this, SearchKindOf(reg_type), oid);
+      if (names.empty()) return std::nullopt;
+      return (names.size() > 1 ? QuoteIdentifier(names[0]) + "." : "") +
+             QuoteIdentifier(names.back());
     }
     default:
       return std::nullopt;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "common/catalog/snapshot.h"
+#include "common/textsearch/configuration.h"
 #include "common/types/type_lookup.h"
 
 namespace helios::catalog {
@@ -16,7 +17,7 @@ bool IsTemporarySchema(const Snapshot& snapshot, Oid oid);
 // User-defined types and names-for-OIDs as one session sees them: a snapshot and a search path.
 //
 // Thread safety: any thread. Lifetime: holds its snapshot.
-class CatalogTypeLookup : public TypeLookup {
+class CatalogTypeLookup : public TypeLookup, public textsearch::UserDefinitions {
  public:
   // `search_path`: schema OIDs in order; pg_catalog is searched first unless it is listed.
   CatalogTypeLookup(std::shared_ptr<const Snapshot> snapshot, std::vector<Oid> search_path);
@@ -28,6 +29,8 @@ class CatalogTypeLookup : public TypeLookup {
   Result<Oid> ResolveName(Oid reg_type, std::string_view text) const override;
   std::optional<std::string> NameOf(Oid reg_type, Oid oid) const override;
   std::string ExtensionTypeName(const TypeInfo& type) const override;
+  std::optional<textsearch::Configuration> FindSearchConfiguration(Oid oid) const override;
+  std::optional<textsearch::Dictionary> FindSearchDictionary(Oid oid) const override;
 
   const Snapshot& snapshot() const { return *snapshot_; }
   const std::vector<Oid>& search_path() const { return search_path_; }

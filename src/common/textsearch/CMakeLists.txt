@@ -1,3 +1,3 @@
 helios_module(NAME common/textsearch
               DEPS common/base common/types
-              LIBS stemmer)
+              LIBS stemmer icui18n icuuc icudata)

@@ -31,12 +31,27 @@ std::string_view StopWordsOf(std::string_view language) {
   return found == std::end(kStopWords) ? std::string_view() : found->words;
 }
 
+// `ascii_words`: another dictionary where a text in the language has English words.
+Configuration MakeConfiguration(Oid oid, std::string_view name, const Dictionary& words,
+                                const Dictionary& ascii_words, const Dictionary& simple) {
+  using enum TokenType;
+  Configuration made{oid, name, {}};
+  for (int type = 1; type <= kTokenTypeCount; ++type) made.mapping[type] = {simple};
+  const auto of = [&made](TokenType type) -> auto& {
+    return made.mapping[static_cast<size_t>(type)];
+  };
+  for (const TokenType type : {kAsciiWord, kAsciiPart, kAsciiHyphenated}) of(type) = {ascii_words};
+  for (const TokenType type : {kWord, kWordPart, kHyphenated}) of(type) = {words};
+  for (const TokenType type : {kBlank, kTag, kProtocol, kEntity}) of(type).clear();
+  return made;
+}
+
 struct Catalog {
   Catalog() {
     constexpr Oid kSimpleDictionary = 3765, kSimpleConfiguration = 3748;
     names.reserve(std::size(kLanguages));
     dictionaries.reserve(std::size(kLanguages) + 1);
-    dictionaries.push_back({kSimpleDictionary, "simple", "", ""});
+    dictionaries.push_back({kSimpleDictionary, "simple", "", "", kSimpleTemplate});
     Oid oid = kFirstLanguageOid;
     for (const std::string_view language : kLanguages) {
       const std::string& name = names.emplace_back(std::string(language) + "_stem");
@@ -45,13 +60,15 @@ struct Catalog {
     }
     const Dictionary* const english =
         &*std::ranges::find(dictionaries, "english", &Dictionary::language);
+    const Dictionary& simple = dictionaries.front();
     configurations.push_back(
-        {kSimpleConfiguration, "simple", &dictionaries.front(), &dictionaries.front()});
+        MakeConfiguration(kSimpleConfiguration, "simple", simple, simple, simple));
     for (const Dictionary& dictionary : std::span(dictionaries).subspan(1)) {
       const bool is_other_script =
           dictionary.language == "russian" || dictionary.language == "hindi";
-      configurations.push_back({dictionary.oid + 1, dictionary.language, &dictionary,
-                                is_other_script ? english : &dictionary});
+      configurations.push_back(MakeConfiguration(dictionary.oid + 1, dictionary.language,
+                                                 dictionary,
+                                                 is_other_script ? *english : dictionary, simple));
     }
   }
 
@@ -77,6 +94,7 @@ std::span<const Dictionary> Dictionaries() { return TheCatalog().dictionaries; }
 std::span<const Configuration> Configurations() { return TheCatalog().configurations; }
 
 const Dictionary* FindDictionary(Oid oid) {
+  if (oid == kUnaccentDictionary.oid) return &kUnaccentDictionary;
   return Find(TheCatalog().dictionaries, oid, &Dictionary::oid);
 }
 const Configuration* FindConfiguration(Oid oid) {
@@ -87,26 +105,6 @@ const Dictionary* FindDictionaryNamed(std::string_view name) {
 }
 const Configuration* FindConfigurationNamed(std::string_view name) {
   return Find(TheCatalog().configurations, name, &Configuration::name);
-}
-
-const Dictionary* DictionaryOf(const Configuration& configuration, TokenType type) {
-  switch (type) {
-    case TokenType::kAsciiWord:
-    case TokenType::kAsciiPart:
-    case TokenType::kAsciiHyphenated:
-      return configuration.ascii_words;
-    case TokenType::kWord:
-    case TokenType::kWordPart:
-    case TokenType::kHyphenated:
-      return configuration.words;
-    case TokenType::kBlank:
-    case TokenType::kTag:
-    case TokenType::kProtocol:
-    case TokenType::kEntity:
-      return nullptr;
-    default:
-      return &TheCatalog().dictionaries.front();
-  }
 }
 
 }  // namespace helios::textsearch

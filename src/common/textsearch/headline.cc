@@ -90,10 +90,8 @@ void Headline::Read(const Configuration& configuration, std::string_view text,
     Piece& piece = pieces_.emplace_back();
     piece.type = token.type;
     piece.text = token.text;
-    const Dictionary* const dictionary = DictionaryOf(configuration, token.type);
-    if (dictionary == nullptr) continue;
-    ++place;
-    const std::optional<std::string> lexeme = normalizer->Normalize(*dictionary, token.text);
+    const auto [is_known, lexeme] = normalizer->Normalize(configuration, token);
+    if (is_known) ++place;
     if (!lexeme.has_value()) continue;
     piece.place = std::min(place, LexemePosition::kPlaceMax);
     // In PostgreSQL's order of nodes, an operator comes before its right side.

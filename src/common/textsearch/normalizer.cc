@@ -32,16 +32,52 @@ Normalizer::Prepared& Normalizer::Prepare(const Dictionary& dictionary) {
   return prepared;
 }
 
-std::optional<std::string> Normalizer::Normalize(const Dictionary& dictionary,
-                                                 std::string_view word) {
+Result<const Configuration*> Normalizer::RequireConfiguration(Oid oid, const TypeLookup* lookup) {
+  if (const Configuration* built_in = FindConfiguration(oid)) return built_in;
+  if (const auto known = configurations_.find(oid); known != configurations_.end())
+    return &known->second;
+  const auto* const users = dynamic_cast<const UserDefinitions*>(lookup);
+  auto found = users == nullptr ? std::nullopt : users->FindSearchConfiguration(oid);
+  if (found.has_value()) return &(configurations_[oid] = std::move(*found));
+  return Error(ErrorCode::kUndefinedObject)
+      .Message("text search configuration with OID {} does not exist", oid);
+}
+
+Result<Dictionary> RequireDictionary(Oid oid, const TypeLookup* lookup) {
+  if (const Dictionary* built_in = FindDictionary(oid)) return *built_in;
+  const auto* const users = dynamic_cast<const UserDefinitions*>(lookup);
+  const auto found = users == nullptr ? std::nullopt : users->FindSearchDictionary(oid);
+  if (found.has_value()) return *found;
+  return Error(ErrorCode::kUndefinedObject)
+      .Message("text search dictionary with OID {} does not exist", oid);
+}
+
+Normalizer::Answer Normalizer::Normalize(const Configuration& configuration, const Token& token) {
+  std::optional<std::string> filtered;
+  for (const Dictionary& dictionary : configuration.DictionariesOf(token.type)) {
+    Answer answer = Normalize(dictionary, filtered.has_value() ? *filtered : token.text);
+    if (!answer.is_known) continue;
+    if (dictionary.method != kUnaccentTemplate) return answer;
+    filtered = std::move(answer.lexeme);
+  }
+  return {};
+}
+
+Normalizer::Answer Normalizer::Normalize(const Dictionary& dictionary, std::string_view word) {
+  if (dictionary.method == kUnaccentTemplate) {
+    if (!unaccenter_.has_value()) unaccenter_.emplace();
+    std::string plain = unaccenter_->Run(word);
+    return plain == word ? Answer() : Answer{true, std::move(plain)};
+  }
   // What is longer is no word of a language. Some stemmers take a time that grows faster than it.
   constexpr size_t kStemmedBytesMax = 1000;
   std::string lexeme = LowerText(word);
   Prepared& prepared = Prepare(dictionary);
   const bool is_stemmed = prepared.stemmer != nullptr;
-  if (is_stemmed && word.size() > kStemmedBytesMax) return lexeme;
-  if (lexeme.empty() || prepared.stop_words.contains(lexeme)) return std::nullopt;
-  if (!is_stemmed) return lexeme;
+  if (is_stemmed && word.size() > kStemmedBytesMax) return {true, std::move(lexeme)};
+  if (lexeme.empty() || prepared.stop_words.contains(lexeme)) return {true};
+  if (!dictionary.accepts) return {};
+  if (!is_stemmed) return {true, std::move(lexeme)};
   const sb_symbol* const stem =
       sb_stemmer_stem(prepared.stemmer.get(), reinterpret_cast<const sb_symbol*>(lexeme.data()),
                       static_cast<int>(lexeme.size()));
@@ -49,17 +85,16 @@ std::optional<std::string> Normalizer::Normalize(const Dictionary& dictionary,
   const int length = sb_stemmer_length(prepared.stemmer.get());
   // Of some words nothing is left: they stay as they are.
   if (length > 0) lexeme.assign(reinterpret_cast<const char*>(stem), static_cast<size_t>(length));
-  return lexeme;
+  return {true, std::move(lexeme)};
 }
 
 void Normalizer::AppendWords(const Configuration& configuration, std::string_view text,
                              uint32_t* place, std::vector<PlacedWord>* words) {
   WordParser parser(text);
   for (Token token; parser.Next(&token);) {
-    const Dictionary* const dictionary = DictionaryOf(configuration, token.type);
-    if (dictionary == nullptr || token.text.size() > kLexemeBytesMax) continue;
-    ++*place;
-    std::optional<std::string> lexeme = Normalize(*dictionary, token.text);
+    if (token.text.size() > kLexemeBytesMax) continue;
+    auto [is_known, lexeme] = Normalize(configuration, token);
+    if (is_known) ++*place;
     if (lexeme.has_value()) words->push_back({std::move(*lexeme), *place});
   }
 }

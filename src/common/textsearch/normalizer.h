@@ -10,7 +10,9 @@
 
 #include "common/base/status.h"
 #include "common/textsearch/configuration.h"
+#include "common/textsearch/unaccenter.h"
 #include "common/types/search/tsquery.h"
+#include "common/types/type_lookup.h"
 
 struct sb_stemmer;
 
@@ -32,8 +34,17 @@ class Normalizer {
   Normalizer(const Normalizer&) = delete;
   Normalizer& operator=(const Normalizer&) = delete;
 
-  // Nothing: it is a stop word.
-  std::optional<std::string> Normalize(const Dictionary& dictionary, std::string_view word);
+  // A built-in configuration, or one that `lookup` knows. It lives as long as this object. 42704.
+  Result<const Configuration*> RequireConfiguration(Oid oid, const TypeLookup* lookup);
+
+  struct Answer {
+    bool is_known = false;
+    std::optional<std::string> lexeme =
+        std::nullopt;  // Nothing of a known word: it is a stop word.
+  };
+  Answer Normalize(const Dictionary& dictionary, std::string_view word);
+  // The answer of the first dictionary that knows the token.
+  Answer Normalize(const Configuration& configuration, const Token& token);
 
   // Appends the lexemes of a text. `*place` counts its words, also those that are stop words. Words
   // that are too long for a tsvector are left out.
@@ -56,9 +67,14 @@ class Normalizer {
   Prepared& Prepare(const Dictionary& dictionary);
 
   std::map<Oid, Prepared> prepared_;
+  std::map<Oid, Configuration> configurations_;
+  std::optional<Unaccenter> unaccenter_;
 };
 
 // The value of a text's words. 54000 when they are too many.
 Result<std::string> MakeDocument(std::vector<PlacedWord> words);
+
+// A built-in dictionary, or one that `lookup` knows. 42704.
+Result<Dictionary> RequireDictionary(Oid oid, const TypeLookup* lookup);
 
 }  // namespace helios::textsearch

@@ -45,13 +45,18 @@ constexpr TypeRow kTypes[] = {
     {ObjectType::kStatistics, HELIOS_WORD("STATISTICS"), ObjectKind::kStatistics},
     {ObjectType::kPublication, HELIOS_WORD("PUBLICATION"), ObjectKind::kPublication},
     {ObjectType::kSubscription, HELIOS_WORD("SUBSCRIPTION"), ObjectKind::kSubscription},
+    {ObjectType::kRule, HELIOS_WORD("RULE"), ObjectKind::kRule},
+    {ObjectType::kTextSearchConfiguration, HELIOS_WORD("TEXT SEARCH CONFIGURATION"),
+     ObjectKind::kSearchConfiguration},
+    {ObjectType::kTextSearchDictionary, HELIOS_WORD("TEXT SEARCH DICTIONARY"),
+     ObjectKind::kSearchDictionary},
     // Parts of objects.
     {ObjectType::kColumn, HELIOS_WORD("TABLE"), {}},
     {ObjectType::kTableConstraint, HELIOS_WORD("TABLE"), {}},
     {ObjectType::kAttribute, HELIOS_WORD("TYPE"), {}},
     {ObjectType::kDomainConstraint, HELIOS_WORD("DOMAIN"), {}},
     {ObjectType::kTrigger, HELIOS_WORD("TRIGGER"), {}},
-    {ObjectType::kRule, HELIOS_WORD("RULE"), {}},
+
     {ObjectType::kPolicy, HELIOS_WORD("POLICY"), {}},
     // What has no object in the catalog.
     {ObjectType::kLanguage, HELIOS_WORD("LANGUAGE"), {}},

@@ -9,6 +9,7 @@
 #include "query/sql/ast/publication.h"
 #include "query/sql/ast/statistics.h"
 #include "query/sql/ast/subscription.h"
+#include "query/sql/ast/text_search.h"
 
 namespace helios::compute {
 
@@ -202,6 +203,13 @@ std::string_view DiscardName(ast::DiscardTarget target) {
   return "DISCARD";
 }
 
+std::string_view TextSearchName(const ast::TextSearchStatement& statement) {
+  if (statement.action != ast::TextSearchAction::kCreate) return AlterNameOf(statement.object_type);
+  return statement.object_type == ast::ObjectType::kTextSearchDictionary
+             ? "CREATE TEXT SEARCH DICTIONARY"
+             : "CREATE TEXT SEARCH CONFIGURATION";
+}
+
 }  // namespace
 
 std::string_view StatementName(const ast::Statement& statement) {
@@ -212,6 +220,12 @@ std::string_view StatementName(const ast::Statement& statement) {
                  : "ALTER PUBLICATION";
     case StatementKind::kSubscription:
       return SubscriptionName(ast::As<ast::SubscriptionStatement>(statement).action);
+    case StatementKind::kCreateRule:
+      return "CREATE RULE";
+    case StatementKind::kAlterExtension:
+      return "ALTER EXTENSION";
+    case StatementKind::kTextSearch:
+      return TextSearchName(ast::As<ast::TextSearchStatement>(statement));
     case StatementKind::kCreateStatistics:
       return "CREATE STATISTICS";
     case StatementKind::kAlterStatistics:

@@ -112,6 +112,15 @@ void EncodeComparison(const Expr& node, messages::Node* out) {
   }
 }
 
+// Storage knows only the built-in configurations and dictionaries.
+bool MayBeSearchObjectOfUser(const Expr& argument) {
+  if (argument.type.oid != type_oid::kRegconfig && argument.type.oid != type_oid::kRegdictionary)
+    return false;
+  if (argument.kind != ExprKind::kConstant) return true;
+  const Value& value = As<expr::ConstantExpr>(argument).value;
+  return !value.is_null() && value.As<uint32_t>() >= kFirstUserOid;
+}
+
 }  // namespace
 
 ExpressionEncoder::ExpressionEncoder(expr::EvalContext& context, std::span<const TypeForm> columns,
@@ -314,6 +323,7 @@ bool ExpressionEncoder::NeedsCompute(const Expr& node) const {
   if (node.kind != ExprKind::kFunction) return false;
   for (size_t i = 0; i < node.children.size(); ++i) {
     if (MayWriteAsText(function->arguments, i) && ShowsNames(*node.children[i])) return true;
+    if (MayBeSearchObjectOfUser(*node.children[i])) return true;
   }
   return NamesObjects(function->result);
 }

@@ -9,6 +9,7 @@
 #include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/internal/publication_fields.h"
+#include "common/catalog/internal/record_io.h"
 #include "common/catalog/internal/shard_fields.h"
 #include "common/catalog/internal/small_object_fields.h"
 #include "common/catalog/internal/subscription_fields.h"
@@ -18,124 +19,14 @@
 #include "common/catalog/partition.h"
 #include "common/catalog/policy.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/rule.h"
+#include "common/catalog/text_search.h"
 #include "common/catalog/trigger.h"
 
 namespace helios::catalog {
 namespace {
 
 using nlohmann::json;
-
-// One field list serves both directions: Writer puts fields that differ from the default, Reader
-// overwrites those that are present.
-class Writer {
- public:
-  explicit Writer(json* to) : to_(to) {}
-
-  template <typename T>
-  void Field(const char* name, const T& value, const T& fallback = T()) {
-    if (!(value == fallback)) (*to_)[name] = value;
-  }
-  template <typename T>
-  void Field(const char* name, const std::vector<T>& values) {
-    if (!values.empty()) (*to_)[name] = values;
-  }
-  void Field(const char* name, const Definition& definition) {
-    Field(name, definition.text);
-    if (definition.tree != nullptr) (*to_)[TreeKey(name)] = EncodeTree(*definition.tree);
-  }
-  template <typename E>
-  void Enum(const char* name, const E& value) {
-    (*to_)[name] = static_cast<int>(value);
-  }
-  template <typename T>
-  void Optional(const char* name, const std::optional<T>& value) {
-    if (value.has_value()) (*to_)[name] = *value;
-  }
-  template <typename T, typename Visit>
-  void List(const char* name, const std::vector<T>& values, Visit visit) {
-    if (values.empty()) return;
-    json list = json::array();
-    for (const T& value : values) {
-      json item = json::object();
-      Writer writer(&item);
-      visit(writer, const_cast<T&>(value));
-      list.push_back(std::move(item));
-    }
-    (*to_)[name] = std::move(list);
-  }
-  template <typename T, typename Visit>
-  void OptionalList(const char* name, const std::optional<std::vector<T>>& values, Visit visit) {
-    if (!values.has_value()) return;
-    (*to_)[name] = json::array();
-    List(name, *values, visit);
-  }
-  void Statistics(const char* name, const std::shared_ptr<const ColumnStatistics>& statistics) {
-    if (statistics != nullptr) (*to_)[name] = EncodeStatistics(*statistics);
-  }
-  void Keys(const char* name, const std::vector<std::string>& keys) { WriteKeys(name, keys, to_); }
-  template <typename T>
-  void Options(const T& object) {
-    Field("options", RecordOptions(object));
-  }
-
- private:
-  json* to_;
-};
-
-class Reader {
- public:
-  explicit Reader(const json* from) : from_(from) {}
-
-  template <typename T>
-  void Field(const char* name, T& value, const T& = T()) {
-    const auto found = from_->find(name);
-    if (found != from_->end()) value = found->template get<T>();
-  }
-  void Field(const char* name, Definition& definition) {
-    Field(name, definition.text);
-    if (definition.empty()) return;
-    const auto found = from_->find(TreeKey(name));
-    if (found != from_->end()) definition.tree = DecodeTree(*found);
-  }
-  template <typename E>
-  void Enum(const char* name, E& value) {
-    const auto found = from_->find(name);
-    if (found != from_->end()) value = static_cast<E>(found->template get<int>());
-  }
-  template <typename T>
-  void Optional(const char* name, std::optional<T>& value) {
-    const auto found = from_->find(name);
-    if (found != from_->end()) value = found->template get<T>();
-  }
-  template <typename T, typename Visit>
-  void List(const char* name, std::vector<T>& values, Visit visit) {
-    const auto found = from_->find(name);
-    if (found == from_->end()) return;
-    for (const json& item : *found) {
-      Reader reader(&item);
-      visit(reader, values.emplace_back());
-    }
-  }
-  template <typename T, typename Visit>
-  void OptionalList(const char* name, std::optional<std::vector<T>>& values, Visit visit) {
-    if (from_->find(name) == from_->end()) return;
-    values.emplace();
-    List(name, *values, visit);
-  }
-  void Statistics(const char* name, std::shared_ptr<const ColumnStatistics>& statistics) {
-    const auto found = from_->find(name);
-    if (found != from_->end()) statistics = DecodeStatistics(*found);
-  }
-  void Keys(const char* name, std::vector<std::string>& keys) { ReadKeys(name, *from_, &keys); }
-  template <typename T>
-  void Options(T& object) {
-    Field("options", object.options);
-    MoveOptionsToFields(&object);
-  }
-
- private:
-  const json* from_;
-};
 
 constexpr auto kAclFields = [](auto& io, AclEntry& entry) {
   io.Field("grantee", entry.grantee);
@@ -163,6 +54,9 @@ constexpr auto kColumnFields = [](auto& io, Column& column) {
   io.Field("not_null", column.not_null);
   io.Field("default", column.default_sql);
   io.Field("generated", column.generated);
+  io.Field("virtual", column.is_virtual);
+  io.Field("refuses_new_nulls", column.refuses_new_nulls);
+  io.Field("not_null_name", column.not_null_name);
   io.Enum("identity", column.identity);
   io.Field("sequence", column.sequence);
   io.Field("collation", column.collation);
@@ -186,6 +80,7 @@ constexpr auto kConstraintFields = [](auto& io, Constraint& constraint) {
   io.Field("check", constraint.check_sql);
   io.Field("index", constraint.index);
   io.Field("operators", constraint.operators);
+  io.Optional("temporal_key", constraint.temporal_key);
   io.Field("referenced_table", constraint.referenced_table);
   io.Field("referenced_columns", constraint.referenced_columns);
   io.Enum("on_delete", constraint.on_delete);
@@ -272,6 +167,8 @@ void Fields(Io& io, Role& role) {
   io.Optional("valid_until_us", role.valid_until_us);
   io.Field("member_of", role.member_of);
   io.Field("admin_of", role.admin_of);
+  io.Field("cannot_set", role.cannot_set);
+  io.Field("inherits_from", role.inherits_from);
   io.Field("settings", role.settings);
   io.List("tokens", role.tokens, kTokenFields);
 }
@@ -281,6 +178,7 @@ void Fields(Io& io, Database& database) {
   io.Field("is_template", database.is_template);
   io.Field("allows_connections", database.allows_connections, true);
   io.Field("logs_changes", database.logs_changes);
+  io.Field("locale", database.locale);
   io.Field("connection_limit", database.connection_limit, -1);
   io.Field("settings", database.settings);
   io.List("default_privileges", database.default_privileges, kDefaultPrivilegesFields);
@@ -376,11 +274,40 @@ void Fields(Io& io, Index& index) {
   io.Field("constraint", index.constraint);
   io.Field("partition_of", index.partition_of);
   io.Field("local_name", index.local_name);
+  io.Field("cells", index.has_cells);
   io.Options(index);
 }
 
 template <typename Io>
-void Fields(Io&, Extension&) {}
+void Fields(Io& io, Extension& extension) {
+  io.Field("version", extension.version);
+  io.Field("relocatable", extension.is_relocatable);
+  io.Field("required", extension.required);
+  io.Field("members", extension.members);
+  io.Field("dumped_tables", extension.dumped_tables);
+}
+
+template <typename Io>
+void Fields(Io& io, SearchConfiguration& configuration) {
+  io.Field("mapping", configuration.mapping);
+}
+
+template <typename Io>
+void Fields(Io& io, SearchDictionary& dictionary) {
+  io.Field("template", dictionary.method);
+  io.Field("options", dictionary.options);
+}
+
+template <typename Io>
+void Fields(Io& io, Rule& rule) {
+  io.Field("table", rule.table);
+  io.Enum("event", rule.event);
+  io.Field("instead", rule.is_instead);
+  io.Field("enabled", rule.enabled, 'O');
+  io.Field("condition", rule.condition);
+  io.List("actions", rule.actions,
+          [](auto& item, Definition& action) { item.Field("sql", action); });
+}
 
 template <typename Io>
 void Fields(Io& io, Sequence& sequence) {
@@ -454,7 +381,7 @@ void CommonFields(Io& io, Object& object) {
 }
 
 template <typename T>
-std::shared_ptr<Object> ReadAs(Reader& reader) {
+std::shared_ptr<Object> ReadAs(RecordReader& reader) {
   auto object = std::make_shared<T>();
   Fields(reader, *object);
   return object;
@@ -462,7 +389,7 @@ std::shared_ptr<Object> ReadAs(Reader& reader) {
 
 // Writing visits const objects through the same field lists; it changes nothing.
 template <typename T>
-void WriteAs(Writer& writer, const Object& object) {
+void WriteAs(RecordWriter& writer, const Object& object) {
   Fields(writer, const_cast<T&>(static_cast<const T&>(object)));
 }
 
@@ -474,8 +401,8 @@ std::shared_ptr<Object> CopyAs(const Object& object) {
 struct RecordKind {
   ObjectKind kind;
   std::string_view name;
-  std::shared_ptr<Object> (*read)(Reader& reader);
-  void (*write)(Writer& writer, const Object& object);
+  std::shared_ptr<Object> (*read)(RecordReader& reader);
+  void (*write)(RecordWriter& writer, const Object& object);
   std::shared_ptr<Object> (*copy)(const Object& object);
 };
 
@@ -507,6 +434,9 @@ constexpr RecordKind kRecordKinds[] = {
     KindOf<PublishedTable>(ObjectKind::kPublishedTable, "published_table"),
     KindOf<PublishedSchema>(ObjectKind::kPublishedSchema, "published_schema"),
     KindOf<Subscription>(ObjectKind::kSubscription, "subscription"),
+    KindOf<SearchConfiguration>(ObjectKind::kSearchConfiguration, "search_configuration"),
+    KindOf<SearchDictionary>(ObjectKind::kSearchDictionary, "search_dictionary"),
+    KindOf<Rule>(ObjectKind::kRule, "rule"),
 };
 static_assert(std::size(kRecordKinds) == kObjectKinds.size(), "a kind has no records");
 
@@ -530,7 +460,7 @@ std::shared_ptr<Object> CopyOf(const Object& object) {
 
 std::string EncodeObject(const Object& object) {
   json record = json::object();
-  Writer writer(&record);
+  RecordWriter writer(&record);
   CommonFields(writer, const_cast<Object&>(object));
   if (!object.comments.empty()) {
     json comments = json::object();
@@ -549,7 +479,7 @@ Result<std::shared_ptr<const Object>> DecodeObject(std::string_view bytes) {
   const json record = json::parse(bytes, nullptr, /*allow_exceptions=*/false);
   if (!record.is_object()) return Corrupt(bytes, "not a JSON object");
   try {
-    Reader reader(&record);
+    RecordReader reader(&record);
     const auto* const kind =
         std::ranges::find(kRecordKinds, record.value("kind", ""), &RecordKind::name);
     if (kind == std::end(kRecordKinds)) return Corrupt(bytes, "unknown kind");

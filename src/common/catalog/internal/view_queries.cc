@@ -30,6 +30,11 @@ constexpr ViewText kViews[] = {
      "LEFT JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace "
      "LEFT JOIN pg_catalog.pg_tablespace t ON t.oid = c.reltablespace "
      "WHERE c.relkind IN ('r', 'p')"},
+    {"pg_rules",
+     "SELECT n.nspname AS schemaname, c.relname AS tablename, r.rulename, "
+     "pg_catalog.pg_get_ruledef(r.oid) AS definition FROM pg_catalog.pg_rewrite r JOIN "
+     "pg_catalog.pg_class c ON c.oid = r.ev_class JOIN pg_catalog.pg_namespace n ON n.oid = "
+     "c.relnamespace WHERE r.ev_type <> '1'"},
     {"pg_views",
      "SELECT n.nspname AS schemaname, c.relname AS viewname, "
      "pg_catalog.pg_get_userbyid(c.relowner) AS viewowner, "

@@ -354,7 +354,7 @@ Result<double> Gamma(double x) {
   const bool is_lost = !kLogarithm && result == 0;
   if (std::isnan(x) || (std::isinf(x) && std::isinf(result)) || (std::isfinite(result) && !is_lost))
     return result;
-  return Error(ErrorCode::kNumericValueOutOfRange)
+  return Error(ErrorCode::kNumericOutOfRange)
       .Message("value out of range: {}flow", is_lost ? "under" : "over");
 }
 

@@ -18,11 +18,8 @@ using textsearch::Normalizer;
 using textsearch::PlacedWord;
 using Kind = QueryNode::Kind;
 
-Result<const Configuration*> ConfigurationOf(uint32_t oid) {
-  const Configuration* const found = textsearch::FindConfiguration(oid);
-  if (found != nullptr) return found;
-  return Error(ErrorCode::kInternal)
-      .Message("cache lookup failed for text search configuration {}", oid);
+Result<const Configuration*> ConfigurationOf(FunctionCall& call, uint32_t oid) {
+  return CallState<Normalizer>(call).RequireConfiguration(oid, call.context.text_format.lookup);
 }
 
 Result<uint32_t> CurrentConfiguration(FunctionCall& call) {
@@ -40,6 +37,8 @@ Result<uint32_t> CurrentConfiguration(FunctionCall& call) {
   if (shown.starts_with(kSchema)) shown.remove_prefix(kSchema.size());
   const Configuration* const found = textsearch::FindConfigurationNamed(shown);
   if (found != nullptr) return found->oid;
+  if (const TypeLookup* lookup = call.context.text_format.lookup)
+    return lookup->ResolveName(type_oid::kRegconfig, shown);
   return Error(ErrorCode::kUndefinedObject)
       .Message("text search configuration \"{}\" does not exist", shown);
 }
@@ -69,7 +68,7 @@ Result<std::string> ByDefault3(FunctionCall& call, std::string_view a, std::stri
 
 Result<std::string> DocumentOfText(FunctionCall& call, uint32_t configuration,
                                    std::string_view text) {
-  HELIOS_TRY(const Configuration* const known, ConfigurationOf(configuration));
+  HELIOS_TRY(const Configuration* const known, ConfigurationOf(call, configuration));
   std::vector<PlacedWord> words;
   uint32_t place = 0;
   CallState<Normalizer>(call).AppendWords(*known, text, &place, &words);
@@ -170,7 +169,7 @@ class JsonText {
 
 Result<std::string> DocumentOfParts(FunctionCall& call, uint32_t configuration,
                                     std::string_view json, JsonParts parts) {
-  HELIOS_TRY(const Configuration* const known, ConfigurationOf(configuration));
+  HELIOS_TRY(const Configuration* const known, ConfigurationOf(call, configuration));
   JsonText text(*known, parts, &CallState<Normalizer>(call));
   HELIOS_TRY(text.Add(json));
   return textsearch::MakeDocument(text.Take());
@@ -191,7 +190,7 @@ Result<std::string> DocumentOfJson(FunctionCall& call, uint32_t configuration,
 
 template <QuerySyntax kSyntax, Kind kJoint>
 Result<std::string> QueryOf(FunctionCall& call, uint32_t configuration, std::string_view text) {
-  HELIOS_TRY(const Configuration* const known, ConfigurationOf(configuration));
+  HELIOS_TRY(const Configuration* const known, ConfigurationOf(call, configuration));
   HELIOS_TRY(const QueryNodes nodes,
              CallState<Normalizer>(call).MakeQuery(*known, text, kSyntax, kJoint));
   return MakeTsquery(nodes);
@@ -216,7 +215,7 @@ Result<bool> TextMatchesText(FunctionCall& call, std::string_view text, std::str
 
 Result<std::string> HeadlineWith(FunctionCall& call, uint32_t configuration, std::string_view text,
                                  std::string_view query, std::string_view written) {
-  HELIOS_TRY(const Configuration* const known, ConfigurationOf(configuration));
+  HELIOS_TRY(const Configuration* const known, ConfigurationOf(call, configuration));
   HELIOS_TRY(const textsearch::HeadlineOptions options, textsearch::ParseHeadlineOptions(written));
   return textsearch::MakeHeadline(*known, text, ReadTsquery(query), options, call.context.canceled,
                                   &CallState<Normalizer>(call));
@@ -226,19 +225,20 @@ Result<std::string> Headline(FunctionCall& call, uint32_t configuration, std::st
   return HeadlineWith(call, configuration, text, query, "");
 }
 
-std::string LexemesOf(const textsearch::Dictionary& dictionary, std::string_view word,
-                      Normalizer* normalizer) {
+// Nothing: the dictionary does not know the word.
+std::optional<std::string> LexemesOf(const textsearch::Dictionary& dictionary,
+                                     std::string_view word, Normalizer* normalizer) {
+  const auto [is_known, lexeme] = normalizer->Normalize(dictionary, word);
+  if (!is_known) return std::nullopt;
   ArrayBuilder lexemes(type_oid::kText);
-  const std::optional<std::string> lexeme = normalizer->Normalize(dictionary, word);
   if (lexeme.has_value()) lexemes.AddBytes(*lexeme);
   return lexemes.Finish();
 }
 
-Result<std::string> Lexize(FunctionCall& call, uint32_t dictionary, std::string_view word) {
-  const textsearch::Dictionary* const known = textsearch::FindDictionary(dictionary);
-  if (known != nullptr) return LexemesOf(*known, word, &CallState<Normalizer>(call));
-  return Error(ErrorCode::kInternal)
-      .Message("cache lookup failed for text search dictionary {}", dictionary);
+Result<std::optional<std::string>> Lexize(FunctionCall& call, uint32_t oid, std::string_view word) {
+  HELIOS_TRY(const auto dictionary,
+             textsearch::RequireDictionary(oid, call.context.text_format.lookup));
+  return LexemesOf(dictionary, word, &CallState<Normalizer>(call));
 }
 
 Status RefuseRewriting(FunctionCall&, Arguments, size_t, Vector*) {
@@ -338,24 +338,30 @@ RowsResult StartTokenTypes(EvalContext&, Arguments arguments, size_t row,
   return rows;
 }
 
-RowsResult StartDebug(EvalContext&, Arguments arguments, size_t row, std::span<const SqlType>) {
-  HELIOS_TRY(const Configuration* const known, ConfigurationOf(arguments[0]->At<uint32_t>(row)));
+RowsResult StartDebug(EvalContext& context, Arguments arguments, size_t row,
+                      std::span<const SqlType>) {
+  Normalizer normalizer;
+  HELIOS_TRY(
+      const Configuration* const known,
+      normalizer.RequireConfiguration(arguments[0]->At<uint32_t>(row), context.text_format.lookup));
   constexpr Oid kRegdictionaryArray = 3770;
   const SqlType dictionary_type{type_oid::kRegdictionary};
   const SqlType lexemes_type{type_oid::kTextArray};
   auto rows = std::make_unique<ValueRows>();
-  Normalizer normalizer;
+
   textsearch::WordParser parser(arguments[1]->View(row));
   for (textsearch::Token token; parser.Next(&token);) {
     const auto& info = textsearch::InfoOf(token.type);
-    const textsearch::Dictionary* const dictionary = DictionaryOf(*known, token.type);
+
     ArrayBuilder dictionaries(type_oid::kRegdictionary);
     Value chosen = Value::Null(dictionary_type);
     Value lexemes = Value::Null(lexemes_type);
-    if (dictionary != nullptr) {
-      dictionaries.AddFixed(dictionary->oid);
-      chosen = Value::Fixed(dictionary_type, dictionary->oid);
-      lexemes = Value::Bytes(lexemes_type, LexemesOf(*dictionary, token.text, &normalizer));
+    for (const textsearch::Dictionary& dictionary : known->DictionariesOf(token.type)) {
+      dictionaries.AddFixed(dictionary.oid);
+      const auto found = LexemesOf(dictionary, token.text, &normalizer);
+      if (!chosen.is_null() || !found.has_value()) continue;
+      chosen = Value::Fixed(dictionary_type, dictionary.oid);
+      lexemes = Value::Bytes(lexemes_type, *found);
     }
     rows->Add({Value::Text(std::string(info.name)), Value::Text(std::string(info.description)),
                Value::Text(std::string(token.text)),

@@ -1,9 +1,11 @@
 // UUIDs of RFC 9562.
+#include "common/types/uuid.h"
+
 #include <algorithm>
 #include <atomic>
 #include <optional>
 
-#include "common/base/bytes.h"
+#include "common/base/codec.h"
 #include "common/expr/evaluator.h"
 #include "common/expr/kernel/datetime_call.h"
 #include "common/expr/kernel/families.h"

@@ -1,4 +1,5 @@
 // The functions of the type xml.
+#include "common/base/ascii.h"
 #include "common/base/sqlstate.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/internal/xml_document.h"

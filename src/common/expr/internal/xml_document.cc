@@ -5,6 +5,7 @@
 #include <libxml/xpathInternals.h>
 
 #include "common/base/sqlstate.h"
+#include "common/base/utf8.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 

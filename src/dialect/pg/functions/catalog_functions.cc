@@ -10,6 +10,7 @@
 #include "common/catalog/policy.h"
 #include "common/catalog/publication.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/text_search.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/catalog/view_triggers.h"
 #include "common/expr/collation.h"
@@ -485,52 +486,61 @@ Status CollationFor(SessionCall& call) {
 Status ZeroInt8(SessionCall& call) { return call.ReturnInt8(0); }
 Status Null(SessionCall& call) { return call.ReturnNull(); }
 
+template <catalog::ObjectKind kKind>
+Status SearchObjectIsVisible(SessionCall& call) {
+  const auto names = catalog::NameOfSearchObject(call.catalog.Lookup(), kKind, call.AsOid(0));
+  return names.empty() ? call.ReturnNull() : call.ReturnBool(names.size() == 1);
+}
+
 }  // namespace
 
 void AddCatalogFunctions(SessionFunctionTable* table) {
-  table->insert({{"pg_table_is_visible", RelationIsVisible},
-                 {"pg_type_is_visible", TypeIsVisible},
-                 {"pg_function_is_visible", FunctionIsVisible},
-                 {"to_regclass", ToReg<type_oid::kRegclass>},
-                 {"to_regcollation", ToReg<type_oid::kRegcollation>},
-                 {"to_regnamespace", ToReg<type_oid::kRegnamespace>},
-                 {"to_regoper", ToReg<type_oid::kRegoper>},
-                 {"to_regoperator", ToReg<type_oid::kRegoperator>},
-                 {"to_regproc", ToReg<type_oid::kRegproc>},
-                 {"to_regprocedure", ToReg<type_oid::kRegprocedure>},
-                 {"to_regrole", ToReg<type_oid::kRegrole>},
-                 {"to_regtype", ToReg<type_oid::kRegtype>},
-                 {"obj_description", ObjectDescription},
-                 {"shobj_description", ObjectDescription},
-                 {"col_description", ColumnDescription},
-                 {"pg_relation_size", RelationSize<Size::kMain>},
-                 {"pg_table_size", RelationSize<Size::kMain>},
-                 {"pg_indexes_size", RelationSize<Size::kIndexes>},
-                 {"pg_total_relation_size", RelationSize<Size::kTotal>},
-                 {"pg_database_size", DatabaseSize},
-                 {"pg_tablespace_size", TablespaceSize},
-                 {"pg_tablespace_location", TablespaceLocation},
-                 {"pg_relation_filenode", RelationFilenode},
-                 {"pg_relation_filepath", Null},
-                 {"pg_relation_is_updatable", IsUpdatable},
-                 {"pg_column_is_updatable", IsColumnUpdatable},
-                 {"pg_relation_is_publishable", IsPublishable},
-                 {"pg_my_temp_schema", MyTempSchema},
-                 {"pg_is_other_temp_schema", IsOtherTempSchema},
-                 {"pg_indexam_has_property", AccessMethodProperty},
-                 {"pg_index_has_property", IndexProperty},
-                 {"helios_index_name", LocalIndexName},
-                 {"helios_constraint_is_enforced", IsConstraintEnforced},
-                 {"pg_index_column_has_property", IndexColumnProperty},
-                 {"information_schema._pg_index_position", IndexPosition},
-                 {"pg_collation_actual_version", CollationActualVersion},
-                 {"pg_collation_for", CollationFor},
-                 {"pg_collation_is_visible", CollationIsVisible},
-                 {"pg_stat_get_numscans", ZeroInt8}});
+  table->insert(
+      {{"pg_table_is_visible", RelationIsVisible},
+       {"pg_type_is_visible", TypeIsVisible},
+       {"pg_function_is_visible", FunctionIsVisible},
+       {"to_regclass", ToReg<type_oid::kRegclass>},
+       {"to_regcollation", ToReg<type_oid::kRegcollation>},
+       {"to_regnamespace", ToReg<type_oid::kRegnamespace>},
+       {"to_regoper", ToReg<type_oid::kRegoper>},
+       {"to_regoperator", ToReg<type_oid::kRegoperator>},
+       {"to_regproc", ToReg<type_oid::kRegproc>},
+       {"to_regprocedure", ToReg<type_oid::kRegprocedure>},
+       {"to_regrole", ToReg<type_oid::kRegrole>},
+       {"to_regtype", ToReg<type_oid::kRegtype>},
+       {"obj_description", ObjectDescription},
+       {"shobj_description", ObjectDescription},
+       {"col_description", ColumnDescription},
+       {"pg_relation_size", RelationSize<Size::kMain>},
+       {"pg_table_size", RelationSize<Size::kMain>},
+       {"pg_indexes_size", RelationSize<Size::kIndexes>},
+       {"pg_total_relation_size", RelationSize<Size::kTotal>},
+       {"pg_database_size", DatabaseSize},
+       {"pg_tablespace_size", TablespaceSize},
+       {"pg_tablespace_location", TablespaceLocation},
+       {"pg_relation_filenode", RelationFilenode},
+       {"pg_relation_filepath", Null},
+       {"pg_relation_is_updatable", IsUpdatable},
+       {"pg_column_is_updatable", IsColumnUpdatable},
+       {"pg_relation_is_publishable", IsPublishable},
+       {"pg_my_temp_schema", MyTempSchema},
+       {"pg_is_other_temp_schema", IsOtherTempSchema},
+       {"pg_indexam_has_property", AccessMethodProperty},
+       {"pg_index_has_property", IndexProperty},
+       {"helios_index_name", LocalIndexName},
+       {"helios_constraint_is_enforced", IsConstraintEnforced},
+       {"pg_index_column_has_property", IndexColumnProperty},
+       {"information_schema._pg_index_position", IndexPosition},
+       {"pg_collation_actual_version", CollationActualVersion},
+       {"pg_collation_for", CollationFor},
+       {"pg_collation_is_visible", CollationIsVisible},
+       {"pg_ts_config_is_visible",
+        SearchObjectIsVisible<catalog::ObjectKind::kSearchConfiguration>},
+       {"pg_ts_dict_is_visible", SearchObjectIsVisible<catalog::ObjectKind::kSearchDictionary>},
+       {"pg_stat_get_numscans", ZeroInt8}});
   for (const char* name :
        {"pg_conversion_is_visible", "pg_opclass_is_visible", "pg_operator_is_visible",
-        "pg_opfamily_is_visible", "pg_ts_config_is_visible", "pg_ts_dict_is_visible",
-        "pg_ts_parser_is_visible", "pg_ts_template_is_visible"}) {
+        "pg_opfamily_is_visible", "pg_ts_parser_is_visible", "pg_ts_template_is_visible"}) {
     table->insert({name, AlwaysVisible});
   }
 }

@@ -2,6 +2,7 @@
 
 #include "common/catalog/key_triggers.h"
 #include "common/catalog/names.h"
+#include "common/catalog/rule.h"
 #include "common/expr/function_registry.h"
 #include "common/types/exact_type_name.h"
 #include "common/types/io.h"
@@ -96,7 +97,25 @@ Status ViewDefinition(SessionCall& call) {
 }
 
 // Every view has one rule, and there are no others.
+std::string ShowRule(const catalog::Snapshot& snapshot, const catalog::Rule& rule) {
+  const catalog::Table& table = *snapshot.FindTable(rule.table);
+  std::string text = fmt::format("CREATE RULE {} AS\n    ON {} TO {}.{}",
+                                 QuoteIdentifier(rule.name), catalog::WordOf(rule.event),
+                                 QuoteIdentifier(snapshot.FindSchema(table.schema)->name),
+                                 QuoteIdentifier(table.name));
+  if (!rule.condition.empty()) text += "\n   WHERE " + rule.condition.text;
+  text += rule.is_instead ? " DO INSTEAD " : " DO ";
+  if (rule.actions.empty()) return text + "NOTHING;";
+  if (rule.actions.size() == 1) return text + " " + rule.actions[0].text + ";";
+  text += "(";
+  for (const catalog::Definition& action : rule.actions) text += " " + action.text + ";\n";
+  return text + ");";
+}
+
 Status RuleDefinition(SessionCall& call) {
+  const auto snapshot = call.catalog.Current();
+  if (const auto* rule = dynamic_cast<const catalog::Rule*>(snapshot->Find(call.AsOid(0))))
+    return call.ReturnText(ShowRule(*snapshot, *rule));
   const catalog::Table* view = call.catalog.Current()->FindTable(ViewOfRule(call.AsOid(0)));
   if (view == nullptr || view->view_sql.empty()) return call.ReturnNull();
   const bool pretty = call.argument_count() > 1 && call.AsBool(1);

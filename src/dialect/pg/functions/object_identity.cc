@@ -50,6 +50,7 @@ class Identifier {
       case kPgAttrdefOid:
         return Default(oid);
       case kPgRewriteOid:
+        if (ViewOfRule(oid) == kInvalidOid) break;
         return Rule(oid);
       case kPgTriggerOid:
       case kPgPolicyOid:

@@ -5,6 +5,7 @@
 
 #include "common/catalog/cast.h"
 #include "common/catalog/collation.h"
+#include "common/catalog/definition_places.h"
 #include "common/catalog/event_trigger.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/object_kinds.h"
@@ -12,6 +13,7 @@
 #include "common/catalog/publication.h"
 #include "common/catalog/routine.h"
 #include "common/catalog/statistics_object.h"
+#include "common/catalog/text_search.h"
 #include "common/catalog/user_operator.h"
 #include "common/catalog/user_ranges.h"
 #include "common/catalog/vector_opclasses.h"
@@ -33,6 +35,7 @@ namespace {
 
 using catalog::ObjectKind;
 
+constexpr Oid kPgTsDictOid = 3600, kPgTsTemplateOid = 3764;
 constexpr Oid kPgOpclassOid = 2616;  // Of the catalog itself, for classid columns.
 
 // The columns of its own row that an expression names.
@@ -125,6 +128,19 @@ class DependencyRows {
     switch (object.kind()) {
       case ObjectKind::kStatistics:
         return AddStatistics(static_cast<const catalog::StatisticsObject&>(object));
+      case ObjectKind::kRule:
+        Add(kPgRewriteOid, object.oid, kPgClassOid, catalog::TableOf(object), 0, 'a');
+        return catalog::ForEachDefinition(object,
+                                          [&](const auto&, const catalog::Definition& part) {
+                                            AddUses({kPgRewriteOid, object.oid}, part);
+                                          });
+      case ObjectKind::kSearchConfiguration:
+        for (const Oid used :
+             static_cast<const catalog::SearchConfiguration&>(object).Dictionaries())
+          Add(ClassOf(object.oid), object.oid, kPgTsDictOid, used, 0, 'n');
+        [[fallthrough]];
+      case ObjectKind::kSearchDictionary:
+        return Add(ClassOf(object.oid), object.oid, kPgNamespaceOid, object.schema, 0, 'n');
       case ObjectKind::kPublishedTable:
         return AddPublished(static_cast<const catalog::PublishedTable&>(object));
       case ObjectKind::kPublishedSchema:
@@ -245,6 +261,8 @@ class DependencyRows {
       if (brought_by != extension.name) return;
       Add(catalog_oid, object, kPgExtensionOid, extension.oid, 0, 'e');
     };
+    add(kPgTsDictOid, textsearch::kUnaccentDictionary.oid, "unaccent");
+    add(kPgTsTemplateOid, textsearch::kUnaccentTemplate, "unaccent");
     for (const TypeInfo* type : ExtensionTypes()) {
       add(kPgTypeOid, type->oid, type->extension);
       if (expr::LessOperator(type->oid) == nullptr) continue;

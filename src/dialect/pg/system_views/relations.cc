@@ -4,6 +4,7 @@
 #include "common/catalog/index_methods.h"
 #include "common/catalog/inheritance.h"
 #include "common/catalog/names.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/vector_opclasses.h"
 #include "common/types/sized_types.h"
 #include "dialect/pg/functions/stored_text.h"
@@ -248,7 +249,8 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
   row->tablespace = ShownTablespace(catalog, &table);
   row->has_index = !table.indexes.empty();
   row->column_count = static_cast<int16_t>(table.columns.size());
-  row->has_rules = !table.view_sql.empty();
+  row->has_rules =
+      !table.view_sql.empty() || !catalog::RulesOf(*catalog.Current(), table.oid).empty();
   row->has_partitions =
       !table.partitions.empty() ||
       (rows.Reads("relhassubclass") && !catalog::ChildrenOf(*catalog.Current(), table).empty());

@@ -152,7 +152,7 @@ constexpr std::string_view kEmptyTables[] = {"pg_amop",
                                              "pg_hba_file_rules",
                                              "pg_ident_file_mappings",
                                              "pg_opfamily",
-                                             "pg_rules",
+
                                              "pg_seclabel",
                                              "pg_seclabels",
                                              "pg_shdepend",

@@ -12,6 +12,7 @@
 #include "common/catalog/key_triggers.h"
 #include "common/catalog/object_kinds.h"
 #include "common/catalog/policy.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/statistics_object.h"
 #include "common/catalog/vector_opclasses.h"
 #include "dialect/pg/system_views/access.h"
@@ -474,6 +475,17 @@ Status FillPgRewrite(SessionCatalog& catalog, SystemRowBuilder& rows) {
     catalog::Table view;
     view.view_sql.text = table->view_sql;
     add(table->oid, view);
+  }
+  for (const catalog::Rule* rule : catalog::RulesOf(*snapshot, catalog::kPgRewrite)) {
+    rows.Set("oid", rule->oid);
+    rows.Set("rulename", rule->name);
+    rows.Set("ev_class", rule->table);
+    rows.Set("ev_type", static_cast<char>(rule->event));
+    rows.Set("ev_enabled", rule->enabled);
+    rows.Set("is_instead", rule->is_instead);
+    rows.Set("ev_qual", rule->condition.empty() ? "<>" : rule->condition.text);
+    rows.Set("ev_action", "<>");
+    rows.End();
   }
   std::optional<Oid> view = rows.Wanted("ev_class");
   if (!view.has_value() && rows.Wanted("oid").has_value()) view = ViewOfRule(*rows.Wanted("oid"));

@@ -1,16 +1,18 @@
-// pg_ts_config, pg_ts_dict and their siblings: what text search has, which nobody can change.
+// pg_ts_config, pg_ts_dict and their siblings.
 
 #include "dialect/pg/system_views/text_search.h"
 
 #include <algorithm>
 #include <iterator>
 
+#include "common/catalog/text_search.h"
 #include "common/textsearch/configuration.h"
 
 namespace helios::compute {
 namespace {
 
-constexpr Oid kSimpleTemplate = 3727, kSnowballTemplate = 13150;
+using textsearch::kSimpleTemplate;
+using textsearch::kSnowballTemplate;
 
 // PostgreSQL's names and OIDs, with those of the functions behind them.
 struct Template {
@@ -26,9 +28,40 @@ constexpr Template kTemplates[] = {
     {kSnowballTemplate, "snowball", "snowball stemmer", 13148, 13149},
 };
 
+std::vector<const catalog::Object*> MadeByUsers(SessionCatalog& catalog, catalog::ObjectKind kind) {
+  std::vector<const catalog::Object*> found;
+  for (const auto& [oid, object] : catalog.Current()->objects()) {
+    if (object->kind() == kind) found.push_back(object.get());
+  }
+  return found;
+}
+
+// `place`: what has its name, schema and owner.
+void AddDictionary(Oid oid, const catalog::Object& place,
+                   const catalog::SearchDictionary& dictionary, SystemRowBuilder& rows) {
+  std::string options;
+  for (const auto& [name, value] : dictionary.options)
+    options += fmt::format("{}{} = '{}'", options.empty() ? "" : ", ", name, value);
+  rows.Set("oid", oid);
+  rows.Set("dictname", place.name);
+  rows.Set("dictnamespace", place.schema);
+  rows.Set("dictowner", place.owner);
+  rows.Set("dicttemplate", dictionary.method);
+  rows.SetOrNull("dictinitoption", options);
+  rows.End();
+}
+
 }  // namespace
 
-Status FillPgTsConfig(SessionCatalog&, SystemRowBuilder& rows) {
+Status FillPgTsConfig(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  for (const auto* own : MadeByUsers(catalog, catalog::ObjectKind::kSearchConfiguration)) {
+    rows.Set("oid", own->oid);
+    rows.Set("cfgname", own->name);
+    rows.Set("cfgnamespace", own->schema);
+    rows.Set("cfgowner", own->owner);
+    rows.Set("cfgparser", textsearch::kDefaultParser);
+    rows.End();
+  }
   for (const textsearch::Configuration& configuration : textsearch::Configurations()) {
     rows.Set("oid", configuration.oid);
     rows.Set("cfgname", configuration.name);
@@ -40,23 +73,35 @@ Status FillPgTsConfig(SessionCatalog&, SystemRowBuilder& rows) {
   return Status::Ok();
 }
 
-Status FillPgTsConfigMap(SessionCatalog&, SystemRowBuilder& rows) {
-  for (const textsearch::Configuration& configuration : textsearch::Configurations()) {
+Status FillPgTsConfigMap(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  const auto add = [&rows](const textsearch::Configuration& configuration) {
     for (int type = 1; type <= textsearch::kTokenTypeCount; ++type) {
-      const textsearch::Dictionary* const dictionary =
-          DictionaryOf(configuration, static_cast<textsearch::TokenType>(type));
-      if (dictionary == nullptr) continue;
-      rows.Set("mapcfg", configuration.oid);
-      rows.Set("maptokentype", type);
-      rows.Set("mapseqno", 1);
-      rows.Set("mapdict", dictionary->oid);
-      rows.End();
+      int place = 0;
+      for (const textsearch::Dictionary& dictionary : configuration.mapping[type]) {
+        rows.Set("mapcfg", configuration.oid);
+        rows.Set("maptokentype", type);
+        rows.Set("mapseqno", ++place);
+        rows.Set("mapdict", dictionary.oid);
+        rows.End();
+      }
     }
+  };
+  std::ranges::for_each(textsearch::Configurations(), add);
+  for (const auto* own : MadeByUsers(catalog, catalog::ObjectKind::kSearchConfiguration)) {
+    if (const auto found = catalog.Lookup().FindSearchConfiguration(own->oid)) add(*found);
   }
   return Status::Ok();
 }
 
-Status FillPgTsDict(SessionCatalog&, SystemRowBuilder& rows) {
+Status FillPgTsDict(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  if (const catalog::Extension* extension = catalog.Current()->FindExtension("unaccent")) {
+    catalog::SearchDictionary unaccent;
+    unaccent.method = textsearch::kUnaccentTemplate;
+    unaccent.options = {{"rules", "unaccent"}};
+    AddDictionary(textsearch::kUnaccentDictionary.oid, *extension, unaccent, rows);
+  }
+  for (const auto* own : MadeByUsers(catalog, catalog::ObjectKind::kSearchDictionary))
+    AddDictionary(own->oid, *own, static_cast<const catalog::SearchDictionary&>(*own), rows);
   for (const textsearch::Dictionary& dictionary : textsearch::Dictionaries()) {
     const bool is_simple = dictionary.language.empty();
     rows.Set("oid", dictionary.oid);
@@ -89,7 +134,15 @@ Status FillPgTsParser(SessionCatalog&, SystemRowBuilder& rows) {
   return Status::Ok();
 }
 
-Status FillPgTsTemplate(SessionCatalog&, SystemRowBuilder& rows) {
+Status FillPgTsTemplate(SessionCatalog& catalog, SystemRowBuilder& rows) {
+  if (const catalog::Extension* extension = catalog.Current()->FindExtension("unaccent")) {
+    rows.Set("oid", textsearch::kUnaccentTemplate);
+    rows.Set("tmplname", extension->name);
+    rows.Set("tmplnamespace", extension->schema);
+    rows.Set("tmplinit", kInvalidOid);
+    rows.Set("tmpllexize", kInvalidOid);
+    rows.End();
+  }
   for (const Template& known : kTemplates) {
     rows.Set("oid", known.oid);
     rows.Set("tmplname", known.name);

@@ -352,6 +352,10 @@ void FindDependentsOfExtension(SessionCatalog& catalog, const catalog::Snapshot&
                                const catalog::Object& object, std::vector<Dependent>* dependents) {
   FindUsesOfExtensionTypes(catalog, snapshot, object, dependents);
   FindOpclassUses(catalog, snapshot, object, dependents);
+  if (object.name == textsearch::kUnaccentDictionary.name) {
+    for (const catalog::Object* user : snapshot.UsersOf(textsearch::kUnaccentDictionary.oid))
+      dependents->push_back({user->oid, "", 0, false, DescribeObject(catalog, *user)});
+  }
   if (object.name == "btree_gist") FindUsesOfBtreeGist(catalog, snapshot, dependents);
   FindViewDependents(catalog, snapshot, object.oid, dependents);
 }

@@ -7,6 +7,7 @@
 #include "common/catalog/foreign_objects.h"
 #include "common/catalog/names.h"
 #include "common/catalog/partition_tree.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/statistics_object.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/user_ranges.h"
@@ -219,6 +220,7 @@ class Dropper {
       HELIOS_TRY(runner_.catalog().RequireNothingWaits(*table, "DROP TABLE"));
       if (table->storage_id != 0) freed.push_back(table->storage_id);
       RemoveTriggersFrom(oid);
+      for (const auto* rule : catalog::RulesOf(editor_.current(), oid)) editor_.Remove(rule->oid);
       if (editor_.current().FindTable(table->partition_of) != nullptr) {
         auto above = editor_.Copy<catalog::Table>(table->partition_of);
         std::erase(above->partitions, oid);

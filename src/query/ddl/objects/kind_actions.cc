@@ -17,14 +17,30 @@ namespace ast = sql::ast;
 
 const KindActions& ActionsOf(catalog::ObjectKind kind) {
   // In the order of ObjectKind.
-  static constexpr auto kRows = std::to_array<const KindActions*>(
-      {&kRoleActions,           &kDatabaseActions,        &kSchemaActions,
-       &kTableActions,          &kIndexActions,           &kSequenceActions,
-       &kTypeActions,           &kExtensionActions,       &kWrapperActions,
-       &kServerActions,         &kUserMappingActions,     &kRoutineActions,
-       &kCastActions,           &kCollationActions,       &kEventTriggerActions,
-       &kOperatorActions,       &kStatisticsActions,      &kPublicationActions,
-       &kPublishedTableActions, &kPublishedSchemaActions, &kSubscriptionActions});
+  static constexpr auto kRows = std::to_array<const KindActions*>({&kRoleActions,
+                                                                   &kDatabaseActions,
+                                                                   &kSchemaActions,
+                                                                   &kTableActions,
+                                                                   &kIndexActions,
+                                                                   &kSequenceActions,
+                                                                   &kTypeActions,
+                                                                   &kExtensionActions,
+                                                                   &kWrapperActions,
+                                                                   &kServerActions,
+                                                                   &kUserMappingActions,
+                                                                   &kRoutineActions,
+                                                                   &kCastActions,
+                                                                   &kCollationActions,
+                                                                   &kEventTriggerActions,
+                                                                   &kOperatorActions,
+                                                                   &kStatisticsActions,
+                                                                   &kPublicationActions,
+                                                                   &kPublishedTableActions,
+                                                                   &kPublishedSchemaActions,
+                                                                   &kSubscriptionActions,
+                                                                   &kSearchConfigurationActions,
+                                                                   &kSearchDictionaryActions,
+                                                                   &kRuleActions});
   static_assert(kRows.size() == catalog::kObjectKinds.size(), "a kind has no row");
   return *kRows[static_cast<size_t>(kind)];
 }

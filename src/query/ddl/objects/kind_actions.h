@@ -58,13 +58,16 @@ extern const KindActions kExtensionActions;  // extensions.cc
 extern const KindActions kWrapperActions;    // foreign_data.cc, like the next two
 extern const KindActions kServerActions;
 extern const KindActions kUserMappingActions;
-extern const KindActions kRoutineActions;       // routine_actions.cc
-extern const KindActions kCastActions;          // casts.cc
-extern const KindActions kCollationActions;     // collations.cc
-extern const KindActions kEventTriggerActions;  // event_triggers.cc
-extern const KindActions kOperatorActions;      // operators.cc
-extern const KindActions kStatisticsActions;    // statistics_objects.cc
-extern const KindActions kSubscriptionActions;  // subscriptions.cc
+extern const KindActions kRoutineActions;              // routine_actions.cc
+extern const KindActions kCastActions;                 // casts.cc
+extern const KindActions kCollationActions;            // collations.cc
+extern const KindActions kEventTriggerActions;         // event_triggers.cc
+extern const KindActions kOperatorActions;             // operators.cc
+extern const KindActions kStatisticsActions;           // statistics_objects.cc
+extern const KindActions kSubscriptionActions;         // subscriptions.cc
+extern const KindActions kSearchConfigurationActions;  // text_search.cc
+extern const KindActions kSearchDictionaryActions;     // text_search.cc
+extern const KindActions kRuleActions;                 // rules.cc
 // publication_actions.cc
 extern const KindActions kPublicationActions;
 extern const KindActions kPublishedTableActions;

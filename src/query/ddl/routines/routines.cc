@@ -24,6 +24,7 @@
 #include "query/sql/definition/load.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/dialect_registry.h"
+#include "query/sql/stored/statements.h"
 
 namespace helios::compute {
 
@@ -335,16 +336,11 @@ class Definition {
       types.push_back({type, -1});
     }
     for (const ast::StatementPtr& part : statement.body) {
-      if (part->kind != ast::StatementKind::kSelect) {
-        return Error(ErrorCode::kFeatureNotSupported)
-            .Message("only queries are supported in an unquoted function body")
-            .Hint("Write the body as text, behind AS.");
-      }
       const sql::VariableNames names = sql::ArgumentNames(routine_, types, *part);
       sql::PlannerContext context = catalog_.MakePlannerContext();
       context.variables = &names;
       for (const SqlType& type : types) context.parameter_types.push_back(type.oid);
-      HELIOS_TRY(sql::ViewDefinition query, sql::AnalyzeView(*part, {}, context));
+      HELIOS_TRY(sql::ViewDefinition query, sql::AnalyzeBodyStatement(*part, context));
       HELIOS_TRY(CheckSchemas(catalog_, query.privileges));
       sql::AppendStatement(query.sql, &routine_.analyzed_body);
       std::vector<Oid>& used = routine_.depends_on;

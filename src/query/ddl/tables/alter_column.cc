@@ -6,8 +6,10 @@
 #include <optional>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/definition_places.h"
 #include "common/catalog/primary_key.h"
 #include "common/catalog/routine.h"
+#include "common/catalog/rule.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/update_time.h"
 #include "common/types/io.h"
@@ -263,6 +265,14 @@ std::vector<const catalog::Object*> TableAlteration::ReadersOf(
         (routine != nullptr && routine->analyzed_body.Uses(table_->oid, column.number))) {
       readers.push_back(object);
     }
+  }
+  for (const catalog::Rule* rule : catalog::RulesOf(snapshot, catalog::kPgRewrite)) {
+    bool reads = false;
+    catalog::ForEachDefinition(*rule, [&](const auto&, const catalog::Definition& part) {
+      reads |= part.Uses(table_->oid, column.number) ||
+               (rule->table == table_->oid && sql::NamesRowColumn(part, column.name));
+    });
+    if (reads) readers.push_back(rule);
   }
   return readers;
 }

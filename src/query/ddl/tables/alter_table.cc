@@ -21,6 +21,7 @@
 #include "query/ddl/tables/statistics_objects.h"
 #include "query/ddl/tables/table_options.h"
 #include "query/ddl/triggers/key_triggers.h"
+#include "query/ddl/triggers/rules.h"
 #include "query/ddl/triggers/system_triggers.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/ddl/types/stored_composites.h"
@@ -134,6 +135,9 @@ Status TableAlteration::ApplyToTable(const ast::AlterCommand& command) {
       if (command.word == "all") HELIOS_TRY(RequireSystemTriggers(runner_.catalog(), *table_));
       HELIOS_TRY(SwitchKeys(runner_.catalog(), command, table_.get()));
       return SetTriggerState(command, table_.get());
+    case AlterAction::kEnableRule:
+    case AlterAction::kDisableRule:
+      return SetRuleState(editor_, *table_, command);
     case AlterAction::kEnableRowSecurity:
     case AlterAction::kDisableRowSecurity:
     case AlterAction::kForceRowSecurity:

@@ -120,12 +120,8 @@ Result<Value> FireSearchTrigger(const catalog::CatalogTypeLookup& lookup,
   HELIOS_TRY(const size_t search, row.FindColumn(arguments[0], "tsvector "));
   HELIOS_TRY(row.RequireType(search, type_oid::kTsvector, "tsvector"));
   HELIOS_TRY(const Oid oid, ConfigurationOf(lookup, row, call));
-  const textsearch::Configuration* const configuration = textsearch::FindConfiguration(oid);
-  if (configuration == nullptr) {
-    return Error(ErrorCode::kInternal)
-        .Message("cache lookup failed for text search configuration {}", oid);
-  }
   textsearch::Normalizer normalizer;
+  HELIOS_TRY(const auto* const configuration, normalizer.RequireConfiguration(oid, &lookup));
   std::vector<textsearch::PlacedWord> words;
   uint32_t place = 0;
   for (size_t i = 2; i < arguments.size(); ++i) {

@@ -53,6 +53,9 @@ bool HasEvents(const ast::Statement& statement) {
     case StatementKind::kCreateDomain:
     case StatementKind::kAlterDomain:
     case StatementKind::kCreateStatistics:
+    case StatementKind::kCreateRule:
+    case StatementKind::kTextSearch:
+    case StatementKind::kAlterExtension:
     case StatementKind::kAlterStatistics:
     case StatementKind::kPublication:
     case StatementKind::kCreateFunction:

@@ -13,8 +13,10 @@
 #include "query/ddl/tables/cluster.h"
 #include "query/ddl/tables/statistics_objects.h"
 #include "query/ddl/triggers/event_triggers.h"
+#include "query/ddl/triggers/rules.h"
 #include "query/ddl/types/casts.h"
 #include "query/ddl/types/collations.h"
+#include "query/ddl/types/text_search.h"
 #include "query/engine/events/statement_events.h"
 #include "query/engine/foreign/import_schema.h"
 #include "query/engine/session_impl.h"
@@ -266,6 +268,8 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, CreateStatistics)
       HELIOS_RUN(catalog_, AlterStatistics)
       HELIOS_RUN(catalog_, Publication)
+      HELIOS_RUN(catalog_, TextSearch)
+      HELIOS_RUN(catalog_, CreateRule)
       HELIOS_RUN(catalog_, Listen)
       HELIOS_RUN(catalog_, Notify)
       HELIOS_RUN(catalog_, Unlisten)

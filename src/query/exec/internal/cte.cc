@@ -39,12 +39,18 @@ class WithCte : public UnaryOperator {
                                                query_.context.operator_memory_bytes);
       cte.opened = cte.done = false;
     }
+    if (with_.runs_bodies_first) HELIOS_TRY(RunWriters());
     return child_->Open();
   }
 
   Status DoNext(Chunk* out) override {
     HELIOS_TRY(child_->Next(out));
     if (out->row_count() > 0 || drained_) return Status::Ok();
+    return RunWriters();
+  }
+
+ private:
+  Status RunWriters() {
     drained_ = true;
     // From the last to the first, as PostgreSQL: which of two changes of a row counts hangs on it.
     for (size_t i = with_.children.size() - 1; i-- > 0;) {
@@ -55,7 +61,6 @@ class WithCte : public UnaryOperator {
     return Status::Ok();
   }
 
- private:
   const plan::WithCteNode& with_;
   // Of each body, and the outer values that its rows are for.
   std::vector<Dependencies> dependencies_;

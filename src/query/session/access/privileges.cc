@@ -84,6 +84,8 @@ catalog::Acl DefaultAcl(ObjectKind kind, Oid owner) {
 }
 
 bool IsOwner(const catalog::Snapshot& snapshot, Oid role, const catalog::Object& object) {
+  if (object.kind() == catalog::ObjectKind::kRule)
+    return IsOwner(snapshot, role, *snapshot.Find(catalog::TableOf(object)));
   return IsSuperuser(snapshot, role) || EffectiveRoles(snapshot, role).count(object.owner) > 0;
 }
 

@@ -167,8 +167,11 @@ Status CheckString(const SettingDefinition& definition, std::string_view value,
     const std::string_view plain =
         value.starts_with(kSchema) ? value.substr(kSchema.size()) : value;
     const std::string folded = Lower(plain);
-    if (textsearch::FindConfigurationNamed(folded) == nullptr) return Invalid(definition, value);
-    *canonical = std::string(kSchema) + folded;
+    if (textsearch::FindConfigurationNamed(folded) != nullptr) {
+      *canonical = std::string(kSchema) + folded;
+    } else if (plain.find('.') == std::string_view::npos) {  // A user's stands behind its schema.
+      return Invalid(definition, value);
+    }
   } else if (name == "application_name") {
     for (char& c : *canonical) {
       if (c < 32 || c > 126) c = '?';

@@ -7,6 +7,7 @@
 #include "query/sql/parser/parser.h"
 #include "query/sql/routines.h"
 #include "query/sql/stored/policy.h"
+#include "query/sql/stored/statements.h"
 #include "query/sql/stored/view_rules.h"
 #include "query/sql/stored/warehouse_tables.h"
 
@@ -34,7 +35,7 @@ Result<catalog::Definition> BindBody(const std::string& text, const catalog::Rou
   catalog::Definition body;
   for (const RawStatement& raw : statements) {
     BodyContext inside(routine, *raw.statement, context);
-    HELIOS_TRY(const ViewDefinition bound, AnalyzeView(*raw.statement, {}, inside.planner()));
+    HELIOS_TRY(const ViewDefinition bound, AnalyzeBodyStatement(*raw.statement, inside.planner()));
     AppendStatement(bound.sql, &body);
   }
   return body;

@@ -93,10 +93,18 @@ class ColumnNamer {
 
   Status Run() {
     binder::VisitSelects(*tree_.root, [this](ast::SelectStatement& select) { LookAt(select); });
+    binder::VisitWrites(*tree_.root, [this](ast::Statement& write) {
+      binder::VisitFromItems(binder::PartsOf(write), [this](ast::FromPtr& item) { LookAt(item); });
+    });
     LookAt(*tree_.root);
-    if (std::ranges::count(states_, nullptr, &RangeState::item) > 0) return Malformed();
+    for (size_t i = 0; i < states_.size(); ++i) {
+      if (tree_.ranges[i].is_target != (states_[i].item == nullptr)) return Malformed();
+      if (tree_.ranges[i].is_target) HELIOS_TRY(NameTarget(tree_.ranges[i], states_[i]));
+    }
     NameRanges();
-    for (size_t i = 0; i < states_.size(); ++i) NameColumnsOf(tree_.ranges[i], states_[i]);
+    for (size_t i = 0; i < states_.size(); ++i) {
+      if (!tree_.ranges[i].is_target) NameColumnsOf(tree_.ranges[i], states_[i]);
+    }
     for (ast::ColumnRef* column : bound_) HELIOS_TRY(NameReference(*column));
     return Status::Ok();
   }
@@ -113,18 +121,20 @@ class ColumnNamer {
     for (const ast::LockingClause& locking : select.locking) {
       for (const ast::RelationName& table : locking.tables) held_.Add(table.name);
     }
-    binder::VisitFromItems(select, [this](ast::FromPtr& item) {
-      const uint32_t number = item->binding.object;
-      if (number > 0 && number <= states_.size()) {
-        states_[number - 1].item = &item;
-        return;
-      }
-      held_.Add(WrittenName(*item));
-      const auto* const join = ast::TryAs<ast::FromJoin>(item.get());
-      if (join == nullptr) return;
-      for (const std::string& name : join->using_columns) held_.Add(name);
-      if (join->using_alias != nullptr) held_.Add(join->using_alias->name);
-    });
+    binder::VisitFromItems(select, [this](ast::FromPtr& item) { LookAt(item); });
+  }
+
+  void LookAt(ast::FromPtr& item) {
+    const uint32_t number = item->binding.object;
+    if (number > 0 && number <= states_.size()) {
+      states_[number - 1].item = &item;
+      return;
+    }
+    held_.Add(WrittenName(*item));
+    const auto* const join = ast::TryAs<ast::FromJoin>(item.get());
+    if (join == nullptr) return;
+    for (const std::string& name : join->using_columns) held_.Add(name);
+    if (join->using_alias != nullptr) held_.Add(join->using_alias->name);
   }
 
   void LookAt(ast::Expr& root) {
@@ -170,6 +180,10 @@ class ColumnNamer {
     if (!own_in_subquery_.empty() || !routine_name_.empty()) taken.Add(owner_.name);
     for (size_t i = 0; i < states_.size(); ++i) {
       const std::string& old_name = tree_.ranges[i].name;
+      if (tree_.ranges[i].is_target) {
+        taken.Add(old_name);
+        continue;
+      }
       ast::FromItem& item = **states_[i].item;
       // The name of a function is that of its column too.
       const bool stays = item.kind != ast::FromKind::kTable || held_.Has(old_name) ||
@@ -181,6 +195,7 @@ class ColumnNamer {
     // Ranges of one table that had one name hide each other as they did.
     std::map<std::pair<std::string, Oid>, std::string> given;
     for (size_t i = 0; i < states_.size(); ++i) {
+      if (tree_.ranges[i].is_target) continue;
       RangeState& state = states_[i];
       ast::FromItem& item = **state.item;
       const std::string written = WrittenName(item);
@@ -247,6 +262,21 @@ class ColumnNamer {
       }
     }
     return false;
+  }
+
+  // SQL has no alias list for a target, so nothing can hide a column that has got a held name.
+  Status NameTarget(const Range& range, RangeState& state) const {
+    state.name = range.name;
+    state.columns.resize(range.columns.size());
+    for (const auto& [name, position] : PresentColumns(range)) {
+      if (position >= 0) state.columns[position] = name;
+      if (!held_.Has(name) || (position >= 0 && name == range.columns[position].name)) continue;
+      return Error(ErrorCode::kAmbiguousColumn)
+          .Message("new column \"{}\" of \"{}\" hides a name in a stored statement", name,
+                   range.name)
+          .Hint("Create the routine or rule again.");
+    }
+    return Status::Ok();
   }
 
   void NameColumnsOf(const Range& range, RangeState& state) {
@@ -334,7 +364,8 @@ class ColumnNamer {
     const RangeState& state = states_[number - 1];
     ast::NameList names = {state.name};
     // Only a schema tells two tables of one name apart.
-    const auto* const table = ast::TryAs<ast::FromTable>(state.item->get());
+    const auto* const table =
+        state.item == nullptr ? nullptr : ast::TryAs<ast::FromTable>(state.item->get());
     const size_t qualifier_count = column.names.size() - (part == kWholeRow ? 0 : 1);
     if (qualifier_count > 1 && table != nullptr && table->alias == nullptr) {
       names.insert(names.begin(), table->relation.schema);

@@ -17,6 +17,24 @@ namespace {
 using binder::RecordedNames;
 using binder::ScopeRelation;
 
+// Without a list, values would go into other columns once one is dropped.
+void ListInsertedColumns(const catalog::Table& table, ast::Statement& statement) {
+  const auto list = [&table](size_t count, std::vector<ast::AssignmentTarget>& columns) {
+    if (!columns.empty()) return;
+    for (const catalog::Column& column : table.columns) {
+      if (!column.dropped && columns.size() < count) columns.emplace_back().name = column.name;
+    }
+  };
+  if (auto* merge = ast::TryAs<ast::MergeStatement>(&statement)) {
+    for (ast::MergeWhen& when : merge->whens) list(when.values.size(), when.columns);
+  }
+  auto* const insert = ast::TryAs<ast::InsertStatement>(&statement);
+  if (insert == nullptr || insert->source == nullptr) return;
+  const ast::SelectStatement* first = insert->source.get();
+  while (first->left != nullptr) first = first->left.get();
+  list(first->values.empty() ? first->targets.size() : first->values[0].size(), insert->columns);
+}
+
 // Writes into each node what the binder has noted of it.
 class Definer {
  public:
@@ -34,6 +52,7 @@ class Definer {
     binder::VisitSelects(*tree_.root, [this](ast::SelectStatement& select) {
       binder::VisitFromItems(select, [this](ast::FromPtr& item) { AddRange(*item); });
     });
+    binder::VisitWrites(*tree_.root, [this](ast::Statement& write) { BindWrite(write); });
     ast::WalkExprs(*tree_.root, [this](ast::Expr& expr) { return BindExpr(expr); });
     ast::WalkTypes(*tree_.root, [this](ast::TypeName& type) { BindType(type); });
     AddOtherUses();
@@ -133,6 +152,41 @@ class Definer {
     item.binding.object = range_numbers_[found->second] = tree_.ranges.size();
   }
 
+  void BindWrite(ast::Statement& statement) {
+    const catalog::Table* const table =
+        snapshot_.FindTable(binder::PartsOf(statement).relation->binding.object);
+    if (table == nullptr) return;
+    ListInsertedColumns(*table, statement);
+    const binder::WriteParts write = binder::PartsOf(statement);
+    binder::VisitFromItems(write, [this](ast::FromPtr& item) { AddRange(*item); });
+    Range& range = tree_.ranges.emplace_back();
+    range.is_target = has_target_ = true;
+    range.name = *write.alias == nullptr ? table->name : (*write.alias)->name;
+    for (const catalog::Column& column : table->columns) {
+      if (!column.dropped)
+        range.columns.push_back({catalog::RowTypeOf(table->oid), column.number, column.name});
+    }
+    const auto bind = [&](const std::string& name) {
+      const catalog::Column* const column = table->FindColumn(name);
+      if (column == nullptr) return ast::Binding();
+      Use(table->oid, column->number);
+      return ast::Binding{table->oid, static_cast<uint32_t>(column->number)};
+    };
+    for (ast::AssignmentTarget* column : write.columns) column->binding = bind(column->name);
+    for (ast::IndexElement& key : write.conflict_keys) key.binding = bind(key.column);
+  }
+
+  // The target is there under several names: its own, `excluded`, `old` and `new`.
+  void AddTargetRange(const ScopeRelation& relation) {
+    if (!has_target_ || relation.catalog_table == nullptr || range_numbers_.contains(&relation))
+      return;
+    Range& range = tree_.ranges.emplace_back();
+    range.is_target = true;
+    range.name = relation.alias;
+    range.columns = ColumnsOf(ast::FromTable(), relation);
+    range_numbers_[&relation] = tree_.ranges.size();
+  }
+
   void BindOwnColumn(const RecordedNames::ColumnSource& source, ast::ColumnRef& column) {
     column.binding.object = kOwnRow;
     if (source.position == RecordedNames::ColumnSource::kWholeRow) return;
@@ -158,6 +212,7 @@ class Definer {
     if (std::ranges::count(options_.own_rows, source.relation) > 0) {
       return BindOwnColumn(source, column);
     }
+    if (source.relation != nullptr) AddTargetRange(*source.relation);
     const auto number = range_numbers_.find(source.relation);
     if (number == range_numbers_.end()) return;
     if (source.position == RecordedNames::ColumnSource::kWholeRow) {
@@ -252,6 +307,7 @@ class Definer {
   const catalog::Snapshot& snapshot_;
   const DefineOptions& options_;
   Tree tree_;
+  bool has_target_ = false;
   catalog::BoundTree bound_;
   std::set<catalog::BoundTree::Use> uses_;
   std::map<const ScopeRelation*, uint32_t> range_numbers_;

@@ -127,6 +127,11 @@ class StarExpander {
 
   bool Run(ast::Expr& root) {
     binder::VisitSelects(root, [this](ast::SelectStatement& select) { ExpandSelect(select); });
+    binder::VisitWrites(root, [this](ast::Statement& statement) {
+      const binder::WriteParts write = binder::PartsOf(statement);
+      ExpandTargets(write.returning);
+      binder::VisitFromItems(write, [this](ast::FromPtr& item) { ExpandJoin(*item); });
+    });
     ast::WalkExprs(root, [this](ast::Expr& expr) {
       if (auto* row = ast::TryAs<ast::Row>(&expr)) row->explicit_row |= ExpandList(&row->fields);
       return ast::WalkStep::kDescend;
@@ -136,19 +141,25 @@ class StarExpander {
 
  private:
   void ExpandSelect(ast::SelectStatement& select) {
+    ExpandTargets(&select.targets);
+    for (ast::ExprList& row : select.values) ExpandList(&row);
+    binder::VisitFromItems(select, [this](ast::FromPtr& item) { ExpandJoin(*item); });
+  }
+
+  void ExpandTargets(std::vector<ast::TargetItem>* list) {
     std::vector<ast::TargetItem> targets;
-    for (ast::TargetItem& item : select.targets) {
+    for (ast::TargetItem& item : *list) {
       if (!AddValues(&item.expr, &targets)) targets.push_back(std::move(item));
     }
-    select.targets = std::move(targets);
-    for (ast::ExprList& row : select.values) ExpandList(&row);
-    binder::VisitFromItems(select, [this](ast::FromPtr& item) {
-      auto* const join = ast::TryAs<ast::FromJoin>(item.get());
-      const auto natural = recorded_.natural_columns.find(join);
-      if (natural == recorded_.natural_columns.end()) return;
-      WriteNatural(natural->second, *join);
-      has_changed_ = true;
-    });
+    *list = std::move(targets);
+  }
+
+  void ExpandJoin(ast::FromItem& item) {
+    auto* const join = ast::TryAs<ast::FromJoin>(&item);
+    const auto natural = recorded_.natural_columns.find(join);
+    if (natural == recorded_.natural_columns.end()) return;
+    WriteNatural(natural->second, *join);
+    has_changed_ = true;
   }
 
   bool ExpandList(ast::ExprList* list) {

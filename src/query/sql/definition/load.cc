@@ -101,6 +101,13 @@ Result<std::vector<ast::StatementPtr>> LoadBody(const catalog::Routine& routine,
   return LoadStatements(routine.analyzed_body, snapshot, &routine);
 }
 
+Result<ast::StatementPtr> LoadAction(const catalog::Definition& action, const SnapshotPtr& snapshot,
+                                     const catalog::Table& table) {
+  HELIOS_TRY(std::vector<ast::StatementPtr> statements, LoadStatements(action, snapshot, &table));
+  if (statements.size() != 1 || action.tree == nullptr) return NoQuery();
+  return std::move(statements[0]);
+}
+
 bool NamesRowColumn(const catalog::Definition& expression, std::string_view column) {
   if (expression.tree != nullptr) {
     return std::ranges::count(expression.tree->row_columns, column, &BoundTree::RowColumn::name) >

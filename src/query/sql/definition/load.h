@@ -24,6 +24,11 @@ Result<ast::ExprPtr> LoadExpression(const catalog::Definition& definition,
 Result<ast::StatementPtr> LoadQuery(const catalog::Definition& definition,
                                     const std::shared_ptr<const catalog::Snapshot>& snapshot);
 
+// An action of one of the table's rules.
+Result<ast::StatementPtr> LoadAction(const catalog::Definition& action,
+                                     const std::shared_ptr<const catalog::Snapshot>& snapshot,
+                                     const catalog::Table& table);
+
 // The statements of a routine in the language SQL, be its body bound or written as text.
 Result<std::vector<ast::StatementPtr>> LoadBody(
     const catalog::Routine& routine, const std::shared_ptr<const catalog::Snapshot>& snapshot);

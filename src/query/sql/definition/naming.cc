@@ -22,6 +22,8 @@ class ObjectNamer {
       : snapshot_(snapshot) {}
 
   Status Run(ast::Expr& root) {
+    binder::VisitWrites(root,
+                        [this](ast::Statement& write) { NameTarget(binder::PartsOf(write)); });
     ast::ChangeRelations(root, [this](ast::RelationName& name) { NameRelation(name); });
     ast::WalkTypes(root, [this](ast::TypeName& type) {
       if (type.binding.object != kInvalidOid) type.names = NameOf(type.binding.object);
@@ -42,6 +44,22 @@ class ObjectNamer {
     if (schema != nullptr) return {schema->name, object->name};
     missing_ = oid;
     return {"", ""};
+  }
+
+  // A target that was renamed keeps its name as an alias.
+  void NameTarget(const binder::WriteParts& write) {
+    const catalog::Table* const table = snapshot_->FindTable(write.relation->binding.object);
+    if (table == nullptr) return;
+    if (*write.alias == nullptr && table->name != write.relation->name) {
+      *write.alias = std::make_unique<ast::Alias>();
+      (*write.alias)->name = write.relation->name;
+    }
+    const auto rename = [&](const ast::Binding& binding, std::string& name) {
+      if (const auto* column = table->FindColumn(static_cast<int16_t>(binding.part)))
+        name = column->name;
+    };
+    for (ast::AssignmentTarget* column : write.columns) rename(column->binding, column->name);
+    for (ast::IndexElement& key : write.conflict_keys) rename(key.binding, key.column);
   }
 
   void NameRelation(ast::RelationName& name) {
@@ -169,13 +187,17 @@ Status GiveNames(const std::shared_ptr<const catalog::Snapshot>& snapshot, const
                  Tree* tree) {
   // Items of select lists that take their names from what they select keep those names.
   std::vector<std::pair<ast::TargetItem*, std::string>> unnamed;
-  binder::VisitSelects(*tree->root, [&unnamed](ast::SelectStatement& select) {
-    for (ast::TargetItem& item : select.targets) {
+  const auto note = [&unnamed](std::vector<ast::TargetItem>& items) {
+    for (ast::TargetItem& item : items) {
       if (item.name.empty() && !binder::IsStar(*item.expr)) {
         unnamed.emplace_back(&item, binder::TargetName(*item.expr));
       }
     }
-  });
+  };
+  binder::VisitWrites(*tree->root,
+                      [&note](ast::Statement& write) { note(*binder::PartsOf(write).returning); });
+  binder::VisitSelects(*tree->root,
+                       [&note](ast::SelectStatement& select) { note(select.targets); });
   HELIOS_TRY(ObjectNamer(snapshot).Run(*tree->root));
   HELIOS_TRY(NameColumns(*snapshot, owner, tree));
   // Inner ones first: an item may have the name of its sub-select's.

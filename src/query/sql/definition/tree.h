@@ -36,8 +36,9 @@ struct Range {
   bool follows_order = false;        // They stand as ColumnOrderOf has them.
   // Something counts on exactly these columns: the alias of a join, or a `*` that has stayed.
   bool keeps_columns = false;
+  bool is_target = false;  // The table that a statement writes, which is no item of FROM.
 
-  HELIOS_AST_FIELDS(Range, name, columns, follows_order, keeps_columns)
+  HELIOS_AST_FIELDS(Range, name, columns, follows_order, keeps_columns, is_target)
 };
 
 struct Tree {

@@ -1,4 +1,5 @@
 // The forms of SQL/JSON as text.
+#include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "query/sql/internal/printer.h"
 

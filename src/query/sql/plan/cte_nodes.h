@@ -17,6 +17,7 @@ namespace helios::sql::plan {
 struct WithCteNode : Node {
   WithCteNode() : Node(NodeKind::kWithCte) {}
   uint32_t first_cte = 0;
+  bool runs_bodies_first = false;     // Those that always run do so before the query, not after it.
   std::vector<bool> always_run;       // Data-modifying bodies.
   std::vector<uint32_t> cte_indexes;  // CteScanNode::cte of each body; normally from first_cte on.
   std::vector<bool> materialize;      // AS MATERIALIZED: not to be merged into the statement.

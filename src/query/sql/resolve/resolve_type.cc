@@ -39,6 +39,8 @@ Result<Oid> FindBaseType(const ast::TypeName& type, const PlannerContext& contex
   const bool is_builtin = builtin != nullptr && builtin->name == name;
   if (schema == "pg_catalog") {
     if (is_builtin) return builtin->oid;
+    const Oid row = context.snapshot->FindTypeOid(catalog::kPgCatalogSchema, name);
+    if (row != kInvalidOid) return row;
     return UnknownType(schema + "." + name);
   }
   if (!is_builtin) {
@@ -66,6 +68,8 @@ Result<Oid> FindBaseType(const ast::TypeName& type, const PlannerContext& contex
     const Oid user = context.snapshot->FindTypeOid(oid, name);
     if (user != kInvalidOid) return user;
   }
+  const Oid row = context.snapshot->FindTypeOid(catalog::kPgCatalogSchema, name);
+  if (row != kInvalidOid) return row;
   return UnknownType(name, context);
 }
 

@@ -6,8 +6,10 @@
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/cast_calls.h"
+#include "query/sql/binder/internal/select_walk.h"
 #include "query/sql/definition/define.h"
 #include "query/sql/definition/expand.h"
+#include "query/sql/stored/statements.h"
 
 namespace helios::sql {
 
@@ -53,7 +55,8 @@ Result<ViewDefinition> AnalyzeRoot(ast::ExprPtr root, const std::vector<std::str
   }
   ViewDefinition view;
   view.columns = plan.output;
-  HELIOS_TRY(NameViewColumns(column_names, context, view.columns));
+  if (query.kind == ast::StatementKind::kSelect)
+    HELIOS_TRY(NameViewColumns(column_names, context, view.columns));
   view.privileges = std::move(plan.privileges);
   view.depends_on = binding.needs().dependencies();
   HELIOS_TRY(view.sql, definition::Define(std::move(root), binding,
@@ -82,6 +85,18 @@ Result<ViewDefinition> AnalyzeView(const ast::Statement& query,
   // Policies are for those who read the view: its definition and columns do not depend on them.
   const binder::Temporarily role(context.role, Oid{catalog::kBootstrapRole});
   return AnalyzeRoot(std::move(root), column_names, context, options);
+}
+
+Result<ViewDefinition> AnalyzeBodyStatement(const ast::Statement& statement,
+                                            PlannerContext& context) {
+  if (statement.kind == ast::StatementKind::kSelect) return AnalyzeView(statement, {}, context);
+  auto root = std::make_unique<ast::Subquery>();
+  root->query = ast::Clone(statement);
+  if (binder::PartsOf(*root->query).relation == nullptr)
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("utility statements are not yet supported in unquoted SQL function body");
+  const binder::Temporarily role(context.role, Oid{catalog::kBootstrapRole});
+  return AnalyzeRoot(std::move(root), {}, context, {});
 }
 
 }  // namespace helios::sql

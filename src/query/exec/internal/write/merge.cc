@@ -159,7 +159,7 @@ class Merge : public Writer {
   void NoteReturned(Chunk rows, const Chunk& now, std::string_view action) {
     if (!has_returning_) return;
     for (size_t i = 0; i < writer_.width(); ++i) rows.AddColumn(now.column(i));
-    rows.AddColumn(Value::Text(action).ToConstant());
+    rows.AddColumn(Value::Text(std::string(action)).ToConstant());
     if (returned_.row_count() == 0) {
       returned_ = CopyChunk(rows);
     } else {

@@ -12,6 +12,7 @@
 #include "query/sql/binder/internal/dml_binder.h"
 #include "query/sql/binder/internal/from_binder.h"
 #include "query/sql/binder/internal/name_binder.h"
+#include "query/sql/binder/internal/rule_rows.h"
 #include "query/sql/binder/internal/set_list.h"
 #include "query/sql/binder/internal/target_list.h"
 #include "query/sql/plan/walk.h"
@@ -25,19 +26,16 @@ using expr::As;
 using expr::ExprKind;
 }  // namespace
 
-Result<BoundQuery> BindDml(BindContext& context, const ast::Statement& statement,
-                           QueryScope* parent, CteScope* ctes) {
-  context.plan().writes = true;
-  DmlBinder dml(context, parent, ctes);
+Result<BoundQuery> DmlBinder::Bind(const ast::Statement& statement) {
   switch (statement.kind) {
     case ast::StatementKind::kInsert:
-      return dml.BindInsert(ast::As<ast::InsertStatement>(statement));
+      return BindInsert(ast::As<ast::InsertStatement>(statement));
     case ast::StatementKind::kUpdate:
-      return dml.BindUpdate(ast::As<ast::UpdateStatement>(statement));
+      return BindUpdate(ast::As<ast::UpdateStatement>(statement));
     case ast::StatementKind::kDelete:
-      return dml.BindDelete(ast::As<ast::DeleteStatement>(statement));
+      return BindDelete(ast::As<ast::DeleteStatement>(statement));
     case ast::StatementKind::kMerge:
-      return dml.BindMerge(ast::As<ast::MergeStatement>(statement));
+      return BindMerge(ast::As<ast::MergeStatement>(statement));
     default:
       break;
   }
@@ -248,6 +246,8 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   HELIOS_TRY(list.Bind(update.assignments, &child, &node->set));
   NoteReadsIn(*child);
   NoteReads(node->set);
+  HELIOS_TRY(child, RowsLeftByRules(context_, *target.table, catalog::Rule::Event::kUpdate,
+                                    {std::move(child), scan_ids_, &node->set}));
   LockParents(*target.write, &context_.needs());
   HELIOS_TRY(PrepareRowChanges(*target.write, &node->set, context_));
   NeedParents(*target.write, &node->set, context_.snapshot(), &context_.needs());
@@ -297,6 +297,8 @@ Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) 
   node->target = target.write;
   node->foreign_role = target.WriterFor(context_.needs().role());
   NoteReadsIn(*child);
+  HELIOS_TRY(child, RowsLeftByRules(context_, *target.table, catalog::Rule::Event::kDelete,
+                                    {std::move(child), scan_ids_}));
   HELIOS_TRY(PrepareRowChanges(*target.write, nullptr, context_));
   NeedChildren(*target.write, nullptr, context_.snapshot(), &context_.needs());
   std::vector<ResultColumn> columns;

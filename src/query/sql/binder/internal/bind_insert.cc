@@ -7,6 +7,7 @@
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/dml_binder.h"
 #include "query/sql/binder/internal/insert_rows.h"
+#include "query/sql/binder/internal/rule_rows.h"
 #include "query/sql/binder/internal/set_list.h"
 #include "query/sql/binder/internal/target_list.h"
 #include "query/sql/plan/walk.h"
@@ -17,11 +18,6 @@ namespace helios::sql::binder {
 
 namespace {
 namespace t = type_oid;
-
-bool IsPlainValues(const ast::SelectStatement& select) {
-  return !select.values.empty() && select.order_by.empty() && select.limit == nullptr &&
-         select.offset == nullptr && select.with == nullptr && select.locking.empty();
-}
 
 // How many columns get values: without a list, as many as there are. Nothing: `t.*` among them has
 // to be bound first.
@@ -200,17 +196,14 @@ Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   auto node = std::make_unique<plan::InsertNode>();
   node->target = target.write;
   node->foreign_role = target.WriterFor(context_.needs().role());
-  NodePtr source;
+
   rows.set_replaces_nulls(insert.is_lenient ||
                           (insert.source != nullptr && insert.source->values.size() != 1));
-  if (insert.source == nullptr) {
-    HELIOS_TRY(source, rows.BindValues({}, scope));
-  } else if (IsPlainValues(*insert.source) && !insert.by_name) {
-    HELIOS_TRY(source, rows.BindValues(insert.source->values, scope));
-  } else {
-    HELIOS_TRY(source, rows.BindSelect(*insert.source, with_.ctes(), scope));
-  }
+  HELIOS_TRY(NodePtr source, rows.Bind(insert.source.get(), with_.ctes(), scope));
   if (!width.has_value()) NeedInserts(target, rows.columns(), rows.width());
+  std::vector<uint32_t> given = source->ids;
+  HELIOS_TRY(source, RowsLeftByRules(context_, *target.table, catalog::Rule::Event::kInsert,
+                                     {std::move(source), std::move(given)}));
   node->row_ids = NewRowIds(target);
   HELIOS_TRY(shown_ids_, targets_.AddComputed(target, node->row_ids));
   QueryScope& row_scope = NewScope();

@@ -78,6 +78,9 @@ Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb)
   Target target;
   target.table = static_cast<const catalog::Table*>(found.object);
   target.name = target.table->name;
+  if (RecordedNames* notes = context_.notes())
+    notes->relations[&name] = {target.table->oid, found.schema,
+                               context_.snapshot().FindSchema(found.schema)->name};
   if (target.table->table_kind == catalog::TableKind::kMaterializedView) {
     return Error(ErrorCode::kWrongObjectType)
         .Message("cannot change materialized view \"{}\"", name.name);

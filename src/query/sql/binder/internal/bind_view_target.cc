@@ -9,6 +9,7 @@
 #include "query/sql/binder/internal/dml_target.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/opened_view.h"
+#include "query/sql/binder/internal/rule_rows.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/updatable_view.h"
@@ -38,6 +39,24 @@ Status NotUpdatable(const catalog::Table& view, WriteVerb verb, std::string_view
           "INSTEAD rule.",
           is_insert ? "inserting into" : (is_update ? "updating" : "deleting from"), command,
           command);
+}
+
+// Rules fire for the relation that a statement names.
+Status RefuseRulesOfView(BindContext& context, const catalog::Table& view,
+                         const catalog::Table& base, WriteVerb verb) {
+  using enum catalog::Rule::Event;
+  for (const auto& [own, event] : {std::pair(WriteVerb::kInsert, kInsert),
+                                   {WriteVerb::kUpdate, kUpdate},
+                                   {WriteVerb::kDelete, kDelete}}) {
+    if (verb != own && verb != WriteVerb::kMerge) continue;
+    if (std::ranges::any_of(RulesThatFire(context, view, event), &catalog::Rule::is_instead))
+      return NotUpdatable(
+          view, verb, "Views with conditional DO INSTEAD rules are not automatically updatable.");
+    if (!RulesThatFire(context, base, event).empty())
+      return NotUpdatable(view, verb,
+                          "Views of a relation with rules are not automatically updatable.");
+  }
+  return Status::Ok();
 }
 
 // Gives the columns the names and the order that the view at `level` shows them in, where they had
@@ -100,6 +119,7 @@ Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target
         "Views that do not select from a single table or view are not automatically updatable.");
   }
   const auto& base = static_cast<const catalog::Table&>(*found.object);
+  HELIOS_TRY(RefuseRulesOfView(context_, view, base, verb));
   ViewLevel level;
   level.view = &view;
   level.query = &query;

@@ -25,6 +25,8 @@ class DmlBinder {
         with_(context, parent, ctes),
         targets_(context) {}
 
+  // The statement itself, whatever rules its table has but for their conditions.
+  Result<BoundQuery> Bind(const ast::Statement& statement);
   Result<BoundQuery> BindInsert(const ast::InsertStatement& insert);
   Result<BoundQuery> BindUpdate(const ast::UpdateStatement& update);
   Result<BoundQuery> BindDelete(const ast::DeleteStatement& statement);

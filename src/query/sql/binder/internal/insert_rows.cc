@@ -272,4 +272,16 @@ Result<NodePtr> InsertRows::BindSelect(const ast::SelectStatement& source, CteSc
   return project;
 }
 
+bool IsPlainValues(const ast::SelectStatement& select) {
+  return !select.values.empty() && select.order_by.empty() && select.limit == nullptr &&
+         select.offset == nullptr && select.with == nullptr && select.locking.empty();
+}
+
+Result<NodePtr> InsertRows::Bind(const ast::SelectStatement* source, CteScope* ctes,
+                                 QueryScope& scope) {
+  if (source == nullptr) return BindValues({}, scope);
+  if (IsPlainValues(*source) && !by_name_) return BindValues(source->values, scope);
+  return BindSelect(*source, ctes, scope);
+}
+
 }  // namespace helios::sql::binder

@@ -27,6 +27,8 @@ class InsertRows {
   // Their positions.
   const std::vector<uint32_t>& columns() const { return columns_; }
 
+  // The source of INSERT; null: DEFAULT VALUES.
+  Result<NodePtr> Bind(const ast::SelectStatement* source, CteScope* ctes, QueryScope& scope);
   // VALUES; without rows, DEFAULT VALUES.
   Result<NodePtr> BindValues(std::span<const ast::ExprList> rows, QueryScope& scope);
   Result<NodePtr> BindSelect(const ast::SelectStatement& source, CteScope* ctes, QueryScope& scope);
@@ -68,5 +70,8 @@ class InsertRows {
   std::vector<uint32_t> columns_;
   size_t width_ = 0;
 };
+
+// VALUES without any clause.
+bool IsPlainValues(const ast::SelectStatement& select);
 
 }  // namespace helios::sql::binder

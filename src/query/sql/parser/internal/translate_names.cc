@@ -408,8 +408,8 @@ ObjectType Translator::ObjectTypeOf(::ObjectType type) {
     HELIOS_OBJECT_TYPE(TABLESPACE, kTablespace);
     HELIOS_OBJECT_TYPE(TRANSFORM, kTransform);
     HELIOS_OBJECT_TYPE(TRIGGER, kTrigger);
-    HELIOS_OBJECT_TYPE(TSCONFIGURATION, kTextSearch);
-    HELIOS_OBJECT_TYPE(TSDICTIONARY, kTextSearch);
+    HELIOS_OBJECT_TYPE(TSCONFIGURATION, kTextSearchConfiguration);
+    HELIOS_OBJECT_TYPE(TSDICTIONARY, kTextSearchDictionary);
     HELIOS_OBJECT_TYPE(TSPARSER, kTextSearch);
     HELIOS_OBJECT_TYPE(TSTEMPLATE, kTextSearch);
     HELIOS_OBJECT_TYPE(TYPE, kType);

@@ -70,6 +70,7 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
   if (StatementPtr statement = DatabaseStatement(node)) return statement;
   if (StatementPtr statement = TypeStatement(node)) return statement;
   if (StatementPtr statement = ForeignStatement(node)) return statement;
+  if (StatementPtr statement = ExtendingStatement(node)) return statement;
   if (StatementPtr statement = AccessStatement(node)) return statement;
   if (StatementPtr statement = MaintenanceStatement(node)) return statement;
   const auto* missing = std::ranges::find(kMissingStatements, node->type,

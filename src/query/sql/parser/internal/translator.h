@@ -173,6 +173,9 @@ class Translator {
   ast::StatementPtr Define(const ::DefineStmt& node);
   ast::StatementPtr CreateAggregate(const ::DefineStmt& node);
   ast::StatementPtr CreateStatistics(const ::CreateStatsStmt& node);
+  // Rules, text search and ALTER EXTENSION. Null: it is another statement.
+  ast::StatementPtr ExtendingStatement(const Node* node);
+  ast::StatementPtr TextSearch(const Node* node);
   ast::StatementPtr Publication(const Node* node);   // translate_publication.cc
   ast::StatementPtr Subscription(const Node* node);  // translate_subscription.cc
   ast::StatementPtr CreateTrigger(const ::CreateTrigStmt& node);
