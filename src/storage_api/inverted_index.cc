@@ -50,6 +50,26 @@ constexpr NamedOperator kOperators[] = {
     {EntryClass::kTrigrams, "%", EntryOperator::kIsSimilar, "%"},
     {EntryClass::kTrigrams, "%>", EntryOperator::kHasSimilarWord, "<%"},
     {EntryClass::kTrigrams, "%>>", EntryOperator::kHasSimilarWholeWords, "<<%"},
+    {EntryClass::kTrigrams, "<->", EntryOperator::kIsNear, "<->"},
+    {EntryClass::kRange, "=", EntryOperator::kEqual, "="},
+    {EntryClass::kRange, "@>", EntryOperator::kContains, "<@"},
+    {EntryClass::kRange, "<@", EntryOperator::kContainedIn, "@>"},
+    {EntryClass::kRange, "&&", EntryOperator::kOverlaps, "&&"},
+    {EntryClass::kRange, "-|-", EntryOperator::kTouches, "-|-"},
+    {EntryClass::kRange, "<<", EntryOperator::kIsLeft, ">>"},
+    {EntryClass::kRange, ">>", EntryOperator::kIsRight, "<<"},
+    {EntryClass::kShape, "~=", EntryOperator::kEqual, "~="},
+    {EntryClass::kShape, "@>", EntryOperator::kContains, "<@"},
+    {EntryClass::kShape, "<@", EntryOperator::kContainedIn, "@>"},
+    {EntryClass::kShape, "&&", EntryOperator::kOverlaps, "&&"},
+    {EntryClass::kShape, "<->", EntryOperator::kIsNear, "<->"},
+    {EntryClass::kNetwork, "=", EntryOperator::kEqual, "="},
+    {EntryClass::kNetwork, ">>", EntryOperator::kContains, "<<"},
+    {EntryClass::kNetwork, ">>=", EntryOperator::kContains, "<<="},
+    {EntryClass::kNetwork, "<<", EntryOperator::kContainedIn, ">>"},
+    {EntryClass::kNetwork, "<<=", EntryOperator::kContainedIn, ">>="},
+    {EntryClass::kNetwork, "&&", EntryOperator::kOverlaps, "&&"},
+
 };
 
 std::string ValueWord(uint8_t number, std::string_view key) {
@@ -208,6 +228,11 @@ Status AppendWords(const EntryPart& part, const Vector& values, size_t row,
       return Status::Ok();
     case EntryClass::kHstore:
       return AppendHstoreWords(part, values.View(row), words);
+    case EntryClass::kRange:
+    case EntryClass::kShape:
+    case EntryClass::kNetwork:
+      words->push_back(MakeCellWord(part, values.View(row)));
+      return Status::Ok();
     case EntryClass::kLexemes:
       AppendLexemeWords(part, values.View(row), words);
       return Status::Ok();
@@ -216,7 +241,7 @@ Status AppendWords(const EntryPart& part, const Vector& values, size_t row,
 }
 
 Result<EntryQuery> MakeEntryQuery(const EntryPart& part, EntryOperator op, const Value& argument,
-                                  double similarity_min) {
+                                  double threshold) {
   if (argument.is_null()) return FindAny({});  // The operators are strict.
   switch (part.part.entry_class) {
     case EntryClass::kValue:
@@ -227,9 +252,19 @@ Result<EntryQuery> MakeEntryQuery(const EntryPart& part, EntryOperator op, const
     case EntryClass::kJsonbPaths:
       return MakeJsonbQuery(part, op, argument);
     case EntryClass::kTrigrams:
-      return MakeTextQuery(part, op, argument.bytes(), similarity_min);
+      if (op == EntryOperator::kIsNear) {
+        constexpr double kRounding = 1e-5;  // Distances are float4.
+        threshold = 1 - threshold - kRounding;
+        op = EntryOperator::kIsSimilar;
+        if (!(threshold > 0)) return EntryQuery();
+      }
+      return MakeTextQuery(part, op, argument.bytes(), threshold);
     case EntryClass::kHstore:
       return MakeHstoreQuery(part, op, argument);
+    case EntryClass::kRange:
+    case EntryClass::kShape:
+    case EntryClass::kNetwork:
+      return MakeCellQuery(part, op, argument, threshold);
     case EntryClass::kLexemes:
       return MakeLexemeQuery(part, argument.bytes());
   }

@@ -55,10 +55,9 @@ enum class EntryOperator : uint8_t {
   kHasSimilarWord,        // %>
   kHasSimilarWholeWords,  // %>>
   kMatchesQuery,          // @@ of a tsvector
+  kTouches,               // -|-
   kIsLeft,                // <<
   kIsRight,               // >>
-  kIsBelow,               // <<|
-  kIsAbove,               // |>>
   kIsNear,                // <-> is at most the threshold.
 };
 // The operator of this name, for values of the class on the left or on the right. None: the index

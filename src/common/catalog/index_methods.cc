@@ -12,6 +12,7 @@ using Exclusion = IndexMethod::Exclusion;
 
 // Entries are written with their rows, so that there is no list of pending ones.
 constexpr IndexOption kGinOptions[] = {{"fastupdate"}, {"gin_pending_list_limit"}};
+constexpr IndexOption kGistOptions[] = {{"fillfactor"}, {"buffering"}};
 constexpr IndexOption kHnswOptions[] = {{"m", 2, 100}, {"ef_construction", 4, 1000}};
 constexpr IndexOption kIvfflatOptions[] = {{"lists", 1, 32768}};
 
@@ -29,12 +30,13 @@ constexpr IndexMethod kMethods[] = {
      .oid = 405,
      .has_nondeterministic_collations = true,
      .exclusion = Exclusion::kEquality},
-    // Ranges are found by their bounds, and the types of btree_gist by value.
+    // Exclusion constraints, ltree and the types of btree_gist. MethodOf has the other form.
     {.name = "gist",
      .oid = 783,
      .class_extension = "btree_gist",
      .is_clustering = true,
      .has_many_columns = true,
+     .has_included_columns = true,
      .exclusion = Exclusion::kAny},
     {.name = "gin",
      .oid = 2742,
@@ -70,7 +72,14 @@ std::span<const IndexMethod> IndexMethods() { return kMethods; }
 const IndexMethod& MethodOf(const Index& index) {
   const IndexMethod* const method = FindIndexMethod(index.method);
   HELIOS_CHECK(method != nullptr);  // Statements and records with others are refused.
-  return *method;
+  if (!index.has_cells) return *method;
+  static const IndexMethod inverted_gist = [] {
+    IndexMethod gist = *FindIndexMethod("gist");
+    gist.kind = IndexKind::kInverted;
+    gist.options = kGistOptions;
+    return gist;
+  }();
+  return inverted_gist;
 }
 
 bool ArePartialNullsDistinct(const Index& index) {

@@ -20,6 +20,16 @@ constexpr EntryOpclass kOpclasses[] = {
     {10073, "tsvector_ops", t::kTsvector, EntryClass::kLexemes, true, ""},
     {11200, "gin_trgm_ops", t::kText, EntryClass::kTrigrams, false, "pg_trgm"},
     {11201, "gin_hstore_ops", t::kHstore, EntryClass::kHstore, true, "hstore"},
+    {10079, "range_ops", t::kAnyRange, EntryClass::kRange, true, "", "gist"},
+    {10083, "multirange_ops", t::kAnyMultirange, EntryClass::kRange, true, "", "gist"},
+    {10060, "box_ops", t::kBox, EntryClass::kShape, true, "", "gist"},
+    {10061, "point_ops", t::kPoint, EntryClass::kShape, true, "", "gist"},
+    {10062, "poly_ops", t::kPolygon, EntryClass::kShape, true, "", "gist"},
+    {10063, "circle_ops", t::kCircle, EntryClass::kShape, true, "", "gist"},
+    {10072, "tsvector_ops", t::kTsvector, EntryClass::kLexemes, true, "", "gist"},
+    {10017, "inet_ops", t::kInet, EntryClass::kNetwork, false, "", "gist"},
+    {11202, "gist_trgm_ops", t::kText, EntryClass::kTrigrams, false, "pg_trgm", "gist"},
+    {11203, "gist_hstore_ops", t::kHstore, EntryClass::kHstore, true, "hstore", "gist"},
     {11210, "int2_ops", t::kInt2, EntryClass::kValue, true, "btree_gin"},
     {11211, "int4_ops", t::kInt4, EntryClass::kValue, true, "btree_gin"},
     {11212, "int8_ops", t::kInt8, EntryClass::kValue, true, "btree_gin"},
@@ -70,10 +80,10 @@ Status WrongType(std::string_view name, SqlType type, const TypeLookup& lookup) 
                FormatType({type.oid, -1}, &lookup));
 }
 
-Status NoDefault(SqlType type, const TypeLookup& lookup) {
+Status NoDefault(std::string_view method, SqlType type, const TypeLookup& lookup) {
   return Error(ErrorCode::kUndefinedObject)
-      .Message("data type {} has no default operator class for access method \"gin\"",
-               FormatType({type.oid, -1}, &lookup))
+      .Message("data type {} has no default operator class for access method \"{}\"",
+               FormatType({type.oid, -1}, &lookup), method)
       .Hint("{}", kNoDefaultHint);
 }
 
@@ -81,9 +91,10 @@ Status NoDefault(SqlType type, const TypeLookup& lookup) {
 
 std::span<const EntryOpclass> EntryOpclasses() { return kOpclasses; }
 
-const EntryOpclass* FindEntryOpclass(std::string_view name, Oid type, const TypeLookup* lookup) {
-  const auto is_named = [name](const EntryOpclass& opclass) {
-    return name.empty() ? opclass.is_default : opclass.name == name;
+const EntryOpclass* FindEntryOpclass(std::string_view method, std::string_view name, Oid type,
+                                     const TypeLookup* lookup) {
+  const auto is_named = [&](const EntryOpclass& opclass) {
+    return opclass.method == method && (name.empty() ? opclass.is_default : opclass.name == name);
   };
   for (const EntryOpclass& opclass : kOpclasses) {
     if (is_named(opclass) && opclass.type == type) return &opclass;
@@ -91,33 +102,38 @@ const EntryOpclass* FindEntryOpclass(std::string_view name, Oid type, const Type
   for (const EntryOpclass& opclass : kOpclasses) {
     if (is_named(opclass) && expr::IsBinaryCoercible(type, opclass.type, lookup)) return &opclass;
   }
-  return nullptr;
+  if (method == "gin" || !name.empty()) return nullptr;
+  // Beside a column that gist searches, btree_gist does what btree_gin does.
+  static constexpr EntryOpclass kOrdinary = {
+      11204, "", t::kAnyElement, EntryClass::kValue, true, "btree_gist", "gist"};
+  const EntryOpclass* const of_gin = FindEntryOpclass("gin", "", type, lookup);
+  return of_gin != nullptr && of_gin->entry_class == EntryClass::kValue ? &kOrdinary : nullptr;
 }
 
-Result<std::string> ResolveEntryOpclass(const ast::NameList& written, SqlType column,
-                                        const catalog::CatalogTypeLookup& lookup) {
+Result<std::string> ResolveEntryOpclass(std::string_view method, const ast::NameList& written,
+                                        SqlType column, const catalog::CatalogTypeLookup& lookup) {
   const Oid type = plan::WithoutDomains(column, lookup).oid;
   const std::string name = written.empty() ? "" : written.back();
-  const EntryOpclass* const found = FindEntryOpclass(name, type, &lookup);
+  const EntryOpclass* const found = FindEntryOpclass(method, name, type, &lookup);
   if (found != nullptr && IsVisible(*found, written, lookup)) {
-    return found == FindEntryOpclass("", type, &lookup) ? "" : name;
+    return found == FindEntryOpclass(method, "", type, &lookup) ? "" : name;
   }
-  if (written.empty()) return NoDefault(column, lookup);
+  if (written.empty()) return NoDefault(method, column, lookup);
   for (const EntryOpclass& opclass : kOpclasses) {
-    if (opclass.name == name && IsVisible(opclass, written, lookup)) {
+    if (opclass.name == name && opclass.method == method && IsVisible(opclass, written, lookup)) {
       return WrongType(name, column, lookup);
     }
   }
   return Error(ErrorCode::kUndefinedObject)
-      .Message("operator class \"{}\" does not exist for access method \"gin\"", name);
+      .Message("operator class \"{}\" does not exist for access method \"{}\"", name, method);
 }
 
 Status CheckInvertedIndex(const catalog::Index& index, const catalog::CatalogTypeLookup& lookup) {
   for (const catalog::IndexKey& key : index.keys) {
     const Oid type = plan::WithoutDomains(key.type, lookup).oid;
-    const EntryOpclass* const opclass = FindEntryOpclass(key.opclass, type, &lookup);
+    const EntryOpclass* const opclass = FindEntryOpclass(index.method, key.opclass, type, &lookup);
     if (opclass != nullptr && IsVisible(*opclass, {}, lookup)) continue;
-    return key.opclass.empty() ? NoDefault(key.type, lookup)
+    return key.opclass.empty() ? NoDefault(index.method, key.type, lookup)
                                : WrongType(key.opclass, key.type, lookup);
   }
   for (const auto& [name, value] : index.options) {

@@ -40,6 +40,11 @@ void AppendLexemeWords(const EntryPart& part, std::string_view tsvector,
                        std::vector<std::string>* words);
 EntryQuery MakeLexemeQuery(const EntryPart& part, std::string_view tsquery);
 
+// Of ranges, shapes and networks.
+std::string MakeCellWord(const EntryPart& part, std::string_view value);
+EntryQuery MakeCellQuery(const EntryPart& part, EntryOperator op, const Value& argument,
+                         double distance_max);
+
 void AppendTextWords(const EntryPart& part, std::string_view text, std::vector<std::string>* words);
 EntryQuery MakeTextQuery(const EntryPart& part, EntryOperator op, std::string_view argument,
                          double similarity_min);

@@ -161,7 +161,7 @@ std::string OpclassText(const catalog::Index& index, const catalog::IndexKey& ke
   const catalog::IndexMethod& method = catalog::MethodOf(index);
   if (method.kind == catalog::IndexKind::kInverted) {
     const sql::EntryOpclass* const opclass =
-        sql::FindEntryOpclass(key.opclass, type.oid, &catalog.Lookup());
+        sql::FindEntryOpclass(index.method, key.opclass, type.oid, &catalog.Lookup());
     if (opclass != nullptr) brought_by = opclass->extension;
   } else if (method.is_vector()) {
     const catalog::VectorOpclass* opclass =

@@ -65,6 +65,7 @@ void AddClassesByOrder(const catalog::Snapshot& snapshot, Oid method, SystemRowB
 
 void AddClassesOfWords(const catalog::Snapshot& snapshot, Oid method, SystemRowBuilder& rows) {
   for (const sql::EntryOpclass& opclass : sql::EntryOpclasses()) {
+    if (catalog::FindIndexMethod(opclass.method)->oid != method) continue;
     const catalog::Extension* extension = snapshot.FindExtension(opclass.extension);
     if (!opclass.extension.empty() && extension == nullptr) continue;
     const Oid schema = extension == nullptr ? catalog::kPgCatalogSchema : extension->schema;
@@ -109,9 +110,7 @@ Status FillPgOpclass(SessionCatalog& catalog, SystemRowBuilder& rows) {
   ForEachMethod(*snapshot,
                 [&](const catalog::IndexMethod& method, const catalog::Extension* extension) {
                   if (method.is_ordered) AddClassesByOrder(*snapshot, method.oid, rows);
-                  if (method.kind == catalog::IndexKind::kInverted) {
-                    AddClassesOfWords(*snapshot, method.oid, rows);
-                  }
+                  AddClassesOfWords(*snapshot, method.oid, rows);
                   if (method.is_vector()) AddClassesOfVectors(method, extension->schema, rows);
                 });
   return Status::Ok();

@@ -51,7 +51,7 @@ void AddIndex(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
         catalog::FindVectorOpclass(method, key.opclass, key.type.oid);
     const sql::EntryOpclass* const entries =
         method.kind == catalog::IndexKind::kInverted
-            ? sql::FindEntryOpclass(key.opclass, key.type.oid, nullptr)
+            ? sql::FindEntryOpclass(index.method, key.opclass, key.type.oid, nullptr)
             : nullptr;
     classes.push_back(vector != nullptr    ? vector->oid
                       : entries != nullptr ? entries->oid

@@ -176,11 +176,11 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
     key.type = bound.expr->type;
     *name = NameOfPart(*element.expr);
   }
-  if (!method.class_extension.empty()) HELIOS_TRY(CheckGistKey(catalog_, key.type));
   const bool is_inverted = method.kind == catalog::IndexKind::kInverted;
+  if (!is_inverted && !method.class_extension.empty()) HELIOS_TRY(CheckGistKey(catalog_, key.type));
   if (is_inverted) {
-    HELIOS_TRY(key.opclass,
-               sql::ResolveEntryOpclass(element.op_class, key.type, catalog_.Lookup()));
+    HELIOS_TRY(key.opclass, sql::ResolveEntryOpclass(method.name, element.op_class, key.type,
+                                                     catalog_.Lookup()));
   } else if (!method.is_vector() && (HasNoKeys(key.type, catalog_.Lookup()) ||
                                      (expr::LessOperator(key.type.oid) == nullptr &&
                                       editor_.current().FindUserType(key.type.oid) == nullptr))) {
@@ -226,6 +226,25 @@ Result<catalog::Definition> TableBuilder::BindPredicate(const ast::Expr& predica
   return std::move(bound.sql);
 }
 
+bool TableBuilder::NeedsCells(const IndexSpec& spec) {
+  if (spec.like != nullptr) return spec.like->has_cells;
+  if (spec.method != "gist" || spec.excludes) return false;
+  catalog::Index inverted;
+  inverted.method = spec.method;
+  inverted.has_cells = true;
+  bool searches = false;
+  for (const ast::IndexElement* element : spec.elements) {
+    std::string name;
+    const auto key = MakeIndexKey(*element, catalog::MethodOf(inverted), &name);
+    if (!key.ok()) return false;
+    const Oid type = sql::plan::WithoutDomains(key->type, catalog_.Lookup()).oid;
+    searches |=
+        sql::FindEntryOpclass(spec.method, key->opclass, type, &catalog_.Lookup())->entry_class !=
+        hidb::EntryClass::kValue;
+  }
+  return searches;
+}
+
 Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& spec) {
   auto index = std::make_shared<catalog::Index>();
   HELIOS_TRY(index->oid, catalog_.NewOid());
@@ -237,6 +256,7 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
   index->nulls_distinct = spec.nulls_distinct;
   index->method = spec.method;
   index->options = spec.options;
+  index->has_cells = NeedsCells(spec);
   if (spec.building) index->state = catalog::Index::State::kBuilding;
   std::string about;
   const auto name_part = [&about](std::string_view part) {
@@ -253,7 +273,8 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
     HELIOS_TRY(const int16_t number, ColumnNumber(name, ""));
     key.column = number;
     key.type = table_->FindColumn(number)->type;
-    if (HasNoKeys(key.type, catalog_.Lookup())) return NoOpclass(catalog_, key.type, spec.method);
+    if (spec.like == nullptr && HasNoKeys(key.type, catalog_.Lookup()))
+      return NoOpclass(catalog_, key.type, spec.method);
     index->keys.push_back(std::move(key));
     name_part(name);
   }

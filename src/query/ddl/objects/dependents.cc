@@ -136,8 +136,8 @@ void FindOpclassUses(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
     const bool uses = catalog::MethodOf(index).kind == catalog::IndexKind::kInverted &&
                       std::ranges::any_of(index.keys, [&](const auto& key) {
                         const Oid type = sql::plan::WithoutDomains(key.type, catalog.Lookup()).oid;
-                        const sql::EntryOpclass* const opclass =
-                            sql::FindEntryOpclass(key.opclass, type, &catalog.Lookup());
+                        const sql::EntryOpclass* const opclass = sql::FindEntryOpclass(
+                            index.method, key.opclass, type, &catalog.Lookup());
                         return opclass != nullptr && opclass->extension == extension.name;
                       });
     if (uses) dependents->push_back({oid, "", 0, false, DescribeObject(catalog, index)});
@@ -177,7 +177,7 @@ void FindUsesOfBtreeGist(SessionCatalog& catalog, const catalog::Snapshot& snaps
     if (object->kind() != ObjectKind::kIndex) continue;
     const auto& index = static_cast<const catalog::Index&>(*object);
     const bool uses =
-        !catalog::MethodOf(index).class_extension.empty() &&
+        !catalog::MethodOf(index).class_extension.empty() && !index.has_cells &&
         std::ranges::any_of(index.keys, [&](const auto& key) {
           return !HasOwnGistClass(sql::plan::WithoutDomains(key.type, catalog.Lookup()).oid);
         });

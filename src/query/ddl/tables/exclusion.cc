@@ -109,9 +109,10 @@ Status CheckGistKey(SessionCatalog& catalog, SqlType type) {
   if (base == type_oid::kPoint || base == type_oid::kBox || base == type_oid::kPolygon ||
       base == type_oid::kCircle) {
     return Error(ErrorCode::kFeatureNotSupported)
-        .Message("access method \"gist\" does not support type {}",
-                 FormatType(type, &catalog.Lookup()))
-        .Hint("Queries work without the index: they look at every row.");
+        .Message(
+            "access method \"gist\" does not support type {} in an exclusion constraint or beside "
+            "ltree",
+            FormatType(type, &catalog.Lookup()));
   }
   return Error(ErrorCode::kUndefinedObject)
       .Message("data type {} has no default operator class for access method \"gist\"",

@@ -142,6 +142,8 @@ class TableBuilder {
   Status CheckKeyTypes(const catalog::Table& parent, const catalog::Constraint& key) const;
   // Tells the referenced table of the constraint.
   Status RegisterReference(Oid parent);
+  // Whether it is a GiST index that searches by more than the order of its values.
+  bool NeedsCells(const IndexSpec& spec);
   // `name` gets the part that an index without a name takes from this element.
   Result<catalog::IndexKey> MakeIndexKey(const sql::ast::IndexElement& element,
                                          const catalog::IndexMethod& method, std::string* name);

@@ -9,6 +9,7 @@
 #include "query/exec/internal/entry_search.h"
 #include "query/exec/internal/exact_search.h"
 #include "query/exec/internal/join_keys.h"
+#include "query/exec/internal/nearest_search.h"
 #include "query/exec/internal/newer_state.h"
 #include "query/exec/internal/parallel.h"
 #include "query/exec/internal/top_rows.h"
@@ -249,28 +250,9 @@ class ScanOperator : public Operator {
     return Status::Ok();
   }
 
-  // By the vector index. Where it has no distances to the vector, all rows come: they are equally
-  // far, or the sort says what is wrong.
   Status OpenNearest() {
-    HELIOS_TRY(const Value vector, expr::EvaluateConstant(*scan_.nearest->vector, query_.eval));
-    HELIOS_TRY(const Value rows, expr::EvaluateConstant(*scan_.nearest->first_rows, query_.eval));
     hidb::ScanRequest request = MakeRequest();
-    if (vector.is_null() || !hidb::HasDistances(*scan_.index->vector, vector.bytes())) {
-      request.index = nullptr;
-      request.ranges.emplace_back();
-    } else {
-      hidb::Nearest& nearest = request.nearest.emplace();
-      nearest.vector = vector.bytes();
-      nearest.options = query_.context.nearest;
-      const int64_t first_rows = rows.is_null() ? int64_t{kVectorRowsMax} : rows.As<int64_t>();
-      nearest.options.first_rows = static_cast<uint64_t>(std::max<int64_t>(first_rows, 0)) +
-                                   (scan_.nearest->with_next ? 1 : 0);
-      if (scan_.nearest->distance_max != nullptr) {
-        HELIOS_TRY(const Value most,
-                   expr::EvaluateConstant(*scan_.nearest->distance_max, query_.eval));
-        if (!most.is_null()) nearest.options.distance_max = most.As<double>();
-      }
-    }
+    HELIOS_TRY(AimAtNearest(query_, scan_, &request));
     HELIOS_TRY(stream_, query_.context.storage->Scan(std::move(request)));
     return Status::Ok();
   }

@@ -85,6 +85,9 @@ struct ScanNode : Node {
     expr::ExprPtr first_rows;    // How many are surely wanted (bigint); NULL: all.
     bool with_next = false;      // One more, which tells whether the last of them has equals.
     expr::ExprPtr distance_max;  // Farther rows do not pass the filter (float8); null: no bound.
+    // Over the output columns. Not null: the index is inverted. It gives the nearest `first_rows`
+    // and some others, in any order.
+    expr::ExprPtr distance;
     // For EXPLAIN: what the index is on, and the operator that gives the distance.
     std::string indexed;
     std::string distance_operator;

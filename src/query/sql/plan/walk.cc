@@ -158,6 +158,7 @@ class ExprLister {
       One(scan.nearest->vector);
       One(scan.nearest->first_rows);
       One(scan.nearest->distance_max);
+      One(scan.nearest->distance);
     }
     Bounds(scan.bounds);
     Bounds(scan.skip_bounds);

@@ -106,7 +106,7 @@ std::shared_ptr<const hidb::IndexLayout> BuildIndexLayout(const catalog::Index& 
     part.nulls_first = key.nulls_first;
     if (layout->inverted) {
       const EntryOpclass* const opclass =
-          FindEntryOpclass(key.opclass, part.type.oid, context.lookup);
+          FindEntryOpclass(index.method, key.opclass, part.type.oid, context.lookup);
       HELIOS_CHECK(opclass != nullptr);  // It was made with this one.
       part.entry_class = opclass->entry_class;
     }

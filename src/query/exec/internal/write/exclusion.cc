@@ -16,6 +16,7 @@
 #include "common/types/range.h"
 #include "query/exec/chunk_buffer.h"
 #include "query/exec/internal/scan.h"
+#include "query/exec/internal/write/extent_locks.h"
 #include "query/sql/plan/exclusion.h"
 #include "query/sql/plan/read_columns.h"
 #include "storage_api/storage_service.h"
@@ -172,16 +173,23 @@ Status LockExclusion(RowLocker* locker, const IndexEncoder& index,
                      const std::function<bool(size_t)>& is_wanted) {
   const ExclusionLayout* const layout = plan::ExclusionOf(index.target());
   if (layout == nullptr) return Status::Ok();
-  std::vector<std::string> locks;
+  // Many rows lock all ranges, since each range takes about a hundred locks.
+  constexpr size_t kRangedRowsMax = 32;
+  const bool is_ranged =
+      layout->last == ExclusionLayout::Last::kOverlaps && entries.parts.size() <= kRangedRowsMax;
+  const Oid type = layout->parts.back().type.oid;
+  const int64_t unit = type == type_oid::kTsRange || type == type_oid::kTstzRange ? 1'000'000 : 1;
+  ExtentLocks locks;
   for (size_t row = 0; row < entries.parts.size(); ++row) {
     if (!is_wanted(row) || !CanExclude(*layout, entries, row)) continue;
     // Never empty, also where nothing is compared with =.
-    std::string& lock = locks.emplace_back(1, '\0');
-    HELIOS_TRY(AppendEqualParts(*layout, entries.values, row, &lock));
+    std::string line(1, '\0');
+    HELIOS_TRY(AppendEqualParts(*layout, entries.values, row, &line));
+    const auto extent =
+        is_ranged ? ExtentOfRanges(entries.values.columns().back().View(row), unit) : std::nullopt;
+    locks.Add(line, extent.value_or(Extent()));
   }
-  std::ranges::sort(locks);
-  locks.erase(std::unique(locks.begin(), locks.end()), locks.end());
-  return locker->LockNew(layout->space, locks);
+  return locks.Take(locker, layout->space);
 }
 
 Status CheckExclusion(QueryState& query, const plan::WriteTarget& target,

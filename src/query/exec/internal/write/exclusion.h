@@ -11,7 +11,7 @@ namespace helios::exec {
 
 // What TableWriter keeps true of exclusion constraints. All of it does nothing for an index without
 // one. Rows that exclude each other share the values that are compared with =, so whoever adds or
-// takes away a row first locks those.
+// takes away a row first locks those, and under them its range.
 
 // Locks what `is_wanted` says of the rows in `entries`.
 Status LockExclusion(RowLocker* locker, const IndexEncoder& index,

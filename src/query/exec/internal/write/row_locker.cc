@@ -51,12 +51,15 @@ Result<bool> RowLocker::LockTable(hidb::TableLockMode mode) {
   return true;
 }
 
-Status RowLocker::LockNew(hidb::SpaceId space, std::span<const std::string> keys) {
+Status RowLocker::LockNew(hidb::SpaceId space, std::span<const std::string> keys,
+                          hidb::RowLockMode mode) {
   if (keys.empty()) return Status::Ok();
   constexpr auto kTableMode = hidb::TableLockMode::kShareRowExclusive;
-  HELIOS_TRY(bool is_covered, Escalate(keys.size(), kTableMode));
+  HELIOS_TRY(bool is_covered,
+             Escalate(mode == hidb::RowLockMode::kUpdate ? keys.size() : 0, kTableMode));
   if (is_covered) return Status::Ok();
   hidb::RowLockRequest request = Request(space, keys);
+  request.mode = mode;
   request.snapshot = kTimestampMax;
   Status status = query_.context.storage->LockRows(request).status();
   if (!status.Is(ErrorCode::kOutOfMemory)) return status;

@@ -30,7 +30,8 @@ class RowLocker {
 
   // Keys that the statement adds: of rows, or in `space`, of a unique index's entries. Against
   // other writers; whoever only locks rows that are there is not in the way.
-  Status LockNew(hidb::SpaceId space, std::span<const std::string> keys);
+  Status LockNew(hidb::SpaceId space, std::span<const std::string> keys,
+                 hidb::RowLockMode mode = hidb::RowLockMode::kUpdate);
   // The same for keys of which storage says whether they are free
   // (hidb::StorageService::ClaimKeys).
   Result<hidb::TakenKeys> Claim(std::span<const hidb::KeyClaim> claims, const hidb::ReadView& view);

@@ -9,6 +9,7 @@
 #include "query/sql/optimizer/internal/cost_model.h"
 #include "query/sql/optimizer/internal/passes.h"
 #include "query/sql/plan/walk.h"
+#include "storage_api/inverted_index.h"
 
 namespace helios::sql::optimizer {
 namespace {
@@ -30,6 +31,23 @@ const expr::ScalarFunction* DistanceOf(const catalog::VectorOpclass& opclass) {
 bool MayLackRows(const catalog::Table& table, const catalog::Index& index) {
   const catalog::Column* const column = table.FindColumn(index.keys[0].column);
   return column == nullptr || !column->not_null;
+}
+
+// Whether nothing between the two drops rows.
+bool GivesAllRows(const plan::Node& above, const plan::ScanNode& scan) {
+  const plan::Node& node = *above.children[0];
+  return &node == &scan || ((node.kind == NodeKind::kProject || node.kind == NodeKind::kSort) &&
+                            GivesAllRows(node, scan));
+}
+
+bool AnswersDistance(const catalog::Index& index, const hidb::IndexLayout& layout,
+                     const expr::FunctionExpr& key) {
+  if (index.has_cells)
+    return key.function->oid < kFirstUserOid &&
+           hidb::FindEntryOperator(layout.parts[0].entry_class, key.operator_name, true) ==
+               hidb::EntryOperator::kIsNear;
+  return key.function == DistanceOf(*catalog::FindVectorOpclass(
+                             catalog::MethodOf(index), index.keys[0].opclass, layout.vector->type));
 }
 
 class VectorOrder {
@@ -74,8 +92,10 @@ class VectorOrder {
     for (const Oid oid : table->indexes) {
       const catalog::Index* index = context_.planner.snapshot->FindIndex(oid);
       if (index == nullptr || (first.nulls_first && MayLackRows(*table, *index))) continue;
+      if (index->has_cells && (first.nulls_first || !GivesAllRows(limit, *scan))) continue;
       if (!TryIndex(*table, *index, *key, scan)) continue;
       scan->nearest->first_rows = std::move(rows);
+      if (index->has_cells) return;
       scan->nearest->with_next = sort.keys.size() > 1;
       sort.first_key_ascends = true;
       for (plan::JoinNode* join : joins) join->keeps_order = true;
@@ -116,7 +136,7 @@ class VectorOrder {
 
   bool TryIndex(const catalog::Table& table, const catalog::Index& index, const expr::Expr& key,
                 plan::ScanNode* scan) {
-    if (!catalog::MethodOf(index).is_vector() || index.storage_id == 0 ||
+    if (!(catalog::MethodOf(index).is_vector() || index.has_cells) || index.storage_id == 0 ||
         index.state != catalog::Index::State::kReady) {
       return false;
     }
@@ -124,9 +144,8 @@ class VectorOrder {
     if (scan->filter != nullptr) conjuncts = plan::SplitAnd(scan->filter->Clone());
     if (!paths_.PredicateHolds(index, table, *scan, conjuncts)) return false;
     auto layout = BuildIndexLayout(index, table, context_.planner);
-    const catalog::VectorOpclass* const opclass = catalog::FindVectorOpclass(
-        catalog::MethodOf(index), index.keys[0].opclass, layout->vector->type);
-    if (As<expr::FunctionExpr>(key).function != DistanceOf(*opclass)) return false;
+    const auto& call = As<expr::FunctionExpr>(key);
+    if (!AnswersDistance(index, *layout, call)) return false;
     for (const size_t side : {0, 1}) {
       const ExprPtr& value = key.children[1 - side];
       if (!IsIndexed(table, index, *scan, *key.children[side]) ||
@@ -137,7 +156,13 @@ class VectorOrder {
       scan->ordered = true;
       scan->nearest = plan::ScanNode::Nearest();
       scan->nearest->vector = value->Clone();
-      scan->nearest->distance_operator = opclass->distance_operator;
+      scan->nearest->distance_operator =
+          index.has_cells
+              ? "<->"
+              : catalog::FindVectorOpclass(catalog::MethodOf(index), index.keys[0].opclass,
+                                           scan->index->vector->type)
+                    ->distance_operator;
+      if (index.has_cells) scan->nearest->distance = key.Clone();
       scan->nearest->distance_max = FarthestOf(*scan, key);
       const catalog::IndexKey& part = index.keys[0];
       scan->nearest->indexed = part.column == 0 ? "(" + part.expression_sql.text + ")"
@@ -172,6 +197,9 @@ class VectorOrder {
       const ExprPtr indexed = paths_.IndexExpression(table, index, key, scan);
       return indexed != nullptr && expr::Equal(*indexed, part);
     }
+    if (index.has_cells && part.kind == ExprKind::kCast &&
+        As<expr::CastExpr>(part).method == expr::CastExpr::Method::kBinary)
+      return IsIndexed(table, index, scan, *part.children[0]);
     if (part.kind != ExprKind::kColumn) return false;
     for (size_t i = 0; i < scan.columns.size(); ++i) {
       if (scan.ids[i] != As<expr::ColumnExpr>(part).index) continue;

@@ -50,8 +50,9 @@ bool IsRange(std::string_view op) { return op == "<" || op == "<=" || op == ">" 
 
 // Operators that ask what an array, a document or a text has in it.
 bool IsSearch(std::string_view op) {
-  constexpr std::string_view kSearches[] = {"@>", "<@", "&&", "?",  "?|",  "?&", "@?",
-                                            "@@", "%",  "<%", "%>", "<<%", "%>>"};
+  constexpr std::string_view kSearches[] = {"@>",  "<@", "&&",  "?",  "?|",  "?&",  "@?",
+                                            "@@",  "%",  "<%",  "%>", "<<%", "%>>", "<<",
+                                            "<<=", ">>", ">>=", "~=", "-|-"};
   return std::ranges::find(kSearches, op) != std::end(kSearches);
 }
 
