@@ -11,6 +11,8 @@ namespace {
 constexpr Oid kUcsBasicCollation = 13800;
 constexpr Oid kCUtf8Collation = 13801;
 constexpr Oid kFirstIcuCollation = 13810;
+constexpr Oid kPgCUtf8Collation = 15900;
+constexpr Oid kUnicodeCollation = 15901;
 
 constexpr std::string_view kIcuLocales =
 #include "common/catalog/internal/icu_locales.def"
@@ -62,6 +64,8 @@ std::vector<Collation> MakeAllPredefined() {
     all.push_back(MakePredefined(oid++, own.name, 'i', own.locale));
     all.back().deterministic = false;
   }
+  all.push_back(MakePredefined(kPgCUtf8Collation, "pg_c_utf8", 'c', "C.utf8"));
+  all.push_back(MakePredefined(kUnicodeCollation, "unicode", 'i', "und"));
   return all;
 }
 
@@ -103,6 +107,20 @@ const Collation* FindCollation(const Snapshot& snapshot, Oid schema, std::string
     if (collation->schema == schema && collation->name == name) return collation;
   }
   return nullptr;
+}
+
+bool HasLinguisticLocale(const Snapshot& snapshot) {
+  const Database* const database = snapshot.FindDatabase(snapshot.database());
+  return database != nullptr && !database->locale.empty();
+}
+
+const Collation* FindOrder(const Snapshot& snapshot, Oid oid) {
+  if (oid != kDefaultCollation || !HasLinguisticLocale(snapshot))
+    return FindCollation(snapshot, oid);
+  const std::span<const Collation> all = PredefinedCollations();
+  const auto found = std::ranges::find(all, snapshot.FindDatabase(snapshot.database())->locale,
+                                       &Collation::locale);
+  return found == all.end() ? nullptr : &*found;
 }
 
 Oid CollationOf(const Snapshot& snapshot, Oid type) {

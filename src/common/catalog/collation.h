@@ -40,6 +40,10 @@ std::vector<const Collation*> CollationsOfUsers(const Snapshot& snapshot);
 const Collation* FindCollation(const Snapshot& snapshot, Oid oid);
 const Collation* FindCollation(const Snapshot& snapshot, Oid schema, std::string_view name);
 
+// The same by OID, but for the default collation that of the database's locale.
+const Collation* FindOrder(const Snapshot& snapshot, Oid oid);
+bool HasLinguisticLocale(const Snapshot& snapshot);
+
 // The collation of values: kInvalidOid when their type has none.
 Oid CollationOf(const Snapshot& snapshot, Oid type);
 Oid CollationOf(const Snapshot& snapshot, const Column& column);

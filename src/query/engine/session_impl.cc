@@ -158,6 +158,12 @@ Status SessionImpl::Open() {
   HELIOS_TRY(CheckConnectionLimits(core, *user, *database, options.replaced_process_id));
   Settings& settings = state_.settings();
   settings.FollowServer(*core.options.settings);
+  if (!database->locale.empty()) {
+    TakeDefaults(
+        database->name,
+        {{"lc_collate", LocaleOf(*database).collate}, {"lc_ctype", LocaleOf(*database).ctype}},
+        &settings);
+  }
   login_role_ = user->oid;
   login_defaults_ = DefaultsOfLogin(*snapshot, *user, *database);
   for (const auto& [owner, values] : login_defaults_) TakeDefaults(owner, values, &settings);

@@ -10,6 +10,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_usage.h"
 #include "query/session/access/server_files.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/session/snapshot_catalog.h"
 #include "query/sql/plan/write_nodes.h"
 
@@ -181,6 +182,8 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
     const UnboundedScope scope;
     return storage.EstimateRows(space);
   };
+  context.settings.postgresql_version = IsVersion18(settings) ? 18 : 15;
+  context.settings.is_replica = settings.Raw("session_replication_role") == "replica";
   context.settings.enable_hashjoin = settings.Bool("enable_hashjoin");
   context.settings.enable_nestloop_index = settings.Bool("enable_nestloop");
   context.settings.enable_seqscan = settings.Bool("enable_seqscan");

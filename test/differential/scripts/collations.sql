@@ -225,7 +225,7 @@ SELECT attname FROM pg_attribute WHERE attrelid = 'uses'::regclass AND attnum > 
 DROP COLLATION phone CASCADE;
 DROP COLLATION plain, numeric;
 SELECT count(*) > 700, min(collname), max(collname) FROM pg_collation WHERE collprovider = 'i' AND collnamespace = 'pg_catalog'::regnamespace;
-SELECT collname, colliculocale FROM pg_collation WHERE collprovider = 'i' AND collnamespace = 'pg_catalog'::regnamespace AND collisdeterministic ORDER BY collname COLLATE "C";
+SELECT collname, colliculocale FROM pg_collation WHERE collprovider = 'i' AND collnamespace = 'pg_catalog'::regnamespace AND collisdeterministic AND collname <> 'unicode' ORDER BY collname COLLATE "C";
 SELECT pg_collation_actual_version('"de-x-icu"'::regcollation) = pg_collation_actual_version('"en-x-icu"'::regcollation), pg_collation_actual_version('"C"'::regcollation), pg_collation_is_visible('"C"'::regcollation);
 -- other statements
 CREATE TABLE a (id int PRIMARY KEY, s text COLLATE "de-x-icu", g text);

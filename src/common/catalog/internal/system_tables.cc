@@ -1,5 +1,7 @@
 #include "common/catalog/internal/system_tables.h"
 
+#include <set>
+
 #include "common/base/check.h"
 #include "common/catalog/objects.h"
 
@@ -65,6 +67,41 @@ void MarkKeys(SystemTable* table) {
   }
 }
 
+struct ColumnOf18 {
+  std::string_view table;
+  const char* name;
+  Oid type;
+  int16_t place;
+};
+constexpr ColumnOf18 kColumnsOf18[] = {
+#define HELIOS_COLUMN_OF_18(table, name, type, place) {table, name, type, place},
+#include "common/catalog/internal/system_columns_of_18.def"
+#undef HELIOS_COLUMN_OF_18
+};
+
+// A table has the columns of both versions, those of 15 first.
+void AddColumnsOf18(SystemTable* table) {
+  const size_t count = table->columns.size();
+  std::set<int16_t> taken;
+  std::set<std::string_view> gone;
+  for (const ColumnOf18& column : kColumnsOf18) {
+    if (column.table != table->name) continue;
+    if (column.place == 0) {
+      gone.insert(column.name);
+      continue;
+    }
+    taken.insert(column.place);
+    table->columns.push_back({column.name, {column.type}, 0, column.place});
+  }
+  int16_t next = 1;
+  for (size_t i = 0; i < count; ++i) {
+    SystemColumn& column = table->columns[i];
+    column.place_in_15 = static_cast<int16_t>(i + 1);
+    while (taken.contains(next)) ++next;
+    if (!gone.contains(column.name)) column.place_in_18 = next++;
+  }
+}
+
 // Of a range that PostgreSQL leaves to developers.
 constexpr Oid kSequenceStateOid = 9990;
 
@@ -104,6 +141,7 @@ SystemTableIndex::SystemTableIndex() {
 }
 
 void SystemTableIndex::Add(SystemTable table) {
+  AddColumnsOf18(&table);
   tables_.push_back(std::make_unique<SystemTable>(std::move(table)));
   const SystemTable* added = tables_.back().get();
   all_.push_back(added);
@@ -119,6 +157,7 @@ void SystemTableIndex::Add(SystemTable table) {
   type->type_kind = UserType::TypeKind::kComposite;
   type->relation = added->oid;
   for (const SystemColumn& column : added->columns) {
+    if (column.place_in_15 == 0) continue;
     Column& field = type->fields.emplace_back();
     field.number = static_cast<int16_t>(type->fields.size());
     field.name = column.name;

@@ -62,6 +62,12 @@ Status CurrentSchemas(SessionCall& call) {
   return call.ReturnText(builder.Finish());
 }
 
+Status SystemUser(SessionCall& call) {
+  const SessionOptions& options = call.state.options();
+  if (options.authentication.empty() || options.authentication == "trust") return call.ReturnNull();
+  return call.ReturnText(options.authentication + ":" + options.user);
+}
+
 Status Version(SessionCall& call) {
   return call.ReturnText(
       fmt::format("PostgreSQL {} (HeliosDB {}) on x86_64-pc-linux-gnu, compiled by gcc, 64-bit",
@@ -125,6 +131,7 @@ void AddIdentityFunctions(SessionFunctionTable* table) {
   table->insert({{"current_user", CurrentUser},
                  {"getpgusername", CurrentUser},
                  {"session_user", SessionUser},
+                 {"system_user", SystemUser},
                  {"pg_get_userbyid", GetUserById},
                  {"current_database", CurrentDatabase},
                  {"current_schema", CurrentSchema},

@@ -1,6 +1,7 @@
 // nextval, currval, lastval, setval.
 
 #include "common/catalog/objects.h"
+#include "common/types/array.h"
 #include "dialect/pg/functions/session_call.h"
 #include "query/engine/session_impl.h"
 #include "query/session/access/privileges.h"
@@ -161,6 +162,19 @@ Status SetVal(SessionCall& call) {
   return call.ReturnInt8(value);
 }
 
+Status SequenceData(SessionCall& call) {
+  const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
+  std::optional<hidb::SequenceState> state;
+  if (sequence != nullptr && FindByOid(call, sequence->oid, Mask(Privilege::kSelect)).ok()) {
+    HELIOS_TRY(state,
+               call.state.storage().ReadSequence(sequence->storage_id, OptionsOf(*sequence)));
+  }
+  ArrayBuilder columns(type_oid::kText);
+  columns.AddBytes(state.has_value() ? std::to_string(state->last_value) : "");
+  columns.AddBytes(state.has_value() ? fmt::format("{:d}", state->is_called) : "");
+  return call.ReturnText(columns.Finish());
+}
+
 Status SequenceLastValue(SessionCall& call) {
   const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
   if (sequence == nullptr) return call.ReturnNull();
@@ -181,6 +195,7 @@ void AddSequenceFunctions(SessionFunctionTable* table) {
                  {"currval", CurrVal},
                  {"lastval", LastVal},
                  {"setval", SetVal},
+                 {"pg_get_sequence_data", SequenceData},
                  {"pg_sequence_last_value", SequenceLastValue}});
 }
 

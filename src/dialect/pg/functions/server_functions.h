@@ -11,5 +11,6 @@ void AddServerFileFunctions(SessionFunctionTable* table);
 // pg_stat_reset and its kind.
 void AddCounterFunctions(SessionFunctionTable* table);
 void AddForeignFunctions(SessionFunctionTable* table);
+void AddTypeFunctions(SessionFunctionTable* table);
 
 }  // namespace helios::compute

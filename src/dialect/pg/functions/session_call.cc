@@ -26,6 +26,7 @@ const SessionFunctionTable& Functions() {
     AddServerFileFunctions(&functions);
     AddCounterFunctions(&functions);
     AddForeignFunctions(&functions);
+    AddTypeFunctions(&functions);
     AddBackupFunctions(&functions);
     AddTokenFunctions(&functions);
     AddReplicationFunctions(&functions);

@@ -66,6 +66,7 @@ Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("datname", object->name);
     rows.Set("datdba", object->owner);
     rows.Set("encoding", 6);
+    rows.Set("dathasloginevt", false);
     rows.Set("datlocprovider", 'c');
     const auto& database = static_cast<const catalog::Database&>(*object);
     rows.Set("datistemplate", database.is_template);

@@ -174,6 +174,7 @@ Status FillPgStatisticExt(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("stxnamespace", object->schema);
     rows.Set("stxowner", object->owner);
     rows.Set("stxstattarget", object->target);
+    if (rows.is_version_18 && object->target < 0) rows.SetNull("stxstattarget");
     rows.Set("stxkeys", object->columns);
     rows.Set("stxkind", LettersOf(*object));
     std::string expressions;

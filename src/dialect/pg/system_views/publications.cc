@@ -19,6 +19,7 @@ Status FillPgPublication(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("pubdelete", (publication->actions & Publication::kDelete) != 0);
     rows.Set("pubtruncate", (publication->actions & Publication::kTruncate) != 0);
     rows.Set("pubviaroot", publication->via_root);
+    rows.Set("pubgencols", 'n');
     rows.End();
   }
   return Status::Ok();

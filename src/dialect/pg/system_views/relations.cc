@@ -75,6 +75,7 @@ void AddClass(const catalog::Snapshot& snapshot, const ClassRow& row, SystemRowB
   rows.Set("relkind", row.kind);
   rows.Set("relnatts", row.column_count);
   rows.Set("relchecks", row.check_count);
+  rows.Set("relallfrozen", 0);
   rows.Set("relhasrules", row.has_rules);
   rows.Set("relhastriggers", row.has_triggers);
   rows.Set("relispopulated", row.populated);
@@ -163,6 +164,7 @@ void AddAttribute(const catalog::Snapshot& snapshot, const AttributeRow& row,
   rows.Set("atttypid", row.dropped ? 0 : row.type.oid);
   const int32_t target = row.column == nullptr ? -1 : row.column->statistics_target;
   rows.Set("attstattarget", row.number > 0 ? target : 0);
+  if (rows.is_version_18 && target < 0) rows.SetNull("attstattarget");
   rows.Set("attlen", length);
   rows.Set("attnum", row.number);
   rows.Set("attndims", is_array ? 1 : 0);
@@ -226,7 +228,9 @@ void AddSystemClass(const catalog::Snapshot& snapshot, const catalog::SystemTabl
   row.kind = table.is_view ? 'v' : 'r';
   row.row_type = catalog::RowTypeOf(table.oid);
   row.method = table.is_view ? 0 : kHeapMethod;
-  row.column_count = static_cast<int16_t>(table.columns.size());
+  for (const catalog::SystemColumn& column : table.columns)
+    row.column_count =
+        std::max(row.column_count, rows.is_version_18 ? column.place_in_18 : column.place_in_15);
   row.has_rules = table.is_view;
   AddClass(snapshot, row, rows);
 }
@@ -430,8 +434,9 @@ void AddSystemTableAttributes(const catalog::Snapshot& snapshot, const catalog::
     row.name = column.name;
     row.type = column.type;
     row.not_null = static_cast<size_t>(number) < never_null_count;
-    row.number = ++number;
-    AddAttribute(snapshot, row, rows);
+    ++number;
+    row.number = rows.is_version_18 ? column.place_in_18 : column.place_in_15;
+    if (row.number > 0) AddAttribute(snapshot, row, rows);
   }
   if (!table.is_view) AddSystemAttributes(snapshot, table.oid, rows);
 }

@@ -1,6 +1,7 @@
 // Roles and their members.
 
 #include "dialect/pg/system_views/system_catalog.h"
+#include "query/ddl/objects/object_address.h"
 #include "query/ddl/privileges/role_edit.h"
 #include "query/session/access/password.h"
 #include "query/session/access/predefined_roles.h"
@@ -133,9 +134,11 @@ Status FillPgUser(SessionCatalog& catalog, SystemRowBuilder& rows) {
 
 Status FillPgAuthMembers(SessionCatalog& catalog, SystemRowBuilder& rows) {
   ForEachRole(catalog, [&rows](const catalog::Role& role) {
+    int16_t number = 0;
     for (const Oid parent : role.member_of) {
       bool admin = false;
       for (const Oid other : role.admin_of) admin |= other == parent;
+      rows.Set("oid", DefaultOid(role.oid, ++number));
       rows.Set("roleid", parent);
       rows.Set("member", role.oid);
       rows.Set("grantor", catalog::kBootstrapRole);

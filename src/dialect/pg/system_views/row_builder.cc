@@ -74,8 +74,11 @@ void SystemRowBuilder::CountFromZero() {
 
 // Two names may share a slot: then each evicts the other, and is looked for again.
 int SystemRowBuilder::FindOutput(const char* column, size_t slot) {
-  const auto found = std::ranges::find(table_.columns, column, &catalog::SystemColumn::name);
+  auto found = std::ranges::find(table_.columns, column, &catalog::SystemColumn::name);
   HELIOS_CHECK(found != table_.columns.end());
+  const auto newer =
+      std::ranges::find(found + 1, table_.columns.end(), column, &catalog::SystemColumn::name);
+  if (is_version_18 && newer != table_.columns.end()) found = newer;
   known_[slot] = {column, outputs_[found - table_.columns.begin()]};
   return known_[slot].output;
 }

@@ -45,6 +45,9 @@ class SystemRowBuilder {
     return OutputOf(column) >= 0;
   }
 
+  // Whether the reader expects the catalogs of PostgreSQL 18.
+  bool is_version_18 = false;
+
   // Columns of counts and of durations are 0 by default from now on, and not NULL.
   void CountFromZero();
 

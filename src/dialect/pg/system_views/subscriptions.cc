@@ -83,9 +83,17 @@ Status FillPgSubscription(SessionCatalog& catalog, SystemRowBuilder& rows) {
                                rows.Set("subowner", subscription.owner);
                                rows.Set("subenabled", subscription.is_enabled);
                                rows.Set("subbinary", subscription.is_binary);
-                               rows.Set("substream", subscription.is_streaming);
+                               if (rows.is_version_18) {
+                                 rows.Set("substream", subscription.is_streaming ? 't' : 'f');
+                               } else {
+                                 rows.Set("substream", subscription.is_streaming);
+                               }
                                rows.Set("subtwophasestate", 'd');
                                rows.Set("subdisableonerr", subscription.disables_on_error);
+                               rows.Set("subpasswordrequired", true);
+                               rows.Set("subrunasowner", true);
+                               rows.Set("subfailover", false);
+                               rows.Set("suborigin", "any");
                                rows.Set("subconninfo", subscription.conninfo);
                                rows.SetOrNull("subslotname", subscription.slot);
                                rows.Set("subsynccommit", subscription.synchronous_commit);

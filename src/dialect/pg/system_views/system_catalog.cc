@@ -20,6 +20,7 @@
 #include "query/engine/routines/transition_tables.h"
 #include "query/engine/session_impl.h"
 #include "query/session/access/privileges.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/sql/plan/transition_scan_node.h"
 
 namespace helios::compute {
@@ -216,6 +217,7 @@ class SessionSystemTables : public exec::SystemTableSource {
       return OpenTransitionTable(session_.routines().transitions(), table.name, columns);
     }
     SystemRowBuilder rows(table, columns, equal);
+    rows.is_version_18 = IsVersion18(session_.state().settings());
     if (table.name == kStreamedTable && !rows.WantsNothing()) {
       return OpenPgLargeobject(session_.catalog(), columns, rows);
     }

@@ -311,6 +311,7 @@ void AddCollation(const catalog::Collation& collation, SystemRowBuilder& rows) {
   rows.Set("collencoding", has_encoding ? kUtf8 : -1);
   if (is_linguistic) {
     rows.Set("colliculocale", collation.locale);
+    rows.Set("colllocale", collation.locale);
     std::string version = collation.version;
     if (version.empty() && rows.Reads("collversion")) {
       const Result<std::string> present = expr::CollationVersion(collation.locale);

@@ -7,6 +7,7 @@
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "common/catalog/built_in_grants.h"
+#include "common/catalog/collation.h"
 #include "common/catalog/databases.h"
 #include "common/types/charset.h"
 #include "query/ddl/databases/databases.h"
@@ -57,13 +58,19 @@ Result<std::string> ReadEncoding(const OptionList& options) {
       .Message("{} is not a valid encoding name", option->text);
 }
 
-// All of these sort by code points.
-Status CheckLocale(const std::string& name) {
-  constexpr std::string_view kKnown[] = {"C", "POSIX", "C.UTF-8", "C.utf8"};
-  if (std::ranges::find(kKnown, name) != std::end(kKnown)) return Status::Ok();
-  return Error(ErrorCode::kWrongObjectType)
-      .Message("invalid locale name: \"{}\"", name)
-      .Hint("Databases sort by code points: C, POSIX and C.UTF-8 are their locales.");
+// ICU's locale for one such as en_US.UTF-8. Empty: it sorts by code points.
+Result<std::string> OrderOfLocale(const std::string& name) {
+  const size_t dot = std::min(name.find('.'), name.size());
+  const std::string encoding = AsciiLower(name.substr(dot));
+  std::string tag = name.substr(0, dot);
+  std::ranges::replace(tag, '_', '-');
+  if (encoding.empty() || encoding == ".utf-8" || encoding == ".utf8") {
+    if (tag == "C" || tag == "POSIX") return std::string();
+    if (std::ranges::count(catalog::PredefinedCollations(), tag + "-x-icu",
+                           &catalog::Object::name) > 0)
+      return tag;
+  }
+  return Error(ErrorCode::kWrongObjectType).Message("invalid locale name: \"{}\"", name);
 }
 
 Result<DatabaseLocale> ReadLocale(const OptionList& options, const catalog::Database& source) {
@@ -81,8 +88,8 @@ Result<DatabaseLocale> ReadLocale(const OptionList& options, const catalog::Data
   DatabaseLocale locale;
   locale.collate = TextOption(options, "lc_collate", TextOption(options, "locale", usual.collate));
   locale.ctype = TextOption(options, "lc_ctype", TextOption(options, "locale", usual.ctype));
-  HELIOS_TRY(CheckLocale(locale.collate));
-  HELIOS_TRY(CheckLocale(locale.ctype));
+  HELIOS_TRY(OrderOfLocale(locale.collate).status());
+  HELIOS_TRY(OrderOfLocale(locale.ctype).status());
   return locale;
 }
 
@@ -181,6 +188,7 @@ Result<std::shared_ptr<catalog::Database>> MakeRecord(SessionCatalog& catalog,
   HELIOS_TRY(CheckDatabaseTablespace(catalog, TextOption(options, "tablespace", "pg_default")));
   HELIOS_TRY(CheckOthers(catalog, options));
   SetLocale(database.get(), locale);
+  HELIOS_TRY(database->locale, OrderOfLocale(locale.collate));
   return database;
 }
 

@@ -58,7 +58,7 @@ Status CheckKeyCollation(const catalog::Snapshot& snapshot, const PartitionKey::
                          PartitionKey::Strategy strategy) {
   const Oid oid = part.collation != kInvalidOid ? part.collation
                                                 : catalog::CollationOf(snapshot, part.type.oid);
-  const catalog::Collation* collation = catalog::FindCollation(snapshot, oid);
+  const catalog::Collation* collation = catalog::FindOrder(snapshot, oid);
   if (collation == nullptr || !catalog::IsLinguistic(*collation) ||
       (collation->deterministic && strategy != PartitionKey::Strategy::kRange)) {
     return Status::Ok();

@@ -166,7 +166,7 @@ Result<Oid> ResolveRangeCollation(SessionCatalog& catalog, const ast::TypeName* 
     }
     HELIOS_TRY(chosen, ResolveCollation(catalog, written->names, SqlType{subtype}));
   }
-  const catalog::Collation* const found = catalog::FindCollation(*snapshot, chosen);
+  const catalog::Collation* const found = catalog::FindOrder(*snapshot, chosen);
   if (found != nullptr && catalog::IsLinguistic(*found)) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("range types under a collation of ICU are not supported")

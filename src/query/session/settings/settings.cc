@@ -545,6 +545,10 @@ void Settings::Refresh(const std::string& name) {
     if (style.ok()) text_format_.interval_style = *style;
   } else if (name == "timezone") {
     text_format_.zone = TimeZone::Find(Raw(name));
+  } else if (name == "postgresql_version") {
+    seldom_->defaults["server_version"] = Raw(name) == "18" ? "18.1" : "15.8";
+    seldom_->defaults["server_version_num"] = Raw(name) == "18" ? "180001" : "150008";
+    reported_changes_.emplace_back("server_version");
   } else if (name == "bytea_output") {
     text_format_.bytea_output = Raw(name) == "hex" ? ByteaOutput::kHex : ByteaOutput::kEscape;
   } else if (name == "extra_float_digits") {

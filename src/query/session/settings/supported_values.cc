@@ -51,6 +51,7 @@ Status CheckSupported(const SettingDefinition& definition, std::string_view cano
       {"array_nulls", "on"},
       {"client_connection_check_interval", "0"},
       {"default_table_access_method", "heap"},
+      {"default_with_oids", "off"},
       {"exit_on_error", "off"},
       {"standard_conforming_strings", "on"},
       {"transform_null_equals", "off"},

@@ -71,7 +71,7 @@ Result<ExprPtr> Bind(const StoredText& text, PlannerContext& context, SessionLit
   TypeRules& types = binding.types();
   types.names_are_granted() = true;
   types.session_literals() = literals;
-  binding.has_collate() = HasOwnCollations(text, binding.snapshot());
+  binding.has_collate() |= HasOwnCollations(text, binding.snapshot());
   QueryScope scope;
   if (text.is_trigger) {
     AddTriggerRows(binding, scope, ColumnsOf(text));

@@ -17,6 +17,7 @@ BindContext::BindContext(PlannerContext& planner, plan::Plan* plan, const Rules&
       columns_(&types_),
       needs_(plan),
       has_collate_(planner.variables != nullptr && planner.variables->collation != kInvalidOid) {
+  has_collate_ |= catalog::HasLinguisticLocale(snapshot());
   types_.names_are_granted() = planner.variables != nullptr && planner.variables->is_stored;
   for (const Oid type : planner.parameter_types) {
     parameters_.types.push_back(type == kInvalidOid ? Oid{type_oid::kUnknown} : type);

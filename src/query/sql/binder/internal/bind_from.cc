@@ -84,6 +84,20 @@ Status SampleOfWrongObject(const ast::TableSample& sample) {
       .Message("TABLESAMPLE clause can only be applied to tables and materialized views")
       .Position(PositionOf(sample.location));
 }
+// Those of the other version are hidden. Views that were made at that one find them by name.
+void ShowColumnsOfVersion(const catalog::SystemTable& table, int version, ScopeRelation* relation) {
+  const std::vector<ScopeColumn> all = relation->columns;
+  for (size_t i = 0; i < all.size(); ++i) {
+    const size_t place =
+        version == 18 ? table.columns[i].place_in_18 : table.columns[i].place_in_15;
+    ScopeColumn& column =
+        relation->columns[place > 0 ? place - 1 : all.size() - ++relation->hidden_count] = all[i];
+    // One whose type differs is there twice.
+    if (place == 0 && std::ranges::count(all, column.name, &ScopeColumn::name) > 1)
+      column.name.clear();
+  }
+}
+
 }  // namespace
 
 Status AddRelation(BindContext& context, QueryScope& scope, ScopeRelation* relation) {
@@ -155,6 +169,7 @@ NodePtr MakeScan(BindContext& context, const catalog::Table& table, ScopeRelatio
     scan->ids.push_back(id);
     scan->columns.push_back(position++);
   }
+
   relation->writer = columns.Add("xmin", {t::kXid, -1});
   scan->ids.push_back(relation->writer);
   scan->with_writer = true;
@@ -440,6 +455,9 @@ Result<NodePtr> FromBinder::BindSystemTable(const catalog::SystemTable& table,
     scan->ids.push_back(id);
     scan->columns.push_back(position++);
   }
+  ShowColumnsOfVersion(table, context_.planner().settings.postgresql_version, relation);
+  if (context_.needs().view_depth() == 0)
+    relation->columns.resize(relation->columns.size() - std::exchange(relation->hidden_count, 0));
   return scan;
 }
 

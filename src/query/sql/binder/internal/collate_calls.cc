@@ -129,7 +129,7 @@ Result<const catalog::Collation*> CollationPass::Deciding(const Collated& inputs
         .Message("could not determine which collation to use for string comparison")
         .Hint("Use the COLLATE clause to set the collation explicitly.");
   }
-  const catalog::Collation* collation = catalog::FindCollation(snapshot_, inputs.collation);
+  const catalog::Collation* collation = catalog::FindOrder(snapshot_, inputs.collation);
   const bool decides = collation != nullptr && catalog::IsLinguistic(*collation) &&
                        (use == Use::kOrder || !collation->deterministic);
   return decides ? collation : nullptr;
@@ -138,7 +138,7 @@ Result<const catalog::Collation*> CollationPass::Deciding(const Collated& inputs
 Status CollationPass::CheckOrdered(const expr::Expr& expr, Use use) const {
   const Oid type = types_.BaseType(expr.type.oid);
   const auto decides = [&](Oid oid) {
-    const catalog::Collation* collation = catalog::FindCollation(snapshot_, oid);
+    const catalog::Collation* collation = catalog::FindOrder(snapshot_, oid);
     return collation != nullptr && catalog::IsLinguistic(*collation) &&
            (use == Use::kOrder || !collation->deterministic);
   };
@@ -252,6 +252,14 @@ Status CollationPass::ApplyToCall(ExprPtr* slot, const Collated& inputs) {
     return Status::Ok();
   }
   const Oid function = call.function->oid;
+  if (call.function->name == "array_sort" || call.function->name == "casefold") {
+    const auto* const order = call.function->name == "casefold"
+                                  ? collation
+                                  : catalog::FindOrder(snapshot_, inputs.collation);
+    if (order == nullptr || !catalog::IsLinguistic(*order)) return Status::Ok();
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("{}() is not supported under collation \"{}\"", call.function->name, order->name);
+  }
   if (function == kUpper || function == kLower || function == kInitCap) {
     if (collation == nullptr) {
       return Error(ErrorCode::kIndeterminateCollation)
