@@ -12,4 +12,9 @@ namespace helios::catalog {
 // pg_database_owner.
 std::set<Oid> RolesOf(const Snapshot& snapshot, Oid role, bool inherited_only);
 
+// Whether the role has the rights of a group that it is a direct member of.
+bool InheritsFrom(const Role& role, Oid group);
+// Whether memberships WITH SET lead from the one role to the other.
+bool MayBecome(const Snapshot& snapshot, Oid role, Oid other);
+
 }  // namespace helios::catalog

@@ -21,7 +21,7 @@ constexpr Privilege kPrivileges[] = {
     {'a', "INSERT"},   {'r', "SELECT"},       {'w', "UPDATE"},    {'d', "DELETE"},
     {'D', "TRUNCATE"}, {'x', "REFERENCES"},   {'t', "TRIGGER"},   {'X', "EXECUTE"},
     {'U', "USAGE"},    {'C', "CREATE"},       {'T', "TEMPORARY"}, {'c', "CONNECT"},
-    {'s', "SET"},      {'A', "ALTER SYSTEM"},
+    {'s', "SET"},      {'A', "ALTER SYSTEM"}, {'m', "MAINTAIN"},
 };
 
 // What an owner (and everybody) may do with a new object of a kind.

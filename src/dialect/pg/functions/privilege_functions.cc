@@ -5,6 +5,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/databases.h"
+#include "common/catalog/role_members.h"
 #include "common/catalog/row_security.h"
 #include "dialect/pg/functions/session_call.h"
 #include "query/ddl/objects/kind_actions.h"
@@ -31,7 +32,8 @@ constexpr PrivilegeWord kTableWords[] = {
     {"SELECT", Privilege::kSelect},         {"INSERT", Privilege::kInsert},
     {"UPDATE", Privilege::kUpdate},         {"DELETE", Privilege::kDelete},
     {"TRUNCATE", Privilege::kTruncate},     {"RULE", Privilege::kSelect},
-    {"REFERENCES", Privilege::kReferences}, {"TRIGGER", Privilege::kTrigger}};
+    {"REFERENCES", Privilege::kReferences}, {"TRIGGER", Privilege::kTrigger},
+    {"MAINTAIN", Privilege::kMaintain}};
 constexpr PrivilegeWord kColumnWords[] = {{"SELECT", Privilege::kSelect},
                                           {"INSERT", Privilege::kInsert},
                                           {"UPDATE", Privilege::kUpdate},
@@ -51,8 +53,8 @@ constexpr PrivilegeWord kCreateWords[] = {{"CREATE", Privilege::kCreate}};
 constexpr PrivilegeWord kParameterWords[] = {{"SET", Privilege::kUsage},
                                              {"ALTER SYSTEM", Privilege::kCreate}};
 // USAGE: has its privileges; MEMBER: may become it.
-constexpr PrivilegeWord kRoleWords[] = {{"USAGE", Privilege::kUsage},
-                                        {"MEMBER", Privilege::kCreate}};
+constexpr PrivilegeWord kRoleWords[] = {
+    {"USAGE", Privilege::kUsage}, {"MEMBER", Privilege::kCreate}, {"SET", Privilege::kConnect}};
 
 std::string_view Trim(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
@@ -359,6 +361,8 @@ Status HasRole(SessionCall& call) {
     bool holds = one.privilege == Privilege::kUsage
                      ? EffectiveRoles(*question.snapshot, question.role).count(other) > 0
                      : IsMemberOf(*question.snapshot, question.role, other);
+    if (one.privilege == Privilege::kConnect)
+      holds = catalog::MayBecome(*question.snapshot, question.role, other);
     if (one.with_grant) {
       holds = self != nullptr && std::find(self->admin_of.begin(), self->admin_of.end(), other) !=
                                      self->admin_of.end();

@@ -1,5 +1,6 @@
 // Roles and their members.
 
+#include "common/catalog/role_members.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/objects/object_address.h"
 #include "query/ddl/privileges/role_edit.h"
@@ -7,6 +8,7 @@
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/role_share.h"
+#include "query/session/settings/postgresql_version.h"
 
 namespace helios::compute {
 
@@ -15,6 +17,7 @@ namespace {
 template <typename Visit>
 void ForEachRole(SessionCatalog& catalog, Visit visit) {
   for (const auto& [oid, object] : catalog.Current()->objects()) {
+    if (oid == kPgMaintain && !IsVersion18(catalog.state().settings())) continue;
     if (object->kind() == catalog::ObjectKind::kRole)
       visit(static_cast<const catalog::Role&>(*object));
   }
@@ -143,6 +146,8 @@ Status FillPgAuthMembers(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.Set("member", role.oid);
       rows.Set("grantor", catalog::kBootstrapRole);
       rows.Set("admin_option", admin);
+      rows.Set("inherit_option", catalog::InheritsFrom(role, parent));
+      rows.Set("set_option", std::ranges::count(role.cannot_set, parent) == 0);
       rows.End();
     }
   });

@@ -9,6 +9,7 @@
 #include "common/catalog/built_in_grants.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/databases.h"
+#include "common/catalog/role_members.h"
 #include "common/types/charset.h"
 #include "query/ddl/databases/databases.h"
 #include "query/ddl/databases/tablespaces.h"
@@ -152,7 +153,8 @@ Result<Oid> FindOwner(SessionCatalog& catalog, const OptionList& options) {
   name.name = option->text;
   HELIOS_TRY(const catalog::Role* owner, FindRoleByName(catalog, name));
   HELIOS_TRY(RequireCreateDatabase(catalog, "permission denied to create database"));
-  if (catalog.state().IsSuperuser() || IsMemberOf(*catalog.Current(), catalog.role(), owner->oid)) {
+  if (catalog.state().IsSuperuser() ||
+      catalog::MayBecome(*catalog.Current(), catalog.role(), owner->oid)) {
     return owner->oid;
   }
   return Error(ErrorCode::kInsufficientPrivilege)

@@ -11,6 +11,7 @@
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/kind_actions.h"
+#include "query/ddl/privileges/role_edit.h"
 #include "query/ddl/replication/subscriptions.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/predefined_roles.h"
@@ -71,7 +72,7 @@ Status RequireRoleSettings(SessionCatalog& catalog, const catalog::Role& role) {
     return Error(ErrorCode::kInsufficientPrivilege)
         .Message("must be superuser to alter superusers");
   }
-  if (role.oid == catalog.role() || RoleOrNobody(*catalog.Current(), catalog.role()).create_role) {
+  if (role.oid == catalog.role() || MayManageRole(catalog, role.oid)) {
     return Status::Ok();
   }
   return Error(ErrorCode::kInsufficientPrivilege).Message("permission denied");

@@ -1,6 +1,7 @@
 // CREATE SCHEMA, and what other statements ask of schemas.
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/role_members.h"
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
@@ -105,8 +106,9 @@ Oid GrantedOwner(SessionCatalog& catalog, const std::string& schema) {
   if (!catalog.state().policy().schemas_own_tables) return kInvalidOid;
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const catalog::Role* const role = snapshot->FindRole(schema + ".*");
-  const bool is_member = role != nullptr && (catalog.state().IsSuperuser() ||
-                                             IsMemberOf(*snapshot, catalog.role(), role->oid));
+  const bool is_member =
+      role != nullptr &&
+      (catalog.state().IsSuperuser() || catalog::MayBecome(*snapshot, catalog.role(), role->oid));
   return is_member ? role->oid : kInvalidOid;
 }
 
@@ -132,7 +134,7 @@ Status RunCreateSchema(SessionParts& session, const ast::CreateSchemaStatement& 
     owner = role->oid;
     if (name.empty()) name = role->name;
     if (!session.state().IsSuperuser() &&
-        !IsMemberOf(*session.catalog().Current(), session.state().role(), owner)) {
+        !catalog::MayBecome(*session.catalog().Current(), session.state().role(), owner)) {
       return Error(ErrorCode::kInsufficientPrivilege)
           .Message("must be member of role \"{}\"", role->name);
     }

@@ -12,6 +12,7 @@
 #include "query/ddl/handlers.h"
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/sharding/shard_moves.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/session_parts.h"
@@ -165,7 +166,7 @@ Result<Work> FindIndexWork(SessionCatalog& catalog, const ast::ReindexStatement&
   if (object->kind() != catalog::ObjectKind::kIndex) {
     return Error(ErrorCode::kWrongObjectType).Message("\"{}\" is not an index", object->name);
   }
-  HELIOS_TRY(RequireOwner(catalog, *object));
+  HELIOS_TRY(RequireMaintain(catalog, *object));
   const auto& index = static_cast<const catalog::Index&>(*object);
   // Of a partitioned table those of its partitions.
   Work work;
@@ -195,7 +196,7 @@ Result<Work> FindTableWork(SessionCatalog& catalog, const ast::ReindexStatement&
     return Error(ErrorCode::kWrongObjectType)
         .Message("\"{}\" is not a table or materialized view", object->name);
   }
-  HELIOS_TRY(RequireOwner(catalog, *table));
+  HELIOS_TRY(RequireMaintain(catalog, *table));
   if (table->indexes.empty()) {
     catalog.state().SendNotice(
         Notice::Severity::kNotice, "00000",

@@ -32,7 +32,7 @@ constexpr PrivilegeWord kWords[] = {
     {"trigger", Privilege::kTrigger},     {"execute", Privilege::kExecute},
     {"usage", Privilege::kUsage},         {"create", Privilege::kCreate},
     {"temporary", Privilege::kTemporary}, {"temp", Privilege::kTemporary},
-    {"connect", Privilege::kConnect},
+    {"connect", Privilege::kConnect},     {"maintain", Privilege::kMaintain},
 };
 
 // What only settings know.

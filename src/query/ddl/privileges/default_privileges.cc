@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "common/catalog/role_members.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/privileges/acl_edit.h"
 #include "query/ddl/privileges/role_edit.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/object_types.h"
 #include "query/session/session_catalog.h"
@@ -86,7 +88,8 @@ Result<std::vector<Oid>> DefaultRoles(SessionCatalog& catalog,
   for (const ast::RoleName& name : names) {
     HELIOS_TRY(const catalog::Role* role, FindRoleByName(catalog, name));
     if (!catalog.state().IsSuperuser() &&
-        !IsMemberOf(*catalog.Current(), catalog.role(), role->oid)) {
+        !catalog::MayBecome(*catalog.Current(), catalog.role(), role->oid) &&
+        !EffectiveRoles(*catalog.Current(), catalog.role()).contains(role->oid)) {
       return Error(ErrorCode::kInsufficientPrivilege)
           .Message("must be member of role \"{}\"", role->name);
     }
@@ -107,7 +110,8 @@ Status RunAlterDefaultPrivileges(SessionCatalog& catalog,
     return Error(ErrorCode::kInvalidGrantOperation)
         .Message("cannot use IN SCHEMA clause when using GRANT/REVOKE ON SCHEMAS");
   }
-  PrivilegeMask privileges = action.privileges.empty() ? kind.allowed : 0;
+  PrivilegeMask privileges =
+      action.privileges.empty() ? MeantByAll(catalog, kind.allowed, action.grant) : 0;
   for (const ast::Privilege& privilege : action.privileges) {
     if (!privilege.columns.empty()) {
       return Error(ErrorCode::kInvalidGrantOperation)

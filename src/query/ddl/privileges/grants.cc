@@ -13,6 +13,7 @@
 #include "query/ddl/privileges/acl_edit.h"
 #include "query/ddl/privileges/role_edit.h"
 #include "query/session/access/built_ins.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/routine_names.h"
 #include "query/session/session_catalog.h"
@@ -86,7 +87,7 @@ Result<Target> MakeTarget(SessionCatalog& catalog, const catalog::Object& object
                           const ast::GrantStatement& statement) {
   Target target;
   target.object = object.oid;
-  const PrivilegeMask allowed = AllPrivileges(object.kind());
+  const PrivilegeMask allowed = MeantByAll(catalog, AllPrivileges(object.kind()), statement.grant);
   if (statement.privileges.empty()) {
     target.privileges = allowed;
     target.all = true;

@@ -3,11 +3,13 @@
 #include <algorithm>
 
 #include "common/catalog/built_in_grants.h"
+#include "common/catalog/role_members.h"
 #include "query/ddl/privileges/acl_edit.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/session/monitoring/audit_events.h"
 #include "query/session/session_catalog.h"
+#include "query/session/settings/postgresql_version.h"
 
 namespace helios::compute {
 
@@ -15,6 +17,12 @@ namespace {
 
 bool Contains(const std::vector<Oid>& list, Oid oid) {
   return std::find(list.begin(), list.end(), oid) != list.end();
+}
+
+bool HasAdminOption(const catalog::Snapshot& snapshot, Oid role, Oid group) {
+  return std::ranges::any_of(EffectiveRoles(snapshot, role), [&](Oid one) {
+    return Contains(RoleOrNobody(snapshot, one).admin_of, group);
+  });
 }
 
 // Whether the current role may say who is a member of `group`.
@@ -26,11 +34,8 @@ Status RequireGroupAdmin(SessionCatalog& catalog, const DdlEditor& editor,
         .Message("must be superuser to alter superusers");
   }
   const catalog::Snapshot& snapshot = editor.current();
-  if (RoleOrNobody(snapshot, catalog.role()).create_role) return Status::Ok();
-  for (const Oid oid : EffectiveRoles(snapshot, catalog.role())) {
-    const catalog::Role* role = snapshot.FindRole(oid);
-    if (role != nullptr && Contains(role->admin_of, group.oid)) return Status::Ok();
-  }
+  if (MayManageRole(catalog, group.oid) || HasAdminOption(snapshot, catalog.role(), group.oid))
+    return Status::Ok();
   return Error(ErrorCode::kInsufficientPrivilege)
       .Message("must have admin option on role \"{}\"", group.name);
 }
@@ -72,6 +77,12 @@ Status AddMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
       return Error(ErrorCode::kInvalidGrantOperation)
           .Message("role \"{}\" is a member of role \"{}\"", group_name, role->name);
     }
+    // What a role's creator has is no membership that could be used.
+    if (Contains(role->cannot_set, group) && Contains(role->admin_of, group) &&
+        !catalog::InheritsFrom(*role, group)) {
+      ForgetGroup(group, role.get());
+      role->admin_of.push_back(group);
+    }
     if (Contains(role->member_of, group) && (!admin || Contains(role->admin_of, group))) {
       catalog.state().SendNotice(
           Notice::Severity::kNotice, "00000",
@@ -100,17 +111,63 @@ Status RemoveMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
     }
     HELIOS_TRY(RequireAuditStays(catalog.state(), editor.current(), member));
     std::erase(role->admin_of, group);
-    if (!admin_only) std::erase(role->member_of, group);
+    if (!admin_only) ForgetGroup(group, role.get());
     editor.Put(std::move(role));
   }
   return Status::Ok();
+}
+
+Status ChangeMemberships(SessionCatalog& catalog, DdlEditor& editor, Oid group,
+                         const std::vector<Oid>& members,
+                         const sql::ast::GrantRoleStatement& statement) {
+  HELIOS_TRY(RequireGroupAdmin(catalog, editor, *editor.current().FindRole(group)));
+  for (const Oid member : members) {
+    if (!Contains(editor.current().FindRole(member)->member_of, group)) {
+      HELIOS_TRY(statement.grant
+                     ? AddMembers(catalog, editor, group, {member}, /*admin=*/false)
+                     : RemoveMembers(catalog, editor, group, {member}, /*admin_only=*/true));
+      if (!statement.grant) continue;
+    }
+    auto role = editor.Copy<catalog::Role>(member);
+    const auto list = [group](std::vector<Oid>& groups, bool is_listed) {
+      std::erase(groups, group);
+      if (is_listed) groups.push_back(group);
+    };
+    for (const sql::ast::Option& option : statement.options) {
+      if (option.name == "admin") {
+        list(role->admin_of, option.boolean);
+      } else if (option.name == "set") {
+        list(role->cannot_set, !option.boolean);
+      } else if (option.name == "inherit") {
+        role->inherits_from[group] = option.boolean;
+      } else {
+        return Error(ErrorCode::kSyntaxError)
+            .Message("unrecognized role option \"{}\"", option.name);
+      }
+    }
+    editor.Put(std::move(role));
+  }
+  return Status::Ok();
+}
+
+void ForgetGroup(Oid group, catalog::Role* role) {
+  for (auto* list : {&role->member_of, &role->admin_of, &role->cannot_set})
+    std::erase(*list, group);
+  role->inherits_from.erase(group);
+}
+
+bool MayManageRole(SessionCatalog& catalog, Oid role) {
+  const auto snapshot = catalog.Current();
+  return RoleOrNobody(*snapshot, catalog.role()).create_role &&
+         (!IsVersion18(catalog.state().settings()) ||
+          HasAdminOption(*snapshot, catalog.role(), role));
 }
 
 Status RequireNewOwner(SessionCatalog& catalog, const catalog::Object& object,
                        const catalog::Role& owner) {
   if (catalog.state().IsSuperuser() || object.owner == owner.oid) return Status::Ok();
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
-  if (!IsMemberOf(*snapshot, catalog.role(), owner.oid)) {
+  if (!catalog::MayBecome(*snapshot, catalog.role(), owner.oid)) {
     return Error(ErrorCode::kInsufficientPrivilege)
         .Message("must be member of role \"{}\"", owner.name);
   }

@@ -5,6 +5,7 @@
 
 #include "query/ddl/ddl_editor.h"
 #include "query/session/session_catalog.h"
+#include "query/sql/ast/access.h"
 
 // What statements about roles, owners and privileges share.
 namespace helios::compute {
@@ -16,6 +17,17 @@ Status AddMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
 // Takes them out, or with `admin_only` their right to add others.
 Status RemoveMembers(SessionCatalog& catalog, DdlEditor& editor, Oid group,
                      const std::vector<Oid>& members, bool admin_only);
+
+// GRANT and REVOKE of one group that name options of the membership.
+Status ChangeMemberships(SessionCatalog& catalog, DdlEditor& editor, Oid group,
+                         const std::vector<Oid>& members,
+                         const sql::ast::GrantRoleStatement& statement);
+// Takes the group out of all that the role's record says of memberships.
+void ForgetGroup(Oid group, catalog::Role* role);
+
+// Whether CREATEROLE lets the current role change this one. At version 18 it needs ADMIN OPTION
+// too.
+bool MayManageRole(SessionCatalog& catalog, Oid role);
 
 // 42501 unless the current role may give that role a password, and so any other way to log in.
 Status RequireMaySetPassword(SessionCatalog& catalog, const catalog::Role& role);

@@ -19,6 +19,7 @@
 #include "query/session/monitoring/audit_events.h"
 #include "query/session/notices.h"
 #include "query/session/session_catalog.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/session/settings/stored_settings.h"
 
 namespace helios::compute {
@@ -148,13 +149,20 @@ Result<std::vector<Oid>> RolesNamed(SessionCatalog& catalog,
   return oids;
 }
 
+Status RequireOwnCreateDb(SessionCatalog& catalog) {
+  if (!IsVersion18(catalog.state().settings()) ||
+      RoleOrNobody(*catalog.Current(), catalog.role()).create_db)
+    return Status::Ok();
+  return Denied("only roles with the CREATEDB attribute may give it or take it");
+}
+
 Status CheckCreation(SessionCatalog& catalog, const DdlEditor& editor, const Role& role) {
   if (catalog.state().IsSuperuser()) return Status::Ok();
   if (role.superuser) return Denied("must be superuser to create superusers");
   if (role.replication) return Denied("must be superuser to create replication users");
   if (role.bypass_rls) return Denied("must be superuser to create bypassrls users");
   if (!Self(catalog, editor).create_role) return Denied("permission denied to create role");
-  return Status::Ok();
+  return role.create_db ? RequireOwnCreateDb(catalog) : Status::Ok();
 }
 
 Status CheckAlteration(SessionCatalog& catalog, const Role& role,
@@ -169,7 +177,8 @@ Status CheckAlteration(SessionCatalog& catalog, const Role& role,
   if (FindOption(options, "bypassrls") != nullptr) {
     return Denied("must be superuser to change bypassrls attribute");
   }
-  if (RoleOrNobody(*catalog.Current(), catalog.role()).create_role) return Status::Ok();
+  if (FindOption(options, "createdb") != nullptr) HELIOS_TRY(RequireOwnCreateDb(catalog));
+  if (MayManageRole(catalog, role.oid)) return Status::Ok();
   // Everybody may change the own password.
   const bool only_password =
       std::all_of(options.begin(), options.end(),
@@ -318,6 +327,8 @@ Status DropOne(SessionCatalog& catalog, DdlEditor& editor, const Role& role) {
   if (role.superuser && !catalog.state().IsSuperuser()) {
     return Denied("must be superuser to drop superusers");
   }
+  if (!catalog.state().IsSuperuser() && !MayManageRole(catalog, role.oid))
+    return Denied("permission denied to drop role");
   if (role.oid == catalog::kBootstrapRole || IsPredefined(role.oid)) {
     return Error(ErrorCode::kDependentObjectsStillExist)
         .Message("cannot drop role {} because it is required by the database system", role.name);
@@ -343,8 +354,7 @@ Status DropOne(SessionCatalog& catalog, DdlEditor& editor, const Role& role) {
   const Oid dropped = role.oid;
   for (const Oid member : members) {
     auto copy = editor.Copy<Role>(member);
-    std::erase(copy->member_of, dropped);
-    std::erase(copy->admin_of, dropped);
+    ForgetGroup(dropped, copy.get());
     editor.Put(std::move(copy));
   }
   ForgetSettings(editor, dropped);
@@ -373,6 +383,14 @@ Status RunCreateRole(SessionCatalog& catalog, const ast::CreateRoleStatement& st
   HELIOS_TRY(role->oid, catalog.NewOid());
   const Oid oid = role->oid;
   editor.Put(std::move(role));
+  if (IsVersion18(catalog.state().settings()) && !catalog.state().IsSuperuser()) {
+    // The creator manages the role, without having its rights.
+    auto creator = editor.Copy<Role>(catalog.role());
+    for (auto* list : {&creator->member_of, &creator->admin_of, &creator->cannot_set})
+      list->push_back(oid);
+    creator->inherits_from[oid] = false;
+    editor.Put(std::move(creator));
+  }
   for (const ast::Option& option : statement.options) {
     if (!IsMembership(option)) continue;
     HELIOS_TRY(const std::vector<Oid> others, RolesNamed(editor, option.list));
@@ -457,6 +475,10 @@ Status RunGrantRole(SessionCatalog& catalog, const ast::GrantRoleStatement& stat
   HELIOS_TRY(const std::vector<Oid> members, RolesNamed(catalog, statement.grantees));
   HELIOS_TRY(const std::vector<Oid> groups, RolesNamed(editor, statement.roles));
   for (const Oid group : groups) {
+    if (!statement.options.empty()) {
+      HELIOS_TRY(ChangeMemberships(catalog, editor, group, members, statement));
+      continue;
+    }
     HELIOS_TRY(statement.grant
                    ? AddMembers(catalog, editor, group, members, statement.admin_option)
                    : RemoveMembers(catalog, editor, group, members, statement.admin_option));
@@ -496,7 +518,7 @@ Status RenameRole(SessionCatalog& catalog, const ast::RenameStatement& statement
       return Error(ErrorCode::kInsufficientPrivilege)
           .Message("must be superuser to rename superusers");
     }
-    if (!RoleOrNobody(editor.current(), catalog.role()).create_role) {
+    if (!MayManageRole(catalog, role->oid)) {
       return Error(ErrorCode::kInsufficientPrivilege).Message("permission denied to rename role");
     }
   }
@@ -512,7 +534,7 @@ Status RequireRoleAdmin(SessionCatalog& catalog, const catalog::Object& object) 
   if (static_cast<const Role&>(object).superuser) {
     return Error(ErrorCode::kInsufficientPrivilege).Message("must be superuser");
   }
-  if (RoleOrNobody(*catalog.Current(), catalog.role()).create_role) return Status::Ok();
+  if (MayManageRole(catalog, object.oid)) return Status::Ok();
   return Error(ErrorCode::kInsufficientPrivilege).Message("must have CREATEROLE privilege");
 }
 

@@ -10,6 +10,7 @@
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/indexes/index_build.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
@@ -146,7 +147,7 @@ Status ClusterAll(SessionParts& session) {
     if (object->kind() != catalog::ObjectKind::kTable) continue;
     const auto& table = static_cast<const catalog::Table&>(*object);
     if (snapshot->FindIndex(ClusteredIndex(table)) != nullptr &&
-        IsOwner(*snapshot, catalog.role(), table)) {
+        RequireMaintain(catalog, table).ok()) {
       tables.push_back(oid);
     }
   }
@@ -201,7 +202,7 @@ Status RunCluster(SessionParts& session, const ast::ClusterStatement& statement)
     return Error(ErrorCode::kWrongObjectType)
         .Message("\"{}\" is not a table or materialized view", found->name);
   }
-  HELIOS_TRY(RequireOwner(catalog, *found));
+  HELIOS_TRY(RequireMaintain(catalog, *found));
   const Oid oid = found->oid;
   const auto& table = static_cast<const catalog::Table&>(*found);
   if (table.table_kind == catalog::TableKind::kPartitioned) {

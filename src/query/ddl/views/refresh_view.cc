@@ -8,6 +8,7 @@
 #include "query/ddl/handlers.h"
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/own_query.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
@@ -84,7 +85,7 @@ Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& stat
     return Error(ErrorCode::kWrongObjectType)
         .Message("\"{}\" is not a table or materialized view", found->name);
   }
-  HELIOS_TRY(RequireOwner(runner.catalog(), *found));
+  HELIOS_TRY(RequireMaintain(runner.catalog(), *found));
   if (found->table_kind != catalog::TableKind::kMaterializedView) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("\"{}\" is not a materialized view", found->name);

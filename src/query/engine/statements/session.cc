@@ -15,6 +15,7 @@
 #include "query/engine/session_impl.h"
 #include "query/engine/statements/adopted_snapshot.h"
 #include "query/engine/statements/handlers.h"
+#include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/compute_nodes/all_servers.h"
@@ -316,8 +317,9 @@ namespace {
 // One of these is enough to lock a table.
 std::vector<catalog::Privilege> RightsToLock(hidb::TableLockMode mode) {
   using catalog::Privilege;
-  if (mode == hidb::TableLockMode::kAccessShare) return {Privilege::kSelect};
-  std::vector<Privilege> rights = {Privilege::kUpdate, Privilege::kDelete, Privilege::kTruncate};
+  if (mode == hidb::TableLockMode::kAccessShare) return {Privilege::kSelect, Privilege::kMaintain};
+  std::vector<Privilege> rights = {Privilege::kUpdate, Privilege::kDelete, Privilege::kTruncate,
+                                   Privilege::kMaintain};
   if (mode == hidb::TableLockMode::kRowExclusive) rights.push_back(Privilege::kInsert);
   return rights;
 }
@@ -456,7 +458,7 @@ namespace {
 
 bool MayMaintain(SessionCatalog& catalog, const catalog::Table& table) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
-  return IsOwner(*snapshot, catalog.role(), table) ||
+  return RequireMaintain(catalog, table).ok() ||
          IsOwner(*snapshot, catalog.role(),
                  *snapshot->FindDatabase(catalog.state().database_oid()));
 }

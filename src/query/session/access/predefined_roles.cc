@@ -24,6 +24,7 @@ std::vector<std::shared_ptr<const catalog::Role>> PredefinedRoles() {
       {kPgDatabaseOwner, "pg_database_owner", {}},
       {kPgReadAllData, "pg_read_all_data", {}},
       {kPgWriteAllData, "pg_write_all_data", {}},
+      {kPgMaintain, "pg_maintain", {}},
   };
   std::vector<std::shared_ptr<const catalog::Role>> roles;
   for (const Row& row : rows) {
@@ -38,7 +39,7 @@ std::vector<std::shared_ptr<const catalog::Role>> PredefinedRoles() {
 }
 
 // Roles of users have OIDs far above, and the bootstrap role has none of PostgreSQL's names.
-bool IsPredefined(Oid role) { return role >= kPgMonitor && role <= kPgWriteAllData; }
+bool IsPredefined(Oid role) { return role >= kPgMonitor && role <= kPgMaintain; }
 
 Status RefuseReserved(const catalog::Role& role, std::string_view detail) {
   if (!IsPredefined(role.oid)) return Status::Ok();

@@ -23,6 +23,7 @@ inline constexpr Oid kPgExecuteServerProgram = 4571;
 inline constexpr Oid kPgDatabaseOwner = 6171;  // Its one member is the database's owner.
 inline constexpr Oid kPgReadAllData = 6181;
 inline constexpr Oid kPgWriteAllData = 6182;
+inline constexpr Oid kPgMaintain = 6337;
 
 std::vector<std::shared_ptr<const catalog::Role>> PredefinedRoles();
 bool IsPredefined(Oid role);

@@ -21,10 +21,11 @@ struct Letter {
   char letter;
 };
 constexpr Letter kLetters[] = {
-    {Privilege::kInsert, 'a'},  {Privilege::kSelect, 'r'},    {Privilege::kUpdate, 'w'},
-    {Privilege::kDelete, 'd'},  {Privilege::kTruncate, 'D'},  {Privilege::kReferences, 'x'},
-    {Privilege::kTrigger, 't'}, {Privilege::kExecute, 'X'},   {Privilege::kUsage, 'U'},
-    {Privilege::kCreate, 'C'},  {Privilege::kTemporary, 'T'}, {Privilege::kConnect, 'c'},
+    {Privilege::kInsert, 'a'},   {Privilege::kSelect, 'r'},    {Privilege::kUpdate, 'w'},
+    {Privilege::kDelete, 'd'},   {Privilege::kTruncate, 'D'},  {Privilege::kReferences, 'x'},
+    {Privilege::kTrigger, 't'},  {Privilege::kExecute, 'X'},   {Privilege::kUsage, 'U'},
+    {Privilege::kCreate, 'C'},   {Privilege::kTemporary, 'T'}, {Privilege::kConnect, 'c'},
+    {Privilege::kMaintain, 'm'},
 };
 
 // The union of what the acl gives to any of the roles or to everybody.
@@ -71,7 +72,11 @@ std::set<Oid> EffectiveRoles(const catalog::Snapshot& snapshot, Oid role) {
   return catalog::RolesOf(snapshot, role, /*inherited_only=*/true);
 }
 
-PrivilegeMask AllPrivileges(ObjectKind kind) { return catalog::TraitsOf(kind).privileges; }
+PrivilegeMask AllPrivileges(ObjectKind kind) {
+  // Owners have MAINTAIN whatever their acl says.
+  return catalog::TraitsOf(kind).privileges |
+         (kind == ObjectKind::kTable ? Mask(Privilege::kMaintain) : 0);
+}
 
 catalog::Acl DefaultAcl(ObjectKind kind, Oid owner) {
   const catalog::KindTraits& traits = catalog::TraitsOf(kind);
@@ -98,6 +103,8 @@ bool HasPrivilege(const catalog::Snapshot& snapshot, Oid role, const catalog::Ob
       Granted(object.acl.has_value() ? *object.acl : DefaultAcl(object.kind(), object.owner), roles,
               with_grant);
   if (!with_grant) granted |= GivenOnAll(object.kind(), roles);
+  if (!with_grant && (roles.contains(object.owner) || roles.contains(kPgMaintain)))
+    granted |= Mask(Privilege::kMaintain);
   return (granted & privileges) == privileges;
 }
 

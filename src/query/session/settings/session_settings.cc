@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/role_members.h"
 #include "query/session/access/built_ins.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/session_catalog.h"
@@ -31,7 +32,7 @@ Status BecomeRole(SessionCatalog& catalog, const std::string& name, bool local) 
   const catalog::Role* role = snapshot->FindRole(name);
   if (role == nullptr) return NoRole(name);
   if (!RoleOrNobody(*snapshot, catalog.state().session_role()).superuser &&
-      !IsMemberOf(*snapshot, catalog.state().session_role(), role->oid)) {
+      !catalog::MayBecome(*snapshot, catalog.state().session_role(), role->oid)) {
     return Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kRoleNotUsable)
         .Message("permission denied to set role \"{}\"", name);
   }
@@ -93,7 +94,7 @@ void WarnOfRole(SessionCatalog& catalog, std::string_view setting, const std::st
   const Oid user = setting == "role" ? catalog.state().session_role() : login;
   if (RoleOrNobody(*snapshot, user).superuser) return;
   if (setting == "role") {
-    if (IsMemberOf(*snapshot, user, role->oid)) return;
+    if (catalog::MayBecome(*snapshot, user, role->oid)) return;
     return warn("42501", fmt::format("permission will be denied to set role \"{}\"", name));
   }
   if (role->oid == login) return;

@@ -67,10 +67,7 @@ StatementPtr Translator::AccessStatement(const Node* node) {
         grant->roles.emplace_back(pg::Str(pg::As<::AccessPriv>(item)->priv_name));
       }
       grant->grantees = Roles(source.grantee_roles);
-      for (const Option& option : Options(source.opt)) {
-        if (option.name != "admin") Unsupported("this option of a membership", -1);
-        grant->admin_option = true;
-      }
+      grant->options = Options(source.opt);
       if (source.grantor != nullptr) {
         grant->granted_by = std::make_unique<RoleName>(Role(source.grantor));
       }
