@@ -12,6 +12,7 @@
 #include "dialect/pg/functions/stored_text.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/ddl_editor.h"
+#include "query/ddl/tables/not_null.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/session/session_catalog.h"
 
@@ -39,6 +40,9 @@ Status ConstraintDefinition(SessionCall& call) {
   const Oid oid = call.AsOid(0);
   const bool pretty = call.argument_count() > 1 && call.AsBool(1);
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
+  if (const catalog::Column* column = FindNotNull(*snapshot, oid).second)
+    return call.ReturnText("NOT NULL " + QuoteIdentifier(column->name) +
+                           (column->not_null ? "" : " NOT VALID"));
   for (const catalog::Object* owner : snapshot->UsersOf(oid)) {
     const std::vector<catalog::Constraint>* constraints = ConstraintsOf(*owner);
     if (constraints == nullptr) continue;

@@ -13,6 +13,7 @@
 #include "query/ddl/triggers/triggers.h"
 #include "query/exec/transition_tables.h"
 #include "query/session/session_catalog.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/sql/ast/ast.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
@@ -320,6 +321,13 @@ std::string ShowExclusion(SessionCatalog& catalog, const catalog::Table& table,
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   const catalog::Index* index = snapshot->FindIndex(constraint.index);
   if (index == nullptr) return "";
+  if (constraint.temporal_key.has_value()) {
+    std::string columns = ColumnList(table, constraint.columns);
+    columns.insert(columns.size() - 1, " WITHOUT OVERLAPS");
+    return (constraint.temporal_key == catalog::ConstraintKind::kPrimary ? "PRIMARY KEY "
+                                                                         : "UNIQUE ") +
+           columns;
+  }
   std::string text = fmt::format("EXCLUDE USING {} (", index->method);
   for (size_t i = 0; i < index->keys.size(); ++i) {
     const catalog::IndexKey& key = index->keys[i];
@@ -364,6 +372,8 @@ std::string ShowConstraint(SessionCatalog& catalog, const catalog::Object& owner
   }
   if (constraint.deferrable) text += " DEFERRABLE";
   if (constraint.initially_deferred) text += " INITIALLY DEFERRED";
+  if (!constraint.enforced && IsVersion18(catalog.state().settings()))
+    return text + " NOT ENFORCED";
   if (!constraint.validated) text += " NOT VALID";
   return text;
 }

@@ -374,7 +374,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
     row.name = column.name;
     row.type = column.type;
     row.number = column.number;
-    row.not_null = column.not_null;
+    row.not_null = column.not_null || (rows.is_version_18 && column.refuses_new_nulls);
     row.has_default = !column.default_sql.empty();
     row.has_missing = column.missing_text.has_value();
     row.column = &column;
@@ -383,6 +383,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
                    : column.identity == catalog::Identity::kByDefault ? 'd'
                                                                       : 0;
     row.generated = column.generated ? 's' : 0;
+    if (column.generated && column.is_virtual && rows.is_version_18) row.generated = 'v';
     row.dropped = column.dropped;
     const bool is_of_partition = table.partition_of != kInvalidOid && !column.dropped;
     if (!column.dropped) {

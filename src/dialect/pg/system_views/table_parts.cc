@@ -21,6 +21,7 @@
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/ddl/tables/cluster.h"
+#include "query/ddl/tables/not_null.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/inverted_index.h"
@@ -155,7 +156,12 @@ void AddConstraint(const catalog::Snapshot& snapshot, const catalog::Constraint&
   rows.Set("oid", constraint.oid);
   rows.Set("conname", constraint.name);
   rows.Set("connamespace", owner.schema);
-  rows.Set("contype", static_cast<char>(constraint.kind));
+  const bool has_period = rows.is_version_18 && constraint.temporal_key.has_value();
+  rows.Set("contype",
+           static_cast<char>(has_period ? constraint.temporal_key.value_or(constraint.kind)
+                                        : constraint.kind));
+  rows.Set("conperiod", has_period);
+  rows.Set("conenforced", constraint.enforced);
   rows.Set("condeferrable", constraint.deferrable);
   rows.Set("condeferred", constraint.initially_deferred);
   rows.Set("convalidated", constraint.validated);
@@ -166,7 +172,9 @@ void AddConstraint(const catalog::Snapshot& snapshot, const catalog::Constraint&
   rows.Set("confupdtype", foreign ? static_cast<char>(constraint.on_update) : ' ');
   rows.Set("confdeltype", foreign ? static_cast<char>(constraint.on_delete) : ' ');
   rows.Set("confmatchtype", !foreign ? ' ' : constraint.match_full ? 'f' : 's');
-  const Oid inherited = InheritedFrom(snapshot, constraint, owner);
+  const Oid inherited = constraint.kind == kNotNullConstraint
+                            ? kInvalidOid
+                            : InheritedFrom(snapshot, constraint, owner);
   // A check has no OID above it: it goes by its name.
   if (constraint.kind != catalog::ConstraintKind::kCheck) rows.Set("conparentid", inherited);
   int16_t inherited_count = inherited == kInvalidOid ? 0 : 1;
@@ -177,7 +185,8 @@ void AddConstraint(const catalog::Snapshot& snapshot, const catalog::Constraint&
   rows.Set("conislocal", inherited_count == 0 || (inherited == kInvalidOid && constraint.is_local));
   rows.Set("coninhcount", inherited_count);
   rows.Set("connoinherit",
-           constraint.no_inherit || constraint.kind != catalog::ConstraintKind::kCheck);
+           constraint.no_inherit || (constraint.kind != catalog::ConstraintKind::kCheck &&
+                                     constraint.kind != kNotNullConstraint));
   if (!constraint.columns.empty()) rows.Set("conkey", constraint.columns);
   if (!constraint.referenced_columns.empty()) rows.Set("confkey", constraint.referenced_columns);
 
@@ -231,7 +240,7 @@ std::vector<const catalog::Object*> OwnersOfConstraint(
 Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
   std::vector<OwnedConstraint> found;
-  std::deque<catalog::Constraint> of_triggers;
+  std::deque<catalog::Constraint> derived;
   const std::optional<std::string_view> name = rows.WantedName("conname");
   const auto note = [&](const catalog::Constraint& constraint, const catalog::Object& owner) {
     if (name.has_value() && constraint.name != *name) return;
@@ -247,7 +256,12 @@ Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
     if (owner.kind() != ObjectKind::kTable) return;
     for (const catalog::Trigger& trigger : static_cast<const catalog::Table&>(owner).triggers) {
       if (trigger.constraint == kInvalidOid || catalog::IsOfKey(trigger)) continue;
-      note(of_triggers.emplace_back(ConstraintOf(trigger)), owner);
+      note(derived.emplace_back(ConstraintOf(trigger)), owner);
+    }
+    const auto& table = static_cast<const catalog::Table&>(owner);
+    for (const catalog::Column& column : table.columns) {
+      if (rows.is_version_18 && HasNotNull(column))
+        note(derived.emplace_back(NotNullOf(table, column)), owner);
     }
   };
   const std::optional<Oid> table = rows.Wanted("conrelid"), domain = rows.Wanted("contypid");
@@ -259,7 +273,8 @@ Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
     ForEachObject(*snapshot, table.value_or(0) != 0 ? table : domain, collect);
   } else if (used.has_value()) {
     for (const catalog::Object* user : snapshot->UsersOf(*used)) collect(*user);
-  } else if (name.has_value()) {
+    if (const catalog::Table* owner = FindNotNull(*snapshot, *used).first) collect(*owner);
+  } else if (name.has_value() && !rows.is_version_18) {
     for (const catalog::Object* owner : OwnersOfConstraint(snapshot, *name)) collect(*owner);
   } else {
     ForEachObject(*snapshot, std::nullopt, collect);

@@ -423,6 +423,7 @@ Status RewriteRows(QueryRunner& runner, const catalog::Table& before, const cata
   const Transaction::NewestScope newest(runner.state().txn());
   // Rows that are there may break a constraint that is NOT VALID.
   catalog::Table lenient = after;
+  for (catalog::Column& column : lenient.columns) column.refuses_new_nulls = false;
   std::erase_if(lenient.constraints,
                 [](const catalog::Constraint& constraint) { return !constraint.validated; });
   return ForExistingRow(FillTable(runner, std::move(plan), {}, lenient, convert).status(), after);

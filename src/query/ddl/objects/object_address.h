@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/ids.h"
+#include "common/catalog/column.h"
 #include "common/catalog/snapshot.h"
 
 namespace helios::compute {
@@ -29,6 +30,8 @@ Oid DefaultOid(Oid table, int16_t column);
 Oid RuleOid(Oid view);
 Oid ViewOfRule(Oid rule);
 // The table and column of a default; no table: there is none with this OID.
-std::pair<Oid, int16_t> ColumnOfDefault(const catalog::Snapshot& snapshot, Oid value);
+// `is_meant`: null, or what the column has instead of a default.
+std::pair<Oid, int16_t> ColumnOfDefault(const catalog::Snapshot& snapshot, Oid value,
+                                        bool (*is_meant)(const catalog::Column&) = nullptr);
 
 }  // namespace helios::compute

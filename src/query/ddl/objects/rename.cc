@@ -14,6 +14,7 @@
 #include "query/ddl/partitions/inheritance.h"
 #include "query/ddl/partitions/partition_parts.h"
 #include "query/ddl/privileges/policies.h"
+#include "query/ddl/tables/not_null.h"
 #include "query/ddl/tables/relations.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/session/access/name_resolution.h"
@@ -174,6 +175,12 @@ Status RenameTableConstraint(SessionCatalog& catalog, const ast::RenameStatement
   HELIOS_TRY(LockChildTables(catalog, object->oid));
   DdlEditor editor(catalog);
   auto table = editor.Copy<catalog::Table>(object->oid);
+  if (const catalog::Column* column = FindNotNull(catalog, *table, statement.part)) {
+    table->columns[column->number - 1].not_null_name = statement.new_name;
+    editor.Put(std::move(table));
+    editor.Save();
+    return Status::Ok();
+  }
   if (table->FindConstraint(statement.part) == nullptr) {
     return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownConstraint)
         .Message("constraint \"{}\" for table \"{}\" does not exist", statement.part, table->name);

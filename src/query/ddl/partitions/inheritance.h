@@ -29,7 +29,8 @@ bool TakeOver(const catalog::Snapshot& snapshot, catalog::Table* table);
 // --- ALTER TABLE (inherited_alter.cc)
 
 // Locks all tables below one that is locked. No editor may be at work.
-Status LockChildTables(SessionCatalog& catalog, Oid table);
+Status LockChildTables(SessionCatalog& catalog, Oid table,
+                       hidb::TableLockMode mode = hidb::TableLockMode::kAccessExclusive);
 // Locks what the commands need besides the table itself.
 Status LockRelatives(SessionCatalog& catalog, Oid table,
                      const sql::ast::AlterTableStatement& statement);

@@ -9,6 +9,7 @@
 #include "common/catalog/inheritance.h"
 #include "query/ddl/partitions/inheritance.h"
 #include "query/ddl/partitions/partitions.h"
+#include "query/ddl/tables/alter_order.h"
 #include "query/ddl/tables/alter_rules.h"
 #include "query/ddl/tables/alter_table.h"
 #include "query/session/access/name_resolution.h"
@@ -53,7 +54,7 @@ bool ReachesChildren(const ast::AlterTableStatement& statement) {
 
 }  // namespace
 
-Status LockChildTables(SessionCatalog& catalog, Oid table_oid) {
+Status LockChildTables(SessionCatalog& catalog, Oid table_oid, hidb::TableLockMode mode) {
   // Once a table is locked, nobody can make another child of it.
   std::set<Oid> locked = {table_oid};
   while (true) {
@@ -66,7 +67,7 @@ Status LockChildTables(SessionCatalog& catalog, Oid table_oid) {
     const catalog::Table& child = **next;
     locked.insert(child.oid);
     HELIOS_TRY(catalog.RequireUnused(child.oid, child.name));
-    HELIOS_TRY(catalog.LockTable(child.oid, hidb::TableLockMode::kAccessExclusive, child.name));
+    HELIOS_TRY(catalog.LockTable(child.oid, mode, child.name));
     HELIOS_TRY(catalog.Rebase());
   }
 }
@@ -77,7 +78,8 @@ Status LockRelatives(SessionCatalog& catalog, Oid table,
     if (command.action != AlterAction::kInherit) continue;
     HELIOS_TRY(LockParent(catalog, command.relation).status());
   }
-  return ReachesChildren(statement) ? LockChildTables(catalog, table) : Status::Ok();
+  return ReachesChildren(statement) ? LockChildTables(catalog, table, LockModeOf(statement))
+                                    : Status::Ok();
 }
 
 namespace {

@@ -19,11 +19,13 @@
 #include "query/ddl/replication/publications.h"
 #include "query/ddl/replication/replica_identity.h"
 #include "query/ddl/tables/alter_table.h"
+#include "query/ddl/tables/not_null.h"
 #include "query/ddl/tables/relations.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/ddl/types/stored_composites.h"
 #include "query/session/notices.h"
 #include "query/session/queries/query_runner.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/stored/column_order.h"
 #include "query/sql/stored/foreign_table.h"
@@ -62,7 +64,7 @@ Status TableAlteration::AddColumn(const ast::AlterCommand& command) {
     return Status::Ok();
   }
   HELIOS_TRY(builder_.AddColumn(*command.column));
-  HELIOS_TRY(FinishConstraints());
+  HELIOS_TRY(builder_.FinishGenerated());
   return FillNewColumn(table_->columns.back());
 }
 
@@ -310,6 +312,14 @@ Status TableAlteration::SetDefault(const ast::AlterCommand& command) {
 
 Status TableAlteration::SetNotNull(const ast::AlterCommand& command) {
   HELIOS_TRY(catalog::Column * column, Column(command.name));
+  const ast::Constraint* const named = command.constraint.get();
+  if (named != nullptr && !named->name.empty()) {
+    column->not_null_name = named->name;
+  } else if (IsVersion18(runner_.state().settings())) {
+    column->not_null_name = NotNullOf(*table_, *column).name;
+  }
+  column->refuses_new_nulls = !column->not_null && named != nullptr && named->not_valid;
+  if (column->refuses_new_nulls) return Status::Ok();
   if (!column->not_null) new_not_null_.push_back(column->number);
   column->not_null = true;
   return Status::Ok();
@@ -327,8 +337,31 @@ Status TableAlteration::DropNotNull(const ast::AlterCommand& command) {
                  table_->name);
   }
   HELIOS_TRY(CheckNotInIdentityIndex(editor_.current(), *table_, *column));
-  column->not_null = false;
+  column->not_null = column->refuses_new_nulls = false;
+  column->not_null_name.clear();
   return Status::Ok();
+}
+
+Status TableAlteration::SetExpression(const ast::AlterCommand& command) {
+  HELIOS_TRY(catalog::Column * column, Column(command.name));
+  if (!column->generated)
+    return Error(ErrorCode::kObjectNotInPrerequisiteState)
+        .Message("column \"{}\" of relation \"{}\" is not a generated column", column->name,
+                 table_->name);
+  for (const Oid oid : table_->referenced_by) {
+    for (const catalog::Constraint& key : editor_.current().FindTable(oid)->constraints) {
+      if (key.referenced_table != table_->oid ||
+          std::ranges::count(key.referenced_columns, column->number) == 0)
+        continue;
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message(
+              "SET EXPRESSION is not supported for a column that foreign key \"{}\" references",
+              key.name);
+    }
+  }
+  HELIOS_TRY(builder_.SetGenerated(column->number - 1, *command.expr));
+  column->statistics.reset();
+  return FillNewColumn(*column);
 }
 
 Status TableAlteration::DropExpression(const ast::AlterCommand& command) {
@@ -344,6 +377,9 @@ Status TableAlteration::DropExpression(const ast::AlterCommand& command) {
                              column->name, table_->name)));
     return Status::Ok();
   }
+  if (column->is_virtual)
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("ALTER TABLE / DROP EXPRESSION is not supported for virtual generated columns");
   column->generated = false;
   column->default_sql.clear();
   return Status::Ok();
@@ -375,26 +411,8 @@ Status TableAlteration::ResetColumn(const ast::AlterCommand& command) {
 }
 
 Status TableAlteration::SetStorage(const ast::AlterCommand& command) {
-  static constexpr std::pair<std::string_view, char> kStorages[] = {
-      {"plain", 'p'}, {"external", 'e'}, {"extended", 'x'}, {"main", 'm'}};
-  std::string word = command.word;
-  for (char& c : word) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  const auto storage = std::find_if(std::begin(kStorages), std::end(kStorages),
-                                    [&](const auto& known) { return known.first == word; });
-  if (storage == std::end(kStorages)) {
-    return Error(ErrorCode::kInvalidParameterValue)
-        .Message("invalid storage type \"{}\"", command.word);
-  }
   HELIOS_TRY(catalog::Column * column, Column(command.name));
-  const bool may_be_large =
-      PhysicalTypeOf(column->type.oid, &runner_.catalog().Lookup()) == PhysicalType::kVarlen;
-  if (!may_be_large && storage->second != 'p') {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("column data type {} can only have storage PLAIN",
-                 FormatType(column->type, &runner_.catalog().Lookup()));
-  }
-  column->storage = storage->second;
-  return Status::Ok();
+  return builder_.SetStorage(command.word, column);
 }
 
 Status TableAlteration::AddIdentity(const ast::AlterCommand& command) {

@@ -159,6 +159,13 @@ Status TableAlteration::AlterConstraint(const ast::AlterCommand& command) {
           .Message("constraint \"{}\" of relation \"{}\" is not a foreign key constraint",
                    constraint.name, table_->name);
     }
+    if (command.changes_enforcement && constraint.enforced == command.constraint->not_enforced) {
+      constraint.enforced = constraint.validated = !command.constraint->not_enforced;
+      HELIOS_TRY(runner_.catalog().LockTable(
+          constraint.referenced_table, hidb::TableLockMode::kShareRowExclusive, constraint.name));
+      to_validate_.push_back(constraint.oid);
+    }
+    if (!command.changes_deferral) return Status::Ok();
     constraint.deferrable = command.constraint->deferrable;
     constraint.initially_deferred = command.constraint->initially_deferred;
     return Status::Ok();

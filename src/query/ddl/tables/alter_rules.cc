@@ -269,6 +269,7 @@ bool ChangesColumnsBelow(AlterAction action) {
     case AlterAction::kSetNotNull:
     case AlterAction::kDropNotNull:
     case AlterAction::kDropExpression:
+    case AlterAction::kSetExpression:
     case AlterAction::kAlterType:
     case AlterAction::kSetStorage:
     case AlterAction::kSetStatistics:

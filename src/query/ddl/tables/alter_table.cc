@@ -14,9 +14,11 @@
 #include "query/ddl/privileges/role_edit.h"
 #include "query/ddl/replication/replica_identity.h"
 #include "query/ddl/sharding/shards.h"
+#include "query/ddl/tables/alter_order.h"
 #include "query/ddl/tables/alter_rules.h"
 #include "query/ddl/tables/cluster.h"
 #include "query/ddl/tables/derived_commands.h"
+#include "query/ddl/tables/not_null.h"
 #include "query/ddl/tables/rewrite_reason.h"
 #include "query/ddl/tables/statistics_objects.h"
 #include "query/ddl/tables/table_options.h"
@@ -29,6 +31,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/schema_events.h"
 #include "query/session/session_parts.h"
+#include "query/sql/ast/util.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/stored/foreign_table.h"
 #include "query/sql/stored/sort_key.h"
@@ -77,6 +80,7 @@ Status TableAlteration::ChangeOptions(const ast::AlterCommand& command) {
 }
 
 Status TableAlteration::Apply(const ast::AlterCommand& command) {
+  if (FollowsConstraints(command)) HELIOS_TRY(FinishConstraints());  // Those of new columns.
   switch (command.action) {
     case AlterAction::kAddColumn:
       return AddColumn(command);
@@ -91,6 +95,8 @@ Status TableAlteration::Apply(const ast::AlterCommand& command) {
       return DropNotNull(command);
     case AlterAction::kDropExpression:
       return DropExpression(command);
+    case AlterAction::kSetExpression:
+      return SetExpression(command);
     case AlterAction::kAlterType:
       HELIOS_TRY(AlterType(command));
       return sql::CheckSortKey(*table_, runner_.catalog().Lookup());
@@ -224,6 +230,7 @@ Status TableAlteration::FireRewrite() {
 }
 
 Status TableAlteration::Finish() {
+  HELIOS_TRY(FinishConstraints());
   HELIOS_TRY(
       PlaceRowsAnew(runner_.catalog(), editor_.current(), before_, asks_for_shards_, table_.get()));
   HELIOS_TRY(FireRewrite());
@@ -283,39 +290,6 @@ Status TableBuilder::AddIdentity(int16_t number, const ast::Constraint& constrai
 
 namespace {
 
-// The commands of one statement run in PostgreSQL's order, not in theirs: what goes, then types,
-// new columns, and what may name them.
-int PassOf(const ast::AlterCommand& command) {
-  switch (command.action) {
-    case AlterAction::kDropColumn:
-    case AlterAction::kDropConstraint:
-    case AlterAction::kDropDefault:
-    case AlterAction::kDropNotNull:
-    case AlterAction::kDropExpression:
-    case AlterAction::kDropIdentity:
-      return 0;
-    case AlterAction::kAlterType:
-      return 1;
-    case AlterAction::kAddColumn:
-      return 2;
-    case AlterAction::kSetNotNull:
-    case AlterAction::kSetIdentity:
-      return 3;
-    case AlterAction::kAddConstraint: {
-      const ast::ConstraintKind kind = command.constraint->constraint;
-      const bool is_key = kind == ast::ConstraintKind::kPrimaryKey ||
-                          kind == ast::ConstraintKind::kUnique ||
-                          kind == ast::ConstraintKind::kExclusion;
-      return is_key ? 4 : 5;
-    }
-    case AlterAction::kSetDefault:
-    case AlterAction::kAddIdentity:
-      return 5;
-    default:
-      return 6;
-  }
-}
-
 const char* TriggerAction(const ast::AlterCommand& command) {
   const bool enables = command.action == AlterAction::kEnableTrigger;
   if (command.word == "all") return enables ? "ENABLE TRIGGER ALL" : "DISABLE TRIGGER ALL";
@@ -341,6 +315,8 @@ const char* TableAction(const ast::AlterCommand& command) {
       return "ALTER COLUMN ... DROP NOT NULL";
     case AlterAction::kDropExpression:
       return "ALTER COLUMN ... DROP EXPRESSION";
+    case AlterAction::kSetExpression:
+      return "ALTER COLUMN ... SET EXPRESSION";
     case AlterAction::kAlterType:
       return "ALTER COLUMN ... SET DATA TYPE";
     case AlterAction::kAddIdentity:
@@ -409,15 +385,6 @@ Status CheckRelationKind(const ast::AlterTableStatement& statement, const catalo
         .Detail("This operation is not supported for {}views.", is_view ? "" : "materialized ");
   }
   return Status::Ok();
-}
-
-std::vector<const ast::AlterCommand*> InPasses(const std::vector<ast::AlterCommand>& commands) {
-  std::vector<const ast::AlterCommand*> ordered;
-  ordered.reserve(commands.size());
-  for (const ast::AlterCommand& command : commands) ordered.push_back(&command);
-  std::stable_sort(ordered.begin(), ordered.end(),
-                   [](const auto* a, const auto* b) { return PassOf(*a) < PassOf(*b); });
-  return ordered;
 }
 
 // ALTER TABLE on a sequence or an index: what only tables have is an error.
@@ -557,13 +524,16 @@ Status RunAlterTable(SessionParts& session, const ast::AlterTableStatement& stat
     return first.action == AlterAction::kAttachPartition ? AttachPartition(runner, oid, first)
                                                          : DetachPartition(runner, oid, first);
   }
-  HELIOS_TRY(
-      runner.catalog().LockRelation(oid, hidb::TableLockMode::kAccessExclusive, object->name));
+  HELIOS_TRY(runner.catalog().LockRelation(oid, LockModeOf(statement), object->name));
   HELIOS_TRY(LockRelatives(runner.catalog(), oid, statement));
   const std::shared_ptr<const catalog::Snapshot> snapshot = runner.catalog().Current();
   if (IsDerived(first.action)) return RunDerived(session, *snapshot->FindTable(oid), statement);
-  HELIOS_TRY(CheckAlterInTree(*snapshot, *snapshot->FindTable(oid), statement));
-  return AlterTable(runner, oid, statement);
+  const ast::StatementPtr copy = ast::Clone(statement);
+  auto& named = ast::As<ast::AlterTableStatement>(*copy);
+  NameNotNullColumns(runner.catalog(), *snapshot->FindTable(oid), &named);
+  HELIOS_TRY(LockRelatives(runner.catalog(), oid, named));
+  HELIOS_TRY(CheckAlterInTree(*snapshot, *snapshot->FindTable(oid), named));
+  return AlterTable(runner, oid, named);
 }
 
 Result<catalog::Table> AlterAlone(QueryRunner& runner, Oid oid,

@@ -44,6 +44,7 @@ class TableAlteration {
   Status SetDefault(const sql::ast::AlterCommand& command);
   Status SetNotNull(const sql::ast::AlterCommand& command);
   Status DropNotNull(const sql::ast::AlterCommand& command);
+  Status SetExpression(const sql::ast::AlterCommand& command);
   Status DropExpression(const sql::ast::AlterCommand& command);
   Status SetStorage(const sql::ast::AlterCommand& command);
   Status SetUpdateTime(const sql::ast::AlterCommand& command);

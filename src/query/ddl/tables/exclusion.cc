@@ -16,6 +16,7 @@
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/session/access/schema_creation.h"
+#include "query/sql/ast/util.h"
 #include "query/sql/plan/walk.h"
 
 namespace helios::compute {
@@ -180,6 +181,42 @@ Status TableBuilder::AddExclusion(const ast::Constraint& definition) {
   added_constraints_.push_back(constraint.oid);
   table_->constraints.push_back(std::move(constraint));
   editor_.Put(std::move(index));
+  return Status::Ok();
+}
+
+Status TableBuilder::AddTemporalKey(const ast::Constraint& definition) {
+  const bool is_primary = definition.constraint == ast::ConstraintKind::kPrimaryKey;
+  if (definition.columns.size() < 2)
+    return Error(ErrorCode::kSyntaxError)
+        .Message("constraint using WITHOUT OVERLAPS needs at least two columns");
+  if (is_primary && table_->PrimaryKey() != nullptr)
+    return Error(ErrorCode::kInvalidTableDefinition)
+        .Message("multiple primary keys for table \"{}\" are not allowed", table_->name);
+  if (definition.nulls_not_distinct)
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("NULLS NOT DISTINCT is not supported with WITHOUT OVERLAPS");
+  ast::Constraint exclusion = ast::Clone(definition);
+  exclusion.access_method = "gist";
+  std::string about;
+  for (const std::string& name : definition.columns) {
+    HELIOS_TRY(const int16_t number, ColumnNumber(name, "named in key"));
+    catalog::Column& column = table_->columns[number - 1];
+    column.not_null |= is_primary;
+    const bool is_period = &name == &definition.columns.back();
+    if (is_period && !HoldsRanges(BaseTypeOf(catalog_, column.type.oid)))
+      return Error(ErrorCode::kDatatypeMismatch)
+          .Message("column \"{}\" in WITHOUT OVERLAPS is not a range or multirange type", name);
+    ast::ExclusionElement& part = exclusion.exclusions.emplace_back();
+    part.element.column = name;
+    part.op = {is_period ? "&&" : "="};
+    if (!is_primary) about += (about.empty() ? "" : "_") + name;
+  }
+  if (exclusion.name.empty())
+    exclusion.name = ChooseName(editor_.current(), table_->schema, table_->name, about,
+                                is_primary ? "pkey" : "key");
+  HELIOS_TRY(AddExclusion(exclusion));
+  table_->constraints.back().temporal_key =
+      is_primary ? catalog::ConstraintKind::kPrimary : catalog::ConstraintKind::kUnique;
   return Status::Ok();
 }
 

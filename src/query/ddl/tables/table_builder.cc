@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "common/catalog/field_options.h"
 #include "common/catalog/inheritance.h"
@@ -115,6 +116,7 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
     HELIOS_TRY(column.collation,
                ResolveCollation(catalog_, CollationOfNewColumn(definition, *table_), column.type));
   }
+  if (!definition.storage.empty()) HELIOS_TRY(SetStorage(definition.storage, &column));
   HELIOS_TRY(const size_t index, PlaceColumn(std::move(column)));
   if (serial != kInvalidOid) {
     if (redefined_.contains(index)) {
@@ -129,6 +131,29 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
   for (const ast::Constraint& constraint : definition.constraints) {
     HELIOS_TRY(ApplyToColumn(constraint, index));
   }
+  return Status::Ok();
+}
+
+Status TableBuilder::SetStorage(const std::string& written, catalog::Column* column) {
+  static constexpr std::pair<std::string_view, char> kStorages[] = {
+      {"plain", 'p'}, {"external", 'e'}, {"extended", 'x'}, {"main", 'm'}};
+  const std::string word = AsciiLower(written);
+  column->storage = 0;
+  if (word == "default") return Status::Ok();
+  const auto storage = std::find_if(std::begin(kStorages), std::end(kStorages),
+                                    [&](const auto& known) { return known.first == word; });
+  if (storage == std::end(kStorages)) {
+    return Error(ErrorCode::kInvalidParameterValue).Message("invalid storage type \"{}\"", written);
+  }
+
+  const bool may_be_large =
+      PhysicalTypeOf(column->type.oid, &catalog_.Lookup()) == PhysicalType::kVarlen;
+  if (!may_be_large && storage->second != 'p') {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("column data type {} can only have storage PLAIN",
+                 FormatType(column->type, &catalog_.Lookup()));
+  }
+  column->storage = storage->second;
   return Status::Ok();
 }
 
@@ -153,6 +178,7 @@ Status TableBuilder::ApplyColumnConstraint(const ast::Constraint& constraint, si
     case ast::ConstraintKind::kNotNull:
       if (declared_null_.count(index) > 0) return conflicting();
       column.not_null = true;
+      if (!constraint.name.empty()) column.not_null_name = constraint.name;
       return Status::Ok();
     case ast::ConstraintKind::kDefault:
       if (!column.default_sql.empty()) {
@@ -179,6 +205,7 @@ Status TableBuilder::ApplyColumnConstraint(const ast::Constraint& constraint, si
       return AddSequence(index, constraint.options, /*identity=*/true);
     case ast::ConstraintKind::kGenerated:
       column.generated = true;
+      column.is_virtual = constraint.is_virtual;
       generated_.emplace_back(index, constraint.expr.get());
       return Status::Ok();
     case ast::ConstraintKind::kPrimaryKey:
@@ -259,7 +286,7 @@ Status TableBuilder::AddConstraint(const ast::Constraint& constraint, const std:
   return Status::Ok();
 }
 
-Status TableBuilder::FinishConstraints() {
+Status TableBuilder::FinishGenerated() {
   for (const auto& [index, expr] : generated_) {
     catalog::Column& column = table_->columns[index];
     if (!column.default_sql.empty()) {
@@ -269,15 +296,26 @@ Status TableBuilder::FinishConstraints() {
               "\"{}\"",
               column.name, table_->name);
     }
-    sql::PlannerContext context = catalog_.MakePlannerContext();
-    HELIOS_TRY(
-        sql::BoundTableExpression bound,
-        sql::BindTableExpression(*WithoutSchema(*expr, editor_.current(), *table_), table_->name,
-                                 ExpressionColumns(), sql::ExpressionPurpose::kGenerated,
-                                 column.type, column.name, context));
-    column.default_sql = std::move(bound.sql);
+    HELIOS_TRY(SetGenerated(index, *expr));
   }
   generated_.clear();
+  return Status::Ok();
+}
+
+Status TableBuilder::SetGenerated(size_t index, const ast::Expr& expr) {
+  catalog::Column& column = table_->columns[index];
+  sql::PlannerContext context = catalog_.MakePlannerContext();
+  HELIOS_TRY(
+      sql::BoundTableExpression bound,
+      sql::BindTableExpression(*WithoutSchema(expr, editor_.current(), *table_), table_->name,
+                               ExpressionColumns(), sql::ExpressionPurpose::kGenerated, column.type,
+                               column.name, context));
+  column.default_sql = std::move(bound.sql);
+  return Status::Ok();
+}
+
+Status TableBuilder::FinishConstraints() {
+  HELIOS_TRY(FinishGenerated());
   // Keys first: a foreign key of the table to itself needs them.
   const std::vector<Waiting> waiting = WithoutRepeatedKeys(std::exchange(waiting_, {}));
   for (const bool keys : {true, false}) {
@@ -288,7 +326,13 @@ Status TableBuilder::FinishConstraints() {
       if (is_key != keys) continue;
       HELIOS_TRY(CheckForeignConstraint(*table_, *item.constraint));
       HELIOS_TRY(CheckNewIndexTablespace(catalog_, item.constraint->tablespace, *table_));
-      if (is_key) HELIOS_TRY(AddKey(item));
+      if (is_key)
+        HELIOS_TRY(item.constraint->without_overlaps ? AddTemporalKey(*item.constraint)
+                                                     : AddKey(item));
+      if (kind == ast::ConstraintKind::kNotNull && !item.constraint->columns.empty()) {
+        HELIOS_TRY(const int16_t number, ColumnNumber(item.constraint->columns.front(), ""));
+        HELIOS_TRY(ApplyColumnConstraint(*item.constraint, number - 1));
+      }
       if (kind == ast::ConstraintKind::kCheck) HELIOS_TRY(AddCheck(*item.constraint));
       if (kind == ast::ConstraintKind::kForeignKey) {
         HELIOS_TRY(AddForeignKey(*item.constraint, item.column));

@@ -46,6 +46,10 @@ class TableBuilder {
   Status CheckInherited() const;
   // Binds the constraints that waited.
   Status FinishConstraints();
+  // The part of it that binds the expressions of generated columns.
+  Status FinishGenerated();
+  Status SetGenerated(size_t index, const sql::ast::Expr& expr);
+  Status SetStorage(const std::string& written, catalog::Column* column);
   // Puts the table into the editor.
   Status Finish();
 
@@ -144,6 +148,8 @@ class TableBuilder {
   Status RegisterReference(Oid parent);
   // Whether it is a GiST index that searches by more than the order of its values.
   bool NeedsCells(const IndexSpec& spec);
+  // A key WITHOUT OVERLAPS.
+  Status AddTemporalKey(const sql::ast::Constraint& definition);
   // `name` gets the part that an index without a name takes from this element.
   Result<catalog::IndexKey> MakeIndexKey(const sql::ast::IndexElement& element,
                                          const catalog::IndexMethod& method, std::string* name);

@@ -20,15 +20,18 @@ struct ExclusionLayout : hidb::IndexLayout {
     kDiffers,   // <>: all rows with the same first parts have the same last one.
   };
   Last last = Last::kEqual;
+  bool refuses_empty = false;  // WITHOUT OVERLAPS: the range must not be empty.
 
   size_t equal_count() const { return parts.size() - (last == Last::kEqual ? 0 : 1); }
 };
 
 // `operators`: of the constraint, one for each part.
 inline std::shared_ptr<const hidb::IndexLayout> MakeExclusionLayout(
-    const hidb::IndexLayout& layout, const std::vector<std::string>& operators) {
+    const hidb::IndexLayout& layout, const std::vector<std::string>& operators,
+    bool refuses_empty = false) {
   auto exclusion = std::make_shared<ExclusionLayout>();
   static_cast<hidb::IndexLayout&>(*exclusion) = layout;
+  exclusion->refuses_empty = refuses_empty;
   if (operators.back() == "&&") exclusion->last = ExclusionLayout::Last::kOverlaps;
   if (operators.back() == "<>") exclusion->last = ExclusionLayout::Last::kDiffers;
   return exclusion;

@@ -147,7 +147,7 @@ Result<plan::WriteTarget*> TargetBuilder::Make(const catalog::Table& table) {
   for (const catalog::Column& column : table.columns) {
     if (column.dropped) continue;
     target->column_names.push_back(column.name);
-    if (column.not_null) target->not_null_columns.push_back(position);
+    if (column.not_null || column.refuses_new_nulls) target->not_null_columns.push_back(position);
     if (column.generated) {
       HELIOS_TRY(const SharedExpr value, binder::BoundGenerated(table, column, context_));
       target->generated.push_back({position, value->Clone()});
@@ -229,7 +229,8 @@ Status TargetBuilder::AddIndexes(const catalog::Table& table, plan::WriteTarget*
         item.deferrable = constraint.deferrable;
         item.initially_deferred = constraint.initially_deferred;
         if (constraint.kind == catalog::ConstraintKind::kExclusion) {
-          item.layout = plan::MakeExclusionLayout(*item.layout, constraint.operators);
+          item.layout = plan::MakeExclusionLayout(*item.layout, constraint.operators,
+                                                  constraint.temporal_key.has_value());
         }
       }
     }

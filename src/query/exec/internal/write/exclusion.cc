@@ -196,6 +196,12 @@ Status CheckExclusion(QueryState& query, const plan::WriteTarget& target,
                       const plan::IndexTarget& index, const IndexEncoder::Entries& entries,
                       size_t row) {
   const ExclusionLayout* const layout = plan::ExclusionOf(index);
+  if (layout != nullptr && layout->refuses_empty) {
+    const Vector& period = entries.values.columns().back();
+    if (!period.IsNull(row) && !ExtentOfRanges(period.View(row)).has_value())
+      return Error(ErrorCode::kCheckViolation)
+          .Message("empty WITHOUT OVERLAPS value found for constraint \"{}\"", index.name);
+  }
   if (layout == nullptr || !CanExclude(*layout, entries, row)) return Status::Ok();
   if (index.deferrable) return query.NoteUnique(target, index, entries.values, row);
   return CheckAgainstStored(query, target, index, entries.values, row, "");

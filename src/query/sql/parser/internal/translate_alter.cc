@@ -19,6 +19,7 @@ constexpr ActionName kActions[] = {
     {AT_ColumnDefault, AlterAction::kSetDefault, ""},
     {AT_SetNotNull, AlterAction::kSetNotNull, ""},
     {AT_DropNotNull, AlterAction::kDropNotNull, ""},
+    {AT_SetExpression, AlterAction::kSetExpression, ""},
     {AT_DropExpression, AlterAction::kDropExpression, ""},
     {AT_SetStatistics, AlterAction::kSetStatistics, ""},
     {AT_SetOptions, AlterAction::kSetColumnOptions, ""},
@@ -126,10 +127,12 @@ void Translator::CommandDefinition(const ::AlterTableCmd& node, AlterCommand& co
     case T_ATAlterConstraint: {
       const ::ATAlterConstraint& change = *pg::As<::ATAlterConstraint>(def);
       if (change.alterInheritability) Unsupported("ALTER CONSTRAINT ... INHERIT", -1);
-      if (change.alterEnforceability) Unsupported("ALTER CONSTRAINT ... ENFORCED", -1);
+      command.changes_enforcement = change.alterEnforceability;
+      command.changes_deferral = change.alterDeferrability || !change.alterEnforceability;
       command.constraint = std::make_unique<Constraint>();
       command.constraint->name = pg::Str(change.conname);
       command.constraint->deferrable = change.deferrable;
+      command.constraint->not_enforced = !change.is_enforced;
       command.constraint->initially_deferred = change.initdeferred;
       return;
     }
@@ -153,6 +156,7 @@ void Translator::CommandDefinition(const ::AlterTableCmd& node, AlterCommand& co
   }
   switch (command.action) {
     case AlterAction::kSetDefault:
+    case AlterAction::kSetExpression:
       command.expr = Expression(def);
       return;
     case AlterAction::kSetStatistics:

@@ -199,10 +199,8 @@ ExprPtr Translator::LikeOf(const ::A_Expr& node) {
 
 ExprPtr Translator::BetweenOf(const ::A_Expr& node) {
   auto between = std::make_unique<Between>();
-  between->negated =
-      node.kind == EXPR__KIND__AEXPR_NOT_BETWEEN || node.kind == EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
-  between->symmetric =
-      node.kind == EXPR__KIND__AEXPR_BETWEEN_SYM || node.kind == EXPR__KIND__AEXPR_NOT_BETWEEN_SYM;
+  between->negated = node.kind == AEXPR_NOT_BETWEEN || node.kind == AEXPR_NOT_BETWEEN_SYM;
+  between->symmetric = node.kind == AEXPR_BETWEEN_SYM || node.kind == AEXPR_NOT_BETWEEN_SYM;
   between->operand = Expression(node.lexpr);
   const Nodes bounds = pg::ItemsOf(node.rexpr);
   HELIOS_CHECK(bounds.size() == 2);

@@ -112,9 +112,12 @@ Constraint Translator::ConstraintOf(const ::Constraint& node) {
   result.not_enforced = is_checked && !node.is_enforced;
   if (node.fk_with_period || node.pk_with_period)
     Unsupported("PERIOD in a foreign key", node.location);
-  if (node.without_overlaps || node.generated_kind == 'v' ||
-      (node.contype == CONSTR_NOTNULL && node.keys != nullptr))
-    Unsupported("this constraint", node.location);
+  result.without_overlaps = node.without_overlaps;
+  result.is_virtual = node.generated_kind == 'v';
+  if (node.contype == CONSTR_NOTNULL) {
+    result.not_valid = node.skip_validation;
+    if (node.is_no_inherit) Unsupported("NOT NULL NO INHERIT", node.location);
+  }
   result.location = At(node.location);
   return result;
 }
@@ -185,7 +188,7 @@ ColumnDefinition Translator::Column(const ::ColumnDef& node) {
   if (node.collClause != nullptr) {
     column.collation = Names(node.collClause->collname);
   }
-  if (node.storage_name != nullptr) Unsupported("STORAGE", node.location);
+  column.storage = pg::Str(node.storage_name);
   column.compression = pg::Str(node.compression);
   column.foreign_options = Options(node.fdwoptions);
   column.constraints = ColumnConstraints(node.constraints);
@@ -197,7 +200,7 @@ std::unique_ptr<PartitionBound> Translator::Bound(const ::PartitionBoundSpec* no
   if (node == nullptr) return nullptr;
   auto bound = std::make_unique<PartitionBound>();
   bound->strategy = StrategyWord(node->strategy);
-  bound->is_default = node->isDefault;
+  bound->is_default = node->is_default;
   bound->modulus = node->modulus;
   bound->remainder = node->remainder;
   bound->values = Expressions(node->listdatums);
