@@ -34,6 +34,9 @@ Status RunAlterComposite(QueryRunner& runner, const ast::AlterTableStatement& st
 Status RunAlterEnum(SessionCatalog& catalog, const ast::AlterEnumStatement& statement);
 Status RunCreateDomain(SessionCatalog& catalog, const ast::CreateDomainStatement& statement);
 Status RunAlterDomain(QueryRunner& runner, const ast::AlterDomainStatement& statement);
+// DROP INDEX CONCURRENTLY. False: it is no such statement, or one that RunDrop must lock for.
+Result<bool> DropIndexOnline(SessionParts& session, const ast::DropStatement& statement);
+Status RunDrop(SessionParts& session, const ast::DropStatement& statement, UtilityResult* result);
 Status RunDrop(QueryRunner& runner, const ast::DropStatement& statement, UtilityResult* result);
 Status RunRename(SessionCatalog& catalog, const ast::RenameStatement& statement,
                  UtilityResult* result);

@@ -10,7 +10,7 @@
 #include "query/session/bind_definitions.h"
 #include "query/session/first_catalog.h"
 #include "query/session/large_objects/spaces.h"
-#include "query/session/merge_indexes.h"
+#include "query/session/merge_tables.h"
 #include "query/session/moved_places.h"
 #include "query/session/settings/stored_settings.h"
 #include "query/session/space_places.h"
@@ -295,7 +295,7 @@ Result<std::shared_ptr<const catalog::Snapshot>> CatalogStore::Rebase(
   auto put = changes.put;
   for (auto& object : put) {
     if (unchanged(*object)) continue;
-    auto merged = WithIndexesOfOthers(*object, base.Find(object->oid), onto->Find(object->oid));
+    auto merged = MergeTables(*object, base.Find(object->oid), onto->Find(object->oid));
     if (merged == nullptr) return ConcurrentChange(*object);
     object = std::move(merged);
   }

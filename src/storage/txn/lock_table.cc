@@ -263,11 +263,24 @@ std::vector<TxnId> LockTable::BlockersOf(const Waiter& waiter) {
   return blockers;
 }
 
+// Grants a request that only the requests before it hold up. False: a holder is in its way.
+bool LockTable::Overtake(Waiter& waiter) {
+  Lock* const lock = waiter.lock;
+  Shard& shard = ShardOf(lock->hash);
+  const sys::MutexLock guard(shard.mutex);
+  if (waiter.granted) return true;
+  if ((ConflictMask(lock->kind, waiter.mode) & lock->OthersModes(waiter.txn)) != 0) return false;
+  shard.Dequeue(lock, &waiter);
+  shard.Enqueue(lock, &waiter, /*at_front=*/true);
+  shard.GrantWaiters(lock);
+  return true;
+}
+
 // Depth-first search for a path of waits from `waiter` back to its transaction. Under the graph's
 // mutex waiters in waits_ stay where they are.
-Status LockTable::CheckDeadlock(const Waiter& waiter) {
+Status LockTable::CheckDeadlock(Waiter& waiter) {
   struct Step {
-    const Waiter* waiter;
+    Waiter* waiter;
     std::vector<TxnId> blockers;
     size_t next = 0;
   };
@@ -282,6 +295,9 @@ Status LockTable::CheckDeadlock(const Waiter& waiter) {
     }
     const TxnId blocker = step.blockers[step.next++];
     if (blocker == waiter.txn->id) {
+      for (const Step& link : path) {
+        if (Overtake(*link.waiter)) return CheckDeadlock(waiter);
+      }
       deadlock_count_.fetch_add(1, std::memory_order_relaxed);
       std::string detail;
       for (const Step& link : path) {

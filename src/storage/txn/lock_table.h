@@ -114,7 +114,8 @@ class LockTable {
   Result<bool> Acquire(TxnId txn, const Target& target, uint8_t mode,
                        const hidb::LockOptions& options);
   Result<bool> Wait(Waiter& waiter, const hidb::LockOptions& options);
-  Status CheckDeadlock(const Waiter& waiter) HELIOS_REQUIRES(graph_mutex_);
+  Status CheckDeadlock(Waiter& waiter) HELIOS_REQUIRES(graph_mutex_);
+  bool Overtake(Waiter& waiter);
   bool WaitsFor(TxnId from, TxnId to) HELIOS_EXCLUDES(graph_mutex_);
   Status AwaitEnd(TxnId txn, TxnId holder, int64_t deadline_us, const hidb::LockOptions& options);
   std::vector<TxnId> BlockersOf(const Waiter& waiter);

@@ -6,11 +6,13 @@
 
 #include <algorithm>
 
+#include "common/catalog/event_trigger.h"
 #include "common/catalog/partition_tree.h"
 #include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/indexes/index_build.h"
+#include "query/ddl/objects/kind_actions.h"
 #include "query/ddl/sharding/shard_moves.h"
 #include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
@@ -106,6 +108,20 @@ void DropTwin(SessionCatalog& catalog, Oid table_oid, Oid twin_oid) {
   editor.Save();
 }
 
+// Commits, and drops an index that is no longer ready once all have ended who may still read it.
+Status DropWhenUnread(SessionParts& session, const TableGuard& guard, Oid table_oid,
+                      Oid index_oid) {
+  HELIOS_TRY(CommitAndGoOn(session));
+  hidb::LockOptions options;
+  options.timeout_us = session.state().settings().run().lock_timeout_us;
+  options.canceled = &session.state().canceled();
+  options.relation = session.catalog().Current()->FindTable(table_oid)->name;
+  HELIOS_TRY(session.state().storage().AwaitTableHolders(
+      guard.txn(), table_oid, hidb::TableLockMode::kAccessExclusive, options));
+  DropTwin(session.catalog(), table_oid, index_oid);
+  return CommitAndGoOn(session);
+}
+
 Status RebuildOnline(SessionParts& session, Oid table_oid, Oid index_oid) {
   const catalog::Table* table = session.catalog().Current()->FindTable(table_oid);
   if (table == nullptr) return Status::Ok();  // Dropped since REINDEX began.
@@ -122,15 +138,7 @@ Status RebuildOnline(SessionParts& session, Oid table_oid, Oid index_oid) {
   HELIOS_TRY(BuildIndexOnline(session, guard.txn(), table_oid, twin_oid, std::move(before),
                               "REINDEX CONCURRENTLY"));
   ExchangeSpaces(session.catalog(), index_oid, twin_oid);
-  HELIOS_TRY(CommitAndGoOn(session));
-  hidb::LockOptions options;
-  options.timeout_us = session.state().settings().run().lock_timeout_us;
-  options.canceled = &session.state().canceled();
-  options.relation = name;
-  HELIOS_TRY(session.state().storage().AwaitTableHolders(
-      guard.txn(), table_oid, hidb::TableLockMode::kAccessExclusive, options));
-  DropTwin(session.catalog(), table_oid, twin_oid);
-  return CommitAndGoOn(session);
+  return DropWhenUnread(session, guard, table_oid, twin_oid);
 }
 
 struct Options {
@@ -292,6 +300,36 @@ Status RunReindex(SessionParts& session, const ast::ReindexStatement& statement)
     }
   }
   return Status::Ok();
+}
+
+Result<bool> DropIndexOnline(SessionParts& session, const ast::DropStatement& statement) {
+  SessionCatalog& catalog = session.catalog();
+  // Event triggers are told what goes, within one transaction.
+  if (!catalog.Current()->UsersOf(catalog::kPgEventTrigger).empty()) return false;
+  if (!statement.concurrently || statement.objects.size() != 1 ||
+      !RequireNoBlock(session, "DROP INDEX").ok())
+    return false;
+  HELIOS_TRY(const catalog::Object* found,
+             kIndexActions.find_dropped(catalog, statement, statement.objects[0]));
+  if (found == nullptr) return true;
+  const Oid oid = found->oid;
+  const auto snapshot = catalog.Current();
+  const catalog::Table& table = *snapshot->FindTable(catalog::TableOf(*found));
+  if (table.temporary || table.storage_id == 0 || table.partition_of != kInvalidOid ||
+      !RequireOwner(catalog, *found).ok())
+    return false;
+  TableGuard guard(session.state());
+  HELIOS_TRY(guard.Lock(catalog, table.oid, table.name));
+  DdlEditor editor(catalog);
+  found = editor.current().FindIndex(oid);
+  if (found == nullptr || !FindDependents(catalog, editor.current(), *found).empty()) return false;
+  HELIOS_TRY(RequireNoMove(*editor.current().FindTable(table.oid)));
+  auto index = editor.Copy<catalog::Index>(oid);
+  index->state = catalog::Index::State::kBuilding;
+  editor.Put(std::move(index));
+  editor.Save();
+  HELIOS_TRY(DropWhenUnread(session, guard, table.oid, oid));
+  return true;
 }
 
 }  // namespace helios::compute

@@ -417,6 +417,11 @@ Status RunDrop(QueryRunner& runner, const ast::DropStatement& statement, Utility
   return Status::Ok();
 }
 
+Status RunDrop(SessionParts& session, const ast::DropStatement& statement, UtilityResult* result) {
+  HELIOS_TRY(const bool is_done, DropIndexOnline(session, statement));
+  return is_done ? Status::Ok() : RunDrop(session.runner(), statement, result);
+}
+
 Status DropCascading(QueryRunner& runner, const std::vector<Oid>& oids) {
   if (oids.empty()) return Status::Ok();
   DdlEditor editor(runner.catalog());

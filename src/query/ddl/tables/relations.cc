@@ -56,7 +56,11 @@ Status LockRenamed(SessionCatalog& catalog, const catalog::Object& relation) {
   const Oid table = relation.kind() == ObjectKind::kIndex
                         ? static_cast<const catalog::Index&>(relation).table
                         : relation.oid;
-  return catalog.LockRelation(table, hidb::TableLockMode::kAccessExclusive, relation.name);
+  // Readers and writers know an index by its OID.
+  return catalog.LockRelation(table,
+                              table == relation.oid ? hidb::TableLockMode::kAccessExclusive
+                                                    : hidb::TableLockMode::kShareUpdateExclusive,
+                              relation.name);
 }
 
 namespace {

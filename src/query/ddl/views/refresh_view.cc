@@ -13,6 +13,7 @@
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
 #include "query/session/queries/query_runner.h"
+#include "query/sql/ast/dml.h"
 #include "query/sql/definition/load.h"
 
 namespace helios::compute {
@@ -76,26 +77,10 @@ Status ForNewRows(QueryRunner& runner, Status status, const catalog::Table& view
       .Detail("Row: {}", twice.column(0).View(0));
 }
 
-}  // namespace
-
 // The rows come anew into storage of their own, so that a rollback brings the old ones back.
-Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& statement) {
-  HELIOS_TRY(const catalog::Table* found, FindTableOrView(runner.catalog(), statement.relation));
-  if (found->table_kind == catalog::TableKind::kView) {
-    return Error(ErrorCode::kWrongObjectType)
-        .Message("\"{}\" is not a table or materialized view", found->name);
-  }
-  HELIOS_TRY(RequireMaintain(runner.catalog(), *found));
-  if (found->table_kind != catalog::TableKind::kMaterializedView) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("\"{}\" is not a materialized view", found->name);
-  }
-  const Oid oid = found->oid;
-  HELIOS_TRY(
-      runner.catalog().LockRelation(oid, hidb::TableLockMode::kAccessExclusive, found->name));
-  DdlEditor editor(runner.catalog());
-  auto view = editor.Copy<catalog::Table>(oid);
-  HELIOS_TRY(CheckConcurrently(runner.catalog(), *view, statement));
+Status GiveNewSpaces(QueryRunner& runner, DdlEditor& editor,
+                     const ast::RefreshViewStatement& statement,
+                     const std::shared_ptr<catalog::Table>& view) {
   if (view->storage_id != 0) runner.state().txn().dropped_spaces.push_back(view->storage_id);
   view->storage_id = 0;  // Not populated: readers get 55000.
   if (statement.with_data) {
@@ -110,6 +95,54 @@ Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& stat
   }
   editor.Put(view);
   editor.Save();
+  return Status::Ok();
+}
+
+// Readers go on seeing them by their snapshots. The planner is shown a table, since it lets nobody
+// change a materialized view.
+Status DeleteRows(QueryRunner& runner, const catalog::Table& view) {
+  auto table = std::make_shared<catalog::Table>(view);
+  table->table_kind = catalog::TableKind::kTable;
+  table->view_sql.clear();
+  table->unlogged = true;  // No publication has it.
+  sql::PlannerContext context = runner.catalog().MakePlannerContext();
+  catalog::Editor editor(context.snapshot);
+  editor.Put(std::move(table));
+  context.snapshot = editor.Finish(context.snapshot->version());
+  context.role = catalog::kBootstrapRole;
+  ast::DeleteStatement deletion;
+  deletion.relation.schema = context.snapshot->FindSchema(view.schema)->name;
+  deletion.relation.name = view.name;
+  const ActingAs owner(runner.state(), view.owner, ActingAs::Kind::kRestricted);
+  HELIOS_TRY(const QueryRunner::PlanPtr plan, runner.MakePlan(deletion, context));
+  runner.state().txn().id();
+  return runner.Start(plan, {}).status();
+}
+
+}  // namespace
+
+Status RunRefreshView(QueryRunner& runner, const ast::RefreshViewStatement& statement) {
+  HELIOS_TRY(const catalog::Table* found, FindTableOrView(runner.catalog(), statement.relation));
+  if (found->table_kind == catalog::TableKind::kView) {
+    return Error(ErrorCode::kWrongObjectType)
+        .Message("\"{}\" is not a table or materialized view", found->name);
+  }
+  HELIOS_TRY(RequireMaintain(runner.catalog(), *found));
+  if (found->table_kind != catalog::TableKind::kMaterializedView) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("\"{}\" is not a materialized view", found->name);
+  }
+  const Oid oid = found->oid;
+  HELIOS_TRY(runner.catalog().LockRelation(oid,
+                                           statement.concurrently
+                                               ? hidb::TableLockMode::kExclusive
+                                               : hidb::TableLockMode::kAccessExclusive,
+                                           found->name));
+  DdlEditor editor(runner.catalog());
+  auto view = editor.Copy<catalog::Table>(oid);
+  HELIOS_TRY(CheckConcurrently(runner.catalog(), *view, statement));
+  HELIOS_TRY(statement.concurrently ? DeleteRows(runner, *view)
+                                    : GiveNewSpaces(runner, editor, statement, view));
   if (!statement.with_data) return Status::Ok();
   HELIOS_TRY(const ast::StatementPtr query,
              sql::LoadQuery(view->view_sql, runner.catalog().Current()));

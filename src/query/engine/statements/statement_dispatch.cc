@@ -295,7 +295,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, AlterEnum)
       HELIOS_RUN(catalog_, CreateDomain)
       HELIOS_RUN(runner_, AlterDomain)
-      HELIOS_RUN(runner_, Drop, &result)
+      HELIOS_RUN(*this, Drop, &result)
       HELIOS_RUN(runner_, Rename, &result)
       HELIOS_RUN(catalog_, AlterOwner, &result)
       HELIOS_RUN(catalog_, AlterObjectSchema, &result)

@@ -23,6 +23,8 @@ bool MayBeginAnew(const ast::Statement& statement) {
       return std::ranges::none_of(
           ast::As<ast::AlterTableStatement>(statement).commands,
           [](const ast::AlterCommand& command) { return command.concurrently; });
+    case StatementKind::kDrop:
+      return !ast::As<ast::DropStatement>(statement).concurrently;
     case StatementKind::kAlterDomain:
     case StatementKind::kAlterEnum:
     case StatementKind::kAlterFunction:
@@ -34,7 +36,7 @@ bool MayBeginAnew(const ast::Statement& statement) {
     case StatementKind::kCreateTable:
     case StatementKind::kCreateTrigger:
     case StatementKind::kCreateView:
-    case StatementKind::kDrop:
+
     case StatementKind::kDropOwned:
     case StatementKind::kGrant:
     case StatementKind::kReassignOwned:
