@@ -12,5 +12,6 @@ void AddServerFileFunctions(SessionFunctionTable* table);
 void AddCounterFunctions(SessionFunctionTable* table);
 void AddForeignFunctions(SessionFunctionTable* table);
 void AddTypeFunctions(SessionFunctionTable* table);
+void AddCatalogWriters(SessionFunctionTable* table);
 
 }  // namespace helios::compute

@@ -27,6 +27,7 @@ const SessionFunctionTable& Functions() {
     AddCounterFunctions(&functions);
     AddForeignFunctions(&functions);
     AddTypeFunctions(&functions);
+    AddCatalogWriters(&functions);
     AddBackupFunctions(&functions);
     AddTokenFunctions(&functions);
     AddReplicationFunctions(&functions);

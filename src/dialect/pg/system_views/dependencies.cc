@@ -21,6 +21,7 @@
 #include "dialect/pg/system_views/access.h"
 #include "dialect/pg/system_views/ranges.h"
 #include "dialect/pg/system_views/system_catalog.h"
+#include "query/ddl/databases/extension_scripts.h"
 #include "query/ddl/foreign_data/foreign_data.h"
 #include "query/ddl/replication/publications.h"
 #include "query/session/session_catalog.h"
@@ -125,6 +126,8 @@ class DependencyRows {
   }
 
   void AddObject(const catalog::Object& object) {
+    if (const catalog::Extension* extension = ExtensionOfMember(*snapshot_, object.oid))
+      Add(ClassOf(object.oid), object.oid, kPgExtensionOid, extension->oid, 0, 'e');
     switch (object.kind()) {
       case ObjectKind::kStatistics:
         return AddStatistics(static_cast<const catalog::StatisticsObject&>(object));
@@ -252,6 +255,8 @@ class DependencyRows {
   }
 
   void AddExtension(const catalog::Object& extension) {
+    for (const Oid required : static_cast<const catalog::Extension&>(extension).required)
+      Add(kPgExtensionOid, extension.oid, kPgExtensionOid, required, 0, 'n');
     const std::string prefix = extension.name + ".";
     for (const expr::ScalarFunction* function : expr::AllScalarFunctions()) {
       if (!function->name.starts_with(prefix)) continue;

@@ -4,6 +4,7 @@
 #include "query/ddl/databases/extensions.h"
 
 #include "common/catalog/foreign_objects.h"
+#include "query/ddl/databases/extension_scripts.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/foreign_data/foreign_data.h"
 #include "query/ddl/handlers.h"
@@ -58,11 +59,6 @@ Status AlreadyExists(SessionCatalog& catalog, const ast::CreateExtensionStatemen
 
 Result<const AvailableExtension*> RequireAvailable(const ast::CreateExtensionStatement& statement) {
   const AvailableExtension* available = FindAvailableExtension(statement.name);
-  if (available == nullptr) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("extension \"{}\" is not available", statement.name)
-        .Hint("pg_available_extensions lists those that are.");
-  }
   for (const ast::Option& option : statement.options) {
     if (option.name != "new_version" || option.text == available->version) continue;
     return Error(ErrorCode::kInvalidParameterValue)
@@ -89,11 +85,15 @@ Result<Oid> SchemaFor(SessionCatalog& catalog, const ast::CreateExtensionStateme
 
 }  // namespace
 
-Status RunCreateExtension(SessionCatalog& catalog, const ast::CreateExtensionStatement& statement) {
+Status RunCreateExtension(SessionParts& session, const ast::CreateExtensionStatement& statement,
+                          ResultSink& sink) {
+  SessionCatalog& catalog = session.catalog();
   HELIOS_TRY(catalog.LockName(kInvalidOid, statement.name));
   if (catalog.Current()->FindExtension(statement.name) != nullptr) {
     return AlreadyExists(catalog, statement);
   }
+  if (FindAvailableExtension(statement.name) == nullptr)
+    return CreateExtensionFromFiles(session, statement, sink);
   HELIOS_TRY(const AvailableExtension* available, RequireAvailable(statement));
   const catalog::Snapshot& snapshot = *catalog.Current();
   if (!HasPrivilege(snapshot, catalog.role(), *snapshot.FindDatabase(snapshot.database()),
@@ -120,11 +120,25 @@ void FindWrappersAndDependents(SessionCatalog& catalog, const catalog::Snapshot&
                                const catalog::Object& extension,
                                std::vector<Dependent>* dependents) {
   FindDependentsOfExtension(catalog, snapshot, extension, dependents);
+  for (const catalog::Object* user : snapshot.UsersOf(extension.oid)) {
+    if (user->kind() == extension.kind())
+      dependents->push_back({user->oid, "", 0, false, DescribeObject(catalog, *user)});
+  }
   for (const catalog::Wrapper* wrapper : catalog::AllOf<catalog::Wrapper>(snapshot)) {
     if (wrapper->extension == extension.oid || ExtensionOf(snapshot, *wrapper) != extension.oid)
       continue;
     dependents->push_back({wrapper->oid, "", 0, false, DescribeObject(catalog, *wrapper)});
   }
+}
+
+Status RequireRelocatable(const catalog::Snapshot&, const catalog::Schema&,
+                          const catalog::Object& extension) {
+  const AvailableExtension* const built_in = FindAvailableExtension(extension.name);
+  if (built_in != nullptr ? built_in->schema.empty()
+                          : static_cast<const catalog::Extension&>(extension).is_relocatable)
+    return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("extension \"{}\" does not support SET SCHEMA", extension.name);
 }
 
 std::string DescribeExtension(SessionCatalog&, const catalog::Object& object) {
@@ -137,6 +151,7 @@ constinit const KindActions kExtensionActions = {
     .find = FindByName<catalog::ObjectKind::kExtension>,
     .find_dropped = FindDroppedByName<catalog::ObjectKind::kExtension>,
     .rename = RefuseRename,
+    .require_free = RequireRelocatable,
     .require_comment_right = RequireOwner,
     .describe = DescribeExtension,
     .identify = IdentifyByName,

@@ -100,6 +100,13 @@ Status RunAlterObjectSchema(SessionCatalog& catalog,
       moved.push_back(sequence->oid);
     }
   }
+  if (const auto* extension = dynamic_cast<const catalog::Extension*>(object)) {
+    for (const catalog::Object* other : editor.current().ObjectsIn(extension->schema)) {
+      const Oid table = catalog::TableOf(*other);
+      if (std::ranges::binary_search(extension->members, table == kInvalidOid ? other->oid : table))
+        moved.push_back(other->oid);
+    }
+  }
   for (const Oid oid : moved) HELIOS_TRY(MoveOne(editor, oid, *schema));
   editor.Save();
   return Status::Ok();

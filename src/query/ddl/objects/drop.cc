@@ -12,6 +12,7 @@
 #include "common/catalog/trigger.h"
 #include "common/catalog/user_ranges.h"
 #include "common/types/text.h"
+#include "query/ddl/databases/extension_scripts.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/dependents.h"
@@ -50,11 +51,19 @@ class Dropper {
         if (wrapper->extension == oid) Collect(wrapper->oid);
       }
     }
-    // Those of a range type need each other, so that all are known before any is looked at.
+    // Those of a range type or an extension need each other, so that all are known before any is
+    // looked at.
     std::vector<Oid> parts = catalog::PartsOfRange(editor_.current(), *object);
-    std::erase_if(parts, [this](Oid part) { return !doomed_.insert(part).second; });
+    if (const auto* extension = dynamic_cast<const catalog::Extension*>(object))
+      parts = extension->members;
+    std::erase_if(parts, [this](Oid part) {
+      return editor_.current().Find(part) == nullptr || !doomed_.insert(part).second;
+    });
     order_.insert(order_.end(), parts.begin(), parts.end());
-    for (const Oid part : parts) CollectDependents(*editor_.current().Find(part));
+    for (const Oid part : parts) {
+      CollectPartitions(*editor_.current().Find(part));
+      CollectDependents(*editor_.current().Find(part));
+    }
     if (object->kind() == ObjectKind::kTable) {
       const auto& table = static_cast<const catalog::Table&>(*object);
       if (table.partition_of != kInvalidOid && !doomed_.contains(table.partition_of)) {
@@ -357,6 +366,15 @@ Status LockTarget(SessionCatalog& catalog, const catalog::Object& object) {
   return catalog.Rebase();
 }
 
+Status RequireNoMember(SessionCatalog& catalog, const catalog::Object& object) {
+  const catalog::Extension* const extension = ExtensionOfMember(*catalog.Current(), object.oid);
+  if (extension == nullptr || extension->is_installing) return Status::Ok();
+  return Error(ErrorCode::kDependentObjectsStillExist)
+      .Message("cannot drop {} because extension {} requires it", DescribeObject(catalog, object),
+               extension->name)
+      .Hint("You can drop extension {} instead.", extension->name);
+}
+
 // A kind of object that the catalog does not keep: there is none of any name.
 Status DropUnknown(SessionCatalog& catalog, const ast::DropStatement& statement) {
   if (statement.if_exists) {
@@ -407,6 +425,7 @@ Status RunDrop(QueryRunner& runner, const ast::DropStatement& statement, Utility
     if (schema == nullptr || !IsOwner(editor.current(), runner.state().role(), *schema)) {
       HELIOS_TRY(RequireOwner(runner.catalog(), *object));
     }
+    HELIOS_TRY(RequireNoMember(runner.catalog(), *object));
     targets.push_back(object->oid);
   }
   if (targets.empty()) return Status::Ok();

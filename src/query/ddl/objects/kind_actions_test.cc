@@ -22,7 +22,9 @@ TEST(KindActionsTest, EachKindAnswersAllThatStatementsAsk) {
 
 TEST(KindActionsTest, WhatLiesInASchemaCanTellWhetherItsNameIsFreeThere) {
   for (const catalog::KindTraits& kind : catalog::kObjectKinds) {
-    const bool lies_in_schema = kind.scope != catalog::NameScope::kKind;
+    // An extension moves between schemas, although its name is the database's.
+    const bool lies_in_schema =
+        kind.scope != catalog::NameScope::kKind || kind.kind == catalog::ObjectKind::kExtension;
     EXPECT_EQ(ActionsOf(kind.kind).require_free != nullptr, lies_in_schema) << kind.name;
   }
 }

@@ -2,6 +2,7 @@
 
 #include "common/base/error_reasons.h"
 #include "query/ddl/databases/databases.h"
+#include "query/ddl/databases/extension_scripts.h"
 #include "query/ddl/foreign_data/foreign_data.h"
 #include "query/ddl/handlers.h"
 #include "query/ddl/objects/replace.h"
@@ -313,7 +314,8 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(*this, CreateDatabase)
       HELIOS_RUN(catalog_, AlterDatabase)
       HELIOS_RUN(*this, DropDatabase)
-      HELIOS_RUN(catalog_, CreateExtension)
+      HELIOS_RUN(*this, CreateExtension, sink)
+      HELIOS_RUN(*this, AlterExtension, sink)
       HELIOS_RUN(catalog_, ForeignData)
       HELIOS_RUN(runner_, ImportForeignSchema)
       HELIOS_RUN(*this, CreateFunction)

@@ -83,6 +83,8 @@ constexpr SettingDefinition kSettings[] = {
     {"enable_tidscan", kBool, "on"},
     {"escape_string_warning", kBool, "on"},
     {"exit_on_error", kBool, "off"},
+    {"extension_control_path", kString, "$system", kNone, kSuperuser, false, 0, 0, "",
+     "Directories with the control files and SQL scripts of extensions."},
     {"extra_float_digits", kInteger, "1", kNone, kUser, false, -15, 3},
     {"force_parallel_mode", kEnum, "off", kNone, kUser, false, 0, 0, "off,on,regress"},
     {"from_collapse_limit", kInteger, "8", kNone, kUser, false, 1, kInt32Max},
