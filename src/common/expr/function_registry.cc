@@ -44,6 +44,8 @@ constexpr ProcRow kProcs[] = {
      ""},
     {8976, "helios_archive_base", "helios_archive_base", "", type_oid::kText, "sv--", 0, "", "",
      ""},
+    {8949, "helios_invalidate_constraint", "helios_invalidate_constraint", "26", type_oid::kBool,
+     "sv--", 0, "", "", ""},
     {8977, "helios_index_name", "helios_index_name", "26", type_oid::kText, "ss--", 0, "", "", ""},
     {8978, "helios_constraint_is_enforced", "helios_constraint_is_enforced", "26 26",
      type_oid::kBool, "ss--", 0, "", "", ""},

@@ -68,6 +68,7 @@ Status RunDropOwned(QueryRunner& runner, const ast::DropOwnedStatement& statemen
 // These two commit at once, and begin a new transaction of the session.
 Status RunCreateDatabase(SessionParts& session, const ast::CreateDatabaseStatement& statement);
 Status RunDropDatabase(SessionParts& session, const ast::DropDatabaseStatement& statement);
+Status RunAlterSystem(QueryRunner& runner, const ast::AlterSystemStatement& statement);
 Status RunCreateExtension(SessionParts& session, const ast::CreateExtensionStatement& statement,
                           ResultSink& sink);
 

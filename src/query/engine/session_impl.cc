@@ -157,6 +157,7 @@ Status SessionImpl::Open() {
   HELIOS_TRY(CheckAccess(*snapshot, *user, *database));
   HELIOS_TRY(CheckConnectionLimits(core, *user, *database, options.replaced_process_id));
   Settings& settings = state_.settings();
+  core.options.settings->Override(SettingsFor(*catalog::CommonRecord(*snapshot), kForSystem));
   settings.FollowServer(*core.options.settings);
   if (!database->locale.empty()) {
     TakeDefaults(

@@ -49,9 +49,6 @@ struct Reference {
   SqlType value_type() const { return field ? shape->types[*field] : type; }
 };
 
-// What wins when both a column and a variable have the name.
-enum class NameConflict : uint8_t { kError, kVariable, kColumn };
-
 // The variables that a query can see. Valid during Host::Prepare alone.
 class Scope {
  public:

@@ -35,6 +35,9 @@ enum class RoutineKind : uint8_t {
   kBlock,    // The body of DO.
 };
 
+// What wins when both a column and a variable have the name.
+enum class NameConflict : uint8_t { kError, kVariable, kColumn };
+
 struct Signature {
   RoutineKind kind = RoutineKind::kFunction;
   std::string name;         // `f`; qualifies its arguments, as in f.x. Empty for a block.
@@ -46,6 +49,7 @@ struct Signature {
   // Of the call, for arguments and variables whose type has one; kInvalidOid: that of the type. A
   // routine is parsed once for each.
   Oid collation = kInvalidOid;
+  NameConflict conflict = NameConflict::kError;  // Unless the body says #variable_conflict.
 };
 
 // What the text of a query is, which decides how it is parsed.

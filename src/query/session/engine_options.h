@@ -78,7 +78,7 @@ struct EngineOptions {
   AuditLog* audit = nullptr;            // Outlives the engine; null: nothing is audited.
   telemetry::Tracer* tracer = nullptr;  // Outlives the engine; null: nothing is traced.
   // What the configuration says about parameters; never null.
-  std::shared_ptr<const ServerSettings> settings = std::make_shared<const ServerSettings>();
+  std::shared_ptr<ServerSettings> settings = std::make_shared<ServerSettings>();
   // Has the server read its configuration again, soon. Null: it cannot.
   void (*ask_for_reload)() = nullptr;
   // Asked once, when the catalog is empty: the password of the first superuser, `helios`. Empty:

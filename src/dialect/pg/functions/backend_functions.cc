@@ -6,6 +6,7 @@
 
 #include "common/base/canceled.h"
 #include "common/base/error_reasons.h"
+#include "common/catalog/databases.h"
 #include "common/sys/mutex.h"
 #include "common/types/array.h"
 #include "common/types/datetime/datetime.h"
@@ -20,6 +21,7 @@
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/session/compute_nodes/all_servers.h"
+#include "query/session/settings/stored_settings.h"
 
 namespace helios::compute {
 
@@ -161,6 +163,8 @@ Status ReloadConfiguration(SessionCall& call) {
     return Error(ErrorCode::kInsufficientPrivilege)
         .Message("permission denied for function {}", call.name);
   }
+  options.settings->Override(
+      SettingsFor(*catalog::CommonRecord(*call.catalog.Current()), kForSystem));
   if (options.ask_for_reload != nullptr) options.ask_for_reload();
   return call.ReturnBool(options.ask_for_reload != nullptr);
 }

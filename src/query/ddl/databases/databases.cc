@@ -222,6 +222,19 @@ Status RunAlterSetting(QueryRunner& runner, const ast::AlterSettingStatement& st
                                kForAllRoles, set);
 }
 
+Status RunAlterSystem(QueryRunner& runner, const ast::AlterSystemStatement& statement) {
+  const auto& set = ast::As<ast::SetStatement>(*statement.set);
+  if (!runner.state().IsSuperuser())
+    return Error(ErrorCode::kInsufficientPrivilege)
+        .Message("permission denied to set parameter \"{}\"", set.name);
+  if (set.set == ast::SetKind::kValue) {
+    HELIOS_TRY(const std::string value, SettingValue(runner, set));
+    HELIOS_TRY(ServerSettings::Check(set.name, value));
+  }
+  return AlterDatabaseSettings(runner, catalog::CommonRecord(*runner.catalog().Current())->oid,
+                               kForSystem, set);
+}
+
 Status RunAlterDatabase(SessionCatalog& catalog, const ast::AlterDatabaseStatement& statement) {
   const OptionList& options = statement.options;
   HELIOS_TRY(CheckDatabaseOptions(

@@ -71,7 +71,8 @@ class Definition {
     HELIOS_TRY(ReadResult(statement.returns.get()));
     routine_.rows = routine_.returns_set ? 1000 : 0;
     HELIOS_TRY(ReadOptions(statement.options));
-    return ReadBody(statement);
+    HELIOS_TRY(ReadBody(statement));
+    return CheckArguments();  // With what depends on the language.
   }
 
   // The options that ALTER may change too.
@@ -148,7 +149,8 @@ class Definition {
       const bool repeated =
           (argument.is_input() && !inputs.insert(argument.name).second) ||
           (argument.is_output() && !outputs.insert(argument.name).second) ||
-          (argument.mode == RoutineArgument::Mode::kTable && inputs.contains(argument.name));
+          (routine_.language == "plpgsql" && argument.mode == RoutineArgument::Mode::kTable &&
+           inputs.contains(argument.name));
       if (repeated) {
         return Invalid().Message("parameter name \"{}\" used more than once", argument.name);
       }

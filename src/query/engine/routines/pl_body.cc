@@ -34,10 +34,17 @@ SqlType DomainOr(const catalog::Snapshot& snapshot, SqlType declared, SqlType ca
   return is_row ? called : declared;
 }
 
+pl::NameConflict ConflictOf(SessionImpl& session) {
+  const std::string& choice = session.state().settings().Raw("plpgsql.variable_conflict");
+  if (choice == "use_column") return pl::NameConflict::kColumn;
+  return choice == "use_variable" ? pl::NameConflict::kVariable : pl::NameConflict::kError;
+}
+
 pl::Signature SignatureOf(SessionImpl& session, const RoutineShape& shape) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = session.catalog().Current();
   const catalog::Routine& routine = shape.routine();
   pl::Signature signature;
+  signature.conflict = ConflictOf(session);
   signature.kind = routine.is_procedure()                     ? pl::RoutineKind::kProcedure
                    : routine.result.oid == type_oid::kTrigger ? pl::RoutineKind::kTrigger
                                                               : pl::RoutineKind::kFunction;
@@ -334,6 +341,7 @@ Status CheckPlBody(SessionImpl& session, const RoutineShape& shape) {
 
 Status RunPlBlock(SessionImpl& session, std::string_view code) {
   pl::Signature signature;
+  signature.conflict = ConflictOf(session);
   signature.kind = pl::RoutineKind::kBlock;
   HELIOS_TRY(std::shared_ptr<const pl::Program> program, pl::Parse(code, signature));
   pl::Routine routine(std::move(program), session.routines().pl_host());

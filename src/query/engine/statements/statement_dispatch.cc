@@ -270,6 +270,7 @@ Result<UtilityResult> SessionImpl::RunUtility(  // NOLINT(readability-function-s
       HELIOS_RUN(catalog_, AlterStatistics)
       HELIOS_RUN(catalog_, Publication)
       HELIOS_RUN(catalog_, TextSearch)
+      HELIOS_RUN(runner_, AlterSystem)
       HELIOS_RUN(catalog_, CreateRule)
       HELIOS_RUN(catalog_, Listen)
       HELIOS_RUN(catalog_, Notify)

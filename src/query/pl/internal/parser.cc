@@ -24,6 +24,7 @@ std::string Upper(std::string_view word) { return AsciiUpper(word); }
 Parser::Parser(std::string_view body, const Signature& signature)
     : body_(body), lexer_(body), tree_(std::make_unique<Tree>()) {
   tree_->signature = signature;
+  tree_->conflict = signature.conflict;
 }
 
 Result<std::unique_ptr<const Tree>> Parser::Run() {

@@ -135,7 +135,8 @@ Result<VariableType> RoutineState::ResolveType(const VariableDeclaration& declar
   if (!declaration.type_text.empty() && !declaration.type.valid()) {
     HELIOS_TRY(variable.type, host_.ResolveType(declaration.type_text));
     const TypeInfo* const info = FindType(variable.type.oid);
-    if (info != nullptr && info->is_pseudo && variable.type.oid != type_oid::kRecord) {
+    if (info != nullptr && info->is_pseudo && variable.type.oid != type_oid::kRecord &&
+        info->name != "_cstring") {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("variable \"{}\" has pseudo-type {}", declaration.name, info->sql_name);
     }

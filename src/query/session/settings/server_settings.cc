@@ -35,16 +35,36 @@ Status ServerSettings::Replace(const Texts& facts, const Texts& configured) {
   }
   {
     const std::lock_guard lock(mutex_);
-    values_ = std::move(values);
+    configured_ = std::move(*values);
+    Publish();
   }
   load_time_us_.store(sys::SystemClock().UnixMicros(), std::memory_order_relaxed);
-  version_.fetch_add(1, std::memory_order_release);
+
   return Status::Ok();
 }
 
 std::shared_ptr<const ServerSettings::Values> ServerSettings::Current() const {
   const std::lock_guard lock(mutex_);
   return values_;
+}
+
+void ServerSettings::Override(const std::map<std::string, std::string>& texts) {
+  Values values;
+  for (const auto& [name, text] : texts) {
+    const auto value = Settings().Canonical(name, text);
+    if (value.ok()) values[LowerSettingName(name)] = *value;
+  }
+  const std::lock_guard lock(mutex_);
+  if (values == overrides_) return;
+  overrides_ = std::move(values);
+  Publish();
+}
+
+void ServerSettings::Publish() {
+  auto values = std::make_shared<Values>(overrides_);
+  values->insert(configured_.begin(), configured_.end());
+  values_ = std::move(values);
+  version_.fetch_add(1, std::memory_order_release);
 }
 
 }  // namespace helios::compute

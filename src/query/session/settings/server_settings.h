@@ -33,6 +33,9 @@ class ServerSettings {
   // `configured` goes through Check. Nothing changes on error.
   Status Replace(const Texts& facts, const Texts& configured);
 
+  // What ALTER SYSTEM has said, which stands above the configuration.
+  void Override(const std::map<std::string, std::string>& texts);
+
   std::shared_ptr<const Values> Current() const;
   // Grows with every change.
   uint64_t version() const { return version_.load(std::memory_order_acquire); }
@@ -40,7 +43,11 @@ class ServerSettings {
   int64_t load_time_us() const { return load_time_us_.load(std::memory_order_relaxed); }
 
  private:
+  void Publish();  // Requires: mutex_.
+
   mutable sys::Mutex mutex_;
+  Values configured_;                                                        // Guarded by mutex_.
+  Values overrides_;                                                         // Guarded by mutex_.
   std::shared_ptr<const Values> values_ = std::make_shared<const Values>();  // Guarded by mutex_.
   std::atomic<uint64_t> version_{1};
   std::atomic<int64_t> load_time_us_{0};

@@ -169,6 +169,8 @@ constexpr SettingDefinition kSettings[] = {
     {"pg_trgm.word_similarity_threshold", kReal, "0.6", kNone, kUser, false, 0, 1},
     {"plan_cache_mode", kEnum, "auto", kNone, kUser, false, 0, 0,
      "auto,force_generic_plan,force_custom_plan"},
+    {"plpgsql.variable_conflict", kEnum, "error", kNone, kSuperuser, false, 0, 0,
+     "error,use_variable,use_column"},
     {"port", kInteger, "5432", kNone, kServer, false, 0, 65535},
     {"postgresql_version", kEnum, "15", kNone, kSuperuser, false, 0, 0, "15,18",
      "The version of PostgreSQL that is reported, and whose catalogs are shown."},

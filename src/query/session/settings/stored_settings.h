@@ -14,6 +14,8 @@ namespace helios::compute {
 
 using SettingMap = std::map<std::string, std::string>;
 
+// ALTER SYSTEM SET.
+inline constexpr std::string_view kForSystem = "system/";
 // ALTER ROLE ALL SET.
 inline constexpr std::string_view kForAllRoles = "all/";
 // ALTER ROLE r IN DATABASE d SET.

@@ -6,6 +6,7 @@
 #include "query/sql/binder/internal/barrier.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
+#include "query/sql/binder/internal/catalog_update.h"
 #include "query/sql/binder/internal/child_tables.h"
 #include "query/sql/binder/internal/clause.h"
 #include "query/sql/binder/internal/declared_types.h"
@@ -232,6 +233,8 @@ NodePtr DmlBinder::ShapeForWrite(NodePtr node, const plan::Node& writer) {
 }
 
 Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
+  if (const auto* query = QueryOfCatalogUpdate(context_, update))
+    return BindQuery(context_, *query, parent_, with_.ctes());
   context_.set_is_lenient(update.is_lenient);
   HELIOS_TRY(with_.Bind(update.with.get()));
   QueryScope& scope = NewScope();
