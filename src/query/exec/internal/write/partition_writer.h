@@ -36,6 +36,9 @@ class PartitionWriter final : public TableWriter {
                 const Chunk& new_rows, const StoredColumns& stored) override;
   Status Delete(const Chunk& old_rows, const std::vector<std::string>& keys,
                 const StoredColumns& stored) override;
+  // Also where a key that only the row's partition has keeps it out.
+  Status FindExcluded(std::optional<int32_t> arbiter, const Chunk& rows,
+                      std::vector<bool>* drop) override;
   Status FindHolders(int32_t arbiter, const Chunk& rows, std::optional<hidb::RowLockMode> lock_mode,
                      std::vector<std::string>* holders,
                      std::vector<std::string>* constraint_keys) override;
@@ -120,5 +123,8 @@ class PartitionWriter final : public TableWriter {
   bool shows_moves_apart_ = false;
   Order order_ = Order::kOfPartitions;
 };
+
+// Whether a partition has a unique or exclusion index that is no part of one of the table.
+bool HasKeysOfPartitions(const plan::WriteTarget& target);
 
 }  // namespace helios::exec

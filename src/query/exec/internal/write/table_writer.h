@@ -109,7 +109,8 @@ class TableWriter {
                              std::vector<std::string>* constraint_keys);
   // Sets `drop` where an exclusion constraint, or that of index `arbiter` alone, keeps a row out.
   // Requires: one row.
-  Status FindExcluded(std::optional<int32_t> arbiter, const Chunk& rows, std::vector<bool>* drop);
+  virtual Status FindExcluded(std::optional<int32_t> arbiter, const Chunk& rows,
+                              std::vector<bool>* drop);
   // The detail of an error about a row that an UPDATE with these assignments makes; null: an
   // INSERT.
   std::string Describe(const Chunk& rows, size_t row, const Assignments* set) const;

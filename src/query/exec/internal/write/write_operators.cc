@@ -8,6 +8,7 @@
 #include "query/exec/internal/write/foreign_writer.h"
 #include "query/exec/internal/write/instead_of.h"
 #include "query/exec/internal/write/obstacles.h"
+#include "query/exec/internal/write/partition_writer.h"
 #include "query/exec/internal/write/writer.h"
 #include "query/sql/plan/partition_scan_node.h"
 #include "storage_api/storage_service.h"
@@ -32,8 +33,9 @@ class Insert : public Writer {
       moves_arbiter_ = MovesArbiter();
     }
     // Whether a row is dropped depends on those in front.
-    evaluates_single_rows_ =
-        node.on_conflict == plan::InsertNode::OnConflict::kNothing && HasExclusion(*node.target);
+    evaluates_single_rows_ = node.on_conflict == plan::InsertNode::OnConflict::kNothing &&
+                             (HasExclusion(*node.target) ||
+                              (!node.arbiter.has_value() && HasKeysOfPartitions(*node.target)));
     if (node.on_conflict == plan::InsertNode::OnConflict::kUpdate ||
         node.on_conflict == plan::InsertNode::OnConflict::kReplace) {
       writer_.KeepInPartitions();
