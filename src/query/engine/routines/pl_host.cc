@@ -296,6 +296,7 @@ Result<std::string> PlHost::OpenCursor(const pl::CursorOptions& options, pl::Que
     return Error(ErrorCode::kDuplicateCursor).Message("cursor \"{}\" already in use", name);
   }
   Portal cursor = static_cast<PlQuery&>(query).MakeCursor(values);
+  HELIOS_TRY(ResolveExecute(session_, &cursor));
   cursor.name = name;
   cursor.scroll = options.scroll.value_or(false);
   cursor.no_scroll = !options.scroll.value_or(true);

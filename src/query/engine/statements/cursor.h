@@ -28,4 +28,7 @@ Status CloseCursor(Portals& portals, std::string_view name);
 Result<std::optional<std::string>> CurrentRowKey(Portals& portals, const std::string& cursor_name,
                                                  Oid table, std::string_view table_name);
 
+// A cursor for EXECUTE becomes one for the prepared statement, with its arguments.
+Status ResolveExecute(SessionImpl& session, Portal* cursor);
+
 }  // namespace helios::compute

@@ -514,4 +514,19 @@ Status RunSelectInto(QueryRunner& runner, const ast::SelectStatement& statement,
   return Status::Ok();
 }
 
+Status ResolveExecute(SessionImpl& session, Portal* cursor) {
+  const auto statement = cursor->prepared->statement;
+  const auto* const execute = ast::TryAs<ast::ExecuteStatement>(statement.get());
+  if (execute == nullptr) return Status::Ok();
+  HELIOS_TRY(const auto prepared, FindPrepared(session.statements(), execute->name));
+  if (prepared->statement == nullptr) return Status::Ok();
+  HELIOS_TRY(cursor->parameters, EvaluateArguments(session.runner(), *execute, *prepared));
+  cursor->prepared = std::make_shared<PreparedStatement>();
+  cursor->prepared->text = prepared->text;
+  cursor->prepared->statement = prepared->statement;
+  cursor->prepared->declared_types = prepared->description.parameter_types;
+  cursor->prepared->is_cursor = true;
+  return Status::Ok();
+}
+
 }  // namespace helios::compute
