@@ -1,6 +1,6 @@
 """The servers of a cluster change their protocols one by one, under load, and change them back.
 
-With HELIOSDB_OTHER_BINARY=PATH the cluster begins with that program, and goes back to it. Otherwise
+With HELIOSDB_OTHER_BINARY=PATH the cluster begins with that program, and cannot go back. Otherwise
 this program poses as a release with older protocols.
 """
 
@@ -42,7 +42,8 @@ def test_a_cluster_changes_its_release_forth_and_back(tmp_path: Path) -> None:
         make_earlier(member)
     # As docs/operate/sharding.md says: group 0 first. Back, it is the last.
     steps = [(member, make_current) for member in cluster.members]
-    steps += [(member, make_earlier) for member in reversed(cluster.members)]
+    if not OTHER_BINARY:
+        steps += [(member, make_earlier) for member in reversed(cluster.members)]
     with cluster:
         with psycopg.connect(cluster.dsn, autocommit=True) as connection:
             ledger.set_up(connection, BANKS)

@@ -1,6 +1,6 @@
 """Members of a group change their release one by one, under load.
 
-With HELIOSDB_OTHER_BINARY=PATH the group begins with that program and goes back to it.
+With HELIOSDB_OTHER_BINARY=PATH the group begins with that program, whose data format may be older.
 """
 
 import contextlib
@@ -96,7 +96,8 @@ def test_a_group_changes_its_release_forth_and_back() -> None:
         member.binary = other
     with group, under_load(group) as writers:
         restart_all(group, writers, lambda member: setattr(member, "binary", HELIOSDB))
-        restart_all(group, writers, lambda member: setattr(member, "binary", other))
+        if other == HELIOSDB:
+            restart_all(group, writers, lambda member: setattr(member, "binary", other))
 
 
 def test_members_speak_the_newest_version_in_common_and_name_who_is_too_old() -> None:

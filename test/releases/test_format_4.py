@@ -85,6 +85,7 @@ def test_definitions_are_bound_once_and_marked_keys_become_primary(samples: Path
         log = server.log_path.read_text()
         assert log.count("bound the definitions of an earlier release") == 1
         assert "does not bind" not in log
+        assert log.count("old_format=4 new_format=5") == 1
         with server.info.connect() as connection:
             key = connection.query("SELECT contype FROM pg_constraint WHERE conrelid = 'my_code'::regclass")
             assert key[0].text_rows() == [("p",)]

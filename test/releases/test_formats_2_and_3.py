@@ -72,7 +72,7 @@ def test_a_directory_of_format_2(tmp_path: Path, archive: Path) -> None:
     server = HeliosServer(data_dir=tmp_path, options=["--memory-limit", "256MB"])
     try:
         server.start()
-        assert "old_format=2 new_format=4" in server.log_path.read_text()
+        assert "old_format=2 new_format=5" in server.log_path.read_text()
         lines, found = shown(dump_of(server.info))
         assert lines == expected
         # The release had one database.
@@ -80,7 +80,7 @@ def test_a_directory_of_format_2(tmp_path: Path, archive: Path) -> None:
             connection.query("CREATE DATABASE later")
         assert_gone_on(found, sequences, dict(INCREMENT.findall("\n".join(lines))))
         # Older servers must not open it any more, and this one goes on with it.
-        assert (tmp_path / "FORMAT").read_text().endswith("format 4\n")
+        assert (tmp_path / "FORMAT").read_text().endswith("format 5\n")
         with server.info.connect() as connection:
             connection.query("UPDATE shop.customer SET vip = vip")
             connection.query("CREATE TABLE large AS SELECT g, repeat(g::text, 5000) AS v FROM generate_series(1, 9) g")
@@ -118,7 +118,7 @@ def test_a_directory_of_format_3(tmp_path: Path, archive: Path) -> None:
     server = HeliosServer(data_dir=tmp_path, options=["--memory-limit", "256MB", "--max-prepared-transactions", "10"])
     try:
         server.start()
-        assert "old_format=3 new_format=4" in server.log_path.read_text()
+        assert "old_format=3 new_format=5" in server.log_path.read_text()
         for _ in range(2):
             lines, found = comparable(dump_of(server.info, "pg_dumpall", "--no-role-passwords"))
             assert lines == expected

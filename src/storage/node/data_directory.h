@@ -11,12 +11,13 @@ namespace helios::storage {
 
 // The format of data directories that this server writes, and the newest that it reads. 2: staged
 // versions are marked. 3: values may lie outside their rows, and indexes may be inverted. 4: the
-// log of a group may hold a record in parts.
-inline constexpr int kDataFormatVersion = 4;
+// log of a group may hold a record in parts. 5: the catalog has rules and what PostgreSQL 16 to 18
+// add.
+inline constexpr int kDataFormatVersion = 5;
 
 // A data directory that this process has for itself, as long as the object lives.
 //
-//   FORMAT  "heliosdb data directory", "format 4": written last when a directory is initialised
+//   FORMAT  "heliosdb data directory", "format 5": written last when a directory is initialised
 //   LOCK    held by flock; the process id of the server
 //   kv/     the files of RocksDB
 class DataDirectory {

@@ -250,7 +250,13 @@ void Fields(Io& io, Table& table) {
 template <typename Io>
 void MethodField(Io& io, Index& index) {
   std::string method = index.method == "gin" ? "inverted" : index.method;
+  if (index.has_cells)
+    method = "inverted_gist";  // An earlier release must not take it for its own.
   io.Field("method", method, std::string("btree"));
+  if (method == "inverted_gist") {
+    if (!index.has_cells) index.has_cells = true;
+    method = "gist";
+  }
   const bool was_btree = method == "gin";
   method = method == "inverted" ? "gin" : was_btree ? "btree" : method;
   // Writing leaves the object alone.
@@ -274,7 +280,7 @@ void Fields(Io& io, Index& index) {
   io.Field("constraint", index.constraint);
   io.Field("partition_of", index.partition_of);
   io.Field("local_name", index.local_name);
-  io.Field("cells", index.has_cells);
+
   io.Options(index);
 }
 
