@@ -9,6 +9,7 @@ Compared are column names, type OIDs, rows in text form, command tags, SQLSTATEs
 violated constraints. Rows are compared in order where the statement orders them.
 
 Files named vector_* are compared with a PostgreSQL 18 that has pgvector, error messages included.
+Files named pg18_* or alone_pg18_* are compared with it too, with postgresql_version at 18.
 Files named alone_* change what every session meets: they run after all others, one by one.
 """
 
@@ -86,17 +87,17 @@ def main() -> int:
     files = sorted(
         path
         for path in [*HERE.glob("scripts/*.sql"), *HERE.glob("scripts/*.sessions")]
-        if arguments.match in path.name and arguments.reference in (None, "pgvector" if has_vectors(path) else "pg")
+        if arguments.match in path.name and arguments.reference in (None, reference_of(group_of(path)))
     )
     if arguments.show:
-        for group, with_vectors in group_files(files):
-            with run_server("pgvector" if with_vectors else "pg") as reference:
-                show(group, reference.info, create_extension(reference.info) if with_vectors else "")
+        for name, group in group_files(files).items():
+            with run_server(reference_of(name)) as reference:
+                show(group, reference.info, create_extension(reference.info) if name == "vector" else "")
         return 0
     reports = []
-    for group, with_vectors in group_files(files):
+    for name, group in group_files(files).items():
         with contextlib.ExitStack() as stack:
-            options = start_servers(stack, arguments, with_vectors)
+            options = start_servers(stack, arguments, name)
             reports += run_all(group, options, arguments.jobs)
     agreed = sum(report.agreed for report in reports)
     differing = sum(len(report.differences) for report in reports)
@@ -106,17 +107,21 @@ def main() -> int:
     return 1 if differing else 0
 
 
-def has_vectors(path: Path) -> bool:
-    return path.name.startswith("vector_")
+def group_of(path: Path) -> str:
+    """Files of one group share their servers."""
+    prefix = path.name.removeprefix("alone_").partition("_")[0]
+    return prefix if prefix in ("vector", "pg18") else "pg"
 
 
-def group_files(files: list[Path]) -> list[tuple[list[Path], bool]]:
-    """The files that any PostgreSQL answers, and those that want pgvector, marked True."""
-    groups = [
-        ([path for path in files if has_vectors(path) == with_vectors], with_vectors)
-        for with_vectors in (False, True)
-    ]
-    return [(group, with_vectors) for group, with_vectors in groups if group]
+def reference_of(group: str) -> str:
+    return "pg" if group == "pg" else "pgvector"
+
+
+def group_files(files: list[Path]) -> dict[str, list[Path]]:
+    groups: dict[str, list[Path]] = {}
+    for path in files:
+        groups.setdefault(group_of(path), []).append(path)
+    return groups
 
 
 def run_server(target: str) -> contextlib.AbstractContextManager[Server]:
@@ -125,16 +130,19 @@ def run_server(target: str) -> contextlib.AbstractContextManager[Server]:
 
 
 def start_servers(
-    stack: contextlib.ExitStack, arguments: argparse.Namespace, with_vectors: bool
+    stack: contextlib.ExitStack, arguments: argparse.Namespace, group: str
 ) -> Options:
-    kind = "pgvector" if with_vectors else "pg"
+    kind = reference_of(group)
     reference = stack.enter_context(run_server(kind)).info
     target = arguments.target if arguments.target == "helios" else kind
     ours = stack.enter_context(run_server(target)).info
     known = read_known_differences(KNOWN_DIFFERENCES)
     if HAS_SHARDS:
         known |= read_known_differences(KNOWN_WITH_SHARDS)
-    if not with_vectors:
+    if group == "pg18" and target == "helios":
+        with ours.connect() as connection:
+            connection.query("ALTER SYSTEM SET postgresql_version = 18")
+    if group != "vector":
         return Options(ours, reference, arguments.messages, known)
     create_extension(reference)
     return Options(ours, reference, True, known, create_extension(ours))

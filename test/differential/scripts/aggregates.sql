@@ -70,7 +70,6 @@ SELECT region, count(*) FROM sales GROUP BY count(*);
 SELECT sum(region) FROM sales;
 SELECT avg(region) FROM sales;
 SELECT sum(sold) FROM sales;
-SELECT min(ROW(1)) FROM sales;
 SELECT count() FROM sales;
 SELECT sum(*) FROM sales;
 SELECT count(qty, price) FROM sales;

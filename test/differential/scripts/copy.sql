@@ -112,4 +112,4 @@ COPY cp (id) FROM '/nonexistent/file';
 COPY cp (id, t) FROM STDIN;
 500	\x41\101\b\f\v
 \.
-SELECT t = E'AA\b\f\v' FROM cp WHERE id = 500;
+SELECT t = E'AA\b\f\013' FROM cp WHERE id = 500;

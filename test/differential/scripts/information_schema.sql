@@ -36,4 +36,4 @@ SELECT object_name, object_type, dtd_identifier FROM information_schema.data_typ
 SELECT collation_schema, collation_name, pad_attribute FROM information_schema.collations WHERE collation_name IN ('default', 'C', 'POSIX') ORDER BY 2;
 SELECT collation_name, character_set_name FROM information_schema.collation_character_set_applicability WHERE collation_name = 'C';
 SELECT grantee, routine_name, privilege_type, is_grantable FROM information_schema.routine_privileges WHERE routine_name = 'initcap' AND grantee = 'PUBLIC';
-SELECT routine_name, routine_type, data_type, type_udt_name, routine_body, external_language, is_deterministic, is_null_call, security_type FROM information_schema.routines WHERE routine_name IN ('now', 'concat', 'random') ORDER BY 1;
+SELECT routine_name, routine_type, data_type, type_udt_name, routine_body, external_language, is_deterministic, is_null_call, security_type FROM information_schema.routines WHERE routine_name IN ('now', 'concat', 'clock_timestamp') ORDER BY 1;

@@ -78,7 +78,6 @@ SELECT * FROM no_such JOIN emp ON true;
 SELECT nope.* FROM emp;
 SELECT emp.nope FROM emp;
 SELECT * FROM emp AS t (a, b, c, d, e, f);
-SELECT * FROM (SELECT 1);
 SELECT * FROM (VALUES (1)) AS v, v AS w;
 SELECT DISTINCT d.city FROM emp e JOIN dept d ON d.id = e.dept_id ORDER BY 1;
 SELECT e.name FROM emp e WHERE e.dept_id IN (SELECT id FROM dept WHERE city = 'rome') AND e.id NOT IN (SELECT emp_id FROM badge WHERE emp_id IS NOT NULL) ORDER BY 1;

@@ -28,8 +28,6 @@ SELECT 1 a, 2 b;
 SELECT /* comment /* nested */ here */ 1 -- trailing
 ;
 SELECT;
-SELECT 1_000;
-SELECT 0x1F;
 SELECT 1.2.3;
 SELECT 'a' 'b';
 SELECT "no_such_column";

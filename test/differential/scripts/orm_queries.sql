@@ -104,7 +104,6 @@ SELECT x.* FROM (SELECT 1 AS a, 2 AS b) x;
 SELECT (x).a, (x).b FROM (SELECT 1 AS a, 2 AS b) x;
 SELECT x IS NULL, x IS NOT NULL, x = x FROM (SELECT 1 AS a, NULL::int AS b) x;
 SELECT COUNT(*) FROM users, posts;
-SELECT * FROM (SELECT 1) ;
 SELECT * FROM (SELECT 1) AS t(a), LATERAL (SELECT a + 1) AS u(b);
 SELECT count(*) FROM users WHERE created_at AT TIME ZONE 'UTC' = '2020-01-01';
 SELECT DATE '2020-02-30';

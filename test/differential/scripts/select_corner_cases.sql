@@ -51,7 +51,6 @@ SELECT * FROM t LEFT JOIN (SELECT id AS i2 FROM t WHERE id > 1) q ON q.i2 = t.id
 SELECT * FROM t a RIGHT JOIN t b ON a.id = b.a ORDER BY b.id;
 SELECT x.id FROM t x JOIN t x ON true;
 SELECT * FROM t JOIN t2 ON true;
-SELECT * FROM (SELECT id FROM t) ORDER BY 1;
 SELECT * FROM t, LATERAL (SELECT t.a * 2 AS dbl) l ORDER BY id;
 SELECT * FROM t, (SELECT t.a) l;
 SELECT * FROM generate_series(1,2) g, LATERAL generate_series(1,g) h ORDER BY 1,2;

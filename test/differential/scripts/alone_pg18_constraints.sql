@@ -1,0 +1,23 @@
+-- Constraints and generated columns of PostgreSQL 17 and 18.
+CREATE TABLE t (a int NOT NULL, b int CONSTRAINT has_b NOT NULL, c int, d int, twice int GENERATED ALWAYS AS (a * 2), note text STORAGE EXTERNAL, NOT NULL d);
+INSERT INTO t VALUES (1, 1, NULL, 1) RETURNING *;
+ALTER TABLE t ADD CONSTRAINT has_c NOT NULL c NOT VALID;
+INSERT INTO t VALUES (2, 2, NULL, 2);
+SELECT count(*) FROM t WHERE c IS NULL;
+ALTER TABLE t VALIDATE CONSTRAINT has_c;
+ALTER TABLE t DROP CONSTRAINT has_b, ALTER twice SET EXPRESSION AS (a * 3), ADD CONSTRAINT big CHECK (a > 9) NOT ENFORCED;
+ALTER TABLE t RENAME CONSTRAINT t_d_not_null TO has_d;
+SELECT conname, contype, convalidated, conenforced, conkey, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 't'::regclass;
+SELECT attname, attnotnull, attgenerated, attstorage, attstattarget::int FROM pg_attribute WHERE attrelid = 't'::regclass AND attnum > 0;
+TABLE t;
+ALTER TABLE t ADD PRIMARY KEY (a), ADD z int CONSTRAINT up REFERENCES t;
+ALTER TABLE t ALTER CONSTRAINT up NOT ENFORCED;
+UPDATE t SET z = 9, c = 1;
+ALTER TABLE t ALTER CONSTRAINT up ENFORCED;
+CREATE EXTENSION btree_gist;
+CREATE TABLE stay (room int, during daterange, PRIMARY KEY (room, during WITHOUT OVERLAPS));
+INSERT INTO stay VALUES (1, '[2020-01-01,2020-02-01)'), (1, '[2020-02-01,)');
+INSERT INTO stay VALUES (1, '[2020-01-31,2020-02-01)');
+INSERT INTO stay VALUES (2, 'empty');
+SELECT contype, conperiod, pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'stay_pkey';
+DROP EXTENSION btree_gist CASCADE;

@@ -1,0 +1,22 @@
+-- Configurations and dictionaries of users.
+CREATE EXTENSION unaccent;
+CREATE TEXT SEARCH DICTIONARY stems (TEMPLATE = snowball, LANGUAGE = french);
+CREATE TEXT SEARCH DICTIONARY stops (TEMPLATE = pg_catalog.simple, STOPWORDS = french, ACCEPT = false);
+CREATE TEXT SEARCH CONFIGURATION plain (COPY = french);
+CREATE TEXT SEARCH CONFIGURATION other (PARSER = nothing);
+ALTER TEXT SEARCH CONFIGURATION plain ALTER MAPPING FOR word, asciiword WITH unaccent, stops, stems;
+ALTER TEXT SEARCH CONFIGURATION plain DROP MAPPING FOR uint;
+ALTER TEXT SEARCH CONFIGURATION plain DROP MAPPING FOR uint;
+ALTER TEXT SEARCH CONFIGURATION plain ADD MAPPING FOR nothing WITH simple;
+SELECT to_tsvector('plain', 'Hôtels de la 12 Mer'), to_tsquery('plain', 'hôtel'), ts_headline('plain', 'Hôtel de la Mer', to_tsquery('plain', 'Hotels'));
+SELECT ts_lexize('stops', 'la'), ts_lexize('stops', 'mer'), unaccent('unaccent', 'Hôtel');
+CREATE TABLE page (body text, words tsvector GENERATED ALWAYS AS (to_tsvector('plain', body)) STORED);
+CREATE INDEX ON page USING gin (to_tsvector('plain', body));
+ALTER TEXT SEARCH CONFIGURATION plain RENAME TO bare;
+INSERT INTO page VALUES ('Les hôtels');
+SELECT * FROM page WHERE to_tsvector('bare', body) @@ plainto_tsquery('bare', 'hotel');
+SELECT maptokentype, mapseqno, mapdict::regdictionary FROM pg_ts_config_map WHERE mapcfg = 'bare'::regconfig;
+DROP TEXT SEARCH DICTIONARY stems;
+DROP TEXT SEARCH CONFIGURATION bare;
+DROP EXTENSION unaccent CASCADE;
+TABLE page;

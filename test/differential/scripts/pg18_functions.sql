@@ -1,0 +1,27 @@
+-- Literals and functions that PostgreSQL 16 to 18 added.
+SELECT current_setting('server_version_num')::int / 10000;
+SELECT 1_000, 0xff, 0o17, 0b101, 1_0.5, 0x7fffffffffff, 10_000_000_000;
+SELECT * FROM (SELECT 1 AS a), (VALUES (2));
+CREATE VIEW unnamed AS SELECT * FROM (SELECT 1 AS a);
+TABLE unnamed;
+SELECT any_value(x) FROM (VALUES (NULL), (7)) v(x);
+SELECT array_sort(ARRAY[3, NULL, 1]), array_sort(ARRAY['b', 'a', 'c'], true), array_reverse(ARRAY[[1, 2], [3, 4]]);
+SELECT array_sort(array_shuffle(ARRAY[1, 2, 3])), cardinality(array_sample(ARRAY[1, 2, 3], 2));
+SELECT uuid_extract_version(uuidv7()), uuid_extract_version(uuidv4()), uuid_extract_timestamp('019535d9-3df7-79fb-b466-fa907fa17f9e');
+SELECT to_bin(5), to_oct(-1), crc32('abc'), crc32c('abc'), reverse('\x0102'::bytea), casefold('ABC');
+SELECT erf(1), erfc(1), gamma(5), lgamma(1), random(4, 4), random(5::bigint, 5::bigint);
+SELECT random(2, 1);
+SELECT date_add('2021-10-31 00:00+02', '1 day', 'Europe/Warsaw'), date_subtract('2021-11-01 00:00+01', '1 day', 'Europe/Warsaw');
+SELECT pg_input_is_valid('42', 'int'), pg_input_is_valid('4x', 'int'), pg_input_is_valid('abcd', 'varchar(2)');
+SELECT * FROM pg_input_error_info('42000000000', 'integer');
+CREATE DOMAIN positive AS int CHECK (VALUE > 0);
+SELECT pg_basetype('positive'), pg_input_is_valid('0', 'positive'), to_regtypemod('varchar(32)'), to_regtypemod('nothing');
+CREATE SEQUENCE counter START 5;
+SELECT * FROM pg_get_sequence_data('counter');
+SELECT * FROM pg_auth_members LIMIT 0;
+SELECT * FROM pg_database LIMIT 0;
+SELECT 'a' < 'B' COLLATE pg_c_utf8, 'a' < 'B' COLLATE unicode;
+SELECT min(ROW(n)), E'\v' = chr(11) FROM generate_series(1, 2) n;
+CREATE TABLE t (a int, b int);
+CREATE STATISTICS ON a, b FROM t;
+SELECT substream FROM pg_subscription;
