@@ -172,6 +172,20 @@ void CheckChoice(const std::string& what, const std::string& choice, std::string
   }
 }
 
+// Whether an entry fails only because one before it was refused.
+bool LacksRefusedObject(const std::string& reason, const std::vector<RefusedEntry>& refused,
+                        const DumpEntry& entry) {
+  const size_t end = reason.find("\" does not exist");
+  if (end == std::string::npos || end == 0) return false;
+  const size_t begin = reason.find_last_of("\".", end - 1) + 1;
+  const std::string word = " " + reason.substr(begin, end - begin) + " ";
+  for (const RefusedEntry& earlier : refused) {
+    if (&earlier.entry == &entry) break;
+    if ((earlier.entry.title + " ").contains(word)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void Findings::Problem(const std::string& what, const std::string& remedy) {
@@ -328,6 +342,7 @@ Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& source,
   HELIOS_TRY(refused.status());
   HELIOS_TRY(dropped);
   std::vector<std::string> keys;
+  int64_t consequence_count = 0;
   for (const auto& [entry, reason] : *refused) {
     // Without these, roles would see rows that the source hides.
     bool guards = entry.title.starts_with("ROW SECURITY ");
@@ -341,12 +356,17 @@ Result<std::vector<std::string>> TrySchema(const SchemaDump& dump, Site& source,
     if (order.skips_refused && !is_needed) {
       findings.Note(fmt::format("the target will lack {}: {}.", entry.title, reason));
       keys.push_back(KeyOf(entry));
+    } else if (findings.has_problems() && LacksRefusedObject(reason, *refused, entry)) {
+      ++consequence_count;
     } else {
       findings.Problem(fmt::format("The target refuses {}: {}.", entry.title, reason),
                        is_needed ? "Change it at the source."
                                  : "Change it at the source, or leave it out with --skip-refused.");
     }
   }
+  if (consequence_count > 0)
+    findings.Note(fmt::format("because of these, the target would also lack {}.",
+                              Counted(consequence_count, "other object")));
   return keys;
 }
 

@@ -77,6 +77,9 @@ Status Move::Begin() {
     HELIOS_TRY(EnterTarget());
     target_notes_->Set(kCreatedNote, "yes");
   }
+  if (source_->major_version() >= 16)
+    HELIOS_TRY(target().Run(fmt::format("ALTER DATABASE {} SET postgresql_version = 18",
+                                        pgclient::QuoteName(server_->database))));
   target_notes_->Set(kIdNote, std::to_string(sys::SecureRandom32()));
   target_notes_->Set(kCopyOnlyNote, is_copy_only() ? "yes" : "");
   target_notes_->Set(kFactsNote, facts_);

@@ -48,28 +48,23 @@ std::string CreateRoleStatement(const pgclient::Rows& roles, size_t row) {
 
 Result<std::string> MembershipStatements(Site& source, const RoleNames& made,
                                          const RoleNames& present, Console& console) {
-  // From version 16 on, a role's creator is a member that has none of its rights.
-  HELIOS_TRY(const pgclient::Rows rows,
-             source.Query(fmt::format(
-                 "SELECT pg_get_userbyid(roleid), pg_get_userbyid(member), bool_or(admin_option), "
-                 "{} FROM pg_auth_members JOIN pg_roles m ON m.oid = member WHERE {} GROUP BY 1, 2",
-                 source.major_version() >= 16
-                     ? "bool_or(set_option) AND bool_or(inherit_option OR NOT m.rolinherit)"
-                     : "true",
-                 source.major_version() >= 16 ? "inherit_option OR set_option" : "true")));
+  const char* const options = source.major_version() >= 16
+                                  ? "format(', SET %s, INHERIT %s', bool_or(set_option)::text, "
+                                    "bool_or(inherit_option)::text)"
+                                  : "''";
+  HELIOS_TRY(
+      const pgclient::Rows rows,
+      source.Query(fmt::format("SELECT pg_get_userbyid(roleid), pg_get_userbyid(member), "
+                               "bool_or(admin_option), {} FROM pg_auth_members GROUP BY 1, 2",
+                               options)));
   std::string sql;
   for (size_t i = 0; i < rows.row_count(); ++i) {
     const std::string_view role = rows.Text(i, 0);
     const std::string_view member = rows.Text(i, 1);
     if (!made.contains(member)) continue;
-    if (rows.Text(i, 3) != "t") {
-      console.Say(
-          fmt::format("Note: {} is no member of {} at the target, which has no membership without "
-                      "SET or INHERIT.",
-                      member, role));
-    } else if (made.contains(role) || present.contains(role)) {
-      sql += fmt::format("GRANT {} TO {}{};", QuoteName(role), QuoteName(member),
-                         rows.Text(i, 2) == "t" ? " WITH ADMIN OPTION" : "");
+    if (made.contains(role) || present.contains(role)) {
+      sql += fmt::format("GRANT {} TO {} WITH ADMIN {}{};", QuoteName(role), QuoteName(member),
+                         rows.Text(i, 2) == "t", rows.Text(i, 3));
     } else {
       console.Say(fmt::format("Note: {} is a member of {}, which the target lacks.", member, role));
     }
