@@ -9,6 +9,8 @@ CREATE FUNCTION first_key() RETURNS int LANGUAGE plpgsql AS $$ DECLARE c refcurs
 SELECT first_key();
 CREATE FUNCTION same(id int) RETURNS TABLE (id int) LANGUAGE sql AS 'SELECT id';
 SELECT * FROM same(3);
+CREATE FUNCTION pairs() RETURNS TABLE (a text, b int) LANGUAGE sql AS 'SELECT (queue, key) FROM job';
+SELECT * FROM pairs();
 CREATE FUNCTION me() RETURNS SETOF pg_roles LANGUAGE sql AS 'SELECT * FROM pg_roles WHERE rolname = current_user';
 SELECT rolsuper FROM me();
 SET plpgsql.variable_conflict = use_column;

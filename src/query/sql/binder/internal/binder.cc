@@ -117,6 +117,31 @@ Status ConvertResult(BindContext& context, BoundQuery* query) {
   return Status::Ok();
 }
 
+// A function with several result columns may give them as one row: `SELECT (a, b)`.
+const ast::SelectStatement* WithRowSpread(BindContext& context,
+                                          const ast::SelectStatement& select) {
+  const auto is_position = [](const ast::SortItem& item) {
+    return item.expr->kind == ast::ExprKind::kConstant;
+  };
+  if (context.planner().result_types.size() < 2 || select.targets.size() != 1 ||
+      select.targets[0].expr->kind != ast::ExprKind::kRow || !select.targets[0].name.empty() ||
+      !select.group_by.empty() || !select.distinct_on.empty() ||
+      std::ranges::any_of(select.order_by, is_position)) {
+    return &select;
+  }
+  ast::StatementPtr copy = ast::Clone(select);
+  auto& spread = ast::As<ast::SelectStatement>(*copy);
+  const ast::ExprPtr row = std::move(spread.targets[0].expr);
+  spread.targets.clear();
+  for (ast::ExprPtr& field : ast::As<ast::Row>(*row).fields) {
+    ast::TargetItem& item = spread.targets.emplace_back();
+    item.expr = std::move(field);
+    item.name = "?column?";
+  }
+  context.Keep(std::move(copy));
+  return &spread;
+}
+
 // Puts the one value into the variable that it is a part of.
 Status AssignPart(BindContext& context, BoundQuery* query) {
   const PlannerContext& planner = context.planner();
@@ -169,10 +194,12 @@ Status BindBeforeCollations(BindContext& context, const ast::Statement& statemen
   plan.catalog_version = context.snapshot().version();
 
   const bool is_select = statement.kind == ast::StatementKind::kSelect;
-  HELIOS_TRY(BoundQuery query,
-             is_select
-                 ? BindQuery(context, ast::As<ast::SelectStatement>(statement), nullptr, nullptr)
-                 : BindDml(context, statement, nullptr, nullptr));
+  HELIOS_TRY(
+      BoundQuery query,
+      is_select
+          ? BindQuery(context, *WithRowSpread(context, ast::As<ast::SelectStatement>(statement)),
+                      nullptr, nullptr)
+          : BindDml(context, statement, nullptr, nullptr));
   if (context.planner().assigned_part != nullptr) HELIOS_TRY(AssignPart(context, &query));
   const bool has_result = is_select || !query.columns.empty();
   if (has_result && !context.planner().result_types.empty()) {
