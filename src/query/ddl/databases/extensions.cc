@@ -31,6 +31,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},
       {"postgres_fdw", "1.1", "foreign-data wrapper for remote PostgreSQL servers", ""},
       {"tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", ""},
+      {"tsm_system_rows", "1.0", "TABLESAMPLE method which accepts number of rows as a limit", ""},
       {"unaccent", "1.1", "text search dictionary that removes accents", ""},
       {"vector", "0.8.7", "vector data type and ivfflat and hnsw access methods", ""},
       {"uuid-ossp", "1.1", "generate universally unique identifiers (UUIDs)", ""},

@@ -327,46 +327,6 @@ Result<NodePtr> FromBinder::BindObject(const catalog::Object& object, const ast:
   return node;
 }
 
-// Each row is drawn for itself, for SYSTEM too: storage has no pages that could be drawn.
-Result<NodePtr> FromBinder::BindSample(const ast::TableSample& sample,
-                                       const ScopeRelation& relation, NodePtr node) {
-  const std::string& method = sample.method.back();
-  if (method != "bernoulli" && method != "system") {
-    return Error(ErrorCode::kUndefinedObject)
-        .Message("tablesample method {} does not exist", method)
-        .Position(PositionOf(sample.location));
-  }
-  if (sample.args.size() != 1) {
-    return Error(ErrorCode::kInvalidTablesampleArgument)
-        .Message("tablesample method {} requires 1 argument, not {}", method, sample.args.size())
-        .Position(PositionOf(sample.location));
-  }
-  auto call = std::make_unique<expr::FunctionExpr>(expr::SampleFunction(), SqlType{t::kBool, -1});
-  TypeRules& types = context_.types();
-  const Temporarily clause(scope_.clause, Clause::kFromFunction);
-  for (const ast::Expr* argument : {sample.args[0].get(), sample.repeatable.get()}) {
-    if (argument == nullptr) continue;
-    HELIOS_TRY(ExprPtr bound, BindExpr(context_, *argument, scope_));
-    const Oid source = bound->type.oid;
-    const Oid wanted = call->children.empty() ? t::kFloat4 : t::kFloat8;
-    HELIOS_TRY(bound, types.TryCoerce(std::move(bound), {wanted, -1}, CastContext::kAssignment,
-                                      argument->location));
-    if (bound == nullptr) {
-      return Error(ErrorCode::kDatatypeMismatch)
-          .Message("argument of {} must be type {}, not type {}",
-                   call->children.empty() ? "TABLESAMPLE" : "REPEATABLE",
-                   call->children.empty() ? "real" : "double precision", types.Name(source))
-          .Position(PositionOf(argument->location));
-    }
-    HELIOS_TRY(bound, types.Cast(std::move(bound), {t::kFloat8, -1}, argument->location));
-    call->children.push_back(std::move(bound));
-  }
-  if (sample.repeatable != nullptr && relation.row_key != kNoColumn) {
-    call->children.push_back(columns_.Make(relation.row_key));
-  }
-  return plan::MakeFilter(std::move(node), std::move(call));
-}
-
 Result<NodePtr> FromBinder::BindView(const catalog::Table& view, ScopeRelation* relation,
                                      int location) {
   if (ReadsItself(context_.snapshot(), view, context_.needs().view_depth())) {

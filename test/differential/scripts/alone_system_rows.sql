@@ -1,0 +1,8 @@
+-- TABLESAMPLE SYSTEM_ROWS.
+CREATE TABLE t AS SELECT generate_series(1, 50) AS n;
+SELECT n FROM t TABLESAMPLE system_rows (5);
+CREATE EXTENSION tsm_system_rows;
+SELECT count(DISTINCT n) FROM t TABLESAMPLE system_rows (5);
+SELECT n FROM t TABLESAMPLE system_rows (99) WHERE n > 47;
+SELECT n FROM t TABLESAMPLE system_rows (5) REPEATABLE (1);
+DROP EXTENSION tsm_system_rows;
