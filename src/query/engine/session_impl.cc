@@ -177,6 +177,9 @@ Status SessionImpl::Open() {
   HELIOS_TRY(core.coordinator->CheckLease());
   if (options.is_replication) {
     HELIOS_TRY(replication_, ReplicationCommands::Open(*this));
+    // Subscribers choose the version of the replication protocol by it.
+    settings.SetInternal("server_version", "15.8", false);
+    settings.SetInternal("server_version_num", "150008", false);
   }
   HELIOS_TRY(AuditLogin(state_));
   if (!state_.is_background()) ++state_.counts().sessions;
