@@ -240,6 +240,9 @@ def test_postgresql_18_moves_with_its_own_pg_dump(servers: Servers) -> None:
         assert "pg_dump here has version 15" in output
         assert "would have a generated column: public.derived" in output
         rows(newer.info, "ALTER TABLE derived ADD PRIMARY KEY (a); INSERT INTO derived VALUES (1)")
-        run_import(newer.info, target, *options, str(programs))
+        run_import(newer.info, target, "--way-back", *options, str(programs))
         assert rows(target, "SELECT name, b, nextval('t_id_seq') FROM t, derived") == [("a", "2", "2")]
+        rows(target, "UPDATE t SET name = 'b'")
+        run_import(newer.info, target, "--switch-back")
+        assert value(newer.info, "SELECT name FROM t") == "b"
         assert leftovers(newer.info) == []

@@ -12,6 +12,7 @@
 #include "query/ddl/tables/cluster.h"
 #include "query/session/access/privileges.h"
 #include "query/session/known_tablespaces.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/sql/stored/collation_keys.h"
 #include "query/sql/stored/column_order.h"
 #include "query/sql/stored/partitions.h"
@@ -266,7 +267,12 @@ void DescribeTable(SessionCatalog& catalog, const catalog::Table& table, SystemR
         sql::ShowPartitionBound(*above.partition_key, *table.partition_bound, format);
     if (bound.ok()) row->partition_bound = *bound;
   }
-  if (rows.Reads("reloptions")) row->options = catalog::ShownOptions(table);
+  if (rows.Reads("reloptions")) {
+    row->options = catalog::ShownOptions(table);
+    // There the constraints say NOT ENFORCED themselves.
+    if (IsVersion18(catalog.state().settings()))
+      row->options.erase(catalog::kDisabledConstraintsOption);
+  }
   row->sort_key = sql::ShowSortKey(table);
   row->shard_key = sql::ShowShardKey(table);
   row->populated = row->kind != 'm' || table.storage_id != 0;
