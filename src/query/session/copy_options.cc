@@ -1,7 +1,10 @@
 #include "query/session/copy_options.h"
 
+#include <charconv>
 #include <optional>
 #include <set>
+
+#include "common/base/ascii.h"
 
 namespace helios::compute {
 
@@ -56,6 +59,7 @@ Status ReadFormat(const Option& option, CopyOptions* out) {
 Status CheckBinary(const CopyOptions& options, const Written& written) {
   if (written.delimiter.has_value()) return Syntax("cannot specify DELIMITER in BINARY mode");
   if (written.null.has_value()) return Syntax("cannot specify NULL in BINARY mode");
+  if (options.skips_bad_rows) return Syntax("only ON_ERROR STOP is allowed in BINARY mode");
   if (options.header != CopyHeader::kNone) {
     return Unsupported("cannot specify HEADER in BINARY mode");
   }
@@ -108,15 +112,64 @@ Status CheckForces(const CopyOptions& options, bool from) {
   const bool quotes = options.force_quote_all || !options.force_quote.empty();
   if (quotes && !csv) return Unsupported("COPY force quote available only in CSV mode");
   if (quotes && from) return Unsupported("COPY force quote only available using COPY TO");
-  if (!options.force_not_null.empty()) {
+  if (options.force_not_null_all || !options.force_not_null.empty()) {
     if (!csv) return Unsupported("COPY force not null available only in CSV mode");
     if (!from) return Unsupported("COPY force not null only available using COPY FROM");
   }
-  if (!options.force_null.empty()) {
+  if (options.force_null_all || !options.force_null.empty()) {
     if (!csv) return Unsupported("COPY force null available only in CSV mode");
     if (!from) return Unsupported("COPY force null only available using COPY FROM");
   }
   return Status::Ok();
+}
+
+Status CheckDefaultMarker(const CopyOptions& options, std::string_view marker, bool from) {
+  if (options.form == CopyForm::kBinary) return Syntax("cannot specify DEFAULT in BINARY mode");
+  if (marker.find_first_of("\r\n") != std::string_view::npos) {
+    return BadValue("COPY default representation cannot use newline or carriage return");
+  }
+  if (!from) return Unsupported("COPY DEFAULT cannot be used with COPY TO");
+  if (marker.find(options.delimiter) != std::string_view::npos) {
+    return Unsupported("COPY delimiter character must not appear in the DEFAULT specification");
+  }
+  if (options.form == CopyForm::kCsv && marker.find(options.quote) != std::string_view::npos) {
+    return Unsupported("CSV quote character must not appear in the DEFAULT specification");
+  }
+  if (marker != options.null) return Status::Ok();
+  return Unsupported("NULL specification and DEFAULT specification cannot be the same");
+}
+
+Status Unrecognized(std::string_view name, const Option& option) {
+  return Error(ErrorCode::kInvalidParameterValue)
+      .Message("COPY {} \"{}\" not recognized", name, option.text)
+      .Position(option.location + 1);
+}
+
+// Whether bad rows are skipped.
+Result<bool> ReadOnError(const Option& option, bool from) {
+  if (!from) {
+    return Error(ErrorCode::kInvalidParameterValue)
+        .Message("COPY ON_ERROR cannot be used with COPY TO")
+        .Position(option.location + 1);
+  }
+  const std::string word = AsciiLower(option.text);
+  if (word != "ignore" && word != "stop") return Unrecognized("ON_ERROR", option);
+  return word == "ignore";
+}
+
+Result<CopyVerbosity> ReadVerbosity(const Option& option) {
+  const std::string word = AsciiLower(option.text);
+  if (word == "silent") return CopyVerbosity::kSilent;
+  if (word == "default") return CopyVerbosity::kDefault;
+  if (word == "verbose") return CopyVerbosity::kVerbose;
+  return Unrecognized("LOG_VERBOSITY", option);
+}
+
+Result<uint64_t> ReadRejectLimit(std::string_view text) {
+  uint64_t limit = 0;
+  if (std::from_chars(text.begin(), text.end(), limit).ptr == text.end() && limit > 0) return limit;
+  return Error(ErrorCode::kInvalidParameterValue)
+      .Message("REJECT_LIMIT ({}) must be greater than zero", text);
 }
 
 Status ReadOption(const Option& option, bool from, CopyOptions* out, Written* written) {
@@ -137,9 +190,19 @@ Status ReadOption(const Option& option, bool from, CopyOptions* out, Written* wr
     out->force_quote_all = option.value_kind == sql::ast::OptionValueKind::kStar;
     out->force_quote.assign(option.list.begin(), option.list.end());
   } else if (option.name == "force_not_null") {
+    out->force_not_null_all = option.value_kind == sql::ast::OptionValueKind::kStar;
     out->force_not_null.assign(option.list.begin(), option.list.end());
   } else if (option.name == "force_null") {
+    out->force_null_all = option.value_kind == sql::ast::OptionValueKind::kStar;
     out->force_null.assign(option.list.begin(), option.list.end());
+  } else if (option.name == "default") {
+    out->default_marker = option.text;
+  } else if (option.name == "on_error") {
+    HELIOS_TRY(out->skips_bad_rows, ReadOnError(option, from));
+  } else if (option.name == "reject_limit") {
+    HELIOS_TRY(out->reject_limit, ReadRejectLimit(option.text));
+  } else if (option.name == "log_verbosity") {
+    HELIOS_TRY(out->verbosity, ReadVerbosity(option));
   } else if (option.name == "encoding") {
     out->charset = Charset::Find(option.text);
     if (out->charset == nullptr) {
@@ -185,6 +248,12 @@ Result<CopyOptions> ReadCopyOptions(const sql::ast::CopyStatement& statement) {
   }
   if (options.form != CopyForm::kBinary) HELIOS_TRY(CheckCharacters(options, written));
   HELIOS_TRY(CheckForces(options, statement.from));
+  if (options.default_marker.has_value()) {
+    HELIOS_TRY(CheckDefaultMarker(options, *options.default_marker, statement.from));
+  }
+  if (options.reject_limit.has_value() && !options.skips_bad_rows) {
+    return BadValue("COPY REJECT_LIMIT requires ON_ERROR to be set to IGNORE");
+  }
   return options;
 }
 

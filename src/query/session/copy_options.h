@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@ namespace helios::compute {
 
 enum class CopyForm : uint8_t { kText, kCsv, kBinary };
 enum class CopyHeader : uint8_t { kNone, kPresent, kMatch };
+enum class CopyVerbosity : uint8_t { kSilent, kDefault, kVerbose };
 
 // The options of COPY, checked and with their defaults filled in.
 struct CopyOptions {
@@ -21,8 +23,14 @@ struct CopyOptions {
   std::string null = "\\N";
   char quote = '"';
   char escape = '"';
-  const Charset* charset = nullptr;  // Of ENCODING; null: the client's.
+  const Charset* charset = nullptr;           // Of ENCODING; null: the client's.
+  std::optional<std::string> default_marker;  // Stands for the column's default.
+  bool skips_bad_rows = false;                // Those with a value that its column's type refuses.
+  std::optional<uint64_t> reject_limit;
+  CopyVerbosity verbosity = CopyVerbosity::kDefault;
   bool force_quote_all = false;
+  bool force_null_all = false;
+  bool force_not_null_all = false;
   std::vector<std::string> force_quote, force_null, force_not_null;  // Column names.
 };
 

@@ -41,7 +41,11 @@ class Loader {
  public:
   Loader(QueryRunner& runner, const CopyTarget& target, CopyReader& reader,
          exec::InsertStream& stream)
-      : target_(target), reader_(reader), stream_(stream), context_(runner.MakeEvalContext()) {
+      : session_(runner.state()),
+        target_(target),
+        reader_(reader),
+        stream_(stream),
+        context_(runner.MakeEvalContext()) {
     for (const auto& [position, expression] : target.defaults) {
       defaults_.push_back(expression == nullptr
                               ? nullptr
@@ -49,6 +53,9 @@ class Loader {
     }
     for (const auto& [column, check] : target.domain_checks) {
       domain_checks_.push_back(std::make_unique<expr::Evaluator>(*check, context_));
+    }
+    for (const auto& [column, value] : target.marked_defaults) {
+      marked_defaults_.push_back(std::make_unique<expr::Evaluator>(*value, context_));
     }
     if (target.where != nullptr) {
       where_ = std::make_unique<expr::Evaluator>(*target.where, context_);
@@ -65,20 +72,78 @@ class Loader {
 
   // Takes the rows of the reader's last batch.
   Status Load(Chunk* rows) {
-    first_ = 0;
+    if (!reader_.options().skips_bad_rows) return LoadFrom(0, rows);
+    size_t begin = 0;
+    const auto load_until = [&](size_t end) {
+      if (begin == end) return Status::Ok();
+      Chunk good = Part(*rows, begin, end - begin);
+      return LoadFrom(begin, &good);
+    };
+    for (size_t row = 0; row < rows->row_count(); ++row) {
+      HELIOS_TRY(const std::optional<size_t> column, FindBadColumn(*rows, row));
+      if (!column.has_value()) continue;
+      HELIOS_TRY(load_until(row));
+      HELIOS_TRY(Skip(row, *column));
+      begin = row + 1;
+    }
+    return load_until(rows->row_count());
+  }
+
+  void ReportSkipped() {
+    if (skipped_count_ == 0 || reader_.options().verbosity == CopyVerbosity::kSilent) return;
+    Tell(fmt::format("{} {} skipped due to data type incompatibility", skipped_count_,
+                     skipped_count_ == 1 ? "row was" : "rows were"));
+  }
+
+ private:
+  void Tell(std::string message) {
+    session_.SendNotice(Notice::Severity::kNotice, "00000", std::move(message));
+  }
+
+  // The column whose type, or domain, refuses its value.
+  Result<std::optional<size_t>> FindBadColumn(const Chunk& rows, size_t row) {
+    if (const std::optional<size_t> unread = reader_.BadColumnOf(row)) return unread;
+    for (size_t i = 0; i < domain_checks_.size(); ++i) {
+      const size_t column = target_.domain_checks[i].first;
+      if (reader_.TakesDefault(row, column)) continue;
+      Vector checked;
+      const Status status = domain_checks_[i]->Evaluate(Part(rows, row, 1), &checked);
+      if (status.Is(ErrorCode::kCheckViolation) || status.Is(ErrorCode::kNotNullViolation)) {
+        return std::optional(column);
+      }
+      if (!status.ok()) return At(status, reader_.PlaceOf(row, column));
+    }
+    return std::optional<size_t>();
+  }
+
+  Status Skip(size_t row, size_t column) {
+    const CopyOptions& options = reader_.options();
+    if (options.verbosity == CopyVerbosity::kVerbose) Tell(reader_.NoticeOfSkip(row, column));
+    const uint64_t limit = options.reject_limit.value_or(UINT64_MAX);
+    if (++skipped_count_ <= limit) return Status::Ok();
+    return At(
+        Error(ErrorCode::kInvalidTextRepresentation)
+            .Message("skipped more than REJECT_LIMIT ({}) rows due to data type incompatibility",
+                     limit),
+        reader_.PlaceOf(row, column));
+  }
+
+  // `rows` begin at row `begin` of the batch.
+  Status LoadFrom(size_t begin, Chunk* rows) {
+    first_ = begin;
     if (stream_.RowsAtOnce(EvaluatedHere()) > 1) return LoadTogether(rows, reader_.has_fault());
-    for (; first_ < rows->row_count(); ++first_) {
-      Chunk one = Part(*rows, first_, 1);
+    for (; first_ < begin + rows->row_count(); ++first_) {
+      Chunk one = Part(*rows, first_ - begin, 1);
       HELIOS_TRY(LoadTogether(&one, /*only_checks=*/false));
     }
     return Status::Ok();
   }
 
- private:
   // What is computed for each row before it gets to the stream.
   std::vector<const expr::Expr*> EvaluatedHere() const {
     std::vector<const expr::Expr*> evaluated;
     for (const auto& [position, value] : target_.defaults) evaluated.push_back(value.get());
+    for (const auto& [column, value] : target_.marked_defaults) evaluated.push_back(value.get());
     evaluated.push_back(target_.where.get());
     std::erase(evaluated, nullptr);
     return evaluated;
@@ -87,6 +152,7 @@ class Loader {
   // Takes rows of the batch from `first_` on.
   Status LoadTogether(Chunk* rows, bool only_checks) {
     fault_ = Status::Ok();
+    if (!marked_defaults_.empty()) HELIOS_TRY(FillMarkedDefaults(rows));
     HELIOS_TRY(FillDefaults(rows));
     CheckDomains(rows);
     // Which row of the batch each row is.
@@ -143,6 +209,24 @@ class Loader {
     }
   }
 
+  Status FillMarkedDefaults(Chunk* rows) {
+    Chunk one;
+    one.SetRowCount(1);
+    for (size_t row = 0; row < rows->row_count(); ++row) {
+      for (size_t i = 0; i < marked_defaults_.size(); ++i) {
+        const size_t column = target_.marked_defaults[i].first;
+        if (!reader_.TakesDefault(first_ + row, column)) continue;
+        Vector value;
+        Status filled = marked_defaults_[i]->Evaluate(one, &value);
+        if (!filled.ok()) return At(std::move(filled), reader_.PlaceOf(first_ + row, column));
+        Vector& filling = rows->column(target_.columns[column].target);
+        filling.validity().SetValid(row);
+        filling.CopyFrom(row, value, 0);
+      }
+    }
+    return Status::Ok();
+  }
+
   Status FillDefaults(Chunk* rows) {
     Chunk none;
     none.SetRowCount(rows->row_count());
@@ -181,13 +265,16 @@ class Loader {
     return Status::Ok();
   }
 
+  SessionState& session_;
   const CopyTarget& target_;
   CopyReader& reader_;
   exec::InsertStream& stream_;
   expr::EvalContext context_;
   std::vector<std::unique_ptr<expr::Evaluator>> domain_checks_;
   std::vector<std::unique_ptr<expr::Evaluator>> defaults_;
+  std::vector<std::unique_ptr<expr::Evaluator>> marked_defaults_;
   std::unique_ptr<expr::Evaluator> where_;
+  uint64_t skipped_count_ = 0;
   size_t first_ = 0;  // Where in the reader's batch the rows begin that are loaded now.
   Status fault_;
 };
@@ -208,7 +295,10 @@ Result<uint64_t> LoadRows(QueryRunner& runner, const CopyTarget& target, CopyRea
     }
     Chunk rows = loader.NewChunk();
     HELIOS_TRY(const size_t count, reader.Read(&rows, kVectorRowsMax));
-    if (count == 0) return stream->Finish();
+    if (count == 0) {
+      loader.ReportSkipped();
+      return stream->Finish();
+    }
     rows.SetRowCount(count);
     HELIOS_TRY(loader.Load(&rows));
   }

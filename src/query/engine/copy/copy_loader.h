@@ -22,6 +22,7 @@ struct CopyTarget {
   std::vector<std::pair<size_t, expr::ExprPtr>> defaults;  // Null expression: NULL.
   // Of columns that the data gives, by their place among `columns`.
   std::vector<std::pair<size_t, expr::ExprPtr>> domain_checks;
+  std::vector<std::pair<size_t, expr::ExprPtr>> marked_defaults;  // For the option DEFAULT.
   expr::ExprPtr where;
 };
 

@@ -80,6 +80,12 @@ size_t AppendEscape(std::string_view line, size_t at, std::string* out) {
   return at + 1;
 }
 
+// Not a cancel or a lack of memory, nor bytes that are no text at all.
+bool IsAboutValue(const Status& status) {
+  const std::string_view group = SqlState(status.code()).substr(0, 2);
+  return (group == "22" || group == "42") && !status.Is(ErrorCode::kCharacterNotInRepertoire);
+}
+
 // Line ends, and what may keep one from being the end of its row.
 CharacterFinder SpecialsOf(const CopyOptions& options) {
   return options.form == CopyForm::kCsv
@@ -283,6 +289,7 @@ Status CopyReader::SplitText(std::string_view line) {
     field.is_null = raw == options_.null;
     field.text = escaped ? std::string_view(unescaped_).substr(out_begin) : raw;
     field.had_escapes = escaped;
+    field.is_escaped_default = escaped && raw == options_.default_marker;
     fields_.push_back(field);
     if (at == line.size()) return Status::Ok();
     ++at;
@@ -404,6 +411,11 @@ std::vector<std::string_view> CopyReader::Texts() const {
   return texts;
 }
 
+bool CopyReader::IsDefault(const Field& field) const {
+  if (field.had_escapes) return field.is_escaped_default;
+  return !field.was_quoted && field.text == options_.default_marker;
+}
+
 Status CopyReader::StoreRow(std::string_view line, Chunk* out, size_t row) {
   if (options_.ends_fields && fields_.size() == columns_.size() + 1 &&
       fields_.back().text.empty()) {
@@ -425,6 +437,16 @@ Status CopyReader::StoreRow(std::string_view line, Chunk* out, size_t row) {
     if (column.force_not_null && field.is_null) field.is_null = false;
     if (column.force_null && field.was_quoted && field.text == options_.null) field.is_null = true;
     Vector& vector = out->column(column.target);
+    if (options_.default_marker.has_value() && IsDefault(field)) {
+      if (!column.has_default) {
+        return WithLine(Error(ErrorCode::kBadCopyFileFormat)
+                            .Message("unexpected default marker in COPY data")
+                            .Detail("Column \"{}\" has no default value.", column.name),
+                        line);
+      }
+      defaulted_.emplace(row, i);
+      field.is_null = true;
+    }
     if (field.is_null) {
       vector.SetNull(row);
       continue;
@@ -433,6 +455,11 @@ Status CopyReader::StoreRow(std::string_view line, Chunk* out, size_t row) {
                         ? parsers_[i].Parse(field.text, format_, &vector, row)
                         : ParseText(column.type, field.text, format_, &vector, row);
     if (parsed.ok()) continue;
+    if (options_.skips_bad_rows && IsAboutValue(parsed)) {
+      bad_columns_.emplace(row, i);
+      for (const CopyColumn& unread : columns_) out->column(unread.target).SetNull(row);
+      break;
+    }
     std::string& hint = parsed.mutable_info().hint;
     if (hint.empty()) hint = HintForLine(line, Texts(), columns_, i, options_.delimiter);
     return WithColumn(std::move(parsed), column, &field.text);
@@ -456,6 +483,8 @@ Result<CopyReader::Found> CopyReader::ReadRow(Chunk* out, size_t row) {
 Result<size_t> CopyReader::Read(Chunk* out, size_t row_count_max) {
   if (!fault_.ok()) return std::exchange(fault_, Status::Ok());
   batch_.clear();
+  bad_columns_.clear();
+  defaulted_.clear();
   batch_begin_ = at_;
   if (!started_) {
     started_ = true;
@@ -479,6 +508,19 @@ Result<size_t> CopyReader::Read(Chunk* out, size_t row_count_max) {
     ++row;
   }
   return row;
+}
+
+std::optional<size_t> CopyReader::BadColumnOf(size_t row) const {
+  const auto found = bad_columns_.find(row);
+  return found == bad_columns_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::string CopyReader::NoticeOfSkip(size_t row, size_t column) {
+  const bool has_text = Split(TextOf(row)).ok() && !fields_[column].is_null;
+  return fmt::format(
+      "skipping row due to data type incompatibility at line {} for column \"{}\": {}",
+      batch_[row].line, columns_[column].name,
+      has_text ? '"' + Shown(fields_[column].text) + '"' : "null input");
 }
 
 std::string_view CopyReader::TextOf(size_t row) const {

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +24,7 @@ struct CopyColumn {
   size_t target = 0;  // Position in the chunk.
   bool force_null = false;
   bool force_not_null = false;
+  bool has_default = false;
 };
 
 // Spreadsheets begin their files with it; no column's name does.
@@ -57,6 +60,13 @@ class CopyReader {
   // Whether the next Read will return an error.
   bool has_fault() const { return !fault_.ok(); }
 
+  const CopyOptions& options() const { return options_; }
+  // Of a row of the last batch, where bad rows are skipped: the column that could not be read.
+  std::optional<size_t> BadColumnOf(size_t row) const;
+  // Whether the field held the marker of DEFAULT. It was read as NULL.
+  bool TakesDefault(size_t row, size_t column) const { return defaulted_.contains({row, column}); }
+  std::string NoticeOfSkip(size_t row, size_t column);
+
   // What is to be said about the data although they were loaded.
   const std::optional<CopyAdvice>& advice() const { return advice_; }
 
@@ -82,7 +92,8 @@ class CopyReader {
     std::string_view text;
     bool is_null = false;
     bool was_quoted = false;
-    bool had_escapes = false;  // Which may stand for any bytes.
+    bool had_escapes = false;         // Which may stand for any bytes.
+    bool is_escaped_default = false;  // With its escapes, it is the marker of DEFAULT.
   };
 
   Result<bool> More();
@@ -104,6 +115,7 @@ class CopyReader {
   Status SplitCsv(std::string_view line);
   Status ReadHeader();
   std::vector<std::string_view> Texts() const;  // Of the present fields.
+  bool IsDefault(const Field& field) const;
   Status StoreRow(std::string_view line, Chunk* out, size_t row);
   Result<Found> ReadBinaryRow(Chunk* out, size_t row);
   Status ReadBinaryField(const CopyColumn& column, Vector* out, size_t row);
@@ -127,6 +139,8 @@ class CopyReader {
   std::string buffer_;
   size_t batch_begin_ = 0;  // The buffer keeps what lies behind it.
   std::vector<Row> batch_;
+  std::map<size_t, size_t> bad_columns_;           // By row of the batch.
+  std::set<std::pair<size_t, size_t>> defaulted_;  // Row and column.
   Status fault_;
   size_t at_ = 0;
   // From `at_` to here no line end was found.

@@ -159,7 +159,12 @@ Result<CopyTarget> MakeCopyTarget(SessionCatalog& catalog, const catalog::Table&
     const auto position = std::find(live.begin(), live.end(), chosen[i]) - live.begin();
     if (checks[position] != nullptr) out.domain_checks.emplace_back(i, std::move(checks[position]));
     out.columns.push_back({chosen[i]->name, chosen[i]->type, static_cast<size_t>(position),
-                           force_null[i], force_not_null[i]});
+                           options.force_null_all || force_null[i],
+                           options.force_not_null_all || force_not_null[i],
+                           defaults[position] != nullptr});
+    if (options.default_marker.has_value() && defaults[position] != nullptr) {
+      out.marked_defaults.emplace_back(i, std::move(defaults[position]));
+    }
   }
   for (size_t position = 0; position < live.size(); ++position) {
     if (std::find(chosen.begin(), chosen.end(), live[position]) != chosen.end()) continue;
