@@ -213,21 +213,34 @@ std::string ToArray(std::string_view value) {
   if (!kIsMatrix || array.size() == 0) return array.Finish();
   return array.Finish({static_cast<int32_t>(array.size() / 2), 2}, {1, 1});
 }
+// The number or boolean of JSON that the text looks like.
+std::optional<std::string> GuessJson(const std::string& text) {
+  if (text == "t" || text == "f") return text == "t" ? "true" : "false";
+  const bool is_number =
+      text.find_first_not_of("0123456789+-.eE") == std::string::npos && ValidateJson(text).ok();
+  return is_number ? std::optional(text) : std::nullopt;
+}
+
 // Of jsonb too, whose names have the same order.
+template <bool kIsLoose>
 std::string ToJson(std::string_view value) {
   std::string json;
   for (const HstorePair& pair : ReadHstore(value)) {
     json += json.empty() ? "{" : ", ";
     JsonEscape(pair.name, &json);
     json += ": ";
-    if (pair.value.has_value()) {
-      JsonEscape(*pair.value, &json);
-    } else {
+    if (!pair.value.has_value()) {
       json += "null";
+    } else if (const auto guessed = kIsLoose ? GuessJson(*pair.value) : std::nullopt) {
+      json += *guessed;
+    } else {
+      JsonEscape(*pair.value, &json);
     }
   }
   return json.empty() ? "{}" : json + "}";
 }
+
+Result<std::string> ToLooseJsonb(std::string_view value) { return ParseJsonb(ToJson<true>(value)); }
 
 using StateResult = Result<std::unique_ptr<TableFunctionState>>;
 
@@ -267,8 +280,10 @@ constexpr KernelEntry kKernels[] = {
     {"hstore_avals", Map<Values>},
     {"hstore_to_array", Map<ToArray<false>>},
     {"hstore_to_matrix", Map<ToArray<true>>},
-    {"hstore_to_json", Map<ToJson>},
-    {"hstore_to_jsonb", Map<ToJson>},
+    {"hstore_to_json", Map<ToJson<false>>},
+    {"hstore_to_jsonb", Map<ToJson<false>>},
+    {"hstore_to_json_loose", Map<ToJson<true>>},
+    {"hstore_to_jsonb_loose", Map<ToLooseJsonb>},
 };
 
 constexpr TableKernelEntry kTableKernels[] = {

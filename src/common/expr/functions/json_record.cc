@@ -1,8 +1,12 @@
 // json_populate_record, json_to_record and their set forms: json objects as rows of known types.
+// The same for hstore.
+
+#include <algorithm>
 
 #include "common/expr/internal/json_reader.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
+#include "common/types/hstore.h"
 #include "common/types/io.h"
 #include "common/types/json/json.h"
 #include "common/types/record.h"
@@ -186,6 +190,40 @@ Status PopulateRecord(FunctionCall& call, Arguments arguments, size_t row_count,
   return Status::Ok();
 }
 
+Status PopulateFromHstore(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
+  JsonReader reader(call.context);
+  const TextFormat& format = call.context.text_format;
+  for (size_t row = 0; row < row_count; ++row) {
+    HELIOS_TRY(const TypeLookup::UserType* type,
+               reader.RowType(call.result_type.oid, *arguments[0], row, "populate_record"));
+    if (arguments[1]->IsNull(row)) {
+      out->CopyFrom(row, *arguments[0], row);
+      continue;
+    }
+    const std::vector<HstorePair> pairs = ReadHstore(arguments[1]->View(row));
+    const RecordReader base(arguments[0]->IsNull(row) ? "" : arguments[0]->View(row));
+    RecordBuilder builder(static_cast<uint16_t>(type->field_types.size()));
+    for (size_t i = 0; i < type->field_types.size(); ++i) {
+      const SqlType field = type->field_types[i];
+      Vector value(field, PhysicalTypeOf(field.oid, format.lookup));
+      const auto given = std::ranges::find(pairs, type->field_names[i], &HstorePair::name);
+      if (given != pairs.end() && given->value.has_value()) {
+        HELIOS_TRY(ParseText(field, *given->value, format, &value, 0));
+      } else if (given == pairs.end() && i < base.field_count() && !base.field(i).is_null) {
+        HELIOS_TRY(base.Load(i, &value, 0));
+      } else {
+        value.SetNull(0);
+      }
+      builder.AddFrom(value, 0);
+    }
+    if (call.result_type.oid == type_oid::kRecord) {
+      builder.AddNames(EncodeFieldNames(type->field_names));
+    }
+    out->SetString(row, std::move(builder).Finish());
+  }
+  return Status::Ok();
+}
+
 // Rows of a list of objects, as one column of a composite type.
 class RecordRows : public TableFunctionState {
  public:
@@ -310,6 +348,7 @@ Result<std::unique_ptr<TableFunctionState>> StartToRecord(EvalContext& context, 
 constexpr KernelEntry kKernels[] = {
     {"json_populate_record", PopulateRecord},
     {"jsonb_populate_record", PopulateRecord},
+    {"hstore_populate_record", PopulateFromHstore},
 };
 constexpr TableKernelEntry kTableKernels[] = {
     {"json_populate_recordset", StartPopulateSet}, {"jsonb_populate_recordset", StartPopulateSet},

@@ -33,12 +33,11 @@ Oid OidOf(const Callable& callable) {
 }
 
 // Reads text into a type that only the call knows, and knows no conditions of domains.
-bool ReadsJson(const Callable& callable) {
+bool PopulatesRecord(const Callable& callable) {
   const std::string_view name = callable.scalar != nullptr  ? callable.scalar->name
                                 : callable.table != nullptr ? callable.table->name
                                                             : std::string_view();
-  return callable.routine == nullptr && name.starts_with("json") &&
-         name.find("_populate_record") != std::string_view::npos;
+  return callable.routine == nullptr && name.find("populate_record") != std::string_view::npos;
 }
 
 bool IsOfServer(std::string_view name) {
@@ -417,9 +416,9 @@ Result<ExprPtr> CallBinder::Finish(ResolvedCall resolved) {
     // Constructors of ranges run no statements.
     context_.planner().calls_routines |= expr::IsRoutine(*callable.scalar);
   }
-  const bool reads_json = ReadsJson(callable);
+  const bool populates_record = PopulatesRecord(callable);
   ExprPtr value = MakeScalarCall(types_, std::move(resolved), call_.location);
-  return reads_json ? types_.AskDomains(std::move(value)) : std::move(value);
+  return populates_record ? types_.AskDomains(std::move(value)) : std::move(value);
 }
 
 Result<ExprPtr> CallBinder::BindSet(ResolvedCall resolved) {
@@ -449,7 +448,8 @@ Result<ExprPtr> CallBinder::BindSet(ResolvedCall resolved) {
   }
   scope_.sets.push_back(std::move(pending));
   ExprPtr value = columns.Make(scope_.sets.back().id, call_.location);
-  return ReadsJson(resolved.callable) ? types_.AskDomains(std::move(value)) : std::move(value);
+  return PopulatesRecord(resolved.callable) ? types_.AskDomains(std::move(value))
+                                            : std::move(value);
 }
 
 void BuildSets(BindContext& context, QueryScope& scope, NodePtr* node) {

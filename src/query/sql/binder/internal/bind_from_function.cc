@@ -50,10 +50,11 @@ const ast::FunctionCall* AsManyUnnests(const ast::FromFunctionItem& item) {
 using Definition = std::vector<ast::FunctionColumn>;
 
 // Functions that read text into types which only the call knows.
-bool ReadsJson(const plan::TableFunctionNode::Call& call) {
+bool PopulatesRecord(const plan::TableFunctionNode::Call& call) {
   if (call.function != nullptr) return call.function->name.starts_with("json");
-  return call.scalar->kind == expr::ExprKind::kFunction &&
-         expr::As<expr::FunctionExpr>(*call.scalar).function->name.starts_with("json");
+  if (call.scalar->kind != expr::ExprKind::kFunction) return false;
+  const std::string_view name = expr::As<expr::FunctionExpr>(*call.scalar).function->name;
+  return name.starts_with("json") || name == "hstore.populate_record";
 }
 
 // What a function in FROM returns, as PostgreSQL tells it for column definition lists.
@@ -256,7 +257,7 @@ Status FromFunctionBinder::AddSet(const ast::FromFunctionItem& item, PendingSet 
   if (!definition.empty()) {
     HELIOS_TRY(DefineColumns(definition, &call));
     call.expand_record = own_count == 1;
-    if (own_count == 1 && ReadsJson(call)) {
+    if (own_count == 1 && PopulatesRecord(call)) {
       GiveShape(definition, call.column_types, &call.arguments[0]);
     }
     // Functions that find their columns by name (json_to_record) get the names as one more
@@ -312,10 +313,10 @@ Status FromFunctionBinder::AddScalar(const ast::FromFunctionItem& item,
   if (!definition.empty()) {
     call.expand_record = true;
     HELIOS_TRY(DefineColumns(definition, &call));
-    if (ReadsJson(call)) GiveShape(definition, call.column_types, &call.scalar->children[0]);
+    if (PopulatesRecord(call)) GiveShape(definition, call.column_types, &call.scalar->children[0]);
   } else if (user != nullptr && types_.IsComposite(base)) {
     call.expand_record = true;
-    if (base != type.oid && ReadsJson(call)) {
+    if (base != type.oid && PopulatesRecord(call)) {
       // The condition of a domain is about the whole value, which no column has.
       HELIOS_TRY(call.scalar, types_.AskDomains(std::move(call.scalar)));
     }
@@ -423,7 +424,7 @@ Status FromFunctionBinder::AddColumns(ScopeRelation* relation) {
           field != named_fields_.end() && context_.notes() != nullptr) {
         context_.notes()->field_columns[id] = field->second;
       }
-      if (ReadsJson(call) && type.oid >= kFirstUserOid) {
+      if (PopulatesRecord(call) && type.oid >= kFirstUserOid) {
         // These functions do not know the conditions of domains.
         const uint32_t read = columns_.Add(name, type);
         node_->ids.push_back(read);

@@ -72,7 +72,9 @@ Result<ExprPtr> MakeOperator(BindContext& context, const std::string& op, ExprPt
   }
   HELIOS_TRY(right, types.CoerceArgument(std::move(right), declared.back()));
   call->children.push_back(std::move(right));
-  return types.Typed(std::move(call));
+  ExprPtr value = types.Typed(std::move(call));
+  if (found->function->name == "hstore.populate_record") return types.AskDomains(std::move(value));
+  return value;
 }
 
 namespace {
