@@ -10,6 +10,7 @@
 #include "common/expr/internal/text_search_functions.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/newer_functions.h"
+#include "common/expr/routine_call.h"
 #include "common/types/compare.h"
 #include "common/types/range_type.h"
 #include "common/types/reg_type.h"
@@ -301,8 +302,8 @@ void Registry::AddScalar(const ProcRow& row, const KernelEntry* kernel) {
   function->is_of_dialect = IsOfLibrary(row);
   function->sets_variable = row.flags.substr(4) == "w";
   function->drops_collation = row.flags.substr(4) == "b";
-  function->needs_session = function->kernel == CallSession || IsSessionFunction(row.name) ||
-                            AsksForTextSearchConfig(row.key);
+  function->needs_session = function->kernel == CallSession || IsRoutine(*function) ||
+                            IsSessionFunction(row.name) || AsksForTextSearchConfig(row.key);
   function->default_count = row.default_count;
   function->argument_names = SplitList(row.argument_names, ",");
   function->default_sql = SplitList(row.defaults, ", ");

@@ -5,10 +5,12 @@
 
 #include "common/expr/internal/text_search_functions.h"
 #include "common/expr/kernel/kernel.h"
+#include "common/expr/routine_call.h"
 #include "common/textsearch/headline.h"
 #include "common/types/array.h"
 #include "common/types/json/json.h"
 #include "common/types/search/match.h"
+#include "common/types/search/query_rewrite.h"
 
 namespace helios::expr {
 namespace {
@@ -241,8 +243,11 @@ Result<std::optional<std::string>> Lexize(FunctionCall& call, uint32_t oid, std:
   return LexemesOf(dictionary, word, &CallState<Normalizer>(call));
 }
 
-Status RefuseRewriting(FunctionCall&, Arguments, size_t, Vector*) {
-  return Error(ErrorCode::kFeatureNotSupported).Message("ts_rewrite is not supported");
+Result<std::string> Rewrite(std::string_view query, std::string_view target,
+                            std::string_view substitute) {
+  HELIOS_TRY(const QueryNodes nodes,
+             RewriteQuery(ReadTsquery(query), ReadTsquery(target), ReadTsquery(substitute)));
+  return MakeTsquery(nodes);
 }
 
 constexpr KernelEntry kKernels[] = {
@@ -272,8 +277,8 @@ constexpr KernelEntry kKernels[] = {
     {"ts_headline_opt", Map<ByDefault3<HeadlineWith>>},
     {"ts_headline", Map<ByDefault2<Headline>>},
     {"ts_lexize", Map<Lexize>},
-    {"tsquery_rewrite", RefuseRewriting},
-    {"tsquery_rewrite_query", RefuseRewriting},
+    {"tsquery_rewrite", Map<Rewrite>},
+    {"tsquery_rewrite_query", CallRoutine},
 };
 
 // --- functions that show how a text is read

@@ -7,4 +7,7 @@ namespace helios::compute {
 // The function of this OID; null: it is a user's.
 SetFunction FindSetFunction(Oid oid);
 
+// ts_rewrite(tsquery, text), as a set of one row.
+Status RewriteByStatement(const SetCall& call);
+
 }  // namespace helios::compute

@@ -238,8 +238,10 @@ Status ConnectBy(const SetCall& call) {
 }  // namespace
 
 SetFunction FindSetFunction(Oid oid) {
-  // common/expr/tables/extension_functions.def
+  // The OIDs of common/expr/tables.
   switch (oid) {
+    case 3685:
+      return RewriteByStatement;
     case 9901:
     case 9902:
     case 9904:

@@ -11,7 +11,8 @@ namespace {
 Status RoutineMayUseTables(SessionCall& call) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = call.catalog.Current();
   const catalog::Routine* const routine = snapshot->FindRoutine(call.AsOid(0));
-  return call.ReturnBool(routine != nullptr && MayUseTables(*routine, snapshot));
+  // A built-in function is asked about only if it runs statements.
+  return call.ReturnBool(routine == nullptr || MayUseTables(*routine, snapshot));
 }
 
 // Where the rows of the referenced table lie, and the entries of the key's index, as

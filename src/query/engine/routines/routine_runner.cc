@@ -136,6 +136,18 @@ Status RoutineRunner::Within(const catalog::Routine& routine, RoutineBody& body,
 Status RoutineRunner::CallFunction(expr::FunctionCall& call,
                                    std::span<const Vector* const> arguments, size_t row,
                                    Vector* out, size_t out_row) {
+  if (call.function->oid < kFirstUserOid) {
+    if (const SetFunction built_in =
+            session_.state().core().options.library->FindSetFunction(call.function->oid)) {
+      HELIOS_TRY(const auto rows, StartBuiltInSet(built_in, call.context, ValuesOf(arguments, row),
+                                                  {&call.result_type, 1}));
+      Chunk only;
+      only.AddColumn(Vector(call.result_type, out->physical()));
+      HELIOS_TRY(rows->Next(&only));
+      out->CopyFrom(out_row, only.column(0), 0);
+      return Status::Ok();
+    }
+  }
   HELIOS_TRY(sql::RoutinePtr function, Find(call.function->oid));
   const sql::RoutinePtr kept = function;
   if (call.result_type.oid == type_oid::kTrigger ||

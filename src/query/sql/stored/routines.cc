@@ -193,8 +193,8 @@ const RoutineFunction* RoutineOf(const expr::Expr& expr) {
       !expr::IsRoutine(*expr::As<expr::FunctionExpr>(expr).function)) {
     return nullptr;
   }
-  const auto& call = static_cast<const expr::RoutineCallExpr&>(expr);
-  return static_cast<const RoutineFunction*>(call.owner.get());
+  const auto* const call = dynamic_cast<const expr::RoutineCallExpr*>(&expr);
+  return call == nullptr ? nullptr : static_cast<const RoutineFunction*>(call->owner.get());
 }
 
 Result<expr::ExprPtr> BindAssignmentCast(SqlType from, SqlType to, PlannerContext& context) {

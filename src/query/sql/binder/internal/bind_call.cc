@@ -413,9 +413,9 @@ Result<ExprPtr> CallBinder::Finish(ResolvedCall resolved) {
       HELIOS_TRY(ExprPtr body, InlineRoutine(context_, resolved));
       if (body != nullptr) return body;
     }
-    // Constructors of ranges run no statements.
-    context_.planner().calls_routines |= expr::IsRoutine(*callable.scalar);
   }
+  // Constructors of ranges run no statements, and ts_rewrite may.
+  context_.planner().calls_routines |= expr::IsRoutine(*callable.scalar);
   const bool populates_record = PopulatesRecord(callable);
   ExprPtr value = MakeScalarCall(types_, std::move(resolved), call_.location);
   return populates_record ? types_.AskDomains(std::move(value)) : std::move(value);
