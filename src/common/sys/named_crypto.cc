@@ -27,13 +27,11 @@ const EVP_CIPHER* FindCipher(std::string_view name, size_t key_bytes) {
     mode = name.substr(hyphen + 1);
     name = name.substr(0, hyphen);
   }
-  const bool is_ecb = mode == "ecb";
-  if (!is_ecb && mode != "cbc") return nullptr;
-  if (name == "3des") return is_ecb ? EVP_des_ede3_ecb() : EVP_des_ede3_cbc();
-  if (name != "aes" && name != "rijndael") return nullptr;
-  if (key_bytes <= 16) return is_ecb ? EVP_aes_128_ecb() : EVP_aes_128_cbc();
-  if (key_bytes <= 24) return is_ecb ? EVP_aes_192_ecb() : EVP_aes_192_cbc();
-  return is_ecb ? EVP_aes_256_ecb() : EVP_aes_256_cbc();
+  if (mode != "ecb" && mode != "cbc" && mode != "cfb") return nullptr;
+  if (name != "3des" && name != "aes" && name != "rijndael") return nullptr;
+  const size_t key_bits = std::clamp<size_t>((key_bytes + 7) / 8 * 64, 128, 256);
+  const std::string cipher = name == "3des" ? "des-ede3" : "aes-" + std::to_string(key_bits);
+  return EVP_get_cipherbyname((cipher + "-" + std::string(mode)).c_str());
 }
 
 std::optional<std::string> RunCipher(const CipherCall& call, std::string_view bytes, bool encrypt) {

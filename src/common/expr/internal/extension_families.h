@@ -15,6 +15,7 @@ std::span<const KernelEntry> HstoreKernels();
 std::span<const TableKernelEntry> HstoreFunctions();
 std::span<const KernelEntry> UnaccentKernels();
 std::span<const KernelEntry> LtreeKernels();
+std::span<const KernelEntry> PgpKernels();
 std::span<const TableKernelEntry> TablefuncFunctions();
 
 }  // namespace helios::expr
