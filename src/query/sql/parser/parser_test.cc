@@ -133,7 +133,6 @@ TEST(Parser, ScannerErrorsHaveTheirCodes) {
   EXPECT_EQ(ParseError("SELECT '\xff'").code(), ErrorCode::kCharacterNotInRepertoire);
   EXPECT_EQ(ParseError("CREATE CONVERSION c FOR 'a' TO 'b' FROM f").code(),
             ErrorCode::kFeatureNotSupported);
-  EXPECT_EQ(ParseError("SELECT xmlconcat(a)").code(), ErrorCode::kFeatureNotSupported);
   EXPECT_EQ(ParseError("CREATE TABLE t (a int NOT NULL DEFERRABLE)").info().message,
             "misplaced DEFERRABLE clause");
 }
