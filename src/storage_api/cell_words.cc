@@ -7,6 +7,7 @@
 
 #include "common/base/codec.h"
 #include "common/types/codec/key_codec.h"
+#include "common/types/cube.h"
 #include "common/types/extent.h"
 #include "common/types/geometry/shapes.h"
 #include "common/types/range.h"
@@ -62,7 +63,17 @@ Extent ExtentBetween(double a, double b, double margin) {
   return {PlaceOf(std::min(a, b) - margin), PlaceOf(std::max(a, b) + margin)};
 }
 
+// By its first two dimensions. One that it lacks does not count for containment.
+Area AreaOfCube(const Cube& cube, double margin) {
+  const auto extent_of = [&](size_t i) {
+    return i < cube.size() ? ExtentBetween(cube.sides[i].first, cube.sides[i].second, margin)
+                           : Extent();
+  };
+  return {extent_of(0), extent_of(1)};
+}
+
 Area AreaOf(Oid type, std::string_view bytes, double margin) {
+  if (type == type_oid::kCube) return AreaOfCube(DecodeCube(bytes), margin);
   geometry::Box box;
   if (type == type_oid::kPoint || type == type_oid::kCircle) {
     box.low = box.high = geometry::Decode<geometry::Point>(bytes);
@@ -165,7 +176,7 @@ EntryQuery MakeCellQuery(const EntryPart& part, EntryOperator op, const Value& a
     return type == type_oid::kInet || type == type_oid::kCidr
                ? FindOnLine(part, ExtentOfNetwork(argument.bytes()))
                : EntryQuery();
-  if (!geometry::IsShape(type)) return {};
+  if (!geometry::IsShape(type) && type != type_oid::kCube) return {};
   constexpr double kMargin = 1e-5;  // The operators of shapes have a tolerance, and they round.
   const double reach = op == EntryOperator::kIsNear ? distance_max * (1 + kMargin) : 0;
   return FindOnPlane(part, AreaOf(type, argument.bytes(), reach + kMargin));

@@ -11,6 +11,7 @@
 #include "common/base/hash.h"
 #include "common/types/array.h"
 #include "common/types/case_folding.h"
+#include "common/types/cube.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/embedding.h"
 #include "common/types/internal/sink.h"
@@ -97,6 +98,10 @@ int CompareJsonbRaw(const void* left, const void* right) {
 int CompareTsvectorRaw(const void* left, const void* right) {
   return CompareTsvectors(ViewOf(left), ViewOf(right));
 }
+int CompareCubeRaw(const void* left, const void* right) {
+  return std::clamp(MakeCubeKey(ViewOf(left)).compare(MakeCubeKey(ViewOf(right))), -1, 1);
+}
+
 int CompareTsqueryRaw(const void* left, const void* right) {
   return CompareTsqueries(ViewOf(left), ViewOf(right));
 }
@@ -126,6 +131,8 @@ CompareFunction CompareVarlenOf(Oid type) {
       return CompareTsvectorRaw;
     case type_oid::kTsquery:
       return CompareTsqueryRaw;
+    case type_oid::kCube:
+      return CompareCubeRaw;
     case type_oid::kRecord:
       return CompareRecordRaw;
     case type_oid::kAnyArray:
@@ -208,6 +215,7 @@ uint64_t HashArrayRaw(const void* value) { return HashArray(ViewOf(value)); }
 uint64_t HashRecordRaw(const void* value) { return HashRecord(ViewOf(value)); }
 uint64_t HashRangeRaw(const void* value) { return HashRanges(ViewOf(value)); }
 uint64_t HashJsonbRaw(const void* value) { return HashJsonb(ViewOf(value)); }
+uint64_t HashCubeRaw(const void* value) { return HashBytes(MakeCubeKey(ViewOf(value))); }
 uint64_t HashTsqueryRaw(const void* value) { return HashTsquery(ViewOf(value)); }
 
 template <Oid kType>
@@ -231,6 +239,8 @@ HashFunction HashVarlenOf(Oid type) {
       return HashJsonbRaw;
     case type_oid::kTsquery:
       return HashTsqueryRaw;
+    case type_oid::kCube:
+      return HashCubeRaw;
     case type_oid::kRecord:
       return HashRecordRaw;
     case type_oid::kAnyArray:
@@ -324,6 +334,7 @@ EqualFunction EqualFunctionOf(Oid type, PhysicalType physical) {
   if (compare == CompareCitext) return EqualBy<CompareCitext>;
   if (compare == CompareJsonbRaw) return EqualBy<CompareJsonbRaw>;
   if (compare == CompareTsqueryRaw) return EqualBy<CompareTsqueryRaw>;
+  if (compare == CompareCubeRaw) return EqualBy<CompareCubeRaw>;
   if (compare == CompareArrayRaw) return EqualBy<CompareArrayRaw>;
   if (compare == CompareRecordRaw) return EqualBy<CompareRecordRaw>;
   if (compare == CompareRangeRaw) return EqualBy<CompareRangeRaw>;

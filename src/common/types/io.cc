@@ -5,6 +5,7 @@
 #include "common/types/array.h"
 #include "common/types/bits.h"
 #include "common/types/byte_char.h"
+#include "common/types/cube.h"
 #include "common/types/datetime/io.h"
 #include "common/types/datetime/zone.h"
 #include "common/types/embedding.h"
@@ -194,6 +195,8 @@ Status ParseVarlen(SqlType type, std::string_view text, const TextFormat& format
       return sink->Take(ParseMacAddress(text));
     case type_oid::kMacaddr8:
       return sink->Take(ParseMacAddress8(text));
+    case type_oid::kCube:
+      return sink->Take(ParseCube(text));
     case type_oid::kTid:
       return sink->Take(ParseTid(text));
     case type_oid::kPgSnapshot:
@@ -334,6 +337,9 @@ Status FormatVarlen(SqlType type, const void* value, const TextFormat& format, s
       return Status::Ok();
     case type_oid::kTsvector:
       FormatTsvector(bytes, out);
+      return Status::Ok();
+    case type_oid::kCube:
+      FormatCube(bytes, format.extra_float_digits, out);
       return Status::Ok();
     case type_oid::kTsquery:
       FormatTsquery(bytes, out);

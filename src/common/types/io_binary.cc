@@ -3,6 +3,7 @@
 #include "common/base/codec.h"
 #include "common/types/array.h"
 #include "common/types/bits.h"
+#include "common/types/cube.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/embedding.h"
 #include "common/types/geometry/io.h"
@@ -153,6 +154,8 @@ Status ReadVarlen(SqlType type, std::string_view bytes, const TextFormat& format
       return sink->Take(ParseEmbeddingBinary(type, bytes));
     case type_oid::kHstore:
       return sink->Take(ParseHstoreBinary(bytes));
+    case type_oid::kCube:
+      return sink->Take(ParseCubeBinary(bytes));
     case type_oid::kTsvector:
       return sink->Take(ParseTsvectorBinary(bytes));
     case type_oid::kTsquery:
@@ -244,6 +247,7 @@ Status WriteVarlen(SqlType type, std::string_view bytes, const TextFormat& forma
     case type_oid::kSparsevec:
       FormatEmbeddingBinary(type.oid, bytes, out);
       return Status::Ok();
+    case type_oid::kCube:
     case type_oid::kTid:
     case type_oid::kPgSnapshot:
     case type_oid::kTxidSnapshot:

@@ -4,6 +4,7 @@
 
 #include "common/catalog/index_methods.h"
 #include "common/expr/function_registry.h"
+#include "common/types/cube.h"
 #include "common/types/io.h"
 #include "query/sql/plan/walk.h"
 
@@ -30,6 +31,7 @@ constexpr EntryOpclass kOpclasses[] = {
     {10017, "inet_ops", t::kInet, EntryClass::kNetwork, false, "", "gist"},
     {11202, "gist_trgm_ops", t::kText, EntryClass::kTrigrams, false, "pg_trgm", "gist"},
     {11203, "gist_hstore_ops", t::kHstore, EntryClass::kHstore, true, "hstore", "gist"},
+    {11204, "gist_cube_ops", t::kCube, EntryClass::kShape, true, "cube", "gist"},
     {11210, "int2_ops", t::kInt2, EntryClass::kValue, true, "btree_gin"},
     {11211, "int4_ops", t::kInt4, EntryClass::kValue, true, "btree_gin"},
     {11212, "int8_ops", t::kInt8, EntryClass::kValue, true, "btree_gin"},

@@ -10,6 +10,7 @@ namespace helios::expr {
 std::span<const KernelEntry> TrigramKernels();
 std::span<const KernelEntry> CitextKernels();
 std::span<const TableKernelEntry> CitextFunctions();
+std::span<const KernelEntry> CubeKernels();
 std::span<const KernelEntry> FuzzyKernels();
 std::span<const KernelEntry> HstoreKernels();
 std::span<const TableKernelEntry> HstoreFunctions();

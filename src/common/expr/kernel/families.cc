@@ -24,7 +24,7 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
       HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
       LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
-      RecordKernels(),      PgpKernels(),
+      RecordKernels(),      PgpKernels(),        CubeKernels(),
   };
   return kFamilies;
 }

@@ -14,6 +14,7 @@
 #include "common/types/case_folding.h"
 #include "common/types/codec/internal/key_layout.h"
 #include "common/types/codec/internal/range_key.h"
+#include "common/types/cube.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/embedding.h"
 #include "common/types/internal/sink.h"
@@ -174,6 +175,9 @@ Status AppendVarlen(Oid type, const void* value, std::string* key) {
       return Status::Ok();
     case type_oid::kCitext:
       AppendEscaped(LowerText(bytes), key);
+      return Status::Ok();
+    case type_oid::kCube:
+      AppendEscaped(MakeCubeKey(bytes), key);
       return Status::Ok();
     case type_oid::kJsonb:
       return AppendJsonbKey(bytes, key);

@@ -9,6 +9,7 @@
 #include "common/types/codec/internal/key_layout.h"
 #include "common/types/codec/internal/range_key.h"
 #include "common/types/codec/key_codec.h"
+#include "common/types/cube.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/embedding.h"
 #include "common/types/internal/sink.h"
@@ -332,6 +333,11 @@ bool ReadVarlen(Oid type, KeyReader* reader, ValueSink* sink) {
   if (HoldsRanges(type)) return ReadRange(type, reader, sink);
   std::string bytes;
   if (!reader->Escaped(&bytes)) return false;
+  if (type == type_oid::kCube) {
+    std::optional<std::string> cube = CubeOfKey(bytes);
+    if (!cube.has_value()) return false;
+    bytes = std::move(*cube);
+  }
   sink->Bytes(bytes);
   return true;
 }

@@ -1,4 +1,5 @@
 #include "common/types/codec/key_codec.h"
+#include "common/types/cube.h"
 
 namespace helios {
 
@@ -33,6 +34,7 @@ bool KeyKeepsValue(Oid type) {
     case type_oid::kVector:
     case type_oid::kHalfvec:
     case type_oid::kTsquery:
+    case type_oid::kCube:
     case type_oid::kNumRange:
     case type_oid::kNumMultirange:
       return false;

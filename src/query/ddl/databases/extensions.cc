@@ -21,6 +21,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"btree_gin", "1.3", "support for indexing common datatypes in GIN", ""},
       {"btree_gist", "1.7", "support for indexing common datatypes in GiST", ""},
       {"citext", "1.6", "data type for case-insensitive character strings", ""},
+      {"cube", "1.5", "data type for multidimensional cubes", ""},
       {"file_fdw", "1.0", "foreign-data wrapper for flat file access", ""},
       {"fuzzystrmatch", "1.1", "determine similarities and distance between strings", ""},
       {"hstore", "1.8", "data type for storing sets of (key, value) pairs", ""},
