@@ -8,6 +8,7 @@
 #include "common/sys/files.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
+#include "query/ddl/databases/earthdistance.h"
 
 namespace helios::compute {
 
@@ -107,12 +108,13 @@ std::vector<std::string> ExtensionFiles::ScriptsBetween(const std::string& from,
 }
 
 std::set<std::string> ListExtensionFiles(std::string_view path) {
-  std::set<std::string> names;
+  std::set<std::string> names = {EarthDistanceExtension().name};
   for (const auto& [name, directory] : FindControlFiles(path)) names.insert(name);
   return names;
 }
 
 Result<ExtensionFiles> ReadExtensionFiles(std::string_view path, const std::string& name) {
+  if (ExtensionFiles own = EarthDistanceExtension(); own.name == name) return own;
   ExtensionFiles files;
   files.name = name;
   files.directory = FindControlFiles(path)[name];

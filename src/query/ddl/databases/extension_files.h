@@ -21,6 +21,7 @@ struct ExtensionFiles {
   std::string directory;  // Of the scripts.
   // From which version each leads to which. One that installs leads from "".
   std::set<std::pair<std::string, std::string>> scripts;
+  std::string_view built_in_script;  // Stands for the only one, which then is no file.
 
   // The files of the shortest way between two versions. Empty: there is none.
   std::vector<std::string> ScriptsBetween(const std::string& from, const std::string& to) const;

@@ -128,7 +128,10 @@ Status RunScripts(SessionParts& session, const ExtensionFiles& files, const std:
     one.version = version;
   });
   for (const std::string& path : paths) {
-    HELIOS_TRY(const std::string script, ReadScript(*before, extension, path));
+    std::string script(files.built_in_script);
+    if (script.empty()) {
+      HELIOS_TRY(script, ReadScript(*before, extension, path));
+    }
     Status status = RunScript(session, script, sink);
     if (status.ok()) continue;
     status.mutable_info().position = 0;
