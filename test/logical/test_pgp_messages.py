@@ -3,6 +3,8 @@
 import contextlib
 import hashlib
 import itertools
+import subprocess
+import tempfile
 from collections.abc import Iterator
 
 import psycopg
@@ -55,3 +57,39 @@ def test_a_wrong_key_and_any_damage_are_noticed(connections: list[psycopg.Connec
     for attempt in attempts:
         with pytest.raises(psycopg.errors.ExternalRoutineInvocationException):
             ours.execute(query, attempt)
+
+
+def make_keys(algorithm: str, password: str) -> tuple[bytes, bytes]:
+    """A public and a secret key, as GnuPG exports them."""
+    with tempfile.TemporaryDirectory() as home:
+
+        def gpg(*words: str, given: str = "") -> bytes:
+            command = ["gpg", "--homedir", home, "--batch", "--pinentry-mode=loopback", "--passphrase", password]
+            return subprocess.run([*command, *words], input=given.encode(), capture_output=True, check=True).stdout
+
+        lines = ["Key-Type: RSA", "Key-Length: 1024", f"Subkey-Type: {algorithm}", "Subkey-Length: 1024"]
+        lines += ["Name-Real: test key", f"Passphrase: {password}" if password else "%no-protection"]
+        try:
+            gpg("--generate-key", given="\n".join(lines) + "\n")
+            return gpg("--export"), gpg("--export-secret-keys")
+        finally:
+            subprocess.run(["gpgconf", "--homedir", home, "--kill", "gpg-agent"], check=True)
+
+
+@pytest.mark.parametrize(("algorithm", "password"), [("RSA", "words"), ("ELG-E", "")])
+def test_public_keys_of_gnupg(connections: list[psycopg.Connection], algorithm: str, password: str) -> None:
+    public, secret = make_keys(algorithm, password)
+    for writer, reader in itertools.permutations(connections):
+        [(message, key_id)] = writer.execute("SELECT pgp_pub_encrypt('é', %s), pgp_key_id(%s)", [public, secret])
+        query = "SELECT pgp_pub_decrypt(%s, %s, %s), pgp_key_id(%s)"
+        assert reader.execute(query, [message, secret, password, message]).fetchone() == ("é", key_id)
+        damaged = message[:40] + bytes([message[40] ^ 1]) + message[41:]
+        for attempt in ([message, public], [damaged, secret]):
+            with pytest.raises(psycopg.errors.ExternalRoutineInvocationException):
+                reader.execute(query, [*attempt, password, message])
+
+
+def test_headers_of_armor(connections: list[psycopg.Connection]) -> None:
+    query = "SELECT a, dearmor(a), h.* FROM armor('x', '{Version,Comment}', '{1,a: b}') a, pgp_armor_headers(a) h"
+    ours, theirs = (connection.execute(query).fetchall() for connection in connections)
+    assert ours == theirs

@@ -15,6 +15,32 @@ constexpr int kGzipWindowBits = 15 + 16;  // The largest window, and a gzip head
 
 Status Damaged() { return Error(ErrorCode::kDataCorrupted).Message("compressed data are damaged"); }
 
+Result<std::string> Inflate(int window_bits, std::string_view packed, size_t plain_bytes_max) {
+  if (packed.size() > UINT32_MAX) return Damaged();
+  z_stream stream = {};
+  HELIOS_CHECK(inflateInit2(&stream, window_bits) == Z_OK);
+  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(packed.data()));
+  stream.avail_in = static_cast<uInt>(packed.size());
+  std::string plain;
+  char step[16 * 1024];
+  int code = Z_OK;
+  while (code == Z_OK && plain.size() <= plain_bytes_max) {
+    stream.next_out = reinterpret_cast<Bytef*>(step);
+    stream.avail_out = sizeof(step);
+    code = inflate(&stream, Z_NO_FLUSH);
+    plain.append(step, sizeof(step) - stream.avail_out);
+    // A file may be several, one behind the other.
+    if (code == Z_STREAM_END && stream.avail_in > 0) code = inflateReset(&stream);
+  }
+  inflateEnd(&stream);
+  if (plain.size() > plain_bytes_max) {
+    return Error(ErrorCode::kProgramLimitExceeded)
+        .Message("compressed data hold more than {} bytes", plain_bytes_max);
+  }
+  if (code != Z_STREAM_END) return Damaged();
+  return plain;
+}
+
 }  // namespace
 
 Result<std::string> DecompressZstd(std::string_view packed) {
@@ -38,29 +64,12 @@ Result<std::string> DecompressZstd(std::string_view packed) {
 }
 
 Result<std::string> DecompressGzip(std::string_view packed, size_t plain_bytes_max) {
-  if (packed.size() > UINT32_MAX) return Damaged();
-  z_stream stream = {};
-  HELIOS_CHECK(inflateInit2(&stream, kGzipWindowBits) == Z_OK);
-  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(packed.data()));
-  stream.avail_in = static_cast<uInt>(packed.size());
-  std::string plain;
-  char step[16 * 1024];
-  int code = Z_OK;
-  while (code == Z_OK && plain.size() <= plain_bytes_max) {
-    stream.next_out = reinterpret_cast<Bytef*>(step);
-    stream.avail_out = sizeof(step);
-    code = inflate(&stream, Z_NO_FLUSH);
-    plain.append(step, sizeof(step) - stream.avail_out);
-    // A file may be several, one behind the other.
-    if (code == Z_STREAM_END && stream.avail_in > 0) code = inflateReset(&stream);
-  }
-  inflateEnd(&stream);
-  if (plain.size() > plain_bytes_max) {
-    return Error(ErrorCode::kProgramLimitExceeded)
-        .Message("compressed data hold more than {} bytes", plain_bytes_max);
-  }
-  if (code != Z_STREAM_END) return Damaged();
-  return plain;
+  return Inflate(kGzipWindowBits, packed, plain_bytes_max);
+}
+
+Result<std::string> DecompressDeflate(DeflateFrame frame, std::string_view packed,
+                                      size_t plain_bytes_max) {
+  return Inflate(frame == DeflateFrame::kZlib ? MAX_WBITS : -MAX_WBITS, packed, plain_bytes_max);
 }
 
 std::string CompressGzip(int level, std::string_view plain) {

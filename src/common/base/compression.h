@@ -13,6 +13,10 @@ Result<std::string> DecompressZstd(std::string_view packed);
 
 // The contents of a file in gzip's format. XX001 as above; 54000 when they are longer than this.
 Result<std::string> DecompressGzip(std::string_view packed, size_t plain_bytes_max);
+// The same for a stream of deflate.
+enum class DeflateFrame : uint8_t { kNone, kZlib };
+Result<std::string> DecompressDeflate(DeflateFrame frame, std::string_view packed,
+                                      size_t plain_bytes_max);
 inline constexpr size_t kGzipBytesMax = size_t{4000} << 20;
 // Requires: fewer bytes than that.
 std::string CompressGzip(int level, std::string_view plain);

@@ -1,4 +1,5 @@
 // pgcrypto's functions for OpenPGP.
+#include <algorithm>
 #include <charconv>
 #include <sstream>
 
@@ -6,6 +7,8 @@
 #include "common/base/utf8.h"
 #include "common/expr/internal/extension_families.h"
 #include "common/expr/internal/openpgp.h"
+#include "common/expr/internal/text_rows.h"
+#include "common/types/array.h"
 #include "common/types/bytea.h"
 
 namespace helios::expr {
@@ -70,7 +73,7 @@ Result<CallOptions> ReadOptions(std::string_view written) {
   return options;
 }
 
-template <bool kIsText>
+template <bool kIsText, auto kEncrypt = openpgp::Encrypt>
 Result<std::string> EncryptWith(std::string_view data, std::string_view password,
                                 std::string_view written) {
   HELIOS_TRY(const CallOptions options, ReadOptions(written));
@@ -81,15 +84,12 @@ Result<std::string> EncryptWith(std::string_view data, std::string_view password
     if (kIsText && options.converts_line_ends && c == '\n') literal.data += '\r';
     literal.data += c;
   }
-  return openpgp::Encrypt(literal, password, options.message);
+  return kEncrypt(literal, password, options.message);
 }
 
 template <bool kIsText>
-Result<std::string> DecryptWith(std::string_view message, std::string_view password,
-                                std::string_view written) {
+Result<std::string> ContentsOf(openpgp::Literal literal, std::string_view written) {
   HELIOS_TRY(const CallOptions options, ReadOptions(written));
-  if (password.empty()) return IllegalArgument();
-  HELIOS_TRY(openpgp::Literal literal, openpgp::Decrypt(message, password));
   if (!kIsText) return std::move(literal.data);
   if (literal.format != 't' && literal.format != 'u') return Fault("Not text data");
   if (FindInvalidUtf8(literal.data) < literal.data.size() ||
@@ -103,6 +103,27 @@ Result<std::string> DecryptWith(std::string_view message, std::string_view passw
     text += c;
   }
   return text;
+}
+
+template <bool kIsText>
+Result<std::string> DecryptWith(std::string_view message, std::string_view password,
+                                std::string_view written) {
+  if (password.empty()) return IllegalArgument();
+  HELIOS_TRY(openpgp::Literal literal, openpgp::Decrypt(message, password));
+  return ContentsOf<kIsText>(std::move(literal), written);
+}
+
+template <bool kIsText>
+Result<std::string> DecryptByKeyWith(std::string_view message, std::string_view key,
+                                     std::string_view password, std::string_view written) {
+  HELIOS_TRY(openpgp::Literal literal, openpgp::DecryptWithKey(message, key, password));
+  return ContentsOf<kIsText>(std::move(literal), written);
+}
+
+template <bool kIsText>
+Result<std::string> DecryptByKey(std::string_view message, std::string_view key,
+                                 std::string_view password) {
+  return DecryptByKeyWith<kIsText>(message, key, password, "");
 }
 
 template <auto kFunction>
@@ -132,6 +153,47 @@ std::string Armor(std::string_view bytes) {
                      ChecksumLine(bytes));
 }
 
+Result<std::string> ArmorWithHeaders(std::string_view bytes, std::string_view name_array,
+                                     std::string_view value_array) {
+  const ArrayReader names(name_array), values(value_array);
+  if (names.size() != values.size() || names.dimension_count() > 1 ||
+      values.dimension_count() > 1) {
+    return Error(ErrorCode::kArraySubscriptError).Message("mismatched array dimensions");
+  }
+  std::string headers;
+  for (uint32_t i = 0; i < names.size(); ++i) {
+    if (names.IsNull(i) || values.IsNull(i)) {
+      return Error(ErrorCode::kNullNotAllowed).Message("null value not allowed in a header");
+    }
+    const std::string line = fmt::format("{}: {}", names.Bytes(i), values.Bytes(i));
+    if (names.Bytes(i).contains(": ") ||
+        std::ranges::any_of(line, [](uint8_t c) { return c == '\n' || c >= 0x80; })) {
+      return Error(ErrorCode::kInvalidParameterValue)
+          .Message("a header must be one line of ASCII, whose key does not contain \": \"");
+    }
+    headers += line + '\n';
+  }
+  std::string armored = Armor(bytes);
+  return armored.insert(armored.find('\n') + 1, headers);
+}
+
+Result<std::unique_ptr<TableFunctionState>> StartArmorHeaders(EvalContext&, Arguments arguments,
+                                                              size_t row,
+                                                              std::span<const SqlType>) {
+  std::string text(arguments[0]->View(row));
+  std::erase(text, '\r');
+  const size_t first = text.find('\n', text.find("-----BEGIN"));
+  if (text.find("\n-----END", first) == std::string::npos) return Fault("Corrupt ascii-armor");
+  auto state = std::make_unique<TextRows>();
+  std::istringstream lines(text.substr(first + 1));
+  for (std::string line; std::getline(lines, line) && !line.empty();) {
+    const size_t colon = line.find(": ");
+    if (colon == std::string::npos) return Fault("Corrupt ascii-armor");
+    state->Add({line.substr(0, colon), line.substr(colon + 2)});
+  }
+  return state;
+}
+
 Result<std::string> Dearmor(std::string_view armored) {
   std::string text(armored);
   std::erase(text, '\r');
@@ -156,10 +218,27 @@ constexpr KernelEntry kKernels[] = {
     {"pgp_sym_decrypt_with", Map<DecryptWith<true>>},
     {"pgp_sym_decrypt_bytea", Map<WithoutOptions<DecryptWith<false>>>},
     {"pgp_sym_decrypt_bytea_with", Map<DecryptWith<false>>},
+    {"pg_armor_with", Map<ArmorWithHeaders>},
+    {"pgp_key_id", Map<openpgp::KeyIdOf>},
+    {"pgp_pub_encrypt", Map<WithoutOptions<EncryptWith<true, openpgp::EncryptToKey>>>},
+    {"pgp_pub_encrypt_with", Map<EncryptWith<true, openpgp::EncryptToKey>>},
+    {"pgp_pub_decrypt", Map<WithoutOptions<DecryptByKey<true>>>},
+    {"pgp_pub_decrypt_locked", Map<DecryptByKey<true>>},
+    {"pgp_pub_decrypt_with", Map<DecryptByKeyWith<true>>},
+    {"pgp_pub_encrypt_bytea", Map<WithoutOptions<EncryptWith<false, openpgp::EncryptToKey>>>},
+    {"pgp_pub_encrypt_bytea_with", Map<EncryptWith<false, openpgp::EncryptToKey>>},
+    {"pgp_pub_decrypt_bytea", Map<WithoutOptions<DecryptByKey<false>>>},
+    {"pgp_pub_decrypt_bytea_locked", Map<DecryptByKey<false>>},
+    {"pgp_pub_decrypt_bytea_with", Map<DecryptByKeyWith<false>>},
 };
 
 }  // namespace
 
 std::span<const KernelEntry> PgpKernels() { return kKernels; }
+
+std::span<const TableKernelEntry> PgpFunctions() {
+  static constexpr TableKernelEntry kFunctions[] = {{"pgp_armor_headers", StartArmorHeaders}};
+  return kFunctions;
+}
 
 }  // namespace helios::expr

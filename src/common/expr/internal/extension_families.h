@@ -17,6 +17,7 @@ std::span<const TableKernelEntry> HstoreFunctions();
 std::span<const KernelEntry> UnaccentKernels();
 std::span<const KernelEntry> LtreeKernels();
 std::span<const KernelEntry> PgpKernels();
+std::span<const TableKernelEntry> PgpFunctions();
 std::span<const TableKernelEntry> TablefuncFunctions();
 
 }  // namespace helios::expr

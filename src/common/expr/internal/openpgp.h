@@ -1,4 +1,4 @@
-// Messages of OpenPGP (RFC 4880) that are encrypted with a password.
+// Messages of OpenPGP (RFC 4880) that are encrypted with a password or a public key.
 #pragma once
 
 #include <cstdint>
@@ -37,5 +37,14 @@ Result<std::string> Encrypt(const Literal& literal, std::string_view password,
                             const Options& options);
 // Only of messages with integrity protection. Nothing of the contents is read before it is checked.
 Result<Literal> Decrypt(std::string_view message, std::string_view password);
+
+// The same with a key as GnuPG exports it. It must have one subkey, of RSA or ElGamal.
+Result<std::string> EncryptToKey(const Literal& literal, std::string_view public_key,
+                                 const Options& options);
+Result<Literal> DecryptWithKey(std::string_view message, std::string_view secret_key,
+                               std::string_view password);
+
+// Of a key, or of the key that a message needs. "SYMKEY": a password. "ANYKEY": it is not told.
+Result<std::string> KeyIdOf(std::string_view bytes);
 
 }  // namespace helios::expr::openpgp

@@ -43,6 +43,7 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
       TransactionFunctions(),
       CitextFunctions(),
       HstoreFunctions(),
+      PgpFunctions(),
       RangeFunctions(),
       TextSearchFunctions(),
       EventTriggerFunctions(),
