@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cdc/pgclient/quote.h"
+#include "cdc/subscriber/ddl_replay.h"
 #include "common/catalog/partition_tree.h"
 #include "common/catalog/trigger.h"
 #include "common/sys/log.h"
@@ -83,7 +84,12 @@ Status Applier::Resolve(Target* target) {
   target->snapshot = std::move(snapshot);
   target->table = static_cast<const catalog::Table*>(relation);
   target->role = local_.WriterOf(*target->table);
-  const auto& tables = job_.subscription->tables;
+  // Replayed DDL may have added tables in this batch.
+  const catalog::Subscription* const subscription =
+      batch_.has_ddl ? catalog::FindSubscription(*target->snapshot, job_.subscription->oid)
+                     : job_.subscription.get();
+  if (subscription == nullptr) return Superseded();
+  const auto& tables = subscription->tables;
   const auto entry = std::ranges::find(tables, relation->oid, &catalog::SubscribedTable::table);
   target->entry = entry == tables.end() ? nullptr : &*entry;
   return Status::Ok();
@@ -97,6 +103,8 @@ Result<Applier::Target*> Applier::FindTarget(uint32_t relation) {
     HELIOS_TRY(Join());  // So that the transaction can be named, and skipped.
     return resolved;
   }
+  // The table may just have joined. Its changes must not be passed over and confirmed.
+  if (target->entry == nullptr && !job_.IsCurrent()) return Superseded();
   if (target->entry == nullptr || !progress_.Lacks(*target->entry, current_->commit_lsn)) {
     return static_cast<Target*>(nullptr);
   }
@@ -111,6 +119,12 @@ Status Applier::ApplyRow(const RowMessage& change) {
   HELIOS_TRY(local_.ActAs(target->role));
   if (target->writer == nullptr) {
     HELIOS_TRY(target->writer, TableWriter::Make(local_.session(), target->remote, *target->table));
+  }
+  if (target->table->oid == job_.subscription->ddl_log) {
+    if (change.kind != RowMessage::Kind::kInsert) return Status::Ok();
+    batch_.has_ddl = true;
+    HELIOS_TRY(local_.ActAs(kInvalidOid));
+    return ReplayDdl(job_, local_, target->remote, change, *target->writer);
   }
   HELIOS_TRY(const bool is_found, target->writer->Apply(change));
   if (!is_found) ++batch_.missing_row_count;
@@ -205,7 +219,7 @@ Status Applier::Commit(const CommitMessage& commit) {
   if (skip_lsn != 0 && commit.commit_lsn >= skip_lsn) return EndSkipping(commit.commit_lsn);
   if (!batch_.is_open) return Status::Ok();
   if (batch_.first_commit_us == 0) batch_.first_commit_us = commit.commit_us;
-  const bool is_full = batch_.change_count >= kBatchChangesMax ||
+  const bool is_full = batch_.has_ddl || batch_.change_count >= kBatchChangesMax ||
                        job_.core->clock.MonotonicMicros() - batch_.start_us >= kBatchMicrosMax;
   return is_full || commit.commit_lsn <= single_until_lsn_ ? Flush() : Status::Ok();
 }
@@ -244,7 +258,8 @@ Status Applier::Flush() {
     metrics.lag.ObserveMicros(std::max<int64_t>(now_us - batch_.first_commit_us, 0));
   }
   batch_ = {};
-  return Status::Ok();
+  // The batch may have added tables, which only the next worker knows.
+  return job_.IsCurrent() ? Status::Ok() : Superseded();
 }
 
 }  // namespace helios::subscriber

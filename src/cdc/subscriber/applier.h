@@ -54,6 +54,8 @@ class Applier {
   };
   struct Batch {
     bool is_open = false;
+    bool has_ddl = false;  // It may have changed the subscription, and holds locks on tables.
+
     uint64_t transaction_count = 0;
     uint64_t change_count = 0;
     uint64_t missing_row_count = 0;

@@ -34,6 +34,8 @@ struct Subscription : Object {
   bool runs_as_owner = false;  // Otherwise each table is written as its own owner.
   std::string synchronous_commit = "off";
   uint64_t skip_lsn = 0;  // Of the commit of a transaction that is left out; 0: none.
+  // The table whose new rows are statements to replay (docs/formats/subscriptions.md), if any.
+  Oid ddl_log = kInvalidOid;
   std::vector<SubscribedTable> tables;
   uint32_t last_table_number = 0;
 };

@@ -23,6 +23,7 @@ void Fields(Io& io, Subscription& subscription) {
   io.Field("run_as_owner", subscription.runs_as_owner);
   io.Field("synchronous_commit", subscription.synchronous_commit, std::string("off"));
   io.Field("skip_lsn", subscription.skip_lsn);
+  io.Field("ddl_log", subscription.ddl_log);
   io.List("tables", subscription.tables, kSubscribedTableFields);
   io.Field("last_table_number", subscription.last_table_number);
 }

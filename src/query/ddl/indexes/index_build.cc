@@ -383,7 +383,8 @@ Status ValidateConstraints(QueryRunner& runner, Oid table_oid, const std::vector
     if (constraint.kind == catalog::ConstraintKind::kCheck) {
       HELIOS_TRY(CheckExisting(runner, table, constraint));
     } else if (constraint.kind == catalog::ConstraintKind::kForeignKey) {
-      HELIOS_TRY(CheckReferences(runner, table, constraint));
+      // A subscription replays what its publisher has checked, and may lack the parent's rows yet.
+      if (!runner.state().is_background()) HELIOS_TRY(CheckReferences(runner, table, constraint));
     }
   }
   return Status::Ok();

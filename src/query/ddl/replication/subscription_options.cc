@@ -22,8 +22,8 @@ std::vector<std::string_view> SubscriptionParameters(SubscriptionAction action) 
               "binary",      "streaming", "two_phase",   "synchronous_commit", "disable_on_error",
               "run_as_owner"};
     case SubscriptionAction::kSetOptions:
-      return {"slot_name",          "binary",           "streaming",
-              "synchronous_commit", "disable_on_error", "run_as_owner"};
+      return {"slot_name",        "binary",       "streaming", "synchronous_commit",
+              "disable_on_error", "run_as_owner", "ddl_log"};
     case SubscriptionAction::kSetPublications:
     case SubscriptionAction::kAddPublications:
     case SubscriptionAction::kDropPublications:
@@ -55,6 +55,10 @@ Status ReadSubscriptionText(const sql::ast::Option& option, SubscriptionOptions*
   if (option.name == "slot_name") {
     options->slot_name = is_none ? "" : option.text;
     return is_none ? Status::Ok() : CheckRemoteSlotName(option.text);
+  }
+  if (option.name == "ddl_log") {
+    HELIOS_TRY(options->ddl_log, ParseOid(is_none ? "0" : option.text));
+    return Status::Ok();
   }
   if (option.name == "lsn") {
     HELIOS_TRY(options->lsn, ParseLsn(is_none ? "0/0" : option.text));

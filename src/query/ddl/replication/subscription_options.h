@@ -6,6 +6,7 @@
 #include <string>
 
 #include "common/base/status.h"
+#include "common/types/type.h"
 #include "query/sql/ast/subscription.h"
 
 namespace helios::compute {
@@ -24,6 +25,7 @@ struct SubscriptionOptions {
   std::optional<bool> run_as_owner;
   std::optional<std::string> slot_name;  // Empty: NONE.
   std::optional<std::string> synchronous_commit;
+  std::optional<Oid> ddl_log;
   std::optional<uint64_t> lsn;  // 0: NONE.
 };
 

@@ -107,6 +107,7 @@ void TakeSubscriptionOptions(const SubscriptionOptions& options, Subscription* s
   subscription->disables_on_error =
       options.disable_on_error.value_or(subscription->disables_on_error);
   subscription->runs_as_owner = options.run_as_owner.value_or(subscription->runs_as_owner);
+  subscription->ddl_log = options.ddl_log.value_or(subscription->ddl_log);
   subscription->synchronous_commit =
       options.synchronous_commit.value_or(subscription->synchronous_commit);
 }
@@ -322,6 +323,19 @@ Status RunSubscription(SessionParts& session, const SubscriptionStatement& state
   HELIOS_TRY(auto subscription, TakeSubscription(session.catalog(), statement.name));
   HELIOS_TRY(AlterSubscription(session, statement, options, subscription.get()));
   return SaveSubscription(session.catalog(), std::move(subscription));
+}
+
+Status SubscribeEmptyTable(SessionCatalog& catalog, const std::string& name,
+                           const sql::ast::RelationName& table) {
+  HELIOS_TRY(auto subscription, TakeSubscription(catalog, name));
+  HELIOS_TRY(const catalog::Object* relation, FindRelation(catalog, table));
+  if (std::ranges::count(subscription->tables, relation->oid, &catalog::SubscribedTable::table) >
+      0) {
+    return Status::Ok();
+  }
+  subscription->tables.push_back(
+      {.table = relation->oid, .number = ++subscription->last_table_number, .copies = false});
+  return SaveSubscription(catalog, std::move(subscription));
 }
 
 Status LockSubscription(SessionCatalog& catalog, Oid subscription) {

@@ -14,6 +14,10 @@ Status RunSubscription(SessionParts& session, const sql::ast::SubscriptionStatem
 // transaction ends. A worker shows itself on the board under this lock, so DROP misses none.
 Status LockSubscription(SessionCatalog& catalog, Oid subscription);
 
+// The table takes the changes that come from now on, without a first copy.
+Status SubscribeEmptyTable(SessionCatalog& catalog, const std::string& name,
+                           const sql::ast::RelationName& table);
+
 // 55006 if the database has subscriptions, whose slots would stay behind.
 Status RequireNoSubscriptions(SessionCatalog& catalog, Oid database);
 

@@ -172,4 +172,9 @@ Status RequireNoRewrite(SessionState& state) {
   return Status::Ok();
 }
 
+bool FiresEventTriggers(const ast::Statement& statement) {
+  if (statement.kind != StatementKind::kSelect) return HasEvents(statement);
+  return ast::As<ast::SelectStatement>(statement).into != nullptr;
+}
+
 }  // namespace helios::compute

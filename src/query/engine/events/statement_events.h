@@ -43,4 +43,7 @@ class StatementEvents {
 // that it has made from the present one.
 Status RequireNoRewrite(SessionState& state);
 
+// Whether it is of a kind that event triggers hear of.
+bool FiresEventTriggers(const sql::ast::Statement& statement);
+
 }  // namespace helios::compute

@@ -41,7 +41,7 @@ class Transaction {
   Isolation isolation;
   bool read_only;
   bool deferrable = false;
-  const int64_t start_us;  // Microseconds since 2000-01-01 UTC: now().
+  int64_t start_us;  // Microseconds since 2000-01-01 UTC: now().
 
   // Begins the storage transaction when first asked.
   TxnId id();
