@@ -247,7 +247,8 @@ def test_changed_rights_and_partitions_stop_the_switch_until_the_target_has_them
     rows(move.source, "CREATE ROLE intern LOGIN PASSWORD 'a'; GRANT UPDATE ON t TO intern")
     rows(move.source, "CREATE TABLE log (day int PRIMARY KEY) PARTITION BY LIST (day)")
     rows(move.source, "CREATE TABLE log_1 PARTITION OF log FOR VALUES IN (1)")
-    move.run("--detach")
+    rows(move.source, "CREATE PUBLICATION whole FOR ALL TABLES")
+    assert "changes of the schema are not sent" in move.run("--detach")
     changes = {
         "ALTER ROLE intern NOLOGIN": "still has role intern with LOGIN",
         "ALTER ROLE intern PASSWORD 'b'": "still has the password of intern",
@@ -265,7 +266,7 @@ def test_changed_rights_and_partitions_stop_the_switch_until_the_target_has_them
 
 
 def test_a_new_table_stops_the_switch_until_the_target_has_it(move: Move) -> None:
-    move.run("--detach")
+    move.run("--detach", "--no-owner")
     rows(move.source, "CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)")
     assert "lacks these tables, or has other columns in them: public.late" in move.run("--switch", exit_code=1)
     assert takes_writes(move.source)

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "cdc/pgclient/quote.h"
 #include "common/sys/clock.h"
@@ -90,7 +91,7 @@ Status Feed::SetIdentity(const std::string& table, const char* identity) {
   }
 }
 
-Status Feed::Publish(const std::vector<Table>& tables, bool may_set_full) {
+Status Feed::Publish(std::vector<Table> tables, bool may_set_full) {
   for (const Table& table : tables) {
     if (table.has_identity) continue;
     if (!may_set_full) {
@@ -106,8 +107,11 @@ Status Feed::Publish(const std::vector<Table>& tables, bool may_set_full) {
   HELIOS_TRY(const bool exists,
              from_.Finds(fmt::format("SELECT FROM pg_publication WHERE pubname = '{}'", name_)));
   if (!exists) HELIOS_TRY(from_.Run("CREATE PUBLICATION " + name_));
+  HELIOS_TRY(const std::vector<std::string> names, ReadPublished());
+  const std::set<std::string> published(names.begin(), names.end());
+  std::erase_if(tables, [&](const Table& table) { return published.contains(table.name); });
   if (tables.empty()) return Status::Ok();
-  return from_.Run(fmt::format("ALTER PUBLICATION {} SET TABLE {}", name_, OnlyList(tables)));
+  return from_.Run(fmt::format("ALTER PUBLICATION {} ADD TABLE {}", name_, OnlyList(tables)));
 }
 
 Result<std::vector<std::string>> Feed::ReadPublished() {

@@ -3,6 +3,7 @@
 
 #include "cdc/pgclient/quote.h"
 #include "tools/importer/internal/copying.h"
+#include "tools/importer/internal/ddl_capture.h"
 #include "tools/importer/internal/move.h"
 #include "tools/importer/internal/write_gate.h"
 
@@ -20,6 +21,8 @@ Status NoWayBack() {
 Status Move::RemoveFeed(Feed feed) {
   HELIOS_TRY(feed.DropSubscription());
   HELIOS_TRY(feed.DropSlot());
+  HELIOS_TRY(RemoveDdlCapture(feed.from()));
+  HELIOS_TRY(RemoveDdlCapture(feed.to()));
   return feed.DropPublication();
 }
 
@@ -102,6 +105,7 @@ Status Move::Abandon() {
           .Hint("Name it with -h, -p and -d.");
     }
     HELIOS_TRY(feed.DropSlot());
+    HELIOS_TRY(RemoveDdlCapture(*source_));
     HELIOS_TRY(feed.DropPublication());
     console_.Say(
         "Abandoned at the source, which is as it was. The target was not found: drop its "

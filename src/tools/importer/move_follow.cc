@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "cdc/pgclient/quote.h"
 #include "common/sys/clock.h"
 #include "common/sys/terminal.h"
 #include "tools/importer/internal/access_facts.h"
 #include "tools/importer/internal/copying.h"
+#include "tools/importer/internal/ddl_capture.h"
 #include "tools/importer/internal/inventory.h"
 #include "tools/importer/internal/move.h"
 #include "tools/importer/internal/write_gate.h"
@@ -35,7 +37,7 @@ Status CheckSameColumns(const std::vector<Table>& tables, Site& to) {
       .Message("the {} lacks these tables, or has other columns in them: {}", to.role(),
                Listed(changed))
       .Hint(
-          "Changes of the schema are not sent. Make them at the {} too, after SET "
+          "These changes were not sent. Make them at the {} too, after SET "
           "default_transaction_read_only = off.",
           to.role());
 }
@@ -59,6 +61,20 @@ FROM pg_class c JOIN pg_inherits ON inhrelid = c.oid WHERE relispartition AND re
   return Status::Ok();
 }
 
+// The rows of a table that was made a moment ago would stay behind.
+Status CheckAllPublished(Feed& feed) {
+  HELIOS_TRY(const std::vector<std::string> names,
+             feed.from().Column(fmt::format(R"(
+      SELECT c.oid::regclass FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+      WHERE relkind = 'r' AND relpersistence = 'p' AND {} AND c.oid NOT IN (
+        SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid
+        WHERE pubname = '{}' UNION ALL
+        SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'))",
+                                            kIsUserSchema, feed.name())));
+  if (names.empty()) return Status::Ok();
+  return Obstacle().Message("these tables are too new: {}", Listed(names)).Hint("Switch again.");
+}
+
 // A superuser can pass the fence.
 Status CheckNoLateWrites(Feed& feed) {
   HELIOS_TRY(const int64_t count, feed.CountWaitingChanges());
@@ -79,6 +95,7 @@ Status Move::Follow() {
   HELIOS_TRY(DisableTriggers(target(), triggers));
   HELIOS_TRY(feed.Enable());
   HELIOS_TRY(AlignTables(feed));
+  HELIOS_TRY(CarryDdl(feed));
   if (order_.action == Action::kDetach) {
     HELIOS_TRY(CatchUp(feed, order_.pause_us_max, console_));
     console_.Say(
@@ -90,6 +107,30 @@ Status Move::Follow() {
     HELIOS_TRY(AlignTables(feed));
   }
   return SwitchOver(feed);
+}
+
+Status Move::CarryDdl(Feed& feed) {
+  HELIOS_TRY(const bool is_capturing, IsCapturingDdl(*source_));
+  if (is_capturing || order_.action == Action::kSwitch) return Status::Ok();
+  HELIOS_TRY(const std::string obstacle, WhyDdlStaysBehind(*source_, !order_.omits_owners));
+  if (!obstacle.empty()) {
+    console_.Say(fmt::format("Note: changes of the schema are not sent: {}.", obstacle));
+    return Status::Ok();
+  }
+  HELIOS_TRY(NoteChangedSchema());
+  return StartDdlCapture(feed, console_);
+}
+
+Status Move::NoteChangedSchema() {
+  HELIOS_TRY(const bool is_capturing, IsCapturingDdl(*source_));
+  if (is_capturing) return Status::Ok();
+  HELIOS_TRY(const std::string fingerprint, FingerprintSchema(programs_, *source_));
+  if (fingerprint != target_notes_->Get(kSchemaNote)) {
+    console_.Say(
+        "Note: the source's schema has changed since the import began. The tables have "
+        "equal columns. Compare the rest with pg_dump --schema-only.");
+  }
+  return Status::Ok();
 }
 
 Status Move::AwaitOrder(Feed& feed) {
@@ -111,6 +152,12 @@ Status Move::AwaitOrder(Feed& feed) {
 
 // Takes in the tables that users have made on both sides since the feed began.
 Status Move::AlignTables(Feed& feed) {
+  HELIOS_TRY(const bool is_capturing, IsCapturingDdl(feed.from()));
+  if (is_capturing) {
+    Status caught_up = CatchUp(feed, order_.pause_us_max, console_);
+    HELIOS_TRY(CheckReplayedDdl(feed.to()));  // The likely cause, if rows do not fit.
+    HELIOS_TRY(std::move(caught_up));
+  }
   HELIOS_TRY(const std::vector<Table> all, TablesOf(feed.from()));
   HELIOS_TRY(CreateNewPartitions(feed, !order_.omits_owners));
   HELIOS_TRY(CheckSameColumns(all, feed.to()));
@@ -127,7 +174,8 @@ Status Move::AlignTables(Feed& feed) {
     HELIOS_TRY(feed.Publish(tables, order_.sets_identity_full));
   }
   HELIOS_TRY(const int64_t subscribed_count, feed.CountSubscribedTables());
-  if (subscribed_count != std::ssize(tables) || known.size() != tables.size()) {
+  const size_t count = tables.size() + (is_capturing ? 1 : 0);
+  if (std::cmp_not_equal(subscribed_count, count) || known.size() != count) {
     HELIOS_TRY(feed.Refresh());
   }
   return feed.AwaitCopy(tables, console_);
@@ -165,16 +213,13 @@ Result<SwitchPlan> Move::PlanSwitch(Site& from) {
 Status Move::SwitchOver(Feed& feed) {
   HELIOS_TRY(SwitchPlan plan, PlanSwitch(*source_));
   HELIOS_TRY(plan.triggers, SharedTriggers());
-  plan.check_catalogs = [this] {
+  plan.check_catalogs = [this, &feed]() -> Status {
+    HELIOS_TRY(CheckReplayedDdl(target()));
+    HELIOS_TRY(CheckAllPublished(feed));
     return CheckChangedFacts(*source_, target(), !order_.omits_owners,
                              target_notes_->Get(kFactsNote));
   };
-  HELIOS_TRY(const std::string fingerprint, FingerprintSchema(programs_, *source_));
-  if (fingerprint != target_notes_->Get(kSchemaNote)) {
-    console_.Say(
-        "Note: the source's schema has changed since the import began. The tables have "
-        "equal columns. Compare the rest with pg_dump --schema-only.");
-  }
+  HELIOS_TRY(NoteChangedSchema());
   if (!are_views_fresh_) {
     HELIOS_TRY(CatchUp(feed, order_.pause_us_max, console_));
     HELIOS_TRY(RefreshViews(*source_, target(), console_));

@@ -25,13 +25,14 @@ class Feed {
   Feed(Site& from, Journal& journal, Site& to, std::string name)
       : from_(from), journal_(journal), to_(to), name_(std::move(name)) {}
 
+  const std::string& name() const { return name_; }
   Site& from() { return from_; }
   Site& to() { return to_; }
   Journal& journal() { return journal_; }
 
-  // Makes these the published tables. A table without a replica identity gets FULL if that is
+  // Adds these to the published tables. A table without a replica identity gets FULL if that is
   // allowed, and is an error otherwise: published as it is, it would refuse UPDATE and DELETE.
-  Status Publish(const std::vector<Table>& tables, bool may_set_full);
+  Status Publish(std::vector<Table> tables, bool may_set_full);
   // The quoted names.
   Result<std::vector<std::string>> ReadPublished();
 

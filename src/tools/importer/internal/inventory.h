@@ -13,7 +13,7 @@ namespace helios::importer {
 // A condition on pg_namespace as `n`.
 inline constexpr const char* kIsUserSchema =
     "n.nspname !~ '^pg_' AND n.nspname NOT IN ('information_schema', 'heliosdb_import', "
-    "'heliosdb_fence')";
+    "'heliosdb_fence', 'heliosdb_ddl')";
 
 struct Column {
   std::string name;  // Quoted.

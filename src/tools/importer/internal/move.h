@@ -76,6 +76,8 @@ class Move {
 
   // move_follow.cc: from there to the switch.
   Status Follow();
+  Status CarryDdl(Feed& feed);
+  Status NoteChangedSchema();
   Status AwaitOrder(Feed& feed);
   Status AlignTables(Feed& feed);
   Result<std::vector<ReplicaTrigger>> SharedTriggers();
