@@ -379,3 +379,19 @@ def test_sessions_wait_for_a_copy(own: Server) -> None:
         gone = "SELECT count(*) FROM pg_stat_activity WHERE datname = 'source'"
         wait_until(lambda: answer(connection, gone) == [("0",)], 30, "the visitors' end")
         connection.query("DROP DATABASE source")
+
+
+@pytest.mark.parametrize(
+    ("tool", "sql"),
+    [
+        ("pg_dumpall", "CREATE ROLE a; CREATE ROLE b; GRANT a TO b WITH SET FALSE"),
+        ("pg_dump", "CREATE TABLE t (n int); ALTER TABLE t ADD NOT NULL n NOT VALID"),
+    ],
+)
+def test_a_dump_at_version_15_drops_no_restriction(own: Server, target: str, tool: str, sql: str) -> None:
+    if target == "pg":
+        pytest.skip("PostgreSQL 15 has neither")
+    with own.info.connect() as connection:
+        connection.query(sql)
+    with pytest.raises(AssertionError, match="a dump at version 15 cannot hold"):
+        run(own.info, tool)

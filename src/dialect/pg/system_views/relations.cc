@@ -8,6 +8,7 @@
 #include "common/catalog/vector_opclasses.h"
 #include "common/types/sized_types.h"
 #include "dialect/pg/functions/stored_text.h"
+#include "dialect/pg/system_views/old_dumps.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/tables/cluster.h"
 #include "query/session/access/privileges.h"
@@ -488,9 +489,13 @@ Status FillPgAttribute(SessionCatalog& catalog, SystemRowBuilder& rows) {
     if (wanted.value_or(table->oid) == table->oid)
       AddSystemTableAttributes(*snapshot, *table, rows);
   }
+  bool has_newer_constraint = false;
   ForEachObject(*snapshot, wanted, [&](const catalog::Object& object) {
     if (object.kind() == ObjectKind::kTable) {
       AddTableAttributes(*snapshot, static_cast<const catalog::Table&>(object), rows);
+      has_newer_constraint |= std::ranges::any_of(
+          static_cast<const catalog::Table&>(object).columns,
+          [](const catalog::Column& one) { return !one.dropped && one.refuses_new_nulls; });
     } else if (object.kind() == ObjectKind::kIndex) {
       AddIndexAttributes(*snapshot, static_cast<const catalog::Index&>(object), rows);
     } else if (IsComposite(object)) {
@@ -499,7 +504,7 @@ Status FillPgAttribute(SessionCatalog& catalog, SystemRowBuilder& rows) {
       AddSequenceAttributes(*snapshot, object.oid, rows);
     }
   });
-  return Status::Ok();
+  return has_newer_constraint ? RefuseInOldDump(catalog, "NOT NULL ... NOT VALID") : Status::Ok();
 }
 
 const catalog::Column* ColumnWithDefault(const catalog::Table& table, std::string_view sql) {

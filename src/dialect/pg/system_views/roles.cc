@@ -1,6 +1,7 @@
 // Roles and their members.
 
 #include "common/catalog/role_members.h"
+#include "dialect/pg/system_views/old_dumps.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/ddl/objects/object_address.h"
 #include "query/ddl/privileges/role_edit.h"
@@ -136,9 +137,12 @@ Status FillPgUser(SessionCatalog& catalog, SystemRowBuilder& rows) {
 }
 
 Status FillPgAuthMembers(SessionCatalog& catalog, SystemRowBuilder& rows) {
-  ForEachRole(catalog, [&rows](const catalog::Role& role) {
+  bool has_options = false;
+  ForEachRole(catalog, [&](const catalog::Role& role) {
     int16_t number = 0;
     for (const Oid parent : role.member_of) {
+      has_options |=
+          !role.cannot_set.empty() || catalog::InheritsFrom(role, parent) != role.inherit;
       bool admin = false;
       for (const Oid other : role.admin_of) admin |= other == parent;
       rows.Set("oid", DefaultOid(role.oid, ++number));
@@ -151,7 +155,8 @@ Status FillPgAuthMembers(SessionCatalog& catalog, SystemRowBuilder& rows) {
       rows.End();
     }
   });
-  return Status::Ok();
+  return has_options ? RefuseInOldDump(catalog, "the options SET and INHERIT of memberships")
+                     : Status::Ok();
 }
 
 }  // namespace helios::compute
