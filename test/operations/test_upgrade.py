@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import psycopg
+import pytest
 from harness.group import Group, Host, Member
 from harness.paths import HELIOSDB
 from harness.target import wait_until
@@ -98,6 +99,30 @@ def test_a_group_changes_its_release_forth_and_back() -> None:
         restart_all(group, writers, lambda member: setattr(member, "binary", HELIOSDB))
         if other == HELIOSDB:
             restart_all(group, writers, lambda member: setattr(member, "binary", other))
+
+
+@pytest.mark.skipif("HELIOSDB_OTHER_BINARY" not in os.environ, reason="needs the last release")
+def test_objects_of_a_new_format_wait_until_the_last_release_is_gone() -> None:
+    rule = "CREATE TABLE t (n int); CREATE RULE r AS ON DELETE TO t DO INSTEAD NOTHING"
+    group = Group()
+    for member in group.members:
+        member.binary = Path(os.environ["HELIOSDB_OTHER_BINARY"])
+
+    def restart(member: Member, binary: Path) -> None:
+        member.stop()
+        member.binary = binary
+        member.start()
+        group.await_whole()
+
+    with group:
+        old, [new] = group.await_leader(), group.followers()
+        restart(new, HELIOSDB)
+        restart(old, old.binary)
+        with psycopg.connect(new.info.dsn, autocommit=True) as connection:
+            with pytest.raises(psycopg.errors.FeatureNotSupported, match="needs data format 5"):
+                connection.execute(rule)
+            restart(old, HELIOSDB)
+            connection.execute(rule)
 
 
 def test_members_speak_the_newest_version_in_common_and_name_who_is_too_old() -> None:

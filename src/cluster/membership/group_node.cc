@@ -8,6 +8,7 @@
 #include "cluster/membership/joining.h"
 #include "cluster/membership/timing.h"
 #include "cluster/membership/wire.h"
+#include "common/catalog/record_format.h"
 #include "common/rpc/routes.h"
 #include "common/sys/files.h"
 #include "common/sys/log.h"
@@ -203,6 +204,12 @@ Status GroupNode::OpenReplication() {
   if (replication->replica != nullptr) {
     replication->replica->Connect(replication->member.get(), [this] { return Describe(); });
     replication->replica->AllowPacking([this] { return transport_->AllKnowPacking(); });
+    replication->replica->GuardCatalog([this](std::string_view record) {
+      if (!transport_->HasMemberBelow(5)) return Status::Ok();
+      const auto object = catalog::DecodeObject(record);  // Some records are no objects.
+      const bool is_new = object.ok() && catalog::NeedsFormat5(**object);
+      return is_new ? catalog::RefuseFormat5(**object, "a replica") : Status::Ok();
+    });
   }
   {
     const sys::MutexLock lock(mutex_);

@@ -7,6 +7,7 @@
 #include "cluster/membership/timing.h"
 #include "cluster/membership/wire.h"
 #include "common/sys/log.h"
+#include "storage/node/data_directory.h"
 
 namespace helios::cluster {
 namespace {
@@ -121,7 +122,8 @@ void GroupNode::ServeMessages(const Handshake& handshake, rpc::Channel& channel)
     Refuse(channel, admitted);
     return;
   }
-  Answer(channel, FrameKind::kDone, std::string{kKnowsParts, kKnowsPacking});
+  Answer(channel, FrameKind::kDone,
+         std::string{kKnowsParts, kKnowsPacking, storage::kDataFormatVersion});
   ReceiveMessages(handshake, channel);
   // Once all connections of a process have ended, its successor need not wait for kPeerTimeoutUs.
   const sys::MutexLock lock(mutex_);

@@ -95,6 +95,16 @@ void Transport::Broadcast(const Membership& membership) {
   }
 }
 
+bool Transport::HasMemberBelow(int format) const {
+  const sys::MutexLock lock(membership_mutex_);
+  for (const GroupMember& member : membership_.members) {
+    const auto answer = answers_.find(member.id);
+    if (member.is_witness || answer == answers_.end()) continue;
+    if (answer->second.size() < 3 || answer->second[2] < format) return true;
+  }
+  return false;
+}
+
 bool Transport::AllKnow(size_t place, char mark) const {
   const sys::MutexLock lock(membership_mutex_);
   for (const GroupMember& member : membership_.members) {

@@ -38,6 +38,8 @@ class Transport {
   bool AllKnowParts() const { return AllKnow(0, kKnowsParts); }
   // The same for compressed records.
   bool AllKnowPacking() const { return AllKnow(1, kKnowsPacking); }
+  // Whether a member with data has last answered with an older data format.
+  bool HasMemberBelow(int format) const;
 
  private:
   struct PeerLinks {

@@ -57,6 +57,7 @@ enum class FrameKind : uint8_t {
 inline constexpr char kKnowsParts = 1;
 // The second byte, from servers that understand compressed records too.
 inline constexpr char kKnowsPacking = 1;
+// The third byte is the data format, from 5 on.
 
 // Says which member calls, and which one it means to call.
 struct Handshake {

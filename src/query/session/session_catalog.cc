@@ -6,10 +6,12 @@
 #include "common/base/error_reasons.h"
 #include "common/base/hash.h"
 #include "common/catalog/partition_tree.h"
+#include "common/catalog/record_format.h"
 #include "query/session/access/built_ins.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/schema_usage.h"
 #include "query/session/access/server_files.h"
+#include "query/session/compute_nodes/all_servers.h"
 #include "query/session/settings/postgresql_version.h"
 #include "query/session/snapshot_catalog.h"
 #include "query/sql/plan/write_nodes.h"
@@ -454,6 +456,12 @@ Result<Timestamp> SessionCatalog::Commit(hidb::CommitRequest&& request) {
     }
   }
   HELIOS_TRY(state_.core().schemas.CheckLasting(*this, *txn.catalog, shared.put));
+  for (const auto& object : shared.put) {
+    if (!catalog::NeedsFormat5(*object)) continue;
+    HELIOS_TRY(const bool is_read, AllReadFormat5(state_.core()));
+    if (is_read) break;
+    return catalog::RefuseFormat5(*object, "a compute node");
+  }
   Timestamp timestamp = 0;
   if (shared.empty() && !state_.core().catalog.DropsElsewhere(request)) {
     HELIOS_TRY(timestamp, state_.storage().Commit(request));

@@ -64,6 +64,9 @@ Status EarlierOneIsLost() {
 }  // namespace
 
 Status Node::CheckCatalogVersion(const hidb::CommitRequest& request) const {
+  for (const hidb::CatalogRecord& record : request.catalog) {
+    if (record.value.has_value()) HELIOS_TRY(log_->CheckCatalogRecord(*record.value));
+  }
   if (request.base_catalog_version == catalog_version_.load()) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
       .Message("could not serialize access due to concurrent change of the catalog")

@@ -36,6 +36,10 @@ class Replica final : public CommitLog, public raft::StateMachine {
   // From now on, records of `bytes_min` or more are compressed whenever `is_known` says that all
   // members with data can read that. Call it before the first write.
   void AllowPacking(std::function<bool()> is_known, size_t bytes_min = size_t{64} << 10);
+  // Sets what CheckCatalogRecord does. Call it before the first write.
+  void GuardCatalog(std::function<Status(std::string_view)> check) {
+    check_record_ = std::move(check);
+  }
   // Opens a node on this data. It leads in `term`, or follows if that is 0. Requires: no other node
   // is open on the data.
   Result<std::unique_ptr<Node>> OpenNode(NodeOptions options, uint64_t term);
@@ -49,6 +53,9 @@ class Replica final : public CommitLog, public raft::StateMachine {
   Status ConfirmNewest() override { return member_->ConfirmLead(term_); }
   Timestamp restart_point() const override { return stored_complete_.load(); }
   hidb::ReplicationState State() override;
+  Status CheckCatalogRecord(std::string_view record) const override {
+    return check_record_ ? check_record_(record) : Status::Ok();
+  }
   bool is_shared() const override { return true; }
   ArchiveQueue* archive_queue() override { return archive_clock_ != nullptr ? &queue_ : nullptr; }
 
@@ -69,6 +76,7 @@ class Replica final : public CommitLog, public raft::StateMachine {
   raft::Member* member_ = nullptr;
   std::function<hidb::ReplicationState()> describe_;
   std::function<bool()> knows_packing_;
+  std::function<Status(std::string_view)> check_record_;
   size_t packed_bytes_min_ = SIZE_MAX;
   sys::Mutex mutex_;  // Held while records come.
   Node* follower_ HELIOS_GUARDED_BY(mutex_) = nullptr;

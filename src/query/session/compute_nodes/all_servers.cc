@@ -222,4 +222,11 @@ void ForgetCounts(EngineCore& core, Oid database) {
   (void)AskAll(core, question::ForgetCounts{database}).ok();
 }
 
+Result<bool> AllReadFormat5(EngineCore& core) {
+  Status status = AskAll(core, question::ConfirmFormat5()).status();
+  if (status.Is(ErrorCode::kProtocolViolation)) return false;
+  HELIOS_TRY(std::move(status));
+  return true;
+}
+
 }  // namespace helios::compute

@@ -32,6 +32,8 @@ struct ServerRow {
   uint64_t statement_count = 0;
 };
 Result<std::vector<ServerRow>> ListServers(EngineCore& core);
+// Whether all of them read data format 5.
+Result<bool> AllReadFormat5(EngineCore& core);
 
 // By process id. Those of other servers lack `encryption` and `progress`.
 Result<std::vector<Activity>> ListActivities(EngineCore& core);

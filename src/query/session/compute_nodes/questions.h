@@ -94,6 +94,11 @@ struct List {
   using Reply = std::vector<Row>;
 };
 
+// A server of an older format does not know the question.
+struct ConfirmFormat5 {
+  using Reply = sessions::Nothing;
+};
+
 struct RoleOf {
   using Reply = Oid;
   int32_t process_id = 0;
@@ -183,12 +188,12 @@ struct ResetSubscription {
 auto Fields(sessions::Is<ResetSubscription> auto& it) { return std::tie(it.subscription); }
 
 // The position is the number on the wire: new ones come last.
-using Any =
-    std::variant<List<ServerRow>, List<Activity>, List<EncryptionRow>, List<ProgressRow>,
-                 List<IndexBuildRow>, List<StatementRow>, List<StatementStatistics::Facts>,
-                 List<SlowStatement>, RoleOf, Signal, CancelWithKey, TerminateIn, Notify,
-                 EndListeners, FindSnapshot, ResetStatements, CountDatabases, CountRelations,
-                 ResetCounts, ForgetCounts, List<SubscriptionActivity>, ResetSubscription>;
+using Any = std::variant<List<ServerRow>, List<Activity>, List<EncryptionRow>, List<ProgressRow>,
+                         List<IndexBuildRow>, List<StatementRow>, List<StatementStatistics::Facts>,
+                         List<SlowStatement>, RoleOf, Signal, CancelWithKey, TerminateIn, Notify,
+                         EndListeners, FindSnapshot, ResetStatements, CountDatabases,
+                         CountRelations, ResetCounts, ForgetCounts, List<SubscriptionActivity>,
+                         ResetSubscription, ConfirmFormat5>;
 
 // This server's reply. Waits for no other compute node.
 std::vector<ServerRow> Answer(EngineCore& core, List<ServerRow>);
@@ -199,6 +204,7 @@ std::vector<IndexBuildRow> Answer(EngineCore& core, List<IndexBuildRow>);
 std::vector<StatementRow> Answer(EngineCore& core, List<StatementRow>);
 std::vector<StatementStatistics::Facts> Answer(EngineCore& core, List<StatementStatistics::Facts>);
 std::vector<SlowStatement> Answer(EngineCore& core, List<SlowStatement>);
+inline sessions::Nothing Answer(EngineCore&, ConfirmFormat5) { return {}; }
 Oid Answer(EngineCore& core, const RoleOf& question);
 bool Answer(EngineCore& core, const Signal& question);
 sessions::Nothing Answer(EngineCore& core, const CancelWithKey& question);

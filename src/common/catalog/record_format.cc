@@ -1,0 +1,45 @@
+#include "common/catalog/record_format.h"
+
+#include <algorithm>
+
+#include "common/catalog/subscription.h"
+
+namespace helios::catalog {
+
+bool NeedsFormat5(const Object& object) {
+  switch (object.kind()) {
+    case ObjectKind::kRule:
+    case ObjectKind::kSearchConfiguration:
+    case ObjectKind::kSearchDictionary:
+      return true;
+    case ObjectKind::kRole: {
+      const auto& role = static_cast<const Role&>(object);
+      return !role.cannot_set.empty() || !role.inherits_from.empty();
+    }
+    case ObjectKind::kDatabase:
+      return !static_cast<const Database&>(object).locale.empty();
+    case ObjectKind::kExtension:
+      return !static_cast<const Extension&>(object).version.empty() || object.name == "cube";
+    case ObjectKind::kIndex:
+      return static_cast<const Index&>(object).has_cells;
+    case ObjectKind::kSubscription:
+      return static_cast<const Subscription&>(object).ddl_log != kInvalidOid;
+    case ObjectKind::kTable: {
+      const auto& table = static_cast<const Table&>(object);
+      return std::ranges::any_of(table.columns, &Column::refuses_new_nulls) ||
+             std::ranges::any_of(table.constraints, [](const Constraint& one) {
+               return !one.enforced || one.temporal_key.has_value();
+             });
+    }
+    default:
+      return false;
+  }
+}
+
+Status RefuseFormat5(const Object& object, std::string_view who) {
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("\"{}\" needs data format 5, which {} cannot read", object.name, who)
+      .Hint("Finish the rolling upgrade first.");
+}
+
+}  // namespace helios::catalog
