@@ -129,3 +129,7 @@ ALTER TABLE loaded MODIFY CONSTRAINT is_positive DISABLE
 INSERT INTO loaded (n) VALUES (-2)
 INSERT INTO loaded (code) VALUES ('010203')
 > error 12899
+CREATE TABLE widths (b VARCHAR2(3 BYTE), c VARCHAR2(3 CHAR))
+INSERT INTO widths VALUES ('äa', 'äää')
+INSERT INTO widths (b) VALUES ('ää')
+> error 12899

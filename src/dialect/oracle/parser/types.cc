@@ -17,10 +17,12 @@ namespace helios::sql::dialect::oracle {
 namespace {
 
 // (10), (10 CHAR) or (10 BYTE).
-std::optional<int64_t> ReadOptionalSize(Parser& parser) {
+std::optional<int64_t> ReadOptionalSize(Parser& parser, bool* counts_bytes = nullptr) {
   if (!parser.Take(Word::kLeftParen)) return std::nullopt;
   const int64_t size = parser.ReadWholeNumber();
-  if (!parser.Take(Word::kChar)) parser.Take(Word::kByte);
+  if (!parser.Take(Word::kChar) && parser.Take(Word::kByte) && counts_bytes != nullptr) {
+    *counts_bytes = true;
+  }
   parser.Expect(Word::kRightParen);
   return size;
 }
@@ -46,7 +48,8 @@ DataType ReadNumberRest(Parser& parser, const char* plain) {
 DataType ReadSizedRest(Parser& parser, std::string_view type, std::string declared,
                        bool needs_length) {
   constexpr int64_t kLengthMax = 32'767;
-  std::optional<int64_t> length = ReadOptionalSize(parser);
+  bool counts_bytes = false;
+  std::optional<int64_t> length = ReadOptionalSize(parser, &counts_bytes);
   if (!length.has_value() && needs_length) {
     if (type != "bpchar") parser.Fail();
     length = 1;
@@ -56,6 +59,7 @@ DataType ReadSizedRest(Parser& parser, std::string_view type, std::string declar
   }
   const std::string size = length.has_value() ? fmt::format("({})", *length) : "";
   if (type == "bytea") return {"pg_catalog.bytea", "raw" + size};
+  if (counts_bytes && declared.empty()) declared = "byte" + size;
   return {fmt::format("pg_catalog.{}{}", type, size), std::move(declared)};
 }
 

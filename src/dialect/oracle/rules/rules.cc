@@ -132,15 +132,16 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
   }
   Result<ExprPtr> FitDeclared(binder::FormulaBinder& binder, ExprPtr value,
                               std::string_view declared) const override {
-    constexpr std::string_view kRaw = "raw(";
-    if (!declared.starts_with(kRaw)) return value;
+    const bool is_raw = declared.starts_with("raw(");
+    if (!is_raw && !declared.starts_with("byte(")) return value;
     int32_t length = INT32_MAX;
-    std::from_chars(declared.begin() + kRaw.size(), declared.end(), length);
+    std::from_chars(declared.begin() + declared.find('(') + 1, declared.end(), length);
     Operands arguments;
     HELIOS_TRY(arguments.emplace_back(),
-               Assign(binder.types(), std::move(value), {type_oid::kBytea}, "", -1));
+               Assign(binder.types(), std::move(value),
+                      {is_raw ? type_oid::kBytea : type_oid::kText}, "", -1));
     arguments.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(length)));
-    return MakeFormulaCall(binder, "_fit_bytes", std::move(arguments));
+    return MakeFormulaCall(binder, is_raw ? "_fit_bytes" : "_fit_text", std::move(arguments));
   }
 
   // Of ExprRules only what keeps a DATE a DATE is needed.
