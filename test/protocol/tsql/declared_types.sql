@@ -32,3 +32,17 @@ CREATE FUNCTION dbo.echo (@s varchar(3)) RETURNS varchar(10) AS BEGIN RETURN @s 
 
 SELECT dbo.echo('abcdef')
 > abc
+
+CREATE TABLE moments (d datetime, s smalldatetime DEFAULT '2024-01-01 10:00:30')
+INSERT moments (d) VALUES ('2024-01-01 23:59:59.999'), ('2024-01-01 23:59:59.995'), ('2024-01-01 23:59:59.991')
+
+SELECT CONVERT(varchar, d, 121), DATEPART(minute, s) FROM moments ORDER BY d
+SELECT COUNT(*) FROM moments WHERE d = '2024-01-01 23:59:59.998'
+SELECT DATEPART(ms, CAST('2024-01-01 00:00:00.992' AS datetime)), DATEPART(ms, CAST('2024-01-01 00:00:00.992' AS datetime2(3)))
+SELECT DATEPART(minute, CAST('2024-01-01 00:00:29.998' AS smalldatetime)), DATEPART(minute, CAST('2024-01-01 00:00:29.999' AS smalldatetime))
+> 2024-01-01 23:59:59.990|1
+> 2024-01-01 23:59:59.997|1
+> 2024-01-02 00:00:00.000|1
+> 1
+> 993|992
+> 0|1

@@ -1,5 +1,6 @@
 // Operators, variables, literals, and the expressions that begin with a word.
 #include <algorithm>
+#include <utility>
 
 #include "common/base/ascii.h"
 #include "common/types/numeric/numeric.h"
@@ -251,6 +252,11 @@ ast::ExprPtr MakeVariable(Parser& parser, const std::string& name, int location)
 ast::ExprPtr MakeConversion(ast::ExprPtr value, const DataType& type, int32_t bits,
                             ast::ExprPtr style) {
   const int location = value->location;
+  if (type.kind == TypeKind::kDateTime || type.kind == TypeKind::kSmallDateTime) {
+    value = MakeOwn(type.kind == TypeKind::kDateTime ? "_ticks" : "_minutes", location,
+                    MakeConversion(std::move(value), {.kind = TypeKind::kDateTime2, .scale = 7},
+                                   bits, std::exchange(style, nullptr)));
+  }
   if (type.kind == TypeKind::kTinyInt) bits |= expr::kTSqlToTinyInt;
   if (IsOtherKind(type)) bits |= expr::kTSqlToOtherKind;
   if (type.is_text()) bits |= type.is_national() ? expr::kTSqlUtf16 : expr::kTSqlCodePage;

@@ -109,6 +109,16 @@ Status MakeAlike(binder::TypeRules& types, expr::ExprPtr* left, expr::ExprPtr* r
   for (const auto& [value, other] : {std::pair(left, right), std::pair(right, left)}) {
     const Kind own = KindOf(types, **value), met = KindOf(types, **other);
     Oid target = types.BaseType((*other)->type.oid);
+    const std::string* const declared = (*other)->declared_type.get();
+    if (declared != nullptr && declared->ends_with("datetime") &&
+        (own == Kind::kText || warehouse::KnownText(**value) != nullptr)) {
+      constexpr Oid kParameters[] = {t::kTimestamp, t::kBool};
+      HELIOS_TRY(*value, Convert(types, std::move(*value), {t::kTimestamp}));
+      *value = warehouse::CallKernel(
+          "pg_warehouse.tsql_round_datetime", kParameters, {t::kTimestamp}, std::move(*value),
+          std::make_unique<expr::ConstantExpr>(Value::Bool(declared->starts_with("small"))));
+      continue;
+    }
     // These two keep the type of a column, whose index is then of use.
     const bool is_bit = met == Kind::kBool && IsZeroOrOne(**value);
     const bool is_padded = own == Kind::kText && target == t::kBpchar;

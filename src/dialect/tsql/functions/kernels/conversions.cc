@@ -288,6 +288,17 @@ Status ConvertTSqlRows(FunctionCall& call, Arguments arguments, size_t row_count
   });
 }
 
+// To the 1/300 s of a datetime, kept as milliseconds. A smalldatetime then goes to the minute.
+int64_t RoundDatetime(int64_t value, bool is_small) {
+  constexpr int64_t kMinuteUs = 60'000'000;
+  if (value == INT64_MIN || value == INT64_MAX) return value;
+  const int64_t within_us = (value % kMinuteUs + kMinuteUs) % kMinuteUs;
+  const int64_t tick_count = (within_us * 3 + 5000) / 10'000;
+  const int64_t rounded_us = (tick_count * 10 + 1) / 3 * 1000;
+  if (is_small) return value - within_us + (rounded_us >= kMinuteUs / 2 ? kMinuteUs : 0);
+  return value - within_us + rounded_us;
+}
+
 Result<int64_t> CheckDatetime(int64_t value, int64_t first, int64_t end) {
   if (value >= first && value < end) return value;
   return Error(ErrorCode::kDatetimeFieldOverflow)
@@ -310,6 +321,7 @@ std::span<const KernelEntry> TSqlConversionKernels() {
       {"tsql_convert", ConvertTSqlRows},
       {"tsql_datetime", Map<CheckDatetime>},
       {"tsql_implicit", ConvertTSqlRows},
+      {"tsql_round_datetime", Map<RoundDatetime>},
   };
   return kKernels;
 }

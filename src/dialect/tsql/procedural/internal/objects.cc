@@ -65,7 +65,8 @@ void DescribeParts(const catalog::Snapshot& snapshot, const catalog::Table& tabl
         .is_identity = column.identity != catalog::Identity::kNone,
         .is_national = IsStringType(column.type.oid) &&
                        syntax::DataTypeOf(column.type, column.declared_type).is_national(),
-        .default_name = column.default_name};
+        .default_name = column.default_name,
+        .declared_type = column.declared_type};
     if (own.default_name.empty() && !column.default_sql.empty()) {
       own.default_name = stored->MakeDefaultName(column.name);
     }

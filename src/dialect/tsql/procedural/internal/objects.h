@@ -28,6 +28,7 @@ struct StoredColumn {
   std::string default_name;  // Empty: it has no default.
   std::string range_check;   // The constraint of a tinyint.
   bool has_default = false;  // Other than NULL.
+  std::string declared_type = {};
 };
 
 // A constraint or an index.

@@ -154,14 +154,19 @@ class TableStatements {
   }
 
   // A text that is too long is an error when a row gets it.
-  Result<ast::ExprPtr> Converted(ast::ExprPtr value, SqlType type) const {
+  Result<ast::ExprPtr> Converted(ast::ExprPtr value, SqlType type, TypeKind kind) const {
+    if (kind == TypeKind::kDateTime || kind == TypeKind::kSmallDateTime) {
+      value = nodes::MakeCall(
+          {syntax::kFormulaSchema, kind == TypeKind::kDateTime ? "_ticks" : "_minutes"}, -1,
+          std::move(value));
+    }
     HELIOS_TRY(ast::ExprPtr sample,
                NullOf(IsStringType(type.oid) ? SqlType{type_oid::kText} : type));
     return nodes::MakeCall({syntax::kFormulaSchema, "_cast"}, -1, std::move(value),
                            std::move(sample));
   }
 
-  Result<ast::ExprPtr> DefaultOf(const ast::Expr& value, SqlType type) const {
+  Result<ast::ExprPtr> DefaultOf(const ast::Expr& value, SqlType type, TypeKind kind) const {
     using enum ast::ConstantKind;
     const auto* const constant = ast::TryAs<ast::Constant>(&value);
     const bool fits =
@@ -169,7 +174,7 @@ class TableStatements {
                                 (constant->constant_kind == kString && IsStringType(type.oid)) ||
                                 (constant->constant_kind == kInteger && IsIntegerType(type.oid)));
     if (fits) return Stored(value);
-    return Converted(Stored(value), type);
+    return Converted(Stored(value), type, kind);
   }
 
   // --- columns
@@ -228,7 +233,8 @@ class TableStatements {
     CheckRange(column.name, type);
     if (column.is_identity) made.constraints.push_back(MakeIdentity(column));
     if (column.value.tree == nullptr) return made;
-    HELIOS_TRY(ast::ExprPtr value, DefaultOf(*column.value.tree, syntax::StoredType(type)));
+    HELIOS_TRY(ast::ExprPtr value,
+               DefaultOf(*column.value.tree, syntax::StoredType(type), type.kind));
     if (IsNew() || !column.is_nullable.value_or(true) || column.fills_rows) {
       made.constraints.push_back(
           {.constraint = ConstraintKind::kDefault, .expr = std::move(value)});
@@ -258,7 +264,9 @@ class TableStatements {
     command.column =
         std::make_unique<ast::ColumnDefinition>(MakeTypedColumn(changed, *changed.type));
     if (type != column->type && !(IsStringType(column->type.oid) && changed.type->is_text())) {
-      HELIOS_TRY(command.expr, Converted(nodes::MakeColumn({column->name}, -1), type));
+      HELIOS_TRY(command.expr,
+                 Converted(nodes::MakeColumn({column->name}, -1), type,
+                           syntax::DataTypeOf(type, command.column->declared_type).kind));
     }
     if (std::ranges::count(table_.primary_key, column->name) == 0 && !column->is_identity) {
       Later(
@@ -294,7 +302,8 @@ class TableStatements {
       return Numbered(1781, "Column already has a DEFAULT bound to it.");
     }
     HELIOS_TRY(Later(AlterAction::kSetDefault, column->name).expr,
-               DefaultOf(*key.expr.tree, column->type));
+               DefaultOf(*key.expr.tree, column->type,
+                         syntax::DataTypeOf(column->type, column->declared_type).kind));
     NameDefault(column->name, key.name, key.expr.text);
     return Status::Ok();
   }
