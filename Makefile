@@ -4,7 +4,7 @@ PYTHON := .venv/bin/python
 
 .PHONY: help build demo group-demo cluster-demo test test-full unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
-        bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses \
+        bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses bench-analysts bench-functions \
         bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications clean
 
 # The module that `make unit` tests: src/query/exec/, query/exec or exec, or one of its other names.
@@ -117,6 +117,13 @@ bench-tpch: ## Print the times of TPC-H's queries beside DuckDB and PostgreSQL 1
 	@scripts/bootstrap bench-tpch
 	@$(MAKE) --no-print-directory build
 	@.venv-tpch/bin/python bench/tpc/run.py tpch $(ARGS)
+
+bench-analysts: ## Print the times of analysts' everyday statements beside DuckDB
+bench-functions: ## The same for single operators, casts, functions and aggregates
+bench-analysts bench-functions:
+	@scripts/bootstrap bench-tpch
+	@$(MAKE) --no-print-directory build
+	@.venv-tpch/bin/python bench/tpc/run.py $(@:bench-%=%) --engines helios,duckdb $(ARGS)
 
 bench-tpcds: ## Print the times of TPC-DS's queries beside DuckDB and PostgreSQL 15
 	@scripts/bootstrap bench-tpch

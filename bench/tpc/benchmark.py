@@ -18,6 +18,8 @@ class Benchmark:
     # Writes TABLE.csv, with a header, for each table: scale, folder.
     write_files: Callable[[str, Path], None]
     queries: dict[int, str]
+    # What runs before each run of a query, outside its time.
+    preparations: dict[int, str] = dataclasses.field(default_factory=dict)
 
     def make_files(self, scale: str) -> dict[str, Path]:
         folder = CACHE / self.name / f"sf{scale}"

@@ -24,6 +24,7 @@ PIECE_BYTES = 1 << 20
 POSTGRES_SEMANTICS = (
     "SET integer_division = true",
     "SET default_null_order = 'nulls_last_on_asc_first_on_desc'",
+    "CREATE TYPE jsonb AS json",
 )
 
 
@@ -86,7 +87,9 @@ class RowServer:
         worked = cpu_seconds(self._server.pid)
         started = time.perf_counter()
         try:
-            rows = self._connection.execute(sql).fetchall()
+            for statement in sql.split("; "):
+                cursor = self._connection.execute(statement)
+            rows = cursor.fetchall() if cursor.description else []
         except psycopg.errors.QueryCanceled as error:
             raise TimeLimitError from error
         except psycopg.Error as error:

@@ -1,4 +1,4 @@
-"""The queries of TPC-H, TPC-DS or ClickBench on HeliosDB, DuckDB and PostgreSQL 15, side by side.
+"""The queries of TPC-H, TPC-DS, ClickBench or analysts on HeliosDB, DuckDB and PostgreSQL 15, side by side.
 
     make bench-tpch
     make bench-tpch ARGS="--scale 0.1 --queries 1,6 --rounds 5 --engines helios,duckdb"
@@ -15,7 +15,9 @@ import dataclasses
 import os
 import statistics
 import sys
+import textwrap
 
+import analysts
 import clickbench
 import tpcds
 import tpch
@@ -27,6 +29,8 @@ BENCHMARKS = {
     "tpch": tpch.make_benchmark,
     "tpcds": tpcds.make_benchmark,
     "clickbench": clickbench.make_benchmark,
+    "analysts": analysts.make_benchmark,
+    "functions": analysts.make_function_benchmark,
 }
 ENGINES = ("helios", "duckdb", "pg")
 
@@ -39,7 +43,7 @@ class Outcome:
     problems: dict[str, str]
 
 
-def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) -> Outcome:
+def measure(engines: list[Engine], sql: str, preparation: str, rounds: int, seconds_max: float) -> Outcome:
     seconds: dict[str, list[Seconds]] = {engine.name: [] for engine in engines}
     problems: dict[str, str] = {}
     results: dict[str, Rows] = {}
@@ -48,6 +52,8 @@ def measure(engines: list[Engine], sql: str, rounds: int, seconds_max: float) ->
             if engine.name in problems:
                 continue
             try:
+                if preparation:
+                    engine.run(preparation, seconds_max)
                 results[engine.name], taken = engine.run(sql, seconds_max)
             except TimeLimitError:
                 problems[engine.name] = f"is not at its end within {seconds_max:g} s"
@@ -92,6 +98,18 @@ def report_times(outcomes: dict[int, Outcome], names: list[str], kind: str) -> N
         if some:
             mean = statistics.geometric_mean(some)
             print(f"{kind} time in geometric mean, as a ratio to {peer}: {mean:.2f}; worst query {max(some):.2f}")
+
+
+def report_worst(outcomes: dict[int, Outcome], queries: dict[int, str]) -> None:
+    """The queries that take longer than DuckDB's, by their ratio."""
+    ratios = {
+        number: outcome.seconds["helios"].elapsed / outcome.seconds["duckdb"].elapsed
+        for number, outcome in outcomes.items()
+        if {"helios", "duckdb"} <= outcome.seconds.keys()
+    }
+    for number, ratio in sorted(ratios.items(), key=lambda item: -item[1]):
+        if ratio > 1:
+            print(f"{ratio:7.2f} query {number}: {textwrap.shorten(queries[number], 100)}")
 
 
 def report(outcomes: dict[int, Outcome], names: list[str]) -> None:
@@ -142,7 +160,8 @@ def main() -> int:
         with equal_scheduling():
             for number in numbers:
                 sql = benchmark.queries[number]
-                outcome = measure(engines, sql, arguments.rounds, arguments.seconds_max)
+                preparation = benchmark.preparations.get(number, "")
+                outcome = measure(engines, sql, preparation, arguments.rounds, arguments.seconds_max)
                 outcomes[number] = outcome
                 shown = [f"{name} {taken.elapsed:.3f} s" for name, taken in outcome.seconds.items()]
                 shown += [f"{name} {problem}" for name, problem in outcome.problems.items()]
@@ -154,6 +173,7 @@ def main() -> int:
     finally:
         for engine in engines:
             engine.close()
+    report_worst(outcomes, benchmark.queries)
     report(outcomes, arguments.engines)
     return 0
 
