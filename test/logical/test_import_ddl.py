@@ -16,8 +16,10 @@ MIGRATIONS = [
     "CREATE EXTENSION hstore; CREATE SCHEMA s; SET search_path = s, public; CREATE TABLE u (id int, h hstore)",
     "ALTER TABLE s.u ADD PRIMARY KEY (id); INSERT INTO s.u VALUES (1, 'a=>b'); ALTER TABLE s.u RENAME TO w",
     "CREATE INDEX CONCURRENTLY by_m ON t (m)",
-    "CREATE TABLE kinds AS SELECT m FROM t; ALTER TABLE kinds ADD PRIMARY KEY (m); "
-    "ALTER TABLE t ADD FOREIGN KEY (m) REFERENCES kinds",
+    (
+        "CREATE TABLE kinds AS SELECT m FROM t; ALTER TABLE kinds ADD PRIMARY KEY (m); "
+        "ALTER TABLE t ADD FOREIGN KEY (m) REFERENCES kinds"
+    ),
     "SELECT id INTO ids FROM t; ALTER TABLE ids ADD PRIMARY KEY (id)",
     "CREATE TYPE mood AS ENUM ('a'); ALTER TABLE t ADD mood mood",
     "ALTER TYPE mood ADD VALUE 'b'",

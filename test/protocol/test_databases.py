@@ -95,7 +95,7 @@ def run(info: ConnInfo, program: str, *arguments: str, script: str | None = None
     done = subprocess.run(
         [str(POSTGRES_BIN / program), *arguments],
         env=os.environ | info.environment | {"PSQLRC": "/dev/null"},
-        input=script, capture_output=True, text=True, timeout=120,
+        input=script, capture_output=True, text=True, timeout=120, check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
@@ -161,7 +161,8 @@ def test_settings_and_rights(make: Make, info: ConnInfo) -> None:
         owner.query(f"REVOKE CONNECT ON DATABASE {here.database} FROM PUBLIC")
         with pytest.raises(ServerError, match="permission denied for database"):
             here.with_user(role).connect()
-        owner.query(f"ALTER DATABASE {here.database} CONNECTION LIMIT 0; GRANT CONNECT ON DATABASE {here.database} TO {role}")
+        owner.query(f"ALTER DATABASE {here.database} CONNECTION LIMIT 0")
+        owner.query(f"GRANT CONNECT ON DATABASE {here.database} TO {role}")
         with pytest.raises(ServerError, match="too many connections for database"):
             here.with_user(role).connect()
         owner.query(f"ALTER DATABASE {here.database} ALLOW_CONNECTIONS false")
@@ -278,7 +279,7 @@ def test_who_is_in_the_way(make: Make, info: ConnInfo) -> None:
     assert refused.value.sqlstate == "3D000"
 
 
-def test_tools(make: Make, info: ConnInfo, target: str) -> None:
+def test_tools(make: Make, info: ConnInfo) -> None:
     source = make()
     with source.connect() as connection:
         connection.query(CONTENT)
@@ -364,7 +365,7 @@ def test_sessions_wait_for_a_copy(own: Server) -> None:
         try:
             with own.info.with_database("source").connect() as visitor:
                 assert answer(visitor, "SELECT count(*) FROM t") == [("50000",)]
-        except Exception as error:  # noqa: BLE001: told below.
+        except Exception as error:  # noqa: BLE001 - told below.
             errors.append(error)
 
     with own.info.connect() as connection:

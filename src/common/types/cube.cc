@@ -8,6 +8,7 @@
 #include "common/base/ascii.h"
 #include "common/base/codec.h"
 #include "common/types/io.h"
+#include "common/types/text.h"
 
 namespace helios {
 
