@@ -83,6 +83,13 @@ def test_a_refused_statement_stops_the_switch_and_one_made_by_hand_does_not(move
     move.assert_moved()
 
 
+def test_a_statement_that_is_half_made_by_hand_stops_the_switch(move: Move) -> None:
+    rows(move.target, "BEGIN READ WRITE; ALTER TABLE t ADD early int; COMMIT")
+    rows(move.source, "ALTER TABLE t ADD early int, ADD CHECK (n > 0)")
+    assert "ADD CHECK" in move.run("--switch", exit_code=1)
+    move.run("--abandon")
+
+
 def test_the_log_lends_no_rights(move: Move) -> None:
     with pytest.raises(ServerError, match="check constraint"):
         rows(move.source, "SET ROLE app; INSERT INTO heliosdb_ddl.log (role) VALUES (session_user)")

@@ -66,6 +66,23 @@ Status AdaptForReplay(ast::Statement& statement) {
   return Status::Ok();
 }
 
+// By the class of its SQLSTATE: a connection, a conflict, resources, an operator, the system.
+bool MayPass(const Status& error) {
+  constexpr std::string_view kClasses[] = {"08", "40", "53", "57", "58"};
+  return std::ranges::count(kClasses, std::string_view(SqlState(error.code())).substr(0, 2)) > 0 ||
+         error.Is(ErrorCode::kLockNotAvailable);
+}
+
+bool HasSeveralChanges(const ast::Statement& statement) {
+  using enum ast::StatementKind;
+  if (statement.kind == kDrop) return ast::As<ast::DropStatement>(statement).objects.size() > 1;
+  if (statement.kind == kCreateSchema) {
+    return !ast::As<ast::CreateSchemaStatement>(statement).elements.empty();
+  }
+  return statement.kind == kAlterTable &&
+         ast::As<ast::AlterTableStatement>(statement).commands.size() > 1;
+}
+
 Status RunLoggedStatement(compute::SessionImpl& session, LoggedCommand& command) {
   HELIOS_TRY(sql::RawStatement raw, FindLoggedStatement(command));
   command["query"] = std::string(raw.text);
@@ -83,19 +100,16 @@ Status RunLoggedStatement(compute::SessionImpl& session, LoggedCommand& command)
   }
   // A new column with DEFAULT now() must get the publisher's value.
   HELIOS_TRY(state.txn().start_us, ParseInt64(command["now_us"]));
+  const bool has_several = HasSeveralChanges(*raw.statement);
   HELIOS_TRY(const compute::PreparedPtr prepared,
              session.Prepare(std::move(raw.statement), command["query"], {}));
   compute::PortalPtr portal;
   HELIOS_TRY(session.Bind(prepared, {}, &portal));
   compute::NoClient sink("a subscription");
-  return session.Execute(*portal, 0, sink).status();
-}
-
-// By the class of its SQLSTATE: a connection, a conflict, resources, an operator, the system.
-bool MayPass(const Status& error) {
-  constexpr std::string_view kClasses[] = {"08", "40", "53", "57", "58"};
-  return std::ranges::count(kClasses, std::string_view(SqlState(error.code())).substr(0, 2)) > 0 ||
-         error.Is(ErrorCode::kLockNotAvailable);
+  Status outcome = session.Execute(*portal, 0, sink).status();
+  if (outcome.ok() || MayPass(outcome) || !has_several) return outcome;
+  // The code of "already exists" would tell the log's reader that all the changes are there.
+  return CannotReplay(outcome.info().message);
 }
 
 }  // namespace

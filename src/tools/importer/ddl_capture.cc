@@ -125,8 +125,7 @@ BEGIN
 END $$;)sql";
 
 // What has been done by hand at the target first fails because it is done: its object exists, or
-// what it drops or renames does not. That does not hold for several changes in one statement, but
-// the switch compares the columns too.
+// what it drops or renames does not. A statement of several changes never has these codes.
 constexpr const char* kRefusedDdl = R"sql(
 SELECT format(E'\n  %s\n    %s', left(btrim(coalesce(query, tag), E' \n'), 200), error)
 FROM heliosdb_ddl.log WHERE sqlstate NOT IN ('42701', '42710', '42723', '42P06', '42P07')
