@@ -65,7 +65,7 @@ def test_partitions_of_a_job_follow_while_the_command_does_not_run(move: Move) -
              INSERT INTO log VALUES (day);
            END LOOP; DROP TABLE log_1; END $$""",
     )
-    wait_until(lambda: bool(rows(move.target, "SELECT 1 FROM pg_class WHERE relname = 'log'")), WAIT_SECONDS_MAX, "log")
+    wait_until(lambda: value(move.target, "SELECT to_regclass('public.log')") == "log", WAIT_SECONDS_MAX, "log")
     assert value(move.target, "SELECT sum(day) FROM log") == "5"
     move.run("--switch")
     assert rows(move.target, OBJECTS) == rows(move.source, OBJECTS)
