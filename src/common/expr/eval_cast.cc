@@ -242,6 +242,7 @@ std::unique_ptr<EvalNode> MakeCastNode(const CastExpr& expr, EvalContext& contex
     case CastExpr::Method::kArray:
       return std::make_unique<ArrayCastNode>(expr, context);
     case CastExpr::Method::kLength:
+      if (std::unique_ptr<EvalNode> node = MakeNumberCastNode(expr, context)) return node;
       return std::make_unique<LengthCastNode>(expr, context);
     case CastExpr::Method::kDomain:
       return std::make_unique<DomainCastNode>(expr, context);

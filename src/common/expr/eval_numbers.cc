@@ -6,7 +6,10 @@
 
 #include "common/expr/function_registry.h"
 #include "common/expr/internal/eval_node.h"
+#include "common/expr/internal/hot_loop.h"
+#include "common/expr/internal/number_steps.h"
 #include "common/types/numeric/scaled.h"
+#include "common/types/sized_types.h"
 
 namespace helios::expr {
 namespace {
@@ -34,7 +37,7 @@ const ScaledTwin* FindTwin(const ScalarFunction& function) {
         {"numeric_mul", "int8mul", kSum},   {"numeric_eq", "int8eq", kCommon},
         {"numeric_ne", "int8ne", kCommon},  {"numeric_lt", "int8lt", kCommon},
         {"numeric_le", "int8le", kCommon},  {"numeric_gt", "int8gt", kCommon},
-        {"numeric_ge", "int8ge", kCommon},
+        {"numeric_ge", "int8ge", kCommon},  {"numeric_mod", "int8mod", kCommon},
     };
     auto* const map = new std::unordered_map<const ScalarFunction*, ScaledTwin>();
     constexpr Oid kNumerics[] = {type_oid::kNumeric, type_oid::kNumeric};
@@ -53,24 +56,83 @@ const ScaledTwin* FindTwin(const ScalarFunction& function) {
 // After values without a scaled form so many chunks are not tried.
 constexpr int kChunksWithoutTry = 15;
 
-class NumberNode : public EvalNode {
+// A node whose own result may be scaled.
+class ScalingNode : public EvalNode {
+ public:
+  using EvalNode::EvalNode;
+
+  Status DoEvaluate(const Chunk& input, Vector* out) final {
+    HELIOS_TRY(DoEvaluateNumbers(input, out));
+    EncodeNumbers(input.row_count(), out);
+    out->SetType(expr_.type);
+    return Status::Ok();
+  }
+};
+
+// A function or a cast that has a NumberStep.
+class StepNode : public ScalingNode {
+ public:
+  StepNode(const Expr& expr, EvalContext& context, const ScalarFunction& function, NumberStep step)
+      : ScalingNode(expr, context),
+        step_(step),
+        kernel_(function, expr.type, expr.physical, TypesOf(expr.children), context) {}
+
+  Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
+    std::array<Vector, 2> both;
+    const std::span<Vector> values(both.data(), kernel_.function().arguments.size());
+    for (size_t i = 0; i < child_count(); ++i)
+      HELIOS_TRY(child(i).EvaluateNumbers(input, &values[i]));
+    if (child_count() < values.size()) values[1] = Value::Int4(expr_.type.typmod).ToConstant();
+    if (!std::ranges::all_of(values, &Vector::is_constant) &&
+        step_(values, input.row_count(), out)) {
+      return Status::Ok();
+    }
+    for (Vector& value : values) EncodeNumbers(input.row_count(), &value);
+    return kernel_.Call(ArgumentList(values), input.row_count(), out);
+  }
+
+ private:
+  const NumberStep step_;
+  FunctionCaller kernel_;
+};
+
+// Null: the function has no step.
+std::unique_ptr<EvalNode> MakeStepNode(const Expr& expr, EvalContext& context,
+                                       const ScalarFunction& function) {
+  const NumberStep step = function.oid < kFirstUserOid && !function.is_of_dialect
+                              ? FindNumberStep(function.name)
+                              : nullptr;
+  return step == nullptr ? nullptr : std::make_unique<StepNode>(expr, context, function, step);
+}
+
+// The kernel of extract() takes a scaled vector as leave to give one.
+class ExtractNode : public ScalingNode {
+ public:
+  ExtractNode(const FunctionExpr& expr, EvalContext& context)
+      : ScalingNode(expr, context),
+        kernel_(*expr.function, ScaledType(0), PhysicalType::kInt64, TypesOf(expr.children),
+                context) {}
+
+  Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
+    std::vector<Vector> values;
+    HELIOS_TRY(EvaluateChildren(input, &values));
+    return kernel_.Call(ArgumentList(values), input.row_count(), out);
+  }
+  void DoForget() override { kernel_.Forget(); }
+
+ private:
+  FunctionCaller kernel_;
+};
+
+class NumberNode : public ScalingNode {
  public:
   NumberNode(const FunctionExpr& expr, EvalContext& context, const ScaledTwin& twin)
-      : EvalNode(expr, context),
+      : ScalingNode(expr, context),
         twin_(twin),
         scaled_(*twin.function, {twin.function->result}, PhysicalTypeOf(twin.function->result),
                 {{type_oid::kInt8}, {type_oid::kInt8}}, context, &expr),
         encoded_(*expr.function, expr.type, expr.physical, TypesOf(expr.children), context, &expr),
         gives_number_(expr.type.oid == type_oid::kNumeric) {}
-
-  Status DoEvaluate(const Chunk& input, Vector* out) override {
-    HELIOS_TRY(DoEvaluateNumbers(input, out));
-    if (gives_number_) {
-      EncodeNumbers(input.row_count(), out);
-      out->SetType(expr_.type);
-    }
-    return Status::Ok();
-  }
 
   Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
     const size_t row_count = input.row_count();
@@ -161,16 +223,9 @@ class NumberNode : public EvalNode {
 
 // An integer as a numeric: the same integer, with scale 0.
 template <typename T>
-class IntegerToNumericNode : public EvalNode {
+class IntegerToNumericNode : public ScalingNode {
  public:
-  using EvalNode::EvalNode;
-
-  Status DoEvaluate(const Chunk& input, Vector* out) override {
-    HELIOS_TRY(DoEvaluateNumbers(input, out));
-    EncodeNumbers(input.row_count(), out);
-    out->SetType(expr_.type);
-    return Status::Ok();
-  }
+  using ScalingNode::ScalingNode;
 
   Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
     Vector value;
@@ -183,13 +238,9 @@ class IntegerToNumericNode : public EvalNode {
     const size_t count = value.is_constant() ? 1 : input.row_count();
     Vector result(ScaledType(0), PhysicalType::kInt64, count);
     int64_t* const to = result.template Data<int64_t>();
-    for (size_t row = 0; row < count; ++row) {
-      if (value.IsNull(row)) {
-        result.SetNull(row);
-        to[row] = 0;
-      } else {
-        to[row] = value.At<T>(row);
-      }
+    std::copy_n(FixedArgument<T>(value, count).data, count, to);
+    for (size_t row = 0; row < count && !value.validity().AllValid(); ++row) {
+      if (value.IsNull(row)) result.SetNull(row);
     }
     if (value.is_constant()) result.MakeConstant();
     *out = std::move(result);
@@ -201,12 +252,25 @@ class IntegerToNumericNode : public EvalNode {
 
 std::unique_ptr<EvalNode> MakeNumberNode(const FunctionExpr& expr, EvalContext& context) {
   const std::vector<Oid>& arguments = expr.function->arguments;
-  if (arguments.size() != 2 || arguments[0] != type_oid::kNumeric) return nullptr;
+  if (expr.function->name == "extract" && expr.function->oid < kFirstUserOid) {
+    return std::make_unique<ExtractNode>(expr, context);
+  }
+  if (arguments.empty() || arguments[0] != type_oid::kNumeric) return nullptr;
   const ScaledTwin* const twin = FindTwin(*expr.function);
-  return twin == nullptr ? nullptr : std::make_unique<NumberNode>(expr, context, *twin);
+  return twin == nullptr ? MakeStepNode(expr, context, *expr.function)
+                         : std::make_unique<NumberNode>(expr, context, *twin);
 }
 
 std::unique_ptr<EvalNode> MakeNumberCastNode(const CastExpr& expr, EvalContext& context) {
+  if (expr.method == CastExpr::Method::kLength) {
+    static constexpr Oid kArguments[] = {type_oid::kNumeric, type_oid::kInt4};
+    static const ScalarFunction* const fit = FindFunction("numeric", kArguments);
+    return expr.type.oid == type_oid::kNumeric && expr.type.typmod >= 0 && expr.type != kUnsigned64
+               ? MakeStepNode(expr, context, *fit)
+               : nullptr;
+  }
+  if (expr.function->arguments[0] == type_oid::kNumeric)
+    return MakeStepNode(expr, context, *expr.function);
   if (expr.type.oid != type_oid::kNumeric || expr.type.typmod >= 0) return nullptr;
   switch (expr.function->arguments[0]) {
     case type_oid::kInt2:

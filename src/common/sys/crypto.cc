@@ -55,7 +55,11 @@ void StartCrypto() {
   HELIOS_CHECK(!Sha256("").empty());
 }
 
-std::string Md5(std::string_view bytes) { return Digest(EVP_md5(), bytes); }
+std::string Md5(std::string_view bytes) {
+  // With EVP_md5(), each call would look the algorithm up under a lock.
+  static const EVP_MD* const algorithm = EVP_MD_fetch(nullptr, "MD5", nullptr);
+  return Digest(algorithm, bytes);
+}
 std::string Sha224(std::string_view bytes) { return Digest(EVP_sha224(), bytes); }
 std::string Sha384(std::string_view bytes) { return Digest(EVP_sha384(), bytes); }
 std::string Sha512(std::string_view bytes) { return Digest(EVP_sha512(), bytes); }

@@ -17,6 +17,7 @@
 #include "common/types/compare.h"
 #include "common/types/internal/sink.h"
 #include "common/types/record.h"
+#include "common/types/text_array.h"
 
 namespace helios {
 
@@ -177,6 +178,28 @@ void ArrayBuilder::AddValue(const Value& value) {
   } else {
     const ValueBytes bytes(value);
     AddRaw(bytes.data());
+  }
+}
+
+void EncodeTextArray(std::span<const std::string_view> texts, std::string* out) {
+  if (texts.empty()) {
+    *out = ArrayBuilder(type_oid::kText).Finish();
+    return;
+  }
+  // One dimension and no flags; the element type; the dimension's size and lower bound.
+  const uint32_t head[] = {1 | static_cast<uint32_t>(PhysicalType::kVarlen) << 16, type_oid::kText,
+                           static_cast<uint32_t>(texts.size()), 1};
+  size_t byte_count = sizeof(head);
+  for (const std::string_view text : texts) byte_count += sizeof(uint32_t) + text.size();
+  out->resize(byte_count);
+  std::memcpy(out->data(), head, sizeof(head));
+  char* ends = out->data() + sizeof(head);
+  char* const values = ends + texts.size() * sizeof(uint32_t);
+  uint32_t end = 0;
+  for (const std::string_view text : texts) {
+    end += static_cast<uint32_t>(text.copy(values + end, text.size()));
+    std::memcpy(ends, &end, sizeof(end));
+    ends += sizeof(end);
   }
 }
 

@@ -50,7 +50,7 @@ size_t SelectMarked(const uint8_t* marks, size_t row_count, SelectionIndex* out)
   return count;
 }
 
-size_t DropNulls(const Vector& vector, SelectionIndex* rows, size_t count) {
+size_t DropNulls(const Vector& vector, SelectionIndex* __restrict rows, size_t count) {
   const Validity& validity = vector.validity();
   if (validity.AllValid()) return count;
   if (vector.is_constant()) return validity.IsValid(0) ? count : 0;

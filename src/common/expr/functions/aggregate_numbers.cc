@@ -109,6 +109,8 @@ struct SumFloat {
   static bool Apply(State& state, T value) {
     state.sum += value;
     ++state.count;
+    if (std::isfinite(state.sum)) [[likely]]
+      return false;
     state.saw_infinity |= std::isinf(value);
     return std::isinf(state.sum) & !state.saw_infinity;
   }

@@ -1,61 +1,72 @@
 // WITHIN GROUP: percentile_cont, percentile_disc, mode, and the ranks of a hypothetical row. Rows
-// reach the states in the order that WITHIN GROUP asks for.
+// reach the states in the order that WITHIN GROUP asks for. Percentiles also take them in any
+// order, if their finalize is told the wanted one.
 
 #include <cmath>
 
 #include "common/base/error_reasons.h"
 #include "common/expr/internal/aggregate.h"
+#include "common/expr/internal/hot_loop.h"
+#include "common/expr/internal/value_list.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/array.h"
 #include "common/types/datetime/datetime.h"
+#include "common/types/numeric/scaled.h"
+#include "common/types/order_code.h"
 #include "common/types/type_lookup.h"
 
 namespace helios::expr {
 namespace {
 
-// The sorted values of one group, NULLs left out, and the direct argument as it was first seen.
-struct SortedState {
-  struct Values {
-    std::string bytes;               // Fixed-width values one after another.
-    std::vector<std::string> texts;  // Variable-width values.
-    PhysicalType physical = PhysicalType::kInt32;
-    size_t count = 0;
-    bool has_fraction = false;
-    double fraction = 0;
-    bool has_fractions = false;
-    std::string fractions;  // A float8[].
-  };
-  Values* values = nullptr;
+// The values of one group, NULLs left out, and the direct argument as it was first seen.
+struct PercentileState {
+  ValueList values;
+  bool has_rows = false;
+  std::optional<double> fraction;
+  std::string_view fractions;  // A float8[], in the arena.
 };
-void DestroySorted(uint8_t* state) { delete StateOf<SortedState>(state).values; }
 
-Status UpdateSorted(AggregateCall&, Arguments arguments, size_t row_count, uint8_t* const* states) {
-  const Vector& fraction = *arguments[0];
-  const Vector& sorted = *arguments[1];
-  const size_t width = PhysicalWidth(sorted.physical());
-  for (size_t row = 0; row < row_count; ++row) {
-    SortedState& state = StateOf<SortedState>(states[row]);
-    if (state.values == nullptr) {
-      state.values = new SortedState::Values();
-      state.values->physical = sorted.physical();
-      if (!fraction.IsNull(row)) {
-        if (fraction.physical() == PhysicalType::kVarlen) {
-          state.values->has_fractions = true;
-          state.values->fractions = fraction.View(row);
-        } else {
-          state.values->has_fraction = true;
-          state.values->fraction = fraction.At<double>(row);
+void NoteFraction(AggregateCall& call, const Vector& fraction, size_t row, PercentileState* state) {
+  state->has_rows = true;
+  if (fraction.IsNull(row)) return;
+  if (fraction.physical() == PhysicalType::kVarlen) {
+    state->fractions = call.arena.Copy(fraction.View(row));
+  } else {
+    state->fraction = fraction.At<double>(row);
+  }
+}
+
+Status UpdatePercentile(AggregateCall& call, Arguments arguments, size_t row_count,
+                        uint8_t* const* states) {
+  const Vector& values = *arguments[1];
+  const auto add = [&]<typename T>(OrderCoder<T>) {
+    const FixedArgument<T> all(values, row_count);
+    const int32_t scale = IsScaled(values) ? ScaleOf(values) : -1;
+    const bool all_valid = values.validity().AllValid();
+    for (size_t row = 0; row < row_count; ++row) {
+      auto& state = StateOf<PercentileState>(states[row]);
+      if (!state.has_rows) NoteFraction(call, *arguments[0], row, &state);
+      if (!all_valid && values.IsNull(row)) continue;
+      T value = all.at(row);
+      if constexpr (std::is_same_v<T, StringRef>) {
+        if (values.physical() == PhysicalType::kVarlen && !value.is_inline()) {
+          value = StringRef(call.arena.Copy(value.view()));
         }
       }
+      state.values.Add(call.arena, value, scale);
     }
-    if (sorted.IsNull(row)) continue;
-    ++state.values->count;
-    if (sorted.physical() == PhysicalType::kVarlen) {
-      state.values->texts.emplace_back(sorted.View(row));
-    } else {
-      state.values->bytes.append(sorted.RawData() + sorted.Position(row) * width, width);
-    }
+  };
+  if (!WithOrderCoder(values.type().oid, values.physical(), add)) add(OrderCoder<StringRef>());
+  return Status::Ok();
+}
+
+Status CombinePercentiles(AggregateCall&, const uint8_t* source, uint8_t* target) {
+  auto& to = StateOf<PercentileState>(target);
+  if (to.has_rows) {
+    to.values.Take(StateOf<PercentileState>(source).values);
+  } else {
+    to = StateOf<PercentileState>(source);
   }
   return Status::Ok();
 }
@@ -65,15 +76,7 @@ Status CheckFraction(double fraction) {
   return Error(ErrorCode::kNumericOutOfRange)
       .Message("percentile value {} is not between 0 and 1", fraction);
 }
-void StoreValue(const SortedState::Values& values, size_t index, Vector* out, size_t row) {
-  if (values.physical == PhysicalType::kVarlen) {
-    out->SetString(row, values.texts[index]);
-    return;
-  }
-  const size_t width = PhysicalWidth(values.physical);
-  std::memcpy(out->RawData() + row * width, values.bytes.data() + index * width, width);
-  out->validity().SetValid(row);
-}
+
 // The first value at which `fraction` of the rows has passed.
 size_t DiscreteIndex(double fraction, size_t count) {
   const auto rank = static_cast<size_t>(std::ceil(fraction * static_cast<double>(count)));
@@ -92,20 +95,31 @@ Result<Interval> Interpolate(const Interval& low, const Interval& high, double p
   HELIOS_TRY(const Interval share, MultiplyInterval(difference, part));
   return AddIntervals(low, share);
 }
+// Both leave the result in the first row of `out`, which has two.
 template <typename T>
-T ValueAt(const SortedState::Values& values, size_t index) {
-  T value;
-  std::memcpy(&value, values.bytes.data() + index * sizeof(T), sizeof(T));
-  return value;
-}
-template <typename T>
-Result<T> Continuous(const SortedState::Values& values, double fraction) {
-  const double position = fraction * static_cast<double>(values.count - 1);
+Status FindContinuous(const AggregateCall& call, const ValueList& values, double fraction,
+                      Vector* out) {
+  const size_t last = values.CountValues() - 1;
+  const double position = fraction * static_cast<double>(last);
   const auto first = static_cast<size_t>(std::floor(position));
   const auto second = static_cast<size_t>(std::ceil(position));
-  if (first == second) return ValueAt<T>(values, first);
-  return Interpolate<T>(ValueAt<T>(values, first), ValueAt<T>(values, second),
-                        position - static_cast<double>(first));
+  const bool descends = !call.sort_orders.empty() && call.sort_orders[0].descending;
+  values.Select(descends ? last - second : first, second - first + 1, !call.sort_orders.empty(),
+                out);
+  if (first == second) return Status::Ok();
+  T* const both = out->Data<T>();
+  if (descends) std::swap(both[0], both[1]);
+  HELIOS_TRY(both[0], Interpolate<T>(both[0], both[1], position - static_cast<double>(first)));
+  return Status::Ok();
+}
+
+Status FindDiscrete(const AggregateCall& call, const ValueList& values, double fraction,
+                    Vector* out) {
+  const size_t count = values.CountValues();
+  const size_t index = DiscreteIndex(fraction, count);
+  const bool descends = !call.sort_orders.empty() && call.sort_orders[0].descending;
+  values.Select(descends ? count - 1 - index : index, 1, !call.sort_orders.empty(), out);
+  return Status::Ok();
 }
 
 // Results in the shape of the array of fractions.
@@ -115,72 +129,49 @@ std::string FinishAs(const ArrayReader& shape, const ArrayBuilder& results) {
 }
 
 // One result for each group: for one fraction a value, for an array of fractions an array of its
-// shape. `store` puts what belongs to a fraction into a row of a vector.
-template <typename Store>
-Status FinalizeFractions(uint8_t* const* states, size_t count, Oid element, Vector* out,
-                         size_t first_row, const Store& store) {
+// shape.
+template <auto kFind>
+Status FinalizePercentiles(AggregateCall& call, uint8_t* const* states, size_t count, Vector* out,
+                           size_t first_row) {
+  const Oid type = call.argument_types[1].oid;
+  Vector value({type}, PhysicalTypeOf(type, call.context.text_format.lookup), 2);
   for (size_t i = 0; i < count; ++i) {
-    const SortedState::Values* values = StateOf<SortedState>(states[i]).values;
-    const size_t row = first_row + i;
-    out->SetNull(row);
-    if (values == nullptr || (!values->has_fraction && !values->has_fractions)) continue;
-    if (values->has_fraction) {
-      HELIOS_TRY(CheckFraction(values->fraction));
-      if (values->count == 0) continue;
-      HELIOS_TRY(store(*values, values->fraction, out, row));
-      continue;
+    const auto& state = StateOf<PercentileState>(states[i]);
+    out->SetNull(first_row + i);
+    HELIOS_TRY(CheckFraction(state.fraction.value_or(0)));
+    if (state.values.CountValues() == 0) continue;
+    if (state.fraction.has_value()) {
+      HELIOS_TRY(kFind(call, state.values, *state.fraction, &value));
+      out->CopyFrom(first_row + i, value, 0);
     }
-    if (values->count == 0) continue;
-    const ArrayReader fractions(values->fractions);
-    ArrayBuilder builder(element, values->physical);
-    Vector value({element}, values->physical, 1);
+    if (state.fractions.empty()) continue;
+    const ArrayReader fractions(state.fractions);
+    ArrayBuilder builder(ElementTypeOf(call.result_type.oid, call.context.text_format.lookup),
+                         value.physical());
     for (uint32_t k = 0; k < fractions.size(); ++k) {
       if (fractions.IsNull(k)) {
         builder.AddNull();
         continue;
       }
       HELIOS_TRY(CheckFraction(fractions.Fixed<double>(k)));
-      HELIOS_TRY(store(*values, fractions.Fixed<double>(k), &value, 0));
+      HELIOS_TRY(kFind(call, state.values, fractions.Fixed<double>(k), &value));
       builder.AddFrom(value, 0);
     }
-    out->SetString(row, FinishAs(fractions, builder));
+    out->SetString(first_row + i, FinishAs(fractions, builder));
   }
   return Status::Ok();
-}
-
-template <typename T>
-Status FinalizeContinuous(AggregateCall&, uint8_t* const* states, size_t count, Vector* out,
-                          size_t first_row) {
-  const Oid element = std::is_same_v<T, double> ? type_oid::kFloat8 : type_oid::kInterval;
-  return FinalizeFractions(
-      states, count, element, out, first_row,
-      [](const SortedState::Values& values, double fraction, Vector* to, size_t row) -> Status {
-        HELIOS_TRY(const T value, Continuous<T>(values, fraction));
-        to->Set<T>(row, value);
-        return Status::Ok();
-      });
-}
-
-Status FinalizeDiscrete(AggregateCall& call, uint8_t* const* states, size_t count, Vector* out,
-                        size_t first_row) {
-  const Oid element = ElementTypeOf(call.result_type.oid, call.context.text_format.lookup);
-  return FinalizeFractions(
-      states, count, element, out, first_row,
-      [](const SortedState::Values& values, double fraction, Vector* to, size_t row) -> Status {
-        StoreValue(values, DiscreteIndex(fraction, values.count), to, row);
-        return Status::Ok();
-      });
 }
 
 AggregateFunction MakePercentile(decltype(AggregateFunction::finalize) finalize) {
   AggregateFunction function;
   function.ignores_nulls = false;
   function.order_matters = true;
-  function.state_bytes = sizeof(SortedState);
-  function.init = InitState<SortedState>;
-  function.update = UpdateSorted;
+  function.state_bytes = sizeof(PercentileState);
+  function.init = InitState<PercentileState>;
+  function.update = UpdatePercentile;
   function.finalize = finalize;
-  function.destroy = DestroySorted;
+  function.combine = CombinePercentiles;
+  function.takes_scaled = true;
   return function;
 }
 
@@ -349,11 +340,13 @@ AggregateFunction MakeMode() {
 
 std::span<const AggregateEntry> OrderedSetAggregates() {
   static const std::vector<AggregateEntry>* const entries = new std::vector<AggregateEntry>{
-      {"percentile_cont", "701 701", MakePercentile(FinalizeContinuous<double>)},
-      {"percentile_cont", "1022 701", MakePercentile(FinalizeContinuous<double>)},
-      {"percentile_cont", "701 1186", MakePercentile(FinalizeContinuous<Interval>)},
-      {"percentile_cont", "1022 1186", MakePercentile(FinalizeContinuous<Interval>)},
-      {"percentile_disc", "*", MakePercentile(FinalizeDiscrete)},
+      {"percentile_cont", "701 701", MakePercentile(FinalizePercentiles<FindContinuous<double>>)},
+      {"percentile_cont", "1022 701", MakePercentile(FinalizePercentiles<FindContinuous<double>>)},
+      {"percentile_cont", "701 1186",
+       MakePercentile(FinalizePercentiles<FindContinuous<Interval>>)},
+      {"percentile_cont", "1022 1186",
+       MakePercentile(FinalizePercentiles<FindContinuous<Interval>>)},
+      {"percentile_disc", "*", MakePercentile(FinalizePercentiles<FindDiscrete>)},
       {"mode", "*", MakeMode()},
       {"rank", "*", MakeRank<Rank>()},
       {"dense_rank", "*", MakeRank<DenseRank>()},

@@ -8,6 +8,7 @@
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/numeric/wide.h"
 
 namespace helios::expr {
 namespace {
@@ -86,6 +87,19 @@ struct ExactMoments {
     NumericSum squares;
     int64_t count = 0;
     bool saw_special = false;
+    // Beside those: of the values with the scale of the first, and below 2^44.
+    __int128 small_values = 0;
+    __int128 small_squares = 0;
+    int32_t small_scale = 0;
+
+    // Adds all but the count to `to`.
+    void AddTo(Sums* to) const {
+      to->values.Merge(values);
+      to->squares.Merge(squares);
+      to->values.Add(StringRef(Numeric::FromParts(small_values, small_scale).Encode()));
+      to->squares.Add(StringRef(Numeric::FromParts(small_squares, 2 * small_scale).Encode()));
+      to->saw_special |= saw_special;
+    }
   };
   Sums* sums = nullptr;
 
@@ -110,25 +124,38 @@ Status AddExact(ExactMoments* state, const Numeric& value) {
 }
 template <typename T>
 Status UpdateExact(AggregateCall&, Arguments arguments, size_t row_count, uint8_t* const* states) {
+  constexpr int64_t kSmallMax = int64_t{1} << 44, kSmallCountMax = int64_t{1} << 38;
   for (size_t row = 0; row < row_count; ++row) {
-    Numeric value;
-    if constexpr (std::is_same_v<T, Numeric>) {
-      value = Numeric::Decode(arguments[0]->View(row));
-    } else {
-      value = Numeric::FromInt64(arguments[0]->At<T>(row));
+    auto& state = StateOf<ExactMoments>(states[row]);
+    WideNumeric value;
+    if constexpr (!std::is_same_v<T, Numeric>) {
+      value.coefficient = arguments[0]->At<T>(row);
+    } else if (!LoadWideNumeric(*arguments[0], row, &value)) {
+      HELIOS_TRY(AddExact(&state, Numeric::Decode(arguments[0]->View(row))));
+      continue;
     }
-    HELIOS_TRY(AddExact(&StateOf<ExactMoments>(states[row]), value));
+    ExactMoments::Sums& sums = state.Get();
+    if (sums.count == 0) sums.small_scale = std::min(value.scale, kScaledScaleMax);
+    if (value.scale != sums.small_scale || value.coefficient > kSmallMax ||
+        value.coefficient < -kSmallMax || sums.count > kSmallCountMax) {
+      HELIOS_TRY(AddExact(&state, Numeric::FromParts(value.coefficient, value.scale)));
+      continue;
+    }
+    const auto small = static_cast<int64_t>(value.coefficient);
+    ++sums.count;
+    sums.small_values += small;
+    sums.small_squares += static_cast<__int128>(small) * small;
   }
   return Status::Ok();
 }
+
 Status CombineExact(AggregateCall&, const uint8_t* source, uint8_t* target) {
   const ExactMoments& from = StateOf<ExactMoments>(source);
   if (from.sums == nullptr) return Status::Ok();
   ExactMoments::Sums& to = StateOf<ExactMoments>(target).Get();
-  to.values.Merge(from.sums->values);
-  to.squares.Merge(from.sums->squares);
+  from.sums->AddTo(&to);
   to.count += from.sums->count;
-  to.saw_special |= from.sums->saw_special;
+
   return Status::Ok();
 }
 void DestroyExact(uint8_t* state) { delete StateOf<ExactMoments>(state).sums; }
@@ -159,8 +186,10 @@ struct ExactResult {
     const int64_t count = state.sums == nullptr ? 0 : state.sums->count;
     if (count < (IsSample(kSpread) ? 2 : 1)) return std::optional<Numeric>();
     if (state.sums->saw_special) return std::optional<Numeric>(Numeric::NaN());
-    HELIOS_TRY(const Numeric sum, state.sums->values.Sum());
-    HELIOS_TRY(const Numeric squares, state.sums->squares.Sum());
+    ExactMoments::Sums all;
+    state.sums->AddTo(&all);
+    HELIOS_TRY(const Numeric sum, all.values.Sum());
+    HELIOS_TRY(const Numeric squares, all.squares.Sum());
     return ExactSpread<kSpread>(count, sum, squares);
   }
 };
@@ -317,6 +346,7 @@ template <typename T, Spread kSpread>
 AggregateFunction MakeExact() {
   AggregateFunction function = Base<ExactMoments>();
   function.update = UpdateExact<T>;
+  function.takes_scaled = true;
   function.combine = CombineExact;
   function.finalize = FinalizeEach<ExactResult<kSpread>>;
   function.destroy = DestroyExact;

@@ -1,4 +1,4 @@
-// min and max of any type, sums of numeric, string_agg and array_agg: states with variable parts.
+// min and max of any type, sums of numeric and string_agg: states with variable parts.
 
 #include <algorithm>
 #include <array>
@@ -7,12 +7,13 @@
 
 #include "common/expr/any_row.h"
 #include "common/expr/internal/aggregate.h"
+#include "common/expr/internal/hot_loop.h"
 #include "common/expr/internal/kept_value.h"
 #include "common/expr/kernel/families.h"
-#include "common/types/array.h"
 #include "common/types/compare.h"
 #include "common/types/numeric/numeric.h"
 #include "common/types/numeric/scaled.h"
+#include "common/types/numeric/wide.h"
 #include "common/types/type_lookup.h"
 
 namespace helios::expr {
@@ -109,6 +110,57 @@ AggregateFunction MakeExtreme() {
   return function;
 }
 
+// Of numerics, by their coefficients where they have some.
+template <bool kMax>
+Status UpdateNumericExtreme(AggregateCall& call, Arguments arguments, size_t row_count,
+                            uint8_t* const* states) {
+  const Vector& values = *arguments[0];
+  for (size_t row = 0; row < row_count; ++row) {
+    auto& state = StateOf<KeptValue>(states[row]);
+    const auto kept = std::bit_cast<StringRef>(state.value);
+    WideNumeric a, b;
+    const bool is_wide = LoadWideNumeric(values, row, &a) && state.has_value &&
+                         DecodeWideNumeric(kept, &b) &&
+                         RaiseWideScale(std::max(a.scale, b.scale), a.scale < b.scale ? &a : &b);
+    if (is_wide && (kMax ? a.coefficient < b.coefficient : a.coefficient > b.coefficient)) continue;
+    const StringRef value = IsScaled(values)
+                                ? EncodeSmallNumeric(values.At<int64_t>(row), ScaleOf(values))
+                                : values.At<StringRef>(row);
+    const int order =
+        is_wide || !state.has_value ? 0 : CompareNumericEncoded(value.view(), kept.view());
+    if (kMax ? order >= 0 : order <= 0) {
+      KeepValue(call.arena, reinterpret_cast<const char*>(&value), PhysicalType::kVarlen, &state);
+    }
+  }
+  return Status::Ok();
+}
+
+template <bool kMax>
+Status UpdateNumericExtremeOne(AggregateCall& call, Arguments arguments, size_t row_count,
+                               uint8_t* state) {
+  if (!IsScaled(*arguments[0]) || arguments[0]->is_constant() || row_count == 0) {
+    return UpdateNumericExtreme<kMax>(call, arguments, row_count,
+                                      std::vector(row_count, state).data());
+  }
+  const FixedArgument<int64_t> coefficients(*arguments[0], row_count);
+  int64_t best = coefficients.data[0];
+  for (const int64_t one : std::span(coefficients.data, row_count))
+    best = kMax ? std::max(best, one) : std::min(best, one);
+  Vector chosen(arguments[0]->type(), PhysicalType::kInt64, 1);
+  chosen.Set(0, best);
+  const Vector* const argument = &chosen;
+  return UpdateNumericExtreme<kMax>(call, {&argument, 1}, 1, &state);
+}
+
+template <bool kMax>
+AggregateFunction MakeNumericExtreme() {
+  AggregateFunction function = MakeExtreme<kMax>();
+  function.takes_scaled = true;
+  function.update = UpdateNumericExtreme<kMax>;
+  function.update_one = UpdateNumericExtremeOne<kMax>;
+  return function;
+}
+
 // --- sums of numeric ---
 
 // Coefficients of one scale add up in 128 bits; what does not fit goes to `rest`.
@@ -119,16 +171,14 @@ struct NumericSumState {
   NumericSum* rest = nullptr;
 };
 
-bool MultiplyByPowerOfTen(StateInt128* value, int32_t power) {
-  if (power > 18) return false;
-  __int128 result = *value;
-  int64_t factor = 1;
-  for (int32_t i = 0; i < power; ++i) factor *= 10;
-  if (__builtin_mul_overflow(result, static_cast<__int128>(factor), &result)) return false;
-  *value = result;
+inline bool MultiplyByPowerOfTen(StateInt128* value, int32_t power) {
+  WideNumeric raised{*value, 0};
+  if (!RaiseWideScale(power, &raised)) return false;
+  *value = raised.coefficient;
   return true;
 }
-bool AddSmall(NumericSumState* state, StateInt128 coefficient, int32_t scale) {
+
+inline bool AddSmall(NumericSumState* state, StateInt128 coefficient, int32_t scale) {
   if (scale != state->scale) {
     if (scale < state->scale) {
       if (!MultiplyByPowerOfTen(&coefficient, state->scale - scale)) return false;
@@ -146,20 +196,16 @@ NumericSum& Rest(NumericSumState* state) {
   if (state->rest == nullptr) state->rest = new NumericSum();
   return *state->rest;
 }
-void AddNumeric(NumericSumState* state, const StringRef& encoded) {
-  SmallNumeric small;
+inline void AddNumeric(NumericSumState* state, const StringRef& encoded) {
+  WideNumeric small;
   ++state->count;
-  if (DecodeSmallNumeric(encoded, &small) && AddSmall(state, small.coefficient, small.scale)) {
+  if (DecodeWideNumeric(encoded, &small) && AddSmall(state, small.coefficient, small.scale)) {
     return;
   }
   Rest(state).Add(encoded);
 }
 void AddScaled(NumericSumState* state, StateInt128 coefficient, int32_t scale) {
-  __int128 sum = state->sum;
-  if (state->scale == scale &&
-      !__builtin_add_overflow(sum, static_cast<__int128>(coefficient), &sum)) [[likely]] {
-    state->sum = sum;
-  } else if (!AddSmall(state, coefficient, scale)) {
+  if (!AddSmall(state, coefficient, scale)) {
     Rest(state).Add(StringRef(Numeric::FromParts(coefficient, scale).Encode()));
   }
 }
@@ -168,11 +214,17 @@ Status UpdateNumericSum(AggregateCall&, Arguments arguments, size_t row_count,
   const Vector& values = *arguments[0];
   if (IsScaled(values)) {
     const int32_t scale = ScaleOf(values);
-    const int64_t* const coefficients = values.Data<int64_t>();
+    const FixedArgument<int64_t> coefficients(values, row_count);
     for (size_t row = 0; row < row_count; ++row) {
-      NumericSumState& state = StateOf<NumericSumState>(states[row]);
+      auto& state = StateOf<NumericSumState>(states[row]);
       ++state.count;
-      AddScaled(&state, coefficients[values.Position(row)], scale);
+      __int128 sum = state.sum;
+      if (state.scale == scale && !__builtin_add_overflow(sum, coefficients.at(row), &sum))
+          [[likely]] {
+        state.sum = sum;
+      } else {
+        AddScaled(&state, coefficients.at(row), scale);
+      }
     }
     return Status::Ok();
   }
@@ -264,6 +316,22 @@ struct AverageNumeric {
     return std::optional<Numeric>(std::move(average));
   }
 };
+Status FinalizeNumericAverage(AggregateCall& call, uint8_t* const* states, size_t count,
+                              Vector* out, size_t first_row) {
+  for (size_t i = 0; i < count; ++i) {
+    const auto& state = StateOf<NumericSumState>(states[i]);
+    if (WideNumeric average;
+        state.rest == nullptr &&
+        DivideWideNumerics({state.sum, state.scale}, {state.count, 0}, &average)) {
+      StoreWideNumeric(average, out, first_row + i);
+      out->validity().SetValid(first_row + i);
+    } else {
+      HELIOS_TRY(FinalizeEach<AverageNumeric>(call, states + i, 1, out, first_row + i));
+    }
+  }
+  return Status::Ok();
+}
+
 void DestroyNumericSum(uint8_t* state) { delete StateOf<NumericSumState>(state).rest; }
 void SerializeNumericSum(const uint8_t* bytes, std::string* out) {
   const NumericSumState& state = StateOf<NumericSumState>(bytes);
@@ -340,194 +408,9 @@ AggregateFunction MakeStringAggregate() {
   return function;
 }
 
-// --- array_agg ---
-//
-// The elements lie in the call's arena, in pieces, so that they count as the query's memory and are
-// never moved: one byte (NULL or not), then a value of fixed width, or a length and its bytes.
-
-struct ArrayPiece {
-  ArrayPiece* next;
-  size_t byte_count;
-  size_t capacity;
-
-  char* bytes() { return reinterpret_cast<char*>(this + 1); }
-};
-
-struct ArrayState {
-  static constexpr size_t kPieceBytesMin = 64;
-  static constexpr size_t kPieceBytesMax = 64 * 1024;
-
-  ArrayPiece* first = nullptr;
-  ArrayPiece* last = nullptr;
-  int64_t count = 0;
-  Oid element = kInvalidOid;
-  PhysicalType physical = PhysicalType::kVarlen;
-  // Of the collected arrays, when they are collected into one of a dimension more.
-  std::vector<int32_t>* dimensions = nullptr;
-  std::vector<int32_t>* lower_bounds = nullptr;
-
-  // Room for that many bytes in one piece.
-  char* Extend(Arena& arena, size_t byte_count) {
-    if (last == nullptr || last->capacity - last->byte_count < byte_count) {
-      size_t capacity = last == nullptr ? kPieceBytesMin : last->capacity * 2;
-      capacity = std::max(std::min(capacity, kPieceBytesMax), byte_count);
-      auto* piece =
-          new (arena.Allocate(sizeof(ArrayPiece) + capacity)) ArrayPiece{nullptr, 0, capacity};
-      (last == nullptr ? first : last->next) = piece;
-      last = piece;
-    }
-    char* const to = last->bytes() + last->byte_count;
-    last->byte_count += byte_count;
-    return to;
-  }
-
-  void AddNull(Arena& arena) {
-    *Extend(arena, 1) = 0;
-    ++count;
-  }
-  void AddFixed(Arena& arena, const void* value, size_t width) {
-    char* const to = Extend(arena, 1 + width);
-    *to = 1;
-    std::memcpy(to + 1, value, width);
-    ++count;
-  }
-  void AddBytes(Arena& arena, std::string_view bytes) {
-    char* const to = Extend(arena, 1 + sizeof(uint64_t) + bytes.size());
-    const uint64_t byte_count = bytes.size();
-    *to = 1;
-    std::memcpy(to + 1, &byte_count, sizeof(byte_count));
-    if (!bytes.empty()) std::memcpy(to + 1 + sizeof(byte_count), bytes.data(), bytes.size());
-    ++count;
-  }
-};
-
-// Calls `null()` or `value(pointer, byte_count)` for each element, in order.
-template <typename Null, typename Value>
-void ForEachElement(const ArrayState& state, const Null& null, const Value& value) {
-  const bool is_varlen = state.physical == PhysicalType::kVarlen || state.dimensions != nullptr;
-  const size_t width = is_varlen ? 0 : PhysicalWidth(state.physical);
-  for (ArrayPiece* piece = state.first; piece != nullptr; piece = piece->next) {
-    const char* at = piece->bytes();
-    const char* const end = at + piece->byte_count;
-    while (at != end) {
-      if (*at++ == 0) {
-        null();
-        continue;
-      }
-      uint64_t byte_count = width;
-      if (is_varlen) {
-        std::memcpy(&byte_count, at, sizeof(byte_count));
-        at += sizeof(byte_count);
-      }
-      value(at, static_cast<size_t>(byte_count));
-      at += byte_count;
-    }
-  }
-}
-
-void DestroyArrayState(uint8_t* bytes) {
-  ArrayState& state = StateOf<ArrayState>(bytes);
-  delete state.dimensions;
-  delete state.lower_bounds;
-}
-Status UpdateArray(AggregateCall& call, Arguments arguments, size_t row_count,
-                   uint8_t* const* states) {
-  const Vector& values = *arguments[0];
-  const bool is_varlen = values.physical() == PhysicalType::kVarlen;
-  const size_t width = is_varlen ? 0 : PhysicalWidth(values.physical());
-  for (size_t row = 0; row < row_count; ++row) {
-    ArrayState& state = StateOf<ArrayState>(states[row]);
-    state.element = values.type().oid;
-    state.physical = values.physical();
-    if (values.IsNull(row)) {
-      state.AddNull(call.arena);
-    } else if (is_varlen) {
-      state.AddBytes(call.arena, values.View(row));
-    } else {
-      state.AddFixed(call.arena, values.RawData() + values.Position(row) * width, width);
-    }
-  }
-  return Status::Ok();
-}
-Status UpdateArrayOfArrays(AggregateCall& call, Arguments arguments, size_t row_count,
-                           uint8_t* const* states) {
-  for (size_t row = 0; row < row_count; ++row) {
-    ArrayState& state = StateOf<ArrayState>(states[row]);
-    if (arguments[0]->IsNull(row)) {
-      return Error(ErrorCode::kNullNotAllowed).Message("cannot accumulate null arrays");
-    }
-    const ArrayReader array(arguments[0]->View(row));
-    std::vector<int32_t> dimensions;
-    std::vector<int32_t> lower_bounds;
-    for (int32_t i = 0; i < array.dimension_count(); ++i) {
-      dimensions.push_back(array.dimension(i));
-      lower_bounds.push_back(array.lower_bound(i));
-    }
-    if (dimensions.empty()) {
-      return Error(ErrorCode::kArraySubscriptError).Message("cannot accumulate empty arrays");
-    }
-    if (state.dimensions == nullptr) {
-      state.element = array.element_type();
-      state.physical = array.element_physical();
-      state.dimensions = new std::vector<int32_t>(dimensions);
-      state.lower_bounds = new std::vector<int32_t>(lower_bounds);
-    } else if (*state.dimensions != dimensions) {
-      return Error(ErrorCode::kArraySubscriptError)
-          .Message("cannot accumulate arrays of different dimensionality");
-    }
-    state.AddBytes(call.arena, arguments[0]->View(row));
-  }
-  return Status::Ok();
-}
-struct ArrayAggregate {
-  using State = ArrayState;
-  static std::optional<std::string> Finish(AggregateCall&, const State& state) {
-    if (state.count == 0) return std::nullopt;
-    ArrayBuilder builder(state.element, state.physical);
-    if (state.dimensions != nullptr) {
-      ForEachElement(
-          state, [] {},
-          [&builder](const char* bytes, size_t byte_count) {
-            const ArrayReader array(std::string_view(bytes, byte_count));
-            for (uint32_t i = 0; i < array.size(); ++i) builder.AddFrom(array, i);
-          });
-      std::vector<int32_t> dimensions = *state.dimensions;
-      std::vector<int32_t> lower_bounds = *state.lower_bounds;
-      dimensions.insert(dimensions.begin(), static_cast<int32_t>(state.count));
-      lower_bounds.insert(lower_bounds.begin(), 1);
-      return builder.Finish(dimensions, lower_bounds);
-    }
-    const bool is_varlen = state.physical == PhysicalType::kVarlen;
-    ForEachElement(
-        state, [&builder] { builder.AddNull(); },
-        [&](const char* bytes, size_t byte_count) {
-          if (is_varlen) {
-            builder.AddBytes(std::string_view(bytes, byte_count));
-          } else {
-            // As wide as the widest value; the builder takes what it needs.
-            std::array<char, 16> value = {};
-            std::memcpy(value.data(), bytes, byte_count);
-            builder.AddFixed(value);
-          }
-        });
-    return builder.Finish();
-  }
-};
 AggregateFunction MakeAnyValue() {
   AggregateFunction function = *AnyRowAggregate();
   function.ignores_nulls = true;
-  return function;
-}
-
-AggregateFunction MakeArrayAggregate(bool of_arrays) {
-  AggregateFunction function;
-  function.ignores_nulls = false;
-  function.order_matters = true;
-  function.state_bytes = sizeof(ArrayState);
-  function.init = InitState<ArrayState>;
-  function.update = of_arrays ? UpdateArrayOfArrays : UpdateArray;
-  function.finalize = FinalizeEach<ArrayAggregate>;
-  function.destroy = DestroyArrayState;
   return function;
 }
 
@@ -535,14 +418,14 @@ AggregateFunction MakeArrayAggregate(bool of_arrays) {
 
 std::span<const AggregateEntry> ValueAggregates() {
   static const std::vector<AggregateEntry>* const entries = new std::vector<AggregateEntry>{
+      {"min", "1700", MakeNumericExtreme<false>()},
+      {"max", "1700", MakeNumericExtreme<true>()},
       {"min", "*", MakeExtreme<false>()},
       {"max", "*", MakeExtreme<true>()},
       {"sum", "1700", MakeNumericSum(FinalizeNumericSum)},
-      {"avg", "1700", MakeNumericSum(FinalizeEach<AverageNumeric>)},
+      {"avg", "1700", MakeNumericSum(FinalizeNumericAverage)},
       {"any_value", "*", MakeAnyValue()},
       {"string_agg", "*", MakeStringAggregate()},
-      {"array_agg", "2776", MakeArrayAggregate(false)},
-      {"array_agg", "2277", MakeArrayAggregate(true)},
   };
   return *entries;
 }

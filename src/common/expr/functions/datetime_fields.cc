@@ -1,10 +1,13 @@
 // EXTRACT, date_trunc, date_bin, make_*, AT TIME ZONE, to_char and its reverses.
 
+#include "common/expr/internal/calendar_loops.h"
+#include "common/expr/internal/number_steps.h"
 #include "common/expr/kernel/datetime_call.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/datetime/fields.h"
 #include "common/types/datetime/io.h"
 #include "common/types/format.h"
+#include "common/types/numeric/scaled.h"
 
 namespace helios::expr {
 namespace {
@@ -26,36 +29,24 @@ Result<ExtractedField> ExtractRow(FunctionCall& call, std::string_view field, co
   return ExtractFromTimestamp(field, value.At<int64_t>(row));
 }
 
-// Year, month and day of finite dates and timestamps: what analytic queries group by.
-bool ExtractCalendarField(DateTimeField field, bool is_date, const Vector& value, size_t row,
-                          int64_t* result) {
-  CivilTime civil;
-  if (is_date) {
-    const int32_t date = value.At<int32_t>(row);
-    if (!IsFiniteDate(date)) return false;
-    civil = CivilFromDays(date);
-  } else {
-    const int64_t timestamp = value.At<int64_t>(row);
-    if (!IsFiniteTimestamp(timestamp)) return false;
-    civil = CivilFromTimestamp(timestamp);
+// False: each row is to be computed.
+bool ExtractAll(FunctionCall& call, Oid type, Arguments arguments, size_t row_count, Vector* out) {
+  const TimeZone* const zone = type == type_oid::kTimestamptz ? &ZoneOf(call) : nullptr;
+  Vector numbers;
+  if (row_count == 1 || type == type_oid::kTime || type == type_oid::kTimetz ||
+      !arguments[0]->is_constant() ||
+      !CallState<CalendarLoops>(call).Extract(arguments[0]->View(0), type, zone, *arguments[1],
+                                              row_count, &numbers)) {
+    return false;
   }
-  if (field == DateTimeField::kMonth) *result = civil.month;
-  if (field == DateTimeField::kDay) *result = civil.day;
-  if (field == DateTimeField::kHour) *result = civil.hour;
-  if (field == DateTimeField::kMinute) *result = civil.minute;
-  if (field == DateTimeField::kYear) {
-    // There is no year 0: astronomical 0 is 1 BC.
-    *result = civil.year > 0 ? civil.year : civil.year - 1;
-  }
+  numbers.validity() = out->validity();
+  Vector result = numbers;
+  if (out->physical() == PhysicalType::kVarlen) EncodeNumbers(row_count, &result);
+  if (out->physical() == PhysicalType::kFloat64 &&
+      !FindNumberStep("float8")({&numbers, 1}, row_count, &result))
+    return false;
+  *out = std::move(result);
   return true;
-}
-
-void StoreField(int64_t value, PhysicalType physical, Vector* out, size_t row) {
-  if (physical == PhysicalType::kFloat64) {
-    out->Data<double>()[row] = static_cast<double>(value);
-  } else {
-    out->Data<StringRef>()[row] = EncodeSmallNumeric(value, 0);
-  }
 }
 
 // extract() gives numeric, date_part() double precision.
@@ -63,21 +54,14 @@ template <Oid kType>
 Status Extract(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
   const Vector& fields = *arguments[0];
   const Vector& values = *arguments[1];
-  constexpr bool kHasCalendar = kType == type_oid::kDate || kType == type_oid::kTimestamp;
-  DateTimeField field = DateTimeField::kEpoch;
-  const bool fast = kHasCalendar && fields.is_constant() && !fields.IsNull(0) &&
-                    FindDateTimeField(fields.View(0), &field) &&
-                    (field == DateTimeField::kYear || field == DateTimeField::kMonth ||
-                     field == DateTimeField::kDay ||
-                     (kType == type_oid::kTimestamp &&
-                      (field == DateTimeField::kHour || field == DateTimeField::kMinute)));
+  if (ExtractAll(call, kType, arguments, row_count, out)) return Status::Ok();
+  if (IsScaled(*out)) {
+    Vector encoded({type_oid::kNumeric}, PhysicalType::kVarlen, row_count);
+    encoded.validity() = out->validity();
+    *out = std::move(encoded);
+  }
   for (size_t row = 0; row < row_count; ++row) {
     if (!out->validity().IsValid(row)) continue;
-    int64_t small = 0;
-    if (fast && ExtractCalendarField(field, kType == type_oid::kDate, values, row, &small)) {
-      StoreField(small, out->physical(), out, row);
-      continue;
-    }
     HELIOS_TRY(const ExtractedField extracted,
                ExtractRow<kType>(call, fields.View(row), values, row));
     if (extracted.kind == ExtractedField::Kind::kNull) {
@@ -93,6 +77,7 @@ Status Extract(FunctionCall& call, Arguments arguments, size_t row_count, Vector
 
 // date_part() of a date is that of its midnight: hours are 0, not an error as in extract().
 Status DatePartOfDate(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
+  if (ExtractAll(call, type_oid::kTimestamp, arguments, row_count, out)) return Status::Ok();
   const Vector& dates = *arguments[1];
   Vector midnights({type_oid::kTimestamp}, PhysicalType::kInt64);
   for (size_t row = 0; row < row_count; ++row) {
@@ -100,6 +85,7 @@ Status DatePartOfDate(FunctionCall& call, Arguments arguments, size_t row_count,
     HELIOS_TRY(const int64_t midnight, TimestampFromDate(dates.At<int32_t>(row)));
     midnights.Set<int64_t>(row, midnight);
   }
+  midnights.validity() = out->validity();
   const Vector* shown[] = {arguments[0], &midnights};
   return Extract<type_oid::kTimestamp>(call, shown, row_count, out);
 }
@@ -124,6 +110,18 @@ Result<int64_t> TruncateInZone(FunctionCall& call, std::string_view field, int64
   HELIOS_TRY(const TimeZone* zone, FindNamedZone(call, zone_name));
   return TruncateTimestamptz(field, utc, *zone);
 }
+template <bool kHasZone>
+Status TruncateAll(FunctionCall& call, Arguments arguments, size_t row_count, Vector* out) {
+  if (row_count > 1 && arguments[0]->is_constant() &&
+      CallState<CalendarLoops>(call).Truncate(arguments[0]->View(0),
+                                              kHasZone ? &ZoneOf(call) : nullptr, *arguments[1],
+                                              row_count, out)) {
+    return Status::Ok();
+  }
+  return kHasZone ? Map<TruncateZoned>(call, arguments, row_count, out)
+                  : Map<TruncateTimestamp>(call, arguments, row_count, out);
+}
+
 // --- make_* ---
 
 Result<int64_t> MakeZoned(FunctionCall& call, int32_t year, int32_t month, int32_t day,
@@ -252,8 +250,8 @@ constexpr KernelEntry kKernels[] = {
     {"timestamp_part", Extract<type_oid::kTimestamp>},
     {"timestamptz_part", Extract<type_oid::kTimestamptz>},
     {"interval_part", Extract<type_oid::kInterval>},
-    {"timestamp_trunc", Map<TruncateTimestamp>},
-    {"timestamptz_trunc", Map<TruncateZoned>},
+    {"timestamp_trunc", TruncateAll<false>},
+    {"timestamptz_trunc", TruncateAll<true>},
     {"timestamptz_trunc_zone", Map<TruncateInZone>},
     {"interval_trunc", Map<TruncateInterval>},
     {"timestamp_bin", Map<BinTimestamp>},

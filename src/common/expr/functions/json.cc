@@ -8,6 +8,7 @@
 #include "common/expr/internal/text_rows.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
+#include "common/types/json/jsonb_field.h"
 
 namespace helios::expr {
 namespace {
@@ -30,6 +31,18 @@ Result<MaybeText> TextOf(const MaybeView& value) {
 Result<MaybeText> FieldText(std::string_view json, std::string_view key) {
   return TextOf(JsonField(json, key));
 }
+Status JsonbFieldText(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
+  return internal::ForValidRows(row_count, *out, [&](size_t row, StepCounter* steps) {
+    steps->Add(arguments[0]->View(row).size());
+    const MaybeView value = JsonbField(arguments[0]->View(row), arguments[1]->View(row));
+    if (!value.has_value() || value->starts_with('n') || value->contains('\\')) {
+      return StoreResult(TextOf(value), out, row);
+    }
+    return StoreResult(value->starts_with('"') ? value->substr(1, value->size() - 2) : *value, out,
+                       row);
+  });
+}
+
 Result<MaybeText> ElementText(std::string_view json, int32_t index) {
   return TextOf(JsonElement(json, index));
 }
@@ -331,8 +344,8 @@ constexpr KernelEntry kKernels[] = {
     {"json_extract_path_text", WithStringsRead<Map<PathText>>},
     {"json_typeof", Map<TypeName>},
     {"json_array_length", Map<ArrayLength>},
-    {"jsonb_object_field", Map<Field>},
-    {"jsonb_object_field_text", Map<FieldText>},
+    {"jsonb_object_field", Map<JsonbField>},
+    {"jsonb_object_field_text", JsonbFieldText},
     {"jsonb_array_element", Map<JsonbElement>},
     {"jsonb_array_element_text", Map<JsonbElementText>},
     {"jsonb_extract_path", Map<Path>},

@@ -6,6 +6,7 @@
 #include <unicode/utf8.h>
 
 #include "common/base/ascii.h"
+#include "common/expr/kernel/ascii_case.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/kernel/find_text.h"
 #include "common/types/text.h"
@@ -178,21 +179,22 @@ Status Like(FunctionCall& call, Arguments arguments, size_t row_count, Vector* o
   uint8_t* result = out->Data<uint8_t>();
   const bool all_valid = out->validity().AllValid();
   std::string folded;
-  bool is_folded = false;  // The first row may be NULL.
+  bool is_compiled = false;  // The first row may be NULL.
   for (size_t row = 0; row < row_count; ++row) {
     if (!all_valid && !out->validity().IsValid(row)) continue;
-    std::string_view source = arguments[1]->View(row);
-    if (kMode == LikeMode::kFold) {
-      if (!arguments[1]->is_constant() || !is_folded) {
-        folded = FoldCase(source);
-        is_folded = true;
-      }
-      source = folded;
+    if (!is_compiled) {
+      std::string_view source = arguments[1]->View(row);
+      if (kMode == LikeMode::kFold) source = folded = FoldCase(source);
+      if (!pattern.valid || pattern.source != source) pattern.Compile(source);
+      is_compiled = arguments[1]->is_constant();
     }
-    if (!pattern.valid || pattern.source != source) pattern.Compile(source);
     bool matches;
     if (kMode == LikeMode::kFold) {
-      matches = Matches(pattern, FoldCase(arguments[0]->View(row)), false);
+      const std::string_view text = arguments[0]->View(row);
+      if (folded.size() < text.size()) folded.resize(text.size());
+      matches = FlipAsciiCase(text, 'A', folded.data())
+                    ? Matches(pattern, {folded.data(), text.size()}, false)
+                    : Matches(pattern, FoldCase(text), false);
     } else {
       matches = Matches(pattern, arguments[0]->View(row), kMode == LikeMode::kBytes);
     }

@@ -7,6 +7,8 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "common/base/codec.h"
+#include "common/expr/kernel/ascii_case.h"
 #include "common/expr/kernel/families.h"
 #include "common/expr/kernel/find_text.h"
 #include "common/types/text.h"
@@ -27,11 +29,14 @@ Status NegativeLength() {
 }
 
 bool IsAscii(std::string_view text) {
-  for (const char c : text) {
-    if (static_cast<unsigned char>(c) >= 0x80) return false;
-  }
-  return true;
+  uint64_t all = 0;
+  size_t at = 0;
+  for (; at + sizeof(all) <= text.size(); at += sizeof(all))
+    all |= LoadLittleEndian<uint64_t>(text.data() + at);
+  for (; at < text.size(); ++at) all |= static_cast<unsigned char>(text[at]);
+  return (all & 0x8080808080808080) == 0;
 }
+
 std::string_view NextChar(std::string_view text) {
   return text.substr(
       0, std::min<size_t>(text.size(), Utf8CharBytes(static_cast<unsigned char>(text[0]))));
@@ -55,15 +60,10 @@ int32_t BlankTrimmedLength(std::string_view text) { return Length(TrimTrailingBl
 int32_t ByteLength(std::string_view text) { return static_cast<int32_t>(text.size()); }
 int32_t BitLength(std::string_view text) { return static_cast<int32_t>(text.size() * 8); }
 
-template <UChar32 (*kMap)(UChar32), char kFirst, char kLast>
+template <UChar32 (*kMap)(UChar32), char kFirst>
 std::string MapCase(std::string_view text) {
   std::string out(text);
-  if (IsAscii(text)) {
-    for (char& c : out) {
-      if (c >= kFirst && c <= kLast) c = static_cast<char>(c ^ 0x20);
-    }
-    return out;
-  }
+  if (FlipAsciiCase(text, kFirst, out.data())) return out;
   out.clear();
   StepCounter steps;
   for (std::string_view rest = text; !rest.empty();) {
@@ -74,8 +74,8 @@ std::string MapCase(std::string_view text) {
   }
   return out;
 }
-std::string Upper(std::string_view text) { return MapCase<u_toupper, 'a', 'z'>(text); }
-std::string Lower(std::string_view text) { return MapCase<u_tolower, 'A', 'Z'>(text); }
+std::string Upper(std::string_view text) { return MapCase<u_toupper, 'a'>(text); }
+std::string Lower(std::string_view text) { return MapCase<u_tolower, 'A'>(text); }
 std::string InitCap(std::string_view text) {
   std::string out;
   bool in_word = false;
@@ -280,6 +280,7 @@ std::string Translate(std::string_view text, std::string_view from, std::string_
   return out;
 }
 std::string Reverse(std::string_view text) {
+  if (IsAscii(text)) return {text.rbegin(), text.rend()};
   std::string out(text.size(), '\0');
   size_t end = text.size();
   StepCounter steps;

@@ -12,6 +12,7 @@
 #include "common/types/array.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
+#include "common/types/text_array.h"
 
 namespace helios::expr {
 namespace {
@@ -283,8 +284,20 @@ Status Format(FunctionCall& call, Arguments arguments, size_t row_count, Vector*
   return Status::Ok();
 }
 
+void SplitAtByte(std::string_view text, char delimiter, std::vector<std::string_view>* parts) {
+  parts->clear();
+  for (size_t begin = 0; begin <= text.size() && !text.empty();) {
+    const size_t end = std::min(text.find(delimiter, begin), text.size());
+    parts->emplace_back(text.data() + begin, end - begin);
+    begin = end + 1;
+  }
+}
+
 // string_to_array: an absent delimiter splits into characters, an empty one not at all.
 Status StringToArray(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
+  constexpr size_t kShortBytes = 4096;
+  std::vector<std::string_view> parts;
+  std::string array;
   for (size_t row = 0; row < row_count; ++row) {
     if (arguments[0]->IsNull(row)) {
       out->SetNull(row);
@@ -292,6 +305,14 @@ Status StringToArray(FunctionCall&, Arguments arguments, size_t row_count, Vecto
     }
     const bool has_null_text = arguments.size() > 2 && !arguments[2]->IsNull(row);
     const std::string_view null_text = has_null_text ? arguments[2]->View(row) : "";
+    if (const std::string_view text = arguments[0]->View(row);
+        !has_null_text && text.size() < kShortBytes && !arguments[1]->IsNull(row) &&
+        arguments[1]->View(row).size() == 1) {
+      SplitAtByte(text, arguments[1]->View(row)[0], &parts);
+      EncodeTextArray(parts, &array);
+      out->SetString(row, array);
+      continue;
+    }
     ArrayBuilder builder(type_oid::kText);
     for (const std::string_view part : SplitText(
              arguments[0]->View(row),

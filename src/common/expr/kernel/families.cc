@@ -57,8 +57,9 @@ std::span<const std::span<const TableKernelEntry>> TableFamilies() {
 
 std::span<const std::span<const AggregateEntry>> AggregateFamilies() {
   static const std::span<const AggregateEntry> kFamilies[] = {
-      NumberAggregates(),     ValueAggregates(),      JsonAggregates(),      XmlAggregates(),
-      StatisticsAggregates(), OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
+      NumberAggregates(),     ValueAggregates(),     ArrayAggregates(),
+      JsonAggregates(),       XmlAggregates(),       StatisticsAggregates(),
+      OrderedSetAggregates(), EmbeddingAggregates(), RangeAggregates(),
   };
   return kFamilies;
 }

@@ -78,6 +78,7 @@ struct AggregateEntry {
 
 std::span<const AggregateEntry> NumberAggregates();
 std::span<const AggregateEntry> ValueAggregates();
+std::span<const AggregateEntry> ArrayAggregates();
 std::span<const AggregateEntry> JsonAggregates();
 std::span<const AggregateEntry> XmlAggregates();
 std::span<const AggregateEntry> StatisticsAggregates();

@@ -173,6 +173,7 @@ const TimeZone& TimeZone::Fixed(int32_t seconds_east) {
 }
 
 TimeZone::Offset TimeZone::AtUtc(int64_t utc_us) const {
+  if (name_ == std::string_view("UTC")) return {};
   if (rules_->named != nullptr) {
     const date::sys_info info = InfoAtUtc(*rules_->named, utc_us);
     if (!rules_->posix || !IsLastPeriod(info)) {
@@ -193,6 +194,7 @@ std::string TimeZone::AbbreviationAtUtc(int64_t utc_us) const {
 }
 
 int32_t TimeZone::SecondsEastOfLocal(int64_t local_us) const {
+  if (name_ == std::string_view("UTC")) return 0;
   const int64_t seconds = FloorSeconds(local_us);
   if (rules_->named == nullptr) return rules_->posix->AtLocal(seconds);
   const date::local_info info = rules_->named->get_info(

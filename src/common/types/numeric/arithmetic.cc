@@ -6,6 +6,7 @@
 
 #include "common/types/numeric/internal/big_integer.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/numeric/wide.h"
 
 namespace helios {
 
@@ -125,6 +126,11 @@ Result<Numeric> Numeric::Divide(const Numeric& left, const Numeric& right) {
   if (right.is_infinite()) return FromParts(0, 0);
   if (right.Sign() == 0) return DivisionByZero();
   if (left.is_infinite()) return Infinity(left.Sign() * right.Sign() < 0);
+  if (WideNumeric quotient;
+      left.is_small() && right.is_small() &&
+      DivideWideNumerics({left.small_, left.scale_}, {right.small_, right.scale_}, &quotient)) {
+    return FromParts(quotient.coefficient, quotient.scale);
+  }
   const int32_t scale = DivisionScale(left, right);
   // left / right * 10^scale = (left coefficient * 10^shift) / right coefficient.
   const int32_t shift = scale + right.scale_ - left.scale_;

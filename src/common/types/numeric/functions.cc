@@ -8,9 +8,11 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <optional>
 
 #include "common/types/numeric/internal/big_integer.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/numeric/wide.h"
 
 namespace helios {
 
@@ -143,7 +145,26 @@ int32_t LnWeight(const Numeric& value) {
   return static_cast<int32_t>(std::log10(std::fabs(ln)));
 }
 
+// Ln or exp in the processor's 64 bits of precision. Nothing: the error of that could change a
+// digit.
+std::optional<Numeric> TryLongDouble(bool is_exp, const Numeric& value, int32_t scale) {
+  constexpr int32_t kExactPowerMax = 27;
+  if (!value.is_small() || std::max(scale, value.scale()) > kExactPowerMax) return std::nullopt;
+  const auto power = [](int32_t exponent) {
+    return static_cast<long double>(kWidePowersOfTen[exponent]);
+  };
+  const long double x = static_cast<long double>(value.small_coefficient()) / power(value.scale());
+  const long double y = (is_exp ? std::exp(x) : std::log(x)) * power(scale);
+  // Of the argument, carried through the function; of the function and the product.
+  const long double error = std::numeric_limits<long double>::epsilon() *
+                            ((is_exp ? std::fabs(x * y) : power(scale)) + 2.5L * std::fabs(y));
+  const long double rounded = std::rint(y);
+  if (!(std::fabs(y - rounded) + error < 0.5L)) return std::nullopt;
+  return Numeric::FromParts(static_cast<int64_t>(rounded), scale);
+}
+
 Result<Numeric> LnToScale(const Numeric& value, int32_t scale) {
+  if (const auto quick = TryLongDouble(/*is_exp=*/false, value, scale)) return *quick;
   const uint32_t bits = BitsForDigits(scale + 8);
   return FromFixed(FixedLn(value, bits), bits, scale);
 }
@@ -161,6 +182,7 @@ Status CheckLogArgument(const Numeric& value) {
 
 // e^x rounded to `scale` digits; `x` in fixed point.
 Result<Numeric> ExpToScale(const Numeric& exponent, int32_t scale) {
+  if (const auto quick = TryLongDouble(/*is_exp=*/true, exponent, scale)) return *quick;
   const double approximate = exponent.ToDouble();
   if (std::fabs(approximate) >= kResultScaleMax * 3) {
     if (approximate > 0) return NumericOverflow();

@@ -253,12 +253,24 @@ Numeric FromFormattedFloat(double value, int digits) {
   if (std::isnan(value)) return Numeric::NaN();
   if (std::isinf(value)) return Numeric::Infinity(value < 0);
   char text[64];
-  const int length = std::snprintf(text, sizeof(text), "%.*g", digits, value);
-  return Numeric::Parse(std::string_view(text, static_cast<size_t>(length))).value();
+  const char* const end =
+      std::to_chars(text, std::end(text), value, std::chars_format::general, digits).ptr;
+  return Numeric::Parse(std::string_view(text, end)).value();
 }
 }  // namespace
 
-Numeric Numeric::FromDouble(double value) { return FromFormattedFloat(value, 15); }
+Numeric Numeric::FromDouble(double value) {
+  // Most doubles were decimals. One of up to 15 digits that gives the double back is its rounding.
+  constexpr double kUnit = 1e6;
+  if (const double scaled = std::nearbyint(value * kUnit);
+      std::fabs(scaled) < 1e15 && scaled / kUnit == value) {
+    auto coefficient = static_cast<int64_t>(scaled);
+    int32_t scale = 6;
+    for (; scale > 0 && coefficient % 10 == 0; --scale) coefficient /= 10;
+    return FromParts(coefficient, scale);
+  }
+  return FromFormattedFloat(value, 15);
+}
 Numeric Numeric::FromFloat(float value) { return FromFormattedFloat(value, 6); }
 
 Result<Numeric> Numeric::Parse(std::string_view text) {

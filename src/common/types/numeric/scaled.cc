@@ -1,5 +1,7 @@
 #include "common/types/numeric/scaled.h"
 
+#include <array>
+#include <bit>
 #include <cstring>
 
 #include "common/types/numeric/numeric.h"
@@ -63,6 +65,16 @@ EncodedNumber LoadEncoded(const char* place) {
 constexpr uint32_t kHeaderBytes = 2;
 constexpr uint32_t kEncodedBytesMax = kHeaderBytes + 8;
 
+// EncodeSmallNumeric without a branch.
+StringRef EncodeCoefficient(int64_t coefficient, int32_t scale) {
+  const auto magnitude = static_cast<uint64_t>(coefficient ^ (coefficient >> 63));
+  const auto byte_count = static_cast<uint64_t>(std::bit_width(magnitude | 1)) / 8 + 1;
+  const uint64_t bits = static_cast<uint64_t>(coefficient) & UINT64_MAX >> (64 - 8 * byte_count);
+  const uint64_t length = kHeaderBytes + byte_count - (coefficient == 0 ? 1 : 0);
+  return std::bit_cast<StringRef>(
+      std::array{length | static_cast<uint64_t>(scale) << 32 | bits << 48, bits >> 16});
+}
+
 // Unused bytes are zero, so that a value without bytes is read as 0.
 int64_t Coefficient(const EncodedNumber& number) {
   const uint32_t shift = 8 * (kEncodedBytesMax - number.byte_count) & 63;
@@ -121,10 +133,10 @@ void EncodeNumbers(size_t row_count, Vector* vector) {
   Vector result = MakeLike(*vector, {type_oid::kNumeric}, PhysicalType::kVarlen, count);
   const int64_t* const from = vector->Data<int64_t>();
   StringRef* const to = result.Data<StringRef>();
+  const SelectionIndex* const positions =
+      vector->kind() == VectorKind::kDictionary ? vector->selection()->data() : nullptr;
   for (size_t row = 0; row < count; ++row) {
-    to[row] = result.validity().IsValid(row)
-                  ? EncodeSmallNumeric(from[vector->Position(row)], scale)
-                  : StringRef();
+    to[row] = EncodeCoefficient(from[positions == nullptr ? row : positions[row]], scale);
   }
   *vector = std::move(result);
 }

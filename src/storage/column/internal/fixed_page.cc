@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <cstring>
+#include <ranges>
 
 #include "common/types/numeric/numeric.h"
 #include "common/types/numeric/scaled.h"
@@ -174,11 +175,16 @@ class DecimalPage final : public PageReader {
   template <typename T>
   void Convert(const uint64_t* integers, const RowChoice& rows, T* out) const {
     ToNumbers(form_, integers, rows.count, out);
-    size_t exception = ExceptionFrom(rows.first);
-    for (size_t index = 0; index < rows.count && exception < exception_rows_.size(); ++index) {
-      const size_t row = rows.first + rows.At(index);
-      while (exception < exception_rows_.size() && exception_rows_[exception] < row) ++exception;
-      if (exception == exception_rows_.size() || exception_rows_[exception] != row) continue;
+    const auto indexes = std::views::iota(size_t{0}, size_t{rows.count});
+    for (size_t exception = ExceptionFrom(rows.first); exception < exception_rows_.size();
+         ++exception) {
+      const size_t row = exception_rows_[exception] - rows.first;
+      const bool is_in_place = row < rows.count && rows.At(row) == row;
+      const size_t index = is_in_place ? row
+                                       : *std::ranges::partition_point(
+                                             indexes, [&](size_t i) { return rows.At(i) < row; });
+      if (index == rows.count) break;
+      if (rows.At(index) != row) continue;
       std::memcpy(&out[index], &exception_bits_[exception], sizeof(T));
     }
   }

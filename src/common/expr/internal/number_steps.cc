@@ -1,0 +1,161 @@
+#include "common/expr/internal/number_steps.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+#include "common/expr/internal/hot_loop.h"
+#include "common/types/numeric/wide.h"
+
+namespace helios::expr {
+
+namespace {
+
+using Operands = std::span<const Vector>;
+
+// `compute(coefficient, scale, &result)` takes int64_t and __int128.
+template <typename T, typename Compute>
+bool MapNumbers(const Vector& numbers, size_t row_count, Vector* out, Compute compute) {
+  T* const results = out->Data<T>();
+  bool fits = true;
+  if (IsScaled(numbers) && numbers.validity().AllValid() && !numbers.is_constant()) {
+    const FixedArgument<int64_t> coefficients(numbers, row_count);
+    const int64_t* const from = coefficients.data;
+    const int32_t scale = ScaleOf(numbers);
+    for (size_t row = 0; row < row_count; ++row) fits &= compute(from[row], scale, results + row);
+    return fits;
+  }
+  for (size_t row = 0; row < row_count && fits; ++row) {
+    if (WideNumeric value; numbers.IsNull(row)) {
+      results[row] = 0;
+      out->SetNull(row);
+    } else {
+      fits = LoadWideNumeric(numbers, row, &value) &&
+             compute(value.coefficient, value.scale, results + row);
+    }
+  }
+  return fits;
+}
+
+enum class Rounding : uint8_t { kNearest, kToZero, kDown, kUp };
+
+// The magnitude of each result must stay below `limit`.
+template <Rounding kRounding, typename T>
+bool RoundNumbers(const Vector& numbers, size_t row_count, int32_t digits, int64_t limit,
+                  Vector* out) {
+  return MapNumbers<T>(
+      numbers, row_count, out, [digits, limit]<typename C>(C number, int32_t scale, T* result) {
+        if (std::abs(scale - digits) > (sizeof(C) == sizeof(int64_t) ? 18 : 38)) return false;
+        const auto unit = static_cast<C>(kWidePowersOfTen[std::abs(scale - digits)]);
+        C kept = 0;
+        if (scale <= digits) {
+          if (__builtin_mul_overflow(number, unit, &kept)) return false;
+        } else {
+          kept = number / unit;
+          const C rest = number - kept * unit;
+          if (kRounding == Rounding::kNearest) kept += (rest >= unit / 2) - (rest <= -unit / 2);
+          if (kRounding == Rounding::kDown) kept -= rest < 0;
+          if (kRounding == Rounding::kUp) kept += rest > 0;
+        }
+        *result = static_cast<T>(kept);
+        return kept < limit && kept > -limit;
+      });
+}
+
+template <Rounding kRounding>
+bool RoundToScale(const Vector& numbers, size_t row_count, int32_t scale, int64_t limit,
+                  Vector* out) {
+  if (scale < 0 || scale > kScaledScaleMax) return false;
+  *out = Vector(ScaledType(scale), PhysicalType::kInt64, row_count);
+  return RoundNumbers<kRounding, int64_t>(numbers, row_count, scale, limit, out);
+}
+
+// -1 unless it is the same for all rows.
+int32_t ConstantOrNegative(const Vector& integers) {
+  return integers.is_constant() && !integers.IsNull(0) ? integers.At<int32_t>(0) : -1;
+}
+
+template <Rounding kRounding>
+bool RoundStep(Operands arguments, size_t row_count, Vector* out) {
+  const int32_t scale = arguments.size() > 1 ? ConstantOrNegative(arguments[1]) : 0;
+  return RoundToScale<kRounding>(arguments[0], row_count, scale, INT64_MAX, out);
+}
+
+bool TypmodStep(Operands arguments, size_t row_count, Vector* out) {
+  const int32_t typmod = ConstantOrNegative(arguments[1]);
+  if (typmod < 4) return false;
+  const auto limit =
+      static_cast<int64_t>(kWidePowersOfTen[std::min(NumericTypmodPrecision(typmod), 18)]);
+  return RoundToScale<Rounding::kNearest>(arguments[0], row_count, NumericTypmodScale(typmod),
+                                          limit, out);
+}
+
+template <typename T, Oid kType>
+bool IntegerStep(Operands arguments, size_t row_count, Vector* out) {
+  *out = Vector({kType}, PhysicalTypeOf(kType), row_count);
+  return RoundNumbers<Rounding::kNearest, T>(arguments[0], row_count, 0,
+                                             std::numeric_limits<T>::max(), out);
+}
+
+// One division of two exact doubles is rounded right.
+bool DoubleStep(Operands arguments, size_t row_count, Vector* out) {
+  *out = Vector({type_oid::kFloat8}, PhysicalType::kFloat64, row_count);
+  return MapNumbers<double>(
+      arguments[0], row_count, out, [](auto number, int32_t scale, double* result) {
+        constexpr int64_t kExactMax = int64_t{1} << 53;
+        if (scale > 18 || number > kExactMax || number < -kExactMax) return false;
+        *result = static_cast<double>(static_cast<int64_t>(number)) /
+                  static_cast<double>(static_cast<int64_t>(kWidePowersOfTen[scale]));
+        return true;
+      });
+}
+
+template <bool kIsAbsolute>
+bool NegateStep(Operands arguments, size_t row_count, Vector* out) {
+  Vector numbers = arguments[0];
+  if (!ScaleNumbers(row_count, &numbers)) return false;
+  *out = Vector(numbers.type(), PhysicalType::kInt64, row_count);
+  return MapNumbers<int64_t>(numbers, row_count, out, [](auto number, int32_t, int64_t* result) {
+    return !__builtin_mul_overflow(number, kIsAbsolute && number > 0 ? 1 : -1, result);
+  });
+}
+
+bool DivideStep(Operands arguments, size_t row_count, Vector* out) {
+  *out = Vector({type_oid::kNumeric}, PhysicalType::kVarlen, row_count);
+  const bool all_valid = arguments[0].validity().AllValid() && arguments[1].validity().AllValid();
+  for (size_t row = 0; row < row_count; ++row) {
+    if (!all_valid && (arguments[0].IsNull(row) || arguments[1].IsNull(row))) {
+      out->SetNull(row);
+      continue;
+    }
+    WideNumeric left, right, quotient;
+    if (!LoadWideNumeric(arguments[0], row, &left) || !LoadWideNumeric(arguments[1], row, &right) ||
+        !DivideWideNumerics(left, right, &quotient)) {
+      return false;
+    }
+    StoreWideNumeric(quotient, out, row);
+  }
+  return true;
+}
+
+}  // namespace
+
+NumberStep FindNumberStep(std::string_view function) {
+  using Named = std::pair<std::string_view, NumberStep>;
+  static constexpr Named kSteps[] = {{"round", RoundStep<Rounding::kNearest>},
+                                     {"trunc", RoundStep<Rounding::kToZero>},
+                                     {"floor", RoundStep<Rounding::kDown>},
+                                     {"ceil", RoundStep<Rounding::kUp>},
+                                     {"ceiling", RoundStep<Rounding::kUp>},
+                                     {"numeric", TypmodStep},
+                                     {"int4", IntegerStep<int32_t, type_oid::kInt4>},
+                                     {"int8", IntegerStep<int64_t, type_oid::kInt8>},
+                                     {"float8", DoubleStep},
+                                     {"abs", NegateStep<true>},
+                                     {"numeric_uminus", NegateStep<false>},
+                                     {"numeric_div", DivideStep}};
+  const Named* const found = std::ranges::find(kSteps, function, &Named::first);
+  return found == std::end(kSteps) ? nullptr : found->second;
+}
+
+}  // namespace helios::expr
