@@ -1,3 +1,6 @@
+# Their loops over rows are vectorised.
+set_source_files_properties(internal/grouping.cc internal/key_cells.cc
+                            PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")
 helios_module(NAME query/exec
               DEPS common/base common/sys common/types query/files common/catalog common/expr
                    storage_api query/sql

@@ -1,6 +1,8 @@
 #include "query/exec/chunk_buffer.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 
 #include "common/base/codec.h"
 #include "common/types/compare.h"
@@ -77,6 +79,44 @@ Status DeserializeVector(ByteReader& reader, size_t row_count, Vector* out) {
   return Status::Ok();
 }
 
+template <size_t kWidth>
+void CopyOfWidth(const Vector& from, size_t first, size_t count, char* to) {
+  const char* const data = from.RawData();
+  const SelectionIndex* const positions =
+      from.is_constant() ? nullptr : from.selection()->data() + first;
+  for (size_t i = 0; i < count; ++i)
+    std::memcpy(to + i * kWidth, data + (positions == nullptr ? 0 : positions[i] * kWidth), kWidth);
+}
+
+// Copies `count` rows from `first` on to those from `at` on, long strings included.
+void CopyValues(const Vector& from, size_t first, size_t count, size_t at, Vector* to) {
+  const size_t width = PhysicalWidth(from.physical());
+  char* const place = to->RawData() + at * width;
+  if (from.kind() == VectorKind::kFlat) {
+    std::memcpy(place, from.RawData() + first * width, count * width);
+  } else {
+    constexpr std::array kCopies = {CopyOfWidth<1>, CopyOfWidth<2>, CopyOfWidth<4>, CopyOfWidth<8>,
+                                    CopyOfWidth<16>};
+    kCopies[std::countr_zero(width)](from, first, count, place);
+  }
+  for (size_t i = 0; i < count && !(from.validity().AllValid() && to->validity().AllValid()); ++i) {
+    const bool is_null = from.IsNull(first + i);
+    to->validity().Set(at + i, !is_null);
+    if (is_null) std::memset(place + i * width, 0, width);
+  }
+  if (from.physical() != PhysicalType::kVarlen) return;
+  for (StringRef& value : std::span(to->Data<StringRef>() + at, count)) {
+    if (!value.is_inline()) value = to->StoreString(value.view());
+  }
+}
+
+bool MayHaveLongStrings(const Vector& column, size_t first, size_t end) {
+  if (column.physical() != PhysicalType::kVarlen) return false;
+  bool has_some = false;
+  for (size_t row = first; row < end; ++row) has_some |= !column.At<StringRef>(row).is_inline();
+  return has_some;
+}
+
 }  // namespace
 
 void SerializeChunk(const Chunk& chunk, std::string* out) {
@@ -102,25 +142,11 @@ Status DeserializeChunk(std::string_view bytes, Chunk* out) {
 
 Vector CopyVector(const Vector& from, const SelectionIndex* selection, size_t count) {
   Vector out(from.type(), from.physical());
-  const size_t width = PhysicalWidth(from.physical());
-  const bool varlen = from.physical() == PhysicalType::kVarlen;
-  const bool all_valid = from.validity().AllValid();
-  char* to = out.RawData();
-  if (!varlen && all_valid && selection == nullptr && from.kind() == VectorKind::kFlat) {
-    std::memcpy(to, from.RawData(), count * width);
-    return out;
-  }
-  for (size_t i = 0; i < count; ++i) {
-    const size_t position = from.Position(selection == nullptr ? i : selection[i]);
-    if (!all_valid && !from.validity().IsValid(position)) {
-      std::memset(to + i * width, 0, width);
-      out.SetNull(i);
-    } else if (varlen) {
-      const StringRef& value = from.Data<StringRef>()[position];
-      out.Data<StringRef>()[i] = value.is_inline() ? value : out.StoreString(value.view());
-    } else {
-      std::memcpy(to + i * width, from.RawData() + position * width, width);
-    }
+  if (selection == nullptr) {
+    CopyValues(from, 0, count, 0, &out);
+  } else {
+    CopyValues(Vector::Dictionary(from, std::make_shared<Selection>(selection, selection + count)),
+               0, count, 0, &out);
   }
   return out;
 }
@@ -163,7 +189,7 @@ size_t ChunkBuffer::FindEnd(const Chunk& chunk, size_t first, size_t* string_byt
   const size_t last = std::min(chunk.row_count(), first + row_count_max_ - here);
   const bool has_strings =
       std::any_of(chunk.columns().begin(), chunk.columns().end(),
-                  [](const Vector& column) { return column.physical() == PhysicalType::kVarlen; });
+                  [&](const Vector& column) { return MayHaveLongStrings(column, first, last); });
   if (!has_strings) return last;
   for (size_t row = first; row < last; ++row) {
     const size_t bytes = LongStringBytes(chunk, row);
@@ -294,17 +320,8 @@ size_t LongStringBytes(const Chunk& chunk, size_t row) {
 size_t AppendRows(const Chunk& from, size_t first, size_t rows_max, Chunk* to) {
   const size_t at = to->row_count();
   const size_t count = std::min(rows_max - at, from.row_count() - first);
-  for (size_t i = 0; i < to->column_count(); ++i) {
-    Vector& target = to->column(i);
-    const Vector& source = from.column(i);
-    if (source.kind() == VectorKind::kFlat && source.physical() != PhysicalType::kVarlen &&
-        source.validity().AllValid() && target.validity().AllValid()) {
-      const size_t width = PhysicalWidth(source.physical());
-      std::memcpy(target.RawData() + at * width, source.RawData() + first * width, count * width);
-      continue;
-    }
-    for (size_t row = 0; row < count; ++row) target.CopyFrom(at + row, source, first + row);
-  }
+  for (size_t i = 0; i < to->column_count(); ++i)
+    CopyValues(from.column(i), first, count, at, &to->column(i));
   to->SetRowCount(at + count);
   return first + count;
 }

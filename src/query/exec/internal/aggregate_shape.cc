@@ -25,10 +25,18 @@ bool IsFilterInDisguise(const AggregateNode::Call& call) {
          parts[1]->type.oid == call.arguments[0]->type.oid;
 }
 
+// A percentile whose values sort as they are, without a collation, needs them in no order.
+bool SelectsItself(const AggregateNode::Call& call) {
+  return call.function->is_ordered_set && call.function->combine != nullptr && !call.distinct &&
+         call.order_by.size() == 1 &&
+         expr::Equal(*call.order_by[0].expression, *call.arguments.back());
+}
+
 }  // namespace
 
 bool AggregateShape::CanShare(const AggregateNode& node) {
   return std::ranges::all_of(node.calls, [&node](const AggregateNode::Call& call) {
+    if (SelectsItself(call)) return true;
     const expr::AggregateFunction& function = *call.function;
     return function.combine != nullptr && !function.order_matters && !function.is_ordered_set &&
            (!call.distinct || node.grouping_sets.size() <= 1);
@@ -65,7 +73,10 @@ AggregateShape::Call AggregateShape::AddCall(const AggregateNode::Call& plan_cal
   }
   const expr::AggregateFunction& function = *plan_call.function;
   call.sort_keys.push_back({0, {}});  // The group.
-  if (function.order_matters || function.is_ordered_set) {
+  if (SelectsItself(plan_call)) {
+    call.sort_orders.push_back(
+        {plan_call.order_by[0].descending, plan_call.order_by[0].nulls_first});
+  } else if (function.order_matters || function.is_ordered_set) {
     for (const plan::SortKey& key : plan_call.order_by) {
       const uint32_t column = AddFiltered(*key.expression, filter) - call.first_argument;
       call.sort_keys.push_back({1 + column, {key.descending, key.nulls_first}});
@@ -78,7 +89,7 @@ AggregateShape::Call AggregateShape::AddCall(const AggregateNode::Call& plan_cal
     call.sorted = call.sort_keys.size() > 1;
   }
   if (function.takes_scaled && !plan_call.distinct && !call.sorted) {
-    takes_scaled[call.first_argument] = true;
+    takes_scaled[call.first_argument + call.argument_count - 1] = true;
   }
   if (filter != nullptr) call.filter = static_cast<int32_t>(Add(*filter));
   states.Add(&function);
@@ -89,7 +100,10 @@ AggregateShape::AggregateShape(const AggregateNode& node, bool is_shared)
     : group_count(node.groups.size()),
       sets(node.grouping_sets),
       grouping_calls(node.grouping_calls) {
-  for (const expr::ExprPtr& group : node.groups) Add(*group);
+  for (const expr::ExprPtr& group : node.groups) {
+    Add(*group);
+    takes_scaled.back() = true;
+  }
   for (const AggregateNode::Call& plan_call : node.calls) {
     Call call = AddCall(plan_call);
     call.physical = PhysicalOf(node, group_count + calls.size());

@@ -1,10 +1,13 @@
 #include "common/base/stack.h"
 #include "query/exec/internal/estimate/estimate.h"
 #include "query/exec/internal/file_scan.h"
+#include "query/exec/internal/leading_rows.h"
 #include "query/exec/internal/operators.h"
 #include "query/exec/internal/parallel.h"
 #include "query/exec/internal/partition_scan.h"
 #include "query/exec/internal/scan.h"
+#include "query/exec/internal/unnest.h"
+#include "query/exec/internal/window.h"
 
 namespace helios::exec {
 namespace {
@@ -17,10 +20,7 @@ const T& NodeAs(const plan::Node& node) {
 }
 
 Result<OperatorPtr> BuildJoin(QueryState& query, const plan::JoinNode& node, ParallelGroup* group) {
-  if (!node.keys.empty()) return MakeHashJoin(query, node, group);
-  HELIOS_TRY(OperatorPtr left, BuildOperator(query, *node.children[0], group));
-  HELIOS_TRY(OperatorPtr right, BuildOperator(query, *node.children[1]));
-  return MakeNestedLoop(query, node, std::move(left), std::move(right));
+  return node.keys.empty() ? MakeNestedLoop(query, node, group) : MakeHashJoin(query, node, group);
 }
 
 Result<OperatorPtr> BuildSetOperation(QueryState& query, const plan::SetOperationNode& node,
@@ -40,9 +40,25 @@ Result<OperatorPtr> BuildSetOperation(QueryState& query, const plan::SetOperatio
   return MakeSetOperation(query, node, std::move(children));
 }
 
+// The first child. A window or a sort there is spared the rows that the node would drop.
+Result<OperatorPtr> BuildChild(QueryState& query, const plan::Node& node, ParallelGroup* group) {
+  const plan::Node& child = *node.children[0];
+  const std::optional<LeadingRows> wanted = FindLeadingRows(node);
+  if (!wanted.has_value()) return BuildOperator(query, child, group);
+  const auto build = [&](ParallelGroup* of_input) -> Result<OperatorPtr> {
+    HELIOS_TRY(OperatorPtr input, BuildOperator(query, *child.children[0], of_input));
+    return MakeLeadingRowsFilter(query, *wanted, std::move(input));
+  };
+  if (child.kind == NodeKind::kWindow)
+    return MakeWindow(query, NodeAs<plan::WindowNode>(child), group, build);
+  HELIOS_TRY(OperatorPtr input, build(nullptr));
+  return MakeSort(query, NodeAs<plan::SortNode>(child), std::move(input));
+}
+
 // Nodes with one child whose operator takes just that.
 Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, ParallelGroup* group) {
-  HELIOS_TRY(OperatorPtr child, BuildOperator(query, *node.children[0], group));
+  HELIOS_TRY(OperatorPtr child, BuildChild(query, node, group));
+  if (IsUnnest(node)) return MakeUnnest(query, node, std::move(child));
   switch (node.kind) {
     case NodeKind::kFilter:
       return MakeFilter(query, NodeAs<plan::FilterNode>(node), std::move(child));
@@ -54,8 +70,7 @@ Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, Parall
       return MakeLimit(query, NodeAs<plan::LimitNode>(node), std::move(child));
     case NodeKind::kDistinctOn:
       return MakeDistinctOn(query, NodeAs<plan::DistinctOnNode>(node), std::move(child));
-    case NodeKind::kWindow:
-      return MakeWindow(query, NodeAs<plan::WindowNode>(node), std::move(child));
+
     case NodeKind::kLockRows:
       return MakeLockRows(query, NodeAs<plan::LockRowsNode>(node), std::move(child));
     case NodeKind::kInsert:
@@ -95,6 +110,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     case NodeKind::kJoin:
       return BuildJoin(query, NodeAs<plan::JoinNode>(node), group);
     case NodeKind::kApply: {
+      if (IsUnnest(node)) return BuildUnary(query, node, group);
       HELIOS_TRY(OperatorPtr left, BuildOperator(query, *node.children[0]));
       HELIOS_TRY(OperatorPtr right, BuildOperator(query, *node.children[1]));
       return MakeApply(query, NodeAs<plan::ApplyNode>(node), std::move(left), std::move(right));
@@ -105,7 +121,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
       return MakeFallback(query, NodeAs<plan::FallbackNode>(node));
     case NodeKind::kWindow:
       if (!NodeAs<plan::WindowNode>(node).presorted.empty()) return MakePresorted(query, node);
-      return BuildUnary(query, node, group);
+      return MakeWindow(query, NodeAs<plan::WindowNode>(node), group, {});
     case NodeKind::kSort:
       if (NodeAs<plan::SortNode>(node).presorted_count > 0) return MakePresorted(query, node);
       return MakeSort(query, NodeAs<plan::SortNode>(node));

@@ -20,6 +20,7 @@ class Expression {
 
   // `out` shares data with `input` or with the evaluator: valid until the next call.
   Status Evaluate(const Chunk& input, Vector* out);
+  void TakeScaled() { takes_scaled_ = true; }
   const expr::Expr& expr() const { return *expr_; }
   // Whether it makes strings, which may be longer than what they are made of.
   bool MakesStrings() const;

@@ -85,6 +85,7 @@ Status EmitGroups(QueryState& query, const AggregateShape& shape, GroupRows& gro
     Vector result(call.plan->type, call.physical, count);
     expr::AggregateCall context{query.eval, call.argument_types, call.plan->type, *groups.arena,
                                 {},         item.function,       &groups.kept[c]};
+    if (!call.sorted) context.sort_orders = call.sort_orders;
     HELIOS_TRY(RunBounded(expr::LimitsOf(query.eval), [&] {
       return item.function->finalize(context, states.data(), count, &result, 0);
     }));

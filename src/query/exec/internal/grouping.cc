@@ -1,6 +1,7 @@
 #include "query/exec/internal/grouping.h"
 
 #include <algorithm>
+#include <forward_list>
 #include <numeric>
 
 #include "common/expr/bounded.h"
@@ -23,7 +24,12 @@ Chunk WithEncodedNumbers(const Chunk& chunk) {
 }  // namespace
 
 Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, int depth)
-    : query_(query), shape_(shape), set_(set), depth_(depth), calls_(shape.calls.size()) {
+    : query_(query),
+      shape_(shape),
+      set_(set),
+      depth_(depth),
+      calls_(shape.calls.size()),
+      cells_(query.memory()) {
   std::vector<SqlType> types;
   std::vector<PhysicalType> physicals;
   for (uint32_t group : shape.sets[set]) {
@@ -75,22 +81,21 @@ std::vector<const Vector*> Grouping::GroupColumns(const Chunk& wide) const {
 // Fills found_; spills the rows that are missed.
 Status Grouping::FindGroups(const Chunk& wide) {
   const size_t count = wide.row_count();
-  const std::vector<const Vector*> columns = GroupColumns(wide);
-  const std::span<const Vector* const> keys = std::span(columns).first(key_count_);
+  std::vector<const Vector*> columns = GroupColumns(wide);
   if (depth_ < kSpillDepthMax && !table_->frozen() &&
       (table_->ShouldFreeze(query_, count) || bytes() > query_.context.operator_memory_bytes)) {
     table_->Freeze();
+    cells_.GiveUp();
   }
-  if (!table_->frozen() && key_count_ == 1 && keys[0]->entry_count() >= kRememberedEntriesMin) {
-    FindGroupsOfEntries(columns, count);
-    return Status::Ok();
-  }
-  if (!table_->frozen() && repeated_.Find(keys, count)) {
-    FindRepeatedGroups(columns);
-    return Status::Ok();
+  if (!table_->frozen() && FindGroupsQuickly(columns, count)) return Status::Ok();
+  std::forward_list<Vector> encoded;
+  for (const Vector*& column : columns) {
+    if (!IsScaled(*column)) continue;
+    EncodeNumbers(count, &encoded.emplace_front(*column));
+    column = &encoded.front();
   }
   if (hashes_.size() < count) hashes_.resize(count);
-  GroupTable::Hash(keys, count, hashes_.data());
+  GroupTable::Hash(std::span(columns).first(key_count_), count, hashes_.data());
   table_->FindOrCreate(columns, hashes_.data(), count, &found_);
   if (found_.missed.empty()) return Status::Ok();
   return SpillByHash(query_, WithEncodedNumbers(wide), hashes_.data(), found_.missed, depth_,
@@ -105,10 +110,42 @@ void Grouping::FindGroupsOf(std::span<const Vector* const> columns,
   chosen.reserve(columns.size());
   for (const Vector* column : columns) {
     pointers.push_back(&chosen.emplace_back(Vector::Dictionary(*column, rows)));
+    EncodeNumbers(rows->size(), &chosen.back());
   }
   if (hashes_.size() < rows->size()) hashes_.resize(rows->size());
   GroupTable::Hash(std::span(pointers).first(key_count_), rows->size(), hashes_.data());
   table_->FindOrCreate(pointers, hashes_.data(), rows->size(), &found_);
+}
+
+// The group of each row is groups[indexes[row]]. Those that are null are looked up, once each.
+template <typename Index>
+void Grouping::FindRememberedGroups(std::span<const Vector* const> columns,
+                                    std::span<const Index> indexes, char** groups) {
+  const auto take_known = [&] {
+    found_.rows.resize(indexes.size());
+    char** to = found_.rows.data();
+    bool are_all = true;
+    for (const Index index : indexes) {
+      char* const group = groups[index];
+      __builtin_prefetch(group);
+      are_all &= group != nullptr;
+      *to++ = group;
+    }
+    return are_all;
+  };
+  if (take_known()) return;
+  auto first_rows = std::make_shared<Selection>();
+  char is_being_looked_up = 0;
+  for (size_t row = 0; row < indexes.size(); ++row) {
+    char*& group = groups[indexes[row]];
+    if (group != nullptr) continue;
+    group = &is_being_looked_up;
+    first_rows->push_back(static_cast<SelectionIndex>(row));
+  }
+  FindGroupsOf(columns, first_rows);
+  for (size_t i = 0; i < first_rows->size(); ++i)
+    groups[indexes[(*first_rows)[i]]] = found_.rows[i];
+  take_known();
 }
 
 // Looks each entry of the key's dictionary up once, for all chunks that show it.
@@ -118,21 +155,28 @@ void Grouping::FindGroupsOfEntries(std::span<const Vector* const> columns, size_
     dictionary_ = std::move(dictionary);
     groups_of_entries_.assign(key.entry_count(), nullptr);
   }
-  const SelectionIndex* const shown = key.selection()->data();
-  auto first_rows = std::make_shared<Selection>();
-  char is_being_looked_up = 0;
-  for (size_t row = 0; row < row_count; ++row) {
-    char*& group = groups_of_entries_[shown[row]];
-    if (group != nullptr) continue;
-    group = &is_being_looked_up;
-    first_rows->push_back(static_cast<SelectionIndex>(row));
+  FindRememberedGroups(columns, std::span(*key.selection()).first(row_count),
+                       groups_of_entries_.data());
+}
+
+// Without a search for each row. False: the keys do not allow that.
+bool Grouping::FindGroupsQuickly(std::span<const Vector* const> columns, size_t row_count) {
+  const std::span<const Vector* const> keys = columns.first(key_count_);
+  if (key_count_ == 1 && keys[0]->entry_count() >= kRememberedEntriesMin) {
+    FindGroupsOfEntries(columns, row_count);
+    return true;
   }
-  FindGroupsOf(columns, first_rows);
-  for (size_t i = 0; i < first_rows->size(); ++i) {
-    groups_of_entries_[shown[(*first_rows)[i]]] = found_.rows[i];
+  double combination_count = 1;
+  for (const Vector* key : keys) combination_count *= key->is_constant() ? 1 : key->entry_count();
+  if ((combination_count < kRememberedEntriesMin || cells_.is_given_up()) &&
+      repeated_.Find(keys, row_count)) {
+    FindRepeatedGroups(columns);
+    return true;
   }
-  found_.rows.resize(row_count);
-  for (size_t row = 0; row < row_count; ++row) found_.rows[row] = groups_of_entries_[shown[row]];
+  uint32_t indexes[kVectorRowsMax];
+  if (!cells_.Find(keys, row_count, indexes)) return false;
+  FindRememberedGroups(columns, std::span<const uint32_t>(indexes, row_count), cells_.cells());
+  return true;
 }
 
 // Looks one row up for each combination of keys in repeated_.
@@ -217,7 +261,7 @@ Status Grouping::Update(size_t index, const Chunk& wide) {
   char* kept_rows[kVectorRowsMax];
   char* const* rows = found_.rows.data();
   if (kept != nullptr && !shape_.sets[set_].empty()) {
-    for (size_t i = 0; i < count; ++i) kept_rows[i] = rows[(*kept)[i]];
+    std::ranges::transform(*kept, kept_rows, [rows](SelectionIndex row) { return rows[row]; });
     rows = kept_rows;
   }
   Chunk narrow;
@@ -302,7 +346,9 @@ Status Grouping::Apply(size_t index, const std::vector<Vector>& arguments, size_
                       [&] { return item.function->update_one(context, pointers, count, state); });
   }
   uint8_t* states[kVectorRowsMax];
-  for (size_t i = 0; i < count; ++i) states[i] = table_->StatesOf(rows[i]) + item.offset;
+  const size_t offset = table_->layout().tail_offset + item.offset;
+  for (size_t i = 0, end = count; i < end; ++i)
+    states[i] = reinterpret_cast<uint8_t*>(rows[i]) + offset;
   return RunBounded(expr::LimitsOf(query_.eval),
                     [&] { return item.function->update(context, pointers, count, states); });
 }

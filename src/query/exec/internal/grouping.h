@@ -8,6 +8,7 @@
 #include "query/exec/internal/distinct_filter.h"
 #include "query/exec/internal/group_rows.h"
 #include "query/exec/internal/group_table.h"
+#include "query/exec/internal/key_cells.h"
 #include "query/exec/internal/repeated_keys.h"
 #include "query/exec/internal/sorter.h"
 
@@ -52,6 +53,10 @@ class Grouping {
   void FindGroupsOf(std::span<const Vector* const> columns,
                     const std::shared_ptr<const Selection>& rows);
   void FindRepeatedGroups(std::span<const Vector* const> columns);
+  template <typename Index>
+  void FindRememberedGroups(std::span<const Vector* const> columns, std::span<const Index> indexes,
+                            char** groups);
+  bool FindGroupsQuickly(std::span<const Vector* const> columns, size_t row_count);
   void FindGroupsOfEntries(std::span<const Vector* const> columns, size_t row_count);
   // Null: all.
   std::shared_ptr<const Selection> ChooseRows(size_t call, const Chunk& wide) const;
@@ -81,6 +86,7 @@ class Grouping {
   // Where the only key shows a dictionary: the groups of its entries, null for those not met yet.
   std::shared_ptr<const void> dictionary_;  // Held, so that no other one gets its address.
   std::vector<char*> groups_of_entries_;
+  KeyCells cells_;
 };
 
 }  // namespace helios::exec

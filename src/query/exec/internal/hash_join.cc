@@ -108,7 +108,7 @@ Status HashJoin::NextPairs(Chunk* out, bool* produced) {
       for (size_t i = 0; i < probe_.pair_count(); ++i) table_->SetMatched(probe_.right_row(i));
     }
     if (probe_.pair_count() > 0) {
-      probe_.EmitPairs(out);
+      probe_.EmitPairs(takes_scaled_, out);
       *produced = true;
     }
     return Status::Ok();

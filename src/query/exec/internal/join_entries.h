@@ -1,50 +1,45 @@
 #pragma once
 
-#include <memory>
 #include <mutex>
 #include <span>
 #include <vector>
 
-#include "common/base/arena.h"
 #include "query/exec/internal/row_store.h"
 
 namespace helios::exec {
 
-// The strings of a join's right side where it has few rows, as dictionaries with an entry for each
-// row. What is above the join then works with entries instead of a copy for each pair.
+class JoinTable;
+
+// Columns of a join's right side in the forms that scans give too: strings with few different
+// values as a dictionary, and numerics scaled. They are made when first asked for.
 //
-// Thread safety: all calls, from any thread. Lifetime: the rows outlive it.
+// Thread safety: all calls, from any thread. Lifetime: the table outlives it.
 class JoinEntries {
  public:
-  // Null: there are many rows, or none, or no strings, or the rows don't lie in one piece.
-  static std::unique_ptr<const JoinEntries> Make(const RowLayout& layout,
-                                                 std::span<const std::unique_ptr<RowStore>> parts,
-                                                 const std::vector<std::shared_ptr<Arena>>& heaps);
+  // Null: the table has too many rows, or no strings.
+  static std::unique_ptr<const JoinEntries> Make(const JoinTable& table);
 
-  size_t row_count() const { return row_count_; }
-  SelectionIndex NumberOf(const char* row) const {
-    return static_cast<SelectionIndex>(static_cast<uint32_t>(row - rows_) / layout_.width);
-  }
-  bool HasStrings(size_t column) const {
-    return layout_.columns[column].physical == PhysicalType::kVarlen;
-  }
-  // Values of a column of the layout for rows with these numbers.
-  Vector Show(size_t column, std::shared_ptr<const Selection> numbers) const;
+  // A column of the layout for these rows. False: it has no such form.
+  bool Show(size_t column, std::span<const char* const> rows, bool takes_scaled, Vector* out) const;
 
  private:
+  // Either list is by the number of a row, which lies in its tail.
   struct Column {
     std::once_flag once;
-    Vector values;  // By row number.
+    Vector entries;
+    uint32_t entry_count = 0;
+    Selection codes;
+    int32_t scale = 0;
+    std::vector<int64_t> coefficients;
   };
 
-  JoinEntries(const RowLayout& layout, const RowStore::Block& block,
-              const std::vector<std::shared_ptr<Arena>>& heaps);
+  explicit JoinEntries(const JoinTable& table);
+  void ListCodes(size_t column) const;
+  void ListCoefficients(size_t column) const;
 
-  const RowLayout& layout_;
-  const std::vector<std::shared_ptr<Arena>>& heaps_;
-  const char* const rows_;
-  const size_t row_count_;
-  mutable std::vector<Column> columns_;  // By column of the layout, made when first asked for.
+  const JoinTable& table_;
+  mutable std::once_flag numbered_;
+  mutable std::vector<Column> columns_;
 };
 
 }  // namespace helios::exec

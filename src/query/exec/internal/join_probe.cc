@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/types/compare.h"
+#include "common/types/numeric/scaled.h"
 #include "common/types/selection.h"
 
 namespace helios::exec {
@@ -50,7 +51,7 @@ JoinRows::JoinRows(const plan::JoinNode& node)
     types.push_back(right.types[c]);
     physicals.push_back(PhysicalOf(right, c));
   }
-  layout = std::make_shared<RowLayout>(types, physicals, 16, 1);
+  layout = std::make_shared<RowLayout>(types, physicals, 16, 8);
 }
 
 JoinProbe::JoinProbe(QueryState& query, const JoinRows& shape)
@@ -92,7 +93,12 @@ void JoinProbe::StartByRank(const NumberBits& numbers) {
   active_count_ = numbers.Select(keys_.column(0), rows_.row_count(), active_.data());
   uint32_t ranks[kVectorRowsMax];
   numbers.Rank(keys_.column(0), active_.data(), active_count_, ranks);
-  for (size_t i = 0; i < active_count_; ++i) current_[active_[i]] = table_->FindRank(ranks[i]);
+  const char** __restrict const current = current_.data();
+  const uint64_t* const first_rows = table_->rows_by_rank();
+  const uint32_t* rank = ranks;
+  for (const SelectionIndex row : std::span(active_).first(active_count_)) {
+    current[row] = reinterpret_cast<const char*>(first_rows[*rank++]);
+  }
 }
 
 void JoinProbe::StartByHash() {
@@ -169,28 +175,24 @@ Vector JoinProbe::GatherRight(const JoinTable& table, size_t right_column, const
   return out;
 }
 
-void JoinProbe::ShowPairs(const std::vector<bool>& is_wanted, Chunk* out) const {
+void JoinProbe::ShowPairs(const std::vector<bool>& is_wanted, bool takes_scaled, Chunk* out) const {
   *out = rows_;
   // Otherwise each row has one match, and the pairs are in the order of the rows.
   if (!table_->is_unique() || pair_count_ < rows_.row_count()) {
     out->Slice(std::make_shared<Selection>(left_rows_.begin(), left_rows_.begin() + pair_count_));
   }
-  const JoinEntries* const entries = table_->entries();
-  std::shared_ptr<const Selection> numbers;
   // Entries are made once for all rows: it pays when there are as many pairs.
-  if (entries != nullptr && all_pair_count_ >= entries->row_count()) {
-    auto of_pairs = std::make_shared<Selection>(pair_count_);
-    for (size_t i = 0; i < pair_count_; ++i) {
-      (*of_pairs)[i] = entries->NumberOf(right_rows_[i]);
-    }
-    numbers = std::move(of_pairs);
-  }
+  const JoinEntries* const entries =
+      all_pair_count_ >= std::max(table_->row_count(), kVectorRowsMax / 8) ? table_->entries()
+                                                                           : nullptr;
   for (size_t c = 0; c < shape_.right_width; ++c) {
     if (!is_wanted[shape_.left_width + c]) {
       out->AddColumn(shape_.nulls[shape_.left_width + c]);
-    } else if (numbers != nullptr && entries->HasStrings(shape_.right_map[c])) {
-      out->AddColumn(entries->Show(shape_.right_map[c], numbers));
-      out->columns().back().SetType(shape_.join.children[1]->types[c]);
+    } else if (Vector shown; entries != nullptr &&
+                             entries->Show(shape_.right_map[c], {right_rows_.data(), pair_count_},
+                                           takes_scaled, &shown)) {
+      if (!IsScaled(shown)) shown.SetType(shape_.join.children[1]->types[c]);
+      out->AddColumn(std::move(shown));
     } else {
       out->AddColumn(GatherRight(*table_, c, right_rows_.data(), pair_count_));
     }
@@ -201,7 +203,7 @@ void JoinProbe::ShowPairs(const std::vector<bool>& is_wanted, Chunk* out) const 
 Status JoinProbe::ApplyCondition(uint64_t* removed) {
   if (!condition_ || pair_count_ == 0) return Status::Ok();
   Chunk pairs;
-  ShowPairs(shape_.is_in_condition, &pairs);
+  ShowPairs(shape_.is_in_condition, /*takes_scaled=*/true, &pairs);
   Selection passed;
   HELIOS_TRY(condition_->Select(pairs, &passed));
   *removed += pair_count_ - passed.size();

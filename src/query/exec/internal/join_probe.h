@@ -62,7 +62,9 @@ class JoinProbe {
   const Chunk& rows() const { return rows_; }
   std::vector<uint8_t>& found() { return found_; }
   // The pairs that were found last, as rows of left and right columns.
-  void EmitPairs(Chunk* out) const { ShowPairs(shape_.is_in_output, out); }
+  void EmitPairs(bool takes_scaled, Chunk* out) const {
+    ShowPairs(shape_.is_in_output, takes_scaled, out);
+  }
   // Values of one right column. `rows` are of `table`.
   Vector GatherRight(const JoinTable& table, size_t right_column, const char* const* rows,
                      size_t count) const;
@@ -70,7 +72,7 @@ class JoinProbe {
  private:
   void StartByRank(const NumberBits& numbers);
   void StartByHash();
-  void ShowPairs(const std::vector<bool>& is_wanted, Chunk* out) const;
+  void ShowPairs(const std::vector<bool>& is_wanted, bool takes_scaled, Chunk* out) const;
   void CollectMatches();
   Status ApplyCondition(uint64_t* removed);
   Status MarkByKey();

@@ -119,7 +119,7 @@ Status JoinTable::Allocate() {
   for (const auto& part : parts_) {
     heaps_.insert(heaps_.end(), part->heaps().begin(), part->heaps().end());
   }
-  entries_ = JoinEntries::Make(*layout_, parts_, heaps_);
+  entries_ = JoinEntries::Make(*this);
   return Status::Ok();
 }
 

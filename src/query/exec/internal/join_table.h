@@ -23,7 +23,7 @@ namespace helios::exec {
 // its own, by its rank in `numbers`, and no key has to be compared.
 //
 // Row: next row (8 bytes), hash (8 bytes), keys, other columns; the tail's first byte says
-// "matched".
+// "matched", and its last four are for JoinEntries.
 //
 // Thread safety: each thread appends to its own part. After Allocate, Insert may run for several
 // parts at the same time. Any thread may read a finished table, and call SetMatched.
@@ -49,8 +49,8 @@ class JoinTable {
   size_t key_count() const { return key_count_; }
   // Null: the keys are hashed. Requires: Allocate.
   const NumberBits* numbers() const { return numbers_.get(); }
-  // The first row with the number of this rank.
-  const char* FindRank(uint32_t rank) const { return reinterpret_cast<const char*>(slots_[rank]); }
+  // For each rank, the address of the first row with its number.
+  const uint64_t* rows_by_rank() const { return slots_.data(); }
   // Whether it is known that no two rows have the same key.
   bool is_unique() const { return is_unique_; }
   // The first row that may match a hash, or null. Requires: the keys are hashed.

@@ -1,26 +1,55 @@
 #include <algorithm>
+#include <mutex>
 #include <optional>
 
 #include "common/base/error_reasons.h"
 #include "query/exec/internal/operators.h"
+#include "query/exec/internal/parallel.h"
+#include "query/exec/internal/range_index.h"
 
 namespace helios::exec {
 namespace {
 
+// Fewer rows on one side are not worth an index.
+constexpr size_t kIndexedRowsMin = 8;
+constexpr size_t kSearchingRowsMin = 128;
+
+// Copies of the join share it. The first one to open reads it.
+struct RightSide : SharedState {
+  void Reset() override {
+    rows.reset();
+    index.reset();
+    indexed.emplace();
+  }
+
+  OperatorPtr input;
+  std::unique_ptr<ChunkBuffer> rows;
+  std::optional<std::once_flag> indexed{std::in_place};
+  std::unique_ptr<const RangeIndex> index;
+};
+
 // A join without equalities. The right side is kept; each step pairs either one left row with a
 // right chunk or one right row with the left chunk, whichever makes the larger batches, and
-// evaluates the condition over the batch.
+// evaluates the condition over the batch. With two inequalities, a RangeIndex chooses the pairs.
 class NestedLoop : public Operator {
  public:
-  NestedLoop(QueryState& query, const plan::JoinNode& node, OperatorPtr left, OperatorPtr right)
+  NestedLoop(QueryState& query, const plan::JoinNode& node, OperatorPtr left,
+             std::shared_ptr<RightSide> right, ParallelGroup* group)
       : Operator(query, node),
         join_(node),
         left_(std::move(left)),
         right_(std::move(right)),
+        group_(group),
+        bounds_(FindInequalities(node)),
         left_width_(node.children[0]->types.size()),
         right_width_(node.children[1]->types.size()) {
     if (node.condition != nullptr) condition_.emplace(*node.condition, query.eval);
+    if (!bounds_.has_value()) return;
+    for (const Inequality& bound : *bounds_)
+      left_bounds_.Add(*bound.left, query.eval, /*takes_scaled=*/true);
   }
+
+  void TakeScaled() override { left_->TakeScaled(); }
   uint64_t input_place() const override { return left_done_ ? kLastPlace : left_->input_place(); }
 
  protected:
@@ -30,17 +59,10 @@ class NestedLoop : public Operator {
     input_ = Chunk();
     in_chunk_ = false;
     left_done_ = false;
-    rows_ = std::make_unique<ChunkBuffer>(query_.memory(), query_.context.spill,
-                                          query_.context.operator_memory_bytes);
-    HELIOS_TRY(right_->Open());
-    Chunk rows;
-    while (true) {
-      HELIOS_TRY(right_->Next(&rows));
-      if (rows.row_count() == 0) break;
-      HELIOS_TRY(rows_->Append(rows));
-    }
-    stats().memory_bytes = std::max(stats().memory_bytes, rows_->memory_bytes());
-    stats().spilled_bytes += rows_->spilled_bytes();
+    left_count_ = 0;
+    if (group_ == nullptr) right_->Reset();
+    if (right_->rows == nullptr) HELIOS_TRY(ReadRight());
+    rows_ = right_->rows.get();
     right_matched_.clear();
     if (join_.join_type == JoinType::kRight || join_.join_type == JoinType::kFull) {
       right_matched_.assign(rows_->row_count(), false);
@@ -62,7 +84,7 @@ class NestedLoop : public Operator {
         }
         StartChunk();
       }
-      HELIOS_TRY(bool paired, NextBatch(out));
+      HELIOS_TRY(bool paired, is_searching_ ? NextFound(out) : NextBatch(out));
       if (paired) {
         if (out->row_count() > 0) return Status::Ok();
         continue;
@@ -74,6 +96,74 @@ class NestedLoop : public Operator {
   }
 
  private:
+  Status ReadRight() {
+    right_->rows = std::make_unique<ChunkBuffer>(query_.memory(), query_.context.spill,
+                                                 query_.context.operator_memory_bytes);
+    HELIOS_TRY(right_->input->Open());
+    for (Chunk rows;;) {
+      HELIOS_TRY(right_->input->Next(&rows));
+      if (rows.row_count() == 0) break;
+      HELIOS_TRY(right_->rows->Append(rows));
+    }
+    stats().memory_bytes = std::max(stats().memory_bytes, right_->rows->memory_bytes());
+    stats().spilled_bytes += right_->rows->spilled_bytes();
+    // A spill file has one reader.
+    if (group_ != nullptr && right_->rows->spilled_bytes() > 0) group_->first_only = true;
+    return Status::Ok();
+  }
+
+  // False: the left chunk meets all right rows. A bound may fail where the condition would not get
+  // to it.
+  bool StartSearches() {
+    left_count_ += input_.row_count();
+    if (!bounds_.has_value() || rows_->row_count() < kIndexedRowsMin ||
+        left_count_ < kSearchingRowsMin)
+      return false;
+    std::call_once(*right_->indexed, [this] {
+      right_->index = RangeIndex::Make(query_, *join_.children[1], *bounds_, *rows_);
+    });
+    Chunk values;
+    if (right_->index == nullptr || !left_bounds_.Evaluate(input_, &values).ok()) return false;
+    searches_ = right_->index->Start(*bounds_, values);
+    return true;
+  }
+
+  // As NextBatch, of the pairs that the index finds.
+  Result<bool> NextFound(Chunk* out) {
+    HELIOS_TRY(query_.CheckCanceled());
+    const RangeIndex& index = *right_->index;
+    if (!GivesPairs())
+      std::erase_if(searches_,
+                    [this](const RangeIndex::Search& one) { return found_[one.row] != 0; });
+    SelectionIndex left_rows[kVectorRowsMax];
+    const char* right_rows[kVectorRowsMax];
+    uint32_t numbers[kVectorRowsMax];
+    size_t count = 0;
+    while (!searches_.empty() &&
+           count + searches_.size() <= std::max(query_.vector_rows, input_.row_count())) {
+      auto kept = searches_.begin();
+      for (RangeIndex::Search search : searches_) {
+        const RangeIndex::Entry* const entry = index.Next(&search);
+        if (entry == nullptr) continue;
+        left_rows[count] = search.row;
+        right_rows[count] = entry->row;
+        numbers[count++] = entry->number;
+        *kept++ = search;
+      }
+      searches_.erase(kept, searches_.end());
+    }
+    if (count == 0) return false;
+    Chunk pairs = input_;
+    pairs.Slice(std::make_shared<Selection>(left_rows, left_rows + count));
+    for (size_t c = 0; c < right_width_; ++c)
+      pairs.AddColumn(
+          GatherColumn(index.store().layout(), c, right_rows, count, index.store().heaps()));
+    HELIOS_TRY(Judge(
+        &pairs, [&](size_t i) { return left_rows[i]; }, [&](size_t i) { return numbers[i]; }));
+    if (GivesPairs()) *out = std::move(pairs);
+    return true;
+  }
+
   bool GivesPairs() const {
     switch (join_.join_type) {
       case JoinType::kSemi:
@@ -87,6 +177,7 @@ class NestedLoop : public Operator {
 
   void StartChunk() {
     in_chunk_ = true;
+    is_searching_ = StartSearches();
     found_.assign(input_.row_count(), 0);
     unknown_.assign(input_.row_count(), 0);
     by_right_row_ = rows_->row_count() <= input_.row_count();
@@ -139,14 +230,17 @@ class NestedLoop : public Operator {
       pairs.AddColumn(by_right_row_ ? ConstantOf(column, right_row_) : column);
     }
     pairs.SetRowCount(by_right_row_ ? input_.row_count() : right_chunk_.row_count());
-    HELIOS_TRY(Judge(&pairs));
+    HELIOS_TRY(Judge(
+        &pairs, [this](size_t i) { return by_right_row_ ? i : left_row_; },
+        [this](size_t i) { return right_base_ + (by_right_row_ ? right_row_ : i); }));
     if (by_right_row_) ++right_row_;
     if (GivesPairs()) *out = std::move(pairs);
     return true;
   }
 
   // Keeps the pairs for which the condition holds and notes who was matched.
-  Status Judge(Chunk* pairs) {
+  template <typename LeftOf, typename RightOf>
+  Status Judge(Chunk* pairs, const LeftOf& left_of, const RightOf& right_of) {
     auto passed = std::make_shared<Selection>();
     const size_t count = pairs->row_count();
     if (!condition_) {
@@ -156,7 +250,7 @@ class NestedLoop : public Operator {
       HELIOS_TRY(condition_->Evaluate(*pairs, &result));
       for (size_t i = 0; i < count; ++i) {
         if (result.IsNull(i)) {
-          unknown_[by_right_row_ ? i : left_row_] = 1;
+          unknown_[left_of(i)] = 1;
         } else if (result.At<uint8_t>(i) != 0) {
           passed->push_back(static_cast<SelectionIndex>(i));
         }
@@ -166,14 +260,14 @@ class NestedLoop : public Operator {
       stats().removed_rows += count - passed->size();
     }
     for (SelectionIndex i : *passed) {
-      uint8_t& found = found_[by_right_row_ ? i : left_row_];
+      uint8_t& found = found_[left_of(i)];
       if (join_.join_type == JoinType::kSingle && found != 0) {
         return Error(ErrorCode::kCardinalityViolation, ErrorReason::kSubqueryHasSeveralRows)
             .Message("more than one row returned by a subquery used as an expression");
       }
       found = 1;
       if (!right_matched_.empty()) {
-        right_matched_[right_base_ + (by_right_row_ ? right_row_ : i)] = true;
+        right_matched_[right_of(i)] = true;
       }
     }
     if (passed->size() < count) pairs->Slice(std::move(passed));
@@ -240,11 +334,18 @@ class NestedLoop : public Operator {
   }
 
   const plan::JoinNode& join_;
-  OperatorPtr left_, right_;
+  OperatorPtr left_;
+  const std::shared_ptr<RightSide> right_;
+  ParallelGroup* const group_;  // Null: the right side is not shared.
+  const std::optional<Inequalities> bounds_;
+  Expressions left_bounds_;
+  size_t left_count_ = 0;
+  bool is_searching_ = false;
+  std::vector<RangeIndex::Search> searches_;
   std::optional<expr::Evaluator> condition_;
   const size_t left_width_, right_width_;
-  std::unique_ptr<ChunkBuffer> rows_;  // The right side.
-  std::vector<bool> right_matched_;    // RIGHT, FULL: by position in rows_.
+  ChunkBuffer* rows_ = nullptr;      // The right side.
+  std::vector<bool> right_matched_;  // RIGHT, FULL: by position in rows_.
   Chunk input_;
   bool in_chunk_ = false;
   bool left_done_ = false;
@@ -259,11 +360,16 @@ class NestedLoop : public Operator {
 
 }  // namespace
 
-OperatorPtr MakeNestedLoop(QueryState& query, const plan::JoinNode& node, OperatorPtr left,
-                           OperatorPtr right) {
+Result<OperatorPtr> MakeNestedLoop(QueryState& query, const plan::JoinNode& node,
+                                   ParallelGroup* group) {
   // Left rows come a chunk at a time.
   if (node.keeps_order) query.has_lost_order = true;
-  return std::make_unique<NestedLoop>(query, node, std::move(left), std::move(right));
+  HELIOS_TRY(OperatorPtr left, BuildOperator(query, *node.children[0], group));
+  auto right = group != nullptr ? group->Share<RightSide>(node) : std::make_shared<RightSide>();
+  if (right->input == nullptr) {
+    HELIOS_TRY(right->input, BuildOperator(query, *node.children[1]));
+  }
+  return std::make_unique<NestedLoop>(query, node, std::move(left), std::move(right), group);
 }
 
 }  // namespace helios::exec

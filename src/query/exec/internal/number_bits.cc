@@ -108,6 +108,13 @@ size_t NumberBits::Select(const Vector& values, size_t row_count, SelectionIndex
 void NumberBits::Rank(const Vector& values, const SelectionIndex* rows, size_t row_count,
                       uint32_t* ranks) const {
   WithNumbers(values, [&](const auto number_of) {
+    if (count_ == beyond_) {  // No number is missing.
+      std::transform(rows, rows + row_count, ranks,
+                     [number_of, least = least_](SelectionIndex row) {
+                       return static_cast<uint32_t>(number_of(row) - least);
+                     });
+      return;
+    }
     for (size_t i = 0; i < row_count; ++i) ranks[i] = CountBelow(PlaceOf(number_of(rows[i])));
   });
 }

@@ -25,8 +25,8 @@ Result<OperatorPtr> MakeAggregate(QueryState& query, const plan::AggregateNode& 
                                   ParallelGroup* group);
 Result<OperatorPtr> MakeSort(QueryState& query, const plan::SortNode& node);
 OperatorPtr MakeWindow(QueryState& query, const plan::WindowNode& node, OperatorPtr child);
-OperatorPtr MakeNestedLoop(QueryState& query, const plan::JoinNode& node, OperatorPtr left,
-                           OperatorPtr right);
+Result<OperatorPtr> MakeNestedLoop(QueryState& query, const plan::JoinNode& node,
+                                   ParallelGroup* group);
 // Builds its children itself: scans below the left one ask for the keys of the right one.
 Result<OperatorPtr> MakeHashJoin(QueryState& query, const plan::JoinNode& node,
                                  ParallelGroup* group);

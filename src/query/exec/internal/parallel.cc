@@ -4,6 +4,7 @@
 
 #include "common/expr/any_thread.h"
 #include "query/exec/internal/exchange/group_run.h"
+#include "query/exec/internal/unnest.h"
 #include "query/exec/worker_pool.h"
 #include "query/sql/plan/file_scan_node.h"
 #include "query/sql/plan/partition_scan_node.h"
@@ -19,6 +20,13 @@ bool HasOnlySafeExpressions(const plan::Node& node) {
     safe = safe && expr::IsForAnyThread(expression);
   });
   return safe;
+}
+
+bool HasSeparatePartitions(const plan::WindowNode& window) {
+  return !window.partition_by.empty() && window.presorted.empty() &&
+         std::ranges::all_of(window.calls, [](const auto& call) {
+           return call.aggregate == nullptr || call.aggregate->oid < kFirstUserOid;
+         });
 }
 
 bool IsUnionAll(const plan::Node& node) {
@@ -77,8 +85,10 @@ bool IsParallelSafe(const plan::Node& node) {
       // These two have threads of their own for their left side.
       const bool filters_right = join.join_type == plan::JoinType::kRightSemi ||
                                  join.join_type == plan::JoinType::kRightAnti;
-      return !join.keys.empty() && !filters_right && HasOnlySafeExpressions(node) &&
-             IsParallelSafe(*node.children[0]);
+      const bool keeps_right =
+          join.join_type == plan::JoinType::kRight || join.join_type == plan::JoinType::kFull;
+      return !(join.keys.empty() && keeps_right) && !filters_right &&
+             HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
     }
     case plan::NodeKind::kAggregate: {
       const auto& aggregate = static_cast<const plan::AggregateNode&>(node);
@@ -86,6 +96,12 @@ bool IsParallelSafe(const plan::Node& node) {
       return !aggregate.groups.empty() && std::ranges::all_of(aggregate.calls, is_built_in) &&
              HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
     }
+    case plan::NodeKind::kProjectSet:
+    case plan::NodeKind::kApply:
+      return IsUnnest(node) && IsParallelSafe(*node.children[0]);
+    case plan::NodeKind::kWindow:
+      return HasSeparatePartitions(static_cast<const plan::WindowNode&>(node)) &&
+             HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
     case plan::NodeKind::kGather: {
       if (dynamic_cast<const RunExchangeNode*>(&node) != nullptr) return true;
       const plan::ExchangeNode* const exchange = plan::AsExchange(node);

@@ -5,8 +5,6 @@
 
 #include "common/base/codec.h"
 #include "common/types/reg_type.h"
-#include "query/exec/internal/multikey_sort.h"
-#include "query/exec/internal/parallel_sort.h"
 
 namespace helios::exec {
 namespace {
@@ -83,7 +81,7 @@ void AddFixedPrefixes(const Vector& from, SortOrder order, size_t width, size_t 
 
 }  // namespace
 
-// A sorted piece: in memory, or chunks of a spill file of which one is loaded.
+// A sorted piece: chunks of a spill file of which one is loaded.
 struct Sorter::Run {
   std::unique_ptr<RowStore> store;
   std::vector<Entry> entries;
@@ -115,6 +113,7 @@ Sorter::Sorter(QueryState& query, std::span<const SqlType> types,
     prefix_bytes += 1 + width;
     exact_ &= width > 0 && prefix_bytes <= 16;
   }
+  sort_keys_ = std::move(keys);
   store_ = std::make_unique<RowStore>(layout_, query.memory());
 }
 
@@ -223,13 +222,13 @@ int Sorter::CompareRows(const char* a, const char* b) const {
 Status Sorter::Add(const Chunk& rows) {
   const size_t count = rows.row_count();
   row_count_ += count;
-  HELIOS_TRY(MakePrefixes(rows));
   if (has_cutoff_) {
+    HELIOS_TRY(MakePrefixes(rows));
     HELIOS_TRY(AddBelowCutoff(rows));
   } else {
     char* to[kVectorRowsMax];
     store_->Append(ColumnPointers(rows), nullptr, count, to);
-    for (size_t i = 0; i < count; ++i) entries_.push_back(EntryOf(i, to[i]));
+    for (size_t i = 0; i < count; ++i) entries_.push_back({0, to[i]});
   }
   const bool has_surplus = store_->row_count() > 2 * keep_ + kSurplusRowsMax ||
                            (store_->row_count() > 2 * keep_ && store_->bytes() > kSurplusBytesMax);
@@ -263,7 +262,7 @@ size_t Sorter::RowBytes(const char* row) const {
 }
 
 // The entries and what sorting them takes beside them.
-size_t Sorter::EntryBytes() const { return entries_.capacity() * sizeof(Entry) * 2; }
+size_t Sorter::EntryBytes() const { return entries_.capacity() * sizeof(SortItem) * 2; }
 
 // Top-N: of the rows only those that come before the worst of the best so far.
 Status Sorter::AddBelowCutoff(const Chunk& rows) {
@@ -282,7 +281,7 @@ Status Sorter::AddBelowCutoff(const Chunk& rows) {
   store_->Append(ColumnPointers(rows), selection, count, to);
   for (size_t i = 0; i < count; ++i) {
     const Entry entry = EntryOf(selection[i], to[i]);
-    if (Less(entry, cutoff_)) entries_.push_back(entry);
+    if (Less(entry, cutoff_)) entries_.push_back({0, to[i]});
   }
   return Status::Ok();
 }
@@ -313,41 +312,19 @@ Status Sorter::Cut() {
   }
   store_ = std::move(kept);
   has_cutoff_ = entries_.size() == keep_;
-  if (has_cutoff_) cutoff_ = entries_.back();
+  if (!has_cutoff_) return Status::Ok();
+  HELIOS_TRY(
+      MakePrefixes(Gather({&entries_.back().row, 1}, layout_->columns.size(), store_->heaps())));
+  cutoff_ = EntryOf(0, entries_.back().row);
   return Status::Ok();
 }
 
-void Sorter::SortSlice(std::span<Entry> entries) const {
-  std::ranges::stable_sort(entries, [](const Entry& a, const Entry& b) {
-    return a.high != b.high ? a.high < b.high : a.low < b.low;
-  });
-  if (exact_) return;
-  const auto compare = [this](size_t key, const Entry& a, const Entry& b) {
-    return CompareKey(keys_[key], a.row, b.row);
-  };
-  MultikeySort<Entry, decltype(compare)> ties(keys_.size(), compare);
-  for (auto first = entries.begin(); first != entries.end();) {
-    const auto end = std::find_if(first, entries.end(), [&first](const Entry& entry) {
-      return entry.high != first->high || entry.low != first->low;
-    });
-    ties.Sort({first, end});
-    first = end;
-  }
-}
-
 void Sorter::SortEntries() {
-  const auto less = [this](const Entry& a, const Entry& b) { return Less(a, b); };
-  if (!std::is_sorted(entries_.begin(), entries_.end(), less)) {
-    WorkerPool* const workers = query_.context.workers;
-    const bool is_worth_help = workers != nullptr && workers->worker_count() > 1 &&
-                               entries_.size() >= query_.context.parallel_rows_min;
-    if (is_worth_help) {
-      ParallelStableSort(*workers, &entries_, less,
-                         [this](std::span<Entry> slice) { SortSlice(slice); });
-    } else {
-      SortSlice(entries_);
-    }
-  }
+  WorkerPool* const workers = query_.context.workers;
+  const bool is_worth_help =
+      workers != nullptr && workers->worker_count() > 1 &&
+      static_cast<double>(entries_.size()) >= query_.context.parallel_rows_min;
+  SortRows(*layout_, sort_keys_, entries_, is_worth_help ? workers : nullptr);
   if (keep_ > 0 && entries_.size() > keep_) entries_.resize(keep_);
 }
 
@@ -378,7 +355,7 @@ Status Sorter::SpillRun() {
     HELIOS_TRY(AppendToRun(Gather(rows, layout_->columns.size(), store_->heaps()), run.get()));
   }
   runs_.push_back(std::move(run));
-  entries_ = std::vector<Entry>();
+  entries_ = std::vector<SortItem>();
   entries_reservation_.ReleaseAll();
   store_ = std::make_unique<RowStore>(layout_, query_.memory());
   has_cutoff_ = false;
@@ -424,25 +401,13 @@ Status Sorter::MergeLast(size_t first) {
   return Status::Ok();
 }
 
-void Sorter::AddRun() {
-  auto run = std::make_unique<Run>();
-  run->entries = std::move(entries_);
-  run->store = std::move(store_);
-  runs_.push_back(std::move(run));
-}
-
 Status Sorter::Finish() {
-  if (!entries_.empty()) {
-    // Merging needs memory of its own.
-    if (!runs_.empty() && query_.memory()->WouldExceed(kMergeBytesMax)) {
-      HELIOS_TRY(SpillRun());
-    } else {
-      SortEntries();
-      // What sorting took beside them is free again.
-      HELIOS_TRY(entries_reservation_.Resize(entries_.capacity() * sizeof(Entry)));
-      AddRun();
-    }
+  if (runs_.empty()) {
+    SortEntries();
+    // What sorting took beside them is free again.
+    return entries_reservation_.Resize(entries_.capacity() * sizeof(SortItem));
   }
+  HELIOS_TRY(SpillRun());
   while (runs_.size() > 1 && runs_.size() > MergeWidth()) {
     HELIOS_TRY(MergeLast(runs_.size() - MergeWidth()));
   }
@@ -450,7 +415,7 @@ Status Sorter::Finish() {
 }
 
 Result<bool> Sorter::LoadChunk(Run* run) {
-  if (run->file == nullptr || run->next_extent == run->extents.size()) return false;
+  if (run->next_extent == run->extents.size()) return false;
   const Run::Extent& extent = run->extents[run->next_extent++];
   HELIOS_TRY(run->file->Read(extent.offset, extent.bytes, &bytes_));
   Chunk chunk;
@@ -492,17 +457,6 @@ Status Sorter::PopMerged(size_t rows_max, size_t bytes_max, size_t column_count,
   rows.reserve(rows_max);
   std::vector<Run*> seen = heap_;
   size_t bytes = 0;
-  if (heap_.size() == 1 && heap_[0]->file == nullptr) {
-    Run* run = heap_[0];
-    const size_t end = std::min(run->next + rows_max, run->entries.size());
-    for (; run->next < end && bytes < bytes_max; ++run->next) {
-      __builtin_prefetch(run->entries[std::min(run->next + kPrefetchedRows, end - 1)].row);
-      rows.push_back(run->entries[run->next].row);
-      bytes += RowBytes(rows.back());
-    }
-    if (run->next == run->entries.size()) heap_.clear();
-    rows_max = rows.size();
-  }
   while (rows.size() < rows_max && bytes < bytes_max && !heap_.empty()) {
     std::pop_heap(heap_.begin(), heap_.end(), after);
     Run* run = heap_.back();
@@ -529,8 +483,28 @@ Status Sorter::PopMerged(size_t rows_max, size_t bytes_max, size_t column_count,
   return Status::Ok();
 }
 
+Chunk Sorter::TakeSorted(size_t rows_max, size_t column_count) {
+  const char* rows[kVectorRowsMax];
+  const size_t end = std::min<size_t>(given_ + rows_max, entries_.size());
+  const bool has_long = store_->heap().allocated_bytes() > kGivenChunkBytes;
+  size_t count = 0;
+  for (size_t bytes = 0, next = given_; next < end && bytes < kGivenChunkBytes; ++next) {
+    const char* const ahead = entries_[std::min(next + kPrefetchedRows, end - 1)].row;
+    __builtin_prefetch(ahead);
+    __builtin_prefetch(ahead + layout_->null_offset);
+    rows[count++] = entries_[next].row;
+    bytes += has_long ? RowBytes(entries_[next].row) : layout_->width;
+  }
+  given_ += count;
+  return count == 0 ? Chunk() : Gather({rows, count}, column_count, store_->heaps());
+}
+
 Status Sorter::Next(size_t column_count, size_t rows_max, Chunk* out) {
   *out = Chunk();
+  if (runs_.empty()) {
+    *out = TakeSorted(rows_max, column_count);
+    return Status::Ok();
+  }
   if (!merging_) {
     merging_ = true;
     HELIOS_TRY(StartMerge(runs_));

@@ -9,6 +9,7 @@
 #include "common/types/codec/key_codec.h"
 #include "common/types/compare.h"
 #include "query/exec/internal/operator.h"
+#include "query/exec/internal/row_sort.h"
 #include "query/exec/internal/row_store.h"
 
 namespace helios::exec {
@@ -16,17 +17,15 @@ namespace helios::exec {
 // Sorts rows. Rows with equal keys keep the order in which they came, so the same input gives the
 // same answer however much memory there is.
 //
-// Each row gets a prefix of its keys, 16 bytes that compare with memcmp. Most comparisons end
-// there; rows with one prefix are sorted key by key. When memory is short, sorted runs go to spill
-// files. They are merged while they are read.
+// When memory is short, sorted runs go to spill files. They are merged while they are read. For
+// that, and to drop rows behind the first ones, rows get a prefix of their keys that compares as
+// bytes.
 //
 // Thread safety: none.
 class Sorter {
  public:
-  struct Key {
-    uint32_t column = 0;  // Of the rows.
-    SortOrder order;
-  };
+  using Key = SortColumn;
+
   Sorter(QueryState& query, std::span<const SqlType> types, std::span<const PhysicalType> physicals,
          std::vector<Key> keys);
   ~Sorter();
@@ -82,9 +81,9 @@ class Sorter {
   size_t RowBytes(const char* row) const;
   // Whether the rows at hand have outgrown their share of memory.
   bool IsFull() const;
-  void SortSlice(std::span<Entry> entries) const;
+
   void SortEntries();
-  void AddRun();
+  Chunk TakeSorted(size_t rows_max, size_t column_count);
   Status SpillRun();
   size_t MergeWidth() const;
   Status MergeRuns(size_t width);
@@ -100,11 +99,12 @@ class Sorter {
 
   QueryState& query_;
   std::shared_ptr<const RowLayout> layout_;
+  std::vector<Key> sort_keys_;
   std::vector<KeyInfo> keys_;
   bool exact_ = false;  // Every key fits whole into the prefix.
   uint64_t keep_ = 0;
   std::unique_ptr<RowStore> store_;
-  std::vector<Entry> entries_;
+  std::vector<SortItem> entries_;
   MemoryReservation entries_reservation_;
   bool has_cutoff_ = false;
   Entry cutoff_{};

@@ -167,6 +167,10 @@ class Project : public UnaryOperator {
     });
   }
 
+  void TakeScaled() override {
+    for (size_t i = 0; i < expressions_.size(); ++i) expressions_[i].TakeScaled();
+  }
+
  protected:
   Status DoOpen() override {
     input_ = Chunk();

@@ -1,22 +1,47 @@
 #include "query/exec/internal/window.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "common/types/compare.h"
 #include "query/exec/internal/filtered_argument.h"
+#include "query/exec/internal/row_buckets.h"
 
 namespace helios::exec {
+
+namespace {
+
+bool NeedsPeers(const plan::WindowNode::Call& call) {
+  using enum expr::WindowFunctionKind;
+  const expr::WindowFunctionKind kind = call.window != nullptr ? call.window->kind : kFirstValue;
+  if (kind == kRowNumber || kind == kLag || kind == kLead || kind == kNtile) return false;
+  if (kind != kFirstValue && kind != kLastValue && kind != kNthValue) return true;
+  return call.frame.mode != plan::WindowFrame::Mode::kRows ||
+         call.frame.exclude != plan::WindowFrame::Exclude::kNone;
+}
+
+}  // namespace
 
 WindowShape::WindowShape(const plan::WindowNode& node) {
   const plan::Node& child = *node.children[0];
   types = child.types;
   physicals = PhysicalsOf(child);
   child_width = static_cast<uint32_t>(types.size());
+  stored_types = types;
+  stored_physicals = physicals;
+  places.resize(child_width);
+  std::iota(places.begin(), places.end(), 0);
   auto add = [this](const expr::Expr& expression) {
     types.push_back(expression.type);
     physicals.push_back(expression.physical);
+    if (expression.kind == expr::ExprKind::kColumn) {
+      const uint32_t column = expr::As<expr::ColumnExpr>(expression).index;
+      if (types[column].oid == expression.type.oid) return places.emplace_back(column);
+    }
     computed.push_back(&expression);
-    return static_cast<uint32_t>(types.size() - 1);
+    stored_types.push_back(expression.type);
+    stored_physicals.push_back(expression.physical);
+    return places.emplace_back(static_cast<uint32_t>(stored_types.size() - 1));
   };
   first_partition_key = child_width;
   partition_key_count = static_cast<uint32_t>(node.partition_by.size());
@@ -39,7 +64,11 @@ WindowShape::WindowShape(const plan::WindowNode& node) {
       }
       call.argument_types.push_back(argument->type);
     }
-    if (plan_call.filter != nullptr) call.filter = static_cast<int32_t>(add(*plan_call.filter));
+    if (plan_call.filter != nullptr) {
+      call.filter = static_cast<int32_t>(types.size());
+      add(*plan_call.filter);
+    }
+    needs_peers |= NeedsPeers(plan_call);
     calls.push_back(std::move(call));
   }
   for (size_t c = 0; c < types.size(); ++c) {
@@ -54,17 +83,31 @@ namespace {
 constexpr size_t kLongResultRows = 64;
 constexpr size_t kResultBytesMax = 8 << 20;
 
+// Copies of the operator share it. The first reads all rows into buckets, and each then takes
+// buckets.
+struct WindowInput : SharedState {
+  void Reset() override {
+    buckets.reset();
+    next_bucket = 0;
+  }
+
+  std::unique_ptr<Source> source;
+  bool is_shared = false;
+  std::unique_ptr<RowBuckets> buckets;
+  std::atomic<size_t> next_bucket = 0;
+};
+
 // OVER: sorts the input by partition and order, then works partition by partition, piece by piece.
-// Small partitions are taken together until they fill a chunk.
-class Window : public UnaryOperator {
+// Small partitions are taken together until they fill some chunks.
+class Window : public Operator {
  public:
-  Window(QueryState& query, const plan::WindowNode& node, OperatorPtr child)
-      : UnaryOperator(query, node, std::move(child)),
+  Window(QueryState& query, const plan::WindowNode& node, std::shared_ptr<WindowInput> input)
+      : Operator(query, node),
         window_(node),
         shape_(node),
-        rows_(query),
+        input_(std::move(input)),
+        rows_(query, shape_),
         results_reservation_(query.memory()) {
-    for (const expr::Expr* expression : shape_.computed) computed_.Add(*expression, query.eval);
     for (size_t c = 0; c < node.calls.size(); ++c) {
       calls_.push_back(node.calls[c].aggregate != nullptr
                            ? MakeWindowAggregate(query, node, shape_, c, rows_)
@@ -73,24 +116,33 @@ class Window : public UnaryOperator {
     }
   }
 
+  uint64_t input_place() const override { return bucket_; }
+
  protected:
   Status DoOpen() override {
-    sorter_ = std::make_unique<Sorter>(query_, shape_.types, shape_.physicals, shape_.sort_keys);
-    sorted_ = false;
+    sorter_.reset();
     pending_ = Chunk();
     pending_first_ = 0;
     rows_.Clear();
     given_ = 0;
     for (const auto& call : calls_) HELIOS_TRY(call->Open());
-    return child_->Open();
+    if (!input_->is_shared) input_->Reset();
+    if (input_->buckets != nullptr) return Status::Ok();
+    HELIOS_TRY(input_->source->Open());
+    return input_->is_shared ? FillBuckets() : Status::Ok();
   }
 
   Status DoNext(Chunk* out) override {
-    if (!sorted_) HELIOS_TRY(Consume());
     *out = Chunk();
-    if (given_ >= rows_.size()) {
+    while (given_ >= rows_.size()) {
+      if (sorter_ == nullptr) {
+        bucket_ = input_->next_bucket++;
+        if (bucket_ >= (input_->is_shared ? input_->buckets->bucket_count() : 1))
+          return Status::Ok();
+        HELIOS_TRY(SortBucket());
+      }
       HELIOS_TRY(LoadBatch());
-      if (rows_.size() == 0) return Status::Ok();
+      if (rows_.size() == 0) sorter_.reset();
     }
     // Chunks stay within what lies in one vector of the rows.
     const WindowRows::Extent page = rows_.PageOf(given_);
@@ -117,24 +169,46 @@ class Window : public UnaryOperator {
   }
 
  private:
-  Status Consume() {
-    Chunk input;
-    Chunk computed;
-    while (true) {
-      HELIOS_TRY(child_->Next(&input));
-      if (input.row_count() == 0) break;
-      HELIOS_TRY(computed_.Evaluate(input, &computed));
-      for (Vector& column : computed.columns()) input.AddColumn(std::move(column));
-      HELIOS_TRY(sorter_->Add(input));
+  // Hands over the rows of the input, with the computed columns.
+  Status ReadInput(const std::function<Status(size_t worker, const Chunk& rows)>& take) {
+    while (computed_.size() < input_->source->worker_count()) {
+      Expressions& own = computed_.emplace_back();
+      for (const expr::Expr* expression : shape_.computed) own.Add(*expression, query_.eval);
     }
+    return input_->source->ForEach([&](size_t worker, Chunk& rows) -> Status {
+      Chunk computed;
+      HELIOS_TRY(computed_[worker].Evaluate(rows, &computed));
+      for (Vector& column : computed.columns()) rows.AddColumn(std::move(column));
+      return take(worker, rows);
+    });
+  }
+
+  Status FillBuckets() {
+    input_->buckets = std::make_unique<RowBuckets>(query_, input_->source->worker_count(),
+                                                   window_.children[0]->estimated_rows);
+    HELIOS_TRY(ReadInput([this](size_t worker, const Chunk& rows) {
+      std::vector<const Vector*> keys(shape_.partition_key_count);
+      for (size_t i = 0; i < keys.size(); ++i) keys[i] = &rows.column(shape_.sort_keys[i].column);
+      return input_->buckets->Add(worker, input_->source->input_place(worker), rows, keys);
+    }));
+    stats().spilled_bytes += input_->buckets->spilled_bytes();
+    return Status::Ok();
+  }
+
+  Status SortBucket() {
+    sorter_ = std::make_unique<Sorter>(query_, shape_.stored_types, shape_.stored_physicals,
+                                       shape_.sort_keys);
+    HELIOS_TRY(input_->is_shared
+                   ? input_->buckets->Drain(
+                         bucket_, [this](const Chunk& rows) { return sorter_->Add(rows); })
+                   : ReadInput([this](size_t, const Chunk& rows) { return sorter_->Add(rows); }));
     HELIOS_TRY(sorter_->Finish());
-    sorted_ = true;
     stats().memory_bytes = std::max(stats().memory_bytes, sorter_->memory_bytes());
     stats().spilled_bytes += sorter_->spilled_bytes();
     return Status::Ok();
   }
 
-  // Takes whole partitions until a chunk is full.
+  // Takes whole partitions until some chunks are full.
   Status LoadBatch() {
     rows_.Clear();
     partition_starts_.clear();
@@ -144,7 +218,7 @@ class Window : public UnaryOperator {
       if (pending_first_ >= pending_.row_count()) {
         HELIOS_TRY(query_.CheckCanceled());
         before_ = std::move(pending_);
-        HELIOS_TRY(sorter_->Next(shape_.types.size(), query_.vector_rows, &pending_));
+        HELIOS_TRY(sorter_->Next(shape_.stored_types.size(), query_.vector_rows, &pending_));
         pending_first_ = 0;
         if (pending_.row_count() == 0) break;
       }
@@ -161,15 +235,17 @@ class Window : public UnaryOperator {
   // Moves past the rows of the pending chunk that belong to this batch; true: some do not.
   bool TakePartitions() {
     const size_t first = pending_first_;
-    for (; pending_first_ < pending_.row_count(); ++pending_first_) {
+    while (pending_first_ < pending_.row_count()) {
       const size_t rows = rows_.size() + (pending_first_ - first);
-      if (rows > 0 && SamePartition()) {
-        if (shape_.partition_key_count > 0) continue;
-        pending_first_ = pending_.row_count();
-        return false;
+      if (rows == 0 || !SamePartition()) {
+        if (rows >= 4 * query_.vector_rows) return true;
+        partition_starts_.push_back(rows);
       }
-      if (rows >= query_.vector_rows) return true;
-      partition_starts_.push_back(rows);
+      const size_t row = pending_first_;
+      pending_first_ = FirstNotBefore(row + 1, pending_.row_count(), row + 1, [&](size_t other) {
+        return SameRow(shape_, pending_, row, pending_, other, shape_.first_partition_key,
+                       shape_.partition_key_count);
+      });
     }
     return false;
   }
@@ -194,7 +270,7 @@ class Window : public UnaryOperator {
       piece_.begin = row;
       piece_.end = std::min(given_ + rows_max, piece_.partition_end);
       if (long_results_) piece_.end = std::min(piece_.end, row + kLongResultRows);
-      FindPeers();
+      if (shape_.needs_peers) FindPeers();
       bytes = 0;
       for (size_t c = 0; c < calls_.size(); ++c) {
         Vector& result = (*results)[c];
@@ -231,9 +307,11 @@ class Window : public UnaryOperator {
 
   const plan::WindowNode& window_;
   const WindowShape shape_;
-  Expressions computed_;
+  const std::shared_ptr<WindowInput> input_;
+  std::vector<Expressions> computed_;  // By worker of the input.
+  size_t bucket_ = 0;
   std::unique_ptr<Sorter> sorter_;
-  bool sorted_ = false;
+
   Chunk pending_;  // Sorted rows, from `pending_first_` on not taken yet.
   size_t pending_first_ = 0;
   Chunk before_;  // The sorted rows before `pending_`.
@@ -251,7 +329,19 @@ class Window : public UnaryOperator {
 }  // namespace
 
 OperatorPtr MakeWindow(QueryState& query, const plan::WindowNode& node, OperatorPtr child) {
-  return std::make_unique<Window>(query, node, std::move(child));
+  auto input = std::make_shared<WindowInput>();
+  input->source = std::make_unique<Source>(query, std::move(child));
+  return std::make_unique<Window>(query, node, std::move(input));
+}
+
+Result<OperatorPtr> MakeWindow(QueryState& query, const plan::WindowNode& node,
+                               ParallelGroup* group, const Source::BuildCopy& build) {
+  auto input = group != nullptr ? group->Share<WindowInput>(node) : std::make_shared<WindowInput>();
+  if (input->source == nullptr) {
+    input->is_shared = group != nullptr;
+    HELIOS_TRY(input->source, Source::Make(query, *node.children[0], input->is_shared, build));
+  }
+  return std::make_unique<Window>(query, node, std::move(input));
 }
 
 }  // namespace helios::exec

@@ -10,13 +10,14 @@
 
 #include "query/exec/chunk_buffer.h"
 #include "query/exec/internal/operators.h"
+#include "query/exec/internal/parallel.h"
 #include "query/exec/internal/sorter.h"
 #include "query/sql/plan/node.h"
 
 namespace helios::exec {
 
 // Where the columns of a sorted row lie: the child's, then partition keys, order keys, and for each
-// call its arguments and filter.
+// call its arguments and filter. One that repeats a column of the child is not stored again.
 struct WindowShape {
   explicit WindowShape(const plan::WindowNode& node);
 
@@ -29,6 +30,10 @@ struct WindowShape {
   std::vector<SqlType> types;
   std::vector<PhysicalType> physicals;
   std::vector<CompareFunction> compares;
+  std::vector<uint32_t> places;  // Where each column is stored.
+  std::vector<SqlType> stored_types;
+  std::vector<PhysicalType> stored_physicals;
+  bool needs_peers = false;
   std::vector<const expr::Expr*> computed;  // Behind the child's columns.
   std::vector<expr::ExprPtr> guarded;       // Those of `computed` that are not the plan's.
   uint32_t child_width = 0;
@@ -44,7 +49,7 @@ struct WindowShape {
 // Thread safety: none.
 class WindowRows {
  public:
-  explicit WindowRows(QueryState& query);
+  WindowRows(QueryState& query, const WindowShape& shape);
 
   // Copies rows [first, first + count) of the chunk behind the others.
   Status Append(const Chunk& rows, size_t first, size_t count);
@@ -57,7 +62,7 @@ class WindowRows {
     const ChunkBuffer::Cursor place = rows_.Find(row);
     const Chunk* page = PageAt(place.chunk);
     if (page == nullptr) return nullptr;
-    const Vector& vector = page->column(column);
+    const Vector& vector = page->column(places_[column]);
     if (!vector.validity().IsValid(place.row)) return nullptr;
     return vector.RawData() + place.row * PhysicalWidth(vector.physical());
   }
@@ -88,6 +93,7 @@ class WindowRows {
   void EvictOldest();
 
   QueryState& query_;
+  const std::vector<uint32_t>& places_;
   ChunkBuffer rows_;
   std::vector<const Chunk*> pages_;  // What is in memory; null: not, or not looked for.
   std::deque<Page> loaded_;          // From disk, the oldest first.
@@ -139,7 +145,7 @@ struct WindowPiece {
   };
   size_t partition_begin = 0, partition_end = 0;
   size_t begin = 0, end = 0;
-  std::vector<Peers> peers;  // By row - begin.
+  std::vector<Peers> peers;  // By row - begin, if WindowShape::needs_peers.
 
   const Peers& PeersOf(size_t row) const { return peers[row - begin]; }
 };
@@ -181,5 +187,9 @@ std::unique_ptr<WindowCall> MakeWindowFunction(QueryState& query, const plan::Wi
 std::unique_ptr<WindowCall> MakeWindowAggregate(QueryState& query, const plan::WindowNode& node,
                                                 const WindowShape& shape, size_t call,
                                                 WindowRows& rows);
+
+// With a group, the copies split the partitions among them. `build` makes the input.
+Result<OperatorPtr> MakeWindow(QueryState& query, const plan::WindowNode& node,
+                               ParallelGroup* group, const Source::BuildCopy& build);
 
 }  // namespace helios::exec

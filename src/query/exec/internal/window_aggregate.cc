@@ -4,17 +4,25 @@
 // that of other frames, if the function can take rows out of a state. Else frames are put together
 // from states of aligned runs of rows (a segment tree): level 0 has one state for so many rows,
 // level n one for each kFanout of the level below.
+//
+// Sums, counts and extremes need no tree where the frame only moves forward and is not long. Its
+// front rows hold the state from there to a middle row, and one state holds the rest (Tangwongsan
+// et al., "Two-Stacks", DEBS 2017).
 
 #include <algorithm>
+#include <optional>
 #include <span>
+#include <utility>
 
 #include "common/expr/bounded.h"
 #include "query/exec/internal/window_frame.h"
+#include "query/exec/internal/window_states.h"
 
 namespace helios::exec {
 namespace {
 
 constexpr size_t kFanout = 16;
+constexpr size_t kQueuedRowsMax = 16384;
 // Strings of states that are used no more are freed beyond this.
 constexpr size_t kArenaBytesMax = 64 << 10;
 
@@ -33,7 +41,10 @@ class AggregateCall : public WindowCall {
         rows_(rows),
         frames_(query, node, node.calls[call], shape, rows),
         state_(StateWords()),
-        reservation_(query.memory()) {}
+        reservation_(query.memory()),
+        back_(StateWords()) {
+    if (RowStates::Suits(node.calls[call])) singles_.emplace(query, node.calls[call], shape_, rows);
+  }
 
   ~AggregateCall() override { Forget(); }
 
@@ -50,9 +61,12 @@ class AggregateCall : public WindowCall {
     page_ = SIZE_MAX;
     frames_.StartPartition(begin, end);
     Restart();
-    const bool by_tree = !frames_.starts_at_partition() && function_.combine != nullptr &&
-                         !function_.order_matters && end - begin > 2 * kFanout;
-    return by_tree ? BuildTree() : Status::Ok();
+    wants_tree_ =
+        function_.combine != nullptr && !function_.order_matters && end - begin > 2 * kFanout;
+    queue_ = {begin, begin};
+    middle_ = begin;
+    if (begin == 0 && singles_.has_value()) singles_->Clear();
+    return Status::Ok();
   }
 
   Status Run(const WindowPiece& piece, WindowResult out) override {
@@ -67,7 +81,8 @@ class AggregateCall : public WindowCall {
     for (size_t row = piece.begin; row < piece.end; ++row) {
       const size_t stop = frames_.Bounds(row).end;
       if (stop > added_) {
-        HELIOS_TRY(Add(added_, stop));
+        HELIOS_TRY(singles_.has_value() && stop - added_ < kFanout ? AddSingles(added_, stop)
+                                                                   : Add(added_, stop));
         added_ = stop;
       } else if (row > begin_ && out.Repeat(row)) {
         continue;
@@ -85,7 +100,8 @@ class AggregateCall : public WindowCall {
       const bool same = row > piece.begin && frame.count == before.count &&
                         std::equal(frame.ranges, frame.ranges + frame.count, before.ranges);
       if (same && out.Repeat(row)) continue;
-      HELIOS_TRY(const bool has_moved, Move(before, frame));
+      HELIOS_TRY(const bool has_moved,
+                 singles_.has_value() ? MoveQueue(frame) : Move(before, frame));
       before = frame;
       if (!has_moved) HELIOS_TRY(AddAnew(frame));
       HELIOS_TRY(Finalize(row, out));
@@ -93,7 +109,53 @@ class AggregateCall : public WindowCall {
     return Status::Ok();
   }
 
+  Status AddSingles(size_t first, size_t last) {
+    HELIOS_TRY(singles_->Cover(first, last));
+    expr::AggregateCall call = CallOn(&arena_);
+    for (size_t row = first; row < last; ++row)
+      HELIOS_TRY(function_.combine(call, singles_->At(row), State()));
+    return Status::Ok();
+  }
+
+  // Makes the state of the frame from the queue. False: the frame does not suit it.
+  Result<bool> MoveQueue(const FrameRows& frame) {
+    if (frame.count != 1) return false;
+    const FrameRows::Range to = frame.ranges[0];
+    if (to.begin < queue_.begin || to.end < queue_.end || to.end - to.begin > kQueuedRowsMax)
+      return false;
+    Restart();
+    const size_t added = std::exchange(queue_, to).end;
+    // Sums of floats depend on their order, and PostgreSQL adds from the first row on.
+    const bool is_float = type_.oid == type_oid::kFloat8 || type_.oid == type_oid::kFloat4;
+    if (is_float && to.begin >= middle_ && to.end - to.begin <= 2 * kFanout) {
+      HELIOS_TRY(AddSingles(to.begin, to.end));
+      return true;
+    }
+    HELIOS_TRY(singles_->Cover(to.begin, to.end));
+    expr::AggregateCall call = CallOn(&singles_->arena());
+    auto* const back = reinterpret_cast<uint8_t*>(back_.data());
+    if (to.begin >= middle_) {
+      middle_ = to.end;
+      for (size_t row = middle_ - 1; row > to.begin; --row)
+        HELIOS_TRY(function_.combine(call, singles_->At(row), singles_->At(row - 1)));
+      EndBack();
+      function_.init(back);
+      has_back_ = true;
+    }
+    for (size_t row = std::max(added, middle_); row < to.end; ++row)
+      HELIOS_TRY(function_.combine(call, singles_->At(row), back));
+    HELIOS_TRY(function_.combine(call, singles_->At(to.begin), State()));
+    HELIOS_TRY(function_.combine(call, back, State()));
+    return true;
+  }
+
+  void EndBack() {
+    if (std::exchange(has_back_, false) && function_.destroy != nullptr)
+      function_.destroy(reinterpret_cast<uint8_t*>(back_.data()));
+  }
+
   Status AddAnew(const FrameRows& frame) {
+    if (frame.count > 0 && std::exchange(wants_tree_, false)) HELIOS_TRY(BuildTree());
     Restart();
     for (size_t i = 0; i < frame.count; ++i) {
       const FrameRows::Range& range = frame.ranges[i];
@@ -205,6 +267,7 @@ class AggregateCall : public WindowCall {
   // Frees what belongs to a partition.
   void Forget() {
     EndState();
+    EndBack();
     if (function_.destroy != nullptr) {
       for (size_t level = 0; level < levels_.size(); ++level) {
         const size_t count = levels_[level].size() / StateWords();
@@ -340,6 +403,13 @@ class AggregateCall : public WindowCall {
   size_t page_ = SIZE_MAX;  // The rows whose arguments are at hand.
   std::vector<Vector> arguments_;
   MemoryReservation reservation_;
+  bool wants_tree_ = false;
+
+  std::optional<RowStates> singles_;
+  FrameRows::Range queue_ = {};  // The last frame that was made from them.
+  size_t middle_ = 0;
+  std::vector<uint64_t> back_;  // The state of the rows from `middle_` on.
+  bool has_back_ = false;
 };
 
 }  // namespace

@@ -409,7 +409,7 @@ FrameRows::Range FrameFinder::Bounds(size_t row) {
 FrameRows FrameFinder::Find(size_t row) {
   using Exclude = plan::WindowFrame::Exclude;
   const FrameRows::Range all = Bounds(row);
-  const WindowPiece::Peers& peers = piece_->PeersOf(row);
+  const WindowPiece::Peers peers = shape_.needs_peers ? piece_->PeersOf(row) : WindowPiece::Peers();
   FrameRows frame;
   const auto add_without = [&](size_t from, size_t to) {
     frame.Add(all.begin, std::min(all.end, from));

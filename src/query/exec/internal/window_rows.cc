@@ -13,8 +13,9 @@ constexpr size_t kLoadedPagesMin = 4;
 
 }  // namespace
 
-WindowRows::WindowRows(QueryState& query)
+WindowRows::WindowRows(QueryState& query, const WindowShape& shape)
     : query_(query),
+      places_(shape.places),
       rows_(query.memory(), query.context.spill, query.context.operator_memory_bytes / kKeptShare),
       reservation_(query.memory()) {}
 
@@ -78,14 +79,14 @@ Status WindowRows::Read(size_t index) {
 Result<Vector> WindowRows::PageColumn(size_t row, uint32_t column) {
   const Chunk* page = PageAt(rows_.Find(row).chunk);
   if (page == nullptr) return status_;
-  return page->column(column);
+  return page->column(places_[column]);
 }
 
 bool SameRow(const WindowShape& shape, const Chunk& a, size_t a_row, const Chunk& b, size_t b_row,
              uint32_t first, uint32_t count) {
   for (uint32_t c = first; c < first + count; ++c) {
-    const Vector& x = a.column(c);
-    const Vector& y = b.column(c);
+    const Vector& x = a.column(shape.places[c]);
+    const Vector& y = b.column(shape.places[c]);
     const bool x_null = x.IsNull(a_row);
     const bool y_null = y.IsNull(b_row);
     if (x_null || y_null) {

@@ -170,6 +170,12 @@ bool TryToGroup(AggregateNode& aggregate, size_t child, PassContext& context,
                                 }) >= kEarlyGroupStringsMin;
   const double group_rows_min = has_many_strings ? kEarlyStringGroupRowsMin : kEarlyGroupRowsMin;
   if (rows < below->estimated_rows * group_rows_min) return false;
+  // So many groups leave the cache, while the join's table may stay in it.
+  if (!has_many_strings &&
+      below->estimated_rows >
+          std::max(kEarlyGroupingRowsMin, 2 * join.children[1 - child]->estimated_rows)) {
+    return false;
+  }
   plan::IdMap renamed;
   for (const uint32_t id : *keys) below->ids.push_back(renamed[id] = AddColumnLike(context, id));
   plan::RenameIds(*join.condition, renamed, context.plan.subplans);
