@@ -16,7 +16,7 @@ namespace helios::hidb {
 
 class StorageService;
 
-// New rows of a table, or new entries of an index, on their way into storage in the order of their
+// Rows of a table, or new entries of an index, on their way into storage in the order of their
 // keys. They pass by the write set (docs/adr/0035-loads-as-files.md). Their own transaction sees
 // them from Finish on, as it sees staged writes. Nobody else does before the commit.
 //
@@ -28,6 +28,7 @@ class BulkLoad {
 
   // Of a table: one vector for each column of its layout, without values in stored form or outside
   // their row. Other threads read them from now on: nobody may write to them any more.
+  // Deleted rows need no vectors.
   // Requires: keys that ascend, also from call to call.
   virtual Status AddRows(Chunk rows, std::vector<std::string> keys) = 0;
   // Of an index. Requires: keys that ascend.
@@ -35,6 +36,12 @@ class BulkLoad {
   // Returns when all is stored.
   virtual Status Finish() = 0;
 };
+
+// A statement that is expected to change so many rows may well change enough for a load.
+inline constexpr double kLoadEstimateMin = 1000;
+
+// What a load does with each of its keys.
+enum class LoadKind : uint8_t { kInsert, kUpdate, kDelete };
 
 struct BulkLoadRequest {
   TxnId txn;
@@ -44,6 +51,7 @@ struct BulkLoadRequest {
   std::shared_ptr<const TableLayout> table;  // Null: the space is an index's.
   std::string first_key;
   MemoryTracker* memory = nullptr;  // Counts what waits for its place in a file.
+  LoadKind kind = LoadKind::kInsert;
 };
 
 // What a StorageService is too if it takes loads. A load has few rows at a time in memory, and
@@ -54,7 +62,7 @@ class BulkLoader {
  public:
   // False: everything has to pass a log that others follow, or the store has no files.
   virtual bool takes_loads() const = 0;
-  // Null: the space has keys from `first_key` on. Then the rows go through the write set.
+  // Null: an insert finds keys from `first_key` on. Then the rows go through the write set.
   // Requires: takes_loads(), and until the end of the transaction nobody else writes to the space.
   virtual Result<std::unique_ptr<BulkLoad>> BeginBulkLoad(const BulkLoadRequest& request) = 0;
 

@@ -22,7 +22,7 @@ struct InsertStream::State {
     if (target.foreign != nullptr) {
       foreign.emplace(query, target, kInvalidOid, HasAfterRowTriggers(target));
     } else {
-      writer.BeginInsert(/*keeps_rows=*/false);
+      writer.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/false);
     }
     if (HasInsteadOf(target)) instead_of.emplace(query, target);
     has_single_rows = instead_of.has_value() || TriggersSeeWrites(query, target);
@@ -56,7 +56,8 @@ Result<std::unique_ptr<InsertStream>> InsertStream::Open(std::shared_ptr<const p
 }
 
 void InsertStream::KeepRows() {
-  if (!state_->foreign.has_value()) state_->writer.BeginInsert(/*keeps_rows=*/true);
+  if (!state_->foreign.has_value())
+    state_->writer.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/true);
 }
 
 size_t InsertStream::RowsAtOnce(std::span<const expr::Expr* const> evaluated) {
@@ -125,7 +126,7 @@ std::optional<size_t> InsertStream::FindTakenRow(const Chunk& rows) {
 }
 
 Result<uint64_t> InsertStream::Finish() {
-  HELIOS_TRY(state_->writer.EndInsert());
+  HELIOS_TRY(state_->writer.EndLoad());
   HELIOS_TRY(state_->query.FinishStatement());
   return row_count_;
 }

@@ -18,6 +18,7 @@
 #include "query/sql/parser/parser.h"
 #include "query/sql/plan/explain.h"
 #include "query/sql/planner.h"
+#include "storage_api/outside_values.h"
 
 namespace helios::sql {
 
@@ -57,7 +58,7 @@ class TestCatalog {
     context.row_count = [this](hidb::SpaceId space) -> uint64_t {
       for (const auto& [oid, object] : snapshot_->objects()) {
         const auto* table = snapshot_->FindTable(oid);
-        if (table == nullptr || table->storage_id != space) continue;
+        if (table == nullptr || table->storage_id != (space & ~hidb::kOutsideBit)) continue;
         const auto found = rows_.find(table->name);
         return found == rows_.end() ? 1000 : found->second;
       }

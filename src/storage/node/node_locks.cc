@@ -37,7 +37,8 @@ Result<std::vector<hidb::RowLockOutcome>> Node::LockRows(const hidb::RowLockRequ
     HELIOS_TRY(across_groups_->FinishBranches({&area, 1}, 0));
   }
   HELIOS_TRY(const std::vector<Timestamp> newest,
-             NewestCommitted(*store_, *row_cache_, request.space, request.keys, *staged_));
+             NewestCommitted(*store_, *row_cache_, request.space, request.keys, *staged_,
+                             request.snapshot));
   for (size_t index = 0; index < outcomes.size(); ++index) {
     outcomes[index].changed = !outcomes[index].skipped && newest[index] > request.snapshot;
   }

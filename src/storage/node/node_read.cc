@@ -13,6 +13,7 @@
 #include "storage/node/internal/scan_stream.h"
 #include "storage/node/internal/split.h"
 #include "storage/node/node.h"
+#include "storage/node/segments/segment_ranges.h"
 #include "storage/node/segments/segment_scan.h"
 #include "storage/node/segments/segment_store.h"
 #include "storage/node/segments/segment_units.h"
@@ -317,7 +318,14 @@ Result<bool> Node::ExistsAt(hidb::SpaceId space, const hidb::KeyRange& range,
   return true;
 }
 
-uint64_t Node::EstimateRows(hidb::SpaceId space) { return row_counts_->Get(space); }
+uint64_t Node::EstimateRows(hidb::SpaceId space) {
+  if (!hidb::IsOutsideSpace(space)) return row_counts_->Get(space);
+  // Values outside their rows are not counted. It matters whether there are any.
+  const auto values =
+      store_->NewIterator(FamilyOf(space), {.lower = SpacePrefix(space), .upper = SpaceEnd(space)});
+  values->SeekToFirst();
+  return values->Valid() ? row_counts_->Get(space & ~hidb::kOutsideBit) : 0;
+}
 
 hidb::SpaceStatistics Node::Statistics(hidb::SpaceId space) {
   hidb::SpaceStatistics statistics;

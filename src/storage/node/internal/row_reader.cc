@@ -93,6 +93,16 @@ bool StepTo(kv::Iterator& iterator, std::string_view key) {
   return false;
 }
 
+// No version up to this timestamp was committed after the snapshot.
+Timestamp SettledUpTo(Timestamp snapshot, hidb::SpaceId space, const StagedStates* states) {
+  if (states == nullptr) return snapshot;
+  for (const auto& [timestamp, state] : *states) {
+    if (state.committed > snapshot && (state.ranges == nullptr || state.ranges->contains(space)))
+      return std::min(snapshot, timestamp - 1);
+  }
+  return snapshot;
+}
+
 // From the newest version of `key` on, the first that is committed.
 Timestamp FirstCommitted(kv::Iterator& iterator, std::string_view key, const StagedStates* states) {
   for (; iterator.Valid(); iterator.Next()) {
@@ -112,7 +122,7 @@ Timestamp FirstCommitted(kv::Iterator& iterator, std::string_view key, const Sta
 Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cache,
                                                hidb::SpaceId space,
                                                std::span<const std::string> keys,
-                                               const StagedRegistry& staged) {
+                                               const StagedRegistry& staged, Timestamp snapshot) {
   const std::shared_ptr<const StagedStates> states = staged.Capture();
   const bool is_walk = keys.size() >= kWalkKeysMin && Ascend(keys);
   std::vector<Timestamp> newest(keys.size(), 0);
@@ -122,7 +132,7 @@ Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cac
   for (size_t index = 0; index < keys.size(); ++index) {
     key = SpacePrefix(space);
     key.append(keys[index]);
-    if (states == nullptr) {
+    if (states == nullptr && !is_walk) {
       if (const std::optional<Timestamp> version = cache.FindVersion(key)) {
         newest[index] = *version;
         continue;
@@ -132,7 +142,10 @@ Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cac
     if (iterator == nullptr) {
       kv::ReadOptions options;
       options.one_key = !is_walk;
-      if (is_walk) options.upper = SpaceEnd(space);
+      if (is_walk) {
+        options.upper = SpaceEnd(space);
+        options.newer_than = SettledUpTo(snapshot, space, states.get());
+      }
       iterator = store.NewIterator(FamilyOf(space), std::move(options));
     } else if (is_walk) {
       is_there = StepTo(*iterator, key);
@@ -144,6 +157,7 @@ Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cac
     }
     newest[index] = FirstCommitted(*iterator, key, states.get());
     HELIOS_TRY(iterator->status());
+    if (is_walk && !iterator->Valid()) break;
   }
   return newest;
 }

@@ -53,10 +53,10 @@ class RowReader {
 
 // The timestamp of the newest committed version of each key, deletions included; 0 if there is
 // none. Another's staged versions do not count until they are committed. Requires: the keys' locks
-// are held, so that no commit to them is under way.
+// are held, so that no commit to them is under way. A result up to `snapshot` may be too low.
 Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cache,
                                                hidb::SpaceId space,
                                                std::span<const std::string> keys,
-                                               const StagedRegistry& staged);
+                                               const StagedRegistry& staged, Timestamp snapshot);
 
 }  // namespace helios::storage

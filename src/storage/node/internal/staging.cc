@@ -202,6 +202,21 @@ std::unique_ptr<kv::TableLoad> Staging::BeginVersions(const hidb::BulkLoadReques
   return load;
 }
 
+bool Staging::HasOthersOfTxn(Timestamp load, hidb::SpaceId space,
+                             const hidb::KeyRange& range) const {
+  const std::shared_ptr<const StagedStates> states = environment_.registry.Capture();
+  if (states == nullptr || !states->contains(load)) return true;  // It is rolled back.
+  return std::ranges::any_of(*states, [&, txn = states->at(load).txn](const auto& entry) {
+    const StagedState& state = entry.second;
+    if (entry.first == load || state.txn != txn) return false;
+    if (state.ranges == nullptr) return true;
+    const auto written = state.ranges->find(space);
+    return written != state.ranges->end() &&
+           (range.end.empty() || written->second.begin < range.end) &&
+           (written->second.end.empty() || range.begin < written->second.end);
+  });
+}
+
 void Staging::EndLoads(std::span<const Timestamp> undone) {
   for (const Timestamp timestamp : undone) {
     std::shared_ptr<LoggedLoad::Gate> gate;
@@ -237,7 +252,7 @@ Status Staging::AddLoad(Timestamp timestamp, const StagedExtent& extent,
   environment_.highest_keys.NoteStored(extent.space, extent.first, extent.last);
   environment_.gaps.NotePut(SpacePrefix(extent.space) + extent.first,
                             SpacePrefix(extent.space) + extent.last);
-  environment_.segments.NoteLoaded(extent.space, {extent.first, KeyPrefixEnd(extent.last)});
+  environment_.segments.loaded().NoteStaged(extent.space, extent.first, extent.last);
   return Status::Ok();
 }
 

@@ -72,9 +72,11 @@ class Staging {
   // for each load.
   std::unique_ptr<kv::TableLoad> BeginVersions(const hidb::BulkLoadRequest& request,
                                                Timestamp timestamp);
-  // Adds all its versions to the store. Requires: `extent` has their keys, and no others.
+  // Adds all its versions to the store. Requires: `extent` has their keys.
   Status AddLoad(Timestamp timestamp, const StagedExtent& extent,
                  std::span<VersionFiles* const> versions);
+  // Whether the transaction of a load may have staged something else in the range.
+  bool HasOthersOfTxn(Timestamp load, hidb::SpaceId space, const hidb::KeyRange& range) const;
   // These timestamps are rolled back: on return, no load stores any more versions under them.
   void EndLoads(std::span<const Timestamp> undone);
 

@@ -12,9 +12,11 @@
 #include <optional>
 #include <utility>
 
+#include "common/types/codec/key_codec.h"
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/loads/lane.h"
 #include "storage/node/loads/version_files.h"
+#include "storage/node/segments/segment_rewrite.h"
 #include "storage/node/segments/segment_store.h"
 
 namespace helios::storage {
@@ -43,7 +45,8 @@ using BatchPtr = std::shared_ptr<const Batch>;
 class Writer {
  public:
   Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp)
-      : versions_(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
+      : deletes_(request.kind == hidb::LoadKind::kDelete),
+        versions_(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
                   hidb::XidOf(request.txn), timestamp),
         lane_("load versions", request.table != nullptr ? kWaitingBytesMax : kTurnBytes,
               [this](const BatchPtr& batch) { return Write(*batch); }) {}
@@ -54,6 +57,7 @@ class Writer {
 
  private:
   Status Write(const Batch& batch) {
+    if (deletes_) return versions_.AddDeletions(batch.keys);
     if (!batch.keys.empty()) return versions_.AddRows(batch.rows, batch.keys);
     if (batch.begins_turn) versions_.EndFile();
     const std::string_view bytes = batch.entries;
@@ -68,13 +72,15 @@ class Writer {
     return Status::Ok();
   }
 
+  const bool deletes_;
   VersionFiles versions_;
   Lane<BatchPtr> lane_;
 };
 
 class StoredLoad final : public hidb::BulkLoad {
  public:
-  StoredLoad(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp)
+  StoredLoad(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp,
+             ScanCommitted scan)
       : staging_(staging),
         timestamp_(timestamp),
         memory_(request.memory),
@@ -85,11 +91,19 @@ class StoredLoad final : public hidb::BulkLoad {
     while (writers_.size() < writer_count) {
       writers_.push_back(std::make_unique<Writer>(staging, request, timestamp));
     }
-    if (request.table == nullptr || staging.segment_loader() == nullptr) return;
-    segments_ = staging.segments().BeginLoad(request.table, *staging.segment_loader(), memory_);
-    if (segments_ == nullptr) return;
+    if (request.kind != hidb::LoadKind::kInsert) {
+      const auto has_own_writes = [this](const hidb::KeyRange& range) {
+        return staging_.HasOthersOfTxn(timestamp_, extent_.space, range);
+      };
+      rewrite_.emplace(staging.segments(), staging.segment_loader(), request,
+                       SegmentRewrite::Source{std::move(scan), has_own_writes});
+    } else if (request.table != nullptr && staging.segment_loader() != nullptr) {
+      segments_ = staging.segments().BeginLoad(request.table, *staging.segment_loader(), memory_);
+    }
+    if (segments_ == nullptr && !rewrite_.has_value()) return;
     segment_lane_.emplace("load segments", kWaitingBytesMax, [this](const BatchPtr& batch) {
-      segments_->Add(batch->rows, batch->keys);
+      if (rewrite_.has_value()) rewrite_->Add(batch->rows, batch->keys);
+      if (segments_ != nullptr) segments_->Add(batch->rows, batch->keys);
       return Status::Ok();
     });
   }
@@ -127,10 +141,12 @@ class StoredLoad final : public hidb::BulkLoad {
     std::vector<LoadedSegment> segments;
     if (segment_lane_.has_value()) {
       HELIOS_TRY(segment_lane_->Await());
-      segments = segments_->Finish();
+      segments = rewrite_.has_value() ? rewrite_->Finish() : segments_->Finish();
     }
     if (versions.empty()) return Status::Ok();
     HELIOS_TRY(staging_.AddLoad(timestamp_, extent_, versions));
+    if (!rewrite_.has_value())
+      staging_.segments().NoteLoaded(extent_.space, {extent_.first, KeyPrefixEnd(extent_.last)});
     staging_.segments().loaded().Add(timestamp_, {extent_.space, std::move(segments)});
     return Status::Ok();
   }
@@ -165,16 +181,19 @@ class StoredLoad final : public hidb::BulkLoad {
   size_t turn_ = 0;                               // The writer that gets entries now,
   size_t turn_bytes_ = 0;                         // and what it got since the other's turn.
   std::shared_ptr<Batch> entries_;                // Not handed on yet.
-  std::unique_ptr<SegmentLoad> segments_;         // Null: none are made.
-  std::optional<Lane<BatchPtr>> segment_lane_;    // Its thread.
+  std::unique_ptr<SegmentLoad> segments_;         // Of inserted rows. Null: none are made.
+  std::optional<SegmentRewrite> rewrite_;         // Of updated or deleted rows.
+  std::optional<Lane<BatchPtr>> segment_lane_;    // Their thread.
 };
 
 }  // namespace
 
 Result<std::unique_ptr<hidb::BulkLoad>> BeginStoredLoad(Staging& staging,
-                                                        const hidb::BulkLoadRequest& request) {
+                                                        const hidb::BulkLoadRequest& request,
+                                                        ScanCommitted scan) {
   HELIOS_TRY(const Timestamp timestamp, staging.BeginLoad(request));
-  return std::unique_ptr<hidb::BulkLoad>(std::make_unique<StoredLoad>(staging, request, timestamp));
+  return std::unique_ptr<hidb::BulkLoad>(
+      std::make_unique<StoredLoad>(staging, request, timestamp, std::move(scan)));
 }
 
 }  // namespace helios::storage

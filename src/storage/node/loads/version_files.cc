@@ -46,6 +46,12 @@ Status VersionFiles::AddRows(const Chunk& rows, std::span<const std::string> key
   return Status::Ok();
 }
 
+Status VersionFiles::AddDeletions(std::span<const std::string> keys) {
+  value_.assign(1, VersionMark(/*present=*/false, Origin::kStage));
+  for (const std::string& key : keys) HELIOS_TRY(Put(key));
+  return Status::Ok();
+}
+
 Status VersionFiles::AddEntry(std::string_view key, std::string_view value) {
   value_.assign(1, VersionMark(/*present=*/true, Origin::kStage));
   value_.append(value);

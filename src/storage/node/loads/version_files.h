@@ -23,8 +23,9 @@ class VersionFiles {
   VersionFiles(std::unique_ptr<kv::TableLoad> files, hidb::SpaceId space,
                const hidb::TableLayout* table, uint32_t writer, Timestamp timestamp);
 
-  // Requires, of both: keys that ascend, also from call to call.
+  // Requires, of all three: keys that ascend, also from call to call.
   Status AddRows(const Chunk& rows, std::span<const std::string> keys);
+  Status AddDeletions(std::span<const std::string> keys);
   Status AddEntry(std::string_view key, std::string_view value);
   // What comes next goes into another file: somebody else writes between.
   void EndFile() { file_bytes_ = 0; }

@@ -14,6 +14,7 @@
 #include "storage/node/internal/row_reader.h"
 #include "storage/node/segments/filter_steps.h"
 #include "storage/node/segments/matched_rows.h"
+#include "storage/node/segments/segment_ranges.h"
 #include "storage/node/segments/zone_filter.h"
 #include "storage_api/partial_work.h"
 
@@ -22,12 +23,10 @@ namespace {
 
 // More buffered writes of the reader's own than this, and its scans read rows.
 constexpr size_t kOwnKeysMax = 1000;
-// More ranges than this are look-ups of keys.
-constexpr size_t kRangesMax = 16;
 // Where more than one row in so many matches, whoever wants whole rows reads all of them.
 constexpr uint64_t kMatchedShareMax = 4;
-
-bool IsBefore(std::string_view end, std::string_view key) { return !end.empty() && end <= key; }
+// The same if the segment can give them.
+constexpr uint64_t kMatchedShareOfColumnsMax = 64;
 
 // A part of the request's ranges, and the segment that covers it; null: its rows are read.
 struct Piece {
@@ -330,7 +329,8 @@ class SegmentScan final : public hidb::ScanStream {
       }
     }
     const hidb::WriteSet::Buffer* const buffer = read_point_.buffered(request_.table->space);
-    bool has_many_own = read_point_.has_own_staged();
+    bool has_many_own =
+        read_point_.has_own_staged() && read_point_.has_staged(request_.table->space);
     for (const hidb::KeyRange& range : request_.ranges) {
       if (buffer == nullptr || has_many_own) break;
       for (hidb::WriteSet::Write& own :
@@ -365,7 +365,12 @@ class SegmentScan final : public hidb::ScanStream {
   void AddRows(hidb::KeyRange range) { pieces_.push_back({std::move(range), nullptr}); }
 
   Status OpenPiece(const Piece& piece) {
-    const bool finds_most = returned_ * kMatchedShareMax > searched_count_;
+    const bool has_whole_rows = matched_ != nullptr && piece.segment != nullptr &&
+                                piece.segment->left_out.empty() &&
+                                matched_->request().unread_columns.empty();
+    const bool finds_most =
+        returned_ * (has_whole_rows ? kMatchedShareOfColumnsMax : kMatchedShareMax) >
+        searched_count_;
     if (piece.segment != nullptr && (matched_ == nullptr || searched_count_ == 0 || !finds_most)) {
       part_ = std::make_unique<SegmentPart>(environment_, request_, read_point_,
                                             zones_.has_value() ? &*zones_ : nullptr, piece.segment);
@@ -376,7 +381,9 @@ class SegmentScan final : public hidb::ScanStream {
     hidb::ScanRequest request = matched_ != nullptr ? matched_->request() : request_;
     request.ranges = {piece.range};
     if (request.limit != 0) request.limit -= returned_;
-    rows_ = MakeScanStream(environment_, std::move(request));
+    rows_ = has_whole_rows ? std::make_unique<SegmentScan>(environment_, std::move(request),
+                                                           segments_, nullptr)
+                           : MakeScanStream(environment_, std::move(request));
     return Status::Ok();
   }
 
@@ -555,22 +562,6 @@ bool CanReadSegments(const hidb::ScanRequest& request) {
          std::ranges::find(request.columns, hidb::kWriterColumn) == request.columns.end();
 }
 
-bool SpanManyRows(const SegmentList& segments, const std::vector<hidb::KeyRange>& ranges) {
-  if (ranges.size() > kRangesMax) return false;
-  return std::ranges::any_of(ranges, [&](const hidb::KeyRange& range) {
-    const auto segment = std::ranges::partition_point(segments, [&](const auto& candidate) {
-      return IsBefore(candidate->range.end, range.begin);
-    });
-    if (segment == segments.end()) return false;
-    // It reaches from one vector of the segment into another, or beyond the segment.
-    const std::vector<std::string>& keys = (*segment)->first_keys;
-    const auto next = std::ranges::upper_bound(keys, range.begin);
-    if (next != keys.end()) return range.end.empty() || range.end > *next;
-    return range.end.empty() ||
-           (!(*segment)->range.end.empty() && range.end > (*segment)->range.end);
-  });
-}
-
 std::unique_ptr<hidb::ScanStream> MakeSegmentScan(const ScanEnvironment& environment,
                                                   hidb::ScanRequest request,
                                                   std::shared_ptr<const SegmentList> segments) {
@@ -581,20 +572,6 @@ std::unique_ptr<hidb::ScanStream> MakeSegmentScan(const ScanEnvironment& environ
   }
   return std::make_unique<SegmentScan>(environment, std::move(request), std::move(segments),
                                        std::move(matched));
-}
-
-std::vector<hidb::KeyRange> SplitBySegments(const SegmentList& segments, hidb::KeyRange range) {
-  std::vector<hidb::KeyRange> parts;
-  const auto cut_at = [&](const std::string& key) {
-    if (key <= range.begin || (!range.end.empty() && key >= range.end)) return;
-    parts.push_back({std::exchange(range.begin, key), key});
-  };
-  for (const std::shared_ptr<TableSegment>& segment : segments) {
-    cut_at(segment->range.begin);
-    cut_at(segment->range.end);
-  }
-  parts.push_back(std::move(range));
-  return parts;
 }
 
 }  // namespace helios::storage

@@ -15,6 +15,7 @@ class Merge : public Writer {
   Merge(QueryState& query, const plan::MergeNode& node, OperatorPtr child)
       : Writer(query, node, std::move(child), *node.target, node.returning, node.has_returning) {
     writer_.ShowMovesApart();
+    AllowLoad(hidb::LoadKind::kUpdate);
     // The actions of a chunk come one after the other, the triggers of its rows in their order.
     evaluates_single_rows_ = node.actions.size() > 1 && HasAfterRowTriggers(*node.target);
     // RETURNING needs the source of each row, and a trigger may drop some.

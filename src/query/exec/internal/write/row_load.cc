@@ -8,6 +8,7 @@
 #include "query/exec/internal/expressions.h"
 #include "query/exec/internal/write/exclusion.h"
 #include "query/sql/plan/plan.h"
+#include "storage_api/outside_values.h"
 #include "storage_api/storage_service.h"
 
 namespace helios::exec {
@@ -22,9 +23,11 @@ constexpr int kEndsMax = 8;
 
 }  // namespace
 
-RowLoad::RowLoad(QueryState& query, const plan::WriteTarget& target, bool keeps_rows, PutRows put)
+RowLoad::RowLoad(QueryState& query, const plan::WriteTarget& target, hidb::LoadKind kind,
+                 bool keeps_rows, PutRows put)
     : query_(query),
       target_(target),
+      kind_(kind),
       keeps_rows_(keeps_rows),
       put_(std::move(put)),
       command_(query.context.write_command()),
@@ -63,7 +66,8 @@ bool RowLoad::IsAlone() const {
 
 Result<RowLoad::Way> RowLoad::Choose(const Chunk& rows, const std::vector<std::string>& keys) {
   const bool has_some = load_ != nullptr || !held_.empty();
-  if (is_given_up_ || keys.empty() || (!has_some && keys.size() < kHeldRowsMin)) {
+  if (is_given_up_ || keys.empty() ||
+      (!has_some && keys.size() < kHeldRowsMin && kind_ == hidb::LoadKind::kInsert)) {
     return Way::kWriteSet;
   }
   if (!has_some && (!IsAlone() || hidb::FindBulkLoader(*query_.context.storage) == nullptr)) {
@@ -75,6 +79,16 @@ Result<RowLoad::Way> RowLoad::Choose(const Chunk& rows, const std::vector<std::s
                     (!has_some || last_key_ < keys.front()) &&
                     std::ranges::is_sorted(keys, std::less_equal<>()) && !HasOutsideValues(rows);
   if (fits) return load_ != nullptr ? Way::kLoad : Way::kHeld;
+  return Interrupt();
+}
+
+Result<RowLoad::Way> RowLoad::ChooseForUpdate(const Chunk& old_rows, const Chunk& rows,
+                                              const std::vector<std::string>& keys, bool is_plain) {
+  if (is_given_up_) return Way::kWriteSet;
+  return is_plain && !HasOutsideValues(old_rows) ? Choose(rows, keys) : Interrupt();
+}
+
+Result<RowLoad::Way> RowLoad::Interrupt() {
   // Many a load is out of order everywhere.
   is_given_up_ = ++end_count_ == kEndsMax;
   HELIOS_TRY(End());
@@ -84,7 +98,10 @@ Result<RowLoad::Way> RowLoad::Choose(const Chunk& rows, const std::vector<std::s
 bool RowLoad::HasOutsideValues(const Chunk& rows) const {
   for (size_t i = 0; i < rows.column_count(); ++i) {
     const Vector& column = rows.column(i);
-    const uint32_t outside_above = target_.layout->columns[i].outside_above;
+    // An old value may lie outside by an earlier setting.
+    const uint32_t outside_above = kind_ == hidb::LoadKind::kInsert
+                                       ? target_.layout->columns[i].outside_above
+                                       : hidb::kOutsideBytesMin;
     if (column.physical() != PhysicalType::kVarlen || outside_above == hidb::kNeverOutside) {
       continue;
     }
@@ -116,7 +133,8 @@ Status RowLoad::Begin() {
                                            .space = target_.layout->space,
                                            .table = target_.layout,
                                            .first_key = held_.front().keys.front(),
-                                           .memory = query_.memory()}));
+                                           .memory = query_.memory(),
+                                           .kind = kind_}));
   if (load_ == nullptr) return Status::Ok();
   held_memory_.Clear();  // The load counts them.
   for (Held& held : std::exchange(held_, {})) {
@@ -133,8 +151,11 @@ Status RowLoad::Add(const Chunk& rows, const std::vector<std::string>& keys) {
   const bool has_memory = held_memory_.Add(bytes).ok();
   held_bytes_ += bytes;
   held_count_ += keys.size();
+  added_count_ += keys.size();
   held_.push_back({std::move(kept), keys});
   if (held_count_ < kLoadRowsMin && held_bytes_ < kHeldBytesMax && has_memory) return Status::Ok();
+  // Few rows that change lock no table, however wide they are.
+  if (kind_ != hidb::LoadKind::kInsert && added_count_ < kLoadRowsMin) return End();
   HELIOS_TRY(Begin());
   if (load_ != nullptr) return Status::Ok();
   // Others write to the table, or have rows above these.

@@ -216,11 +216,22 @@ Status TableWriter::PutRows(const Chunk& rows, const std::vector<std::string>& k
   return Status::Ok();
 }
 
-void TableWriter::BeginInsert(bool keeps_rows) {
-  if (!RowLoad::IsPossible(target_)) return;
+Status TableWriter::DeleteRows(const std::vector<std::string>& keys) {
+  for (const std::string& key : keys) {
+    HELIOS_TRY(query_.context.writes->Delete(target_.layout->space, key,
+                                             query_.context.write_command(), SlotOf(key)));
+  }
+  return Status::Ok();
+}
+
+void TableWriter::BeginLoad(hidb::LoadKind kind, bool keeps_rows) {
+  if (!RowLoad::IsPossible(target_) ||
+      (kind != hidb::LoadKind::kInsert && target_.layout->shards != nullptr))
+    return;
   load_ = std::make_unique<RowLoad>(
-      query_, target_, keeps_rows, [this](const Chunk& rows, const std::vector<std::string>& keys) {
-        return PutRows(rows, keys);
+      query_, target_, kind, keeps_rows,
+      [this, kind](const Chunk& rows, const std::vector<std::string>& keys) {
+        return kind == hidb::LoadKind::kDelete ? DeleteRows(keys) : PutRows(rows, keys);
       });
 }
 
@@ -232,7 +243,7 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
     return Status::Ok();
   }
   RowLoad::Way way = RowLoad::Way::kWriteSet;
-  if (load_ != nullptr) {
+  if (Loads(hidb::LoadKind::kInsert)) {
     HELIOS_TRY(way, load_->Choose(rows, keys));
   }
   NewKeys new_keys(query_, target_, rows);
@@ -297,11 +308,12 @@ Status TableWriter::TakeAway(const Chunk& old_rows, const std::vector<std::strin
   }
   if (query_.context.changes != nullptr) HELIOS_TRY(NoteDeleted(old_rows, keys, stored));
   outside_.BeginDelete(old_rows, stored);
-  for (size_t row = 0; row < keys.size(); ++row) {
-    HELIOS_TRY(outside_.Delete(row, keys[row]));
-    HELIOS_TRY(query_.context.writes->Delete(target_.layout->space, keys[row],
-                                             query_.context.write_command(), SlotOf(keys[row])));
-  }
+  for (size_t row = 0; row < keys.size(); ++row) HELIOS_TRY(outside_.Delete(row, keys[row]));
+  Chunk no_values;
+  no_values.SetRowCount(keys.size());
+  HELIOS_TRY(const RowLoad::Way way, Loads(hidb::LoadKind::kDelete) ? load_->Choose(no_values, keys)
+                                                                    : RowLoad::Way::kWriteSet);
+  HELIOS_TRY(way == RowLoad::Way::kWriteSet ? DeleteRows(keys) : load_->Add(no_values, keys));
   query_.context.writes->AddRowCount(target_.layout->space, -static_cast<int64_t>(keys.size()),
                                      query_.context.write_command());
   return triggers_ == nullptr ? Status::Ok()
@@ -401,9 +413,14 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
   const size_t count = old_keys.size();
   std::vector<std::string> new_keys = old_keys;
   HELIOS_TRY(const bool keys_change, ChangeRowKeys(old_rows, new_rows, &new_keys));
+  HELIOS_TRY(const RowLoad::Way way,
+             Loads(hidb::LoadKind::kUpdate)
+                 ? load_->ChooseForUpdate(old_rows, new_rows, old_keys,
+                                          !keys_change && stored.old_rows.empty())
+                 : RowLoad::Way::kWriteSet);
   HELIOS_TRY(std::vector<EntryChange> changes, ChangesOf(old_rows, new_rows, keys_change));
   HELIOS_TRY(LockAgainstReferences(old_keys, [&](size_t row) {
-    return new_keys[row] != old_keys[row] ||
+    return (keys_change && new_keys[row] != old_keys[row]) ||
            std::ranges::any_of(changes, [row](const EntryChange& change) {
              return change.index.target().layout->unique && change.Moves(row);
            });
@@ -444,7 +461,7 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
   HELIOS_TRY(outside_.BeginUpdate(old_rows, old_keys, new_rows, stored));
   // Row by row, as PostgreSQL: a row may take the key that the row before it gave up.
   for (size_t row = 0; row < count; ++row) {
-    if (new_keys[row] != old_keys[row]) {
+    if (keys_change && new_keys[row] != old_keys[row]) {
       HELIOS_TRY(outside_.Delete(row, old_keys[row]));
       HELIOS_TRY(query_.context.writes->Delete(target_.layout->space, old_keys[row],
                                                query_.context.write_command(),
@@ -456,8 +473,9 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
     for (const EntryChange& change : changes) {
       HELIOS_TRY(ExchangeEntries(change, rivals, row, old_keys[row], new_keys[row]));
     }
-    HELIOS_TRY(PutRow(new_rows, row, new_keys[row]));
+    if (way == RowLoad::Way::kWriteSet) HELIOS_TRY(PutRow(new_rows, row, new_keys[row]));
   }
+  if (way != RowLoad::Way::kWriteSet) HELIOS_TRY(load_->Add(new_rows, new_keys));
   if (ChangeListener* const listener = query_.context.changes; listener != nullptr) {
     HELIOS_TRY(
         listener->NoteUpdate(target_, {old_rows, stored.old_rows}, {new_rows, stored.new_rows}));

@@ -62,10 +62,10 @@ class TableWriter {
   // Row keys of new rows; rows without a primary key get fresh row ids.
   virtual Status MakeRowKeys(const Chunk& rows, std::vector<std::string>* keys);
 
-  // Says that the statement inserts rows into this table and looks at none of them until EndInsert,
-  // which must follow. Many rows may then go to storage as a bulk load. `keeps_rows` as there.
-  void BeginInsert(bool keeps_rows);
-  Status EndInsert() { return load_ == nullptr ? Status::Ok() : load_->End(); }
+  // Says that the statement writes rows in this way and looks at none of them until EndLoad, which
+  // must follow. Many rows may then go to storage as a bulk load. `keeps_rows` as there.
+  void BeginLoad(hidb::LoadKind kind, bool keeps_rows);
+  Status EndLoad() { return load_ == nullptr ? Status::Ok() : load_->End(); }
   // Adds prepared rows. 23505 when a key is taken, 23P01 when an exclusion constraint is violated.
   virtual Status Insert(const Chunk& rows, const std::vector<std::string>& keys);
   // Calls the triggers that come before an UPDATE or DELETE of rows that are locked. Those that
@@ -178,6 +178,8 @@ class TableWriter {
   Status TakeAway(const Chunk& old_rows, const std::vector<std::string>& keys,
                   const StoredColumns& stored);
   Status PutRows(const Chunk& rows, const std::vector<std::string>& keys);
+  Status DeleteRows(const std::vector<std::string>& keys);
+  bool Loads(hidb::LoadKind kind) const { return load_ != nullptr && load_->kind() == kind; }
   // All entries of a row that has some.
   Status PutEntries(const IndexEncoder& index, const IndexEncoder::Entries& entries, size_t row,
                     const std::string& key);

@@ -58,13 +58,15 @@ Result<bool> TableWriter::ChangeRowKeys(const Chunk& old_rows, const Chunk& new_
   const auto is_kept = [&](uint32_t column) {
     return HaveSameValues(old_rows.column(column), new_rows.column(column), keys->size());
   };
+  if (std::ranges::all_of(key_columns_.empty() ? layout.shard_columns : layout.key_columns,
+                          is_kept))
+    return false;
   const std::vector<std::string> old_keys = *keys;
   if (!key_columns_.empty()) {
-    if (std::ranges::all_of(layout.key_columns, is_kept)) return false;
     HELIOS_TRY(MakeRowKeys(new_rows, keys));
     return *keys != old_keys;
   }
-  if (std::ranges::all_of(layout.shard_columns, is_kept)) return false;
+
   bool changes = false;
   for (size_t row = 0; row < keys->size(); ++row) {
     HELIOS_TRY(const hidb::Slot slot, SlotOfValues(new_rows, row));

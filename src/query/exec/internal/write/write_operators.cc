@@ -44,7 +44,7 @@ class Insert : public Writer {
     }
     // A client may read a part of what RETURNING gives and go on with something else.
     if (node.on_conflict == plan::InsertNode::OnConflict::kError && !node.has_returning) {
-      writer_.BeginInsert(/*keeps_rows=*/false);
+      writer_.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/false);
       writes_as_given_ = node.target->generated.empty() && node.target->triggers.empty() &&
                          node.target->partitions == nullptr;
     }
@@ -480,6 +480,7 @@ class Update : public RowChanger {
         update_(node),
         stored_(StoredColumnsOf(node.unread_columns, node.set)),
         policies_(node.policy_checks, *node.target, query.eval) {
+    AllowLoad(hidb::LoadKind::kUpdate);
     for (const auto& [column, expression] : node.set) set_.emplace_back(*expression, query.eval);
     if (node.check_option != nullptr) check_option_.emplace(*node.check_option, query.eval);
   }
@@ -532,7 +533,9 @@ class Delete : public RowChanger {
  public:
   Delete(QueryState& query, const plan::DeleteNode& node, OperatorPtr child)
       : RowChanger(query, node, std::move(child), *node.target, node.returning, node.has_returning),
-        stored_{node.unread_columns, {}} {}
+        stored_{node.unread_columns, {}} {
+    AllowLoad(hidb::LoadKind::kDelete);
+  }
 
  protected:
   Status BeginTriggers() override { return BeginTrigger(catalog::Trigger::kDelete); }

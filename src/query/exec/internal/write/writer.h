@@ -49,7 +49,7 @@ class Writer : public UnaryOperator {
       if (next_ == rows_.row_count()) {
         HELIOS_TRY(NextRows());
         next_ = 0;
-        if (rows_.row_count() == 0) return writer_.EndInsert();
+        if (rows_.row_count() == 0) return writer_.EndLoad();
       }
       // What is written of a row may be larger than what the child gives of it.
       size_t count = std::min(size_.rows(), rows_.row_count() - next_);
@@ -80,6 +80,13 @@ class Writer : public UnaryOperator {
   // Writes one chunk of the child's rows; `written`: what RETURNING looks at, a row for each row
   // affected.
   virtual Status Write(Chunk& rows, Chunk* written) = 0;
+
+  // Lets many updated or deleted rows go to storage as a bulk load. Not with RETURNING: a client
+  // may read a part of it and go on with something else.
+  void AllowLoad(hidb::LoadKind kind) {
+    if (!has_returning_ && node_.children[0]->estimated_rows >= hidb::kLoadEstimateMin)
+      writer_.BeginLoad(kind, /*keeps_rows=*/false);
+  }
 
   // Keys of the table's rows that the statement has changed: none is changed again.
   CountedKeys& changed_rows() {

@@ -6,6 +6,8 @@
 #include "query/sql/optimizer/internal/passes.h"
 #include "query/sql/plan/read_columns.h"
 #include "query/sql/plan/walk.h"
+#include "storage_api/bulk_load.h"
+#include "storage_api/outside_values.h"
 
 namespace helios::sql::optimizer {
 
@@ -86,6 +88,12 @@ class UnreadMarker {
 
   void MarkChild(plan::Node& node, const plan::WriteTarget& target,
                  std::vector<uint32_t>* unread_columns) {
+    // Column segments and bulk loads know no stored form.
+    const auto& count_rows = context_.planner.row_count;
+    if (node.children[0]->estimated_rows >= hidb::kLoadEstimateMin && count_rows &&
+        target.layout->shards == nullptr &&
+        count_rows(hidb::OutsideSpace(target.layout->space)) == 0)
+      return;
     const std::vector<uint32_t>& ids = node.children[0]->ids;
     IdSet unread;
     for (uint32_t position : NotUsed(node, ids, target)) unread.insert(ids[position]);
