@@ -23,7 +23,7 @@ LEVELS = [
     ["common/base"],
     ["common/distance"],
     ["common/sys", "common/types"],
-    ["common/textsearch"],
+    ["common/textsearch", "common/s3"],
     [
         *("common/catalog", "common/expr", "common/rpc", "common/telemetry", "query/files"),
         *("storage/kv", "storage/ann", "cluster/placement", "cdc/pgclient"),
@@ -84,7 +84,7 @@ OWNERS = {
     "zlib": ["query/files", "common/base", "common/expr"],
     "zstd": ["storage/column", "query/files", "common/base"],
     "re2/": ["common/expr"],
-    "unicode/": ["common/expr", "common/textsearch", "common/types"],
+    "unicode/": ["common/expr", "common/textsearch", "common/types", "query/files"],
     "libstemmer": ["common/textsearch"],
     "date/": ["common/types"],
     "spdlog/": ["common/sys"],

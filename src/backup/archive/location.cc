@@ -4,10 +4,9 @@
 #include <initializer_list>
 
 #include "backup/archive/internal/objects.h"
-#include "backup/archive/internal/signature.h"
-#include "backup/archive/internal/web_identity.h"
+#include "common/s3/signature.h"
+#include "common/s3/web_identity.h"
 #include "common/sys/files.h"
-#include "common/sys/http_client.h"
 #include "common/sys/machine.h"
 
 namespace helios::archive {
@@ -31,8 +30,7 @@ Status CheckEndpoint(const std::string& endpoint) {
         .Hint("Name it with --archive-endpoint https://HOST, or in AWS_ENDPOINT_URL.");
   }
   // The text is not shown: it may hold a password.
-  if (!sys::IsHttpUrl(endpoint) ||
-      endpoint.find_first_of("/@?# ", endpoint.find("//") + 2) != std::string::npos) {
+  if (!s3::IsEndpoint(endpoint)) {
     return Error(ErrorCode::kConfigFileError)
         .Message("the archive's endpoint is not of the form https://HOST or https://HOST:PORT");
   }
@@ -72,7 +70,8 @@ Result<Location> CompleteLocation(Location location) {
     return Error(ErrorCode::kConfigFileError)
         .Message("the archive's addressing is neither path nor virtual");
   }
-  if (!WebIdentity::AppliesTo(location)) HELIOS_TRY(ReadCredentials(location.credentials_file));
+  if (!s3::WebIdentity::AppliesTo(location))
+    HELIOS_TRY(s3::ReadCredentials(location.credentials_file));
   return location;
 }
 

@@ -1,5 +1,5 @@
 helios_module(NAME query/session
-              DEPS common/base common/sys common/types common/textsearch query/files
+              DEPS common/base common/sys common/s3 common/types common/textsearch query/files
                    common/catalog common/expr storage_api cluster/sessions query/sql query/exec
                    common/telemetry
               TEST_DEPS storage/node)

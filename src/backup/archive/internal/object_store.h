@@ -45,7 +45,4 @@ using IsCanceled = std::function<bool()>;
 std::unique_ptr<ObjectStore> OpenDirectoryStore(const Location& location);
 std::unique_ptr<ObjectStore> OpenS3Store(const Location& location, IsCanceled is_canceled);
 
-// The texts of all elements with this name in an answer of S3, without their escapes.
-std::vector<std::string> XmlTexts(std::string_view xml, std::string_view element);
-
 }  // namespace helios::archive

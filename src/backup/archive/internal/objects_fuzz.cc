@@ -5,8 +5,9 @@
 
 #include "backup/archive/internal/object_store.h"
 #include "backup/archive/internal/objects.h"
-#include "backup/archive/internal/signature.h"
 #include "common/base/check.h"
+#include "common/s3/signature.h"
+#include "common/s3/xml.h"
 #include "storage/node/archiving/archive_state.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -17,8 +18,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   static_cast<void>(archive::DecodeLog(bytes).ok());
   static_cast<void>(helios::storage::DecodeStamp(bytes).ok());
   archive::NumberOf(bytes);
-  archive::XmlTexts(bytes, "Key");
-  archive::ParseCredentials(bytes, "default");
+  helios::s3::XmlTexts(bytes, "Key");
+  helios::s3::ParseCredentials(bytes, "default");
   if (const auto manifest = archive::DecodeManifest(bytes); manifest.ok()) {
     HELIOS_CHECK(bytes.starts_with(archive::EncodeManifest(*manifest)));
   }

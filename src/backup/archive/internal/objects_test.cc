@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include "backup/archive/internal/object_store.h"
-#include "backup/archive/internal/signature.h"
 #include "backup/archive/times.h"
 #include "storage/node/archiving/archive_state.h"
 
@@ -37,33 +36,6 @@ TEST(ArchiveObjectsTest, TheRecordsOfALogObjectMustLeadToItsChain) {
   EXPECT_EQ(object->entries[0].record, "a record");
   EXPECT_FALSE(DecodeLog(EncodeLog(end, 4, entries)).ok());
   EXPECT_FALSE(DecodeLog(EncodeLog(end, 3, "")).ok());
-}
-
-// The example "GET Object" of the reference for Signature Version 4 in Amazon S3.
-TEST(ArchiveSignatureTest, ItIsThatOfThePublishedExample) {
-  SignedRequest request{
-      .method = "GET",
-      .path = "/test.txt",
-      .query = "",
-      .headers = {{"host", "examplebucket.s3.amazonaws.com"}, {"range", "bytes=0-9"}}};
-  Sign({"AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", ""}, "us-east-1",
-       *ParseMoment("2013-05-24 00:00Z") / 1'000'000, "", &request);
-  EXPECT_TRUE(request.headers["authorization"].ends_with(
-      "Signature=f0e8bdb87c964420e857bd35b5d6ed310bd44f0170aba48dd91039c6036bdb41"));
-}
-
-TEST(ArchiveSignatureTest, CredentialsAreThoseOfTheProfile) {
-  constexpr std::string_view kText =
-      "[default]\r\naws_access_key_id = A\r\n# aws_session_token = old\r\n"
-      "[other]\naws_access_key_id=B\naws_secret_access_key = x=/y \n";
-  EXPECT_EQ(ParseCredentials(kText, "default").key_id, "A");
-  EXPECT_EQ(ParseCredentials(kText, "default").session_token, "");
-  EXPECT_EQ(ParseCredentials(kText, "other").secret, "x=/y");
-}
-
-TEST(ArchiveStoreTest, KeysOfAListingLoseTheirEscapes) {
-  EXPECT_EQ(XmlTexts("<KeyCount>2</KeyCount><Key>a&amp;lt;</Key><Key>b</Key>", "Key"),
-            (std::vector<std::string>{"a&lt;", "b"}));
 }
 
 TEST(ArchiveTimesTest, AMomentNeedsItsZone) {

@@ -2,12 +2,12 @@
 
 #include <cstdint>
 
-#include "backup/archive/internal/signature.h"
-#include "backup/archive/location.h"
 #include "common/base/status.h"
+#include "common/s3/location.h"
+#include "common/s3/signature.h"
 #include "common/sys/http_client.h"
 
-namespace helios::archive {
+namespace helios::s3 {
 
 // Temporary keys for the role in AWS_ROLE_ARN, which the token service gives for the token in
 // AWS_WEB_IDENTITY_TOKEN_FILE (AssumeRoleWithWebIdentity).
@@ -25,4 +25,4 @@ class WebIdentity {
   int64_t renewal_us_ = 0;
 };
 
-}  // namespace helios::archive
+}  // namespace helios::s3

@@ -1,13 +1,13 @@
-#include "backup/archive/internal/web_identity.h"
+#include "common/s3/web_identity.h"
 
 #include <string>
 #include <vector>
 
-#include "backup/archive/internal/object_store.h"
+#include "common/s3/xml.h"
 #include "common/sys/clock.h"
 #include "common/sys/files.h"
 
-namespace helios::archive {
+namespace helios::s3 {
 namespace {
 
 constexpr int64_t kSessionSeconds = 3'600;
@@ -56,4 +56,4 @@ Result<Credentials> WebIdentity::Get(const Location& location, sys::HttpClient& 
   return credentials_;
 }
 
-}  // namespace helios::archive
+}  // namespace helios::s3

@@ -1,4 +1,4 @@
-#include "backup/archive/internal/signature.h"
+#include "common/s3/signature.h"
 
 #include <fmt/chrono.h>
 
@@ -9,7 +9,7 @@
 #include "common/sys/files.h"
 #include "common/sys/machine.h"
 
-namespace helios::archive {
+namespace helios::s3 {
 namespace {
 
 constexpr size_t kCredentialsBytesMax = 1 << 20;
@@ -116,4 +116,4 @@ void Sign(const Credentials& credentials, std::string_view region, int64_t unix_
                   credentials.key_id, scope, names, sys::HexEncode(signature));
 }
 
-}  // namespace helios::archive
+}  // namespace helios::s3

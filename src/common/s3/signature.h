@@ -8,7 +8,7 @@
 
 #include "common/base/status.h"
 
-namespace helios::archive {
+namespace helios::s3 {
 
 struct Credentials {
   std::string key_id;
@@ -38,4 +38,4 @@ struct SignedRequest {
 void Sign(const Credentials& credentials, std::string_view region, int64_t unix_s,
           std::string_view body, SignedRequest* request);
 
-}  // namespace helios::archive
+}  // namespace helios::s3

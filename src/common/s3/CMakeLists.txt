@@ -1,0 +1,1 @@
+helios_module(NAME common/s3 DEPS common/base common/sys)
