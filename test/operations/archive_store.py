@@ -28,6 +28,7 @@ class Store:
         self.is_away = False
         self.ignores_conditions = False
         self.loses_answers = False
+        self.later_ranges_status = ""  # The answer to ranges that do not begin the object.
         self.hosts: set[str] = set()
         self.encryptions: set[str | None] = set()
         self._checks_signatures = False
@@ -52,6 +53,8 @@ class Store:
         environment["wsgi.input"] = io.BytesIO(body)
         if self.is_away:
             return _refuse(respond, "503 Service Unavailable", "ServiceUnavailable")
+        if self.later_ranges_status and request.range and request.range.ranges[0][0] > 0:
+            return _refuse(respond, self.later_ranges_status, "Failure")
         if request.path == "/sts":
             if request.form["WebIdentityToken"] != WEB_TOKEN:
                 return _refuse(respond, "400 Bad Request", "InvalidIdentityToken")

@@ -17,6 +17,7 @@ constexpr WrapperFunction kWrapperFunctions[] = {
     {9691, "postgres_fdw_validator", "postgres_fdw", WrapperCode::kPostgres, false},
     {9692, "file_fdw_handler", "file_fdw", WrapperCode::kFile, true},
     {9693, "file_fdw_validator", "file_fdw", WrapperCode::kFile, false},
+    {9696, "s3_validator", "s3", WrapperCode::kS3, false},
 };
 
 }  // namespace

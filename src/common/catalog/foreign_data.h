@@ -30,6 +30,7 @@ enum class WrapperCode : uint8_t {
   kPostgres,
   kFile,
   kConnection,  // Only validates: PostgreSQL's own postgresql_fdw_validator.
+  kS3,          // Only validates: its servers name buckets for files.
 };
 
 // A function that HANDLER or VALIDATOR may name.

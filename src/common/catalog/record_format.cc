@@ -19,7 +19,8 @@ bool NeedsFormat5(const Object& object) {
     case ObjectKind::kDatabase:
       return !static_cast<const Database&>(object).locale.empty();
     case ObjectKind::kExtension:
-      return !static_cast<const Extension&>(object).version.empty() || object.name == "cube";
+      return !static_cast<const Extension&>(object).version.empty() || object.name == "cube" ||
+             object.name == "s3";
     case ObjectKind::kIndex:
       return static_cast<const Index&>(object).has_cells;
     case ObjectKind::kSubscription:

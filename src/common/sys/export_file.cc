@@ -51,4 +51,11 @@ Status ExportFile::Close() {
   return FileError("close file", path_, errno);
 }
 
+Status CreateExportDirectory(const std::string& path) {
+  constexpr mode_t kOpenToAll = 0755;
+  const bool is_there =
+      mkdir(path.c_str(), kOpenToAll) == 0 ? chmod(path.c_str(), kOpenToAll) == 0 : errno == EEXIST;
+  return is_there ? Status::Ok() : FileError("create directory", path, errno);
+}
+
 }  // namespace helios::sys

@@ -31,4 +31,7 @@ class ExportFile {
   const std::string path_;
 };
 
+// Makes a directory that everybody may read, unless it exists.
+Status CreateExportDirectory(const std::string& path);
+
 }  // namespace helios::sys

@@ -23,7 +23,7 @@ class CsvTest : public testing::Test {
 
   Result<TextTable> Read(std::string_view content, std::vector<Request::Option> options = {}) {
     Request request;
-    request.paths.push_back(Write(content));
+    request.paths.push_back({Write(content)});
     request.options = std::move(options);
     return ReadRows(request);
   }
@@ -180,7 +180,7 @@ TEST_F(CsvTest, CommentsBetweenRowsAreNoRows) {
 TEST_F(CsvTest, OnlyOneOfSeveralFilesHasATitle) {
   Request request;
   request.options.push_back(kNoHeader);
-  request.paths = {Write("All of them\n1,2\n3,4\n", "1.csv"), Write("5,6\n7,8\n", "2.csv")};
+  request.paths = {{Write("All of them\n1,2\n3,4\n", "1.csv")}, {Write("5,6\n7,8\n", "2.csv")}};
   const Result<TextTable> table = ReadRows(request);
   ASSERT_TRUE(table.ok());
   EXPECT_EQ(table->rows, Strings({"1|2", "3|4", "5|6", "7|8"}));
@@ -194,7 +194,7 @@ TEST_F(CsvTest, DirectoriesMayNameColumns) {
   Write("v\n1\n", "year=2024/month=05/a.csv");
   Write("v\n2\n", "year=2025/month=11/a.csv");
   Request request;
-  request.paths = {directory_.path() + "/*/*/a.csv"};
+  request.paths = {{directory_.path() + "/*/*/a.csv"}};
   const Result<TextTable> table = ReadRows(request);
   ASSERT_TRUE(table.ok());
   EXPECT_EQ(table->columns, Strings({"v bigint", "year bigint", "month bigint"}));

@@ -139,14 +139,14 @@ class DamagedFiles : public testing::Test {
   void Play(Format format, const std::vector<std::string>& samples, uint64_t round_count) {
     Request request;
     request.format = format;
-    request.paths = {directory_.path() + "/damaged"};
+    request.paths = {{directory_.path() + "/damaged"}};
     const uint64_t first = NumberFrom("HELIOSDB_FUZZ_FIRST", 0);
     const uint64_t end = first + NumberFrom("HELIOSDB_FUZZ_ROUNDS", round_count);
     uint64_t refused_count = 0;
     for (uint64_t round = first; round < end; ++round) {
       std::mt19937_64 random(round);
       {
-        const auto file = sys::File::Create(request.paths[0]);
+        const auto file = sys::File::Create(request.paths[0].text);
         ASSERT_TRUE(file.ok());
         ASSERT_TRUE((*file)->Append(Damaged(samples[round % samples.size()], random)).ok());
       }

@@ -1,4 +1,5 @@
 #include "query/files/internal/csv_table.h"
+#include "query/files/internal/json_table.h"
 #include "query/files/internal/options.h"
 #include "query/files/internal/parquet_table.h"
 #include "query/files/internal/partitioned_table.h"
@@ -18,6 +19,10 @@ Result<std::shared_ptr<const Table>> OpenTable(const Request& request) {
   if (request.format == Format::kParquet) {
     HELIOS_TRY(const ParquetReadOptions options, ReadParquetOptions(request.options));
     HELIOS_TRY(table, OpenParquet(std::move(files)));
+    hive_partitioning = options.hive_partitioning;
+  } else if (request.format == Format::kJson) {
+    HELIOS_TRY(const CsvOptions options, ReadJsonOptions(request.options));
+    HELIOS_TRY(table, OpenJson(std::move(files), options, request.canceled));
     hive_partitioning = options.hive_partitioning;
   } else {
     HELIOS_TRY(const CsvOptions options, ReadCsvOptions(request.options));

@@ -143,8 +143,8 @@ class ParquetTest : public testing::Test {
   Result<TextTable> Read(const std::string& content, std::vector<Range> ranges = {}) {
     Request request;
     request.format = Format::kParquet;
-    request.paths = {directory_.path() + "/a.parquet"};
-    const auto file = sys::File::Create(request.paths[0]);
+    request.paths = {{directory_.path() + "/a.parquet"}};
+    const auto file = sys::File::Create(request.paths[0].text);
     EXPECT_TRUE(file.ok() && (*file)->Append(content).ok());
     return ReadRows(request, std::move(ranges));
   }

@@ -21,6 +21,7 @@ struct ParquetOptions {
   ParquetCodec codec = ParquetCodec::kSnappy;
   // Row groups have so many rows, the last one fewer. Those of large values end earlier.
   uint64_t group_rows = 122'880;
+  std::vector<std::string> partition_by = {};  // For PartitionedWriter.
 };
 
 // Writes rows as a Parquet file, a row group at a time. read_parquet gives the same types back.

@@ -12,10 +12,11 @@
 #include "common/types/text_format.h"
 #include "common/types/value.h"
 #include "common/types/vector.h"
+#include "query/files/file_path.h"
 
 namespace helios::files {
 
-enum class Format : uint8_t { kCsv, kParquet };
+enum class Format : uint8_t { kCsv, kParquet, kJson };
 
 // What a statement asks for: `read_csv('a.csv', header => true)`.
 struct Request {
@@ -26,7 +27,7 @@ struct Request {
   };
 
   Format format = Format::kCsv;
-  std::vector<std::string> paths;  // With the wildcards *, ? and [...] in them.
+  std::vector<FilePath> paths;  // With wildcards.
   std::vector<Option> options;
   const std::atomic<bool>* canceled = nullptr;  // Of the statement; null: nobody cancels it.
 };
@@ -75,6 +76,11 @@ class Scan {
   virtual Result<std::unique_ptr<Rows>> NextPart() = 0;
 };
 
+struct Advice {
+  std::string message;
+  std::string hint;
+};
+
 // Immutable, and open to all threads.
 class Table {
  public:
@@ -86,6 +92,9 @@ class Table {
   // Roughly.
   double row_count() const { return row_count_; }
 
+  // What may not be read as the user expects it.
+  const std::vector<Advice>& advice() const { return advice_; }
+
   // The files are opened again. An error names the file, and the line where there are lines.
   virtual Result<std::unique_ptr<Scan>> Open(const ScanOptions& options) const = 0;
   // False when the files may have other columns by now.
@@ -95,6 +104,7 @@ class Table {
   std::string name_;
   std::vector<Column> columns_;
   double row_count_ = 0;
+  std::vector<Advice> advice_;
 };
 
 // Finds the files and works out their columns, of CSV from a sample of the first one. 58P01 when

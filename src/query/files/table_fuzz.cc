@@ -14,7 +14,7 @@ namespace {
 Status ReadAll(const std::string& path, Format format) {
   Request request;
   request.format = format;
-  request.paths.push_back(path);
+  request.paths.push_back({path});
   HELIOS_TRY(const std::shared_ptr<const Table> table, OpenTable(request));
   ScanOptions options;
   for (uint32_t column = 0; column < table->columns().size(); ++column) {
@@ -43,7 +43,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const auto file = sys::File::Create(path);
   HELIOS_CHECK(file.ok());
   HELIOS_CHECK((*file)->Append({reinterpret_cast<const char*>(data) + 1, size - 1}).ok());
-  const files::Format format = data[0] % 2 == 0 ? files::Format::kCsv : files::Format::kParquet;
+  const auto format = static_cast<files::Format>(data[0] % 3);
   (void)files::ReadAll(path, format).ok();
   return 0;
 }

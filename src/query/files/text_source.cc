@@ -4,34 +4,12 @@
 #include <optional>
 #include <utility>
 
-#include "common/sys/files.h"
-#include "query/files/internal/paths.h"
 #include "query/files/internal/unpacker.h"
 
 namespace helios::files {
 namespace {
 
 constexpr std::string_view kUtf8Mark = "\xef\xbb\xbf";
-
-// Bytes as they lie in the file.
-class FileBytes : public TextSource {
- public:
-  explicit FileBytes(std::unique_ptr<sys::File> file) : file_(std::move(file)) {}
-
-  Result<bool> Read(size_t byte_count, std::string* out) override {
-    const auto count = static_cast<size_t>(std::min<uint64_t>(byte_count, file_->size() - offset_));
-    if (count == 0) return false;
-    const size_t begin = out->size();
-    out->resize(begin + count);
-    HELIOS_TRY(file_->ReadAt(offset_, count, out->data() + begin));
-    offset_ += count;
-    return true;
-  }
-
- private:
-  std::unique_ptr<sys::File> file_;
-  uint64_t offset_ = 0;
-};
 
 class UnpackedBytes : public TextSource {
  public:
@@ -249,11 +227,12 @@ std::unique_ptr<TextSource> WithPlainLines(std::unique_ptr<TextSource> text) {
   return std::make_unique<PlainLines>(std::move(text));
 }
 
-Result<std::unique_ptr<TextSource>> TextSource::Open(const std::string& path,
+Result<std::unique_ptr<TextSource>> TextSource::Open(const FilePath& file,
                                                      const Encoding& encoding) {
   constexpr size_t kHeadBytes = 8;
-  HELIOS_TRY(std::unique_ptr<sys::File> file, OpenRegular(path));
-  auto bytes = std::make_unique<PeekedBytes>(std::make_unique<FileBytes>(std::move(file)));
+  const std::string& path = file.text;
+  HELIOS_TRY(std::unique_ptr<TextSource> stored, OpenBytes(file));
+  auto bytes = std::make_unique<PeekedBytes>(std::move(stored));
   HELIOS_TRY(std::string_view head, bytes->Peek(kHeadBytes));
   if (auto unpacker = Unpacker::Find(head, path)) {
     bytes = std::make_unique<PeekedBytes>(

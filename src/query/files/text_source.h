@@ -6,6 +6,7 @@
 
 #include "common/base/status.h"
 #include "common/types/charset.h"
+#include "query/files/file_path.h"
 
 namespace helios::files {
 
@@ -24,8 +25,9 @@ class TextSource {
  public:
   virtual ~TextSource() = default;
   // 42809 for what is no regular file, 0A000 for packed files of other kinds.
-  static Result<std::unique_ptr<TextSource>> Open(const std::string& path,
-                                                  const Encoding& encoding);
+  static Result<std::unique_ptr<TextSource>> Open(const FilePath& file, const Encoding& encoding);
+  // The bytes as they are stored.
+  static Result<std::unique_ptr<TextSource>> OpenBytes(const FilePath& path);
 
   // Appends at least one byte of text, and about `byte_count` if there are so many. False: there is
   // no more. UTF-8 is not checked.

@@ -242,6 +242,7 @@ constexpr std::string_view kNames[] = {
     "postgres_fdw.postgres_fdw_validator",
     "postgresql_fdw_validator",
     "row_security_active",
+    "s3.s3_validator",
     "session_user",
     "set_config",
     "setval",

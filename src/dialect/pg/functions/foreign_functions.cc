@@ -1,4 +1,4 @@
-// The functions of the extensions postgres_fdw and file_fdw.
+// The functions of the extensions postgres_fdw, file_fdw and s3.
 
 #include <string>
 
@@ -36,6 +36,7 @@ void AddForeignFunctions(SessionFunctionTable* table) {
                  {"postgres_fdw.postgres_fdw_handler", RefuseWrapperCall},
                  {"postgres_fdw.postgres_fdw_validator", RefuseWrapperCall},
                  {"postgresql_fdw_validator", RefuseWrapperCall},
+                 {"s3.s3_validator", RefuseWrapperCall},
                  {"file_fdw.file_fdw_handler", RefuseWrapperCall},
                  {"file_fdw.file_fdw_validator", RefuseWrapperCall}});
 }

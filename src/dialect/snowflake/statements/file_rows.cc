@@ -66,10 +66,10 @@ class ParquetFileRows final : public FileRows {
 Result<std::unique_ptr<FileRows>> OpenRowsAt(const std::string& path, const FileFormat& format,
                                              const TextFormat& text_format) {
   if (format.type != FileFormat::Type::kParquet) {
-    HELIOS_TRY(auto text, files::TextSource::Open(path, format.encoding));
+    HELIOS_TRY(auto text, files::TextSource::Open({path}, format.encoding));
     return ReadTextRows(std::move(text), format);
   }
-  files::Request request{.format = files::Format::kParquet, .paths = {path}};
+  files::Request request{.format = files::Format::kParquet, .paths = {{path}}};
   request.options.push_back({.name = "hive_partitioning", .value = Value::Bool(false)});
   HELIOS_TRY(auto table, files::OpenTable(request));
   auto rows = std::make_unique<ParquetFileRows>(std::move(table), text_format);

@@ -31,6 +31,8 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"pgcrypto", "1.3", "cryptographic functions", ""},
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},
       {"postgres_fdw", "1.1", "foreign-data wrapper for remote PostgreSQL servers", ""},
+      {"s3", "1.0", "foreign servers that name buckets for COPY and the functions that read files",
+       ""},
       {"tablefunc", "1.0", "functions that manipulate whole tables, including crosstab", ""},
       {"tsm_system_rows", "1.0", "TABLESAMPLE method which accepts number of rows as a limit", ""},
       {"unaccent", "1.1", "text search dictionary that removes accents", ""},

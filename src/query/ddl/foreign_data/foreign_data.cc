@@ -302,9 +302,9 @@ Status RunForeignData(SessionCatalog& catalog, const ForeignStatement& statement
 }
 
 Status AddWrapperOf(const catalog::Extension& extension, DdlEditor& editor) {
-  const catalog::WrapperFunction* const handler =
-      catalog::FindWrapperFunction(extension.name + "_handler");
-  if (handler == nullptr) return Status::Ok();
+  const catalog::WrapperFunction* const validator =
+      catalog::FindWrapperFunction(extension.name + "_validator");
+  if (validator == nullptr) return Status::Ok();
   SessionCatalog& catalog = editor.catalog();
   if (!catalog.state().IsSuperuser()) {
     return Error(ErrorCode::kInsufficientPrivilege)
@@ -318,8 +318,9 @@ Status AddWrapperOf(const catalog::Extension& extension, DdlEditor& editor) {
   }
   HELIOS_TRY(wrapper->oid, catalog.NewOid());
   wrapper->owner = extension.owner;
-  wrapper->handler = handler->code;
-  wrapper->validator = handler->code;
+  wrapper->validator = validator->code;
+  if (catalog::FindWrapperFunction(validator->code, /*is_handler=*/true) != nullptr)
+    wrapper->handler = validator->code;
   wrapper->extension = extension.oid;
   editor.Put(std::move(wrapper));
   return Status::Ok();

@@ -8,6 +8,7 @@
 
 #include "cdc/pgclient/options.h"
 #include "common/base/sqlstate.h"
+#include "query/session/access/object_stores.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/copy_options.h"
 
@@ -68,6 +69,18 @@ constexpr KnownOption kFileOptions[] = {
     {"force_null", OptionsOf::kColumn, OptionForm::kBool},
 };
 
+constexpr KnownOption kS3Options[] = {
+    {"url", OptionsOf::kServer},
+    {"endpoint", OptionsOf::kServer},
+    {"region", OptionsOf::kServer},
+    {"credentials_file", OptionsOf::kServer},
+    {"ca_file", OptionsOf::kServer},
+    {"proxy", OptionsOf::kServer},
+    {"addressing", OptionsOf::kServer},
+    {"server_side_encryption", OptionsOf::kServer},
+    {"updatable", OptionsOf::kServer, OptionForm::kBool},
+};
+
 // Those of libpq that users may set. Texts always travel as UTF-8.
 const std::vector<pgclient::Keyword>& ConnectionKeywords() {
   static const std::vector<pgclient::Keyword> keywords = [] {
@@ -83,7 +96,7 @@ const std::vector<pgclient::Keyword>& ConnectionKeywords() {
 
 std::vector<KnownOption> OptionsAllowed(WrapperCode validator, OptionsOf place) {
   std::vector<KnownOption> known;
-  if (validator != WrapperCode::kFile) {
+  if (validator != WrapperCode::kFile && validator != WrapperCode::kS3) {
     for (const pgclient::Keyword& keyword : ConnectionKeywords()) {
       const bool is_personal = keyword.is_secret || keyword.name == "user";
       known.push_back({keyword.name, is_personal ? OptionsOf::kUserMapping : OptionsOf::kServer});
@@ -92,6 +105,7 @@ std::vector<KnownOption> OptionsAllowed(WrapperCode validator, OptionsOf place) 
   std::span<const KnownOption> own;
   if (validator == WrapperCode::kPostgres) own = kPostgresOptions;
   if (validator == WrapperCode::kFile) own = kFileOptions;
+  if (validator == WrapperCode::kS3) own = kS3Options;
   known.insert(known.end(), own.begin(), own.end());
   std::erase_if(known, [place](const KnownOption& option) { return option.place != place; });
   return known;
@@ -210,6 +224,11 @@ Status ChangeForeignOptions(SessionCatalog& catalog, WrapperCode validator, Opti
       catalog.state().SendNotice(Notice::Severity::kWarning, "01000",
                                  fmt::format("option \"{}\" is kept, but has no effect", name));
     }
+  }
+  if (place == OptionsOf::kServer && validator == WrapperCode::kS3) {
+    if (catalog.state().IsSuperuser()) return ReadStoreOptions(*options).status();
+    return Error(ErrorCode::kInsufficientPrivilege)
+        .Message("must be superuser to create or change a server of s3");
   }
   if (place == OptionsOf::kUserMapping) return CheckMappingOptions(catalog, *options);
   if (place == OptionsOf::kTable && validator == WrapperCode::kFile) {

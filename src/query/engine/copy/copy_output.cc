@@ -1,36 +1,23 @@
 #include "query/engine/copy/copy_output.h"
 
 namespace helios::compute {
-namespace {
 
-constexpr size_t kFilePieceBytes = 256 << 10;
-
-}  // namespace
-
-Result<std::unique_ptr<CopyOutput>> CopyOutput::Open(const std::string& path, bool is_binary,
+Result<std::unique_ptr<CopyOutput>> CopyOutput::Open(const files::FilePath& path,
+                                                     MemoryTracker* memory, bool is_binary,
                                                      size_t column_count, ResultSink& sink) {
   std::unique_ptr<CopyOutput> output(new CopyOutput(sink));
-  if (path.empty()) {
+  if (path.text.empty()) {
     HELIOS_TRY(sink.OnCopyOut({is_binary, static_cast<int16_t>(column_count)}));
   } else {
-    HELIOS_TRY(output->file_, sys::ExportFile::Open(path));
+    HELIOS_TRY(output->file_, files::OutputFile::Open(path, memory));
   }
   return output;
 }
 
 Status CopyOutput::Append(std::string_view bytes) {
-  if (file_ == nullptr) return sink_.OnCopyData(bytes);
-  pending_.append(bytes);
-  if (pending_.size() < kFilePieceBytes) return Status::Ok();
-  HELIOS_TRY(file_->Append(pending_));
-  pending_.clear();
-  return Status::Ok();
+  return file_ == nullptr ? sink_.OnCopyData(bytes) : file_->Append(bytes);
 }
 
-Status CopyOutput::Finish() {
-  if (file_ == nullptr) return sink_.OnCopyOutDone();
-  HELIOS_TRY(file_->Append(pending_));
-  return file_->Close();
-}
+Status CopyOutput::Finish() { return file_ == nullptr ? sink_.OnCopyOutDone() : file_->Finish(); }
 
 }  // namespace helios::compute

@@ -5,6 +5,7 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "query/engine/copy/copy_output.h"
+#include "query/files/partitioned_writer.h"
 #include "query/files/table.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
@@ -68,6 +69,17 @@ Result<std::vector<std::string>> ChooseNames(const catalog::Table& table, const 
   return names;
 }
 
+template <typename Writer>
+Status WriteAllRows(QueryRunner& runner, const QueryRunner::PlanPtr& plan, Writer& writer) {
+  HELIOS_TRY(const std::unique_ptr<RowSource> rows, runner.Start(plan, {}));
+  while (true) {
+    Chunk chunk;
+    HELIOS_TRY(rows->Next(&chunk));
+    if (chunk.row_count() == 0) return Status::Ok();
+    HELIOS_TRY(writer.Write(chunk));
+  }
+}
+
 Result<files::ParquetCodec> ReadCodec(const ast::Option& option) {
   const std::string name = AsciiLower(option.text);
   if (name == "snappy") return files::ParquetCodec::kSnappy;
@@ -88,7 +100,7 @@ bool IsParquetCopy(const ast::CopyStatement& statement) {
 }
 
 Status CopyFromParquet(QueryRunner& runner, const ast::CopyStatement& statement,
-                       UtilityResult* result) {
+                       const files::FilePath& path, UtilityResult* result) {
   HELIOS_TRY(CheckOptions(statement));
   if (runner.state().txn().read_only) {
     return Error(ErrorCode::kReadOnlySqlTransaction)
@@ -104,7 +116,7 @@ Status CopyFromParquet(QueryRunner& runner, const ast::CopyStatement& statement,
   HELIOS_TRY(RefuseCopyTo(runner.catalog(), *table));
   files::Request request;
   request.format = files::Format::kParquet;
-  request.paths.push_back(statement.file);
+  request.paths.push_back(path);
   HELIOS_TRY(const std::shared_ptr<const files::Table> file, files::OpenTable(request));
   HELIOS_TRY(const std::vector<std::string> names, ChooseNames(*table, *file, statement));
   std::string list;
@@ -135,6 +147,9 @@ Result<files::ParquetOptions> ReadParquetOptions(const ast::CopyStatement& state
             .Position(option.location + 1);
       }
       options.group_rows = static_cast<uint64_t>(option.integer);
+    } else if (option.name == "partition_by" && !statement.file.empty()) {
+      options.partition_by.assign(option.list.begin(), option.list.end());
+      if (option.list.empty()) options.partition_by.push_back(option.text);
     } else if (option.name != "format") {
       return NoSuchOption(option);
     }
@@ -142,26 +157,28 @@ Result<files::ParquetOptions> ReadParquetOptions(const ast::CopyStatement& state
   return options;
 }
 
-Status CopyToParquet(QueryRunner& runner, const ast::CopyStatement& statement,
+Status CopyToParquet(QueryRunner& runner, const files::FilePath& path,
                      const QueryRunner::PlanPtr& plan, const files::ParquetOptions& options,
                      ResultSink& sink, UtilityResult* result) {
   std::vector<files::Column> columns;
   for (const sql::plan::OutputColumn& column : plan->output) {
     columns.push_back({column.name, column.type});
   }
+  if (!options.partition_by.empty()) {
+    HELIOS_TRY(files::PartitionedWriter writer,
+               files::PartitionedWriter::Begin({path, std::move(columns), options,
+                                                &runner.catalog().Lookup(), &runner.memory()}));
+    HELIOS_TRY(WriteAllRows(runner, plan, writer));
+    HELIOS_TRY(result->facts.affected_rows, writer.Finish());
+    return Status::Ok();
+  }
   HELIOS_TRY(const std::unique_ptr<CopyOutput> output,
-             CopyOutput::Open(statement.file, /*is_binary=*/true, columns.size(), sink));
+             CopyOutput::Open(path, &runner.memory(), /*is_binary=*/true, columns.size(), sink));
   HELIOS_TRY(const std::unique_ptr<files::ParquetWriter> writer,
              files::ParquetWriter::Begin(
                  std::move(columns), options, &runner.catalog().Lookup(), &runner.memory(),
                  [&output](std::string_view bytes) { return output->Append(bytes); }));
-  HELIOS_TRY(const std::unique_ptr<RowSource> rows, runner.Start(plan, {}));
-  while (true) {
-    Chunk chunk;
-    HELIOS_TRY(rows->Next(&chunk));
-    if (chunk.row_count() == 0) break;
-    HELIOS_TRY(writer->Write(chunk));
-  }
+  HELIOS_TRY(WriteAllRows(runner, plan, *writer));
   HELIOS_TRY(writer->Finish());
   HELIOS_TRY(output->Finish());
   result->facts.affected_rows = writer->row_count();

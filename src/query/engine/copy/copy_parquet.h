@@ -12,13 +12,13 @@ bool IsParquetCopy(const ast::CopyStatement& statement);
 // COPY table FROM 'a.parquet'. The file's columns go to those of the same names. The caller has
 // checked that the role may read files.
 Status CopyFromParquet(QueryRunner& runner, const ast::CopyStatement& statement,
-                       UtilityResult* result);
+                       const files::FilePath& path, UtilityResult* result);
 
 // The options of COPY … TO: COMPRESSION and ROW_GROUP_SIZE.
 Result<files::ParquetOptions> ReadParquetOptions(const ast::CopyStatement& statement);
 // Writes the rows of a plan, whose locks are held. The caller has checked that the role may write
 // files.
-Status CopyToParquet(QueryRunner& runner, const ast::CopyStatement& statement,
+Status CopyToParquet(QueryRunner& runner, const files::FilePath& path,
                      const QueryRunner::PlanPtr& plan, const files::ParquetOptions& options,
                      ResultSink& sink, UtilityResult* result);
 

@@ -12,10 +12,12 @@
 #include "query/engine/copy/copy_writer.h"
 #include "query/engine/copy/file_source.h"
 #include "query/engine/statements/handlers.h"
+#include "query/files/text_source.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/row_security.h"
+#include "query/session/access/server_files.h"
 #include "query/session/monitoring/audit_events.h"
 #include "query/session/queries/query_runner.h"
 #include "query/sql/parser/parser.h"
@@ -56,6 +58,17 @@ Status CheckFileAccess(SessionCatalog& catalog, const ast::CopyStatement& statem
     return Error(ErrorCode::kInvalidName).Message("relative path not allowed for COPY to file");
   }
   return Status::Ok();
+}
+
+Result<files::FilePath> LocateFile(SessionCatalog& catalog, const ast::CopyStatement& statement) {
+  if (statement.program || !files::IsObjectUrl(statement.file)) {
+    HELIOS_TRY(CheckFileAccess(catalog, statement));
+    return files::FilePath{statement.file};
+  }
+  HELIOS_TRY(files::FilePath path, LocateObject(catalog.state(), *catalog.Current(), catalog.role(),
+                                                statement.file, !statement.from));
+  HELIOS_TRY(AuditFile(catalog.state(), statement.from ? "COPY FROM" : "COPY TO", statement.file));
+  return path;
 }
 
 Status RefuseView(const catalog::Table& table, bool from) {
@@ -122,10 +135,16 @@ Result<std::vector<bool>> Flags(std::string_view option, const std::vector<std::
 
 // --- COPY FROM
 
-// Bytes of the client's messages, or of a server file.
-Result<CopyReader::Source> OpenCopyInput(const ast::CopyStatement& statement, bool binary,
+// Bytes of the client's messages, or of a file.
+Result<CopyReader::Source> OpenCopyInput(const files::FilePath& path, bool binary,
                                          size_t column_count, ResultSink& sink) {
-  if (!statement.file.empty()) return OpenFileSource(statement.file);
+  if (path.store != nullptr) {
+    // Shared by the copies of the function.
+    HELIOS_TRY(const std::shared_ptr<files::TextSource> bytes, files::TextSource::OpenBytes(path));
+    return CopyReader::Source(
+        [bytes](std::string* data) { return bytes->Read(CopyReader::kBatchBytes, data); });
+  }
+  if (!path.text.empty()) return OpenFileSource(path.text);
   HELIOS_TRY(sink.OnCopyIn({binary, static_cast<int16_t>(column_count)}));
   return CopyReader::Source([&sink](std::string* data) { return sink.ReadCopyData(data); });
 }
@@ -184,7 +203,8 @@ Result<CopyTarget> MakeCopyTarget(SessionCatalog& catalog, const catalog::Table&
 }
 
 Status CopyFrom(QueryRunner& runner, const ast::CopyStatement& statement,
-                const CopyOptions& options, ResultSink& sink, UtilityResult* result) {
+                const files::FilePath& path, const CopyOptions& options, ResultSink& sink,
+                UtilityResult* result) {
   HELIOS_TRY(const catalog::Table* found, FindTableOrView(runner.catalog(), *statement.relation));
   HELIOS_TRY(RefuseView(*found, true));
   HELIOS_TRY(
@@ -212,16 +232,28 @@ Status CopyFrom(QueryRunner& runner, const ast::CopyStatement& statement,
   HELIOS_TRY(runner.catalog().CheckPrivileges(target.owner->privileges));
   HELIOS_TRY(RefuseCopyTo(runner.catalog(), table));
   HELIOS_TRY(AuditLoad(runner.state(), *kept, table));
-  HELIOS_TRY(CopyReader::Source input, OpenCopyInput(statement, options.form == CopyForm::kBinary,
-                                                     target.columns.size(), sink));
-  runner.catalog().Lookup();
-  const TextFormat format = runner.state().settings().text_format();
-  CopyReader reader(table.name, options, target.columns, format, std::move(input));
-  HELIOS_TRY(const uint64_t rows, LoadRows(runner, target, reader));
-  if (const std::optional<CopyAdvice>& advice = reader.advice()) {
-    runner.state().SendNotice(Notice::Severity::kWarning, "01000", advice->message, advice->hint);
+  HELIOS_TRY(const std::vector<files::FilePath> inputs,
+             path.store != nullptr ? files::FindFiles(path) : std::vector{path});
+  uint64_t row_count = 0;
+  for (const files::FilePath& file : inputs) {
+    HELIOS_TRY(CopyReader::Source input,
+               OpenCopyInput(file, options.form == CopyForm::kBinary, target.columns.size(), sink));
+    runner.catalog().Lookup();
+    const TextFormat format = runner.state().settings().text_format();
+    CopyReader reader(table.name, options, target.columns, format, std::move(input));
+    Result<uint64_t> loaded = LoadRows(runner, target, reader);
+    if (!loaded.ok()) {
+      Status status = std::move(loaded).status();
+      if (inputs.size() > 1)
+        status.mutable_info().context += fmt::format("\nfile \"{}\"", file.text);
+      return status;
+    }
+    row_count += *loaded;
+    if (const std::optional<CopyAdvice>& advice = reader.advice()) {
+      runner.state().SendNotice(Notice::Severity::kWarning, "01000", advice->message, advice->hint);
+    }
   }
-  result->facts.affected_rows = rows;
+  result->facts.affected_rows = row_count;
   return Status::Ok();
 }
 
@@ -260,15 +292,15 @@ Result<QueryRunner::PlanPtr> PlanRows(QueryRunner& runner, const ast::CopyStatem
   return plan;
 }
 
-Status CopyTo(QueryRunner& runner, const ast::CopyStatement& statement, const CopyOptions& options,
-              ResultSink& sink, UtilityResult* result) {
+Status CopyTo(QueryRunner& runner, const ast::CopyStatement& statement, const files::FilePath& path,
+              const CopyOptions& options, ResultSink& sink, UtilityResult* result) {
   HELIOS_TRY(const QueryRunner::PlanPtr plan, PlanRows(runner, statement));
   std::vector<std::string> names;
   for (const sql::plan::OutputColumn& column : plan->output) names.push_back(column.name);
   HELIOS_TRY(const auto force_quote, Flags("FORCE_QUOTE", options.force_quote, names));
-  HELIOS_TRY(
-      const std::unique_ptr<CopyOutput> output,
-      CopyOutput::Open(statement.file, options.form == CopyForm::kBinary, names.size(), sink));
+  HELIOS_TRY(const std::unique_ptr<CopyOutput> output,
+             CopyOutput::Open(path, &runner.memory(), options.form == CopyForm::kBinary,
+                              names.size(), sink));
   runner.catalog().Lookup();
   const TextFormat format = runner.state().settings().text_format();
   CopyWriter writer(options, names, force_quote, format,
@@ -292,20 +324,20 @@ Status CopyTo(QueryRunner& runner, const ast::CopyStatement& statement, const Co
 Status RunCopy(QueryRunner& runner, const ast::CopyStatement& statement, ResultSink& sink,
                UtilityResult* result) {
   if (IsParquetCopy(statement)) {
-    HELIOS_TRY(CheckFileAccess(runner.catalog(), statement));
-    if (statement.from) return CopyFromParquet(runner, statement, result);
+    HELIOS_TRY(const files::FilePath path, LocateFile(runner.catalog(), statement));
+    if (statement.from) return CopyFromParquet(runner, statement, path, result);
     HELIOS_TRY(const files::ParquetOptions options, ReadParquetOptions(statement));
     HELIOS_TRY(const QueryRunner::PlanPtr plan, PlanRows(runner, statement));
-    return CopyToParquet(runner, statement, plan, options, sink, result);
+    return CopyToParquet(runner, path, plan, options, sink, result);
   }
   HELIOS_TRY(CopyOptions options, ReadCopyOptions(statement));
   // Binary data names no encoding: its texts are as in any other binary value.
   if (options.charset == nullptr || options.form == CopyForm::kBinary) {
     options.charset = Charset::Find(runner.state().settings().Raw("client_encoding"));
   }
-  HELIOS_TRY(CheckFileAccess(runner.catalog(), statement));
-  return statement.from ? CopyFrom(runner, statement, options, sink, result)
-                        : CopyTo(runner, statement, options, sink, result);
+  HELIOS_TRY(const files::FilePath path, LocateFile(runner.catalog(), statement));
+  return statement.from ? CopyFrom(runner, statement, path, options, sink, result)
+                        : CopyTo(runner, statement, path, options, sink, result);
 }
 
 }  // namespace helios::compute

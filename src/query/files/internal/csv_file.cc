@@ -16,11 +16,11 @@ size_t CsvPart::LineAt(size_t position) const {
          static_cast<size_t>(std::count(begin, begin + static_cast<ptrdiff_t>(position), '\n'));
 }
 
-Result<std::unique_ptr<CsvFile>> CsvFile::Open(const std::string& path, const Encoding& encoding,
+Result<std::unique_ptr<CsvFile>> CsvFile::Open(const FilePath& path, const Encoding& encoding,
                                                const Dialect& dialect) {
   HELIOS_TRY(std::unique_ptr<TextSource> source, TextSource::Open(path, encoding));
   if (dialect.has_returns) source = WithPlainLines(std::move(source));
-  return std::unique_ptr<CsvFile>(new CsvFile(path, std::move(source), dialect));
+  return std::unique_ptr<CsvFile>(new CsvFile(path.text, std::move(source), dialect));
 }
 
 Status CsvFile::SkipLines(size_t count) {

@@ -27,7 +27,7 @@ struct CsvPart {
 // Thread safety: none.
 class CsvFile {
  public:
-  static Result<std::unique_ptr<CsvFile>> Open(const std::string& path, const Encoding& encoding,
+  static Result<std::unique_ptr<CsvFile>> Open(const FilePath& path, const Encoding& encoding,
                                                const Dialect& dialect);
 
   // Leaves out so many lines. Before the first part.

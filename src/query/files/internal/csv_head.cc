@@ -25,7 +25,7 @@ std::optional<char> DelimiterOf(std::string_view line) {
 
 }  // namespace
 
-Result<CsvHead> ReadCsvHead(const std::string& path, const CsvOptions& options) {
+Result<CsvHead> ReadCsvHead(const FilePath& path, const CsvOptions& options) {
   HELIOS_TRY(const std::unique_ptr<TextSource> source, TextSource::Open(path, options.encoding));
   CsvHead head;
   std::string text;

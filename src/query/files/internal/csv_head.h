@@ -21,7 +21,7 @@ struct CsvHead {
   std::optional<char> delimiter;  // Excel's first line says it: "sep=;".
 };
 
-Result<CsvHead> ReadCsvHead(const std::string& path, const CsvOptions& options);
+Result<CsvHead> ReadCsvHead(const FilePath& path, const CsvOptions& options);
 
 // The first rows of a text, cut in one way.
 class HeadRows {

@@ -142,13 +142,13 @@ Status CheckCut(const std::string& path, const CsvHead& head, const CsvCut& cut)
 
 }  // namespace
 
-Result<CsvShape> SniffCsv(const std::string& path, const CsvOptions& options,
+Result<CsvShape> SniffCsv(const FilePath& path, const CsvOptions& options,
                           const std::atomic<bool>* canceled) {
   HELIOS_TRY(const CsvHead head, ReadCsvHead(path, options));
   const CsvCut cut = FindDialect(head, options);
-  HELIOS_TRY(CheckCut(path, head, cut));
+  HELIOS_TRY(CheckCut(path.text, head, cut));
   const HeadRows rows(head, cut.dialect);
-  HELIOS_TRY(const CsvStart start, FindStart(path, rows, cut, options));
+  HELIOS_TRY(const CsvStart start, FindStart(path.text, rows, cut, options));
   CsvShape shape;
   shape.dialect = cut.dialect;
   shape.pads = start.pads;
@@ -175,7 +175,7 @@ Result<CsvShape> SniffCsv(const std::string& path, const CsvOptions& options,
   return shape;
 }
 
-Result<size_t> CountTitleLines(const std::string& path, const CsvOptions& options,
+Result<size_t> CountTitleLines(const FilePath& path, const CsvOptions& options,
                                const CsvShape& shape) {
   HELIOS_TRY(const CsvHead head, ReadCsvHead(path, options));
   if (options.skip.has_value()) return head.skipped_lines;

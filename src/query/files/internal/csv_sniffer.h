@@ -25,11 +25,11 @@ struct CsvShape {
 // those of the values in the sample.
 //
 // `canceled` may be null.
-Result<CsvShape> SniffCsv(const std::string& path, const CsvOptions& options,
+Result<CsvShape> SniffCsv(const FilePath& path, const CsvOptions& options,
                           const std::atomic<bool>* canceled);
 
 // How many lines of another file with the same columns stand above its header or first row.
-Result<size_t> CountTitleLines(const std::string& path, const CsvOptions& options,
+Result<size_t> CountTitleLines(const FilePath& path, const CsvOptions& options,
                                const CsvShape& shape);
 
 }  // namespace helios::files

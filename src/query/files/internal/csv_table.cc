@@ -22,18 +22,14 @@ class CsvTable : public Table {
         context_{options.null_strings, options.sample_rows} {
     name_ = files_.Name();
     for (const CsvColumn& column : shape_.columns) columns_.push_back({column.name, column.type});
-    double byte_count = 0;
-    for (const std::string& path : paths()) {
-      const auto file = OpenRegular(path);
-      if (file.ok()) byte_count += static_cast<double>((*file)->size());
-    }
-    row_count_ = byte_count / std::max(shape_.bytes_per_row, 1.0);
+    row_count_ = files_.CountBytes() / std::max(shape_.bytes_per_row, 1.0);
   }
 
   Result<std::unique_ptr<Scan>> Open(const ScanOptions& options) const override;
   bool IsCurrent() const override { return files_.IsCurrent(); }
 
   const std::vector<std::string>& paths() const { return files_.paths(); }
+  const FileList& files() const { return files_; }
   const CsvOptions& options() const { return options_; }
   const CsvShape& shape() const { return shape_; }
   const CsvContext& context() const { return context_; }
@@ -227,7 +223,7 @@ class CsvScan : public Scan {
   }
 
   Status Open(size_t number) HELIOS_REQUIRES(mutex_) {
-    const std::string& path = table_.paths()[number];
+    const FilePath& path = table_.files().file(number);
     const CsvShape& shape = table_.shape();
     size_t skipped_lines = shape.skipped_lines;
     if (number > 0) {
@@ -254,7 +250,7 @@ Result<std::unique_ptr<Scan>> CsvTable::Open(const ScanOptions& options) const {
 
 Result<std::shared_ptr<const Table>> OpenCsv(FileList files, const CsvOptions& options,
                                              const std::atomic<bool>* canceled) {
-  HELIOS_TRY(CsvShape shape, SniffCsv(files.paths()[0], options, canceled));
+  HELIOS_TRY(CsvShape shape, SniffCsv(files.file(0), options, canceled));
   return std::make_shared<const CsvTable>(std::move(files), options, std::move(shape));
 }
 

@@ -1,5 +1,7 @@
 #include "query/files/internal/options.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <charconv>
 #include <limits>
@@ -220,6 +222,17 @@ Result<CsvOptions> ReadCsvOptions(const std::vector<Option>& given) {
   }
   HELIOS_TRY(CheckTogether(options));
   return options;
+}
+
+Result<CsvOptions> ReadJsonOptions(const std::vector<Option>& given) {
+  constexpr std::string_view kNames[] = {"encoding", "hive_partitioning", "normalize_names",
+                                         "sample_size", "types"};
+  for (const Option& option : given) {
+    if (std::ranges::count(kNames, option.name) == 0)
+      return Unknown(option, "read_json",
+                     fmt::format("Its options are {}.", fmt::join(kNames, ", ")));
+  }
+  return ReadCsvOptions(given);
 }
 
 Result<ParquetReadOptions> ReadParquetOptions(const std::vector<Option>& given) {

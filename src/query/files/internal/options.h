@@ -37,6 +37,9 @@ struct CsvOptions {
 // 22023 for an unknown option or value, with a position in the statement.
 Result<CsvOptions> ReadCsvOptions(const std::vector<Request::Option>& given);
 
+// read_json has some of the same.
+Result<CsvOptions> ReadJsonOptions(const std::vector<Request::Option>& given);
+
 struct ParquetReadOptions {
   bool hive_partitioning = true;
 };

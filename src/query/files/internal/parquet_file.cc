@@ -3,17 +3,10 @@
 #include <string_view>
 
 #include "query/files/internal/page_codecs.h"
-#include "query/files/internal/paths.h"
 #include "query/files/internal/sql_types_note.h"
 
 namespace helios::files {
 namespace {
-
-bool ReadBytes(const void* file, uint64_t offset, size_t size, uint8_t* to) {
-  return static_cast<const sys::File*>(file)
-      ->ReadAt(offset, size, reinterpret_cast<char*>(to))
-      .ok();
-}
 
 ArrowBatch Own(ArrowArray array) {
   return {new ArrowArray(array), [](ArrowArray* owned) {
@@ -24,16 +17,25 @@ ArrowBatch Own(ArrowArray array) {
 
 }  // namespace
 
-Result<std::shared_ptr<const ParquetFile>> ParquetFile::Open(const std::string& path) {
-  HELIOS_TRY(std::unique_ptr<sys::File> file, OpenRegular(path));
+Result<std::shared_ptr<const ParquetFile>> ParquetFile::Open(const FilePath& path) {
+  HELIOS_TRY(InputFile file, InputFile::Open(path));
   std::shared_ptr<ParquetFile> opened(new ParquetFile(std::move(file)));
-  const HeliosParquetInput input = {opened->file_.get(), opened->file_->size(), ReadBytes,
-                                    UnpackPage, ChecksumOfPage};
+  const HeliosParquetInput input = {opened.get(), opened->file_.size(), ReadBytes, UnpackPage,
+                                    ChecksumOfPage};
   HeliosParquetFailure failure = {};
   opened->core_.reset(helios_parquet_open(&input, &failure));
   if (opened->core_ == nullptr) return opened->Explain(failure);
   HELIOS_TRY(opened->ReadSchema());
   return std::shared_ptr<const ParquetFile>(std::move(opened));
+}
+
+bool ParquetFile::ReadBytes(const void* file, uint64_t offset, size_t size, uint8_t* to) {
+  const auto& self = *static_cast<const ParquetFile*>(file);
+  Status status = self.file_.ReadAt(offset, size, reinterpret_cast<char*>(to));
+  if (status.ok()) return true;
+  const sys::MutexLock lock(self.mutex_);
+  self.read_error_ = std::move(status);
+  return false;
 }
 
 Status ParquetFile::ReadSchema() {
@@ -65,6 +67,8 @@ Status ParquetFile::ReadSchema() {
 }
 
 Status ParquetFile::Explain(const HeliosParquetFailure& failure) const {
+  const sys::MutexLock lock(mutex_);
+  HELIOS_TRY(read_error_);
   const std::string_view text = failure.text;
   if (failure.is_unsupported) {
     return Error(ErrorCode::kFeatureNotSupported)

@@ -8,8 +8,9 @@
 #include <vector>
 
 #include "common/base/status.h"
-#include "common/sys/files.h"
+#include "common/sys/mutex.h"
 #include "query/files/internal/arrow_type.h"
+#include "query/files/internal/input_file.h"
 #include "query/files/internal/parquet_core.h"
 
 namespace helios::files {
@@ -23,9 +24,9 @@ using ArrowBatch = std::shared_ptr<const ArrowArray>;
 class ParquetFile {
  public:
   // XX001 when the file is damaged, 0A000 when it has what is not supported.
-  static Result<std::shared_ptr<const ParquetFile>> Open(const std::string& path);
+  static Result<std::shared_ptr<const ParquetFile>> Open(const FilePath& path);
 
-  const std::string& path() const { return file_->path(); }
+  const std::string& path() const { return file_.path(); }
   const std::vector<ArrowType>& columns() const { return columns_; }
   // Of each row group.
   const std::vector<uint64_t>& row_counts() const { return row_counts_; }
@@ -50,11 +51,14 @@ class ParquetFile {
                                        size_t batch_rows) const;
 
  private:
-  explicit ParquetFile(std::unique_ptr<sys::File> file) : file_(std::move(file)) {}
+  explicit ParquetFile(InputFile file) : file_(std::move(file)) {}
+  static bool ReadBytes(const void* file, uint64_t offset, size_t size, uint8_t* to);
   Status ReadSchema();
   Status Explain(const HeliosParquetFailure& failure) const;
 
-  const std::unique_ptr<sys::File> file_;
+  const InputFile file_;
+  mutable sys::Mutex mutex_;
+  mutable Status read_error_ HELIOS_GUARDED_BY(mutex_);  // The crate passes on no errors.
   std::unique_ptr<HeliosParquet, void (*)(HeliosParquet*)> core_{nullptr, helios_parquet_close};
   std::vector<ArrowType> columns_;
   std::vector<uint64_t> row_counts_;

@@ -38,6 +38,7 @@ class ParquetTable : public Table {
   Result<std::unique_ptr<Scan>> Open(const ScanOptions& options) const override;
   bool IsCurrent() const override { return files_.IsCurrent(); }
 
+  const FileList& files() const { return files_; }
   const std::vector<std::string>& paths() const { return files_.paths(); }
 
   // Where a column lies in a file. 42703 when the file lacks it, 42804 for another type.
@@ -192,7 +193,7 @@ class ParquetScan : public Scan {
     file_ = OpenFile{number, nullptr, {}};
     next_group_ = 0;
     groups_.clear();
-    HELIOS_TRY(file_.parquet, ParquetFile::Open(table_.paths()[number]));
+    HELIOS_TRY(file_.parquet, ParquetFile::Open(table_.files().file(number)));
     for (const uint32_t column : options_->columns) {
       HELIOS_TRY(const Place place, table_.Locate(*file_.parquet, column));
       file_.places.push_back(place);
@@ -248,7 +249,7 @@ Result<std::unique_ptr<Scan>> ParquetTable::Open(const ScanOptions& options) con
 }  // namespace
 
 Result<std::shared_ptr<const Table>> OpenParquet(FileList files) {
-  HELIOS_TRY(const std::shared_ptr<const ParquetFile> first, ParquetFile::Open(files.paths()[0]));
+  HELIOS_TRY(const std::shared_ptr<const ParquetFile> first, ParquetFile::Open(files.file(0)));
   if (first->columns().empty()) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("Parquet file \"{}\" has no columns", first->path());

@@ -103,6 +103,7 @@ class PartitionedTable : public Table {
     name_ = table_->name();
     columns_ = table_->columns();
     row_count_ = table_->row_count();
+    advice_ = table_->advice();
     for (const PathColumn& column : added_) columns_.push_back({column.name, column.type, true});
   }
 

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <optional>
 
+#include "common/s3/client.h"
+
 namespace helios::files {
 namespace {
 
@@ -36,6 +38,11 @@ std::optional<bool> IsInSet(char c, std::string_view pattern, size_t* length) {
   return std::nullopt;
 }
 
+Status TooManyFiles() {
+  return Error(ErrorCode::kProgramLimitExceeded)
+      .Message("more than {} files match the path", kFilesMax);
+}
+
 // Replaces `paths` by what the next part of the pattern finds below them.
 Result<std::vector<std::string>> Descend(const std::vector<std::string>& paths,
                                          std::string_view part, bool is_last) {
@@ -61,22 +68,92 @@ Result<std::vector<std::string>> Descend(const std::vector<std::string>& paths,
       if (!is_directory.ok() || *is_directory == is_last) continue;
       found.push_back(std::move(next));
     }
-    if (found.size() > kFilesMax) {
-      return Error(ErrorCode::kProgramLimitExceeded)
-          .Message("more than {} files match the path", kFilesMax);
-    }
+    if (found.size() > kFilesMax) return TooManyFiles();
   }
   return found;
 }
 
-Result<std::vector<std::string>> ExpandPaths(const std::vector<std::string>& patterns) {
-  std::vector<std::string> paths;
-  for (const std::string& pattern : patterns) {
-    HELIOS_TRY(std::vector<std::string> found, ExpandPath(pattern));
-    paths.insert(paths.end(), std::make_move_iterator(found.begin()),
-                 std::make_move_iterator(found.end()));
+// A last ** stands for all files at any depth.
+std::vector<std::string_view> SplitPath(std::string_view path) {
+  std::vector<std::string_view> parts;
+  for (size_t begin = 0; begin < path.size();) {
+    const size_t end = std::min(path.find('/', begin), path.size());
+    if (end > begin) parts.push_back(path.substr(begin, end - begin));
+    begin = end + 1;
   }
-  return paths;
+  if (!parts.empty() && parts.back() == "**") parts.emplace_back("*");
+  return parts;
+}
+
+Status AddDirectoriesBelow(std::vector<std::string>* paths) {
+  constexpr int kDepthMax = 32;
+  std::vector<std::string> level = *paths;
+  for (int depth = 0; !level.empty(); ++depth) {
+    if (depth == kDepthMax) {
+      return Error(ErrorCode::kProgramLimitExceeded)
+          .Message("\"**\" leads through more than {} directories", kDepthMax)
+          .Hint("A symbolic link may lead back to a directory above it.");
+    }
+    HELIOS_TRY(level, Descend(level, "*", /*is_last=*/false));
+    paths->insert(paths->end(), level.begin(), level.end());
+  }
+  return Status::Ok();
+}
+
+Result<std::vector<FilePath>> FindOnServer(const std::string& path) {
+  if (!HasWildcard(path) || sys::PathExists(path)) return std::vector{FilePath{path}};
+  std::vector<std::string> found = {path.starts_with('/') ? "/" : ""};
+  const std::vector<std::string_view> parts = SplitPath(path);
+  for (size_t i = 0; i < parts.size(); ++i) {
+    if (parts[i] == "**") {
+      HELIOS_TRY(AddDirectoriesBelow(&found));
+    } else {
+      HELIOS_TRY(found, Descend(found, parts[i], i + 1 == parts.size()));
+    }
+    std::ranges::sort(found);
+    found.erase(std::unique(found.begin(), found.end()), found.end());
+  }
+  std::vector<FilePath> files(found.size());
+  for (size_t i = 0; i < found.size(); ++i) files[i].text = std::move(found[i]);
+  return files;
+}
+
+bool MatchesParts(const std::vector<std::string_view>& names,
+                  const std::vector<std::string_view>& parts) {
+  // By the number of names: whether the parts so far match just these.
+  std::vector<bool> reached(names.size() + 1);
+  reached[0] = true;
+  for (const std::string_view part : parts) {
+    std::vector<bool> next = part == "**" ? reached : std::vector<bool>(reached.size());
+    for (size_t i = 0; i < names.size(); ++i) {
+      if (names[i][0] == '.' && part[0] != '.') continue;
+      if (part == "**" ? next[i] : reached[i] && MatchesPattern(names[i], part)) next[i + 1] = true;
+    }
+    reached = std::move(next);
+  }
+  return reached.back();
+}
+
+Result<std::vector<FilePath>> FindObjects(const FilePath& pattern) {
+  std::vector<FilePath> found;
+  const auto add = [&](const s3::Object& object) {
+    found.push_back({pattern.store->location().url + "/" + object.name, pattern.store, object.size,
+                     object.etag});
+  };
+  const std::string name = pattern.ObjectName();
+  if (!HasWildcard(name)) {
+    HELIOS_TRY(const std::optional<s3::Object> object, pattern.store->Find(name));
+    if (object.has_value()) add(*object);
+    return found;
+  }
+  const std::vector<std::string_view> parts = SplitPath(name);
+  HELIOS_TRY(pattern.store->List(name.substr(0, name.find_first_of(kWildcards)), "",
+                                 [&](const s3::Object& object) {
+                                   if (MatchesParts(SplitPath(object.name), parts)) add(object);
+                                   return found.size() <= kFilesMax;
+                                 }));
+  if (found.size() > kFilesMax) return TooManyFiles();
+  return found;
 }
 
 }  // namespace
@@ -115,33 +192,25 @@ bool MatchesPattern(std::string_view name, std::string_view pattern) {
   return pattern.find_first_not_of('*', in_pattern) == std::string_view::npos;
 }
 
-Result<std::vector<std::string>> ExpandPath(const std::string& path) {
-  if (!HasWildcard(path) || sys::PathExists(path)) return std::vector{path};
-  if (path.find("**") != std::string::npos) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("\"**\" in a path is not supported")
-        .Hint("Write one * for each level of directories.");
-  }
-  std::vector<std::string> found = {path.starts_with('/') ? "/" : ""};
-  for (size_t begin = 0; begin < path.size();) {
-    const size_t end = std::min(path.find('/', begin), path.size());
-    if (end > begin) {
-      const std::string_view part = std::string_view(path).substr(begin, end - begin);
-      HELIOS_TRY(found, Descend(found, part, end == path.size()));
-    }
-    begin = end + 1;
-  }
-  if (found.empty()) {
-    return Error(ErrorCode::kUndefinedFile).Message("no file matches \"{}\"", path);
-  }
-  std::ranges::sort(found);
+std::string FilePath::ObjectName() const { return text.substr(store->location().url.size() + 1); }
+
+Result<std::vector<FilePath>> FindFiles(const FilePath& pattern) {
+  HELIOS_TRY(std::vector<FilePath> found,
+             pattern.store != nullptr ? FindObjects(pattern) : FindOnServer(pattern.text));
+  if (found.empty())
+    return Error(ErrorCode::kUndefinedFile).Message("no file matches \"{}\"", pattern.text);
   return found;
 }
 
-Result<FileList> FileList::Find(std::vector<std::string> patterns) {
+Result<FileList> FileList::Find(std::vector<FilePath> patterns) {
   FileList list;
   list.patterns_ = std::move(patterns);
-  HELIOS_TRY(list.paths_, ExpandPaths(list.patterns_));
+  for (const FilePath& pattern : list.patterns_) {
+    HELIOS_TRY(std::vector<FilePath> found, FindFiles(pattern));
+    std::ranges::move(found, std::back_inserter(list.files_));
+  }
+  std::ranges::transform(list.files_, std::back_inserter(list.paths_), &FilePath::text);
+  if (list.files_[0].store != nullptr) return list;
   Result<sys::FileIdentity> first = sys::IdentifyRegularFile(list.paths_[0]);
   if (!first.ok()) {
     Status status = std::move(first).status();
@@ -160,17 +229,22 @@ std::string FileList::Name() const {
                             : fmt::format("{} and {} more", paths_[0], paths_.size() - 1);
 }
 
-bool FileList::IsCurrent() const {
-  const Result<std::vector<std::string>> paths = ExpandPaths(patterns_);
-  if (!paths.ok() || *paths != paths_) return false;
-  const Result<sys::FileIdentity> first = sys::IdentifyRegularFile(paths_[0]);
-  return first.ok() && *first == first_;
+double FileList::CountBytes() const {
+  double byte_count = 0;
+  for (const FilePath& file : files_) {
+    byte_count += static_cast<double>(file.size);
+    if (file.store != nullptr) continue;
+    const Result<sys::FileIdentity> identity = sys::IdentifyRegularFile(file.text);
+    if (identity.ok()) byte_count += static_cast<double>(identity->size);
+  }
+  return byte_count;
 }
 
-Result<std::unique_ptr<sys::File>> OpenRegular(const std::string& path) {
-  const Result<sys::FileIdentity> identity = sys::IdentifyRegularFile(path);
-  if (!identity.ok()) return identity.status();
-  return sys::File::OpenForRead(path);
+bool FileList::IsCurrent() const {
+  if (std::ranges::any_of(patterns_, [](const FilePath& one) { return one.store != nullptr; }))
+    return false;
+  const Result<FileList> now = Find(patterns_);
+  return now.ok() && now->paths_ == paths_ && now->first_ == first_;
 }
 
 }  // namespace helios::files

@@ -24,14 +24,18 @@ class SessionLookup : public SessionTypeLookup, public files::Opener {
         role_(role),
         state_(state) {}
 
-  // 42501 unless the role may read the server's files.
+  // 42501 unless the role may read the server's files, or those of some bucket.
   Status RequireReading() const override;
-  // The same, before any file is looked at.
+  // 42501 unless it may read these, before any file is looked at.
   Result<std::shared_ptr<const files::Table>> OpenFiles(files::Request request) const override;
 
  private:
   const Oid role_;
   SessionState& state_;
 };
+
+// Finds the store of an object. 42501 unless the role may read or write there.
+Result<files::FilePath> LocateObject(SessionState& state, const catalog::Snapshot& snapshot,
+                                     Oid role, const std::string& url, bool writes);
 
 }  // namespace helios::compute

@@ -25,6 +25,13 @@ std::optional<files::Format> FormatOf(const ast::FunctionCall& call,
   const std::string name = RegisteredName(call.name, lookup);
   if (name == "read_csv" || name == "read_csv_auto") return files::Format::kCsv;
   if (name == "read_parquet" || name == "parquet_scan") return files::Format::kParquet;
+  // A user's function of such a name goes first.
+  const auto has_own = [&](Oid schema) {
+    return !lookup.snapshot().FindRoutines(schema, name).empty();
+  };
+  if ((name == "read_json" || name == "read_json_auto" || name == "read_ndjson") &&
+      (call.name.size() > 1 || std::ranges::none_of(lookup.search_path(), has_own)))
+    return files::Format::kJson;
   return std::nullopt;
 }
 
@@ -108,13 +115,13 @@ class FileBinder {
 
   Status ReadPaths(const Value& paths, files::Request* request) const {
     if (!paths.is_null() && IsStringType(paths.type().oid)) {
-      request->paths.push_back(paths.bytes());
+      request->paths.push_back({paths.bytes()});
       return Status::Ok();
     }
     if (!paths.is_null() && paths.type().oid == t::kTextArray) {
       const ArrayReader array(paths.bytes());
       for (uint32_t i = 0; i < array.size(); ++i) {
-        if (!array.IsNull(i)) request->paths.emplace_back(array.Bytes(i));
+        if (!array.IsNull(i)) request->paths.push_back({std::string(array.Bytes(i))});
       }
       if (request->paths.size() == array.size()) return Status::Ok();
     }
