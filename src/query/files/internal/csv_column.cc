@@ -13,6 +13,13 @@ namespace {
 
 constexpr size_t kShownBytesMax = 60;
 
+bool IsWrittenLocally(Oid type) {
+  constexpr Oid kOthers[] = {type_oid::kNumeric,    type_oid::kFloat4, type_oid::kFloat8,
+                             type_oid::kDate,       type_oid::kTime,   type_oid::kTimestamp,
+                             type_oid::kTimestamptz};
+  return IsIntegerType(type) || std::ranges::count(kOthers, type) > 0;
+}
+
 std::string Shown(std::string_view value) {
   if (value.size() <= kShownBytesMax) return std::string(value);
   // Not within a character.
@@ -27,7 +34,8 @@ Status CsvColumnReader::Read(const CsvPart& part, const CsvRows& rows, size_t ro
                              Vector* out) const {
   *out = Vector(column_.type);
   // With a modifier a value may be changed or refused.
-  const bool is_plain = column_.type.typmod == -1;
+  const bool is_plain = column_.type.typmod == -1 &&
+                        (column_.type.oid == type_oid::kText || !context_.locale.has_value());
   switch (is_plain ? column_.type.oid : kInvalidOid) {
     case type_oid::kInt8:
       return ReadFixed<int64_t>(part, rows, row_count, ParsePlainInteger, out);
@@ -136,10 +144,15 @@ Status CsvColumnReader::ReadOne(const CsvPart& part, const CsvRows& rows, size_t
     out->Set<int32_t>(row, *date);
     return Status::Ok();
   }
-  if (column_.kind.has_value() && !Takes(*column_.kind, KindOf(TrimSpaces(text)))) {
-    return Misfit(part, rows, row, text, Status::Ok());
+  std::optional<std::string> translated;
+  if (context_.locale.has_value() && IsWrittenLocally(column_.type.oid)) {
+    translated = context_.locale->Translate(TrimSpaces(text));
+    if (!translated.has_value()) return Misfit(part, rows, row, text, Status::Ok());
   }
-  const Status parsed = ParseText(column_.type, text, format_, out, row);
+  const std::string_view value = translated.has_value() ? *translated : text;
+  if (column_.kind.has_value() && !Takes(*column_.kind, KindOf(TrimSpaces(value))))
+    return Misfit(part, rows, row, text, Status::Ok());
+  const Status parsed = ParseText(column_.type, value, format_, out, row);
   return parsed.ok() ? parsed : Misfit(part, rows, row, text, parsed);
 }
 
@@ -157,7 +170,10 @@ Status CsvColumnReader::Misfit(const CsvPart& part, const CsvRows& rows, size_t 
     info.detail = fmt::format("The type is that of the first {} rows, which were read as a sample.",
                               context_.sample_rows);
     other_type =
-        FormatType(TypeOf(Merge(*column_.kind, KindOf(TrimSpaces(value)))), format_.lookup);
+        FormatType(TypeOf(Merge(*column_.kind, context_.locale.has_value()
+                                                   ? context_.locale->KindOfLocal(TrimSpaces(value))
+                                                   : KindOf(TrimSpaces(value)))),
+                   format_.lookup);
   }
   const std::string types = fmt::format("types => '{{\"{}\": \"{}\"}}'", column_.name, other_type);
   info.hint =

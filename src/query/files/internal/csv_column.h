@@ -7,6 +7,7 @@
 
 #include "query/files/internal/csv_fields.h"
 #include "query/files/internal/date_format.h"
+#include "query/files/internal/local_format.h"
 #include "query/files/internal/value_kind.h"
 #include "query/files/table.h"
 
@@ -26,6 +27,7 @@ struct CsvColumn {
 struct CsvContext {
   std::vector<std::string> null_strings;
   size_t sample_rows = 0;
+  std::optional<LocalFormat> locale;
 };
 
 // Reads one column of many rows.

@@ -120,6 +120,9 @@ CsvCut FindDelimiter(const CsvHead& head, const CsvOptions& options, Dialect dia
   std::optional<CsvCut> best;
   for (const char delimiter : kDelimiters) {
     if (delimiter == dialect.quote || delimiter == dialect.escape) continue;
+    if (delimiter == ',' && has_decimal_commas && options.locale.has_value() &&
+        options.locale->has_decimal_comma())
+      continue;
     dialect.delimiter = delimiter;
     const CsvCut cut = Try(head, dialect);
     const bool beats_comma = has_decimal_commas && (delimiter == ';' || delimiter == '\t') &&

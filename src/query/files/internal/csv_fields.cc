@@ -30,8 +30,17 @@ size_t CsvRows::Advance(size_t row_count_max) {
     if (end_count == 1 && first == kEndOfDosFile) continue;
     if (dialect_.comment != 0 && first.starts_with(dialect_.comment)) continue;
     rows_.push_back({begin, first_end, end_count});
+    if (dialect_.skips_empty_rows && HasOnlyDelimiters(rows_.size() - 1)) rows_.pop_back();
   }
   return rows_.size();
+}
+
+bool CsvRows::HasOnlyDelimiters(size_t row) const {
+  for (size_t column = 0; column < ColumnCount(row); ++column) {
+    const CsvField field = Field(row, column);
+    if (field.is_quoted || !field.text.empty()) return false;
+  }
+  return ColumnCount(row) > 1;
 }
 
 void CsvRows::Unquote(CsvField* field) const {

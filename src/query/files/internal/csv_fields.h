@@ -44,6 +44,8 @@ class CsvRows {
     if (end > begin && (text[begin] == dialect_.quote || text[begin] == ' ')) Unquote(&field);
     return field;
   }
+  // Whether the row has several values, and all are empty.
+  bool HasOnlyDelimiters(size_t row) const;
   std::string Unescape(const CsvField& field) const;
   // The line in the file that the row begins in.
   size_t LineOf(size_t row) const { return part_.LineAt(rows_[row].begin); }

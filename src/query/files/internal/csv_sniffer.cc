@@ -8,6 +8,7 @@
 #include "query/files/internal/column_names.h"
 #include "query/files/internal/csv_dialect.h"
 #include "query/files/internal/csv_header.h"
+#include "query/files/internal/locale_advice.h"
 
 namespace helios::files {
 namespace {
@@ -19,7 +20,7 @@ constexpr size_t kColumnsMax = 1600;  // Of a table.
 class TypeFinder {
  public:
   TypeFinder(const CsvOptions& options, size_t column_count)
-      : options_(options), kinds_(column_count, ValueKind::kNone) {}
+      : options_(options), kinds_(column_count, ValueKind::kNone), guesses_(column_count) {}
 
   ValueKind KindOfField(const CsvRows& rows, size_t row, size_t column) const {
     const CsvField field = rows.Field(row, column);
@@ -35,9 +36,23 @@ class TypeFinder {
   void Add(const CsvRows& rows, size_t row) {
     const size_t count = std::min(kinds_.size(), rows.ColumnCount(row));
     for (size_t column = 0; column < count; ++column) {
-      if (kinds_[column] == ValueKind::kText) continue;
-      kinds_[column] = Merge(kinds_[column], KindOfField(rows, row, column));
+      const ValueKind kind = KindOfField(rows, row, column);
+      kinds_[column] = Merge(kinds_[column], kind);
+      if (kind != ValueKind::kNone && kinds_[column] == ValueKind::kText)
+        guesses_[column].Add(TrimSpaces(rows.Field(row, column).text));
     }
+    ends_in_delimiters_ = rows.HasOnlyDelimiters(row);
+  }
+
+  void Advise(CsvShape* shape) const {
+    for (size_t i = 0; i < guesses_.size(); ++i) {
+      if (shape->columns[i].kind != ValueKind::kText) continue;
+      if (auto advice = guesses_[i].Advise(shape->columns[i].name))
+        shape->advice.push_back(std::move(*advice));
+    }
+    if (!ends_in_delimiters_) return;
+    shape->advice.push_back({"a line has only delimiters, and is read as a row of NULLs",
+                             "The option locale, as in locale => 'en_US', leaves out such lines."});
   }
 
   const std::vector<ValueKind>& kinds() const { return kinds_; }
@@ -47,7 +62,8 @@ class TypeFinder {
   ValueKind KindOfText(std::string_view text) const {
     text = TrimSpaces(text);
     if (text.empty()) return ValueKind::kNone;
-    const ValueKind kind = KindOf(text);
+    const ValueKind kind =
+        options_.locale.has_value() ? options_.locale->KindOfLocal(text) : KindOf(text);
     if (!options_.date_format.has_value()) return kind;
     if (options_.date_format->Parse(text).has_value()) return ValueKind::kDate;
     return kind == ValueKind::kDate ? ValueKind::kText : kind;
@@ -55,6 +71,8 @@ class TypeFinder {
 
   const CsvOptions& options_;
   std::vector<ValueKind> kinds_;
+  std::vector<LocaleGuess> guesses_;
+  bool ends_in_delimiters_ = false;
 };
 
 FirstRow ReadFirstRow(const CsvRows& rows, const TypeFinder& finder) {
@@ -151,6 +169,7 @@ Result<CsvShape> SniffCsv(const FilePath& path, const CsvOptions& options,
   HELIOS_TRY(const CsvStart start, FindStart(path.text, rows, cut, options));
   CsvShape shape;
   shape.dialect = cut.dialect;
+  shape.dialect.skips_empty_rows = options.locale.has_value();
   shape.pads = start.pads;
   shape.skipped_lines = head.skipped_lines;
   if (start.row > 0) shape.skipped_lines += rows.LineOf(start.row) - 1;
@@ -172,6 +191,7 @@ Result<CsvShape> SniffCsv(const FilePath& path, const CsvOptions& options,
     }
   }
   HELIOS_TRY(MakeColumns(kinds, start.has_row_names, options, &shape));
+  finder.Advise(&shape);
   return shape;
 }
 

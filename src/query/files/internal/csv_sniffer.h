@@ -18,6 +18,7 @@ struct CsvShape {
   std::vector<CsvColumn> columns;
   bool pads = false;  // A row may lack its last values.
   double bytes_per_row = 0;
+  std::vector<Advice> advice;
 };
 
 // Finds out how a file is written and what its columns hold, as far as the options leave it open:

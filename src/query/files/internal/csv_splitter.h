@@ -16,8 +16,9 @@ struct Dialect {
   // Carriage returns end lines too, as on old Macintoshes. Otherwise only one before '\n' is
   // dropped.
   bool has_returns = false;
-  bool skips_blanks = false;    // Each delimiter has a blank behind it.
-  bool has_one_column = false;  // An empty line is a row with NULL, not nothing.
+  bool skips_blanks = false;      // Each delimiter has a blank behind it.
+  bool has_one_column = false;    // An empty line is a row with NULL, not nothing.
+  bool skips_empty_rows = false;  // A line of delimiters alone is no row.
 
   bool operator==(const Dialect&) const = default;
 };

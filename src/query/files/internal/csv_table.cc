@@ -19,7 +19,8 @@ class CsvTable : public Table {
       : files_(std::move(files)),
         options_(options),
         shape_(std::move(shape)),
-        context_{options.null_strings, options.sample_rows} {
+        context_{options.null_strings, options.sample_rows, options.locale} {
+    advice_ = shape_.advice;
     name_ = files_.Name();
     for (const CsvColumn& column : shape_.columns) columns_.push_back({column.name, column.type});
     row_count_ = files_.CountBytes() / std::max(shape_.bytes_per_row, 1.0);

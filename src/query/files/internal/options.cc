@@ -124,6 +124,14 @@ Status ReadDateFormat(const Option& option, std::optional<DateFormat>* format) {
   return Status::Ok();
 }
 
+Status ReadLocale(const Option& option, CsvOptions* options) {
+  HELIOS_TRY(const std::string name, TextOf(option));
+  options->locale = LocalFormat::Find(name);
+  return options->locale.has_value()
+             ? Status::Ok()
+             : Refuse(option, "a language and a country, such as 'de_DE' or 'en_US'");
+}
+
 // Assigns what a reader gives.
 template <typename Field>
 Status Take(auto&& result, Field* field) {
@@ -160,6 +168,7 @@ constexpr Entry kCsvEntries[] = {
     {"header", [](const Option& o, CsvOptions* to) { return Take(BoolOf(o), &to->header); }},
     {"hive_partitioning",
      [](const Option& o, CsvOptions* to) { return Take(BoolOf(o), &to->hive_partitioning); }},
+    {"locale", ReadLocale},
     {"normalize_names",
      [](const Option& o, CsvOptions* to) { return Take(BoolOf(o), &to->normalize_names); }},
     {"null_padding",

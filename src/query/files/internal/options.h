@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "query/files/internal/date_format.h"
+#include "query/files/internal/local_format.h"
 #include "query/files/table.h"
 #include "query/files/text_source.h"
 
@@ -29,6 +30,7 @@ struct CsvOptions {
   bool all_varchar = false;
   bool normalize_names = false;  // Names that need no quotes in SQL.
   std::optional<DateFormat> date_format;
+  std::optional<LocalFormat> locale;
   bool hive_partitioning = true;  // The names of directories may hold columns.
   // Rows that types are found out from.
   size_t sample_rows = 20480;
