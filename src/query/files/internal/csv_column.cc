@@ -33,9 +33,15 @@ std::string Shown(std::string_view value) {
 Status CsvColumnReader::Read(const CsvPart& part, const CsvRows& rows, size_t row_count,
                              Vector* out) const {
   *out = Vector(column_.type);
+  // The loops would take a nullstr such as -999 for a value.
+  const bool has_null_number =
+      std::ranges::any_of(context_.null_strings, [](const std::string& null) {
+        return null.find_first_of("0123456789") != std::string::npos;
+      });
   // With a modifier a value may be changed or refused.
-  const bool is_plain = column_.type.typmod == -1 &&
-                        (column_.type.oid == type_oid::kText || !context_.locale.has_value());
+  const bool is_plain =
+      column_.type.typmod == -1 &&
+      (column_.type.oid == type_oid::kText || !(context_.locale.has_value() || has_null_number));
   switch (is_plain ? column_.type.oid : kInvalidOid) {
     case type_oid::kInt8:
       return ReadFixed<int64_t>(part, rows, row_count, ParsePlainInteger, out);
