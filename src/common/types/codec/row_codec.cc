@@ -10,11 +10,13 @@
 #include "common/types/codec/row_codec.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 #include <cstring>
 #include <type_traits>
 
 #include "common/base/codec.h"
+#include "common/types/codec/encoded_rows.h"
 #include "common/types/codec/row_shapes.h"
 #include "common/types/internal/sink.h"
 
@@ -59,6 +61,41 @@ struct RowDecoder::Frame {
 };
 
 namespace {
+
+// Where a column's parts lie, from the beginning of a row.
+struct ColumnPlaces {
+  size_t null_byte;
+  int null_bit;
+  size_t end;
+  size_t values;
+};
+
+// `kWidth` 0: strings. `ends`: of the values that each row has so far.
+template <size_t kWidth>
+void ScatterColumn(const Vector& column, ColumnPlaces places, uint16_t* ends, EncodedRows* out) {
+  const char* const data = column.RawData();
+  const bool is_flat = column.kind() == VectorKind::kFlat,
+             has_nulls = !column.validity().AllValid();
+  char* const bytes = out->bytes.data();
+  const uint32_t* const begins = out->begins.data();
+  for (size_t row = 0, count = out->begins.size() - 1; row < count; ++row) {
+    char* const to = bytes + begins[row];
+    const size_t position = is_flat ? row : column.Position(row);
+    uint16_t end = ends[row];
+    if (has_nulls && column.IsNull(row)) {
+      to[places.null_byte] = static_cast<char>(to[places.null_byte] | places.null_bit);
+    } else if constexpr (kWidth == 0) {
+      const StringRef& value = reinterpret_cast<const StringRef*>(data)[position];
+      std::memcpy(to + places.values + end, value.data(), value.size());
+      end += value.size();
+    } else {
+      std::memcpy(to + places.values + end, data + position * kWidth, kWidth);
+      end += kWidth;
+    }
+    std::memcpy(to + places.end, &end, sizeof(end));
+    ends[row] = end;
+  }
+}
 
 // Most rows: dense, with 16-bit offsets, and every value in its plain form. Sizes come first, so
 // that the row is written in place. False: it is too large, and nothing is written.
@@ -116,6 +153,50 @@ bool EncodePlain(std::span<const Vector* const> columns, size_t row, uint32_t wr
 }
 
 }  // namespace
+
+bool EncodeRowsByColumn(const Chunk& rows, char mark, uint32_t writer, EncodedRows* out) {
+  const size_t row_count = rows.row_count(), column_count = rows.column_count();
+  size_t sizes[kVectorRowsMax] = {};
+  size_t fixed_bytes = 0;
+  for (const Vector& column : rows.columns()) {
+    const bool is_varlen = column.physical() == PhysicalType::kVarlen;
+    const size_t width = PhysicalWidth(column.physical());
+    if (!is_varlen && column.validity().AllValid()) {
+      fixed_bytes += width;
+      continue;
+    }
+    for (size_t row = 0; row < row_count; ++row) {
+      if (!column.IsNull(row)) sizes[row] += is_varlen ? column.At<StringRef>(row).size() : width;
+    }
+  }
+  std::string head = {mark, kRowVersion,
+                      static_cast<char>(kFlagDense | (writer != 0 ? kFlagWriter : 0))};
+  AppendLittleEndian(&head, static_cast<uint16_t>(column_count));
+  if (writer != 0) AppendLittleEndian(&head, writer);
+  const size_t nulls = head.size();
+  head.resize(nulls + (column_count + 7) / 8);
+  const size_t values = head.size() + 2 * column_count;
+  out->begins.assign(row_count + 1, 0);
+  for (size_t row = 0; row < row_count; ++row) {
+    if (fixed_bytes + sizes[row] > UINT16_MAX) return false;
+    out->begins[row + 1] =
+        static_cast<uint32_t>(out->begins[row] + values + fixed_bytes + sizes[row]);
+  }
+  out->bytes.resize(out->begins.back());
+  for (size_t row = 0; row < row_count; ++row)
+    head.copy(out->bytes.data() + out->begins[row], head.size());
+  uint16_t ends[kVectorRowsMax] = {};
+  constexpr std::array kByWidth = {ScatterColumn<1>, ScatterColumn<2>, ScatterColumn<4>,
+                                   ScatterColumn<8>, ScatterColumn<16>};
+  for (size_t i = 0; i < column_count; ++i) {
+    const PhysicalType physical = rows.column(i).physical();
+    const auto scatter = physical == PhysicalType::kVarlen
+                             ? ScatterColumn<0>
+                             : kByWidth[std::countr_zero(PhysicalWidth(physical))];
+    scatter(rows.column(i), {nulls + i / 8, 1 << i % 8, head.size() + 2 * i, values}, ends, out);
+  }
+  return true;
+}
 
 RowEncoder::RowEncoder(std::vector<ColumnId> column_ids) : column_ids_(std::move(column_ids)) {
   HELIOS_CHECK(column_ids_.size() <= UINT16_MAX);

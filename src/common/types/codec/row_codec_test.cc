@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "common/base/codec.h"
+#include "common/types/codec/encoded_rows.h"
 #include "common/types/codec/row_shapes.h"
 #include "common/types/datetime/datetime.h"
 
@@ -49,6 +50,35 @@ TEST(RowCodecTest, RoundTripsDenseAndSparseIds) {
     ASSERT_TRUE(decoder.Decode(encoded, &chunk, 4).ok());
     EXPECT_EQ(chunk.column(1).View(4), "a text longer than twelve bytes");
   }
+}
+
+TEST(RowCodecTest, RowsEncodedByColumnHaveTheSameBytes) {
+  Chunk chunk;
+  std::vector<ColumnId> ids;
+  for (const Value& value : SampleRow()) {
+    Vector flat(value.type());
+    for (size_t row = 0; row < 5; ++row)
+      (row == ids.size() % 5 ? Value::Null(value.type()) : value).Store(&flat, row);
+    chunk.AddColumn(
+        Vector::Dictionary(flat, std::make_shared<Selection>(Selection{4, 0, 0, 2, 1})));
+    chunk.AddColumn(std::move(flat));
+    chunk.AddColumn(value.ToConstant());
+    while (ids.size() < chunk.column_count()) ids.push_back(static_cast<ColumnId>(ids.size() + 1));
+  }
+  chunk.SetRowCount(5);
+  RowEncoder encoder(ids);
+  EncodedRows rows;
+  for (const uint32_t writer : {0U, 77U}) {
+    encoder.set_writer(writer);
+    ASSERT_TRUE(EncodeRowsByColumn(chunk, '!', writer, &rows));
+    for (size_t row = 0; row < 5; ++row) {
+      std::string expected = "!";
+      encoder.Encode(chunk, row, &expected);
+      EXPECT_EQ(rows.At(row), expected);
+    }
+  }
+  chunk.AddColumn(Value::Text(std::string(UINT16_MAX, 'x')).ToConstant());
+  EXPECT_FALSE(EncodeRowsByColumn(chunk, '!', 0, &rows));
 }
 
 TEST(RowCodecTest, ShapesCollectTheColumnsOfAllRows) {

@@ -2,16 +2,18 @@
 // files as they come, and another thread encodes the same rows into column segments. The files
 // become a part of the store at the end of the load, the segments are read from the commit on.
 //
-// Whoever sorts entries makes them faster than a thread can write them: two take turns, with files
-// of their own.
+// Rows and entries come faster than a thread can write them. So several take turns, with files of
+// their own.
 //
 // In a group the versions go into the shared log instead, and each member makes its segments later.
 // A single server with an archive logs the versions too, and makes the segments at once.
 #include "storage/node/loads/bulk_load.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "common/sys/thread.h"
 #include "common/types/codec/key_codec.h"
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/loads/lane.h"
@@ -25,8 +27,10 @@ namespace {
 // Of the batches that wait for a thread.
 constexpr size_t kWaitingBytesMax = size_t{8} << 20;
 constexpr size_t kEntryBatchBytes = size_t{256} << 10;
-// Each thread that writes entries gets so many at a time, which make a file.
+// Each thread that writes versions gets so much at a time, which make a file.
 constexpr size_t kTurnBytes = size_t{16} << 20;
+constexpr size_t kRowTurnBytes = size_t{32} << 20;
+constexpr size_t kWriterCountMax = 4;
 
 // Rows with their keys, or entries: keys and values in turn, and where each ends.
 struct Batch {
@@ -44,11 +48,12 @@ using BatchPtr = std::shared_ptr<const Batch>;
 // A thread that writes versions into files.
 class Writer {
  public:
-  Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp)
+  Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp,
+         size_t waiting_bytes_max)
       : deletes_(request.kind == hidb::LoadKind::kDelete),
         versions_(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
                   hidb::XidOf(request.txn), timestamp),
-        lane_("load versions", request.table != nullptr ? kWaitingBytesMax : kTurnBytes,
+        lane_("load versions", waiting_bytes_max,
               [this](const BatchPtr& batch) { return Write(*batch); }) {}
 
   Lane<BatchPtr>& lane() { return lane_; }
@@ -57,9 +62,10 @@ class Writer {
 
  private:
   Status Write(const Batch& batch) {
+    if (batch.begins_turn) versions_.EndFile();
     if (deletes_) return versions_.AddDeletions(batch.keys);
     if (!batch.keys.empty()) return versions_.AddRows(batch.rows, batch.keys);
-    if (batch.begins_turn) versions_.EndFile();
+
     const std::string_view bytes = batch.entries;
     size_t begin = 0;
     for (size_t i = 0; i + 1 < batch.ends.size(); i += 2) {
@@ -87,9 +93,17 @@ class StoredLoad final : public hidb::BulkLoad {
         extent_{request.space, request.first_key, {}},
         entries_(std::make_shared<Batch>(memory_)) {
     const bool has_files = staging.loader() != nullptr;
-    const size_t writer_count = request.table == nullptr && has_files ? 2 : 1;
+    size_t writer_count = has_files ? 2 : 1;
+    if (request.table != nullptr) {
+      // What waits must not take the memory that the statement's query needs.
+      const bool has_memory =
+          memory_ == nullptr || !memory_->WouldExceed(4 * kWriterCountMax * kRowTurnBytes);
+      writer_count =
+          has_files && has_memory ? std::min<size_t>(sys::ProcessorCount(), kWriterCountMax) : 1;
+      turn_bytes_max_ = writer_count > 1 ? kRowTurnBytes : kWaitingBytesMax;
+    }
     while (writers_.size() < writer_count) {
-      writers_.push_back(std::make_unique<Writer>(staging, request, timestamp));
+      writers_.push_back(std::make_unique<Writer>(staging, request, timestamp, turn_bytes_max_));
     }
     if (request.kind != hidb::LoadKind::kInsert) {
       const auto has_own_writes = [this](const hidb::KeyRange& range) {
@@ -117,8 +131,8 @@ class StoredLoad final : public hidb::BulkLoad {
     batch->rows = std::move(rows);
     batch->keys = std::move(keys);
     HELIOS_TRY(Reserve(batch.get(), byte_count));
-    if (segment_lane_.has_value()) HELIOS_TRY(segment_lane_->Add(batch, byte_count));
-    return writers_[0]->lane().Add(batch, byte_count);
+    HELIOS_TRY(HandToWriter(batch, byte_count));
+    return segment_lane_.has_value() ? segment_lane_->Add(batch, byte_count) : Status::Ok();
   }
 
   Status AddEntry(std::string_view key, std::string_view value) override {
@@ -156,7 +170,11 @@ class StoredLoad final : public hidb::BulkLoad {
     const std::shared_ptr<Batch> batch = std::exchange(entries_, std::make_shared<Batch>(memory_));
     const size_t byte_count = batch->entries.size() + batch->ends.size() * sizeof(size_t);
     HELIOS_TRY(Reserve(batch.get(), byte_count));
-    if (turn_bytes_ >= kTurnBytes) {
+    return HandToWriter(batch, byte_count);
+  }
+
+  Status HandToWriter(const std::shared_ptr<Batch>& batch, size_t byte_count) {
+    if (turn_bytes_ >= turn_bytes_max_ && writers_.size() > 1) {
       turn_ = (turn_ + 1) % writers_.size();
       turn_bytes_ = 0;
     }
@@ -177,13 +195,14 @@ class StoredLoad final : public hidb::BulkLoad {
   const Timestamp timestamp_;
   MemoryTracker* const memory_;
   StagedExtent extent_;
-  std::vector<std::unique_ptr<Writer>> writers_;  // Of rows: one.
-  size_t turn_ = 0;                               // The writer that gets entries now,
-  size_t turn_bytes_ = 0;                         // and what it got since the other's turn.
-  std::shared_ptr<Batch> entries_;                // Not handed on yet.
-  std::unique_ptr<SegmentLoad> segments_;         // Of inserted rows. Null: none are made.
-  std::optional<SegmentRewrite> rewrite_;         // Of updated or deleted rows.
-  std::optional<Lane<BatchPtr>> segment_lane_;    // Their thread.
+  std::vector<std::unique_ptr<Writer>> writers_;
+  size_t turn_bytes_max_ = kTurnBytes;
+  size_t turn_ = 0;                             // The writer that gets batches now,
+  size_t turn_bytes_ = 0;                       // and what it got since the other's turn.
+  std::shared_ptr<Batch> entries_;              // Not handed on yet.
+  std::unique_ptr<SegmentLoad> segments_;       // Of inserted rows. Null: none are made.
+  std::optional<SegmentRewrite> rewrite_;       // Of updated or deleted rows.
+  std::optional<Lane<BatchPtr>> segment_lane_;  // Their thread.
 };
 
 }  // namespace

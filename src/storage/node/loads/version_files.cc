@@ -31,6 +31,9 @@ VersionFiles::VersionFiles(std::unique_ptr<kv::TableLoad> files, hidb::SpaceId s
       family_(FamilyOf(space)),
       version_(VersionSuffix(timestamp)),
       encoder_(ColumnIdsOf(table)),
+      writer_(writer),
+      is_dense_(table != nullptr && !table->columns.empty() &&
+                table->columns.back().id == table->columns.size()),
       key_(SpacePrefix(space)) {
   encoder_.set_writer(writer);
 }
@@ -38,39 +41,46 @@ VersionFiles::VersionFiles(std::unique_ptr<kv::TableLoad> files, hidb::SpaceId s
 Status VersionFiles::AddRows(const Chunk& rows, std::span<const std::string> keys) {
   columns_.clear();
   for (const Vector& column : rows.columns()) columns_.push_back(&column);
+  if (is_dense_ &&
+      EncodeRowsByColumn(rows, VersionMark(/*present=*/true, Origin::kStage), writer_, &encoded_)) {
+    for (size_t row = 0; row < keys.size(); ++row) HELIOS_TRY(Put(keys[row], encoded_.At(row)));
+    return Status::Ok();
+  }
   for (size_t row = 0; row < keys.size(); ++row) {
     value_.assign(1, VersionMark(/*present=*/true, Origin::kStage));
     encoder_.Encode(columns_, row, &value_);
-    HELIOS_TRY(Put(keys[row]));
+    HELIOS_TRY(Put(keys[row], value_));
   }
   return Status::Ok();
 }
 
 Status VersionFiles::AddDeletions(std::span<const std::string> keys) {
   value_.assign(1, VersionMark(/*present=*/false, Origin::kStage));
-  for (const std::string& key : keys) HELIOS_TRY(Put(key));
+  for (const std::string& key : keys) HELIOS_TRY(Put(key, value_));
   return Status::Ok();
 }
 
 Status VersionFiles::AddEntry(std::string_view key, std::string_view value) {
   value_.assign(1, VersionMark(/*present=*/true, Origin::kStage));
   value_.append(value);
-  return Put(key);
+  return Put(key, value_);
 }
 
-Status VersionFiles::Put(std::string_view key) {
-  key_.resize(kSpacePrefixBytes);
-  key_.append(key);
-  key_.append(version_);
+Status VersionFiles::Put(std::string_view key, std::string_view value) {
+  if (key_.size() != kSpacePrefixBytes + key.size() + version_.size()) {
+    key_.resize(kSpacePrefixBytes + key.size());
+    key_.append(version_);
+  }
+  key.copy(key_.data() + kSpacePrefixBytes, key.size());
   if (file_bytes_ == 0 || file_bytes_ >= kFileBytesMax) {
     HELIOS_TRY(files_->BeginFile(family_));
     file_bytes_ = 0;
   }
-  const uint64_t bytes = key_.size() + value_.size();
+  const uint64_t bytes = key_.size() + value.size();
   file_bytes_ += bytes;
   byte_count_ += bytes;
   ++version_count_;
-  return files_->Put(key_, value_);
+  return files_->Put(key_, value);
 }
 
 }  // namespace helios::storage

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/types/codec/encoded_rows.h"
 #include "common/types/codec/row_codec.h"
 #include "storage/kv/table_load.h"
 #include "storage_api/layout.h"
@@ -35,13 +36,15 @@ class VersionFiles {
   uint64_t version_count() const { return version_count_; }
 
  private:
-  // Writes the version whose value is in `value_`.
-  Status Put(std::string_view key);
+  Status Put(std::string_view key, std::string_view value);
 
   const std::unique_ptr<kv::TableLoad> files_;
   const kv::Family family_;
   const std::string version_;  // How each stored key ends.
   RowEncoder encoder_;
+  const uint32_t writer_;
+  const bool is_dense_;  // The ids of the columns are 1 … n.
+  EncodedRows encoded_;
   std::vector<const Vector*> columns_;
   std::string key_;  // Begins with the space's prefix.
   std::string value_;
