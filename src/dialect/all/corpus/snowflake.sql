@@ -108,7 +108,6 @@ SELECT LISTAGG(DISTINCT name, ', ') WITHIN GROUP (ORDER BY name), ARRAY_AGG(id) 
 ;
 SELECT IFF(total > 0, 'a', 'b'), ZEROIFNULL(total), TRY_TO_NUMBER('x'), DATEDIFF(day, created, CURRENT_DATE()) FROM orders
 ;
--- refused: 0A000
 SELECT * FROM trades ASOF JOIN quotes MATCH_CONDITION (trades.t >= quotes.t) ON trades.sym = quotes.sym
 ;
 SELECT state, COUNT(*) FROM orders GROUP BY ALL

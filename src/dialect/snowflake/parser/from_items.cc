@@ -133,11 +133,6 @@ bool RefuseTableOption(Parser& parser, ast::FromTable*) {
   return false;
 }
 
-bool RefuseOwnJoin(Parser& parser, ast::FromPtr*) {
-  if (parser.Is(Word::kAsof)) parser.Refuse("ASOF JOIN");
-  return false;
-}
-
 void ReadSelectEnd(Parser& parser, ast::SelectStatement* select) {
   if (parser.Is(Word::kConnect) || (parser.Is(Word::kStart) && parser.IsAhead(Word::kWith))) {
     parser.Refuse("CONNECT BY");

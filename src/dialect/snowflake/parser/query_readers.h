@@ -25,10 +25,12 @@ ast::ExprPtr ReadNextValue(const ast::NameList& names, int location);
 // IDENTIFIER, and database..table, whose schema is PUBLIC.
 bool ReadOwnNames(Parser& parser, ast::NameList* names);
 
+// --- asof_join.cc
+bool ReadAsOfJoin(Parser& parser, ast::FromPtr* left);
+
 // --- from_items.cc
 ast::FromPtr ReadOwnItem(Parser& parser);
 bool RefuseTableOption(Parser& parser, ast::FromTable* table);
-bool RefuseOwnJoin(Parser& parser, ast::FromPtr* left);
 void ReadSelectEnd(Parser& parser, ast::SelectStatement* select);
 // RECURSIVE may be left out.
 void FindRecursion(ast::WithClause* with);

@@ -14,7 +14,7 @@ Hooks OwnHooks() {
   hooks.read_special = ReadSpecialToken;
   hooks.read_target = ReadSelectItem;
   hooks.read_select_end = ReadSelectEnd;
-  hooks.read_join = RefuseOwnJoin;
+  hooks.read_join = ReadAsOfJoin;
   hooks.finish_with = FindRecursion;
   hooks.read_names = ReadOwnNames;
   hooks.make_named = ReadNextValue;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "query/sql/optimizer/internal/asof_join.h"
 #include "query/sql/optimizer/internal/bound_values.h"
 #include "query/sql/optimizer/internal/build_nodes.h"
 
@@ -164,12 +165,30 @@ NodePtr Decorrelate::JoinTo(JoinType type, NodePtr input, NodePtr body, Ties tie
   return ties.repeated == nullptr ? std::move(join) : ties.repeated->Finish(std::move(join));
 }
 
+bool Decorrelate::TryAsOf(bool keeps_unmatched, const expr::Expr* condition, NodePtr& input,
+                          NodePtr& body) {
+  // It sorts all inner rows, which a few outer ones do not pay for.
+  constexpr double kOuterRowsMin = 100;
+  const bool is_joined = way_ == Way::kRepeatOuterRows && !IsVolatile(*body) &&
+                         !lookup_.IsBetter(*input, *body) &&
+                         estimator_.Visit(*input) >= kOuterRowsMin &&
+                         JoinAsOf(context_, keeps_unmatched, condition, &input, &body);
+  has_changed_ |= is_joined;
+  return is_joined;
+}
+
 // A LATERAL item that stands for itself is a plain join.
 void Decorrelate::VisitLateral(NodePtr& node) {
   auto& join = static_cast<plan::JoinNode&>(*node);
   if ((join.join_type != JoinType::kInner && join.join_type != JoinType::kLeft &&
        join.join_type != JoinType::kSingle) ||
       !IsCorrelated(*join.children[1], *join.children[0])) {
+    return;
+  }
+  if (TryAsOf(join.join_type != JoinType::kInner, join.condition.get(), join.children[0],
+              join.children[1])) {
+    NodePtr joined = std::move(join.children[0]);
+    node = std::move(joined);
     return;
   }
   std::optional<Ties> ties = Untie(join.children[0], join.children[1], false);
@@ -288,6 +307,7 @@ ExprPtr Decorrelate::TryScalar(const expr::SubplanExpr& subplan, NodePtr& input)
     if (ExprPtr column = TryScalarAggregate(subplan, input)) return column;
   }
   const uint32_t value = body->ids[0];
+  if (TryAsOf(/*keeps_unmatched=*/true, nullptr, input, body)) return ColumnOf(context_, value);
   StripOrder(body);
   std::optional<Ties> ties = Untie(input, body, false);
   if (!ties.has_value()) return nullptr;

@@ -32,7 +32,11 @@ class Decorrelate {
   enum class Way : uint8_t { kTakePredicates, kRepeatOuterRows };
 
   Decorrelate(PassContext& context, Estimator& estimator, Way way)
-      : context_(context), way_(way), lookup_(context, estimator), predicates_(context) {}
+      : context_(context),
+        estimator_(estimator),
+        way_(way),
+        lookup_(context, estimator),
+        predicates_(context) {}
   // Whether correlated sub-selects are left (kTakePredicates), or are fewer (kRepeatOuterRows).
   bool Run();
 
@@ -61,6 +65,9 @@ class Decorrelate {
   void VisitFilter(plan::NodePtr& node);
   void VisitProject(plan::NodePtr& node);
   void VisitLateral(plan::NodePtr& node);
+  // As JoinAsOf, unless an index does better.
+  bool TryAsOf(bool keeps_unmatched, const expr::Expr* condition, plan::NodePtr& input,
+               plan::NodePtr& body);
   // Joins the sub-select to `input` if that can be done; the conjunct is then spent.
   bool TrySemi(const expr::Expr& conjunct, plan::NodePtr& input);
   // Replaces sub-selects inside the expression by columns that joins below provide.
@@ -82,6 +89,7 @@ class Decorrelate {
   bool IsVolatile(const plan::Node& body) const;
 
   PassContext& context_;
+  Estimator& estimator_;
   const Way way_;
   CorrelatedLookup lookup_;
   OuterPredicates predicates_;

@@ -1,6 +1,7 @@
 #include "query/sql/optimizer/internal/outer_predicates.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "query/sql/optimizer/internal/build_nodes.h"
 
@@ -24,14 +25,19 @@ bool OuterPredicates::CanTake(plan::Node& node, const IdSet& outer) const {
   bool own_use = false;  // In an expression from which it cannot be taken.
   switch (node.kind) {
     case NodeKind::kFilter:
-      for (const ExprPtr& conjunct :
-           plan::SplitAnd(static_cast<plan::FilterNode&>(node).predicate->Clone())) {
-        if (Uses(*conjunct, outer) &&
-            (expr::ContainsVolatile(*conjunct) || expr::ContainsSubplan(*conjunct))) {
-          own_use = true;
+    case NodeKind::kScan: {
+      const expr::Expr* const condition =
+          node.kind == NodeKind::kScan ? static_cast<plan::ScanNode&>(node).filter.get()
+                                       : static_cast<plan::FilterNode&>(node).predicate.get();
+      plan::ForEachExpr(std::as_const(node), [&](const expr::Expr& whole) {
+        for (const ExprPtr& conjunct : plan::SplitAnd(whole.Clone())) {
+          own_use |=
+              Uses(*conjunct, outer) && (&whole != condition || expr::ContainsVolatile(*conjunct) ||
+                                         expr::ContainsSubplan(*conjunct));
         }
-      }
-      return !own_use && CanTake(*node.children[0], outer);
+      });
+      return !own_use && (node.children.empty() || CanTake(*node.children[0], outer));
+    }
     case NodeKind::kProject:
     case NodeKind::kSort:
       plan::ForEachExpr(node,
@@ -117,6 +123,13 @@ void OuterPredicates::Take(NodePtr& node, const IdSet& outer, Conjuncts* taken) 
         plan::CollectIds(*conjunct, context_.plan.subplans, &wanted);
       }
       return Expose(static_cast<plan::ProjectNode&>(*node), wanted);
+    }
+    case NodeKind::kScan: {
+      auto& scan = static_cast<plan::ScanNode&>(*node);
+      ExprPtr filter = scan.filter->Clone();
+      Divide(&filter, *this, outer, taken);
+      scan.filter = std::move(filter);
+      return;
     }
     case NodeKind::kSort:
       Take(node->children[0], outer, taken);
