@@ -6,6 +6,7 @@
 #include "common/expr/internal/eval_node.h"
 #include "common/types/compare.h"
 #include "common/types/io.h"
+#include "common/types/numeric/scaled.h"
 #include "common/types/record.h"
 #include "common/types/type_lookup.h"
 
@@ -295,9 +296,20 @@ class CoalesceNode : public EvalNode {
  public:
   using EvalNode::EvalNode;
   Status DoEvaluate(const Chunk& input, Vector* out) override {
+    HELIOS_TRY(child(0).Evaluate(input, out));
+    return out->validity().AllValid() ? Status::Ok() : FillNulls(input, *out, out);
+  }
+
+  Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
+    HELIOS_TRY(child(0).EvaluateNumbers(input, out));
+    if (out->validity().AllValid()) return Status::Ok();
+    EncodeNumbers(input.row_count(), out);
+    return FillNulls(input, *out, out);
+  }
+
+ private:
+  Status FillNulls(const Chunk& input, Vector first, Vector* out) {
     const size_t row_count = input.row_count();
-    Vector first;
-    HELIOS_TRY(child(0).Evaluate(input, &first));
     std::shared_ptr<Selection> open = NullRows(first, *AllRows(row_count));
     if (open->empty()) {
       *out = std::move(first);
@@ -334,7 +346,6 @@ class CoalesceNode : public EvalNode {
     return Status::Ok();
   }
 
- private:
   static std::shared_ptr<Selection> NullRows(const Vector& value, const Selection& rows) {
     auto nulls = std::make_shared<Selection>();
     if (value.validity().AllValid()) return nulls;

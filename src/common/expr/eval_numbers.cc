@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <unordered_map>
+#include <utility>
 
 #include "common/expr/function_registry.h"
 #include "common/expr/internal/eval_node.h"
@@ -80,9 +81,12 @@ class StepNode : public ScalingNode {
   Status DoEvaluateNumbers(const Chunk& input, Vector* out) override {
     std::array<Vector, 2> both;
     const std::span<Vector> values(both.data(), kernel_.function().arguments.size());
+    if (input.row_count() > 1 && !std::exchange(has_told_child_, true)) TellRounding();
     for (size_t i = 0; i < child_count(); ++i)
       HELIOS_TRY(child(i).EvaluateNumbers(input, &values[i]));
     if (child_count() < values.size()) values[1] = Value::Int4(expr_.type.typmod).ToConstant();
+    if (rounded_to_ >= 0 && DivideForRounding(values, input.row_count(), rounded_to_, out))
+      return Status::Ok();
     if (!std::ranges::all_of(values, &Vector::is_constant) &&
         step_(values, input.row_count(), out)) {
       return Status::Ok();
@@ -92,8 +96,26 @@ class StepNode : public ScalingNode {
   }
 
  private:
+  // A quotient that is only rounded needs few digits.
+  void TellRounding() {
+    constexpr std::string_view kRounding[] = {"round",   "trunc", "floor", "ceil",
+                                              "ceiling", "int4",  "int8"};
+    auto* const quotient = dynamic_cast<StepNode*>(&child(0));
+    if (quotient == nullptr || quotient->kernel_.function().name != "numeric_div" ||
+        std::ranges::count(kRounding, kernel_.function().name) == 0)
+      return;
+    if (child_count() == 1) {
+      quotient->rounded_to_ = 0;
+    } else if (expr_.children[1]->kind == ExprKind::kConstant) {
+      const Value& digits = As<ConstantExpr>(*expr_.children[1]).value;
+      if (!digits.is_null()) quotient->rounded_to_ = digits.As<int32_t>();
+    }
+  }
+
   const NumberStep step_;
   FunctionCaller kernel_;
+  bool has_told_child_ = false;
+  int32_t rounded_to_ = -1;  // Of a quotient: the scale that its parent keeps.
 };
 
 // Null: the function has no step.

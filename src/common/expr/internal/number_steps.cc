@@ -1,6 +1,7 @@
 #include "common/expr/internal/number_steps.h"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <utility>
 
@@ -120,6 +121,15 @@ bool NegateStep(Operands arguments, size_t row_count, Vector* out) {
   });
 }
 
+bool SignStep(Operands arguments, size_t row_count, Vector* out) {
+  *out = Vector(ScaledType(0), PhysicalType::kInt64, row_count);
+  return MapNumbers<int64_t>(arguments[0], row_count, out,
+                             [](auto number, int32_t, int64_t* result) {
+                               *result = (number > 0) - (number < 0);
+                               return true;
+                             });
+}
+
 bool DivideStep(Operands arguments, size_t row_count, Vector* out) {
   *out = Vector({type_oid::kNumeric}, PhysicalType::kVarlen, row_count);
   const bool all_valid = arguments[0].validity().AllValid() && arguments[1].validity().AllValid();
@@ -153,9 +163,41 @@ NumberStep FindNumberStep(std::string_view function) {
                                      {"float8", DoubleStep},
                                      {"abs", NegateStep<true>},
                                      {"numeric_uminus", NegateStep<false>},
+                                     {"sign", SignStep},
                                      {"numeric_div", DivideStep}};
   const Named* const found = std::ranges::find(kSteps, function, &Named::first);
   return found == std::end(kSteps) ? nullptr : found->second;
+}
+
+// With a numerator of 13 digits, the 16 of PostgreSQL's quotient are rounded to no tie and to no
+// whole number that the exact one is not. Nor are those of a double.
+bool DivideForRounding(Operands operands, size_t row_count, int32_t scale, Vector* out) {
+  constexpr double kNumeratorMax = 1e13;
+  constexpr int32_t kShiftMax = 12;
+  Vector left = operands[0], right = operands[1];
+  if (scale > kShiftMax || !ScaleNumbers(row_count, &left) || !ScaleNumbers(row_count, &right))
+    return false;
+  const int32_t shift = scale + ScaleOf(right) - ScaleOf(left);
+  if (std::abs(shift) > kShiftMax) return false;
+  const auto left_factor = static_cast<double>(2 * kWidePowersOfTen[std::max(shift, 0)]);
+  const auto right_factor = static_cast<double>(kWidePowersOfTen[std::max(-shift, 0)]);
+  const FixedArgument<int64_t> dividends(left, row_count), divisors(right, row_count);
+  const bool has_nulls = !left.validity().AllValid() || !right.validity().AllValid();
+  *out = Vector(ScaledType(scale + 2), PhysicalType::kInt64, row_count);
+  int64_t* const results = out->Data<int64_t>();
+  for (size_t row = 0; row < row_count; ++row) {
+    if (has_nulls && (left.IsNull(row) || right.IsNull(row))) {
+      results[row] = 0;
+      out->SetNull(row);
+      continue;
+    }
+    const double numerator = static_cast<double>(dividends.at(row)) * left_factor;
+    if (std::fabs(numerator) > kNumeratorMax || divisors.at(row) == 0) return false;
+    // What lies between two halves becomes their middle.
+    const double halves = numerator / (static_cast<double>(divisors.at(row)) * right_factor);
+    results[row] = 25 * static_cast<int64_t>(std::floor(halves) + std::ceil(halves));
+  }
+  return true;
 }
 
 }  // namespace helios::expr

@@ -14,4 +14,9 @@ using NumberStep = bool (*)(std::span<const Vector> arguments, size_t row_count,
 // For the built-in function of this name whose first argument is a numeric. Null: there is none.
 NumberStep FindNumberStep(std::string_view function);
 
+// The quotients of two numerics, in scaled form, just exact enough to be rounded or cut to `scale`
+// digits as the full ones are. False: the operands do not allow that.
+bool DivideForRounding(std::span<const Vector> operands, size_t row_count, int32_t scale,
+                       Vector* out);
+
 }  // namespace helios::expr

@@ -74,7 +74,14 @@ BigInt FixedAtanh(const BigInt& numerator, const BigInt& denominator, uint32_t b
   return sum;
 }
 
-BigInt FixedLn2(uint32_t bits) { return FixedAtanh(BigInt(1), BigInt(3), bits) << 1; }
+BigInt FixedLn2(uint32_t bits) {
+  constexpr uint32_t kKeptBits = 512;
+  const auto compute = [](uint32_t wanted) -> BigInt {
+    return FixedAtanh(BigInt(1), BigInt(3), wanted) << 1;
+  };
+  static const BigInt kKept = compute(kKeptBits);
+  return bits <= kKeptBits ? BigInt(kKept >> (kKeptBits - bits)) : compute(bits);
+}
 
 // Requires: coefficient > 0.
 BigInt FixedLn(const Numeric& value, uint32_t bits) {
