@@ -8,6 +8,7 @@
 #include "query/sql/optimizer/internal/prune.h"
 #include "query/sql/optimizer/internal/pushdown.h"
 #include "query/sql/optimizer/internal/remote_query.h"
+#include "query/sql/optimizer/internal/tree_copy.h"
 #include "query/sql/optimizer/optimizer.h"
 
 namespace helios::sql::optimizer {
@@ -54,8 +55,12 @@ void FlattenTrees(PassContext& context, Estimator& estimator, AccessPaths* paths
     ForEachTree(context.plan, [&](plan::NodePtr& tree) { LimitWindows(*tree, context); });
   EstimateTrees(context.plan, estimator);
   if (paths != nullptr) PlanShortWays(context, estimator, *paths, Parts::kIndependent);
-  // Not below writes: they hand on rows in stored form, which nobody else may look at.
-  if (some_left && !context.plan.writes &&
+  // Not below these: they hand on rows in stored form, which nobody else may look at.
+  const auto changes_rows = [](const plan::Node& node) {
+    return node.kind == plan::NodeKind::kUpdate || node.kind == plan::NodeKind::kDelete ||
+           node.kind == plan::NodeKind::kMerge;
+  };
+  if (some_left && !HasNode(*context.plan.root, context.plan, changes_rows) &&
       Decorrelate(context, estimator, Decorrelate::Way::kRepeatOuterRows).Run()) {
     Pushdown(context).Run();
     EstimateTrees(context.plan, estimator);
