@@ -94,11 +94,32 @@ class Dependencies {
   std::vector<std::pair<Origin, Origin>> equal_;
 };
 
+// Whether the value is computed from nothing but integer columns that are groups themselves.
+bool FollowsFromGroups(const expr::Expr& value, const plan::AggregateNode& aggregate) {
+  bool follows = value.kind != ExprKind::kColumn && !expr::ContainsVolatile(value) &&
+                 !expr::ContainsSubplan(value);
+  bool has_column = false;
+  expr::Walk(value, [&](const expr::Expr& part) {
+    if (part.kind != ExprKind::kColumn) return true;
+    has_column = true;
+    follows &= IsIntegerType(part.type.oid) &&
+               std::ranges::any_of(aggregate.groups, [&part](const expr::ExprPtr& group) {
+                 return expr::Equal(*group, part);
+               });
+    return true;
+  });
+  return follows && has_column;
+}
+
 void FindIn(plan::AggregateNode& aggregate) {
   const size_t group_count = aggregate.groups.size();
   if (group_count < 2 || aggregate.grouping_sets.size() != 1 ||
       aggregate.grouping_sets[0].size() != group_count) {
     return;
+  }
+  for (uint32_t i = 0; i < group_count; ++i) {
+    if (FollowsFromGroups(*aggregate.groups[i], aggregate))
+      aggregate.determined_groups.push_back(i);
   }
   std::vector<std::optional<Origin>> origins;
   for (const expr::ExprPtr& group : aggregate.groups) {
