@@ -86,6 +86,10 @@ size_t Utf8Length(std::string_view text) {
     std::memcpy(&bytes, text.data() + at, sizeof(bytes));
     count -= count_continuations(bytes);
   }
+  if (uint64_t last = 0; at > 0) {  // The last eight bytes, without those that are counted.
+    std::memcpy(&last, text.data() + text.size() - sizeof(last), sizeof(last));
+    return count - count_continuations(last >> 8 >> 8 * (at + 7 - text.size()));
+  }
   for (; at < text.size(); ++at) count -= count_continuations(static_cast<unsigned char>(text[at]));
   return count;
 }

@@ -72,6 +72,7 @@ void AppendReplacement(std::string_view text, std::string_view replacement,
 Result<std::string> ReplaceMatches(const Regex& regex, std::string_view text,
                                    std::string_view replacement, size_t start, int32_t wanted) {
   std::string out(text.substr(0, start));
+  out.reserve(text.size());
   std::vector<RegexSpan> spans;
   size_t copied = start;
   size_t from = start;

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 
+#include "common/base/wide_loops.h"
 #include "common/expr/kernel/kernel.h"
 #include "common/types/selection.h"
 
@@ -97,14 +98,20 @@ Status UnaryLoop(FunctionCall&, Arguments arguments, size_t row_count, Vector* o
   return Status::Ok();
 }
 
+template <typename Op, typename A, typename B>
+HELIOS_WIDE_LOOPS void MarkPairs(const FixedArgument<A>& left, const FixedArgument<B>& right,
+                                 size_t row_count, uint8_t* __restrict marks) {
+  ForEachPair(left, right, row_count,
+              [marks](A x, B y, size_t row) { marks[row] = Op::Test(x, y) ? 1 : 0; });
+}
+
 // `Op::Test(a, b)`: the filter form of a comparison.
 template <typename Op, typename A, typename B>
 void SelectLoop(Arguments arguments, size_t row_count, Selection* out) {
   const FixedArgument<A> left(*arguments[0], row_count);
   const FixedArgument<B> right(*arguments[1], row_count);
   uint8_t marks[kVectorRowsMax];
-  ForEachPair(left, right, row_count,
-              [&marks](A x, B y, size_t row) { marks[row] = Op::Test(x, y) ? 1 : 0; });
+  MarkPairs<Op>(left, right, row_count, marks);
   out->resize(row_count);
   size_t count = SelectMarked(marks, row_count, out->data());
   // Where a side is NULL the test has looked at anything.

@@ -40,13 +40,19 @@ void ScatterFixed(const RowLayout& layout, size_t column, const Vector& from,
 void ScatterStrings(const RowLayout& layout, size_t column, const Vector& from,
                     const SelectionIndex* selection, size_t count, char* const* rows, Arena& heap) {
   const uint32_t offset = layout.columns[column].offset;
+  // The rows share one copy of each entry of a small dictionary.
+  std::vector<StringRef> copies(from.entry_count() <= count / 2 ? from.entry_count() : 0);
   const StringRef* data = from.Data<StringRef>();
   for (size_t i = 0; i < count; ++i) {
     const size_t position = from.Position(selection == nullptr ? i : selection[i]);
     StringRef value;
     if (from.validity().IsValid(position)) {
-      value = data[position];
-      if (!value.is_inline()) value = StringRef(heap.Copy(value.view()));
+      const bool is_copied = !copies.empty() && !copies[position].is_inline();
+      value = is_copied ? copies[position] : data[position];
+      if (!is_copied && !value.is_inline()) {
+        value = StringRef(heap.Copy(value.view()));
+        if (!copies.empty()) copies[position] = value;
+      }
     } else {
       layout.SetNull(rows[i], column);
     }

@@ -486,7 +486,7 @@ Status Sorter::PopMerged(size_t rows_max, size_t bytes_max, size_t column_count,
 Chunk Sorter::TakeSorted(size_t rows_max, size_t column_count) {
   const char* rows[kVectorRowsMax];
   const size_t end = std::min<size_t>(given_ + rows_max, entries_.size());
-  const bool has_long = store_->heap().allocated_bytes() > kGivenChunkBytes;
+  const bool has_long = store_->heap().allocated_bytes() > kGivenChunkBytes / kVectorRowsMax;
   size_t count = 0;
   for (size_t bytes = 0, next = given_; next < end && bytes < kGivenChunkBytes; ++next) {
     const char* const ahead = entries_[std::min(next + kPrefetchedRows, end - 1)].row;

@@ -28,6 +28,7 @@ bool ValueCodes::FindOfWidth(const Vector& values, size_t row_count, uint32_t* c
   const bool are_strings =
       kWidth == sizeof(StringRef) && values.physical() == PhysicalType::kVarlen;
   const bool is_plain = values.validity().AllValid() && values.kind() == VectorKind::kFlat;
+  constexpr size_t kAhead = 16;
   const char* const data = values.RawData();
   const uint16_t* const slots = slots_.data();
   for (size_t row = 0; row < row_count; ++row) {
@@ -39,6 +40,8 @@ bool ValueCodes::FindOfWidth(const Vector& values, size_t row_count, uint32_t* c
     std::memcpy(&bits, data + (is_plain ? row : values.Position(row)) * kWidth, kWidth);
     uint32_t code = 0;
     if (are_strings && !std::bit_cast<StringRef>(bits).is_inline()) {
+      if (is_plain && row + kAhead < row_count)
+        __builtin_prefetch(values.Data<StringRef>()[row + kAhead].data());
       code = FindLong(std::bit_cast<StringRef>(bits));
     } else {
       const uint64_t mixed = bits[0] + bits[1] * 0xff51afd7ed558ccd;

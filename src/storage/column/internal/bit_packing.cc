@@ -12,6 +12,7 @@
 #include <cstring>
 
 #include "common/base/check.h"
+#include "common/base/wide_loops.h"
 #include "common/types/vector.h"
 
 namespace helios::column {
@@ -69,8 +70,8 @@ void PackLanes(const uint64_t* values, size_t count, uint32_t width, std::string
 }
 
 template <typename Word, typename T>
-void UnpackLanes(const char* __restrict packed, uint32_t width, size_t count, uint64_t base,
-                 T* __restrict out) {
+HELIOS_WIDE_LOOPS void UnpackLanes(const char* __restrict packed, uint32_t width, size_t count,
+                                   uint64_t base, T* __restrict out) {
   const size_t lanes = kLanes<Word>;
   const Word mask = MaskOf<Word>(width);
   const T added = static_cast<T>(base);
@@ -96,7 +97,8 @@ void UnpackLanes(const char* __restrict packed, uint32_t width, size_t count, ui
 }
 
 template <typename Word>
-uint64_t UnpackLane(const char* packed, uint32_t width, size_t index) {
+[[gnu::always_inline]] inline uint64_t UnpackLane(const char* packed, uint32_t width,
+                                                  size_t index) {
   const size_t lanes = kLanes<Word>;
   const size_t bit = index / lanes * width;
   const size_t word = bit / kWordBits<Word> * lanes + index % lanes;
