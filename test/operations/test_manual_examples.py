@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from archive_store import KEY_ID, REGION, SECRET, Store
 from harness.helios import HeliosServer
 from harness.paths import ROOT
 from harness.script import split_script
@@ -26,7 +27,7 @@ TABLES = {
         CREATE TABLE customer (c_custkey int, c_mktsegment text)""",
     "loading": """CREATE TABLE t AS SELECT 'FR' AS country, 5 AS price, 2024 AS year;
         COPY t TO '/data/orders.csv' (FORMAT csv, HEADER); COPY t TO '/data/orders.parquet';
-        COPY t TO '/data/2024/1.parquet'""",
+        COPY t TO '/data/2024/1.parquet'; CREATE ROLE analyst""",
     "manual-placement": "CREATE TABLE account (id int)",
     "subscriptions": ORDERS,
     "tracing": "CREATE TABLE cart (id int)",
@@ -38,9 +39,21 @@ def examples(page: Path) -> str:
     return "".join(re.findall(r"```sql\n(.*?)```", page.read_text(), re.DOTALL))
 
 
+def with_store(script: str, store: Store, keys: Path) -> str:
+    keys.touch(mode=0o600)
+    keys.write_text(f"aws_access_key_id = {KEY_ID}\naws_secret_access_key = {SECRET}\n")
+    script = re.sub(r"endpoint '.*?'", f"endpoint '{store.endpoint}', region '{REGION}'", script)
+    script = re.sub(r"credentials_file '.*?'", f"credentials_file '{keys}'", script)
+    return script.replace("s3://data/", f"s3://{store.bucket}/")
+
+
 @pytest.mark.parametrize("page", [page for page in PAGES if examples(page)], ids=lambda page: page.stem)
 def test_examples_run(
-    page: Path, start_server: Callable[..., HeliosServer], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    page: Path,
+    start_server: Callable[..., HeliosServer],
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    request: pytest.FixtureRequest,
 ) -> None:
     for folder in ("2024", "archive"):
         (tmp_path / folder).mkdir()
@@ -57,6 +70,10 @@ def test_examples_run(
             source.query(ORDERS + "CREATE ROLE shop LOGIN SUPERUSER; CREATE PUBLICATION shop FOR TABLE orders")
         script = re.sub(r"CONNECTION '([^']|'')*'", f"CONNECTION '{other.dsn}'", script)
         script = re.sub(r"\(host .*?\)", f"(host '127.0.0.1', port '{other.port}', dbname 'helios')", script)
+    if "WRAPPER s3" in script:
+        store = Store()
+        request.addfinalizer(store.close)
+        script = with_store(script, store, tmp_path / "keys")
     with start_server(*options.get(page.stem, [])).info.connect() as connection:
         for statement in split_script(script):
             assert connection.query(statement.sql), statement.sql
