@@ -102,6 +102,9 @@ Status RemoteBranches::Prepare(const BranchRequest& request) {
 Result<Timestamp> RemoteBranches::Decide(const CommitRequest& request,
                                          const std::vector<GroupId>& branches) {
   messages::Request message = requester_.NewRequest(request.txn);
+  // An older group validates no reads unless it has writes.
+  if (request.reads != nullptr && request.writes == nullptr)
+    HELIOS_TRY(requester_.RequireVersion4("SERIALIZABLE over several groups", &message));
   messages::DecideRequest* const to = message.mutable_decide();
   EncodeCommit(request, to->mutable_commit());
   to->mutable_branches()->Add(branches.begin(), branches.end());

@@ -13,9 +13,6 @@ CLIENT_COUNT = 8
 SHARDS = 12
 # The table of each list, by its number. `list` lies in group 0, and `spread` in all data groups.
 TABLES = ("list", "spread", "in_g1", "spread", "in_g2", "spread", "in_g3", "spread")
-# The same for SERIALIZABLE transactions. Those that write have to keep to one group.
-SERIALIZABLE_TABLES = ("list", "list", "in_g1", "in_g1", "spread", "spread", "spread", "spread")
-REFUSAL = "SERIALIZABLE is not supported for transactions over several groups"
 
 PLACES = f"""
 CREATE TABLE spread (LIKE list INCLUDING ALL) WITH (shards = {SHARDS});
@@ -41,31 +38,16 @@ class SpreadClient(Client):
     patience_seconds = 5.0
 
     def _table_of(self, key: int) -> str:
-        tables = SERIALIZABLE_TABLES if self._level == "SERIALIZABLE" else TABLES
-        return tables[key % len(tables)]
+        return TABLES[key % len(TABLES)]
 
     def _choose_keys(self, count: int) -> list[int]:
-        keys = list(self._keys.active())
-        if self._level == "SERIALIZABLE":
-            table = self._table_of(self._random.choice(keys))
-            keys = [key for key in keys if self._table_of(key) == table]
-        return self._random.choices(keys, k=count)
+        return self._random.choices(list(self._keys.active()), k=count)
 
     def _wants_txid(self) -> bool:
         # Group 0 decides over transactions that have asked. Others are to decide as well.
-        return self._level != "SERIALIZABLE" and self._random.random() < 0.5
-
-    def _finish(self, connection: psycopg.Connection, work: Work) -> None:
-        if self._level != "SERIALIZABLE":
-            super()._finish(connection, work)
-
-    def _note(self, error: psycopg.Error) -> None:
-        # Lists of `spread` may lie in several groups. If one of these were let through, G2 would show it.
-        if self._level != "SERIALIZABLE" or REFUSAL not in str(error):
-            super()._note(error)
+        return  self._random.random() < 0.5
 
     def _read(self, connection: psycopg.Connection, work: Work) -> None:
-        """Whoever only reads may do so in all groups at each level."""
         work.began = time.monotonic()
         self._execute(connection, f"BEGIN ISOLATION LEVEL {self._level}")
         for statement in range(2):

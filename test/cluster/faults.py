@@ -11,8 +11,7 @@ heals them, waits until the cluster is whole, and then demands:
 * each account has what the committed transfers left it, so the sum stays;
 * a scan and an index find the same rows.
 
-SERIALIZABLE transactions that write have to keep to one group, and are refused otherwise. At the end all
-servers stop in good order, start again, and must still hold the same.
+At the end all servers stop in good order, start again, and must still hold the same.
 
     faults.py --rounds 100                      each group has one server, but the last one has three
     faults.py --rounds 100 --servers 3,3,1,1    of group 0, g1, g2 and g3

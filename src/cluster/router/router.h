@@ -55,9 +55,6 @@ struct RouterOptions {
 // those of group 0. A transaction may write in several groups
 // (docs/adr/0049-one-clock-for-all-groups.md).
 //
-// PREPARE TRANSACTION is refused with 0A000 after writes outside of group 0. SERIALIZABLE
-// transactions must keep to one group.
-//
 // Thread safety: as StorageService. Lifetime: shorter than what the options name; longer than its
 // leases and streams.
 class Router final : public hidb::StorageService, public hidb::BulkLoader {
@@ -178,8 +175,6 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // --- router_commit.cc
   Result<std::vector<Participant>> Divide(const hidb::CommitRequest& request,
                                           const Transaction& txn);
-  Status CheckSerializable(const hidb::CommitRequest& request,
-                           std::span<const Participant> participants) const;
   // As ElasticPool::Submit.
   bool RunBeside(std::function<void()> task, bool urgent = false);
   // Calls `work` for each group, side by side, and returns the first error.

@@ -1,6 +1,7 @@
 // Divides the writes of a transaction among its groups. two_phase_commit.h commits them.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "cluster/router/internal/divided_writes.h"
@@ -18,18 +19,24 @@
 namespace helios::router {
 namespace {
 
-// Whether all that was read in a space lies in the group. Of a range in a sharded table nobody
-// knows.
-bool HasReadOnlyIn(hidb::GroupId group, const hidb::CommitRequest& request, hidb::SpaceId space,
-                   const SpaceMap::Home& home) {
-  if (home.shards == nullptr) return home.group == group;
-  const hidb::ShardMap& shards = *home.shards->shards;
-  if (shards.GroupsAt(request.snapshot).size() == 1) return shards.groups[0] == group;
-  const std::optional<std::vector<std::string>> keys = request.reads->KeysIn(space);
-  return home.shards->has_rows && keys.has_value() && AreSettled(shards, *keys, request.snapshot) &&
-         std::ranges::all_of(*keys, [&](const std::string& key) {
-           return shards.GroupOfSlot(shards.SlotOfRow(key)) == group;
-         });
+// The groups in which somebody may have written what a serializable transaction has read.
+std::set<hidb::GroupId> ReadGroups(const hidb::CommitRequest& request, const SpaceMap& spaces) {
+  std::set<hidb::GroupId> groups;
+  for (const hidb::SpaceId space : request.reads->Spaces()) {
+    const SpaceMap::Home home = spaces.Locate(space);
+    if (home.shards == nullptr) {
+      groups.insert(home.group);
+      continue;
+    }
+    const hidb::ShardMap& shards = *home.shards->shards;
+    const std::optional<std::vector<std::string>> keys = request.reads->KeysIn(space);
+    if (home.shards->has_rows && keys.has_value() && AreSettled(shards, *keys, request.snapshot)) {
+      for (const std::string& key : *keys) groups.insert(shards.GroupOfSlot(shards.SlotOfRow(key)));
+    } else {
+      for (const hidb::GroupId group : shards.GroupsAt(request.snapshot)) groups.insert(group);
+    }
+  }
+  return groups;
 }
 
 }  // namespace
@@ -65,6 +72,11 @@ Result<std::vector<Participant>> Router::Divide(const hidb::CommitRequest& reque
   if (!request.catalog.empty() || !request.temporary_spaces.empty() || txn.keeps_outcome) {
     participants[0].must_decide = true;
   }
+  if (IsValidated(request)) {
+    // Group 0 prepares no branch, so it can only validate as it decides.
+    for (const hidb::GroupId group : ReadGroups(request, spaces_))
+      participants[group].must_decide |= group == 0;
+  }
   std::vector<Participant> divided;
   for (auto& [group, participant] : participants) {
     participant.group = group;
@@ -89,47 +101,12 @@ Result<std::vector<Participant>> Router::Divide(const hidb::CommitRequest& reque
   return divided;
 }
 
-Status Router::CheckSerializable(const hidb::CommitRequest& request,
-                                 std::span<const Participant> participants) const {
-  // A read-only transaction needs no validation.
-  if (request.reads == nullptr || request.writes == nullptr || request.writes->empty()) {
-    return Status::Ok();
-  }
-  // The change log brings group 0 into a transaction that keeps to a data group otherwise. That
-  // group then validates the reads when it prepares.
-  if (participants.size() == 2 && participants.front().group == 0 &&
-      request.writes->Capture().buffer->HasWrites(hidb::kChangePartSpace)) {
-    participants = participants.subspan(1);
-  }
-  const hidb::GroupId group = participants.front().group;
-  const auto is_read_there = [&](hidb::SpaceId space) {
-    return HasReadOnlyIn(group, request, space, spaces_.Locate(space));
-  };
-  if (participants.size() == 1 && std::ranges::all_of(request.reads->Spaces(), is_read_there)) {
-    return Status::Ok();
-  }
-  const auto moves = [&](hidb::SpaceId space) {
-    const std::shared_ptr<const ShardedSpace> sharded = spaces_.FindShards(space);
-    return sharded != nullptr && !sharded->shards->IsSettledAt(request.snapshot);
-  };
-  if (std::ranges::any_of(request.reads->Spaces(), moves) ||
-      std::ranges::any_of(request.writes->Spaces(), moves)) {
-    return Error(ErrorCode::kSerializationFailure)
-        .Message("could not serialize access due to a move of shards")
-        .Hint("The transaction might succeed if retried after the move.");
-  }
-  return Error(ErrorCode::kFeatureNotSupported)
-      .Message("SERIALIZABLE is not supported for transactions over several groups")
-      .Hint("Use REPEATABLE READ, or place the tables in one group.");
-}
-
 Result<Timestamp> Router::Commit(const hidb::CommitRequest& request) {
   Transaction* const txn = transactions_->Find(request.txn);
   if (txn == nullptr) return first_.Commit(request);
   std::vector<Participant> participants;
   if (!spaces_.empty() || !txn->joined.empty()) {
     HELIOS_TRY(participants, Divide(request, *txn));
-    if (!participants.empty()) HELIOS_TRY(CheckSerializable(request, participants));
   }
   const bool is_local = std::ranges::all_of(
       participants, [](const Participant& participant) { return participant.group == 0; });

@@ -198,36 +198,26 @@ TEST(RouterTest, StagedWritesOfSeveralGroupsAppearTogether) {
   EXPECT_EQ(SumOf(cluster.router(), 3).value(), 3 * (1 + 2) + 4);
 }
 
-TEST(RouterTest, RefusesWhatOtherGroupsDoNotDo) {
-  TestCluster cluster(2);
+TEST(RouterTest, RefusesWriteSkewBetweenAnyTwoGroups) {
+  TestCluster cluster(3);
   Router& router = cluster.router();
-  const auto is_refused = [](const Status& status) {
-    return status.Is(ErrorCode::kFeatureNotSupported);
-  };
-  TestTransaction prepared(router);
-  ASSERT_TRUE(prepared.Add(1, "a", 1).ok());
-  hidb::PrepareRequest prepare;
-  prepare.txn = prepared.id();
-  prepare.gid = "g";
-  prepare.writes = &prepared.writes();
-  prepare.count_max = 1;
-  EXPECT_TRUE(is_refused(router.prepared().Prepare(prepare)));
-
-  const auto snapshot = router.AcquireSnapshot().value();
-  const auto commit = [&](hidb::GroupId read) {
-    TestTransaction txn(router);
-    EXPECT_TRUE(txn.Add(1, "b", 1).ok());
-    hidb::ReadSet reads;
-    reads.AddKey(TestCluster::TableOf(read), "b");
-    hidb::CommitRequest request;
-    request.txn = txn.id();
-    request.writes = &txn.writes();
-    request.reads = &reads;
-    request.snapshot = snapshot->timestamp();
-    return router.Commit(request).status();
-  };
-  EXPECT_TRUE(is_refused(commit(0)));
-  EXPECT_TRUE(commit(1).ok());
+  for (const auto& [one, other] : {std::pair(0, 1), std::pair(1, 0), std::pair(1, 2)}) {
+    const auto snapshot = router.AcquireSnapshot().value();
+    const auto commit = [&](hidb::GroupId read, hidb::GroupId written) {
+      TestTransaction txn(router);
+      EXPECT_TRUE(txn.Add(written, "b", 1).ok());
+      hidb::ReadSet reads;
+      reads.AddKey(TestCluster::TableOf(read), "b");
+      return router
+          .Commit({.txn = txn.id(),
+                   .writes = &txn.writes(),
+                   .reads = &reads,
+                   .snapshot = snapshot->timestamp()})
+          .status();
+    };
+    EXPECT_TRUE(commit(one, other).ok());
+    EXPECT_TRUE(commit(other, one).Is(ErrorCode::kSerializationFailure));
+  }
 }
 
 }  // namespace

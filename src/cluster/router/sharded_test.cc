@@ -135,9 +135,9 @@ TEST_F(ShardedTest, AnIndexIsFilledWhereTheRowsAre) {
   }
 }
 
-TEST_F(ShardedTest, SerializableTransactionsKeepToOneGroup) {
+TEST_F(ShardedTest, SerializableReadsAreValidatedWhereTheyLie) {
+  const auto snapshot = cluster_.router().AcquireSnapshot().value();
   const auto commit = [&](int64_t written, const std::function<void(hidb::ReadSet&)>& read) {
-    const auto snapshot = cluster_.router().AcquireSnapshot().value();
     ShardedTransaction txn(cluster_, shards_);
     EXPECT_TRUE(txn.Lock(kShardedTable, {written}).ok());
     EXPECT_TRUE(txn.Put(written, 1).ok());
@@ -154,11 +154,11 @@ TEST_F(ShardedTest, SerializableTransactionsKeepToOneGroup) {
   const auto reads_key = [](int64_t id) {
     return [id](hidb::ReadSet& reads) { reads.AddKey(kShardedTable, IntegerKey(id)); };
   };
+  EXPECT_TRUE(commit(IdIn(2), reads_key(here)).ok());
+  EXPECT_TRUE(commit(here, reads_key(IdIn(2))).Is(ErrorCode::kSerializationFailure));
+  const auto reads_all = [](hidb::ReadSet& reads) { reads.AddRange(kShardedTable, {}); };
+  EXPECT_TRUE(commit(here, reads_all).Is(ErrorCode::kSerializationFailure));
   EXPECT_TRUE(commit(here, reads_key(here)).ok());
-  EXPECT_TRUE(commit(here, reads_key(IdIn(2))).Is(ErrorCode::kFeatureNotSupported));
-  EXPECT_TRUE(commit(here, [](hidb::ReadSet& reads) {
-                reads.AddRange(kShardedTable, {});
-              }).Is(ErrorCode::kFeatureNotSupported));
 }
 
 // --- locks

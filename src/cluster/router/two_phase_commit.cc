@@ -95,7 +95,12 @@ Result<Timestamp> TwoPhaseCommit::Commit(const hidb::CommitRequest& request, Tra
     committed_.Add();
     seconds_.ObserveMicros(environment_.clock.MonotonicMicros() - begin_us);
   }
-  EndBranches(txn->id, timestamp, branches);
+  if (IsValidated(request)) {
+    // While a branch guards its reads, it would refuse the same client's next transaction.
+    EndBranches(txn->id, {Outcome::kCommitted, timestamp}, branches);
+  } else {
+    EndBranchesBeside(txn->id, timestamp, branches);
+  }
   // It is committed, whatever becomes of its locks on tables.
   if (decider->group != 0 && !environment_.metadata.Commit(end).ok())
     environment_.metadata.Abort(txn->id);
@@ -128,7 +133,7 @@ Status TwoPhaseCommit::Prepare(const hidb::CommitRequest& request, Transaction* 
     branch.writes = participant.writes.get();
     branch.dropped_spaces = participant.dropped_spaces;
     branch.dropped_columns = participant.dropped_columns;
-    if (request.writes != nullptr && !request.writes->empty()) {
+    if (IsValidated(request)) {
       branch.reads = request.reads;
       branch.snapshot = request.snapshot;
     }
@@ -147,6 +152,7 @@ Result<Timestamp> TwoPhaseCommit::Decide(const hidb::CommitRequest& request, Tra
   } else if (!decider.has_writes()) {
     decision.writes = nullptr;
   }
+  if (!IsValidated(request)) decision.reads = nullptr;
   decision.dropped_spaces = decider.dropped_spaces;
   decision.dropped_columns = decider.dropped_columns;
   HELIOS_TRY(hidb::StorageService* const service, environment_.join(txn, decider.group));
@@ -188,16 +194,22 @@ Result<Timestamp> TwoPhaseCommit::FindOutcome(Transaction* txn, hidb::GroupId de
       .Detail("{}", lost.info().message);
 }
 
-// The second phase. The client has its answer meanwhile. Where it fails, readers and the group
-// itself find out what to do.
-void TwoPhaseCommit::EndBranches(TxnId txn, Timestamp timestamp,
+// The second phase. Where it fails, readers and the group itself find out what to do.
+void TwoPhaseCommit::EndBranches(TxnId txn, const hidb::Decision& decision,
                                  std::span<const hidb::GroupId> branches) {
+  const auto end = [&](hidb::GroupId group) -> Status {
+    HELIOS_TRY(hidb::StorageService* const service, environment_.gate.Find(group));
+    return service->across_groups().End(txn, decision);
+  };
+  ReportSecondPhase(txn, environment_.on_each(branches, end));
+}
+
+// The client has its answer meanwhile.
+void TwoPhaseCommit::EndBranchesBeside(TxnId txn, Timestamp timestamp,
+                                       std::span<const hidb::GroupId> branches) {
   for (const hidb::GroupId group : branches) {
     const auto end = [this, txn, timestamp, group] {
-      const Result<hidb::StorageService*> service = environment_.gate.Find(group);
-      if (!service.ok()) return ReportSecondPhase(txn, service.status());
-      const hidb::Decision decision{Outcome::kCommitted, timestamp};
-      ReportSecondPhase(txn, (*service)->across_groups().End(txn, decision));
+      EndBranches(txn, {Outcome::kCommitted, timestamp}, {&group, 1});
     };
     if (!environment_.run_beside(end)) end();
   }

@@ -66,7 +66,9 @@ class TwoPhaseCommit {
                            const Participant& decider, const std::vector<hidb::GroupId>& branches);
   Result<Timestamp> FindOutcome(Transaction* txn, hidb::GroupId decider, int64_t sent_us,
                                 Status lost);
-  void EndBranches(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches);
+  void EndBranches(TxnId txn, const hidb::Decision& decision,
+                   std::span<const hidb::GroupId> branches);
+  void EndBranchesBeside(TxnId txn, Timestamp timestamp, std::span<const hidb::GroupId> branches);
   void ReportSecondPhase(TxnId txn, const Status& status);
 
   const Environment environment_;

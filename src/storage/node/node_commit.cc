@@ -328,7 +328,9 @@ Status Node::CommitBranch(const hidb::CommitRequest& request, Timestamp timestam
 Status Node::WriteAlone(LoneCommit* commit) {
   const hidb::CommitRequest& request = commit->request;
   if (HasWrites(request)) HELIOS_TRY(StageIfLarge(commit));
-  const bool is_validated = HasWrites(request) && request.reads != nullptr;
+  // A decision may stand for writes in other groups.
+  const bool is_validated =
+      request.reads != nullptr && (HasWrites(request) || decisions_->IsOpen(request.txn));
   const auto begin = [&] {
     return changes_->Begin(*oracle_, ChangeLog::WidthOf(request.writes), &commit->position);
   };

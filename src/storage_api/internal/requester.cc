@@ -74,13 +74,22 @@ Status Requester::Greet() {
 
 messages::Request Requester::NewRequest(TxnId txn) {
   messages::Request request;
-  request.set_version(version_);
+  request.set_version(std::min(version(), kProtocolVersionUsual));
   request.set_cluster(options_.name.cluster);
   request.set_group(options_.name.group);
   request.set_number(next_number_.fetch_add(1, std::memory_order_relaxed));
   request.set_catalog_version(catalog_version());
   if (txn.valid()) transactions_.Describe(txn, &request);
   return request;
+}
+
+Status Requester::RequireVersion4(std::string_view feature, messages::Request* request) const {
+  request->set_version(4);
+  if (version() >= 4) return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("{} is not supported while group {} runs an older release", feature,
+               options_.name.group)
+      .Hint("Finish the upgrade of the cluster.");
 }
 
 Result<std::unique_ptr<AnswerReader>> Requester::Send(const messages::Request& request,

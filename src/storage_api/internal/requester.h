@@ -86,6 +86,8 @@ class Requester {
 
   // With everything but the call itself. `txn` may be none.
   messages::Request NewRequest(TxnId txn = {});
+  // For a request that uses what version 4 has added. 0A000 if the host does not speak it.
+  Status RequireVersion4(std::string_view feature, messages::Request* request) const;
   // `scan` is the number of the scan that the request continues, or 0.
   Result<std::unique_ptr<AnswerReader>> Send(const messages::Request& request,
                                              const std::atomic<bool>* canceled = nullptr,

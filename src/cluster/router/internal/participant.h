@@ -23,10 +23,15 @@ struct Participant {
   std::unique_ptr<hidb::WriteSet> writes;
 
   bool has_writes() const { return has_buffered || !staged.empty(); }
-  // Otherwise the transaction has only locks there.
+  // Otherwise the transaction has only locks there, or reads to validate.
   bool changes() const {
     return has_writes() || must_decide || !dropped_spaces.empty() || !dropped_columns.empty();
   }
 };
+
+// A serializable transaction that writes nothing reads one snapshot, and needs no validation.
+inline bool IsValidated(const hidb::CommitRequest& request) {
+  return request.reads != nullptr && request.writes != nullptr && !request.writes->empty();
+}
 
 }  // namespace helios::router

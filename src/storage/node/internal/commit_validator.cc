@@ -20,8 +20,8 @@ Status Refusal() {
 }  // namespace
 
 CommitValidator::Commit CommitValidator::WritesOf(const hidb::CommitRequest& request) {
-  HELIOS_CHECK(request.writes != nullptr);
   Commit mine;
+  if (request.writes == nullptr) return mine;
   mine.wrote_unknown = request.writes->has_staged();
   request.writes->ForEach(
       [&](hidb::SpaceId space, std::string_view key, const std::optional<std::string>&) {

@@ -47,7 +47,7 @@ class CommitValidator {
                           const std::function<Result<Timestamp>()>& begin_timestamp);
 
   // Validates a transaction that is being prepared, and remembers it until EndPrepared. Refuses
-  // with 40001. Requires: it has writes, and nobody changes `reads` any more.
+  // with 40001. Requires: nobody changes `reads` any more.
   enum class Kind : uint8_t { kWhole, kBranch };
   Status Prepare(const hidb::CommitRequest& request, std::shared_ptr<const hidb::ReadSet> reads,
                  Kind kind = Kind::kWhole);
