@@ -22,12 +22,15 @@ struct PrepareRequest {
   const ReadSet* reads = nullptr;
   Timestamp snapshot = 0;
   size_t count_max = 0;  // Of prepared transactions, with this one.
+  // Data groups that have prepared their parts. The commit is the decision for them.
+  std::vector<uint32_t> branches = {};
 };
 
 struct PreparedTransaction {
   TxnId txn;
   std::string gid;
   std::string note;
+  std::vector<uint32_t> branches = {};
 };
 
 // The part of a transaction that a group has prepared, and whose decision it does not know yet.

@@ -215,6 +215,9 @@ Status RemotePrepared::Prepare(const PrepareRequest& request) {
     EncodeReads(*request.reads, request.snapshot, to->mutable_reads());
   }
   to->set_count_max(request.count_max);
+  to->mutable_branches()->Add(request.branches.begin(), request.branches.end());
+  if (!request.branches.empty())
+    HELIOS_TRY(requester_.RequireVersion4("PREPARE TRANSACTION", &message));
   HELIOS_TRY(requester_.AskForOutcome(message));
   requester_.transactions().End(request.txn);
   return Status::Ok();
@@ -226,7 +229,10 @@ Result<std::vector<PreparedTransaction>> RemotePrepared::List() {
   HELIOS_TRY(const messages::Answer answer, requester_.Ask(request));
   std::vector<PreparedTransaction> listed;
   for (const auto& from : answer.prepared().transactions()) {
-    listed.push_back({TxnId(from.transaction()), from.gid(), from.note()});
+    listed.push_back({TxnId(from.transaction()),
+                      from.gid(),
+                      from.note(),
+                      {from.branches().begin(), from.branches().end()}});
   }
   return listed;
 }

@@ -204,8 +204,8 @@ Status GroupNode::OpenReplication() {
   if (replication->replica != nullptr) {
     replication->replica->Connect(replication->member.get(), [this] { return Describe(); });
     replication->replica->AllowPacking([this] { return transport_->AllKnowPacking(); });
-    replication->replica->GuardCatalog([this](std::string_view record) {
-      if (!transport_->HasMemberBelow(5)) return Status::Ok();
+    const auto has_older = [this] { return transport_->HasMemberBelow(5); };
+    replication->replica->GuardFormat(has_older, [](std::string_view record) {
       const auto object = catalog::DecodeObject(record);  // Some records are no objects.
       const bool is_new = object.ok() && catalog::NeedsFormat5(**object);
       return is_new ? catalog::RefuseFormat5(**object, "a replica") : Status::Ok();

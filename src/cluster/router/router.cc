@@ -46,20 +46,21 @@ class CheckedRows final : public hidb::ScanStream {
 
 }  // namespace
 
-// PREPARE TRANSACTION, for transactions that keep to group 0.
+// PREPARE TRANSACTION. Group 0 keeps the list of such transactions.
 class Router::Prepared final : public hidb::PreparedTransactions {
  public:
   explicit Prepared(Router& router) : router_(router) {}
 
   Status Prepare(const hidb::PrepareRequest& request) override {
-    const Transaction* const txn = router_.transactions_->Find(request.txn);
-    WriteCounts counts;
-    const bool reaches_others =
-        (txn != nullptr && !txn->joined.empty()) ||
-        std::ranges::any_of(WrittenGroups(*request.writes, router_.spaces_, &counts),
-                            [](hidb::GroupId group) { return group != 0; });
-    if (reaches_others) return NotSupported("PREPARE TRANSACTION is");
-    HELIOS_TRY(router_.first_.prepared().Prepare(request));
+    Transaction* const txn = router_.transactions_->Find(request.txn);
+    if (txn == nullptr) return router_.first_.prepared().Prepare(request);
+    txn->is_decided_in_first = true;
+    const hidb::CommitRequest commit{.txn = request.txn,
+                                     .writes = request.writes,
+                                     .reads = request.reads,
+                                     .snapshot = request.snapshot};
+    HELIOS_TRY(std::vector<Participant> participants, router_.Divide(commit, *txn));
+    HELIOS_TRY(router_.two_phase_->PrepareForClient(request, commit, txn, participants));
     router_.transactions_->End(request.txn);
     return Status::Ok();
   }
@@ -76,8 +77,12 @@ class Router::Prepared final : public hidb::PreparedTransactions {
     }
     return all;
   }
-  Status Commit(TxnId txn) override { return router_.first_.prepared().Commit(txn); }
-  Status Rollback(TxnId txn) override { return router_.first_.prepared().Rollback(txn); }
+  Status Commit(TxnId txn) override {
+    return router_.two_phase_->EndForClient(txn, /*commits=*/true);
+  }
+  Status Rollback(TxnId txn) override {
+    return router_.two_phase_->EndForClient(txn, /*commits=*/false);
+  }
 
  private:
   Router& router_;
@@ -257,7 +262,8 @@ hidb::OpenTransactions Router::ListOpenTransactions() { return first_.ListOpenTr
 
 Status Router::KeepOutcome(TxnId id) {
   HELIOS_TRY(first_.KeepOutcome(id));
-  if (Transaction* const txn = transactions_->Find(id); txn != nullptr) txn->keeps_outcome = true;
+  if (Transaction* const txn = transactions_->Find(id); txn != nullptr)
+    txn->is_decided_in_first = true;
   return Status::Ok();
 }
 

@@ -69,7 +69,7 @@ Result<std::vector<Participant>> Router::Divide(const hidb::CommitRequest& reque
       participants[group].dropped_columns.push_back(dropped);
     }
   }
-  if (!request.catalog.empty() || !request.temporary_spaces.empty() || txn.keeps_outcome) {
+  if (!request.catalog.empty() || !request.temporary_spaces.empty() || txn.is_decided_in_first) {
     participants[0].must_decide = true;
   }
   if (IsValidated(request)) {

@@ -240,6 +240,17 @@ std::vector<hidb::LockState> Router::Locks(hidb::LockScope scope) {
     if (!service.ok()) continue;
     std::ranges::move((*service)->Locks(scope), std::back_inserter(locks));
   }
+  if (std::ranges::all_of(locks, [](const auto& lock) { return lock.blockers.empty(); }))
+    return locks;
+  // The branches of a prepared transaction still name the session that has made them.
+  const Result<std::vector<hidb::PreparedTransaction>> prepared = first_.prepared().List();
+  for (hidb::LockState& lock : locks) {
+    for (hidb::LockParty& blocker : lock.blockers) {
+      if (prepared.ok() &&
+          std::ranges::count(*prepared, blocker.txn, &hidb::PreparedTransaction::txn) > 0)
+        blocker.owner &= ~uint64_t{UINT32_MAX};
+    }
+  }
   return locks;
 }
 

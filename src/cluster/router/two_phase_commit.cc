@@ -107,6 +107,37 @@ Result<Timestamp> TwoPhaseCommit::Commit(const hidb::CommitRequest& request, Tra
   return timestamp;
 }
 
+Status TwoPhaseCommit::PrepareForClient(hidb::PrepareRequest request,
+                                        const hidb::CommitRequest& commit, Transaction* txn,
+                                        std::span<Participant> participants) {
+  const Participant& decider = participants.front();
+  HELIOS_CHECK(decider.group == 0);
+  HELIOS_TRY(Prepare(commit, txn, decider, participants));
+  for (const Participant& branch : participants.subspan(1))
+    request.branches.push_back(branch.group);
+  MemoryTracker memory("no writes", 0);
+  hidb::WriteSet nothing(&memory);
+  if (!decider.has_writes()) request.writes = &nothing;
+  if (decider.writes != nullptr) request.writes = decider.writes.get();
+  if (!IsValidated(commit)) request.reads = nullptr;
+  Status status = environment_.metadata.prepared().Prepare(request);
+  txn->is_unknown = IsLost(status);
+  return status;
+}
+
+Status TwoPhaseCommit::EndForClient(TxnId txn, bool commits) {
+  hidb::PreparedTransactions& prepared = environment_.metadata.prepared();
+  HELIOS_TRY(const std::vector<hidb::PreparedTransaction> listed, prepared.List());
+  HELIOS_TRY(commits ? prepared.Commit(txn) : prepared.Rollback(txn));
+  const auto ended = std::ranges::find(listed, txn, &hidb::PreparedTransaction::txn);
+  if (ended == listed.end() || ended->branches.empty()) return Status::Ok();
+  (commits ? committed_ : rolled_back_).Add();
+  const Result<hidb::Decision> decision = environment_.metadata.across_groups().AskOutcome(txn, 0);
+  if (decision.ok()) EndBranches(txn, *decision, ended->branches);
+  ReportSecondPhase(txn, decision.status());
+  return Status::Ok();
+}
+
 // The first phase, in all groups but that which decides, and group 0, which has locks alone then.
 Status TwoPhaseCommit::Prepare(const hidb::CommitRequest& request, Transaction* txn,
                                const Participant& decider, std::span<Participant> participants) {

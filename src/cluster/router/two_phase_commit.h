@@ -56,6 +56,12 @@ class TwoPhaseCommit {
   // A single participant commits in one phase. After an error, the caller rolls back.
   Result<Timestamp> Commit(const hidb::CommitRequest& request, Transaction* txn,
                            std::span<Participant> participants);
+  // PREPARE TRANSACTION: step 1, after which group 0 stores its own part. It is the first
+  // participant.
+  Status PrepareForClient(hidb::PrepareRequest request, const hidb::CommitRequest& commit,
+                          Transaction* txn, std::span<Participant> participants);
+  // COMMIT PREPARED and ROLLBACK PREPARED: steps 2 and 3.
+  Status EndForClient(TxnId txn, bool commits);
   // In all data groups that the transaction has joined.
   void RollBack(const Transaction& txn);
 

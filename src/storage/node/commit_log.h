@@ -49,6 +49,8 @@ class CommitLog {
   virtual hidb::ReplicationState State() = 0;
   // Whether Append waits for other machines. Callers then append less often, and more at once.
   virtual bool is_shared() const = 0;
+  // Whether a member reads only data format 4.
+  virtual bool has_older_member() const { return false; }
   // An error unless all members can read this record of the catalog.
   virtual Status CheckCatalogRecord(std::string_view /*record*/) const { return Status::Ok(); }
   // Where the appended batches wait for the archive. Null: there is no archive.

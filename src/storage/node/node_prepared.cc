@@ -20,6 +20,7 @@ void Node::MakePrepared() {
       .locks = *locks_,
       .staged = *staged_,
       .outcomes = *outcomes_,
+      .decisions = *decisions_,
       .validator = *validator_,
       .clock = clock_,
       .is_follower = options_.is_follower,

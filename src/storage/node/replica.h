@@ -36,8 +36,10 @@ class Replica final : public CommitLog, public raft::StateMachine {
   // From now on, records of `bytes_min` or more are compressed whenever `is_known` says that all
   // members with data can read that. Call it before the first write.
   void AllowPacking(std::function<bool()> is_known, size_t bytes_min = size_t{64} << 10);
-  // Sets what CheckCatalogRecord does. Call it before the first write.
-  void GuardCatalog(std::function<Status(std::string_view)> check) {
+  // `check` is asked about records of the catalog while there is an older member. Call it before
+  // the first write.
+  void GuardFormat(std::function<bool()> has_older, std::function<Status(std::string_view)> check) {
+    has_older_ = std::move(has_older);
     check_record_ = std::move(check);
   }
   // Opens a node on this data. It leads in `term`, or follows if that is 0. Requires: no other node
@@ -54,8 +56,9 @@ class Replica final : public CommitLog, public raft::StateMachine {
   Timestamp restart_point() const override { return stored_complete_.load(); }
   hidb::ReplicationState State() override;
   Status CheckCatalogRecord(std::string_view record) const override {
-    return check_record_ ? check_record_(record) : Status::Ok();
+    return has_older_member() ? check_record_(record) : Status::Ok();
   }
+  bool has_older_member() const override { return has_older_ && has_older_(); }
   bool is_shared() const override { return true; }
   ArchiveQueue* archive_queue() override { return archive_clock_ != nullptr ? &queue_ : nullptr; }
 
@@ -76,6 +79,7 @@ class Replica final : public CommitLog, public raft::StateMachine {
   raft::Member* member_ = nullptr;
   std::function<hidb::ReplicationState()> describe_;
   std::function<bool()> knows_packing_;
+  std::function<bool()> has_older_;
   std::function<Status(std::string_view)> check_record_;
   size_t packed_bytes_min_ = SIZE_MAX;
   sys::Mutex mutex_;  // Held while records come.

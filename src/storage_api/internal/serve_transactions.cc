@@ -130,6 +130,7 @@ Status ServePrepare(ServedCall& call) {
     request.snapshot = from.reads().snapshot();
   }
   request.count_max = from.count_max();
+  request.branches.assign(from.branches().begin(), from.branches().end());
   HELIOS_TRY(call.storage.prepared().Prepare(request));
   // From now on it outlives its server.
   call.held.ForgetTransaction(call.txn());
@@ -144,6 +145,7 @@ Status ServeListPrepared(ServedCall& call) {
     to->set_transaction(one.txn.value());
     to->set_gid(one.gid);
     to->set_note(one.note);
+    to->mutable_branches()->Add(one.branches.begin(), one.branches.end());
   }
   return Status::Ok();
 }

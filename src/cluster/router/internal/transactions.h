@@ -19,7 +19,7 @@ struct Transaction {
   TxnId id;
   uint64_t owner = 0;
   std::vector<hidb::GroupId> joined;  // Data groups that know it, in the order of joining.
-  bool keeps_outcome = false;         // Group 0 was asked to.
+  bool is_decided_in_first = false;   // Group 0 keeps its outcome, or its client prepares it.
   // Its branches may be prepared: they need more than Abort.
   bool may_be_prepared = false;
   // Nobody could say whether it was committed. Its branches wait for the deciding group.

@@ -325,7 +325,11 @@ Result<hidb::Decision> AcrossGroups::AskOutcome(TxnId txn, Timestamp reader) {
     if (!environment_.oracle.AwaitComplete(*committed)) return LogIsLost();
     return hidb::Decision{Outcome::kCommitted, *committed};
   }
-  if (is_active) return hidb::Decision{Outcome::kUndecided};
+  if (is_active) {
+    // It may have outlived this leader, and have been committed by the next.
+    HELIOS_TRY(environment_.log.ConfirmNewest());
+    return hidb::Decision{Outcome::kUndecided};
+  }
   // Only who has the whole log can tell that there is nothing in it.
   if (!environment_.oracle.AwaitAllStored()) return LogIsLost();
   HELIOS_TRY(environment_.log.ConfirmNewest());

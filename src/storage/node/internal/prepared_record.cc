@@ -10,7 +10,8 @@ namespace helios::storage {
 namespace {
 
 constexpr uint64_t kFormat = 1;
-constexpr uint64_t kBranchFormat = 2;  // The same, and the branch behind it.
+constexpr uint64_t kBranchFormat = 2;   // The same, and the branch behind it.
+constexpr uint64_t kDeciderFormat = 3;  // The same as the first, with groups behind the note.
 constexpr hidb::CommandId kOnlyCommand = 1;
 constexpr uint8_t kRowModeCount = 4;
 constexpr uint8_t kTableModeCount = 8;
@@ -19,13 +20,28 @@ Status Malformed() {
   return Error(ErrorCode::kDataCorrupted).Message("a prepared transaction cannot be read");
 }
 
+void AppendGroups(const std::vector<hidb::GroupId>& groups, std::string* bytes) {
+  AppendVarint(bytes, groups.size());
+  for (const hidb::GroupId group : groups) AppendVarint(bytes, group);
+}
+
+Status ReadGroups(ByteReader* from, std::vector<hidb::GroupId>* groups) {
+  HELIOS_TRY(const uint64_t count, from->Varint());
+  for (uint64_t i = 0; i < count; ++i) {
+    HELIOS_TRY(const uint64_t group, from->Varint());
+    groups->push_back(static_cast<hidb::GroupId>(group));
+  }
+  return Status::Ok();
+}
+
 Result<PreparedRecord> ReadName(ByteReader* from) {
   HELIOS_TRY(const uint64_t format, from->Varint());
-  if (format != kFormat && format != kBranchFormat) return Malformed();
+  if (format < kFormat || format > kDeciderFormat) return Malformed();
   PreparedRecord record;
   if (format == kBranchFormat) record.branch.emplace();
   HELIOS_TRY(record.gid, from->LengthPrefixed());
   HELIOS_TRY(record.note, from->LengthPrefixed());
+  if (format == kDeciderFormat) HELIOS_TRY(ReadGroups(from, &record.decides_for));
   return record;
 }
 
@@ -88,8 +104,7 @@ Status ReadWrites(ByteReader* from, hidb::WriteSet* writes) {
 
 void AppendBranch(const PreparedBranch& branch, std::string* bytes) {
   AppendVarint(bytes, branch.decider);
-  AppendVarint(bytes, branch.branches.size());
-  for (const hidb::GroupId group : branch.branches) AppendVarint(bytes, group);
+  AppendGroups(branch.branches, bytes);
   AppendVarint(bytes, branch.dropped_spaces.size());
   for (const hidb::SpaceId space : branch.dropped_spaces) AppendVarint(bytes, space);
   AppendVarint(bytes, branch.dropped_columns.size());
@@ -102,11 +117,7 @@ void AppendBranch(const PreparedBranch& branch, std::string* bytes) {
 Status ReadBranch(ByteReader* from, PreparedBranch* branch) {
   HELIOS_TRY(const uint64_t decider, from->Varint());
   branch->decider = static_cast<hidb::GroupId>(decider);
-  HELIOS_TRY(const uint64_t group_count, from->Varint());
-  for (uint64_t i = 0; i < group_count; ++i) {
-    HELIOS_TRY(const uint64_t group, from->Varint());
-    branch->branches.push_back(static_cast<hidb::GroupId>(group));
-  }
+  HELIOS_TRY(ReadGroups(from, &branch->branches));
   HELIOS_TRY(const uint64_t space_count, from->Varint());
   for (uint64_t i = 0; i < space_count; ++i) {
     HELIOS_TRY(const uint64_t space, from->Varint());
@@ -126,9 +137,11 @@ Status ReadBranch(ByteReader* from, PreparedBranch* branch) {
 
 std::string EncodePrepared(const PreparedRecord& record, const hidb::WriteSet& writes) {
   std::string bytes;
-  AppendVarint(&bytes, record.branch.has_value() ? kBranchFormat : kFormat);
+  const uint64_t format = record.decides_for.empty() ? kFormat : kDeciderFormat;
+  AppendVarint(&bytes, record.branch.has_value() ? kBranchFormat : format);
   AppendLengthPrefixed(&bytes, record.gid);
   AppendLengthPrefixed(&bytes, record.note);
+  if (format == kDeciderFormat) AppendGroups(record.decides_for, &bytes);
   AppendLittleEndian<uint64_t>(&bytes, record.owner);
   AppendVarint(&bytes, record.locks.size());
   for (const txn::LockTable::HeldLock& lock : record.locks) {

@@ -30,8 +30,9 @@ struct PreparedRecord {
   std::string note;
   uint64_t owner = 0;  // Of its locks.
   std::vector<txn::LockTable::HeldLock> locks;
-  std::shared_ptr<hidb::ReadSet> reads;  // Null: the transaction is not serializable.
-  std::optional<PreparedBranch> branch;  // Absent: a client prepared it, and ends it.
+  std::shared_ptr<hidb::ReadSet> reads;         // Null: the transaction is not serializable.
+  std::optional<PreparedBranch> branch;         // Absent: a client prepared it, and ends it.
+  std::vector<hidb::GroupId> decides_for = {};  // Of one that a client ends: groups with branches.
 };
 
 // With the writes that are buffered, and where the staged ones are.

@@ -76,7 +76,8 @@ Status PreparedRegistry::Restore(TxnId txn, std::string_view bytes,
     environment_.validator.RestorePrepared(CommitOf(txn, writes, *record.reads), record.reads,
                                            record.branch ? Kind::kBranch : Kind::kWhole);
   }
-  Entry entry{std::move(record.gid), std::move(record.note), State::kPrepared};
+  Entry entry{std::move(record.gid), std::move(record.note), State::kPrepared, nullptr,
+              record.decides_for};
   if (record.branch.has_value()) entry.branch = StateOf(*record.branch, writes);
   const sys::MutexLock lock(mutex_);
   AddEntry(txn, std::move(entry));
@@ -111,7 +112,7 @@ Result<std::vector<hidb::PreparedTransaction>> PreparedRegistry::List() {
   const sys::MutexLock lock(mutex_);
   for (const auto& [txn, entry] : entries_) {
     if (entry.state == State::kPreparing || entry.branch != nullptr) continue;
-    listed.push_back({TxnId(txn), entry.gid, entry.note});
+    listed.push_back({TxnId(txn), entry.gid, entry.note, entry.decides_for});
   }
   return listed;
 }
@@ -129,7 +130,7 @@ Status PreparedRegistry::Enter(const hidb::PrepareRequest& request) {
         .Message("maximum number of prepared transactions reached")
         .Hint("Increase max_prepared_transactions (currently {}).", request.count_max);
   }
-  AddEntry(request.txn, {request.gid, request.note, State::kPreparing});
+  AddEntry(request.txn, {request.gid, request.note, State::kPreparing, nullptr, request.branches});
   return Status::Ok();
 }
 
@@ -162,6 +163,12 @@ Status PreparedRegistry::Prepare(const hidb::PrepareRequest& request) {
 
 Status PreparedRegistry::Store(const hidb::PrepareRequest& request) {
   HELIOS_TRY(environment_.log.WriteStatus());
+  if (!request.branches.empty() && environment_.log.has_older_member()) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message(
+            "PREPARE TRANSACTION is not supported while a metadata server runs an older release")
+        .Hint("Finish the upgrade of the cluster.");
+  }
   hidb::WriteSet& writes = *request.writes;
   if (writes.bytes() > kBufferedBytesMax) {
     const std::optional<hidb::WriteSet::Write> seal = ChangeLog::FindSeal(&writes);
@@ -177,9 +184,10 @@ Status PreparedRegistry::Store(const hidb::PrepareRequest& request) {
                         .owner = request.owner,
                         .locks = environment_.locks.HeldBy(request.txn),
                         .reads = nullptr,
-                        .branch = std::nullopt};
+                        .branch = std::nullopt,
+                        .decides_for = request.branches};
   // Who writes nothing reads one snapshot, and needs no validation.
-  if (request.reads != nullptr && !writes.empty()) {
+  if (request.reads != nullptr && (!writes.empty() || !request.branches.empty())) {
     hidb::CommitRequest commit = CommitOf(request.txn, writes, *request.reads);
     commit.snapshot = request.snapshot;
     HELIOS_TRY(Validate(commit, &record));
@@ -261,6 +269,12 @@ Status PreparedRegistry::CommitStored(TxnId txn, Timestamp timestamp) {
     environment_.validator.NoteBranch(txn, timestamp);
     request.dropped_spaces = record.branch->dropped_spaces;
     request.dropped_columns = record.branch->dropped_columns;
+  }
+  if (!record.decides_for.empty()) {
+    environment_.decisions.Begin(txn, record.decides_for);
+    Status status = environment_.commit(request, timestamp);
+    environment_.decisions.End(txn);
+    return status;
   }
   const bool drops = !request.dropped_spaces.empty() || !request.dropped_columns.empty();
   if (writes.empty() && !drops) return EndUnwritten(txn, /*is_committed=*/true);

@@ -17,6 +17,7 @@
 #include "storage/node/commit_log.h"
 #include "storage/node/internal/branch_keys.h"
 #include "storage/node/internal/commit_validator.h"
+#include "storage/node/internal/decisions.h"
 #include "storage/node/internal/outcomes.h"
 #include "storage/node/internal/prepared_record.h"
 #include "storage/node/internal/staged_registry.h"
@@ -47,6 +48,7 @@ class PreparedRegistry final : public hidb::PreparedTransactions {
     txn::LockTable& locks;
     StagedRegistry& staged;
     Outcomes& outcomes;
+    Decisions& decisions;
     CommitValidator& validator;
     const sys::Clock& clock;
     bool is_follower = false;  // Then another node ends them.
@@ -103,6 +105,7 @@ class PreparedRegistry final : public hidb::PreparedTransactions {
     std::string note;
     State state = State::kPreparing;
     std::shared_ptr<const BranchState> branch = nullptr;  // Null: a client prepared it.
+    std::vector<hidb::GroupId> decides_for = {};
   };
 
   // Takes a place, and the gid.
