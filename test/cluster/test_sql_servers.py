@@ -169,9 +169,10 @@ def test_a_deadlock_over_servers_and_groups_ends(pair: Pair) -> None:
 def test_tables_go_to_data_groups_and_rows_of_both_servers_differ(pair: Pair) -> None:
     a, b = pair
     a.execute("CREATE TABLE placed (id serial, v int)")
-    assert value(b, "SELECT tablespace FROM pg_tables WHERE tablename = 'placed'") in ("g1", "g2")
-    with pytest.raises(psycopg.errors.FeatureNotSupported, match="pg_default"):
-        b.execute("ALTER TABLE placed SET TABLESPACE pg_default")
+    for tablespace in ("g1", None):
+        b.execute(f"ALTER TABLE placed SET TABLESPACE {tablespace or 'pg_default'}")
+        assert value(b, "SELECT tablespace FROM pg_tables WHERE tablename = 'placed'") == tablespace
+        assert value(b, "SELECT tablespace FROM helios_shards WHERE relname = 'placed'") in ("g1", "g2")
     for connection in (a, b, a, b):
         connection.execute("INSERT INTO placed (v) SELECT generate_series(1, 700)")
     assert a.execute("SELECT count(*), count(DISTINCT id) FROM placed").fetchone() == (2800, 2800)

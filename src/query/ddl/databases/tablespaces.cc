@@ -80,12 +80,6 @@ Result<uint32_t> GroupToMoveTo(SessionCatalog& catalog, const std::string& name,
   HELIOS_TRY(const Tablespace wanted, FindForTables(catalog, name));
   // A table of pg_default stays where it is, which may be a group without a name.
   if (wanted.oid == TablespaceOf(OptionsOf(catalog), table.group).oid) return table.group;
-  const bool has_rows = table.table_kind != catalog::TableKind::kPartitioned;
-  if (wanted.group == 0 && has_rows && OptionsOf(catalog).keeps_tables_in_data_groups) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("tables cannot be moved to tablespace \"{}\"", wanted.name)
-        .Detail("The metadata group of this cluster keeps metadata alone.");
-  }
   return Enter(catalog, wanted, table);
 }
 

@@ -21,7 +21,6 @@
 #include "common/sys/clock.h"
 #include "common/sys/deadline.h"
 #include "common/sys/mutex.h"
-#include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/exec/row_mover.h"
 #include "query/session/access/name_resolution.h"
@@ -174,12 +173,6 @@ class Mover {
                                                       const catalog::Table& table) {
     HELIOS_TRY(std::vector<uint32_t> places, choose(table));
     if (places == table.shard_groups) return std::optional<std::vector<uint32_t>>();
-    const std::vector<uint32_t> now = PlacesOf(table);
-    for (const uint32_t group : std::set(places.begin(), places.end())) {
-      // Also where the table has shards already: the right may have been taken away since.
-      const bool gets_more = std::ranges::count(places, group) > std::ranges::count(now, group);
-      if (gets_more) HELIOS_TRY(RequireGroup(catalog_, group));
-    }
     const bool ids_lack_slots = catalog::OnlyGroupOf(table).has_value() &&
                                 table.primary_key.empty() && !sql::ShardKeyOf(table).empty();
     if (ids_lack_slots && !StaysWhole(table, places)) {

@@ -8,6 +8,7 @@
 
 #include "common/base/check.h"
 #include "common/catalog/shards.h"
+#include "query/ddl/databases/tablespaces.h"
 #include "query/ddl/sharding/even_shards.h"
 #include "query/ddl/sharding/shard_moves.h"
 #include "query/ddl/sharding/shards.h"
@@ -38,7 +39,7 @@ Status RequireOwnRows(const catalog::Table& table) {
 
 Status RequireShards(const catalog::Table& table) {
   HELIOS_TRY(RequireOwnRows(table));
-  if (!table.shard_groups.empty()) return Status::Ok();
+  if (IsSharded(table)) return Status::Ok();
   return Error(ErrorCode::kWrongObjectType)
       .Message("table \"{}\" is not spread over shards", table.name)
       .Hint("Call helios_set_shards first.");
@@ -61,6 +62,7 @@ Status MoveOneShard(SessionParts& session, Oid oid, int32_t shard, const std::st
           .Message("table \"{}\" has no shard {}", table.name, shard)
           .Detail("Its shards have the numbers 0 to {}.", places.size() - 1);
     }
+    HELIOS_TRY(RequireGroup(session.catalog(), target->group));
     places[static_cast<size_t>(shard)] = target->group;
     return places;
   });
@@ -88,7 +90,7 @@ Status RebalanceAll(SessionParts& session) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = session.catalog().Current();
   for (const auto& [oid, object] : snapshot->objects()) {
     const catalog::Table* const table = snapshot->FindTable(oid);
-    if (table == nullptr || table->shard_groups.empty()) continue;
+    if (table == nullptr || !IsSharded(*table)) continue;
     if (!IsOwner(*snapshot, session.catalog().role(), *table)) continue;
     const Status status = Rebalance(session, oid);
     // It may have been dropped since, or have lost its shards.

@@ -53,19 +53,13 @@ size_t FirstGroup(const catalog::Table& table, const TypeLookup& types, size_t g
   return seed % group_count;
 }
 
-Status SpreadShards(SessionCatalog& catalog, uint32_t count, catalog::Table* table) {
+void SpreadShards(SessionCatalog& catalog, uint32_t count, catalog::Table* table) {
   const std::vector<uint32_t> groups = GroupsInTurn(catalog, *table);
-  for (const uint32_t group : groups) {
-    const bool is_there =
-        std::ranges::find(table->shard_groups, group) != table->shard_groups.end();
-    if (!is_there) HELIOS_TRY(RequireGroup(catalog, group));
-  }
   table->group = 0;
   table->shard_groups.clear();
   for (uint32_t shard = 0; shard < count; ++shard) {
     table->shard_groups.push_back(groups[shard % groups.size()]);
   }
-  return Status::Ok();
 }
 
 // For a table without shards that nobody has placed, where group 0 keeps no rows.
@@ -110,6 +104,13 @@ Result<std::optional<std::string>> ReadShardOption(const std::string& name,
   return std::optional<std::string>(std::to_string(*count));
 }
 
+bool IsSharded(const catalog::Table& table) {
+  if (table.shard_groups.empty()) return false;
+  return table.shard_groups.size() > 1 || !catalog::OnlyGroupOf(table).has_value() ||
+         FindOption(table, sql::kShardsOption) != nullptr ||
+         FindOption(table, sql::kShardKeyOption) != nullptr;
+}
+
 bool HasShardOptions(const std::vector<sql::ast::Option>& options) {
   return std::ranges::any_of(options, [](const sql::ast::Option& option) {
     return option.space.empty() &&
@@ -145,21 +146,23 @@ Status PlaceRows(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   const bool is_spread = count > 0 && table->table_kind != catalog::TableKind::kPartitioned &&
                          TablespaceOf(options, table->group).oid == kDefaultTablespace;
   if (is_spread) {
-    HELIOS_TRY(SpreadShards(catalog, count, table));
+    SpreadShards(catalog, count, table);
   } else {
     table->shard_groups.clear();
   }
   const bool has_rows = !table->temporary && table->table_kind != catalog::TableKind::kPartitioned;
   if (options.keeps_tables_in_data_groups && options.data_groups != nullptr && has_rows &&
       !catalog::LiesElsewhere(*table)) {
-    HELIOS_TRY(table->group, ChooseGroup(options, *table));
+    HELIOS_TRY(const uint32_t group, ChooseGroup(options, *table));
+    // As its only shard, which names no tablespace.
+    table->shard_groups = {group};
   }
   return Status::Ok();
 }
 
 Status PlaceRowsAnew(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
                      const catalog::Table& before, bool asks, catalog::Table* table) {
-  const bool is_spread = !table->shard_groups.empty();
+  const bool is_spread = IsSharded(*table);
   const std::vector<int16_t> key = sql::ShardKeyOf(*table);
   const auto has_its_type = [&](int16_t number) {
     const catalog::Column* const old = before.FindColumn(number);

@@ -34,4 +34,7 @@ Status PlaceRowsAnew(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
 // Whether rows have to be written anew, because they lie elsewhere in the changed table.
 bool MovesRows(const catalog::Table& before, const catalog::Table& after);
 
+// False also for a table that lies whole in a group which the cluster has chosen.
+bool IsSharded(const catalog::Table& table);
+
 }  // namespace helios::compute

@@ -8,6 +8,7 @@
 #include "common/types/text.h"
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/privileges/policies.h"
+#include "query/ddl/sharding/shards.h"
 #include "query/ddl/tables/alter_table.h"
 #include "query/ddl/tables/own_columns.h"
 #include "query/ddl/tables/rewrite_reason.h"
@@ -161,7 +162,7 @@ Status TableAlteration::ChangeKeyTypes(const catalog::Column& column) {
     }
     if (copy->storage_id == 0 &&
         NondeterministicCollationOf(editor_.current(), *table_, *copy) != nullptr) {
-      if (!table_->shard_groups.empty()) {
+      if (IsSharded(*table_)) {
         return Error(ErrorCode::kFeatureNotSupported)
             .Message("nondeterministic collations are not supported for shard keys");
       }

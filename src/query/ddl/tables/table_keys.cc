@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "query/ddl/sharding/shards.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/ddl/types/collations.h"
 #include "query/session/access/schema_creation.h"
@@ -141,7 +142,7 @@ Status TableBuilder::AddKeyOf(catalog::Index& index, catalog::Constraint key) {
 // Shards are chosen by that key, so a table that has them cannot do without it.
 bool TableBuilder::CanOrderRows(const catalog::Index& key, bool is_deferrable) const {
   if (NondeterministicCollationOf(editor_.current(), *table_, key) != nullptr) return false;
-  return !is_deferrable || !table_->shard_groups.empty() ||
+  return !is_deferrable || IsSharded(*table_) ||
          table_->options.contains(std::string(sql::kShardsOption)) ||
          table_->options.contains(std::string(sql::kShardKeyOption));
 }
