@@ -9,6 +9,7 @@
 
 #include "cluster/membership/membership.h"
 #include "cluster/membership/recovery.h"
+#include "cluster/membership/switchover.h"
 #include "cluster/membership/timing.h"
 #include "common/sys/clock.h"
 #include "common/sys/files.h"
@@ -26,10 +27,6 @@ using Kind = placement::CopyOrder::Kind;
 constexpr uint64_t kCopyMemoryBytesMin = uint64_t{32} << 20;
 constexpr size_t kWitnessMemoryBytes = size_t{8} << 20;
 constexpr int64_t kRetryPauseUs = 2 * sys::kMicrosPerSecond;
-// Before a leader hands over, transactions and then single requests get so long to end.
-constexpr int64_t kTransactionGraceUs = sys::kMicrosPerSecond / 10;
-constexpr int64_t kRequestGraceUs = sys::kMicrosPerSecond / 10;
-constexpr int64_t kGracePauseUs = 2'000;
 constexpr int64_t kPacePauseUsMax = sys::kMicrosPerSecond / 10;
 // The load is a mean over about so long.
 constexpr double kLoadSeconds = 10;
@@ -171,20 +168,10 @@ Status MachineCopy::Pace(size_t byte_count) {
   return Error(ErrorCode::kAdminShutdown).Message("the copy is being closed");
 }
 
-// Locks die with their leader. So transactions that have some get a moment to end, while new ones
-// wait for the next leader.
 void MachineCopy::HandOver(const std::string& successor) {
   if (member_ == nullptr || !member_->HasSuccessor()) return;
-  cluster::StorageListener& listener = link_->listener();
-  listener.HoldNewTransactions();
-  const int64_t deadline_us = cluster::DeadlineAfter(kTransactionGraceUs);
-  while (cluster::MonotonicUs() < deadline_us) {
-    const std::optional<storage::NodeMetrics> metrics = ReadMetrics();
-    if (!metrics.has_value() || metrics->active_transactions == 0) break;
-    sys::Pause(kGracePauseUs);
-  }
-  listener.TurnAway(cluster::DeadlineAfter(kRequestGraceUs));
-  if (!member_->HandOver(successor)) listener.Resume();
+  const Status status = cluster::SwitchOver(*member_, *link_, {successor, is_stopping_});
+  if (!status.ok()) Fail(status);
   // An order that has come meanwhile was made for the old leader.
   const sys::MutexLock lock(mutex_);
   order_.reset();

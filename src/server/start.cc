@@ -8,6 +8,7 @@
 
 #include "cluster/membership/cluster_link.h"
 #include "cluster/membership/group_node.h"
+#include "cluster/membership/switchover.h"
 #include "common/rpc/fabric.h"
 #include "common/sys/crypto.h"
 #include "common/sys/files.h"
@@ -206,6 +207,8 @@ class RunningServer {
       const std::lock_guard lock(group_mutex_);
       group = std::move(group_);
     }
+    if (group != nullptr && cluster_ != nullptr)
+      (void)cluster::SwitchOver(*group, *cluster_, {.is_final = true}).ok();
     group.reset();
     machine_.reset();
     if (runner_ != nullptr) runner_->Stop();

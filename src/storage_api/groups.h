@@ -87,6 +87,7 @@ struct BranchRequest {
 };
 
 class BackupParts;
+class Switchover;
 
 // What a group does for transactions that reach beyond it
 // (docs/adr/0049-one-clock-for-all-groups.md). A transaction begins in group 0, and has the same id
@@ -143,6 +144,8 @@ class GroupTransactions {
   virtual Result<std::vector<InDoubtBranch>> ListBranches() = 0;
   // For backups of the cluster: storage_api/backup_parts.h. Null: the group takes no part in them.
   virtual BackupParts* backup_parts() { return nullptr; }
+  // Null: this is not the storage of a leader.
+  virtual Switchover* switchover() { return nullptr; }
 
  protected:
   ~GroupTransactions() = default;

@@ -8,6 +8,7 @@
 #include "storage_api/groups.h"
 #include "storage_api/internal/peer_holdings.h"
 #include "storage_api/internal/protocol.h"
+#include "storage_api/internal/request_gate.h"
 #include "storage_api/internal/served_call.h"
 #include "storage_api/internal/value_codec.h"
 
@@ -49,6 +50,24 @@ Status CheckFields(std::string_view bytes, Request::CallCase call) {
   return Status::Ok();
 }
 
+// The first numbers of the calls of each subject.
+constexpr int kReadsFrom = 20;
+constexpr int kLocksFrom = 40;
+constexpr int kCommitsFrom = 60;
+constexpr int kIdentifiersFrom = 80;
+constexpr int kCatalogFrom = 100;
+constexpr int kGroupsFrom = 120;
+constexpr int kBackupsFrom = 175;
+
+bool IsForLocks(const Request& request) {
+  return request.call_case() >= kLocksFrom && request.call_case() < kCommitsFrom;
+}
+
+bool ChangesHoldings(const Request& request) {
+  return request.transaction() != 0 || request.has_begin() || request.has_snapshot() ||
+         request.has_release();
+}
+
 class ServedPeer final : public StoragePeer {
  public:
   ServedPeer(StorageService& storage, const StorageHost::Options& options)
@@ -56,25 +75,37 @@ class ServedPeer final : public StoragePeer {
         options_(options),
         held_(storage, /*keeps_snapshots=*/options.name.group == 0) {}
 
-  void Serve(std::string_view bytes, AnswerSink& sink) override {
+  bool Serve(std::string_view bytes, AnswerSink& sink) override {
     Request request;
     const bool is_parsed = bytes.size() <= std::numeric_limits<int32_t>::max() &&
                            request.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
     AnswerWriter answers(storage_, sink, request.catalog_version());
     messages::Answer last;
     Status status = is_parsed ? Check(bytes, request) : Malformed("request");
-    if (status.ok()) status = CarryOut(request, answers, &last);
+    if (status.ok()) {
+      const Result<bool> is_served = PassGate(request, answers, &last);
+      if (is_served.ok() && !*is_served) return false;
+      status = is_served.status();
+    }
     if (!status.ok()) {
       last.clear_result();
       EncodeError(status, last.mutable_error());
     }
     answers.Write(last, /*is_last=*/true);
+    return true;
   }
 
   void Leave() override { held_.Leave(); }
+  bool Pause() override { return gate_.Close(); }
+  std::string HandOver(OpenWork* work) override { return held_.HandOver(work); }
+  void Resume() override {
+    held_.TakeBack();
+    gate_.Open();
+  }
+  PeerHoldings& held() { return held_; }
 
  private:
-  Status Check(std::string_view bytes, const Request& request) const {
+  Status Check(std::string_view bytes, const Request& request) {
     if (request.has_greeting()) return CheckName(request);
     if (request.version() < kProtocolVersionMin || request.version() > OfferedVersionMax()) {
       return UnknownVersion(request.version(), request.version());
@@ -82,7 +113,9 @@ class ServedPeer final : public StoragePeer {
     HELIOS_TRY(CheckFields(bytes, request.call_case()));
     HELIOS_TRY(CheckName(request));
     const bool has_locks = request.transaction() != 0 && !request.has_joins_for();
-    if (!has_locks || request.term() == options_.term) return Status::Ok();
+    if (!has_locks || request.term() == options_.term ||
+        held_.IsInherited(TxnId(request.transaction())))
+      return Status::Ok();
     return Error(ErrorCode::kSerializationFailure)
         .Message("the transaction has lost its locks, because another server leads the group now")
         .Hint("The transaction might succeed if retried.");
@@ -104,8 +137,24 @@ class ServedPeer final : public StoragePeer {
         .Hint("Update the servers one release at a time.");
   }
 
-  Status CarryOut(const Request& request, AnswerWriter& answers, messages::Answer* last) {
+  // False: it is left for after the switchover.
+  Result<bool> PassGate(const Request& request, AnswerWriter& answers, messages::Answer* last) {
     HELIOS_TRY(const CancelFlag canceled, held_.BeginRequest(request.number()));
+    const bool is_gated = ChangesHoldings(request);
+    bool is_served = !is_gated || gate_.Enter(canceled, IsForLocks(request));
+    Status status;
+    if (is_served) {
+      status = CarryOut(request, canceled, answers, last);
+      const bool is_interrupted = is_gated && gate_.Leave(canceled);
+      is_served = !is_interrupted || !status.Is(ErrorCode::kQueryCanceled);
+    }
+    held_.EndRequest(request.number());
+    if (is_served) HELIOS_TRY(std::move(status));
+    return is_served;
+  }
+
+  Status CarryOut(const Request& request, const CancelFlag& canceled, AnswerWriter& answers,
+                  messages::Answer* last) {
     ServedCall call{.request = request,
                     .storage = storage_,
                     .held = held_,
@@ -126,7 +175,7 @@ class ServedPeer final : public StoragePeer {
     } else {
       status = Dispatch(call);
     }
-    held_.EndRequest(request.number());
+
     return status;
   }
 
@@ -143,13 +192,6 @@ class ServedPeer final : public StoragePeer {
 
   // By subject: the calls of each have numbers of their own.
   Status Dispatch(ServedCall& call) {
-    constexpr int kReadsFrom = 20;
-    constexpr int kLocksFrom = 40;
-    constexpr int kCommitsFrom = 60;
-    constexpr int kIdentifiersFrom = 80;
-    constexpr int kCatalogFrom = 100;
-    constexpr int kGroupsFrom = 120;
-    constexpr int kBackupsFrom = 175;
     const int number = call.request.call_case();
     if (number >= kBackupsFrom) return ServeBackup(call);
     if (number < kReadsFrom) return ServePeer(call);
@@ -190,6 +232,7 @@ class ServedPeer final : public StoragePeer {
 
   StorageService& storage_;
   const StorageHost::Options options_;
+  RequestGate gate_;
   PeerHoldings held_;
 };
 
@@ -211,15 +254,15 @@ bool AnswerWriter::Write(messages::Answer& answer, bool is_last) {
   return sink_.Write(answer.SerializeAsString(), is_last);
 }
 
-bool BringsTransaction(std::string_view request) {
-  Request parsed;
-  return request.size() <= std::numeric_limits<int32_t>::max() &&
-         parsed.ParseFromArray(request.data(), static_cast<int>(request.size())) &&
-         parsed.has_joins_for();
-}
-
 std::unique_ptr<StoragePeer> StorageHost::Admit() {
   return std::make_unique<ServedPeer>(storage_, options_);
+}
+
+std::unique_ptr<StoragePeer> StorageHost::Inherit(std::string_view holdings,
+                                                  const InheritedWork& work) {
+  auto peer = std::make_unique<ServedPeer>(storage_, options_);
+  peer->held().Inherit(holdings, work);
+  return peer;
 }
 
 }  // namespace helios::hidb

@@ -7,6 +7,7 @@
 
 #include "common/base/memory.h"
 #include "storage_api/storage_service.h"
+#include "storage_api/switchover.h"
 #include "storage_api/transport.h"
 
 namespace helios::hidb {
@@ -20,11 +21,21 @@ class StoragePeer {
   // Leaves, if Leave was not called. Requires: no request is being served.
   virtual ~StoragePeer() = default;
   // Carries out a request and writes the answers, of which there is at least one. What is wrong
-  // with the bytes is an answer too.
-  virtual void Serve(std::string_view request, AnswerSink& answers) = 0;
+  // with the bytes is an answer too. False: nothing is written, because of Pause. The request has
+  // to come again, here or at the next leader.
+  virtual bool Serve(std::string_view request, AnswerSink& answers) = 0;
   // The server is gone. Ends the requests that are being served, waits for them, and releases all
   // that the server held. Later requests are refused.
   virtual void Leave() = 0;
+
+  // --- switchover
+  // From now on no request changes what the server holds. False: one is still at it, so ask again.
+  virtual bool Pause() = 0;
+  // Adds to `work`, and returns what StorageHost::Inherit needs; empty: the server holds nothing.
+  // Requires: Pause has succeeded.
+  virtual std::string HandOver(OpenWork* work) = 0;
+  // Takes both back.
+  virtual void Resume() = 0;
 };
 
 // The storage side of the messages that RemoteStorage sends. It serves any StorageService, and
@@ -46,13 +57,12 @@ class StorageHost {
 
   // For a server that has come.
   std::unique_ptr<StoragePeer> Admit();
+  // For one that the last leader has handed over.
+  std::unique_ptr<StoragePeer> Inherit(std::string_view holdings, const InheritedWork& work);
 
  private:
   StorageService& storage_;
   const Options options_;
 };
-
-// Whether a transaction comes to the group with this request, and has nothing there yet.
-bool BringsTransaction(std::string_view request);
 
 }  // namespace helios::hidb

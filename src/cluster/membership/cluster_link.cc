@@ -275,8 +275,8 @@ void ClusterLink::OpenStorage(hidb::StorageService& storage) {
     name.cluster = file_.cluster;
   }
   if (storage.is_follower() || options_.group == kNoGroup) return;
-  listener_.Open(storage,
-                 {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_});
+  coordinator_.Expect(listener_.Open(
+      storage, {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_}));
 }
 
 void ClusterLink::CloseStorage() {

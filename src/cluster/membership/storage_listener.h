@@ -29,18 +29,22 @@ class StorageListener {
   StorageListener(const StorageListener&) = delete;
 
   // Requires: it is closed. `storage` outlives the listener, or its next Close.
-  void Open(hidb::StorageService& storage, hidb::StorageHost::Options options);
+  // Returns the note of the last leader's HandOver, if there was one.
+  std::string Open(hidb::StorageService& storage, hidb::StorageHost::Options options);
   // Ends all connections, and releases what other servers held. Nobody uses the storage after it.
   void Close();
   // Serves a connection that began with a StorageGreeting, until it ends.
   void Serve(const rpc::Frame& greeting, rpc::Channel& channel);
-  // Before this server gives the lead away, in this order. First, transactions that are new here
-  // wait, so that the others can end.
-  void HoldNewTransactions();
-  // Then all requests are sent back for the next leader. Waits until none is being served.
-  void TurnAway(int64_t deadline_us);
-  // Ends both, if this server leads on. So does Open.
-  void Resume();
+  // --- before this server gives the lead away, in this order
+  // Transactions wait, while reads and the calls of other groups go on: commits under way may need
+  // those. False: some request has not ended by the deadline.
+  bool Pause(int64_t deadline_us);
+  // Sends all requests back for the next leader. Those being served get a moment to end.
+  void TurnAway();
+  // Logs what other servers hold, and `note`. Requires: Pause has succeeded.
+  Status HandOver(std::string note);
+  // Takes all three back. After an error, requests are still turned away.
+  Status Resume();
 
   // Servers that hold something here.
   size_t peer_count() const;
@@ -52,19 +56,24 @@ class StorageListener {
     size_t connection_count = 0;
     int64_t left_us = 0;  // When the last one ended.
     bool has_lease = false;
+    // It is inherited and has not called yet. Maintenance ends its transactions if it is gone.
+    bool is_awaited = false;
     std::atomic<int64_t> heard_us{0};  // When its last request came.
   };
   class Connection;
-  enum class Admission : uint8_t { kAll, kKnownTransactions, kNone };
+  enum class Admission : uint8_t { kAll, kPaused, kNone };
 
-  void SetAdmission(Admission admission);
-  // False: the request is to be turned away. Otherwise EndRequest follows.
-  bool BeginRequest(std::string_view request);
-  void EndRequest();
+  // False: the request is to be turned away.
+  bool ServeRequest(std::string_view request, Connection& connection);
+  std::string InheritPeers() HELIOS_REQUIRES(mutex_);
   Status Admit(const rpc::Frame& greeting, Connection* connection);
   static void Leave(Connection* connection);
   void Run();
   void ReleaseAbsent(int64_t now_us) HELIOS_REQUIRES(mutex_);
+
+  sys::Mutex switchover_mutex_;  // Keeps the storage open while its log is written. Comes first.
+  hidb::Switchover* switchover_ = nullptr;  // Null: the listener is closed.
+  bool is_handed_over_ = false;
 
   mutable sys::Mutex mutex_;
   sys::CondVar ended_;  // A connection has.

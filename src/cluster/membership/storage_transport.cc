@@ -25,11 +25,11 @@ constexpr int64_t kReadTimeoutUs = 10 * sys::kMicrosPerSecond;
 constexpr int64_t kSilenceUsMax = 3 * sys::kMicrosPerSecond;
 // A group with copies has elected another leader by then.
 constexpr int64_t kLeaderSilenceUsMax = 3 * sys::kMicrosPerSecond / 2;
-// So long requests wait for the next leader of a group on machines, and so often they look.
+// So long requests wait for the next leader of a group, and so often they look.
 constexpr int64_t kElectionUsMax = 3 * sys::kMicrosPerSecond;
 constexpr int64_t kElectionPauseUs = 10'000;
-// A longer request is not kept for the case that it is turned away.
-constexpr size_t kKeptBytesMax = size_t{1} << 20;
+constexpr int64_t kTakeoverUsMax =
+    10 * sys::kMicrosPerSecond;  // For a leader that says it is starting.
 // Each has a thread at the other side.
 constexpr size_t kIdleCountMax = 64;
 
@@ -85,7 +85,7 @@ class StorageTransport::ChannelExchange final : public hidb::Exchange {
     channel_.reset();
     ++transport_.loss_count_;
     transport_.CloseIdle();
-    if (!transport_.is_on_machines_ || !transport_.CheckReachable().ok()) {
+    if (!transport_.changes_leader_ || !transport_.CheckReachable().ok()) {
       return transport_.Unreachable(cause);
     }
     // Not 08006, after which drivers give their connection up.
@@ -97,19 +97,16 @@ class StorageTransport::ChannelExchange final : public hidb::Exchange {
 
   // The leader hands over, and has not carried the request out.
   Status SendAgain() {
-    if (request_.empty()) {
-      return Lose(Error(ErrorCode::kConnectionFailure).Message("its leader has handed over"));
-    }
     channel_.reset();
     ++transport_.loss_count_;
     transport_.CloseIdle();
-    HELIOS_TRY(channel_, transport_.Write(std::exchange(request_, {})));
+    HELIOS_TRY(channel_, transport_.Write(request_));
     heard_us_ = MonotonicUs();
     return Status::Ok();
   }
 
   StorageTransport& transport_;
-  std::string request_;                    // Empty: it cannot be sent again.
+  const std::string request_;
   std::unique_ptr<rpc::Channel> channel_;  // Null after the last answer, and when it has broken.
   const uint64_t leader_change_count_;     // When the request was sent.
   int64_t heard_us_;
@@ -117,9 +114,11 @@ class StorageTransport::ChannelExchange final : public hidb::Exchange {
 
 StorageTransport::StorageTransport(Options options)
     : options_(std::move(options)),
-      is_on_machines_(std::ranges::any_of(
-          options_.addresses,
-          [](const std::string& address) { return rpc::WithoutRoute(address) != address; })),
+      changes_leader_(options_.addresses.size() > 1 ||
+                      std::ranges::any_of(options_.addresses,
+                                          [](const std::string& address) {
+                                            return rpc::WithoutRoute(address) != address;
+                                          })),
       sender_(sys::SecureRandomBytes(16)),
       addresses_(options_.addresses) {}
 
@@ -132,9 +131,7 @@ void StorageTransport::SetAddresses(std::vector<std::string> addresses) {
 
 Result<std::unique_ptr<hidb::Exchange>> StorageTransport::Send(std::string request) {
   HELIOS_TRY(std::unique_ptr<rpc::Channel> channel, Write(request));
-  const bool is_kept = is_on_machines_ && request.size() <= kKeptBytesMax;
-  return std::make_unique<ChannelExchange>(*this, std::move(channel),
-                                           is_kept ? std::move(request) : "");
+  return std::make_unique<ChannelExchange>(*this, std::move(channel), std::move(request));
 }
 
 Result<std::unique_ptr<rpc::Channel>> StorageTransport::Write(std::string_view request) {
@@ -199,11 +196,15 @@ Result<std::unique_ptr<rpc::Channel>> StorageTransport::Connect() {
     const sys::MutexLock lock(mutex_);
     if (!failure_.ok() && started_us < retry_us_) return failure_;
     // Nobody waits for a group that is known to be away.
-    waits = is_on_machines_ && failure_.ok();
+    waits = changes_leader_ && failure_.ok();
   }
   int64_t tried_us = started_us;
   Result<std::unique_ptr<rpc::Channel>> channel = FindLeader();
-  while (!channel.ok() && waits && MonotonicUs() < started_us + kElectionUsMax) {
+  int64_t deadline_us = started_us + kElectionUsMax;
+  while (!channel.ok() && waits && !channel.status().Is(ErrorCode::kAdminShutdown)) {
+    if (channel.status().Is(ErrorCode::kCannotConnectNow))
+      deadline_us = started_us + kTakeoverUsMax;
+    if (MonotonicUs() >= deadline_us) break;
     sys::Pause(kElectionPauseUs + (MonotonicUs() - started_us) / 8);
     tried_us = MonotonicUs();
     channel = FindLeader();
@@ -243,8 +244,10 @@ Result<std::unique_ptr<rpc::Channel>> StorageTransport::FindLeader() {
     if (!asked.insert(address).second) continue;
     std::string leader;
     auto channel = Greet(address, &leader);
+    // The leader knows no lease of this server.
+    if (channel.status().Is(ErrorCode::kAdminShutdown)) return channel;
     if (!channel.ok()) {
-      problem = channel.status();
+      if (!problem.Is(ErrorCode::kCannotConnectNow)) problem = channel.status();
       continue;
     }
     if (*channel == nullptr) {

@@ -21,8 +21,9 @@ namespace helios::cluster {
 // Its errors name the group. It is given up when it is silent for 3 s (1.5 s with copies), although
 // it says that it still works on a request.
 //
-// A group on machines changes its leader as a matter of course. So requests wait up to 3 s for the
-// next one. Those that the old one has turned away go there, and those that it has lost get 40001.
+// A group with replicas changes its leader as a matter of course. So requests wait up to 3 s for
+// the next one, or 10 s for one that is starting. Those that the old one has turned away go there,
+// and those that it has lost get 40001.
 //
 // Thread safety: all calls, from any thread. Lifetime: longer than its exchanges.
 class StorageTransport final : public hidb::Transport {
@@ -63,7 +64,7 @@ class StorageTransport final : public hidb::Transport {
   Status Unreachable(const Status& cause) const;
 
   const Options options_;  // With the first addresses.
-  const bool is_on_machines_;
+  const bool changes_leader_;
   const std::string sender_;
   std::atomic<uint64_t> loss_count_{0};
   std::atomic<bool> has_connected_{false};

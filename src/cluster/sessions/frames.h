@@ -20,6 +20,8 @@ inline constexpr ServerNumber kServerNumberMax = 511;
 
 // So long after a member's last heartbeat the coordinator gives away what the member held.
 inline constexpr int64_t kLeaseUs = 3'000'000;
+// So long a member looks for the next coordinator.
+inline constexpr int64_t kRejoinUs = 10'000'000;
 // Of a call, a question or an answer.
 inline constexpr size_t kMessageBytesMax = size_t{200} << 20;
 inline constexpr uint32_t kVersion = 1;
@@ -47,7 +49,7 @@ auto Fields(Is<Welcome> auto& it) { return std::tie(it.server, it.token); }
 struct Greeting {
   uint32_t version = kVersion;
   uint8_t line = kLeaseLine;
-  Welcome member;  // Zeros on the line of the lease, which makes a new member.
+  Welcome member;  // On the line of the lease: the name that it had before, or zeros.
 };
 auto Fields(Is<Greeting> auto& it) { return std::tie(it.version, it.line, it.member); }
 

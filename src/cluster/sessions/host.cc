@@ -61,31 +61,83 @@ void Host::Open(MakeHandler make_handler) {
 void Host::Close() {
   sys::MutexLock lock(mutex_);
   make_handler_ = nullptr;
+  expected_.clear();
   for (const auto& [number, member] : members_) Disconnect(*member);
   changed_.notify_all();
   while (!members_.empty()) changed_.Wait(lock);
 }
 
+// --- switchover
+
+std::string Host::HandOver() {
+  // The empty question. Members of an older release answer it with an error.
+  const Asked asked = Ask("");
+  std::vector<Welcome> names;
+  {
+    sys::MutexLock lock(mutex_);
+    while (asked->open_count > 0 && asked->answered.WaitUntil(lock, asked->deadline_us)) {
+    }
+    for (const auto& [number, answer] : asked->answers) {
+      const auto member = members_.find(number);
+      if (answer.status.ok() && member != members_.end() && member->second->is_connected)
+        names.push_back(member->second->name);
+    }
+  }
+  Close();
+  return Encode(names);
+}
+
+void Host::Expect(std::string_view members) {
+  const Result<std::vector<Welcome>> names = Decode<std::vector<Welcome>>(members);
+  const sys::MutexLock lock(mutex_);
+  expected_.clear();
+  if (!names.ok()) return;
+  for (const Welcome& name : *names) expected_.emplace(name.server, name.token);
+  // By then they have given up, and have ended their sessions.
+  expected_until_us_ = NowUs() + kRejoinUs + lease_us_;
+}
+
+bool Host::NoteReclaimed(ServerNumber server) {
+  const sys::MutexLock lock(mutex_);
+  changed_.notify_all();
+  return expected_.erase(server) > 0 && NowUs() < expected_until_us_;
+}
+
+void Host::AwaitReclaims() {
+  sys::MutexLock lock(mutex_);
+  while (!expected_.empty() && changed_.WaitUntil(lock, expected_until_us_)) {
+  }
+  expected_.clear();
+}
+
 // --- members come and go
 
-Result<std::shared_ptr<Host::Member>> Host::Admit(rpc::Channel& channel) {
+Result<std::shared_ptr<Host::Member>> Host::Admit(const Welcome& earlier, rpc::Channel& channel) {
   const sys::MutexLock lock(mutex_);
   if (make_handler_ == nullptr) {
     return Error(ErrorCode::kCannotConnectNow).Message("the metadata group is starting up");
   }
-  if (members_.size() == kServerNumberMax) {
+  if (members_.size() + expected_.size() >= kServerNumberMax) {
     return Error(ErrorCode::kTooManyConnections)
         .Message("a cluster may have at most {} compute nodes", kServerNumberMax);
   }
-  // In turn, so that the process ids of a server that has gone do not come back soon.
-  do {
-    last_number_ = last_number_ % kServerNumberMax + 1;
-  } while (members_.contains(last_number_));
+  if (const auto old = members_.find(earlier.server);
+      old != members_.end() && old->second->name.token == earlier.token)
+    return Error(ErrorCode::kCannotConnectNow)
+        .Message("the last lease of this compute node has not ended");
   auto member = std::make_shared<Member>();
-  member->name = {.server = last_number_, .token = sys::SecureRandom64()};
-  member->handler = make_handler_(last_number_);
+  member->name = earlier;
+  ServerNumber& number = member->name.server;
+  if (!expected_.contains(number) || expected_[number] != earlier.token) {
+    member->name.token = sys::SecureRandom64();
+    // In turn, so that the process ids of a server that has gone do not come back soon.
+    while (number == 0 || number > kServerNumberMax || members_.contains(number) ||
+           expected_.contains(number))
+      number = last_number_ = last_number_ % kServerNumberMax + 1;
+  }
+  member->handler = make_handler_(number);
   member->channels.insert(&channel);
-  members_[last_number_] = member;
+  members_[number] = member;
   member_count_ = members_.size();
   return member;
 }
@@ -118,7 +170,8 @@ void Host::Serve(const rpc::Frame& first, rpc::Channel& channel) {
           .Hint("Update the servers of the metadata group first.");
     }
     if (greeting->line > kCallLine) return Damaged();
-    return greeting->line == kLeaseLine ? Admit(channel) : AddLine(*greeting, channel);
+    return greeting->line == kLeaseLine ? Admit(greeting->member, channel)
+                                        : AddLine(*greeting, channel);
   }();
   const Answer answer{.status = found.status(), .body = found.ok() ? Encode((*found)->name) : ""};
   // If it fails, so does the next read.

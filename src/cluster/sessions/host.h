@@ -51,6 +51,16 @@ class Host {
   // Ends all memberships, without waiting for leases. No handler is left afterwards.
   void Close();
 
+  // --- switchover
+  // Tells the members that a successor follows, and closes. Returns what its Expect takes.
+  std::string HandOver();
+  // Before Open: these members may come back for what they held. Empty: none.
+  void Expect(std::string_view members);
+  // A member has taken it again. False: it was not expected, or is too late.
+  bool NoteReclaimed(ServerNumber server);
+  // Returns when no member can reclaim anything any more.
+  void AwaitReclaims();
+
   // Serves a connection whose first frame is FrameKind::kGreeting, until it ends.
   void Serve(const rpc::Frame& first, rpc::Channel& channel);
 
@@ -69,7 +79,7 @@ class Host {
   std::vector<Answer> Await(const Asked& asked);
 
  private:
-  Result<std::shared_ptr<Member>> Admit(rpc::Channel& channel);
+  Result<std::shared_ptr<Member>> Admit(const Welcome& earlier, rpc::Channel& channel);
   Result<std::shared_ptr<Member>> AddLine(const Greeting& greeting, rpc::Channel& channel);
   // Returns when the lease ends.
   int64_t ServeLease(Member& member, rpc::Channel& channel);
@@ -86,6 +96,8 @@ class Host {
   // Shared with the threads of their connections.
   std::map<ServerNumber, std::shared_ptr<Member>> members_ HELIOS_GUARDED_BY(mutex_);
   ServerNumber last_number_ HELIOS_GUARDED_BY(mutex_) = 0;
+  std::map<ServerNumber, uint64_t> expected_ HELIOS_GUARDED_BY(mutex_);  // Their tokens.
+  int64_t expected_until_us_ HELIOS_GUARDED_BY(mutex_) = 0;
   std::atomic<size_t> member_count_{0};
 };
 

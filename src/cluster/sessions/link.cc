@@ -242,7 +242,8 @@ Status Link::AnswerQuestions() {
         const std::vector<std::string> questions,
         Read<std::vector<std::string>>(*question_line_, FrameKind::kQuestions, sys::kNoDeadline));
     for (const std::string& question : questions) {
-      const Answer answer = AnswerOf(options_.answer(question));
+      if (question.empty()) has_successor_ = true;
+      const Answer answer = question.empty() ? Answer() : AnswerOf(options_.answer(question));
       HELIOS_TRY(Write(*question_line_, FrameKind::kAnswer, Encode(answer), sys::kNoDeadline));
     }
   }

@@ -35,6 +35,7 @@ class Link {
     // Called once, on a thread of the link, unless the destructor came first.
     std::function<void(const Status& cause)> on_lost;
     int64_t lease_us = kLeaseUs;  // The host's.
+    Welcome earlier = {};         // Of a lost link: the member keeps its number if that is free.
   };
   // 08006, 57P03: no coordinator takes it now. F0000: the coordinator is of a release that speaks
   // otherwise.
@@ -43,6 +44,9 @@ class Link {
   ~Link();
 
   ServerNumber server() const { return name_.server; }
+  const Welcome& name() const { return name_; }
+  // Whether the coordinator has announced a switchover.
+  bool has_successor() const { return has_successor_; }
   // OK: the coordinator keeps what the member holds, and will do so a little longer. Otherwise
   // 57P01.
   Status CheckLease() const;
@@ -52,7 +56,7 @@ class Link {
   Result<std::string> Call(std::string request, const std::atomic<bool>* canceled = nullptr);
 
  private:
-  explicit Link(Options options) : options_(std::move(options)) {}
+  explicit Link(Options options) : options_(std::move(options)), name_(options_.earlier) {}
   Status FindCoordinator();
   // Null: the server does not lead, and `leader` has the address of one that may.
   Result<std::unique_ptr<rpc::Channel>> Greet(const std::string& address, Line line,
@@ -75,6 +79,7 @@ class Link {
   std::unique_ptr<rpc::Channel> question_line_;
   std::atomic<int64_t> valid_until_us_{0};  // 0: it is lost. Changed under the mutex.
   std::atomic<uint64_t> last_call_{0};
+  std::atomic<bool> has_successor_{false};
 
   sys::Mutex mutex_;
   sys::CondVar changed_;

@@ -20,6 +20,7 @@
 #include "storage/node/internal/highest_keys.h"
 #include "storage/node/internal/identifiers.h"
 #include "storage/node/internal/key_format.h"
+#include "storage/node/internal/leader_switchover.h"
 #include "storage/node/internal/local_keys.h"
 #include "storage/node/internal/outcomes.h"
 #include "storage/node/internal/prepared_registry.h"
@@ -126,6 +127,7 @@ Status Node::Open() {
   staging_ = std::make_unique<Staging>(Staging::Environment{
       *oracle_, *staged_, *log_, *highest_keys_, *scan_environment_->gaps, *vector_indexes_,
       *segments_, archive_queue() == nullptr ? loader : nullptr, loader});
+  switchover_->Attach(*across_groups_, *snapshots_);
   ready_.store(true, std::memory_order_release);
   if (options_.background_maintenance) {
     maintenance_ = sys::Thread("maintenance", [this] { MaintenanceLoop(); });
@@ -297,8 +299,11 @@ Status Node::Recover() {
       ByteReader key(iterator->key().substr(kDroppedPrefix.size()));
       HELIOS_TRY(const hidb::SpaceId space, key.BigEndian<uint32_t>());
       if (key.empty()) {
-        // The session that a temporary table belongs to lives on the node that is followed.
-        const bool is_due = !options_.is_follower || iterator->value() == kErasedNow;
+        // The session that a temporary table belongs to may live on another node.
+        const bool is_used =
+            options_.is_follower ||
+            std::ranges::count(switchover_->inherited().temporary_spaces, space) > 0;
+        const bool is_due = !is_used || iterator->value() == kErasedNow;
         if (is_due) dropped.push_back(space);
         if (is_due && iterator->value() == kErasedLater) {
           temporary->Put(kv::Family::kLocal, iterator->key(), kErasedNow);
@@ -342,7 +347,8 @@ Status Node::Recover() {
 // Staged writes whose commit is not in the log: undone, and swept later, unless their transaction
 // is prepared. Where another node writes, their transactions may be alive.
 Status Node::RecoverStaged() {
-  HELIOS_TRY(const std::vector<Timestamp> prepared, prepared_->Load());
+  HELIOS_TRY(std::vector<Timestamp> prepared, prepared_->Load());
+  if (!options_.is_follower) HELIOS_TRY(switchover_->Load(&prepared));
   std::vector<Timestamp> staged;
   StagedRanges ranges;
   StagedRanges prepared_ranges;
@@ -365,7 +371,7 @@ Status Node::RecoverStaged() {
   return Status::Ok();
 }
 
-// Staged writes of a data group that are committed, though there may be snapshots between their
+// Staged writes in a cluster that are committed, though there may be snapshots between their
 // timestamps and that of their commit: these outlive the node.
 Status Node::RecoverLate() {
   const auto iterator = store_->NewIterator(

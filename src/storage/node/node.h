@@ -202,6 +202,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   std::unique_ptr<Decisions> decisions_;
   std::unique_ptr<PartWriter> part_writer_;
   std::unique_ptr<AcrossGroups> across_groups_;
+  std::unique_ptr<LeaderSwitchover> switchover_;
   std::shared_ptr<GarbageCollector> collector_;  // Shared with compactions.
   std::unique_ptr<VectorIndexes> vector_indexes_;
   std::unique_ptr<SegmentStore> segments_;

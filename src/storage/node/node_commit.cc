@@ -378,7 +378,7 @@ void Node::FillBatch(LoneCommit* commit) const {
   for (const Timestamp entry : commit->staged) {
     batch->Delete(kv::Family::kLocal, StagedKey(entry));
     // Snapshots between the two timestamps outlive the node.
-    if (is_data_group()) {
+    if (options_.groups != nullptr) {
       batch->Put(kv::Family::kLocal, LateKey(entry), EncodeNumber(commit->timestamp));
     }
   }

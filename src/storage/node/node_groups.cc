@@ -3,6 +3,7 @@
 #include "storage/node/internal/across_groups.h"
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/internal/identifiers.h"
+#include "storage/node/internal/leader_switchover.h"
 #include "storage/node/node.h"
 
 namespace helios::storage {
@@ -24,11 +25,13 @@ void Node::MakeAcrossGroups() {
       },
       .await_complete = [this](Timestamp timestamp) { return across_groups_->AwaitAll(timestamp); },
       .oldest_snapshot = [this] { return OldestSnapshot(); }});
+  const TxnId inherited = switchover_->inherited().first_txn;
   across_groups_ = std::make_unique<AcrossGroups>(AcrossGroups::Environment{
       .groups = options_.groups,
       .group = options_.group,
       .is_follower = options_.is_follower,
-      .leader = {locks_->ListOpen().next, options_.keeps_only_metadata},
+      .leader = {inherited.valid() ? inherited : locks_->ListOpen().next,
+                 options_.keeps_only_metadata},
       .group_clock = group_clock_.get(),
       .clock = clock_,
       .store = *store_,
@@ -40,6 +43,7 @@ void Node::MakeAcrossGroups() {
       .decisions = *decisions_,
       .staged = *staged_,
       .backup_parts = part_writer_.get(),
+      .switchover = switchover_.get(),
       .catalog_mutex = catalog_mutex_,
       .storage = *this,
       .oldest_snapshot = [this] { return OldestSnapshot(); },

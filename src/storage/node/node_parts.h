@@ -26,6 +26,7 @@ class CommitEntry;
 class CommitQueue;
 class CommitValidator;
 class Erasures;
+class LeaderSwitchover;
 class Outcomes;
 class PartWriter;
 class PreparedRegistry;

@@ -1,5 +1,6 @@
 // Transactions between the two phases of their commit.
 #include "storage/node/internal/commit_validator.h"
+#include "storage/node/internal/leader_switchover.h"
 #include "storage/node/internal/outcomes.h"
 #include "storage/node/internal/prepared_registry.h"
 #include "storage/node/internal/staged_registry.h"
@@ -13,6 +14,8 @@ hidb::PreparedTransactions& Node::prepared() { return *prepared_; }
 
 // With the validator, which learns of them before anybody reads.
 void Node::MakePrepared() {
+  switchover_ = std::make_unique<LeaderSwitchover>(LeaderSwitchover::Environment{
+      *store_, *log_, *locks_, *staged_, *outcomes_, is_data_group()});
   validator_ = std::make_unique<CommitValidator>([this] { return OldestSnapshot(); });
   prepared_ = std::make_unique<PreparedRegistry>(PreparedRegistry::Environment{
       .store = *store_,

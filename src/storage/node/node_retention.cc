@@ -21,7 +21,7 @@ Timestamp Node::OldestSnapshot() const {
 // Staged timestamps that are committed for every reader become ordinary ones.
 void Node::SettleStaged() {
   const std::vector<Timestamp> settled = staged_->Settle(OldestSnapshot());
-  if (group_clock_ == nullptr || settled.empty()) return;
+  if (options_.groups == nullptr || options_.is_follower || settled.empty()) return;
   const std::unique_ptr<kv::WriteBatch> batch = log_->NewBatch();
   for (const Timestamp staged : settled) batch->Delete(kv::Family::kLocal, LateKey(staged));
   // What stays after an error is settled by the next start.

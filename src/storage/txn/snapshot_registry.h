@@ -52,11 +52,13 @@ class SnapshotRegistry {
       return head.next_ != &head && head.next_->timestamp_ <= timestamp;
     });
     if (!is_kept) return false;
-    Entry* later = heads_.back().next_;
-    while (later != &heads_.back() && later->timestamp_ < timestamp) later = later->next_;
-    entry->timestamp_ = timestamp;
-    InsertBefore(*later, entry);
+    InsertPast(entry, timestamp);
     return true;
+  }
+  // The same for a snapshot that the last leader has kept until now.
+  void Restore(Entry* entry, Timestamp timestamp) {
+    const sys::MutexLock lock(mutex_);
+    InsertPast(entry, timestamp);
   }
   void Release(Entry* entry) {
     const sys::MutexLock lock(mutex_);
@@ -103,6 +105,12 @@ class SnapshotRegistry {
     Entry& head = heads_[(is_durable ? 0 : 1) + (is_shared ? 2 : 0)];
     entry->timestamp_ = is_shared ? NewestShared(horizon) : Newest(horizon);
     InsertBefore(head, entry);
+  }
+  void InsertPast(Entry* entry, Timestamp timestamp) HELIOS_REQUIRES(mutex_) {
+    Entry* later = heads_.back().next_;
+    while (later != &heads_.back() && later->timestamp_ < timestamp) later = later->next_;
+    entry->timestamp_ = timestamp;
+    InsertBefore(*later, entry);
   }
   void InsertBefore(Entry& next, Entry* entry) HELIOS_REQUIRES(mutex_) {
     entry->previous_ = next.previous_;

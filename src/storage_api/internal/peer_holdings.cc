@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/check.h"
+#include "envelope.pb.h"
 #include "storage_api/groups.h"
 #include "storage_api/internal/value_codec.h"
 
@@ -179,6 +180,60 @@ void PeerHoldings::DropTemporary() {
   if (!storage_.Commit(request).ok()) storage_.Abort(request.txn);
 }
 
+// --- switchover
+
+std::string PeerHoldings::HandOver(OpenWork* work) {
+  messages::Holdings holdings;
+  const sys::MutexLock lock(mutex_);
+  is_handed_over_ = true;
+  for (const auto& [id, txn] : transactions_) {
+    work->transactions.push_back(id);
+    messages::Holdings::Transaction* const to = holdings.add_transactions();
+    to->set_id(id.value());
+    to->set_begun_by(txn.begun_by);
+    to->mutable_staged()->Add(txn.staged.begin(), txn.staged.end());
+  }
+  for (const auto& [number, lease] : snapshots_) {
+    work->oldest_snapshot = std::min(work->oldest_snapshot, lease->timestamp());
+    messages::Holdings::Snapshot* const to = holdings.add_snapshots();
+    to->set_request(number);
+    to->set_timestamp(lease->timestamp());
+  }
+  for (const SpaceId space : temporary_spaces_) {
+    work->temporary_spaces.push_back(space);
+    holdings.add_temporary_spaces(space);
+  }
+  return holdings.SerializeAsString();
+}
+
+void PeerHoldings::TakeBack() {
+  const sys::MutexLock lock(mutex_);
+  is_handed_over_ = false;
+}
+
+void PeerHoldings::Inherit(std::string_view described, const InheritedWork& work) {
+  messages::Holdings holdings;
+  HELIOS_CHECK(holdings.ParseFromString(std::string(described)));
+  for (const messages::Holdings::Snapshot& snapshot : holdings.snapshots())
+    AddSnapshot(snapshot.request(),
+                storage_.across_groups().switchover()->HoldSnapshot(snapshot.timestamp()));
+  const sys::MutexLock lock(mutex_);
+  for (const messages::Holdings::Transaction& txn : holdings.transactions()) {
+    if (!work.transactions.contains(TxnId(txn.id()))) continue;
+    transactions_[TxnId(txn.id())] = {.begun_by = txn.begun_by(),
+                                      .user = nullptr,
+                                      .staged = {txn.staged().begin(), txn.staged().end()},
+                                      .is_inherited = true};
+  }
+  temporary_spaces_.insert(holdings.temporary_spaces().begin(), holdings.temporary_spaces().end());
+}
+
+bool PeerHoldings::IsInherited(TxnId txn) {
+  const sys::MutexLock lock(mutex_);
+  const auto found = transactions_.find(txn);
+  return found != transactions_.end() && found->second.is_inherited;
+}
+
 // --- the end
 
 void PeerHoldings::Abort(TxnId txn) {
@@ -247,6 +302,10 @@ void PeerHoldings::Leave() {
     for (auto& [number, canceled] : requests_) canceled->store(true);
     for (auto& [number, scan] : scans_) scan.canceled->store(true);
     while (!requests_.empty()) changed_.Wait(lock);
+    if (is_handed_over_) {
+      transactions_.clear();
+      temporary_spaces_.clear();
+    }
     scans.swap(scans_);
     snapshots.swap(snapshots_);
     transactions.swap(transactions_);

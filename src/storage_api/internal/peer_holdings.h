@@ -13,6 +13,7 @@
 #include "common/sys/mutex.h"
 #include "storage_api/fragment_answer.h"
 #include "storage_api/storage_service.h"
+#include "storage_api/switchover.h"
 
 namespace helios::hidb {
 
@@ -76,6 +77,15 @@ class PeerHoldings {
   // --- spaces of temporary tables, which go with their server
   void NoteCommit(const CommitRequest& request);
 
+  // --- switchover
+  // Adds all but the scans to `work`, and describes it for Inherit. Until TakeBack, Leave undoes
+  // nothing. Requires: no request uses a transaction.
+  std::string HandOver(OpenWork* work);
+  void TakeBack();
+  // Requires: no request has come yet.
+  void Inherit(std::string_view described, const InheritedWork& work);
+  bool IsInherited(TxnId txn);
+
   // --- the end
   // Ends the requests of the transaction that are being served, then the transaction.
   void Abort(TxnId txn);
@@ -91,6 +101,7 @@ class PeerHoldings {
     uint64_t begun_by = 0;
     CancelFlag user;  // Of the request that uses it; null: none.
     std::set<Timestamp> staged;
+    bool is_inherited = false;
   };
 
   // False: the server has no such transaction.
@@ -103,6 +114,7 @@ class PeerHoldings {
   sys::Mutex mutex_;
   sys::CondVar changed_;  // Somebody has left.
   bool has_left_ HELIOS_GUARDED_BY(mutex_) = false;
+  bool is_handed_over_ HELIOS_GUARDED_BY(mutex_) = false;
   std::map<uint64_t, CancelFlag> requests_ HELIOS_GUARDED_BY(mutex_);
   std::map<uint64_t, std::unique_ptr<SnapshotLease>> snapshots_ HELIOS_GUARDED_BY(mutex_);
   std::multiset<Timestamp> snapshot_times_ HELIOS_GUARDED_BY(mutex_);

@@ -138,6 +138,28 @@ void AcrossGroups::NoteEnd(TxnId txn) {
   if (is_first_of_several()) remote_commits_.Forget(txn);
 }
 
+// --- switchover
+
+Result<std::map<TxnId, hidb::GroupId>> AcrossGroups::StopRemoteCommits(
+    std::span<const TxnId> carried) {
+  std::map<TxnId, hidb::GroupId> groups = remote_commits_.Stop();
+  for (const auto& [txn, group] : groups) {
+    if (std::ranges::count(carried, txn) > 0 || AwaitRemoteCommit(txn, group)) continue;
+    return Error(ErrorCode::kConnectionFailure)
+        .Message("data group g{} does not tell how a commit has ended", group);
+  }
+  return groups;
+}
+
+void AcrossGroups::Inherit(TxnId txn, hidb::GroupId committing_group) {
+  if (committing_group != 0) remote_commits_.Admit({.group = committing_group, .commits = {txn}});
+  if (!is_data_group()) return;
+  const Status joined =
+      remote_txns_.Join(txn, environment_.clock.MonotonicMicros(), [] { return true; });
+  // EndBefore has shut it out after the record was logged.
+  if (!joined.ok()) static_cast<void>(environment_.roll_back(txn).ok());
+}
+
 // --- the data of other groups
 
 Result<std::string> AcrossGroups::RegisterData(const hidb::DataName& data) {

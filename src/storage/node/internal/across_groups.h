@@ -49,6 +49,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
     Decisions& decisions;
     const StagedRegistry& staged;
     hidb::BackupParts* backup_parts = nullptr;
+    hidb::Switchover* switchover = nullptr;
     sys::Mutex& catalog_mutex;  // Held by a commit to the catalog until it is visible.
     hidb::StorageService& storage;
     std::function<Timestamp()> oldest_snapshot;
@@ -104,6 +105,16 @@ class AcrossGroups final : public hidb::GroupTransactions {
   Result<std::vector<hidb::InDoubtBranch>> ListBranches() override;
   Result<TxnId> OldestBranch() override;
   hidb::BackupParts* backup_parts() override { return environment_.backup_parts; }
+  hidb::Switchover* switchover() override { return environment_.switchover; }
+
+  // --- for a switchover
+  TxnId first_txn() const { return environment_.leader.first_txn; }
+  // Lets no data group begin another commit, and waits for those under way, except for `carried`.
+  // Returns the groups that commit these.
+  Result<std::map<TxnId, hidb::GroupId>> StopRemoteCommits(std::span<const TxnId> carried);
+  void AllowRemoteCommits() { remote_commits_.Resume(); }
+  // Takes up a transaction whose locks are restored.
+  void Inherit(TxnId txn, hidb::GroupId committing_group);
 
  private:
   Status KeepBound(Timestamp bound);

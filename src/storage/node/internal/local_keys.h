@@ -29,6 +29,7 @@ inline constexpr std::string_view kRemoteTxnBoundKey = "u";  // Transactions bel
 inline constexpr std::string_view kDataNamePrefix = "b";     // b<group>: the name of its data.
 inline constexpr std::string_view kLatePrefix = "m";         // m<staged timestamp>: its commit.
 inline constexpr std::string_view kCompleteKey = "z";  // All commits up to here have been applied.
+inline constexpr std::string_view kSwitchoverKey = "W";  // What the last leader has handed over.
 // Only in records of a shared log, never stored: an ArchiveStamp.
 inline constexpr std::string_view kArchiveStampKey = "a";
 

@@ -45,24 +45,6 @@ Result<PreparedRecord> ReadName(ByteReader* from) {
   return record;
 }
 
-Status ReadLocks(ByteReader* from, std::vector<txn::LockTable::HeldLock>* locks) {
-  HELIOS_TRY(const uint64_t count, from->Varint());
-  for (uint64_t i = 0; i < count; ++i) {
-    txn::LockTable::HeldLock lock;
-    HELIOS_TRY(const uint8_t is_row, from->LittleEndian<uint8_t>());
-    lock.is_row = is_row != 0;
-    HELIOS_TRY(lock.mode, from->LittleEndian<uint8_t>());
-    if (lock.mode >= (lock.is_row ? kRowModeCount : kTableModeCount)) return Malformed();
-    HELIOS_TRY(const uint64_t space, from->Varint());
-    lock.space = static_cast<hidb::SpaceId>(space);
-    if (lock.is_row) {
-      HELIOS_TRY(lock.key, from->LengthPrefixed());
-    }
-    locks->push_back(std::move(lock));
-  }
-  return Status::Ok();
-}
-
 Status ReadStaged(ByteReader* from, hidb::WriteSet* writes) {
   HELIOS_TRY(const uint64_t count, from->Varint());
   hidb::WriteSet::StagedList staged;
@@ -135,6 +117,34 @@ Status ReadBranch(ByteReader* from, PreparedBranch* branch) {
 
 }  // namespace
 
+void AppendLocks(const std::vector<txn::LockTable::HeldLock>& locks, std::string* bytes) {
+  AppendVarint(bytes, locks.size());
+  for (const txn::LockTable::HeldLock& lock : locks) {
+    bytes->push_back(lock.is_row ? 1 : 0);
+    bytes->push_back(static_cast<char>(lock.mode));
+    AppendVarint(bytes, lock.space);
+    if (lock.is_row) AppendLengthPrefixed(bytes, lock.key);
+  }
+}
+
+Status ReadLocks(ByteReader* from, std::vector<txn::LockTable::HeldLock>* locks) {
+  HELIOS_TRY(const uint64_t count, from->Varint());
+  for (uint64_t i = 0; i < count; ++i) {
+    txn::LockTable::HeldLock lock;
+    HELIOS_TRY(const uint8_t is_row, from->LittleEndian<uint8_t>());
+    lock.is_row = is_row != 0;
+    HELIOS_TRY(lock.mode, from->LittleEndian<uint8_t>());
+    if (lock.mode >= (lock.is_row ? kRowModeCount : kTableModeCount)) return Malformed();
+    HELIOS_TRY(const uint64_t space, from->Varint());
+    lock.space = static_cast<hidb::SpaceId>(space);
+    if (lock.is_row) {
+      HELIOS_TRY(lock.key, from->LengthPrefixed());
+    }
+    locks->push_back(std::move(lock));
+  }
+  return Status::Ok();
+}
+
 std::string EncodePrepared(const PreparedRecord& record, const hidb::WriteSet& writes) {
   std::string bytes;
   const uint64_t format = record.decides_for.empty() ? kFormat : kDeciderFormat;
@@ -143,13 +153,7 @@ std::string EncodePrepared(const PreparedRecord& record, const hidb::WriteSet& w
   AppendLengthPrefixed(&bytes, record.note);
   if (format == kDeciderFormat) AppendGroups(record.decides_for, &bytes);
   AppendLittleEndian<uint64_t>(&bytes, record.owner);
-  AppendVarint(&bytes, record.locks.size());
-  for (const txn::LockTable::HeldLock& lock : record.locks) {
-    bytes.push_back(lock.is_row ? 1 : 0);
-    bytes.push_back(static_cast<char>(lock.mode));
-    AppendVarint(&bytes, lock.space);
-    if (lock.is_row) AppendLengthPrefixed(&bytes, lock.key);
-  }
+  AppendLocks(record.locks, &bytes);
 
   const std::shared_ptr<const hidb::WriteSet::StagedList> staged = writes.staged();
   AppendVarint(&bytes, staged == nullptr ? 0 : staged->size());

@@ -43,4 +43,8 @@ Result<PreparedRecord> DecodePrepared(std::string_view bytes, hidb::WriteSet* wr
 // Its gid and note alone.
 Result<PreparedRecord> DecodePreparedName(std::string_view bytes);
 
+// The part of a record that lists locks, in the order in which they were granted.
+void AppendLocks(const std::vector<txn::LockTable::HeldLock>& locks, std::string* bytes);
+Status ReadLocks(ByteReader* from, std::vector<txn::LockTable::HeldLock>* locks);
+
 }  // namespace helios::storage

@@ -8,7 +8,7 @@ std::vector<TxnId> RemoteCommits::Admit(const hidb::TimestampRequest& request) {
   for (const TxnId txn : request.commits) {
     // Under the mutex: an abort is either listed here, or has released the locks.
     Commit* const commit = locks_.IsActive(txn) ? &commits_[txn] : nullptr;
-    if (commit == nullptr || commit->is_aborted) {
+    if (commit == nullptr || commit->is_aborted || is_stopped_) {
       lost.push_back(txn);
     } else {
       commit->group = request.group;
@@ -42,6 +42,21 @@ std::vector<std::pair<TxnId, hidb::GroupId>> RemoteCommits::ListPostponed() cons
 void RemoteCommits::Forget(TxnId txn) {
   const sys::MutexLock lock(mutex_);
   commits_.erase(txn);
+}
+
+std::map<TxnId, hidb::GroupId> RemoteCommits::Stop() {
+  std::map<TxnId, hidb::GroupId> groups;
+  const sys::MutexLock lock(mutex_);
+  is_stopped_ = true;
+  for (const auto& [txn, commit] : commits_) {
+    if (commit.group != 0) groups.emplace(txn, commit.group);
+  }
+  return groups;
+}
+
+void RemoteCommits::Resume() {
+  const sys::MutexLock lock(mutex_);
+  is_stopped_ = false;
 }
 
 }  // namespace helios::storage

@@ -31,6 +31,11 @@ class RemoteCommits {
   // Its locks are released.
   void Forget(TxnId txn);
 
+  // From Stop to Resume, Admit calls all transactions lost. Returns those that a group may be
+  // committing.
+  std::map<TxnId, hidb::GroupId> Stop();
+  void Resume();
+
  private:
   struct Commit {
     hidb::GroupId group = 0;  // 0: it was not admitted.
@@ -41,6 +46,7 @@ class RemoteCommits {
   const txn::LockTable& locks_;
   mutable sys::Mutex mutex_;
   std::map<TxnId, Commit> commits_ HELIOS_GUARDED_BY(mutex_);
+  bool is_stopped_ HELIOS_GUARDED_BY(mutex_) = false;
 };
 
 }  // namespace helios::storage
