@@ -47,15 +47,15 @@ Result<std::unique_ptr<SnapshotLease>> RemoteStorage::AcquireSnapshot(SnapshotHo
 Result<std::unique_ptr<ScanStream>> RemoteStorage::Scan(ScanRequest request) {
   const bool is_of_run = request.steps != nullptr && !request.steps->run.empty();
   if (is_of_run && requester_->version() < kRunVersionMin) return std::unique_ptr<ScanStream>();
+  MakeResumable(&request);
   HELIOS_TRY(SentFragment sent, EncodeFragment(request));
   if (sent.bytes.empty()) return std::unique_ptr<ScanStream>();
   messages::Request message = requester_->NewRequest();
   message.set_scan(std::move(sent.bytes));
   const std::atomic<bool>* const canceled =
       request.context == nullptr ? nullptr : request.context->canceled;
-  HELIOS_TRY(std::unique_ptr<AnswerReader> answers, requester_->Send(message, canceled));
-  auto scan =
-      std::make_unique<RemoteScan>(*requester_, message.number(), std::move(answers), canceled);
+  auto scan = std::make_unique<RemoteScan>(*requester_, std::move(message), canceled);
+  HELIOS_TRY(scan->Start());
   return ReceiveRows(std::move(scan), std::move(request), std::move(sent.rest), varies_forms_);
 }
 

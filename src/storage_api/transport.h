@@ -21,7 +21,8 @@ class Exchange {
  public:
   virtual ~Exchange() = default;
   // Waits for the next answer, which may take as long as a lock is held by others. 08006 when the
-  // other side is gone: nobody knows then whether the request was carried out.
+  // other side is gone: nobody knows then whether the request was carried out. 40001 says the same,
+  // and that the group has a leader again.
   virtual Result<std::string> Next() = 0;
 };
 

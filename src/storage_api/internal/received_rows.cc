@@ -1,6 +1,7 @@
 #include "storage_api/internal/received_rows.h"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -24,6 +25,17 @@ std::string_view StrategyNamed(std::string_view name) {
   return found == std::end(kStrategies) ? "unknown" : *found;
 }
 
+// So often in a row a scan begins anew without getting further.
+constexpr int kRestartsMax = 3;
+
+// Whether each replica gives the same rows in the same order.
+bool IsDeterministic(const ScanRequest& request) {
+  return !request.any_order && !request.view.takes_newer &&
+         request.view.timestamp != kTimestampMax && request.steps == nullptr &&
+         !request.nearest.has_value() &&
+         (request.work == nullptr || request.work->row_filters.empty());
+}
+
 // The compute side of a scan: what the rest of the filter refuses is dropped here.
 class ReceivedRows final : public ScanStream {
  public:
@@ -32,7 +44,7 @@ class ReceivedRows final : public ScanStream {
       : scan_(std::move(scan)),
         request_(std::move(request)),
         varies_forms_(varies_forms),
-        decoder_(request_),
+        decoder_(std::in_place, request_),
         rest_(std::move(rest)) {
     if (rest_ != nullptr) filter_.emplace(*rest_, *request_.context);
     if (request_.work != nullptr) dropped_counts_.resize(request_.work->row_filters.size());
@@ -43,13 +55,7 @@ class ReceivedRows final : public ScanStream {
     *out = Chunk();
     while (!ended_) {
       if (request_.context != nullptr && request_.context->IsCanceled()) return Canceled();
-      Result<messages::FilteredResultSet> received = scan_->Next();
-      if (!received.ok()) return End(std::move(received).status());
-      messages::FilteredResultSet& message = *received;
-      if (Status status = TakeReports(message); !status.ok()) return End(std::move(status));
-      if (Status status = decoder_.Decode(message, out); !status.ok()) {
-        return End(std::move(status));
-      }
+      if (Status status = ReceiveNew(out); !status.ok()) return End(std::move(status));
       if (out->row_count() == 0) return End(Status::Ok());
       if (varies_forms_) {
         VaryForms(++chunk_count_ * 0x9e3779b97f4a7c15, request_.takes_scaled, out);
@@ -69,6 +75,49 @@ class ReceivedRows final : public ScanStream {
   Status End(Status status) {
     ended_ = true;
     return status;
+  }
+
+  Status Receive(Chunk* out) {
+    HELIOS_TRY(messages::FilteredResultSet message, scan_->Next());
+    HELIOS_TRY(TakeReports(message));
+    *out = Chunk();
+    return decoder_->Decode(message, out);
+  }
+
+  // A scan that is lost with its leader begins anew at the same snapshot, and passes over the rows
+  // that it has given.
+  Status ReceiveNew(Chunk* out) {
+    uint64_t repeated_count = 0;
+    int restart_count = 0;
+    while (true) {
+      if (Status status = Receive(out); !status.ok()) {
+        if (!status.Is(ErrorCode::kSerializationFailure) || !CanRestart() ||
+            ++restart_count > kRestartsMax)
+          return status;
+        HELIOS_TRY(scan_->Start());
+        decoder_.emplace(request_);
+        std::ranges::fill(dropped_counts_, 0);
+        repeated_count = received_count_;
+        continue;
+      }
+      if (out->row_count() == 0) return repeated_count == 0 ? Status::Ok() : Malformed("answer");
+      if (out->row_count() > repeated_count) break;
+      repeated_count -= out->row_count();
+    }
+    if (repeated_count > 0) {
+      auto rest = std::make_shared<Selection>();
+      rest->resize(out->row_count() - repeated_count);
+      std::iota(rest->begin(), rest->end(), repeated_count);
+      out->Slice(std::move(rest));
+    }
+    received_count_ += out->row_count();
+    return Status::Ok();
+  }
+
+  bool CanRestart() const {
+    // What other groups have sent to the old leader is gone.
+    if (request_.steps != nullptr && !request_.steps->run.empty()) return false;
+    return received_count_ == 0 || IsDeterministic(request_);
   }
 
   Status Filter(Chunk* out) {
@@ -144,7 +193,7 @@ class ReceivedRows final : public ScanStream {
   const std::unique_ptr<RemoteScan> scan_;
   const ScanRequest request_;
   const bool varies_forms_;
-  ChunkDecoder decoder_;
+  std::optional<ChunkDecoder> decoder_;
   const expr::ExprPtr rest_;
   std::optional<expr::Evaluator> filter_;  // Of `rest_`.
   std::vector<uint64_t> dropped_counts_;   // By row filter, as last told.
@@ -152,6 +201,8 @@ class ReceivedRows final : public ScanStream {
   SegmentReport segments_;
   std::vector<GroupReport> groups_;
   uint64_t chunk_count_ = 0;
+  uint64_t received_count_ = 0;  // Rows.
+
   uint64_t returned_ = 0;  // Rows, counted if there is a filter here.
   bool ended_ = false;
 };
@@ -161,15 +212,24 @@ class ReceivedRows final : public ScanStream {
 RemoteScan::~RemoteScan() {
   // The connection first: storage may wait for somebody to read from it.
   answers_.reset();
-  if (!has_ended_) requester_.ReleaseRequest(number_);
+  if (!has_ended_) requester_.ReleaseRequest(request_.number());
+}
+
+Status RemoteScan::Start() {
+  answers_.reset();
+  if (!std::exchange(has_ended_, true)) requester_.ReleaseRequest(request_.number());
+  request_.set_number(requester_.NewNumber());
+  HELIOS_TRY(answers_, requester_.Send(request_, canceled_));
+  has_ended_ = false;
+  return Status::Ok();
 }
 
 Result<messages::FilteredResultSet> RemoteScan::Next() {
   HELIOS_CHECK(!has_ended_);
   if (answers_->has_ended()) {
     messages::Request request = requester_.NewRequest();
-    request.mutable_scan_continuation()->set_scan(number_);
-    HELIOS_TRY(answers_, requester_.Send(request, canceled_, number_));
+    request.mutable_scan_continuation()->set_scan(request_.number());
+    HELIOS_TRY(answers_, requester_.Send(request, canceled_, request_.number()));
   }
   Result<messages::Answer> answer = answers_->Next();
   if (!answer.ok()) {
@@ -188,6 +248,15 @@ std::unique_ptr<ScanStream> ReceiveRows(std::unique_ptr<RemoteScan> scan, ScanRe
                                         expr::ExprPtr rest, bool varies_forms) {
   return std::make_unique<ReceivedRows>(std::move(scan), std::move(request), std::move(rest),
                                         varies_forms);
+}
+
+void MakeResumable(ScanRequest* request) {
+  const auto is_lookup = [](const KeyRange& range) {
+    return !range.begin.empty() && range.end == KeyPrefixEnd(range.begin);
+  };
+  if (request->steps != nullptr || std::ranges::all_of(request->ranges, is_lookup)) return;
+  request->view.takes_newer = false;
+  if (request->table->sort_key.empty()) request->any_order = false;
 }
 
 }  // namespace helios::hidb

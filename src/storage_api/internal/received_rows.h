@@ -17,27 +17,30 @@ namespace helios::hidb {
 // Thread safety: none.
 class RemoteScan {
  public:
-  // `number` is that of the request which these first answers are for.
-  RemoteScan(Requester& requester, uint64_t number, std::unique_ptr<AnswerReader> answers,
-             const std::atomic<bool>* canceled)
-      : requester_(requester), number_(number), canceled_(canceled), answers_(std::move(answers)) {}
+  RemoteScan(Requester& requester, messages::Request request, const std::atomic<bool>* canceled)
+      : requester_(requester), request_(std::move(request)), canceled_(canceled) {}
   // Ends the scan.
   ~RemoteScan();
   RemoteScan(const RemoteScan&) = delete;
 
+  // Sends the request. After an error of Next, it begins anew.
+  Status Start();
   // The next rows; none: the end. Requires: neither the end nor an error has come.
   Result<messages::FilteredResultSet> Next();
 
  private:
   Requester& requester_;
-  const uint64_t number_;
+  messages::Request request_;
   const std::atomic<bool>* const canceled_;
   std::unique_ptr<AnswerReader> answers_;
-  bool has_ended_ = false;  // At storage too.
+  bool has_ended_ = true;  // At storage too.
 };
 
 // The compute side of a scan: what `rest` of the filter refuses is dropped here. It may be null.
 std::unique_ptr<ScanStream> ReceiveRows(std::unique_ptr<RemoteScan> scan, ScanRequest request,
                                         expr::ExprPtr rest, bool varies_forms);
+
+// Changes a scan where that costs little, so that it can go on at another leader.
+void MakeResumable(ScanRequest* request);
 
 }  // namespace helios::hidb

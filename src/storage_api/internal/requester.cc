@@ -15,6 +15,41 @@ namespace {
 // A release is tried again at once: a connection may have broken while nobody used it.
 constexpr int kReleaseAttempts = 2;
 
+// Whether it does no harm if the request is carried out twice. Locks of a transaction that has lost
+// earlier ones are refused by its term.
+bool IsRepeatable(const messages::Request& request) {
+  using messages::Request;
+  switch (request.call_case()) {
+    case Request::kGreeting:
+    case Request::kGet:
+    case Request::kExists:
+    case Request::kSplit:
+    case Request::kEstimateRows:
+    case Request::kStatistics:
+    case Request::kMakeSegments:
+    case Request::kListSegments:
+    case Request::kLockRows:
+    case Request::kLockAndGet:
+    case Request::kClaimKeys:
+    case Request::kListLocks:
+    case Request::kListOpenTransactions:
+    case Request::kListPrepared:
+    case Request::kAllocateRowIds:
+    case Request::kAllocateOids:
+    case Request::kNextSequenceValue:
+    case Request::kReadSequence:
+    case Request::kDrawTimestamps:
+    case Request::kEndBefore:
+    case Request::kAskOutcome:
+    case Request::kEndBranch:
+    case Request::kAskLeader:
+    case Request::kReadCatalog:
+      return true;
+    default:
+      return false;
+  }
+}
+
 }  // namespace
 
 Status MissingResult() { return Malformed("answer"); }
@@ -77,7 +112,7 @@ messages::Request Requester::NewRequest(TxnId txn) {
   request.set_version(std::min(version(), kProtocolVersionUsual));
   request.set_cluster(options_.name.cluster);
   request.set_group(options_.name.group);
-  request.set_number(next_number_.fetch_add(1, std::memory_order_relaxed));
+  request.set_number(NewNumber());
   request.set_catalog_version(catalog_version());
   if (txn.valid()) transactions_.Describe(txn, &request);
   return request;
@@ -117,7 +152,14 @@ Result<std::unique_ptr<AnswerReader>> Requester::Begin(const messages::Request& 
 Result<messages::Answer> Requester::Ask(const messages::Request& request,
                                         const std::atomic<bool>* canceled) {
   HELIOS_TRY(const std::unique_ptr<AnswerReader> answers, Send(request, canceled));
-  return answers->Next();
+  Result<messages::Answer> answer = answers->Next();
+  const bool has_new_leader =
+      answers->is_lost() && answer.status().Is(ErrorCode::kSerializationFailure);
+  if (!has_new_leader || !IsRepeatable(request)) return answer;
+  messages::Request again = request;
+  again.set_number(NewNumber());
+  HELIOS_TRY(const std::unique_ptr<AnswerReader> next_answers, Send(again, canceled));
+  return next_answers->Next();
 }
 
 Result<messages::Answer> Requester::AskForOutcome(const messages::Request& request) {

@@ -84,6 +84,7 @@ class Requester {
   uint32_t version() const { return version_; }
   bool is_follower() const { return is_follower_; }
 
+  uint64_t NewNumber() { return next_number_.fetch_add(1, std::memory_order_relaxed); }
   // With everything but the call itself. `txn` may be none.
   messages::Request NewRequest(TxnId txn = {});
   // For a request that uses what version 4 has added. 0A000 if the host does not speak it.
@@ -92,7 +93,7 @@ class Requester {
   Result<std::unique_ptr<AnswerReader>> Send(const messages::Request& request,
                                              const std::atomic<bool>* canceled = nullptr,
                                              uint64_t scan = 0);
-  // The one answer.
+  // The one answer. A request that was lost with its leader goes to the next, if that does no harm.
   Result<messages::Answer> Ask(const messages::Request& request,
                                const std::atomic<bool>* canceled = nullptr);
   // The same for what ends or changes a transaction for good: 40003 if the answer is lost.
