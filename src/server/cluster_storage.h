@@ -45,7 +45,7 @@ class ClusterStorage {
   }
 
   // Requires: it is open.
-  hidb::StorageService& storage() { return *router_; }
+  router::Router& storage() { return *router_; }
   hidb::DataGroups& groups() { return spaces_; }
 
  private:

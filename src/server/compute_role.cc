@@ -5,7 +5,6 @@
 
 #include "common/sys/clock.h"
 #include "common/sys/log.h"
-#include "common/sys/metrics.h"
 #include "common/sys/pause.h"
 #include "storage/node/node.h"
 
@@ -42,9 +41,6 @@ bool AwaitEngine(MemberHost& host, const std::atomic<bool>& is_stopping) {
 }  // namespace
 
 void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
-  sys::Counter& lost_count = sys::Metrics().AddCounter(
-      "heliosdb_leases_lost_total",
-      "How often this compute node has lost its lease at the metadata group");
   while (AwaitEngine(host, is_stopping)) {
     host.OnReady();
     sys::Log(sys::LogLevel::kInfo, "this server has a lease at the metadata group, and runs SQL");
@@ -54,7 +50,7 @@ void RunComputeRole(MemberHost& host, const std::atomic<bool>& is_stopping) {
       sys::Pause(kLookIntervalUs);
     }
     RefuseClients(host, lost);
-    lost_count.Add();
+
     sys::Log(sys::LogLevel::kWarning, "the lease at the metadata group has ended: all sessions end",
              {{"reason", lost.ToString()}});
     host.EndSessions(Error(ErrorCode::kAdminShutdown)

@@ -38,12 +38,12 @@ compute::CoordinatorOptions OfferCoordinator(const ServerConfig& config, uint16_
 
 compute::CoordinatorOptions JoinCoordinator(const ServerConfig& config, uint16_t pg_port,
                                             const cluster::ClusterLink& cluster,
-                                            std::function<void(const Status& reason)> on_lost) {
+                                            compute::StorageLease& lease) {
   compute::CoordinatorOptions options = Describe(config, pg_port);
   cluster::StorageTransport::Options way = cluster.WayToFirstGroup();
   options.addresses = std::move(way.addresses);
   options.tls = way.tls;
-  options.on_lost = std::move(on_lost);
+  options.storage_lease = &lease;
   return options;
 }
 

@@ -19,6 +19,6 @@ compute::CoordinatorOptions OfferCoordinator(const ServerConfig& config, uint16_
 // Of a server with the role compute. `cluster` outlives the engine.
 compute::CoordinatorOptions JoinCoordinator(const ServerConfig& config, uint16_t pg_port,
                                             const cluster::ClusterLink& cluster,
-                                            std::function<void(const Status& reason)> on_lost);
+                                            compute::StorageLease& lease);
 
 }  // namespace helios::server

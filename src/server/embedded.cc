@@ -25,6 +25,7 @@
 #include "server/backup_offer.h"
 #include "server/cluster_config.h"
 #include "server/cluster_storage.h"
+#include "server/compute_lease.h"
 #include "server/coordinator_options.h"
 #include "server/encryption_report.h"
 #include "server/first_password.h"
@@ -131,7 +132,7 @@ class Embedded final : public EmbeddedNode {
     options.storage = &cluster_storage_->storage();
     options.has_remote_catalog = true;
     options.coordinator = JoinCoordinator(
-        config, pg_port, cluster, [this](const Status& reason) { (void)lease_->End(reason).ok(); });
+        config, pg_port, cluster, compute_lease_.emplace(*lease_, cluster_storage_->storage()));
     options.keeps_tables_in_data_groups = lease_->leader().keeps_only_metadata;
     options.memory_limit_bytes = config.memory_limit_bytes / 100 * kComputePercent;
     options.first_password = []() -> Result<std::string> {
@@ -141,7 +142,9 @@ class Embedded final : public EmbeddedNode {
     return OpenEngine(config, std::move(options));
   }
 
-  Status status() const override { return lease_ == nullptr ? Status::Ok() : lease_->status(); }
+  Status status() const override {
+    return compute_lease_.has_value() ? compute_lease_->failure() : Status::Ok();
+  }
 
   compute::Engine* engine() override { return engine_.get(); }
 
@@ -255,6 +258,7 @@ class Embedded final : public EmbeddedNode {
   std::unique_ptr<ArchiveService> archive_;
   std::unique_ptr<cluster::FirstGroupLease> lease_;  // Instead of the node, with the role compute.
   std::unique_ptr<ClusterStorage> cluster_storage_;  // Null: there are no other groups.
+  std::optional<ComputeLease> compute_lease_;
   MemoryTracker message_memory_{"messages", /*limit_bytes=*/size_t{1} << 30};
   std::unique_ptr<hidb::StorageService> through_bytes_;  // Null: compute calls the node.
   Watchers watchers_;

@@ -18,53 +18,79 @@ constexpr int64_t kTrustedUs = kLeaseUs * 2 / 3;
 
 class FirstGroupLease::WatchedExchange final : public hidb::Exchange {
  public:
-  WatchedExchange(FirstGroupLease& lease, std::unique_ptr<hidb::Exchange> exchange)
-      : lease_(lease), exchange_(std::move(exchange)) {}
+  WatchedExchange(FirstGroupLease& lease, std::shared_ptr<StorageTransport> transport,
+                  std::unique_ptr<hidb::Exchange> exchange)
+      : lease_(lease), transport_(std::move(transport)), exchange_(std::move(exchange)) {}
 
   Result<std::string> Next() override {
     Result<std::string> answer = exchange_->Next();
-    if (!answer.ok()) return lease_.End(answer.status());
+    if (!answer.ok()) return lease_.NoteFailure(transport_.get(), answer.status());
     return answer;
   }
 
  private:
   FirstGroupLease& lease_;
+  const std::shared_ptr<StorageTransport> transport_;
   const std::unique_ptr<hidb::Exchange> exchange_;
 };
 
 class FirstGroupLease::WatchedTransport final : public hidb::Transport {
  public:
-  WatchedTransport(FirstGroupLease& lease, StorageTransport::Options way)
-      : lease_(lease), transport_(std::move(way)) {}
+  explicit WatchedTransport(FirstGroupLease& lease) : lease_(lease) {}
 
   Result<std::unique_ptr<hidb::Exchange>> Send(std::string request) override {
-    HELIOS_TRY(lease_.status());
-    Result<std::unique_ptr<hidb::Exchange>> exchange = transport_.Send(std::move(request));
-    if (!exchange.ok()) return lease_.End(exchange.status());
-    return std::make_unique<WatchedExchange>(lease_, std::move(exchange).value());
+    sys::MutexLock lock(lease_.mutex_);
+    HELIOS_TRY(lease_.end_);
+    const std::shared_ptr<StorageTransport> transport = lease_.transport_;
+    lock.Unlock();
+    Result<std::unique_ptr<hidb::Exchange>> exchange = transport->Send(std::move(request));
+    if (!exchange.ok()) return lease_.NoteFailure(transport.get(), exchange.status());
+    return std::make_unique<WatchedExchange>(lease_, transport, std::move(exchange).value());
   }
 
  private:
   FirstGroupLease& lease_;
-  StorageTransport transport_;
 };
 
 Result<std::unique_ptr<FirstGroupLease>> FirstGroupLease::Open(StorageTransport::Options way) {
-  std::unique_ptr<FirstGroupLease> lease(new FirstGroupLease());
   way.has_lease = true;
-  hidb::RemoteStorage::Options options{
-      .name = way.name, .remembers_catalog_version = true, .listener = &lease->calls_};
-  HELIOS_TRY(lease->storage_,
-             hidb::RemoteStorage::Open(std::make_unique<WatchedTransport>(*lease, std::move(way)),
-                                       std::move(options)));
-  if (lease->storage_->protocol_version() < kComputeNodesVersion) {
+  std::unique_ptr<FirstGroupLease> lease(new FirstGroupLease(std::move(way)));
+  HELIOS_TRY(lease->Begin());
+  return lease;
+}
+
+Status FirstGroupLease::Reopen() {
+  thread_.Join();
+  Status status = Begin();
+  if (!status.ok()) static_cast<void>(End(status).ok());
+  return status;
+}
+
+Status FirstGroupLease::Begin() {
+  auto transport = std::make_shared<StorageTransport>(way_);
+  HELIOS_TRY(transport->CheckReachable());
+  {
+    const sys::MutexLock lock(mutex_);
+    transport_.swap(transport);
+    end_ = Status::Ok();
+    has_ended_ = false;
+  }
+  if (storage_ == nullptr) {
+    HELIOS_TRY(storage_,
+               hidb::RemoteStorage::Open(
+                   std::make_unique<WatchedTransport>(*this),
+                   {.name = way_.name, .remembers_catalog_version = true, .listener = &calls_}));
+  } else {
+    HELIOS_TRY(storage_->Greet());
+  }
+  if (storage_->protocol_version() < kComputeNodesVersion) {
     return Error(ErrorCode::kConfigFileError)
         .Message("the metadata group serves no other compute nodes: its version is too old")
         .Hint("Update the servers of the metadata group first.");
   }
-  HELIOS_TRY(lease->leader_, lease->storage_->across_groups().AskLeader());
-  lease->thread_ = sys::Thread("lease", [&own = *lease] { own.Renew(); });
-  return lease;
+  HELIOS_TRY(leader_, storage_->across_groups().AskLeader());
+  thread_ = sys::Thread("lease", [this] { Renew(); });
+  return Status::Ok();
 }
 
 FirstGroupLease::~FirstGroupLease() {
@@ -78,8 +104,19 @@ Status FirstGroupLease::status() const {
   return end_;
 }
 
+Status FirstGroupLease::NoteFailure(const StorageTransport* transport, const Status& cause) {
+  // A request is lost, but the transport has found a leader that knows the lease.
+  if (cause.Is(ErrorCode::kSerializationFailure)) return cause;
+  const sys::MutexLock lock(mutex_);
+  return transport == transport_.get() ? EndLocked(cause) : cause;
+}
+
 Status FirstGroupLease::End(const Status& cause) {
   const sys::MutexLock lock(mutex_);
+  return EndLocked(cause);
+}
+
+Status FirstGroupLease::EndLocked(const Status& cause) {
   if (!end_.ok()) return end_;
   const ErrorInfo& info = cause.info();
   end_ = Error(ErrorCode::kConnectionFailure)

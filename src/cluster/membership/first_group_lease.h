@@ -18,9 +18,8 @@ namespace helios::cluster {
 // lease: transactions, locks on tables, snapshots and temporary tables. A thread renews it.
 //
 // Invariants:
-// - The lease belongs to one leader of group 0.
-// - Once a call has got no answer, the lease has ended, and all later calls fail with 08006. So
-//   whoever gets an answer has lost nothing before.
+// - The lease belongs to one leader of group 0, and to those that it is handed over to.
+// - Once no leader answers that knows it, it has ended, and all calls fail with 08006 until Reopen.
 //
 // Thread safety: all calls, from any thread. Lifetime: longer than what its storage gives out.
 class FirstGroupLease {
@@ -40,20 +39,30 @@ class FirstGroupLease {
   Status Check();
   // Gives the lease up. Returns what status says from now on.
   Status End(const Status& cause);
+  // Takes another lease for the same storage(). Errors as of Open. Requires: it has ended, and one
+  // thread calls this and leader().
+  Status Reopen();
 
  private:
   class WatchedTransport;
   class WatchedExchange;
 
-  FirstGroupLease() = default;
+  explicit FirstGroupLease(StorageTransport::Options way) : way_(std::move(way)) {}
+  Status Begin();
+  // Ends the lease after an error of `transport`, unless that belongs to an earlier one.
+  Status NoteFailure(const StorageTransport* transport, const Status& cause);
+  Status EndLocked(const Status& cause) HELIOS_REQUIRES(mutex_);
   void Renew();
 
+  const StorageTransport::Options way_;
   CallMetrics calls_{"g0"};
   std::atomic<bool> has_ended_{false};
   std::atomic<int64_t> confirmed_us_{0};  // When a request was sent that the leader has answered.
   mutable sys::Mutex mutex_;
   Status end_ HELIOS_GUARDED_BY(mutex_);
   sys::CondVar ended_;
+  // One for each lease; shared with its exchanges.
+  std::shared_ptr<StorageTransport> transport_ HELIOS_GUARDED_BY(mutex_);
   std::unique_ptr<hidb::RemoteStorage> storage_;
   hidb::LeaderState leader_;
   sys::Thread thread_;

@@ -131,6 +131,8 @@ Router::~Router() {
   pool_.Stop();
 }
 
+void Router::SetFirstTransaction(TxnId first_txn) { gate_->SetFirstTransaction(first_txn); }
+
 Result<hidb::StorageService*> Router::Reach(hidb::SpaceId space) {
   const SpaceMap::Home home = spaces_.Locate(space);
   if (home.shards == nullptr) return ReachGroup(home.group);

@@ -63,6 +63,8 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // there.
   static Result<std::unique_ptr<Router>> Open(const RouterOptions& options);
   ~Router() override;
+  // After a failover of group 0: as RouterOptions::first_txn.
+  void SetFirstTransaction(TxnId first_txn);
 
   Result<std::unique_ptr<hidb::SnapshotLease>> AcquireSnapshot(
       hidb::SnapshotHorizon horizon = hidb::SnapshotHorizon::kDurable) override;

@@ -30,7 +30,9 @@ Result<std::unique_ptr<Link>> Link::Join(Options options) {
   return link;
 }
 
-Link::~Link() {
+Link::~Link() { Leave(); }
+
+void Link::Leave() {
   {
     const sys::MutexLock lock(mutex_);
     is_leaving_ = true;

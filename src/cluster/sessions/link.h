@@ -42,6 +42,8 @@ class Link {
   static Result<std::unique_ptr<Link>> Join(Options options);
   // The coordinator frees at once what the member held. Requires: no call runs.
   ~Link();
+  // The same, beforehand: calls that run fail.
+  void Leave();
 
   ServerNumber server() const { return name_.server; }
   const Welcome& name() const { return name_; }

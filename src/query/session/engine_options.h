@@ -36,6 +36,8 @@ struct BackupOrder {
   std::function<bool()> is_canceled;
 };
 
+class StorageLease;
+
 // How the engine meets the other compute nodes of a cluster (servers/session_coordinator.h).
 struct CoordinatorOptions {
   // For people: where this server takes clients, empty if it takes none, and its release.
@@ -49,12 +51,9 @@ struct CoordinatorOptions {
   std::function<std::unique_ptr<hidb::SnapshotLease>(Timestamp timestamp)> hold_snapshot;
 
   // --- of a server that only runs SQL
-  std::vector<std::string> addresses;    // Of the servers of group 0. Empty: it is one of them.
-  const sys::TlsContext* tls = nullptr;  // Outlives the engine; null: in clear.
-  // The engine has lost the coordinator and is of no more use: its sessions were told to end, and
-  // new ones get 57P03. Called once, on a thread of the engine, so it must not close the engine
-  // itself.
-  std::function<void(const Status& reason)> on_lost;
+  std::vector<std::string> addresses;     // Of the servers of group 0. Empty: it is one of them.
+  const sys::TlsContext* tls = nullptr;   // Outlives the engine; null: in clear.
+  StorageLease* storage_lease = nullptr;  // Outlives the engine.
 };
 
 struct EngineOptions {

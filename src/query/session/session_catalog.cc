@@ -474,7 +474,13 @@ Result<Timestamp> SessionCatalog::Commit(hidb::CommitRequest&& request) {
   return timestamp;
 }
 
+bool SessionCatalog::HasTemporaryRows() const {
+  return std::ranges::any_of(temporary_objects_,
+                             [](const auto& object) { return SpaceOf(*object) != 0; });
+}
+
 void SessionCatalog::FreeTemporaryTables() {
+  state_.core().coordinator->NoteIdle(state_.process_id());
   if (temporary_objects_.empty()) return;
   hidb::StorageService& storage = state_.storage();
   hidb::CommitRequest request;

@@ -106,6 +106,7 @@ class SessionCatalog {
   void ForgetLookup();
   // The session ends: frees the storage of its temporary tables. Requires: no transaction is open.
   void FreeTemporaryTables();
+  bool HasTemporaryRows() const;
 
  private:
   // Good until the next call.

@@ -19,13 +19,16 @@ class GroupGate {
   GroupGate(hidb::Groups& groups, TxnId first_txn) : groups_(groups), first_txn_(first_txn) {}
 
   Result<hidb::StorageService*> Find(hidb::GroupId group);
+  // Group 0 has another leader.
+  void SetFirstTransaction(TxnId first_txn);
   // Data groups that were used so far, ascending.
   std::vector<hidb::GroupId> List() const;
 
  private:
   hidb::Groups& groups_;
-  const TxnId first_txn_;
+
   mutable sys::Mutex mutex_;
+  TxnId first_txn_ HELIOS_GUARDED_BY(mutex_);
   std::set<hidb::GroupId> open_ HELIOS_GUARDED_BY(mutex_);
 };
 

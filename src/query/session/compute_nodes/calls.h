@@ -140,10 +140,18 @@ struct AskOthers {
 };
 auto Fields(sessions::Is<AskOthers> auto& it) { return std::tie(it.question, it.only); }
 
+// The first call of a server that has had sessions under another coordinator.
+struct Reclaim {
+  using Reply = bool;  // Whether others were kept from these locks in between.
+  std::vector<Lock> locks;
+  std::vector<Oid> databases;  // One for each session.
+};
+auto Fields(sessions::Is<Reclaim> auto& it) { return std::tie(it.locks, it.databases); }
+
 // The position is the number on the wire: new ones come last.
 using Any = std::variant<Lock, Unlock, ReleaseTransactionTo, HandOver, ReleasePrepared, ListLocks,
                          ListWaits, UseDatabase, ClaimDatabase, CountOthers, BeginNotifying,
-                         EndNotifying, HoldSnapshot, GiveBack, AskOthers>;
+                         EndNotifying, HoldSnapshot, GiveBack, AskOthers, Reclaim>;
 
 }  // namespace coordinator_call
 }  // namespace helios::compute

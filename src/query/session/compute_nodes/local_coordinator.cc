@@ -90,9 +90,14 @@ Status LocalCoordinator::Start() {
   return Status::Ok();
 }
 
+void LocalCoordinator::AwaitReclaims() {
+  if (is_open_) core_.options.coordinator.host->AwaitReclaims();
+}
+
 // --- advisory locks
 
 Result<bool> LocalCoordinator::Lock(int32_t process_id, AdvisoryLocks::Request request) {
+  AwaitReclaims();
   request.is_in_circle = [this, process_id] { return IsInCircle(ReadWaits(core_), process_id); };
   return core_.advisory_locks.Lock(process_id, request);
 }
@@ -132,6 +137,7 @@ void LocalCoordinator::LeaveDatabase(Oid database) { core_.databases.Leave(datab
 
 Result<std::unique_ptr<DatabaseClaim>> LocalCoordinator::ClaimDatabase(
     Oid database, DatabaseUses::Purpose purpose, const std::atomic<bool>& canceled) {
+  AwaitReclaims();
   auto claim = std::make_unique<OwnClaim>(core_.databases, database, purpose);
   HELIOS_TRY(claim->Take(canceled));
   return claim;
@@ -141,6 +147,7 @@ Result<std::unique_ptr<DatabaseClaim>> LocalCoordinator::ClaimDatabase(
 
 Result<std::unique_ptr<NotifyingCommit>> LocalCoordinator::BeginNotifying(
     Oid database, std::vector<Notification> notifications) {
+  AwaitReclaims();
   question::Notify notify{database, std::move(notifications)};
   if (is_open_) {
     // After the commit it would be too late to refuse them.

@@ -47,6 +47,9 @@ class LocalCoordinator final : public SessionCoordinator {
                                                      std::optional<uint32_t> only) override;
 
  private:
+  // After a switchover, compute nodes first take back what they held.
+  void AwaitReclaims();
+
   EngineCore& core_;
   PreparedSweeper sweeper_;
   bool is_open_ = false;  // To other servers.

@@ -199,6 +199,22 @@ class NodeHandler final : public sessions::Handler {
     return std::optional(ticket);
   }
 
+  Result<bool> Run(const coordinator_call::Reclaim& call, Flag& canceled) {
+    bool has_all = true;
+    for (const coordinator_call::Lock& lock : call.locks) {
+      if (!IsOwn(lock.process_id)) return sessions::Damaged();
+      const AdvisoryLocks::Request request{.key = lock.key,
+                                           .shared = lock.shared,
+                                           .of_transaction = lock.of_transaction,
+                                           .wait = false};
+      HELIOS_TRY(const bool is_granted, core_.advisory_locks.Lock(lock.process_id, request));
+      has_all &= is_granted;
+    }
+    for (const Oid database : call.databases)
+      HELIOS_TRY(Run(coordinator_call::UseDatabase{database, /*enters=*/true}, canceled));
+    return core_.options.coordinator.host->NoteReclaimed(server_) && has_all;
+  }
+
   Nothing Run(const coordinator_call::GiveBack& call, Flag&) {
     Take(call.ticket);
     return {};

@@ -57,6 +57,10 @@ class SessionCoordinator {
   virtual uint32_t server() const = 0;
   // OK: the sessions of this server still hold what they have taken.
   virtual Status CheckLease() const = 0;
+  // Between these two, the session has a transaction or temporary tables, and cannot outlive a
+  // failover of the metadata group. NoteBusy waits while this server looks for the next leader.
+  virtual void NoteBusy(int32_t /*process_id*/) {}
+  virtual void NoteIdle(int32_t /*process_id*/) {}
 
   // --- advisory locks, as of AdvisoryLocks. That of EngineCore knows what this server's sessions
   // hold, and may be read for marks and for HeldByTransaction.

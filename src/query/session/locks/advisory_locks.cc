@@ -60,6 +60,24 @@ std::vector<AdvisoryLocks::State> AdvisoryLocks::List() {
   return states;
 }
 
+std::vector<std::pair<int32_t, AdvisoryLocks::Request>> AdvisoryLocks::ListAsRequests() {
+  std::vector<std::pair<int32_t, Request>> requests;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [key, holders] : locks_) {
+    for (const auto& [process_id, holds] : holders) {
+      requests.insert(requests.end(), holds.session_shared,
+                      {process_id, {.key = key, .shared = true}});
+      requests.insert(requests.end(), holds.session_exclusive, {process_id, {.key = key}});
+    }
+  }
+  for (const auto& [process_id, grants] : grants_) {
+    for (const Grant& grant : grants)
+      requests.emplace_back(
+          process_id, Request{.key = grant.key, .shared = grant.shared, .of_transaction = true});
+  }
+  return requests;
+}
+
 Status AdvisoryLocks::AwaitFree(int32_t process_id, const Request& request,
                                 std::unique_lock<sys::Mutex>& lock) {
   const sys::Clock& clock = sys::SystemClock();

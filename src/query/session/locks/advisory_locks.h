@@ -75,6 +75,8 @@ class AdvisoryLocks {
     bool granted;
   };
   std::vector<State> List();
+  // What the processes would have to ask for, in this order, to hold the same elsewhere.
+  std::vector<std::pair<int32_t, Request>> ListAsRequests();
   WaitGraph Waits();
 
  private:

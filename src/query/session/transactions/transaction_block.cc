@@ -125,6 +125,7 @@ void TransactionBlock::EnsureTransaction() {
 void TransactionBlock::Start(int64_t now_us) {
   Settings& settings = state_.settings();
   const RunSettings& run = settings.run();
+  state_.core().coordinator->NoteBusy(state_.process_id());
   state_.set_txn(std::make_unique<Transaction>(
       state_.storage(), state_.lock_owner(), &state_.memory(), IsolationOf(run.default_isolation),
       run.default_read_only || state_.storage().is_follower(), now_us));
@@ -449,6 +450,7 @@ void TransactionBlock::Finish() {
   if (ForeignLinks* const links = state_.foreign_links()) links->Rollback();
   state_.set_txn(nullptr);
   state_.core().coordinator->ReleaseTransactionTo(state_.process_id(), 0);
+  if (!catalog_.HasTemporaryRows()) state_.core().coordinator->NoteIdle(state_.process_id());
   kind_ = Kind::kNone;
   state_.settings().in_transaction = false;
 }
