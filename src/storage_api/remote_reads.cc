@@ -5,6 +5,7 @@
 #include "storage_api/internal/get_codec.h"
 #include "storage_api/internal/layout_codec.h"
 #include "storage_api/internal/received_rows.h"
+#include "storage_api/internal/remote_lease.h"
 #include "storage_api/internal/requester.h"
 #include "storage_api/internal/state_codec.h"
 #include "storage_api/internal/view_codec.h"
@@ -16,19 +17,6 @@ namespace {
 
 // Of the protocol: older servers exchange no rows.
 constexpr uint32_t kRunVersionMin = 3;
-
-class RemoteLease final : public SnapshotLease {
- public:
-  RemoteLease(Requester& requester, uint64_t number, Timestamp timestamp)
-      : requester_(requester), number_(number), timestamp_(timestamp) {}
-  ~RemoteLease() override { requester_.ReleaseRequest(number_); }
-  Timestamp timestamp() const override { return timestamp_; }
-
- private:
-  Requester& requester_;
-  const uint64_t number_;
-  const Timestamp timestamp_;
-};
 
 }  // namespace
 

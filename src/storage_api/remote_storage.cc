@@ -30,7 +30,8 @@ Result<std::unique_ptr<RemoteStorage>> RemoteStorage::Open(std::unique_ptr<Trans
   auto requester = std::make_unique<Requester>(
       std::move(transport), Requester::Options{.name = std::move(options.name),
                                                .listener = options.listener,
-                                               .run_beside = std::move(options.run_beside)});
+                                               .run_beside = std::move(options.run_beside),
+                                               .release_delay_us = options.release_delay_us});
   HELIOS_TRY(requester->Greet());
   return std::unique_ptr<RemoteStorage>(new RemoteStorage(std::move(requester), options));
 }

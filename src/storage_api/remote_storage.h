@@ -36,6 +36,8 @@ class RemoteStorage final : public StorageService {
     // does it. Whoever sets this lets all tasks end before the storage goes. Null: there are
     // threads.
     std::function<bool(std::function<void()> task)> run_beside;
+    // So long releases wait, to share a message with others.
+    int64_t release_delay_us = 0;
   };
   // Greets the host. 0A000 when the two speak no common version of the protocol.
   static Result<std::unique_ptr<RemoteStorage>> Open(std::unique_ptr<Transport> transport,
@@ -65,6 +67,7 @@ class RemoteStorage final : public StorageService {
   Status CheckVectorMemory(const IndexLayout& index, uint64_t vector_count) override;
 
   TxnId BeginTransaction(uint64_t owner) override;
+  Result<BegunStatement> BeginStatement(const StatementRequest& request) override;
   Result<std::vector<RowLockOutcome>> LockRows(const RowLockRequest& request) override;
   Status LockAndGet(const RowLockRequest& lock, const GetRequest& read, LockedRows* out) override;
   Result<TakenKeys> ClaimKeys(RowLockRequest lock, std::span<const KeyClaim> claims,

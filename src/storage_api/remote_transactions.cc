@@ -1,4 +1,5 @@
 // Transactions, their locks and their ends at storage on another machine.
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -6,15 +7,23 @@
 #include "storage_api/internal/commit_codec.h"
 #include "storage_api/internal/get_codec.h"
 #include "storage_api/internal/lock_codec.h"
+#include "storage_api/internal/remote_lease.h"
 #include "storage_api/internal/remote_prepared.h"
 #include "storage_api/internal/requester.h"
 #include "storage_api/internal/state_codec.h"
 #include "storage_api/internal/value_codec.h"
 #include "storage_api/internal/write_codec.h"
 #include "storage_api/remote_storage.h"
+#include "storage_api/statements.h"
 
 namespace helios::hidb {
 namespace {
+
+bool ChangesNothing(const CommitRequest& request) {
+  return (request.writes == nullptr || request.writes->empty()) && request.catalog.empty() &&
+         request.dropped_spaces.empty() && request.dropped_columns.empty() &&
+         request.temporary_spaces.empty();
+}
 
 void EncodeTableLock(SpaceId object, TableLockMode mode, const LockOptions& options,
                      messages::TableLockRequest* out) {
@@ -38,6 +47,45 @@ TxnId RemoteStorage::BeginTransaction(uint64_t owner) {
   const TxnId txn(answer->begun().transaction());
   if (txn.valid()) requester_->transactions().Begin(txn, answer->begun().term());
   return txn;
+}
+
+Result<BegunStatement> RemoteStorage::BeginStatement(const StatementRequest& request) {
+  if (requester_->version() < 4) return StorageService::BeginStatement(request);
+  KnownTransactions& known = requester_->transactions();
+  messages::Request message = requester_->NewRequest(request.txn);
+  message.set_version(4);
+  messages::StatementRequest* const to = message.mutable_begin_statement();
+  to->set_owner(request.owner);
+  to->set_horizon(static_cast<uint32_t>(request.horizon));
+  to->set_snapshot_number(requester_->NewNumber());
+  auto strongest = TableLockMode::kAccessShare;
+  for (const StatementRequest::Lock& lock : request.locks) {
+    EncodeTableLock(lock.object, lock.mode, lock.options, to->add_locks());
+    strongest = std::max(strongest, lock.mode);
+  }
+  known.NoteStatement(request.txn, strongest, /*is_new=*/false);
+  HELIOS_TRY(const std::unique_ptr<AnswerReader> answers,
+             requester_->Send(message,
+                              request.locks.empty() ? nullptr : request.locks[0].options.canceled));
+  Result<messages::Answer> answer = answers->Next();
+  if (answers->is_lost()) {
+    requester_->ReleaseRequest(message.number());
+    requester_->ReleaseRequest(to->snapshot_number());
+  }
+  HELIOS_TRY(answer.status());
+  if (!answer->has_begun_statement()) return MissingResult();
+  const messages::BegunStatement& from = answer->begun_statement();
+  BegunStatement begun{request.txn, std::make_unique<RemoteLease>(
+                                        *requester_, to->snapshot_number(), from.snapshot())};
+  if (!from.has_begun()) return begun;
+  begun.txn = TxnId(from.begun().transaction());
+  messages::TransactionState state;
+  state.set_term(from.begun().term());
+  state.set_lock_mark(from.lock_mark());
+  known.Begin(begun.txn, state.term());
+  known.Update(begun.txn, state);
+  known.NoteStatement(begun.txn, strongest, /*is_new=*/true);
+  return begun;
 }
 
 Result<std::vector<RowLockOutcome>> RemoteStorage::LockRows(const RowLockRequest& request) {
@@ -71,6 +119,8 @@ Result<TakenKeys> RemoteStorage::ClaimKeys(RowLockRequest lock, std::span<const 
 
 Status RemoteStorage::LockTable(TxnId txn, SpaceId object, TableLockMode mode,
                                 const LockOptions& options) {
+  // Transactions that have ended here are not to be in its way.
+  if (mode > TableLockMode::kShareUpdateExclusive) requester_->FlushReleases();
   messages::Request request = requester_->NewRequest(txn);
   EncodeTableLock(object, mode, options, request.mutable_lock_table());
   return requester_->Ask(request, options.canceled).status();
@@ -84,6 +134,7 @@ Status RemoteStorage::AwaitTableHolders(TxnId txn, SpaceId object, TableLockMode
 }
 
 std::vector<LockState> RemoteStorage::Locks(LockScope scope) {
+  requester_->FlushReleases();
   messages::Request request = requester_->NewRequest();
   request.mutable_list_locks()->set_scope(static_cast<uint32_t>(scope));
   Result<messages::Answer> answer = requester_->Ask(request);
@@ -128,6 +179,14 @@ OpenTransactions RemoteStorage::ListOpenTransactions() {
 // --- writes and ends
 
 Result<Timestamp> RemoteStorage::Commit(const CommitRequest& request) {
+  // Who has a stronger lock may have taken values of sequences, which a commit makes durable.
+  const auto weak = request.is_decided ? TableLockMode::kRowExclusive : TableLockMode::kAccessShare;
+  if (ChangesNothing(request) && requester_->transactions().HasOnlyLocked(request.txn, weak)) {
+    requester_->transactions().End(request.txn);
+    requester_->ReleaseCommitted(request.txn);
+    return Timestamp{0};
+  }
+
   messages::Request message = requester_->NewRequest(request.txn);
   EncodeCommit(request, message.mutable_commit());
   HELIOS_TRY(const messages::Answer answer, requester_->AskForOutcome(message));

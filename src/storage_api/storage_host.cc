@@ -64,8 +64,8 @@ bool IsForLocks(const Request& request) {
 }
 
 bool ChangesHoldings(const Request& request) {
-  return request.transaction() != 0 || request.has_begin() || request.has_snapshot() ||
-         request.has_release();
+  return request.transaction() != 0 || request.has_begin() || request.has_begin_statement() ||
+         request.has_snapshot() || request.has_release();
 }
 
 class ServedPeer final : public StoragePeer {
@@ -227,6 +227,12 @@ class ServedPeer final : public StoragePeer {
     }
     for (const uint64_t txn : request.release().transactions()) held_.Refuse(TxnId(txn));
     for (const uint64_t txn : request.release().trifles()) held_.Abort(TxnId(txn));
+    for (const uint64_t number : request.release().commits()) {
+      const TxnId txn(number);
+      if (!held_.EnterTransaction(txn, call.canceled).ok()) continue;
+      if (!storage_.Commit({.txn = txn, .durable = false}).ok()) storage_.Abort(txn);
+      held_.ForgetTransaction(txn);
+    }
     return Status::Ok();
   }
 

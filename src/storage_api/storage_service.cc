@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "storage_api/statements.h"
+
 namespace helios::hidb {
 
 Result<std::vector<std::optional<std::string>>> StorageService::FindFirst(
@@ -13,6 +15,20 @@ Result<std::vector<std::optional<std::string>>> StorageService::FindFirst(
     if (exists) keys[i] = std::move(key);
   }
   return keys;
+}
+
+Result<BegunStatement> StorageService::BeginStatement(const StatementRequest& request) {
+  const bool begins = !request.txn.valid() && !request.locks.empty();
+  BegunStatement begun{.txn = begins ? BeginTransaction(request.owner) : request.txn};
+  const Status status = [&]() -> Status {
+    for (const StatementRequest::Lock& lock : request.locks)
+      HELIOS_TRY(LockTable(begun.txn, lock.object, lock.mode, lock.options));
+    HELIOS_TRY(begun.snapshot, AcquireSnapshot(request.horizon));
+    return Status::Ok();
+  }();
+  if (status.ok()) return begun;
+  if (begins && begun.txn.valid()) Abort(begun.txn);
+  return status;
 }
 
 }  // namespace helios::hidb

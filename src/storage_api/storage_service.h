@@ -17,6 +17,7 @@
 #include "storage_api/replication.h"
 #include "storage_api/scan.h"
 #include "storage_api/segment_state.h"
+#include "storage_api/sequences.h"
 #include "storage_api/write_set.h"
 
 namespace helios::hidb {
@@ -79,7 +80,8 @@ struct CommitRequest {
   std::vector<SpaceId> temporary_spaces;
   // What these have outside their rows goes too.
   std::vector<DroppedColumn> dropped_columns;
-  bool durable = true;  // synchronous_commit; false: may be lost in a crash.
+  bool durable = true;      // synchronous_commit; false: may be lost in a crash.
+  bool is_decided = false;  // A data group has committed it, and only its locks on tables are left.
   // Of a serializable transaction: what it read at its snapshot. Refused with 40001 when another
   // such transaction has since written there.
   const ReadSet* reads = nullptr;
@@ -94,20 +96,6 @@ struct IndexEntry {
   Slot slot = 0;  // As of WriteSet::Put.
 };
 
-struct SequenceOptions {
-  int64_t start = 1;
-  int64_t increment = 1;
-  int64_t minimum = 1;
-  int64_t maximum = INT64_MAX;
-  bool cycle = false;
-  std::string name;  // Named in the error at the end of the sequence (2200H).
-};
-struct SequenceState {
-  int64_t last_value = 0;
-  bool is_called = false;
-  bool only_forward = false;  // For SetSequence: a sequence that is further on stays as it is.
-};
-
 struct SpaceStatistics {
   uint64_t row_count = 0;  // See EstimateRows.
   uint64_t total_bytes = 0;
@@ -119,6 +107,8 @@ struct GroupStatistics {
   SpaceStatistics statistics;
 };
 
+struct BegunStatement;
+struct StatementRequest;
 class GroupTransactions;
 class PreparedTransactions;
 
@@ -148,7 +138,7 @@ class StorageService {
   // Exists for many ranges, in one call over a network: the first key in each, if there is one.
   virtual Result<std::vector<std::optional<std::string>>> FindFirst(
       std::span<const KeySearch> searches, const ReadView& view);
-  // For planning: an estimate, kept as commits go by. Asks no file.
+  // For planning: an estimate, kept as commits go by. Of an OutsideSpace: 0 if it is empty.
   virtual uint64_t EstimateRows(SpaceId space) = 0;
   virtual SpaceStatistics Statistics(SpaceId space) = 0;
   // The same by group. Groups that cannot be reached are missing.
@@ -165,6 +155,8 @@ class StorageService {
   // The upper half of `owner` is the OID of the database: tables of different databases may share
   // their numbers, not their locks. The lower half names the session to those who read Locks.
   virtual TxnId BeginTransaction(uint64_t owner) = 0;
+  // BeginTransaction, LockTable and AcquireSnapshot in one round trip: storage_api/statements.h.
+  virtual Result<BegunStatement> BeginStatement(const StatementRequest& request);
   // Waits for each key in turn. kDeadlockDetected (40P01) picks this transaction as the victim.
   // Locks last until Commit, Abort, or ReleaseLocks to a mark taken before.
   virtual Result<std::vector<RowLockOutcome>> LockRows(const RowLockRequest& request) = 0;

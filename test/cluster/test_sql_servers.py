@@ -196,11 +196,11 @@ def test_statements_make_few_calls_at_group_0(servers: SqlServers, pair: Pair) -
         # Nobody waits for releases. Renewals of the lease are far fewer than the statements.
         return {call: count // repeats for call, count in made.items() if count >= repeats and call != "release"}
 
-    alone = {"begin": 1, "lock_table": 1, "snapshot": 1, "commit": 1}
+    alone = {"begin_statement": 1}
     assert calls_of("SELECT v FROM counted WHERE id = 1") == alone
     assert calls_of("UPDATE counted SET v = v + 1 WHERE id = 1") == alone
     with a.transaction():
-        assert calls_of("SELECT v FROM counted WHERE id = 1") == {"ask_leader": 1, "snapshot": 1}
+        assert calls_of("SELECT v FROM counted WHERE id = 1") == alone
 
 
 @pytest.mark.parametrize("strike", ["kill", "pause"])

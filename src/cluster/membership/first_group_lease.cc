@@ -10,6 +10,7 @@
 namespace helios::cluster {
 namespace {
 
+constexpr int64_t kReleaseDelayUs = 1'000;
 constexpr int64_t kRenewalIntervalUs = kLeaseUs / 12;
 // Less than the lease, because the leader's clock may run faster.
 constexpr int64_t kTrustedUs = kLeaseUs * 2 / 3;
@@ -76,10 +77,11 @@ Status FirstGroupLease::Begin() {
     has_ended_ = false;
   }
   if (storage_ == nullptr) {
-    HELIOS_TRY(storage_,
-               hidb::RemoteStorage::Open(
-                   std::make_unique<WatchedTransport>(*this),
-                   {.name = way_.name, .remembers_catalog_version = true, .listener = &calls_}));
+    HELIOS_TRY(storage_, hidb::RemoteStorage::Open(std::make_unique<WatchedTransport>(*this),
+                                                   {.name = way_.name,
+                                                    .remembers_catalog_version = true,
+                                                    .listener = &calls_,
+                                                    .release_delay_us = kReleaseDelayUs}));
   } else {
     HELIOS_TRY(storage_->Greet());
   }

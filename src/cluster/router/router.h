@@ -83,6 +83,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   std::vector<hidb::SegmentState> ListSegments(hidb::SpaceId table) override;
 
   TxnId BeginTransaction(uint64_t owner) override;
+  Result<hidb::BegunStatement> BeginStatement(const hidb::StatementRequest& request) override;
   hidb::OpenTransactions ListOpenTransactions() override;
   Result<std::vector<hidb::RowLockOutcome>> LockRows(const hidb::RowLockRequest& request) override;
   Status LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetRequest& read,

@@ -19,6 +19,7 @@
 #include "cluster/router/internal/transactions.h"
 #include "cluster/router/router.h"
 #include "common/base/check.h"
+#include "storage_api/statements.h"
 
 namespace helios::router {
 
@@ -207,6 +208,15 @@ Status Router::LockAndGet(const hidb::RowLockRequest& lock, const hidb::GetReque
   HELIOS_TRY(Get(read, &out->rows, &out->found));
   if (out->rows.row_count() == 0) ReleaseLocks(lock.txn, mark);
   return Status::Ok();
+}
+
+Result<hidb::BegunStatement> Router::BeginStatement(const hidb::StatementRequest& request) {
+  const Transaction* const txn = transactions_->Find(request.txn);
+  std::optional<LongWaits::Wait> wait;
+  if (txn != nullptr && !txn->joined.empty() && !request.locks.empty()) wait.emplace(*long_waits_);
+  HELIOS_TRY(hidb::BegunStatement begun, first_.BeginStatement(request));
+  if (begun.txn != request.txn) transactions_->Begin(begun.txn, request.owner);
+  return begun;
 }
 
 Status Router::LockTable(TxnId id, hidb::SpaceId object, hidb::TableLockMode mode,

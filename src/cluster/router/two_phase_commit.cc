@@ -101,6 +101,7 @@ Result<Timestamp> TwoPhaseCommit::Commit(const hidb::CommitRequest& request, Tra
   } else {
     EndBranchesBeside(txn->id, timestamp, branches);
   }
+  end.is_decided = true;
   // It is committed, whatever becomes of its locks on tables.
   if (decider->group != 0 && !environment_.metadata.Commit(end).ok())
     environment_.metadata.Abort(txn->id);

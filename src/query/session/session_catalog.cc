@@ -337,6 +337,26 @@ Status SessionCatalog::LockTable(hidb::SpaceId object, hidb::TableLockMode mode,
   options.canceled = &state_.canceled();
   options.relation = name;
   HELIOS_TRY(state_.storage().LockTable(txn.id(), object, mode, options));
+  const hidb::StatementRequest::Lock lock{.object = object, .mode = mode};
+  return NoteLocked({&lock, 1});
+}
+
+Status SessionCatalog::LockWithSnapshot(const sql::plan::Plan& plan) {
+  hidb::StatementRequest request;
+  if (plan.writes) request.horizon = hidb::SnapshotHorizon::kStored;
+  for (const sql::plan::TableLockNeed& need : plan.locks) {
+    if (state_.txn().HoldsTable(need.object, need.mode)) continue;
+    request.locks.push_back({need.object,
+                             need.mode,
+                             {.timeout_us = state_.settings().run().lock_timeout_us,
+                              .canceled = &state_.canceled(),
+                              .relation = need.name}});
+  }
+  HELIOS_TRY(state_.txn().LockWithSnapshot(&request));
+  return NoteLocked(request.locks);
+}
+
+Status SessionCatalog::NoteLocked(std::span<const hidb::StatementRequest::Lock> locks) {
   CatalogStore& store = state_.core().catalog;
   store.AwaitCommits();
   if (store.is_remote()) {
@@ -347,7 +367,9 @@ Status SessionCatalog::LockTable(hidb::SpaceId object, hidb::TableLockMode mode,
   // functions that it has called.
   const bool is_inside =
       state_.frames().statement() != nullptr || state_.frames().routine() != nullptr;
-  if (!is_inside) txn.NoteTable(object, mode);
+  if (is_inside) return Status::Ok();
+  for (const hidb::StatementRequest::Lock& lock : locks)
+    state_.txn().NoteTable(lock.object, lock.mode);
   return Status::Ok();
 }
 

@@ -13,6 +13,7 @@
 #include "query/session/session_state.h"
 #include "query/sql/plan/plan.h"
 #include "query/sql/planner.h"
+#include "storage_api/statements.h"
 #include "storage_api/storage_service.h"
 
 namespace helios::compute {
@@ -65,6 +66,8 @@ class SessionCatalog {
   void DeferCatchUp() { owes_catch_up_ = state_.core().catalog.is_remote(); }
   // CatchUp, unless that lock was taken meanwhile.
   Status CatchUpIfDeferred() { return owes_catch_up_ ? CatchUp() : Status::Ok(); }
+  // LockTable for each table of the plan, and CatchUp, by Transaction::LockWithSnapshot.
+  Status LockWithSnapshot(const sql::plan::Plan& plan);
   // A statement has parameters of these types. The text of some, as of an enum, names objects.
   void NoteParameters(std::span<const Oid> types);
   bool has_names_in_parameters() const { return has_names_in_parameters_; }
@@ -109,6 +112,7 @@ class SessionCatalog {
   bool HasTemporaryRows() const;
 
  private:
+  Status NoteLocked(std::span<const hidb::StatementRequest::Lock> locks);
   // Good until the next call.
   const std::shared_ptr<const catalog::Snapshot>& Refreshed();
   bool IsTemporary(const catalog::Object& object) const;

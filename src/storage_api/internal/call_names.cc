@@ -25,6 +25,7 @@ constexpr std::pair<Request::CallCase, std::string_view> kNames[] = {
     {Request::kOpenVectorIndex, "open_vector_index"},
     {Request::kCheckVectorMemory, "check_vector_memory"},
     {Request::kBegin, "begin"},
+    {Request::kBeginStatement, "begin_statement"},
     {Request::kLockRows, "lock_rows"},
     {Request::kLockTable, "lock_table"},
     {Request::kAwaitTableHolders, "await_table_holders"},

@@ -1,5 +1,7 @@
 #include "storage_api/internal/known_transactions.h"
 
+#include <algorithm>
+
 namespace helios::hidb {
 
 void KnownTransactions::Begin(TxnId txn, uint64_t term) {
@@ -45,6 +47,27 @@ void KnownTransactions::NoteStaged(TxnId txn) {
   const sys::MutexLock lock(mutex_);
   const auto known = transactions_.find(txn.value());
   if (known != transactions_.end()) known->second.has_staged = true;
+}
+
+void KnownTransactions::NoteStatement(TxnId txn, TableLockMode mode, bool is_new) {
+  const sys::MutexLock lock(mutex_);
+  const auto known = transactions_.find(txn.value());
+  if (known == transactions_.end()) return;
+  std::optional<TableLockMode>& strongest = known->second.strongest;
+  if (is_new || strongest.has_value()) strongest = std::max(strongest.value_or(mode), mode);
+}
+
+void KnownTransactions::NoteOtherCall(TxnId txn) {
+  const sys::MutexLock lock(mutex_);
+  const auto known = transactions_.find(txn.value());
+  if (known != transactions_.end()) known->second.strongest.reset();
+}
+
+bool KnownTransactions::HasOnlyLocked(TxnId txn, TableLockMode mode) const {
+  const sys::MutexLock lock(mutex_);
+  const auto known = transactions_.find(txn.value());
+  return known != transactions_.end() && !known->second.is_lost &&
+         known->second.strongest.has_value() && known->second.strongest <= mode;
 }
 
 std::optional<uint64_t> KnownTransactions::LockMark(TxnId txn) const {

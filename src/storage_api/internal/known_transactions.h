@@ -7,6 +7,7 @@
 #include "common/base/ids.h"
 #include "common/sys/mutex.h"
 #include "envelope.pb.h"
+#include "storage_api/locks.h"
 
 namespace helios::hidb {
 
@@ -30,6 +31,12 @@ class KnownTransactions {
   // Nobody knows how far a request of the transaction was carried out.
   void NoteLost(TxnId txn);
   void NoteStaged(TxnId txn);
+  // BeginStatement has locked tables in modes up to this one. `is_new`: and has begun the
+  // transaction.
+  void NoteStatement(TxnId txn, TableLockMode mode, bool is_new);
+  // Whether nothing but such calls were made for it, and for no stronger lock.
+  bool HasOnlyLocked(TxnId txn, TableLockMode mode) const;
+  void NoteOtherCall(TxnId txn);
   // As StorageService::LockMark; none: only storage can say.
   std::optional<uint64_t> LockMark(TxnId txn) const;
 
@@ -50,6 +57,7 @@ class KnownTransactions {
     bool is_lost = false;  // An answer was.
     bool has_locked = false;
     bool has_staged = false;
+    std::optional<TableLockMode> strongest = std::nullopt;  // None: it may hold anything.
   };
 
   mutable sys::Mutex mutex_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/check.h"
+#include "common/sys/pause.h"
 #include "storage_api/internal/call_names.h"
 #include "storage_api/internal/protocol.h"
 #include "storage_api/internal/value_codec.h"
@@ -136,6 +137,8 @@ Result<std::unique_ptr<AnswerReader>> Requester::Send(const messages::Request& r
         .Message("the transaction's own writes are too many for a message to storage")
         .Hint("Commit earlier.");
   }
+  if (request.transaction() != 0 && !request.has_begin_statement())
+    transactions_.NoteOtherCall(TxnId(request.transaction()));
   const Cancelable work{scan == 0 ? request.number() : scan, canceled};
   return Begin(request, work);
 }
@@ -205,6 +208,7 @@ Status Requester::Tell(const messages::Release& release) {
   for (int attempt = 0; attempt < kReleaseAttempts; ++attempt) {
     messages::Request request = NewRequest();
     *request.mutable_release() = release;
+    if (!release.commits().empty()) request.set_version(version());
     Result<std::unique_ptr<AnswerReader>> answers = Begin(request, {});
     status = answers.status();
     if (!answers.ok()) continue;
@@ -254,6 +258,25 @@ void Requester::ReleaseTrifle(TxnId txn) {
   ReleaseBeside(release);
 }
 
+void Requester::ReleaseCommitted(TxnId txn) {
+  messages::Release release;
+  release.add_commits(txn.value());
+  ReleaseBeside(release);
+}
+
+void Requester::FlushReleases() {
+  const sys::MutexLock flushing(flush_mutex_);
+  messages::Release next;
+  {
+    const sys::MutexLock lock(mutex_);
+    next.Swap(&beside_);
+  }
+  if (next.ByteSizeLong() == 0 || Tell(next).ok()) return;
+  const sys::MutexLock lock(mutex_);
+  rest_.MergeFrom(next);
+  has_rest_.store(true, std::memory_order_release);
+}
+
 void Requester::ReleaseBeside(const messages::Release& release) {
   {
     const sys::MutexLock lock(mutex_);
@@ -263,17 +286,11 @@ void Requester::ReleaseBeside(const messages::Release& release) {
   }
   RunBeside([this] {
     while (true) {
-      messages::Release next;
-      {
-        const sys::MutexLock lock(mutex_);
-        next.Swap(&beside_);
-        is_releasing_ = next.ByteSizeLong() > 0;
-        if (!is_releasing_) return;
-      }
-      if (Tell(next).ok()) continue;
+      if (options_.release_delay_us > 0) sys::Pause(options_.release_delay_us);
+      FlushReleases();
       const sys::MutexLock lock(mutex_);
-      rest_.MergeFrom(next);
-      has_rest_.store(true, std::memory_order_release);
+      is_releasing_ = beside_.ByteSizeLong() > 0;
+      if (!is_releasing_) return;
     }
   });
 }

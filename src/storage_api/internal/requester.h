@@ -75,6 +75,7 @@ class Requester {
     GroupName name;
     CallListener* listener = nullptr;
     std::function<bool(std::function<void()> task)> run_beside;
+    int64_t release_delay_us = 0;
   };
   Requester(std::unique_ptr<Transport> transport, Options options);
 
@@ -103,6 +104,10 @@ class Requester {
   // Storage hears of it while the caller goes on.
   void ReleaseRequest(uint64_t number);
   void ReleaseTrifle(TxnId txn);
+  // The same for a commit that has only locks on tables left. Requires: version 4.
+  void ReleaseCommitted(TxnId txn);
+  // Returns when storage has heard of all these, or cannot be reached.
+  void FlushReleases();
   // Gives up a transaction whose requests may still be on their way. No later request comes to
   // storage before this one.
   void ReleaseTransaction(TxnId txn);
@@ -135,6 +140,7 @@ class Requester {
 
   KnownTransactions transactions_;
 
+  sys::Mutex flush_mutex_;  // Held while storage is told of `beside_`. Comes first.
   sys::Mutex rest_mutex_;  // Held while storage is told the rest: later requests wait. Comes first.
   sys::Mutex mutex_;
   messages::Release rest_ HELIOS_GUARDED_BY(mutex_);

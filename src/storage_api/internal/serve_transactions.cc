@@ -13,6 +13,7 @@
 #include "storage_api/internal/value_codec.h"
 #include "storage_api/internal/write_codec.h"
 #include "storage_api/prepared.h"
+#include "storage_api/statements.h"
 
 namespace helios::hidb {
 namespace {
@@ -34,6 +35,32 @@ Status ServeBegin(ServedCall& call) {
   call.last.mutable_begun()->set_transaction(txn.value());
   call.last.mutable_begun()->set_term(call.term);
   return Status::Ok();
+}
+
+Status ServeStatement(ServedCall& call) {
+  const messages::StatementRequest& from = call.request.begin_statement();
+  StatementRequest request{.txn = call.txn(), .owner = from.owner()};
+  HELIOS_TRY(request.horizon, ToEnum(from.horizon(), SnapshotHorizon::kStored));
+  for (const messages::TableLockRequest& lock : from.locks()) {
+    HELIOS_TRY(const TableLockMode mode, ToEnum(lock.mode(), TableLockMode::kAccessExclusive));
+    HELIOS_TRY(LockOptions options, DecodeOptions(lock.options(), call.canceled.get()));
+    request.locks.push_back({lock.object(), mode, std::move(options)});
+  }
+  HELIOS_TRY(call.held.BeginRequest(from.snapshot_number()));
+  Result<BegunStatement> begun = call.storage.BeginStatement(request);
+  if (begun.ok()) {
+    messages::BegunStatement* const out = call.last.mutable_begun_statement();
+    out->set_snapshot(begun->snapshot->timestamp());
+    call.held.AddSnapshot(from.snapshot_number(), std::move(begun->snapshot));
+    if (begun->txn != request.txn) {
+      out->mutable_begun()->set_transaction(begun->txn.value());
+      out->mutable_begun()->set_term(call.term);
+      out->set_lock_mark(call.storage.LockMark(begun->txn));
+      call.held.AddTransaction(call.request.number(), begun->txn);
+    }
+  }
+  call.held.EndRequest(from.snapshot_number());
+  return begun.status();
 }
 
 Status ServeLockRows(ServedCall& call) {
@@ -171,6 +198,8 @@ Status ServeLock(ServedCall& call) {
   switch (call.request.call_case()) {
     case Request::kBegin:
       return ServeBegin(call);
+    case Request::kBeginStatement:
+      return ServeStatement(call);
     case Request::kListLocks: {
       HELIOS_TRY(const LockScope scope,
                  ToEnum(call.request.list_locks().scope(), LockScope::kWaits));

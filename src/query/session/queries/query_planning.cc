@@ -61,6 +61,14 @@ bool SameFields(const std::optional<std::vector<FieldDescription>>& a,
   });
 }
 
+// Whether the statement would ask another server for a snapshot of its own.
+bool TakesRemoteSnapshot(SessionState& state) {
+  if (!state.core().catalog.is_remote() || state.txn().isolation != Isolation::kReadCommitted)
+    return false;
+  const RoutineFrame* const routine = state.frames().routine();
+  return routine == nullptr || !routine->is_read_only;
+}
+
 }  // namespace
 
 Result<QueryRunner::PlanPtr> QueryRunner::MakePlan(const sql::ast::Statement& query,
@@ -178,8 +186,12 @@ Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const std::function<Result<
   for (int round = 0; round < kPlansMax; ++round) {
     const catalog::Snapshot* const before = &catalog_.Glance();
     HELIOS_TRY(PlanPtr plan, make());
-    for (const sql::plan::TableLockNeed& need : plan->locks) {
-      HELIOS_TRY(catalog_.LockTable(need.object, need.mode, need.name));
+    if (prepared != nullptr && TakesRemoteSnapshot(state_)) {
+      HELIOS_TRY(catalog_.LockWithSnapshot(*plan));
+    } else {
+      for (const sql::plan::TableLockNeed& need : plan->locks) {
+        HELIOS_TRY(catalog_.LockTable(need.object, need.mode, need.name));
+      }
     }
     HELIOS_TRY(catalog_.CatchUpIfDeferred());
     HELIOS_TRY(catalog_.Rebase());

@@ -128,6 +128,10 @@ Result<std::unique_ptr<RowSource>> QueryRunner::Start(PreparedStatement& prepare
     HELIOS_TRY(EnsurePlan(prepared));
     return prepared.plan;
   };
+  const auto drop = [](SessionState* state) {
+    if (state->has_txn()) state->txn().DropEarlySnapshot();
+  };
+  const std::unique_ptr<SessionState, decltype(drop)> early_snapshot(&state_, drop);
   HELIOS_TRY(PlanPtr plan, PlanLocked(make, &prepared));
   HELIOS_TRY(plan, PlanForValues(prepared, std::move(plan), parameters));
   prepared.usage.CountRun();

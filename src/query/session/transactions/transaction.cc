@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "storage_api/statements.h"
+
 namespace helios::compute {
 
 Transaction::Transaction(hidb::StorageService& storage, uint64_t owner, MemoryTracker* memory,
@@ -47,6 +49,17 @@ void Transaction::ListOpenTransactions() {
       std::make_unique<const hidb::OpenTransactions>(storage_.ListOpenTransactions());
 }
 
+Status Transaction::LockWithSnapshot(hidb::StatementRequest* request) {
+  request->txn = id_;
+  request->owner = owner_;
+  if (locks_rows_) request->horizon = hidb::SnapshotHorizon::kStored;
+  HELIOS_TRY(hidb::BegunStatement begun, storage_.BeginStatement(*request));
+  id_ = begun.txn;
+  early_lease_ = std::move(begun.snapshot);
+  early_horizon_ = request->horizon;
+  return Status::Ok();
+}
+
 Result<Timestamp> Transaction::TakeSnapshot() {
   ran_query = true;
   if (isolation == Isolation::kSerializable && storage_.is_follower()) {
@@ -62,7 +75,9 @@ Result<Timestamp> Transaction::TakeSnapshot() {
   if (!is_read_committed && open_transactions_ == nullptr) ListOpenTransactions();
   const auto horizon = is_read_committed && locks_rows_ ? hidb::SnapshotHorizon::kStored
                                                         : hidb::SnapshotHorizon::kDurable;
-  if (lease_ == nullptr || (is_read_committed && !lease_->IsNewest(horizon))) {
+  if (early_lease_ != nullptr && early_horizon_ == horizon) {
+    lease_ = std::move(early_lease_);
+  } else if (lease_ == nullptr || (is_read_committed && !lease_->IsNewest(horizon))) {
     HELIOS_TRY(lease_, storage_.AcquireSnapshot(horizon));
   }
   return lease_->timestamp();

@@ -73,6 +73,11 @@ class Transaction {
   // The snapshot for the next statement: in READ COMMITTED a new one if anybody has committed since
   // the last, else the transaction's own.
   Result<Timestamp> TakeSnapshot();
+  // Takes the locks of `request`, and in the same call what the next TakeSnapshot gives. Requires:
+  // READ
+  // COMMITTED, and DropEarlySnapshot before the statement ends.
+  Status LockWithSnapshot(hidb::StatementRequest* request);
+  void DropEarlySnapshot() { early_lease_.reset(); }
   // SessionPolicy::writes_see_newest: the level is READ COMMITTED, but queries share one snapshot.
   bool keeps_read_snapshot = false;
   bool is_block = false;  // It lasts beyond its first statement.
@@ -195,6 +200,8 @@ class Transaction {
   hidb::CommandId command_ = 0;
   std::shared_ptr<hidb::SnapshotLease> lease_;       // Shared with open cursors.
   std::shared_ptr<hidb::SnapshotLease> read_lease_;  // Likewise.
+  std::unique_ptr<hidb::SnapshotLease> early_lease_;
+  hidb::SnapshotHorizon early_horizon_ = hidb::SnapshotHorizon::kDurable;
   bool locks_rows_ = false;
   bool finished_ = false;
   // Those of the first tables. With many, a search here would take longer than asking.
