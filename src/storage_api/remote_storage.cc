@@ -75,11 +75,21 @@ Result<uint32_t> RemoteStorage::AllocateOids(uint32_t count) {
 }
 
 Result<int64_t> RemoteStorage::NextSequenceValue(SpaceId sequence, const SequenceOptions& options) {
+  HELIOS_TRY(const SequenceRange range, TakeSequenceValues(sequence, options, 1));
+  return range.first;
+}
+
+Result<SequenceRange> RemoteStorage::TakeSequenceValues(SpaceId sequence,
+                                                        const SequenceOptions& options,
+                                                        uint32_t count) {
   messages::Request request = requester_->NewRequest();
   EncodeOptions(sequence, options, request.mutable_next_sequence_value());
+  // An older host passes over it, and gives one value.
+  request.mutable_next_sequence_value()->set_more_count(count - 1);
   HELIOS_TRY(const messages::Answer answer, requester_->Ask(request));
   if (!answer.has_sequence_value()) return MissingResult();
-  return answer.sequence_value().value();
+  if (answer.sequence_value().more_count() >= count) return MissingResult();
+  return SequenceRange{answer.sequence_value().value(), answer.sequence_value().more_count() + 1};
 }
 
 Status RemoteStorage::SetSequence(SpaceId sequence, const SequenceState& state) {

@@ -94,6 +94,8 @@ class RemoteStorage final : public StorageService {
   Result<uint64_t> AllocateRowIds(SpaceId space, uint64_t count) override;
   Result<uint32_t> AllocateOids(uint32_t count) override;
   Result<int64_t> NextSequenceValue(SpaceId sequence, const SequenceOptions& options) override;
+  Result<SequenceRange> TakeSequenceValues(SpaceId sequence, const SequenceOptions& options,
+                                           uint32_t count) override;
   Status SetSequence(SpaceId sequence, const SequenceState& state) override;
   Result<SequenceState> ReadSequence(SpaceId sequence, const SequenceOptions& options) override;
 

@@ -31,4 +31,11 @@ Result<BegunStatement> StorageService::BeginStatement(const StatementRequest& re
   return status;
 }
 
+Result<SequenceRange> StorageService::TakeSequenceValues(SpaceId sequence,
+                                                         const SequenceOptions& options,
+                                                         uint32_t /*count*/) {
+  HELIOS_TRY(const int64_t value, NextSequenceValue(sequence, options));
+  return SequenceRange{value};
+}
+
 }  // namespace helios::hidb

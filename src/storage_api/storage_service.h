@@ -216,6 +216,9 @@ class StorageService {
   virtual Result<uint64_t> AllocateRowIds(SpaceId space, uint64_t count) = 0;
   virtual Result<uint32_t> AllocateOids(uint32_t count) = 0;
   virtual Result<int64_t> NextSequenceValue(SpaceId sequence, const SequenceOptions& options) = 0;
+  // At least one value, and up to `count`.
+  virtual Result<SequenceRange> TakeSequenceValues(SpaceId sequence, const SequenceOptions& options,
+                                                   uint32_t count);
   virtual Status SetSequence(SpaceId sequence, const SequenceState& state) = 0;
   // The state before any call is {start, false}.
   virtual Result<SequenceState> ReadSequence(SpaceId sequence, const SequenceOptions& options) = 0;

@@ -323,6 +323,12 @@ Result<int64_t> Router::NextSequenceValue(hidb::SpaceId sequence,
   return first_.NextSequenceValue(sequence, options);
 }
 
+Result<hidb::SequenceRange> Router::TakeSequenceValues(hidb::SpaceId sequence,
+                                                       const hidb::SequenceOptions& options,
+                                                       uint32_t count) {
+  return first_.TakeSequenceValues(sequence, options, count);
+}
+
 Status Router::SetSequence(hidb::SpaceId sequence, const hidb::SequenceState& state) {
   return first_.SetSequence(sequence, state);
 }

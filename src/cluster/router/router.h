@@ -113,6 +113,9 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   Result<uint32_t> AllocateOids(uint32_t count) override;
   Result<int64_t> NextSequenceValue(hidb::SpaceId sequence,
                                     const hidb::SequenceOptions& options) override;
+  Result<hidb::SequenceRange> TakeSequenceValues(hidb::SpaceId sequence,
+                                                 const hidb::SequenceOptions& options,
+                                                 uint32_t count) override;
   Status SetSequence(hidb::SpaceId sequence, const hidb::SequenceState& state) override;
   Result<hidb::SequenceState> ReadSequence(hidb::SpaceId sequence,
                                            const hidb::SequenceOptions& options) override;

@@ -13,4 +13,8 @@ const ScalarFunction* NextIdentityValue();
 // forever.
 const ScalarFunction* TakeIdentityValue();
 
+// Tells the session that the rows are about to take a value each, if all name one sequence. It can
+// then fetch them at once.
+Status AnnounceSequenceValues(SessionServices& session, const Vector& sequences, size_t row_count);
+
 }  // namespace helios::expr

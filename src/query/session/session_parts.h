@@ -15,6 +15,14 @@ namespace helios::compute {
 struct SequenceValues {
   std::map<Oid, int64_t> values;
   Oid last = kInvalidOid;
+
+  // On a compute node: values that the session has taken and not used yet.
+  struct Cached {
+    hidb::SequenceRange range = {.count = 0};
+    uint64_t catalog_version = 0;  // DDL may have changed the sequence since.
+  };
+  std::map<Oid, Cached> cached;
+  uint32_t expected_count = 1;  // Of the calls for one sequence that begin with the next.
 };
 
 // The parts of a session that its statements work with.

@@ -519,7 +519,14 @@ Result<uint32_t> Node::AllocateOids(uint32_t count) { return identifiers_->Alloc
 
 Result<int64_t> Node::NextSequenceValue(hidb::SpaceId sequence,
                                         const hidb::SequenceOptions& options) {
-  return sequences_->Next(sequence, options);
+  HELIOS_TRY(const hidb::SequenceRange range, sequences_->Take(sequence, options, 1));
+  return range.first;
+}
+
+Result<hidb::SequenceRange> Node::TakeSequenceValues(hidb::SpaceId sequence,
+                                                     const hidb::SequenceOptions& options,
+                                                     uint32_t count) {
+  return sequences_->Take(sequence, options, count);
 }
 
 Status Node::SetSequence(hidb::SpaceId sequence, const hidb::SequenceState& state) {

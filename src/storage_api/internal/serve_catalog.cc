@@ -56,9 +56,11 @@ Status ServeIdentifier(ServedCall& call) {
     }
     case Request::kNextSequenceValue: {
       const messages::ReadSequenceRequest& from = request.next_sequence_value();
-      HELIOS_TRY(const int64_t value,
-                 call.storage.NextSequenceValue(from.sequence(), DecodeOptions(from.options())));
-      call.last.mutable_sequence_value()->set_value(value);
+      HELIOS_TRY(const SequenceRange range,
+                 call.storage.TakeSequenceValues(from.sequence(), DecodeOptions(from.options()),
+                                                 from.more_count() + 1));
+      call.last.mutable_sequence_value()->set_value(range.first);
+      call.last.mutable_sequence_value()->set_more_count(range.count - 1);
       return Status::Ok();
     }
     case Request::kSetSequence: {

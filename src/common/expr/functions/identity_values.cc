@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/expr/kernel/families.h"
+#include "common/types/value.h"
 
 namespace helios::expr {
 
@@ -71,6 +72,16 @@ const ScalarFunction* NextIdentityValue() {
     return next;
   }();
   return &function;
+}
+
+Status AnnounceSequenceValues(SessionServices& session, const Vector& sequences, size_t row_count) {
+  for (size_t row = 0; row < row_count; ++row) {
+    if (sequences.IsNull(row) || sequences.At<int32_t>(row) != sequences.At<int32_t>(0))
+      return Status::Ok();
+  }
+  const Vector count = Value::Int4(static_cast<int32_t>(row_count)).ToConstant();
+  const Vector* const arguments[] = {&count};
+  return session.Call("expect_sequence_values", arguments, 0, nullptr, 0);
 }
 
 }  // namespace helios::expr

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "common/expr/function_registry.h"
+#include "common/expr/identity_values.h"
 #include "common/expr/kernel/families.h"
 
 namespace helios::expr {
@@ -282,6 +283,8 @@ Status CallSession(FunctionCall& call, Arguments arguments, size_t row_count, Ve
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("function {} cannot be used in this place", function.name);
   }
+  if (row_count > 1 && (function.name == "nextval" || function.name == "next_identity_value"))
+    HELIOS_TRY(AnnounceSequenceValues(*call.context.session, *arguments[0], row_count));
   for (size_t row = 0; row < row_count; ++row) {
     if (function.strict && AnyNull(arguments, row)) continue;
     HELIOS_TRY(call.context.session->Call(function.name, arguments, row, out, row));

@@ -1,5 +1,8 @@
 // nextval, currval, lastval, setval.
 
+#include <algorithm>
+#include <utility>
+
 #include "common/catalog/objects.h"
 #include "common/types/array.h"
 #include "dialect/pg/functions/session_call.h"
@@ -67,7 +70,36 @@ Result<const catalog::Sequence*> AwaitChange(SessionCall& call, const catalog::S
   return Error(ErrorCode::kUndefinedTable).Message("could not open relation with OID {}", oid);
 }
 
-Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
+// Each call of storage on another server is a round trip.
+Result<int64_t> TakeValue(SessionCall& call, const catalog::Sequence& sequence,
+                          uint32_t expected_count) {
+  hidb::StorageService& storage = call.state.storage();
+  if (!call.state.core().catalog.is_remote())
+    return storage.NextSequenceValue(sequence.storage_id, OptionsOf(sequence));
+  SequenceValues::Cached& cached = call.session.sequences().cached[sequence.oid];
+  const uint64_t version = call.catalog.Glance().version();
+  if (cached.range.count == 0 || cached.catalog_version != version) {
+    const auto count =
+        static_cast<uint32_t>(std::clamp<int64_t>(sequence.cache, expected_count, INT32_MAX));
+    HELIOS_TRY(cached.range,
+               storage.TakeSequenceValues(sequence.storage_id, OptionsOf(sequence), count));
+    cached.catalog_version = version;
+  }
+  const int64_t value = cached.range.first;
+  if (--cached.range.count > 0) cached.range.first += sequence.increment;
+  return value;
+}
+
+Status ExpectValues(SessionCall& call) {
+  call.session.sequences().expected_count = static_cast<uint32_t>(call.As<int32_t>(0));
+  return Status::Ok();
+}
+
+uint32_t TakeExpectedCount(SessionCall& call) {
+  return std::exchange(call.session.sequences().expected_count, 1);
+}
+
+Status Advance(SessionCall& call, const catalog::Sequence* sequence, uint32_t expected_count) {
   if (sequence->schema != call.catalog.temporary_schema()) {
     HELIOS_TRY(ReadOnly(call));
   }
@@ -75,8 +107,7 @@ Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
   // The commit makes the value durable, so that it never comes again; it needs a transaction for
   // it.
   if (call.state.has_txn()) call.state.txn().id();
-  HELIOS_TRY(const int64_t value,
-             call.state.storage().NextSequenceValue(sequence->storage_id, OptionsOf(*sequence)));
+  HELIOS_TRY(const int64_t value, TakeValue(call, *sequence, expected_count));
   call.session.sequences().values[sequence->oid] = value;
   call.session.sequences().last = sequence->oid;
   std::optional<int64_t>& generated = call.state.effects().generated_id;
@@ -88,15 +119,17 @@ Status Advance(SessionCall& call, const catalog::Sequence* sequence) {
 }
 
 Status NextVal(SessionCall& call) {
+  const uint32_t expected_count = TakeExpectedCount(call);
   HELIOS_TRY(const catalog::Sequence* sequence,
              FindByOid(call, call.AsOid(0), Mask(Privilege::kUsage) | Mask(Privilege::kUpdate)));
-  return Advance(call, sequence);
+  return Advance(call, sequence, expected_count);
 }
 
 // For the column that the sequence belongs to: the right to insert is enough.
 Status NextIdentityValue(SessionCall& call) {
+  const uint32_t expected_count = TakeExpectedCount(call);
   const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
-  if (sequence != nullptr) return Advance(call, sequence);
+  if (sequence != nullptr) return Advance(call, sequence, expected_count);
   return Error(ErrorCode::kUndefinedTable)
       .Message("could not open relation with OID {}", call.AsOid(0));
 }
@@ -108,6 +141,7 @@ Status FollowIdentityValue(SessionCall& call) {
   const auto value = call.As<int64_t>(1);
   if (call.state.notes_effects()) call.state.effects().given_id = value;
   if (sequence != nullptr && sequence->increment > 0) {
+    call.session.sequences().cached.erase(sequence->oid);
     HELIOS_TRY(const hidb::SequenceState state,
                call.state.storage().ReadSequence(sequence->storage_id, OptionsOf(*sequence)));
     const bool is_ahead =
@@ -158,6 +192,7 @@ Status SetVal(SessionCall& call) {
   const bool is_called = call.argument_count() < 3 || call.AsBool(2);
   if (call.state.has_txn()) call.state.txn().id();
   HELIOS_TRY(call.state.storage().SetSequence(sequence->storage_id, {value, is_called}));
+  call.session.sequences().cached.erase(sequence->oid);
   if (is_called) call.session.sequences().values[sequence->oid] = value;
   return call.ReturnInt8(value);
 }
@@ -190,6 +225,7 @@ Status SequenceLastValue(SessionCall& call) {
 
 void AddSequenceFunctions(SessionFunctionTable* table) {
   table->insert({{"nextval", NextVal},
+                 {"expect_sequence_values", ExpectValues},
                  {"next_identity_value", NextIdentityValue},
                  {"follow_identity_value", FollowIdentityValue},
                  {"currval", CurrVal},

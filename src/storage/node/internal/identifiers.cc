@@ -9,6 +9,8 @@
 namespace helios::storage {
 namespace {
 
+constexpr uint32_t kRangeValuesMax = 1 << 16;
+
 constexpr uint64_t kRowIdBlock = 4096;
 constexpr uint64_t kOidBlock = 256;
 // A table's OID names its space, whose highest bit says that it is that of values outside rows.
@@ -160,25 +162,34 @@ Status Sequences::Sync() {
   return Status::Ok();
 }
 
-Result<int64_t> Sequences::Next(hidb::SpaceId id, const hidb::SequenceOptions& options) {
+Result<hidb::SequenceRange> Sequences::Take(hidb::SpaceId id, const hidb::SequenceOptions& options,
+                                            uint32_t count) {
   HELIOS_TRY(const std::shared_ptr<Sequence> sequence, Load(id, options));
   const sys::MutexLock lock(sequence->mutex);
   hidb::SequenceState next = sequence->state;
   HELIOS_TRY(Step(options, &next));
-  if (sequence->ahead <= 0 || sequence->ahead_increment != options.increment) {
+  hidb::SequenceRange range{next.last_value};
+  // A range ends where the sequence does, also if that cycles.
+  for (int64_t value = 0; range.count < std::min(count, kRangeValuesMax); ++range.count) {
+    if (__builtin_add_overflow(next.last_value, options.increment, &value) ||
+        value < options.minimum || value > options.maximum)
+      break;
+    next.last_value = value;
+  }
+  if (sequence->ahead < range.count || sequence->ahead_increment != options.increment) {
     hidb::SequenceState stored = next;
-    int64_t ahead = 1;
+    int64_t ahead = range.count;
     sequence->block = log_.is_shared()
                           ? std::clamp(2 * sequence->block, kSequenceBlock, kSharedSequenceBlockMax)
                           : kSequenceBlock;
-    while (ahead <= sequence->block && Step(options, &stored).ok()) ++ahead;
+    while (ahead < range.count + sequence->block && Step(options, &stored).ok()) ++ahead;
     HELIOS_TRY(Store(id, stored));
     sequence->ahead = ahead;
     sequence->ahead_increment = options.increment;
   }
-  --sequence->ahead;
+  sequence->ahead -= range.count;
   sequence->state = next;
-  return next.last_value;
+  return range;
 }
 
 Status Sequences::Set(hidb::SpaceId id, const hidb::SequenceState& state) {

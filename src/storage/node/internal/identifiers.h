@@ -51,7 +51,8 @@ class Identifiers {
 class Sequences {
  public:
   Sequences(kv::KvStore& store, CommitLog& log) : store_(store), log_(log) {}
-  Result<int64_t> Next(hidb::SpaceId sequence, const hidb::SequenceOptions& options);
+  Result<hidb::SequenceRange> Take(hidb::SpaceId sequence, const hidb::SequenceOptions& options,
+                                   uint32_t count);
   Status Set(hidb::SpaceId sequence, const hidb::SequenceState& state);
   Result<hidb::SequenceState> Read(hidb::SpaceId sequence, const hidb::SequenceOptions& options);
   void Forget(hidb::SpaceId sequence);
