@@ -24,7 +24,9 @@ struct SentFragment {
   expr::ExprPtr rest;
 };
 // 53200 for more than a message can hold.
-Result<SentFragment> EncodeFragment(const ScanRequest& request);
+// `reached`: the keys of all rows that a scan by index can meet; null: any.
+Result<SentFragment> EncodeFragment(const ScanRequest& request,
+                                    const std::vector<std::string>* reached = nullptr);
 
 // The other end of it.
 class ReceivedFragment {

@@ -36,12 +36,30 @@ void EncodeSurroundings(const expr::EvalContext& context, messages::Surroundings
 }
 
 // The own writes that the scan may meet.
-void EncodeOwnWrites(const ScanRequest& request, messages::View* out) {
+void EncodeOwnWrites(const ScanRequest& request, const std::vector<std::string>* reached,
+                     messages::View* out) {
   const KeyRange all[] = {{}};
   const SpaceId table = request.table->space;
   const std::span<const KeyRange> ranges = request.ranges;
   if (request.index == nullptr) {
     const WatchedRanges watched[] = {{table, ranges}, {OutsideSpace(table), all}};
+    EncodeView(request.view, watched, out);
+    return;
+  }
+  if (reached != nullptr) {
+    const bool has_outside = request.view.writes->Capture().buffer->HasWrites(OutsideSpace(table));
+    std::vector<KeyRange> rows;
+    std::vector<KeyRange> values;
+    for (const std::string& key : *reached) {
+      rows.push_back({key, key + '\0'});
+      if (!has_outside) continue;
+      for (const ColumnLayout& column : request.table->columns) {
+        const std::string value = OutsideKey(column.id, key);
+        values.push_back({value, value + '\0'});
+      }
+    }
+    const WatchedRanges watched[] = {
+        {table, rows}, {OutsideSpace(table), values}, {request.index->space, ranges}};
     EncodeView(request.view, watched, out);
     return;
   }
@@ -122,7 +140,8 @@ bool EncodeExpressions(const ScanRequest& request, PredicatePushdownRequest* out
 
 }  // namespace
 
-Result<SentFragment> EncodeFragment(const ScanRequest& request) {
+Result<SentFragment> EncodeFragment(const ScanRequest& request,
+                                    const std::vector<std::string>* reached) {
   PredicatePushdownRequest message;
   message.set_version(kVersion);
   EncodeLayout(*request.table, message.mutable_table());
@@ -148,7 +167,7 @@ Result<SentFragment> EncodeFragment(const ScanRequest& request) {
   if (has_expressions && !EncodeExpressions(request, &message, &sent.rest)) return SentFragment();
   if (sent.rest == nullptr) message.set_limit(request.limit);
   message.set_first_rows(request.first_rows);
-  EncodeOwnWrites(request, message.mutable_view());
+  EncodeOwnWrites(request, reached, message.mutable_view());
   if (request.work != nullptr) {
     for (const RowFilter* filter : request.work->row_filters) {
       const RowFilterSummary summary = filter->Summarize();

@@ -4,6 +4,7 @@
 #include "storage_api/fragment.h"
 #include "storage_api/internal/get_codec.h"
 #include "storage_api/internal/layout_codec.h"
+#include "storage_api/internal/own_rows.h"
 #include "storage_api/internal/received_rows.h"
 #include "storage_api/internal/remote_lease.h"
 #include "storage_api/internal/requester.h"
@@ -36,7 +37,8 @@ Result<std::unique_ptr<ScanStream>> RemoteStorage::Scan(ScanRequest request) {
   const bool is_of_run = request.steps != nullptr && !request.steps->run.empty();
   if (is_of_run && requester_->version() < kRunVersionMin) return std::unique_ptr<ScanStream>();
   MakeResumable(&request);
-  HELIOS_TRY(SentFragment sent, EncodeFragment(request));
+  HELIOS_TRY(const auto reached, FindReachedRows(*this, request));
+  HELIOS_TRY(SentFragment sent, EncodeFragment(request, reached.has_value() ? &*reached : nullptr));
   if (sent.bytes.empty()) return std::unique_ptr<ScanStream>();
   messages::Request message = requester_->NewRequest();
   message.set_scan(std::move(sent.bytes));
