@@ -25,6 +25,7 @@
 #include "common/sys/process_usage.h"
 #include "server/cluster_config.h"
 #include "server/machine_copy.h"
+#include "server/storage_only.h"
 #include "server/version.h"
 
 namespace helios::server {
@@ -60,6 +61,7 @@ class RunningMachine final : public Machine {
 
   Status Open(const ServerConfig& config) {
     shared_.config = config;
+    SetMemoryBounds(config.memory_limit_bytes, &shared_.memory);
     HELIOS_TRY(shared_.address, ReachableAddress(config, config.cluster));
     HELIOS_TRY(tls_, cluster::ReadSecret({.secret_file = config.group_secret_file}));
     HELIOS_TRY(const rpc::Address own, rpc::ParseAddress(shared_.address));

@@ -205,7 +205,8 @@ bool MachineCopy::IsSeed() const {
 
 Status MachineCopy::OpenEngine(const OpenStorage& open_storage) {
   const storage::Node* node = nullptr;
-  const auto open = [&](const storage::NodeOptions& options) {
+  const auto open = [&](storage::NodeOptions options) {
+    options.shared_memory = &shared_.memory;
     Result<std::unique_ptr<storage::Node>> opened = open_storage(options);
     if (opened.ok()) node = opened->get();
     return opened;

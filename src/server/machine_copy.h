@@ -34,6 +34,7 @@ class MachineCopy final : private cluster::Host {
     rpc::Routes routes;
     std::shared_ptr<cluster::RemoteGroups> remotes;  // With the link of each copy.
     placement::CopyPace pace;
+    storage::SharedMemory memory;
     std::atomic<uint64_t> copy_count_max{1};
   };
 

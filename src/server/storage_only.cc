@@ -82,4 +82,9 @@ Result<std::unique_ptr<EmbeddedNode>> OpenStorageOnly(
   return std::unique_ptr<EmbeddedNode>(std::move(node));
 }
 
+void SetMemoryBounds(uint64_t limit_bytes, storage::SharedMemory* memory) {
+  memory->storage_bytes = limit_bytes / 100 * kStoragePercent;
+  memory->lock_bytes = std::min(limit_bytes / 100 * kLockPercent, kLockBytesMax);
+}
+
 }  // namespace helios::server

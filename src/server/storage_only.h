@@ -14,4 +14,7 @@ Result<std::unique_ptr<EmbeddedNode>> OpenStorageOnly(
     const ServerConfig& config, WriteState* writes, cluster::ClusterLink& cluster,
     const EmbeddedNode::OpenStorage& open_storage);
 
+// Sets the bounds of `memory` for a storage node with this limit.
+void SetMemoryBounds(uint64_t limit_bytes, storage::SharedMemory* memory);
+
 }  // namespace helios::server

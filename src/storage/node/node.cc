@@ -50,7 +50,13 @@ constexpr size_t kUncountedDivisor = 3;
 size_t StoreBytes(size_t memory_bytes) { return memory_bytes - memory_bytes / kRowCacheDivisor; }
 
 // What the store may cache beside vector indexes of `vector_bytes`.
-size_t CacheBytes(size_t memory_bytes, size_t vector_bytes) {
+size_t CacheBytes(const NodeOptions& options, size_t vector_bytes) {
+  const size_t memory_bytes = options.memory_bytes;
+  // The caches of all groups give way alike.
+  if (const SharedMemory* const shared = options.shared_memory)
+    vector_bytes =
+        shared->used_vector_bytes / std::max<size_t>(shared->storage_bytes / memory_bytes, 1);
+
   return StoreBytes(memory_bytes) - std::min(kUncountedBytes, memory_bytes / kUncountedDivisor) -
          std::min(vector_bytes, memory_bytes / kVectorMemoryDivisor);
 }
@@ -90,13 +96,17 @@ Status Node::Open() {
       [this] { return Watermark(); }, *staged_,
       [this](hidb::SpaceId space) { return row_counts_->Get(space); });
   HELIOS_TRY(OpenStore());
-  store_->SetMemory(CacheBytes(options_.memory_bytes, 0));
+  store_->SetMemory(CacheBytes(options_, 0));
   collector_->SetStore(store_, log_);
   data_->SetCompactionFilter(collector_->FilterFactory());
   HELIOS_TRY(const uint64_t first_txn, FirstTransaction());
+  SharedMemory* const shared = options_.shared_memory;
   locks_ = std::make_unique<txn::LockTable>(
-      clock_, txn::LockTable::Options{.memory_bytes_max = options_.lock_memory_bytes,
-                                      .first_txn = first_txn});
+      clock_,
+      txn::LockTable::Options{
+          .memory_bytes_max = shared == nullptr ? options_.lock_memory_bytes : shared->lock_bytes,
+          .first_txn = first_txn,
+          .shared_bytes = shared == nullptr ? nullptr : &shared->used_lock_bytes});
   identifiers_ = std::make_unique<Identifiers>(*store_, *log_, options_.groups != nullptr);
   sequences_ = std::make_unique<Sequences>(*store_, *log_);
   outcomes_ = std::make_unique<Outcomes>(*store_, *log_);
@@ -166,17 +176,18 @@ Status Node::OpenVectorIndexes() {
     vectors_directory = data_->directory() + "/vectors";
     HELIOS_TRY(sys::CreateDirectory(vectors_directory, options_.faults));
   }
+  SharedMemory* const shared = options_.shared_memory;
   vector_indexes_ = std::make_unique<VectorIndexes>(VectorIndexes::Environment{
       .store = *store_,
       .staged = *staged_,
       .watermark = [this] { return Watermark(); },
       .directory = std::move(vectors_directory),
       .keys = data_->keys(),
-      .memory_bytes_max = options_.memory_bytes / kVectorMemoryDivisor,
+      .memory_bytes_max = (shared == nullptr ? options_.memory_bytes : shared->storage_bytes) /
+                          kVectorMemoryDivisor,
+      .shared_bytes = shared == nullptr ? nullptr : &shared->used_vector_bytes,
       .note_memory =
-          [this](size_t used_bytes) {
-            store_->SetMemory(CacheBytes(options_.memory_bytes, used_bytes));
-          },
+          [this](size_t used_bytes) { store_->SetMemory(CacheBytes(options_, used_bytes)); },
       .scan = [this](hidb::ScanRequest request) { return Scan(std::move(request)); },
       .fetch_rows = [this](const hidb::GetRequest& request, Chunk* out,
                            std::vector<bool>* found) { return Get(request, out, found); },
@@ -438,6 +449,7 @@ void Node::MaintenanceLoop() {
 
 void Node::RunMaintenance() {
   store_->CheckDisk();
+  if (options_.shared_memory != nullptr) store_->SetMemory(CacheBytes(options_, 0));
   if (!options_.is_follower) across_groups_->RunMaintenance();
   const Erasure deferred = part_writer_->TakeDeferred();
   EraseDropped(deferred.spaces, deferred.columns);

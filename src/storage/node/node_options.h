@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -17,12 +18,22 @@ class StepRunner;
 
 namespace helios::storage {
 
+// One budget for the locks and vector indexes of all groups on a storage node.
+struct SharedMemory {
+  size_t storage_bytes = 0;
+  size_t lock_bytes = 0;
+  std::atomic<size_t> used_lock_bytes{0};
+  std::atomic<size_t> used_vector_bytes{0};
+};
+
 struct NodeOptions {
   std::string directory;  // Empty: in memory; nothing survives the node.
   // For caches, write buffers and vector indexes; these take up to half of it, and the caches give
   // way.
   size_t memory_bytes = 256 << 20;
   size_t lock_memory_bytes = 256 << 20;
+  // Outlives the node, whose `memory_bytes` are a part of it. Null: the node is alone.
+  SharedMemory* shared_memory = nullptr;
   const sys::Clock* clock = nullptr;  // Null: the machine's.
   // Old versions are kept at least this long, for readers without a snapshot.
   int64_t gc_grace_us = 0;

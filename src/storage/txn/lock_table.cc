@@ -39,7 +39,19 @@ LockTable::LockTable(const sys::Clock& clock, Options options)
       registries_(std::make_unique<Registry[]>(kRegistryCount)),
       next_txn_(options.first_txn) {}
 
-LockTable::~LockTable() = default;
+LockTable::~LockTable() { RemoveMemory(memory_bytes_.load()); }
+
+size_t LockTable::AddMemory(size_t bytes) {
+  const size_t own = memory_bytes_.fetch_add(bytes, std::memory_order_relaxed);
+  if (options_.shared_bytes == nullptr) return own + bytes;
+  return options_.shared_bytes->fetch_add(bytes, std::memory_order_relaxed) + bytes;
+}
+
+void LockTable::RemoveMemory(size_t bytes) {
+  memory_bytes_.fetch_sub(bytes, std::memory_order_relaxed);
+  if (options_.shared_bytes != nullptr)
+    options_.shared_bytes->fetch_sub(bytes, std::memory_order_relaxed);
+}
 
 LockTable::Shard& LockTable::ShardOf(uint64_t hash) const {
   return shards_[hash >> 32 & (kShardCount - 1)];
@@ -139,11 +151,11 @@ Result<bool> LockTable::Acquire(TxnId id, const Target& target, uint8_t mode,
   Lock* const lock = shard.FindOrAdd(hash, own, &added);
   if (added) {
     const size_t bytes = kLockOverheadBytes + own.key.size();
-    const size_t total = memory_bytes_.fetch_add(bytes, std::memory_order_relaxed) + bytes;
+    const size_t total = AddMemory(bytes);
     // Few tables are locked, and who has no memory for rows may lock the table instead.
     if (is_row && options_.memory_bytes_max != 0 && total > options_.memory_bytes_max) {
       shard.Remove(lock);
-      memory_bytes_.fetch_sub(bytes, std::memory_order_relaxed);
+      RemoveMemory(bytes);
       return Error(ErrorCode::kOutOfMemory)
           .Message("out of shared memory")
           .Hint("Too many rows are locked. Use fewer rows a transaction or a larger memory limit.");
@@ -497,7 +509,7 @@ void LockTable::Release(Transaction& txn, Lock* lock, uint8_t mode) {
   }
   if (lock->first_waiter != nullptr) shard.GrantWaiters(lock);
   if (!lock->unused()) return;
-  memory_bytes_.fetch_sub(kLockOverheadBytes + lock->key.size(), std::memory_order_relaxed);
+  RemoveMemory(kLockOverheadBytes + lock->key.size());
   lock_count_.fetch_sub(1, std::memory_order_relaxed);
   shard.Remove(lock);
 }

@@ -39,6 +39,8 @@ class LockTable {
     // Bound on the memory of all locks; a request for a row beyond it gets 53200. 0: none.
     size_t memory_bytes_max = 0;
     uint64_t first_txn = 1;
+    // Counts the locks of all tables that share the bound; null: this one is alone.
+    std::atomic<size_t>* shared_bytes = nullptr;
   };
   LockTable(const sys::Clock& clock, Options options);
   ~LockTable();
@@ -111,6 +113,9 @@ class LockTable {
   struct Target;
 
   Transaction* Find(TxnId txn) const;
+  // Returns how much of the bound is in use then.
+  size_t AddMemory(size_t bytes);
+  void RemoveMemory(size_t bytes);
   Result<bool> Acquire(TxnId txn, const Target& target, uint8_t mode,
                        const hidb::LockOptions& options);
   Result<bool> Wait(Waiter& waiter, const hidb::LockOptions& options);

@@ -54,7 +54,7 @@ void LockTable::Restore(TxnId id, uint64_t owner, std::span<const HeldLock> lock
     bool added = false;
     Lock* const lock = shard.FindOrAdd(hash, target, &added);
     if (added) {
-      memory_bytes_.fetch_add(kLockOverheadBytes + target.key.size(), std::memory_order_relaxed);
+      AddMemory(kLockOverheadBytes + target.key.size());
       lock_count_.fetch_add(1, std::memory_order_relaxed);
     }
     Holder* const holder = lock->Find(txn);

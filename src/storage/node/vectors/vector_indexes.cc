@@ -92,6 +92,7 @@ VectorIndexes::~VectorIndexes() {
   for (const auto& index : Ready()) {
     if (index->unsaved_count() > 0) static_cast<void>(index->Save().ok());
   }
+  if (environment_.shared_bytes != nullptr) *environment_.shared_bytes -= noted_bytes_;
 }
 
 std::shared_ptr<VectorIndexes::Slot> VectorIndexes::SlotOf(hidb::SpaceId space, bool create) {
@@ -133,7 +134,8 @@ void VectorIndexes::NoteMemory() {
   size_t used_bytes = 0;
   for (const auto& index : Ready()) used_bytes += index->memory_bytes();
   if (used_bytes / kNotedStep == noted_bytes_.load() / kNotedStep) return;
-  noted_bytes_.store(used_bytes);
+  const size_t before = noted_bytes_.exchange(used_bytes);
+  if (environment_.shared_bytes != nullptr) *environment_.shared_bytes += used_bytes - before;
   environment_.note_memory(used_bytes);
 }
 
@@ -142,6 +144,10 @@ Status VectorIndexes::CheckMemory(const hidb::VectorIndexOptions& options,
   constexpr size_t kMebibyte = 1 << 20;
   size_t used_bytes = 0;
   for (const auto& index : Ready()) used_bytes += index->memory_bytes();
+  if (environment_.shared_bytes != nullptr) {
+    const size_t all_bytes = *environment_.shared_bytes;
+    used_bytes += all_bytes - std::min(all_bytes, noted_bytes_.load());
+  }
   const size_t left_bytes =
       environment_.memory_bytes_max - std::min(used_bytes, environment_.memory_bytes_max);
   const ann::VectorShape shape = ShapeOf(options);

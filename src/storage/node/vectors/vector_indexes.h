@@ -31,6 +31,8 @@ class VectorIndexes {
     std::string directory;               // For the indexes' files; empty: they are in memory alone.
     const sys::KeyRing* keys = nullptr;  // Of those files. Null: they are plain.
     size_t memory_bytes_max = 0;         // Of all together.
+    // Counts these and the indexes of other groups that share the bound; null: there are none.
+    std::atomic<size_t>* shared_bytes = nullptr;
     std::function<void(size_t used_bytes)> note_memory;
     // The table's rows, for filters; and a wait for all commits that have begun to be stored.
     ScanRows scan;
