@@ -93,7 +93,7 @@ Status CheckArchive(ServerConfig* config) {
   if (has_groups) {
     return Error(ErrorCode::kConfigFileError)
         .Message("an archive is not supported in a cluster with data groups")
-        .Hint("Leave --archive out, and back the cluster up with pg_dump.");
+        .Hint("Leave --archive out, and back the cluster up with heliosdb backup.");
   }
   HELIOS_TRY(config->archive.location, archive::CompleteLocation(config->archive.location));
   if ((config->archive.location.url + "/").starts_with(config->data_dir + "/")) {

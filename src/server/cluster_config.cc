@@ -9,12 +9,12 @@
 #include "common/rpc/channel.h"
 #include "common/sys/files.h"
 #include "common/sys/net.h"
+#include "server/node_config.h"
 #include "server/roles.h"
 
 namespace helios::server {
 namespace {
 
-constexpr uint16_t kDefaultPort = 7432;
 constexpr uint32_t kGroupNumberMax = 65'535;
 
 Error Invalid() { return Error(ErrorCode::kConfigFileError); }
@@ -60,7 +60,7 @@ bool IsLocal(const std::string& address) {
 
 std::string OwnAddress(const ServerConfig& config) {
   if (!config.group_self.empty()) return config.group_self;
-  return fmt::format("127.0.0.1:{}", config.hidb.is_open ? config.hidb.port : kDefaultPort);
+  return fmt::format("127.0.0.1:{}", config.hidb.is_open ? config.hidb.port : kClusterPort);
 }
 
 }  // namespace
@@ -107,6 +107,7 @@ Result<std::map<uint32_t, std::vector<std::string>>> ParseDataGroups(std::string
 }
 
 Status CheckCluster(ServerConfig* config) {
+  if (!config->machine.join.empty()) HELIOS_TRY(CheckJoin(config));
   HELIOS_TRY(CheckMachine(config));
   if (config->only_stores) return CheckStorageRole(config);
   if (config->only_computes) return CheckComputeRole(*config);

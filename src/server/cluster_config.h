@@ -11,6 +11,8 @@
 
 namespace helios::server {
 
+inline constexpr uint16_t kClusterPort = 7432;  // Unless an option names another.
+
 // What the configuration says about the groups of a cluster (docs/operate/sharding.md).
 
 // "g2", which is number 2. F0000 for anything else.

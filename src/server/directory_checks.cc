@@ -61,11 +61,17 @@ Status RefuseForeignDirectory(const ServerConfig& config) {
         .Message("data directory \"{}\" is that of a machine", config.data_dir)
         .Hint("Start it with --roles storage and --cluster, and without --group.");
   }
-  if (has_store || (has_groups && config.machine.is_machine)) return Status::Ok();
+  const bool is_of_node = sys::PathExists(config.data_dir + "/compute/CLUSTER");
+  if (is_of_node && config.machine.join.empty())
+    return Error(ErrorCode::kConfigFileError)
+        .Message("data directory \"{}\" is that of a node of a cluster", config.data_dir)
+        .Hint("Start it with --join, as before.");
+  if (has_store || is_of_node || (has_groups && config.machine.is_machine)) return Status::Ok();
   static constexpr std::string_view kOwnNames[] = {
       "CLUSTER",    "FORMAT",           "GROUP", "LOCK",       "heliosdb.pid",
       "incoming",   "initial_password", "kv",    "lost+found", "outgoing",
-      "server.crt", "server.key",       "spill", "vectors"};
+      "server.crt", "server.key",       "spill", "vectors",    "compute",
+      "storage"};
   HELIOS_TRY(const std::vector<std::string> names, sys::ListDirectory(config.data_dir));
   for (const std::string& name : names) {
     if (config.data_dir + "/" + name == config.superuser_password_file) continue;

@@ -59,7 +59,7 @@ class RunningMachine final : public Machine {
     if (acceptor_ != nullptr) acceptor_->Stop();
   }
 
-  Status Open(const ServerConfig& config) {
+  Status Open(const ServerConfig& config, rpc::Routes* port) {
     shared_.config = config;
     SetMemoryBounds(config.memory_limit_bytes, &shared_.memory);
     HELIOS_TRY(shared_.address, ReachableAddress(config, config.cluster));
@@ -70,10 +70,12 @@ class RunningMachine final : public Machine {
           .Message("a cluster over a network needs --group-secret-file")
           .Hint("All servers of the cluster have the same file, readable by the server alone.");
     }
-    HELIOS_TRY(acceptor_,
-               rpc::Acceptor::Open(shared_.address, tls_.get(), [this](rpc::Channel& channel) {
-                 shared_.routes.Serve(channel);
-               }));
+    shared_.routes = port == nullptr ? &own_port_ : port;
+    if (port == nullptr) {
+      HELIOS_TRY(acceptor_,
+                 rpc::Acceptor::Open(shared_.address, tls_.get(),
+                                     [this](rpc::Channel& channel) { own_port_.Serve(channel); }));
+    }
     HELIOS_TRY(identity_, LoadIdentity(config.data_dir));
     HELIOS_TRY(sys::MakeDirectories(config.data_dir + "/groups"));
     HELIOS_TRY(StoreIdentity());
@@ -194,6 +196,7 @@ class RunningMachine final : public Machine {
 
   const Callbacks callbacks_;
   std::unique_ptr<sys::TlsContext> tls_;  // Null: no encryption.
+  rpc::Routes own_port_;
   MachineCopy::Shared shared_;
   std::unique_ptr<rpc::Acceptor> acceptor_;
   std::atomic<bool> is_stopping_{false};
@@ -207,9 +210,10 @@ class RunningMachine final : public Machine {
 
 }  // namespace
 
-Result<std::unique_ptr<Machine>> Machine::Open(const ServerConfig& config, Callbacks callbacks) {
+Result<std::unique_ptr<Machine>> Machine::Open(const ServerConfig& config, Callbacks callbacks,
+                                               rpc::Routes* port) {
   auto machine = std::make_unique<RunningMachine>(std::move(callbacks));
-  HELIOS_TRY(machine->Open(config));
+  HELIOS_TRY(machine->Open(config, port));
   return std::unique_ptr<Machine>(std::move(machine));
 }
 

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "common/base/status.h"
+#include "common/rpc/routes.h"
 #include "server/config.h"
 
 namespace helios::server {
@@ -18,7 +19,9 @@ class Machine {
     std::function<void(const Status& cause)> fail;  // It is refused, or was removed.
   };
   // Returns once the port is open. Requires: the data directory is there and locked.
-  static Result<std::unique_ptr<Machine>> Open(const ServerConfig& config, Callbacks callbacks);
+  // `port`: of somebody else who listens at its address, and outlives it; null: it listens itself.
+  static Result<std::unique_ptr<Machine>> Open(const ServerConfig& config, Callbacks callbacks,
+                                               rpc::Routes* port = nullptr);
   // Hands the lead of its groups over first.
   virtual ~Machine() = default;
 };

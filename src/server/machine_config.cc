@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "server/config.h"
+#include "server/node_config.h"
 
 namespace helios::server {
 namespace {
@@ -75,16 +76,20 @@ std::string_view FirstGiven(const ServerConfig& config,
 void AddMachineSettings(std::vector<Setting>* settings) {
   settings->insert(
       settings->end(),
-      {{"cluster.zone", "--zone", "NAME",
+      {{"cluster.join", "--join", "ADDR,...",
+        "Form or join a cluster: its first three or five nodes, the same on every node", SetJoin},
+       {"cluster.zone", "--zone", "NAME",
         "Availability zone: nodes of one zone may fail together, so a group's members avoid each "
         "other's",
         SetZone},
        {"cluster.group_count", "--data-group-count", "N",
-        "Data groups that the metadata group creates on storage nodes (default 12 with --roles "
+        "Data groups that the metadata group creates on storage nodes (default 12 with --join or "
+        "--roles "
         "metadata, else 0)",
         SetGroupCount},
        {"cluster.copies", "--copies", "1|2|3",
-        "Replicas in each data group; two replicas have a witness (default 2)", SetCopyCount},
+        "Replicas in each data group; two replicas have a witness (default 3 with --join, else 2)",
+        SetCopyCount},
        {"cluster.copy_rate", "--copy-rate", "SIZE",
         "Bandwidth of rebalancing for each node, in bytes per second (default 100MB)", SetCopyRate},
        {"cluster.repair_after", "--repair-after", "TIME",
@@ -93,14 +98,14 @@ void AddMachineSettings(std::vector<Setting>* settings) {
 }
 
 bool HasDataGroups(const ServerConfig& config) {
-  return config.only_metadata || !config.data_groups.empty() ||
+  return config.only_metadata || !config.machine.join.empty() || !config.data_groups.empty() ||
          config.given.contains("cluster.group_count");
 }
 
 Status CheckMachine(ServerConfig* config) {
   MachineConfig& machine = config->machine;
   machine.is_machine = config->only_stores && config->group == 0;
-  if (!machine.is_machine && !machine.zone.empty()) {
+  if (!machine.is_machine && machine.join.empty() && !machine.zone.empty()) {
     return Invalid().Message("--zone is for machines: --roles storage without --group");
   }
   const std::string_view of_first = FirstGiven(
@@ -111,7 +116,8 @@ Status CheckMachine(ServerConfig* config) {
         .Message("{} is for the servers of the metadata group", of_first)
         .Hint("Give it to those that --cluster names.");
   }
-  const bool has_usual_groups = config->only_metadata && config->data_groups.empty() &&
+  const bool has_usual_groups = (config->only_metadata || !machine.join.empty()) &&
+                                config->data_groups.empty() &&
                                 !config->given.contains("cluster.group_count");
   if (has_usual_groups) machine.placement.group_count = kUsualGroupCount;
   if (!of_first.empty() && !HasDataGroups(*config)) {

@@ -11,6 +11,8 @@ namespace helios::server {
 
 struct MachineConfig {
   bool is_machine = false;  // The role storage without --group.
+  // --join: the nodes of the metadata group. Empty: the roles say what this server does.
+  std::vector<std::string> join;
   std::string zone;
   placement::Settings placement;  // Of group 0.
 };

@@ -140,7 +140,7 @@ Status MachineCopy::Open(const placement::CopyOrder& order) {
 cluster::GroupOptions MachineCopy::OptionsFor(const placement::CopyOrder& order) {
   cluster::GroupOptions options = GroupOptionsOf(config_);
   options.self = placement::MemberAddress(shared_.address, group_);
-  options.routes = &shared_.routes;
+  options.routes = shared_.routes;
   options.route = fmt::format("g{}", group_);
   options.pace = [this](size_t byte_count) { return Pace(byte_count); };
   if (order.is_witness) options.storage_bytes = kWitnessMemoryBytes;

@@ -31,7 +31,7 @@ class MachineCopy final : private cluster::Host {
   struct Shared {
     ServerConfig config;
     std::string address;
-    rpc::Routes routes;
+    rpc::Routes* routes = nullptr;
     std::shared_ptr<cluster::RemoteGroups> remotes;  // With the link of each copy.
     placement::CopyPace pace;
     storage::SharedMemory memory;

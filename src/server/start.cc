@@ -21,6 +21,7 @@
 #include "server/alerts.h"
 #include "server/client_ports.h"
 #include "server/cluster_config.h"
+#include "server/cluster_node.h"
 #include "server/compute_role.h"
 #include "server/directory_checks.h"
 #include "server/embedded.h"
@@ -86,6 +87,15 @@ class RunningServer {
         *reactor_,
         protocol::ConnectionRunner::Options{.thread_count_max = config_.active_session_count_max});
     StartHttp(std::move(http_sockets));
+    return StartRoles();
+  }
+
+  Status StartRoles() {
+    if (!config_.machine.join.empty()) {
+      ListenToClients();
+      HELIOS_TRY(cluster_node_, ClusterNode::Open(config_, MakeMemberServer(clients_.pg_port())));
+      return Status::Ok();
+    }
     if (config_.machine.is_machine) {
       const MemberHost::Server server = MakeMemberServer(/*pg_port=*/0);
       HELIOS_TRY(machine_, Machine::Open(config_, {server.on_ready, server.fail}));
@@ -153,6 +163,8 @@ class RunningServer {
                config_.only_computes ? "Runs SQL, without data. Temporary files" : "Data",
                config_.data_dir);
     if (config_.only_metadata) fmt::print("Keeps the metadata of a cluster, without clients\n");
+    if (cluster_node_ != nullptr)
+      fmt::print("A node of a cluster: it serves once the nodes of --join have met\n");
     if (is_member_) fmt::print("A member of a group: the log says which part it plays\n");
     if (config_.machine.is_machine) fmt::print("A machine: holds the groups that it is given\n");
     if (config_.group != 0) fmt::print("Stores for data group g{}, without SQL\n", config_.group);
@@ -184,6 +196,7 @@ class RunningServer {
     phase_ = Phase::kStopping;
     is_stopping_.store(true);
     joining_.Join();
+    if (cluster_node_ != nullptr) cluster_node_->StopServing();
     (void)RemoveReadyFile().ok();
     clients_.StopListening();
     if (runner_ != nullptr) {
@@ -212,6 +225,7 @@ class RunningServer {
     group.reset();
     machine_.reset();
     if (runner_ != nullptr) runner_->Stop();
+    cluster_node_.reset();
     node_.reset();
     if (config_.only_computes && host_ != nullptr) host_->CloseEngine();
     if (http_ != nullptr) http_->StopListening();
@@ -272,6 +286,7 @@ class RunningServer {
     Status status;
     if (node_ != nullptr) status = node_->Configure(config_);
     if (host_ != nullptr) status = host_->Configure(config_);
+    if (cluster_node_ != nullptr) status = cluster_node_->Configure(config_);
     if (!status.ok()) {
       std::swap(config_.session_settings, next.session_settings);
       ReportKept("parameters", status);
@@ -407,7 +422,7 @@ class RunningServer {
             }
             readiness.facts += group_->HealthFields();
           }
-          if (group_ != nullptr || config_.only_computes) {
+          if (group_ != nullptr || config_.only_computes || !config_.machine.join.empty()) {
             // A witness never lets anybody in, and a copy whose part in the group changes not until
             // the change is over.
             const Status open = ServingStatus();
@@ -489,6 +504,7 @@ class RunningServer {
   std::mutex group_mutex_;
   std::unique_ptr<cluster::GroupNode> group_;  // Guarded by group_mutex_.
   std::unique_ptr<Machine> machine_;
+  std::unique_ptr<ClusterNode> cluster_node_;
   sys::Thread joining_;
 };
 

@@ -36,6 +36,8 @@ struct GroupOptions {
   size_t storage_bytes = 0;                    // Memory for caches and write buffers.
   std::shared_ptr<kv::Encryption> encryption;  // Of this server's files. Null: they are plain.
 
+  rpc::Routes* other_services = nullptr;  // They share its port, and outlive the member.
+
   // --- of a member on a machine, whose addresses end in the route
   rpc::Routes* routes = nullptr;  // Of the machine's port; they outlive the member.
   std::string route;              // The name of the group.

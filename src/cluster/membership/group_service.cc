@@ -6,6 +6,7 @@
 #include "cluster/membership/group_node.h"
 #include "cluster/membership/timing.h"
 #include "cluster/membership/wire.h"
+#include "common/rpc/routes.h"
 #include "common/sys/log.h"
 #include "storage/node/data_directory.h"
 
@@ -24,6 +25,8 @@ Error ConfigError() { return Error(ErrorCode::kConfigFileError); }
 void GroupNode::ServeChannel(rpc::Channel& channel) {
   const auto first = channel.Read(DeadlineAfter(kReadTimeoutUs));
   if (!first.ok()) return;
+  if (first->kind == rpc::kRouteFrameKind && options_.other_services != nullptr)
+    return options_.other_services->Serve(*first, channel);
   const auto kind = static_cast<FrameKind>(first->kind);
   if (kind == FrameKind::kMachineReport || kind == FrameKind::kClusterCommand) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);

@@ -31,9 +31,13 @@ void Routes::Remove(const std::string& name) {
 
 void Routes::Serve(Channel& channel) {
   const Result<Frame> name = channel.Read(sys::SystemClock().MonotonicMicros() + kNameTimeoutUs);
-  if (!name.ok() || name->kind != kRouteFrameKind) return;
+  if (name.ok()) Serve(*name, channel);
+}
+
+void Routes::Serve(const Frame& name, Channel& channel) {
+  if (name.kind != kRouteFrameKind) return;
   sys::MutexLock lock(mutex_);
-  const auto found = services_.find(name->body);
+  const auto found = services_.find(name.body);
   if (found == services_.end() || found->second.is_closed) return;
   Service& service = found->second;
   service.channels.insert(&channel);

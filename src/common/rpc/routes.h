@@ -25,6 +25,8 @@ class Routes {
   void Remove(const std::string& name);
   // For the acceptor of the port. A connection that names no known service just ends.
   void Serve(Channel& channel);
+  // The same where somebody has read the first frame.
+  void Serve(const Frame& name, Channel& channel);
 
  private:
   struct Service {
