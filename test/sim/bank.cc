@@ -11,6 +11,8 @@
 #include "common/types/codec/row_codec.h"
 #include "storage_api/inverted_index.h"
 #include "test/sim/network.h"
+#include "storage_api/prepared.h"
+#include "storage_api/read_set.h"
 
 namespace helios::sim {
 namespace {
@@ -24,6 +26,7 @@ constexpr uint64_t kEntries = 1'000;
 constexpr uint64_t kEntriesMax = 1'000'000;  // In a list.
 // Behind the lists: the tally, then a row for each transaction that has added to it.
 constexpr uint64_t kTally = kEntries + kLists * kEntriesMax;
+constexpr uint64_t kTicket = UINT64_MAX;
 constexpr int64_t kLockTimeoutUs = 2 * sys::kMicrosPerSecond;
 
 hidb::SpaceId SpaceOf(hidb::GroupId group) { return 20'000 + group; }
@@ -68,7 +71,7 @@ class Work {
     request.table = LayoutOf(group);
     request.row_keys = keys;
     request.columns = {0};
-    request.view.timestamp = kTimestampMax;
+    request.view.timestamp = snapshot_ == nullptr ? kTimestampMax : snapshot_->timestamp(); request.view.reads = reads();
     Chunk rows;
     std::vector<bool> found;
     HELIOS_TRY(storage_.Get(request, &rows, &found));
@@ -96,14 +99,24 @@ class Work {
   }
   Status Commit(bool is_durable = true) {
     hidb::CommitRequest request{.txn = txn_, .writes = &writes_};
-    request.durable = is_durable;
+    request.durable = is_durable; request.reads = reads(); if (snapshot_ != nullptr) request.snapshot = snapshot_->timestamp();
     HELIOS_TRY(storage_.Commit(request));
     is_over_ = true;
     return Status::Ok();
   }
 
- private:
-  hidb::StorageService& storage_;
+ Status CommitInTwoPhases() {
+HELIOS_TRY(storage_.prepared().Prepare({.txn = txn_, .gid = std::to_string(txn_.value()), .writes = &writes_, .reads = reads(), .snapshot = snapshot_ == nullptr ? 0 : snapshot_->timestamp(), .count_max = SIZE_MAX}));
+is_over_ = true;
+if (storage_.prepared().Commit(txn_).ok()) return Status::Ok();
+return Error(ErrorCode::kStatementCompletionUnknown).Message("somebody else commits it");
+}
+
+Status BeSerializable() { HELIOS_TRY(snapshot_, storage_.AcquireSnapshot()); return Status::Ok(); }
+
+private: hidb::ReadSet* reads() { return snapshot_ == nullptr ? nullptr : &reads_; }
+
+hidb::StorageService& storage_; std::unique_ptr<hidb::SnapshotLease> snapshot_; hidb::ReadSet reads_;
   MemoryTracker memory_{"simulation", 0};
   hidb::WriteSet writes_{&memory_};
   const TxnId txn_;
@@ -202,7 +215,8 @@ Status OpenBank(hidb::StorageService& storage) {
 Payment DrawPayment(Fibers& fibers, uint64_t number) {
   Payment payment{.number = number, .keeps_outcome = fibers.Chance(4)};
   payment.is_durable = payment.keeps_outcome || !fibers.Chance(3);
-  const size_t part_count = fibers.Chance(4) ? 3 : 2;
+  payment.is_prepared = fibers.Chance(6);
+const size_t part_count = fibers.Chance(4) ? 3 : 2;
   const bool is_local = part_count == 2 && fibers.Chance(5);
   const auto first = static_cast<hidb::GroupId>(fibers.Random() % kGroupCount);
   for (size_t part = 0; part < part_count; ++part) {
@@ -240,7 +254,24 @@ Status Pay(hidb::StorageService& storage, const Payment& payment, TxnId* kept) {
     HELIOS_TRY(work.Put(part.group, keys[1], values[1] + 1));
     HELIOS_TRY(work.Put(part.group, KeyOf(place), EntryOf(payment.number, group_count)));
   }
-  return work.Commit(payment.is_durable);
+  return payment.is_prepared ? work.CommitInTwoPhases() : work.Commit(payment.is_durable); }
+
+void CommitPrepared(hidb::StorageService& storage) { const auto listed = storage.prepared().List(); if (!listed.ok()) return;
+for (const hidb::PreparedTransaction& one : *listed) (void)storage.prepared().Commit(one.txn).ok(); }
+
+Result<int64_t> DrawTicket(hidb::StorageService& storage, Fibers& fibers) {
+Work work(storage);
+HELIOS_TRY(work.BeSerializable());
+const std::vector<std::string> keys = {KeyOf(kTicket)};
+int64_t ticket = 1;
+// Tickets lie in data groups. Who reads group 0 too has that one decide.
+for (hidb::GroupId group = fibers.Chance(3) ? 0 : 1; group < kGroupCount; ++group) { HELIOS_TRY(const std::vector<int64_t> last, work.Read(group, keys)); if (!last.empty()) ticket = std::max(ticket, last[0] + 1); }
+fibers.Sleep(static_cast<int64_t>(fibers.Random() % 10'000));
+const hidb::GroupId own = fibers.Chance(2) ? 1 : 2;
+HELIOS_TRY(work.Lock(own, keys));
+HELIOS_TRY(work.Put(own, keys[0], ticket));
+HELIOS_TRY(fibers.Chance(4) ? work.CommitInTwoPhases() : work.Commit());
+return ticket;
 }
 
 Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group) {
@@ -274,7 +305,8 @@ Result<BankState> ReadBank(hidb::StorageService& storage) {
   for (hidb::GroupId group = 0; group < kGroupCount; ++group) {
     std::map<uint64_t, int64_t> rows;
     HELIOS_TRY(AddRows(storage, group, AllRows(), snapshot->timestamp(), &rows));
-    if (const auto tally = rows.find(kTally); tally != rows.end()) {
+    rows.erase(kTicket);
+if (const auto tally = rows.find(kTally); tally != rows.end()) {
       const int64_t count = std::distance(tally, rows.end()) - 1;
       if (count != tally->second) {
         state.problem = fmt::format("group {} has counted {} of {}", group, tally->second, count);
@@ -314,7 +346,7 @@ Result<BankState> ReadBank(hidb::StorageService& storage) {
   return state;
 }
 
-Status LockBank(hidb::StorageService& storage) {
+Status LockBank(hidb::StorageService& storage) { CommitPrepared(storage);
   Work work(storage);
   std::vector<std::string> keys;
   for (uint64_t account = 0; account < kAccounts; ++account) keys.push_back(KeyOf(account));

@@ -31,7 +31,8 @@ struct Payment {
   };
   uint64_t number = 0;
   std::vector<Part> parts;  // One for each group, or two in a single one.
-  bool keeps_outcome = false;
+  bool keeps_outcome = false; bool is_prepared = false; // As by PREPARE TRANSACTION.
+
   bool is_durable = true;  // Else a loss of power may take it, but only as a whole.
 };
 // Some deadlock with others.
@@ -46,6 +47,13 @@ Status Count(hidb::StorageService& storage, Fibers& fibers, hidb::GroupId group)
 // Locks an account for a while, and writes nothing. True: that has committed, and the account had
 // changed.
 Result<bool> LosesLock(hidb::StorageService& storage, Fibers& fibers);
+
+// Commits what clients have prepared and left.
+void CommitPrepared(hidb::StorageService& storage);
+
+// Reads the last ticket of several groups, and writes the next one to one of them, at SERIALIZABLE.
+// So no ticket is given twice.
+Result<int64_t> DrawTicket(hidb::StorageService& storage, Fibers& fibers);
 
 // As one snapshot shows it.
 struct BankState {

@@ -21,14 +21,16 @@ enum class Mutant : uint8_t {
   kEarlyDraw,    // A commit draws its timestamp before the last group has prepared.
   kBlindReader,  // Readers ignore prepared writes.
   kLostBranch,   // The record of a decision leaves a participant out.
-  // --- between compute nodes
+  kSkippedReads, // A group that was only read does not validate a serializable transaction.
+kLeakySwitchover, // A leader serves transactions after it has logged them for its successor.
+// --- between compute nodes
   kNoFence,       // A data group commits without asking whether the transaction has its locks.
   kHastyRelease,  // Group 0 releases locks on tables while a data group commits their transaction.
 };
-inline constexpr std::array<std::string_view, 13> kMutantNames = {
+inline constexpr std::array<std::string_view, 15> kMutantNames = {
     "none",         "lying-disk", "eager-witness", "slow-clock", "lost-record",
     "hasty-answer", "missed-cut", "untold",        "early-draw", "blind-reader",
-    "lost-branch",  "no-fence",   "hasty-release"};
+    "lost-branch", "skipped-reads", "leaky-switchover",  "no-fence",   "hasty-release"};
 inline constexpr Mutant kFirstBetweenGroups = Mutant::kEarlyDraw;
 
 }  // namespace helios::sim

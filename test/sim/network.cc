@@ -144,8 +144,31 @@ void Network::Open(Server* server, hidb::StorageService* storage) {
   server->host = std::make_unique<hidb::StorageHost>(
       *storage,
       hidb::StorageHost::Options{
-          .name = NameOf(server->group), .term = server->number, .memory = &server->memory});
+          .name = NameOf(server->group), .term = server->number, .memory = &server->memory}); Inherit(server); }
+
+void Network::HandOver(Server* server) {
+server->is_paused = true;
+const auto pause = [server] { bool is_quiet = true; for (const auto& [number, peer] : std::map(server->peers)) is_quiet &= peer->Pause(); return is_quiet; };
+while (!pause()) fibers_.Sleep(kMs);
+hidb::OpenWork work{.note = "the network knows the peers"};
+handed_over_[server->group].clear();
+for (const auto& [number, peer] : std::map(server->peers)) handed_over_[server->group][number] = peer->HandOver(&work);
+(void)server->storage->across_groups().switchover()->Log(work).ok();
+if (mutant_ != Mutant::kLeakySwitchover) return;
+for (const auto& [number, peer] : std::map(server->peers)) peer->Resume();
+fibers_.Sleep(5 * kMs);
 }
+
+void Network::Inherit(Server* server) {
+const hidb::InheritedWork work = server->storage->across_groups().switchover()->TakeInherited();
+if (work.note.empty()) return;
+for (const auto& [number, holdings] : handed_over_[server->group]) {
+const std::shared_ptr<hidb::StoragePeer> peer = server->host->Inherit(holdings, work);
+const auto owner = std::ranges::find_if(servers_, [number = number](const Server* one) { return one != nullptr && one->number == number; });
+if (owner == servers_.end()) { fibers_.Start("release", [peer] { peer->Leave(); }); continue; }
+server->peers[number] = peer;
+if (UsesLease(**owner, server->group)) (*owner)->lessor = server;
+} }
 
 void Network::End(hidb::GroupId group) {
   Server* const gone = std::exchange(servers_[group], nullptr);
@@ -165,6 +188,8 @@ void Network::Release(Server& absent) {
 void Network::ReleaseAt(Server* server, Server* absent) {
   // Its machine may have crashed as well.
   if (servers_[server->group] != server) return;
+// Its successor does it.
+if (server->is_paused) return;
   absent->is_released |= server == absent->lessor;
   fibers_.StartOn(static_cast<int>(server->group), "release", [server, number = absent->number] {
     const auto peer = server->peers.extract(number);
@@ -214,10 +239,10 @@ void Network::Carry(Server* from, Server* to, std::string request,
                       return;
                     }
                     std::shared_ptr<hidb::StoragePeer>& known = to->peers[from->number];
-                    if (known == nullptr) known = to->host->Admit();
+                    if (known == nullptr) { known = to->host->Admit(); if (to->is_paused) known->Pause(); }
                     const std::shared_ptr<hidb::StoragePeer> peer = known;
                     Answers answers(*this, *from, *to, call);
-                    peer->Serve(request, answers);
+                    if (!peer->Serve(request, answers)) call->is_broken = true;
                     if (ends_lease_at_draw_ && NamesCommits(request)) {
                       ends_lease_at_draw_ = false;
                       EndLease();
@@ -252,7 +277,8 @@ bool Network::Mutate(const Server& from, const Server& to, std::string* request,
     *request = message.SerializeAsString();
     return false;
   }
-  const bool is_blind = mutant_ == Mutant::kBlindReader && message.ask_outcome().reader() != 0;
+  if (mutant_ == Mutant::kSkippedReads && message.has_prepare_branch() && !message.prepare_branch().has_writes()) { message.mutable_prepare_branch()->clear_reads(); *request = message.SerializeAsString(); return false; }
+const bool is_blind = mutant_ == Mutant::kBlindReader && message.ask_outcome().reader() != 0;
   const bool is_hasty =
       mutant_ == Mutant::kHastyRelease && from.group == 0 && message.has_ask_outcome();
   if (mutant_ == Mutant::kEarlyDraw && message.has_prepare_branch()) {

@@ -28,7 +28,9 @@ struct Server {
   std::unique_ptr<hidb::StorageHost> host;
   MemoryTracker memory{"requests of other groups", 0};
   std::map<uint64_t, std::shared_ptr<hidb::StoragePeer>> peers;  // By the numbers of their servers.
-  // Of a server on kSqlMachine, as in cluster/membership/first_group_lease.h.
+  bool is_leaving = false; // A switchover has begun.
+bool is_paused = false;
+// Of a server on kSqlMachine, as in cluster/membership/first_group_lease.h.
   const Server* lessor = nullptr;  // The leader of group 0 that it has reached first.
   bool is_released = false;        // That has given it up.
   bool has_lost_lease = false;     // It knows so, or has missed an answer.
@@ -43,7 +45,9 @@ class Network {
   // The server takes the place of an earlier one of its group, and outlives the network.
   void Start(Server* server) { servers_[server->group] = server; }
   void Open(Server* server, hidb::StorageService* storage);
-  // Its process is gone. Called outside of all fibers.
+  // Logs what others hold at the server. The next Open of its group inherits it.
+void HandOver(Server* server);
+// Its process is gone. Called outside of all fibers.
   void End(hidb::GroupId group);
   // How the server reaches all groups.
   std::unique_ptr<hidb::Groups> GroupsOf(Server* server);
@@ -73,7 +77,8 @@ class Network {
   Server* Reach(const Server& from, hidb::GroupId to) const;
   bool IsConnected(const Server& from, const Server& to) const;
   void Carry(Server* from, Server* to, std::string request, const std::shared_ptr<Call>& call);
-  void CutBranch(const std::string& request);
+  void Inherit(Server* server);
+void CutBranch(const std::string& request);
   void ReleaseAt(Server* server, Server* absent);
   // Changes what the mutant makes wrong. True: the answer is written already.
   bool Mutate(const Server& from, const Server& to, std::string* request, Call* call);
@@ -82,7 +87,8 @@ class Network {
   const Mutant mutant_;
   std::array<Server*, kMachineCount> servers_{};  // Null while the machine is down.
   std::array<bool, kMachineCount> is_away_{};
-  bool cuts_at_decision_ = false;
+  std::array<std::map<uint64_t, std::string>, kGroupCount> handed_over_; // By peer.
+bool cuts_at_decision_ = false;
   bool ends_lease_at_draw_ = false;
   uint64_t loss_ = 0;
 };

@@ -82,9 +82,9 @@ void SeveralGroups::Serve(Machine& machine, Process* process) {
       fibers_.Sleep(10 * kMs);
     }
   }
-  const TxnId first_txn = process->node->ListOpenTransactions().next;
+  
   network_.Open(&process->server, process->node.get());
-  if (process->server.group == 0) OpenRouter(machine, process, first_txn);
+  if (process->server.group == 0) OpenRouter(machine, process, process->node->across_groups().AskLeader()->first_txn);
   while (true) {
     fibers_.Sleep((is_night_ ? 5'000 : 100) * kMs);
     process->node->RunMaintenance();
@@ -139,7 +139,7 @@ void SeveralGroups::Disturb() {
   const auto group = static_cast<hidb::GroupId>(fibers_.Random() % kMachineCount);
   const int64_t now_us = fibers_.MonotonicMicros();
   const int64_t lasts_us = static_cast<int64_t>(fibers_.Random() % 150) * kMs;
-  switch (fibers_.Random() % 6) {
+  switch (fibers_.Random() % 8) {
     case 0:
     case 1:
       Crash(group);
@@ -155,11 +155,22 @@ void SeveralGroups::Disturb() {
     case 4:
       network_.EndLeaseAtDraw();
       break;
-    default:
+    case 5: case 6: SwitchOver(group % kGroupCount); break;
+default:
       network_.SetLoss(fibers_.Chance(3) ? 0 : 5 + fibers_.Random() % 50);
       break;
   }
   fibers_.At(now_us + static_cast<int64_t>(fibers_.Random() % 200) * kMs, [this] { Disturb(); });
+}
+
+// The next process on the same disk stands for the next leader.
+void SeveralGroups::SwitchOver(hidb::GroupId group) {
+Process* const process = machines_[group].process;
+if (process == nullptr || process->server.host == nullptr || process->server.is_leaving) return;
+process->server.is_leaving = true;
+fibers_.StartOn(static_cast<int>(group), "switchover", [this, group, process] {
+network_.HandOver(&process->server);
+fibers_.At(fibers_.MonotonicMicros(), [this, group, process] { if (machines_[group].process != process) return; Crash(group); Start(group); }); });
 }
 
 void SeveralGroups::LiveThroughNight() {
@@ -210,7 +221,10 @@ void SeveralGroups::RunClient() {
       (void)RunSession(
           [this, group](router::Router& router) { (void)Count(router, fibers_, group).ok(); },
           ChooseSqlServer());
-    } else if (fibers_.Chance(12)) {
+    } else if (fibers_.Chance(4)) {
+const auto draw = [this](router::Router& router) { CommitPrepared(router); const Result<int64_t> ticket = DrawTicket(router, fibers_); if (ticket.ok() && !tickets_.insert(*ticket).second) Fail("a ticket was given twice"); };
+(void)RunSession(draw, ChooseSqlServer());
+} else if (fibers_.Chance(12)) {
       (void)RunSession([this](router::Router& router) {
         const Result<bool> has_lost = LosesLock(router, fibers_);
         if (has_lost.ok() && *has_lost) Fail("a transaction has committed without its row lock");

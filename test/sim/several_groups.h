@@ -61,7 +61,7 @@ class SeveralGroups {
   void Serve(Machine& machine, Process* process);
   void ServeSql(Machine& machine, Process* process);
   void OpenRouter(Machine& machine, Process* process, TxnId first_txn);
-  void Disturb();
+  void Disturb(); void SwitchOver(hidb::GroupId group);
   // A group is away for longer than others remember what they do not have to.
   void LiveThroughNight();
   void Heal();
@@ -92,6 +92,7 @@ class SeveralGroups {
   bool is_over_ = false;   // Clients stop.
   int client_count_ = 0;   // That have not stopped.
   std::map<uint64_t, Attempt> attempts_;
+std::set<int64_t> tickets_;
   std::set<uint64_t> acknowledged_;
 };
 
