@@ -1,0 +1,110 @@
+"""A server grows into a cluster by --join, and its applications run as before."""
+
+import re
+import subprocess
+from collections.abc import Iterator
+
+import psycopg
+import pytest
+from harness.group import Member
+from harness.nodes import Nodes, connect, value
+from harness.paths import POSTGRES_BIN
+
+pytestmark = pytest.mark.timeout(400)
+
+# Nobody waits for these, or they do not come with each statement.
+BACKGROUND_CALLS = "release|ask_leader|oldest_branch|draw_timestamps|statistics|list_open_transactions"
+
+
+def metric(member: Member, pattern: str) -> float:
+    return sum(map(float, re.findall(rf"^{pattern}.* (\S+)$", member.fetch("/metrics"), re.MULTILINE)))
+
+
+def call_count(member: Member) -> float:
+    return metric(member, f'heliosdb_remote_call_seconds_count(?!.*"(?:{BACKGROUND_CALLS})")')
+
+
+@pytest.fixture(scope="module")
+def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Nodes]:
+    made = Nodes(tmp_path_factory.mktemp("nodes"))
+    try:
+        single = made.members[1]
+        single.start()
+        connect(single).execute("CREATE TABLE old AS SELECT generate_series(1, 1000) AS id")
+        single.stop()
+        made.start()
+        yield made
+    finally:
+        made.close()
+
+
+@pytest.fixture
+def session(nodes: Nodes) -> Iterator[psycopg.Connection]:
+    with connect(nodes.members[0]) as connection:
+        yield connection
+
+
+def test_old_and_new_tables_are_on_all_nodes(nodes: Nodes, session: psycopg.Connection) -> None:
+    session.execute("CREATE TABLE new AS TABLE old")
+    assert value(session, "SELECT array_agg(copies) FROM helios_machines") == [3, 3, 3]
+    nodes.members[1].stop()
+    assert value(session, "SELECT count(*) FROM old JOIN new USING (id)") == 1000
+    nodes.members[1].group_options = []
+    nodes.members[1].launch()
+    assert nodes.members[1].await_exit() == 1
+    assert "Start it with --join" in nodes.members[1].log_tail()
+    nodes.start()
+
+
+def test_an_owner_needs_no_right_to_a_group(nodes: Nodes, session: psycopg.Connection) -> None:
+    session.execute("CREATE ROLE app LOGIN")
+    session.execute("CREATE DATABASE shop OWNER app")
+    with connect(nodes.members[0], user="app", dbname="shop") as owner:
+        owner.execute("CREATE TABLE plain (id int UNIQUE); CREATE TABLE spread (id int) WITH (shards = 4)")
+        with pytest.raises(psycopg.errors.InsufficientPrivilege):
+            owner.execute("ALTER TABLE plain SET TABLESPACE g1")
+        assert "g1" not in subprocess.check_output([POSTGRES_BIN / "pg_dump", owner.info.dsn], text=True).split()
+        assert value(owner, "SELECT count(*) FROM pg_class WHERE reltablespace <> 0 AND relowner <> 10") == 0
+
+
+@pytest.mark.parametrize(
+    ("statement", "count_max"),
+    [
+        ("SELECT n FROM counted WHERE id = 1", 2),
+        ("UPDATE counted SET n = n + 1 WHERE id = 1", 3),
+        ("INSERT INTO counted (n) VALUES (1)", 4),
+        ("INSERT INTO counted (n) SELECT generate_series(1, 1000)", 12),
+    ],
+)
+def test_round_trips(nodes: Nodes, session: psycopg.Connection, statement: str, count_max: int) -> None:
+    session.execute("CREATE TABLE IF NOT EXISTS counted (id serial PRIMARY KEY, n int)")
+    session.execute("INSERT INTO counted (n) VALUES (0)")
+    counts = []
+    for _ in range(8):
+        before = call_count(nodes.members[0])
+        session.execute(statement.encode(), prepare=True)
+        counts.append(call_count(nodes.members[0]) - before)
+    assert 0 < min(counts) <= count_max
+    assert value(session, "SELECT count(*) = max(id) FROM counted")
+
+
+def test_sequences_in_ranges(nodes: Nodes, session: psycopg.Connection) -> None:
+    session.execute("CREATE SEQUENCE round MAXVALUE 3 CYCLE; CREATE SEQUENCE cached CACHE 10")
+    assert value(session, "SELECT array_agg(nextval('round')) FROM generate_series(1, 7)") == [1, 2, 3, 1, 2, 3, 1]
+    with connect(nodes.members[2]) as other:
+        assert [value(one, "SELECT nextval('cached')") for one in (session, other)] == [1, 11]
+    session.execute("SELECT setval('cached', 50)")
+    assert value(session, "SELECT nextval('cached')") == 51
+
+
+def test_index_scans_see_many_own_writes(session: psycopg.Connection) -> None:
+    session.execute("CREATE TABLE own (id int PRIMARY KEY, k int, note text); CREATE INDEX ON own (k)")
+    session.execute("INSERT INTO own SELECT i, i / 3, 'old' FROM generate_series(1, 900) i")
+    with session.transaction():
+        session.execute("UPDATE own SET note = repeat(id::text, 3000) WHERE id % 2 = 0")
+        session.execute("UPDATE own SET k = k + 1 WHERE id % 5 = 0; DELETE FROM own WHERE id % 7 = 0")
+        session.execute("INSERT INTO own SELECT -i, i, 'new' FROM generate_series(1, 100) i")
+        session.execute("SET LOCAL enable_seqscan = off")
+        query = "SELECT array_agg((id, md5(note))::text ORDER BY id) FROM own WHERE "
+        for condition in [*(f"= {k}" for k in range(40)), "BETWEEN 5 AND 9", "> 3"]:
+            assert value(session, f"{query} k {condition}") == value(session, f"{query} k + 0 {condition}")
