@@ -144,7 +144,9 @@ Result<uint64_t> MoveSomeRows(std::shared_ptr<const plan::Plan> owner,
     cursor->next_key = *stays;
     cursor->is_at_end = false;
   }
-  return WriteLocked(query, writer, std::move(locked));
+  HELIOS_TRY(const uint64_t written, WriteLocked(query, writer, std::move(locked)));
+  HELIOS_TRY(query.StageIfLarge());
+  return written;
 }
 
 }  // namespace helios::exec

@@ -24,7 +24,7 @@ struct MoveCursor {
 // row only while it has locked none. Returns how many rows it wrote. `target` belongs to `owner`.
 //
 // The cursor is right only if the transaction commits. Requires: the table's shards move, and the
-// transaction has locked the table as a writer and has written nothing.
+// transaction has locked the table as a writer .
 Result<uint64_t> MoveSomeRows(std::shared_ptr<const plan::Plan> owner,
                               const plan::WriteTarget& target, ExecutionContext context,
                               MoveCursor* cursor);

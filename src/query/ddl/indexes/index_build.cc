@@ -255,7 +255,7 @@ Status BuildIndexes(QueryRunner& runner, Oid table_oid, const std::vector<Oid>& 
     }
   }
   if (positions.empty()) return Status::Ok();
-  HELIOS_TRY(RequireNoMove(table));
+  HELIOS_TRY(MoveRemainingRows(runner, table, indexes));
   for (const size_t position : positions) {
     HELIOS_TRY(CheckVectorMemory(runner.catalog(), table, owned.second->indexes[position]));
   }
@@ -465,6 +465,16 @@ Status RewriteTable(QueryRunner& runner, const catalog::Table& before, const cat
     return Status::Ok();
   };
   return RewriteRows(runner, before, after, convert);
+}
+
+Status TableGuard::LockSettled(SessionParts& session, Oid table, const std::string& name) {
+  while (true) {
+    HELIOS_TRY(Lock(session.catalog(), table, name));
+    if (!session.catalog().Current()->FindTable(table)->shard_move.is_under_way())
+      return Status::Ok();
+    storage_.ReleaseLocks(txn_, 0);
+    HELIOS_TRY(FinishMove(session, table));
+  }
 }
 
 }  // namespace helios::compute

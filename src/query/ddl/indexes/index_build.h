@@ -59,6 +59,9 @@ class TableGuard {
         .Message("relation \"{}\" does not exist", name);
   }
 
+  // The same, after it has ended a move of shards. That ends transactions of the session.
+  Status LockSettled(SessionParts& session, Oid table, const std::string& name);
+
  private:
   hidb::StorageService& storage_;
   const TxnId txn_;

@@ -13,7 +13,6 @@
 #include "query/ddl/handlers.h"
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/objects/kind_actions.h"
-#include "query/ddl/sharding/shard_moves.h"
 #include "query/session/access/maintenance.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
@@ -128,9 +127,8 @@ Status RebuildOnline(SessionParts& session, Oid table_oid, Oid index_oid) {
   if (table->temporary) return RebuildIndexes(session.runner(), table_oid, {index_oid});
   const std::string name = table->name;
   TableGuard guard(session.state());
-  HELIOS_TRY(guard.Lock(session.catalog(), table_oid, name));
+  HELIOS_TRY(guard.LockSettled(session, table_oid, name));
   if (session.catalog().Current()->FindIndex(index_oid) == nullptr) return Status::Ok();
-  HELIOS_TRY(RequireNoMove(*session.catalog().Current()->FindTable(table_oid)));
   HELIOS_TRY(const Oid twin_oid, AddTwin(session.catalog(), table_oid, index_oid));
   HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> before,
              session.state().storage().AcquireSnapshot());
@@ -319,11 +317,10 @@ Result<bool> DropIndexOnline(SessionParts& session, const ast::DropStatement& st
       !RequireOwner(catalog, *found).ok())
     return false;
   TableGuard guard(session.state());
-  HELIOS_TRY(guard.Lock(catalog, table.oid, table.name));
+  HELIOS_TRY(guard.LockSettled(session, table.oid, table.name));
   DdlEditor editor(catalog);
   found = editor.current().FindIndex(oid);
   if (found == nullptr || !FindDependents(catalog, editor.current(), *found).empty()) return false;
-  HELIOS_TRY(RequireNoMove(*editor.current().FindTable(table.oid)));
   auto index = editor.Copy<catalog::Index>(oid);
   index->state = catalog::Index::State::kBuilding;
   editor.Put(std::move(index));

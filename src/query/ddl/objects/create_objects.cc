@@ -12,7 +12,6 @@
 #include "query/ddl/indexes/index_build.h"
 #include "query/ddl/objects/temporary_uses.h"
 #include "query/ddl/partitions/partition_parts.h"
-#include "query/ddl/sharding/shard_moves.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/ddl/tables/table_options.h"
 #include "query/ddl/types/stored_composites.h"
@@ -108,8 +107,7 @@ Status RunCreateIndex(SessionParts& session, const ast::CreateIndexStatement& st
   std::optional<TableGuard> guard;
   if (online) {
     guard.emplace(session.state());
-    HELIOS_TRY(guard->Lock(session.catalog(), table_oid, table->name));
-    HELIOS_TRY(RequireNoMove(*session.catalog().Current()->FindTable(table_oid)));
+    HELIOS_TRY(guard->LockSettled(session, table_oid, table->name));
   } else {
     // Writers wait until the index is there: it is built in this transaction.
     HELIOS_TRY(session.catalog().LockRelation(table_oid, hidb::TableLockMode::kShare, table->name));

@@ -75,6 +75,18 @@ bool StaysWhole(const catalog::Table& table, const std::vector<uint32_t>& places
   return std::ranges::all_of(places, [only](uint32_t group) { return group == only; });
 }
 
+Result<uint64_t> MoveRows(QueryRunner& runner, const catalog::Table& table,
+                          exec::MoveCursor* cursor) {
+  auto plan = std::make_shared<sql::plan::Plan>();
+  sql::PlannerContext planner = runner.catalog().MakePlannerContext();
+  HELIOS_TRY(const sql::plan::WriteTarget* target, sql::BuildWriteTarget(table, *plan, planner));
+  plan->calls_routines = planner.calls_routines;
+  // Indexes may call functions.
+  const ActingAs owner(runner.state(), table.owner, ActingAs::Kind::kRestricted);
+  HELIOS_TRY(exec::ExecutionContext context, runner.MakeExecutionContext({}));
+  return exec::MoveSomeRows(std::move(plan), *target, std::move(context), cursor);
+}
+
 // The move of one table. Thread safety: none.
 class Mover {
  public:
@@ -260,24 +272,13 @@ class Mover {
       if (table->storage_id != 0) pass->cursors = CursorsOf(*table);
     } else if (table->shard_move.is_under_way()) {
       txn.BeginLocking();
-      HELIOS_TRY(count, MoveRows(*table, &pass->cursors.back()));
+      HELIOS_TRY(count, MoveRows(session_.runner(), *table, &pass->cursors.back()));
       pass->has_found = pass->has_found || count > 0;
       if (pass->cursors.back().is_at_end) pass->cursors.pop_back();
     }
     HELIOS_TRY(End(/*commit=*/true));
     moved_count_ += count;
     return table;
-  }
-
-  Result<uint64_t> MoveRows(const catalog::Table& table, exec::MoveCursor* cursor) {
-    auto plan = std::make_shared<sql::plan::Plan>();
-    sql::PlannerContext planner = catalog_.MakePlannerContext();
-    HELIOS_TRY(const sql::plan::WriteTarget* target, sql::BuildWriteTarget(table, *plan, planner));
-    plan->calls_routines = planner.calls_routines;
-    // Indexes may call functions.
-    const ActingAs owner(session_.state(), table.owner, ActingAs::Kind::kRestricted);
-    HELIOS_TRY(exec::ExecutionContext context, session_.runner().MakeExecutionContext({}));
-    return exec::MoveSomeRows(std::move(plan), *target, std::move(context), cursor);
   }
 
   // Ends the move, unless it is another one than that of the pass.
@@ -328,11 +329,23 @@ Status MoveShards(SessionParts& session, Oid oid, const ChoosePlaces& choose) {
   return Status::Ok();
 }
 
-Status RequireNoMove(const catalog::Table& table) {
+Status FinishMove(SessionParts& session, Oid table) {
+  return MoveShards(session, table, [](const catalog::Table& now) { return now.shard_groups; });
+}
+
+Status MoveRemainingRows(QueryRunner& runner, const catalog::Table& table,
+                         const std::vector<Oid>& new_indexes) {
   if (!table.shard_move.is_under_way()) return Status::Ok();
-  return Error(ErrorCode::kObjectNotInPrerequisiteState)
-      .Message("cannot build an index while the shards of \"{}\" move", table.name)
-      .Hint("Wait for the end of the move. If it was interrupted, repeat its CALL.");
+  catalog::Table before = table;
+  std::erase_if(before.indexes,
+                [&](Oid index) { return std::ranges::count(new_indexes, index) > 0; });
+  Transaction& txn = runner.state().txn();
+  txn.BeginLocking();
+  const Transaction::NewestScope newest(txn);
+  for (exec::MoveCursor& cursor : CursorsOf(table)) {
+    while (!cursor.is_at_end) HELIOS_TRY(MoveRows(runner, before, &cursor));
+  }
+  return Status::Ok();
 }
 
 }  // namespace helios::compute

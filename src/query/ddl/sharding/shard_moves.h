@@ -11,6 +11,7 @@
 
 namespace helios::compute {
 
+class QueryRunner;
 class SessionCatalog;
 class SessionParts;
 
@@ -25,11 +26,17 @@ using ChoosePlaces = std::function<Result<std::vector<uint32_t>>(const catalog::
 
 // Ends a move of the table that is under way. Then it moves the shards to the places that `choose`
 // names. Ends and begins transactions of the session. After an error the table can be used, and a
-// move may be under way. 42501 for others than the owner, or without the right to a group. 0A000 if
+// move may be under way. 42501 for others than the owner. 0A000 if
 // the rows cannot move online.
 Status MoveShards(SessionParts& session, Oid table, const ChoosePlaces& choose);
 
-// For builds of indexes, whose entries must lie with their rows. 55000 while shards move.
-Status RequireNoMove(const catalog::Table& table);
+// --- for builds of indexes, whose entries must lie with their rows
+
+// Ends a move that is under way, as MoveShards does.
+Status FinishMove(SessionParts& session, Oid table);
+// Takes all rows that a move has left to their new groups, in this transaction, and leaves
+// `new_indexes` alone. The move stays under way. Requires: the table is locked against writers.
+Status MoveRemainingRows(QueryRunner& runner, const catalog::Table& table,
+                         const std::vector<Oid>& new_indexes);
 
 }  // namespace helios::compute

@@ -163,7 +163,7 @@ class DividedPostings {
     HELIOS_CHECK(rows.Open(entry.value));
     while (rows.Next()) {
       const hidb::Slot slot = shards_.SlotOfRow(rows.row_key());
-      List& list = lists_[shards_.GroupOfSlot(slot)];
+      List& list = lists_[shards_.NextGroupOfSlot(slot)];
       if (list.rows.is_full()) HELIOS_TRY(Write(&list));
       list.rows.Add(rows.row_key());
       list.slot = slot;
