@@ -9,6 +9,7 @@ import pytest
 from harness.group import Member
 from harness.nodes import Nodes, connect, value
 from harness.paths import POSTGRES_BIN
+from harness.target import wait_until
 
 pytestmark = pytest.mark.timeout(400)
 
@@ -18,6 +19,11 @@ BACKGROUND_CALLS = "release|ask_leader|oldest_branch|draw_timestamps|statistics|
 
 def metric(member: Member, pattern: str) -> float:
     return sum(map(float, re.findall(rf"^{pattern}.* (\S+)$", member.fetch("/metrics"), re.MULTILINE)))
+
+
+def dump(session: psycopg.Connection) -> str:
+    login = ["-h", session.info.host, "-p", str(session.info.port), "-U", session.info.user]
+    return subprocess.check_output([POSTGRES_BIN / "pg_dump", "-s", *login, session.info.dbname], text=True)
 
 
 def call_count(member: Member) -> float:
@@ -63,7 +69,7 @@ def test_an_owner_needs_no_right_to_a_group(nodes: Nodes, session: psycopg.Conne
         owner.execute("CREATE TABLE plain (id int UNIQUE); CREATE TABLE spread (id int) WITH (shards = 4)")
         with pytest.raises(psycopg.errors.InsufficientPrivilege):
             owner.execute("ALTER TABLE plain SET TABLESPACE g1")
-        assert "g1" not in subprocess.check_output([POSTGRES_BIN / "pg_dump", owner.info.dsn], text=True).split()
+        assert "default_tablespace = g" not in dump(owner)
         assert value(owner, "SELECT count(*) FROM pg_class WHERE reltablespace <> 0 AND relowner <> 10") == 0
 
 
@@ -108,3 +114,22 @@ def test_index_scans_see_many_own_writes(session: psycopg.Connection) -> None:
         query = "SELECT array_agg((id, md5(note))::text ORDER BY id) FROM own WHERE "
         for condition in [*(f"= {k}" for k in range(40)), "BETWEEN 5 AND 9", "> 3"]:
             assert value(session, f"{query} k {condition}") == value(session, f"{query} k + 0 {condition}")
+
+
+def test_large_tables_are_sharded_beside_their_writers(nodes: Nodes, session: psycopg.Connection) -> None:
+    session.execute("CREATE DATABASE growing")
+    session.execute("ALTER DATABASE growing SET auto_shard_rows = 5000")
+    with connect(nodes.members[0], dbname="growing") as client:
+        client.execute("CREATE TABLE small (n int); CREATE TABLE keyed (id serial PRIMARY KEY, n int UNIQUE)")
+        client.execute("INSERT INTO keyed (n) SELECT generate_series(1, 9000); CREATE TABLE heap AS TABLE keyed")
+        groups = "SELECT count(DISTINCT tablespace) FROM helios_shards WHERE NOT is_moving AND relname = "
+
+        def writes_until_sharded() -> bool:
+            client.execute("WITH new AS (INSERT INTO keyed DEFAULT VALUES RETURNING *) INSERT INTO heap TABLE new")
+            return [value(client, f"{groups} '{table}'") for table in ("small", "keyed", "heap")] == [1, 3, 3]
+
+        wait_until(writes_until_sharded, 120, "the tables to be sharded")
+        client.execute("ALTER TABLE heap ADD PRIMARY KEY (id)")
+        assert writes_until_sharded()
+        assert value(client, "SELECT count(*) = max(id) FROM keyed JOIN heap USING (id)")
+        assert "shard" not in dump(client)

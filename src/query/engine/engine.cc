@@ -4,6 +4,7 @@
 #include "common/types/datetime/epoch.h"
 #include "query/ddl/schema_services.h"
 #include "query/engine/analyze/statistics_refresher.h"
+#include "query/engine/auto_sharder.h"
 #include "query/engine/session_impl.h"
 #include "query/session/access/access_tokens.h"
 #include "query/session/access/oracle_verifiers.h"
@@ -31,6 +32,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
     HELIOS_TRY(core_.coordinator->Start());
     if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
+    if (core_.options.keeps_tables_in_data_groups) sharder_ = std::make_unique<AutoSharder>(core_);
     log_keeper_ = std::make_unique<ChangeLogKeeper>(core_);
     if (core_.options.data_groups != nullptr) eraser_ = std::make_unique<SpaceEraser>(core_);
     return Status::Ok();
@@ -139,6 +141,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
   std::unique_ptr<ChangeLogKeeper> log_keeper_;
   std::unique_ptr<StatisticsRefresher> refresher_;
   std::unique_ptr<SpaceEraser> eraser_;  // Also null if all tables lie in one group.
+  std::unique_ptr<AutoSharder> sharder_;
 };
 
 }  // namespace

@@ -90,8 +90,12 @@ Result<uint64_t> MoveRows(QueryRunner& runner, const catalog::Table& table,
 // The move of one table. Thread safety: none.
 class Mover {
  public:
-  Mover(SessionParts& session, Oid table, std::string name)
-      : session_(session), catalog_(session.catalog()), oid_(table), name_(std::move(name)) {}
+  Mover(SessionParts& session, Oid table, std::string name, bool is_asked)
+      : session_(session),
+        catalog_(session.catalog()),
+        oid_(table),
+        name_(std::move(name)),
+        is_asked_(is_asked) {}
 
   Status Run(const ChoosePlaces& choose) {
     while (true) {
@@ -200,7 +204,7 @@ class Mover {
     DdlEditor editor(catalog_);
     auto table = editor.Copy<catalog::Table>(oid_);
     table->group = 0;
-    table->options[std::string(sql::kShardsOption)] = std::to_string(places.size());
+    if (is_asked_) table->options[std::string(sql::kShardsOption)] = std::to_string(places.size());
     if (StaysWhole(before, places)) {
       table->shard_groups = std::move(places);
     } else {
@@ -303,6 +307,7 @@ class Mover {
   SessionCatalog& catalog_;
   const Oid oid_;
   const std::string name_;
+  const bool is_asked_;
   uint64_t moved_count_ = 0;
 };
 
@@ -312,7 +317,7 @@ std::vector<uint32_t> PlacesOf(const catalog::Table& table) {
   return table.shard_groups.empty() ? std::vector{table.group} : table.shard_groups;
 }
 
-Status MoveShards(SessionParts& session, Oid oid, const ChoosePlaces& choose) {
+Status MoveShards(SessionParts& session, Oid oid, const ChoosePlaces& choose, bool is_asked) {
   const std::shared_ptr<const catalog::Snapshot> snapshot = session.catalog().Current();
   const catalog::Table* const table = snapshot->FindTable(oid);
   if (table == nullptr) {
@@ -320,7 +325,7 @@ Status MoveShards(SessionParts& session, Oid oid, const ChoosePlaces& choose) {
   }
   // Before any lock: others must not make anybody wait.
   HELIOS_TRY(RequireOwner(session.catalog(), *table));
-  Mover mover(session, oid, table->name);
+  Mover mover(session, oid, table->name, is_asked);
   HELIOS_TRY(mover.Run(choose));
   if (mover.moved_count() == 0) return Status::Ok();
   session.state().SendNotice(Notice::Severity::kNotice, "00000",

@@ -28,7 +28,9 @@ using ChoosePlaces = std::function<Result<std::vector<uint32_t>>(const catalog::
 // names. Ends and begins transactions of the session. After an error the table can be used, and a
 // move may be under way. 42501 for others than the owner. 0A000 if
 // the rows cannot move online.
-Status MoveShards(SessionParts& session, Oid table, const ChoosePlaces& choose);
+// `is_asked`: the number of shards becomes an option of the table.
+Status MoveShards(SessionParts& session, Oid table, const ChoosePlaces& choose,
+                  bool is_asked = true);
 
 // --- for builds of indexes, whose entries must lie with their rows
 

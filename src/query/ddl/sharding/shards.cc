@@ -63,15 +63,16 @@ void SpreadShards(SessionCatalog& catalog, uint32_t count, catalog::Table* table
 }
 
 // For a table without shards that nobody has placed, where group 0 keeps no rows.
-Result<uint32_t> ChooseGroup(const EngineOptions& options, const catalog::Table& table) {
+Result<uint32_t> ChooseGroup(const EngineOptions& options, Oid database,
+                             const catalog::Table& table) {
   const std::vector<uint32_t> groups = options.data_groups->ForNewShards();
   if (groups.empty()) {
     return Error(ErrorCode::kObjectNotInPrerequisiteState)
         .Message("there is no data group for table \"{}\"", table.name)
         .Hint("Start a server with --roles storage.");
   }
-  // By a hash, so that compute nodes need not agree on whose turn it is.
-  return groups[HashBytes(table.name) % groups.size()];
+  // The tables of a database lie together, so that most commits and joins keep to one group.
+  return groups[HashCombine(0, database) % groups.size()];
 }
 
 }  // namespace
@@ -109,6 +110,29 @@ bool IsSharded(const catalog::Table& table) {
   return table.shard_groups.size() > 1 || !catalog::OnlyGroupOf(table).has_value() ||
          FindOption(table, sql::kShardsOption) != nullptr ||
          FindOption(table, sql::kShardKeyOption) != nullptr;
+}
+
+bool IsPlacedByCluster(const EngineOptions& options, const catalog::Table& table) {
+  return options.keeps_tables_in_data_groups && table.storage_id != 0 && !table.temporary &&
+         table.group == 0 && ShardCountOf(table, options) == 0;
+}
+
+bool KeepsShards(SessionCatalog& catalog, const catalog::Table& table) {
+  return !table.shard_groups.empty() && !IsPlacedByCluster(catalog.state().core().options, table);
+}
+
+bool HasOutgrownGroup(SessionCatalog& catalog, const catalog::Table& table) {
+  SessionState& state = catalog.state();
+  const auto rows_max = static_cast<uint64_t>(state.settings().Integer("auto_shard_rows"));
+  return rows_max > 0 && IsPlacedByCluster(state.core().options, table) &&
+         state.core().options.data_groups->ForNewShards().size() > 1 &&
+         state.storage().EstimateRows(table.storage_id) > rows_max;
+}
+
+std::vector<uint32_t> UsualPlaces(SessionCatalog& catalog, const catalog::Table& table) {
+  catalog::Table spread = table;
+  SpreadShards(catalog, kUsualShardCount, &spread);
+  return spread.shard_groups;
 }
 
 bool HasShardOptions(const std::vector<sql::ast::Option>& options) {
@@ -153,7 +177,7 @@ Status PlaceRows(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   const bool has_rows = !table->temporary && table->table_kind != catalog::TableKind::kPartitioned;
   if (options.keeps_tables_in_data_groups && options.data_groups != nullptr && has_rows &&
       !catalog::LiesElsewhere(*table)) {
-    HELIOS_TRY(const uint32_t group, ChooseGroup(options, *table));
+    HELIOS_TRY(const uint32_t group, ChooseGroup(options, snapshot.database(), *table));
     // As its only shard, which names no tablespace.
     table->shard_groups = {group};
   }
@@ -170,6 +194,13 @@ Status PlaceRowsAnew(SessionCatalog& catalog, const catalog::Snapshot& snapshot,
   };
   const bool has_same_key =
       key == sql::ShardKeyOf(before) && std::ranges::all_of(key, has_its_type);
+  // A new key has all rows written anew anyway. That is how a restore loads a large table.
+  if (!has_same_key && IsPlacedByCluster(catalog.state().core().options, *table) &&
+      HasOutgrownGroup(catalog, before)) {
+    table->shard_groups = UsualPlaces(catalog, *table);
+    table->shard_move = {};
+    return Status::Ok();
+  }
   if (asks || table->group != before.group || (is_spread && !has_same_key)) {
     // Where each table has a data group, that says nothing of its shards.
     const EngineOptions& options = catalog.state().core().options;

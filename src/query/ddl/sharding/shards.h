@@ -13,6 +13,7 @@
 
 namespace helios::compute {
 
+struct EngineOptions;
 class SessionCatalog;
 
 // The option as the catalog stores it. Nothing: it is none of these. 22023 for a bad number.
@@ -36,5 +37,14 @@ bool MovesRows(const catalog::Table& before, const catalog::Table& after);
 
 // False also for a table that lies whole in a group which the cluster has chosen.
 bool IsSharded(const catalog::Table& table);
+
+// Whether no statement has said where the table lies, in a cluster that then chooses.
+bool IsPlacedByCluster(const EngineOptions& options, const catalog::Table& table);
+// Whether the table has shards, and is to keep them whatever becomes of its key.
+bool KeepsShards(SessionCatalog& catalog, const catalog::Table& table);
+// Whether such a table has outgrown one group (docs/adr/0102-tables-spread-by-size.md).
+bool HasOutgrownGroup(SessionCatalog& catalog, const catalog::Table& table);
+// The group of each shard of a table that has.
+std::vector<uint32_t> UsualPlaces(SessionCatalog& catalog, const catalog::Table& table);
 
 }  // namespace helios::compute

@@ -162,7 +162,7 @@ Status TableAlteration::ChangeKeyTypes(const catalog::Column& column) {
     }
     if (copy->storage_id == 0 &&
         NondeterministicCollationOf(editor_.current(), *table_, *copy) != nullptr) {
-      if (IsSharded(*table_)) {
+      if (KeepsShards(runner_.catalog(), *table_)) {
         return Error(ErrorCode::kFeatureNotSupported)
             .Message("nondeterministic collations are not supported for shard keys");
       }

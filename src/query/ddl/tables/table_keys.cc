@@ -142,7 +142,7 @@ Status TableBuilder::AddKeyOf(catalog::Index& index, catalog::Constraint key) {
 // Shards are chosen by that key, so a table that has them cannot do without it.
 bool TableBuilder::CanOrderRows(const catalog::Index& key, bool is_deferrable) const {
   if (NondeterministicCollationOf(editor_.current(), *table_, key) != nullptr) return false;
-  return !is_deferrable || IsSharded(*table_) ||
+  return !is_deferrable || KeepsShards(catalog_, *table_) ||
          table_->options.contains(std::string(sql::kShardsOption)) ||
          table_->options.contains(std::string(sql::kShardKeyOption));
 }

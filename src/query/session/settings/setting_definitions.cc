@@ -21,6 +21,8 @@ constexpr SettingDefinition kSettings[] = {
     {"allow_system_table_mods", kBool, "off", kNone, kSuperuser},
     {"application_name", kString, "", kNone, kUser, true},
     {"array_nulls", kBool, "on"},
+    {"auto_shard_rows", kInteger, "2000000", kNone, kUser, false, 0, kInt32Max, "",
+     "A cluster shards a table with more rows, unless somebody has placed it. 0: never."},
     {"autovacuum", kBool, "on", kNone, kServer},
     {"backslash_quote", kEnum, "safe_encoding", kNone, kUser, false, 0, 0,
      "safe_encoding,on,off,true,false,yes,no,1,0"},
