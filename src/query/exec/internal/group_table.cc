@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "common/types/compare.h"
+#include "query/exec/worker_pool.h"
 
 namespace helios::exec {
 namespace {
@@ -171,7 +172,10 @@ bool GroupTable::ShouldFreeze(const QueryState& query, size_t count) const {
   const size_t entries = std::max(kFirstEntries, std::bit_ceil((entry_count() + count) * 2));
   // Room is left for the buffers of the rows that will be spilled, long strings included.
   const size_t row_bytes = std::max<size_t>(layout_->width, store_->bytes() / store_->row_count());
-  size_t growth = (count + kPartitionCount * kVectorRowsMax) * row_bytes + bytes() / 8;
+  size_t growth = (count + kPartitionCount * kVectorRowsMax) * row_bytes;
+  // The tables of several threads stay while those rows are grouped, which needs room too.
+  const WorkerPool* const workers = query.context.workers;
+  growth += workers == nullptr ? bytes() / 8 : bytes() * workers->worker_count() / 2;
   if (entries > entries_.size()) growth += entries * sizeof(uint64_t);
   return bytes() > query.context.operator_memory_bytes || query.memory()->WouldExceed(growth);
 }
