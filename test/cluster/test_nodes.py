@@ -51,6 +51,9 @@ def session(nodes: Nodes) -> Iterator[psycopg.Connection]:
 
 
 def test_old_and_new_tables_are_on_all_nodes(nodes: Nodes, session: psycopg.Connection) -> None:
+    for empty in (nodes.members[0], nodes.members[2]):
+        log = empty.log_path.read_text()
+        assert log.index("the data that the group was founded with") < log.index("term=")
     session.execute("CREATE TABLE new AS TABLE old")
     assert value(session, "SELECT array_agg(copies) FROM helios_machines") == [3, 3, 3]
     nodes.members[1].stop()

@@ -74,15 +74,15 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
     has_event_ = true;
   });
   HELIOS_TRY(Listen());
+  const JoinRequest request{.group_members = options_.join,
+                            .self = self_,
+                            .directory = options_.directory,
+                            .is_witness = !options_.witness.empty(),
+                            .tls = tls_.get(),
+                            .encryption = options_.encryption,
+                            .pace = options_.pace};
   if (is_joining) {
-    HELIOS_TRY(Membership joined, JoinGroup({.group_members = options_.join,
-                                             .self = self_,
-                                             .directory = options_.directory,
-                                             .is_witness = !options_.witness.empty(),
-                                             .tls = tls_.get(),
-                                             .encryption = options_.encryption,
-                                             .pace = options_.pace},
-                                            stop));
+    HELIOS_TRY(Membership joined, JoinGroup(request, stop));
     const sys::MutexLock lock(membership_mutex_);
     membership_ = std::move(joined);
   } else if (!is_member) {
@@ -94,6 +94,7 @@ Status GroupNode::Start(const std::atomic<bool>& stop) {
                      .Message("this member is a witness and holds no rows")
                      .Hint("Connect to another member of the group."));
   }
+  HELIOS_TRY(CopyFoundersData(membership(), request, stop));
   HELIOS_TRY(OpenReplication());
   {
     const sys::MutexLock lock(mutex_);

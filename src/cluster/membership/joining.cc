@@ -7,6 +7,7 @@
 #include "cluster/membership/data_copy.h"
 #include "cluster/membership/timing.h"
 #include "cluster/membership/wire.h"
+#include "cluster/raft/log_store.h"
 #include "common/rpc/channel.h"
 #include "common/sys/clock.h"
 #include "common/sys/log.h"
@@ -91,6 +92,42 @@ Status BecomeVoter(const Membership& membership, const std::string& replaced,
     if (answer.status().Is(ErrorCode::kConfigFileError)) return answer.status();
     leader = any;
     sys::Pause(kPauseUs);
+  }
+  return Stopped();
+}
+
+Status CopyFoundersData(const Membership& membership, const JoinRequest& request,
+                        const std::atomic<bool>& stop) {
+  const size_t empty_count =
+      membership.members.size() - membership.Ids(/*only_witnesses=*/true).size() - 1;
+  if (!membership.began_with_data || membership.own().is_witness ||
+      2 * empty_count <= membership.members.size())
+    return Status::Ok();
+  HELIOS_TRY(const bool is_copied, InstallCopy(request.directory));
+  raft::HardState own;
+  {
+    HELIOS_TRY(const auto data, storage::DataStore::Open({.directory = request.directory,
+                                                          .encryption = request.encryption}));
+    if (is_copied) return AdoptCopy(data->store(), request.directory);
+    raft::LogStore log(data->store());
+    HELIOS_TRY(log.Load());
+    if (log.last_index() > 0) return Status::Ok();
+    own = log.hard_state();
+  }
+  sys::Log(sys::LogLevel::kInfo, "copying the data that the group was founded with");
+  for (size_t turn = 0; !stop.load(); ++turn) {
+    const GroupMember& from = membership.members[turn % membership.members.size()];
+    if (from.id == membership.self) {
+      sys::Pause(kPauseUs);
+      continue;
+    }
+    const auto channel =
+        rpc::Channel::Connect(from.address, request.tls, DeadlineAfter(kAskTimeoutUs));
+    if (!channel.ok()) continue;
+    const Status fetched =
+        FetchCopy(**channel, request.directory, request.encryption.get(), request.pace);
+    if (fetched.ok()) return ScheduleCopy(request.directory, own);
+    if (fetched.Is(ErrorCode::kDiskFull)) return fetched;
   }
   return Stopped();
 }

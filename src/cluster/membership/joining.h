@@ -32,4 +32,10 @@ Result<Membership> JoinGroup(const JoinRequest& request, const std::atomic<bool>
 Status BecomeVoter(const Membership& membership, const std::string& replaced,
                    const sys::TlsContext* tls, const std::atomic<bool>& stop);
 
+// For a member that begins empty beside a founder with data: schedules a copy from any member that
+// has them. Two empty members would otherwise elect each other, and cut the founder's data off.
+// Nothing if the member's log has begun, or if empty members are no majority.
+Status CopyFoundersData(const Membership& membership, const JoinRequest& request,
+                        const std::atomic<bool>& stop);
+
 }  // namespace helios::cluster
