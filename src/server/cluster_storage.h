@@ -33,9 +33,12 @@ class ClusterStorage {
     return OpenRouter(first, std::move(options));
   }
   // The same where group 0 is on other servers.
-  Status Open(cluster::FirstGroupLease& lease) {
-    return OpenRouter(lease.storage(), {.first_txn = lease.leader().first_txn,
-                                        .check_lease = [&lease] { return lease.Check(); }});
+  Status Open(cluster::FirstGroupLease& lease, bool reads_followers) {
+    router::RouterOptions options{.first_txn = lease.leader().first_txn,
+                                  .check_lease = [&lease] { return lease.Check(); }};
+    if (reads_followers)
+      options.find_follower = [this](hidb::GroupId group) { return link_.FindFollower(group); };
+    return OpenRouter(lease.storage(), std::move(options));
   }
   // Requires: no engine uses it any more. Afterwards nobody uses `first`.
   void Close() {

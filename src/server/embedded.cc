@@ -127,7 +127,7 @@ class Embedded final : public EmbeddedNode {
     HELIOS_TRY(spill_, SpillDirectory::Open(config.data_dir + "/spill",
                                             /*encrypts=*/config.encryption != nullptr));
     cluster_storage_ = std::make_unique<ClusterStorage>(cluster, DataGroupsOf(config));
-    HELIOS_TRY(cluster_storage_->Open(*lease_));
+    HELIOS_TRY(cluster_storage_->Open(*lease_, config.machine.reads_followers));
     compute::EngineOptions options;
     options.storage = &cluster_storage_->storage();
     options.has_remote_catalog = true;

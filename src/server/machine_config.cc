@@ -37,6 +37,12 @@ Status SetZone(std::string_view text, ServerConfig* config) {
   return Invalid().Message("a zone has 1 to {} characters of ASCII, and no blanks", kZoneBytesMax);
 }
 
+Status SetReadFrom(std::string_view text, ServerConfig* config) {
+  config->machine.reads_followers = text == "follower";
+  if (text == "follower" || text == "leader") return Status::Ok();
+  return Invalid().Message("\"{}\" is neither leader nor follower", text);
+}
+
 Status SetGroupCount(std::string_view text, ServerConfig* config) {
   HELIOS_TRY(config->machine.placement.group_count, ParseCount(text, 0, kGroupCountMax));
   return Status::Ok();
@@ -78,6 +84,9 @@ void AddMachineSettings(std::vector<Setting>* settings) {
       settings->end(),
       {{"cluster.join", "--join", "ADDR,...",
         "Form or join a cluster: its first three or five nodes, the same on every node", SetJoin},
+       {"cluster.read_from", "--read-from", "leader|follower",
+        "Which replicas of data groups scan for this node's sessions (default leader)",
+        SetReadFrom},
        {"cluster.zone", "--zone", "NAME",
         "Availability zone: nodes of one zone may fail together, so a group's members avoid each "
         "other's",
@@ -108,6 +117,8 @@ Status CheckMachine(ServerConfig* config) {
   if (!machine.is_machine && machine.join.empty() && !machine.zone.empty()) {
     return Invalid().Message("--zone is for machines: --roles storage without --group");
   }
+  if (machine.reads_followers && !config->only_computes && machine.join.empty())
+    return Invalid().Message("--read-from needs --join, or --roles compute");
   const std::string_view of_first = FirstGiven(
       *config,
       {"cluster.group_count", "cluster.copies", "cluster.copy_rate", "cluster.repair_after"});

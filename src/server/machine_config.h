@@ -14,6 +14,8 @@ struct MachineConfig {
   // --join: the nodes of the metadata group. Empty: the roles say what this server does.
   std::vector<std::string> join;
   std::string zone;
+  bool reads_followers = false;  // Of a compute node.
+
   placement::Settings placement;  // Of group 0.
 };
 

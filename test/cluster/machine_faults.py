@@ -2,7 +2,8 @@
 
 Group 0 has three servers, two more run SQL, and four machines hold four groups. In each round one
 machine is drained, or the drained one is added again. Then a server is killed, paused or stopped while the
-copies are on their way: mostly a machine, and now and then with the loss of its disk.
+copies are on their way: mostly a machine, and now and then with the loss of its disk. One server for SQL reads
+at followers.
 
     machine_faults.py --rounds 100
 """
@@ -80,6 +81,7 @@ def run(rounds: int, seed: int) -> tuple[int, int]:
     """As faults.run."""
     print(f"seed {seed}", flush=True)
     cluster = Machines(SHAPE)
+    cluster.sql_servers[1].options += ["--read-from", "follower"]
     return faults.run_rounds(cluster, lambda: MachineTrial(cluster, random.Random(seed)), rounds)
 
 

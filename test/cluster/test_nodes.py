@@ -34,6 +34,7 @@ def call_count(member: Member) -> float:
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Nodes]:
     made = Nodes(tmp_path_factory.mktemp("nodes"))
     try:
+        made.members[2].options += ["--read-from", "follower"]
         single = made.members[1]
         single.start()
         connect(single).execute("CREATE TABLE old AS SELECT generate_series(1, 1000) AS id")
@@ -136,3 +137,24 @@ def test_large_tables_are_sharded_beside_their_writers(nodes: Nodes, session: ps
         assert writes_until_sharded()
         assert value(client, "SELECT count(*) = max(id) FROM keyed JOIN heap USING (id)")
         assert "shard" not in dump(client)
+
+
+def test_followers_show_each_snapshot(nodes: Nodes, session: psycopg.Connection) -> None:
+    session.execute("CREATE TABLE account (id int PRIMARY KEY, n int, note text) WITH (shards = 3)")
+    session.execute("INSERT INTO account SELECT generate_series(1, 60000), 0, repeat('x', 200)")
+    leader_of_g1 = "SELECT machine FROM helios_copies WHERE role = 'leader' AND tablespace = 'g1'"
+    followers = [member for member in nodes.members if member.address != value(session, leader_of_g1)]
+
+    def follower_scans() -> float:
+        return sum(metric(member, 'heliosdb_storage_scans_total{group="g1"}') for member in followers)
+
+    with connect(nodes.members[2]) as reader, connect(nodes.members[2]) as old, old.transaction():
+        old.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+        before = follower_scans()
+        total = 0
+        # The large updates are staged.
+        for row_count in [10] * 20 + [60000] + [10] * 20:
+            session.execute("UPDATE account SET n = n + 1 WHERE id <= %s", [row_count])
+            total += row_count
+            assert [value(one, "SELECT sum(n) FROM account") for one in (reader, old)] == [total, 0]
+        assert follower_scans() > before

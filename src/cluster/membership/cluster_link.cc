@@ -274,7 +274,7 @@ void ClusterLink::OpenStorage(hidb::StorageService& storage) {
     leads_ = !storage.is_follower();
     name.cluster = file_.cluster;
   }
-  if (storage.is_follower() || options_.group == kNoGroup) return;
+  if ((storage.is_follower() && options_.group == 0) || options_.group == kNoGroup) return;
   coordinator_.Expect(listener_.Open(
       storage, {.name = std::move(name), .term = storage.Replication().term, .memory = &memory_}));
 }
@@ -302,8 +302,9 @@ Status ClusterLink::status() const {
 Result<hidb::StorageService*> ClusterLink::Find(hidb::GroupId group) {
   if (group == (options_.group == kNoGroup ? 0 : options_.group)) {
     const sys::MutexLock lock(mutex_);
-    if (storage_ != nullptr) return storage_;
-    return Error(ErrorCode::kCannotConnectNow).Message("the storage is starting up");
+    if (storage_ == nullptr)
+      return Error(ErrorCode::kCannotConnectNow).Message("the storage is starting up");
+    if (leads_ || group == 0) return storage_;
   }
   // Group 0 may know of a group that is newer than this server.
   const bool may_be_new = options_.group != 0 && options_.remotes == nullptr;

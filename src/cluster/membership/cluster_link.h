@@ -70,6 +70,10 @@ class ClusterLink final : public hidb::Groups {
   // Of other groups, also when this server leads no more. 08006 with the group's name when nobody
   // answers there.
   Result<hidb::StorageService*> Find(hidb::GroupId group) override;
+  // Any follower of a data group, for scans.
+  Result<hidb::StorageService*> FindFollower(hidb::GroupId group) {
+    return remotes_->Find(group, /*wants_follower=*/true);
+  }
   // For connections of one's own. Requires: Identify was OK, and this server is not of group 0.
   StorageTransport::Options WayToFirstGroup() const;
 

@@ -4,6 +4,7 @@
 
 #include "cluster/membership/data_copy.h"
 #include "cluster/membership/group_node.h"
+#include "cluster/membership/storage_frames.h"
 #include "cluster/membership/timing.h"
 #include "cluster/membership/wire.h"
 #include "common/rpc/routes.h"
@@ -31,6 +32,10 @@ void GroupNode::ServeChannel(rpc::Channel& channel) {
   if (kind == FrameKind::kMachineReport || kind == FrameKind::kClusterCommand) {
     if (!RedirectToLeader(channel)) host_.ServeGroup(*first, channel);
     return;
+  }
+  if (kind == FrameKind::kStorageGreeting) {
+    const Result<StorageGreeting> greeting = DecodeStorageGreeting(first->body);
+    if (greeting.ok() && greeting->wants_follower) return host_.ServeGroup(*first, channel);
   }
   if (kind == FrameKind::kClusterQuestion || kind == FrameKind::kStorageGreeting ||
       kind == FrameKind::kCoordinatorGreeting) {

@@ -77,8 +77,10 @@ void RemoteGroups::Update(const std::string& cluster, const GroupAddresses& grou
   cluster_ = cluster;
   for (const auto& [group, addresses] : groups) {
     addresses_[group] = addresses;
-    const auto remote = remotes_.find(group);
-    if (remote != remotes_.end()) remote->second->transport().SetAddresses(addresses);
+    for (const bool is_follower : {false, true}) {
+      const auto remote = remotes_.find({group, is_follower});
+      if (remote != remotes_.end()) remote->second->transport().SetAddresses(addresses);
+    }
   }
 }
 
@@ -92,7 +94,7 @@ bool RemoteGroups::Knows(hidb::GroupId group) const {
   return addresses_.contains(group);
 }
 
-Result<hidb::StorageService*> RemoteGroups::Find(hidb::GroupId group) {
+Result<hidb::StorageService*> RemoteGroups::Find(hidb::GroupId group, bool wants_follower) {
   sys::MutexLock lock(mutex_);
   const auto listed = addresses_.find(group);
   if (listed == addresses_.end()) {
@@ -104,10 +106,13 @@ Result<hidb::StorageService*> RemoteGroups::Find(hidb::GroupId group) {
             "g{}=host:port.",
             group);
   }
-  std::unique_ptr<Remote>& entry = remotes_[group];
+  std::unique_ptr<Remote>& entry = remotes_[{group, wants_follower}];
   if (entry == nullptr) {
-    entry = std::make_unique<Remote>(StorageTransport::Options{
-        .name = {.cluster = cluster_, .group = group}, .addresses = listed->second, .tls = tls_});
+    entry = std::make_unique<Remote>(
+        StorageTransport::Options{.name = {.cluster = cluster_, .group = group},
+                                  .addresses = listed->second,
+                                  .tls = tls_,
+                                  .wants_follower = wants_follower});
   }
   Remote& remote = *entry;
   lock.Unlock();

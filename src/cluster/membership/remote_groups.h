@@ -27,7 +27,10 @@ class RemoteGroups final : public hidb::Groups {
   bool Knows(hidb::GroupId group) const;
 
   // 08006 with the group's name when it is unknown, or nobody answers there.
-  Result<hidb::StorageService*> Find(hidb::GroupId group) override;
+  Result<hidb::StorageService*> Find(hidb::GroupId group) override {
+    return Find(group, /*wants_follower=*/false);
+  }
+  Result<hidb::StorageService*> Find(hidb::GroupId group, bool wants_follower);
 
  private:
   class Remote;
@@ -37,7 +40,9 @@ class RemoteGroups final : public hidb::Groups {
   std::string cluster_ HELIOS_GUARDED_BY(mutex_);
   GroupAddresses addresses_ HELIOS_GUARDED_BY(mutex_);
   // Of the groups that somebody has asked for. None is ever taken out.
-  std::map<hidb::GroupId, std::unique_ptr<Remote>> remotes_ HELIOS_GUARDED_BY(mutex_);
+  // By group, and whether it leads to a follower.
+  std::map<std::pair<hidb::GroupId, bool>, std::unique_ptr<Remote>> remotes_
+      HELIOS_GUARDED_BY(mutex_);
 };
 
 }  // namespace helios::cluster

@@ -49,6 +49,7 @@ std::string Encode(const StorageGreeting& greeting) {
   AppendVarint(&bytes, greeting.group);
   AppendLengthPrefixed(&bytes, greeting.sender);
   AppendVarint(&bytes, static_cast<uint64_t>(greeting.lease));
+  if (greeting.wants_follower) AppendVarint(&bytes, 1);
   return bytes;
 }
 
@@ -65,6 +66,9 @@ Result<StorageGreeting> DecodeStorageGreeting(std::string_view bytes) {
     return Error(ErrorCode::kProtocolViolation).Message("a greeting has an unknown kind of lease");
   }
   greeting.lease = static_cast<Lease>(lease);
+  if (reader.empty()) return greeting;
+  HELIOS_TRY(const uint64_t wants_follower, reader.Varint());
+  greeting.wants_follower = wants_follower != 0;
   return greeting;
 }
 

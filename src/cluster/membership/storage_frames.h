@@ -35,6 +35,7 @@ struct StorageGreeting {
   uint32_t group = 0;
   std::string sender;  // Random. All connections of one sender share what it holds at storage.
   Lease lease = Lease::kNone;
+  bool wants_follower = false;  // For scans alone.
 };
 
 // A data group introduces itself to group 0.

@@ -147,6 +147,7 @@ std::string StorageListener::Open(hidb::StorageService& storage,
     is_stopping_ = false;
     admission_ = Admission::kAll;
     name_ = options.name;
+    is_follower_ = storage.is_follower();
     host_.emplace(storage, std::move(options));
     if (switchover_ != nullptr) note = InheritPeers();
   }
@@ -185,7 +186,7 @@ void StorageListener::Close() {
 bool StorageListener::Pause(int64_t deadline_us) {
   for (; MonotonicUs() < deadline_us; sys::Pause(kServingPauseUs)) {
     const sys::MutexLock lock(mutex_);
-    if (!host_.has_value()) return false;
+    if (!host_.has_value() || is_follower_) return false;
     admission_ = Admission::kPaused;
     bool is_quiet = true;
     for (const auto& [sender, peer] : peers_) is_quiet &= peer->served->Pause();
@@ -298,7 +299,7 @@ void StorageListener::Serve(const rpc::Frame& greeting, rpc::Channel& channel) {
 Status StorageListener::Admit(const rpc::Frame& greeting, Connection* connection) {
   HELIOS_TRY(const StorageGreeting from, DecodeStorageGreeting(greeting.body));
   const sys::MutexLock lock(mutex_);
-  if (!host_.has_value() || admission_ == Admission::kNone) {
+  if (!host_.has_value() || admission_ == Admission::kNone || from.wants_follower != is_follower_) {
     return Error(ErrorCode::kCannotConnectNow).Message("its storage is not open yet");
   }
   if (from.cluster != name_.cluster || from.group != name_.group) {

@@ -17,7 +17,7 @@
 
 namespace helios::cluster {
 
-// Lets other servers of the cluster in at the storage of this one, while it leads its group. What a
+// Lets other servers of the cluster in at the storage of this one. What a
 // server held there is released 3 s after its last connection has ended. A server with a lease
 // loses it 3 s after its last request, even if its connections stand.
 //
@@ -83,6 +83,7 @@ class StorageListener {
   // Shared with the connections, and with the task that releases what a peer held.
   std::map<std::string, std::shared_ptr<Peer>> peers_ HELIOS_GUARDED_BY(mutex_);
   std::set<Connection*> connections_ HELIOS_GUARDED_BY(mutex_);
+  bool is_follower_ HELIOS_GUARDED_BY(mutex_) = false;
   bool is_stopping_ HELIOS_GUARDED_BY(mutex_) = false;
   std::atomic<Admission> admission_{Admission::kAll};  // Changed under the mutex.
   std::atomic<size_t> serving_count_{0};               // Of requests.

@@ -196,7 +196,7 @@ Result<std::unique_ptr<rpc::Channel>> StorageTransport::Connect() {
     const sys::MutexLock lock(mutex_);
     if (!failure_.ok() && started_us < retry_us_) return failure_;
     // Nobody waits for a group that is known to be away.
-    waits = changes_leader_ && failure_.ok();
+    waits = changes_leader_ && !options_.wants_follower && failure_.ok();
   }
   int64_t tried_us = started_us;
   Result<std::unique_ptr<rpc::Channel>> channel = FindLeader();
@@ -274,8 +274,10 @@ Result<std::unique_ptr<rpc::Channel>> StorageTransport::Greet(const std::string&
   const int64_t deadline_us = DeadlineAfter(kConnectTimeoutUs);
   HELIOS_TRY(std::unique_ptr<rpc::Channel> channel,
              rpc::Channel::Connect(address, options_.tls, deadline_us));
-  StorageGreeting greeting{
-      .cluster = options_.name.cluster, .group = options_.name.group, .sender = sender_};
+  StorageGreeting greeting{.cluster = options_.name.cluster,
+                           .group = options_.name.group,
+                           .sender = sender_,
+                           .wants_follower = options_.wants_follower};
   if (options_.has_lease) greeting.lease = has_connected_ ? Lease::kGoesOn : Lease::kBegins;
   HELIOS_TRY(const rpc::Frame answer,
              Ask(*channel, FrameKind::kStorageGreeting, Encode(greeting), deadline_us));

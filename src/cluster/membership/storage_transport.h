@@ -32,6 +32,7 @@ class StorageTransport final : public hidb::Transport {
     hidb::GroupName name;
     std::vector<std::string> addresses;    // Of its servers.
     const sys::TlsContext* tls = nullptr;  // Outlives the transport; null: in clear.
+    bool wants_follower = false;           // In place of the leader. Nobody waits for one.
     bool has_lease = false;  // Requires then: the first request is answered before others are sent.
   };
   explicit StorageTransport(Options options);

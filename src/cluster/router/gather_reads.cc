@@ -57,13 +57,14 @@ std::vector<hidb::RowRun> RowsInOrder(std::map<hidb::GroupId, GroupKeys>& parts,
 }  // namespace
 
 Result<std::unique_ptr<hidb::ScanStream>> Router::ScanShards(hidb::ScanRequest request,
+                                                             const GatherEnvironment& groups,
                                                              const Shards& shards) {
   std::vector<GroupRanges> reach = ReachOf(request, *shards);
   if (reach.size() > 1) {
     HELIOS_TRY(std::unique_ptr<hidb::SnapshotLease> moment, FixSnapshot(first_, &request.view));
-    return GatherRows(gather_, std::move(request), shards, std::move(reach), std::move(moment));
+    return GatherRows(groups, std::move(request), shards, std::move(reach), std::move(moment));
   }
-  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(reach[0].group));
+  HELIOS_TRY(hidb::StorageService* const service, groups.find(reach[0].group));
   request.ranges = std::move(reach[0].ranges);
   request.view.part = {shards, reach[0].group};
   hidb::BindSteps(&request);

@@ -6,6 +6,7 @@
 
 #include "cluster/router/gather_run.h"
 #include "cluster/router/internal/divided_writes.h"
+#include "cluster/router/internal/follower_scan.h"
 #include "cluster/router/internal/group_gate.h"
 #include "cluster/router/internal/kept_answers.h"
 #include "cluster/router/internal/long_waits.h"
@@ -124,7 +125,11 @@ Router::Router(const RouterOptions& options, hidb::StorageService& first)
                .clock = &clock_}),
       pool_({.name = "groups"}),
       long_waits_(std::make_unique<LongWaits>(clock_, options.deadlock_patience_us,
-                                              [this] { static_cast<void>(EndDeadlock().ok()); })) {}
+                                              [this] { static_cast<void>(EndDeadlock().ok()); })) {
+  followers_.find = [this](hidb::GroupId group) {
+    return group == 0 ? ReachGroup(0) : options_.find_follower(group);
+  };
+}
 
 Router::~Router() {
   long_waits_.reset();
@@ -159,12 +164,19 @@ Status Router::CheckLease() const {
 }
 
 Result<std::unique_ptr<hidb::ScanStream>> Router::Scan(hidb::ScanRequest request) {
-  HELIOS_TRY(std::unique_ptr<hidb::ScanStream> rows, ScanGroups(std::move(request)));
+  const auto start = [this](hidb::ScanRequest scan, bool at_followers) {
+    return ScanGroups(std::move(scan), at_followers ? followers_ : gather_);
+  };
+  const bool at_followers = options_.find_follower != nullptr && MayReadFollowers(request);
+  HELIOS_TRY(std::unique_ptr<hidb::ScanStream> rows, at_followers
+                                                         ? ScanFollowers(std::move(request), start)
+                                                         : ScanGroups(std::move(request), gather_));
   if (rows == nullptr || options_.check_lease == nullptr) return rows;
   return std::make_unique<CheckedRows>(std::move(rows), options_.check_lease);
 }
 
-Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest request) {
+Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest request,
+                                                             const GatherEnvironment& groups) {
   HELIOS_CHECK(request.table != nullptr);
   if (request.steps != nullptr && !request.steps->groups.empty()) {
     return GatherRun(gather_, spaces_, first_, std::move(request));
@@ -173,8 +185,8 @@ Result<std::unique_ptr<hidb::ScanStream>> Router::ScanGroups(hidb::ScanRequest r
     return std::unique_ptr<hidb::ScanStream>();
   }
   const SpaceMap::Home home = spaces_.Locate(request.table->space);
-  if (home.shards != nullptr) return ScanShards(std::move(request), home.shards->shards);
-  HELIOS_TRY(hidb::StorageService* const service, ReachGroup(home.group));
+  if (home.shards != nullptr) return ScanShards(std::move(request), groups, home.shards->shards);
+  HELIOS_TRY(hidb::StorageService* const service, groups.find(home.group));
   return service->Scan(std::move(request));
 }
 

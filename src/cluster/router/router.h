@@ -40,6 +40,8 @@ struct RouterOptions {
   // Of a server whose group 0 is remote: OK if that still keeps this server's locks and snapshots.
   // It is asked after each read in a data group. Null: group 0 is here.
   std::function<Status()> check_lease = nullptr;
+  // Leads to a follower of a data group, which then gets the scans. Null: leaders get all.
+  std::function<Result<hidb::StorageService*>(hidb::GroupId)> find_follower = nullptr;
   // So long a request for a lock waits before somebody looks for deadlocks over several groups.
   int64_t deadlock_patience_us = sys::kMicrosPerSecond;
   // So long a commit looks for its outcome where a group does not answer.
@@ -140,7 +142,8 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // For calls without a transaction.
   Result<hidb::StorageService*> ReachGroup(hidb::GroupId group);
 
-  Result<std::unique_ptr<hidb::ScanStream>> ScanGroups(hidb::ScanRequest request);
+  Result<std::unique_ptr<hidb::ScanStream>> ScanGroups(hidb::ScanRequest request,
+                                                       const GatherEnvironment& groups);
   Status CheckLease() const;
 
   // --- router_locks.cc
@@ -159,6 +162,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   // --- gather_reads.cc: of sharded tables
   using Shards = std::shared_ptr<const hidb::ShardMap>;
   Result<std::unique_ptr<hidb::ScanStream>> ScanShards(hidb::ScanRequest request,
+                                                       const GatherEnvironment& groups,
                                                        const Shards& shards);
   Status GetFromShards(const hidb::GetRequest& request, const hidb::ShardMap& shards, Chunk* out,
                        std::vector<bool>* found);
@@ -201,6 +205,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   std::unique_ptr<Prepared> prepared_;
   std::unique_ptr<TwoPhaseCommit> two_phase_;
   const GatherEnvironment gather_;
+  GatherEnvironment followers_ = gather_;
   sys::ElasticPool pool_;  // Ends branches, and makes calls side by side.
   std::unique_ptr<LongWaits> long_waits_;
 };

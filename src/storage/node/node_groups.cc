@@ -4,6 +4,7 @@
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/internal/identifiers.h"
 #include "storage/node/internal/leader_switchover.h"
+#include "storage/node/internal/row_cache.h"
 #include "storage/node/node.h"
 
 namespace helios::storage {
@@ -49,7 +50,10 @@ void Node::MakeAcrossGroups() {
       .oldest_snapshot = [this] { return OldestSnapshot(); },
       .acquire = [this](hidb::SnapshotHorizon horizon) { return LeaseOf(horizon); },
       .commit = [this](const hidb::CommitRequest& request) { return CommitHere(request); },
-      .roll_back = [this](TxnId txn) { return FinishUnwritten(txn); }});
+      .roll_back = [this](TxnId txn) { return FinishUnwritten(txn); },
+      .follower = {options_.groups, options_.group, *log_,
+                   [this](Timestamp bound) { row_cache_->Clear(bound); },
+                   [this](Timestamp complete) { ShowUpTo(complete); }}});
   if (!is_data_group()) return;
   collector_->SetAwaitWrites([this](hidb::SpaceId space, Timestamp timestamp) {
     return across_groups_->AwaitWrites(space, timestamp);

@@ -15,6 +15,7 @@ namespace helios::storage {
 // No snapshot in use, now or later, is older. Those of a data group are taken in group 0.
 Timestamp Node::OldestSnapshot() const {
   const Timestamp oldest = snapshots_->Oldest();
+  if (options_.is_follower && is_data_group()) return std::min(oldest, followed_watermark_.load());
   return group_clock_ == nullptr ? oldest : std::min(oldest, group_clock_->watermark());
 }
 

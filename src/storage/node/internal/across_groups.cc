@@ -71,7 +71,7 @@ Result<hidb::TimestampBlock> AcrossGroups::DrawTimestamps(const hidb::TimestampR
 
 Status AcrossGroups::CheckSnapshot(Timestamp snapshot) {
   const GroupClock* const clock = environment_.group_clock;
-  if (clock == nullptr && is_data_group()) return Status::Ok();
+
   const Timestamp oldest = clock == nullptr ? environment_.oldest_snapshot() : clock->watermark();
   if (snapshot >= oldest) return Status::Ok();
   return Error(ErrorCode::kSerializationFailure)
@@ -206,6 +206,10 @@ Result<std::unique_ptr<hidb::SnapshotLease>> AcrossGroups::BeginRead(
     return lease;
   }
   HELIOS_TRY(CheckOwnWrites(*view));
+  if (environment_.is_follower) {
+    HELIOS_TRY(follower_reads_.CatchUp(areas, view->timestamp));
+    return lease;
+  }
   if (is_newest || (view->takes_newer && view->timestamp > oracle.visible())) {
     // What was acknowledged before has to be in the new snapshot.
     HELIOS_TRY(FinishBranches(areas, 0));

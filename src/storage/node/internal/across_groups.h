@@ -15,6 +15,7 @@
 #include "storage/node/internal/branch_keys.h"
 #include "storage/node/internal/catalog_log.h"
 #include "storage/node/internal/decisions.h"
+#include "storage/node/internal/follower_reads.h"
 #include "storage/node/internal/group_clock.h"
 #include "storage/node/internal/identifiers.h"
 #include "storage/node/internal/prepared_registry.h"
@@ -56,6 +57,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
     std::function<std::unique_ptr<hidb::SnapshotLease>(hidb::SnapshotHorizon)> acquire;
     std::function<Result<Timestamp>(const hidb::CommitRequest&)> commit;
     std::function<Status(TxnId)> roll_back;
+    FollowerReads::Environment follower;
   };
   explicit AcrossGroups(Environment environment) : environment_(std::move(environment)) {}
   Status Load();
@@ -133,6 +135,7 @@ class AcrossGroups final : public hidb::GroupTransactions {
   bool AwaitRemoteCommit(TxnId txn, hidb::GroupId group);
 
   const Environment environment_;
+  FollowerReads follower_reads_{environment_.follower};
   RemoteTxns remote_txns_;                            // Of a data group.
   RemoteCommits remote_commits_{environment_.locks};  // Of group 0, as is the next.
   CatalogLog catalog_log_;                            // Guarded by the mutex of the catalog.
