@@ -5,7 +5,7 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test test-full unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses bench-analysts bench-functions \
-        bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications clean
+        bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications bench-nodes clean
 
 # The module that `make unit` tests: src/query/exec/, query/exec or exec, or one of its other names.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(shell find src -name CMakeLists.txt)))
@@ -160,6 +160,11 @@ bench-group: ## Print what a mirror costs, beside PostgreSQL 15 with a synchrono
 	@scripts/bootstrap bench
 	@$(MAKE) --no-print-directory build
 	@$(PYTHON) bench/group/run.py $(ARGS)
+
+bench-nodes: ## Print the cost of TPC-C on a cluster beside one server, and the time of a failover
+	@scripts/bootstrap bench
+	@$(MAKE) --no-print-directory build
+	@$(PYTHON) bench/cluster/nodes.py $(ARGS)
 
 bench-cluster: ## Print the speed of tables in one, two and three data groups beside one server
 	@scripts/bootstrap bench-tpch

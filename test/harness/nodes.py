@@ -10,13 +10,12 @@ from harness.group import Host, Member
 from harness.paths import HELIOSDB
 
 FOUNDER_COUNT = 3
-GROUP_COUNT = 3
 
 
 class Nodes:
-    def __init__(self, home: Path, *options: str) -> None:
+    def __init__(self, home: Path, *options: str, group_count: int = 3) -> None:
         self._home = home
-        self._options = ["--data-group-count", str(GROUP_COUNT), *options]
+        self._options = ["--data-group-count", str(group_count), *options]
         self.members: list[Member] = []
         for _ in range(FOUNDER_COUNT):
             self.add()
