@@ -12,6 +12,7 @@
 #include <rocksdb/write_buffer_manager.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "storage/kv/internal/memtable_keys.h"
 #include "storage/kv/internal/newest_version.h"
@@ -130,6 +131,12 @@ rocksdb::ColumnFamilyOptions TuneFamily(Family family, const RocksDbOptions& opt
   tuned.level_compaction_dynamic_level_bytes = true;
   tuned.compression = rocksdb::kLZ4Compression;
   tuned.level0_file_num_compaction_trigger = 4;
+  // Small buffers fill many files during one compaction, and a member whose writes stall loses the
+  // lead.
+  const auto more_files =
+      static_cast<int>(std::min<size_t>((size_t{64} << 20) / tuned.write_buffer_size, 4));
+  tuned.level0_slowdown_writes_trigger *= more_files;
+  tuned.level0_stop_writes_trigger *= more_files;
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = cache;
   table.block_size = 16 << 10;
@@ -162,8 +169,14 @@ TunedOptions TuneRocksDb(const RocksDbOptions& options, std::shared_ptr<sys::Key
   TunedOptions tuned;
   std::shared_ptr<rocksdb::FileSystem> files = rocksdb::FileSystem::Default();
   if (keys != nullptr) files = tuned.cipher = std::make_shared<CipherFileSystem>(std::move(keys));
-  tuned.cache = rocksdb::NewLRUCache(options.memory_bytes, /*num_shard_bits=*/4,
-                                     /*strict_capacity_limit=*/false, /*high_pri_pool_ratio=*/0.2);
+  // The filter of a file has several megabytes. One that does not fit its shard of the cache is
+  // read
+  // anew for each key.
+  constexpr size_t kShardBytesMin = 32 << 20;
+  const size_t shard_count = std::clamp<size_t>(options.memory_bytes / kShardBytesMin, 1, 16);
+  tuned.cache =
+      rocksdb::NewLRUCache(options.memory_bytes, static_cast<int>(std::bit_width(shard_count)) - 1,
+                           /*strict_capacity_limit=*/false, /*high_pri_pool_ratio=*/0.2);
   tuned.memtables = std::make_shared<rocksdb::WriteBufferManager>(
       std::max<size_t>(options.memory_bytes / 4, size_t{8} << 20), tuned.cache);
   tuned.budget = std::make_shared<SpaceBudget>(options.directory, options.reserved_disk_bytes,
