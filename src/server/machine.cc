@@ -146,6 +146,9 @@ class RunningMachine final : public Machine {
       commits.count += own.count;
       commits.us += own.us;
     }
+    uint64_t disk_bytes = 0;
+    for (const placement::CopyReport& copy : report.copies) disk_bytes += copy.bytes;
+    shared_.memory.disk_bytes = disk_bytes;
     shared_.pace.Observe(commits.count, commits.us);
     return report;
   }

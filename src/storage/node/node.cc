@@ -50,15 +50,24 @@ constexpr size_t kUncountedDivisor = 3;
 size_t StoreBytes(size_t memory_bytes) { return memory_bytes - memory_bytes / kRowCacheDivisor; }
 
 // What the store may cache beside vector indexes of `vector_bytes`.
-size_t CacheBytes(const NodeOptions& options, size_t vector_bytes) {
-  const size_t memory_bytes = options.memory_bytes;
-  // The caches of all groups give way alike.
-  if (const SharedMemory* const shared = options.shared_memory)
-    vector_bytes =
-        shared->used_vector_bytes / std::max<size_t>(shared->storage_bytes / memory_bytes, 1);
-
+size_t CacheBytes(size_t memory_bytes, size_t vector_bytes) {
   return StoreBytes(memory_bytes) - std::min(kUncountedBytes, memory_bytes / kUncountedDivisor) -
          std::min(vector_bytes, memory_bytes / kVectorMemoryDivisor);
+}
+
+// On a storage node, half of the cache is divided equally, and half by the sizes of the groups.
+size_t CacheBytes(const NodeOptions& options, size_t vector_bytes, const kv::KvStore& store) {
+  const SharedMemory* const shared = options.shared_memory;
+  if (shared == nullptr) return CacheBytes(options.memory_bytes, vector_bytes);
+  const auto part = [](uint64_t own, uint64_t all) {
+    return all == 0 ? 0 : std::min(static_cast<double>(own) / static_cast<double>(all), 1.0);
+  };
+  const kv::Metrics stored = store.GetMetrics();
+  const double share = (part(options.memory_bytes, shared->storage_bytes) +
+                        part(stored.table_file_bytes + stored.memtable_bytes, shared->disk_bytes)) /
+                       2;
+  return static_cast<size_t>(
+      share * static_cast<double>(CacheBytes(shared->storage_bytes, shared->used_vector_bytes)));
 }
 
 // Rows name their writers (xmin), so that a start must not give the numbers of the last run again:
@@ -96,7 +105,7 @@ Status Node::Open() {
       [this] { return Watermark(); }, *staged_,
       [this](hidb::SpaceId space) { return row_counts_->Get(space); });
   HELIOS_TRY(OpenStore());
-  store_->SetMemory(CacheBytes(options_, 0));
+  store_->SetMemory(CacheBytes(options_, 0, *store_));
   collector_->SetStore(store_, log_);
   data_->SetCompactionFilter(collector_->FilterFactory());
   HELIOS_TRY(const uint64_t first_txn, FirstTransaction());
@@ -187,7 +196,9 @@ Status Node::OpenVectorIndexes() {
                           kVectorMemoryDivisor,
       .shared_bytes = shared == nullptr ? nullptr : &shared->used_vector_bytes,
       .note_memory =
-          [this](size_t used_bytes) { store_->SetMemory(CacheBytes(options_, used_bytes)); },
+          [this](size_t used_bytes) {
+            store_->SetMemory(CacheBytes(options_, used_bytes, *store_));
+          },
       .scan = [this](hidb::ScanRequest request) { return Scan(std::move(request)); },
       .fetch_rows = [this](const hidb::GetRequest& request, Chunk* out,
                            std::vector<bool>* found) { return Get(request, out, found); },
@@ -449,7 +460,7 @@ void Node::MaintenanceLoop() {
 
 void Node::RunMaintenance() {
   store_->CheckDisk();
-  if (options_.shared_memory != nullptr) store_->SetMemory(CacheBytes(options_, 0));
+  if (options_.shared_memory != nullptr) store_->SetMemory(CacheBytes(options_, 0, *store_));
   if (!options_.is_follower) across_groups_->RunMaintenance();
   const Erasure deferred = part_writer_->TakeDeferred();
   EraseDropped(deferred.spaces, deferred.columns);

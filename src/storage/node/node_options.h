@@ -18,12 +18,13 @@ class StepRunner;
 
 namespace helios::storage {
 
-// One budget for the locks and vector indexes of all groups on a storage node.
+// One budget for the caches, locks and vector indexes of all groups on a storage node.
 struct SharedMemory {
   size_t storage_bytes = 0;
   size_t lock_bytes = 0;
   std::atomic<size_t> used_lock_bytes{0};
   std::atomic<size_t> used_vector_bytes{0};
+  std::atomic<uint64_t> disk_bytes{0};  // Of all groups; 0: not known yet.
 };
 
 struct NodeOptions {
