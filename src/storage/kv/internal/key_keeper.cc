@@ -8,6 +8,7 @@
 #include "common/sys/log.h"
 #include "common/sys/priority.h"
 #include "common/sys/regular_file.h"
+#include "storage/kv/internal/log_end.h"
 #include "storage/kv/internal/rocksdb_status.h"
 #include "storage/kv/internal/watched_file_system.h"
 
@@ -75,6 +76,14 @@ Result<std::vector<DataFile>> ListDataFiles(const RocksDbOptions& options) {
     HELIOS_TRY(AddCompanions(options.companion_directory, &files));
   }
   return files;
+}
+
+// One flush does not always free a log: a family that another flush is writing at that moment, such
+// as a backup's, holds on to it until the next one.
+bool IsNeededForRecovery(rocksdb::DB& db, const DataFile& log) {
+  uint64_t oldest_needed = 0;
+  return !db.GetIntProperty(rocksdb::DB::Properties::kMinLogNumberToKeep, &oldest_needed) ||
+         LogNumber(log.path) >= oldest_needed;
 }
 
 // One compaction: the names of its files, and the level that it writes.
@@ -216,9 +225,8 @@ Result<KeyKeeper::Progress> KeyKeeper::Advance() {
       const Status copied = CopyFile(file);
       if (!copied.ok() && sys::PathExists(file.path)) problem = copied;
       has_advanced = true;
-    } else if (flushed_for_key_ != newest) {
+    } else if (IsNeededForRecovery(parts_.db, file)) {
       HELIOS_TRY(RetireLogs());
-      flushed_for_key_ = newest;
       has_advanced = true;
     }
   }

@@ -71,7 +71,6 @@ class KeyKeeper final : public Encryption::Store {
   std::atomic<uint64_t> plain_bytes_{0};
   std::atomic<uint64_t> old_key_bytes_{0};
   std::atomic<bool> is_stopping_{false};
-  uint32_t flushed_for_key_ = 0;  // Of the thread.
   sys::Mutex mutex_;
   sys::CondVar changed_;
   bool has_new_key_ HELIOS_GUARDED_BY(mutex_) = false;
