@@ -9,6 +9,8 @@
 #include "common/base/error_reasons.h"
 #include "common/sys/deadline.h"
 #include "storage/txn/internal/lock_types.h"
+#include "storage/txn/internal/locked_ranges.h"
+#include "storage_api/range_locks.h"
 
 namespace helios::txn {
 namespace {
@@ -37,6 +39,7 @@ LockTable::LockTable(const sys::Clock& clock, Options options)
       options_(options),
       shards_(std::make_unique<Shard[]>(kShardCount)),
       registries_(std::make_unique<Registry[]>(kRegistryCount)),
+      ranges_(std::make_unique<LockedRanges>()),
       next_txn_(options.first_txn) {}
 
 LockTable::~LockTable() { RemoveMemory(memory_bytes_.load()); }
@@ -125,6 +128,8 @@ size_t LockTable::active_count() const {
 
 Result<bool> LockTable::LockRow(TxnId txn, hidb::SpaceId space, std::string_view key,
                                 hidb::RowLockMode mode, const hidb::LockOptions& options) {
+  if (space == hidb::kRangeLockSpace)
+    return LockRange(txn, key, mode > hidb::RowLockMode::kShare, options);
   return Acquire(txn, {LockKind::kRow, space, key}, static_cast<uint8_t>(mode), options);
 }
 
@@ -497,6 +502,7 @@ void LockTable::ReleaseGrants(Transaction& txn, size_t first) {
 
 // Gives back one grant.
 void LockTable::Release(Transaction& txn, Lock* lock, uint8_t mode) {
+  FollowRangeLock(txn.id, *lock, /*is_held=*/false);
   Shard& shard = ShardOf(lock->hash);
   const sys::MutexLock guard(shard.mutex);
   Holder* const holder = lock->Find(&txn);

@@ -18,6 +18,8 @@
 
 namespace helios::txn {
 
+class LockedRanges;
+
 // Whether two modes, held by two transactions, exclude each other (PostgreSQL's tables 13.3
 // and 13.2).
 bool Conflict(hidb::RowLockMode a, hidb::RowLockMode b);
@@ -55,7 +57,8 @@ class LockTable {
   // Lists every transaction that had begun, and had not ended, before the call.
   hidb::OpenTransactions ListOpen() const;
   // True: granted. False: kSkipLocked and another holds it. Errors: 40P01, 55P03 (kNoWait or
-  // timeout), 57014, 53200; 25000 for a transaction that has ended.
+  // timeout), 57014, 53200; 25000 for a transaction that has ended. It takes those of
+  // storage_api/range_locks.h too.
   Result<bool> LockRow(TxnId txn, hidb::SpaceId space, std::string_view key, hidb::RowLockMode mode,
                        const hidb::LockOptions& options);
   Status LockObject(TxnId txn, hidb::SpaceId object, hidb::TableLockMode mode,
@@ -118,6 +121,10 @@ class LockTable {
   void RemoveMemory(size_t bytes);
   Result<bool> Acquire(TxnId txn, const Target& target, uint8_t mode,
                        const hidb::LockOptions& options);
+  Result<bool> LockRange(TxnId txn, std::string_view key, bool is_exclusive,
+                         const hidb::LockOptions& options);
+  // If it is the transaction's lock on a range, `ranges_` learns that it is restored or released.
+  void FollowRangeLock(TxnId txn, const Lock& lock, bool is_held);
   Result<bool> Wait(Waiter& waiter, const hidb::LockOptions& options);
   Status CheckDeadlock(Waiter& waiter) HELIOS_REQUIRES(graph_mutex_);
   bool Overtake(Waiter& waiter);
@@ -134,6 +141,7 @@ class LockTable {
   const Options options_;
   std::unique_ptr<Shard[]> shards_;
   std::unique_ptr<Registry[]> registries_;
+  std::unique_ptr<LockedRanges> ranges_;
   std::atomic<uint64_t> next_txn_;
   std::atomic<size_t> lock_count_{0};
   std::atomic<size_t> memory_bytes_{0};

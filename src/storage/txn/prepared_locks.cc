@@ -66,6 +66,7 @@ void LockTable::Restore(TxnId id, uint64_t owner, std::span<const HeldLock> lock
       lock->holders.push_back({txn, bit});
     }
     txn->Granted(lock, held.mode);
+    FollowRangeLock(id, *lock, /*is_held=*/true);
   }
 }
 
