@@ -13,6 +13,8 @@ namespace helios::catalog {
 using Options = std::map<std::string, std::string>;
 
 inline constexpr char kDefaultCollationOption[] = "default_collation";
+// Writers of all dialects wait for range locks on such a table. It stays an option.
+inline constexpr char kRangeLocksOption[] = "range_locks";
 inline constexpr char kDisabledConstraintsOption[] = "disabled_constraints";
 
 // With the fields that release 0.2.0 looks for among the options of a record.

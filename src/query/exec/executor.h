@@ -60,6 +60,14 @@ class SpillArea;
 class TriggerRunner;
 class WorkerPool;
 
+// How a statement takes part in range locks (docs/adr/0104-range-locks.md).
+enum class RangeLocking : uint8_t {
+  kByTable,  // As kWrites for tables with the option `range_locks`, else not at all.
+  kWrites,   // It locks the keys that it writes.
+  kWaits,    // It also waits for uncommitted rows where it searches rows to lock.
+  kReads,    // It also locks the ranges that it reads.
+};
+
 // What a statement runs in. Everything pointed to outlives the execution; the plan and the values
 // are its own.
 struct ExecutionContext {
@@ -76,7 +84,8 @@ struct ExecutionContext {
     return newest_command == nullptr ? command : *newest_command;
   }
   bool repeatable_read = false;  // A changed row is 40001; else kWriteConflict: run again.
-  bool may_read_newer = false;   // The snapshot is this statement's alone: a newer one would do.
+  RangeLocking range_locking = RangeLocking::kByTable;
+  bool may_read_newer = false;  // The snapshot is this statement's alone: a newer one would do.
   // The transaction has locked rows, so that it may have seen what is not durable yet.
   bool has_locked_rows = false;
   std::vector<Value> parameters;  // $1..$n, of the plan's types.

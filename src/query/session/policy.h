@@ -24,7 +24,8 @@ struct SessionPolicy {
   // Whether ExecuteSimple takes a text of several statements. Otherwise nothing of it runs (42601).
   bool takes_several_statements = true;
   // REPEATABLE READ as InnoDB has it: queries keep their snapshot, and statements that write or
-  // lock work on the newest rows. Otherwise these fail where a row has changed (40001).
+  // lock work on the newest rows, under range locks. Otherwise these fail where a row has changed
+  // (40001).
   bool writes_see_newest = false;
   // New tables and types belong to the owner of their schema, if whoever makes them has its rights.
   // A role `shop.*` owns a new schema `shop`, and its members may make that.

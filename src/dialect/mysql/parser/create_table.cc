@@ -15,6 +15,7 @@ ast::StatementPtr ReadModel(Parser& parser, Definition* definition, bool if_not_
   auto create = Make<ast::CreateTableStatement>(definition->table().location);
   create->relation = definition->table();
   create->if_not_exists = if_not_exists;
+  create->options = MakeTableOptions(*definition);
   ast::LikeClause& like = create->likes.emplace_back();
   like.relation = parser.ReadRelation();
   like.including = ast::LikeClause::kComments | ast::LikeClause::kConstraints |
@@ -38,8 +39,7 @@ ast::StatementPtr ReadSource(Parser& parser, Definition* definition, bool if_not
   auto create = Make<ast::CreateTableAsStatement>(definition->table().location);
   create->relation = definition->table();
   create->if_not_exists = if_not_exists;
-  if (!definition->collation.empty())
-    create->options = {MakeCollationOption(definition->collation)};
+  create->options = MakeTableOptions(*definition);
   create->query = dialect::ReadQuery(parser);
   return definition->Take(std::move(create), if_not_exists);
 }
@@ -119,7 +119,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
   }
   SpellKeys(create.get());
   create->takes_schema_collation = true;
-  if (!definition.collation.empty()) create->options = {MakeCollationOption(definition.collation)};
+  create->options = MakeTableOptions(definition);
   if (!is_temporary) definition.AddAfter(MakeKeysWaitingFor(definition.table().name));
   AddForeignKeys(&create->constraints, &definition);
   return definition.Take(std::move(create), if_not_exists);

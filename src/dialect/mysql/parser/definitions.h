@@ -104,6 +104,8 @@ void ReadTableOptions(Parser& parser, Definition* definition);
 bool ReadDefaultCollation(Parser& parser, std::string* collation);
 // The option that gives a table this default.
 ast::Option MakeCollationOption(const std::string& collation);
+// Those of a new table.
+std::vector<ast::Option> MakeTableOptions(const Definition& definition);
 // ALGORITHM = INPLACE and LOCK = NONE: how a change is made, which the server decides here.
 void SkipAlgorithm(Parser& parser);
 

@@ -66,8 +66,11 @@ void Simplify(ast::Statement& statement) {
   };
   if (auto* const table = ast::TryAs<ast::CreateTableStatement>(&statement)) {
     table->takes_schema_collation = false;
+    table->options.erase(table->options.begin());  // range_locks
     for (ast::ColumnDefinition& column : table->columns) column.takes_table_collation = false;
     std::ranges::for_each(table->constraints, rename);
+  } else if (auto* const filled = ast::TryAs<ast::CreateTableAsStatement>(&statement)) {
+    filled->options.erase(filled->options.begin());
   } else if (auto* const index = ast::TryAs<ast::CreateIndexStatement>(&statement)) {
     rename(*index);
     index->prefix_lengths.clear();

@@ -94,4 +94,10 @@ ast::Option MakeCollationOption(const std::string& collation) {
                              collation == kDefaultCollation ? "" : collation);
 }
 
+std::vector<ast::Option> MakeTableOptions(const Definition& definition) {
+  std::vector<ast::Option> options = {dialect::MakeOption(catalog::kRangeLocksOption, "on")};
+  if (!definition.collation.empty()) options.push_back(MakeCollationOption(definition.collation));
+  return options;
+}
+
 }  // namespace helios::sql::mysql

@@ -125,6 +125,8 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
       continue;
     } else if (name == catalog::kDisabledConstraintsOption) {
       HELIOS_TRY(catalog::ParseNameList(value));
+    } else if (name == catalog::kRangeLocksOption) {
+      HELIOS_TRY(ParseBool(value));
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.
     } else {

@@ -17,6 +17,7 @@
 #include "query/exec/internal/write/counted_keys.h"
 #include "query/exec/progress.h"
 #include "query/sql/plan/write_nodes.h"
+#include "storage_api/storage_service.h"
 
 namespace helios::exec {
 
@@ -131,6 +132,8 @@ struct QueryState {
     QueryState& query_;
   };
   int newest_depth = 0;
+  // Of locking scans that storage runs within a join.
+  std::vector<std::shared_ptr<hidb::SnapshotLease>> later_snapshots;
   // A join that should keep the order of its rows had to write them to disk.
   std::atomic<bool> has_lost_order{false};
   // What the first child of a plan::FallbackNode may still do. Below 0, scans end in an error that

@@ -118,8 +118,12 @@ class QueryRun : public PointRun {
                             const std::string& key, Chunk* row) {
     hidb::StorageService& storage = *query().context.storage;
     const TxnId txn = query().context.txn;
-    // Storage itself gives back the lock of a row that is not there.
-    const uint64_t mark = reader.has_filter() ? storage.LockMark(txn) : 0;
+    // Storage itself gives back the lock of a row that is not there. The range of its key may have
+    // to stay.
+    const bool gives_back = query().context.range_locking != RangeLocking::kReads &&
+                            (reader.has_filter() || locker.locks_ranges());
+    const uint64_t mark = gives_back ? storage.LockMark(txn) : 0;
+    HELIOS_TRY(locker.LockRanges(point().scan->layout->space, {&key, 1}, mode));
     RowLocker::Options options{.mode = mode, .wait = hidb::LockWait::kSkipLocked};
     hidb::RowLockOutcome outcome;
     HELIOS_TRY(reader.LockAndFetch(locker, options, key, query().NewestView(), row, &outcome));
@@ -127,7 +131,7 @@ class QueryRun : public PointRun {
       options.wait = hidb::LockWait::kWait;
       HELIOS_TRY(reader.LockAndFetch(locker, options, key, query().NewestView(), row, &outcome));
     }
-    if (reader.has_filter() && row->row_count() == 0) storage.ReleaseLocks(txn, mark);
+    if (gives_back && row->row_count() == 0) storage.ReleaseLocks(txn, mark);
     return Status::Ok();
   }
 
@@ -143,7 +147,7 @@ class LockRun final : public QueryRun {
         target_(point().lock->targets[0]),
         row_(*point().scan, query().eval),
         select_list_(this->plan(), query().eval),
-        locker_(query(), target_.table, target_.relation) {}
+        locker_(query(), target_.table, target_.relation, target_.has_range_locks) {}
 
   void Begin(ExecutionContext&& context) override {
     QueryRun::Begin(std::move(context));
@@ -175,6 +179,10 @@ class LockRun final : public QueryRun {
   // Locks a row that the statement's snapshot shows. No rows: it does not, or others hold the row.
   Status LockSeen(Chunk* row) {
     hidb::StorageService& storage = *query().context.storage;
+    if (target_.wait == hidb::LockWait::kNoWait &&
+        query().context.range_locking == RangeLocking::kReads) {
+      HELIOS_TRY(locker_.LockRanges(target_.space, {&key_, 1}, target_.mode, target_.wait));
+    }
     // Nobody waits for a row that the statement does not see.
     HELIOS_TRY(row_.Fetch(storage, key_, query().StatementView(), row));
     if (row->row_count() == 0) return Status::Ok();
@@ -257,6 +265,7 @@ class WriteRun : public QueryRun {
     // Rows that the snapshot does not show are none of our business, and need no lock.
     HELIOS_TRY(reader.Fetch(storage, keys_[0], query().StatementView(), row));
     if (row->row_count() == 0) return Status::Ok();
+    HELIOS_TRY(writer_->locker().LockRanges(target_.layout->space, keys_, mode));
     hidb::RowLockOutcome outcome;
     HELIOS_TRY(reader.LockAndFetch(writer_->locker(),
                                    {.mode = mode, .snapshot = query().context.snapshot}, keys_[0],

@@ -12,6 +12,7 @@
 #include "query/exec/internal/nearest_search.h"
 #include "query/exec/internal/newer_state.h"
 #include "query/exec/internal/parallel.h"
+#include "query/exec/internal/scan_locks.h"
 #include "query/exec/internal/top_rows.h"
 #include "query/exec/step_executor.h"
 #include "query/sql/plan/key_ranges.h"
@@ -113,6 +114,10 @@ class ScanOperator : public Operator {
     request.index = std::move(reach.index);
     request.ranges = std::move(reach.ranges);
     request.work = work->owned.empty() ? nullptr : std::move(work);
+    if (TakesLocks()) {
+      HELIOS_TRY(locks_->Take(&request));
+      query_.later_snapshots.push_back(locks_->lease());
+    }
     return request;
   }
 
@@ -129,6 +134,8 @@ class ScanOperator : public Operator {
     segments_ = {};
     reported_.clear();
     pending_ = Chunk();
+    unlocked_ = {};
+    locked_count_ = expected_count_;
     done_ = false;
     piece_rows_ = expected_count_ != 0 ? expected_count_ : kVectorRowsMax;
     HELIOS_TRY(query_.CountWork(plan::FallbackNode::kScanWork));
@@ -187,11 +194,19 @@ class ScanOperator : public Operator {
       stream_.reset();
       segments_ = {};
       reported_.clear();
-      if (morsels_ == nullptr) done_ = true;
+      if (!unlocked_.ranges.empty()) {
+        locked_count_ *= 2;
+        HELIOS_TRY(OpenStream(unlocked_.index, nullptr, std::exchange(unlocked_.ranges, {})));
+      } else if (morsels_ == nullptr) {
+        done_ = true;
+      }
     }
   }
 
  private:
+  // Foreign keys look for children under the lock of their parent.
+  bool TakesLocks() const { return locks_ != nullptr && query_.newest_depth == 0; }
+
   // What has come from each data group since the last call.
   void NoteGroups() {
     std::vector<hidb::GroupReport> reports = stream_->group_reports();
@@ -297,6 +312,13 @@ class ScanOperator : public Operator {
       if (!are_few) reach = {.index = scan_.index};
     }
     if (reach.looked_up == nullptr && !scan_.skip_bounds.empty()) {
+      std::optional<QueryState::NewestScope> newest;
+      if (TakesLocks()) {  // No other value of the first part may come.
+        hidb::ScanRequest whole = MakeRequest();
+        whole.ranges.emplace_back();
+        HELIOS_TRY(locks_->Take(&whole));
+        newest.emplace(query_);
+      }
       HELIOS_TRY(reach.ranges, FindSkipRanges(query_, scan_));
     } else if (reach.looked_up == nullptr) {
       HELIOS_TRY(reach.ranges, EvaluateBounds(scan_, query_.eval));
@@ -344,6 +366,11 @@ class ScanOperator : public Operator {
     request.index = std::move(index);
     if (entries == nullptr) request.ranges = std::move(ranges);
     request.entries = std::move(entries);
+    if (TakesLocks()) {
+      unlocked_.index = request.index;
+      HELIOS_TRY(unlocked_.ranges, locks_->Cut(steps_ == nullptr ? locked_count_ : 0, &request));
+      HELIOS_TRY(locks_->Take(&request));
+    }
     if (steps_ != nullptr) return OpenStepped(std::move(request));
     // Who asks for row keys locks the rows, and looks at them again.
     const bool is_exact = scan_.entries != nullptr && request.entries != nullptr &&
@@ -465,6 +492,9 @@ class ScanOperator : public Operator {
   }
 
   const plan::ScanNode& scan_;
+  const std::unique_ptr<ScanLocks> locks_ = ScanLocks::Make(query_, scan_);  // Null: it takes none.
+  Reach unlocked_;  // What is left once about `locked_count_` more rows are read.
+  uint64_t locked_count_ = 0;
   std::shared_ptr<Morsels> morsels_;  // Shared by the copies of a parallel scan; null: one thread.
   size_t worker_count_ = 1;
   size_t morsel_ = 0;  // The place of the one that is being read.

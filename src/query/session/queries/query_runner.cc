@@ -255,6 +255,11 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
   Finished run;
   Result<exec::ExecutionContext> context = MakeExecutionContext(parameters);
   if (!context.ok()) return std::move(context).status();
+  if (state_.policy().writes_see_newest && !context->repeatable_read && MeetsWriters(*plan)) {
+    context->range_locking =
+        state_.txn().keeps_read_snapshot ? exec::RangeLocking::kReads : exec::RangeLocking::kWaits;
+    context->workers = nullptr;  // Its scans take locks, one at a time.
+  }
   context->instrument = options.instrument;
   context->kept_run = options.kept_run;
   run.progress = MakeProgress(state_, plan);
@@ -385,6 +390,7 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   }
   context.newest_command = txn.newest_command();
   context.repeatable_read = txn.isolation != Isolation::kReadCommitted;
+  if (state_.policy().writes_see_newest) context.range_locking = exec::RangeLocking::kWrites;
   context.parameters = std::move(parameters);
   context.settings = MakeEvalContext();
   if (state_.policy().counts_unchanged_rows && state_.notes_effects()) {

@@ -107,6 +107,7 @@ struct WriteTarget {
   std::vector<CheckTarget> checks;
   std::vector<IndexTarget> indexes;  // Secondary ones; the primary key is the row key itself.
   std::string primary_key_name;      // Empty: none.
+  bool has_range_locks = false;      // catalog::kRangeLocksOption
   std::vector<ReferenceTarget> references;
   // What the plan may do to the keys that others refer to. The foreign keys are followed only so
   // far.
@@ -223,7 +224,8 @@ struct LockRowsNode : Node {
     hidb::RowLockMode mode = hidb::RowLockMode::kUpdate;
     hidb::LockWait wait = hidb::LockWait::kWait;
     std::string relation;
-    uint32_t key_id = 0;  // While the plan is made: the id of the key column.
+    bool has_range_locks = false;  // As of WriteTarget.
+    uint32_t key_id = 0;           // While the plan is made: the id of the key column.
   };
   std::vector<Target> targets;
 };

@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <map>
 
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/key_triggers.h"
 #include "common/catalog/partition_tree.h"
 #include "common/catalog/vector_opclasses.h"
+#include "common/catalog/view_options.h"
 #include "query/sql/inverted_index.h"
 #include "query/sql/optimizer/optimizer.h"
 #include "query/sql/plan/exclusion.h"
@@ -139,6 +141,7 @@ Result<plan::WriteTarget*> TargetBuilder::Make(const catalog::Table& table) {
   plan::WriteTarget* target = plan_.write_targets.back().get();
   target->table = table.oid;
   target->table_name = table.name;
+  target->has_range_locks = catalog::HasFlag(table, catalog::kRangeLocksOption);
   if (const catalog::Schema* schema = context_.snapshot->FindSchema(table.schema)) {
     target->schema_name = schema->name;
   }

@@ -42,8 +42,10 @@ class RunGather : public Operator {
     stream_.reset();
     reported_.clear();
     pending_ = Chunk();
-    // What a SERIALIZABLE transaction reads in a run would not be noted.
-    if (here_ == nullptr && query_.context.reads == nullptr) HELIOS_TRY(BeginRun());
+    // What a SERIALIZABLE transaction reads in a run would not be noted. A run has one snapshot.
+    if (here_ == nullptr && query_.context.reads == nullptr &&
+        query_.context.range_locking < RangeLocking::kWaits)
+      HELIOS_TRY(BeginRun());
     if (stream_ != nullptr) return Status::Ok();
     sent_memory_.ReleaseAll();
     if (here_ == nullptr) {

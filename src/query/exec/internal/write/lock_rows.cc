@@ -34,7 +34,7 @@ class LockRows : public UnaryOperator {
         lock_(node),
         limit_(LimitOf(*query.plan, node)) {
     for (const plan::LockRowsNode::Target& target : node.targets) {
-      lockers_.emplace_back(query, target.table, target.relation);
+      lockers_.emplace_back(query, target.table, target.relation, target.has_range_locks);
     }
   }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "query/exec/internal/write/range_locker.h"
+
 namespace helios::exec {
 namespace {
 
@@ -51,9 +53,18 @@ Result<bool> RowLocker::LockTable(hidb::TableLockMode mode) {
   return true;
 }
 
+Result<bool> RowLocker::LockRanges(hidb::SpaceId space, std::span<const std::string> keys,
+                                   hidb::RowLockMode mode, hidb::LockWait wait) {
+  if (!locks_ranges() || mode == hidb::RowLockMode::kKeyShare) return true;
+  RangeLocker ranges;
+  ranges.AddKeys(space, keys);
+  return ranges.Take(query_, name_, mode, wait);
+}
+
 Status RowLocker::LockNew(hidb::SpaceId space, std::span<const std::string> keys,
                           hidb::RowLockMode mode) {
   if (keys.empty()) return Status::Ok();
+  if (mode == hidb::RowLockMode::kUpdate) HELIOS_TRY(LockRanges(space, keys, mode));
   constexpr auto kTableMode = hidb::TableLockMode::kShareRowExclusive;
   HELIOS_TRY(bool is_covered,
              Escalate(mode == hidb::RowLockMode::kUpdate ? keys.size() : 0, kTableMode));
@@ -69,6 +80,11 @@ Status RowLocker::LockNew(hidb::SpaceId space, std::span<const std::string> keys
 
 Result<hidb::TakenKeys> RowLocker::Claim(std::span<const hidb::KeyClaim> claims,
                                          const hidb::ReadView& view) {
+  if (locks_ranges()) {
+    RangeLocker ranges;
+    for (const hidb::KeyClaim& claim : claims) ranges.AddKeys(claim.space, claim.keys);
+    HELIOS_TRY(ranges.Take(query_, name_));
+  }
   size_t key_count = 0;
   for (const hidb::KeyClaim& claim : claims) key_count += claim.keys.size();
   constexpr auto kTableMode = hidb::TableLockMode::kShareRowExclusive;
@@ -109,6 +125,16 @@ Result<std::vector<hidb::RowLockOutcome>> RowLocker::LockStored(hidb::SpaceId sp
                                                                 std::span<const std::string> keys,
                                                                 const Options& options) {
   if (keys.empty()) return std::vector<hidb::RowLockOutcome>();
+  if (locks_ranges() && options.wait == hidb::LockWait::kSkipLocked && keys.size() > 1) {
+    std::vector<hidb::RowLockOutcome> outcomes;
+    for (const std::string& key : keys) {
+      HELIOS_TRY(const auto one, LockStored(space, {&key, 1}, options));
+      outcomes.push_back(one[0]);
+    }
+    return outcomes;
+  }
+  HELIOS_TRY(const bool is_free, LockRanges(space, keys, options.mode, options.wait));
+  if (!is_free) return std::vector<hidb::RowLockOutcome>{{.skipped = true}};
   HELIOS_TRY(hidb::RowLockRequest request, StoredRequest(space, keys, options));
   auto outcomes = query_.context.storage->LockRows(request);
   HELIOS_TRY(const bool again, MayRepeat(outcomes.status(), options, &request));

@@ -18,8 +18,16 @@ namespace helios::exec {
 class RowLocker {
  public:
   // `table`: what table locks are taken on; `name` is for messages.
-  RowLocker(QueryState& query, Oid table, std::string name)
-      : query_(query), table_(table), name_(std::move(name)) {}
+  RowLocker(QueryState& query, Oid table, std::string name, bool has_range_locks = false)
+      : query_(query), table_(table), name_(std::move(name)), has_range_locks_(has_range_locks) {}
+
+  bool locks_ranges() const {
+    return has_range_locks_ || query_.context.range_locking != RangeLocking::kByTable;
+  }
+  // If so, takes the range locks of single keys. They come before the locks on the keys themselves.
+  // All calls below do it, but LockAndGet. False: as of RangeLocker::Take.
+  Result<bool> LockRanges(hidb::SpaceId space, std::span<const std::string> keys,
+                          hidb::RowLockMode mode, hidb::LockWait wait = hidb::LockWait::kWait);
 
   // Begins to count for another statement.
   void Restart() {
@@ -63,6 +71,7 @@ class RowLocker {
   QueryState& query_;
   const Oid table_;
   const std::string name_;
+  const bool has_range_locks_;
   size_t key_count_ = 0;
   size_t next_try_ = kTryKeys;
   // The statement began with less.

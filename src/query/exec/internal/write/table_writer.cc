@@ -11,6 +11,7 @@
 #include "query/exec/internal/write/foreign_keys.h"
 #include "query/exec/internal/write/new_keys.h"
 #include "query/exec/internal/write/policy_checks.h"
+#include "query/exec/internal/write/range_locker.h"
 #include "query/exec/internal/write/rivals.h"
 #include "query/sql/plan/plan.h"
 #include "storage_api/storage_service.h"
@@ -33,7 +34,7 @@ TableWriter::TableWriter(QueryState& query, const plan::WriteTarget& target)
       key_columns_(KeyColumnsOf(*target.layout)),
       encoder_(ColumnIdsOf(*target.layout)),
       outside_(query, target.layout, encoder_),
-      locker_(query, target.table, target.table_name) {
+      locker_(query, target.table, target.table_name, target.has_range_locks) {
   if (target.partitions != nullptr) return;  // Their writers do the work.
   for (const plan::IndexTarget& index : target.indexes) {
     indexes_.push_back(std::make_unique<IndexEncoder>(index, query.eval));
@@ -247,7 +248,8 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
     HELIOS_TRY(way, load_->Choose(rows, keys));
   }
   NewKeys new_keys(query_, target_, rows);
-  if (way != RowLoad::Way::kLoad && !key_columns_.empty()) new_keys.AddRowKeys(keys);
+  const bool claims_rows = way != RowLoad::Way::kLoad && !key_columns_.empty();
+  if (claims_rows) new_keys.AddRowKeys(keys);
   std::vector<IndexEncoder::Entries> entries(indexes_.size());
   Status encoded;
   for (size_t i = 0; encoded.ok() && i < indexes_.size(); ++i) {
@@ -257,6 +259,7 @@ Status TableWriter::Insert(const Chunk& rows, const std::vector<std::string>& ke
   // What is wrong with an index counts only if all keys before it are free.
   HELIOS_TRY(new_keys.Claim(locker_));
   HELIOS_TRY(std::move(encoded));
+  HELIOS_TRY(LockNewRanges(keys, claims_rows, entries));
   for (size_t i = 0; i < indexes_.size(); ++i) {
     const IndexEncoder& index = *indexes_[i];
     HELIOS_TRY(LockExclusion(&locker_, index, entries[i], [](size_t) { return true; }));
@@ -379,6 +382,21 @@ Result<std::vector<TableWriter::EntryChange>> TableWriter::ChangesOf(const Chunk
   return changes;
 }
 
+Status TableWriter::LockMovedEntries(const std::vector<EntryChange>& changes, bool keys_change,
+                                     const std::vector<std::string>& new_keys) {
+  RangeLocker ranges;
+  for (const EntryChange& change : changes) {
+    const auto is_moved = [&change](size_t row) { return change.Moves(row); };
+    HELIOS_TRY(LockExclusion(&locker_, change.index, change.before, is_moved));
+    HELIOS_TRY(LockExclusion(&locker_, change.index, change.after, is_moved));
+    for (size_t row = 0; locker_.locks_ranges() && row < new_keys.size(); ++row) {
+      if (keys_change || is_moved(row))
+        AddEntryRange(change.index, change.after, row, new_keys[row], &ranges);
+    }
+  }
+  return locker_.locks_ranges() ? ranges.Take(query_, target_.table_name).status() : Status::Ok();
+}
+
 Status TableWriter::ExchangeEntries(const EntryChange& change, const Rivals& rivals, size_t row,
                                     const std::string& old_key, const std::string& new_key) {
   const IndexEncoder& index = change.index;
@@ -453,11 +471,7 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
   }
   HELIOS_TRY(locks.Take(locker_));
   HELIOS_TRY(rivals.Find());
-  for (const EntryChange& change : changes) {
-    const auto is_moved = [&change](size_t row) { return change.Moves(row); };
-    HELIOS_TRY(LockExclusion(&locker_, change.index, change.before, is_moved));
-    HELIOS_TRY(LockExclusion(&locker_, change.index, change.after, is_moved));
-  }
+  HELIOS_TRY(LockMovedEntries(changes, keys_change, new_keys));
   HELIOS_TRY(outside_.BeginUpdate(old_rows, old_keys, new_rows, stored));
   // Row by row, as PostgreSQL: a row may take the key that the row before it gave up.
   for (size_t row = 0; row < count; ++row) {

@@ -23,6 +23,7 @@ namespace helios::exec {
 class ForeignKeys;
 class KeyLocks;
 class PolicyChecks;
+class RangeLocker;
 class Rivals;
 
 // Writes rows of one table into the transaction's write set. It computes generated columns, checks
@@ -159,6 +160,12 @@ class TableWriter {
   Status EncodeConstraint(int32_t arbiter, const Chunk& rows, std::vector<std::string>* keys);
   Status LookUpHolders(int32_t arbiter, const std::vector<std::string>& keys,
                        std::vector<std::string>* holders);
+  // The range locks of new rows, beyond those of their claims.
+  Status LockNewRanges(const std::vector<std::string>& keys, bool are_claimed,
+                       const std::vector<IndexEncoder::Entries>& entries);
+  // For a new entry whose unique part is not claimed anyway.
+  static void AddEntryRange(const IndexEncoder& index, const IndexEncoder::Entries& entries,
+                            size_t row, const std::string& key, RangeLocker* ranges);
   Status AwaitKeys(hidb::SpaceId space, const std::vector<std::string>& keys);
   hidb::Slot SlotOf(const std::string& row_key) const {
     return hidb::SlotOfRow(target_.layout->shards, row_key);
@@ -193,6 +200,8 @@ class TableWriter {
   struct EntryChange;
   Result<std::vector<EntryChange>> ChangesOf(const Chunk& old_rows, const Chunk& new_rows,
                                              bool keys_change);
+  Status LockMovedEntries(const std::vector<EntryChange>& changes, bool keys_change,
+                          const std::vector<std::string>& new_keys);
   Status ExchangeEntries(const EntryChange& change, const Rivals& rivals, size_t row,
                          const std::string& old_key, const std::string& new_key);
 

@@ -91,6 +91,7 @@ Status TableWriter::FindHolders(int32_t arbiter, const Chunk& rows,
   const hidb::SpaceId space = arbiter < 0
                                   ? target_.layout->space
                                   : target_.indexes[static_cast<size_t>(arbiter)].layout->space;
+  if (lock_mode) HELIOS_TRY(locker_.LockRanges(space, *constraint_keys, *lock_mode));
   std::unordered_set<std::string> known_holders, known_keys;
   while (true) {
     HELIOS_TRY(LookUpHolders(arbiter, *constraint_keys, holders));

@@ -1,6 +1,7 @@
 // Locks of the rows and keys that a statement writes.
 #include <algorithm>
 
+#include "query/exec/internal/write/range_locker.h"
 #include "query/exec/internal/write/table_writer.h"
 #include "storage_api/storage_service.h"
 
@@ -45,6 +46,27 @@ Status TableWriter::AwaitKeys(hidb::SpaceId space, const std::vector<std::string
           .status());
   storage.ReleaseLocks(query_.context.txn, mark);
   return Status::Ok();
+}
+
+void TableWriter::AddEntryRange(const IndexEncoder& index, const IndexEncoder::Entries& entries,
+                                size_t row, const std::string& key, RangeLocker* ranges) {
+  const hidb::IndexLayout& layout = *index.target().layout;
+  if (!entries.Has(row) || layout.inverted || layout.vector.has_value() ||
+      index.IsExclusive(entries, row))
+    return;
+  ranges->AddKey(layout.space, entries.parts[row] + key);
+}
+
+Status TableWriter::LockNewRanges(const std::vector<std::string>& keys, bool are_claimed,
+                                  const std::vector<IndexEncoder::Entries>& entries) {
+  if (!locker_.locks_ranges()) return Status::Ok();
+  RangeLocker ranges;
+  if (!are_claimed) ranges.AddKeys(target_.layout->space, keys);
+  for (size_t i = 0; i < indexes_.size(); ++i) {
+    for (size_t row = 0; row < keys.size(); ++row)
+      AddEntryRange(*indexes_[i], entries[i], row, keys[row], &ranges);
+  }
+  return ranges.Take(query_, target_.table_name).status();
 }
 
 }  // namespace helios::exec

@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "common/base/stack.h"
+#include "common/catalog/field_options.h"
+#include "common/catalog/view_options.h"
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/declared_types.h"
@@ -387,6 +389,8 @@ Status SelectBinder::AddLock(ScopeRelation* relation, const ast::LockingClause& 
                                                             : hidb::LockWait::kNoWait;
   target.table = relation->scan->table;
   target.relation = relation->scan->table_name;
+  target.has_range_locks = relation->catalog_table != nullptr &&
+                           catalog::HasFlag(*relation->catalog_table, catalog::kRangeLocksOption);
   if (IsForeign(relation->catalog_table)) {  // Its server locks the rows that it sends.
     plan::ForeignRead& read = relation->scan->foreign;
     read.lock = std::max(read.lock.value_or(target.mode), target.mode);
