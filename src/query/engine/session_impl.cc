@@ -124,6 +124,7 @@ SessionImpl::~SessionImpl() {
   LogDisconnection(state_);
   portals_.CloseAll();
   if (state_.has_txn()) block_.Rollback();
+  state_.kept_table_locks().reset();
   state_.core().coordinator->UnlockSession(state_.process_id());
   catalog_.FreeTemporaryTables();
   state_.core().sessions.Remove(&state_);

@@ -18,6 +18,7 @@
 #include "query/session/engine_core.h"
 #include "query/session/frames.h"
 #include "query/session/inbox.h"
+#include "query/session/locks/kept_table_locks.h"
 #include "query/session/session.h"
 #include "query/session/settings/settings.h"
 #include "query/session/transactions/transaction.h"
@@ -79,6 +80,7 @@ class SessionState {
   bool& checks_foreign_keys() { return checks_foreign_keys_; }
   // Null until the dialect needs it.
   std::unique_ptr<DialectData>& dialect_data() { return dialect_data_; }
+  std::optional<KeptTableLocks>& kept_table_locks() { return kept_table_locks_; }
   // Counts what the session holds.
   MemoryTracker& memory() { return memory_; }
   // Of the role that has logged in, whatever the session becomes later. Null: it has no limits.
@@ -225,6 +227,7 @@ class SessionState {
 
   std::unique_ptr<Transaction> txn_;  // Null between transactions.
   std::unique_ptr<DialectData> dialect_data_;
+  std::optional<KeptTableLocks> kept_table_locks_;
   ForeignLinks* foreign_links_ = nullptr;
 
   Cancellation cancellation_;

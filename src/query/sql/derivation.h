@@ -54,6 +54,12 @@ class DerivationHost {
   // Tells the client of an error that IF EXISTS has passed over.
   virtual void Skip(const Status& error) = 0;
 
+  // --- locks that outlast transactions (query/session/locks/kept_table_locks.h). No right is
+  // checked.
+  virtual Status KeepLock(const catalog::Table& table, bool is_exclusive) = 0;
+  virtual bool KeepsLocks() = 0;
+  virtual void ReleaseKeptLocks() = 0;
+
   // --- steps. After an error of Run, the function has to return it.
   virtual Status Run(ast::StatementPtr statement) = 0;
   // After an error, the statement is undone and the function may go on.

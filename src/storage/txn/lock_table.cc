@@ -170,7 +170,10 @@ Result<bool> LockTable::Acquire(TxnId id, const Target& target, uint8_t mode,
   Holder* const holder = lock->Find(txn);
   if (holder != nullptr && (holder->modes >> mode & 1) != 0) return true;
   uint8_t obstacles = lock->OthersModes(txn);
-  if (holder == nullptr) {
+  const bool is_held =
+      lock->first_waiter != nullptr &&
+      std::ranges::any_of(lock->holders, [&](const Holder& one) { return lock->IsOwn(one, txn); });
+  if (!is_held) {
     for (Waiter* waiter = lock->first_waiter; waiter != nullptr; waiter = waiter->next) {
       obstacles |= 1 << waiter->mode;
     }
@@ -191,7 +194,7 @@ Result<bool> LockTable::Acquire(TxnId id, const Target& target, uint8_t mode,
                  options.relation);
   }
   Waiter waiter{txn, lock, mode, &options.relation};
-  shard.Enqueue(lock, &waiter, holder != nullptr);
+  shard.Enqueue(lock, &waiter, is_held);
   guard.Unlock();
   return Wait(waiter, options);
 }
@@ -270,8 +273,11 @@ std::vector<TxnId> LockTable::BlockersOf(const Waiter& waiter) {
   if (waiter.granted) return blockers;
   const uint8_t conflicts = ConflictMask(lock.kind, waiter.mode);
   for (const Holder& holder : lock.holders) {
-    if (holder.txn != waiter.txn && (holder.modes & conflicts) != 0) {
-      blockers.push_back(holder.txn->id);
+    if (lock.IsOwn(holder, waiter.txn) || (holder.modes & conflicts) == 0) continue;
+    blockers.push_back(holder.txn->id);
+    if (lock.kind == LockKind::kRow) continue;
+    for (const auto& [id, other] : waits_) {
+      if (lock.IsOwn(holder, other->txn)) blockers.back() = TxnId(id);
     }
   }
   for (const Waiter* ahead = waiter.previous; ahead != nullptr; ahead = ahead->previous) {
@@ -405,7 +411,8 @@ Status LockTable::AwaitHolders(TxnId txn, hidb::SpaceId object, hidb::TableLockM
     const Lock* const lock = shard.Find(hash, target);
     if (lock == nullptr) return Status::Ok();
     for (const Holder& holder : lock->holders) {
-      if (holder.txn->id != txn && (holder.modes & conflicts) != 0) {
+      if ((waiting == nullptr || !lock->IsOwn(holder, waiting)) &&
+          (holder.modes & conflicts) != 0) {
         holders.push_back(holder.txn->id);
       }
     }

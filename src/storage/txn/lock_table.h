@@ -130,7 +130,7 @@ class LockTable {
   bool Overtake(Waiter& waiter);
   bool WaitsFor(TxnId from, TxnId to) HELIOS_EXCLUDES(graph_mutex_);
   Status AwaitEnd(TxnId txn, TxnId holder, int64_t deadline_us, const hidb::LockOptions& options);
-  std::vector<TxnId> BlockersOf(const Waiter& waiter);
+  std::vector<TxnId> BlockersOf(const Waiter& waiter) HELIOS_REQUIRES(graph_mutex_);
   hidb::LockParty PartyOf(TxnId txn) const;
   void ReleaseGrants(Transaction& txn, size_t first);
   void Release(Transaction& txn, Lock* lock, uint8_t mode);

@@ -242,30 +242,6 @@ Status ReleaseLock(const Call& call) {
   return had_one ? call.Return(int64_t{1}) : call.ReturnNull();
 }
 
-// The table, and whether it is for writing.
-Status LockTable(const Call& call) {
-  SessionState& state = call.session.state();
-  const Oid table = call.arguments[0]->At<Oid>(call.row);
-  HELIOS_TRY(
-      call.session.catalog().CheckPrivileges({{table, catalog::Privilege::kSelect, state.role()}}));
-  AdvisoryLocks::Request request;
-  request.key = {state.database_oid(), /*is_pair=*/false,
-                 HashBytes(fmt::format("table {}", table))};
-  request.shared = call.arguments[1]->At<int32_t>(call.row) == 0;
-  request.wait = true;
-  HELIOS_TRY(Lock(state, request).status());
-  VariablesOf(call.session).table_locks().emplace_back(request.key, request.shared);
-  return call.ReturnNull();
-}
-
-Status UnlockTables(const Call& call) {
-  SessionState& state = call.session.state();
-  for (const auto& [key, is_shared] : std::exchange(VariablesOf(call.session).table_locks(), {})) {
-    state.core().coordinator->Unlock(state.process_id(), key, is_shared);
-  }
-  return call.ReturnNull();
-}
-
 // --- the catalog
 
 template <Result<Fact> (*kFind)(SessionImpl&, Oid, int32_t, std::string_view)>
@@ -294,7 +270,7 @@ constexpr Function kFunctions[] = {
     {"key_fact", TellFact<KeyFact>},
     {"last_insert_id", LastInsertId},
     {"limit_found", LimitFound},
-    {"lock_table", LockTable},
+
     {"note_duplicate", NoteDuplicate},
     {"prepare_statement", PrepareStatement},
     {"release_lock", ReleaseLock},
@@ -312,7 +288,7 @@ constexpr Function kFunctions[] = {
     {"system_real", SystemReal},
     {"system_text", SystemText},
     {"table_fact", TellFact<TableFact>},
-    {"unlock_tables", UnlockTables},
+
     {"use_database", UseDatabase},
     {"user_bytes", GetUser},
     {"user_variable", GetUser},

@@ -23,8 +23,6 @@ class MySqlVariables final : public DialectData {
  public:
   explicit MySqlVariables(SessionState& state) : state_(state) {}
 
-  // What LOCK TABLES holds: the key, and whether it is shared.
-  std::vector<std::pair<AdvisoryLocks::Key, bool>>& table_locks() { return table_locks_; }
   // FOUND_ROWS(): how many rows the last query has given, or would have without its limit.
   int64_t found_rows() const;
   // Of the statement under way.
@@ -35,7 +33,7 @@ class MySqlVariables final : public DialectData {
 
  private:
   SessionState& state_;
-  std::vector<std::pair<AdvisoryLocks::Key, bool>> table_locks_;
+
   int64_t found_rows_ = 0;
   uint64_t found_rows_statement_ = 0;  // Which one counted them; 0: none has.
 };

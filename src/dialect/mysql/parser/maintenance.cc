@@ -201,43 +201,4 @@ ast::StatementPtr ReadFlush(Parser& parser) {
   return MakePerform(dialect::MakeNull(location));
 }
 
-// Sessions that lock a table wait for each other, in the order of the names.
-ast::StatementPtr ReadLock(Parser& parser) {
-  const int location = parser.location();
-  parser.Expect(Word::kLock);
-  if (!parser.Take(Word::kTables)) parser.Expect(Word::kTable);
-  std::map<std::string, bool> writes;
-  dialect::ReadList(parser, [&] {
-    bool& is_written = writes[dialect::NameAsValue(dialect::NamesOf(parser.ReadRelation()))];
-    if (parser.Take(Word::kAs) || parser.IsName()) parser.ReadName();
-    if (parser.Take(Word::kRead)) {
-      parser.Take(Word::kLocal);
-    } else {
-      parser.Take(Word::kLowPriority);
-      parser.Expect(Word::kWrite);
-      is_written = true;
-    }
-  });
-  auto series = Make<ast::SeriesStatement>(location);
-  series->commits = true;
-  series->parts.push_back(MakePerform(MakeCall({kSchema, "unlock_tables"}, location)));
-  for (const auto& [table, is_written] : writes) {
-    series->parts.push_back(
-        MakePerform(MakeCall({kSchema, "lock_table"}, location,
-                             dialect::MakeCast(MakeText(table, location), "regclass", location),
-                             dialect::MakeInteger(is_written ? 1 : 0, location))));
-  }
-  series->parts.push_back(MakePerform(
-      MakeCall({kSchema, "warn"}, location,
-               MakeText("LOCK TABLES keeps only those sessions out that lock too", location))));
-  return series;
-}
-
-ast::StatementPtr ReadUnlock(Parser& parser) {
-  const int location = parser.location();
-  parser.Expect(Word::kUnlock);
-  if (!parser.Take(Word::kTables)) parser.Expect(Word::kTable);
-  return MakePerform(MakeCall({kSchema, "unlock_tables"}, location));
-}
-
 }  // namespace helios::sql::mysql

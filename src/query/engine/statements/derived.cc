@@ -69,6 +69,18 @@ class SessionDerivationHost final : public sql::DerivationHost {
     session_.state().SendNotice(SkipNotice("00000", error));
   }
 
+  Status KeepLock(const catalog::Table& table, bool is_exclusive) override {
+    if (session_.state().storage().is_follower()) {
+      Warn("LOCK TABLES does not stop the changes that a replica receives");
+      return Status::Ok();
+    }
+    std::optional<KeptTableLocks>& locks = session_.state().kept_table_locks();
+    if (!locks.has_value()) locks.emplace(session_.state());
+    return locks->Add(table.oid, table.name, is_exclusive);
+  }
+  bool KeepsLocks() override { return session_.state().kept_table_locks().has_value(); }
+  void ReleaseKeptLocks() override { session_.state().kept_table_locks().reset(); }
+
   Status Run(ast::StatementPtr statement) override {
     Portal portal;
     portal.prepared = std::make_shared<PreparedStatement>();

@@ -94,6 +94,7 @@ Status RunTransaction(SessionImpl& session, const ast::TransactionStatement& sta
       if (statement.commits_open && block.status() == TransactionStatus::kInTransaction) {
         HELIOS_TRY(block.End(/*commit=*/true, /*chain=*/false));
       }
+      if (statement.commits_open) session.state().kept_table_locks().reset();
       HELIOS_TRY(block.Begin(statement.modes));
       if (!statement.takes_snapshot) return Status::Ok();
       return session.state().txn().TakeReadSnapshot().status();

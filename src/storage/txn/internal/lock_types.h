@@ -57,11 +57,14 @@ struct LockTable::Lock {
     }
     return nullptr;
   }
-  // Modes that transactions other than `txn` hold.
+  // Transactions of one session do not stand in each other's way on tables: one of them has what
+  // LOCK TABLES keeps.
+  bool IsOwn(const Holder& holder, const Transaction* txn) const;
+  // Modes that others hold.
   uint8_t OthersModes(const Transaction* txn) const {
     uint8_t modes = 0;
     for (const Holder& holder : holders) {
-      if (holder.txn != txn) modes |= holder.modes;
+      if (!IsOwn(holder, txn)) modes |= holder.modes;
     }
     return modes;
   }
@@ -91,6 +94,15 @@ struct LockTable::Transaction {
                   mode == static_cast<uint8_t>(hidb::TableLockMode::kAccessShare);
   }
 };
+
+inline bool LockTable::Lock::IsOwn(const Holder& holder, const Transaction* txn) const {
+  // Without a strong mode, the other one's memory need not be read.
+  constexpr uint8_t kKept = 1 << static_cast<int>(hidb::TableLockMode::kShare) |
+                            1 << static_cast<int>(hidb::TableLockMode::kAccessExclusive);
+  return holder.txn == txn ||
+         (kind == LockKind::kTable && (holder.modes & kKept) != 0 &&
+          static_cast<uint32_t>(txn->owner) != 0 && holder.txn->owner == txn->owner);
+}
 
 // A request that sleeps; lives on its thread's stack.
 struct LockTable::Waiter {
