@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "common/catalog/mysql_collations.h"
+
 namespace helios::catalog {
 
 namespace {
@@ -17,22 +19,6 @@ constexpr Oid kUnicodeCollation = 15901;
 constexpr std::string_view kIcuLocales =
 #include "common/catalog/internal/icu_locales.def"
     ;
-
-// Those of MySQL, which hold texts with other letters to be equal. As above, none goes away. The
-// locales are expr's own (common/expr/kernel/mysql_letters.h).
-constexpr Oid kFirstMySqlCollation = 15000;
-struct MySqlCollation {
-  const char* name;
-  const char* locale;
-};
-constexpr MySqlCollation kMySqlCollations[] = {
-    {"utf8mb4_0900_ai_ci", "mysql-ai-ci"},
-    {"utf8mb4_0900_as_ci", "mysql-as-ci"},
-    {"utf8mb4_general_ci", "mysql-ai-ci-pad"},
-    {"utf8mb4_unicode_ci", "mysql-ai-ci-pad"},
-    {"utf8mb4_unicode_520_ci", "mysql-ai-ci-pad"},
-    {"sql_latin1_general_cp1_ci_as", "mysql-as-ci-pad"},  // That of T-SQL.
-};
 
 Collation MakePredefined(Oid oid, std::string name, char provider, std::string locale) {
   Collation collation;
@@ -60,9 +46,11 @@ std::vector<Collation> MakeAllPredefined() {
     rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
   }
   oid = kFirstMySqlCollation;
-  for (const MySqlCollation& own : kMySqlCollations) {
-    all.push_back(MakePredefined(oid++, own.name, 'i', own.locale));
-    all.back().deterministic = false;
+  for (const MySqlCollation& own : MySqlCollations()) {
+    const bool is_by_bytes = own.locale == "C";
+    all.push_back(MakePredefined(oid++, std::string(own.name), is_by_bytes ? 'c' : 'i',
+                                 std::string(own.locale)));
+    all.back().deterministic = is_by_bytes;
   }
   all.push_back(MakePredefined(kPgCUtf8Collation, "pg_c_utf8", 'c', "C.utf8"));
   all.push_back(MakePredefined(kUnicodeCollation, "unicode", 'i', "und"));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/catalog/mysql_collations.h"
 #include "common/catalog/subscription.h"
 
 namespace helios::catalog {
@@ -27,7 +28,12 @@ bool NeedsFormat5(const Object& object) {
       return static_cast<const Subscription&>(object).ddl_log != kInvalidOid;
     case ObjectKind::kTable: {
       const auto& table = static_cast<const Table&>(object);
-      return std::ranges::any_of(table.columns, &Column::refuses_new_nulls) ||
+      return std::ranges::any_of(table.columns,
+                                 [](const Column& one) {
+                                   return one.refuses_new_nulls ||
+                                          (one.collation >= kFirstMySqlCollationOfFormat5 &&
+                                           FindMySqlCollation(one.collation) != nullptr);
+                                 }) ||
              std::ranges::any_of(table.constraints, [](const Constraint& one) {
                return !one.enforced || one.temporal_key.has_value();
              });

@@ -142,6 +142,7 @@ Result<std::string> MapLetters(std::string_view text, std::string_view locale) {
 }
 
 std::string Fold(std::string_view text, std::string_view locale) {
+  if (const auto* const weights = internal::WeightTable::Find(locale)) return weights->Fold(text);
   return internal::FoldLetters(text, internal::ReadMySqlLocale(locale).has_accents);
 }
 
@@ -200,6 +201,8 @@ std::span<const ScalarFunction* const> CollationFunctions() {
 bool HasFold(std::string_view locale) { return internal::IsMySqlLocale(locale); }
 
 std::string KeyPrefixOfPattern(std::string_view prefix, std::string_view locale) {
+  if (const auto* const weights = internal::WeightTable::Find(locale))
+    return weights->KeyOf(TrimTrailingBlanks(prefix));
   return internal::MySqlKeyPrefix(Fold(prefix, locale));
 }
 

@@ -129,7 +129,8 @@ bool IsMySqlLocale(std::string_view locale) { return locale.starts_with(kPrefix)
 
 MySqlCollation ReadMySqlLocale(std::string_view locale) {
   return {.has_accents = locale.find("-as") != std::string_view::npos,
-          .pads = locale.ends_with("-pad")};
+          .pads = locale.ends_with("-pad"),
+          .weights = WeightTable::Find(locale)};
 }
 
 std::string FoldLetters(std::string_view text, bool has_accents) {
@@ -156,6 +157,7 @@ std::string MySqlKeyOf(std::string_view text, const MySqlCollation& collation) {
   if (collation.pads) {
     while (text.ends_with(' ')) text.remove_suffix(1);
   }
+  if (collation.weights != nullptr) return collation.weights->KeyOf(text) + '\0';
   std::string key, accents;
   key.reserve(text.size() + 1);
   const auto add_letter = [&](UChar32 letter) {

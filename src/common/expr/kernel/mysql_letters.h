@@ -4,12 +4,15 @@
 #include <string>
 #include <string_view>
 
+#include "common/expr/kernel/mysql_weights.h"
+
 namespace helios::expr::internal {
 
 // What a collation of MySQL tells apart. Catalogs name it as a locale: "mysql-ai-ci".
 struct MySqlCollation {
-  bool has_accents = false;  // 'e' and 'é' differ.
-  bool pads = false;         // Blanks at the end do not count.
+  bool has_accents = false;              // 'e' and 'é' differ.
+  bool pads = false;                     // Blanks at the end do not count.
+  const WeightTable* weights = nullptr;  // Null: letters are taken apart as Unicode says.
 };
 // False: it is a locale of ICU.
 bool IsMySqlLocale(std::string_view locale);

@@ -189,7 +189,8 @@ void ReadCharacterSet(Parser& parser, ColumnType* type) {
   while (true) {
     if (parser.Take(Word::kCharset) || parser.Take(Word::kCharacter, Word::kSet)) {
       // All texts are UTF-8. What another character set lacks can be stored all the same.
-      if (!parser.Take(Word::kBinary)) parser.ReadText();
+      const std::string charset = ReadCharsetName(parser);
+      if (type->collation.empty()) type->collation = DefaultCollationOf(charset);
     } else if (parser.Take(Word::kCollate)) {
       const bool is_binary = parser.Take(Word::kBinary);
       type->collation = CollationOf(is_binary ? "binary" : parser.ReadText());

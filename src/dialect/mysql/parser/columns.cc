@@ -126,7 +126,8 @@ bool ReadAttribute(Parser& parser, const ColumnType& type, Definition* definitio
     definition->AddAfter(
         MakeComment(ast::ObjectType::kColumn, std::move(names), parser.ReadText(), location));
   } else if (parser.Take(Word::kCollate)) {
-    read->column.collation = CollationOf(parser.ReadText());
+    const ast::NameList collation = CollationOf(ReadCharsetName(parser));
+    if (type.is_text) read->column.collation = collation;
     read->has_own_collation = true;
   } else if (parser.Take(Word::kGenerated)) {
     parser.Expect(Word::kAlways);

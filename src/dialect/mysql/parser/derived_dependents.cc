@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/base/sqlstate.h"
+#include "common/catalog/mysql_collations.h"
 #include "common/types/integer_range.h"
 #include "common/types/sized_types.h"
 #include "dialect/common/parser/statement_nodes.h"
@@ -58,6 +59,23 @@ std::string NameForeignKey(DerivationHost& host, const catalog::Table& table) {
                      greatest + host.CountDeferred({.table = table.oid}) + 1);
 }
 
+// The same words may have given the parent another collation in an earlier release.
+Status TakeOlderCollation(DerivationHost& host, const catalog::Table& table,
+                          const catalog::Column& own, const catalog::Column& parent) {
+  if (parent.collation >= catalog::kFirstMySqlCollationOfFormat5 ||
+      own.collation < catalog::kFirstMySqlCollationOfFormat5 ||
+      !catalog::YieldsTo(own.collation, parent.collation))
+    return Status::Ok();
+  auto alter =
+      MakeAlter(NameOfObject(host.snapshot(), table), ast::AlterAction::kAlterType, own.name);
+  const catalog::MySqlCollation& older = *catalog::FindMySqlCollation(parent.collation);
+  alter->commands[0].column = std::make_unique<ast::ColumnDefinition>();
+  alter->commands[0].column->collation = {"pg_catalog", std::string(older.name)};
+  host.Warn(fmt::format("column '{}' takes the collation {} of the column that it references",
+                        own.name, older.shown()));
+  return host.Run(std::move(alter));
+}
+
 // BIGINT UNSIGNED is a numeric, but a bigint where it counts. A key has to be like its parent.
 Status NarrowKeyColumns(DerivationHost& host, const catalog::Table& table,
                         const ast::Constraint& key) {
@@ -67,6 +85,8 @@ Status NarrowKeyColumns(DerivationHost& host, const catalog::Table& table,
     const catalog::Column* const other = parent == nullptr || i >= key.referenced_columns.size()
                                              ? nullptr
                                              : parent->FindColumn(key.referenced_columns[i]);
+    if (own != nullptr && other != nullptr)
+      HELIOS_TRY(TakeOlderCollation(host, table, *own, *other));
     if (own == nullptr || own->type != kUnsigned64) continue;
     if (other != nullptr && other->type.oid == type_oid::kNumeric) continue;
     auto column = std::make_unique<ast::ColumnDefinition>();

@@ -84,6 +84,9 @@ ast::ExprPtr ReadColumnAsCast(Parser& parser, ast::ExprPtr operand, int location
 ast::ExprPtr ReadCharacterSetAsCast(Parser& parser, ast::ExprPtr operand, int location);
 // What the tree calls a collation of MySQL.
 ast::NameList CollationOf(std::string_view name);
+ast::NameList DefaultCollationOf(std::string_view charset);
+// Of a character set or a collation.
+std::string ReadCharsetName(Parser& parser);
 // Of texts that name none.
 inline constexpr char kDefaultCollation[] = "utf8mb4_0900_ai_ci";
 

@@ -90,9 +90,9 @@ void ReadSystemSetting(Parser& parser, std::string_view name, std::string_view s
 // SET NAMES utf8mb4 COLLATE utf8mb4_unicode_ci
 void ReadNames(Parser& parser, int location, SetList* list) {
   const bool is_default = parser.Take(Word::kDefault);
-  const std::string charset = is_default ? "utf8mb4" : parser.ReadText();
+  const std::string charset = is_default ? "utf8mb4" : ReadCharsetName(parser);
   std::string collation;
-  if (parser.Take(Word::kCollate)) collation = parser.ReadText();
+  if (parser.Take(Word::kCollate)) collation = ReadCharsetName(parser);
   for (const std::string_view name :
        {"character_set_client", "character_set_results", "character_set_connection"}) {
     list->SetVariable(name, MakeText(charset, location), "session", location);

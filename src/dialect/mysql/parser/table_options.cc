@@ -79,12 +79,12 @@ bool ReadDefaultCollation(Parser& parser, std::string* collation) {
     return false;
   }
   parser.Take(Word::kEquals);
-  const std::string name = parser.Take(Word::kBinary) ? "binary" : parser.ReadText();
+  const std::string name = ReadCharsetName(parser);
   // All texts are UTF-8, so a character set only chooses the collation.
-  if (is_collation || EqualsIgnoringCase(name, "binary")) {
+  if (is_collation) {
     *collation = CollationOf(name).back();
   } else if (collation->empty()) {
-    *collation = kDefaultCollation;
+    *collation = DefaultCollationOf(name).back();
   }
   return true;
 }

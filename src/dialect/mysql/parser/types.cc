@@ -1,6 +1,9 @@
 // Types in CAST, and the names of collations.
+#include <ranges>
+
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
+#include "common/catalog/mysql_collations.h"
 #include "dialect/mysql/parser/readers.h"
 
 namespace helios::sql::mysql {
@@ -122,16 +125,28 @@ ast::ExprPtr ReadCharacterSetAsCast(Parser& parser, ast::ExprPtr operand, int lo
 
 ast::NameList CollationOf(std::string_view name) {
   std::string lower = AsciiLower(name);
-  if (lower == "binary" || lower.ends_with("_bin")) return {"pg_catalog", "C"};
+  if (lower.starts_with("utf8_")) lower.insert(4, "mb3");
+  for (const catalog::MySqlCollation& known : std::views::reverse(catalog::MySqlCollations())) {
+    if (known.shown() == lower) return {"pg_catalog", std::string(known.name)};
+  }
+  if (lower.ends_with("_bin")) return {"pg_catalog", "C"};
   // Case and accents count, and the order is Unicode's own.
   if (lower.ends_with("_0900_as_cs")) return {"pg_catalog", "und-x-icu"};
-  // All texts are UTF-8. The older character sets have the rules of the general collation.
-  for (const std::string_view prefix : {"utf8_", "utf8mb3_"}) {
-    if (lower.starts_with(prefix)) lower.replace(0, prefix.size(), "utf8mb4_");
-  }
-  const bool is_older = lower.starts_with("latin1_") || lower.starts_with("ascii_");
-  if (is_older && lower.ends_with("_ci")) lower = "utf8mb4_general_ci";
+  // The languages of Latin-1 have the rules of Unicode.
+  if (lower.starts_with("latin1_") && lower.ends_with("_ci")) lower = "utf8mb4_general_ci";
   return {"pg_catalog", lower};
+}
+
+ast::NameList DefaultCollationOf(std::string_view charset) {
+  const std::string lower = AsciiLower(charset);
+  if (lower == "utf8" || lower == "utf8mb3" || lower == "ascii")
+    return CollationOf(lower + "_general_ci");
+  if (lower == "latin1") return CollationOf("latin1_swedish_ci");
+  return CollationOf(lower == "binary" ? lower : kDefaultCollation);
+}
+
+std::string ReadCharsetName(Parser& parser) {
+  return parser.Take(Word::kBinary) ? "binary" : parser.ReadText();
 }
 
 }  // namespace helios::sql::mysql

@@ -142,7 +142,8 @@ Result<Fact> ColumnFact(SessionImpl& session, Oid oid, int32_t number, std::stri
   if (Fact fact = TypeFact(column->type, lookup, name)) return fact;
   const mysql::ShownColumn shown = mysql::ShownTable(*table, lookup).Column(*column);
   if (name == "collation") return shown.collation;
-  if (name == "character set") return Unless(!shown.collation.has_value(), "utf8mb4");
+  if (name == "character set")
+    return Unless(!shown.collation.has_value(), mysql::CharsetOf(shown.collation.value_or("")));
   if (name == "default") return shown.default_value;
   if (name == "extra") return Fact(shown.extra);
   if (name == "generated") return Fact(shown.generated);

@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::string_view kSchemata = R"sql(
 SELECT 'def' AS "CATALOG_NAME", nspname AS "SCHEMA_NAME",
-  'utf8mb4' AS "DEFAULT_CHARACTER_SET_NAME", mysql.schema_fact(oid, 'collation') AS "DEFAULT_COLLATION_NAME",
+  split_part(mysql.schema_fact(oid, 'collation'), '_', 1) AS "DEFAULT_CHARACTER_SET_NAME",
+  mysql.schema_fact(oid, 'collation') AS "DEFAULT_COLLATION_NAME",
   NULL::text AS "SQL_PATH", 'NO' AS "DEFAULT_ENCRYPTION"
 FROM pg_catalog.pg_namespace
 WHERE nspname NOT LIKE 'pg\_%' AND has_schema_privilege(oid, 'USAGE'))sql";
@@ -219,10 +220,11 @@ SELECT pid::int8 AS "ID", usename AS "USER", coalesce(host(client_addr) || ':' |
 FROM pg_catalog.pg_stat_activity WHERE usename IS NOT NULL)sql";
 
 constexpr std::string_view kCollations = R"sql(
-SELECT collname AS "COLLATION_NAME", 'utf8mb4' AS "CHARACTER_SET_NAME", oid::int8 AS "ID",
-  CASE WHEN collname = 'utf8mb4_0900_ai_ci' THEN 'Yes' ELSE '' END AS "IS_DEFAULT",
+SELECT collname AS "COLLATION_NAME", split_part(collname, '_', 1) AS "CHARACTER_SET_NAME", oid::int8 AS "ID",
+  CASE WHEN collname IN ('utf8mb4_0900_ai_ci', 'utf8mb3_general_ci', 'latin1_swedish_ci', 'ascii_general_ci')
+    THEN 'Yes' ELSE '' END AS "IS_DEFAULT",
   'Yes' AS "IS_COMPILED", 0 AS "SORTLEN", 'PAD SPACE' AS "PAD_ATTRIBUTE"
-FROM pg_catalog.pg_collation WHERE collname LIKE 'utf8mb4\_%'
+FROM pg_catalog.pg_collation WHERE collname ~ '^(utf8mb[34]|latin1|ascii)_'
 UNION ALL SELECT 'utf8mb4_bin', 'utf8mb4', 46, '', 'Yes', 1, 'NO PAD')sql";
 
 constexpr std::string_view kEngines = R"sql(
@@ -232,7 +234,9 @@ SELECT 'InnoDB' AS "ENGINE", 'DEFAULT' AS "SUPPORT",
 
 constexpr std::string_view kCharacterSets = R"sql(
 SELECT 'utf8mb4' AS "CHARACTER_SET_NAME", 'utf8mb4_0900_ai_ci' AS "DEFAULT_COLLATE_NAME",
-  'UTF-8 Unicode' AS "DESCRIPTION", 4 AS "MAXLEN")sql";
+  'UTF-8 Unicode' AS "DESCRIPTION", 4 AS "MAXLEN"
+UNION ALL VALUES ('utf8mb3', 'utf8mb3_general_ci', 'UTF-8 Unicode', 3), ('ascii', 'ascii_general_ci', 'US ASCII', 1),
+  ('latin1', 'latin1_swedish_ci', 'cp1252 West European', 1), ('binary', 'binary', 'Binary pseudo charset', 1))sql";
 
 constexpr std::string_view kParameters = R"sql(
 SELECT 'def' AS "SPECIFIC_CATALOG", n.nspname AS "SPECIFIC_SCHEMA", p.proname AS "SPECIFIC_NAME",
@@ -283,8 +287,8 @@ SELECT '' AS "SCHEMA_NAME", '' AS "TABLE_NAME", '' AS "COLUMN_NAME", NULL::jsonb
 WHERE false)sql";
 
 constexpr std::string_view kApplicability = R"sql(
-SELECT collname AS "COLLATION_NAME", 'utf8mb4' AS "CHARACTER_SET_NAME"
-FROM pg_catalog.pg_collation WHERE collname LIKE 'utf8mb4\_%'
+SELECT collname AS "COLLATION_NAME", split_part(collname, '_', 1) AS "CHARACTER_SET_NAME"
+FROM pg_catalog.pg_collation WHERE collname ~ '^(utf8mb[34]|latin1|ascii)_'
 UNION ALL SELECT 'utf8mb4_bin', 'utf8mb4')sql";
 
 constexpr std::string_view kUsers = R"sql(

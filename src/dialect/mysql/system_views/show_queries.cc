@@ -182,7 +182,8 @@ SELECT mysql.table_fact({table}, 'name') AS "View",
 
 constexpr std::string_view kCreateDatabase = R"sql(
 SELECT nspname AS "Database", 'CREATE DATABASE ' || mysql.show_name(nspname) ||
-  ' /*!40100 DEFAULT CHARACTER SET utf8mb4 COLLATE ' || mysql.schema_fact(oid, 'collation') || ' */'
+  ' /*!40100 DEFAULT CHARACTER SET ' || split_part(mysql.schema_fact(oid, 'collation'), '_', 1) ||
+  ' COLLATE ' || mysql.schema_fact(oid, 'collation') || ' */'
   AS "Create Database"
 FROM pg_catalog.pg_namespace WHERE oid = {schema}::pg_catalog.regnamespace)sql";
 

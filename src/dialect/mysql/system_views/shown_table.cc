@@ -5,6 +5,7 @@
 #include "common/base/ascii.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/index_names.h"
+#include "common/catalog/mysql_collations.h"
 #include "common/catalog/trigger.h"
 #include "common/catalog/update_time.h"
 #include "common/catalog/view_options.h"
@@ -185,7 +186,10 @@ std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup) {
 std::string ShowCollation(const std::string& name) {
   if (name.empty()) return kDefaultCollation;
   if (name == "und-x-icu") return "utf8mb4_0900_as_cs";
-  return name.starts_with("utf8mb4_") ? name : "utf8mb4_bin";
+  const auto known =
+      std::ranges::find(catalog::MySqlCollations(), name, &catalog::MySqlCollation::name);
+  return std::string(known != catalog::MySqlCollations().end() && known->id != 0 ? known->shown()
+                                                                                 : "utf8mb4_bin");
 }
 
 std::string ShowDefiner(const catalog::Object& object, const catalog::Snapshot& snapshot) {
@@ -304,6 +308,8 @@ std::string ShownTable::ColumnLine(const catalog::Column& column,
   const ShownColumn shown = Column(column);
   std::string line = ShowName(column.name) + " " + shown.type;
   if (shown.collation.value_or(collation) != collation && !shown.type.starts_with("enum(")) {
+    if (CharsetOf(*shown.collation) != CharsetOf(collation))
+      line += " CHARACTER SET " + CharsetOf(*shown.collation);
     line += " COLLATE " + *shown.collation;
   }
   if (!shown.generated.empty()) line += " GENERATED ALWAYS AS (" + shown.generated + ") STORED";
@@ -355,10 +361,10 @@ std::string ShownTable::CreateTable(int64_t next_number) const {
   }
   const std::string comment = CommentOf(table_, 0);
   return fmt::format(
-      "CREATE {}TABLE {} (\n  {}\n) ENGINE=InnoDB{} DEFAULT CHARSET=utf8mb4 COLLATE={}{}",
+      "CREATE {}TABLE {} (\n  {}\n) ENGINE=InnoDB{} DEFAULT CHARSET={} COLLATE={}{}",
       table_.temporary ? "TEMPORARY " : "", ShowName(table_.name), fmt::join(lines, ",\n  "),
-      next_number > 1 ? fmt::format(" AUTO_INCREMENT={}", next_number) : "", collation,
-      comment.empty() ? "" : " COMMENT=" + ShowText(comment));
+      next_number > 1 ? fmt::format(" AUTO_INCREMENT={}", next_number) : "", CharsetOf(collation),
+      collation, comment.empty() ? "" : " COMMENT=" + ShowText(comment));
 }
 
 std::string ShownTable::ViewQuery() const {

@@ -71,6 +71,10 @@ class ShownTable {
 std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup);
 // Of a collation of the engine. Empty: the server's default.
 std::string ShowCollation(const std::string& name);
+// Of a collation as that shows it.
+inline std::string CharsetOf(const std::string& collation) {
+  return collation.substr(0, collation.find('_'));
+}
 // DEFINER=`app`@`%`
 std::string ShowDefiner(const catalog::Object& object, const catalog::Snapshot& snapshot);
 

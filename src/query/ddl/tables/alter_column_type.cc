@@ -204,6 +204,7 @@ Status TableAlteration::AlterType(const ast::AlterCommand& command) {
   if (!command.column->collation.empty()) {
     HELIOS_TRY(collation, ResolveCollation(runner_.catalog(),
                                            CollationOfNewColumn(*command.column, *table_), type));
+    ApplyBinaryCharset(&type, &collation);
   }
   if (column->generated && command.expr != nullptr) {
     return Error(ErrorCode::kInvalidColumnDefinition)

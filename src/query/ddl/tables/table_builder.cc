@@ -115,6 +115,7 @@ Status TableBuilder::AddColumn(const ast::ColumnDefinition& definition) {
   if (!definition.collation.empty()) {
     HELIOS_TRY(column.collation,
                ResolveCollation(catalog_, CollationOfNewColumn(definition, *table_), column.type));
+    ApplyBinaryCharset(&column.type, &column.collation);
   }
   if (!definition.storage.empty()) HELIOS_TRY(SetStorage(definition.storage, &column));
   HELIOS_TRY(const size_t index, PlaceColumn(std::move(column)));

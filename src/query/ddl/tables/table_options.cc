@@ -10,8 +10,10 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/collation.h"
 #include "common/catalog/field_options.h"
+#include "common/catalog/mysql_collations.h"
 #include "common/catalog/names.h"
 #include "common/types/io.h"
+#include "common/types/sized_types.h"
 #include "query/ddl/sharding/shards.h"
 #include "query/sql/dialect_registry.h"
 #include "query/sql/stored/shard_key.h"
@@ -181,6 +183,20 @@ sql::ast::NameList CollationOfNewColumn(const sql::ast::ColumnDefinition& column
                                         const catalog::Table& table) {
   if (!column.takes_table_collation || table.default_collation.empty()) return column.collation;
   return {"pg_catalog", table.default_collation};
+}
+
+void ApplyBinaryCharset(SqlType* type, Oid* collation) {
+  const catalog::MySqlCollation* const known = catalog::FindMySqlCollation(*collation);
+  if (known == nullptr || known->charset != catalog::MySqlCharset::kBinary ||
+      !IsStringType(type->oid))
+    return;
+  constexpr int32_t kModifierHeader = 4;
+  *collation = kInvalidOid;
+  *type = type->oid == type_oid::kText
+              ? SqlType{type_oid::kBytea, type->typmod}
+              : FindSizedType(type->oid == type_oid::kBpchar ? "binary" : "varbinary",
+                              type->typmod - kModifierHeader)
+                    .value_or(SqlType{type_oid::kBytea});
 }
 
 }  // namespace helios::compute

@@ -23,4 +23,7 @@ Status CheckDefaultCollation(const std::string& name);
 sql::ast::NameList CollationOfNewColumn(const sql::ast::ColumnDefinition& column,
                                         const catalog::Table& table);
 
+// A text in the character set `binary` is a byte string of the same length, without a collation.
+void ApplyBinaryCharset(SqlType* type, Oid* collation);
+
 }  // namespace helios::compute

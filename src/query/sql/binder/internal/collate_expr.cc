@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "common/base/stack.h"
+#include "common/catalog/mysql_collations.h"
 #include "common/expr/let.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/resolve/expr_rules.h"
@@ -58,15 +59,10 @@ Status CollationPass::Merge(const Collated& from, Collated* into) const {
       from.collation == catalog::kDefaultCollation) {
     return Status::Ok();
   }
-  // MySQL's collations yield to a binary one.
-  const auto yields = [this](const Collated& one, const Collated& other) {
-    const catalog::Collation* const collation = catalog::FindCollation(snapshot_, one.collation);
-    return other.collation == catalog::kCCollation && collation != nullptr &&
-           expr::HasFold(collation->locale);
-  };
-  if (yields(from, *into)) return Status::Ok();
+  if (catalog::YieldsTo(from.collation, into->collation)) return Status::Ok();
   // Any other collation beats the default.
-  if (into->collation == catalog::kDefaultCollation || yields(*into, from)) {
+  if (into->collation == catalog::kDefaultCollation ||
+      catalog::YieldsTo(into->collation, from.collation)) {
     *into = from;
     return Status::Ok();
   }
