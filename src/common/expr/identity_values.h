@@ -9,8 +9,8 @@ namespace helios::expr {
 const ScalarFunction* NextIdentityValue();
 
 // (regclass, bigint, boolean): the value that a statement gives for such a column, whose numbers go
-// on behind it. NULL takes the next number, and 0 does unless the last argument is true. Lives
-// forever.
+// on behind it. NULL takes the next number, and 0 does unless the last argument is true. If that is
+// NULL, no value takes one. Lives forever.
 const ScalarFunction* TakeIdentityValue();
 
 // Tells the session that the rows are about to take a value each, if all name one sequence. It can

@@ -51,6 +51,16 @@ class SystemTableSource {
       std::span<const std::pair<uint32_t, Value>> equal) = 0;
 };
 
+// What a statement needs of its session to leave out rows that violate constraints.
+class ViolationSkipper {
+ public:
+  virtual ~ViolationSkipper() = default;
+  // Later writes carry this new command or a higher one.
+  virtual hidb::CommandId BeginRow() = 0;
+  // Takes back what was done since, and warns.
+  virtual void Skip(hidb::CommandId first, const Status& violation) = 0;
+};
+
 class ChangeListener;
 class DeferredChecks;
 class ForeignAccess;
@@ -118,6 +128,8 @@ struct ExecutionContext {
   KeptRun* kept_run = nullptr;  // Of earlier executions of the same plan; null: nothing is kept.
   // Told now and then how many rows the filling of an index has read. Empty: nobody asks.
   std::function<void(uint64_t row_count)> note_rows;
+  // For Plan::skips_violations. Null: they are errors.
+  ViolationSkipper* skipper = nullptr;
   // A scan with fewer estimated rows stays on the calling thread.
   double parallel_rows_min = 50000;
 };

@@ -27,8 +27,13 @@ Status TakeValues(FunctionCall& call, Arguments arguments, size_t row_count, Vec
     return session->Call("follow_identity_value", arguments, row, out, row);
   };
   for (size_t row = 0; row < row_count; ++row) {
+    if (takes_zero.IsNull(row) && given.IsNull(row)) {
+      out->SetNull(row);
+      continue;
+    }
     const bool is_given =
-        !given.IsNull(row) && (given.At<int64_t>(row) != 0 || takes_zero.At<uint8_t>(row) != 0);
+        !given.IsNull(row) &&
+        (given.At<int64_t>(row) != 0 || takes_zero.IsNull(row) || takes_zero.At<uint8_t>(row) != 0);
     if (!is_given) {
       HELIOS_TRY(follow());
       HELIOS_TRY(session->Call("next_identity_value", arguments, row, out, row));

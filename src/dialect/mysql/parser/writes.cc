@@ -45,44 +45,13 @@ ast::Assignment MakeAssignment(ast::AssignmentTarget target, ast::ExprPtr value)
   return assignment;
 }
 
-// Assignments happen from left to right, and later ones see the columns as the earlier ones have
-// left them. In the tree all see the old row, so the earlier expressions take the columns' places.
-class AssignmentList {
- public:
-  void Add(AssignedColumn column) {
-    if (!done_.empty()) {
-      ast::ReplaceExprs(column.value, [this](ast::Expr& expr) { return NewValueOf(expr); });
-      if (ast::ExprPtr value = NewValueOf(*column.value)) column.value = std::move(value);
-    }
-    std::erase_if(done_, [&column](const ast::Assignment& earlier) {
-      return EqualsIgnoringCase(earlier.targets[0].name, column.target.name);
-    });
-    done_.push_back(MakeAssignment(std::move(column.target), std::move(column.value)));
-  }
-  std::vector<ast::Assignment> Take() { return std::move(done_); }
-
- private:
-  // Null: the expression is no column that has been assigned.
-  ast::ExprPtr NewValueOf(const ast::Expr& expr) const {
-    const auto* const column = ast::TryAs<ast::ColumnRef>(&expr);
-    if (column == nullptr || column->star || column->names.size() > 2) return nullptr;
-    if (column->names.size() == 2 && column->names[0] == "excluded") return nullptr;
-    for (auto assignment = done_.rbegin(); assignment != done_.rend(); ++assignment) {
-      if (!EqualsIgnoringCase(assignment->targets[0].name, column->names.back())) continue;
-      // DEFAULT is no value that an expression could have.
-      if (assignment->value->kind == ast::ExprKind::kDefault) return nullptr;
-      return ast::Clone(*assignment->value);
-    }
-    return nullptr;
-  }
-
-  std::vector<ast::Assignment> done_;
-};
-
 std::vector<ast::Assignment> ReadAssignments(Parser& parser) {
-  AssignmentList list;
-  ReadList(parser, [&] { list.Add(ReadAssignedColumn(parser)); });
-  return list.Take();
+  std::vector<ast::Assignment> list;
+  ReadList(parser, [&] {
+    AssignedColumn column = ReadAssignedColumn(parser);
+    list.push_back(MakeAssignment(std::move(column.target), std::move(column.value)));
+  });
+  return list;
 }
 
 // --- INSERT
@@ -291,7 +260,7 @@ ast::StatementPtr ReadDelete(Parser& parser) {
   parser.Expect(Word::kDelete);
   parser.Take(Word::kLowPriority);
   parser.Take(Word::kQuick);
-  if (parser.Is(Word::kIgnore)) parser.Refuse("DELETE IGNORE");
+  const bool is_lenient = parser.Take(Word::kIgnore);
   const int tables_location = parser.location();
   ast::NameList tables;
   if (!parser.Is(Word::kFrom)) tables = ReadDeletedTables(parser);
@@ -312,7 +281,10 @@ ast::StatementPtr ReadDelete(Parser& parser) {
   const bool is_plain = IsOneTable(from) && tables.size() == 1 &&
                         tables[0] == NameOf(ast::As<ast::FromTable>(*from[0]));
   if (!tables.empty() && !is_plain) {
-    return DeleteJoined(parser, std::move(from), std::move(where), tables, tables_location);
+    ast::StatementPtr joined =
+        DeleteJoined(parser, std::move(from), std::move(where), tables, tables_location);
+    ast::As<ast::DeleteStatement>(*joined).is_lenient = is_lenient;
+    return joined;
   }
   auto statement = Make<ast::DeleteStatement>(location);
   if (!IsOneTable(from)) {
@@ -323,6 +295,7 @@ ast::StatementPtr ReadDelete(Parser& parser) {
   statement->relation = std::move(table.relation);
   statement->alias = std::move(table.alias);
   statement->where = std::move(where);
+  statement->is_lenient = is_lenient;
   statement->chosen = ReadChosen(parser);
   return statement;
 }

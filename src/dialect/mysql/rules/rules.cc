@@ -132,6 +132,7 @@ class MySqlRules final : public ExpressionRules {
     return Has(modes(), Mode::kNoAutoValueOnZero) ? binder::IdentityRule::kMovesFromZero
                                                   : binder::IdentityRule::kMoves;
   }
+  bool WritesInOrder() const override { return true; }
   bool AssignsArguments() const override { return true; }
   bool FollowsColumnOrder() const override { return true; }
   bool AllowsUngroupedColumns() const override { return !Has(modes(), Mode::kOnlyFullGroupBy); }

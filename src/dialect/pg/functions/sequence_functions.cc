@@ -139,7 +139,7 @@ Status NextIdentityValue(SessionCall& call) {
 Status FollowIdentityValue(SessionCall& call) {
   const catalog::Sequence* sequence = call.catalog.Current()->FindSequence(call.AsOid(0));
   const auto value = call.As<int64_t>(1);
-  if (call.state.notes_effects()) call.state.effects().given_id = value;
+  if (call.state.notes_effects() && !call.IsNull(2)) call.state.effects().given_id = value;
   if (sequence != nullptr && sequence->increment > 0) {
     call.session.sequences().cached.erase(sequence->oid);
     HELIOS_TRY(const hidb::SequenceState state,

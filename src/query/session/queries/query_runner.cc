@@ -73,6 +73,21 @@ class ExecutionSource : public RowSource {
   std::unique_ptr<exec::Execution> execution_;
 };
 
+class SessionSkipper final : public exec::ViolationSkipper {
+ public:
+  explicit SessionSkipper(SessionState& state) : state_(state) {}
+  hidb::CommandId BeginRow() override { return state_.txn().NextCommand(); }
+  void Skip(hidb::CommandId first, const Status& violation) override {
+    state_.txn().writes().RollbackTo(first);
+    state_.txn().deferred.RollbackTo(first);
+    state_.SendNotice(
+        {Notice::Severity::kWarning, std::string(SqlState(violation.code())), violation.info()});
+  }
+
+ private:
+  SessionState& state_;
+};
+
 bool LocksRows(const sql::plan::Node& node) {
   return node.kind == sql::plan::NodeKind::kLockRows ||
          std::ranges::any_of(node.children, [](const auto& child) { return LocksRows(*child); });
@@ -260,6 +275,8 @@ Result<QueryRunner::Finished> QueryRunner::RunOnce(const PlanPtr& plan,
         state_.txn().keeps_read_snapshot ? exec::RangeLocking::kReads : exec::RangeLocking::kWaits;
     context->workers = nullptr;  // Its scans take locks, one at a time.
   }
+  SessionSkipper skipper(state_);
+  if (plan->skips_violations) context->skipper = &skipper;
   context->instrument = options.instrument;
   context->kept_run = options.kept_run;
   run.progress = MakeProgress(state_, plan);

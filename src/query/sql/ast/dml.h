@@ -99,7 +99,7 @@ struct InsertStatement : StatementOf<StatementKind::kInsert> {
   std::unique_ptr<OnConflict> on_conflict;
   std::vector<TargetItem> returning;
   std::unique_ptr<RowAliases> row_aliases;
-  bool is_lenient = false;  // Values are made to fit their columns: Rules::Lenient.
+  bool is_lenient = false;  // IGNORE: Rules::Lenient, and Plan::skips_violations.
   bool by_name = false;     // The names of the query's columns say where its values go.
 
   HELIOS_AST_FIELDS(InsertStatement, with, relation, alias, columns, overriding, source,
@@ -142,9 +142,10 @@ struct DeleteStatement : StatementOf<StatementKind::kDelete> {
   ChosenRows chosen;
   std::vector<TargetItem> returning;
   std::unique_ptr<RowAliases> row_aliases;
+  bool is_lenient = false;  // As of InsertStatement.
 
   HELIOS_AST_FIELDS(DeleteStatement, with, relation, alias, using_items, where, chosen, returning,
-                    row_aliases)
+                    row_aliases, is_lenient)
 };
 
 enum class MergeAction : uint8_t { kNothing, kInsert, kUpdate, kDelete };

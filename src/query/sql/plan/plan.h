@@ -98,6 +98,10 @@ struct Plan {
   // Calls functions of users, which may run statements: it cannot simply be run again.
   bool calls_routines = false;
   bool uses_foreign_tables = false;
+  bool fires_behind_each_row = false;  // AFTER triggers do not wait for the end of the statement.
+  bool reads_assigned = false;  // Expressions of SET see what those before them have assigned.
+  bool skips_violations =
+      false;  // IGNORE: a row that violates a constraint is left out, with a warning.
   // What the plan's nodes point to and the server does not have for ever: functions of users.
   std::vector<std::shared_ptr<const void>> kept;
   // It costs more than planning does, and the values of its parameters may lead to a better plan.

@@ -46,6 +46,7 @@ enum class IdentityRule : uint8_t {
   kPlain,          // The column's numbers go on as if it were not there.
   kMoves,          // They go on behind it. NULL and 0 take the next one.
   kMovesFromZero,  // The same, but 0 is a value like others.
+  kOnlyMoves,      // And NULL too, as in an UPDATE.
 };
 
 // The binder asks for each part of a statement. A plan that is kept asks nothing.
@@ -123,6 +124,9 @@ class Rules {
   // Whether columns stand in the order of query/sql/stored/column_order.h, not in that of their
   // numbers.
   virtual bool FollowsColumnOrder() const { return false; }
+  // Whether writes go from row to row and from assignment to assignment: AFTER triggers fire behind
+  // each row, and SET sees what it has assigned so far.
+  virtual bool WritesInOrder() const { return false; }
   // The WHERE of an UPDATE or a DELETE, which may be stricter than that of a query.
   virtual expr::ExprPtr ConditionOfWrite(TypeRules& types, expr::ExprPtr condition) const;
 

@@ -388,8 +388,9 @@ Result<ExprPtr> TakenValueOf(const catalog::Column& column, ExprPtr value, Ident
   auto taken = std::make_unique<expr::FunctionExpr>(expr::TakeIdentityValue(), SqlType{t::kInt8});
   taken->children.push_back(SequenceOf(column));
   taken->children.push_back(std::move(value));
-  taken->children.push_back(
-      std::make_unique<expr::ConstantExpr>(Value::Bool(rule == IdentityRule::kMovesFromZero)));
+  taken->children.push_back(std::make_unique<expr::ConstantExpr>(
+      rule == IdentityRule::kOnlyMoves ? Value::Null({t::kBool})
+                                       : Value::Bool(rule == IdentityRule::kMovesFromZero)));
   return binding.types().Cast(std::move(taken), column.type, location);
 }
 

@@ -374,7 +374,12 @@ Status TriggerEvents::FireRows(Table& table, const Chunk& rows, size_t first, si
   return Status::Ok();
 }
 
-Status TriggerEvents::Finish() {
+void TriggerEvents::DropWaitingRows() {
+  runs_.clear();
+  for (Table& table : tables_) table.rows.reset();
+}
+
+Status TriggerEvents::FireWaitingRows() {
   struct Reader {
     ChunkBuffer::Cursor cursor;
     Chunk rows;
@@ -394,6 +399,13 @@ Status TriggerEvents::Finish() {
       left -= count;
     }
   }
+  readers.clear();
+  DropWaitingRows();
+  return Status::Ok();
+}
+
+Status TriggerEvents::Finish() {
+  HELIOS_TRY(FireWaitingRows());
   for (Table& table : tables_) {
     // As PostgreSQL calls them for ON CONFLICT and MERGE.
     for (const uint8_t ended :

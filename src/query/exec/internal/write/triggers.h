@@ -94,6 +94,9 @@ class TriggerEvents {
   // the table's are left out; null: there are no such rows.
   Status Capture(const plan::WriteTarget& target, uint8_t event, const Chunk* old_rows,
                  const Chunk* new_rows);
+  // Runs the triggers of the rows that wait, or drops these rows.
+  Status FireWaitingRows();
+  void DropWaitingRows();
   // Runs what has waited.
   Status Finish();
 

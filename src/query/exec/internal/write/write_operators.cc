@@ -43,7 +43,8 @@ class Insert : public Writer {
       evaluates_single_rows_ = HasAfterRowTriggers(*node.target);
     }
     // A client may read a part of what RETURNING gives and go on with something else.
-    if (node.on_conflict == plan::InsertNode::OnConflict::kError && !node.has_returning) {
+    if (node.on_conflict == plan::InsertNode::OnConflict::kError && !node.has_returning &&
+        !finishes_each_row_) {
       writer_.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/false);
       writes_as_given_ = node.target->generated.empty() && node.target->triggers.empty() &&
                          node.target->partitions == nullptr;
@@ -377,12 +378,7 @@ class Insert : public Writer {
       keys = std::move(kept);
       both.Slice(std::move(passed));
     }
-    Chunk new_rows = FirstColumns(both, writer_.width());
-    for (size_t i = 0; i < set_.size(); ++i) {
-      Vector value;
-      HELIOS_TRY(set_[i].Evaluate(both, &value));
-      new_rows.column(insert_.set[i].first) = std::move(value);
-    }
+    HELIOS_TRY(Chunk new_rows, Assign(insert_.set, set_, both));
     HELIOS_TRY(writer_.BeforeUpdate(insert_.set, &both, &keys, &new_rows));
     if (keys.empty()) return Status::Ok();
     const Chunk old_rows = FirstColumns(both, writer_.width());
@@ -493,12 +489,7 @@ class Update : public RowChanger {
     HELIOS_TRY(TakeRows(&rows, hidb::RowLockMode::kNoKeyUpdate, &keys));
     *written = Chunk();
     if (keys.empty()) return Status::Ok();
-    Chunk new_rows = FirstColumns(rows, writer_.width());
-    for (size_t i = 0; i < set_.size(); ++i) {
-      Vector value;
-      HELIOS_TRY(set_[i].Evaluate(rows, &value));
-      new_rows.column(update_.set[i].first) = std::move(value);
-    }
+    HELIOS_TRY(Chunk new_rows, Assign(update_.set, set_, rows));
     HELIOS_TRY(writer_.BeforeUpdate(update_.set, &rows, &keys, &new_rows));
     if (keys.empty()) return Status::Ok();
     const Chunk old_rows = FirstColumns(rows, writer_.width());

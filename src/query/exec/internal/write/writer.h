@@ -59,7 +59,7 @@ class Writer : public UnaryOperator {
       const size_t bytes_before = query_.context.writes->bytes();
       // Other columns that RETURNING sees lie behind the table's.
       Chunk written;
-      HELIOS_TRY(Write(piece, &written));
+      HELIOS_TRY(finishes_each_row_ ? WriteAndFinish(piece, &written) : Write(piece, &written));
       const size_t bytes = query_.context.writes->bytes();
       size_.Note(count, bytes > bytes_before ? bytes - bytes_before : 0);
       HELIOS_TRY(query_.StageIfLarge());
@@ -84,7 +84,8 @@ class Writer : public UnaryOperator {
   // Lets many updated or deleted rows go to storage as a bulk load. Not with RETURNING: a client
   // may read a part of it and go on with something else.
   void AllowLoad(hidb::LoadKind kind) {
-    if (!has_returning_ && node_.children[0]->estimated_rows >= hidb::kLoadEstimateMin)
+    if (!has_returning_ && !finishes_each_row_ &&
+        node_.children[0]->estimated_rows >= hidb::kLoadEstimateMin)
       writer_.BeginLoad(kind, /*keeps_rows=*/false);
   }
 
@@ -111,6 +112,10 @@ class Writer : public UnaryOperator {
     return out;
   }
 
+  // The table's columns of `rows` after the assignments, whose evaluators `values` are.
+  Result<Chunk> Assign(const TableWriter::Assignments& set, std::vector<Expression>& values,
+                       Chunk rows);
+
   Status CheckOption(std::optional<Expression>& check, const std::string& view, const Chunk& rows,
                      const TableWriter::Assignments* set) {
     if (!check) return Status::Ok();
@@ -133,8 +138,13 @@ class Writer : public UnaryOperator {
   TableWriter& writer_;
   Expressions returning_;
   const bool has_returning_;
+  // Foreign keys and AFTER triggers have their turn behind each row.
+  const bool finishes_each_row_ = FinishesEachRow();
 
  private:
+  bool FinishesEachRow() const;
+  Status WriteAndFinish(Chunk& row, Chunk* written);
+
   Status NextRows() {
     if (!writes_as_given_) return child_->Next(&rows_);
     const auto may_join = [this] { return !WritesSingleRows(); };
@@ -147,8 +157,8 @@ class Writer : public UnaryOperator {
 
   bool WritesSingleRows() {
     if (!writes_single_rows_.has_value()) {
-      writes_single_rows_ =
-          evaluates_single_rows_ || writer_.writes_single_rows() || SeesWrites(query_, node_);
+      writes_single_rows_ = finishes_each_row_ || evaluates_single_rows_ ||
+                            writer_.writes_single_rows() || SeesWrites(query_, node_);
     }
     return *writes_single_rows_;
   }

@@ -77,7 +77,11 @@ class BindContext {
   const Rules& rules() const { return types_.rules(); }
   // Those by which the statement's values go into columns.
   const Rules& assignment_rules() const { return is_lenient_ ? rules().Lenient() : rules(); }
-  void set_is_lenient(bool is_lenient) { is_lenient_ = is_lenient; }
+  void BeginWrite(bool is_lenient) {
+    is_lenient_ = is_lenient;
+    plan_.skips_violations |= is_lenient;
+    plan_.fires_behind_each_row = rules().WritesInOrder();
+  }
   bool SameName(NameKind kind, std::string_view written, std::string_view stored) const {
     return rules().SameName(kind, written, stored);
   }

@@ -235,7 +235,7 @@ NodePtr DmlBinder::ShapeForWrite(NodePtr node, const plan::Node& writer) {
 Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   if (const auto* query = QueryOfCatalogUpdate(context_, update))
     return BindQuery(context_, *query, parent_, with_.ctes());
-  context_.set_is_lenient(update.is_lenient);
+  context_.BeginWrite(update.is_lenient);
   HELIOS_TRY(with_.Bind(update.with.get()));
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(update.relation, WriteVerb::kUpdate));
@@ -246,6 +246,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
   node->target = target.write;
   node->foreign_role = target.WriterFor(context_.needs().role());
   SetListBinder list(context_, targets_, target, scan_ids_, scope);
+  if (update.from.empty()) list.FollowOrder();
   HELIOS_TRY(list.Bind(update.assignments, &child, &node->set));
   NoteReadsIn(*child);
   NoteReads(node->set);
@@ -287,6 +288,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
 }
 
 Result<BoundQuery> DmlBinder::BindDelete(const ast::DeleteStatement& statement) {
+  context_.BeginWrite(statement.is_lenient);
   HELIOS_TRY(with_.Bind(statement.with.get()));
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(statement.relation, WriteVerb::kDelete));

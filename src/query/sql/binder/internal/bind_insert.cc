@@ -138,6 +138,7 @@ Status DmlBinder::BindConflictUpdate(const ast::OnConflict& conflict, const Targ
   inner.relations.push_back(excluded);
   node->row_ids.insert(node->row_ids.end(), excluded_ids.begin(), excluded_ids.end());
   SetListBinder list(context_, targets_, target, current, inner);
+  list.FollowOrder();
   HELIOS_TRY(list.Bind(conflict.assignments, nullptr, &node->set));
   if (conflict.where != nullptr) {
     inner.clause = Clause::kWhere;
@@ -182,7 +183,7 @@ Status DmlBinder::BindInsertReturning(const ast::InsertStatement& insert, const 
 
 Result<BoundQuery> DmlBinder::BindInsert(const ast::InsertStatement& insert) {
   HELIOS_TRY(with_.Bind(insert.with.get()));
-  context_.set_is_lenient(insert.is_lenient);
+  context_.BeginWrite(insert.is_lenient);
   QueryScope& scope = NewScope();
   HELIOS_TRY(const Target target, targets_.Open(insert.relation, WriteVerb::kInsert));
   const std::vector<ast::AssignmentTarget> spelled = SpellOutOthers(context_, target, insert);

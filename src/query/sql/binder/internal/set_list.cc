@@ -8,6 +8,8 @@
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/part_assigner.h"
 #include "query/sql/binder/internal/target_list.h"
+#include "query/sql/plan/walk.h"
+#include "query/sql/stored/table_expr.h"
 
 namespace helios::sql::binder {
 
@@ -34,13 +36,27 @@ Result<ExprPtr> SetListBinder::BindValue(const ast::Expr& value, ExprPtr bound, 
                                : "an identity column defined as GENERATED ALWAYS");
 }
 
+Status SetListBinder::NoteAssignedReads(const expr::Expr& value) {
+  plan::IdSet read;
+  plan::CollectIds(value, context_.subplans(), &read);
+  if (std::ranges::none_of(whole_columns_,
+                           [&](uint32_t position) { return read.contains(current_[position]); }))
+    return Status::Ok();
+  context_.plan().reads_assigned = true;
+  const catalog::TableKind kind = target_.table->table_kind;
+  if (kind != catalog::TableKind::kView && kind != catalog::TableKind::kForeign)
+    return Status::Ok();
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("SET cannot read a column of \"{}\" that it has assigned", target_.table->name);
+}
+
 Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assignments* set) {
   HELIOS_TRY(const uint32_t position, target_.Find(context_.rules(), name, WriteVerb::kUpdate));
   const catalog::Column& column = *target_.columns[position];
   const auto other = std::ranges::find(*set, position, &Assignments::value_type::first);
   // Several parts of one column may be set: each assignment starts from what the last one made.
   const bool both_parts = !name.steps.empty() && !whole_columns_.contains(position);
-  if (other != set->end() && !both_parts) {
+  if (other != set->end() && !both_parts && !is_in_order_) {
     return Error(ErrorCode::kSyntaxError)
         .Message("multiple assignments to same column \"{}\"", name.name);
   }
@@ -57,6 +73,7 @@ Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assi
     }
     return Status::Ok();
   }
+  if (is_in_order_) HELIOS_TRY(NoteAssignedReads(*value));
   whole_columns_.insert(position);
   const int location = value->location;
   const Rules& rules = context_.assignment_rules();
@@ -65,6 +82,11 @@ Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assi
   HELIOS_TRY(value, rules.Assign(types, std::move(value), column.type, column.name, location));
   if (column.not_null) {
     HELIOS_TRY(value, rules.ReplaceNull(types, std::move(value), column));
+  }
+  if (column.identity != catalog::Identity::kNone &&
+      rules.identity_rule() != IdentityRule::kPlain) {
+    HELIOS_TRY(value, TakenValueOf(column, std::move(value), IdentityRule::kOnlyMoves,
+                                   context_.planner()));
   }
   if (!column.generated) set->emplace_back(position, std::move(value));
   return Status::Ok();

@@ -18,6 +18,8 @@ class SetListBinder {
                 const std::vector<uint32_t>& current, QueryScope& scope)
       : context_(context), targets_(targets), target_(target), current_(current), scope_(scope) {}
 
+  // Before Bind, where the statement can do so: Rules::WritesInOrder.
+  void FollowOrder() { is_in_order_ = context_.rules().WritesInOrder(); }
   // Appends to `set`. `node`: what gives the rows, where a sub-select for several columns can be
   // joined; null: which rows are updated shows only as they are written.
   Status Bind(const std::vector<ast::Assignment>& assignments, NodePtr* node, Assignments* set);
@@ -34,6 +36,7 @@ class SetListBinder {
                  Assignments* set);
   Result<ExprPtr> BindValue(const ast::Expr& value, ExprPtr bound, uint32_t position,
                             bool overrides_identity);
+  Status NoteAssignedReads(const expr::Expr& value);
   Status Add(const ast::AssignmentTarget& name, ExprPtr value, Assignments* set);
 
   BindContext& context_;
@@ -41,6 +44,7 @@ class SetListBinder {
   const Target& target_;
   const std::vector<uint32_t>& current_;
   QueryScope& scope_;
+  bool is_in_order_ = false;
   std::unordered_set<uint32_t> whole_columns_;  // Positions that an assignment has set as a whole.
 };
 

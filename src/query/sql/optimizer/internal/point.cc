@@ -133,7 +133,9 @@ bool IsSimpleTarget(const plan::WriteTarget& target) {
 }  // namespace
 
 void FindPointStatement(plan::Plan& plan) {
-  if (plan.root == nullptr || !plan.subplans.empty()) return;
+  if (plan.root == nullptr || !plan.subplans.empty() || plan.reads_assigned ||
+      plan.skips_violations)
+    return;
   const plan::Node& root = *plan.root;
   plan::PointStatement point;
   switch (root.kind) {
