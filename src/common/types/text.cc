@@ -75,6 +75,14 @@ Status ValidateUtf8(std::string_view text) {
   return Status::Ok();
 }
 
+Status ValidateUtf8WithZeros(std::string_view text) {
+  for (size_t zero = text.find('\0'); zero != std::string_view::npos; zero = text.find('\0')) {
+    HELIOS_TRY(ValidateUtf8(text.substr(0, zero)));
+    text.remove_prefix(zero + 1);
+  }
+  return ValidateUtf8(text);
+}
+
 size_t Utf8Length(std::string_view text) {
   // Each byte begins a character unless its highest bits are 10.
   const auto count_continuations = [](uint64_t bytes) {

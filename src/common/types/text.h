@@ -14,6 +14,8 @@ inline constexpr size_t kNameBytesMax = 63;
 
 // 22021 `invalid byte sequence for encoding "UTF8": 0xff`; a zero byte is refused too.
 Status ValidateUtf8(std::string_view text);
+// The same for MySQL's texts, which may hold zero bytes.
+Status ValidateUtf8WithZeros(std::string_view text);
 // Bytes of the character that starts with this byte (of valid UTF-8).
 inline size_t Utf8CharBytes(unsigned char first) {
   return first < 0x80 ? 1 : (first < 0xe0 ? 2 : (first < 0xf0 ? 3 : 4));

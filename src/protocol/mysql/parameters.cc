@@ -131,7 +131,7 @@ bool Suits(Oid type, const WireValue& value) {
 Result<std::string> Decoded(std::string_view bytes, const Charset* charset) {
   std::string text;
   if (charset == nullptr) {
-    HELIOS_TRY(ValidateUtf8(bytes));
+    HELIOS_TRY(ValidateUtf8WithZeros(bytes));
     text = bytes;
   } else {
     HELIOS_TRY(charset->Decode(bytes, &text));

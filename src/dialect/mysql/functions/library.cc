@@ -194,7 +194,7 @@ Status Fit(const Call& call) {
   if (!fitted.warning.ok()) {
     call.session.state().SendNotice({Notice::Severity::kWarning, "01000", fitted.warning.info()});
   }
-  if (call.out.type().oid == type_oid::kText) HELIOS_TRY(ValidateUtf8(fitted.text));
+  if (call.out.type().oid == type_oid::kText) HELIOS_TRY(ValidateUtf8WithZeros(fitted.text));
   return call.Return(fitted.text);
 }
 

@@ -105,6 +105,9 @@ Status CopyWriter::AppendValue(const Vector& vector, size_t row, size_t column) 
 void CopyWriter::AppendText(std::string_view text) {
   for (char c : text) {
     switch (c) {
+      case '\0':  // From MySQL's clients. As it is, psql would cut the line there.
+        line_.append("\\000");
+        break;
       case '\b':
         line_.append("\\b");
         break;

@@ -105,7 +105,7 @@ Result<std::string> AnyToBytes(const ArgumentRow& value) {
 }
 Result<std::string> AnyToText(const ArgumentRow& value) {
   HELIOS_TRY(std::string text, AnyToBytes(value));
-  HELIOS_TRY(ValidateUtf8(text));
+  HELIOS_TRY(ValidateUtf8WithZeros(text));
   return text;
 }
 

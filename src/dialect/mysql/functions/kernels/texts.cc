@@ -196,7 +196,7 @@ std::optional<std::string> Unhex(std::string_view hex) {
 
 // What text a client would read from the bytes.
 Result<std::string_view> BytesToText(std::string_view bytes) {
-  HELIOS_TRY(ValidateUtf8(bytes));
+  HELIOS_TRY(ValidateUtf8WithZeros(bytes));
   return bytes;
 }
 
