@@ -141,6 +141,22 @@ Status ApplyByteBound(SqlType target, Vector* vector, size_t row) {
   return Status::Ok();
 }
 
+template <typename Float>
+Status ApplyFloatDigits(SqlType target, Vector* vector, size_t row) {
+  const std::optional<FloatDigits> digits = FloatDigitsOf(target);
+  if (!digits.has_value()) return Status::Ok();
+  const double value = vector->At<Float>(row);
+  const double unit = std::pow(10.0, digits->scale);
+  const double rounded = std::floor(value) + std::rint((value - std::floor(value)) * unit) / unit;
+  if (std::abs(rounded) >= std::pow(10.0, digits->precision - digits->scale)) {
+    return Error(ErrorCode::kNumericOutOfRange)
+        .Message("value {} is out of range for {} digits with {} decimals", value,
+                 digits->precision, digits->scale);
+  }
+  vector->Set<Float>(row, static_cast<Float>(rounded));
+  return Status::Ok();
+}
+
 Status ApplyNumericTypmod(SqlType target, Vector* vector, size_t row) {
   const StringRef value = vector->At<StringRef>(row);
   SmallNumeric small;
@@ -292,6 +308,9 @@ bool HasTypmodCoercion(SqlType target) {
     case type_oid::kInt4:
     case type_oid::kInt8:
       return RangeOf(target) != nullptr;
+    case type_oid::kFloat4:
+    case type_oid::kFloat8:
+      return FloatDigitsOf(target).has_value();
     case type_oid::kText:
     case type_oid::kBytea:
       return ByteBoundOf(target).has_value();
@@ -343,6 +362,10 @@ Status ApplyTypmod(SqlType target, bool is_explicit, Vector* vector, size_t row)
     case type_oid::kText:
     case type_oid::kBytea:
       return ApplyByteBound(target, vector, row);
+    case type_oid::kFloat4:
+      return ApplyFloatDigits<float>(target, vector, row);
+    case type_oid::kFloat8:
+      return ApplyFloatDigits<double>(target, vector, row);
     case type_oid::kNumeric:
       return ApplyNumericTypmod(target, vector, row);
     case type_oid::kBit:

@@ -1,5 +1,6 @@
 #include "common/types/sized_types.h"
 
+#include <algorithm>
 #include <iterator>
 
 #include "common/types/integer_range.h"
@@ -30,7 +31,13 @@ std::optional<ByteBound> ByteBoundOf(SqlType type) {
   return ByteBound{is_padded ? "binary" : "varbinary", packed / 2, true, is_padded};
 }
 
-std::optional<SqlType> FindSizedType(std::string_view name, int64_t length) {
+std::optional<SqlType> FindSizedType(std::string_view name, int64_t length, int64_t scale) {
+  if (name == "float" || name == "double") {
+    if (length < 1 || length > 255 || scale < 0 || scale > std::min<int64_t>(length, 30))
+      return std::nullopt;
+    return SqlType{name == "float" ? t::kFloat4 : t::kFloat8,
+                   static_cast<int32_t>(length << 8 | scale)};
+  }
   if (name == "unsigned64") return kUnsigned64;
   for (int32_t i = 0; i < std::ssize(kTexts); ++i) {
     if (kTexts[i].name == name) return SqlType{t::kText, i + 1};
@@ -43,9 +50,17 @@ std::optional<SqlType> FindSizedType(std::string_view name, int64_t length) {
                  kFirstWithLength + 2 * static_cast<int32_t>(length) + (name == "binary" ? 1 : 0)};
 }
 
+std::optional<FloatDigits> FloatDigitsOf(SqlType type) {
+  if (type.typmod < 256 || (type.oid != t::kFloat4 && type.oid != t::kFloat8)) return std::nullopt;
+  return FloatDigits{type.typmod >> 8, type.typmod & 0xff};
+}
+
 int32_t PostgreSqlTypmod(SqlType type) {
   if (type == kUnsigned64) return (20 << 16) + 4;
-  return RangeOf(type) != nullptr || ByteBoundOf(type).has_value() ? -1 : type.typmod;
+  return RangeOf(type) != nullptr || ByteBoundOf(type).has_value() ||
+                 FloatDigitsOf(type).has_value()
+             ? -1
+             : type.typmod;
 }
 
 }  // namespace helios

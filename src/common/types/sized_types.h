@@ -25,7 +25,15 @@ struct ByteBound {
 std::optional<ByteBound> ByteBoundOf(SqlType type);
 // A type of the schema `mysql`. `length`: what stands behind its name, or -1. Nothing: there is
 // none.
-std::optional<SqlType> FindSizedType(std::string_view name, int64_t length);
+std::optional<SqlType> FindSizedType(std::string_view name, int64_t length, int64_t scale = 0);
+
+// Of FLOAT(M,D) and DOUBLE(M,D), whose values are rounded.
+struct FloatDigits {
+  int32_t precision = 0;
+  int32_t scale = 0;
+};
+std::optional<FloatDigits> FloatDigitsOf(SqlType type);
+
 // The modifier as PostgreSQL's clients can read it.
 int32_t PostgreSqlTypmod(SqlType type);
 

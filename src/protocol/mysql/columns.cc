@@ -4,6 +4,7 @@
 
 #include "common/types/integer_range.h"
 #include "common/types/sized_types.h"
+#include "dialect/mysql/declared_types.h"
 
 namespace helios::protocol::mysql {
 namespace {
@@ -204,9 +205,11 @@ ColumnFormat FormatOf(const compute::FieldDescription& field) {
     case type_oid::kOid:
       return {Way::kUnsigned32};
     case type_oid::kFloat4:
-      return {Way::kFloat};
     case type_oid::kFloat8:
-      return {Way::kDouble};
+      return {
+          field.type.oid == type_oid::kFloat4 ? Way::kFloat : Way::kDouble,
+          static_cast<uint8_t>(
+              FloatDigitsOf(field.type).value_or(FloatDigits{0, ColumnFormat::kAsNeeded}).scale)};
     case type_oid::kNumeric:
       return {field.type == kUnsigned64 ? Way::kUnsigned64 : Way::kDecimal};
     case type_oid::kBytea:
@@ -271,6 +274,16 @@ ColumnDefinition DefineColumn(const compute::FieldDescription& field,
   if (format.way == Way::kBits && field.type.typmod > 0) {
     column.length = static_cast<uint32_t>(field.type.typmod);
   }
+  if (const auto digits = FloatDigitsOf(field.type)) {
+    column.length = static_cast<uint32_t>(digits->precision);
+    column.decimals = format.decimals;
+  }
+  if (const uint8_t digits = sql::mysql::ZeroFillOf(field.declared_type)) {
+    column.length = digits;
+    column.flags |= kZeroFill;
+  }
+  if (sql::mysql::IsSpatial(field.declared_type))
+    column.type = static_cast<uint8_t>(WireType::kGeometry);
   if (!origin.has_value()) return column;
   if ((column.flags & kNumber) != 0) column.flags &= ~kBinary;
   column.schema = origin->schema;

@@ -66,11 +66,12 @@ enum class Way : uint8_t {
 
 struct ColumnFormat {
   Way way = Way::kText;
-  // Digits of seconds; kAsNeeded: none where they are zero, otherwise six.
+  // Digits of floats or of seconds; kAsNeeded: none where they are zero, otherwise six.
   static constexpr uint8_t kAsNeeded = 31;
   uint8_t decimals = 0;
   // Of an integer in binary rows: MySQL has smaller ones than we.
   uint8_t byte_count = 0;
+  uint8_t zero_fill = 0;  // As text, an integer has at least so many digits.
 };
 
 ColumnFormat FormatOf(const compute::FieldDescription& field);

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "common/types/io.h"
+#include "dialect/mysql/declared_types.h"
 #include "protocol/mysql/payload.h"
 #include "protocol/mysql/value_text.h"
 
@@ -38,6 +39,23 @@ void AppendInteger(int64_t value, uint8_t byte_count, std::string* out) {
   out->append(bytes, byte_count);
 }
 
+// A number whose type says how many digits it shows.
+Status AppendWithDigits(const Vector& values, size_t row, const ColumnFormat& column,
+                        std::string* out) {
+  if (column.zero_fill == 0) {
+    AppendText(
+        fmt::format("{:.{}f}",
+                    column.way == Way::kFloat ? values.At<float>(row) : values.At<double>(row),
+                    column.decimals),
+        out);
+    return Status::Ok();
+  }
+  std::string digits;
+  HELIOS_TRY(FormatText(values, row, {}, &digits));
+  AppendText(fmt::format("{:0>{}}", digits, column.zero_fill), out);
+  return Status::Ok();
+}
+
 bool IsAscii(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
 }
@@ -47,7 +65,10 @@ bool IsAscii(std::string_view text) {
 RowEncoder::RowEncoder(RowKind kind, std::span<const compute::FieldDescription> fields)
     : kind_(kind) {
   columns_.reserve(fields.size());
-  for (const compute::FieldDescription& field : fields) columns_.push_back(FormatOf(field));
+  for (const compute::FieldDescription& field : fields) {
+    columns_.push_back(FormatOf(field));
+    columns_.back().zero_fill = sql::mysql::ZeroFillOf(field.declared_type);
+  }
 }
 
 Status RowEncoder::MakeText(const Vector& values, size_t row, Way way, const TextFormat& format) {
@@ -79,6 +100,9 @@ Status RowEncoder::MakeText(const Vector& values, size_t row, Way way, const Tex
 
 Status RowEncoder::AppendAsText(const Vector& values, size_t row, const ColumnFormat& column,
                                 const TextFormat& format, std::string* out) {
+  if (column.zero_fill != 0 || (column.decimals != ColumnFormat::kAsNeeded &&
+                                (column.way == Way::kFloat || column.way == Way::kDouble)))
+    return AppendWithDigits(values, row, column, out);
   switch (column.way) {
     case Way::kBool:
       out->push_back('\x01');

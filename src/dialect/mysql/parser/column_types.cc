@@ -1,6 +1,8 @@
 #include "common/base/ascii.h"
 #include "common/base/hash.h"
+#include "common/types/integer_range.h"
 #include "common/types/text.h"
+#include "dialect/mysql/declared_types.h"
 #include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
@@ -124,6 +126,24 @@ ast::TypeName TypeWithRange(const char* name, int location) {
   return type;
 }
 
+ast::TypeName FloatType(bool is_double, const std::vector<int>& digits, int location) {
+  if (digits.size() != 2) return MakeType(is_double ? "float8" : "float4", location);
+  ast::TypeName type = TypeWith(is_double ? "double" : "float", location, digits);
+  type.names = {kSchema, type.names.back()};
+  return type;
+}
+
+// Their values are kept as MySQL has them: the SRID, then WKB.
+bool ReadSpatialType(Parser& parser, ColumnType* type) {
+  for (const std::string_view name : kSpatialTypes) {
+    if (!parser.Take(name)) continue;
+    type->type = MakeType("bytea", parser.location());
+    type->declared = name;
+    return true;
+  }
+  return false;
+}
+
 bool ReadInteger(Parser& parser, Definition* definition, ColumnType* type) {
   const int location = parser.location();
   const auto* const integer = std::ranges::find(kIntegers, parser.token().word, &IntegerWord::word);
@@ -131,7 +151,17 @@ bool ReadInteger(Parser& parser, Definition* definition, ColumnType* type) {
   parser.Advance();
   const std::vector<int> width = ReadModifiers(parser);
   const bool is_bool = integer->word == Word::kTinyint && width == std::vector<int>{1};
-  const bool is_unsigned = ReadUnsigned(parser, definition);
+  bool is_unsigned = parser.Take(Word::kUnsigned);
+  if (parser.Take(Word::kZerofill)) {
+    is_unsigned = true;
+    const IntegerRange* const range = FindIntegerRange(integer->without_minus);
+    const std::string_view shown = range == nullptr ? "bigint" : range->shown;
+    const size_t digits = fmt::formatted_size(
+        "{}", range == nullptr ? UINT64_MAX : static_cast<uint64_t>(range->last));
+    type->declared = fmt::format("{}({}) unsigned zerofill", shown.substr(0, shown.find(' ')),
+                                 width.empty() ? digits : std::min(width[0], 255));
+  }
+  is_unsigned |= ReadUnsigned(parser, definition);
   type->is_number = true;
   type->type = is_unsigned                ? TypeWithRange(integer->without_minus, location)
                : is_bool                  ? TypeWithRange("bool", location)
@@ -168,11 +198,10 @@ bool ReadOtherNumber(Parser& parser, const std::string& column, Definition* defi
     constexpr int kSingleDigitsMax = 24;
     const std::vector<int> modifiers = ReadModifiers(parser);
     const bool is_double = modifiers.size() == 1 && modifiers[0] > kSingleDigitsMax;
-    type->type = MakeType(is_double ? "float8" : "float4", location);
+    type->type = FloatType(is_double, modifiers, location);
   } else if (parser.Take(Word::kDouble) || parser.Take(Word::kReal) || parser.Take(Word::kFloat8)) {
     parser.Take(Word::kPrecision);
-    ReadModifiers(parser);
-    type->type = MakeType("float8", location);
+    type->type = FloatType(/*is_double=*/true, ReadModifiers(parser), location);
   } else {
     type->is_number = false;
     return false;
@@ -288,7 +317,8 @@ ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition*
   const int location = parser.location();
   if (ReadInteger(parser, definition, &type) ||
       ReadOtherNumber(parser, column, definition, &type) || ReadTextType(parser, &type) ||
-      ReadBytesType(parser, &type) || ReadDayType(parser, &type)) {
+      ReadBytesType(parser, &type) || ReadDayType(parser, &type) ||
+      ReadSpatialType(parser, &type)) {
     if (type.is_number) type.implicit_default = "0";
     return type;
   }
@@ -307,9 +337,6 @@ ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition*
     if (length.empty()) length = {1};
     type.type = TypeWith("bit", location, length);
     type.implicit_default = std::string(std::min(length[0], 64), '0');
-  } else if (parser.Is(Word::kGeometry) || parser.Is(Word::kPoint) || parser.Is(Word::kPolygon) ||
-             parser.Is(Word::kLinestring)) {
-    parser.Refuse("a spatial type");
   } else if (parser.Take("vector")) {
     constexpr int kDimensions = 2048;
     const std::vector<int> dimensions = ReadModifiers(parser);

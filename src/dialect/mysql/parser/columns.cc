@@ -147,6 +147,9 @@ bool ReadAttribute(Parser& parser, const ColumnType& type, Definition* definitio
     ReadReferences(parser, &unused);
     definition->Warn("REFERENCES behind column '" + name +
                      "' makes no foreign key; FOREIGN KEY behind the columns does");
+  } else if (parser.Take("srid")) {
+    parser.ReadWholeNumber();
+    definition->Warn("SRID of column '" + name + "' is not checked");
   } else if (parser.Is(Word::kInvisible)) {
     parser.Refuse("INVISIBLE");
   } else {
@@ -165,6 +168,7 @@ ColumnRead ReadColumn(Parser& parser, Definition* definition) {
   read.column.type = std::make_unique<ast::TypeName>(std::move(type.type));
   read.has_own_collation = !type.is_text || !type.collation.empty();
   read.column.collation = std::move(type.collation);
+  read.column.declared_type = type.declared;
   if (type.check != nullptr) {
     ast::Constraint check = MakeConstraint(ast::ConstraintKind::kCheck, read.column.location);
     check.expr = std::move(type.check);

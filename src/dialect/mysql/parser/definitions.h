@@ -62,6 +62,7 @@ struct ColumnType {
   bool is_day = false;
   // What rows get that are there when a NOT NULL column comes without a default.
   std::string implicit_default;
+  std::string declared;  // For catalog::Column::declared_type: "point", "int(4) unsigned zerofill".
   bool is_serial = false;  // SERIAL: NOT NULL AUTO_INCREMENT UNIQUE
 };
 ColumnType ReadColumnType(Parser& parser, const std::string& column, Definition* definition);

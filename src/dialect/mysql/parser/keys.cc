@@ -272,8 +272,11 @@ bool ReadKey(Parser& parser, std::vector<ast::Constraint>* constraints, Definiti
     ReadKeyOptions(parser);
     const ast::LocalName local = definition->NameKey(name, FirstColumn(parts));
     definition->AddAfter(MakeSearchIndex(definition->table(), local, parts));
-  } else if (parser.Is(Word::kSpatial)) {
-    parser.Refuse("SPATIAL");
+  } else if (parser.Take(Word::kSpatial)) {
+    if (!parser.Take(Word::kKey)) parser.Take(Word::kIndex);
+    if (parser.IsName()) parser.ReadName();
+    definition->Warn("no SPATIAL key is made over column '" + FirstColumn(ReadParts(parser)) + "'");
+    ReadKeyOptions(parser);
   } else {
     return false;
   }

@@ -66,6 +66,8 @@ std::optional<Bounds> BoundsOf(SqlType type) {
   if (type.oid == t::kInt2) return whole(INT16_MIN, INT16_MAX);
   if (type.oid == t::kInt4) return whole(INT32_MIN, INT32_MAX);
   if (type.oid == t::kInt8) return whole(INT64_MIN, INT64_MAX);
+  if (const auto own = FloatDigitsOf(type))
+    return BoundsOf({t::kNumeric, (own->precision << 16 | own->scale) + kModifierHeader});
   if (type.oid != t::kNumeric || type.typmod < kModifierHeader) return std::nullopt;
   const int32_t digits = (type.typmod - kModifierHeader) >> 16;
   const int32_t scale = (type.typmod - kModifierHeader) & 0x7ff;

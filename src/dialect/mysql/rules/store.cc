@@ -68,7 +68,7 @@ bool Storer::NeedsFitting(const expr::Expr& value, Oid source) const {
   if (category_ != TypeCategory::kNumeric) return false;
   const IntegerRange* const range = RangeOf(type_);
   if (is_text || (range != nullptr && range->name == "year")) return true;
-  if (base_ == t::kFloat4 || base_ == t::kFloat8) return false;
+  if (base_ == t::kFloat4 || base_ == t::kFloat8) return type_.typmod >= 0 && !fitting_.is_strict;
   // The most frequent case of all.
   if (constant != nullptr && source == t::kInt4 && base_ != t::kNumeric) {
     const int32_t number = constant->value.As<int32_t>();

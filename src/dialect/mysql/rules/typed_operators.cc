@@ -276,6 +276,12 @@ Status MakeComparable(const Converter& converter, bool is_equality, ExprPtr* lef
     case ValueKind::kOther:
       return CompareAsOther(converter, left, right);
     default:
+      // A FLOAT(5,1) of 2.1 is equal to 2.1.
+      for (ExprPtr* const side : {left, right}) {
+        if ((*side)->type.oid != t::kFloat4 || !FloatDigitsOf((*side)->type).has_value()) continue;
+        const SqlType wide{t::kFloat8, (*side)->type.typmod};
+        HELIOS_TRY(*side, converter.types().Cast(std::move(*side), wide, -1));
+      }
       return CompareAsNumbers(converter, left, right);
   }
 }

@@ -57,8 +57,7 @@ Result<int64_t> NextNumberOf(SessionImpl& session, const catalog::Table& table) 
 }
 
 // Of "decimal(10,2) unsigned": its name, and what stands in the parentheses.
-Fact TypeFact(SqlType type, const catalog::CatalogTypeLookup& lookup, std::string_view name) {
-  const std::string shown = mysql::ShowType(type, lookup);
+Fact TypeFact(SqlType type, const std::string& shown, std::string_view name) {
   const size_t end = std::min(shown.find_first_of("( "), shown.size());
   const std::string base = shown.substr(0, end);
   if (name == "type") return shown;
@@ -73,11 +72,12 @@ Fact TypeFact(SqlType type, const catalog::CatalogTypeLookup& lookup, std::strin
   if (name == "second digits")
     return Unless(base.find("time") == base.npos, std::to_string(length));
   if (name == "scale") {
-    if (base == "decimal") return std::to_string(std::atoll(shown.c_str() + shown.find(',') + 1));
-    return Unless(!base.ends_with("int"), "0");
+    if (base == "decimal" || FloatDigitsOf(type))
+      return std::to_string(std::atoll(shown.c_str() + shown.find(',') + 1));
+    return Unless(!base.ends_with("int") || base.ends_with("point"), "0");
   }
   if (name != "digits") return std::nullopt;
-  if (base == "decimal" || base == "bit") return std::to_string(length);
+  if (base == "decimal" || base == "bit" || FloatDigitsOf(type)) return std::to_string(length);
   if (shown == "bigint unsigned") return "20";
   constexpr std::pair<std::string_view, const char*> kDigits[] = {
       {"tinyint", "3"}, {"smallint", "5"}, {"mediumint", "7"}, {"int", "10"},
@@ -139,7 +139,7 @@ Result<Fact> ColumnFact(SessionImpl& session, Oid oid, int32_t number, std::stri
   if (name == "name") return Fact(column->name);
   if (name == "nullable") return Fact(column->not_null ? "NO" : "YES");
   if (name == "key") return Fact(mysql::ShownTable(*table, lookup).KeyOf(*column));
-  if (Fact fact = TypeFact(column->type, lookup, name)) return fact;
+  if (Fact fact = TypeFact(column->type, mysql::ShowType(*column, lookup), name)) return fact;
   const mysql::ShownColumn shown = mysql::ShownTable(*table, lookup).Column(*column);
   if (name == "collation") return shown.collation;
   if (name == "character set")
@@ -216,7 +216,7 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
     // The catalog keeps no modifiers for routines.
     HELIOS_TRY(type, sql::ResolveTypeName(written.type, session.catalog().MakePlannerContext()));
   }
-  return TypeFact(type, lookup, name);
+  return TypeFact(type, mysql::ShowType(type, lookup), name);
 }
 
 Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view name) {

@@ -13,6 +13,7 @@
 #include "common/types/numeric/numeric.h"
 #include "common/types/sized_types.h"
 #include "common/types/text.h"
+#include "dialect/mysql/declared_types.h"
 #include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/fit.h"
@@ -148,6 +149,9 @@ std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup) {
   if (const std::optional<ByteBound> bound = ByteBoundOf(type)) {
     return WithLength(bound->name, bound->has_length ? bound->bytes_max : 0);
   }
+  if (const auto digits = FloatDigitsOf(type))
+    return fmt::format("{}({},{})", ShowType(SqlType{type.oid}, lookup), digits->precision,
+                       digits->scale);
   struct Named {
     Oid oid;
     std::string_view name;
@@ -181,6 +185,12 @@ std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup) {
     default:
       return ShowUserType(type, lookup);
   }
+}
+
+std::string ShowType(const catalog::Column& column, const catalog::CatalogTypeLookup& lookup) {
+  return IsSpatial(column.declared_type) || ZeroFillOf(column.declared_type) != 0
+             ? column.declared_type
+             : ShowType(column.type, lookup);
 }
 
 std::string ShowCollation(const std::string& name) {
@@ -219,7 +229,7 @@ std::optional<std::string> ShownTable::CollationOf(const catalog::Column& column
 }
 
 ShownColumn ShownTable::Column(const catalog::Column& column) const {
-  ShownColumn shown{.type = ShowType(column.type, lookup_),
+  ShownColumn shown{.type = ShowType(column, lookup_),
                     .collation = CollationOf(column),
                     .is_nullable = !column.not_null,
                     .comment = CommentOf(table_, column.number)};

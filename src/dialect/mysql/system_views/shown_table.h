@@ -69,6 +69,7 @@ class ShownTable {
 };
 
 std::string ShowType(SqlType type, const catalog::CatalogTypeLookup& lookup);
+std::string ShowType(const catalog::Column& column, const catalog::CatalogTypeLookup& lookup);
 // Of a collation of the engine. Empty: the server's default.
 std::string ShowCollation(const std::string& name);
 // Of a collation as that shows it.

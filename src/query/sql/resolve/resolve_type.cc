@@ -122,7 +122,8 @@ Result<SqlType> ResolveGrantedTypeName(const ast::TypeName& type, const PlannerC
   if (range != nullptr && type.array_bounds.empty()) return range->type;
   if (may_have_range && type.array_bounds.empty()) {
     HELIOS_TRY(const std::vector<int64_t> lengths, Modifiers(type));
-    const auto sized = FindSizedType(type.names[1], lengths.empty() ? -1 : lengths[0]);
+    const auto sized = FindSizedType(type.names[1], lengths.empty() ? -1 : lengths[0],
+                                     lengths.size() > 1 ? lengths[1] : 0);
     if (sized.has_value()) return *sized;
   }
   auto base = FindBaseType(type, context);
