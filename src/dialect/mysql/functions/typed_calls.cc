@@ -6,6 +6,7 @@
 
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
+#include "dialect/mysql/rules/store.h"
 
 namespace helios::sql::mysql {
 
@@ -154,6 +155,24 @@ Result<ExprPtr> FirstArgument(const Converter&, Operands& arguments) {
   return std::move(arguments[0]);
 }
 
+// The value, the name of its column, a Fitting, the type and its modifier.
+Result<ExprPtr> StoreInColumn(const Converter& converter, Operands& arguments) {
+  const auto number = [&arguments](size_t index) {
+    return KnownInteger(*arguments[index]).value_or(0);
+  };
+  const SqlType type{static_cast<Oid>(number(4)), static_cast<int32_t>(number(5))};
+  if (FindType(type.oid) == nullptr &&
+      converter.types().lookup()->FindUserType(type.oid) == nullptr)
+    return Error(ErrorCode::kUndefinedObject).Message("type {} does not exist", type.oid);
+  if (converter.types().IsEnum(type.oid)) {  // Here a number is a label first.
+    HELIOS_TRY(arguments[0], converter.To(std::move(arguments[0]), t::kText));
+  }
+  HELIOS_TRY(ExprPtr value,
+             Store(converter.types(), std::move(arguments[0]), type,
+                   KnownText(*arguments[1]).value_or(""), {number(2) != 0, number(3) != 0}));
+  return converter.types().Cast(std::move(value), {type.oid}, -1);
+}
+
 constexpr TypedCall kTextCalls[] = {
     {"_as_binary", 1, 2, "bi", CastToBinary},
     {"_as_char", 1, 2, "ti", CastToChar},
@@ -161,6 +180,7 @@ constexpr TypedCall kTextCalls[] = {
     {"_as_json_value", 1, 1, "j", FirstArgument},
     {"_json_matches", 2, 2, "Jt"},
     {"_member_of", 2, 2, "jJ"},
+    {"_store", 6, 6, "??????", StoreInColumn},
     {"char", 1, kMany, "*u"},
     {"charset", 1, 1, "?", TypedCharset},
     {"concat", 1, kMany, "*?", TypedConcat<false>},

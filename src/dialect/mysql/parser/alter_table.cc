@@ -1,3 +1,4 @@
+#include "dialect/mysql/modes.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
 #include "query/sql/ast/util.h"
@@ -147,34 +148,14 @@ void DropPart(const Alter& alter) {
   }
 }
 
-bool HoldsTexts(const ast::TypeName& type) {
-  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
-  return name.ends_with("text") || name == "varchar" || name == "bpchar";
-}
-
-bool HoldsBytes(const ast::TypeName& type) {
-  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
-  return name.ends_with("binary") || name.ends_with("blob") || name == "bytea";
-}
-
-// The values of the column as those of its new type. The length is left to the assignment, which
-// refuses what a cast would cut.
-ast::ExprPtr MakeConverted(const ast::ColumnDefinition& column) {
-  auto value = Make<ast::ColumnRef>(column.location);
-  value->names = {column.name};
-  const ast::TypeName& type = *column.type;
-  const std::string_view name = type.names.empty() ? std::string_view() : type.names.back();
-  if (HoldsTexts(type)) return value;
-  if (HoldsBytes(type)) {
-    return dialect::MakeCast(std::move(value), "bytea", column.location);
-  }
-  auto cast = Make<ast::Cast>(column.location);
-  cast->operand = std::move(value);
-  if (name.starts_with("enum(")) {
-    cast->operand = dialect::MakeCast(std::move(cast->operand), "text", column.location);
-  }
-  cast->type = ast::Clone(type);
-  return cast;
+// The values of the column as INSERT would store them under its new type.
+ast::ExprPtr MakeConverted(const ast::ColumnDefinition& column, Modes modes) {
+  const int location = column.location;
+  return dialect::MakeCall({kSchema, "_store"}, location,
+                           dialect::MakeColumn({column.name}, location),
+                           dialect::MakeText(column.name, location),
+                           dialect::MakeInteger(IsStrict(modes) ? 1 : 0, location),
+                           dialect::MakeInteger(Has(modes, Mode::kNoZeroDate) ? 0 : 1, location));
 }
 
 // MODIFY and CHANGE say all of the column anew.
@@ -194,12 +175,9 @@ void ChangeColumn(const Alter& alter) {
     changes.Begin();
     changes.Add(AlterAction::kDropDefault, name);
   }
-  if (HoldsTexts(*read.column.type) || HoldsBytes(*read.column.type)) {
-    changes.AddAlone(AlterAction::kKeepBytes, name).word =
-        HoldsTexts(*read.column.type) ? "text" : "bytea";
-  }
   ast::AlterCommand& type = changes.Add(AlterAction::kAlterType, name);
-  type.expr = MakeConverted(read.column);
+  type.expr = MakeConverted(read.column, {alter.parser.lexis().modes});
+  type.passes_type = true;
   type.column = std::make_unique<ast::ColumnDefinition>(FinishColumn(std::move(read)));
   type.column->constraints.clear();
   changes.Begin();

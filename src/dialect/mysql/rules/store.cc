@@ -3,6 +3,7 @@
 #include "common/types/integer_range.h"
 #include "dialect/mysql/rules/bound.h"
 #include "dialect/mysql/rules/casts.h"
+#include "dialect/mysql/rules/converter.h"
 
 namespace helios::sql::mysql {
 
@@ -150,6 +151,12 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   }
   if (wants_number && (source == t::kBool || source == t::kBytea || source == t::kDate)) {
     HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
+    return Store(std::move(value));
+  }
+  const ValueKind kind = KindOfType(types_, source);
+  if (wants_number &&
+      (kind == ValueKind::kDateTime || kind == ValueKind::kTime || kind == ValueKind::kEnum)) {
+    HELIOS_TRY(value, Converter(types_, {}, location).To(std::move(value), t::kNumeric));
     return Store(std::move(value));
   }
   if (base_ == t::kBit && is_number) {

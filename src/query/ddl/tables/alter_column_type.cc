@@ -18,6 +18,7 @@
 #include "query/session/access/schema_usage.h"
 #include "query/session/queries/query_runner.h"
 #include "query/session/schema_events.h"
+#include "query/sql/ast/util.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/stored/collation_keys.h"
 
@@ -66,11 +67,20 @@ Result<std::string> TableAlteration::ConversionTo(const SqlType& type,
                                                   const ast::AlterCommand& command) const {
   const std::string name = FormatType(type, &runner_.catalog().Lookup());
   if (command.expr != nullptr) {
+    const ast::ExprPtr value = ast::Clone(*command.expr);
+    if (command.passes_type) {
+      for (const int32_t part : {static_cast<int32_t>(type.oid), type.typmod}) {
+        auto number = std::make_unique<ast::Constant>();
+        number->constant_kind = ast::ConstantKind::kInteger;
+        number->int_value = part;
+        ast::As<ast::FunctionCall>(*value).args.push_back(std::move(number));
+      }
+    }
     sql::PlannerContext context = runner_.catalog().MakePlannerContext();
     HELIOS_TRY(const sql::BoundTableExpression bound,
                sql::BindTableExpression(
-                   *WithoutSchema(*command.expr, editor_.current(), *table_), table_->name,
-                   OldColumns(), sql::ExpressionPurpose::kAlterUsing, type, column.name, context));
+                   *WithoutSchema(*value, editor_.current(), *table_), table_->name, OldColumns(),
+                   sql::ExpressionPurpose::kAlterUsing, type, column.name, context));
     return bound.sql.text;
   }
   // Without USING the change must be one that an assignment would make.

@@ -65,7 +65,6 @@ class Derivation {
     if (command_.action == AlterAction::kSetCollation) return SetCollation();
     if (command_.action == AlterAction::kContinueIdentity) return ContinueIdentity();
     HELIOS_TRY(const catalog::Column* const column, Column(command_.name));
-    if (command_.action == AlterAction::kKeepBytes) return KeepBytes(*column);
     if (command_.action == AlterAction::kEnsureIdentity) return EnsureIdentity(*column);
     if (!catalog::IsInPrimaryKey(table_, column->number)) {
       Add(AlterAction::kDropNotNull, column->name);
@@ -199,23 +198,6 @@ class Derivation {
   }
 
   // --- texts
-
-  Status KeepBytes(const catalog::Column& column) {
-    const Oid type = BaseTypeOf(catalog_, column.type.oid);
-    const bool becomes_text = command_.word == "text";
-    if (becomes_text ? type != type_oid::kBytea : !IsStringType(type)) return Status::Ok();
-    auto encoding = std::make_unique<ast::Constant>();
-    encoding->constant_kind = ast::ConstantKind::kString;
-    encoding->text = "UTF8";
-    auto value = CallOn(becomes_text ? "convert_from" : "convert_to", column);
-    value->args.push_back(std::move(encoding));
-    ast::AlterCommand& step = Add(AlterAction::kAlterType, column.name);
-    step.expr = std::move(value);
-    step.column = std::make_unique<ast::ColumnDefinition>();
-    step.column->type =
-        std::make_unique<ast::TypeName>(BuiltInType(becomes_text ? "text" : "bytea"));
-    return Status::Ok();
-  }
 
   Status SetCollation() {
     for (const catalog::Column& column : table_.columns) {

@@ -66,7 +66,6 @@ enum class AlterAction : uint8_t {
   kAllowNull,         // DROP NOT NULL, unless the column is in the primary key.
   kShrinkKeys,        // Keys and indexes lose the `columns`, unless they have no others.
   kIndexColumns,      // Makes the index `local_name`, unless one begins with the `columns`.
-  kKeepBytes,         // Makes a column of bytes one of texts (`word` "text"), or the reverse.
   kSetCollation,      // Gives all columns of texts the collation of `column`.
   kEnsureIdentity,    // Makes the column an identity column that goes on behind its values.
   kContinueIdentity,  // The identity goes on at `number`, or behind the column's values.
@@ -99,11 +98,13 @@ struct AlterCommand {
   NameList columns;
   LocalName local_name;
   std::string source;
+  // kAlterType: `expr` is a call, which gets the new type and its modifier as its last arguments.
+  bool passes_type = false;
 
   HELIOS_AST_FIELDS(AlterCommand, action, name, column_number, if_exists, if_not_exists, behavior,
                     column, expr, constraint, options, owner, number, word, relation, bound,
                     concurrently, changes_deferral, changes_enforcement, of_type, keeps_scale,
-                    columns, local_name, source)
+                    columns, local_name, source, passes_type)
 };
 
 // `object_type` says which word the user wrote: TABLE, INDEX, VIEW, SEQUENCE, TYPE, ...
