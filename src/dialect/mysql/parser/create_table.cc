@@ -70,17 +70,6 @@ void CheckColumns(Parser& parser, const std::vector<ColumnRead>& columns) {
   }
 }
 
-// Keys may name a column in another case.
-void SpellKeys(ast::CreateTableStatement* create) {
-  for (ast::Constraint& key : create->constraints) {
-    for (std::string& name : key.columns) {
-      for (const ast::ColumnDefinition& column : create->columns) {
-        if (EqualsIgnoringCase(column.name, name)) name = column.name;
-      }
-    }
-  }
-}
-
 }  // namespace
 
 ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
@@ -117,7 +106,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
   for (ColumnRead& read : columns) {
     create->columns.push_back(FinishColumn(std::move(read)));
   }
-  SpellKeys(create.get());
+
   create->takes_schema_collation = true;
   create->options = MakeTableOptions(definition);
   if (!is_temporary) definition.AddAfter(MakeKeysWaitingFor(definition.table().name));

@@ -100,12 +100,25 @@ Status NarrowKeyColumns(DerivationHost& host, const catalog::Table& table,
   return Status::Ok();
 }
 
+void SpellAsIn(const catalog::Table& table, ast::NameList* names) {
+  for (std::string& name : *names) {
+    for (const catalog::Column& column : table.columns) {
+      if (!column.dropped && table.FindColumn(name) == nullptr &&
+          EqualsIgnoringCase(column.name, name))
+        name = column.name;
+    }
+  }
+}
+
 Status AddForeignKey(DerivationHost& host, const ast::RelationName& written, ast::Constraint key) {
   HELIOS_TRY(const catalog::Table* const table, host.LockTable(written));
   const ast::RelationName name = NameOfObject(host.snapshot(), *table);
   if (key.name.empty()) key.name = NameForeignKey(host, *table);
   // MySQL looks for the parent in the child's database.
   if (key.referenced.schema.empty() && !table->temporary) key.referenced.schema = name.schema;
+  HELIOS_TRY(const catalog::Table* const parent, host.FindTable(key.referenced));
+  if (parent != nullptr) SpellAsIn(*parent, &key.referenced_columns);
+  SpellAsIn(*table, &key.columns);
   HELIOS_TRY(NarrowKeyColumns(host, *table, key));
   if (!AreChecksOff(host)) return host.Run(MakeAddConstraint(name, std::move(key)));
   key.not_valid = true;

@@ -141,7 +141,8 @@ void ReadPrimaryKey(Parser& parser, int location, std::vector<ast::Constraint>* 
 // UNIQUE and others, up to the options. `name`: what CONSTRAINT says.
 void ReadIndex(Parser& parser, std::string name, bool is_unique, int location,
                std::vector<ast::Constraint>* constraints, Definition* definition) {
-  if (parser.IsName() && !parser.Is(Word::kUsing) && !parser.Is(Word::kType)) {
+  if (parser.IsName() && !parser.Is(Word::kUsing) &&
+      !(parser.Is(Word::kType) && (parser.IsAhead(Word::kBtree) || parser.IsAhead(Word::kHash)))) {
     name = parser.ReadName();
   }
   TakeMethod(parser);

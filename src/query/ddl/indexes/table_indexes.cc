@@ -17,6 +17,7 @@
 #include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/tables/exclusion.h"
 #include "query/ddl/tables/own_columns.h"
+#include "query/ddl/tables/relations.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/ddl/types/collations.h"
 #include "query/session/access/name_resolution.h"
@@ -152,7 +153,7 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
   catalog::IndexKey key;
   Oid own_collation = kInvalidOid;
   if (!element.column.empty()) {
-    const catalog::Column* column = table_->FindColumn(element.column);
+    const catalog::Column* column = FindWrittenColumn(catalog_, *table_, element.column);
     if (column == nullptr && IsSystemColumnName(element.column)) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("index creation on system columns is not supported");
@@ -167,6 +168,7 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
     *name = element.column;
   } else {
     sql::PlannerContext context = catalog_.MakePlannerContext();
+    context.rules = &catalog_.state().rules();
     HELIOS_TRY(sql::BoundTableExpression bound,
                sql::BindTableExpression(*WithoutSchema(*element.expr, editor_.current(), *table_),
                                         table_->name, ExpressionColumns(),
@@ -213,6 +215,7 @@ Result<catalog::IndexKey> TableBuilder::MakeIndexKey(const ast::IndexElement& el
 
 Result<catalog::Definition> TableBuilder::BindPredicate(const ast::Expr& predicate) {
   sql::PlannerContext context = catalog_.MakePlannerContext();
+  context.rules = &catalog_.state().rules();
   HELIOS_TRY(
       sql::BoundTableExpression bound,
       sql::BindTableExpression(*WithoutSchema(predicate, editor_.current(), *table_), table_->name,

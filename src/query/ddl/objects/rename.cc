@@ -49,11 +49,12 @@ Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& stateme
   HELIOS_TRY(LockChildTables(catalog, object->oid));
   DdlEditor editor(catalog);
   const catalog::Table before = *editor.Copy<catalog::Table>(object->oid);
-  const catalog::Column* column = before.FindColumn(statement.part);
+  const catalog::Column* column = FindWrittenColumn(catalog, before, statement.part);
   if (column == nullptr) {
     return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
         .Message("column \"{}\" does not exist", statement.part);
   }
+  if (column->name != statement.part && column->name == statement.new_name) return Status::Ok();
   static constexpr std::string_view kSystemColumns[] = {"tableoid", "ctid", "xmin",
                                                         "xmax",     "cmin", "cmax"};
   if (std::find(std::begin(kSystemColumns), std::end(kSystemColumns), statement.new_name) !=
@@ -80,7 +81,7 @@ Status RenameColumn(SessionCatalog& catalog, const ast::RenameStatement& stateme
       return Error(ErrorCode::kDuplicateColumn, ErrorReason::kDuplicateColumn)
           .Message("column \"{}\" of relation \"{}\" already exists", statement.new_name, one.name);
     }
-    RenameColumnOf(editor, oid, statement.part, statement.new_name);
+    RenameColumnOf(editor, oid, column->name, statement.new_name);
   }
   editor.Save();
   return Status::Ok();

@@ -77,6 +77,7 @@ Result<std::string> TableAlteration::ConversionTo(const SqlType& type,
       }
     }
     sql::PlannerContext context = runner_.catalog().MakePlannerContext();
+    context.rules = &runner_.catalog().state().rules();
     HELIOS_TRY(const sql::BoundTableExpression bound,
                sql::BindTableExpression(
                    *WithoutSchema(*value, editor_.current(), *table_), table_->name, OldColumns(),

@@ -7,6 +7,7 @@
 #include "common/expr/function_registry.h"
 #include "common/types/io.h"
 #include "query/ddl/partitions/partition_parts.h"
+#include "query/ddl/tables/relations.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/ddl/types/collations.h"
 #include "query/session/access/name_resolution.h"
@@ -183,7 +184,7 @@ Status TableBuilder::AddForeignKey(const ast::Constraint& definition, const std:
   if (names.empty() && !column.empty()) names = {column};
   std::string about;
   for (const std::string& name : names) {
-    const catalog::Column* found = table_->FindColumn(name);
+    const catalog::Column* found = FindWrittenColumn(catalog_, *table_, name);
     if (found == nullptr) {
       return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" referenced in foreign key constraint does not exist", name);

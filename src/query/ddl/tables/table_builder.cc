@@ -18,6 +18,7 @@
 #include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/tables/exclusion.h"
 #include "query/ddl/tables/own_columns.h"
+#include "query/ddl/tables/relations.h"
 #include "query/ddl/tables/table_options.h"
 #include "query/ddl/types/collations.h"
 #include "query/ddl/types/stored_composites.h"
@@ -68,7 +69,7 @@ std::vector<sql::TableColumn> TableBuilder::ExpressionColumns() const {
 }
 
 Result<int16_t> TableBuilder::ColumnNumber(const std::string& name, std::string_view what) const {
-  const catalog::Column* column = table_->FindColumn(name);
+  const catalog::Column* column = FindWrittenColumn(catalog_, *table_, name);
   if (column != nullptr) return column->number;
   if (what.empty()) {
     return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumnOfTable)
@@ -306,6 +307,7 @@ Status TableBuilder::FinishGenerated() {
 Status TableBuilder::SetGenerated(size_t index, const ast::Expr& expr) {
   catalog::Column& column = table_->columns[index];
   sql::PlannerContext context = catalog_.MakePlannerContext();
+  context.rules = &catalog_.state().rules();
   HELIOS_TRY(
       sql::BoundTableExpression bound,
       sql::BindTableExpression(*WithoutSchema(expr, editor_.current(), *table_), table_->name,
@@ -354,6 +356,7 @@ std::vector<std::string> TableBuilder::ConstraintNames() const {
 
 Status TableBuilder::AddCheck(const ast::Constraint& definition) {
   sql::PlannerContext context = catalog_.MakePlannerContext();
+  context.rules = &catalog_.state().rules();
   HELIOS_TRY(
       sql::BoundTableExpression bound,
       sql::BindTableExpression(*WithoutSchema(*definition.expr, editor_.current(), *table_),

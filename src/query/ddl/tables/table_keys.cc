@@ -4,6 +4,7 @@
 
 #include "common/base/error_reasons.h"
 #include "query/ddl/sharding/shards.h"
+#include "query/ddl/tables/relations.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/ddl/types/collations.h"
 #include "query/session/access/schema_creation.h"
@@ -71,7 +72,7 @@ Status TableBuilder::CheckKeyColumns(const Waiting& key) const {
           .Message("column \"{}\" appears twice in {} constraint", column,
                    IsPrimary(*key.constraint) ? "primary key" : "unique");
     }
-    if (table_->FindColumn(column) == nullptr) {
+    if (FindWrittenColumn(catalog_, *table_, column) == nullptr) {
       return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
           .Message("column \"{}\" named in key does not exist", column)
           .Position(PositionOf(*key.constraint));

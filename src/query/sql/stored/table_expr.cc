@@ -213,6 +213,23 @@ void CastSequenceNames(const binder::RecordedNames& recorded, ast::Expr& root) {
     return ast::WalkStep::kDescend;
   });
 }
+// The definition is bound under PostgreSQL's rules, whatever the dialect says of names.
+void SpellColumns(const binder::Rules& rules, const std::vector<TableColumn>& columns,
+                  ast::Expr& tree) {
+  ast::WalkExprs(tree, [&](ast::Expr& part) {
+    if (part.kind == ast::ExprKind::kSubquery) return ast::WalkStep::kSkip;
+    auto* const written = ast::TryAs<ast::ColumnRef>(&part);
+    if (written == nullptr || written->star ||
+        std::ranges::count(columns, written->names.back(), &TableColumn::name) != 0)
+      return ast::WalkStep::kDescend;
+    for (const TableColumn& column : columns) {
+      if (rules.SameName(binder::NameKind::kColumn, written->names.back(), column.name))
+        written->names.back() = column.name;
+    }
+    return ast::WalkStep::kDescend;
+  });
+}
+
 }  // namespace
 
 Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
@@ -222,6 +239,7 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
                                                  const std::string& expected_column,
                                                  PlannerContext& context) {
   ast::ExprPtr own = ast::Clone(written);
+  if (context.rules->has_variants()) SpellColumns(*context.rules, columns, *own);
   const ast::Expr& tree = *own;
   // Without a table it is an argument, where a column is only unknown.
   if (purpose == ExpressionPurpose::kDefault && !table_name.empty()) {
