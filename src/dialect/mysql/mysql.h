@@ -11,6 +11,8 @@ const Dialect& MySql();
 namespace mysql {
 // Among the options of a view: its query as it was written.
 inline constexpr char kMySqlQueryOption[] = "mysql_query";
+// The unique key that stands beside a primary key over prefixes. No key of MySQL ends in a blank.
+inline constexpr char kPrimaryPrefixKey[] = "PRIMARY ";
 // Begins the name of the domain that a SET column has.
 inline constexpr char kSetPrefix[] = "set(";
 

@@ -130,7 +130,7 @@ void DropPart(const Alter& alter) {
   const ast::RelationName& table = alter.definition.table();
   if (parser.Take(Word::kPrimary)) {
     parser.Expect(Word::kKey);
-    alter.changes.AddAlone(AlterAction::kDropPrimaryKey);
+    alter.changes.Add(MakeDropKey(table, "PRIMARY"));
   } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
     alter.changes.AddFirst(MakeDropKey(table, parser.ReadName()));
   } else if (parser.Take(Word::kForeign)) {

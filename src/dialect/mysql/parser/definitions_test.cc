@@ -186,7 +186,7 @@ TEST(MySqlDefinitions, WhatDependsOnTheTableIsLeftToTheEngine) {
   EXPECT_EQ(OwnActionsOf("CREATE TABLE t (a timestamp ON UPDATE now()) AUTO_INCREMENT = 7"),
             (std::vector{kSetUpdateTime, kContinueIdentity}));
   EXPECT_EQ(OwnActionsOf("ALTER TABLE t DROP PRIMARY KEY, DROP a, DROP b, MODIFY c text"),
-            (std::vector{kDropPrimaryKey, kShrinkKeys, kResetColumn, kAllowNull}));
+            (std::vector{kShrinkKeys, kResetColumn, kAllowNull}));
 }
 
 TEST(MySqlDefinitions, DatabasesAreSchemas) {

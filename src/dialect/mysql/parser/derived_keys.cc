@@ -5,6 +5,7 @@
 #include "common/catalog/index_names.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/errors/errors.h"
+#include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/derived.h"
 #include "query/sql/derivation.h"
 
@@ -41,6 +42,8 @@ ast::StatementPtr MakeDropKey(const ast::RelationName& table, const std::string&
       return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownIndex)
           .Message("index \"{}\" does not exist", key);
     }
+    if (index->primary && FindKey(host.snapshot(), *locked, kPrimaryPrefixKey) != nullptr)
+      HELIOS_TRY(host.Run(MakeDropKey(table, kPrimaryPrefixKey)));
     if (index->constraint != kInvalidOid) {
       return host.Run(dialect::MakeAlter(table, ast::AlterAction::kDropConstraint, index->name));
     }

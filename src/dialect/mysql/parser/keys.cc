@@ -1,6 +1,7 @@
 // Keys, foreign keys and checks of CREATE TABLE and ALTER TABLE, and CREATE INDEX.
 #include <algorithm>
 
+#include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/parser/text_search.h"
@@ -126,16 +127,20 @@ void ReadPrimaryKey(Parser& parser, int location, std::vector<ast::Constraint>* 
                     Definition& definition) {
   if (!parser.Is(Word::kUsing) && !parser.Is(Word::kLeftParen)) parser.ReadName();
   TakeMethod(parser);
-  const std::vector<KeyPart> parts = ReadParts(parser);
+  std::vector<KeyPart> parts = ReadParts(parser);
   ReadKeyOptions(parser);
   const bool has_prefix =
       std::ranges::any_of(parts, [](const KeyPart& part) { return part.length > 0; });
-  if (has_prefix) parser.Refuse("a primary key over the first letters of a column", location);
+
   ast::Constraint& key = constraints->emplace_back();
   key.constraint = ast::ConstraintKind::kPrimaryKey;
   key.location = location;
   key.local_name = definition.NameKey("PRIMARY");
   for (const KeyPart& part : parts) key.columns.push_back(part.element.column);
+  if (!has_prefix) return;
+  // Rows are found by the whole columns. A second index keeps their prefixes unique.
+  definition.AddAfter(MakeIndex(definition.table(), definition.NameKey(kPrimaryPrefixKey),
+                                /*is_unique=*/true, std::move(parts)));
 }
 
 // UNIQUE and others, up to the options. `name`: what CONSTRAINT says.

@@ -305,6 +305,10 @@ std::vector<ShownKey> ShownTable::Keys() const {
     if (index != nullptr && index->state == catalog::Index::State::kReady)
       keys.push_back(Key(*index));
   }
+  if (std::ranges::count(keys, kPrimaryPrefixKey, &ShownKey::name) != 0) {
+    std::erase_if(keys, [](const ShownKey& key) { return key.name == "PRIMARY"; });
+    std::ranges::find(keys, kPrimaryPrefixKey, &ShownKey::name)->name = "PRIMARY";
+  }
   std::ranges::stable_sort(keys, {}, [](const ShownKey& key) {
     return std::tuple(key.name != "PRIMARY", !key.is_unique, key.kind == "FULLTEXT");
   });
