@@ -269,6 +269,13 @@ ast::ExprPtr ReadIn(Parser& parser, ast::ExprPtr left, const Infix&, int locatio
   in->operand = std::move(left);
   in->items = ReadExprs(parser);
   parser.Expect(Word::kRightParen);
+  auto* const only =
+      in->items.size() == 1 ? ast::TryAs<ast::Subquery>(in->items[0].get()) : nullptr;
+  if (only != nullptr && only->subquery_kind == ast::SubqueryKind::kScalar) {  // IN ((SELECT …))
+    only->subquery_kind = ast::SubqueryKind::kAny;
+    only->left = std::move(in->operand);
+    return std::move(in->items[0]);
+  }
   return in;
 }
 

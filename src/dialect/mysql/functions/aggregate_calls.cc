@@ -130,14 +130,10 @@ ast::ExprPtr ReadGroupConcat(Parser& parser, int location) {
     separator = dialect::MakeText(parser.ReadText(), location);
   }
   parser.Expect(Word::kRightParen);
-  if (call->distinct && args.size() == 1 && !call->order_by.empty()) {
+  if (call->distinct && call->order_by.empty()) {
     // Sorted by the values, and not by their texts: 9 comes before 10.
-    call->name.back() = "array_agg";
-    PassOverNulls(*args[0], call.get());
-    call->args.push_back(std::move(args[0]));
-    parser.AddHeight();
-    return MakeCall({"pg_catalog", "array_to_string"}, location, std::move(call),
-                    std::move(separator));
+    for (const ast::ExprPtr& argument : args)
+      call->order_by.emplace_back().expr = ast::Clone(*argument);
   }
   ast::ExprPtr text = args.size() == 1 ? std::move(args[0])
                                        : MakeCall({kSchema, "concat"}, location, std::move(args));

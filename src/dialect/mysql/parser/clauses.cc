@@ -219,4 +219,23 @@ std::string NameTarget(const ast::Expr& expr, std::string_view text) {
   return std::string(text);
 }
 
+// WITH ROLLUP gives its groups in their order, each sum behind its parts.
+void SortRollup(Parser& parser, ast::SelectStatement* select) {
+  if (parser.has_failed() || !select->order_by.empty() || select->distinct ||
+      select->group_by.empty())
+    return;
+  for (const ast::GroupingItem& item : select->group_by[0].items) {
+    const ast::Expr* key = item.expr.get();
+    if (const auto* const place = ast::TryAs<ast::Constant>(key)) {
+      if (place->int_value < 1 || place->int_value > std::ssize(select->targets)) return;
+      key = select->targets[place->int_value - 1].expr.get();
+    }
+    auto is_summed = Make<ast::Grouping>(key->location);
+    is_summed->args.push_back(ast::Clone(*key));
+    select->order_by.emplace_back().expr = std::move(is_summed);
+    select->order_by.emplace_back().expr = ast::Clone(*item.expr);
+    select->order_by.back().nulls = ast::NullsOrder::kFirst;
+  }
+}
+
 }  // namespace helios::sql::mysql

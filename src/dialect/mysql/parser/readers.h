@@ -99,6 +99,7 @@ std::string ReadIntoVariable(Parser& parser);
 ast::StatementPtr FinishQuery(Parser& parser, ast::StatementPtr query);
 ast::StatementPtr ReadSelect(Parser& parser);
 void ReadQueryEnd(Parser& parser, ast::SelectStatement* select);
+void SortRollup(Parser& parser, ast::SelectStatement* select);
 // LIMIT, if it is there. `offset` null: none may be given.
 void ReadLimit(Parser& parser, ast::ExprPtr* limit, ast::ExprPtr* offset);
 bool ReadTableOption(Parser& parser, ast::FromTable* table);

@@ -176,6 +176,7 @@ constexpr Hooks kHooks = {
     .name_target = NameTarget,
     .explain_syntax_error = ExplainSyntaxError,
     .nulls_are_smallest = true,
+    .finish_query = SortRollup,
 };
 
 // The tables of one way to read `||` and NOT.

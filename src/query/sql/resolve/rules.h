@@ -135,6 +135,12 @@ class Rules {
   // Whether a grouped query may name columns that GROUP BY neither lists nor determines. They have
   // the values of one row of the group.
   virtual bool AllowsUngroupedColumns() const { return false; }
+  // Whether unique keys and equalities determine columns too, beside a primary key in GROUP BY.
+  virtual bool InfersDependentColumns() const { return false; }
+  // Whether FOR UPDATE takes the nullable side of an outer join.
+  virtual bool LocksOuterJoins() const { return false; }
+  // Whether an aggregate with DISTINCT may sort by what is no argument.
+  virtual bool SortsDistinctByOthers() const { return false; }
   // Whether a name in HAVING means an item of the select list first, unless GROUP BY has the name.
   // Without groups and aggregates it filters rows then.
   virtual bool HavingSeesAliases() const { return false; }

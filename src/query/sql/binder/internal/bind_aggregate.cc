@@ -179,6 +179,7 @@ Status AggregateBinder::CheckDistinct() const {
   for (const ExprPtr& argument : bound_.arguments) {
     HELIOS_TRY(RequireEquality(types_, argument->type.oid, argument->location));
   }
+  if (types_.rules().SortsDistinctByOthers()) return Status::Ok();
   for (const plan::SortKey& key : bound_.order_by) {
     // An expression that is an argument too may be cast there.
     const auto is_key = [&](const ExprPtr& argument) {

@@ -7,6 +7,7 @@
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/declared_types.h"
+#include "query/sql/binder/internal/dependent_columns.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/select_binder.h"
@@ -373,7 +374,7 @@ Status SelectBinder::ReplaceGroups(ExprPtr* expr, bool in_subquery) {
     const uint32_t id = As<expr::ColumnExpr>(**expr).index;
     if (columns_.OwnerOf(id) != &scope_ || columns_.RelationOf(id) == nullptr) return Status::Ok();
     if (AddDependentColumn(id)) return Status::Ok();
-    if (types_.rules().AllowsUngroupedColumns()) {
+    if (types_.rules().AllowsUngroupedColumns() || dependent_columns_.contains(id)) {
       *expr = TakeFromAnyRow(id, (*expr)->location);
       return Status::Ok();
     }
@@ -477,6 +478,8 @@ Status SelectBinder::BuildAggregate(NodePtr* node) {
       columns_.Declare(group_ids_.back(), DeclaredTypeOf(context_, *group));
     }
   }
+  if (types_.rules().InfersDependentColumns() && !several_sets_)
+    dependent_columns_ = FindDependentColumns(context_, scope_, **node, groups_);
   HELIOS_TRY(ReplaceGroupsAbove());
   auto aggregate = std::make_unique<plan::AggregateNode>();
   for (size_t i = 0; i < groups_.size(); ++i) {

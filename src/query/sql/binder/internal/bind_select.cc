@@ -426,7 +426,9 @@ Status SelectBinder::AddLocks(NodePtr* node) {
       const bool meant = std::ranges::any_of(clause.tables, [&](const ast::RelationName& table) {
         return context_.SameName(NameKind::kRelation, table.name, relation->alias);
       });
-      if (!relation->nullable || (!clause.tables.empty() && !meant)) continue;
+      if (!relation->nullable || types_.rules().LocksOuterJoins() ||
+          (!clause.tables.empty() && !meant))
+        continue;
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("{} cannot be applied to the nullable side of an outer join", LockName(clause));
     }

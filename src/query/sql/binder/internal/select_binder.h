@@ -8,6 +8,7 @@
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/target_list.h"
 #include "query/sql/plan/node.h"
+#include "query/sql/plan/walk.h"
 
 namespace helios::sql::binder {
 
@@ -117,7 +118,8 @@ class SelectBinder {
   std::vector<uint32_t> group_ids_;
   std::vector<GroupingSet> grouping_sets_;
   std::vector<std::pair<uint32_t, uint32_t>>
-      any_rows_;  // Columns of TakeFromAnyRow, their results.
+      any_rows_;                   // Columns of TakeFromAnyRow, their results.
+  plan::IdSet dependent_columns_;  // Rules::InfersDependentColumns
   bool several_sets_ = false;
   bool may_lock_ = false;
   LockObstacle obstacle_;
