@@ -2,6 +2,7 @@
 
 #include "common/types/datetime/datetime.h"
 #include "common/types/datetime/zone.h"
+#include "common/types/text.h"
 
 namespace helios::compute {
 
@@ -32,6 +33,8 @@ Result<Value> Widen(Value value, const TextFormat& format) {
     case t::kText:
       value.SetType({value.type().oid});
       return value;
+    case t::kBpchar:
+      return Value::Text(std::string(TrimTrailingBlanks(value.bytes())));
     case t::kTimestamptz: {
       const TimeZone& zone = format.zone == nullptr ? TimeZone::Utc() : *format.zone;
       HELIOS_TRY(const int64_t local, TimestampFromTimestamptz(value.As<int64_t>(), zone));

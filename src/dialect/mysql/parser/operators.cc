@@ -153,7 +153,11 @@ ast::ExprPtr ReadAssignment(Parser& parser, ast::ExprPtr left, const Infix& infi
   }
   variable->name.back() = "set_user_variable";
   variable->location = location;
-  variable->args.push_back(ReadExpr(parser, infix.power));
+  ast::ExprPtr value = ReadExpr(parser, infix.power);
+  const auto* const constant = ast::TryAs<ast::Constant>(value.get());
+  if (constant != nullptr && constant->constant_kind == ast::ConstantKind::kNull)
+    value = AsText(std::move(value));
+  variable->args.push_back(std::move(value));
   parser.AddHeight();
   return left;
 }

@@ -11,6 +11,7 @@
 #include "dialect/mysql/parser/text_search.h"
 #include "dialect/mysql/rules/bound.h"
 #include "dialect/mysql/rules/casts.h"
+#include "dialect/mysql/rules/converter.h"
 #include "dialect/mysql/rules/expression_rules.h"
 #include "dialect/mysql/rules/store.h"
 #include "dialect/mysql/system_views/show_queries.h"
@@ -47,6 +48,23 @@ ast::StatementPtr TellDuplicate(const ast::InsertStatement& insert,
   ast::As<ast::InsertStatement>(*told).on_conflict->where =
       dialect::MakeCall({kSchema, "note_duplicate"}, -1, ast::ExprPtr(std::move(number)));
   return told;
+}
+
+// In @sum := @sum + price, a variable that begins as an integer gets fractions.
+Status ReadVariablesWithFractions(const Converter& converter, ExprPtr* slot) {
+  expr::Expr& part = **slot;
+  const bool widens = (part.type.oid == t::kNumeric || part.type.oid == t::kFloat8) &&
+                      part.kind == expr::ExprKind::kCast &&
+                      part.children[0]->type.oid == t::kInt8 &&
+                      part.children[0]->kind == expr::ExprKind::kCast;
+  const auto* const read =
+      widens ? BoundAs<expr::FunctionExpr>(part.children[0]->children[0].get()) : nullptr;
+  if (read != nullptr && read->function->name == "mysql.user_variable") {
+    HELIOS_TRY(*slot, converter.To(read->Clone(), part.type.oid));
+    return Status::Ok();
+  }
+  for (ExprPtr& child : part.children) HELIOS_TRY(ReadVariablesWithFractions(converter, &child));
+  return Status::Ok();
 }
 
 class MySqlRules final : public ExpressionRules {
@@ -96,6 +114,8 @@ class MySqlRules final : public ExpressionRules {
   Result<ExprPtr> FinishCall(TypeRules& types, const PlannerContext& context,
                              ExprPtr call) const override {
     const auto* const function = BoundAs<expr::FunctionExpr>(call.get());
+    if (function != nullptr && function->function->sets_variable)
+      HELIOS_TRY(ReadVariablesWithFractions(Converter(types, modes(), -1), &call->children[1]));
     if (function == nullptr || function->function->name != "mysql.user_variable" ||
         !context.user_variable_type) {
       return call;
