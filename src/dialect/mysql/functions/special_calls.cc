@@ -194,7 +194,7 @@ ast::ExprPtr ReadCurrentUser(Parser& parser, int location) {
 
 ast::ExprPtr ReadUuid(Parser& parser, int location) {
   ReadArgs(parser, 0, 0);
-  return MakeCast(MakeCall({"pg_catalog", "gen_random_uuid"}, location), "text", location);
+  return MakeCast(MakeCall({kSchema, "_uuid"}, location), "text", location);
 }
 
 // 0, when the time is over.
