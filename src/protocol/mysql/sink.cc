@@ -200,6 +200,8 @@ void MySqlSink::SendEnd(std::string_view changes, const compute::StatementFacts&
 }
 
 Status MySqlSink::OnEmptyQuery() {
+  // Clients send the comments of a dump by themselves.
+  if (options_.text.find_first_not_of(" \t\r\n;") != std::string_view::npos) return OnComplete({});
   return Error(ErrorCode::kSyntaxError, ErrorReason::kEmptyStatement).Message("query was empty");
 }
 

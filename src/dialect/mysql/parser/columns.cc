@@ -42,6 +42,16 @@ void AdaptDay(ast::ExprPtr* value) {
 // b'101' and 5 for BIT(3), and 0x41 for a number or a text.
 void AdaptBytes(const ColumnType& type, const ast::TypeName& name, ast::ExprPtr* value) {
   const int location = (*value)->location;
+  auto* const text = ast::TryAs<ast::Constant>(value->get());
+  if (text != nullptr && !name.names.empty() && name.names.back().ends_with("binary")) {
+    if (text->constant_kind == ast::ConstantKind::kInteger)
+      text->text = std::to_string(text->int_value);
+    *value = MakeBytes(
+        fmt::format("{:02x}",
+                    fmt::join(std::vector<uint8_t>(text->text.begin(), text->text.end()), "")),
+        location);
+    return;
+  }
   const auto* const cast = ast::TryAs<ast::Cast>(value->get());
   const bool is_of_bits = !name.names.empty() && name.names.back() == "bit";
   if (cast != nullptr && cast->type.names.back() == "bytea" && (is_of_bits || type.is_number)) {

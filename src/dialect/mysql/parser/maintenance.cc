@@ -189,13 +189,16 @@ ast::StatementPtr ReadAnalyze(Parser& parser) {
   return series;
 }
 
-// FLUSH PRIVILEGES and TABLES: nothing is kept that they could refresh.
+// FLUSH PRIVILEGES, TABLES and LOGS: nothing is kept that they could refresh.
 ast::StatementPtr ReadFlush(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kFlush);
   if (!parser.Take(Word::kLocal)) parser.Take(Word::kNoWriteToBinlog);
-  if (!parser.Take(Word::kPrivileges) && !parser.Take(Word::kTables)) {
-    parser.Refuse("this FLUSH");
+  if (parser.Take(Word::kTables) || parser.Take(Word::kTable)) {
+    if (parser.IsName()) dialect::ReadList(parser, [&parser] { parser.ReadRelation(); });
+  } else if (!parser.Take(Word::kPrivileges)) {
+    parser.Take(Word::kBinary);
+    if (!parser.Take("logs")) parser.Refuse("this FLUSH");
   }
   if (parser.Is(Word::kWith)) parser.Refuse("FLUSH TABLES WITH READ LOCK");
   return MakePerform(dialect::MakeNull(location));

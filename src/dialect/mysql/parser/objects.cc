@@ -33,6 +33,10 @@ std::string ReadDatabaseOptions(Parser& parser) {
   std::string collation;
   do {
     parser.Take(Word::kDefault);
+    if (parser.Take("encryption")) {
+      parser.Take(Word::kEquals);
+      if (!EqualsIgnoringCase(parser.ReadText(), "N")) parser.Refuse("ENCRYPTION of one database");
+    }
   } while (ReadDefaultCollation(parser, &collation));
   return collation == kDefaultCollation ? "" : collation;
 }

@@ -305,6 +305,19 @@ FROM pg_catalog.pg_roles, unnest(CASE WHEN rolsuper THEN ARRAY['SELECT', 'INSERT
   'DELETE', 'CREATE', 'DROP', 'ALTER', 'SUPER'] ELSE ARRAY['USAGE'] END) AS name
 WHERE rolcanlogin)sql";
 
+constexpr std::string_view kSchemaPrivileges = R"sql(
+SELECT format('%L@''%%''', pg_get_userbyid(grantee)) AS "GRANTEE", 'def' AS "TABLE_CATALOG",
+  nspname AS "TABLE_SCHEMA", name AS "PRIVILEGE_TYPE",
+  CASE WHEN passes_on THEN 'YES' ELSE 'NO' END AS "IS_GRANTABLE"
+FROM pg_catalog.pg_namespace AS n, LATERAL (
+  SELECT member AS grantee, name, admin_option AS passes_on
+  FROM pg_catalog.pg_auth_members, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'CREATE', 'DROP',
+    'REFERENCES', 'INDEX', 'ALTER', 'CREATE TEMPORARY TABLES', 'LOCK TABLES', 'EXECUTE', 'CREATE VIEW',
+    'SHOW VIEW', 'CREATE ROUTINE', 'ALTER ROUTINE', 'EVENT', 'TRIGGER']) AS name
+  WHERE roleid = nspowner
+  UNION SELECT grantee, privilege_type, is_grantable FROM pg_catalog.pg_default_acl, aclexplode(defaclacl)
+  WHERE defaclnamespace = n.oid AND grantee <> 0) AS rights)sql";
+
 struct SchemaTable {
   std::string_view name, query;
 };
@@ -325,6 +338,7 @@ constexpr SchemaTable kTablesByName[] = {
     {"processlist", kProcesslist},
     {"referential_constraints", kReferentialConstraints},
     {"routines", kRoutines},
+    {"schema_privileges", kSchemaPrivileges},
     {"schemata", kSchemata},
     {"statistics", kStatistics},
     {"table_constraints", kTableConstraints},
