@@ -71,6 +71,7 @@ void Simplify(ast::Statement& statement) {
     std::ranges::for_each(table->constraints, rename);
   } else if (auto* const filled = ast::TryAs<ast::CreateTableAsStatement>(&statement)) {
     filled->options.erase(filled->options.begin());
+    filled->copies_definitions = false;
   } else if (auto* const index = ast::TryAs<ast::CreateIndexStatement>(&statement)) {
     rename(*index);
     index->prefix_lengths.clear();

@@ -315,6 +315,28 @@ Status RunExecute(SessionImpl& session, const ast::ExecuteStatement& statement, 
 
 namespace {
 
+// Whether each row is one of a table, with no NULL that the table does not have.
+bool OnlyChoosesRows(const sql::plan::Node& node) {
+  using enum sql::plan::NodeKind;
+  return node.kind == kScan || ((node.kind == kProject || node.kind == kFilter ||
+                                 node.kind == kSort || node.kind == kLimit) &&
+                                OnlyChoosesRows(*node.children[0]));
+}
+
+void CopyDefinitions(const catalog::Snapshot& snapshot, const sql::plan::Plan& plan,
+                     catalog::Table* table) {
+  table->default_collation = snapshot.FindSchema(table->schema)->default_collation;
+  for (size_t i = 0; i < plan.output.size(); ++i) {
+    const catalog::Table* const source = snapshot.FindTable(plan.output[i].table);
+    const catalog::Column* const model =
+        source == nullptr ? nullptr : source->FindColumn(plan.output[i].column_number);
+    if (model == nullptr || model->generated || model->sequence != kInvalidOid) continue;
+    table->columns[i].default_sql = model->default_sql;
+    table->columns[i].not_null =
+        model->not_null && plan.locks.size() == 1 && OnlyChoosesRows(*plan.root);
+  }
+}
+
 // A table that is to be made from a query: CREATE TABLE AS, SELECT INTO.
 struct TableFromQuery {
   const ast::RelationName& name;
@@ -328,6 +350,7 @@ struct TableFromQuery {
   ast::OnCommit on_commit = ast::OnCommit::kNone;
   std::vector<ast::Option> options = {};
   std::string tablespace = {};  // Empty: none is named.
+  bool copies_definitions = false;
 };
 
 // The types of a portal's parameters: as its client was told, or as its routine declares them.
@@ -395,6 +418,7 @@ Status DefineTable(SessionCatalog& catalog, const TableFromQuery& wanted,
     }
     table->columns.push_back(std::move(column));
   }
+  if (wanted.copies_definitions) CopyDefinitions(*catalog.Current(), plan, table);
   HELIOS_TRY(SetOptions(wanted.options, table));
   HELIOS_TRY(ResolveColumnLists(wanted.options, catalog.Lookup(), table));
   return PlaceRows(catalog, *catalog.Current(), table);
@@ -479,20 +503,22 @@ Status RunCreateTableAs(SessionImpl& session, const ast::CreateTableAsStatement&
     variables = nullptr;
     query = prepared->statement.get();
   }
-  HELIOS_TRY(const uint64_t rows,
-             CreateFromQuery(session.runner(), {.name = statement.relation,
-                                                .column_names = statement.columns,
-                                                .query = *query,
-                                                .parameters = std::move(parameters),
-                                                .parameter_types = std::move(parameter_types),
-                                                .variables = variables,
-                                                .with_data = statement.with_data,
-                                                .kind = statement.materialized_view
-                                                            ? catalog::TableKind::kMaterializedView
-                                                            : catalog::TableKind::kTable,
-                                                .on_commit = statement.on_commit,
-                                                .options = statement.options,
-                                                .tablespace = statement.tablespace}));
+  HELIOS_TRY(
+      const uint64_t rows,
+      CreateFromQuery(session.runner(),
+                      {.name = statement.relation,
+                       .column_names = statement.columns,
+                       .query = *query,
+                       .parameters = std::move(parameters),
+                       .parameter_types = std::move(parameter_types),
+                       .variables = variables,
+                       .with_data = statement.with_data,
+                       .kind = statement.materialized_view ? catalog::TableKind::kMaterializedView
+                                                           : catalog::TableKind::kTable,
+                       .on_commit = statement.on_commit,
+                       .options = statement.options,
+                       .tablespace = statement.tablespace,
+                       .copies_definitions = statement.copies_definitions}));
   if (statement.with_data) result->facts.affected_rows = rows;
   return Status::Ok();
 }

@@ -219,9 +219,13 @@ struct CreateTableAsStatement : StatementOf<StatementKind::kCreateTableAs> {
   std::string access_method;
   bool with_data = true;
   StatementPtr query;  // SELECT or EXECUTE.
+  // As in MySQL: columns keep their defaults and NOT NULL, and the table takes its schema's
+  // collation.
+  bool copies_definitions = false;
 
   HELIOS_AST_FIELDS(CreateTableAsStatement, relation, if_not_exists, materialized_view, columns,
-                    options, on_commit, tablespace, access_method, with_data, query)
+                    options, on_commit, tablespace, access_method, with_data, query,
+                    copies_definitions)
 };
 
 }  // namespace helios::sql::ast
