@@ -23,6 +23,12 @@ Chunk WithEncodedNumbers(const Chunk& chunk) {
 
 }  // namespace
 
+// The filter looks at the first columns. So the key changes places with the first argument, a text
+// too.
+static void SwapDistinctKey(const AggregateShape::Call& call, Chunk* rows) {
+  if (call.plan->has_distinct_key) std::swap(rows->column(1), rows->columns().back());
+}
+
 Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, int depth)
     : query_(query),
       shape_(shape),
@@ -43,7 +49,7 @@ Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, i
     if (call.drops_repeats) {
       std::vector<SqlType> key_types = {{type_oid::kInt8}};
       std::vector<PhysicalType> key_physicals = {PhysicalType::kInt64};
-      for (uint32_t a = 0; a < call.argument_count; ++a) {
+      for (uint32_t a = 0; a < (call.plan->has_distinct_key ? 1 : call.argument_count); ++a) {
         key_types.push_back(shape.types[call.first_argument + a]);
         key_physicals.push_back(shape.physicals[call.first_argument + a]);
       }
@@ -286,7 +292,9 @@ Status Grouping::Update(size_t index, const Chunk& wide) {
   fed.SetRowCount(count);
   if (call.drops_repeats) {
     auto fresh = std::make_shared<Selection>();
+    SwapDistinctKey(call, &fed);
     HELIOS_TRY(calls_[index].distinct->Add(fed, fresh.get()));
+    SwapDistinctKey(call, &fed);
     if (fresh->empty()) return Status::Ok();
     if (fresh->size() < fed.row_count()) fed.Slice(std::move(fresh));
   }
@@ -367,6 +375,7 @@ Status Grouping::UpdateDistinct(size_t index) {
   while (true) {
     HELIOS_TRY(calls_[index].distinct->Drain(&rows));
     if (rows.row_count() == 0) break;
+    SwapDistinctKey(shape_.calls[index], &rows);
     HELIOS_TRY(Feed(index, &rows));
     HELIOS_TRY(table_->Account());
   }

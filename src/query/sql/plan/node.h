@@ -70,6 +70,8 @@ struct AggregateNode : Node {
     bool distinct = false;
     uint32_t direct_argument_count = 0;  // Ordered-set aggregates: the first arguments.
     SqlType type;
+    // The last of `order_by` says what is distinct, in place of the arguments.
+    bool has_distinct_key = false;
   };
   std::vector<expr::ExprPtr> groups;
   std::vector<Call> calls;

@@ -66,8 +66,15 @@ Status CollationPass::VisitDistinctCall(const Collated& inputs, plan::AggregateN
   if (collation == nullptr || IsExtreme(call->function)) return Status::Ok();
   if (!collation->deterministic) {
     if (call->function->name != "count" || call->function->oid >= kFirstUserOid) {
-      // Texts with other letters stay apart in a list of MySQL's, as in its binary collations.
-      if (expr::HasFold(collation->locale)) return Status::Ok();
+      if (expr::HasFold(collation->locale)) {
+        call->has_distinct_key =
+            call->function->name == "string_agg" && call->function->oid < kFirstUserOid;
+        if (call->has_distinct_key) {
+          HELIOS_TRY(call->order_by.emplace_back().expression,
+                     KeyFor(call->arguments[0]->Clone(), inputs, Use::kEquality));
+        }
+        return Status::Ok();
+      }
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("{}(DISTINCT ...) is not supported under the nondeterministic collation \"{}\"",
                    call->function->name, collation->name);

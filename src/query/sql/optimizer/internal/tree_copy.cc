@@ -82,7 +82,8 @@ void CopyFields(const plan::AggregateNode& from, plan::AggregateNode& to) {
   to.groups = CopyOf(from.groups);
   for (const auto& call : from.calls) {
     to.calls.push_back({call.function, CopyOf(call.arguments), CopyKeys(call.order_by),
-                        CopyOf(call.filter), call.distinct, call.direct_argument_count, call.type});
+                        CopyOf(call.filter), call.distinct, call.direct_argument_count, call.type,
+                        call.has_distinct_key});
   }
   to.grouping_sets = from.grouping_sets;
   to.grouping_calls = from.grouping_calls;
