@@ -11,6 +11,7 @@
 #include "query/engine/replication_commands.h"
 #include "query/engine/routines/routine_runner.h"
 #include "query/engine/system_library.h"
+#include "query/session/access/account_hosts.h"
 #include "query/session/access/privileges.h"
 #include "query/session/acting_as.h"
 #include "query/session/compute_nodes/all_servers.h"
@@ -45,10 +46,11 @@ Status NoDatabase(const std::string& name) {
 
 // MySQL's 'app'@'localhost' is kept out of every port from other machines.
 Status CheckHost(const catalog::Role& user, const std::string& host) {
-  const bool is_local = host.empty() || sys::IsLoopbackHost(host);
-  if (is_local || !LogsInLocallyOnly(user)) return Status::Ok();
+  const std::string allowed = HostOfAccount(user);
+  if (MatchesAccountHost(allowed, host)) return Status::Ok();
   return Error(ErrorCode::kInvalidAuthorization)
-      .Message("role \"{}\" may only log in from the server's own machine", user.name);
+      .Message("role \"{}\" may only log in from {}", user.name,
+               allowed == "localhost" ? "the server's own machine" : allowed);
 }
 
 // Whether the role may connect to the database now. Superusers always may, where anybody may.

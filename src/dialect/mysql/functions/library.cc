@@ -275,6 +275,7 @@ constexpr Function kFunctions[] = {
     {"prepare_statement", PrepareStatement},
     {"release_lock", ReleaseLock},
     {"reset_system_variable", ResetSystem},
+    {"role_fact", TellFact<RoleFact>},
     {"routine_fact", TellFact<RoutineFact>},
     {"row_count", RowCount},
     {"schema_fact", TellFact<SchemaFact>},

@@ -1,6 +1,7 @@
 #include "dialect/mysql/parser/users.h"
 
 #include "dialect/mysql/parser/definitions.h"
+#include "query/session/access/account_hosts.h"
 #include "query/sql/derivation.h"
 
 namespace helios::sql::mysql {
@@ -82,8 +83,8 @@ ast::RoleName ReadUser(Parser& parser) {
   if (!parser.Is(TokenKind::kVariable)) return name;
   const std::string& host = parser.token().value;
   const bool is_own = host == "localhost" || host == "127.0.0.1" || host == "::1";
-  if (!is_own && host != "%") parser.Refuse("a user of some hosts alone");
-  name.host = is_own ? ast::RoleName::Host::kLocal : ast::RoleName::Host::kAny;
+  if (!compute::IsAccountHost(host)) parser.Refuse("a host by its name");
+  name.host = is_own ? "localhost" : host;
   parser.Advance();
   return name;
 }
@@ -119,10 +120,10 @@ ast::StatementPtr ReadCreateUser(Parser& parser) {
     auto steps = Make<ast::SeriesStatement>(create->location);
     steps->may_end_early = if_not_exists;
     steps->parts.push_back(std::move(create));
-    if (user.host == ast::RoleName::Host::kLocal) {
+    if (!user.host.empty() && user.host != "%") {
       auto local = Make<ast::AlterSettingStatement>(-1);
       local->role = std::make_unique<ast::RoleName>(ast::RoleName{.name = user.name});
-      local->set = dialect::MakeSet("mysql.host", "localhost");
+      local->set = dialect::MakeSet("mysql.host", user.host);
       steps->parts.push_back(std::move(local));
     }
     series->parts.push_back(std::move(steps));

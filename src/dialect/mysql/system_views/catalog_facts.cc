@@ -13,6 +13,7 @@
 #include "dialect/mysql/system_views/shown_expression.h"
 #include "dialect/mysql/system_views/shown_table.h"
 #include "query/engine/session_impl.h"
+#include "query/session/access/account_hosts.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
 #include "query/sql/planner.h"
@@ -223,6 +224,11 @@ Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view
   const catalog::Schema* const schema = session.catalog().Glance().FindSchema(oid);
   if (schema == nullptr || name != "collation") return Fact();
   return Fact(mysql::ShowCollation(schema->default_collation));
+}
+
+Result<Fact> RoleFact(SessionImpl& session, Oid oid, int32_t /*place*/, std::string_view name) {
+  const catalog::Role* const role = session.catalog().Glance().FindRole(oid);
+  return role == nullptr || name != "host" ? Fact() : Fact(HostOfAccount(*role));
 }
 
 }  // namespace helios::compute

@@ -28,4 +28,6 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid routine, int32_t place, std::
 // "collation"
 Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view name);
 
+Result<Fact> RoleFact(SessionImpl& session, Oid oid, int32_t place, std::string_view name);
+
 }  // namespace helios::compute

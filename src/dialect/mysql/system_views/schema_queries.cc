@@ -292,21 +292,22 @@ FROM pg_catalog.pg_collation WHERE collname ~ '^(utf8mb[34]|latin1|ascii)_'
 UNION ALL SELECT 'utf8mb4_bin', 'utf8mb4')sql";
 
 constexpr std::string_view kUsers = R"sql(
-SELECT CASE WHEN 'mysql.host=localhost' = ANY (rolconfig) THEN 'localhost' ELSE '%' END AS "Host",
+SELECT mysql.role_fact(oid, 'host') AS "Host",
   rolname AS "User", CASE WHEN rolsuper THEN 'Y' ELSE 'N' END AS "Super_priv",
   'caching_sha2_password' AS "plugin", NULL::text AS "authentication_string",
   CASE WHEN rolcanlogin THEN 'N' ELSE 'Y' END AS "account_locked"
 FROM pg_catalog.pg_roles WHERE rolname NOT LIKE 'pg\_%' AND rolname NOT LIKE '%.*')sql";
 
 constexpr std::string_view kUserPrivileges = R"sql(
-SELECT format('%L@''%%''', rolname) AS "GRANTEE", 'def' AS "TABLE_CATALOG",
+SELECT format('%L@%L', rolname, mysql.role_fact(oid, 'host')) AS "GRANTEE", 'def' AS "TABLE_CATALOG",
   name AS "PRIVILEGE_TYPE", CASE WHEN rolsuper THEN 'YES' ELSE 'NO' END AS "IS_GRANTABLE"
 FROM pg_catalog.pg_roles, unnest(CASE WHEN rolsuper THEN ARRAY['SELECT', 'INSERT', 'UPDATE',
   'DELETE', 'CREATE', 'DROP', 'ALTER', 'SUPER'] ELSE ARRAY['USAGE'] END) AS name
 WHERE rolcanlogin)sql";
 
 constexpr std::string_view kSchemaPrivileges = R"sql(
-SELECT format('%L@''%%''', pg_get_userbyid(grantee)) AS "GRANTEE", 'def' AS "TABLE_CATALOG",
+SELECT format('%L@%L', pg_get_userbyid(grantee), mysql.role_fact(grantee, 'host')) AS "GRANTEE",
+  'def' AS "TABLE_CATALOG",
   nspname AS "TABLE_SCHEMA", name AS "PRIVILEGE_TYPE",
   CASE WHEN passes_on THEN 'YES' ELSE 'NO' END AS "IS_GRANTABLE"
 FROM pg_catalog.pg_namespace AS n, LATERAL (

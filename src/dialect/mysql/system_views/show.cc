@@ -78,12 +78,9 @@ void SetTable(std::string name, ShowValues* values) {
 
 // Its OID is NULL if there is no such user at that host.
 void SetUser(const ast::RoleName& user, ShowValues* values) {
-  using Host = ast::RoleName::Host;
   const std::string host =
-      user.host == Host::kNotGiven
-          ? ""
-          : fmt::format(" AND coalesce('mysql.host=localhost' = ANY (rolconfig), false) = {}",
-                        user.host == Host::kLocal);
+      user.host.empty() ? ""
+                        : " AND mysql.role_fact(oid, 'host') = " + values->given.Add(user.host);
   values->pieces["user"] = fmt::format("(SELECT oid FROM pg_catalog.pg_roles WHERE rolname = {}{})",
                                        values->given.Add(user.name), host);
 }

@@ -32,7 +32,7 @@ objects (kind, space, name, part, acl) AS (
   UNION ALL SELECT '', defaclnamespace, '*', '', defaclacl FROM pg_catalog.pg_default_acl)
 SELECT 'GRANT ' || CASE WHEN rolsuper THEN 'ALL PRIVILEGES ON *.*' ELSE what END || ' TO ' ||
   mysql.show_name(rolname) ||
-  CASE WHEN 'mysql.host=localhost' = ANY (rolconfig) THEN '@`localhost`' ELSE '@`%`' END ||
+  '@' || mysql.show_name(mysql.role_fact(pg_roles.oid, 'host')) ||
   CASE WHEN NOT (rolsuper OR passes_on) THEN '' WHEN rank = 3 THEN ' WITH ADMIN OPTION'
     ELSE ' WITH GRANT OPTION' END AS "Grants"
 FROM pg_catalog.pg_roles, (

@@ -3,6 +3,7 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/event_trigger.h"
 #include "common/types/io.h"
+#include "query/session/access/account_hosts.h"
 #include "query/session/access/routine_names.h"
 #include "query/session/access/schema_usage.h"
 #include "query/session/notices.h"
@@ -210,9 +211,8 @@ Result<const catalog::Role*> FindRoleByName(SessionCatalog& catalog,
   }
   const std::string shown = name.role == sql::ast::RoleKind::kPublic ? "public" : name.name;
   const catalog::Role* role = snapshot->FindRole(shown);
-  using Host = sql::ast::RoleName::Host;
-  if (role != nullptr &&
-      (name.host == Host::kNotGiven || (name.host == Host::kLocal) == LogsInLocallyOnly(*role))) {
+
+  if (role != nullptr && (name.host.empty() || name.host == HostOfAccount(*role))) {
     return role;
   }
   return Error(ErrorCode::kUndefinedObject, ErrorReason::kUnknownRole)

@@ -186,9 +186,4 @@ std::string PrivilegeLetters(PrivilegeMask privileges, PrivilegeMask grantable) 
   return letters;
 }
 
-bool LogsInLocallyOnly(const catalog::Role& role) {
-  const auto host = role.settings.find("mysql.host");
-  return host != role.settings.end() && host->second == "localhost";
-}
-
 }  // namespace helios::compute

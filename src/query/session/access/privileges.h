@@ -13,8 +13,6 @@ namespace helios::compute {
 // The role as it is now. A session outlives its role: one that was dropped has no rights.
 const catalog::Role& RoleOrNobody(const catalog::Snapshot& snapshot, Oid role);
 
-// MySQL's 'app'@'localhost'.
-bool LogsInLocallyOnly(const catalog::Role& role);
 // Whether `role` is `other`, or a member of it, directly or through others.
 bool IsMemberOf(const catalog::Snapshot& snapshot, Oid role, Oid other);
 // The roles whose privileges `role` has: itself and, where it inherits, those it is a member of.

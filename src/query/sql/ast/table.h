@@ -60,8 +60,8 @@ struct RoleName {
   RoleKind role = RoleKind::kNamed;
   std::string name;  // kNamed
   int location = -1;
-  // MySQL's part behind the @. It names the role only if that logs in from there.
-  enum class Host : uint8_t { kNotGiven, kLocal, kAny } host = Host::kNotGiven;
+  // MySQL's part behind the @, or empty. It names the role only if that has this host.
+  std::string host = {};
 
   HELIOS_AST_FIELDS(RoleName, role, name, host)
 };
