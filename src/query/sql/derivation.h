@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -50,6 +51,8 @@ class DerivationHost {
   virtual bool HasPrivilege(const catalog::Object& object, catalog::Privilege privilege) = 0;
   // Empty: there is no such setting.
   virtual std::string Setting(std::string_view name) = 0;
+  // An expression without columns, as the dialect casts it to a text. None: NULL.
+  virtual Result<std::optional<std::string>> Evaluate(const ast::Expr& value) = 0;
   virtual void Warn(const std::string& message) = 0;
   // Tells the client of an error that IF EXISTS has passed over.
   virtual void Skip(const Status& error) = 0;

@@ -8,6 +8,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/base/sqlstate.h"
+#include "dialect/mysql/parser/partitioning.h"
 #include "dialect/mysql/parser/statement_text.h"
 
 namespace helios::sql::mysql {
@@ -173,6 +174,8 @@ WireError DescribeError(const ErrorInfo& error, const ErrorContext& context) {
   if (const uint16_t number = psm::SignaledNumber(error); number != 0) {
     return {number, SqlState(error.code), error.message};
   }
+  if (error.code == ErrorCode::kCheckViolation && error.constraint == kPartitionCheck)
+    return {1526, "HY000", "Table has no partition for the value"};
   if (std::optional<WireError> wire = DescribeByReason(error, context)) return std::move(*wire);
   if (error.reason == ErrorReason::kChildRowsLeft ||
       error.reason == ErrorReason::kParentRowMissing) {

@@ -272,6 +272,7 @@ constexpr Function kFunctions[] = {
     {"limit_found", LimitFound},
 
     {"note_duplicate", NoteDuplicate},
+    {"partition_fact", TellFact<PartitionFact>},
     {"prepare_statement", PrepareStatement},
     {"release_lock", ReleaseLock},
     {"reset_system_variable", ResetSystem},

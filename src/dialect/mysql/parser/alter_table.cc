@@ -1,6 +1,7 @@
 #include "dialect/mysql/modes.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
+#include "dialect/mysql/parser/partitioning.h"
 #include "query/sql/ast/util.h"
 
 namespace helios::sql::mysql {
@@ -116,7 +117,7 @@ void AddPart(const Alter& alter) {
     AddConstraints(std::move(constraints), alter);
     return;
   }
-  if (parser.Is(Word::kPartition)) parser.Refuse("ADD PARTITION");
+
   parser.Take(Word::kColumn);
   if (parser.Is(Word::kLeftParen)) {
     dialect::ReadListInParentheses(parser, [&] { AddColumn(alter); });
@@ -138,12 +139,12 @@ void DropPart(const Alter& alter) {
     alter.changes.AddFirst(MakeAlter(table, AlterAction::kDropConstraint, parser.ReadName()));
   } else if (parser.Take(Word::kCheck) || parser.Take(Word::kConstraint)) {
     alter.changes.AddFirst(MakeDropConstraint(table, parser.ReadName()));
-  } else if (parser.Is(Word::kPartition)) {
-    parser.Refuse("DROP PARTITION");
+
   } else {
     parser.Take(Word::kColumn);
     const std::string column = parser.ReadName();
     alter.changes.NoteDropped(column);
+    alter.definition.AddAfter(MakePartitionKeyCheck(table));
     alter.changes.Add(AlterAction::kDropColumn, column);
   }
 }
@@ -203,6 +204,7 @@ void ChangePart(const Alter& alter) {
   if (old_name != new_name) {
     alter.changes.Add(dialect::MakeRenamePart(ast::ObjectType::kColumn, alter.definition.table(),
                                               old_name, new_name));
+    alter.changes.Add(MakePartitionKeyCheck(alter.definition.table()));
   }
   ChangeColumn(alter);
 }
@@ -241,6 +243,7 @@ void RenamePart(const Alter& alter, ast::RelationName* new_name) {
     parser.Expect(Word::kTo);
     alter.changes.Add(dialect::MakeRenamePart(ast::ObjectType::kColumn, alter.definition.table(),
                                               column, parser.ReadName()));
+    alter.changes.Add(MakePartitionKeyCheck(alter.definition.table()));
   } else if (parser.Take(Word::kIndex) || parser.Take(Word::kKey)) {
     const std::string key = parser.ReadName();
     parser.Expect(Word::kTo);
@@ -264,6 +267,7 @@ void ConvertTexts(const Alter& alter) {
 
 void ReadChangeOfTable(const Alter& alter, ast::RelationName* new_name) {
   Parser& parser = alter.parser;
+  if (ReadPartitionChange(parser, &alter.definition)) return;
   if (parser.Take(Word::kAdd)) {
     AddPart(alter);
   } else if (parser.Take(Word::kDrop)) {
@@ -317,6 +321,7 @@ ast::StatementPtr ReadAlterTable(Parser& parser) {
   ast::RelationName new_name;
   if (!parser.AtEnd() && !parser.Is(Word::kSemicolon)) {
     dialect::ReadList(parser, [&] { ReadChangeOfTable(alter, &new_name); });
+    ReadPartitionChange(parser, &definition);
   }
   if (!definition.collation.empty()) {
     auto set = MakeAlter(definition.table(), AlterAction::kSetOptions);

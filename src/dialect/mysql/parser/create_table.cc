@@ -6,6 +6,7 @@
 #include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
+#include "dialect/mysql/parser/partitioning.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/derivation.h"
 
@@ -144,7 +145,7 @@ ast::StatementPtr ReadCreateTable(Parser& parser, bool is_temporary) {
     ReadElements(parser, &columns, &create->constraints, &definition);
   }
   ReadTableOptions(parser, &definition);
-  if (parser.Is(Word::kPartition)) parser.Refuse("PARTITION BY");
+  if (parser.Is(Word::kPartition)) ReadPartitionChange(parser, &definition);
   if (columns.empty() && !BeginsSource(parser)) parser.Fail();
   CheckColumns(parser, columns);
   if (definition.next_number > 1) {

@@ -196,8 +196,6 @@ TEST(MySqlDefinitions, DatabasesAreSchemas) {
 }
 
 TEST(MySqlDefinitions, WhatTablesCannotHaveIsRefused) {
-  EXPECT_EQ(ErrorOf("CREATE TABLE t (a int) PARTITION BY HASH (a)"),
-            "24: PARTITION BY is not supported");
   EXPECT_EQ(ErrorOf("CREATE TABLE t (a point)"), "19: a spatial type is not supported");
 }
 

@@ -9,6 +9,7 @@
 #include "common/types/integer_range.h"
 #include "common/types/sized_types.h"
 #include "dialect/mysql/modes.h"
+#include "dialect/mysql/parser/partitioning.h"
 #include "dialect/mysql/procedural/program.h"
 #include "dialect/mysql/system_views/shown_expression.h"
 #include "dialect/mysql/system_views/shown_table.h"
@@ -229,6 +230,19 @@ Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view
 Result<Fact> RoleFact(SessionImpl& session, Oid oid, int32_t /*place*/, std::string_view name) {
   const catalog::Role* const role = session.catalog().Glance().FindRole(oid);
   return role == nullptr || name != "host" ? Fact() : Fact(HostOfAccount(*role));
+}
+
+Result<Fact> PartitionFact(SessionImpl& session, Oid oid, int32_t place, std::string_view name) {
+  const catalog::Table* const table = session.catalog().Lookup().snapshot().FindTable(oid);
+  if (table == nullptr) return Fact();
+  const Result<mysql::Partitioning> whole = mysql::PartitioningOf(*table);
+  if (!whole.ok() || place < 1 || place > std::ssize(whole->partitions)) return Fact();
+  const mysql::Partition& partition = whole->partitions[place - 1];
+  if (name == "count") return Fact(std::to_string(whole->partitions.size()));
+  if (name == "method") return Fact(whole->written_method);
+  if (name == "key") return Fact(whole->written_key);
+  return name == "name" ? Fact(partition.name)
+                        : Unless(partition.written.empty(), partition.written);
 }
 
 }  // namespace helios::compute

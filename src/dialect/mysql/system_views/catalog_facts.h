@@ -30,4 +30,7 @@ Result<Fact> SchemaFact(SessionImpl& session, Oid oid, int32_t, std::string_view
 
 Result<Fact> RoleFact(SessionImpl& session, Oid oid, int32_t place, std::string_view name);
 
+// Of the table's partitions from 1 on. "count": how many it has.
+Result<Fact> PartitionFact(SessionImpl& session, Oid oid, int32_t place, std::string_view name);
+
 }  // namespace helios::compute

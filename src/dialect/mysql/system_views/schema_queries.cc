@@ -270,11 +270,13 @@ WHERE p.proname LIKE '%.event')sql";
 
 constexpr std::string_view kPartitions = R"sql(
 SELECT 'def' AS "TABLE_CATALOG", n.nspname AS "TABLE_SCHEMA", c.relname AS "TABLE_NAME",
-  NULL::text AS "PARTITION_NAME", NULL::text AS "SUBPARTITION_NAME",
-  NULL::int8 AS "PARTITION_ORDINAL_POSITION", NULL::text AS "PARTITION_METHOD",
-  NULL::text AS "PARTITION_EXPRESSION", NULL::text AS "PARTITION_DESCRIPTION",
-  greatest(c.reltuples, 0)::int8 AS "TABLE_ROWS", NULL::text AS "TABLESPACE_NAME"
+  mysql.partition_fact(c.oid, place, 'name') AS "PARTITION_NAME", NULL::text AS "SUBPARTITION_NAME",
+  place::int8 AS "PARTITION_ORDINAL_POSITION", mysql.partition_fact(c.oid, place, 'method') AS "PARTITION_METHOD",
+  mysql.partition_fact(c.oid, place, 'key') AS "PARTITION_EXPRESSION",
+  mysql.partition_fact(c.oid, place, 'values') AS "PARTITION_DESCRIPTION",
+  CASE WHEN place IS NULL THEN greatest(c.reltuples, 0)::int8 END AS "TABLE_ROWS", NULL::text AS "TABLESPACE_NAME"
 FROM pg_catalog.pg_class AS c JOIN pg_catalog.pg_namespace AS n ON n.oid = c.relnamespace
+LEFT JOIN LATERAL generate_series(1, mysql.partition_fact(c.oid, 1, 'count')::int) AS place ON true
 WHERE c.relkind IN ('r', 'p') AND n.nspname NOT LIKE 'pg\_%' AND n.nspname <> 'information_schema')sql";
 
 constexpr std::string_view kFiles = R"sql(

@@ -15,6 +15,7 @@
 #include "common/types/text.h"
 #include "dialect/mysql/declared_types.h"
 #include "dialect/mysql/mysql.h"
+#include "dialect/mysql/parser/partitioning.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/fit.h"
 #include "dialect/mysql/system_views/shown_expression.h"
@@ -135,6 +136,15 @@ std::vector<std::string> ColumnsIn(std::string_view stored) {
     return ast::WalkStep::kDescend;
   });
   return names;
+}
+
+// The owner can set the option to any text, and dumps are made of this.
+std::string PartitionLines(const catalog::Table& table) {
+  const Result<Partitioning> whole = PartitioningOf(table);
+  if (!whole.ok() || whole->partitions.empty() ||
+      !StaysInStatement(whole->Show(), MySql().QuotingOf({})))
+    return "";
+  return "\nPARTITION BY " + whole->Show();
 }
 
 std::string CommentOf(const catalog::Table& table, int32_t column) {
@@ -368,17 +378,19 @@ std::string ShownTable::CreateTable(int64_t next_number) const {
     if (key.kind == catalog::ConstraintKind::kForeignKey) lines.push_back(ForeignKeyLine(key));
   }
   for (const catalog::Constraint& check : table_.constraints) {
-    if (check.kind != catalog::ConstraintKind::kCheck) continue;
+    if (check.kind != catalog::ConstraintKind::kCheck || check.name == kPartitionCheck) continue;
     lines.push_back(fmt::format("CONSTRAINT {} CHECK ({}){}", ShowName(check.name),
                                 ShowExpression(check.check_sql.text),
                                 check.enforced ? "" : " /*!80016 NOT ENFORCED */"));
   }
   const std::string comment = CommentOf(table_, 0);
-  return fmt::format(
-      "CREATE {}TABLE {} (\n  {}\n) ENGINE=InnoDB{} DEFAULT CHARSET={} COLLATE={}{}",
-      table_.temporary ? "TEMPORARY " : "", ShowName(table_.name), fmt::join(lines, ",\n  "),
-      next_number > 1 ? fmt::format(" AUTO_INCREMENT={}", next_number) : "", CharsetOf(collation),
-      collation, comment.empty() ? "" : " COMMENT=" + ShowText(comment));
+  return fmt::format("CREATE {}TABLE {} (\n  {}\n) ENGINE=InnoDB{} DEFAULT CHARSET={} COLLATE={}{}",
+                     table_.temporary ? "TEMPORARY " : "", ShowName(table_.name),
+                     fmt::join(lines, ",\n  "),
+                     next_number > 1 ? fmt::format(" AUTO_INCREMENT={}", next_number) : "",
+                     CharsetOf(collation), collation,
+                     comment.empty() ? "" : " COMMENT=" + ShowText(comment)) +
+         PartitionLines(table_);
 }
 
 std::string ShownTable::ViewQuery() const {

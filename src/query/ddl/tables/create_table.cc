@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/field_options.h"
 #include "common/catalog/index_names.h"
 #include "common/catalog/partition.h"
 #include "common/catalog/update_time.h"
@@ -241,6 +242,9 @@ Status TableBuilder::AddLike(const ast::LikeClause& like) {
   HELIOS_TRY(CopyColumns(*source, like.including, &numbers));
   if ((like.including & ast::LikeClause::kDialectFields) != 0) {
     table_->default_collation = source->default_collation;
+    if (const auto found = source->options.find(catalog::kMySqlPartitionsOption);
+        found != source->options.end())
+      table_->options.insert(*found);
   }
   if ((like.including & ast::LikeClause::kConstraints) != 0) {
     for (const catalog::Constraint& constraint : source->constraints) {

@@ -129,6 +129,8 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
       HELIOS_TRY(catalog::ParseNameList(value));
     } else if (name == catalog::kRangeLocksOption) {
       HELIOS_TRY(ParseBool(value));
+    } else if (name == catalog::kMySqlPartitionsOption) {
+      // That dialect checks it whenever it reads it.
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.
     } else {

@@ -62,6 +62,19 @@ class SessionDerivationHost final : public sql::DerivationHost {
     return compute::HasPrivilege(snapshot(), role(), object, catalog::MaskOf(privilege));
   }
   std::string Setting(std::string_view name) override { return session_.GetSetting(name); }
+  Result<std::optional<std::string>> Evaluate(const ast::Expr& value) override {
+    auto text = std::make_unique<ast::Cast>();
+    text->operand = ast::Clone(value);
+    text->type.names = {"pg_catalog", "text"};
+    auto query = std::make_unique<ast::SelectStatement>();
+    query->targets.emplace_back().expr = std::move(text);
+    Portal portal;
+    HELIOS_TRY(Start(std::move(query), &portal));
+    Chunk row;
+    HELIOS_TRY(portal.rows->Next(&row));
+    if (row.row_count() == 0 || row.column(0).IsNull(0)) return std::optional<std::string>();
+    return std::optional<std::string>(row.column(0).View(0));
+  }
   void Warn(const std::string& message) override {
     session_.state().SendNotice(Notice::Severity::kWarning, "01000", message);
   }
@@ -83,10 +96,7 @@ class SessionDerivationHost final : public sql::DerivationHost {
 
   Status Run(ast::StatementPtr statement) override {
     Portal portal;
-    portal.prepared = std::make_shared<PreparedStatement>();
-    portal.prepared->statement = std::move(statement);
-    portal.prepared->rules = &session_.state().rules();
-    return session_.StartPortal(portal, sink_);
+    return Start(std::move(statement), &portal);
   }
 
   Status Try(const ast::Statement& statement) override {
@@ -109,6 +119,13 @@ class SessionDerivationHost final : public sql::DerivationHost {
   }
 
  private:
+  Status Start(ast::StatementPtr statement, Portal* portal) {
+    portal->prepared = std::make_shared<PreparedStatement>();
+    portal->prepared->statement = std::move(statement);
+    portal->prepared->rules = &session_.state().rules();
+    return session_.StartPortal(*portal, sink_);
+  }
+
   SessionImpl& session_;
   SessionCatalog& catalog_;
   ResultSink& sink_;
