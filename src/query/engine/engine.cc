@@ -6,6 +6,7 @@
 #include "query/engine/analyze/statistics_refresher.h"
 #include "query/engine/auto_sharder.h"
 #include "query/engine/session_impl.h"
+#include "query/engine/system_library.h"
 #include "query/session/access/access_tokens.h"
 #include "query/session/access/oracle_verifiers.h"
 #include "query/session/access/password.h"
@@ -33,6 +34,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
     if (core_.options.has_remote_catalog) return Status::Ok();
     refresher_ = std::make_unique<StatisticsRefresher>(core_);
     if (core_.options.keeps_tables_in_data_groups) sharder_ = std::make_unique<AutoSharder>(core_);
+    if (core_.options.library != nullptr) dialect_job_ = core_.options.library->StartJob(core_);
     log_keeper_ = std::make_unique<ChangeLogKeeper>(core_);
     if (core_.options.data_groups != nullptr) eraser_ = std::make_unique<SpaceEraser>(core_);
     return Status::Ok();
@@ -142,6 +144,7 @@ class EngineImpl : public Engine, public OracleVerifiers {
   std::unique_ptr<StatisticsRefresher> refresher_;
   std::unique_ptr<SpaceEraser> eraser_;  // Also null if all tables lie in one group.
   std::unique_ptr<AutoSharder> sharder_;
+  std::unique_ptr<SystemLibrary::Job> dialect_job_;
 };
 
 }  // namespace

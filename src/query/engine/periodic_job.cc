@@ -53,17 +53,25 @@ Status PeriodicJob::InSession(const std::string& database,
                               const std::function<Status(SessionImpl&)>& work) {
   const std::shared_ptr<const catalog::Snapshot> catalog = core_.catalog.Shared();
   const catalog::Object* owner = catalog->Find(catalog::kBootstrapRole);
+  return InSessionOf({.user = owner == nullptr ? "" : owner->name, .database = database},
+                     [&work](SessionImpl& session) -> Status {
+                       session.block().EnsureTransaction();
+                       HELIOS_TRY(work(session));
+                       return session.block().Commit();
+                     });
+}
+
+Status PeriodicJob::InSessionOf(const SessionOptions& options,
+                                const std::function<Status(SessionImpl&)>& work) {
   NoObserver observer;
-  SessionImpl session(core_, observer,
-                      {.user = owner == nullptr ? "" : owner->name, .database = database});
-  session.state().set_is_background();
+  SessionImpl session(core_, observer, options);
+  // A dialect's session runs the statements of a user, which the audit log wants.
+  if (options.dialect == nullptr) session.state().set_is_background();
   HELIOS_TRY(session.Open());
   session_pid_ = session.process_id();
   // Whoever stops from here on sees the session.
   if (IsStopping()) return Status::Ok();
-  session.block().EnsureTransaction();
   Status status = work(session);
-  if (status.ok()) status = session.block().Commit();
   session_pid_ = 0;
   return status;
 }

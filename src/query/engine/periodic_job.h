@@ -6,6 +6,7 @@
 
 #include "common/sys/pause.h"
 #include "query/session/engine_core.h"
+#include "query/session/session_options.h"
 
 namespace helios::compute {
 
@@ -23,6 +24,10 @@ class PeriodicJob {
   bool IsStopping();
   // Calls `work` in a session of the first superuser, and commits.
   Status InSession(const std::string& database, const std::function<Status(SessionImpl&)>& work);
+
+  // The same in any session, without a transaction.
+  Status InSessionOf(const SessionOptions& options,
+                     const std::function<Status(SessionImpl&)>& work);
 
  private:
   bool Waits(int64_t interval_us);  // False: it is to stop.

@@ -6,6 +6,7 @@
 
 #include "common/types/value.h"
 #include "query/exec/executor.h"
+#include "query/session/engine_core.h"
 #include "query/session/queries/portal.h"
 
 namespace helios::compute {
@@ -37,6 +38,12 @@ class SystemLibrary {
                       size_t out_row) const = 0;
   // The function in FROM with this OID; null: it is a user's.
   virtual SetFunction FindSetFunction(Oid oid) const = 0;
+
+  // Work that the dialect does by itself until the result goes. Null: it has none.
+  struct Job {
+    virtual ~Job() = default;
+  };
+  virtual std::unique_ptr<Job> StartJob(EngineCore& /*core*/) const { return nullptr; }
 };
 
 }  // namespace helios::compute

@@ -106,7 +106,6 @@ struct Program {
   bool runs_as_invoker = false;
   std::string data_access = "CONTAINS SQL";
   std::string comment;
-  std::string schedule;  // Of an event, as it is written behind ON SCHEDULE.
   Step body;
   std::string body_text;
   uint32_t label_count = 0;

@@ -20,6 +20,9 @@ class MySqlLibrary final : public SystemLibrary {
               size_t out_row) const override;
   SetFunction FindSetFunction(Oid oid) const override { return others_.FindSetFunction(oid); }
 
+  // The event scheduler.
+  std::unique_ptr<Job> StartJob(EngineCore& core) const override;
+
  private:
   const SystemLibrary& others_;
 };

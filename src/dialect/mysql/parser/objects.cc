@@ -6,6 +6,7 @@
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
 #include "dialect/mysql/parser/users.h"
+#include "dialect/mysql/procedural/events.h"
 #include "dialect/mysql/procedural/routines.h"
 #include "query/sql/derivation.h"
 #include "query/sql/stored/view_rules.h"
@@ -211,6 +212,7 @@ ast::StatementPtr ReadAlter(Parser& parser) {
   const int location = parser.location();
   parser.Expect(Word::kAlter);
   if (parser.Take(Word::kTable)) return ReadAlterTable(parser);
+  if (parser.Take(Word::kEvent)) return Commit(ReadAlterEvent(parser));
   if (BeginsRoutine(parser)) parser.Refuse("ALTER of a stored program");
   if (BeginsDefined(parser)) return ReadDefined(parser, /*or_replace=*/true, location);
   if (parser.Is(Word::kUser)) return ReadAlterUser(parser);

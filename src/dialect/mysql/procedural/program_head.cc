@@ -107,26 +107,9 @@ void ProgramReader::ReadCharacteristics() {
 
 // ON SCHEDULE EVERY 1 DAY STARTS … ON COMPLETION PRESERVE ENABLE COMMENT '…' DO
 void ProgramReader::ReadSchedule() {
-  parser_.Expect(Word::kOn, Word::kSchedule);
-  const size_t begin = parser_.token().begin;
-  if (parser_.Take(Word::kAt)) {
-    dialect::ReadExpr(parser_);
-  } else {
-    parser_.Expect("every");
-    dialect::ReadExpr(parser_);
-    ReadUnit(parser_);
-    if (parser_.Take("starts")) dialect::ReadExpr(parser_);
-    if (parser_.Take(Word::kEnds)) dialect::ReadExpr(parser_);
-  }
-  program_.schedule = parser_.TextSince(begin);
-  if (parser_.Take(Word::kOn)) {
-    parser_.Expect("completion");
-    parser_.Take(Word::kNot);
-    parser_.Expect("preserve");
-  }
-  if (!parser_.Take(Word::kEnable) && parser_.Take(Word::kDisable) && parser_.Take(Word::kOn)) {
-    if (!parser_.Take(Word::kSlave)) parser_.Expect(Word::kReplica);
-  }
+  schedule_ = ReadEventChange(parser_);
+  if (!schedule_.has_schedule) parser_.Fail();
+  schedule_.enabled = schedule_.enabled.value_or(true);
   if (parser_.Take(Word::kComment)) program_.comment = parser_.ReadText();
   parser_.Expect(Word::kDo);
 }

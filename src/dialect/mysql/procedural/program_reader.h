@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "dialect/mysql/parser/readers.h"
+#include "dialect/mysql/procedural/events.h"
 #include "dialect/mysql/procedural/program.h"
 
 namespace helios::sql::mysql {
@@ -28,6 +29,9 @@ class ProgramReader {
 
   // Call it once.
   Program Read();
+
+  // Of an event, after Read.
+  EventChange TakeSchedule() { return std::move(schedule_); }
 
  private:
   struct Label {
@@ -77,6 +81,7 @@ class ProgramReader {
   std::vector<Label> labels_;
   std::vector<std::pair<std::string, ProgramCondition>> conditions_;
   bool has_return_ = false;
+  EventChange schedule_;
 };
 
 }  // namespace helios::sql::mysql

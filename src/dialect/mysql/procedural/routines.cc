@@ -109,12 +109,8 @@ ast::StatementPtr ReadCreateRoutine(Parser& parser, const std::string& definer, 
     if (kind == ProgramKind::kEvent) name.back() += kEventSuffix;
     ProgramReader reader(parser, kind);
     series->parts.push_back(ReadRoutine(parser, reader, kind, name));
-  }
-  if (kind == ProgramKind::kEvent) {
-    series->parts.push_back(MakePerform(dialect::MakeCall(
-        {kSchema, "warn"}, location,
-        dialect::MakeText("the event scheduler is off: the event is stored, and does not run",
-                          location))));
+    if (kind == ProgramKind::kEvent)
+      series->parts.push_back(MakeChangeEvent(name, reader.TakeSchedule()));
   }
   const bool is_procedure = kind == ProgramKind::kProcedure || kind == ProgramKind::kEvent;
   if (!definer.empty()) {

@@ -10,6 +10,7 @@
 #include "common/types/sized_types.h"
 #include "dialect/mysql/modes.h"
 #include "dialect/mysql/parser/partitioning.h"
+#include "dialect/mysql/procedural/events.h"
 #include "dialect/mysql/procedural/program.h"
 #include "dialect/mysql/system_views/shown_expression.h"
 #include "dialect/mysql/system_views/shown_table.h"
@@ -90,12 +91,37 @@ Fact TypeFact(SqlType type, const std::string& shown, std::string_view name) {
   return std::nullopt;
 }
 
+Fact EventFact(const mysql::EventState& event, std::string_view name) {
+  if (name == "status") return event.enabled ? "ENABLED" : "DISABLED";
+  if (name == "completion") return event.preserved ? "PRESERVE" : "NOT PRESERVE";
+  if (name == "at") return Unless(event.starts.empty() || !event.every.empty(), event.starts);
+  if (name == "zone") {
+    if (event.zone.empty() || event.zone == "UTC") return "+00:00";
+    if (!event.zone.starts_with('<')) return event.zone;
+    const std::string offset = event.zone.substr(1, event.zone.find('>') - 1);  // <+02>-02
+    return offset.contains(':') ? offset : offset + ":00";
+  }
+  if (event.every.empty()) return std::nullopt;
+  if (name == "starts") return event.starts;
+  if (name == "amount") return event.amount;
+  if (name == "unit") return event.unit;
+  return Unless(name != "ends" || event.ends.empty(), event.ends);
+}
+
 // `SHOW CREATE` of a trigger needs its table too, and puts this together by itself.
-std::string CreateRoutine(const catalog::Routine& routine, const catalog::Snapshot& snapshot) {
+std::string CreateRoutine(const catalog::Routine& routine, const mysql::Program& program,
+                          const catalog::Snapshot& snapshot) {
   const mysql::ProgramKind kind = mysql::KindOf(routine);
   const bool is_event = kind == mysql::ProgramKind::kEvent;
   const std::string_view name(routine.name.data(),
                               routine.name.size() - (is_event ? mysql::kEventSuffix.size() : 0));
+  if (const auto event = mysql::EventState::Of(routine); is_event && !event.starts.empty()) {
+    return fmt::format(
+        "CREATE {} EVENT {} {}{} DO {}", mysql::ShowDefiner(routine, snapshot),
+        mysql::ShowName(name), event.Show(),
+        program.comment.empty() ? "" : " COMMENT " + mysql::ShowText(program.comment),
+        program.body_text);
+  }
   return fmt::format("CREATE {} {} {}{}{}", mysql::ShowDefiner(routine, snapshot),
                      is_event                 ? "EVENT"
                      : routine.is_procedure() ? "PROCEDURE"
@@ -190,7 +216,7 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
   if (name == "data access") return Fact(program.data_access);
   if (name == "deterministic") return Fact(program.is_deterministic ? "YES" : "NO");
   if (name == "modes") return Fact(mysql::NamesOf(program.modes));
-  if (name == "schedule") return Fact(program.schedule);
+  if (Fact fact = EventFact(mysql::EventState::Of(*routine), name)) return fact;
   if (name == "definer") return Fact(mysql::ShowDefiner(*routine, lookup.snapshot()));
   if (name == "create") {
     // As in MySQL, whoever may read all may dump routines.
@@ -201,7 +227,7 @@ Result<Fact> RoutineFact(SessionImpl& session, Oid oid, int32_t place, std::stri
       return PermissionDenied(*routine);
     }
     return Unless(routine->language != mysql::kProgramLanguage,
-                  CreateRoutine(*routine, lookup.snapshot()));
+                  CreateRoutine(*routine, program, lookup.snapshot()));
   }
   if (place == 0 && routine->is_procedure()) return Fact();
   const catalog::RoutineArgument* const argument =

@@ -259,11 +259,18 @@ WHERE n.nspname NOT IN ('pg_catalog', 'information_schema') AND p.prokind IN ('f
 
 constexpr std::string_view kEvents = R"sql(
 SELECT 'def' AS "EVENT_CATALOG", n.nspname AS "EVENT_SCHEMA", left(p.proname, -6) AS "EVENT_NAME",
-  pg_get_userbyid(p.proowner) || '@%' AS "DEFINER", 'SYSTEM' AS "TIME_ZONE", 'SQL' AS "EVENT_BODY",
+  pg_get_userbyid(p.proowner) || '@%' AS "DEFINER", mysql.routine_fact(p.oid, 0, 'zone') AS "TIME_ZONE",
+  'SQL' AS "EVENT_BODY",
   mysql.routine_fact(p.oid, 0, 'body') AS "EVENT_DEFINITION",
-  CASE WHEN mysql.routine_fact(p.oid, 0, 'schedule') ILIKE 'at%' THEN 'ONE TIME' ELSE 'RECURRING'
+  CASE WHEN mysql.routine_fact(p.oid, 0, 'at') IS NOT NULL THEN 'ONE TIME' ELSE 'RECURRING'
     END AS "EVENT_TYPE",
-  mysql.routine_fact(p.oid, 0, 'modes') AS "SQL_MODE", 'DISABLED' AS "STATUS",
+  mysql.routine_fact(p.oid, 0, 'modes') AS "SQL_MODE", mysql.routine_fact(p.oid, 0, 'status') AS "STATUS",
+  mysql.routine_fact(p.oid, 0, 'at')::timestamp(0) AS "EXECUTE_AT",
+  mysql.routine_fact(p.oid, 0, 'amount') AS "INTERVAL_VALUE",
+  mysql.routine_fact(p.oid, 0, 'unit') AS "INTERVAL_FIELD",
+  mysql.routine_fact(p.oid, 0, 'starts')::timestamp(0) AS "STARTS",
+  mysql.routine_fact(p.oid, 0, 'ends')::timestamp(0) AS "ENDS",
+  mysql.routine_fact(p.oid, 0, 'completion') AS "ON_COMPLETION",
   mysql.routine_fact(p.oid, 0, 'comment') AS "EVENT_COMMENT"
 FROM pg_catalog.pg_proc AS p JOIN pg_catalog.pg_namespace AS n ON n.oid = p.pronamespace
 WHERE p.proname LIKE '%.event')sql";

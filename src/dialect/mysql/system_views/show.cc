@@ -158,11 +158,14 @@ const char* ReadShownRoutine(Parser& parser, ShowValues* values) {
   values->pieces["name"] = values->given.Add(name.back());
   values->pieces["kind"] = fmt::format("\"{}\"", kind);
   values->pieces["create"] = fmt::format("\"Create {}\"", kind);
-  values->pieces["zone"] = word == Word::kEvent ? " 'SYSTEM' AS time_zone," : "";
   if (word == Word::kTrigger || word == Word::kEvent) {
     name.back() += word == Word::kTrigger ? kTriggerSuffix : kEventSuffix;
   }
   values->pieces["routine"] = values->given.Add(NameAsValue(name)) + "::pg_catalog.regproc::oid";
+  values->pieces["zone"] = word == Word::kEvent
+                               ? fmt::format(" mysql.routine_fact({}, 0, 'zone') AS time_zone,",
+                                             values->pieces["routine"])
+                               : "";
   return word == Word::kTrigger ? "create trigger" : "create routine";
 }
 
