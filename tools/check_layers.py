@@ -93,6 +93,7 @@ OWNERS = {
     "CLI/": ["server"],
     "mimalloc": ["server"],
     "libpq-fe": ["tools/shell", "cdc/pgclient"],
+    "mariadb/": ["tools/importer"],
     "readline/": ["tools/shell"],
     "xxhash": ["common/base"],
     "sys/socket.h": ["common/sys"],

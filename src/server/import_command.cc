@@ -54,14 +54,14 @@ std::vector<std::string> TakeArguments(int argc, char** argv) {
 
 void AddImportAddresses(CLI::App* app, importer::Order* order) {
   app->add_option("SOURCE", order->source,
-                  "PostgreSQL 13 to 18, as postgresql://USER@HOST/DATABASE")
+                  "postgresql://USER@HOST/DATABASE (13 to 18), or mysql://USER@HOST/DATABASE")
       ->required()
       ->type_name("");
   const auto add = [app](const char* name, std::string& value, const char* type, const char* help) {
     app->add_option(name, value, help)->type_name(type)->group("The target");
   };
   add("-h,--host", order->host, "HOST", "Its host (default: localhost)");
-  add("-p,--port", order->port, "PORT", "Its port (default: 5432)");
+  add("-p,--port", order->port, "PORT", "Its port (default: 5432; from MySQL: 3306)");
   add("-U,--username", order->user, "USER", "A superuser (default: helios)");
   add("-d,--dbname", order->database, "NAME",
       "An empty or new database, or a URI (default: as the source)");
@@ -108,6 +108,13 @@ Status ChooseImportAction(const CLI::App& app, importer::Order* order) {
       order->action = step.action;
     }
   }
+  for (const char* option : {"--way-back", "--switch-back", "--finish", "--replica-identity-full",
+                             "--unlogged", "--large-objects", "--skip-refused", "--no-owner",
+                             "--jobs", "--pg-bin", "--source-for-target", "--target-for-source"}) {
+    if (app.count(option) != 0 && importer::IsMySqlAddress(order->source))
+      return Error(ErrorCode::kSyntaxError)
+          .Message("{} is only for a source of PostgreSQL", option);
+  }
   if (app.count("--copy-only") == 0) return Status::Ok();
   for (const char* option : {"--way-back", "--replica-identity-full", "--pause-limit",
                              "--source-for-target", "--target-for-source"}) {
@@ -127,7 +134,7 @@ int RefuseImport(std::string_view message) {
 
 int RunImportCommand(int argc, char** argv) {
   std::vector<std::string> arguments = TakeArguments(argc, argv);
-  CLI::App app("Migrate a database from a running PostgreSQL", "heliosdb import");
+  CLI::App app("Migrate a database from a running PostgreSQL, MySQL or MariaDB", "heliosdb import");
   app.set_help_flag("--help", "Print this help message and exit");
   importer::Order order;
   std::string pause_limit;

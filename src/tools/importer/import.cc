@@ -2,10 +2,12 @@
 
 #include "tools/importer/internal/console.h"
 #include "tools/importer/internal/move.h"
+#include "tools/importer/mysql/migration.h"
 
 namespace helios::importer {
 
 Status RunImport(const Order& order) {
+  if (IsMySqlAddress(order.source)) return mysql::Migrate(order);
   Console console;
   Move move(order, console);
   Status status = move.Run();

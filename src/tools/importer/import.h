@@ -1,9 +1,10 @@
-// `heliosdb import`: moves a database from a running PostgreSQL.
+// `heliosdb import`: moves a database from a running PostgreSQL, MySQL or MariaDB.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "common/base/status.h"
 
@@ -48,6 +49,10 @@ struct Order {
   size_t job_count = 4;
   int64_t pause_us_max = 10'000'000;
 };
+
+inline bool IsMySqlAddress(std::string_view address) {
+  return address.starts_with("mysql://") || address.starts_with("mariadb://");
+}
 
 // Carries the order out, and reports on standard output. XX001: all is done, but the two databases
 // differ. After any other error the same call resumes.
