@@ -60,6 +60,7 @@ def first_tier(*, is_whole: bool) -> list[Stage]:
         comparable("storage", PYTHON, "test/differential/storage_rounds.py"),
         pytest("releases", "test/releases", SERVICES_PYTHON),
         Stage("mysql", (PYTHON, "test/mysql/run.py")),
+        pytest("mysql-sessions", "test/mysql"),
         comparable("crash", *CRASH),
         Stage("encrypted-crash", (*CRASH, "--encrypted")),
         comparable("vectors-crash", PYTHON, "test/crash/vectors_crash.py", "--rounds", "5"),
