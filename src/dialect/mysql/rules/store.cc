@@ -1,6 +1,7 @@
 #include "dialect/mysql/rules/store.h"
 
 #include "common/types/integer_range.h"
+#include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/rules/bound.h"
 #include "dialect/mysql/rules/casts.h"
 #include "dialect/mysql/rules/converter.h"
@@ -163,6 +164,14 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
     HELIOS_TRY(value, Fit(std::move(value)));
     HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
     return types_.Cast(std::move(value), type_, location);
+  }
+  if (is_number && HasLabels()) {
+    // 1 means the first label, also where '1' is another one. Behind a blank it can only be a
+    // number.
+    Operands parts;
+    parts.push_back(MakeConstant(Value::Text(" ")));
+    parts.push_back(std::move(value));
+    HELIOS_TRY(value, MakeTypedCall(Converter(types_, {}, location), "concat", std::move(parts)));
   }
   if (NeedsFitting(*value, source)) {
     HELIOS_TRY(value, Fit(std::move(value)));
