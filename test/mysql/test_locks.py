@@ -114,6 +114,13 @@ def test_two_sessions(name: str, product: str, port: int) -> None:
         assert other.result() == case.answer
 
 
+def test_a_primary_key_of_text_shows_one_row(port: int) -> None:
+    with connect(port, "locks") as first, connect(port, "locks") as second:
+        ask(first, "CREATE TABLE w (k CHAR PRIMARY KEY, n INT)", "INSERT INTO w VALUES ('k', 1)", "BEGIN", "TABLE w")
+        ask(second, "REPLACE INTO w VALUES ('k', 2)")
+        assert ask(first, "UPDATE w SET n = n + 10", "TABLE w") == [("k", "12")]
+
+
 def test_random_schedules_archive_each_row_once(port: int) -> None:
     def work(seed: int) -> list[int]:
         chance, added = random.Random(seed), []

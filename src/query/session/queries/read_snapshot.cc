@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "query/session/engine_core.h"
 #include "query/session/session_state.h"
 #include "query/sql/plan/write_nodes.h"
 
@@ -9,15 +10,22 @@ namespace helios::compute {
 
 namespace {
 
-bool UsesIndexOf(const sql::plan::Node& node, const std::vector<Oid>& tables) {
+bool UsesIndexOf(const sql::plan::Node& node, const std::vector<Oid>& tables,
+                 const catalog::Snapshot& snapshot) {
   if (node.kind == sql::plan::NodeKind::kScan) {
     const auto& scan = static_cast<const sql::plan::ScanNode&>(node);
     const bool uses_index =
         scan.index != nullptr || scan.entries != nullptr || scan.nearest.has_value();
-    if (uses_index && std::ranges::count(tables, scan.table) > 0) return true;
+    // Under a primary key that is only an index, the snapshot may have another row with the key of
+    // a written one.
+    const catalog::Table* const table = snapshot.FindTable(scan.table);
+    const bool is_keyed_by_index =
+        table != nullptr && table->PrimaryKey() != nullptr && table->primary_key.empty();
+    if ((uses_index || is_keyed_by_index) && std::ranges::count(tables, scan.table) > 0)
+      return true;
   }
-  return std::ranges::any_of(node.children,
-                             [&tables](const auto& child) { return UsesIndexOf(*child, tables); });
+  return std::ranges::any_of(
+      node.children, [&](const auto& child) { return UsesIndexOf(*child, tables, snapshot); });
 }
 
 bool IsInsideWrite(const Frames& frames) {
@@ -37,7 +45,9 @@ Result<std::shared_ptr<hidb::SnapshotLease>> FindReadSnapshot(SessionState& stat
   if (!txn.keeps_read_snapshot || !txn.is_block || plan.locks.empty()) return none;
   if (IsInsideWrite(state.frames())) return none;
   const std::vector<Oid>& written = txn.tables_written_later;
-  const auto uses = [&written](const auto& root) { return UsesIndexOf(*root, written); };
+  const auto uses = [&](const auto& root) {
+    return UsesIndexOf(*root, written, *state.core().catalog.Current(state.database_oid()));
+  };
   if (!written.empty() && (uses(plan.root) || std::ranges::any_of(plan.subplans, uses))) {
     return none;
   }
