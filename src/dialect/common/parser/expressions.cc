@@ -213,6 +213,8 @@ ast::ExprPtr ReadNegated(Parser& parser, ast::ExprPtr left, const Infix& infix, 
   }
   const int test_location = parser.location();
   parser.Advance();
+  const bool is_quantified =
+      parser.Is(Word::kAll) || parser.Is(Word::kAny) || parser.Is(Word::kSome);
   ast::ExprPtr result = test->read(parser, std::move(left), *test, test_location);
   if (auto* like = ast::TryAs<ast::Like>(result.get())) {
     like->negated = true;
@@ -220,6 +222,10 @@ ast::ExprPtr ReadNegated(Parser& parser, ast::ExprPtr left, const Infix& infix, 
     between->negated = true;
   } else if (auto* in = ast::TryAs<ast::In>(result.get())) {
     in->negated = true;
+  } else if (auto* list = ast::TryAs<ast::Boolean>(result.get());
+             list != nullptr && is_quantified) {
+    // NOT LIKE ALL: it is like none.
+    for (ast::ExprPtr& one : list->args) one = MakeNot(std::move(one), location);
   } else {
     return MakeNot(std::move(result), location);
   }
