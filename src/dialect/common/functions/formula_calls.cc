@@ -1,5 +1,7 @@
 // Chooses the formula of a call, and converts the arguments for it.
 #include <algorithm>
+#include <array>
+#include <set>
 
 #include "common/base/error_reasons.h"
 #include "common/types/numeric/numeric.h"
@@ -69,6 +71,21 @@ Result<expr::ExprPtr> WithDigitsOfSum(binder::TypeRules& types, expr::ExprPtr su
   return types.Cast(std::move(sum), {t::kNumeric, typmod}, -1);
 }
 
+// Of the lists and items among the arguments. None unless they are of several types of numbers.
+Oid WidestElement(const binder::TypeRules& types, const Formula& formula,
+                  const std::vector<expr::ExprPtr>& arguments) {
+  static constexpr auto kByWidth =
+      std::to_array<Oid>({t::kInt2, t::kInt4, t::kInt8, t::kNumeric, t::kFloat4, t::kFloat8});
+  std::set<const Oid*> met;
+  for (size_t i = 0; i < arguments.size(); ++i) {
+    const std::string_view kind = formula.ParameterAt(i).kind;
+    if (kind != "list" && kind != "item") continue;
+    const Oid type = types.BaseType(arguments[i]->type.oid);
+    met.insert(std::ranges::find(kByWidth, kind == "list" ? types.Element(type) : type));
+  }
+  return met.size() < 2 || met.contains(kByWidth.end()) ? kInvalidOid : **met.rbegin();
+}
+
 }  // namespace
 
 Result<expr::ExprPtr> ExpressionRules::ToList(binder::FormulaBinder& binder,
@@ -111,8 +128,9 @@ Status ExpressionRules::ConvertArguments(binder::FormulaBinder& binder, const Fo
     arguments->push_back(std::make_unique<expr::ConstantExpr>(
         literal == "null" ? Value::Null({t::kUnknown}) : Value::Bytes({t::kUnknown}, literal)));
   }
-  // Lists come first: items and further lists get the type of the first list's elements.
-  Oid element = kInvalidOid;
+  // Lists come first: items and further lists get the type of the first list's elements, unless
+  // numbers need a wider one.
+  Oid element = WidestElement(binder.types(), formula, *arguments);
   for (const bool takes_lists : {true, false}) {
     for (size_t i = 0; i < arguments->size(); ++i) {
       const std::string_view kind = formula.ParameterAt(i).kind;
