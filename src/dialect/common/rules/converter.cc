@@ -96,6 +96,10 @@ bool Converter::DiffersFromPostgreSql(Kind source, Kind target) const {
 
 Result<expr::ExprPtr> Converter::WithoutFraction(expr::ExprPtr value) const {
   const bool stays_float = vendor_ == Vendor::kDatabricks && KindOf(*value) == Kind::kFloat;
+  if (!stays_float &&
+      KindOf(*value) == Kind::kFloat) {  // Its cast to numeric keeps only 15 digits.
+    HELIOS_TRY(value, types_.Cast(std::move(value), {t::kText}, -1));
+  }
   const Oid type[] = {stays_float ? t::kFloat8 : t::kNumeric};
   HELIOS_TRY(value, types_.Cast(std::move(value), {type[0]}, -1));
   if (vendor_ == Vendor::kSnowflake) return value;

@@ -21,7 +21,11 @@ void AppendPlainCharacter(char c, std::string* out) {
   }
 }
 
-std::string TemplateOfSnowflake(std::string_view pattern) {
+Result<std::string> TemplateOfSnowflake(std::string_view pattern) {
+  if (EqualsIgnoringCase(pattern, "auto"))
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("the format AUTO is not supported")
+        .Hint("Leave the format out, which means the same.");
   // Of parts that begin alike, the longer one comes first.
   static constexpr PatternPart kParts[] = {
       {"yyyy", "YYYY"}, {"yy", "YY"},   {"mmmm", "FMMonth"}, {"mon", "Mon"},   {"mm", "MM"},
