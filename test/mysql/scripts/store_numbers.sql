@@ -79,3 +79,7 @@ SELECT id, BIN(byte), HEX(wide) FROM bits WHERE one ORDER BY id;
 CREATE TABLE synonyms (a INTEGER(11), b INT1, c INT2, d INT3, e INT4, f INT8, g DEC(3,1), h FIXED(3,1), i DOUBLE PRECISION, j BOOL, k INT SIGNED);
 INSERT INTO synonyms VALUES (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
 SELECT * FROM synonyms;
+CREATE TABLE all_bits (b BIT(64));
+INSERT INTO all_bits VALUES (18446744073709551615), (0xfffffffffffffffe), (9223372036854775808), (1);
+SELECT b, b + 0 FROM all_bits;
+SELECT b + 0 FROM all_bits WHERE b = 18446744073709551615;

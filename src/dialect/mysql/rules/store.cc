@@ -162,7 +162,7 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   }
   if (base_ == t::kBit && is_number) {
     HELIOS_TRY(value, Fit(std::move(value)));
-    HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
+    HELIOS_TRY(value, Converter(types_, {}, location).ToBits(std::move(value)));
     return types_.Cast(std::move(value), type_, location);
   }
   if (is_number && HasLabels()) {
