@@ -150,6 +150,12 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
     HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kBytea));
     return Store(std::move(value));
   }
+  if (const auto* const hex = BoundAs<expr::ConstantExpr>(value.get());
+      wants_number && source == t::kBytea && hex != nullptr && !hex->value.is_null() &&
+      hex->value.bytes().size() == sizeof(uint64_t)) {
+    HELIOS_TRY(value, Converter(types_, {}, location).To(std::move(value), t::kNumeric));
+    return Store(std::move(value));
+  }
   if (wants_number && (source == t::kBool || source == t::kBytea || source == t::kDate)) {
     HELIOS_TRY(value, types_.Cast(std::move(value), {t::kInt8, -1}, location));
     return Store(std::move(value));
