@@ -14,6 +14,7 @@
 #include "query/exec/internal/write/posting_builder.h"
 #include "query/exec/internal/write/sorted_entries.h"
 #include "query/exec/internal/write/table_writer.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/exec/worker_pool.h"
 #include "query/sql/plan/plan.h"
 #include "query/sql/plan/read_columns.h"

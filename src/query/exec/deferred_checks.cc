@@ -13,6 +13,7 @@
 #include "query/exec/internal/write/foreign_keys.h"
 #include "query/exec/internal/write/table_writer.h"
 #include "query/exec/internal/write/unique_checks.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/sql/plan/exclusion.h"
 #include "query/sql/plan/partitioned_parent.h"
 #include "storage_api/storage_service.h"

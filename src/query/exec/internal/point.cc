@@ -12,6 +12,7 @@
 #include "query/exec/internal/write/table_writer.h"
 #include "query/exec/internal/write/triggers.h"
 #include "query/exec/internal/write/unchanged_rows.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/exec/kept_run.h"
 
 namespace helios::exec {

@@ -17,6 +17,7 @@
 #include "query/exec/chunk_buffer.h"
 #include "query/exec/internal/scan.h"
 #include "query/exec/internal/write/extent_locks.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/sql/plan/exclusion.h"
 #include "query/sql/plan/read_columns.h"
 #include "storage_api/storage_service.h"

@@ -9,6 +9,7 @@
 #include "query/exec/internal/write/foreign_keys.h"
 #include "query/exec/internal/write/key_values.h"
 #include "query/exec/internal/write/parent_lookup.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/exec/trigger_runner.h"
 
 namespace helios::exec {

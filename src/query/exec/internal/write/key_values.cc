@@ -5,6 +5,7 @@
 #include "common/types/compare.h"
 #include "common/types/io.h"
 #include "query/exec/internal/write/table_writer.h"
+#include "query/exec/internal/write/violations.h"
 
 namespace helios::exec {
 

@@ -5,6 +5,7 @@
 #include "common/types/codec/partition_row_key.h"
 #include "query/exec/internal/operators.h"
 #include "query/exec/internal/write/table_writer.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/sql/plan/plan.h"
 #include "storage_api/storage_service.h"
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "query/exec/internal/write/table_writer.h"
+#include "query/exec/internal/write/violations.h"
 
 namespace helios::exec {
 

@@ -13,6 +13,7 @@
 #include "query/exec/internal/write/policy_checks.h"
 #include "query/exec/internal/write/range_locker.h"
 #include "query/exec/internal/write/rivals.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/sql/plan/plan.h"
 #include "storage_api/storage_service.h"
 

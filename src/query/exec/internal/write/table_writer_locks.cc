@@ -3,6 +3,7 @@
 
 #include "query/exec/internal/write/range_locker.h"
 #include "query/exec/internal/write/table_writer.h"
+#include "query/exec/internal/write/violations.h"
 #include "storage_api/storage_service.h"
 
 namespace helios::exec {

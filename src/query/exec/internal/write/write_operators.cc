@@ -9,6 +9,7 @@
 #include "query/exec/internal/write/instead_of.h"
 #include "query/exec/internal/write/obstacles.h"
 #include "query/exec/internal/write/partition_writer.h"
+#include "query/exec/internal/write/violations.h"
 #include "query/exec/internal/write/writer.h"
 #include "query/sql/plan/partition_scan_node.h"
 #include "storage_api/storage_service.h"
