@@ -132,8 +132,8 @@ DIALECT_NAME = re.compile(
 )
 # And these sources: collations, options and logins that stored data depend on, and the lexer's escapes.
 NAME_DIALECTS = re.compile(
-    r".*/(collation|field_options|mysql_letters|lexer/lexer|lexer/lexis|setting_definitions|privileges/roles|engine/engine"
-    r"|access/(oracle_verifiers|password|privileges))\.(h|cc)"
+    r".*/(collation|field_options|mysql_(collations|letters|weights)|lexer/lexer|lexer/lexis|setting_definitions"
+    r"|privileges/roles|engine/engine|access/(account_hosts|oracle_verifiers|password|privileges))\.(h|cc)"
 )
 SQL_READER = re.compile(r"\bdialect::(Parser|Lexer)\b|\b(TokenReader|LexemeScanner|ParserOf)\b|\bsql::Parse\(")
 

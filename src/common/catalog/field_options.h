@@ -14,7 +14,7 @@ using Options = std::map<std::string, std::string>;
 
 inline constexpr char kDefaultCollationOption[] = "default_collation";
 // What stands behind MySQL's PARTITION BY (dialect/mysql/parser/partitioning.h).
-inline constexpr char kMySqlPartitionsOption[] = "mysql_partitions";
+inline constexpr char kLogicalPartitionsOption[] = "mysql_partitions";
 // Writers of all dialects wait for range locks on such a table. It stays an option.
 inline constexpr char kRangeLocksOption[] = "range_locks";
 inline constexpr char kDisabledConstraintsOption[] = "disabled_constraints";

@@ -45,4 +45,14 @@ bool YieldsTo(Oid one, Oid other) {
   return strong->locale == "C" || (weak->id == strong->id && one > other);
 }
 
+bool HasBinaryCharset(Oid collation) {
+  const MySqlCollation* const known = FindMySqlCollation(collation);
+  return known != nullptr && known->charset == MySqlCharset::kBinary;
+}
+
+bool IsCollationOfFormat5(Oid collation) {
+  constexpr Oid kFirstOfFormat5 = 15006;
+  return collation >= kFirstOfFormat5 && FindMySqlCollation(collation) != nullptr;
+}
+
 }  // namespace helios::catalog

@@ -25,11 +25,13 @@ struct MySqlCollation {
 // Their OIDs follow each other from this one on. A new one goes to the end, and none changes. Of
 // two with one id, new columns get the later one.
 inline constexpr Oid kFirstMySqlCollation = 15000;
-inline constexpr Oid kFirstMySqlCollationOfFormat5 = 15006;
 std::span<const MySqlCollation> MySqlCollations();
 // "C" is utf8mb4_bin. Null: it is none of these.
 const MySqlCollation* FindMySqlCollation(Oid oid);
 // Whether a column with the one is compared under the other when they meet.
 bool YieldsTo(Oid one, Oid other);
+
+bool HasBinaryCharset(Oid collation);
+bool IsCollationOfFormat5(Oid collation);
 
 }  // namespace helios::catalog

@@ -31,8 +31,7 @@ bool NeedsFormat5(const Object& object) {
       return std::ranges::any_of(table.columns,
                                  [](const Column& one) {
                                    return one.refuses_new_nulls ||
-                                          (one.collation >= kFirstMySqlCollationOfFormat5 &&
-                                           FindMySqlCollation(one.collation) != nullptr);
+                                          IsCollationOfFormat5(one.collation);
                                  }) ||
              std::ranges::any_of(table.constraints, [](const Constraint& one) {
                return !one.enforced || one.temporal_key.has_value();

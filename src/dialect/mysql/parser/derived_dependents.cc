@@ -62,8 +62,8 @@ std::string NameForeignKey(DerivationHost& host, const catalog::Table& table) {
 // The same words may have given the parent another collation in an earlier release.
 Status TakeOlderCollation(DerivationHost& host, const catalog::Table& table,
                           const catalog::Column& own, const catalog::Column& parent) {
-  if (parent.collation >= catalog::kFirstMySqlCollationOfFormat5 ||
-      own.collation < catalog::kFirstMySqlCollationOfFormat5 ||
+  if (catalog::IsCollationOfFormat5(parent.collation) ||
+      !catalog::IsCollationOfFormat5(own.collation) ||
       !catalog::YieldsTo(own.collation, parent.collation))
     return Status::Ok();
   auto alter =

@@ -73,8 +73,8 @@ Status SavePartitioning(DerivationHost& host, const ast::RelationName& name,
                                                       : ast::AlterAction::kSetOptions);
   set->commands[0].options = {
       whole.partitions.empty()
-          ? ast::Option{.name = catalog::kMySqlPartitionsOption}
-          : dialect::MakeOption(catalog::kMySqlPartitionsOption, whole.Show())};
+          ? ast::Option{.name = catalog::kLogicalPartitionsOption}
+          : dialect::MakeOption(catalog::kLogicalPartitionsOption, whole.Show())};
   HELIOS_TRY(host.Run(std::move(set)));
   if (whole.partitions.empty() || whole.partitions.back().values.empty()) return Status::Ok();
   auto check = std::make_unique<ast::Constraint>();

@@ -158,7 +158,7 @@ Partitioning ReadPartitioning(Parser& parser) {
 }
 
 Result<Partitioning> PartitioningOf(const catalog::Table& table) {
-  const auto stored = table.options.find(catalog::kMySqlPartitionsOption);
+  const auto stored = table.options.find(catalog::kLogicalPartitionsOption);
   if (stored == table.options.end()) return Partitioning();
   Parser parser(stored->second, SyntaxOf(DefaultModes()), LexisOf(DefaultModes()));
   Partitioning read = ReadPartitioning(parser);

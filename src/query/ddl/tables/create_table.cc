@@ -242,7 +242,7 @@ Status TableBuilder::AddLike(const ast::LikeClause& like) {
   HELIOS_TRY(CopyColumns(*source, like.including, &numbers));
   if ((like.including & ast::LikeClause::kDialectFields) != 0) {
     table_->default_collation = source->default_collation;
-    if (const auto found = source->options.find(catalog::kMySqlPartitionsOption);
+    if (const auto found = source->options.find(catalog::kLogicalPartitionsOption);
         found != source->options.end())
       table_->options.insert(*found);
   }

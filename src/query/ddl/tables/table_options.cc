@@ -129,8 +129,8 @@ Status SetOptions(const std::vector<sql::ast::Option>& options, catalog::Table* 
       HELIOS_TRY(catalog::ParseNameList(value));
     } else if (name == catalog::kRangeLocksOption) {
       HELIOS_TRY(ParseBool(value));
-    } else if (name == catalog::kMySqlPartitionsOption) {
-      // That dialect checks it whenever it reads it.
+    } else if (name == catalog::kLogicalPartitionsOption) {
+      // The dialect that writes it checks it whenever it reads it.
     } else if (name == "oids" && value == "false") {
       continue;  // As old schemas say it.
     } else {
@@ -188,10 +188,7 @@ sql::ast::NameList CollationOfNewColumn(const sql::ast::ColumnDefinition& column
 }
 
 void ApplyBinaryCharset(SqlType* type, Oid* collation) {
-  const catalog::MySqlCollation* const known = catalog::FindMySqlCollation(*collation);
-  if (known == nullptr || known->charset != catalog::MySqlCharset::kBinary ||
-      !IsStringType(type->oid))
-    return;
+  if (!catalog::HasBinaryCharset(*collation) || !IsStringType(type->oid)) return;
   constexpr int32_t kModifierHeader = 4;
   *collation = kInvalidOid;
   *type = type->oid == type_oid::kText

@@ -186,7 +186,7 @@ Status Client::OpenBinlog(const std::string& file, uint64_t offset) {
   AppendLittleEndian(&request, static_cast<uint32_t>(offset));
   AppendLittleEndian(&request, uint16_t{0});
   // The source would end the connection of a replica with the same id.
-  AppendLittleEndian(&request, SecureRandom32() | uint32_t{1} << 31);
+  AppendLittleEndian(&request, sys::SecureRandom32() | uint32_t{1} << 31);
   request += file;
   return connection_->methods->db_command(connection_, COM_BINLOG_DUMP, request.data(),
                                           request.size(), /*skip_check=*/1, nullptr) == 0
