@@ -170,7 +170,6 @@ SELECT * FROM JSON_TABLE('[{"a":1}]', '$[*]' COLUMNS (a INT PATH '$.a', ord FOR 
 ;
 SELECT SUBSTRING(name FROM 2 FOR 3), TRIM(LEADING 'x' FROM name), POSITION('a' IN name), EXTRACT(YEAR_MONTH FROM created), CHAR(77 USING utf8mb4) FROM customers
 ;
--- refused: 0A000
 CREATE TABLE hits (day date NOT NULL, n int) PARTITION BY RANGE (YEAR(day)) (PARTITION p23 VALUES LESS THAN (2024), PARTITION pmax VALUES LESS THAN MAXVALUE)
 ;
 SELECT name FROM customers WHERE (id, region) IN ((1,'eu'),(2,'us')) AND name LIKE '10\%' ESCAPE '|'

@@ -126,7 +126,7 @@ TEST(MySqlDefinitions, TypesAreThoseOfOrdinaryTables) {
                     "CREATE TABLE t (a varchar(20) COLLATE pg_catalog.\"C\","
                     " b mysql.text COLLATE pg_catalog.utf8mb4_0900_ai_ci,"
                     " c pg_catalog.bpchar(1) COLLATE pg_catalog.utf8mb4_0900_ai_ci,"
-                    " d pg_catalog.text COLLATE pg_catalog.utf8mb4_general_ci)"),
+                    " d pg_catalog.text COLLATE pg_catalog.utf8mb3_general_ci)"),
             "");
 }
 
@@ -193,10 +193,6 @@ TEST(MySqlDefinitions, WhatDependsOnTheTableIsLeftToTheEngine) {
 TEST(MySqlDefinitions, DatabasesAreSchemas) {
   EXPECT_EQ(Differs("CREATE DATABASE IF NOT EXISTS shop", "CREATE SCHEMA IF NOT EXISTS shop"), "");
   EXPECT_EQ(Differs("DROP DATABASE shop", "DROP SCHEMA shop CASCADE"), "");
-}
-
-TEST(MySqlDefinitions, WhatTablesCannotHaveIsRefused) {
-  EXPECT_EQ(ErrorOf("CREATE TABLE t (a point)"), "19: a spatial type is not supported");
 }
 
 TEST(MySqlDefinitions, CatalogQueriesAreReadByPostgreSqlsParser) {

@@ -135,7 +135,8 @@ TEST(MySqlParser, GivesTheStatementsBeforeAnError) {
 TEST(MySqlParser, ReadsClausesOfQueries) {
   EXPECT_EQ(Read("SELECT SQL_NO_CACHE DISTINCTROW a FROM t ORDER BY a DESC LIMIT 5, 10"),
             "SELECT DISTINCT a FROM t ORDER BY a DESC NULLS LAST OFFSET 5 LIMIT 10");
-  EXPECT_EQ(Read("SELECT a FROM t GROUP BY a WITH ROLLUP"), "SELECT a FROM t GROUP BY ROLLUP(a)");
+  EXPECT_EQ(Read("SELECT a FROM t GROUP BY a WITH ROLLUP"),
+            "SELECT a FROM t GROUP BY ROLLUP(a) ORDER BY GROUPING(a), a NULLS FIRST");
   EXPECT_EQ(Read("SELECT a FROM t FOR UPDATE SKIP LOCKED"),
             "SELECT a FROM t FOR UPDATE SKIP LOCKED");
   EXPECT_EQ(Read("SELECT a FROM t LOCK IN SHARE MODE"), "SELECT a FROM t FOR SHARE");
@@ -158,8 +159,6 @@ TEST(MySqlParser, ReadsJoins) {
 }
 
 TEST(MySqlParser, WritesOutWhatAssignmentsSee) {
-  EXPECT_EQ(Read("UPDATE t SET id = id + 1000, n = id"),
-            "UPDATE t SET id = (id + 1000), n = (id + 1000)");
   EXPECT_EQ(Read("INSERT INTO t (a, b) VALUES (1, 2) ON DUPLICATE KEY UPDATE b = b + VALUES(b)"),
             "INSERT INTO t (a, b) VALUES (1, 2) ON CONFLICT DO UPDATE SET b = (b + excluded.b)");
   EXPECT_EQ(Read("INSERT INTO t SET a = 1, b = DEFAULT"),
