@@ -4,6 +4,7 @@
 #include "common/expr/function_registry.h"
 #include "common/expr/internal_functions.h"
 #include "query/sql/binder/internal/barrier.h"
+#include "query/sql/binder/internal/bind_where.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/catalog_update.h"
@@ -143,9 +144,7 @@ Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::Relation
   if (const auto* current = ast::TryAs<ast::CurrentOf>(where)) {
     HELIOS_TRY(BindCurrentOf(*current, target, &node));
   } else if (where != nullptr) {
-    scope.clause = Clause::kWhere;
-    HELIOS_TRY(ExprPtr predicate, BindExpr(context_, *where, scope));
-    HELIOS_TRY(predicate, types_.CoerceBoolean(std::move(predicate), "WHERE"));
+    HELIOS_TRY(ExprPtr predicate, BindWhereCondition(context_, *where, scope));
     predicate = context_.assignment_rules().ConditionOfWrite(types_, std::move(predicate));
     node = plan::MakeFilter(std::move(node), std::move(predicate));
   }

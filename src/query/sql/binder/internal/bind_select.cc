@@ -4,6 +4,7 @@
 #include "common/base/stack.h"
 #include "common/catalog/field_options.h"
 #include "common/catalog/view_options.h"
+#include "query/sql/binder/internal/bind_where.h"
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/declared_types.h"
@@ -133,9 +134,7 @@ Status SelectBinder::BindClauses() {
                                                     target.name, target.location));
   }
   if (select_.where != nullptr) {
-    scope_.clause = Clause::kWhere;
-    HELIOS_TRY(where_, BindExpr(context_, *select_.where, scope_));
-    HELIOS_TRY(where_, types_.CoerceBoolean(std::move(where_), "WHERE"));
+    HELIOS_TRY(where_, BindWhereCondition(context_, *select_.where, scope_));
   }
   if (select_.having != nullptr) HELIOS_TRY(BindHaving());
   HELIOS_TRY(BindOrderBy());
