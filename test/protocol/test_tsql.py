@@ -119,10 +119,10 @@ def test_other_clients_use_what_tsql_has_made(tds_site: Site) -> None:
     with pytest.raises(psycopg.errors.FeatureNotSupported, match="only T-SQL"):
         tds_site.admin("CALL secret()")
     tds_site.admin("CREATE ROLE guest LOGIN PASSWORD 'guest'")
-    tds_site.run("REVOKE EXECUTE ON secret FROM public")
     with pytds.connect(HOST, "helios", "guest", "guest", port=tds_site.port, autocommit=True) as guest:
         assert "EXECUTE permission" in answers(guest, "EXEC secret")[1]
         tds_site.run("GRANT EXECUTE ON secret TO guest")
         assert answers(guest, "EXEC secret")[0] == ["error 229"]
         tds_site.run("GRANT SELECT ON OBJECT::dbo.made TO guest")
+        tds_site.run("ALTER PROCEDURE secret AS SELECT TOP (1) code FROM made")
         assert answers(guest, "EXEC secret")[0] == ["ab"]

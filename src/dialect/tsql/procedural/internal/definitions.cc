@@ -67,6 +67,19 @@ Status AddResultColumns(EngineSession& engine_session, const ast::Statement& sam
   return Status::Ok();
 }
 
+// The engine lets everybody call a new routine.
+ast::StatementPtr WithoutPublicExecute(const ast::RelationName& name, ast::StatementPtr create) {
+  auto revoke = std::make_unique<ast::GrantStatement>();
+  revoke->grant = false;
+  revoke->object_type = ObjectType::kProcedure;
+  revoke->objects.push_back(nodes::ObjectNamed(nodes::NamesOf(name)));
+  revoke->grantees.push_back({.role = ast::RoleKind::kPublic});
+  auto series = std::make_unique<ast::SeriesStatement>();
+  series->parts.push_back(std::move(create));
+  series->parts.push_back(std::move(revoke));
+  return series;
+}
+
 // Of a table, view, sequence or routine.
 Result<ast::StatementPtr> MakeCreate(EngineSession& engine_session, const Definition& definition) {
   HELIOS_TRY(const StoredObject place, PlaceOf(engine_session, definition));
@@ -80,7 +93,8 @@ Result<ast::StatementPtr> MakeCreate(EngineSession& engine_session, const Defini
     if (definition.sample != nullptr) {
       HELIOS_TRY(AddResultColumns(engine_session, *definition.sample, routine));
     }
-    return create;
+    if (replaces || definition.object != ObjectType::kProcedure) return create;
+    return WithoutPublicExecute(place.relation(), std::move(create));
   }
   if (auto* const view = ast::TryAs<ast::CreateViewStatement>(create.get())) {
     view->relation = place.relation();
