@@ -98,6 +98,8 @@ def test_sessions_meet_at_locks(tds: Site) -> None:
         answers(one, "INSERT items VALUES (1, 'a'), (2, 'b')")
         answers(one, "BEGIN TRAN SELECT id FROM items WITH (UPDLOCK) WHERE id = 1")
         assert answers(other, "SELECT id FROM items WITH (UPDLOCK, READPAST)")[0] == ["2"]
+        assert answers(other, "UPDATE TOP (1) items WITH (READPAST) SET name = name OUTPUT inserted.id")[0] == ["2"]
+        assert answers(other, "DELETE items WITH (NOWAIT)")[0] == ["error 1222"]
         # The option outlives the rollback, and the transaction the error.
         batch = "BEGIN TRAN SET LOCK_TIMEOUT 0 ROLLBACK BEGIN TRAN DELETE items SELECT @@TRANCOUNT ROLLBACK"
         assert answers(other, batch)[0] == ["1", "error 1222"]

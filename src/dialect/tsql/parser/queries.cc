@@ -373,7 +373,8 @@ std::unique_ptr<ast::Alias> ReadAlias(Parser& parser) {
   return warehouse::MakeAlias(parser.ReadName());
 }
 
-std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table) {
+std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table,
+                                                 bool is_written) {
   if (parser.Is(Word::kWith) && parser.IsAhead(Word::kLeftParen)) {
     parser.Advance();
   } else if (!parser.Is(Word::kLeftParen) || !IsAheadWord(parser, "nolock")) {
@@ -402,6 +403,7 @@ std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationNa
     parser.Take(Word::kComma);
   } while (!parser.AtEnd() && !parser.Is(Word::kRightParen));
   parser.Expect(Word::kRightParen);
+  if (is_written) strength = ast::LockStrength::kUpdate;
   if (!strength.has_value()) return std::nullopt;
   if (covers_absent_rows && table != nullptr) {
     using enum ast::RelationName::Hold;

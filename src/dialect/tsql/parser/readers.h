@@ -114,8 +114,8 @@ bool IsBareAlias(Parser& parser);
 // Null: there is none.
 std::unique_ptr<ast::Alias> ReadAlias(Parser& parser);
 // WITH (NOLOCK) and the like, if they are there. Some ask for locks on the rows, or on `table`.
-std::optional<ast::LockingClause> ReadTableHints(Parser& parser,
-                                                 ast::RelationName* table = nullptr);
+std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table = nullptr,
+                                                 bool is_written = false);
 // OPTION (...), if it is there.
 void ReadQueryHints(Parser& parser);
 // A query of one row.

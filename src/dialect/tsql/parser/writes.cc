@@ -27,18 +27,18 @@ struct Change {
   std::unique_ptr<ast::WithClause> with;
   ast::ExprPtr top;
   ast::RelationName target;
+  ast::LockWait wait = ast::LockWait::kBlock;
   std::vector<ast::Assignment> assignments;
   Output output;
   std::vector<ast::FromPtr> from;
   ast::ExprPtr where;
 };
 
-ast::RelationName ReadTarget(Parser& parser) {
+ast::RelationName ReadTarget(Parser& parser, ast::LockWait* wait = nullptr) {
   ast::RelationName target = ReadTableName(parser);
   target.persistence = ast::Persistence::kPermanent;
-  // The rows that change are locked anyway.
-  ReadTableHints(parser, &target);
-  if (target.hold != ast::RelationName::Hold::kNone) target.hold = ast::RelationName::Hold::kAlone;
+  const auto lock = ReadTableHints(parser, &target, /*is_written=*/true);
+  if (lock.has_value() && wait != nullptr) *wait = lock->wait;
   return target;
 }
 
@@ -259,6 +259,10 @@ void ChooseRowsFirst(Parser& parser, std::string_view row, Change* change) {
   for (ast::LockingClause& lock : std::exchange(ReaderOf(parser).locks, {})) {
     chosen->locking.push_back(std::move(lock));
   }
+  if (change->wait != ast::LockWait::kBlock) {
+    chosen->locking.push_back({.strength = ast::LockStrength::kUpdate, .wait = change->wait});
+    chosen->locking.back().tables.push_back({.name = shown});
+  }
   change->from.push_back(
       warehouse::MakeItem(std::move(chosen), warehouse::MakeAlias(kChosenAlias)));
   change->where =
@@ -274,8 +278,8 @@ void FillChange(Parser& parser, std::string_view row, Change* change, Statement*
     change->where = ReadExpr(parser);
   }
   if (parser.has_failed()) return;
-  if (!change->from.empty() || ShowsOthers(change->output, row) ||
-      FindCommonTable(*change, change->target) != nullptr) {
+  if (!change->from.empty() || change->wait != ast::LockWait::kBlock ||
+      ShowsOthers(change->output, row) || FindCommonTable(*change, change->target) != nullptr) {
     ChooseRowsFirst(parser, row, change);
     statement->alias = warehouse::MakeAlias(kTargetAlias);
   } else {
@@ -298,7 +302,7 @@ ast::StatementPtr ReadChange(Parser& parser, bool deletes, std::unique_ptr<ast::
   change.top = ReadTop(parser);
   if (change.top != nullptr && parser.Is("percent")) parser.Refuse("a change of TOP PERCENT");
   if (deletes) parser.Take(Word::kFrom);
-  change.target = ReadTarget(parser);
+  change.target = ReadTarget(parser, &change.wait);
   if (deletes) {
     auto statement = Make<ast::DeleteStatement>(location);
     FillChange(parser, "deleted", &change, statement.get());
