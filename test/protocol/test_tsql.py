@@ -109,6 +109,18 @@ def test_sessions_meet_at_locks(tds: Site) -> None:
         assert answers(other, "SELECT @@TRANCOUNT")[0] == ["0"]
 
 
+def test_properties_come_from_the_catalog(tds: Site) -> None:
+    with tds.connect("pytds") as connection:
+        for condition in (
+            "OBJECTPROPERTY(OBJECT_ID('items'), 'TableHasPrimaryKey') = 1",
+            "OBJECTPROPERTY(OBJECT_ID('items'), 'TableHasForeignKey') = 0",
+            "OBJECTPROPERTY(OBJECT_ID('items'), 'TableHasIdentity') = 0",
+            "DATABASEPROPERTYEX(DB_NAME(), 'Status') = 'ONLINE'",
+            "DATABASEPROPERTYEX('absent', 'Status') IS NULL",
+        ):
+            assert answers(connection, f"IF {condition} SELECT 1")[0] == ["1"], condition
+
+
 def test_other_clients_use_what_tsql_has_made(tds_site: Site) -> None:
     tds_site.run(
         "CREATE TABLE made (code nvarchar(9) PRIMARY KEY, flag bit DEFAULT 1, loud AS UPPER(code) + '!')",

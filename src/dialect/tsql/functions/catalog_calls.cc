@@ -51,10 +51,19 @@ constexpr LookUp kLookUps[] = {
      "\"(1)\" = $1 AND \"(2)\" = $2",
      R"sql(CASE lower($3) WHEN 'isidentity' THEN "(0)" WHEN 'allowsnull' THEN "(3)"
            WHEN 'iscomputed' THEN "(4)" WHEN 'columnid' THEN "(5)" END)sql"},
-    {"objectproperty", 2, "objects", "type, object_id", "\"(1)\" = $1",
+    {"databasepropertyex", 2, "sys.databases", "database_id, name", "\"(1)\" = $1",
+     R"sql(CASE lower($2) WHEN 'collation' THEN 'SQL_Latin1_General_CP1_CI_AS'
+           WHEN 'status' THEN 'ONLINE' WHEN 'updateability' THEN 'READ_WRITE' END)sql"},
+    {"objectproperty", 2, "objects", R"sql(type, object_id,
+           EXISTS (SELECT FROM pg_constraint WHERE conrelid = object_id::oid AND contype = 'p'),
+           EXISTS (SELECT FROM pg_constraint WHERE conrelid = object_id::oid AND contype = 'f'),
+           EXISTS (SELECT FROM pg_attribute WHERE attrelid = object_id::oid AND attidentity <> ''))sql",
+     "\"(1)\" = $1",
      R"sql(CASE lower($2) WHEN 'istable' THEN "(0)" = 'U' WHEN 'isusertable' THEN "(0)" = 'U'
            WHEN 'isview' THEN "(0)" = 'V' WHEN 'isprocedure' THEN "(0)" = 'P'
            WHEN 'isprimarykey' THEN "(0)" = 'PK' WHEN 'isforeignkey' THEN "(0)" = 'F'
+           WHEN 'tablehasprimarykey' THEN "(2)" WHEN 'tablehasforeignkey' THEN "(3)"
+           WHEN 'tablehasidentity' THEN "(4)"
            WHEN 'cnstisclustkey' THEN "(0)" = 'PK' WHEN 'ismsshipped' THEN false END::int4)sql"},
 };
 
