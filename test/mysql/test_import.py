@@ -53,8 +53,10 @@ COLUMNS = ", ".join(f"c{place} {name}" for place, name in enumerate(VALUES))
 SHOP = (
     "SET sql_mode = ''",
     f"CREATE TABLE kinds ({COLUMNS})",
-    "CREATE TABLE parent (id INT AUTO_INCREMENT PRIMARY KEY, n INT, twice INT AS (n * 2),"
-    " seen DATETIME DEFAULT '2001-01-01' ON UPDATE CURRENT_TIMESTAMP)",
+    (
+        "CREATE TABLE parent (id INT AUTO_INCREMENT PRIMARY KEY, n INT, twice INT AS (n * 2),"
+        " seen DATETIME DEFAULT '2001-01-01' ON UPDATE CURRENT_TIMESTAMP)"
+    ),
     "CREATE TABLE child (code CHAR(3) PRIMARY KEY, id INT, FOREIGN KEY (id) REFERENCES parent (id) ON DELETE CASCADE)",
     "CREATE TABLE audit (id INT)",
     "CREATE TRIGGER noted AFTER INSERT ON parent FOR EACH ROW INSERT INTO audit VALUES (NEW.id)",

@@ -10,8 +10,8 @@ import pymysql
 import pytest
 from clients import Rows, ask, connect, in_new_database
 from harness.helios import HeliosServer
-from harness.wire import ServerError
 from harness.target import wait_until
+from harness.wire import ServerError
 
 SCHEMA = (
     "CREATE TABLE t (id INT PRIMARY KEY, k INT, u VARCHAR(9), v INT DEFAULT 0, KEY (k), UNIQUE (u))",
