@@ -2,6 +2,7 @@
 #include "common/sys/log.h"
 #include "common/types/datetime/datetime.h"
 #include "common/types/datetime/epoch.h"
+#include "common/types/datetime/zone.h"
 #include "common/types/io.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/functions/library.h"
