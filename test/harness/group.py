@@ -129,6 +129,8 @@ class Member:
 
     def pause(self) -> None:
         os.kill(self.pid, signal.SIGSTOP)
+        # On a busy machine, threads still answer until one of them has taken the signal.
+        os.waitid(os.P_PID, self.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
 
     def resume(self) -> None:
         os.kill(self.pid, signal.SIGCONT)
