@@ -6,7 +6,7 @@ PYTHONPATH=test .venv/bin/python tools/mysql_weights.py
 import contextlib
 import textwrap
 
-import pymysql
+import pymysql  # type: ignore[import-untyped]
 from harness.mysql import MySqlServer
 
 LATIN1 = sorted(bytes([byte]).decode("cp1252", "ignore") or chr(byte) for byte in range(256))

@@ -1,5 +1,6 @@
 #include "query/engine/periodic_job.h"
 
+#include "common/sys/priority.h"
 #include "query/engine/session_impl.h"
 
 namespace helios::compute {

@@ -26,6 +26,7 @@ std::string MapBasicPlane(std::string_view text, const Map& map) {
   const auto size = static_cast<int32_t>(text.size());
   for (int32_t at = 0; at < size;) {
     UChar32 character = 0;
+    // NOLINTNEXTLINE(bugprone-inc-dec-in-conditions): in ICU's macro.
     U8_NEXT_OR_FFFD(text.data(), at, size, character);
     const UChar32 mapped = map(character < kBasicPlaneSize ? character : 0xfffd);
     std::array<char, U8_MAX_LENGTH> bytes = {};

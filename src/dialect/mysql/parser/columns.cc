@@ -1,4 +1,6 @@
 // Columns of CREATE TABLE and ALTER TABLE.
+#include <fmt/format.h>
+
 #include "common/base/ascii.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "query/sql/ast/util.h"

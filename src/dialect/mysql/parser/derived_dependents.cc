@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "common/base/ascii.h"
 #include "common/base/sqlstate.h"
 #include "common/catalog/mysql_collations.h"
 #include "common/types/integer_range.h"

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "common/base/ascii.h"
 #include "common/catalog/field_options.h"
 #include "common/catalog/trigger.h"
 #include "dialect/mysql/errors/errors.h"

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "common/base/ascii.h"
 #include "common/catalog/field_options.h"
 #include "dialect/mysql/modes.h"
 #include "dialect/mysql/system_views/shown_expression.h"

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "common/base/ascii.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/errors/errors.h"
 #include "dialect/mysql/procedural/program.h"

@@ -5,6 +5,7 @@
 #include "common/types/codec/key_codec.h"
 #include "query/exec/internal/expressions.h"
 #include "query/exec/internal/write/range_locker.h"
+#include "query/sql/plan/plan.h"
 
 namespace helios::exec {
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "query/exec/internal/operator.h"
+#include "query/sql/plan/source_nodes.h"
 #include "storage_api/storage_service.h"
 
 namespace helios::exec {

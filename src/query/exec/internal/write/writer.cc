@@ -1,6 +1,7 @@
 #include "query/exec/internal/write/writer.h"
 
 #include "query/exec/internal/write/foreign_keys.h"
+#include "query/sql/plan/plan.h"
 
 namespace helios::exec {
 
