@@ -2,6 +2,8 @@
 
 #include "cluster/membership/switchover.h"
 #include "common/sys/files.h"
+#include "common/sys/machine.h"
+#include "common/sys/pause.h"
 #include "server/cluster_config.h"
 #include "server/compute_role.h"
 

@@ -12,6 +12,7 @@
 #include "query/session/access/schema_usage.h"
 #include "query/session/access/server_files.h"
 #include "query/session/compute_nodes/all_servers.h"
+#include "query/session/compute_nodes/session_coordinator.h"
 #include "query/session/settings/postgresql_version.h"
 #include "query/session/snapshot_catalog.h"
 #include "query/sql/plan/write_nodes.h"

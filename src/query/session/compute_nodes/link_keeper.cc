@@ -58,7 +58,7 @@ LinkKeeper::LinkPtr LinkKeeper::Current() {
 
 void LinkKeeper::NoteBusy(int32_t process_id) {
   sys::MutexLock lock(mutex_);
-  const auto must_wait = [&] {
+  const auto must_wait = [&]() HELIOS_REQUIRES(mutex_) {
     return !has_given_up_ && !holdings_.busy.contains(process_id) &&
            (is_lost_ || !link_->CheckLease().ok());
   };
