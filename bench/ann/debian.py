@@ -14,7 +14,10 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+import huggingface_hub
 import numpy as np
+import onnxruntime
+import tokenizers
 
 ROOT = Path(__file__).resolve().parents[2]
 CACHE = ROOT / ".cache" / "ann"
@@ -74,10 +77,6 @@ def load_packages() -> list[Package]:
 
 
 def make_embedder() -> Callable[[list[str]], np.ndarray]:
-    import huggingface_hub
-    import onnxruntime
-    import tokenizers
-
     model = huggingface_hub.hf_hub_download(MODEL, "onnx/model_quantized.onnx")
     tokenizer = tokenizers.Tokenizer.from_file(huggingface_hub.hf_hub_download(MODEL, "tokenizer.json"))
     tokenizer.enable_truncation(TOKENS_MAX)
