@@ -111,7 +111,14 @@ std::vector<compute::ServerViewRow> VectorIndexRows(const storage::Node& node) {
     rows.push_back({{"relfilenode", std::to_string(index.space)},
                     {"vectors", std::to_string(index.vector_count)},
                     {"unlinked_vectors", std::to_string(index.unlinked_count)},
-                    {"memory_bytes", std::to_string(index.memory_bytes)}});
+                    {"memory_bytes", std::to_string(index.memory_bytes)},
+                    {"on_disk", index.is_on_disk ? "t" : "f"},
+                    {"segments", std::to_string(index.segment_count)},
+                    {"segment_bytes", std::to_string(index.disk_bytes)}});
+    if (index.effort == 0) continue;
+    rows.back().insert(rows.back().end(), {"effort", std::to_string(index.effort)});
+    rows.back().insert(rows.back().end(),
+                       {"estimated_recall", fmt::format("{:.3f}", index.recall)});
   }
   return rows;
 }

@@ -119,13 +119,19 @@ class Fragment final : public ReceivedFragment {
     }
     const messages::VectorSearchRequest& from = message.nearest();
     const VectorIndexOptions& vectors = *request_.index->vector;
-    HELIOS_TRY(CheckContent(ContentOf(vectors.type, nullptr), from.vector()));
+    if (from.wants_counts() && (!vectors.is_text() || !message.with_row_key() ||
+                                message.with_version() || message.columns_size() > 0))
+      return Malformed("search");
+    if (!vectors.is_text())
+      HELIOS_TRY(CheckContent(ContentOf(vectors.type, nullptr), from.vector()));
     if (!HasDistances(vectors, from.vector())) return Malformed("search");
     Nearest& nearest = request_.nearest.emplace();
     nearest.vector = from.vector();
     nearest.options.first_rows = from.first_rows();
     nearest.options.ef_search = from.ef_search();
     nearest.options.probes = from.probes();
+    nearest.options.target_recall = from.target_recall();
+    nearest.wants_counts = from.wants_counts();
     if (from.has_distance_max()) nearest.options.distance_max = from.distance_max();
     return Status::Ok();
   }

@@ -79,6 +79,8 @@ void EncodeNearest(const Nearest& nearest, messages::VectorSearchRequest* out) {
   out->set_first_rows(nearest.options.first_rows);
   out->set_ef_search(nearest.options.ef_search);
   out->set_probes(nearest.options.probes);
+  out->set_target_recall(nearest.options.target_recall);
+  out->set_wants_counts(nearest.wants_counts);
   if (nearest.options.distance_max.has_value()) {
     out->set_distance_max(*nearest.options.distance_max);
   }

@@ -33,8 +33,12 @@ struct ReadView {
 
 // The rows whose vectors are nearest to this one.
 struct Nearest {
-  std::string vector;  // As the index's column has it; its dimensions are the index's.
+  // As the index's column has it, with the index's dimensions. BM25: a textsearch::WeightedQuery.
+  std::string vector;
   NearestOptions options;
+  // BM25: each group gives one row, with its textsearch::CorpusCounts in place of the row key.
+  // Requires: `with_row_key`, no columns.
+  bool wants_counts = false;
 };
 
 struct EntryQuery;   // Which entries of an inverted index a row must have: inverted_index.h.

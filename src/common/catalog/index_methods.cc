@@ -55,6 +55,7 @@ constexpr IndexMethod kMethods[] = {
      .kind = IndexKind::kIvfflat,
      .extension = "vector",
      .options = kIvfflatOptions},
+    {.name = "bm25", .oid = 11052, .kind = IndexKind::kBm25, .extension = "pg_textsearch"},
 };
 
 template <typename Field, typename Value>

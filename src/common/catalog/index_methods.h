@@ -19,6 +19,7 @@ enum class IndexKind : uint8_t {
   kInverted,  // By the words in a value, which are many for each row: storage_api/inverted_index.h.
   kHnsw,      // From near to far: storage_api/vector_index.h.
   kIvfflat,   // The same.
+  kBm25,      // The same, by the scores of texts.
   kMissing,   // Not at all: only PostgreSQL has the method.
 };
 
@@ -49,7 +50,10 @@ struct IndexMethod {
   Exclusion exclusion = Exclusion::kNone;
   std::span<const IndexOption> options;  // An index kByValue takes any, and needs none.
 
-  bool is_vector() const { return kind == IndexKind::kHnsw || kind == IndexKind::kIvfflat; }
+  // BM25 counts: its entries are term vectors.
+  bool is_vector() const {
+    return kind == IndexKind::kHnsw || kind == IndexKind::kIvfflat || kind == IndexKind::kBm25;
+  }
 };
 
 // Null: no method has this name, or OID.
@@ -58,6 +62,9 @@ const IndexMethod* FindIndexMethod(Oid oid);
 std::span<const IndexMethod> IndexMethods();
 // The kind of GiST differs from index to index.
 const IndexMethod& MethodOf(const Index& index);
+
+inline constexpr char kOnDiskOption[] = "on_disk";
+inline constexpr char kTextConfigOption[] = "text_config";
 
 // A parameter of unique indexes, "on" or "off". Off is Oracle's rule: (1, NULL) is a duplicate of
 // (1, NULL), but keys that have only NULLs are distinct.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/catalog/index_methods.h"
 #include "common/catalog/mysql_collations.h"
 #include "common/catalog/subscription.h"
 
@@ -21,9 +22,10 @@ bool NeedsFormat5(const Object& object) {
       return !static_cast<const Database&>(object).locale.empty();
     case ObjectKind::kExtension:
       return !static_cast<const Extension&>(object).version.empty() || object.name == "cube" ||
-             object.name == "s3";
+             object.name == "s3" || object.name == "pg_textsearch";
     case ObjectKind::kIndex:
-      return static_cast<const Index&>(object).has_cells;
+      return static_cast<const Index&>(object).has_cells ||
+             static_cast<const Index&>(object).options.contains(kOnDiskOption);
     case ObjectKind::kSubscription:
       return static_cast<const Subscription&>(object).ddl_log != kInvalidOid;
     case ObjectKind::kTable: {

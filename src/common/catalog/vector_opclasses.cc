@@ -30,6 +30,8 @@ constexpr VectorOpclass kOpclasses[] = {
     {11118, kHnsw, "sparsevec_l1_ops", type_oid::kSparsevec, Metric::kL1, "<+>"},
     {11119, kHnsw, "bit_hamming_ops", type_oid::kBit, Metric::kHamming, "<~>"},
     {11120, kHnsw, "bit_jaccard_ops", type_oid::kBit, Metric::kJaccard, "<%>"},
+    {11121, kBm25, "text_bm25_ops", type_oid::kText, Metric::kInnerProduct, "<@>", true},
+    {11122, kBm25, "text_array_bm25_ops", type_oid::kTextArray, Metric::kInnerProduct, "<@>", true},
 };
 
 }  // namespace
@@ -37,6 +39,8 @@ constexpr VectorOpclass kOpclasses[] = {
 std::span<const VectorOpclass> VectorOpclasses() { return kOpclasses; }
 
 const VectorOpclass* FindVectorOpclass(const IndexMethod& method, std::string_view name, Oid type) {
+  if (type == type_oid::kVarchar || type == type_oid::kCitext) type = type_oid::kText;
+  if (type == FindType(type_oid::kVarchar)->array) type = type_oid::kTextArray;
   for (const VectorOpclass& opclass : kOpclasses) {
     if (opclass.kind != method.kind || opclass.type != type) continue;
     if (name.empty() ? opclass.is_default : opclass.name == name) return &opclass;

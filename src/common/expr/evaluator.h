@@ -19,6 +19,8 @@ class Clock;
 
 namespace helios::expr {
 
+class TermWeigher;
+
 // Runs subplans for SubplanExpr; implemented by exec.
 class SubplanRunner {
  public:
@@ -50,6 +52,7 @@ class EvalContext {
   int64_t transaction_start_us = 0;   // now(): microseconds since 2000-01-01 UTC.
   int64_t statement_start_us = 0;
   SubplanRunner* subplan_runner = nullptr;
+  TermWeigher* term_weigher = nullptr;
   SessionServices* session = nullptr;
   const std::atomic<bool>* canceled = nullptr;
   const sys::Clock* clock = nullptr;  // clock_timestamp(); null: the machine's.

@@ -54,6 +54,9 @@ class CipherFile {
   Status ReadAt(uint64_t offset, size_t byte_count, char* to) const;
   // The same bytes as they lie on disk.
   Status ReadStoredAt(uint64_t offset, size_t byte_count, char* to) const;
+  void Prefetch(uint64_t offset, size_t byte_count) const {
+    file_->Prefetch(header_bytes_ + offset, byte_count);
+  }
   Status Sync() { return file_->Sync(); }
   // Makes the file durable, then gives it this name, durably.
   Status SyncAndRename(const std::string& path);

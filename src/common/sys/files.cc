@@ -220,6 +220,11 @@ Status File::ReadAt(uint64_t offset, size_t byte_count, char* to) const {
   return Status::Ok();
 }
 
+void File::Prefetch(uint64_t offset, size_t byte_count) const {
+  posix_fadvise(descriptor_, static_cast<off_t>(offset), static_cast<off_t>(byte_count),
+                POSIX_FADV_WILLNEED);
+}
+
 Status File::Sync() {
   int error = Faulted(faults_, FileOperation::kSync, path_);
   if (error == 0 && fdatasync(descriptor_) != 0) error = errno;

@@ -63,6 +63,8 @@ class File {
   Status Append(std::string_view bytes);
   // Reads exactly `byte_count` bytes; kDataCorrupted if the file ends before.
   Status ReadAt(uint64_t offset, size_t byte_count, char* to) const;
+  // Begins to read the bytes into the page cache, without waiting for them.
+  void Prefetch(uint64_t offset, size_t byte_count) const;
   // Durable on return. After an error nothing about unsynced data is known: never call it again.
   Status Sync();
   uint64_t size() const { return size_; }

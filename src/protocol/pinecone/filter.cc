@@ -29,6 +29,11 @@ std::string JoinConditions(const std::vector<std::string>& conditions, bool is_o
   return joined + ')';
 }
 
+// A vector index keeps this for its filters as it keeps a column of numbers.
+std::string NumberOf(std::string_view value) {
+  return fmt::format("CASE WHEN jsonb_typeof({0}) = 'number' THEN ({0})::numeric END", value);
+}
+
 class FilterWriter {
  public:
   FilterWriter(const Index& index, Parameters& parameters)
@@ -76,17 +81,9 @@ class FilterWriter {
   Status WriteTests(const JsonObject::Member& field, std::vector<std::string>* conditions) {
     HELIOS_TRY(const JsonObject tests, JsonObject::Of(field.value, "a filter"));
     if (tests.members().empty()) return Invalid("\"{}\" has no operator", field.name);
-    bool has_lower_bound = false;
-    bool has_upper_bound = false;
+
     for (const JsonObject::Member& test : tests.members()) {
       HELIOS_TRY(conditions->emplace_back(), WriteTest(field.name, test.name, test.value));
-      has_lower_bound = has_lower_bound || test.name.starts_with("$gt");
-      has_upper_bound = has_upper_bound || test.name.starts_with("$lt");
-    }
-    // jsonb orders values of different types too. Only numbers lie between two numbers.
-    if (has_lower_bound != has_upper_bound) {
-      conditions->push_back(
-          fmt::format("jsonb_typeof(metadata -> {}) = 'number'", sql::QuoteLiteral(field.name)));
     }
     return Status::Ok();
   }
@@ -116,7 +113,8 @@ class FilterWriter {
       if (name != known) continue;
       if (JsonTypeOf(operand) != JsonType::kNumber) return Invalid("{} takes a number", name);
       HELIOS_TRY(std::string number, CanonicalScalar(operand, field));
-      return fmt::format("{} {} {}", value, sql_operator, parameters_.Jsonb(std::move(number)));
+      return fmt::format("{} {} {}::numeric", NumberOf(value), sql_operator,
+                         parameters_.Jsonb(std::move(number)));
     }
     return Invalid("{} is not a valid operator", name);
   }
@@ -129,6 +127,8 @@ class FilterWriter {
       return fmt::format("{} ? {}", value, parameters_.Text(std::move(text)));
     }
     HELIOS_TRY(std::string scalar, CanonicalScalar(operand, field));
+    if (JsonTypeOf(operand) == JsonType::kNumber)
+      return fmt::format("{} = {}::numeric", NumberOf(value), parameters_.Jsonb(std::move(scalar)));
     return fmt::format("{} = {}", value, parameters_.Jsonb(std::move(scalar)));
   }
 

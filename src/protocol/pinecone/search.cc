@@ -66,7 +66,11 @@ Status SetCandidateCount(Database& database, const QueryRequest& request) {
   Parameters parameters;
   parameters.Text(
       std::to_string(static_cast<int>(count < 1 ? 1 : std::min(kCandidatesMax, count))));
-  return database.Run("SELECT set_config('hnsw.ef_search', $1, true)", std::move(parameters))
+  return database
+      .Run(
+          "SELECT set_config('hnsw.ef_search', $1, true), "
+          "set_config('hnsw.target_recall', '0', true)",
+          std::move(parameters))
       .status();
 }
 
@@ -157,7 +161,9 @@ class SearchWriter {
 
 Status PrepareSearches(Database& database) {
   return database.RunOnce(
-      fmt::format("SELECT set_config(name, '{}', false) FROM pg_catalog.pg_settings "
+      fmt::format("SELECT set_config(name, '{}', false), "
+                  "set_config('hnsw.target_recall', current_setting('hnsw.target_recall'), false) "
+                  "FROM pg_catalog.pg_settings "
                   "WHERE name = 'hnsw.ef_search' AND source = 'default'",
                   kCandidatesDefault));
 }

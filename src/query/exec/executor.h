@@ -115,6 +115,7 @@ struct ExecutionContext {
   DeferredChecks* deferred = nullptr;  // Null: deferrable constraints are checked at once.
   int64_t lock_timeout_us = 0;         // 0: none.
   hidb::NearestOptions nearest;        // What searches of vector indexes may take.
+  float ivfflat_target_recall = 0;     // That in `nearest` is for hnsw.
   // Gets the number of rows that the statement's UPDATE leaves with the values that they had. Null:
   // nobody asks, and nothing is compared.
   uint64_t* unchanged_rows = nullptr;

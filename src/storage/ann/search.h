@@ -72,6 +72,8 @@ struct SearchOptions {
   std::stop_token stop;
   // For measurements: not the planner's choice but this one.
   std::optional<Strategy> strategy;
+  // For measurements: a walk does not pass this node, whose own vector is the query.
+  std::optional<uint32_t> left_out;
 };
 
 struct SearchReport {

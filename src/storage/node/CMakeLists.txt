@@ -3,4 +3,4 @@ set_source_files_properties(segments/filter_steps.cc PROPERTIES COMPILE_OPTIONS
                                                                 "$<$<CONFIG:Release>:-O3>")
 helios_module(NAME storage/node
               DEPS common/base common/distance common/sys common/types storage/ann common/expr
-                   storage/kv storage_api cluster/raft storage/column storage/txn)
+                   common/textsearch storage/kv storage_api cluster/raft storage/column storage/txn)

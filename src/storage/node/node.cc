@@ -148,6 +148,7 @@ Status Node::Open() {
       *segments_, archive_queue() == nullptr ? loader : nullptr, loader});
   switchover_->Attach(*across_groups_, *snapshots_);
   ready_.store(true, std::memory_order_release);
+  HELIOS_TRY(vector_indexes_->on_disk().Resume());
   if (options_.background_maintenance) {
     maintenance_ = sys::Thread("maintenance", [this] { MaintenanceLoop(); });
   }
@@ -186,7 +187,13 @@ Status Node::OpenVectorIndexes() {
     HELIOS_TRY(sys::CreateDirectory(vectors_directory, options_.faults));
   }
   SharedMemory* const shared = options_.shared_memory;
-  vector_indexes_ = std::make_unique<VectorIndexes>(VectorIndexes::Environment{
+  std::function<Status(hidb::SpaceId, Timestamp)> await_writes;
+  if (is_data_group()) {
+    await_writes = [this](hidb::SpaceId space, Timestamp timestamp) {
+      return across_groups_->AwaitWrites(space, timestamp);
+    };
+  }
+  vector_indexes_ = std::make_unique<VectorIndexes>(IndexEnvironment{
       .store = *store_,
       .staged = *staged_,
       .watermark = [this] { return Watermark(); },
@@ -205,9 +212,11 @@ Status Node::OpenVectorIndexes() {
       .acquire_newest = [this] { return LeaseOf(hidb::SnapshotHorizon::kStored); },
       .await_stored =
           [this] {
-            // A follower shows nothing before it is noted.
             if (!options_.is_follower) AwaitBegun();
+            const Timestamp noted = options_.is_follower ? AwaitNoted() : 0;
+            return noted <= oracle_->visible();
           },
+      .await_writes = std::move(await_writes),
       .is_follower = options_.is_follower});
   return Status::Ok();
 }
@@ -250,8 +259,10 @@ Status Node::OpenSegments() {
       // than its timestamp.
       .is_kept = !options_.is_follower && !log_->is_shared() && !is_data_group(),
       .has_thread = options_.background_maintenance});
-  collector_->SetBeforeRemoval(
-      [this](hidb::SpaceId space) { return segments_->KeepChanges(space); });
+  collector_->SetBeforeRemoval([this](hidb::SpaceId space) -> Status {
+    HELIOS_TRY(vector_indexes_->on_disk().KeepDeletions(space));
+    return segments_->KeepChanges(space);
+  });
   scan_environment_->segments = segments_.get();
   return segments_->Open();
 }
@@ -426,8 +437,10 @@ Node::~Node() {
   if (own_data_ != nullptr) store_->Interrupt();
   if (store_ != nullptr) store_->AllowRewriting(false);
   maintenance_.Join();
-  segments_.reset();
+  // Indexes on disk then save their last changes as settled. Their threads read segments.
+  if (ready_.load() && options_.groups == nullptr) SettleStaged();
   vector_indexes_.reset();
+  segments_.reset();
   if (ready_.load() && !options_.is_follower) {
     // Saves the next start some skipped values; a failure costs no more than a crash would.
     const std::unique_ptr<kv::WriteBatch> batch = log_->NewBatch();

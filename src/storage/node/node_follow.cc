@@ -40,6 +40,12 @@ std::optional<Timestamp> StagedTimestampOf(const Operation& operation) {
   return timestamp.ok() ? std::optional(*timestamp) : std::nullopt;
 }
 
+// After an error the first search builds it.
+void BuildOnDisk(VectorIndexes& indexes, hidb::SpaceId space, std::string_view encoded_options) {
+  const auto options = search::DecodeOptions(encoded_options);
+  if (options.ok()) static_cast<void>(indexes.on_disk().Adopt(space, *options).ok());
+}
+
 // Hands the versions of a record on to what memory keeps of the rows. Versions of one record mostly
 // have one timestamp; entries of an index that is filled have those of their rows.
 class IncomingVersions {
@@ -125,6 +131,8 @@ Status Node::ShowIncoming(const Record& record) {
     } else if (key == kCatalogVersionKey && is_put) {
       const auto version = ByteReader(operation.value).LittleEndian<uint64_t>();
       if (version.ok()) catalog_version = *version;
+    } else if (key.starts_with(kDiskIndexPrefix) && is_put) {
+      BuildOnDisk(*vector_indexes_, space(), operation.value);
     } else if (key.starts_with(kSequencePrefix)) {
       sequences_->Forget(space());
     } else if (key.starts_with(kStatisticsPrefix) && is_put) {

@@ -5,6 +5,7 @@
 #include "storage/node/internal/across_groups.h"
 #include "storage/node/internal/highest_keys.h"
 #include "storage/node/internal/key_format.h"
+#include "storage/node/internal/local_keys.h"
 #include "storage/node/internal/scan_stream.h"
 #include "storage/node/internal/version_writer.h"
 #include "storage/node/node.h"
@@ -70,7 +71,16 @@ Status Node::FillIndex(hidb::SpaceId index, std::span<const hidb::IndexEntry> en
 }
 
 Status Node::OpenVectorIndex(const hidb::IndexLayout& index, const hidb::VectorIndexBuild& build) {
-  return vector_indexes_->Open(index, build).status();
+  HELIOS_TRY(const std::shared_ptr<VectorIndex> in_memory, vector_indexes_->Open(index, build));
+  if (in_memory != nullptr) return Status::Ok();
+  HELIOS_TRY(vector_indexes_->on_disk().Open(index, build).status());
+  if (!log_->is_shared() || options_.is_follower) return Status::Ok();
+  // Followers build it too, so that a failover finds it ready.
+  const std::unique_ptr<kv::WriteBatch> batch = log_->NewBatch();
+  const std::string key = LocalKey(kDiskIndexPrefix, index.space);
+  batch->Put(kv::Family::kLocal, key, search::EncodeOptions(*index.vector));
+  batch->Delete(kv::Family::kLocal, key);
+  return log_->Append(batch.get(), {});
 }
 
 Status Node::CheckVectorMemory(const hidb::IndexLayout& index, uint64_t vector_count) {

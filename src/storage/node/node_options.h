@@ -64,12 +64,17 @@ struct NodeOptions {
   hidb::StepRunner* steps = nullptr;
 };
 
-// Of a vector index that is in memory.
+// Of a vector or BM25 index that is open.
 struct VectorIndexMetrics {
   uint32_t space = 0;
   uint64_t vector_count = 0;
   uint64_t unlinked_count = 0;  // Searches compare these one by one.
   uint64_t memory_bytes = 0;
+  bool is_on_disk = false;
+  uint64_t segment_count = 0;
+  uint64_t disk_bytes = 0;
+  uint32_t effort = 0;  // For the default target recall; 0: not measured.
+  double recall = 0;    // What samples reached with that effort.
 };
 
 struct NodeMetrics {

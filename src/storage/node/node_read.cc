@@ -13,10 +13,12 @@
 #include "storage/node/internal/scan_stream.h"
 #include "storage/node/internal/split.h"
 #include "storage/node/node.h"
+#include "storage/node/search/disk_candidates.h"
 #include "storage/node/segments/segment_ranges.h"
 #include "storage/node/segments/segment_scan.h"
 #include "storage/node/segments/segment_store.h"
 #include "storage/node/segments/segment_units.h"
+#include "storage/node/vectors/memory_candidates.h"
 #include "storage/node/vectors/nearest_scan.h"
 #include "storage/node/vectors/vector_indexes.h"
 #include "storage/txn/snapshot_registry.h"
@@ -203,6 +205,9 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::Scan(hidb::ScanRequest request) 
 Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest request) {
   scans_.fetch_add(1, std::memory_order_relaxed);
   if (request.nearest.has_value()) {
+    search::DiskIndexes& on_disk = vector_indexes_->on_disk();
+    if (request.nearest->wants_counts)
+      return search::ScanCorpusCounts(*scan_environment_, on_disk, request);
     HELIOS_TRY(std::shared_ptr<VectorIndex> index,
                vector_indexes_->Open(
                    *request.index,
@@ -214,9 +219,12 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
       return ReadRows(*scan_environment_, /*highest_keys=*/nullptr, rows, rows.view, out, found);
     };
     const auto scan_rows = [this](hidb::ScanRequest rows) { return ScanHere(std::move(rows)); };
-    auto rows =
-        MakeNearestScan(*scan_environment_, index, std::move(request), fetch_rows, scan_rows);
-    vector_indexes_->NoteSearch(*index);
+    const auto make_candidates = [&](const hidb::ScanRequest& kept) {
+      return index == nullptr ? search::MakeDiskCandidates(*scan_environment_, on_disk, kept)
+                              : MakeMemoryCandidates(*scan_environment_, index, kept);
+    };
+    auto rows = MakeNearestScan(std::move(request), make_candidates, fetch_rows, scan_rows);
+    if (index != nullptr) vector_indexes_->NoteSearch(*index);
     return rows;
   }
   // A segment is decoded in whole chunks, which is wasted on a few rows.

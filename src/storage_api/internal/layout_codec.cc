@@ -141,15 +141,26 @@ void EncodeVectors(const VectorIndexOptions& options, messages::IndexLayout::Vec
   out->set_m(options.m);
   out->set_ef_construction(options.ef_construction);
   out->set_lists(options.lists);
+  out->set_is_on_disk(options.is_on_disk);
+  if (!options.is_text()) return;
+  out->set_k1(options.k1);
+  out->set_b(options.b);
 }
 
 Result<VectorIndexOptions> DecodeVectors(const messages::IndexLayout::Vectors& vectors) {
   VectorIndexOptions options;
-  HELIOS_TRY(options.method, ToEnum(vectors.method(), VectorIndexOptions::Method::kIvfflat));
+  HELIOS_TRY(options.method, ToEnum(vectors.method(), VectorIndexOptions::Method::kBm25));
   options.type = vectors.type();
   options.dimension_count = vectors.dimension_count();
   HELIOS_TRY(options.metric, ToEnum(vectors.metric(), ann::Metric::kJaccard));
-  if (!HasVectors(options)) return Malformed("vector index");
+  options.is_on_disk = vectors.is_on_disk() || options.is_text();
+  if (options.is_text()) {
+    options.k1 = vectors.k1();
+    options.b = vectors.b();
+  }
+  const bool is_valid =
+      options.is_text() ? options.k1 > 0 && options.b >= 0 && options.b <= 1 : HasVectors(options);
+  if (!is_valid) return Malformed("vector index");
   options.m = vectors.m();
   options.ef_construction = vectors.ef_construction();
   options.lists = vectors.lists();

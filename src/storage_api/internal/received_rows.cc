@@ -20,7 +20,8 @@ namespace {
 // Reports outlive their scans, and name what lives forever.
 std::string_view StrategyNamed(std::string_view name) {
   static constexpr std::string_view kStrategies[] = {"walk",          "return all",   "exact",
-                                                     "filtered walk", "bridged walk", "probe"};
+                                                     "filtered walk", "bridged walk", "probe",
+                                                     "probe on disk", "block max"};
   const auto* const found = std::ranges::find(kStrategies, name);
   return found == std::end(kStrategies) ? "unknown" : *found;
 }

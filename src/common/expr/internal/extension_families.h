@@ -16,6 +16,7 @@ std::span<const KernelEntry> HstoreKernels();
 std::span<const TableKernelEntry> HstoreFunctions();
 std::span<const KernelEntry> UnaccentKernels();
 std::span<const KernelEntry> LtreeKernels();
+std::span<const KernelEntry> TextScoreKernels();
 std::span<const KernelEntry> PgpKernels();
 std::span<const TableKernelEntry> PgpFunctions();
 std::span<const TableKernelEntry> TablefuncFunctions();

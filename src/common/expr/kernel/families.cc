@@ -23,8 +23,8 @@ std::span<const std::span<const KernelEntry>> ScalarFamilies() {
       TransactionKernels(), EmbeddingKernels(),  MoneyKernels(),         StandardTypeKernels(),
       TrigramKernels(),     CitextKernels(),     FuzzyKernels(),         UnaccentKernels(),
       HstoreKernels(),      RangeKernels(),      TextSearchKernels(),    TsvectorKernels(),
-      LtreeKernels(),       GeometryKernels(),   GeometryCurveKernels(), TransitionKernels(),
-      RecordKernels(),      PgpKernels(),        CubeKernels(),
+      LtreeKernels(),       TextScoreKernels(),  GeometryKernels(),      GeometryCurveKernels(),
+      TransitionKernels(),  RecordKernels(),     PgpKernels(),           CubeKernels(),
   };
   return kFamilies;
 }

@@ -27,6 +27,7 @@ std::span<const AvailableExtension> AvailableExtensions() {
       {"hstore", "1.8", "data type for storing sets of (key, value) pairs", ""},
       {"ltree", "1.2", "data type for hierarchical tree-like structures", ""},
       {"pg_stat_statements", "1.10", "track statistics of all SQL statements executed", ""},
+      {"pg_textsearch", "1.4.0", "ranking of texts by BM25", ""},
       {"pg_trgm", "1.6", "text similarity measurement and index searching based on trigrams", ""},
       {"pgcrypto", "1.3", "cryptographic functions", ""},
       {"plpgsql", "1.0", "PL/pgSQL procedural language", "pg_catalog"},

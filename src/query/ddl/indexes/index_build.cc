@@ -191,12 +191,18 @@ Status OpenVectorIndex(SessionCatalog& catalog, const sql::plan::IndexTarget& in
   return catalog.state().storage().OpenVectorIndex(*index.layout, build);
 }
 
-// Nobody waits for an index that will not fit.
+// Tells the client when an index will not fit into memory.
 Status CheckVectorMemory(SessionCatalog& catalog, const catalog::Table& table,
                          const sql::plan::IndexTarget& index) {
-  if (!index.layout->vector.has_value() || index.predicate != nullptr) return Status::Ok();
+  if (!index.layout->vector.has_value() || index.layout->vector->is_on_disk ||
+      index.predicate != nullptr)
+    return Status::Ok();
   const uint64_t row_count = catalog.state().storage().Statistics(table.storage_id).row_count;
-  return catalog.state().storage().CheckVectorMemory(*index.layout, row_count);
+  Status fits = catalog.state().storage().CheckVectorMemory(*index.layout, row_count);
+  if (!fits.Is(ErrorCode::kOutOfMemory)) return fits;
+  catalog.state().SendNotice(Notice::Severity::kNotice, "00000",
+                             fits.info().message + ": it is kept on disk");
+  return Status::Ok();
 }
 
 }  // namespace

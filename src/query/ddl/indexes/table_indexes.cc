@@ -28,6 +28,7 @@
 #include "query/sql/output_name.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/collation_keys.h"
+#include "query/sql/vector_index.h"
 
 namespace helios::compute {
 
@@ -291,6 +292,7 @@ Result<std::shared_ptr<catalog::Index>> TableBuilder::AddIndex(const IndexSpec& 
   index->storage_id = spec.primary && CanOrderRows(*index, spec.deferrable) ? 0 : index->oid;
   catalog::MoveOptionsToFields(index.get());
   HELIOS_TRY(CheckIndexKind(*index, catalog_));
+  HELIOS_TRY(sql::QualifyTextConfig(catalog_.Lookup(), index.get()));
   HELIOS_TRY(CheckUniqueInPartitions(*table_, *index));
   HELIOS_TRY(CheckIndexCollations(editor_.current(), *table_, *index));
   sql::PlannerContext order_context = catalog_.MakePlannerContext();

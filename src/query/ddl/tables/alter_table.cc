@@ -432,7 +432,8 @@ Status SetIndexOptions(SessionCatalog& catalog, DdlEditor& editor, const catalog
   }
   auto index = editor.Copy<catalog::Index>(object.oid);
   for (const ast::Option& option : command.options) {
-    if (option.name == catalog::kPartialNullsDistinctOption) {
+    if (option.name == catalog::kPartialNullsDistinctOption ||
+        option.name == catalog::kTextConfigOption) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("cannot change parameter \"{}\" of an existing index", option.name);
     }

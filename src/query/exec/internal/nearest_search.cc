@@ -94,6 +94,8 @@ Status AimAtNearest(QueryState& query, const plan::ScanNode& scan, hidb::ScanReq
   hidb::Nearest& nearest = request->nearest.emplace();
   nearest.vector = vector.bytes();
   nearest.options = query.context.nearest;
+  if (scan.index->vector->method == hidb::VectorIndexOptions::Method::kIvfflat)
+    nearest.options.target_recall = query.context.ivfflat_target_recall;
   const int64_t first_rows = rows.is_null() ? int64_t{kVectorRowsMax} : rows.As<int64_t>();
   nearest.options.first_rows =
       static_cast<uint64_t>(std::max<int64_t>(first_rows, 0)) + (scan.nearest->with_next ? 1 : 0);
@@ -102,6 +104,13 @@ Status AimAtNearest(QueryState& query, const plan::ScanNode& scan, hidb::ScanReq
     if (!most.is_null()) nearest.options.distance_max = most.As<double>();
   }
   return Status::Ok();
+}
+
+Status NameDamagedIndex(Status status, std::string_view index) {
+  if (!status.Is(ErrorCode::kIndexCorrupted) || index.empty()) return status;
+  return Error(ErrorCode::kIndexCorrupted)
+      .Message("index \"{}\" is damaged: {}", index, status.info().message)
+      .Hint("Rebuild it with REINDEX INDEX.");
 }
 
 }  // namespace helios::exec

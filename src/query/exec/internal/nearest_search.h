@@ -9,4 +9,7 @@ namespace helios::exec {
 // value, all rows come: they are equally far, or the sort says what is wrong.
 Status AimAtNearest(QueryState& query, const plan::ScanNode& scan, hidb::ScanRequest* request);
 
+// Storage knows no names: an error XX002 gets that of the index here.
+Status NameDamagedIndex(Status status, std::string_view index);
+
 }  // namespace helios::exec

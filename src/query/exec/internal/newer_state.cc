@@ -3,7 +3,7 @@
 namespace helios::exec {
 
 bool IsOnlyRead(const plan::Plan& plan, const plan::ScanNode& scan) {
-  if (plan.writes || !plan.subplans.empty()) return false;
+  if (plan.writes || !plan.subplans.empty() || !plan.text_indexes.empty()) return false;
   const plan::Node* node = plan.root.get();
   while (node != &scan) {
     // Nodes with one child read it once, but for those that keep its rows for others.

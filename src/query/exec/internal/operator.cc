@@ -7,6 +7,7 @@
 #include "common/base/stack.h"
 #include "query/exec/deferred_checks.h"
 #include "query/exec/internal/subplans.h"
+#include "query/exec/internal/term_weigher.h"
 #include "query/exec/internal/write/counted_keys.h"
 #include "query/exec/internal/write/foreign_keys.h"
 #include "query/exec/internal/write/triggers.h"
@@ -106,6 +107,8 @@ QueryState::QueryState(std::shared_ptr<const plan::Plan> plan_in, ExecutionConte
   eval.parameters = slots;
   eval.canceled = context.canceled;
   eval.memory = context.memory;
+  if (!plan->text_indexes.empty()) term_weigher = MakeTermWeigher(*this);
+  eval.term_weigher = term_weigher.get();
   if (!plan->subplans.empty()) {
     subplans = std::make_unique<Subplans>(*this);
     eval.subplan_runner = subplans.get();

@@ -110,6 +110,7 @@ struct QueryState {
   // When instrumented; an entry's address never changes. Entries are made when operators are built.
   std::unordered_map<const plan::Node*, NodeStats> stats;
   std::unique_ptr<expr::SubplanRunner> subplans;
+  std::unique_ptr<expr::TermWeigher> term_weigher;
   OperatorPtr root;
 
   Status CheckCanceled() const;

@@ -174,7 +174,7 @@ class ScanOperator : public Operator {
         if (!more) return Status::Ok();
       }
       if (pending_.row_count() > 0) return TakePending(out);
-      HELIOS_TRY(stream_->Next(out));
+      HELIOS_TRY(NameDamagedIndex(stream_->Next(out), scan_.index_name));
       if (exact_ != nullptr && out->row_count() > 0) exact_->Restore(out);
       if (scan_.nearest.has_value()) stats().nearest = stream_->nearest_report();
       NoteDropped();
@@ -268,7 +268,9 @@ class ScanOperator : public Operator {
   Status OpenNearest() {
     hidb::ScanRequest request = MakeRequest();
     HELIOS_TRY(AimAtNearest(query_, scan_, &request));
-    HELIOS_TRY(stream_, query_.context.storage->Scan(std::move(request)));
+    auto stream = query_.context.storage->Scan(std::move(request));
+    HELIOS_TRY(NameDamagedIndex(stream.status(), scan_.index_name));
+    stream_ = std::move(*stream);
     return Status::Ok();
   }
 

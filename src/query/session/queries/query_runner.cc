@@ -431,6 +431,8 @@ Result<exec::ExecutionContext> QueryRunner::MakeExecutionContext(std::vector<Val
   context.lock_timeout_us = run.lock_timeout_us;
   context.nearest.ef_search = run.hnsw_ef_search;
   context.nearest.probes = run.ivfflat_probes;
+  context.nearest.target_recall = run.hnsw_target_recall;
+  context.ivfflat_target_recall = run.ivfflat_target_recall;
   context.operator_memory_bytes = StepMemoryBytes(core.memory, run);
   context.vector_rows = run.vector_rows;
   context.parallel_rows_min = run.parallel_rows_min;

@@ -458,7 +458,7 @@ void Settings::Assign(const std::string& name, std::optional<std::string> value)
   } else {
     values_.erase(name);
   }
-  if (Raw(name) == before) return;
+  if (Raw(name) == before && !IsReserved(name)) return;
   ++change_count_;
   if (!IsTransactionMode(name) && !IsReserved(name)) generation_ = ++last_generation_;
   if (definition->report) reported_changes_.push_back(definition->name);
@@ -474,6 +474,16 @@ void Settings::RefreshRun() const {
   run_.transaction_timeout_ms = Integer("transaction_timeout");
   run_.hnsw_ef_search = static_cast<uint32_t>(Integer("hnsw.ef_search"));
   run_.ivfflat_probes = static_cast<uint32_t>(Integer("ivfflat.probes"));
+  const auto is_set = [this](const std::string& name) {
+    return values_.contains(name) || seldom_->defaults.contains(name) ||
+           (server_ != nullptr && server_->contains(name));
+  };
+  // Whoever sets the effort alone gets that effort.
+  const auto target = [&](const std::string& effort, const std::string& recall) {
+    return is_set(effort) && !is_set(recall) ? 0 : std::strtof(Raw(recall).c_str(), nullptr);
+  };
+  run_.hnsw_target_recall = target("hnsw.ef_search", "hnsw.target_recall");
+  run_.ivfflat_target_recall = target("ivfflat.probes", "ivfflat.target_recall");
   run_.operator_memory_bytes = static_cast<size_t>(Integer("work_mem")) * 1024;
   run_.query_memory_bytes = static_cast<size_t>(Integer("query_memory_limit")) * 1024;
   run_.vector_rows = static_cast<size_t>(Integer("vector_rows"));

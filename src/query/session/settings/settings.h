@@ -67,6 +67,8 @@ struct RunSettings {
   bool durable_commit = true;
   uint32_t hnsw_ef_search = 0;
   uint32_t ivfflat_probes = 0;
+  float hnsw_target_recall = 0;
+  float ivfflat_target_recall = 0;
   bool default_read_only = false;
   bool track_activities = true;
   bool tracks_statements = true;

@@ -32,6 +32,17 @@ struct OutputColumn {
   std::string declared_type = {};  // As catalog::Column::declared_type.
 };
 
+// A BM25 index by whose counts the plan scores texts.
+struct TextIndex {
+  Oid oid = kInvalidOid;
+  std::string name;
+  hidb::VectorIndexOptions options;
+  // One, or one for each partition.
+  std::vector<
+      std::pair<std::shared_ptr<const hidb::TableLayout>, std::shared_ptr<const hidb::IndexLayout>>>
+      parts;
+};
+
 struct TableLockNeed {
   hidb::SpaceId object = 0;  // The table's OID, which outlives its storage spaces.
   hidb::TableLockMode mode = hidb::TableLockMode::kAccessShare;
@@ -109,6 +120,7 @@ struct Plan {
   uint64_t catalog_version = 0;
   std::vector<TableLockNeed> locks;       // Taken before execution, in this order.
   std::vector<PrivilegeNeed> privileges;  // Checked before each execution.
+  std::vector<TextIndex> text_indexes;
   std::optional<PointStatement> point;
   // The slots filled from sub-selects or outer rows start at statement_parameter_count. Numbers of
   // CTE bodies (WithCteNode, CteScanNode) and work tables.

@@ -183,7 +183,9 @@ void HnswIndex::Impl::RunStrategy(Strategy strategy, const SearchOptions& option
     }
     return;
   }
-  const Candidate start = walk.Descend(walk.Start(entry), graph_.LevelOf(entry), 0);
+  if (options.left_out.has_value()) scratch->visited.Add(*options.left_out);
+  const Candidate start =
+      walk.Descend(walk.Start(entry), graph_.LevelOf(entry), 0, options.left_out);
   if (strategy == Strategy::kWalk) {
     walk.FindNearest(start, 0, ef, patience);
     for (size_t at = 0; at < scratch->nearest.size(); ++at) {

@@ -25,6 +25,10 @@ RabitqCodes::RabitqCodes(VectorShape shape, Metric metric, uint64_t seed)
 
 void RabitqCodes::EncodeElements(uint32_t ordinal, std::span<const float> elements,
                                  uint32_t center) {
+  EncodeInto(elements, center, reinterpret_cast<char*>(rows_.Row(ordinal)));
+}
+
+void RabitqCodes::EncodeInto(std::span<const float> elements, uint32_t center, char* code) const {
   const std::span<const float> point = centers().At(center);
   const std::span<const float> mean = centers().mean();
   std::vector<float> difference(elements.size());
@@ -37,8 +41,8 @@ void RabitqCodes::EncodeElements(uint32_t ordinal, std::span<const float> elemen
   }
   rotation_.Apply(&difference);
   rotation_.Apply(&shift);
-  auto& row = rows_.At<Row>(ordinal);
-  auto* const words = reinterpret_cast<uint64_t*>(rows_.Row(ordinal) + sizeof(Row));
+  auto& row = *reinterpret_cast<Row*>(code);
+  auto* const words = reinterpret_cast<uint64_t*>(code + sizeof(Row));
   std::fill_n(words, word_count_, uint64_t{0});
   double squares = 0;
   double sizes = 0;
@@ -154,6 +158,30 @@ void RabitqCodes::Rank(const CodeQuery& query, std::span<const uint32_t> ordinal
 void RabitqCodes::RankWithErrors(const CodeQuery& query, std::span<const uint32_t> ordinals,
                                  std::span<float> ranks, std::span<float> errors) const {
   RankAll<true>(query, ordinals, ranks, errors);
+}
+
+void RabitqCodes::RankCodes(const CodeQuery& query, uint32_t center,
+                            std::span<const char* const> codes, std::span<float> ranks,
+                            std::span<float> errors) const {
+  const float center_rank = query.center_ranks[center];
+  const float center_distance = std::sqrt(query.center_squares[center]);
+  for (size_t first = 0; first < codes.size(); first += kBatch) {
+    const size_t count = std::min(kBatch, codes.size() - first);
+    const uint64_t* words[kBatch];
+    uint32_t products[kBatch];
+    for (size_t at = 0; at < count; ++at) {
+      words[at] = reinterpret_cast<const uint64_t*>(codes[first + at] + sizeof(Row));
+    }
+    kernels_.plane_products(query.planes.data(), kPlaneCount, plane_words_, words, count,
+                            word_count_, prefetch_distance_, products);
+    for (size_t at = 0; at < count; ++at) {
+      const auto& row = *reinterpret_cast<const Row*>(codes[first + at]);
+      const float sum = query.scale * static_cast<float>(products[at]) +
+                        query.low * static_cast<float>(row.bit_count) - query.offset;
+      ranks[first + at] = row.rank + center_rank + row.factor * sum;
+      errors[first + at] = row.error * center_distance + std::abs(row.factor) * query.error;
+    }
+  }
 }
 
 }  // namespace helios::ann::internal

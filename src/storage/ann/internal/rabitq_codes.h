@@ -29,6 +29,12 @@ class RabitqCodes final : public CenteredCodes {
   // Requires: errors.size() >= ordinals.size().
   void RankWithErrors(const CodeQuery& query, std::span<const uint32_t> ordinals,
                       std::span<float> ranks, std::span<float> errors) const;
+  // For codes that the caller keeps, aligned as words are.
+  size_t code_bytes() const { return sizeof(Row) + word_count_ * sizeof(uint64_t); }
+  void EncodeInto(std::span<const float> elements, uint32_t center, char* code) const;
+  void RankCodes(const CodeQuery& query, uint32_t center, std::span<const char* const> codes,
+                 std::span<float> ranks, std::span<float> errors) const;
+
   void SetPrefetchDistance(size_t ordinal_count) override { prefetch_distance_ = ordinal_count; }
   size_t prefetch_distance() const override { return prefetch_distance_; }
   std::vector<ChunkedRows*> arrays() override { return {&rows_}; }

@@ -110,7 +110,8 @@ void Walk::TakeNeighbors(uint32_t ordinal, int level) {
   scratch_.batch.resize(count);
 }
 
-Candidate Walk::Descend(Candidate from, int from_level, int to_level) {
+Candidate Walk::Descend(Candidate from, int from_level, int to_level,
+                        std::optional<uint32_t> left_out) {
   scratch_.links.resize(graph_.link_count_max(0));
   for (int level = from_level; level > to_level; --level) {
     for (bool moved = true; moved;) {
@@ -119,7 +120,7 @@ Candidate Walk::Descend(Candidate from, int from_level, int to_level) {
       scratch_.batch.assign(scratch_.links.begin(), scratch_.links.begin() + count);
       RankBatch();
       for (uint32_t at = 0; at < count; ++at) {
-        if (scratch_.ranks[at] < from.rank) {
+        if (scratch_.ranks[at] < from.rank && scratch_.batch[at] != left_out) {
           from = {scratch_.ranks[at], scratch_.batch[at]};
           moved = true;
         }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <optional>
+
 #include "storage/ann/internal/codes.h"
 #include "storage/ann/internal/graph.h"
 #include "storage/ann/internal/pass_test.h"
@@ -51,7 +53,8 @@ class Walk {
 
   Candidate Start(uint32_t ordinal);
   // Goes to the nearest node of each level in turn, from `from_level` down to above `to_level`.
-  Candidate Descend(Candidate from, int from_level, int to_level);
+  Candidate Descend(Candidate from, int from_level, int to_level,
+                    std::optional<uint32_t> left_out = std::nullopt);
   // Leaves the `ef` nearest that can be reached on the level in scratch.nearest.
   void FindNearest(Candidate from, int level, size_t ef, Patience* patience);
 

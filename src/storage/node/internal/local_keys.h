@@ -18,8 +18,10 @@ inline constexpr std::string_view kRowIdPrefix = "r";        // r<space>: bound 
 inline constexpr uint32_t kAllSpaces = 0;  // With that prefix: the lowest new row id.
 inline constexpr std::string_view kSequencePrefix = "s";    // s<space>: a sequence's state.
 inline constexpr std::string_view kStatisticsPrefix = "n";  // n<space>: its row count.
-inline constexpr std::string_view kDroppedPrefix = "d";     // d<space>[<column>]: to be erased.
-inline constexpr std::string_view kStagedPrefix = "p";      // p<timestamp>: staged, not committed.
+// Only in the log: the leader has built this index on disk.
+inline constexpr std::string_view kDiskIndexPrefix = "Z";
+inline constexpr std::string_view kDroppedPrefix = "d";  // d<space>[<column>]: to be erased.
+inline constexpr std::string_view kStagedPrefix = "p";   // p<timestamp>: staged, not committed.
 inline constexpr std::string_view kTransactionBoundKey =
     "x";                                                     // No transaction id was given beyond.
 inline constexpr std::string_view kOutcomePrefix = "y";      // y<transaction>: how it ended.

@@ -84,6 +84,7 @@ void Staging::NoteStored(Timestamp timestamp, const VisitAll& visit_all) {
   visit_all([&](hidb::SpaceId space, std::string_view key,
                 const std::optional<std::string>& value) { changes.Add(space, key, value); });
   changes.Finish();
+  environment_.vector_indexes.on_disk().Help();
 }
 
 // Timestamps to stage under. Nothing may be written outside of the ranges.

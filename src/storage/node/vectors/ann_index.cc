@@ -7,6 +7,7 @@
 #include "common/sys/mutex.h"
 #include "storage/ann/hnsw.h"
 #include "storage/ann/ivf.h"
+#include "storage/ann/recall_curve.h"
 #include "storage/ann/search_cursor.h"
 #include "storage/node/vectors/vector_rows.h"
 
@@ -61,6 +62,15 @@ class Graph final : public AnnIndex {
                                             const hidb::NearestOptions& options,
                                             const ann::Filter& filter) const override {
     return std::make_unique<GraphCursor>(*index_, query, SearchOptionsOf(options, filter));
+  }
+  Result<ann::SearchResult> FindAround(uint32_t ordinal, const ann::VectorRef& vector,
+                                       std::optional<uint32_t> effort) const override {
+    ann::SearchOptions search;
+    search.k = ann::RecallCurve::kNeighborCount + 1;
+    search.left_out = ordinal;
+    search.ef = effort.value_or(search.ef);
+    search.strategy = effort.has_value() ? ann::Strategy::kWalk : ann::Strategy::kExact;
+    return index_->Search(vector, search);
   }
   bool Contains(uint32_t ordinal) const override { return index_->Contains(ordinal); }
   uint32_t ordinal_count() const override { return index_->ordinal_count(); }
@@ -135,6 +145,13 @@ class Lists final : public AnnIndex {
     HELIOS_TRY(std::unique_ptr<ann::IvfScan> scan,
                index_->Scan(query, SearchOptionsOf(options, filter)));
     return std::make_unique<ListsCursor>(std::move(scan));
+  }
+  Result<ann::SearchResult> FindAround(uint32_t /*ordinal*/, const ann::VectorRef& vector,
+                                       std::optional<uint32_t> effort) const override {
+    ann::SearchOptions search;
+    search.k = ann::RecallCurve::kNeighborCount + 1;
+    search.probes = effort.value_or(search.probes_max);
+    return index_->Search(vector, search);
   }
   // It is built anew at each start.
   bool Contains(uint32_t) const override { return false; }

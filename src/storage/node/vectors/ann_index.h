@@ -49,6 +49,10 @@ class AnnIndex {
   virtual Result<std::unique_ptr<AnnCursor>> Search(const ann::VectorRef& query,
                                                     const hidb::NearestOptions& options,
                                                     const ann::Filter& filter) const = 0;
+  // For measuring recall: the nearest to the vector of an ordinal, as if the index lacked that one.
+  // Without an effort all are compared.
+  virtual Result<ann::SearchResult> FindAround(uint32_t ordinal, const ann::VectorRef& vector,
+                                               std::optional<uint32_t> effort) const = 0;
   virtual bool Contains(uint32_t ordinal) const = 0;
   // One above the largest ordinal that was given out.
   virtual uint32_t ordinal_count() const = 0;

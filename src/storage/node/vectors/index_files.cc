@@ -84,9 +84,9 @@ Result<std::unique_ptr<sys::CipherFile>> WriteBlocks(const std::string& path,
 
 }  // namespace
 
-std::shared_lock<sys::SharedMutex> IndexFiles::HoldFiles() const {
-  if (keys_ == nullptr) return {};
-  return std::shared_lock(keys_->files_mutex());
+std::shared_lock<sys::SharedMutex> HoldFiles(const sys::KeyRing* keys) {
+  if (keys == nullptr) return {};
+  return std::shared_lock(keys->files_mutex());
 }
 
 Result<ann::SnapshotPart> IndexFiles::ReadPart(uint64_t number) const {
@@ -110,7 +110,7 @@ Result<std::unique_ptr<sys::CipherFile>> IndexFiles::OpenVectors() const {
 
 Status IndexFiles::Remove() const {
   if (!exist()) return Status::Ok();
-  const auto holding = HoldFiles();
+  const auto holding = HoldFiles(keys_);
   return sys::RemoveTree(directory_);
 }
 
@@ -159,7 +159,7 @@ Status IndexFiles::Save(const hidb::VectorIndexOptions& options, bool whole,
                         const WritePart& write_part, const WritePart& write_vectors,
                         const IndexedVersions& versions) {
   HELIOS_CHECK(exist());
-  const auto holding = HoldFiles();
+  const auto holding = HoldFiles(keys_);
   const uint64_t number = next_number_++;
   HELIOS_TRY(const auto part, WriteBlocks(PartPath(number), keys_, write_part));
   HELIOS_TRY(part->Sync());

@@ -19,6 +19,9 @@ class KeyRing;
 
 namespace helios::storage {
 
+// Keeps files from being replaced by copies with a newer key. `keys` may be null.
+std::shared_lock<sys::SharedMutex> HoldFiles(const sys::KeyRing* keys);
+
 // The files of one vector index (docs/formats/vectors.md): its full vectors, its saved graph in
 // parts, and what the ordinals stand for. They spare a start the building of the graph; whatever is
 // missing or does not fit is made anew from the entries.
@@ -62,8 +65,6 @@ class IndexFiles {
 
  private:
   std::string RowsPath() const { return directory_ + "/rows"; }
-  // Keeps files from being replaced by copies with a newer key.
-  std::shared_lock<sys::SharedMutex> HoldFiles() const;
   Result<ann::SnapshotPart> ReadPart(uint64_t number) const;
   std::string PartPath(uint64_t number) const;
   std::string VersionsPath(uint64_t number) const;

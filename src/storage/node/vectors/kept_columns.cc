@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "common/expr/evaluator.h"
 #include "common/expr/same_for_all.h"
@@ -15,8 +16,8 @@ constexpr size_t kEvaluatedMax = 64;
 constexpr size_t kPatchedMax = 4096;
 constexpr size_t kTouchedMax = 1 << 20;
 constexpr uint32_t kWordBits = 64;
-// So many ordinals are asked in the time in which one row is looked at.
-constexpr double kOrdinalsForRow = 1000;
+// Beyond so many, the operands of earlier filters make room.
+constexpr size_t kOperandsMax = 32;
 
 // The index may grow by so many while it is searched; none of them is visible to the search.
 constexpr uint32_t kOrdinalsToCome = 1 << 17;
@@ -27,24 +28,18 @@ uint64_t CountBits(const std::vector<uint64_t>& words) {
   return count;
 }
 
+// Layouts of a table before and after an ALTER TABLE have the same columns in other positions.
+uint32_t PositionOf(const hidb::TableLayout& table, const FilterOperand& operand) {
+  const auto found = std::ranges::find_if(
+      table.columns, [&](const auto& column) { return column.id == operand.column_id; });
+  return static_cast<uint32_t>(found - table.columns.begin());
+}
+
 void SetBit(std::vector<uint64_t>* words, uint32_t ordinal) {
   if (ordinal / 64 < words->size()) (*words)[ordinal / 64] |= uint64_t{1} << (ordinal % 64);
 }
 
 }  // namespace
-
-std::vector<uint32_t> KeptColumns::OutputsOf(const expr::Expr& filter) {
-  std::vector<uint32_t> outputs;
-  expr::Walk(filter, [&outputs](const expr::Expr& node) {
-    if (node.kind == expr::ExprKind::kColumn) {
-      outputs.push_back(expr::As<expr::ColumnExpr>(node).index);
-    }
-    return true;
-  });
-  std::ranges::sort(outputs);
-  outputs.erase(std::unique(outputs.begin(), outputs.end()), outputs.end());
-  return outputs;
-}
 
 KeptColumns::Passing KeptColumns::NonePassing(uint32_t ordinal_count) {
   return {.words = std::vector<uint64_t>((ordinal_count + kOrdinalsToCome) / kWordBits, 0)};
@@ -55,11 +50,10 @@ bool KeptColumns::CanServe(const expr::Expr& filter) {
 }
 
 // The filter with its constants and the values of its parameters.
-std::string KeptColumns::KeyOf(const hidb::ScanRequest& request) {
-  std::string key = expr::ToString(*request.filter);
-  for (const uint32_t output : OutputsOf(*request.filter)) {
-    key += fmt::format("|{}={}", output, request.columns[output]);
-  }
+std::string KeptColumns::KeyOf(const hidb::ScanRequest& request, const SplitFilter& split) const {
+  std::string key =
+      fmt::format("{}|{}", expr::Hash(*split.condition), expr::ToString(*split.condition));
+  for (const FilterOperand& operand : split.operands) key += fmt::format("|{}", PlaceOf(operand));
   expr::Walk(*request.filter, [&](const expr::Expr& node) {
     if (node.kind != expr::ExprKind::kParameter || request.context == nullptr) return true;
     const uint32_t slot = expr::As<expr::ParameterExpr>(node).slot;
@@ -75,45 +69,41 @@ std::string KeptColumns::KeyOf(const hidb::ScanRequest& request) {
   return key;
 }
 
-Status KeptColumns::Evaluate(const hidb::ScanRequest& request, size_t step,
-                             std::vector<uint64_t>* words) const {
+Status KeptColumns::Evaluate(const hidb::ScanRequest& request, const SplitFilter& split,
+                             size_t step, std::vector<uint64_t>* words) const {
   expr::EvalContext no_context;
-  expr::Evaluator filter(*request.filter,
+  expr::Evaluator filter(*split.condition,
                          request.context != nullptr ? *request.context : no_context);
-  // Columns that the filter does not look at stand there as NULL.
-  std::vector<int32_t> places;
-  for (const uint32_t column : request.columns) places.push_back(PlaceOf(*request.table, column));
+  std::vector<size_t> places;
+  places.reserve(split.operands.size());
+  for (const FilterOperand& operand : split.operands) places.push_back(PlaceOf(operand));
   Selection selection;
   for (size_t index = 0; index < pieces_.size(); index += step) {
     const Piece& piece = pieces_[index];
+    const auto first = static_cast<uint32_t>(index * kVectorRowsMax);
     Chunk rows;
-    for (size_t output = 0; output < places.size(); ++output) {
-      if (places[output] >= 0) {
-        const auto place = static_cast<size_t>(places[output]);
-        rows.AddColumn(piece.values.column(place));
-        // Without a look at each row whether it is NULL.
-        if (piece.value_counts[place] == kVectorRowsMax) rows.column(output).validity().Reset();
-        continue;
+    for (const size_t place : places) {
+      rows.AddColumn(piece.values.column(place));
+      // Without a look at each row whether it is NULL.
+      if (piece.value_counts[place] == kVectorRowsMax) rows.columns().back().validity().Reset();
+      if (piece.failed[place].none()) continue;
+      for (uint32_t row = 0; row < kVectorRowsMax; ++row) {
+        if (piece.failed[place][row]) SetBit(words, first + row);
       }
-      const uint32_t column = request.columns[output];
-      rows.AddColumn(column == hidb::kWriterColumn
-                         ? Vector::ConstantNull({type_oid::kXid})
-                         : Vector::ConstantNull(request.table->columns[column].type,
-                                                request.table->columns[column].physical));
     }
     rows.SetRowCount(kVectorRowsMax);
     HELIOS_TRY(filter.Select(rows, &selection));
-    const auto first = static_cast<uint32_t>(index * kVectorRowsMax);
     for (const SelectionIndex row : selection) SetBit(words, first + row);
   }
   return Status::Ok();
 }
 
-double KeptColumns::SampleShare(const hidb::ScanRequest& request, uint32_t ordinal_count) const {
+double KeptColumns::SampleShare(const hidb::ScanRequest& request, const SplitFilter& split,
+                                uint32_t ordinal_count) const {
   constexpr size_t kSampledChunks = 8;
-  const size_t step = std::max<size_t>(pieces_.size() / kSampledChunks, 1);
+  const size_t step = std::max(pieces_.size() / kSampledChunks, kSampledChunks);
   std::vector<uint64_t> words((ordinal_count + kWordBits - 1) / kWordBits, 0);
-  if (!Evaluate(request, step, &words).ok()) return 0;
+  if (!Evaluate(request, split, step, &words).ok()) return 0;
   const size_t piece_count = (pieces_.size() + step - 1) / step;
   const size_t sampled_count = std::min<size_t>(ordinal_count, piece_count * kVectorRowsMax);
   return static_cast<double>(CountBits(words)) / static_cast<double>(sampled_count);
@@ -131,31 +121,27 @@ void KeptColumns::Remember(const std::string& key, std::vector<uint64_t> words,
 }
 
 KeptColumns::Answer KeptColumns::Find(const hidb::ScanRequest& request, const ReadPoint& read_point,
-                                      uint32_t ordinal_count) {
-  const std::vector<uint32_t> outputs = OutputsOf(*request.filter);
-  const std::string key = KeyOf(request);
+                                      uint32_t ordinal_count, double ordinals_for_row) {
+  const std::optional<SplitFilter> split = SplitIntoOperands(request);
+  if (!split.has_value()) return {};
   sys::ReaderLock reading(mutex_);
-  const bool has_columns =
-      is_filled_ && table_->space == request.table->space &&
-      std::ranges::all_of(outputs, [&](uint32_t output) HELIOS_REQUIRES_SHARED(mutex_) {
-        return PlaceOf(*request.table, request.columns[output]) >= 0;
-      });
-  if (!has_columns) {
+  if (!Keeps(*request.table, *split)) {
     reading.Unlock();
-    Want(request, outputs);
+    Want(request, *split);
     return {};
   }
-  if (read_point.timestamp() < valid_from_) return {};
+  if (!is_filled_ || read_point.timestamp() < valid_from_) return {};
 
+  const std::string key = KeyOf(request, *split);
   std::vector<uint64_t> evaluated;  // To be remembered.
   Passing passing = NonePassing(ordinal_count);
   const auto known = evaluated_.find(key);
   const uint64_t change_number = first_touched_ + touched_.size();
   if (known == evaluated_.end()) {
     // A filter that comes again is worth knowing in full.
-    const double share = SampleShare(request, ordinal_count);
+    const double share = SampleShare(request, *split, ordinal_count);
     if (share * ordinal_count >
-        kOrdinalsForRow * static_cast<double>(request.nearest->options.first_rows)) {
+        ordinals_for_row * static_cast<double>(request.nearest->options.first_rows)) {
       reading.Unlock();
       Remember(key, {}, change_number);
       return {.passing_share = share};
@@ -170,7 +156,7 @@ KeptColumns::Answer KeptColumns::Find(const hidb::ScanRequest& request, const Re
     }
   } else {
     // An error may come of a row that the reader does not see: the search finds out.
-    if (!Evaluate(request, 1, &passing.words).ok()) return {};
+    if (!Evaluate(request, *split, 1, &passing.words).ok()) return {};
     evaluated = passing.words;
   }
   // Under the same lock: what is not known now may be read again in the next moment.
@@ -180,50 +166,41 @@ KeptColumns::Answer KeptColumns::Find(const hidb::ScanRequest& request, const Re
   }
   reading.Unlock();
   if (!evaluated.empty()) Remember(key, std::move(evaluated), change_number);
-  passing.count = CountBits(passing.words);
+
   return {.passing = std::move(passing)};
 }
 
-void KeptColumns::Want(const hidb::ScanRequest& request, const std::vector<uint32_t>& outputs) {
-  auto wanted = std::make_shared<hidb::ScanRequest>();
-  wanted->table = request.table;
-  for (const uint32_t output : outputs) {
-    if (request.columns[output] == hidb::kWriterColumn) return;
-    wanted->columns.push_back(request.columns[output]);
-  }
+void KeptColumns::Want(const hidb::ScanRequest& request, const SplitFilter& split) {
   const sys::WriterLock writing(mutex_);
-  if (is_refused_) return;
-  // They are being read now.
-  if (table_ != nullptr && table_->space == wanted->table->space &&
-      std::ranges::all_of(wanted->columns, [&](uint32_t column) HELIOS_REQUIRES_SHARED(mutex_) {
-        return PlaceOf(*wanted->table, column) >= 0;
-      })) {
-    return;
-  }
-  // Those of filters before go on being kept, as far as the table has them still.
-  for (uint32_t column = 0; column < wanted->table->columns.size(); ++column) {
-    if (PlaceOf(*wanted->table, column) >= 0 &&
-        std::ranges::find(wanted->columns, column) == wanted->columns.end()) {
-      wanted->columns.push_back(column);
+  if (is_refused_ || Keeps(*request.table, split)) return;
+  std::vector<FilterOperand> wanted = split.operands;
+  // Those of filters before go on being kept, as far as the table has their columns still.
+  for (const FilterOperand& operand : wanted_table_ != nullptr ? wanted_ : operands_) {
+    if (wanted.size() < kOperandsMax &&
+        PositionOf(*request.table, operand) < request.table->columns.size() &&
+        std::ranges::count(wanted, operand) == 0) {
+      wanted.push_back(operand);
     }
   }
+  wanted_table_ = request.table;
   wanted_ = std::move(wanted);
 }
 
-// Layouts of a table before and after an ALTER TABLE have the same columns in other positions.
-int32_t KeptColumns::PlaceOf(const hidb::TableLayout& table, uint32_t column) const {
-  if (column == hidb::kWriterColumn || table_ == nullptr) return -1;
-  for (size_t place = 0; place < columns_.size(); ++place) {
-    if (table_->columns[columns_[place]].id == table.columns[column].id) {
-      return static_cast<int32_t>(place);
-    }
-  }
-  return -1;
+size_t KeptColumns::PlaceOf(const FilterOperand& operand) const {
+  return static_cast<size_t>(std::ranges::find(operands_, operand) - operands_.begin());
 }
 
-std::shared_ptr<const hidb::ScanRequest> KeptColumns::wanted() const {
+bool KeptColumns::Keeps(const hidb::TableLayout& table, const SplitFilter& split) const {
+  return table_ != nullptr && table_->space == table.space &&
+         std::ranges::all_of(split.operands,
+                             [this](const FilterOperand& operand) HELIOS_REQUIRES_SHARED(mutex_) {
+                               return PlaceOf(operand) < operands_.size();
+                             });
+}
+
+hidb::SpaceId KeptColumns::wanted_table() const {
   const sys::ReaderLock lock(mutex_);
-  return wanted_;
+  return wanted_table_ == nullptr ? 0 : wanted_table_->space;
 }
 
 bool KeptColumns::is_filled() const {
@@ -233,10 +210,14 @@ bool KeptColumns::is_filled() const {
 
 hidb::ScanRequest KeptColumns::Begin() {
   const sys::WriterLock lock(mutex_);
-  HELIOS_CHECK(wanted_ != nullptr);
-  table_ = wanted_->table;
-  columns_ = wanted_->columns;
-  wanted_ = nullptr;
+  HELIOS_CHECK(wanted_table_ != nullptr);
+  table_ = std::exchange(wanted_table_, nullptr);
+  operands_ = std::exchange(wanted_, {});
+  columns_.clear();
+  for (const FilterOperand& operand : operands_) {
+    const uint32_t column = PositionOf(*table_, operand);
+    if (std::ranges::count(columns_, column) == 0) columns_.push_back(column);
+  }
   is_filled_ = false;
   pieces_.clear();
   recent_.clear();
@@ -248,7 +229,7 @@ hidb::ScanRequest KeptColumns::Begin() {
   request.columns = columns_;
   request.ranges.emplace_back();
   request.with_row_key = true;
-  request.view.timestamp = kTimestampMax;
+
   return request;
 }
 
@@ -256,9 +237,10 @@ KeptColumns::Piece& KeptColumns::PieceOf(uint32_t ordinal) {
   const size_t index = ordinal / kVectorRowsMax;
   while (pieces_.size() <= index) {
     Piece& piece = pieces_.emplace_back();
-    piece.value_counts.assign(columns_.size(), 0);
-    for (const uint32_t column : columns_) {
-      Vector values(table_->columns[column].type, table_->columns[column].physical);
+    piece.value_counts.assign(operands_.size(), 0);
+    piece.failed.resize(operands_.size());
+    for (const FilterOperand& operand : operands_) {
+      Vector values(operand.value->type, operand.value->physical);
       for (size_t row = 0; row < kVectorRowsMax; ++row) values.SetNull(row);
       piece.values.AddColumn(std::move(values));
     }
@@ -266,28 +248,59 @@ KeptColumns::Piece& KeptColumns::PieceOf(uint32_t ordinal) {
   return pieces_[index];
 }
 
-void KeptColumns::Store(uint32_t ordinal, const Chunk& rows, size_t row) {
-  Piece& piece = PieceOf(ordinal);
-  const size_t place = ordinal % kVectorRowsMax;
-  for (size_t column = 0; column < columns_.size(); ++column) {
-    const Vector& from = rows.column(column);
-    Vector& to = piece.values.column(column);
-    piece.value_counts[column] -= to.IsNull(place) ? 0 : 1;
-    if (from.IsNull(row)) {
-      to.SetNull(place);
+void KeptColumns::StoreOperand(size_t place, std::span<const uint32_t> ordinals,
+                               const Vector& column) {
+  expr::EvalContext no_context;
+  expr::Evaluator evaluator(*operands_[place].value, no_context);
+  Chunk rows;
+  rows.AddColumn(column);
+  rows.SetRowCount(ordinals.size());
+  Vector from;
+  const bool has_failed = !evaluator.Evaluate(rows, &from).ok();
+  for (size_t row = 0; row < ordinals.size(); ++row) {
+    if (has_failed && ordinals.size() > 1) {
+      StoreOperand(place, ordinals.subspan(row, 1),
+                   Vector::Dictionary(
+                       column, std::make_shared<Selection>(1, static_cast<SelectionIndex>(row))));
+      continue;
+    }
+    Piece& piece = PieceOf(ordinals[row]);
+    const size_t at = ordinals[row] % kVectorRowsMax;
+    Vector& to = piece.values.column(place);
+    piece.failed[place][at] = has_failed;
+    piece.value_counts[place] -= to.IsNull(at) ? 0 : 1;
+    if (has_failed || from.IsNull(row)) {
+      to.SetNull(at);
       continue;
     }
     if (from.physical() == PhysicalType::kVarlen) string_bytes_ += from.View(row).size();
-    to.CopyFrom(place, from, row);
-    to.validity().SetValid(place);
-    ++piece.value_counts[column];
+    to.CopyFrom(at, from, row);
+    to.validity().SetValid(at);
+    ++piece.value_counts[place];
   }
 }
 
-void KeptColumns::Add(uint32_t ordinal, const Chunk& rows, size_t row) {
+void KeptColumns::Store(std::span<const std::pair<uint32_t, Timestamp>> ordinals,
+                        const Chunk& rows) {
   const sys::WriterLock lock(mutex_);
-  // Changed while the table is scanned: it is read again.
-  if (!unknown_.contains(ordinal)) Store(ordinal, rows, row);
+  auto selection = std::make_shared<Selection>();
+  std::vector<uint32_t> stored;
+  for (size_t row = 0; row < ordinals.size(); ++row) {
+    const auto [ordinal, version] = ordinals[row];
+    const auto changed = unknown_.find(ordinal);
+    if ((changed == unknown_.end() ? 0 : changed->second) != version) continue;
+    selection->push_back(static_cast<SelectionIndex>(row));
+    stored.push_back(ordinal);
+    if (version == 0) continue;
+    unknown_.erase(changed);
+    Touch(ordinal);
+  }
+  for (size_t place = 0; place < operands_.size() && !stored.empty(); ++place) {
+    const auto column =
+        std::ranges::find(columns_, PositionOf(*table_, operands_[place])) - columns_.begin();
+    StoreOperand(place, stored,
+                 Vector::Dictionary(rows.column(static_cast<size_t>(column)), selection));
+  }
 }
 
 bool KeptColumns::IsTooLarge() const {
@@ -305,6 +318,7 @@ void KeptColumns::Refuse() {
 void KeptColumns::Clear() {
   const sys::WriterLock lock(mutex_);
   is_filled_ = false;
+  operands_.clear();
   columns_.clear();
   pieces_.clear();
   recent_.clear();
@@ -315,11 +329,9 @@ void KeptColumns::Clear() {
 
 void KeptColumns::Renew() {
   const sys::WriterLock lock(mutex_);
-  if (table_ == nullptr || wanted_ != nullptr) return;
-  auto wanted = std::make_shared<hidb::ScanRequest>();
-  wanted->table = table_;
-  wanted->columns = columns_;
-  wanted_ = std::move(wanted);
+  if (table_ == nullptr || wanted_table_ != nullptr) return;
+  wanted_table_ = table_;
+  wanted_ = operands_;
 }
 
 void KeptColumns::Finish(Timestamp timestamp) {
@@ -352,15 +364,6 @@ void KeptColumns::ForgetTouched() {
 std::vector<std::pair<uint32_t, Timestamp>> KeptColumns::changed() const {
   const sys::ReaderLock lock(mutex_);
   return {unknown_.begin(), unknown_.end()};
-}
-
-void KeptColumns::Refresh(uint32_t ordinal, Timestamp version, const Chunk& rows, size_t row) {
-  const sys::WriterLock lock(mutex_);
-  const auto found = unknown_.find(ordinal);
-  if (found == unknown_.end() || found->second != version) return;
-  Store(ordinal, rows, row);
-  unknown_.erase(found);
-  Touch(ordinal);
 }
 
 std::shared_ptr<const hidb::TableLayout> KeptColumns::table() const {

@@ -211,6 +211,7 @@ Status VectorIndex::Build(const ann::BuildOptions& options) {
   const sys::WriterLock lock(mutex_);
   saved_.reset();
   is_building_ = false;
+  unmeasured_count_ = versions_.size();
   undone_.clear();
   const std::vector<IndexedChange> held_back = std::move(held_back_);
   held_back_.clear();
@@ -274,6 +275,7 @@ bool VectorIndex::Link(size_t count) {
     graph_->Insert(ordinal);
   }
   const sys::WriterLock lock(mutex_);
+  unmeasured_count_ += claimed.size();
   for (const uint32_t ordinal : claimed) HELIOS_CHECK(waiting_.erase(ordinal) == 1);
   waiting_count_.store(waiting_.size(), std::memory_order_relaxed);
   return !unclaimed_.empty();

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "common/sys/shared_mutex.h"
+#include "storage/ann/recall_curve.h"
 #include "storage/node/vectors/ann_index.h"
 #include "storage/node/vectors/index_files.h"
 #include "storage/node/vectors/indexed_versions.h"
@@ -77,6 +78,13 @@ class VectorIndex {
   // Returns whether there is more to repair. One caller at a time.
   bool Clean(Timestamp watermark);
 
+  // Searches for samples of its own vectors, if many have changed since it last did. Not beside
+  // Clean.
+  Status MeasureRecall();
+  ann::RecallCurve::Point EffortFor(float target) const;
+  // Raises the effort to what the options' target needs.
+  hidb::NearestOptions Tune(hidb::NearestOptions options) const;
+
   // A version that a search found. The row may have changed since.
   struct Found {
     std::string key;
@@ -135,6 +143,8 @@ class VectorIndex {
   // While it is being built: what comes, and which versions are undone that may be loaded yet.
   std::vector<IndexedChange> held_back_ HELIOS_GUARDED_BY(mutex_);
   std::set<Timestamp> undone_ HELIOS_GUARDED_BY(mutex_);
+  ann::RecallCurve recall_ HELIOS_GUARDED_BY(mutex_);
+  size_t unmeasured_count_ HELIOS_GUARDED_BY(mutex_) = 0;
   std::atomic<size_t> waiting_count_{0};
   std::atomic<size_t> unsaved_count_{0};
 };

@@ -7,7 +7,7 @@
 #include "common/base/check.h"
 #include "common/sys/deadline.h"
 #include "common/sys/files.h"
-#include "storage/node/internal/key_format.h"
+#include "storage/node/vectors/column_keeper.h"
 
 namespace helios::storage {
 namespace {
@@ -28,53 +28,12 @@ size_t BytesForVector(const hidb::VectorIndexOptions& options) {
   return vector_bytes + 2 * options.m * sizeof(uint32_t) + 32 + kVersionBytes;
 }
 
-// The versions of one row's entry that somebody may still see, oldest first.
-class EntryHistory {
- public:
-  EntryHistory(const StagedStates* staged, Timestamp watermark)
-      : staged_(staged), watermark_(watermark) {}
-
-  // Versions come newest first; another row begins a new history.
-  void Begin(std::string_view key) {
-    key_ = key;
-    changes_.clear();
-    is_complete_ = false;
-  }
-  std::string_view key() const { return key_; }
-  void Add(Timestamp version, bool present, std::string_view vector) {
-    if (is_complete_ || IsUndone(version)) return;
-    changes_.push_back({key_, version, std::nullopt});
-    if (present) changes_.back().vector = vector;
-    // What is older is hidden for everybody.
-    is_complete_ = version <= watermark_;
-  }
-  Status LoadInto(VectorIndex* index) {
-    for (auto change = changes_.rbegin(); change != changes_.rend(); ++change) {
-      HELIOS_TRY(index->Load(*change));
-    }
-    changes_.clear();
-    return Status::Ok();
-  }
-
- private:
-  // Staged before a crash and never committed: it will be swept.
-  bool IsUndone(Timestamp version) const {
-    if (staged_ == nullptr) return false;
-    const auto state = staged_->find(version);
-    return state != staged_->end() && state->second.committed == 0 && state->second.txn == TxnId();
-  }
-
-  const StagedStates* const staged_;
-  const Timestamp watermark_;
-  std::string key_;
-  std::vector<IndexedChange> changes_;
-  bool is_complete_ = false;
-};
-
 }  // namespace
 
-VectorIndexes::VectorIndexes(Environment environment)
-    : environment_(std::move(environment)), thread_("vectors", [this] { KeepUp(); }) {}
+VectorIndexes::VectorIndexes(IndexEnvironment environment)
+    : environment_(std::move(environment)),
+      on_disk_(environment_),
+      thread_("vectors", [this] { KeepUp(); }) {}
 
 std::string VectorIndexes::DirectoryOf(hidb::SpaceId space) const {
   if (environment_.directory.empty()) return {};
@@ -106,8 +65,12 @@ std::shared_ptr<VectorIndexes::Slot> VectorIndexes::SlotOf(hidb::SpaceId space, 
 
 Result<std::shared_ptr<VectorIndex>> VectorIndexes::Open(const hidb::IndexLayout& layout,
                                                          const hidb::VectorIndexBuild& build) {
+  if (layout.vector->is_on_disk || on_disk_.Has(layout.space))
+    return std::shared_ptr<VectorIndex>();
   while (true) {
-    const std::shared_ptr<Slot> slot = SlotOf(layout.space, true);
+    // One that is on its way to disk serves until it is there.
+    const std::shared_ptr<Slot> slot = SlotOf(layout.space, on_disk_.Find(layout.space) == nullptr);
+    if (slot == nullptr) return std::shared_ptr<VectorIndex>();
     if (!slot->ready.load(std::memory_order_acquire)) {
       const sys::MutexLock building(slot->build_mutex);
       // Who was building it has failed, and somebody may have begun anew: two slots of a space
@@ -115,6 +78,10 @@ Result<std::shared_ptr<VectorIndex>> VectorIndexes::Open(const hidb::IndexLayout
       if (SlotOf(layout.space, false) != slot) continue;
       if (!slot->ready.load(std::memory_order_acquire)) {
         Status status = Build(layout, build, slot.get());
+        if (status.Is(ErrorCode::kOutOfMemory)) {
+          DropFromMemory(layout.space);
+          return std::shared_ptr<VectorIndex>();
+        }
         if (!status.ok()) {
           Forget(layout.space);
           return status;
@@ -133,21 +100,48 @@ void VectorIndexes::NoteMemory() {
   constexpr size_t kNotedStep = 16 << 20;
   size_t used_bytes = 0;
   for (const auto& index : Ready()) used_bytes += index->memory_bytes();
-  if (used_bytes / kNotedStep == noted_bytes_.load() / kNotedStep) return;
+  // The cache of the indexes on disk has what those in memory leave.
+  constexpr size_t kCacheDivisorMax = 8;
+  const size_t bytes_max = environment_.memory_bytes_max;
+  const size_t left_bytes =
+      environment_.shared_bytes != nullptr ? 0 : bytes_max - std::min(used_bytes, bytes_max);
+  on_disk_.cache().Resize(std::max(left_bytes, bytes_max / kCacheDivisorMax));
+  const size_t cache_bytes = on_disk_.cache().bytes();
+  if (used_bytes / kNotedStep == noted_bytes_ / kNotedStep &&
+      cache_bytes / kNotedStep == noted_cache_bytes_ / kNotedStep)
+    return;
+  noted_cache_bytes_ = cache_bytes;
   const size_t before = noted_bytes_.exchange(used_bytes);
   if (environment_.shared_bytes != nullptr) *environment_.shared_bytes += used_bytes - before;
-  environment_.note_memory(used_bytes);
+  environment_.note_memory(used_bytes + cache_bytes);
 }
 
-Status VectorIndexes::CheckMemory(const hidb::VectorIndexOptions& options,
-                                  uint64_t vector_count) const {
-  constexpr size_t kMebibyte = 1 << 20;
+size_t VectorIndexes::UsedBytes() const {
   size_t used_bytes = 0;
   for (const auto& index : Ready()) used_bytes += index->memory_bytes();
   if (environment_.shared_bytes != nullptr) {
     const size_t all_bytes = *environment_.shared_bytes;
     used_bytes += all_bytes - std::min(all_bytes, noted_bytes_.load());
   }
+  return used_bytes;
+}
+
+void VectorIndexes::Evict() {
+  const auto ready = ReadyBySpace();
+  for (const auto& [space, index] : ready) {
+    if (on_disk_.Has(space)) return DropFromMemory(space);
+    if (on_disk_.Find(space) != nullptr) return;
+  }
+  if (ready.empty() || UsedBytes() <= environment_.memory_bytes_max) return;
+  const auto largest = std::ranges::max_element(
+      ready, {}, [](const auto& entry) { return entry.second->memory_bytes(); });
+  static_cast<void>(on_disk_.Adopt(largest->first, largest->second->options()).ok());
+}
+
+Status VectorIndexes::CheckMemory(const hidb::VectorIndexOptions& options,
+                                  uint64_t vector_count) const {
+  constexpr size_t kMebibyte = 1 << 20;
+  const size_t used_bytes = UsedBytes();
   const size_t left_bytes =
       environment_.memory_bytes_max - std::min(used_bytes, environment_.memory_bytes_max);
   const ann::VectorShape shape = ShapeOf(options);
@@ -180,38 +174,25 @@ Status VectorIndexes::Build(const hidb::IndexLayout& layout, const hidb::VectorI
     if (build.canceled != nullptr && build.canceled->load()) stop.request_stop();
     if (build.progress) build.progress(inserted, total);
   };
-  return index->Build(options);
+  HELIOS_TRY(index->Build(options));
+  return index->MeasureRecall();
 }
 
 Status VectorIndexes::Load(hidb::SpaceId space, VectorIndex* index,
                            const std::atomic<bool>* canceled) {
-  // A follower takes all that is staged: nobody gives it the vectors again with their commit, and
-  // it is told what the leader undoes.
-  const std::shared_ptr<const StagedStates> staged =
-      environment_.is_follower ? nullptr : environment_.staged.Capture();
-  EntryHistory history(staged.get(), environment_.watermark());
-  const std::unique_ptr<kv::Iterator> entries = environment_.store.NewIterator(
-      FamilyOf(space),
-      {.lower = SpacePrefix(space), .upper = SpaceEnd(space), .fill_cache = false});
-  for (entries->SeekToFirst(); entries->Valid(); entries->Next()) {
+  constexpr uint64_t kCheckedStep = 4096;
+  const Timestamp watermark = environment_.watermark();
+  search::StoredEntries stored(environment_.store, space, environment_.KnownStates());
+  uint64_t key_count = 0;
+  return stored.ForEachKey(watermark, [&](const std::string& key, auto versions) -> Status {
     if (canceled != nullptr && canceled->load(std::memory_order_relaxed)) return Canceled();
-    const std::string_view stored = entries->key();
-    const std::string_view key = WithoutVersion(stored).substr(kSpacePrefixBytes);
-    if (key != history.key()) {
-      HELIOS_TRY(history.LoadInto(index));
-      history.Begin(key);
+    for (const auto& [version, vector] : versions) {
+      HELIOS_TRY(
+          index->Load({key, version, vector.empty() ? std::nullopt : std::optional(vector)}));
     }
-    bool present = false;
-    std::string_view vector;
-    if (!DecodeVersionValue(entries->value(), &present, &vector)) {
-      return Error(ErrorCode::kIndexCorrupted)
-          .Message("index {} has a malformed entry", space)
-          .Hint("Rebuild the index with REINDEX.");
-    }
-    history.Add(VersionOf(stored), present, vector);
-  }
-  HELIOS_TRY(entries->status());
-  return history.LoadInto(index);
+    return ++key_count % kCheckedStep == 0 ? CheckMemory(index->options(), index->size())
+                                           : Status::Ok();
+  });
 }
 
 void VectorIndexes::Forget(hidb::SpaceId space) {
@@ -225,6 +206,11 @@ void VectorIndexes::Forget(hidb::SpaceId space) {
 }
 
 void VectorIndexes::Drop(hidb::SpaceId space) {
+  DropFromMemory(space);
+  on_disk_.Drop(space);
+}
+
+void VectorIndexes::DropFromMemory(hidb::SpaceId space) {
   Forget(space);
   // Whoever searches it still has its files open.
   static_cast<void>(IndexFiles(DirectoryOf(space), environment_.keys).Remove().ok());
@@ -239,19 +225,28 @@ std::vector<std::shared_ptr<VectorIndex>> VectorIndexes::Ready() const {
   return indexes;
 }
 
-void VectorIndexes::Measure(NodeMetrics* metrics) const {
+std::map<hidb::SpaceId, std::shared_ptr<VectorIndex>> VectorIndexes::ReadyBySpace() const {
   std::map<hidb::SpaceId, std::shared_ptr<VectorIndex>> ready;
-  {
-    const sys::MutexLock lock(mutex_);
-    for (const auto& [space, slot] : slots_) {
-      if (slot->ready.load(std::memory_order_acquire)) ready.emplace(space, slot->index);
-    }
+  const sys::MutexLock lock(mutex_);
+  for (const auto& [space, slot] : slots_) {
+    if (slot->ready.load(std::memory_order_acquire)) ready.emplace(space, slot->index);
   }
-  for (const auto& [space, index] : ready) {
+  return ready;
+}
+
+void VectorIndexes::Measure(NodeMetrics* metrics) const {
+  for (const auto& [space, index] : ReadyBySpace()) {
+    if (on_disk_.Has(space)) continue;
+    const ann::RecallCurve::Point point = index->EffortFor(hidb::kDefaultTargetRecall);
     metrics->vector_indexes.push_back({.space = space,
                                        .vector_count = index->size(),
                                        .unlinked_count = index->waiting_count(),
-                                       .memory_bytes = index->memory_bytes()});
+                                       .memory_bytes = index->memory_bytes(),
+                                       .effort = point.effort,
+                                       .recall = point.recall});
+  }
+  for (const auto& index : on_disk_.All()) {
+    if (index->is_open()) metrics->vector_indexes.push_back(index->Measure());
   }
   metrics->vector_memory_bytes_max = environment_.memory_bytes_max;
 }
@@ -266,10 +261,15 @@ void VectorIndexes::NoteUndone(std::span<const Timestamp> versions) {
     }
   }
   for (const auto& index : indexes) index->Undo(versions);
+  std::vector<search::DiskIndex::Change> changes;
+  for (const Timestamp version : versions)
+    changes.push_back({search::DiskIndex::Change::Kind::kUndo, {"", version}});
+  for (const auto& index : on_disk_.All()) index->Queue(changes);
 }
 
 void VectorIndexes::Help() {
   if (empty()) return;
+  on_disk_.Help();
   bool has_work = false;
   for (const auto& index : Ready()) {
     has_work |= index->waiting_count() > 0;
@@ -279,7 +279,7 @@ void VectorIndexes::Help() {
 }
 
 void VectorIndexes::NoteSearch(VectorIndex& index) {
-  if (index.columns().wanted() != nullptr) Wake();
+  if (index.columns().wanted_table() != 0) Wake();
 }
 
 void VectorIndexes::Wake() {
@@ -302,11 +302,13 @@ void VectorIndexes::KeepUp() {
     lock.Unlock();
     more = false;
     NoteMemory();
+    Evict();
     for (const auto& index : Ready()) {
       more |= index->Link(kLinkSlice);
       more |= index->Clean(environment_.watermark());
       // Without columns searches look at more rows, and find the same.
-      static_cast<void>(FillColumns(index).ok() && RefreshColumns(*index).ok());
+      static_cast<void>(KeepColumns(index).ok());
+      static_cast<void>(index->MeasureRecall().ok());
       // A save that fails leaves the one before, and the next start some more to do.
       if (index->IsWorthSaving()) static_cast<void>(index->Save().ok());
     }
@@ -314,86 +316,21 @@ void VectorIndexes::KeepUp() {
   }
 }
 
-Status VectorIndexes::FillColumns(const std::shared_ptr<VectorIndex>& index) {
-  const std::shared_ptr<const hidb::ScanRequest> wanted = index->columns().wanted();
-  if (wanted == nullptr) return Status::Ok();
-  Status status = ReadColumns(index, *wanted);
-  if (!status.ok()) index->columns().Clear();
-  return status;
-}
-
-Status VectorIndexes::ReadColumns(const std::shared_ptr<VectorIndex>& index,
-                                  const hidb::ScanRequest& wanted) {
-  {
-    const sys::MutexLock lock(mutex_);
-    std::vector<std::shared_ptr<VectorIndex>>& keepers = tables_[wanted.table->space];
-    if (std::ranges::find(keepers, index) == keepers.end()) keepers.push_back(index);
-  }
-  hidb::ScanRequest request = index->columns().Begin();
-  // Who stored a row before changes were noted is seen by the scan.
-  environment_.await_stored();
-  HELIOS_TRY(const std::unique_ptr<hidb::ScanStream> rows, environment_.scan(std::move(request)));
-  const Timestamp newest = environment_.acquire_newest()->timestamp();
-  Chunk chunk;
-  while (true) {
-    HELIOS_TRY(rows->Next(&chunk));
-    if (chunk.row_count() == 0) break;
-    const Vector& keys = chunk.column(chunk.column_count() - 1);
-    for (size_t row = 0; row < chunk.row_count(); ++row) {
-      const uint32_t ordinal = index->Find(keys.View(row));
-      if (ordinal != IndexedVersions::kNone) index->columns().Add(ordinal, chunk, row);
+Status VectorIndexes::KeepColumns(const std::shared_ptr<VectorIndex>& index) {
+  if (const hidb::SpaceId table = index->columns().wanted_table(); table != 0) {
+    {
+      const sys::MutexLock lock(mutex_);
+      if (std::ranges::count(tables_[table], index) == 0) tables_[table].push_back(index);
     }
-    if (!index->columns().IsTooLarge()) continue;
-    index->columns().Refuse();
-    return Status::Ok();
+    const auto ordinal_of = [&](std::string_view key) {
+      const uint32_t ordinal = index->Find(key);
+      return ordinal == IndexedVersions::kNone ? std::nullopt : std::optional(ordinal);
+    };
+    HELIOS_TRY(FillByScan(environment_, ordinal_of, index->columns()));
   }
-  index->columns().Finish(newest);
-  return Status::Ok();
-}
-
-// Reads rows again that have changed since their columns were read.
-Status VectorIndexes::RefreshColumns(VectorIndex& index) {
-  KeptColumns& columns = index.columns();
-  columns.Settle(environment_.watermark());
-  if (!columns.is_filled()) return Status::Ok();
-  if (columns.IsTooLarge()) {
-    // Most of it may be strings that have been replaced.
-    columns.Renew();
-    return Status::Ok();
-  }
-  const std::vector<std::pair<uint32_t, Timestamp>> changed = columns.changed();
-  if (changed.empty()) return Status::Ok();
-  const std::unique_ptr<hidb::SnapshotLease> snapshot = environment_.acquire_newest();
-  const std::shared_ptr<const StagedStates> staged = environment_.staged.Capture();
-  hidb::GetRequest request;
-  request.table = columns.table();
-  request.columns = columns.columns();
-  request.view.timestamp = snapshot->timestamp();
-  std::vector<std::pair<uint32_t, Timestamp>> asked;
-  const auto read = [&]() -> Status {
-    Chunk rows;
-    std::vector<bool> found;
-    HELIOS_TRY(environment_.fetch_rows(request, &rows, &found));
-    HELIOS_CHECK(found.size() == asked.size());
-    for (size_t at = 0, row = 0; at < asked.size(); ++at) {
-      if (found[at]) columns.Refresh(asked[at].first, asked[at].second, rows, row++);
-    }
-    request.row_keys.clear();
-    asked.clear();
-    return Status::Ok();
-  };
-  for (const auto& [ordinal, version] : changed) {
-    // What is staged shows itself with its commit.
-    if (version > snapshot->timestamp() || (staged != nullptr && staged->contains(version))) {
-      continue;
-    }
-    std::string key = index.NewestRowOf(ordinal);
-    if (key.empty()) continue;
-    request.row_keys.push_back(std::move(key));
-    asked.emplace_back(ordinal, version);
-    if (asked.size() == kVectorRowsMax) HELIOS_TRY(read());
-  }
-  return read();
+  return RefreshColumns(
+      environment_, [&](uint32_t ordinal) { return index->NewestRowOf(ordinal); },
+      index->columns());
 }
 
 void VectorIndexes::Changes::Add(hidb::SpaceId space, std::string_view key,
@@ -401,6 +338,10 @@ void VectorIndexes::Changes::Add(hidb::SpaceId space, std::string_view key,
   if (space != space_) {
     ApplyEntries();
     space_ = space;
+    for (auto& index : indexes_.on_disk_.All()) {
+      if (index->space() == space || index->kept_table() == space)
+        queued_.emplace_back().first = std::move(index);
+    }
     const sys::MutexLock lock(indexes_.mutex_);
     const auto slot = indexes_.slots_.find(space);
     index_ = slot == indexes_.slots_.end() ? nullptr : slot->second->index;
@@ -408,11 +349,22 @@ void VectorIndexes::Changes::Add(hidb::SpaceId space, std::string_view key,
     keepers_.clear();
     if (table != indexes_.tables_.end()) keepers_ = table->second;
   }
+  for (auto& [index, changes] : queued_) {
+    using Kind = search::DiskIndex::Change::Kind;
+    if (index->space() == space) {
+      changes.push_back(
+          {Kind::kEntry, {std::string(key), version_}, value.has_value() ? value->size() : 0});
+    } else if (value.has_value()) {
+      changes.push_back({Kind::kRow, {std::string(key), version_}});
+    }
+  }
   if (index_ != nullptr) changes_.push_back({std::string(key), version_, value});
   if (!keepers_.empty() && value.has_value()) rows_.emplace_back(keepers_, key);
 }
 
 void VectorIndexes::Changes::ApplyEntries() {
+  for (auto& [index, changes] : queued_) index->Queue(std::move(changes));
+  queued_.clear();
   if (changes_.empty()) return;
   HELIOS_CHECK(index_ != nullptr);
   // One that could not take a change is made anew by the next search.

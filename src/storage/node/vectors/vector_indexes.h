@@ -12,6 +12,7 @@
 #include "storage/kv/kv_store.h"
 #include "storage/node/internal/staged_registry.h"
 #include "storage/node/node_options.h"
+#include "storage/node/search/disk_indexes.h"
 #include "storage/node/vectors/fetch_rows.h"
 #include "storage/node/vectors/vector_index.h"
 #include "storage_api/storage_service.h"
@@ -19,43 +20,29 @@
 namespace helios::storage {
 
 // The vector indexes of a node that are in memory, by their space, and the thread that keeps them
-// up. An index comes into memory when it is first searched.
+// up. An index comes into memory when it is first searched. Those that do not fit, and BM25
+// indexes, go to `on_disk`.
 //
 // Thread safety: all calls, from any thread.
 class VectorIndexes {
  public:
-  struct Environment {
-    kv::KvStore& store;
-    const StagedRegistry& staged;
-    std::function<Timestamp()> watermark;
-    std::string directory;               // For the indexes' files; empty: they are in memory alone.
-    const sys::KeyRing* keys = nullptr;  // Of those files. Null: they are plain.
-    size_t memory_bytes_max = 0;         // Of all together.
-    // Counts these and the indexes of other groups that share the bound; null: there are none.
-    std::atomic<size_t>* shared_bytes = nullptr;
-    std::function<void(size_t used_bytes)> note_memory;
-    // The table's rows, for filters; and a wait for all commits that have begun to be stored.
-    ScanRows scan;
-    FetchRows fetch_rows;
-    std::function<std::unique_ptr<hidb::SnapshotLease>()> acquire_newest;
-    std::function<void()> await_stored;
-    bool is_follower = false;  // Then whoever has staged writes may live on another node.
-  };
-  explicit VectorIndexes(Environment environment);
+  explicit VectorIndexes(IndexEnvironment environment);
   ~VectorIndexes();
 
-  // The index, which is built from its entries if it is not in memory. 53200 when it does not fit,
+  // The index, which is built from its entries if it is not in memory. Null: it belongs on disk.
   // 57014 when it is canceled.
   Result<std::shared_ptr<VectorIndex>> Open(const hidb::IndexLayout& layout,
                                             const hidb::VectorIndexBuild& build);
   // 53200 when one more index of so many vectors would not fit.
   Status CheckMemory(const hidb::VectorIndexOptions& options, uint64_t vector_count) const;
 
+  search::DiskIndexes& on_disk() { return on_disk_; }
+
   // Fills in what concerns vector indexes.
   void Measure(NodeMetrics* metrics) const;
 
   // Whether changes of entries must be noted at all.
-  bool empty() const { return count_.load(std::memory_order_acquire) == 0; }
+  bool empty() const { return count_.load(std::memory_order_acquire) == 0 && on_disk_.empty(); }
   // Tells the indexes what a commit, or a stage, has stored, before anybody sees it.
   class Changes;
   void NoteUndone(std::span<const Timestamp> versions);
@@ -83,13 +70,18 @@ class VectorIndexes {
   void NoteMemory();
   std::vector<std::shared_ptr<VectorIndex>> Ready() const;
   // Keeps the columns that filters of this index have asked for.
-  Status FillColumns(const std::shared_ptr<VectorIndex>& index);
-  Status ReadColumns(const std::shared_ptr<VectorIndex>& index, const hidb::ScanRequest& wanted);
-  Status RefreshColumns(VectorIndex& index);
+  Status KeepColumns(const std::shared_ptr<VectorIndex>& index);
+  // Moves the largest index to disk if they have outgrown their memory together.
+  void Evict();
+  void DropFromMemory(hidb::SpaceId space);
+  std::map<hidb::SpaceId, std::shared_ptr<VectorIndex>> ReadyBySpace() const;
+  // By indexes in memory, those of other groups too.
+  size_t UsedBytes() const;
   void Wake();
   void KeepUp();
 
-  const Environment environment_;
+  const IndexEnvironment environment_;
+  search::DiskIndexes on_disk_;
   mutable sys::Mutex mutex_;
   std::map<hidb::SpaceId, std::shared_ptr<Slot>> slots_ HELIOS_GUARDED_BY(mutex_);
   // By the space of a table: its indexes that keep columns.
@@ -97,6 +89,7 @@ class VectorIndexes {
       HELIOS_GUARDED_BY(mutex_);
   std::atomic<size_t> count_{0};
   std::atomic<size_t> noted_bytes_{0};
+  std::atomic<size_t> noted_cache_bytes_{0};
 
   sys::Mutex work_mutex_;
   sys::CondVar work_;
@@ -124,6 +117,9 @@ class VectorIndexes::Changes {
   hidb::SpaceId space_ = 0;
   std::shared_ptr<VectorIndex> index_;  // Of that space; null: it has none.
   std::vector<IndexedChange> changes_;
+  // Indexes on disk of that space, or that keep columns of it.
+  std::vector<std::pair<std::shared_ptr<search::DiskIndex>, std::vector<search::DiskIndex::Change>>>
+      queued_;
   // Those that keep columns of the table with that space, and changed rows of any such table.
   std::vector<std::shared_ptr<VectorIndex>> keepers_;
   std::vector<std::pair<std::vector<std::shared_ptr<VectorIndex>>, std::string>> rows_;

@@ -24,7 +24,10 @@ bool HaveSameValues(const Vector& old_values, const Vector& new_values, size_t r
 }
 
 IndexEncoder::IndexEncoder(const plan::IndexTarget& target, expr::EvalContext& context)
-    : target_(target), columns_(KeyColumnsOf(*target.layout)), parts_(target.parts, context) {
+    : target_(target),
+      columns_(KeyColumnsOf(*target.layout)),
+      parts_(target.parts, context),
+      context_(context) {
   if (target.predicate != nullptr) predicate_.emplace(*target.predicate, context);
 }
 
@@ -48,10 +51,7 @@ Status IndexEncoder::Encode(const Chunk& rows, Entries* out) {
     }
     return Status::Ok();
   }
-  if (target_.layout->vector.has_value()) {
-    TakeVectors(count, out);
-    return Status::Ok();
-  }
+  if (target_.layout->vector.has_value()) return TakeVectors(count, out);
   for (size_t row = 0; row < count; ++row) {
     if (!out->Has(row)) continue;
     size_t null_count = 0;
@@ -118,15 +118,24 @@ bool IndexEncoder::HaveSameWords(const Entries& left, const Entries& right, size
 }
 
 // Rows without a vector that the metric can compare have no entry.
-void IndexEncoder::TakeVectors(size_t row_count, Entries* out) {
+Status IndexEncoder::TakeVectors(size_t row_count, Entries* out) {
   const hidb::VectorIndexOptions& options = *target_.layout->vector;
   const Vector& vectors = out->values.column(0);
   if (out->present.empty()) out->present.assign(row_count, true);
   for (size_t row = 0; row < row_count; ++row) {
     if (!out->present[row]) continue;
     out->present[row] = !vectors.IsNull(row) && hidb::HasDistances(options, vectors.View(row));
-    if (out->present[row]) out->parts[row] = vectors.View(row);
+    if (!out->present[row]) continue;
+    if (!options.is_text()) {
+      out->parts[row] = vectors.View(row);
+      continue;
+    }
+    if (term_counter_ == nullptr) term_counter_ = std::make_unique<textsearch::TermCounter>();
+    HELIOS_TRY(out->parts[row],
+               term_counter_->Count(options.configuration, context_.text_format.lookup,
+                                    options.type, vectors.View(row)));
   }
+  return Status::Ok();
 }
 
 void IndexEncoder::MakeEntry(const std::string& parts, std::string_view row_key, std::string* key,

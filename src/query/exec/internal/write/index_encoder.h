@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/textsearch/bm25.h"
 #include "common/types/codec/key_codec.h"
 #include "query/exec/internal/operator.h"
 #include "query/sql/plan/write_nodes.h"
@@ -48,6 +49,7 @@ class IndexEncoder {
   // As expr::Evaluator::Forget.
   void Forget() {
     parts_.Forget();
+    term_counter_.reset();
     if (predicate_.has_value()) predicate_->Forget();
   }
   // Whether rows with these parts exclude each other.
@@ -57,12 +59,14 @@ class IndexEncoder {
   }
 
  private:
-  void TakeVectors(size_t row_count, Entries* out);
+  Status TakeVectors(size_t row_count, Entries* out);
 
   const plan::IndexTarget& target_;
   std::vector<KeyColumn> columns_;
   Expressions parts_;
   std::optional<expr::Evaluator> predicate_;
+  const expr::EvalContext& context_;
+  std::unique_ptr<textsearch::TermCounter> term_counter_;  // Of a BM25 index.
 };
 
 }  // namespace helios::exec

@@ -6,8 +6,10 @@
 #include "common/catalog/vector_opclasses.h"
 #include "common/expr/function_registry.h"
 #include "common/expr/same_for_all.h"
+#include "query/sql/optimizer/internal/build_nodes.h"
 #include "query/sql/optimizer/internal/cost_model.h"
 #include "query/sql/optimizer/internal/passes.h"
+#include "query/sql/optimizer/internal/text_scores.h"
 #include "query/sql/plan/walk.h"
 #include "storage_api/inverted_index.h"
 
@@ -46,6 +48,7 @@ bool AnswersDistance(const catalog::Index& index, const hidb::IndexLayout& layou
     return key.function->oid < kFirstUserOid &&
            hidb::FindEntryOperator(layout.parts[0].entry_class, key.operator_name, true) ==
                hidb::EntryOperator::kIsNear;
+  if (layout.vector->is_text()) return IndexOfScore(key) == index.oid;
   return key.function == DistanceOf(*catalog::FindVectorOpclass(
                              catalog::MethodOf(index), index.keys[0].opclass, layout.vector->type));
 }
@@ -63,7 +66,9 @@ class VectorOrder {
         return Visit(node->children[0], limit);
       case NodeKind::kSort:
         Visit(node->children[0], nullptr);
-        if (limit != nullptr) TrySort(static_cast<plan::SortNode&>(*node), *limit);
+        if (limit == nullptr) return;
+        TrySort(static_cast<plan::SortNode&>(*node), *limit);
+        KeepMatches(static_cast<plan::SortNode&>(*node), *limit);
         return;
       default:
         for (NodePtr& child : node->children) Visit(child, nullptr);
@@ -80,8 +85,16 @@ class VectorOrder {
     plan::ScanNode* const scan = FindScan(sort.children[0].get(), &key, &joins);
     if (scan == nullptr || !scan->bounds.empty()) return;
     const auto wanted = static_cast<double>(IntegerOf(rows).value_or(kUsualLimit));
+    // The other side of a join has no value yet when the scan opens.
+    plan::IdSet used;
+    plan::CollectIds(*key, context_.plan.subplans, &used);
+    for (const plan::Node* node = sort.children[0].get(); node != scan;
+         node = node->children[0].get()) {
+      if (node->children.size() > 1 && plan::Intersects(used, SetOf(*node->children[1]))) return;
+    }
+    const bool is_score = IndexOfScore(*key) != kInvalidOid;
     if (!joins.empty() && sort.children[0]->estimated_rows < kRowsForOneMin * wanted) return;
-    if (scan->filter != nullptr &&
+    if (scan->filter != nullptr && !(is_score && scan->estimated_rows > wanted) &&
         scan->estimated_rows <
             (expr::IsSameForAll(*scan->filter) ? kKnownRowsMin : kRowsForOneMin * wanted)) {
       return;
@@ -91,7 +104,8 @@ class VectorOrder {
     if (table == nullptr || !context_.planner.settings.enable_indexscan) return;
     for (const Oid oid : table->indexes) {
       const catalog::Index* index = context_.planner.snapshot->FindIndex(oid);
-      if (index == nullptr || (first.nulls_first && MayLackRows(*table, *index))) continue;
+      if (index == nullptr || (!is_score && first.nulls_first && MayLackRows(*table, *index)))
+        continue;
       if (index->has_cells && (first.nulls_first || !GivesAllRows(limit, *scan))) continue;
       if (!TryIndex(*table, *index, *key, scan)) continue;
       scan->nearest->first_rows = std::move(rows);
@@ -101,6 +115,22 @@ class VectorOrder {
       for (plan::JoinNode* join : joins) join->keeps_order = true;
       return;
     }
+  }
+
+  // A BM25 index gives only texts that have a word of the query. So must a plan without it.
+  void KeepMatches(plan::SortNode& sort, const plan::LimitNode& limit) {
+    const plan::SortKey& first = sort.keys[0];
+    if (context_.plan.text_indexes.empty() || sort.first_key_ascends || first.descending ||
+        RowsWanted(limit) == nullptr)
+      return;
+    ExprPtr key = first.expression->Clone();
+    std::vector<plan::JoinNode*> joins;
+    FindScan(sort.children[0].get(), &key, &joins);
+    if (IndexOfScore(*key) == kInvalidOid) return;
+    sort.children[0] =
+        plan::MakeFilter(std::move(sort.children[0]),
+                         CallOperator("<", first.expression->Clone(),
+                                      std::make_unique<expr::ConstantExpr>(Value::Float8(0))));
   }
 
   // The scan below nodes that keep the order of their rows, or do so when they are told, as joins.
@@ -192,10 +222,14 @@ class VectorOrder {
 
   bool IsIndexed(const catalog::Table& table, const catalog::Index& index,
                  const plan::ScanNode& scan, const expr::Expr& part) {
+    const bool is_text = catalog::MethodOf(index).kind == catalog::IndexKind::kBm25;
+    if (is_text && &WithoutTextCasts(part) != &part)
+      return IsIndexed(table, index, scan, WithoutTextCasts(part));
     const catalog::IndexKey& key = index.keys[0];
     if (key.column == 0) {
       const ExprPtr indexed = paths_.IndexExpression(table, index, key, scan);
-      return indexed != nullptr && expr::Equal(*indexed, part);
+      return indexed != nullptr &&
+             expr::Equal(is_text ? WithoutTextCasts(*indexed) : *indexed, part);
     }
     if (index.has_cells && part.kind == ExprKind::kCast &&
         As<expr::CastExpr>(part).method == expr::CastExpr::Method::kBinary)

@@ -8,6 +8,7 @@
 #include "query/sql/optimizer/internal/prune.h"
 #include "query/sql/optimizer/internal/pushdown.h"
 #include "query/sql/optimizer/internal/remote_query.h"
+#include "query/sql/optimizer/internal/text_scores.h"
 #include "query/sql/optimizer/internal/tree_copy.h"
 #include "query/sql/optimizer/optimizer.h"
 
@@ -78,13 +79,14 @@ Status Optimize(PassContext& context) {
   plan::Plan& plan = context.plan;
   Estimator estimator(context);
   const auto each_tree = [&](const auto& visit) { ForEachTree(plan, visit); };
+  AccessPaths paths(context, estimator);
+  HELIOS_TRY(PlanTextScores(context, paths));
   if (context.planner.settings.enable_optimizer) {
     SimplifyTrees(context);
     each_tree([&](plan::NodePtr& tree) { ShareSums(tree, context); });
     if (!plan.subplans.empty() && context.planner.settings.enable_first_rows) {
       each_tree([&](plan::NodePtr& tree) { PostponeSubselects(tree, context, estimator); });
     }
-    AccessPaths paths(context, estimator);
     FlattenTrees(context, estimator, &paths);
     ShareEqualInputs(context, estimator);
     JoinOrder join_order(context, estimator);

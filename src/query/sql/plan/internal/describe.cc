@@ -164,10 +164,12 @@ void DescribeScan(const ShownColumns& columns, const ScanNode& scan, NodeDescrip
       out->properties.push_back(
           {scan.skip_bounds.empty() ? "Index Cond" : "Skip Scan Cond", {text}});
     if (scan.nearest.has_value()) {
+      const expr::Expr& query = *scan.nearest->vector;
+      const bool is_text = scan.index->vector.has_value() && scan.index->vector->is_text();
       out->properties.push_back(
           {"Order By",
            {fmt::format("({} {} {})", scan.nearest->indexed, scan.nearest->distance_operator,
-                        columns.Text(scan, *scan.nearest->vector))}});
+                        columns.Text(scan, is_text ? *query.children[0] : query))}});
     }
   } else {
     out->type = "Seq Scan";
