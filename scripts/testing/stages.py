@@ -52,6 +52,7 @@ def first_tier(*, is_whole: bool) -> list[Stage]:
         pytest("services", "test/services", SERVICES_PYTHON),
         pytest("group", "test/group"),
         pytest("plans", "test/plans"),
+        pytest("search", "test/search"),
         comparable("differential", *DIFFERENTIAL, "--reference", "pg"),
         Stage("mutants", (SIMULATOR, "--mutants")),
         Stage("sim", (SIMULATOR, "--seeds", "2000" if is_whole else "200")),
@@ -103,6 +104,7 @@ def only_in_full_tier() -> list[Stage]:
         Stage("compute", ("HELIOSDB_COMPUTE=2", *SQL, "test/sql")),
         Stage("compute-sessions", ("HELIOSDB_COMPUTE=1", *DIFFERENTIAL, "--reference", "pg", "--match", ".sessions")),
         Stage("mysql-8.4", (PYTHON, "test/mysql/run.py", "--reference", "mysql"), why_missing=peers.MYSQL.why_missing),
+        Stage("spark", (SERVICES_PYTHON, "test/spark/run.py")),
         Stage("layers", ("python3", "tools/check_layers.py"), read_exit_only),
         Stage("mysqlclient", (PYTHON, "test/compat_suites/run_mysql.py", "--suite", "mysqlclient")),
         *(
