@@ -5,7 +5,8 @@ PYTHON := .venv/bin/python
 .PHONY: help build demo group-demo cluster-demo test test-full unit start package check coverage bench-pg bench-group \
         bench-cluster bench-ann bench-vectors-sql bench-tpch bench-tpcds bench-clickbench bench-tpcc bench-htap \
         bench-compression bench-estimates bench-search bench-mysql bench-pinecone bench-warehouses bench-analysts bench-functions \
-        bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications bench-nodes clean
+        bench-operations bench-growth bench-processes bench-fabric bench-import bench-applications bench-nodes \
+        bench-vectors-disk bench-vectors-recall bench-bm25 clean
 
 # The module that `make unit` tests: src/query/exec/, query/exec or exec, or one of its other names.
 MODULES := $(patsubst src/%/CMakeLists.txt,%,$(sort $(shell find src -name CMakeLists.txt)))
@@ -197,6 +198,21 @@ bench-vectors-sql: ## Print the speed of vector queries as ratios to PostgreSQL 
 	@scripts/bootstrap bench-vectors-sql
 	@$(MAKE) --no-print-directory build
 	@.venv-ann/bin/python bench/vectors_sql/run.py $(ARGS)
+
+bench-vectors-disk: ## Print the speed of vector search in 2 GB beside LanceDB and pgvector (root, 30 GB of disk)
+	@scripts/bootstrap bench-vectors-sql
+	@$(MAKE) --no-print-directory build
+	@.venv-ann/bin/python bench/vectors_sql/on_disk.py $(ARGS)
+
+bench-vectors-recall: ## Print the recall of vector indexes with default settings
+	@scripts/bootstrap bench-vectors-sql
+	@$(MAKE) --no-print-directory build
+	@.venv-ann/bin/python bench/vectors_sql/recall.py $(ARGS)
+
+bench-bm25: ## Print the speed of BM25 beside Tantivy and PostgreSQL's ts_rank
+	@scripts/bootstrap bench-vectors-sql
+	@$(MAKE) --no-print-directory build
+	@.venv-ann/bin/python bench/vectors_sql/bm25.py $(ARGS)
 
 bench-pinecone: ## Print the speed of searches by Pinecone's protocol as ratios to PostgreSQL's protocol
 	@scripts/bootstrap services
