@@ -1,9 +1,18 @@
 #include "common/expr/same_for_all.h"
 
+#include <algorithm>
+
 #include "common/expr/function.h"
 
 namespace helios::expr {
 namespace {
+
+bool IsReadWithoutSettings(Oid type) {
+  constexpr Oid kTypes[] = {type_oid::kBool,    type_oid::kInt2,   type_oid::kInt4,
+                            type_oid::kInt8,    type_oid::kFloat4, type_oid::kFloat8,
+                            type_oid::kNumeric, type_oid::kUuid};
+  return std::ranges::count(kTypes, type) > 0;
+}
 
 bool IsSameForAll(const ScalarFunction& function) {
   return function.volatility == Volatility::kImmutable && !function.needs_session;
@@ -19,6 +28,8 @@ bool IsStepSameForAll(const Expr& node) {
   const auto& cast = As<CastExpr>(node);
   using Method = CastExpr::Method;
   if (cast.method == Method::kFunction) return IsSameForAll(*cast.function);
+  if (cast.method == Method::kText)
+    return cast.children[0]->type.oid == type_oid::kText && IsReadWithoutSettings(cast.type.oid);
   return cast.method == Method::kBinary || cast.method == Method::kLength;
 }
 
