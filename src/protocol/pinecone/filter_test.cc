@@ -27,8 +27,8 @@ TEST(FilterTest, AnEmptyFilterIsNoCondition) {
 TEST(FilterTest, ValuesBecomeParameters) {
   Parameters parameters;
   EXPECT_EQ(ConditionOf(R"({"a": "x'", "$or": [{"b": 5.0}, {"c": {"$ne": true}}]})", &parameters),
-            "(metadata -> 'a' ? $1 AND (metadata -> 'b' = $2 OR (metadata -> 'c' = $3) IS NOT "
-            "TRUE))");
+            "(metadata -> 'a' ? $1 AND (CASE WHEN jsonb_typeof(metadata -> 'b') = 'number' THEN "
+            "(metadata -> 'b')::numeric END = $2::numeric OR (metadata -> 'c' = $3) IS NOT TRUE))");
   ASSERT_EQ(parameters.values().size(), 3);
   EXPECT_EQ(parameters.values()[0].bytes(), "x'");
   EXPECT_EQ(parameters.values()[1].bytes(), "5");

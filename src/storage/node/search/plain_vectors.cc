@@ -77,7 +77,8 @@ class PlainVectors final : public Content {
   Result<float> Rank(const ann::DistanceTo& distance, std::string_view value) const {
     if (shape_.type != ann::ElementType::kSparse) {
       if (value.size() != ann::DenseBytes(shape_)) return Malformed();
-      return distance.Rank({shape_, value.data(), {}});
+      const void* const elements = value.data();
+      return distance.Rank({shape_, elements, {}});
     }
     if (value.size() % sizeof(uint64_t) != sizeof(uint32_t)) return Malformed();
     const IndexedVector vector(type_oid::kSparsevec, value);

@@ -194,12 +194,15 @@ Status PlanTextScores(PassContext& context, AccessPaths& paths) {
 }
 
 const expr::Expr& WithoutTextCasts(const expr::Expr& text) {
-  if (text.kind != ExprKind::kCast) return text;
-  const auto& cast = As<expr::CastExpr>(text);
-  const bool keeps_bytes = cast.method == expr::CastExpr::Method::kBinary ||
-                           (text.children[0]->type.oid == FindType(type_oid::kVarchar)->array &&
-                            text.type.oid == type_oid::kTextArray);
-  return keeps_bytes ? WithoutTextCasts(*text.children[0]) : text;
+  const expr::Expr* bare = &text;
+  while (bare->kind == ExprKind::kCast) {
+    const bool keeps_bytes = As<expr::CastExpr>(*bare).method == expr::CastExpr::Method::kBinary ||
+                             (bare->children[0]->type.oid == FindType(type_oid::kVarchar)->array &&
+                              bare->type.oid == type_oid::kTextArray);
+    if (!keeps_bytes) break;
+    bare = bare->children[0].get();
+  }
+  return *bare;
 }
 
 Oid IndexOfScore(const expr::Expr& key) {
