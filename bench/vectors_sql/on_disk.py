@@ -3,15 +3,18 @@
 import argparse
 import math
 import multiprocessing
+import sys
 import tempfile
 import time
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
+import lancedb
+
+# isort: split
 import blends
 import data
-import lancedb
 import numpy as np
 import pyarrow as pa
 import servers
@@ -20,6 +23,9 @@ from harness.helios import HeliosServer
 from harness.postgres import PostgresServer
 from memory_cap import evict, memory_cap
 from tables import print_table
+
+# LanceDB takes a loaded module of this name for that of Hugging Face.
+del sys.modules["datasets"]
 
 RECALL = 0.95
 # No query is asked in two of these, so that none finds its own rows in a cache.
