@@ -102,6 +102,8 @@ Message MessageOf(const Status& error) {
       message.number = 4104;
     } else if (error.Is(ErrorReason::kDuplicateLocalIndex)) {
       message.number = 1913;
+    } else if (error.Is(ErrorReason::kRecursionLimit)) {
+      message.number = 530;
     } else if (message.number == 208 && !name.empty()) {
       if (name.starts_with("public.")) name.replace(0, 6, "dbo");
       message.text = fmt::format("Invalid object name '{}'.", name);

@@ -412,8 +412,23 @@ std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationNa
   return ast::LockingClause{.strength = *strength, .wait = wait};
 }
 
-void ReadQueryHints(Parser& parser) {
-  if (parser.Take(Word::kOption)) SkipParenthesis(parser);
+int ReadQueryHints(Parser& parser) {
+  constexpr int64_t kRecursionMax = 32767;
+  if (!parser.Take(Word::kOption)) return 0;
+  int64_t recursion = 0;
+  parser.Expect(Word::kLeftParen);
+  while (!parser.Is(Word::kRightParen) && !parser.AtEnd() && !parser.Is(TokenKind::kBad)) {
+    if (parser.Take("maxrecursion")) {
+      recursion = parser.ReadWholeNumber();
+    } else if (parser.Is(Word::kLeftParen)) {
+      SkipParenthesis(parser);
+    } else {
+      parser.Advance();
+    }
+  }
+  parser.Expect(Word::kRightParen);
+  if (recursion > kRecursionMax) parser.Refuse("MAXRECURSION above 32767");
+  return static_cast<int>(std::min(recursion, kRecursionMax));
 }
 
 ast::StatementPtr SelectValues(ast::ExprList values) {

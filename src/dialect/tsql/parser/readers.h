@@ -117,7 +117,7 @@ std::unique_ptr<ast::Alias> ReadAlias(Parser& parser);
 std::optional<ast::LockingClause> ReadTableHints(Parser& parser, ast::RelationName* table = nullptr,
                                                  bool is_written = false);
 // OPTION (...), if it is there.
-void ReadQueryHints(Parser& parser);
+int ReadQueryHints(Parser& parser);  // Gives MAXRECURSION; 0 for no limit.
 // A query of one row.
 ast::StatementPtr SelectValues(ast::ExprList values);
 

@@ -302,8 +302,16 @@ class StepReader {
     steps_.back().into = std::move(into);
   }
 
+  void ReadHints(ast::WithClause* with) {
+    const int recursion = ReadQueryHints(parser_);
+    if (recursion == 0 || with == nullptr) return;
+    // The last round finds no row.
+    for (ast::CommonTable& table : with->tables) table.rounds_max = recursion + 1;
+  }
+
   void ReadQueryOrWrite() {
     std::unique_ptr<ast::WithClause> with = ReadWith(parser_);
+    ast::WithClause* const common_tables = with.get();
     RunStep run;
     ast::StatementPtr statement;
     if (IsAnyOf(parser_, {"insert", "update", "delete", "merge"})) {
@@ -322,13 +330,13 @@ class StepReader {
       std::unique_ptr<ast::SelectStatement> query = ReadQuery(parser_);
       if (with != nullptr) query->with = std::move(with);
       if (parser_.assignment_count > 0) {
-        ReadQueryHints(parser_);
+        ReadHints(common_tables);
         Add(MakeAssignments(parser_, std::move(query)));
         return;
       }
       statement = MakeTableOf(parser_, std::move(query));
     }
-    ReadQueryHints(parser_);
+    ReadHints(common_tables);
     run.uses_tables = parser_.uses_tables;
     run.sql = TakeSql(parser_, std::move(statement));
     Add(std::move(run));

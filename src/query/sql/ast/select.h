@@ -133,10 +133,11 @@ struct CommonTable {
   ExprPtr cycle_default;
   std::string cycle_path;
   int location = -1;
+  int rounds_max = 0;  // Of a recursive query. 0: as the rules say.
 
   HELIOS_AST_FIELDS(CommonTable, name, columns, materialize, query, search_columns,
                     search_breadth_first, search_column, cycle_columns, cycle_mark, cycle_value,
-                    cycle_default, cycle_path)
+                    cycle_default, cycle_path, rounds_max)
 };
 
 struct WithClause {

@@ -389,7 +389,9 @@ Result<NodePtr> RecursiveBinder::Bind(CteScope* ctes, QueryScope* parent) {
   auto node = std::make_unique<plan::RecursiveUnionNode>();
   node->work_table = entry_.work_table;
   node->distinct = !select.all;
-  node->rounds_max = types_.rules().RecursionLimit(types_);
+  node->rounds_max = table_.rounds_max == 0
+                         ? types_.rules().RecursionLimit(types_)
+                         : std::make_unique<expr::ConstantExpr>(Value::Int8(table_.rounds_max));
   for (size_t i = 0; i < entry_.column_names.size(); ++i) {
     node->ids.push_back(columns_.Add(entry_.column_names[i], entry_.column_types[i]));
   }
