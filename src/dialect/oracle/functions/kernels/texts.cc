@@ -61,6 +61,11 @@ Result<std::string> TranslateOraclePattern(std::string_view pattern, std::string
   const auto has = [flags](char flag) { return flags.find(flag) != std::string_view::npos; };
   const bool ignores_case = has('i') && flags[flags.find_last_of("ic")] == 'i';
   std::string out = fmt::format("(?{}{})", ignores_case ? 'i' : 'c', has('m') ? 'w' : 's');
+  // PostgreSQL makes a whole pattern greedy or lazy. With a look-ahead it runs on the backtracking
+  // engine, where each quantifier counts by itself.
+  if (pattern.contains("*?") || pattern.contains("+?") || pattern.contains("??") ||
+      pattern.contains("}?"))
+    out += "(?=)";
   for (size_t at = 0; at < pattern.size(); ++at) {
     const char c = pattern[at];
     if (c == '[') {
