@@ -237,6 +237,17 @@ def test_a_missing_database_can_be_created_after_the_login(server: HeliosServer)
         assert value(connection, "DROP DATABASE fresh") == "FRESH successfully dropped."
 
 
+def test_a_repeated_query_follows_the_parameters_of_weeks_and_formats(sf: SnowflakeConnection) -> None:
+    query = "SELECT DATE_TRUNC('week', '2024-01-03'::date)::varchar"
+    assert [value(sf, query) for _ in range(3)] == ["2024-01-01"] * 3
+    rows(sf, "ALTER SESSION SET WEEK_START = 7")
+    assert value(sf, query) == "2023-12-31"
+    rows(sf, "ALTER SESSION SET DATE_OUTPUT_FORMAT = 'DD.MM.YYYY'")
+    assert value(sf, query) == "31.12.2023"
+    rows(sf, "ALTER SESSION UNSET WEEK_START, DATE_OUTPUT_FORMAT")
+    assert value(sf, query) == "2024-01-01"
+
+
 def test_parameters_are_shown_and_wrong_ones_refused(sf: SnowflakeConnection) -> None:
     rows(sf, "ALTER SESSION SET QUERY_TAG = 'nightly', JSON_INDENT = 0")
     assert [row[:4] for row in rows(sf, "SHOW PARAMETERS LIKE 'query_t%' IN SESSION")] == [
@@ -246,7 +257,7 @@ def test_parameters_are_shown_and_wrong_ones_refused(sf: SnowflakeConnection) ->
     rows(sf, "ALTER SESSION UNSET QUERY_TAG")
     assert rows(sf, "SHOW PARAMETERS LIKE 'QUERY_TAG'")[0][1] == ""
     for wrong, told in [("NO_SUCH = 1", "invalid parameter"), ("TIMEZONE = 'Mars'", "invalid value"),
-                        ("WEEK_START = 7", "not supported")]:
+                        ("TWO_DIGIT_CENTURY_START = 1980", "not supported")]:
         with pytest.raises(errors.Error, match=told):
             rows(sf, f"ALTER SESSION SET {wrong}")
 

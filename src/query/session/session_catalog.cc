@@ -178,6 +178,7 @@ sql::PlannerContext SessionCatalog::MakePlannerContext() {
   context.is_in_routine = state_.frames().routine() != nullptr;
   context.is_of_server = state_.runs_server_sql() && !context.is_in_routine;
   context.format = &settings.text_format();
+  context.setting = [&settings](std::string_view name) { return settings.Raw(name); };
   context.user_variable_type = [&variables = state_.user_variables()](std::string_view name) {
     return variables.TypeOf(name);
   };

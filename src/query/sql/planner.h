@@ -66,6 +66,8 @@ struct PlannerContext {
   const binder::Rules* view_rules = &binder::PostgreSqlRules();
   // The type that a variable of the session has now. May be empty: all are texts.
   std::function<Oid(std::string_view name)> user_variable_type;
+  // The value of a setting of the session, for rules that depend on one. May be empty.
+  std::function<std::string(std::string_view name)> setting;
   // Types given for $1, $2, ...; kInvalidOid or unknown: to be inferred.
   std::vector<Oid> parameter_types;
   // Their values, for a plan that runs once. Empty: the plan is for any values.

@@ -71,6 +71,45 @@ Result<std::unique_ptr<BacktrackRegex>> CompileBacktrack(std::string_view patter
   return compiled;
 }
 
+// ICU reads Java's patterns, but its classes reach beyond ASCII.
+std::string WithAsciiClasses(std::string_view pattern) {
+  static constexpr std::pair<std::string_view, std::string_view> kClasses[] = {
+      {"\\d", "[0-9]"},
+      {"\\D", "[^0-9]"},
+      {"\\w", "[0-9A-Z_a-z]"},
+      {"\\W", "[^0-9A-Z_a-z]"},
+      {"\\s", R"([\t-\r\x20])"},
+      {"\\S", R"([^\t-\r\x20])"},
+      {"\\p{Alpha}", "[A-Za-z]"},
+      {"\\p{Alnum}", "[0-9A-Za-z]"},
+      {"\\p{Digit}", "[0-9]"},
+      {"\\p{Lower}", "[a-z]"},
+      {"\\p{Upper}", "[A-Z]"},
+      {"\\p{Punct}", R"([\x21-\x2f\x3a-\x40\x5b-\x60\x7b-\x7e])"},
+      {"[:", "[\\:"}};
+  std::string out;
+  while (!pattern.empty()) {
+    const auto* const known = std::ranges::find_if(
+        kClasses, [&](const auto& one) { return pattern.starts_with(one.first); });
+    std::string_view taken = pattern.substr(0, pattern.starts_with("\\Q") ? pattern.find("\\E")
+                                               : pattern[0] == '\\'       ? 2
+                                                                          : 1);
+    if (known != std::end(kClasses)) taken = known->first;
+    out += known != std::end(kClasses) ? known->second : taken;
+    pattern.remove_prefix(taken.size());
+  }
+  return out;
+}
+
+// Only ICU knows sets within sets, and their intersection.
+bool MayNestSets(std::string_view pattern) {
+  for (size_t at = pattern.find('['); at != std::string_view::npos;
+       at = pattern.find('[', at + 1)) {
+    if (pattern.find('[', at + 1) < pattern.find(']', at + 1)) return true;
+  }
+  return pattern.contains("&&");
+}
+
 // A pattern compiled for one of the two engines: `re` with what belongs to it, or `backtrack`.
 struct Engine {
   std::unique_ptr<RE2> re;
@@ -168,8 +207,15 @@ struct Regex::Impl {
   std::once_flag once;
   std::unique_ptr<Engine> others;  // Null: `failure` says why.
   Status failure = Status::Ok();
+  bool is_java = false;  // Then `others` is there from the start, and `first` may be null.
 
   Result<const Engine*> EngineFor(std::string_view text) {
+    if (is_java) {
+      // RE2 differs from Java in what ends a line, a word or the text.
+      const bool is_plain = IsAscii(text) && !text.ends_with('\n') &&
+                            text.find_first_of("\r\v") == std::string_view::npos;
+      return is_plain && first != nullptr ? first.get() : others.get();
+    }
     if (first->is_for_all || IsAscii(text)) return first.get();
     std::call_once(once, [this] {
       auto built = BuildEngine(pattern, flags, false);
@@ -195,7 +241,23 @@ Result<std::unique_ptr<Regex>> Regex::Compile(std::string_view pattern, RegexFla
   return std::unique_ptr<Regex>(new Regex(std::move(impl)));
 }
 
+Result<std::unique_ptr<Regex>> Regex::CompileJava(std::string_view pattern) {
+  auto impl = std::make_unique<Impl>();
+  impl->is_java = true;
+  impl->others = std::make_unique<Engine>();
+  impl->others->backtrack =
+      BacktrackRegex::Compile("(?-d)" + WithAsciiClasses(pattern), {.dot_excludes_newline = true});
+  if (impl->others->backtrack == nullptr) return Invalid(pattern);
+  auto linear = std::make_unique<RE2>(std::string(pattern), RE2::Quiet);
+  if (linear->ok() && !MayNestSets(pattern)) {
+    impl->first = std::make_unique<Engine>();
+    impl->first->re = std::move(linear);
+  }
+  return std::unique_ptr<Regex>(new Regex(std::move(impl)));
+}
+
 size_t Regex::group_count() const {
+  if (impl_->is_java) return impl_->others->backtrack->group_count();
   const Engine& engine = *impl_->first;
   if (engine.re == nullptr) return engine.backtrack->group_count();
   return static_cast<size_t>(engine.re->NumberOfCapturingGroups());

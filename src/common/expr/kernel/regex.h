@@ -42,6 +42,9 @@ class Regex {
  public:
   // 2201B "invalid regular expression: ..." in PostgreSQL's words.
   static Result<std::unique_ptr<Regex>> Compile(std::string_view pattern, RegexFlags flags);
+  // A pattern of java.util.regex: the first alternative that fits wins, and each quantifier is
+  // greedy or lazy by itself.
+  static Result<std::unique_ptr<Regex>> CompileJava(std::string_view pattern);
   ~Regex();
 
   size_t group_count() const;

@@ -168,6 +168,24 @@ void NameFieldsOfStruct(ast::FunctionCall& call) {
   call.name = {"named_struct"};
 }
 
+// Named arguments that stand in their places.
+void TakeNamesOfRound(ast::FunctionCall& call) {
+  constexpr std::string_view kNames[] = {"expr", "scale", "rounding_mode"};
+  for (size_t i = 0; i < std::min(call.args.size(), std::size(kNames)); ++i) {
+    auto* const named = ast::TryAs<ast::NamedArgument>(call.args[i].get());
+    if (named != nullptr && named->name == kNames[i])
+      call.args[i] = std::exchange(named->value, nullptr);
+  }
+}
+
+// Each part of concat_ws may be an array, whose elements count as parts.
+void JoinPartsOfConcat(Parser& parser, ast::FunctionCall& call) {
+  for (size_t i = 1; i < call.args.size(); ++i)
+    call.args[i] = MakeOwn(parser, "_joined", call.location, CopyOf(parser, *call.args[0]),
+                           std::move(call.args[i]));
+  parser.AddHeight();
+}
+
 // What no table can say. Null: the call is another one.
 ast::ExprPtr MakeSpecialCall(Parser& parser, CallPtr& call) {
   const std::string name = call->name.back();
@@ -189,6 +207,8 @@ ast::ExprPtr MakeSpecialCall(Parser& parser, CallPtr& call) {
   if (name == "decode" && count > 2) return MakeDecode(parser, *call);
   if (name == "iff" && count == 3)
     TypeTextsBesidePaths(parser, std::array{&call->args[1], &call->args[2]});
+  if (name == "round" && IsSnowflake(parser)) TakeNamesOfRound(*call);
+  if (name == "concat_ws" && !IsSnowflake(parser) && count > 1) JoinPartsOfConcat(parser, *call);
   if (name == "concat") return MakeConcat(parser, *call);
   if (name != "grouping" && name != "grouping_id") return nullptr;
   auto grouping = Make<ast::Grouping>(call->location);
@@ -265,6 +285,9 @@ ast::ExprPtr ReadFunctionCall(Parser& parser, ast::NameList name, int location) 
   }
   if (ignores_nulls) parser.Refuse(fmt::format("IGNORE NULLS of {}", call->name[0]), location);
   if (ast::ExprPtr special = MakeSpecialCall(parser, call)) return special;
+  if (IsSnowflake(parser) && call->name[0] == "conditional_true_event" && call->args.size() == 1 &&
+      call->over != nullptr)
+    return CountTrueEvents(parser, std::move(call));
   // An array can lose its equal elements afterwards.
   if (call->name[0] == "array_agg" && call->distinct && call->over != nullptr) {
     call->distinct = false;

@@ -3,6 +3,7 @@
 #include <array>
 #include <set>
 
+#include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "common/types/numeric/numeric.h"
 #include "dialect/common/rules/expression_rules.h"
@@ -21,6 +22,8 @@ bool FitsParameter(const FormulaParameter& parameter, const expr::Expr& value, K
     const std::vector<std::string_view> units = SplitAt(parameter.units, ',');
     return std::ranges::find(units, *unit) != units.end();
   }
+  if (parameter.kind == "auto")
+    return KnownText(value) != nullptr && EqualsIgnoringCase(*KnownText(value), "auto");
   if (parameter.kind == "list")
     return kind == Kind::kArray || kind == Kind::kJson || kind == Kind::kUnknown;
   if (!parameter.kind.starts_with('?')) return true;
@@ -67,7 +70,10 @@ Result<expr::ExprPtr> WithDigitsOfSum(binder::TypeRules& types, expr::ExprPtr su
   if (is_whole && vendor == Vendor::kDatabricks) return types.Cast(std::move(sum), {t::kInt8}, -1);
   if (sum->type.oid != t::kNumeric || (!is_whole && added.typmod < 0)) return sum;
   const int32_t digits = is_whole ? 0 : NumericTypmodScale(added.typmod);
-  HELIOS_TRY(const int32_t typmod, NumericTypmod(std::max(kPrecisionMax, digits), digits));
+  const int32_t precision =
+      vendor == Vendor::kDatabricks ? NumericTypmodPrecision(added.typmod) + 10 : kPrecisionMax;
+  HELIOS_TRY(const int32_t typmod,
+             NumericTypmod(std::max(std::min(precision, kPrecisionMax), digits), digits));
   return types.Cast(std::move(sum), {t::kNumeric, typmod}, -1);
 }
 
@@ -93,6 +99,11 @@ Result<expr::ExprPtr> ExpressionRules::ToList(binder::FormulaBinder& binder,
   return Call(binder, "_elements", std::move(value));
 }
 
+Result<expr::ExprPtr> ExpressionRules::ToText(binder::FormulaBinder& binder,
+                                              expr::ExprPtr value) const {
+  return Converter(binder.types(), vendor_).To(std::move(value), {t::kText});
+}
+
 Result<expr::ExprPtr> ExpressionRules::ConvertArgument(binder::FormulaBinder& binder,
                                                        std::string_view kind, expr::ExprPtr value,
                                                        Oid* element) const {
@@ -107,6 +118,7 @@ Result<expr::ExprPtr> ExpressionRules::ConvertArgument(binder::FormulaBinder& bi
   const Kind given = converter.KindOf(*value);
   const auto* const type =
       std::ranges::find(kTypes, kind, &std::pair<std::string_view, Oid>::first);
+  if (kind == "text") return ToText(binder, std::move(value));
   if (type != std::end(kTypes)) return converter.To(std::move(value), {type->second});
   if (kind == "num") return converter.ToNumber(std::move(value));
   if (kind == "item") return converter.To(std::move(value), {*element});
@@ -173,6 +185,9 @@ Result<expr::ExprPtr> ExpressionRules::MakeOwnCall(binder::FormulaBinder& binder
   const TypeInfo* const target = FindType(arguments[1]->type.oid);
   if (target != nullptr && (target->is_pseudo || arguments[1]->type.oid == t::kUnknown)) {
     return NoFormula(binder.types(), name, arguments);
+  }
+  if (KindOf(binder.types(), arguments[1]->type.oid) == Kind::kText) {
+    HELIOS_TRY(arguments[0], ToText(binder, std::move(arguments[0])));
   }
   return Converter(binder.types(), vendor_)
       .To(std::move(arguments[0]), arguments[1]->type, name != "_cast");

@@ -141,6 +141,11 @@ std::string_view UnitNamed(std::string_view written, Vendor vendor) {
   };
   const std::string name = AsciiLower(written);
   if (vendor == Vendor::kDatabricks && name == "ms") return "";
+  if (vendor == Vendor::kSnowflake) {
+    // Its weeks follow the session's parameters, but for those that say ISO.
+    if (name == "weekiso" || name == "week_iso" || name == "weekofyeariso") return "isoweek";
+    if (name == "yearofweek") return "yearofweek";
+  }
   for (const std::string_view unit : kUnits) {
     const std::vector<std::string_view> names = SplitAt(unit, ' ');
     if (std::ranges::find(names, name) != names.end()) return names[0];

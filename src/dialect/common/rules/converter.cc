@@ -31,6 +31,14 @@ ImplicitCasts MakeImplicitCasts(std::string_view kernel) {
   return casts;
 }
 
+// Whether PostgreSQL may read a literal as another value than the vendor does.
+bool IsReadOtherwise(const std::string& text, Kind wanted, Vendor vendor) {
+  const bool is_databricks = vendor == Vendor::kDatabricks;
+  if (!HasDate(wanted) && wanted != Kind::kTime) return is_databricks && wanted == Kind::kBool;
+  return text.find_first_not_of("0123456789") == std::string::npos ||
+         expr::WithoutNanoseconds(text) != text || (is_databricks && text.find('-') != 4);
+}
+
 }  // namespace
 
 Kind KindOf(const binder::TypeRules& types, Oid type) {
@@ -87,8 +95,8 @@ bool Converter::DiffersFromPostgreSql(Kind source, Kind target) const {
            source == Kind::kArray || (source == Kind::kFloat && is_databricks);
   }
   if (source == Kind::kText) {
-    return target == Kind::kBytes ||
-           (!is_databricks && (target == Kind::kInteger || HasDate(target)));
+    return target == Kind::kBytes || HasDate(target) || target == Kind::kTime ||
+           target == (is_databricks ? Kind::kBool : Kind::kInteger);
   }
   if (IsNumber(source)) return target == Kind::kBool || HasDate(target);
   return IsNumber(target) && (source == Kind::kBool || (source == Kind::kZoned && is_databricks));
@@ -115,10 +123,9 @@ Result<expr::ExprPtr> Converter::To(expr::ExprPtr value, SqlType target, bool is
   if (KindOf(*value) == Kind::kUnknown) {
     const std::string* const text = KnownText(*value);
     // Where PostgreSQL reads the literal alike, it becomes a constant that an index can look up.
-    const bool is_count = text != nullptr && HasDate(wanted) &&
-                          text->find_first_not_of("0123456789") == std::string::npos;
+    const bool differs = text != nullptr && IsReadOtherwise(*text, wanted, vendor_);
     if (text == nullptr ||
-        (wanted != Kind::kJson && wanted != Kind::kBytes && !is_count && !is_try)) {
+        (wanted != Kind::kJson && wanted != Kind::kBytes && !differs && !is_try)) {
       Result<expr::ExprPtr> read = types_.Cast(value->Clone(), target, location);
       const bool has_second_try = DiffersFromPostgreSql(Kind::kText, wanted);
       if (read.ok() || text == nullptr || !has_second_try) return read;

@@ -38,6 +38,7 @@ class ExpressionRules : public binder::FormulaRules {
                                             Operands arguments) const;
   // The elements of an array or of a jsonb, as an array.
   virtual Result<expr::ExprPtr> ToList(binder::FormulaBinder& binder, expr::ExprPtr value) const;
+  virtual Result<expr::ExprPtr> ToText(binder::FormulaBinder& binder, expr::ExprPtr value) const;
 
   // The call of the schema's function with these arguments.
   template <typename... Arguments>

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "common/base/ascii.h"
+#include "dialect/common/functions/kernels/conversions.h"
 #include "dialect/common/statements/readers.h"
 
 namespace helios::sql::dialect::warehouse {
@@ -191,7 +192,8 @@ ast::ExprPtr ReadTypedLiteral(Parser& parser) {
   const int location = parser.location();
   parser.Advance();
   const int text_location = parser.location();
-  return MakeCast(MakeText(parser.ReadText(), text_location), type, location);
+  return MakeCast(MakeText(expr::WithoutNanoseconds(parser.ReadText()), text_location), type,
+                  location);
 }
 
 ast::ExprPtr MakeParameter(int number, int location) {

@@ -75,6 +75,8 @@ ast::ExprPtr ReadChoice(Parser& parser, const Prefix& prefix);
 ast::ExprList ReadCallArguments(Parser& parser);
 // What the call stands for. The aggregates of the macro get its DISTINCT, order, filter and window.
 ast::ExprPtr ExpandMacro(Parser& parser, const Formula& macro, ast::FunctionCall& call);
+// CONDITIONAL_TRUE_EVENT. Requires: one argument, and OVER.
+ast::ExprPtr CountTrueEvents(Parser& parser, std::unique_ptr<ast::FunctionCall> call);
 // Parameters, then the body.
 inline constexpr char kLambdaCall[] = "lambda";
 

@@ -121,4 +121,14 @@ ast::ExprPtr FinishValueOfRow(Parser& parser, std::unique_ptr<ast::FunctionCall>
   return call;
 }
 
+ast::ExprPtr CountTrueEvents(Parser& parser, std::unique_ptr<ast::FunctionCall> call) {
+  SetRowsFrame(*call->over, Bound::kUnboundedPreceding, Bound::kCurrentRow);
+  AddFilter(*call, MakeOwn(parser, "to_boolean", call->location,
+                           std::move(std::exchange(call->args, {})[0])));
+  call->name = {"pg_catalog", "count"};
+  call->star = true;
+  parser.AddHeight();
+  return call;
+}
+
 }  // namespace helios::sql::dialect::warehouse

@@ -4,6 +4,7 @@
 #include "dialect/common/rules/expression_rules.h"
 #include "dialect/databricks/databricks.h"
 #include "dialect/databricks/parser/query_readers.h"
+#include "dialect/databricks/rules/decimals.h"
 #include "dialect/databricks/rules/shapes.h"
 
 namespace helios::sql::dialect::databricks {
@@ -23,18 +24,40 @@ warehouse::Converter ConverterOf(FormulaBinder& binder) {
 // Of an array of jsonb, what is declared is the shape of its elements.
 std::string ShapeOf(FormulaBinder& binder, const expr::Expr& value) {
   std::string declared = binder.DeclaredType(value);
+  if (declared.empty() && value.declared_type != nullptr) declared = *value.declared_type;
   if (declared.empty() || value.type.oid != t::kJsonb)
     return ShapeOfType(binder.types(), value.type);
   return declared;
+}
+
+ExprPtr TextConstant(std::string_view text) {
+  return std::make_unique<expr::ConstantExpr>(Value::Text(std::string(text)));
 }
 
 ExprPtr Declare(ExprPtr value, std::string_view shape) {
   if (shape.empty()) return value;
   constexpr Oid kParameters[] = {t::kAnyElement, t::kText};
   const SqlType type = value->type;
-  return warehouse::CallKernel(
-      binder::kDeclaredFunction, kParameters, type, std::move(value),
-      std::make_unique<expr::ConstantExpr>(Value::Text(std::string(shape))));
+  value = warehouse::CallKernel(binder::kDeclaredFunction, kParameters, type, std::move(value),
+                                TextConstant(shape));
+  return type.oid == t::kJsonb && shape.contains('<')
+             ? binder::WithDeclaredType(std::move(value), shape)
+             : std::move(value);
+}
+
+bool IsNested(const expr::Expr& value) {
+  return value.type.oid == t::kJsonb && value.declared_type != nullptr &&
+         value.declared_type->contains('<');
+}
+
+// jsonb compares the lengths of arrays first, and has shorter keys first.
+bool SortsAsJsonb(std::string_view shape) {
+  const std::vector<ShapeField> fields = FieldsOfShape(shape);
+  if (fields.empty()) return !shape.contains('<');
+  return std::ranges::is_sorted(
+             fields, {},
+             [](const ShapeField& field) { return std::pair(field.name.size(), field.name); }) &&
+         std::ranges::all_of(fields, SortsAsJsonb, &ShapeField::shape);
 }
 
 // A jsonb as the value that it holds.
@@ -76,14 +99,11 @@ class DatabricksRules final : public warehouse::ExpressionRules {
           .Message("cannot store {} as {}", shape, declared)
           .Hint("Name the fields with named_struct().");
     }
-    const auto constant = [](std::string_view text) -> ExprPtr {
-      return std::make_unique<expr::ConstantExpr>(Value::Text(std::string(text)));
-    };
     Operands pairs;
     for (size_t i = 0; i < wanted.size(); ++i) {
-      pairs.push_back(constant(wanted[i].name));
+      pairs.push_back(TextConstant(wanted[i].name));
       HELIOS_TRY(ExprPtr field, MakePart(binder, "_field", value->Clone(),
-                                         constant((has_names ? wanted : given)[i].name)));
+                                         TextConstant((has_names ? wanted : given)[i].name)));
       HELIOS_TRY(field, FitDeclared(binder, std::move(field), wanted[i].shape));
       HELIOS_TRY(
           pairs.emplace_back(),
@@ -91,6 +111,33 @@ class DatabricksRules final : public warehouse::ExpressionRules {
     }
     HELIOS_TRY(ExprPtr fitted, MakeObject(binder, /*is_map=*/false, std::move(pairs)));
     return Call(binder, "_unless_null", std::move(value), std::move(fitted));
+  }
+
+  // Structs and arrays compare part by part.
+  Status AdaptOperands(binder::TypeRules& types, std::string_view name, ExprPtr* left,
+                       ExprPtr* right) const override {
+    const bool is_order = name == "<" || name == "<=" || name == ">" || name == ">=";
+    if (left == nullptr || !IsNested(**left) || !IsNested(**right) ||
+        !(is_order ||
+          ((name == "=" || name == "<>") && *(*left)->declared_type != *(*right)->declared_type))) {
+      return ExpressionRules::AdaptOperands(types, name, left, right);
+    }
+    constexpr Oid kParameters[] = {t::kJsonb, t::kText, t::kJsonb, t::kText};
+    ExprPtr left_shape = TextConstant(*(*left)->declared_type),
+            right_shape = TextConstant(*(*right)->declared_type);
+    *left = warehouse::CallKernel("pg_warehouse.spark_compare", kParameters, {t::kInt4},
+                                  std::move(*left), std::move(left_shape));
+    (*left)->children.push_back(
+        std::exchange(*right, std::make_unique<expr::ConstantExpr>(Value::Int4(0))));
+    (*left)->children.push_back(std::move(right_shape));
+    return Status::Ok();
+  }
+
+  Status CheckSortKey(const expr::Expr& key) const override {
+    if (!IsNested(key) || SortsAsJsonb(*key.declared_type)) return Status::Ok();
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("ORDER BY {} is not supported", *key.declared_type)
+        .Hint("Sort by its fields or elements.");
   }
 
   // A number with an exponent is a double.
@@ -114,10 +161,30 @@ class DatabricksRules final : public warehouse::ExpressionRules {
     return Declare(std::move(value), ElementShape(shape));
   }
 
+  Result<ExprPtr> ToText(FormulaBinder& binder, ExprPtr value) const override {
+    const bool is_nested = value->type.oid == t::kJsonb && ShapeOf(binder, *value).contains('<');
+    return is_nested ? Call(binder, "_nested_text", std::move(value))
+                     : ExpressionRules::ToText(binder, std::move(value));
+  }
+
+  Result<ExprPtr> MakeQuotient(FormulaBinder& binder, Operands operands) const {
+    const std::optional<int32_t> scale = ScaleOfQuotient(*operands[0], *operands[1]);
+    if (scale.has_value())
+      operands.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(*scale)));
+    return MakeCall(binder, "_quotient", std::move(operands), -1);
+  }
+
   Result<ExprPtr> MakeOwnCall(FormulaBinder& binder, std::string_view name,
                               Operands arguments) const override {
     if (name == "named_struct" || name == "map")
       return MakeObject(binder, name == "map", std::move(arguments));
+    if (name == "_divide") return MakeQuotient(binder, std::move(arguments));
+    if (name == "map_from_arrays") {
+      const std::string shape =
+          fmt::format("map<{},{}>", ElementShape(ShapeOf(binder, *arguments[0])),
+                      ElementShape(ShapeOf(binder, *arguments[1])));
+      return WithShape(binder, MakeCall(binder, "_map_of", std::move(arguments), -1), shape);
+    }
     if (name == "array") return MakeArray(binder, std::move(arguments));
     if (name == "_field" || name == "_subscript" || name == "element_at") {
       return MakePart(binder, name, std::move(arguments[0]), std::move(arguments[1]));
@@ -139,6 +206,7 @@ class DatabricksRules final : public warehouse::ExpressionRules {
     binder::TypeRules& types = binder.types();
     const std::string shape = ShapeOf(binder, *value), declared = binder.DeclaredType(*value);
     if (name == "typeof") return std::make_unique<expr::ConstantExpr>(Value::Text(shape));
+
     if (name == "_average") {
       const SqlType added = binder.AggregatedType(*value);
       if (!added.valid() || warehouse::KindOf(types, added.oid) != Kind::kInteger) return value;
@@ -175,7 +243,10 @@ class DatabricksRules final : public warehouse::ExpressionRules {
       if (field == nullptr)
         return Error(ErrorCode::kInvalidParameterValue)
             .Message("the name of a field must be a constant");
-      const char* const quote = field->find_first_of(" :") == std::string::npos ? "" : "`";
+      if (field->contains('`'))
+        return Error(ErrorCode::kFeatureNotSupported)
+            .Message("a backtick in the name of a field is not supported");
+      const char* const quote = field->find_first_of(" :,<>()") == std::string::npos ? "" : "`";
       shape += fmt::format("{0}{1}{2}{1}:{3}", i == 0 ? "" : ",", quote, *field,
                            ShapeOf(binder, *pairs[i + 1]));
     }

@@ -48,8 +48,11 @@ std::vector<std::string_view> ShapesOfList(std::string_view list) {
   std::vector<std::string_view> parts;
   int depth = 0;
   size_t begin = 0;
+  bool is_quoted = false;
   for (size_t i = 0; i <= list.size(); ++i) {
     const char c = i < list.size() ? list[i] : ',';
+    if (c == '`') is_quoted = !is_quoted;
+    if (is_quoted) continue;
     depth += c == '<' || c == '(' ? 1 : c == '>' || c == ')' ? -1 : 0;
     if (c != ',' || depth != 0) continue;
     parts.push_back(WithoutBlanks(list.substr(begin, i - begin)));

@@ -1,4 +1,5 @@
 // What Snowflake's statements mean where Databricks' mean something else.
+#include "common/base/ascii.h"
 #include "common/types/numeric/numeric.h"
 #include "dialect/common/rules/expression_rules.h"
 #include "dialect/snowflake/parser/query_readers.h"
@@ -36,6 +37,13 @@ class SnowflakeRules final : public warehouse::ExpressionRules {
   Result<expr::ExprPtr> MakeOwnCall(binder::FormulaBinder& binder, std::string_view name,
                                     Operands arguments) const override {
     if (name == "_variable") return MakeVariable(binder, std::move(arguments[0]));
+    if (name == "_setting") {
+      const std::string* const setting = warehouse::KnownText(*arguments[0]);
+      if (setting == nullptr || !setting->starts_with("snowflake."))
+        return NeedsConstant("the name of a parameter");
+      const std::string value = binder.planner().setting ? binder.planner().setting(*setting) : "";
+      return std::make_unique<expr::ConstantExpr>(Value::Text(value.empty() ? "0" : value));
+    }
     if (name == "_digits") return MakeNumber(binder, std::move(arguments));
     if (name == "_object_of_row") {
       for (size_t i = 0; i < arguments.size(); i += 2) {
@@ -52,6 +60,25 @@ class SnowflakeRules final : public warehouse::ExpressionRules {
     const char* const formula = updates->As<uint8_t>() != 0 ? "_object_update" : "_object_add";
     arguments.pop_back();
     return MakeCall(binder, formula, std::move(arguments), -1);
+  }
+
+  Result<expr::ExprPtr> ToText(binder::FormulaBinder& binder, expr::ExprPtr value) const override {
+    static constexpr std::pair<Oid, std::string_view> kFormats[] = {
+        {t::kDate, "snowflake.date_output_format"},
+        {t::kTime, "snowflake.time_output_format"},
+        {t::kTimestamp, "snowflake.timestamp_ntz_output_format"},
+        {t::kTimestamptz, "snowflake.timestamp_ltz_output_format"},
+        {t::kTimestamptz, "snowflake.timestamp_tz_output_format"},
+        {t::kTimestamptz, "snowflake.timestamp_output_format"}};
+    for (const auto& [type, setting] : kFormats) {
+      if (type != value->type.oid || !binder.planner().setting) continue;
+      std::string format = binder.planner().setting(setting);
+      if (format.empty() || EqualsIgnoringCase(format, "auto")) continue;
+      return Call(
+          binder, "to_char", std::move(value),
+          expr::ExprPtr(std::make_unique<expr::ConstantExpr>(Value::Text(std::move(format)))));
+    }
+    return ExpressionRules::ToText(binder, std::move(value));
   }
 
   static Status NeedsConstant(std::string_view what) {

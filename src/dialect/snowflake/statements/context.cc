@@ -13,6 +13,15 @@ namespace {
 constexpr std::string_view kContextSettings[] = {"role", "search_path", "snowflake.warehouse",
                                                  "TimeZone", "lock_timeout"};
 
+// Parameters that change what expressions mean. The rules read them as settings.
+constexpr std::string_view kBoundParameters[] = {
+    "DATE_OUTPUT_FORMAT",          "TIME_OUTPUT_FORMAT",
+    "TIMESTAMP_LTZ_OUTPUT_FORMAT", "TIMESTAMP_NTZ_OUTPUT_FORMAT",
+    "TIMESTAMP_OUTPUT_FORMAT",     "TIMESTAMP_TZ_OUTPUT_FORMAT",
+    "WEEK_OF_YEAR_POLICY",         "WEEK_START"};
+
+std::string SettingOf(std::string_view parameter) { return "snowflake." + AsciiLower(parameter); }
+
 // LOCK_TIMEOUT = 0 means not to wait, where HeliosDB's 0 means to wait for ever.
 std::string LockTimeoutOf(const SessionParameters& parameters) {
   return std::to_string(std::max<int64_t>(parameters.Number("LOCK_TIMEOUT") * 1000, 1));
@@ -64,11 +73,17 @@ Settings SettingsNow(const Scope& scope) {
   for (const std::string_view name : kContextSettings) {
     settings.emplace_back(name, scope.run.session().GetSetting(name));
   }
+  const SessionParameters parameters = scope.state.parameters();
+  for (const std::string_view name : kBoundParameters)
+    settings.emplace_back(SettingOf(name), parameters.IsSet(name) ? parameters.Text(name) : "");
   return settings;
 }
 
 Settings SettingsOf(const SessionParameters& parameters) {
   Settings settings;
+  for (const std::string_view name : kBoundParameters) {
+    if (parameters.IsSet(name)) settings.emplace_back(SettingOf(name), parameters.Text(name));
+  }
   if (parameters.IsSet("TIMEZONE")) settings.emplace_back("TimeZone", parameters.Text("TIMEZONE"));
   if (parameters.IsSet("LOCK_TIMEOUT")) {
     settings.emplace_back("lock_timeout", LockTimeoutOf(parameters));
@@ -176,6 +191,8 @@ Result<Answer> RunAlterSession(const Scope& scope, Parser& parser) {
     HELIOS_TRY(scope.run.ExecutePostgreSql("COMMIT"));
   }
   Settings settings;
+  for (const std::string_view name : kBoundParameters)
+    settings.emplace_back(SettingOf(name), after.IsSet(name) ? after.Text(name) : "");
   if (values.contains("TIMEZONE")) settings.emplace_back("TimeZone", after.Text("TIMEZONE"));
   if (values.contains("LOCK_TIMEOUT")) settings.emplace_back("lock_timeout", LockTimeoutOf(after));
   HELIOS_TRY(ApplySettings(scope, settings));

@@ -47,6 +47,7 @@ const ParameterLine* FindParameter(std::string_view name) {
 
 bool IsInRange(std::string_view name, int32_t number) {
   constexpr int32_t kWeekSeconds = 604'800;
+  if (name.starts_with("WEEK_")) return number >= 0 && number <= (name == "WEEK_START" ? 7 : 1);
   if (name == "JSON_INDENT") return number >= 0 && number <= 16;
   if (name == "SESSION_TOKEN_VALIDITY") return number >= 1 && number <= 3600;
   return number >= 0 && (!name.contains("TIMEOUT") || number <= kWeekSeconds);

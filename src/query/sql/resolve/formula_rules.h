@@ -72,6 +72,8 @@ class FormulaRules : public Rules {
   virtual std::string_view CommonDeclared(const Branch& a, const Branch& b) const {
     return a.declared == b.declared ? a.declared : std::string_view();
   }
+  // An error where the engine would sort the values otherwise than the dialect does.
+  virtual Status CheckSortKey(const expr::Expr& /*key*/) const { return Status::Ok(); }
   // Whether a.b may be the field b of the column a: _field(a, 'b') of the schema.
   virtual bool HasFields() const { return false; }
   // The type of a recursive query's column that begins with this one.

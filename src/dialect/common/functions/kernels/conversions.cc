@@ -2,6 +2,9 @@
 // and the target type reads that. Casts that agree with PostgreSQL's do not come here.
 #include "dialect/common/functions/kernels/conversions.h"
 
+#include <algorithm>
+#include <charconv>
+#include <cmath>
 #include <utility>
 
 #include "common/base/ascii.h"
@@ -33,7 +36,15 @@ class WarehouseCast {
     if (target.oid == type_oid::kJsonb) return ToJson(value, row, out);
     if (is_databricks_ && value.type().oid == type_oid::kTimestamptz && IsNumber(target.oid)) {
       const __int128 unix_us = __int128{value.At<int64_t>(row)} + kUnixEpochDays * kMicrosPerDay;
-      return Store(Numeric::FromParts(unix_us, 6).ToString(), Origin::kNumber, target, out, row);
+      const Numeric seconds = Numeric::FromParts(unix_us, 6);
+      return Store((IsWhole(target.oid) ? seconds.Floor() : seconds).ToString(), Origin::kNumber,
+                   target, out, row);
+    }
+    if (is_databricks_ && value.type().oid == type_oid::kFloat8 &&
+        target.oid == type_oid::kTimestamptz) {
+      return StoreSince1970(
+          fmt::format("{:.0f}e-6", std::trunc(value.At<double>(row) * kMicrosPerSecond)),
+          Origin::kNumber, target, out, row);
     }
     HELIOS_TRY(const std::string text, TextOf(value, row));
     const Oid source = value.type().oid;
@@ -110,10 +121,8 @@ class WarehouseCast {
                           FindType(info->element)->array == type;
     if (is_array) return TextOfArray(value.View(row));
     HELIOS_TRY(FormatText(value, row, format_, &text));
-    const bool is_float = type == type_oid::kFloat4 || type == type_oid::kFloat8;
-    if (is_databricks_ && is_float && text.find_first_not_of("-0123456789") == std::string::npos) {
-      text += ".0";
-    }
+    if (is_databricks_ && (type == type_oid::kFloat4 || type == type_oid::kFloat8))
+      return JavaTextOf(std::strtod(text.c_str(), nullptr));
     return text;
   }
 
@@ -179,7 +188,8 @@ class WarehouseCast {
       return Error(ErrorCode::kDatetimeFieldOverflow).Message("timestamp out of range");
     }
     if (target.oid == type_oid::kDate) return StoreResult(DateFromTimestamp(datetime), out, row);
-    return StoreResult(datetime, out, row);
+    return StoreResult(target.oid == type_oid::kTime ? TimeOfTimestamp(datetime) : datetime, out,
+                       row);
   }
 
   Status Store(std::string_view text, Origin origin, SqlType target, Vector* out,
@@ -190,7 +200,8 @@ class WarehouseCast {
     }
     const bool is_count = !is_databricks_ && !text.empty() &&
                           text.find_first_not_of("0123456789") == std::string_view::npos;
-    if (IsDateTime(target.oid) && (origin == Origin::kNumber || is_count)) {
+    const bool has_time = IsDateTime(target.oid) || target.oid == type_oid::kTime;
+    if (has_time && (origin == Origin::kNumber || is_count)) {
       return StoreSince1970(text, origin, target, out, row);
     }
     if (target.oid == type_oid::kBool && origin == Origin::kNumber) {
@@ -202,7 +213,28 @@ class WarehouseCast {
       const Numeric whole = is_databricks_ ? number.Truncate(0) : number.Round(0);
       return ParseText(target, whole.ToString(), format_, out, row);
     }
+    if (is_databricks_ && (has_time || target.oid == type_oid::kBool)) {
+      HELIOS_TRY(const std::string checked, CheckForSpark(AsciiLower(TrimSpaces(text)), has_time));
+      return ParseText(target, WithoutNanoseconds(checked), format_, out, row);
+    }
+    if (has_time) return ParseText(target, WithoutNanoseconds(text), format_, out, row);
     return ParseText(target, text, format_, out, row);
+  }
+
+  // Spark reads fewer forms than PostgreSQL, but also a year or a month alone.
+  static Result<std::string> CheckForSpark(std::string text, bool is_date) {
+    constexpr std::string_view kTruths[] = {"t", "true",  "y", "yes", "1",
+                                            "f", "false", "n", "no",  "0"};
+    constexpr std::string_view kDays[] = {"epoch", "now", "today", "tomorrow", "yesterday"};
+    if (is_date ? std::ranges::count(kDays, text) > 0 : std::ranges::count(kTruths, text) > 0)
+      return text;
+    while (is_date && text.size() < 8 && std::ranges::count(text, '-') < 2) text += "-01";
+    if (is_date && text.find_first_not_of("0123456789") == 4 && text[4] == '-' &&
+        !IsAsciiLetter(text[5]))
+      return text;
+    return Error(is_date ? ErrorCode::kInvalidDatetimeFormat
+                         : ErrorCode::kInvalidTextRepresentation)
+        .Message("\"{}\" is no {}", text, is_date ? "date" : "boolean");
   }
 
   FunctionCall& call_;
@@ -241,6 +273,17 @@ Result<Numeric> DivideWithSixDigits(const Numeric& dividend, const Numeric& divi
   return quotient.Round(digits);
 }
 
+Result<Numeric> RoundHalfToEven(const Numeric& number, int32_t digits) {
+  const Numeric away = number.Round(digits), towards = number.Truncate(digits);
+  if (!number.is_finite() || away == towards) return away;
+  HELIOS_TRY(const Numeric above, Numeric::Subtract(away, number));
+  HELIOS_TRY(const Numeric below, Numeric::Subtract(number, towards));
+  if (above != below) return away;
+  HELIOS_TRY(const Numeric two_steps, Numeric::Multiply(above, Numeric::FromInt64(4)));
+  HELIOS_TRY(const Numeric rest, Numeric::Modulo(towards, two_steps));
+  return rest.is_zero() ? towards : away;
+}
+
 Result<std::string_view> CheckByteCount(std::string_view bytes, int32_t count_max) {
   if (std::cmp_less_equal(bytes.size(), count_max)) return bytes;
   return Error(ErrorCode::kStringTooLong)
@@ -261,9 +304,35 @@ std::span<const KernelEntry> WarehouseConversionKernels() {
       {"warehouse_as_databricks", ConvertAs<kConvertsAsDatabricks>},
       {"warehouse_raise_error", Map<RaiseUsersError>},
       {"warehouse_divide", Map<DivideWithSixDigits>},
+      {"warehouse_round_even", Map<RoundHalfToEven>},
       {"warehouse_fit_bytes", Map<CheckByteCount>},
   };
   return kKernels;
+}
+
+std::string WithoutNanoseconds(std::string_view text) {
+  std::string cut(text);
+  const size_t point = cut.find('.', cut.find(':'));
+  if (point == std::string::npos) return cut;
+  const size_t kept_end = point + 7;
+  const size_t end = std::min(cut.find_first_not_of("0123456789", point + 1), cut.size());
+  if (end > kept_end) cut.erase(kept_end, end - kept_end);
+  return cut;
+}
+
+std::string JavaTextOf(double number) {
+  if (!std::isfinite(number))
+    return std::isnan(number) ? "NaN" : number < 0 ? "-Infinity" : "Infinity";
+  const bool is_plain = number == 0 || (std::abs(number) >= 1e-3 && std::abs(number) < 1e7);
+  char buffer[32];
+  const std::string text(
+      buffer, std::to_chars(buffer, std::end(buffer), number,
+                            is_plain ? std::chars_format::fixed : std::chars_format::scientific)
+                  .ptr);
+  const size_t exponent = text.find('e');
+  const std::string digits = text.substr(0, exponent) + (text.contains('.') ? "" : ".0");
+  return is_plain ? digits
+                  : fmt::format("{}E{}", digits, std::strtol(&text[exponent + 1], nullptr, 10));
 }
 
 }  // namespace helios::expr

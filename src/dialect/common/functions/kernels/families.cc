@@ -15,7 +15,7 @@ FunctionLibrary WarehouseFunctions() {
           .aggregates = {{12990, "pg_warehouse.first", "2283", 2283, "n-"},
                          {12991, "pg_warehouse.last", "2283", 2283, "n-"}},
           .kernels = {WarehouseConversionKernels(), WarehouseFormatKernels(),
-                      WarehouseJsonKernels(), WarehouseArrayKernels()},
+                      WarehouseJsonKernels(), WarehouseArrayKernels(), WarehouseTextKernels()},
           .table_kernels = WarehouseJsonFunctions(),
           .aggregate_kernels = {{"pg_warehouse.first", "*", FirstRowAggregate()},
                                 {"pg_warehouse.last", "*", LastRowAggregate()}}};

@@ -17,6 +17,7 @@ std::span<const KernelEntry> WarehouseConversionKernels();
 std::span<const KernelEntry> WarehouseFormatKernels();
 std::span<const KernelEntry> WarehouseJsonKernels();
 std::span<const KernelEntry> WarehouseArrayKernels();
+std::span<const KernelEntry> WarehouseTextKernels();
 std::span<const TableKernelEntry> WarehouseJsonFunctions();
 
 // A jsonb value without the blanks between its tokens.

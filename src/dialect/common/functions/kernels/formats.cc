@@ -4,6 +4,7 @@
 #include "common/expr/kernel/datetime_call.h"
 #include "common/types/format.h"
 #include "dialect/common/functions/kernels/families.h"
+#include "dialect/common/functions/kernels/read_datetime.h"
 
 namespace helios::expr {
 namespace {
@@ -24,7 +25,7 @@ void AppendPlainCharacter(char c, std::string* out) {
 Result<std::string> TemplateOfSnowflake(std::string_view pattern) {
   if (EqualsIgnoringCase(pattern, "auto"))
     return Error(ErrorCode::kFeatureNotSupported)
-        .Message("the format AUTO is not supported")
+        .Message("the format AUTO is only supported as a constant")
         .Hint("Leave the format out, which means the same.");
   // Of parts that begin alike, the longer one comes first.
   static constexpr PatternPart kParts[] = {
@@ -53,7 +54,7 @@ Result<std::string> TemplateOfSnowflake(std::string_view pattern) {
   return result;
 }
 
-Result<std::string> TemplateOfJava(std::string_view pattern) {
+Result<std::string> TemplateOfJavaAt(std::string_view pattern, bool is_utc) {
   static constexpr PatternPart kRuns[] = {
       {"y", "FMYYYY"},
       {"yy", "YY"},
@@ -115,7 +116,7 @@ Result<std::string> TemplateOfJava(std::string_view pattern) {
         return Error(ErrorCode::kFeatureNotSupported)
             .Message("\"{}\" in the pattern of a date is not supported", run);
       }
-      result += known->second;
+      result += is_utc && run[0] == 'X' ? "\"Z\"" : known->second;
       length = run.size();
     }
     pattern.remove_prefix(length);
@@ -123,27 +124,26 @@ Result<std::string> TemplateOfJava(std::string_view pattern) {
   return result;
 }
 
-// Templates read at most microseconds, so the zeros that stand for finer digits are left out.
-Result<int64_t> ReadDateTimeByTemplate(std::string_view text, std::string_view written,
-                                       const TimeZone& zone) {
-  std::string format(written);
-  if (const size_t at = format.find("US0"); at != std::string::npos) {
-    format.erase(at + 2, format.find_first_not_of('0', at + 2) - at - 2);
-  }
-  if (text.empty()) {
-    return Error(ErrorCode::kInvalidDatetimeFormat).Message("an empty text is no date");
-  }
-  return ToTimestamp(text, format, zone);
+Result<std::string> TemplateOfJava(std::string_view pattern) {
+  return TemplateOfJavaAt(pattern, /*is_utc=*/false);
 }
 
+// For formulas that know only some formats.
+Result<std::string_view> RequireSupported(std::string_view format, bool is_supported) {
+  if (is_supported) return format;
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("the format \"{}\" is not supported", format);
+}
+
+template <bool kIsJava>
 Result<std::optional<int64_t>> ReadZonedDateTime(FunctionCall& call, std::string_view text,
                                                  std::string_view format, bool is_try) {
-  return NullIfTried(ReadDateTimeByTemplate(text, format, ZoneOf(call)), is_try);
+  return NullIfTried(ReadDateTime(text, format, &ZoneOf(call), kIsJava), is_try);
 }
 
 Result<std::optional<int64_t>> ReadLocalDateTime(std::string_view text, std::string_view format,
                                                  bool is_try) {
-  return NullIfTried(ReadDateTimeByTemplate(text, format, TimeZone::Utc()), is_try);
+  return NullIfTried(ReadDateTime(text, format, nullptr, /*is_java=*/false), is_try);
 }
 
 // The format says which signs may stand among the digits. Their places do not count.
@@ -167,7 +167,10 @@ std::span<const KernelEntry> WarehouseFormatKernels() {
   static constexpr KernelEntry kKernels[] = {
       {"warehouse_snowflake_format", Map<TemplateOfSnowflake>},
       {"warehouse_java_format", Map<TemplateOfJava>},
-      {"warehouse_read_moment", Map<ReadZonedDateTime>},
+      {"warehouse_read_moment", Map<ReadZonedDateTime<false>>},
+      {"warehouse_read_java", Map<ReadZonedDateTime<true>>},
+      {"warehouse_java_format_at", Map<TemplateOfJavaAt>},
+      {"warehouse_require", Map<RequireSupported>},
       {"warehouse_read_local", Map<ReadLocalDateTime>},
       {"warehouse_read_number", Map<ReadFormattedNumber>},
   };

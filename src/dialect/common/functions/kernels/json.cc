@@ -6,6 +6,7 @@
 
 #include "common/base/ascii.h"
 #include "common/expr/kernel/array_values.h"
+#include "common/types/text.h"
 #include "dialect/common/functions/kernels/families.h"
 
 namespace helios::expr {
@@ -110,6 +111,28 @@ Result<std::optional<std::string>> ParseVariant(std::string_view text, bool is_t
     if (second.ok()) json = std::move(second);
   }
   return NullIfTried(std::move(json), is_try);
+}
+
+// Snowflake also reads TRUE in any case, `undefined`, and arrays with empty elements.
+Result<std::optional<std::string>> ParseLenient(std::string_view text, bool is_try) {
+  auto strict = ParseVariant(text, /*is_try=*/true);
+  if (!strict.ok() || strict->has_value()) return strict;
+  const std::string quoted = WithJsonQuotes(text);
+  std::string json;
+  bool is_in_string = false;
+  char last = 0;
+  for (size_t i = 0; i < quoted.size(); ++i) {
+    const char c = quoted[i];
+    if (!is_in_string && ((c == ',' && (last == '[' || last == ',')) || (c == ']' && last == ',')))
+      json += "null";
+    json += is_in_string ? c : AsciiLower(c);
+    if (c == '\\' && i + 1 < quoted.size()) json += quoted[++i];
+    if (c == '"') is_in_string = !is_in_string;
+    if (!is_in_string && json.ends_with("undefined"))
+      json.replace(json.rfind('u'), std::string::npos, "null");
+    if (!IsSpace(c)) last = c;
+  }
+  return ParseVariant(json, is_try);
 }
 
 // Keys and values take turns. Pairs without a key are left out.
@@ -304,6 +327,7 @@ std::span<const KernelEntry> WarehouseJsonKernels() {
       {"warehouse_field", Map<FieldInAnyCase>},
       {"warehouse_path", Map<FollowVariantPath>},
       {"warehouse_parse_json", Map<ParseVariant>},
+      {"warehouse_parse_lenient", Map<ParseLenient>},
       {"warehouse_compact", Map<CompactJson>},
       {"warehouse_object_of", Map<ObjectOfPairs>},
       {"warehouse_object_of_lists", Map<ObjectOfLists>},

@@ -4,6 +4,7 @@
 #include "common/types/datetime/datetime.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
+#include "dialect/common/functions/kernels/conversions.h"
 #include "dialect/tsql/functions/kernels/families.h"
 
 namespace helios::expr {
@@ -123,7 +124,7 @@ Result<int64_t> ReadTSqlDateTime(std::string_view written, int32_t style, bool i
   // The engine also reads words such as "now" and "infinity".
   if (text.find_first_of("0123456789") != std::string::npos) {
     const Oid type = is_zoned ? type_oid::kTimestamptz : type_oid::kTimestamp;
-    const Result<Value> read = ParseTextValue({type}, text, TextFormat());
+    const Result<Value> read = ParseTextValue({type}, WithoutNanoseconds(text), TextFormat());
     const int32_t year = read.ok() ? CivilFromTimestamp(read->As<int64_t>()).year : 0;
     if (year >= 1 && year <= 9999) return read->As<int64_t>();
   }

@@ -12,6 +12,7 @@
 #include "query/sql/binder/internal/user_operators.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/parser/parser.h"
+#include "query/sql/resolve/formula_rules.h"
 #include "query/sql/stored/extension_functions.h"
 
 namespace helios::sql::binder {
@@ -316,6 +317,8 @@ Result<plan::SortKey> MakeSortKey(TypeRules& types, ExprPtr expr, const ast::Sor
         .Hint("Use an explicit ordering operator or modify the query.")
         .Position(PositionOf(item.expr->location));
   }
+  if (const FormulaRules* const rules = FormulaRulesOf(types.rules()))
+    HELIOS_TRY(rules->CheckSortKey(*key.expression));
   key.descending = item.direction == ast::SortDirection::kDescending;
   if (item.direction == ast::SortDirection::kUsing) {
     const std::string& op = item.using_op.back();
