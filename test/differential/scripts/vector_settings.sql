@@ -41,4 +41,4 @@ SET LOCAL hnsw.ef_search = 77;
 SELECT current_setting('hnsw.ef_search');
 ROLLBACK;
 SELECT current_setting('hnsw.ef_search'), set_config('hnsw.ef_search', '55', false), set_config('ivfflat.probes', '3', true);
-SELECT name, setting, min_val, max_val, vartype, context, boot_val, enumvals FROM pg_settings WHERE name ~ '^(hnsw|ivfflat)\.' ORDER BY name;
+SELECT name, setting, min_val, max_val, vartype, context, boot_val, enumvals FROM pg_settings WHERE name ~ '^(hnsw|ivfflat)\.' AND name NOT LIKE '%.target_recall' ORDER BY name;

@@ -10,6 +10,7 @@
 #include "common/catalog/names.h"
 #include "common/textsearch/bm25.h"
 #include "query/exec/internal/nearest_search.h"
+#include "query/sql/plan/plan.h"
 #include "storage_api/storage_service.h"
 
 namespace helios::exec {
