@@ -17,4 +17,5 @@ def test_examples(space: Space) -> None:
             result = connection.query(statement.sql)[0]
             if result.columns:
                 answers.append([row[0] for row in result.text_rows()])
-    assert answers == [["1", "2"], ["1", "2"], ["1", "2"], ["1", "2"], ["1", "2", "3"], ["1", "2", "3"]]
+    assert set(answers.pop(4)) == {"item_embedding_idx", "by_graph", "by_list", "of_tenant", "at_half"}
+    assert answers == [["1", "2"], ["1", "2"], ["1", "2"], ["1", "2"], ["1", "2", "3"]]
