@@ -16,6 +16,14 @@ namespace {
 constexpr char kLocalNameOption[] = "local_name";
 constexpr char kPrefixLengthsOption[] = "prefix_lengths";
 constexpr char kNamedDefaultPrefix[] = "tsql_default_";
+constexpr char kDialectSetting[] = "helios.dialect";
+constexpr char kOwnershipChainSetting[] = "helios.ownership_chain";
+constexpr char kDeclaredResultSetting[] = "helios.declared_result";
+constexpr char kDeclaredArgumentPrefix[] = "helios.declared_argument_";
+
+std::string SettingOfArgument(size_t index) {
+  return kDeclaredArgumentPrefix + std::to_string(index + 1);
+}
 
 std::string OptionOfDefault(const Column& column) {
   std::string option = kNamedDefaultPrefix;
@@ -129,6 +137,38 @@ void MoveOptionsToFields(Index* index) {
   if (const std::optional<std::string> list = TakeOption(kPrefixLengthsOption, &index->options)) {
     std::istringstream lengths(*list);
     for (IndexKey& key : index->keys) lengths >> key.prefix_length;
+  }
+}
+
+Options ShownSettings(const Routine& routine) {
+  Options settings = routine.settings;
+  // A body in a procedural language tells its dialect itself.
+  if (routine.language == "sql" && !routine.dialect.empty()) {
+    settings[kDialectSetting] = routine.dialect;
+  }
+  if (routine.chains_ownership) settings[kOwnershipChainSetting] = "on";
+  if (!routine.declared_result.empty()) settings[kDeclaredResultSetting] = routine.declared_result;
+  for (size_t i = 0; i < routine.arguments.size(); ++i) {
+    const std::string& declared = routine.arguments[i].declared_type;
+    if (!declared.empty()) settings[SettingOfArgument(i)] = declared;
+  }
+  return settings;
+}
+
+bool IsFieldSetting(std::string_view name) {
+  return name == kDialectSetting || name == kOwnershipChainSetting ||
+         name == kDeclaredResultSetting || name.starts_with(kDeclaredArgumentPrefix);
+}
+
+void MoveSettingsToFields(Routine* routine) {
+  const auto take = [routine](const std::string& name, std::string* field) {
+    *field = TakeOption(name, &routine->settings).value_or(*field);
+  };
+  if (routine->language == "sql") take(kDialectSetting, &routine->dialect);
+  routine->chains_ownership |= TakeOption(kOwnershipChainSetting, &routine->settings) == "on";
+  take(kDeclaredResultSetting, &routine->declared_result);
+  for (size_t i = 0; i < routine->arguments.size(); ++i) {
+    take(SettingOfArgument(i), &routine->arguments[i].declared_type);
   }
 }
 

@@ -1,11 +1,13 @@
 // Fields of the catalog that PostgreSQL's grammar has no clause for. They travel through pg_dump as
-// options in WITH (...), which docs/formats/catalog.md lists.
+// options in WITH (...) and as settings of routines, which docs/formats/catalog.md lists.
 #pragma once
 
 #include <map>
 #include <string>
+#include <string_view>
 
 #include "common/catalog/objects.h"
+#include "common/catalog/routine.h"
 #include "common/catalog/snapshot.h"
 
 namespace helios::catalog {
@@ -32,5 +34,10 @@ bool HasFieldOptions(const Options& options);
 // An option stays while its column or constraint is missing, because a dump adds that later.
 void MoveOptionsToFields(Table* table);
 void MoveOptionsToFields(Index* index);
+
+// With the fields that travel as settings, for pg_proc.proconfig.
+Options ShownSettings(const Routine& routine);
+bool IsFieldSetting(std::string_view name);
+void MoveSettingsToFields(Routine* routine);
 
 }  // namespace helios::catalog

@@ -4,6 +4,7 @@
 
 #include "common/catalog/index_methods.h"
 #include "common/catalog/mysql_collations.h"
+#include "common/catalog/routine.h"
 #include "common/catalog/subscription.h"
 
 namespace helios::catalog {
@@ -26,6 +27,8 @@ bool NeedsFormat5(const Object& object) {
     case ObjectKind::kIndex:
       return static_cast<const Index&>(object).has_cells ||
              static_cast<const Index&>(object).options.contains(kOnDiskOption);
+    case ObjectKind::kRoutine:
+      return static_cast<const Routine&>(object).binds_late;
     case ObjectKind::kSubscription:
       return static_cast<const Subscription&>(object).ddl_log != kInvalidOid;
     case ObjectKind::kTable: {

@@ -20,7 +20,8 @@ struct RoutineArgument {
   std::string name;  // Empty: it has none.
   SqlType type;
   Mode mode = Mode::kIn;
-  Definition default_sql;  // Empty: the caller must give a value.
+  Definition default_sql;     // Empty: the caller must give a value.
+  std::string declared_type;  // As Column::declared_type.
 
   bool is_input() const { return mode != Mode::kOut && mode != Mode::kTable; }
   bool is_output() const { return mode != Mode::kIn && mode != Mode::kVariadic; }
@@ -34,16 +35,20 @@ struct Routine : Object {
   std::vector<RoutineArgument> arguments;
   // With several output arguments, record. Of a procedure without any, void.
   SqlType result = {type_oid::kVoid};
+  std::string declared_result;  // As Column::declared_type.
   bool returns_set = false;
   std::string language;  // "sql", "plpgsql"; none of an aggregate.
-  std::string dialect;   // In whose procedural language it is written. Empty: PostgreSQL's.
+  std::string dialect;   // By whose rules its body is read. Empty: PostgreSQL's.
   std::string body;      // As it was written behind AS.
   // RETURN expression and BEGIN ATOMIC: the statements instead of `body`.
   Definition analyzed_body;
   bool returns_expression = false;  // It was RETURN expression.
+  bool binds_late = false;          // `analyzed_body` finds its tables by name, each time it runs.
   char volatility = 'v';            // As expr::Volatility.
   bool strict = false;
   bool security_definer = false;
+  // Its caller needs no rights on the objects of its owner that its statements name.
+  bool chains_ownership = false;
   bool leakproof = false;
   char parallel = 'u';  // PARALLEL UNSAFE, RESTRICTED, SAFE: shown only.
   double cost = 100;

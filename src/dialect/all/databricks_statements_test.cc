@@ -149,6 +149,25 @@ TEST_F(DatabricksStatements, UpkeepAsksOnlyForTheTable) {
   }
 }
 
+TEST_F(DatabricksStatements, TheBodyOfAFunctionHasTheRulesOfTheDialect) {
+  Do("CREATE TABLE t (Price INT); INSERT INTO t VALUES (1), (2)");
+  Do("CREATE FUNCTION above(s STRING) RETURNS TABLE (n INT) RETURN SELECT PRICE FROM t WHERE price "
+     "> s");
+  EXPECT_EQ(Sql("SELECT n FROM above('1')"), Rows({"2"}));
+  Do("CREATE OR REPLACE TABLE t AS SELECT 'x' AS other, 5 AS price");
+  EXPECT_EQ(Sql("SELECT n FROM above('1')"), Rows({"5"}));
+}
+
+TEST_F(DatabricksStatements, ArgumentsAndResultsOfFunctionsKeepTheirFields) {
+  Do("CREATE FUNCTION person(n STRING) RETURNS STRUCT<name: STRING, age: INT> RETURN struct(n, "
+     "30)");
+  Do("CREATE FUNCTION greet(p STRUCT<name: STRING, age: INT>) RETURNS STRING RETURN concat('hi ', "
+     "p.name)");
+  EXPECT_EQ(Sql("SELECT person('x').name"), Rows({"x"}));
+  EXPECT_EQ(Sql("SELECT greet(person('x'))"), Rows({"hi x"}));
+  EXPECT_EQ(Sql("SELECT greet(struct('y', 1))"), Rows({"hi y"}));
+}
+
 TEST_F(DatabricksStatements, WhatIsNotSupportedIsRefusedByName) {
   const std::pair<const char*, const char*> refused[] = {
       {"DESCRIBE HISTORY main.shop.orders", "DESCRIBE HISTORY"},

@@ -52,6 +52,10 @@ VariableNames ArgumentNames(const catalog::Routine& routine, std::span<const Sql
 VariableNames ArgumentNames(const catalog::Routine& routine, std::span<const SqlType> types,
                             const ast::Statement& body);
 
+// Those of a body in SQL. They live for ever. 0A000: this build lacks its dialect. 42704: there is
+// no such dialect.
+Result<const binder::Rules*> RulesOfBody(const catalog::Routine& routine);
+
 // What binds a statement of the routine's body, as it was when the routine was made.
 class BodyContext {
  public:

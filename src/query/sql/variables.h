@@ -19,9 +19,10 @@ struct Variable {
   SqlType type;
   // Of one that holds a record without a type of its own.
   std::vector<std::pair<std::string, SqlType>> fields;
-  std::optional<uint32_t> field;  // The names go on to this field of the record.
-  size_t name_count = 1;          // Names that were used. Further ones select parts of the value.
-  Oid collation = kInvalidOid;    // Its own, or the field's; kInvalidOid: it has none.
+  std::optional<uint32_t> field;   // The names go on to this field of the record.
+  size_t name_count = 1;           // Names that were used. Further ones select parts of the value.
+  Oid collation = kInvalidOid;     // Its own, or the field's; kInvalidOid: it has none.
+  std::string declared_type = {};  // As catalog::Column::declared_type.
 };
 
 struct VariableNames {

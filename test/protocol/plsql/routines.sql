@@ -165,3 +165,16 @@ DROP FUNCTION add_tax
 
 SELECT add_tax(1) FROM DUAL
 > error 904
+
+CREATE TABLE dated (day DATE, moment TIMESTAMP(0))
+
+CREATE FUNCTION due RETURN dated.day%TYPE IS BEGIN RETURN DATE '2024-01-03'; END;
+
+CREATE FUNCTION days_to (d dated.day%TYPE) RETURN NUMBER IS BEGIN RETURN d - DATE '2024-01-01'; END;
+
+BEGIN
+  FOR r IN (SELECT due() - DATE '2024-01-01' AS n, days_to(DATE '2024-01-04') AS m FROM dual) LOOP
+    dbms_output.put_line(r.n || ' ' || r.m);
+  END LOOP;
+END;
+> 2 3

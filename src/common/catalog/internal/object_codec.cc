@@ -350,6 +350,7 @@ constexpr auto kArgumentFields = [](auto& io, RoutineArgument& argument) {
   TypeFields(io, argument.type);
   io.Enum("mode", argument.mode);
   io.Field("default", argument.default_sql);
+  io.Field("declared_type", argument.declared_type);
 };
 
 template <typename Io>
@@ -357,15 +358,18 @@ void Fields(Io& io, Routine& routine) {
   io.Enum("routine_kind", routine.routine_kind);
   io.List("arguments", routine.arguments, kArgumentFields);
   TypeFields(io, routine.result);
+  io.Field("declared_result", routine.declared_result);
   io.Field("returns_set", routine.returns_set);
   io.Field("language", routine.language);
   io.Field("dialect", routine.dialect);
   io.Field("body", routine.body);
   io.Field("analyzed_body", routine.analyzed_body);
   io.Field("returns_expression", routine.returns_expression);
+  io.Field("binds_late", routine.binds_late);
   io.Field("volatility", routine.volatility, 'v');
   io.Field("strict", routine.strict);
   io.Field("security_definer", routine.security_definer);
+  io.Field("chains_ownership", routine.chains_ownership);
   io.Field("leakproof", routine.leakproof);
   io.Field("parallel", routine.parallel, 'u');
   io.Field("cost", routine.cost, 100.0);

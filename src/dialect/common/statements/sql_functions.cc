@@ -1,12 +1,12 @@
-// CREATE FUNCTION in SQL. The body is stored as PostgreSQL's text, and finds its tables when it
+// CREATE FUNCTION in SQL. The body is a tree with the dialect's rules, and finds its tables when it
 // runs.
 #include <algorithm>
 
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/queries.h"
 #include "dialect/common/statements/definitions.h"
+#include "dialect/common/statements/readers.h"
 #include "query/sql/ast/util.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -14,7 +14,7 @@ namespace {
 
 struct SqlFunction {
   std::vector<ast::FunctionParameter> parameters;  // With the columns of a table that it gives.
-  std::optional<ast::TypeName> scalar;             // None: it gives a table.
+  std::optional<ColumnType> scalar;                // None: it gives a table.
   bool is_strict = false;
   std::optional<std::string> comment;
 };
@@ -25,7 +25,9 @@ void ReadTypedName(Parser& parser, const System& system, ast::ParameterMode mode
   ast::FunctionParameter& parameter = function->parameters.emplace_back();
   parameter.mode = mode;
   parameter.name = parser.ReadName();
-  parameter.type = system.read_type(parser).type;
+  ColumnType type = system.read_type(parser);
+  parameter.type = std::move(type.type);
+  parameter.declared_type = std::move(type.declared);
   if (mode == ast::ParameterMode::kIn && parser.Take(Word::kDefault)) {
     parameter.default_value = ReadExpr(parser);
   }
@@ -40,7 +42,7 @@ void ReadSignature(Parser& parser, const System& system, SqlFunction* function) 
   parser.Expect(Word::kRightParen);
   if (!parser.Take("returns")) parser.Refuse("a function without RETURNS");
   if (!parser.Take(Word::kTable)) {
-    function->scalar = system.read_type(parser).type;
+    function->scalar = system.read_type(parser);
     return;
   }
   if (!parser.Is(Word::kLeftParen)) parser.Refuse("RETURNS TABLE without columns");
@@ -49,7 +51,7 @@ void ReadSignature(Parser& parser, const System& system, SqlFunction* function) 
 }
 
 ast::TypeName ResultOf(const SqlFunction& function) {
-  if (function.scalar.has_value()) return ast::Clone(*function.scalar);
+  if (function.scalar.has_value()) return ast::Clone(function.scalar->type);
   const bool has_one_column = std::ranges::count(function.parameters, ast::ParameterMode::kTable,
                                                  &ast::FunctionParameter::mode) == 1;
   ast::TypeName row =
@@ -104,18 +106,23 @@ std::unique_ptr<ast::SelectStatement> ReadFunctionBody(Parser& parser,
   const int location = parser.location();
   if (parser.Is(Word::kBegin) || parser.Is(Word::kDeclare))
     parser.Refuse("a block of SQL scripting");
-  auto cast = Make<ast::Cast>(location);
-  cast->type = ast::Clone(*function.scalar);
+  ast::ExprPtr value;
   if (BeginsQuery(parser)) {
-    auto value = Make<ast::Subquery>(location);
-    value->subquery_kind = ast::SubqueryKind::kScalar;
-    value->query = ReadQuery(parser);
-    cast->operand = std::move(value);
+    auto query = Make<ast::Subquery>(location);
+    query->subquery_kind = ast::SubqueryKind::kScalar;
+    query->query = ReadQuery(parser);
+    value = std::move(query);
   } else {
-    cast->operand = ReadExpr(parser);
+    value = ReadExpr(parser);
+  }
+  const ColumnType& result = *function.scalar;
+  value =
+      MakeOwnCast(parser, std::move(value), ast::Clone(result.type), /*is_try=*/false, location);
+  if (result.declared.contains('<')) {
+    value = MakeOwn(parser, "_declared", location, std::move(value), MakeText(result.declared, -1));
   }
   auto select = Make<ast::SelectStatement>(location);
-  select->targets.emplace_back().expr = std::move(cast);
+  select->targets.emplace_back().expr = std::move(value);
   return select;
 }
 
@@ -148,8 +155,7 @@ ast::StatementPtr ReadCreateFunction(Parser& parser, const System& system,
   }
   const bool is_quoted = parser.Take(Word::kAs);
   if (!is_quoted && !parser.Take("return")) return RefuseWord(parser, "a function with");
-  const auto body =
-      is_quoted ? ReadQuotedBody(parser, function) : ReadFunctionBody(parser, function);
+  auto body = is_quoted ? ReadQuotedBody(parser, function) : ReadFunctionBody(parser, function);
   Series series(parser);
   if (parser.has_failed()) return series.Take();
   // Its names mean what they mean now, whichever schema a caller uses.
@@ -161,10 +167,11 @@ ast::StatementPtr ReadCreateFunction(Parser& parser, const System& system,
   create->name = signature.names;
   create->returns = std::make_unique<ast::TypeName>(ResultOf(function));
   create->parameters = std::move(function.parameters);
-  create->options = {
-      MakeOption("language", "sql"),
-      MakeFlagOption("strict", function.is_strict),
-      {.name = "as", .value_kind = ast::OptionValueKind::kList, .list = {Deparse(*body)}}};
+  create->options = {MakeOption("language", "sql"), MakeFlagOption("strict", function.is_strict)};
+  create->body.push_back(std::move(body));
+  create->has_body = create->binds_late = true;
+  create->dialect = system.dialect;
+  if (function.scalar.has_value()) create->declared_result = function.scalar->declared;
   if (reads_tables) create->options.push_back({.name = "set", .text = "search_path"});
   series.RequireDatabase(name.catalog);
   series.AddMain(std::move(create));

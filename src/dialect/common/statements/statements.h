@@ -26,6 +26,7 @@ struct ColumnType {
 struct System {
   bool is_snowflake = false;  // Else it is Databricks.
   ColumnType (*read_type)(Parser& parser) = nullptr;
+  std::string_view dialect;  // As CatalogMarks has it.
 };
 
 // The parts of a definition, in the order in which they run. It commits what is open, and itself.

@@ -3,6 +3,7 @@
 
 #include "dialect/common/parser/parser.h"
 #include "dialect/common/statements/statements.h"
+#include "dialect/databricks/registration.h"
 
 namespace helios::sql::dialect::databricks {
 
@@ -11,6 +12,7 @@ ast::TypeName ReadType(Parser& parser);
 // The same with what a column keeps of the written name: "struct<a:int,b:array<string>>".
 warehouse::ColumnType ReadColumnType(Parser& parser);
 
-inline constexpr warehouse::System kSystem = {.is_snowflake = false, .read_type = ReadColumnType};
+inline constexpr warehouse::System kSystem = {
+    .is_snowflake = false, .read_type = ReadColumnType, .dialect = kMarks.dialect};
 
 }  // namespace helios::sql::dialect::databricks

@@ -114,7 +114,9 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
     const auto* const own = dynamic_cast<const expr::RoutineCallExpr*>(call.get());
     const catalog::Routine* const routine =
         own == nullptr ? nullptr : context.snapshot->FindRoutine(own->function->oid);
-    if (routine != nullptr && routine->body.contains(plsql::kDateResult)) call->type = kDateType;
+    if (routine != nullptr &&
+        (routine->declared_result == "date" || routine->body.contains(plsql::kDateResult)))
+      call->type = kDateType;
     return call;
   }
 

@@ -1,5 +1,6 @@
 #include "dialect/pg/functions/routine_text.h"
 
+#include "common/catalog/field_options.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "dialect/pg/functions/stored_text.h"
@@ -111,8 +112,12 @@ std::optional<std::string> ShowArgumentDefault(SessionCatalog& catalog, const Ro
   return ShowDefault(catalog, argument);
 }
 
+const std::string& ShowSource(const Routine& routine) {
+  return routine.binds_late ? routine.analyzed_body.text : routine.body;
+}
+
 std::optional<std::string> ShowAnalyzedBody(const Routine& routine) {
-  if (routine.analyzed_body.empty()) return std::nullopt;
+  if (routine.analyzed_body.empty() || routine.binds_late) return std::nullopt;
   if (!routine.returns_expression) {
     return "BEGIN ATOMIC\n " + routine.analyzed_body.text + ";\nEND";
   }
@@ -131,9 +136,11 @@ std::string ShowRoutine(SessionCatalog& catalog, const Routine& routine) {
                                  ShowArguments(catalog, routine, ArgumentForm::kWithDefaults));
   if (const auto result = ShowResult(catalog, routine)) text += " RETURNS " + *result + "\n";
   text += fmt::format(" LANGUAGE {}\n", routine.language) + ShowAttributes(routine);
-  for (const auto& [name, value] : routine.settings) text += ShowSetting(name, value) + "\n";
+  for (const auto& [name, value] : catalog::ShownSettings(routine))
+    text += ShowSetting(name, value) + "\n";
   const std::optional<std::string> analyzed = ShowAnalyzedBody(routine);
-  return text + (analyzed.has_value() ? *analyzed : "AS " + DollarQuoted(routine.body, word)) +
+  return text +
+         (analyzed.has_value() ? *analyzed : "AS " + DollarQuoted(ShowSource(routine), word)) +
          "\n";
 }
 

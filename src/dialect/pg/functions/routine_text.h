@@ -22,6 +22,8 @@ std::optional<std::string> ShowArgumentDefault(SessionCatalog& catalog,
                                                const catalog::Routine& routine, int32_t number);
 // The body of RETURN expression and BEGIN ATOMIC; nothing: it was given as text.
 std::optional<std::string> ShowAnalyzedBody(const catalog::Routine& routine);
+// What stands behind AS. A body that binds late is there too, since a restore does not bind that.
+const std::string& ShowSource(const catalog::Routine& routine);
 // The whole CREATE OR REPLACE.
 std::string ShowRoutine(SessionCatalog& catalog, const catalog::Routine& routine);
 

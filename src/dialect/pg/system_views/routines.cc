@@ -5,9 +5,11 @@
 #include "common/catalog/built_in_grants.h"
 #include "common/catalog/cast.h"
 #include "common/catalog/extension_types.h"
+#include "common/catalog/field_options.h"
 #include "common/catalog/routine.h"
 #include "common/catalog/user_ranges.h"
 #include "common/expr/function_registry.h"
+#include "dialect/pg/functions/routine_text.h"
 #include "dialect/pg/functions/stored_text.h"
 #include "dialect/pg/system_views/ranges.h"
 #include "dialect/pg/system_views/system_catalog.h"
@@ -127,9 +129,10 @@ void AddRoutine(SessionCatalog& catalog, const catalog::Routine& routine, System
     rows.Set("proargmodes", modes);
   }
   if (has_names) rows.Set("proargnames", names);
-  rows.Set("prosrc", routine.is_aggregate() ? "aggregate_dummy" : routine.body);
+  rows.Set("prosrc", routine.is_aggregate() ? "aggregate_dummy" : ShowSource(routine));
   std::vector<std::string> settings;
-  for (const auto& [name, value] : routine.settings) settings.push_back(name + "=" + value);
+  for (const auto& [name, value] : catalog::ShownSettings(routine))
+    settings.push_back(name + "=" + value);
   if (!settings.empty()) rows.Set("proconfig", settings);
   if (routine.acl.has_value()) rows.Set("proacl", AclItems(*catalog.Current(), *routine.acl));
   rows.End();

@@ -156,7 +156,10 @@ void ReadFunction(Parser& parser, size_t begin, Definition* definition) {
   for (const Parameter& parameter : ReaderOf(parser).program.parameters) {
     create->parameters.push_back({NameOfVariable(parameter.name), StoredTypeName(parameter.type)});
   }
-  if (!gives_table) create->returns = std::make_unique<ast::TypeName>(StoredTypeName(result));
+  if (!gives_table) {
+    create->returns = std::make_unique<ast::TypeName>(StoredTypeName(result));
+    create->declared_result = TextOf(result);
+  }
   create->options.push_back(MakeOption("volatility", "stable"));
   definition->statement = std::move(create);
 }

@@ -8,6 +8,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/catalog/event_trigger.h"
+#include "common/catalog/field_options.h"
 #include "common/types/io.h"
 #include "common/types/polymorphic_type.h"
 #include "common/types/text.h"
@@ -71,6 +72,9 @@ class Definition {
     HELIOS_TRY(ReadResult(statement.returns.get()));
     routine_.rows = routine_.returns_set ? 1000 : 0;
     HELIOS_TRY(ReadOptions(statement.options));
+    routine_.dialect = statement.dialect;
+    routine_.declared_result = statement.declared_result;
+    routine_.chains_ownership = statement.chains_ownership;
     HELIOS_TRY(ReadBody(statement));
     return CheckArguments();  // With what depends on the language.
   }
@@ -92,6 +96,7 @@ class Definition {
     RoutineArgument argument;
     argument.name = parameter.name;
     argument.mode = ModeOf(parameter.mode);
+    argument.declared_type = parameter.declared_type;
     if (parameter.type.set_of) {
       return Invalid().Message("{}s cannot accept set arguments", Word());
     }
@@ -278,7 +283,7 @@ class Definition {
       if (!value.empty()) value += ", ";
       value += name == "search_path" ? QuoteIdentifier(part) : part;
     }
-    HELIOS_TRY(CheckKeptSetting(catalog_, name, value));
+    if (!catalog::IsFieldSetting(name)) HELIOS_TRY(CheckKeptSetting(catalog_, name, value));
     routine_.settings[name] = value;
     return Status::Ok();
   }
@@ -297,6 +302,8 @@ class Definition {
     std::ranges::transform(routine_.language, routine_.language.begin(),
                            [](unsigned char c) { return std::tolower(c); });
     HELIOS_TRY(CheckLanguage());
+    catalog::MoveSettingsToFields(&routine_);
+    if (routine_.language == "sql") HELIOS_TRY(sql::RulesOfBody(routine_));
     const Oid result = routine_.result.oid;
     if (routine_.language == "sql" &&
         (result == type_oid::kTrigger || result == catalog::kEventTriggerType)) {
@@ -329,6 +336,7 @@ class Definition {
     }
     if (has_text) return Invalid().Message("duplicate function body specified");
     routine_.returns_expression = statement.returns_expression;
+    routine_.binds_late = statement.binds_late;
     std::vector<SqlType> types;
     for (const Oid type : routine_.InputTypes()) {
       if (IsPolymorphicType(type)) {
@@ -342,7 +350,11 @@ class Definition {
       sql::PlannerContext context = catalog_.MakePlannerContext();
       context.variables = &names;
       for (const SqlType& type : types) context.parameter_types.push_back(type.oid);
-      HELIOS_TRY(sql::ViewDefinition query, sql::AnalyzeBodyStatement(*part, context));
+      HELIOS_TRY(context.view_rules, sql::RulesOfBody(routine_));
+      HELIOS_TRY(sql::ViewDefinition query,
+                 routine_.binds_late ? sql::AnalyzeView(*part, {}, context, {.binds_late = true})
+                                     : sql::AnalyzeBodyStatement(*part, context));
+      if (routine_.binds_late) query.depends_on = query.sql.UsedObjects();
       HELIOS_TRY(CheckSchemas(catalog_, query.privileges));
       sql::AppendStatement(query.sql, &routine_.analyzed_body);
       std::vector<Oid>& used = routine_.depends_on;

@@ -36,13 +36,15 @@ class SqlBody : public RoutineBody {
         routine.analyzed_body.empty() ? routine.body : routine.analyzed_body.text;
     HELIOS_TRY(std::vector<sql::ast::StatementPtr> loaded,
                sql::LoadBody(routine, session_.catalog().Current()));
+    HELIOS_TRY(const sql::binder::Rules* const rules, sql::RulesOfBody(routine));
     for (sql::ast::StatementPtr& statement : loaded) {
       auto prepared = std::make_shared<PreparedStatement>();
+      prepared->rules = rules;
       prepared->text = text;
       auto names = std::make_shared<sql::VariableNames>(
           sql::ArgumentNames(routine, shape_.arguments, *statement));
       // The standard's bodies were bound when they were made, before any call.
-      names->is_stored = !routine.analyzed_body.empty();
+      names->is_stored = !routine.analyzed_body.empty() && !routine.binds_late;
       if (!names->is_stored) names->collation = shape_.collation;
       prepared->variables = std::move(names);
       for (const SqlType& type : shape_.arguments) prepared->declared_types.push_back(type.oid);

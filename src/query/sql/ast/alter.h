@@ -124,8 +124,9 @@ struct FunctionParameter {
   TypeName type;
   ParameterMode mode = ParameterMode::kIn;
   ExprPtr default_value;
+  std::string declared_type = {};  // For catalog::RoutineArgument::declared_type.
 
-  HELIOS_AST_FIELDS(FunctionParameter, name, type, mode, default_value)
+  HELIOS_AST_FIELDS(FunctionParameter, name, type, mode, default_value, declared_type)
 };
 
 // Any object, as DROP, COMMENT, ALTER ... RENAME and GRANT name it.

@@ -139,9 +139,15 @@ struct CreateFunctionStatement : StatementOf<StatementKind::kCreateFunction> {
   bool returns_expression = false;  // RETURN expression
   // OR REPLACE of a dialect without overloads: the routine of this name may have other parameters.
   bool may_change_signature = false;
+  // For the fields of catalog::Routine with these names.
+  std::string dialect;
+  std::string declared_result;
+  bool binds_late = false;
+  bool chains_ownership = false;
 
   HELIOS_AST_FIELDS(CreateFunctionStatement, procedure, or_replace, name, parameters, returns,
-                    options, body, has_body, returns_expression, may_change_signature)
+                    options, body, has_body, returns_expression, may_change_signature, dialect,
+                    declared_result, binds_late, chains_ownership)
 };
 
 struct AlterFunctionStatement : StatementOf<StatementKind::kAlterFunction> {

@@ -10,6 +10,7 @@
 #include "query/sql/binder/internal/call_binder.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/binder/internal/guard.h"
+#include "query/sql/dialect_registry.h"
 #include "query/sql/name_rights.h"
 #include "query/sql/stored/describe_routine.h"
 
@@ -100,7 +101,10 @@ std::optional<Variable> FindArgument(const catalog::Routine& routine,
     for (const RoutineArgument& argument : routine.arguments) {
       if (!argument.is_input()) continue;
       if (slot < types.size() && argument.name == name) {
-        return Variable{.slot = slot, .type = types[slot], .name_count = name_count};
+        return Variable{.slot = slot,
+                        .type = types[slot],
+                        .name_count = name_count,
+                        .declared_type = argument.declared_type};
       }
       ++slot;
     }
@@ -138,6 +142,15 @@ VariableNames ArgumentNames(const catalog::Routine& routine, std::span<const Sql
 VariableNames ArgumentNames(const catalog::Routine& routine, std::span<const SqlType> types,
                             const ast::Statement& body) {
   return NamesIn(routine, types, body);
+}
+
+Result<const binder::Rules*> RulesOfBody(const catalog::Routine& routine) {
+  if (routine.dialect.empty()) return &binder::PostgreSqlRules();
+  const DialectParts* const parts = DialectOfRoutine(routine);
+  if (parts != nullptr) HELIOS_TRY(parts->CheckBuilt());
+  if (parts != nullptr && parts->stored_rules != nullptr) return &parts->stored_rules();
+  return Error(ErrorCode::kUndefinedObject)
+      .Message("dialect \"{}\" does not exist", routine.dialect);
 }
 
 BodyContext::BodyContext(const catalog::Routine& routine, const ast::Statement& statement,

@@ -61,6 +61,21 @@ Result<compute::PreparedPtr> PrepareConversion(compute::Session& session, SqlTyp
   return syntax::Numbered(932, "inconsistent datatypes");
 }
 
+// "date" for a column of that type, which the engine's type of a result does not tell. Else empty.
+Result<std::string> DeclaredOfColumn(EngineSession& engine_session, const ast::NameList& names) {
+  HELIOS_TRY(
+      const std::vector<Row> rows,
+      engine_session.Query("SELECT 1 FROM pg_attribute a JOIN pg_class c ON c.oid = a.attrelid"
+                           " JOIN pg_namespace n ON n.oid = c.relnamespace"
+                           " WHERE c.relname = $2::name AND a.attname = $3::name"
+                           " AND (n.nspname = $1 OR $1 = '' AND pg_table_is_visible(c.oid))"
+                           " AND a.atttypid = 'timestamp'::regtype AND a.atttypmod = 0"
+                           " AND strpos(concat(a.attoptions), 'timestamp') = 0",
+                           {names.size() > 2 ? names.end()[-3] : "",
+                            names.size() > 1 ? names.end()[-2] : "", names.back()}));
+  return std::string(rows.empty() ? "" : "date");
+}
+
 bool LocksRows(const ast::Statement& statement) {
   const auto* const query = ast::TryAs<ast::SelectStatement>(&statement);
   return query != nullptr && !query->locking.empty();
@@ -279,6 +294,9 @@ Status EngineSession::RunScript(const std::string& script, std::string_view text
   for (sql::RawStatement& part : parts) {
     if (auto* const routine = ast::TryAs<ast::CreateFunctionStatement>(part.statement.get())) {
       routine->may_change_signature = routine->or_replace;
+      if (routine->returns != nullptr && routine->returns->percent_type) {
+        HELIOS_TRY(routine->declared_result, DeclaredOfColumn(*this, routine->returns->names));
+      }
     }
     HELIOS_TRY(transaction_.Run(std::move(part.statement), text));
   }

@@ -9,7 +9,7 @@
 #include "query/sql/binder/internal/dialect_exprs.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/guard.h"
-#include "query/sql/binder/internal/inline_routine.h"
+#include "query/sql/binder/internal/routine_calls.h"
 #include "query/sql/binder/internal/stored_names.h"
 #include "query/sql/binder/internal/whole_row.h"
 #include "query/sql/built_in_procedures.h"
@@ -407,14 +407,9 @@ Result<ExprPtr> CallBinder::Finish(ResolvedCall resolved) {
   HELIOS_TRY(CheckPlain());
   if (callable.table != nullptr) return BindSet(std::move(resolved));
   if (call_.variadic) HELIOS_TRY(SpreadVariadic(&resolved));
-  if (callable.routine != nullptr) {
-    // FROM needs to know whose columns it gets.
-    if (scope_.clause != Clause::kFromFunction) {
-      HELIOS_TRY(ExprPtr body, InlineRoutine(context_, resolved));
-      if (body != nullptr) return body;
-    }
-  }
-  // Constructors of ranges run no statements, and ts_rewrite may.
+  if (callable.routine != nullptr)
+    return BindRoutineCall(context_, std::move(resolved), scope_, call_.location);
+  // ts_rewrite may run a statement.
   context_.planner().calls_routines |= expr::IsRoutine(*callable.scalar);
   const bool populates_record = PopulatesRecord(callable);
   ExprPtr value = MakeScalarCall(types_, std::move(resolved), call_.location);

@@ -460,6 +460,9 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
   if (needs_typmod && FormulaRulesOf(context_.rules()) != nullptr) {
     value->type.typmod = variable.type.typmod;
   }
+  if (!variable.declared_type.empty()) {
+    value = WithDeclaredType(std::move(value), variable.declared_type);
+  }
   if (!variable.fields.empty()) columns_.records().SetParameter(variable.slot, variable.fields);
   context_.has_collate() |= HasCollation(context_.snapshot(), variable);
   if (variable.field.has_value()) {

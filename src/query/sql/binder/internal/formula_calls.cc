@@ -144,13 +144,12 @@ ExprPtr NameAsConstant(std::string name) {
 
 }  // namespace
 
-Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, const catalog::Column& column,
+Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, std::string_view declared,
                             QueryScope& scope) {
-  const FormulaRules* const rules =
-      column.declared_type.empty() ? nullptr : FormulaRulesOf(context.rules());
+  const FormulaRules* const rules = declared.empty() ? nullptr : FormulaRulesOf(context.rules());
   if (rules == nullptr) return value;
   ScopedFormulaBinder binder(context, scope);
-  return rules->FitDeclared(binder, std::move(value), column.declared_type);
+  return rules->FitDeclared(binder, std::move(value), declared);
 }
 
 const FormulaRules* FormulasOfCall(const ast::FunctionCall& call) {

@@ -21,7 +21,7 @@ const ast::FunctionCall* AsClauseCall(const ast::Expr* expr, std::string_view na
 Result<ExprPtr> BindOtherName(BindContext& context, const ast::ColumnRef& ref, QueryScope& scope);
 
 // FormulaRules::FitDeclared, under rules that have it.
-Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, const catalog::Column& column,
+Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, std::string_view declared,
                             QueryScope& scope);
 
 // A second copy of what has been bound; 54001 if it is large. Copies of copies grow exponentially.

@@ -158,10 +158,12 @@ Result<ExprPtr> InlineRoutine(BindContext& context, const ResolvedCall& call, bo
   inner.parameter_types.clear();
   for (const SqlType& type : call.types) inner.parameter_types.push_back(type.oid);
   VariableNames names = ArgumentNames(routine, call.types, *tree);
-  names.is_stored = !routine.analyzed_body.empty();
+  names.is_stored = !routine.analyzed_body.empty() && !routine.binds_late;
   inner.variables = &names;
   plan::Plan scratch;
-  BindContext binding(inner, &scratch);
+  HELIOS_TRY(const Rules* const rules, RulesOfBody(routine));
+  BindContext binding(inner, &scratch, *rules);
+  if (!routine.dialect.empty()) binding.types().stored_rules() = rules;
   QueryScope scope;
   scope.clause = Clause::kDefault;  // Neither aggregates nor sub-selects.
   // What is wrong with the body is told when it runs, if it does.

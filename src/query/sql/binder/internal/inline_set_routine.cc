@@ -27,8 +27,8 @@ bool MayInline(BindContext& context, const catalog::Routine& routine,
   return is_callers && context.planner().settings.enable_optimizer &&
          !context.planner().keep_row_keys && !context.has_collate() && routine.language == "sql" &&
          routine.volatility != 'v' && !routine.strict && !routine.security_definer &&
-         routine.settings.empty() && !call.expand_record && outer.size() < kSetDepthMax &&
-         std::ranges::find(outer, routine.oid) == outer.end() &&
+         routine.settings.empty() && routine.dialect.empty() && !call.expand_record &&
+         outer.size() < kSetDepthMax && std::ranges::find(outer, routine.oid) == outer.end() &&
          std::ranges::none_of(call.arguments, [](const ExprPtr& one) {
            return expr::ContainsVolatile(*one) || expr::ContainsSubplan(*one) ||
                   expr::CallsRoutines(*one);

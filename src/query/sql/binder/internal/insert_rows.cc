@@ -81,7 +81,7 @@ Status InsertRows::Add(size_t i, ExprPtr value, QueryScope& scope, ExprPtr* slot
   if (names_.empty() || names_[i].steps.empty()) {
     const int location = value->location;
     const Rules& rules = context_.assignment_rules();
-    HELIOS_TRY(value, FitDeclared(context_, std::move(value), column, scope));
+    HELIOS_TRY(value, FitDeclared(context_, std::move(value), column.declared_type, scope));
     HELIOS_TRY(*slot, rules.Assign(types, std::move(value), column.type, column.name, location));
     const auto ends_type = [&](std::string_view mark) {
       return column.declared_type.ends_with(mark);

@@ -78,7 +78,7 @@ Status SetListBinder::Add(const ast::AssignmentTarget& name, ExprPtr value, Assi
   const int location = value->location;
   const Rules& rules = context_.assignment_rules();
   TypeRules& types = context_.types();
-  HELIOS_TRY(value, FitDeclared(context_, std::move(value), column, scope_));
+  HELIOS_TRY(value, FitDeclared(context_, std::move(value), column.declared_type, scope_));
   HELIOS_TRY(value, rules.Assign(types, std::move(value), column.type, column.name, location));
   if (column.not_null) {
     HELIOS_TRY(value, rules.ReplaceNull(types, std::move(value), column));

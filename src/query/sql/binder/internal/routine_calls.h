@@ -1,0 +1,13 @@
+// Calls of users' functions that give one value.
+#pragma once
+
+#include "query/sql/binder/internal/call_binder.h"
+
+namespace helios::sql::binder {
+
+// The call, or the function's body in its place. Arguments and result have the types that a dialect
+// has declared for them. Requires: `call` is of a function of the catalog.
+Result<ExprPtr> BindRoutineCall(BindContext& context, ResolvedCall call, QueryScope& scope,
+                                int location);
+
+}  // namespace helios::sql::binder
