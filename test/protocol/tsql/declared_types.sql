@@ -46,3 +46,24 @@ SELECT DATEPART(minute, CAST('2024-01-01 00:00:29.998' AS smalldatetime)), DATEP
 > 1
 > 993|992
 > 0|1
+
+CREATE TABLE codes (id int, code binary(4) UNIQUE, spare binary(2) DEFAULT 0x07)
+INSERT codes (id, code) VALUES (1, 0x01), (2, 0x01020304)
+UPDATE codes SET spare = 0x09 WHERE id = 2
+
+DECLARE @short varbinary(9) = 0x0100
+SELECT code, spare FROM codes ORDER BY id
+SELECT id FROM codes WHERE code = @short
+SELECT id FROM codes WHERE 0x010203040000 = code
+> 0x01000000|0x0700
+> 0x01020304|0x0900
+> 1
+> 2
+
+INSERT codes (code) VALUES (0x0100)
+> error 2627
+
+CREATE FUNCTION fee (@amount money) RETURNS money AS BEGIN RETURN @amount * 2 END
+
+SELECT CAST(dbo.fee(1.35) AS int), CONVERT(varchar, dbo.fee(1000), 1)
+> 3|2,000.00

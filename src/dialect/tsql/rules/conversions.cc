@@ -119,6 +119,15 @@ Status MakeAlike(binder::TypeRules& types, expr::ExprPtr* left, expr::ExprPtr* r
           std::make_unique<expr::ConstantExpr>(Value::Bool(declared->starts_with("small"))));
       continue;
     }
+    if (declared != nullptr && declared->ends_with(kPaddedMark) && own == Kind::kBytes) {
+      constexpr Oid kParameters[] = {t::kBytea, t::kInt4};
+      const int length = DataTypeOf({t::kBytea}, *declared).length;
+      *value = warehouse::CallKernel("pg_warehouse.tsql_pad", kParameters, {t::kBytea},
+                                     std::move(*value),
+                                     std::make_unique<expr::ConstantExpr>(Value::Int4(length)));
+      // Two such columns would pad each other.
+      return Status::Ok();
+    }
     // These two keep the type of a column, whose index is then of use.
     const bool is_bit = met == Kind::kBool && IsZeroOrOne(**value);
     const bool is_padded = own == Kind::kText && target == t::kBpchar;

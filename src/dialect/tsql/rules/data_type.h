@@ -51,6 +51,10 @@ struct DataType {
 };
 
 SqlType StoredType(const DataType& type);
+// Ends the declared type of a binary(n) column whose values all have n bytes. A column without it
+// is of format 4, and has its values as they were given.
+inline constexpr char kPaddedMark[] = " padded";
+
 // What T-SQL calls a type of the engine. `declared`: catalog::Column::declared_type, or empty.
 DataType DataTypeOf(SqlType stored, std::string_view declared = {});
 // In lower case, without parentheses: "nvarchar". Lives for ever.

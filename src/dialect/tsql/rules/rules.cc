@@ -179,7 +179,8 @@ class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
       HELIOS_TRY(arguments.emplace_back(),
                  Assign(binder.types(), std::move(value), {t::kBytea}, "", -1));
       arguments.push_back(std::make_unique<expr::ConstantExpr>(Value::Int4(length)));
-      return MakeFormulaCall(binder, "_varbinary", std::move(arguments));
+      return MakeFormulaCall(binder, declared.ends_with(kPaddedMark) ? "_binary" : "_varbinary",
+                             std::move(arguments));
     }
     if (declared != "datetime" && declared != "smalldatetime") return value;
     HELIOS_TRY(arguments.emplace_back(),

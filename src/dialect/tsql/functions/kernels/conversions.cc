@@ -299,6 +299,15 @@ int64_t RoundDatetime(int64_t value, bool is_small) {
   return value - within_us + rounded_us;
 }
 
+// With zeros added or taken off at the end, as far as that gives the length: comparisons do not
+// count them.
+std::string PadBytes(std::string_view bytes, int32_t length) {
+  constexpr int32_t kLengthMax = 8000;
+  std::string padded(bytes.substr(0, bytes.find_last_not_of('\0') + 1));
+  padded.resize(std::max<size_t>(padded.size(), std::clamp(length, 0, kLengthMax)));
+  return padded;
+}
+
 Result<int64_t> CheckDatetime(int64_t value, int64_t first, int64_t end) {
   if (value >= first && value < end) return value;
   return Error(ErrorCode::kDatetimeFieldOverflow)
@@ -318,9 +327,8 @@ Result<Value> ConvertAsTSql(const Value& value, SqlType target, int32_t bits, in
 
 std::span<const KernelEntry> TSqlConversionKernels() {
   static constexpr KernelEntry kKernels[] = {
-      {"tsql_convert", ConvertTSqlRows},
-      {"tsql_datetime", Map<CheckDatetime>},
-      {"tsql_implicit", ConvertTSqlRows},
+      {"tsql_convert", ConvertTSqlRows},           {"tsql_datetime", Map<CheckDatetime>},
+      {"tsql_implicit", ConvertTSqlRows},          {"tsql_pad", Map<PadBytes>},
       {"tsql_round_datetime", Map<RoundDatetime>},
   };
   return kKernels;

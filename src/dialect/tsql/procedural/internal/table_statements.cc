@@ -28,6 +28,7 @@ using syntax::Numbered;
 // What the engine's type does not tell.
 std::string DeclaredTypeOf(const DataType& type, bool is_called_numeric) {
   if (is_called_numeric) return fmt::format("numeric({},{})", type.precision, type.scale);
+  if (type.kind == TypeKind::kBinary) return syntax::TextOf(type) + syntax::kPaddedMark;
   const DataType usual = syntax::DataTypeOf(syntax::StoredType(type));
   const bool looks_old = type.kind == TypeKind::kDateTime2 && type.scale == 3;
   return usual.kind == type.kind && usual.length == type.length && !looks_old
@@ -154,7 +155,13 @@ class TableStatements {
   }
 
   // A text that is too long is an error when a row gets it.
-  Result<ast::ExprPtr> Converted(ast::ExprPtr value, SqlType type, TypeKind kind) const {
+  Result<ast::ExprPtr> Converted(ast::ExprPtr value, SqlType type, const DataType& declared) const {
+    const TypeKind kind = declared.kind;
+    if (kind == TypeKind::kBinary) {
+      HELIOS_TRY(value, Converted(std::move(value), type, {TypeKind::kVarBinary}));
+      return nodes::MakeCall({syntax::kFormulaSchema, "_binary"}, -1, std::move(value),
+                             nodes::MakeInteger(declared.length, -1));
+    }
     if (kind == TypeKind::kDateTime || kind == TypeKind::kSmallDateTime) {
       value = nodes::MakeCall(
           {syntax::kFormulaSchema, kind == TypeKind::kDateTime ? "_ticks" : "_minutes"}, -1,
@@ -166,7 +173,8 @@ class TableStatements {
                            std::move(sample));
   }
 
-  Result<ast::ExprPtr> DefaultOf(const ast::Expr& value, SqlType type, TypeKind kind) const {
+  Result<ast::ExprPtr> DefaultOf(const ast::Expr& value, SqlType type,
+                                 const DataType& declared) const {
     using enum ast::ConstantKind;
     const auto* const constant = ast::TryAs<ast::Constant>(&value);
     const bool fits =
@@ -174,7 +182,7 @@ class TableStatements {
                                 (constant->constant_kind == kString && IsStringType(type.oid)) ||
                                 (constant->constant_kind == kInteger && IsIntegerType(type.oid)));
     if (fits) return Stored(value);
-    return Converted(Stored(value), type, kind);
+    return Converted(Stored(value), type, declared);
   }
 
   // --- columns
@@ -233,8 +241,7 @@ class TableStatements {
     CheckRange(column.name, type);
     if (column.is_identity) made.constraints.push_back(MakeIdentity(column));
     if (column.value.tree == nullptr) return made;
-    HELIOS_TRY(ast::ExprPtr value,
-               DefaultOf(*column.value.tree, syntax::StoredType(type), type.kind));
+    HELIOS_TRY(ast::ExprPtr value, DefaultOf(*column.value.tree, syntax::StoredType(type), type));
     if (IsNew() || !column.is_nullable.value_or(true) || column.fills_rows) {
       made.constraints.push_back(
           {.constraint = ConstraintKind::kDefault, .expr = std::move(value)});
@@ -263,10 +270,11 @@ class TableStatements {
     ast::AlterCommand& command = Later(AlterAction::kAlterType, column->name);
     command.column =
         std::make_unique<ast::ColumnDefinition>(MakeTypedColumn(changed, *changed.type));
-    if (type != column->type && !(IsStringType(column->type.oid) && changed.type->is_text())) {
-      HELIOS_TRY(command.expr,
-                 Converted(nodes::MakeColumn({column->name}, -1), type,
-                           syntax::DataTypeOf(type, command.column->declared_type).kind));
+    const bool pads = changed.type->kind == TypeKind::kBinary;
+    if ((pads || type != column->type) &&
+        !(IsStringType(column->type.oid) && changed.type->is_text())) {
+      HELIOS_TRY(command.expr, Converted(nodes::MakeColumn({column->name}, -1), type,
+                                         syntax::DataTypeOf(type, command.column->declared_type)));
     }
     if (std::ranges::count(table_.primary_key, column->name) == 0 && !column->is_identity) {
       Later(
@@ -303,7 +311,7 @@ class TableStatements {
     }
     HELIOS_TRY(Later(AlterAction::kSetDefault, column->name).expr,
                DefaultOf(*key.expr.tree, column->type,
-                         syntax::DataTypeOf(column->type, column->declared_type).kind));
+                         syntax::DataTypeOf(column->type, column->declared_type)));
     NameDefault(column->name, key.name, key.expr.text);
     return Status::Ok();
   }
