@@ -136,7 +136,8 @@ def test_other_clients_use_what_tsql_has_made(tds_site: Site) -> None:
     with pytds.connect(HOST, "helios", "guest", "guest", port=tds_site.port, autocommit=True) as guest:
         assert "EXECUTE permission" in answers(guest, "EXEC secret")[1]
         tds_site.run("GRANT EXECUTE ON secret TO guest")
-        assert answers(guest, "EXEC secret")[0] == ["error 229"]
+        assert answers(guest, "SELECT code FROM made")[0] == ["error 229"]
         tds_site.run("GRANT SELECT ON OBJECT::dbo.made TO guest")
+        assert answers(guest, "SELECT code FROM made")[0] == ["ab"]
         tds_site.run("ALTER PROCEDURE secret AS SELECT TOP (1) code FROM made")
         assert answers(guest, "EXEC secret")[0] == ["ab"]

@@ -7,6 +7,7 @@
 #include "common/types/text.h"
 #include "dialect/tsql/procedural/internal/interpreter.h"
 #include "dialect/tsql/tsql.h"
+#include "query/session/program_support.h"
 #include "query/sql/ast/dml.h"
 
 namespace helios::tsql {
@@ -207,6 +208,7 @@ Status Interpreter::InsertRows(const Bulk& bulk, RowSource& rows, uint64_t* coun
     }
     if (insert->source->values.empty()) break;
     *count += insert->source->values.size();
+    const compute::OwnershipChain chain(engine_session_.session(), frame_->chain_owner);
     HELIOS_TRY(const compute::PreparedPtr prepared,
                engine_session_.session().Prepare(std::move(insert),
                                                  "INSERT BULK " + bulk.step.table.name, types));

@@ -66,6 +66,10 @@ Result<std::optional<RoutineSource>> FindRoutineSource(Session& session, std::st
   return std::optional<RoutineSource>();
 }
 
+OwnershipChain::OwnershipChain(Session& session, Oid owner)
+    : owner_(dynamic_cast<SessionParts&>(session).catalog().chain_owner()),
+      outer_(std::exchange(owner_, owner)) {}
+
 bool HasWritten(Session& session) {
   SessionState& state = dynamic_cast<SessionParts&>(session).state();
   return state.has_txn() && state.txn().MayHoldUpOthers();

@@ -36,6 +36,19 @@ struct RoutineSource {
 Result<std::optional<RoutineSource>> FindRoutineSource(Session& session, std::string_view schema,
                                                        std::string_view name);
 
+// While one lives, the session's statements need no privileges on the objects of `owner`. They keep
+// their role, and so their row policies. kInvalidOid: they need all privileges.
+class OwnershipChain {
+ public:
+  OwnershipChain(Session& session, Oid owner);
+  ~OwnershipChain() { owner_ = outer_; }
+  OwnershipChain(const OwnershipChain&) = delete;
+
+ private:
+  Oid& owner_;
+  const Oid outer_;
+};
+
 // Whether the open transaction has written or locked a row. A query may, through its functions.
 bool HasWritten(Session& session);
 

@@ -234,6 +234,10 @@ Status SessionCatalog::CheckPrivileges(const std::vector<sql::plan::PrivilegeNee
     }
     const auto mask = static_cast<catalog::PrivilegeMask>(need.privilege);
     if (HasPrivilege(snapshot, asking, *object, mask)) continue;
+    // Functions and triggers may be anybody's, so the chain does not reach into them.
+    if (chain_owner_ != kInvalidOid && object->owner == chain_owner_ && need.role == kInvalidOid &&
+        state_.frames().routine() == nullptr)
+      continue;
     if (object->kind() != catalog::ObjectKind::kTable ||
         !HasColumnPrivileges(snapshot, asking, static_cast<const catalog::Table&>(*object), need)) {
       return PermissionDenied(*object);

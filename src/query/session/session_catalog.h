@@ -58,6 +58,8 @@ class SessionCatalog {
   bool SkipsForeignKeys(Oid table);
   // 42501 unless the current role, or the one that a need names, has all these privileges.
   Status CheckPrivileges(const std::vector<sql::plan::PrivilegeNeed>& needs);
+  // A role on whose objects the client's own statements need no privileges: see OwnershipChain.
+  Oid& chain_owner() { return chain_owner_; }
 
   // --- other compute nodes. Nothing of this costs anything where group 0 is here.
   // Current() shows afterwards what they had committed before the call. Errors as of Rebase.
@@ -121,6 +123,7 @@ class SessionCatalog {
       std::shared_ptr<const catalog::Snapshot> snapshot) const;
 
   SessionState& state_;
+  Oid chain_owner_ = kInvalidOid;
   CatalogStore::Seen shared_;  // The last time, by this statement or transaction.
   std::vector<std::shared_ptr<const catalog::Snapshot>> seen_;  // By this statement.
 

@@ -208,7 +208,7 @@ Result<QueryRunner::PlanPtr> QueryRunner::PlanLocked(const std::function<Result<
     if (!is_unchanged || !prepared->is_allowed) {
       HELIOS_TRY(catalog_.CheckPrivileges(plan->privileges));
     }
-    if (is_unchanged) prepared->is_allowed = true;
+    if (is_unchanged && catalog_.chain_owner() == kInvalidOid) prepared->is_allowed = true;
     if (const std::optional<Timestamp> kept = state_.txn().kept_timestamp()) {
       for (const sql::plan::TableLockNeed& need : plan->locks)
         HELIOS_TRY(state_.core().catalog.CheckHasRowsAt(*now, need.object, *kept));

@@ -90,6 +90,9 @@ Result<ast::StatementPtr> MakeCreate(EngineSession& engine_session, const Defini
   if (auto* const routine = ast::TryAs<ast::CreateFunctionStatement>(create.get())) {
     routine->name = nodes::NamesOf(place.relation());
     routine->or_replace = routine->may_change_signature = replaces;
+    // Everybody may call a procedure of format 4, so it must not lend its owner's rights.
+    routine->chains_ownership =
+        definition.object == ObjectType::kProcedure && (!replaces || place.chains_ownership);
     if (definition.sample != nullptr) {
       HELIOS_TRY(AddResultColumns(engine_session, *definition.sample, routine));
     }

@@ -10,6 +10,7 @@
 
 #include "dialect/tsql/errors/messages.h"
 #include "dialect/tsql/procedural/internal/engine_session.h"
+#include "dialect/tsql/procedural/internal/objects.h"
 #include "dialect/tsql/procedural/internal/transactions.h"
 #include "query/session/program_run.h"
 
@@ -33,6 +34,8 @@ struct Frame {
   Frame* const caller;  // Null: the client.
   const int depth;
   std::string schema;  // Of a stored procedure: its statements look for tables there first.
+  // Of a stored procedure, for compute::OwnershipChain. A text that it executes has none.
+  Oid chain_owner = kInvalidOid;
   std::map<std::string, Value> variables;
   size_t variable_bytes = 0;
   const syntax::Step* step = nullptr;  // The one that runs.
@@ -153,7 +156,7 @@ class Interpreter final : public Conversation {
                     std::optional<int32_t>* code);
   Result<Flow> Enter(const BatchPtr& batch, std::span<Argument> arguments,
                      std::optional<int32_t>* code, std::string_view native = "",
-                     std::string_view schema = "");
+                     const StoredObject* procedure = nullptr);
   Status BindArguments(std::span<Argument> arguments, std::vector<const syntax::Parameter*>* bound);
   Status RunNative(std::string_view name);
   // With the schema of the running procedure, if it has none and there is such an object.

@@ -45,6 +45,8 @@ StoredObject DescribeObject(sql::DerivationHost& host, const catalog::Object& ob
   } else if (const catalog::Routine* const routine = snapshot.FindRoutine(object.oid)) {
     stored.kind = routine->is_procedure() ? kProcedure : kFunction;
     stored.body = routine->body;
+    stored.owner = routine->owner;
+    stored.chains_ownership = routine->chains_ownership;
     stored.may_execute = host.HasPrivilege(*routine, catalog::Privilege::kExecute) &&
                          host.HasPrivilege(schema, catalog::Privilege::kUsage);
   }

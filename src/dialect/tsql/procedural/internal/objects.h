@@ -18,6 +18,8 @@ struct StoredObject {
   ast::ObjectType kind = ast::ObjectType::kNone;
   std::string body;  // Of a routine.
   bool may_execute = false;
+  Oid owner = kInvalidOid;
+  bool chains_ownership = false;  // Of a routine.
 };
 
 struct StoredColumn {

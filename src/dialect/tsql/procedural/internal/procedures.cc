@@ -109,7 +109,7 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
   if (!found.has_value() || found->kind != ast::ObjectType::kProcedure || !name.catalog.empty()) {
     return syntax::Numbered(2812, fmt::format("Could not find stored procedure '{}'.", written));
   }
-  if (!found->may_execute) {
+  if (!found->may_execute && found->owner != frame_->chain_owner) {
     engine_session_.session().LogError(
         Error(ErrorCode::kInsufficientPrivilege, ErrorReason::kRoutineDenied)
             .Message("permission denied for procedure {}", found->name),
@@ -123,7 +123,7 @@ Result<Interpreter::Flow> Interpreter::Call(std::string_view written, std::span<
         .Message("EXEC of a procedure that is not written in T-SQL is not supported");
   }
   HELIOS_TRY(const BatchPtr procedure, Read(definition, "", /*is_procedure=*/true));
-  return Enter(procedure, arguments, code, "", found->schema);
+  return Enter(procedure, arguments, code, "", &*found);
 }
 
 Status Interpreter::BindArguments(std::span<Argument> arguments,
@@ -194,13 +194,14 @@ void Interpreter::Leave(Frame& frame) {
 
 Result<Interpreter::Flow> Interpreter::Enter(const BatchPtr& batch, std::span<Argument> arguments,
                                              std::optional<int32_t>* code, std::string_view native,
-                                             std::string_view schema) {
+                                             const StoredObject* procedure) {
   if (frame_->depth >= kDepthMax) {
     return syntax::Numbered(217,
                             fmt::format("Maximum nesting level exceeded (limit {}).", kDepthMax));
   }
   Frame frame(batch, frame_);
-  frame.schema = schema;
+  if (procedure != nullptr) frame.schema = procedure->schema;
+  if (procedure != nullptr && procedure->chains_ownership) frame.chain_owner = procedure->owner;
   frame_ = &frame;
   const Options outer = options_;
   const int open_count = transactions_.count();

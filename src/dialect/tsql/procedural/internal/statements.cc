@@ -7,6 +7,7 @@
 #include "dialect/tsql/procedural/internal/interpreter.h"
 #include "dialect/tsql/procedural/internal/objects.h"
 #include "dialect/tsql/procedural/internal/text_size.h"
+#include "query/session/program_support.h"
 #include "query/sql/ast/table.h"
 #include "query/sql/ast/util.h"
 
@@ -79,6 +80,7 @@ ast::StatementPtr CloneForFrame(const ast::Statement& statement, const Frame& fr
 
 Result<compute::PreparedPtr> Interpreter::PrepareSql(const syntax::Sql& sql, Row* parameters) {
   constexpr size_t kPlansMax = 256;
+  const compute::OwnershipChain chain(engine_session_.session(), frame_->chain_owner);
   HELIOS_TRY(transactions_.UseTableVariables(*sql.statement));
   std::vector<Oid> types;
   types.reserve(sql.parameters.size());
@@ -106,6 +108,7 @@ Status Interpreter::RunSql(const syntax::Sql& sql, RowSink& sink,
                            const EngineSession::Bound& bound) {
   Row parameters;
   HELIOS_TRY(const compute::PreparedPtr prepared, PrepareSql(sql, &parameters));
+  const compute::OwnershipChain chain(engine_session_.session(), frame_->chain_owner);
   return engine_session_.Run(prepared, std::move(parameters), sink, bound);
 }
 
@@ -291,6 +294,10 @@ Result<Interpreter::Flow> Interpreter::Do(const syntax::CursorStep& step) {
     cursors_.erase(found);
   } else if (step.kind == Kind::kOpen) {
     if (cursor.rows.has_value()) return syntax::Numbered(16905, "The cursor is already open.");
+    // The query of a global cursor may be that of the procedure's caller.
+    const compute::OwnershipChain chain(engine_session_.session(), cursor.batch == frame_->batch
+                                                                       ? frame_->chain_owner
+                                                                       : kInvalidOid);
     std::vector<Oid> types;
     types.reserve(cursor.parameters.size());
     for (const Value& value : cursor.parameters) types.push_back(value.type().oid);
