@@ -6,6 +6,7 @@
 #include "common/expr/kernel/families.h"
 #include "common/sys/clock.h"
 #include "common/types/datetime/epoch.h"
+#include "common/types/datetime/interval_infinity.h"
 
 namespace helios::expr {
 namespace {
@@ -63,28 +64,40 @@ bool DateIsFinite(int32_t date) { return IsFiniteDate(date); }
 
 // --- time of day ---
 
-int64_t TimePlusInterval(int64_t time, const Interval& interval) {
-  return AddIntervalToTime(time, interval);
-}
-int64_t IntervalPlusTime(const Interval& interval, int64_t time) {
-  return AddIntervalToTime(time, interval);
-}
 Interval OnlyMicroseconds(int64_t microseconds) { return {.microseconds = microseconds}; }
-int64_t TimeMinusInterval(int64_t time, const Interval& interval) {
+// `what`: "add infinite interval to".
+Status CheckFinite(const Interval& interval, std::string_view what) {
+  if (IsFiniteInterval(interval)) return Status::Ok();
+  return Error(ErrorCode::kDatetimeFieldOverflow).Message("cannot {} time", what);
+}
+Result<int64_t> TimePlusInterval(int64_t time, const Interval& interval) {
+  HELIOS_TRY(CheckFinite(interval, "add infinite interval to"));
+  return AddIntervalToTime(time, interval);
+}
+Result<int64_t> IntervalPlusTime(const Interval& interval, int64_t time) {
+  return TimePlusInterval(time, interval);
+}
+Result<int64_t> TimeMinusInterval(int64_t time, const Interval& interval) {
+  HELIOS_TRY(CheckFinite(interval, "subtract infinite interval from"));
   return AddIntervalToTime(time, OnlyMicroseconds(-(interval.microseconds % kMicrosPerDay)));
 }
-TimeTz TimeTzPlusInterval(const TimeTz& time, const Interval& interval) {
-  return AddIntervalToTimeTz(time, interval);
+Result<TimeTz> TimeTzPlusInterval(TimeTz time, const Interval& interval) {
+  HELIOS_TRY(time.microseconds, TimePlusInterval(time.microseconds, interval));
+  return time;
 }
-TimeTz IntervalPlusTimeTz(const Interval& interval, const TimeTz& time) {
-  return AddIntervalToTimeTz(time, interval);
+Result<TimeTz> IntervalPlusTimeTz(const Interval& interval, const TimeTz& time) {
+  return TimeTzPlusInterval(time, interval);
 }
-TimeTz TimeTzMinusInterval(const TimeTz& time, const Interval& interval) {
-  return AddIntervalToTimeTz(time, OnlyMicroseconds(-(interval.microseconds % kMicrosPerDay)));
+Result<TimeTz> TimeTzMinusInterval(TimeTz time, const Interval& interval) {
+  HELIOS_TRY(time.microseconds, TimeMinusInterval(time.microseconds, interval));
+  return time;
 }
 Interval TimeMinusTime(int64_t left, int64_t right) { return OnlyMicroseconds(left - right); }
 Interval TimeToInterval(int64_t time) { return OnlyMicroseconds(time); }
-int64_t IntervalToTime(const Interval& interval) { return AddIntervalToTime(0, interval); }
+Result<int64_t> IntervalToTime(const Interval& interval) {
+  HELIOS_TRY(CheckFinite(interval, "convert infinite interval to"));
+  return AddIntervalToTime(0, interval);
+}
 std::optional<int64_t> TimestampToTime(int64_t timestamp) {
   if (!IsFiniteTimestamp(timestamp)) return std::nullopt;
   return TimeOfTimestamp(timestamp);
@@ -173,7 +186,6 @@ Result<Interval> FactorTimesInterval(double factor, const Interval& interval) {
 Result<Interval> ScaleInterval(const Interval& interval, int32_t typmod) {
   return ApplyIntervalTypmod(interval, typmod);
 }
-bool IntervalIsFinite(const Interval&) { return true; }
 
 // --- the clock ---
 
@@ -241,9 +253,9 @@ enum class EndKind { kPoint, kLength };
 template <typename T>
 Result<T> AddLength(FunctionCall& call, Oid type, const T& start, const Interval& length) {
   if constexpr (std::is_same_v<T, TimeTz>) {
-    return AddIntervalToTimeTz(start, length);
+    return TimeTzPlusInterval(start, length);
   } else {
-    if (type == type_oid::kTime) return T{AddIntervalToTime(start, length)};
+    if (type == type_oid::kTime) return TimePlusInterval(start, length);
     if (type == type_oid::kTimestamptz) return AddIntervalZoned(start, length, ZoneOf(call));
     return AddInterval(start, length);
   }
@@ -347,7 +359,7 @@ constexpr KernelEntry kKernels[] = {
     {"interval_justify_hours", Map<JustifyHours>},
     {"interval_justify_days", Map<JustifyDays>},
     {"interval_justify_interval", Map<JustifyInterval>},
-    {"interval_finite", Map<IntervalIsFinite>},
+    {"interval_finite", Map<IsFiniteInterval>},
     {"interval_scale", Map<ScaleInterval>},
     {"now", Map<TransactionStart>},
     {"statement_timestamp", Map<StatementStart>},

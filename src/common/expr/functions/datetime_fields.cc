@@ -5,6 +5,7 @@
 #include "common/expr/kernel/datetime_call.h"
 #include "common/expr/kernel/families.h"
 #include "common/types/datetime/fields.h"
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/io.h"
 #include "common/types/format.h"
 #include "common/types/numeric/scaled.h"
@@ -198,7 +199,7 @@ Result<MaybeText> TimestamptzText(FunctionCall& call, int64_t utc, std::string_v
   return MaybeText(std::move(text));
 }
 Result<MaybeText> IntervalText(const Interval& interval, std::string_view format) {
-  if (format.empty()) return MaybeText();
+  if (format.empty() || !IsFiniteInterval(interval)) return MaybeText();
   HELIOS_TRY(std::string text, IntervalToChar(interval, format));
   return MaybeText(std::move(text));
 }

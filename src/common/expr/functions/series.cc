@@ -4,6 +4,7 @@
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/datetime_call.h"
 #include "common/expr/kernel/families.h"
+#include "common/types/datetime/interval_infinity.h"
 
 namespace helios::expr {
 namespace {
@@ -109,6 +110,8 @@ StateResult StartTimestamps(EvalContext& context, Arguments arguments, size_t ro
                             std::span<const SqlType>) {
   const Interval step = arguments[2]->At<Interval>(row);
   if (IntervalSpan(step) == 0) return ZeroStep();
+  if (!IsFiniteInterval(step))
+    return Error(ErrorCode::kInvalidParameterValue).Message("step size cannot be infinite");
   const TimeZone* zone = context.text_format.zone;
   if (zone == nullptr) zone = &TimeZone::Utc();
   if (arguments.size() > 3) {

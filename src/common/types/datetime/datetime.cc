@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/zone.h"
 
 namespace helios {
@@ -214,6 +215,11 @@ Result<int32_t> SubtractDates(int32_t left, int32_t right) {
 }
 
 Result<int64_t> AddInterval(int64_t timestamp, const Interval& interval) {
+  if (const int sign = InfinitySign(interval); sign != 0) {
+    if (timestamp == (sign > 0 ? kTimestampNegativeInfinity : kTimestampInfinity))
+      return TimestampOutOfRange();
+    return sign > 0 ? kTimestampInfinity : kTimestampNegativeInfinity;
+  }
   if (!IsFiniteTimestamp(timestamp)) return timestamp;
   HELIOS_TRY(int64_t moved, AddMonthsAndDays(timestamp, interval.months, interval.days));
   if (__builtin_add_overflow(moved, interval.microseconds, &moved) || !IsValidTimestamp(moved)) {
@@ -223,7 +229,7 @@ Result<int64_t> AddInterval(int64_t timestamp, const Interval& interval) {
 }
 
 Result<int64_t> AddIntervalZoned(int64_t utc, const Interval& interval, const TimeZone& zone) {
-  if (!IsFiniteTimestamp(utc)) return utc;
+  if (!IsFiniteTimestamp(utc) || !IsFiniteInterval(interval)) return AddInterval(utc, interval);
   // Months and days move the clock on the wall; the rest is elapsed time.
   int64_t moved = utc;
   if (interval.months != 0) {
@@ -243,7 +249,7 @@ Result<int64_t> AddIntervalZoned(int64_t utc, const Interval& interval, const Ti
 
 Result<Interval> SubtractTimestamps(int64_t left, int64_t right) {
   if (!IsFiniteTimestamp(left) || !IsFiniteTimestamp(right)) {
-    return Error(ErrorCode::kDatetimeFieldOverflow).Message("cannot subtract infinite timestamps");
+    return SubtractInfiniteTimestamps(left, right);
   }
   int64_t difference;
   if (__builtin_sub_overflow(left, right, &difference)) {

@@ -7,6 +7,7 @@
 
 #include "common/base/ascii.h"
 #include "common/types/datetime/epoch.h"
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/zone.h"
 
 namespace helios {
@@ -342,6 +343,12 @@ Result<ExtractedField> ExtractFromInterval(std::string_view name, const Interval
   constexpr std::string_view kType = "interval";
   Field field;
   if (!FindDateTimeField(name, &field)) return NotRecognized(name, kType);
+  if (const int sign = InfinitySign(interval); sign != 0) {
+    HELIOS_TRY(ExtractFromInterval(name, Interval()));
+    // The hours and days of an interval grow without end too.
+    return OfInfinite(field == Field::kHour || field == Field::kDay ? Field::kYear : field,
+                      sign < 0);
+  }
   const int32_t year = interval.months / 12;
   switch (field) {
     case Field::kMicrosecond:
@@ -482,6 +489,10 @@ Result<Interval> TruncateInterval(std::string_view name, const Interval& interva
   constexpr std::string_view kType = "interval";
   Field field;
   if (!FindDateTimeField(name, &field) || IsExtractOnly(field)) return NotRecognized(name, kType);
+  if (!IsFiniteInterval(interval)) {
+    HELIOS_TRY(TruncateInterval(name, Interval()));
+    return interval;
+  }
   Interval out = interval;
   const auto time_to = [&](int64_t unit) { out.microseconds -= out.microseconds % unit; };
   const auto months_to = [&](int32_t unit) { out = {0, 0, out.months - out.months % unit}; };
@@ -535,6 +546,10 @@ Result<int64_t> BinTimestamp(const Interval& stride, int64_t timestamp, int64_t 
   if (!IsFiniteTimestamp(timestamp)) return timestamp;
   if (!IsFiniteTimestamp(origin)) {
     return Error(ErrorCode::kDatetimeFieldOverflow).Message("origin out of range");
+  }
+  if (!IsFiniteInterval(stride)) {
+    return Error(ErrorCode::kDatetimeFieldOverflow)
+        .Message("timestamps cannot be binned into infinite intervals");
   }
   if (stride.months != 0) {
     return Error(ErrorCode::kFeatureNotSupported)

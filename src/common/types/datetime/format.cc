@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "common/base/ascii.h"
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/io.h"
 #include "common/types/datetime/zone.h"
 #include "common/types/io.h"
@@ -337,6 +338,10 @@ void FormatTimestamptz(int64_t utc, DateStyle style, DateOrder order, const Time
 }
 
 void FormatInterval(const Interval& interval, IntervalStyle style, std::string* out) {
+  if (!IsFiniteInterval(interval)) {
+    out->append(InfinitySign(interval) > 0 ? "infinity" : "-infinity");
+    return;
+  }
   const IntervalParts parts(interval);
   switch (style) {
     case IntervalStyle::kPostgres:

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "common/types/datetime/datetime.h"
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/zone.h"
 
 namespace helios {
@@ -15,6 +16,23 @@ constexpr double kSecondsPerDay = 86400;
 
 Status IntervalOutOfRange() {
   return Error(ErrorCode::kDatetimeFieldOverflow).Message("interval out of range");
+}
+
+// The sum of infinities with these signs, of which one may be 0.
+Result<Interval> AddInfinities(int left, int right) {
+  if (left + right == 0) return IntervalOutOfRange();
+  return left + right > 0 ? kIntervalInfinity : kIntervalNegativeInfinity;
+}
+
+// What finite values give must not read as an infinity.
+Result<Interval> KeepFinite(const Interval& interval) {
+  if (!IsFiniteInterval(interval)) return IntervalOutOfRange();
+  return interval;
+}
+
+template <typename Number>
+int SignOf(Number number) {
+  return (number > 0 ? 1 : 0) - (number < 0 ? 1 : 0);
 }
 
 // Rounds to microseconds, to hide what binary fractions add.
@@ -77,23 +95,27 @@ constexpr int32_t kMonth = 1 << 1, kYear = 1 << 2, kDay = 1 << 3, kHour = 1 << 1
 }  // namespace
 
 Result<Interval> AddIntervals(const Interval& left, const Interval& right) {
+  if (!IsFiniteInterval(left) || !IsFiniteInterval(right))
+    return AddInfinities(InfinitySign(left), InfinitySign(right));
   Interval sum;
   if (__builtin_add_overflow(left.months, right.months, &sum.months) ||
       __builtin_add_overflow(left.days, right.days, &sum.days) ||
       __builtin_add_overflow(left.microseconds, right.microseconds, &sum.microseconds)) {
     return IntervalOutOfRange();
   }
-  return sum;
+  return KeepFinite(sum);
 }
 
 Result<Interval> SubtractIntervals(const Interval& left, const Interval& right) {
+  if (!IsFiniteInterval(left) || !IsFiniteInterval(right))
+    return AddInfinities(InfinitySign(left), -InfinitySign(right));
   Interval difference;
   if (__builtin_sub_overflow(left.months, right.months, &difference.months) ||
       __builtin_sub_overflow(left.days, right.days, &difference.days) ||
       __builtin_sub_overflow(left.microseconds, right.microseconds, &difference.microseconds)) {
     return IntervalOutOfRange();
   }
-  return difference;
+  return KeepFinite(difference);
 }
 
 Result<Interval> NegateInterval(const Interval& interval) {
@@ -101,17 +123,24 @@ Result<Interval> NegateInterval(const Interval& interval) {
 }
 
 Result<Interval> MultiplyInterval(const Interval& interval, double factor) {
+  if (!IsFiniteInterval(interval) || std::isinf(factor)) {
+    return AddInfinities(SignOf(IntervalSpan(interval)) * SignOf(factor), 0);
+  }
   return Scale(interval.months * factor, interval.days * factor,
                static_cast<double>(interval.microseconds) * factor);
 }
 
 Result<Interval> DivideInterval(const Interval& interval, double divisor) {
   if (divisor == 0) return Error(ErrorCode::kDivisionByZero).Message("division by zero");
+  if (!IsFiniteInterval(interval)) {
+    return AddInfinities(std::isinf(divisor) ? 0 : InfinitySign(interval) * SignOf(divisor), 0);
+  }
   return Scale(interval.months / divisor, interval.days / divisor,
                static_cast<double>(interval.microseconds) / divisor);
 }
 
 Result<Interval> JustifyHours(const Interval& interval) {
+  if (!IsFiniteInterval(interval)) return interval;
   Interval result = interval;
   if (!CarryHours(&result)) return IntervalOutOfRange();
   AlignTimeSign(&result);
@@ -119,6 +148,7 @@ Result<Interval> JustifyHours(const Interval& interval) {
 }
 
 Result<Interval> JustifyDays(const Interval& interval) {
+  if (!IsFiniteInterval(interval)) return interval;
   Interval result = interval;
   if (!CarryDays(&result)) return IntervalOutOfRange();
   if (result.months > 0 && result.days < 0) {
@@ -132,6 +162,7 @@ Result<Interval> JustifyDays(const Interval& interval) {
 }
 
 Result<Interval> JustifyInterval(const Interval& interval) {
+  if (!IsFiniteInterval(interval)) return interval;
   Interval result = interval;
   // Days first when they and the time are both large, so that their sum does not overflow.
   if (((result.days > 0) == (result.microseconds > 0)) && !CarryDays(&result)) {
@@ -150,10 +181,14 @@ Result<Interval> JustifyInterval(const Interval& interval) {
   return result;
 }
 
+Result<Interval> SubtractInfiniteTimestamps(int64_t left, int64_t right) {
+  const auto sign = [](int64_t moment) { return IsFiniteTimestamp(moment) ? 0 : SignOf(moment); };
+  return AddInfinities(sign(left), -sign(right));
+}
+
 Result<Interval> Age(int64_t left, int64_t right) {
-  if (!IsFiniteTimestamp(left) || !IsFiniteTimestamp(right)) {
-    return Error(ErrorCode::kDatetimeFieldOverflow).Message("timestamp out of range");
-  }
+  if (!IsFiniteTimestamp(left) || !IsFiniteTimestamp(right))
+    return SubtractInfiniteTimestamps(left, right);
   const bool negative = left < right;
   const CivilTime later = CivilFromTimestamp(negative ? right : left);
   const CivilTime earlier = CivilFromTimestamp(negative ? left : right);
@@ -199,7 +234,7 @@ Result<Interval> MakeInterval(int32_t years, int32_t months, int32_t weeks, int3
 }
 
 Result<Interval> ApplyIntervalTypmod(const Interval& interval, int32_t typmod) {
-  if (typmod < 0) return interval;
+  if (typmod < 0 || !IsFiniteInterval(interval)) return interval;
   Interval result = interval;
   switch (typmod >> 16 & kIntervalFullRange) {
     case kYear:

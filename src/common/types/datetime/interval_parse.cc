@@ -8,8 +8,10 @@
 #include <cstdlib>
 #include <optional>
 
+#include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
 #include "common/types/datetime/internal/tokens.h"
+#include "common/types/datetime/interval_infinity.h"
 #include "common/types/datetime/io.h"
 #include "common/types/text.h"
 
@@ -512,6 +514,10 @@ class Reader {
 }  // namespace
 
 Result<Interval> ParseInterval(std::string_view text, int32_t typmod, IntervalStyle style) {
+  const std::string_view word = TrimSpaces(text);
+  if (EqualsIgnoringCase(word, "-infinity")) return kIntervalNegativeInfinity;
+  if (EqualsIgnoringCase(word.substr(word.starts_with('+') ? 1 : 0), "infinity"))
+    return kIntervalInfinity;
   const int32_t range = typmod < 0 ? kIntervalFullRange : typmod >> 16 & kIntervalFullRange;
   Sum sum;
   const Problem problem = Reader(range, style).Read(text, &sum);
