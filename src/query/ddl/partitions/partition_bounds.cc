@@ -446,18 +446,19 @@ Status RenameInBounds(DdlEditor& editor, const TypeLookup& after) {
   return Status::Ok();
 }
 
-Status CheckUniqueInPartitions(const catalog::Table& table, const catalog::Index& index) {
-  if (!index.unique || !table.partition_key.has_value()) return Status::Ok();
-  const std::string_view kind = index.primary ? "PRIMARY KEY" : "UNIQUE";
+namespace {
+
+// Rows that conflict must lie in one partition. `equal`: the columns in which they are equal.
+Status CheckHasPartitionKey(const catalog::Table& table, std::string_view kind,
+                            std::span<const int16_t> equal) {
+  if (!table.partition_key.has_value()) return Status::Ok();
   for (const PartitionKey::Part& part : table.partition_key->parts) {
     if (part.column == 0) {
       return Error(ErrorCode::kFeatureNotSupported)
           .Message("unsupported {} constraint with partition key definition", kind)
           .Detail("{} constraints cannot be used when partition keys include expressions.", kind);
     }
-    const bool is_there = std::ranges::any_of(
-        index.keys, [&part](const catalog::IndexKey& key) { return key.column == part.column; });
-    if (is_there) continue;
+    if (std::ranges::count(equal, part.column) > 0) continue;
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("unique constraint on partitioned table must include all partitioning columns")
         .Detail(
@@ -465,6 +466,24 @@ Status CheckUniqueInPartitions(const catalog::Table& table, const catalog::Index
             kind, table.name, table.FindColumn(part.column)->name);
   }
   return Status::Ok();
+}
+
+}  // namespace
+
+Status CheckUniqueInPartitions(const catalog::Table& table, const catalog::Index& index) {
+  if (!index.unique) return Status::Ok();
+  std::vector<int16_t> equal(index.keys.size());
+  std::ranges::transform(index.keys, equal.begin(), &catalog::IndexKey::column);
+  return CheckHasPartitionKey(table, index.primary ? "PRIMARY KEY" : "UNIQUE", equal);
+}
+
+Status CheckExclusionInPartitions(const catalog::Table& table,
+                                  const catalog::Constraint& constraint) {
+  std::vector<int16_t> equal;
+  for (size_t i = 0; i < constraint.columns.size(); ++i) {
+    if (constraint.operators[i] == "=") equal.push_back(constraint.columns[i]);
+  }
+  return CheckHasPartitionKey(table, "EXCLUDE", equal);
 }
 
 }  // namespace helios::compute

@@ -31,5 +31,8 @@ Status RenameInBounds(DdlEditor& editor, const TypeLookup& after);
 // A unique key of a partitioned table has every column of the partition key: then it is kept true
 // partition by partition. 0A000.
 Status CheckUniqueInPartitions(const catalog::Table& table, const catalog::Index& index);
+// The same for an exclusion constraint, which must compare these columns with `=`.
+Status CheckExclusionInPartitions(const catalog::Table& table,
+                                  const catalog::Constraint& constraint);
 
 }  // namespace helios::compute

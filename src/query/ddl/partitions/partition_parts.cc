@@ -18,8 +18,18 @@ namespace {
 
 using catalog::ConstraintKind;
 
+// Whether the constraint has an index of its own.
 bool IsKey(const catalog::Constraint& constraint) {
-  return constraint.kind == ConstraintKind::kPrimary || constraint.kind == ConstraintKind::kUnique;
+  return constraint.kind == ConstraintKind::kPrimary ||
+         constraint.kind == ConstraintKind::kUnique ||
+         constraint.kind == ConstraintKind::kExclusion;
+}
+
+// Empty: the index is not that of an exclusion constraint.
+std::vector<std::string> OperatorsOf(const catalog::Table& table, const catalog::Index& index) {
+  const auto found =
+      std::ranges::find(table.constraints, index.constraint, &catalog::Constraint::oid);
+  return found == table.constraints.end() ? std::vector<std::string>() : found->operators;
 }
 
 ast::ForeignKeyAction ActionOf(catalog::ForeignKeyAction action) {
@@ -54,9 +64,11 @@ ast::Constraint KeyAsWritten(const catalog::Snapshot& snapshot, const catalog::T
   written.initially_deferred = constraint.initially_deferred;
   if (IsKey(constraint)) {
     const catalog::Index& index = *snapshot.FindIndex(constraint.index);
-    written.constraint = constraint.kind == ConstraintKind::kPrimary
-                             ? ast::ConstraintKind::kPrimaryKey
-                             : ast::ConstraintKind::kUnique;
+    written.without_overlaps = constraint.temporal_key.has_value();
+    written.constraint =
+        constraint.temporal_key.value_or(constraint.kind) == ConstraintKind::kPrimary
+            ? ast::ConstraintKind::kPrimaryKey
+            : ast::ConstraintKind::kUnique;
     written.including = NamesOf(table, index.included);
     written.nulls_not_distinct = !index.nulls_distinct;
     for (const auto& [name, text] : index.options) {
@@ -89,7 +101,8 @@ bool IsSameIndex(const catalog::Table& above, const catalog::Index& wanted,
       own.method != wanted.method || own.predicate_sql != wanted.predicate_sql ||
       own.keys.size() != wanted.keys.size() || own.included.size() != wanted.included.size() ||
       (wanted.constraint != kInvalidOid && own.constraint == kInvalidOid) ||
-      (wanted.primary && !own.primary)) {
+      (wanted.primary && !own.primary) ||
+      OperatorsOf(above, wanted) != OperatorsOf(partition, own)) {
     return false;
   }
   for (size_t i = 0; i < own.keys.size(); ++i) {
@@ -139,7 +152,7 @@ const catalog::Constraint* FindReference(const catalog::Table& above,
 
 namespace {
 
-Result<std::shared_ptr<catalog::Index>> MakeIndex(SessionCatalog& catalog, TableBuilder& builder,
+Result<std::vector<ast::IndexElement>> ElementsOf(SessionCatalog& catalog,
                                                   const catalog::Table& above,
                                                   const catalog::Index& wanted) {
   std::vector<ast::IndexElement> elements;
@@ -155,6 +168,39 @@ Result<std::shared_ptr<catalog::Index>> MakeIndex(SessionCatalog& catalog, Table
     element.nulls = key.nulls_first ? ast::NullsOrder::kFirst : ast::NullsOrder::kLast;
     if (!key.opclass.empty()) element.op_class = {key.opclass};
   }
+  return elements;
+}
+
+// The constraint that owns the index, as a statement would say it.
+Result<ast::Constraint> OwnerAsWritten(SessionCatalog& catalog, const catalog::Table& above,
+                                       const catalog::Index& wanted) {
+  const catalog::Constraint& constraint =
+      *std::ranges::find(above.constraints, wanted.constraint, &catalog::Constraint::oid);
+  if (constraint.kind != ConstraintKind::kExclusion || constraint.temporal_key.has_value()) {
+    return KeyAsWritten(*catalog.Current(), above, constraint);
+  }
+  ast::Constraint written;
+  written.constraint = ast::ConstraintKind::kExclusion;
+  written.access_method = wanted.method;
+  written.including = NamesOf(above, wanted.included);
+  written.deferrable = constraint.deferrable;
+  written.initially_deferred = constraint.initially_deferred;
+  HELIOS_TRY(std::vector<ast::IndexElement> elements, ElementsOf(catalog, above, wanted));
+  for (size_t i = 0; i < elements.size(); ++i) {
+    if (!wanted.keys[i].nulls_first && !wanted.keys[i].descending)
+      elements[i].nulls = ast::NullsOrder::kDefault;
+    written.exclusions.push_back({std::move(elements[i]), {constraint.operators[i]}});
+  }
+  if (!wanted.predicate_sql.empty()) {
+    HELIOS_TRY(written.where, sql::LoadExpression(wanted.predicate_sql, catalog.Current(), &above));
+  }
+  return written;
+}
+
+Result<std::shared_ptr<catalog::Index>> MakeIndex(SessionCatalog& catalog, TableBuilder& builder,
+                                                  const catalog::Table& above,
+                                                  const catalog::Index& wanted) {
+  HELIOS_TRY(const std::vector<ast::IndexElement> elements, ElementsOf(catalog, above, wanted));
   ast::ExprPtr predicate;
   if (!wanted.predicate_sql.empty()) {
     HELIOS_TRY(predicate, sql::LoadExpression(wanted.predicate_sql, catalog.Current(), &above));
@@ -203,12 +249,14 @@ Status AddIndexToPartition(QueryRunner& runner, Oid table, Oid wanted_oid, Oid p
   if (catalog::IndexInPartition(*snapshot, wanted_oid, partition) != nullptr) return Status::Ok();
   Oid own = FindSameIndex(*snapshot, above, wanted, partition);
   if (own == kInvalidOid && wanted.constraint != kInvalidOid) {
-    const auto constraint =
-        std::ranges::find(above.constraints, wanted.constraint, &catalog::Constraint::oid);
-    HELIOS_TRY(AddToPartition(runner, partition_oid, KeyAsWritten(*snapshot, above, *constraint)));
+    HELIOS_TRY(ast::Constraint written, OwnerAsWritten(runner.catalog(), above, wanted));
+    HELIOS_TRY(AddToPartition(runner, partition_oid, std::move(written)));
     const catalog::Snapshot& now = *runner.catalog().Current();
     own = FindSameIndex(now, above, wanted, *now.FindTable(partition_oid));
-    HELIOS_CHECK(own != kInvalidOid);
+    if (own == kInvalidOid) {
+      return Error(ErrorCode::kFeatureNotSupported)
+          .Message("constraint \"{}\" is not supported on a partitioned table", wanted.name);
+    }
   } else if (own == kInvalidOid) {
     DdlEditor editor(runner.catalog());
     TableBuilder builder(runner.catalog(), editor, editor.Copy<catalog::Table>(partition_oid));

@@ -50,7 +50,8 @@ std::string ConstraintIn(const catalog::Snapshot& snapshot, const catalog::Table
     return own == nullptr ? "" : own->name;
   }
   const bool is_key = constraint.kind == catalog::ConstraintKind::kPrimary ||
-                      constraint.kind == catalog::ConstraintKind::kUnique;
+                      constraint.kind == catalog::ConstraintKind::kUnique ||
+                      constraint.kind == catalog::ConstraintKind::kExclusion;
   if (!is_key) {
     return partition.FindConstraint(constraint.name) == nullptr ? "" : constraint.name;
   }

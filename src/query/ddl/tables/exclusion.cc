@@ -14,6 +14,7 @@
 #include "common/types/io.h"
 #include "common/types/range_type.h"
 #include "query/ddl/indexes/index_build.h"
+#include "query/ddl/partitions/partition_bounds.h"
 #include "query/ddl/tables/table_builder.h"
 #include "query/session/access/schema_creation.h"
 #include "query/sql/ast/util.h"
@@ -124,11 +125,6 @@ Status CheckGistKey(SessionCatalog& catalog, SqlType type) {
 }
 
 Status TableBuilder::AddExclusion(const ast::Constraint& definition) {
-  if (table_->partition_key.has_value()) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("exclusion constraints are not supported on partitioned tables")
-        .Position(definition.location);
-  }
   HELIOS_TRY(RequireCreate(catalog_, table_->schema));
   HELIOS_TRY(const catalog::IndexMethod* method,
              FindMethodByName(catalog_, definition.access_method));
@@ -168,6 +164,7 @@ Status TableBuilder::AddExclusion(const ast::Constraint& definition) {
     constraint.operators.push_back(std::move(name));
     index->keys.push_back(std::move(key));
   }
+  HELIOS_TRY(CheckExclusionInPartitions(*table_, constraint));
   const std::vector<std::string> names = ConstraintNames();
   if (std::ranges::find(names, constraint.name) != names.end()) {
     return Error(ErrorCode::kDuplicateObject)

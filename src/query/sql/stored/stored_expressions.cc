@@ -254,6 +254,14 @@ Result<SharedExpr> BoundDefault(const catalog::Table& table, const catalog::Colu
     return SharedExpr(std::move(next));
   }
   if (column.generated) return SharedExpr();
+  const catalog::Table* above = context.snapshot->FindTable(table.partition_of);
+  // A partition takes its numbers from the identity column of a table above it.
+  for (; above != nullptr && column.default_sql.empty();
+       above = context.snapshot->FindTable(above->partition_of)) {
+    const catalog::Column* const same = above->FindColumn(column.name);
+    if (same != nullptr && same->identity != catalog::Identity::kNone)
+      return BoundDefault(*above, *same, context);
+  }
   const bool is_kept = IsCurrent(table, context);
   if (!column.default_sql.empty()) {
     const StoredText text{&column.default_sql, column.default_sql, column.type, column.name};
