@@ -73,7 +73,7 @@ def test_partitions_of_a_job_follow_while_the_command_does_not_run(move: Move) -
 
 def test_a_refused_statement_stops_the_switch_and_one_made_by_hand_does_not(move: Move) -> None:
     rows(move.target, "BEGIN READ WRITE; ALTER TABLE t ADD early int; COMMIT")
-    rows(move.source, "ALTER TABLE t ADD early int; CREATE INDEX rare ON t USING spgist (int4range(n, n))")
+    rows(move.source, "ALTER TABLE t ADD early int; CREATE INDEX rare ON t (int4inc(n))")
     rows(move.source, "UPDATE t SET early = 1")
     output = move.run("--switch", exit_code=1)
     assert "CREATE INDEX rare" in output and "early" not in output and takes_writes(move.source)

@@ -56,7 +56,7 @@ def test_the_checks_name_every_obstacle_at_once(move: Move) -> None:
         """CREATE TABLE keyless (n int); CREATE TABLE deferred (n int PRIMARY KEY DEFERRABLE);
            CREATE TABLE nameless (n int PRIMARY KEY); ALTER TABLE nameless REPLICA IDENTITY NOTHING;
            CREATE UNLOGGED TABLE cart (n int); SELECT lo_create(0);
-           CREATE INDEX rare ON t USING spgist (int4range(n, n))""",
+           CREATE INDEX rare ON t (int4inc(n))""",
     )
     output = move.run("--switch", exit_code=1)
     assert "refuse UPDATE and DELETE: public.deferred, public.keyless, public.nameless." in output

@@ -44,7 +44,8 @@ constexpr IndexMethod kMethods[] = {
      .has_many_columns = true,
      .options = kGinOptions},
     {.name = "brin", .oid = 3580, .has_many_columns = true},
-    {.name = "spgist", .oid = 4000, .kind = IndexKind::kMissing},
+    // Texts, in the order of their values. MethodOf has the other form.
+    {.name = "spgist", .oid = 4000},
     {.name = "hnsw",
      .oid = 11050,
      .kind = IndexKind::kHnsw,
@@ -74,13 +75,14 @@ const IndexMethod& MethodOf(const Index& index) {
   const IndexMethod* const method = FindIndexMethod(index.method);
   HELIOS_CHECK(method != nullptr);  // Statements and records with others are refused.
   if (!index.has_cells) return *method;
-  static const IndexMethod inverted_gist = [] {
-    IndexMethod gist = *FindIndexMethod("gist");
-    gist.kind = IndexKind::kInverted;
-    gist.options = kGistOptions;
-    return gist;
-  }();
-  return inverted_gist;
+  const auto inverted = [](std::string_view name) {
+    IndexMethod form = *FindIndexMethod(name);
+    form.kind = IndexKind::kInverted;
+    form.options = kGistOptions;
+    return form;
+  };
+  static const IndexMethod gist = inverted("gist"), spgist = inverted("spgist");
+  return method->oid == gist.oid ? gist : spgist;
 }
 
 bool ArePartialNullsDistinct(const Index& index) {

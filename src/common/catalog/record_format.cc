@@ -26,6 +26,7 @@ bool NeedsFormat5(const Object& object) {
              object.name == "s3" || object.name == "pg_textsearch";
     case ObjectKind::kIndex:
       return static_cast<const Index&>(object).has_cells ||
+             static_cast<const Index&>(object).method == "spgist" ||
              static_cast<const Index&>(object).options.contains(kOnDiskOption);
     case ObjectKind::kRoutine:
       return static_cast<const Routine&>(object).binds_late;

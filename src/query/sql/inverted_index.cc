@@ -32,6 +32,12 @@ constexpr EntryOpclass kOpclasses[] = {
     {11202, "gist_trgm_ops", t::kText, EntryClass::kTrigrams, false, "pg_trgm", "gist"},
     {11203, "gist_hstore_ops", t::kHstore, EntryClass::kHstore, true, "hstore", "gist"},
     {11204, "gist_cube_ops", t::kCube, EntryClass::kShape, true, "cube", "gist"},
+    {11210, "range_ops", t::kAnyRange, EntryClass::kRange, true, "", "spgist"},
+    {11211, "quad_point_ops", t::kPoint, EntryClass::kShape, true, "", "spgist"},
+    {11212, "kd_point_ops", t::kPoint, EntryClass::kShape, false, "", "spgist"},
+    {11213, "box_ops", t::kBox, EntryClass::kShape, true, "", "spgist"},
+    {11214, "poly_ops", t::kPolygon, EntryClass::kShape, true, "", "spgist"},
+    {11215, "inet_ops", t::kInet, EntryClass::kNetwork, true, "", "spgist"},
     {11210, "int2_ops", t::kInt2, EntryClass::kValue, true, "btree_gin"},
     {11211, "int4_ops", t::kInt4, EntryClass::kValue, true, "btree_gin"},
     {11212, "int8_ops", t::kInt8, EntryClass::kValue, true, "btree_gin"},
@@ -104,7 +110,7 @@ const EntryOpclass* FindEntryOpclass(std::string_view method, std::string_view n
   for (const EntryOpclass& opclass : kOpclasses) {
     if (is_named(opclass) && expr::IsBinaryCoercible(type, opclass.type, lookup)) return &opclass;
   }
-  if (method == "gin" || !name.empty()) return nullptr;
+  if (method != "gist" || !name.empty()) return nullptr;
   // Beside a column that gist searches, btree_gist does what btree_gin does.
   static constexpr EntryOpclass kOrdinary = {
       11204, "", t::kAnyElement, EntryClass::kValue, true, "btree_gist", "gist"};

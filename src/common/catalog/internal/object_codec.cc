@@ -250,12 +250,12 @@ void Fields(Io& io, Table& table) {
 template <typename Io>
 void MethodField(Io& io, Index& index) {
   std::string method = index.method == "gin" ? "inverted" : index.method;
-  if (index.has_cells)
-    method = "inverted_gist";  // An earlier release must not take it for its own.
+  // An earlier release must not take it for its own.
+  if (index.has_cells) method = "inverted_" + method;
   io.Field("method", method, std::string("btree"));
-  if (method == "inverted_gist") {
+  if (method == "inverted_gist" || method == "inverted_spgist") {
     if (!index.has_cells) index.has_cells = true;
-    method = "gist";
+    method.erase(0, method.find('_') + 1);
   }
   const bool was_btree = method == "gin";
   method = method == "inverted" ? "gin" : was_btree ? "btree" : method;

@@ -90,7 +90,7 @@ void ForEachMethod(const catalog::Snapshot& snapshot, Visit visit) {
   for (const catalog::IndexMethod& method : catalog::IndexMethods()) {
     const catalog::Extension* extension = snapshot.FindExtension(method.extension);
     const bool is_there = method.extension.empty() || extension != nullptr;
-    if (is_there && method.kind != catalog::IndexKind::kMissing) visit(method, extension);
+    if (is_there) visit(method, extension);
   }
 }
 

@@ -214,11 +214,6 @@ Result<const catalog::IndexMethod*> FindMethodByName(SessionCatalog& catalog,
                             catalog.Current()->FindExtension(method->extension) == nullptr)) {
     return Error(ErrorCode::kUndefinedObject).Message("access method \"{}\" does not exist", name);
   }
-  if (method->kind == catalog::IndexKind::kMissing) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("access method \"{}\" is not supported", name)
-        .Hint("Use btree or gist.");
-  }
   return method;
 }
 

@@ -232,7 +232,7 @@ Result<catalog::Definition> TableBuilder::BindPredicate(const ast::Expr& predica
 
 bool TableBuilder::NeedsCells(const IndexSpec& spec) {
   if (spec.like != nullptr) return spec.like->has_cells;
-  if (spec.method != "gist" || spec.excludes) return false;
+  if ((spec.method != "gist" && spec.method != "spgist") || spec.excludes) return false;
   catalog::Index inverted;
   inverted.method = spec.method;
   inverted.has_cells = true;

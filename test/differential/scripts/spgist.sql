@@ -1,0 +1,20 @@
+-- SP-GiST indexes.
+CREATE TABLE spot (id int PRIMARY KEY, during int4range, p point, b box, net inet, word text);
+INSERT INTO spot SELECT i, int4range(i, i + 3), point(i % 40, i / 40), box(point(i, i), point(i + 2, i + 2)), ('10.' || i % 200 || '.' || i % 7 || '.1')::inet, 'w' || i FROM generate_series(1, 2000) i;
+CREATE INDEX ON spot USING spgist (during);
+CREATE INDEX ON spot USING spgist (p);
+CREATE INDEX kd ON spot USING spgist (p kd_point_ops) WITH (fillfactor = 70);
+CREATE INDEX ON spot USING spgist (b);
+CREATE INDEX ON spot USING spgist (net);
+CREATE INDEX ON spot USING spgist (word);
+CREATE INDEX ON spot USING spgist (id, word);
+CREATE UNIQUE INDEX ON spot USING spgist (word);
+ANALYZE spot;
+SELECT indexname, substring(indexdef FROM 'USING.*') FROM pg_indexes WHERE schemaname = current_schema ORDER BY 1;
+UPDATE spot SET during = '[5000,5001)' WHERE id = 501;
+SELECT id FROM spot WHERE during && '[500,503)' ORDER BY id;
+SELECT id FROM spot WHERE p <@ box '(1,1),(2,2)' ORDER BY id;
+SELECT id FROM spot WHERE b && box '(10,10),(11,11)' ORDER BY id;
+SELECT id FROM spot WHERE net << '10.5.5.0/24' ORDER BY id;
+SELECT id FROM spot WHERE word = 'w77' OR word ^@ 'w199' ORDER BY id;
+SELECT id FROM spot ORDER BY p <-> point '(3.1,3.2)' LIMIT 3;
