@@ -67,7 +67,6 @@ Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("datdba", object->owner);
     rows.Set("encoding", 6);
     rows.Set("dathasloginevt", false);
-    rows.Set("datlocprovider", 'c');
     const auto& database = static_cast<const catalog::Database&>(*object);
     rows.Set("datistemplate", database.is_template);
     rows.Set("datallowconn", database.allows_connections);
@@ -76,6 +75,9 @@ Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
     const DatabaseLocale locale = LocaleOf(database);
     rows.Set("datcollate", locale.collate);
     rows.Set("datctype", locale.ctype);
+    rows.Set("datlocprovider", locale.provider == "libc" ? 'c' : locale.provider.front());
+    rows.SetOrNull("datlocale", locale.of_provider);
+    if (locale.provider == "icu") rows.Set("daticulocale", locale.of_provider);
     if (object->acl.has_value()) {
       rows.Set("datacl", AclItems(*catalog.Current(), *object->acl));
     }

@@ -74,23 +74,43 @@ Result<std::string> OrderOfLocale(const std::string& name) {
   return Error(ErrorCode::kWrongObjectType).Message("invalid locale name: \"{}\"", name);
 }
 
+// ICU's locale by which the database sorts. Empty: it sorts by code points.
+Result<std::string> OrderOfDatabase(const DatabaseLocale& locale) {
+  if (locale.provider == "libc") return OrderOfLocale(locale.collate);
+  const std::string& name = locale.of_provider;
+  if (name.empty()) {
+    return Error(ErrorCode::kInvalidParameterValue)
+        .Message("LOCALE or {}_LOCALE must be specified", AsciiUpper(locale.provider));
+  }
+  if (locale.provider == "icu") return OrderOfLocale(name);
+  if (name == "C" || name == "C.UTF-8" || name == "C.UTF8") return std::string();
+  return Error(ErrorCode::kWrongObjectType)
+      .Message("invalid locale name \"{}\" for builtin provider", name);
+}
+
 Result<DatabaseLocale> ReadLocale(const OptionList& options, const catalog::Database& source) {
-  const std::string provider = TextOption(options, "locale_provider", "libc");
-  if (provider != "libc" && provider != "icu") {
-    return Error(ErrorCode::kInvalidObjectDefinition)
-        .Message("unrecognized locale provider: {}", provider);
-  }
-  if (provider == "icu") return NotSupported("databases with an ICU locale are not supported");
-  if (FindDatabaseOption(options, "icu_locale") != nullptr) {
-    return Error(ErrorCode::kInvalidObjectDefinition)
-        .Message("ICU locale cannot be specified unless locale provider is ICU");
-  }
   const DatabaseLocale usual = LocaleOf(source);
   DatabaseLocale locale;
+  locale.provider = AsciiLower(TextOption(options, "locale_provider", usual.provider));
+  if (locale.provider != "libc" && locale.provider != "icu" && locale.provider != "builtin") {
+    return Error(ErrorCode::kInvalidObjectDefinition)
+        .Message("unrecognized locale provider: {}", locale.provider);
+  }
+  for (const std::string_view shown : {"ICU", "builtin"}) {
+    const std::string provider = AsciiLower(shown), option = provider + "_locale";
+    if (provider == locale.provider) {
+      const std::string inherited = provider == usual.provider ? usual.of_provider : "";
+      locale.of_provider = TextOption(options, option, TextOption(options, "locale", inherited));
+    } else if (FindDatabaseOption(options, option) != nullptr) {
+      return Error(ErrorCode::kInvalidObjectDefinition)
+          .Message("{0} locale cannot be specified unless locale provider is {0}", shown);
+    }
+  }
   locale.collate = TextOption(options, "lc_collate", TextOption(options, "locale", usual.collate));
   locale.ctype = TextOption(options, "lc_ctype", TextOption(options, "locale", usual.ctype));
   HELIOS_TRY(OrderOfLocale(locale.collate).status());
   HELIOS_TRY(OrderOfLocale(locale.ctype).status());
+  HELIOS_TRY(OrderOfDatabase(locale).status());
   return locale;
 }
 
@@ -118,6 +138,12 @@ Status CheckCompatible(const std::string& encoding, const DatabaseLocale& locale
   }
   if (locale.ctype != found.ctype) {
     return IncompatibleWith("LC_CTYPE", locale.ctype, found.ctype, "LC_CTYPE");
+  }
+  if (locale.provider != found.provider) {
+    return IncompatibleWith("locale provider", locale.provider, found.provider, "locale provider");
+  }
+  if (locale.of_provider != found.of_provider) {
+    return IncompatibleWith("locale", locale.of_provider, found.of_provider, "locale");
   }
   return Status::Ok();
 }
@@ -190,7 +216,7 @@ Result<std::shared_ptr<catalog::Database>> MakeRecord(SessionCatalog& catalog,
   HELIOS_TRY(CheckDatabaseTablespace(catalog, TextOption(options, "tablespace", "pg_default")));
   HELIOS_TRY(CheckOthers(catalog, options));
   SetLocale(database.get(), locale);
-  HELIOS_TRY(database->locale, OrderOfLocale(locale.collate));
+  HELIOS_TRY(database->locale, OrderOfDatabase(locale));
   return database;
 }
 
@@ -251,8 +277,8 @@ Status RunCreateDatabase(SessionParts& session, const ast::CreateDatabaseStateme
   HELIOS_TRY(CheckDatabaseOptions(
       statement.options,
       {"owner", "template", "encoding", "locale", "lc_collate", "lc_ctype", "icu_locale",
-       "locale_provider", "is_template", "allow_connections", "connection_limit", "tablespace",
-       "strategy", "collation_version", "location", "oid"}));
+       "builtin_locale", "locale_provider", "is_template", "allow_connections", "connection_limit",
+       "tablespace", "strategy", "collation_version", "location", "oid"}));
   HELIOS_TRY(const Oid owner, FindOwner(catalog, statement.options));
   const std::string source_name = TextOption(statement.options, "template", "template1");
   HELIOS_TRY(const catalog::Database* source, FindTemplate(catalog, source_name));

@@ -19,6 +19,8 @@ bool IsFor(std::string_view key, std::string_view mark) {
 constexpr std::string_view kOldConnectionLimit = "limit/connections";
 constexpr std::string_view kCollate = "locale/collate";
 constexpr std::string_view kCtype = "locale/ctype";
+constexpr std::string_view kProvider = "locale/provider";
+constexpr std::string_view kOfProvider = "locale/of_provider";
 constexpr std::string_view kUsualLocale = "C.UTF-8";
 
 }  // namespace
@@ -53,16 +55,20 @@ void SetConnectionLimit(catalog::Database* database, int32_t limit) {
 }
 
 DatabaseLocale LocaleOf(const catalog::Database& database) {
-  const auto part = [&database](std::string_view key) {
+  const auto part = [&database](std::string_view key, std::string_view usual) {
     const auto found = database.settings.find(std::string(key));
-    return found == database.settings.end() ? std::string(kUsualLocale) : found->second;
+    return found == database.settings.end() ? std::string(usual) : found->second;
   };
-  return {part(kCollate), part(kCtype)};
+  return {part(kCollate, kUsualLocale), part(kCtype, kUsualLocale), part(kProvider, "libc"),
+          part(kOfProvider, "")};
 }
 
 void SetLocale(catalog::Database* database, const DatabaseLocale& locale) {
   if (locale.collate != kUsualLocale) database->settings[std::string(kCollate)] = locale.collate;
   if (locale.ctype != kUsualLocale) database->settings[std::string(kCtype)] = locale.ctype;
+  if (locale.of_provider.empty()) return;
+  database->settings[std::string(kProvider)] = locale.provider;
+  database->settings[std::string(kOfProvider)] = locale.of_provider;
 }
 
 void MoveCommonPart(catalog::Database* from, catalog::Database* to) {

@@ -32,6 +32,8 @@ void SetConnectionLimit(catalog::Database* database, int32_t limit);
 struct DatabaseLocale {
   std::string collate;
   std::string ctype;
+  std::string provider = "libc";  // Or "icu" or "builtin", whose locale then decides the order.
+  std::string of_provider = {};   // That locale.
   bool operator==(const DatabaseLocale&) const = default;
 };
 DatabaseLocale LocaleOf(const catalog::Database& database);
