@@ -375,20 +375,15 @@ RowsResult StartDebug(EvalContext& context, Arguments arguments, size_t row,
   return rows;
 }
 
-RowsResult RefuseStatistics(EvalContext&, Arguments, size_t, std::span<const SqlType>) {
-  return Error(ErrorCode::kFeatureNotSupported)
-      .Message("ts_stat is not supported")
-      .Hint("Group the rows of unnest(tsvector) by their lexemes.");
-}
-
 constexpr TableKernelEntry kTableKernels[] = {
     {"ts_parse_byid", StartParse<false>},
     {"ts_parse_byname", StartParse<true>},
     {"ts_token_type_byid", StartTokenTypes<false>},
     {"ts_token_type_byname", StartTokenTypes<true>},
     {"sql_6183", StartDebug},
-    {"ts_stat1", RefuseStatistics},
-    {"ts_stat2", RefuseStatistics},
+    // The session runs these two, since they run a statement.
+    {"ts_stat1", nullptr},
+    {"ts_stat2", nullptr},
     {"tsvector_unnest", StartLexemes},
 };
 

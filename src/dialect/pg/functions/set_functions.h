@@ -9,5 +9,7 @@ SetFunction FindSetFunction(Oid oid);
 
 // ts_rewrite(tsquery, text), as a set of one row.
 Status RewriteByStatement(const SetCall& call);
+// ts_stat(text) and ts_stat(text, text).
+Status CountLexemes(const SetCall& call);
 
 }  // namespace helios::compute

@@ -242,6 +242,9 @@ SetFunction FindSetFunction(Oid oid) {
   switch (oid) {
     case 3685:
       return RewriteByStatement;
+    case 3689:
+    case 3690:
+      return CountLexemes;
     case 9901:
     case 9902:
     case 9904:
