@@ -14,6 +14,7 @@
 #include "common/types/text.h"
 #include "query/ddl/ddl_editor.h"
 #include "query/ddl/handlers.h"
+#include "query/ddl/routines/library_functions.h"
 #include "query/session/access/name_resolution.h"
 #include "query/session/access/privileges.h"
 #include "query/session/access/routine_names.h"
@@ -497,6 +498,8 @@ Result<Oid> SaveRoutine(SessionCatalog& catalog, std::shared_ptr<Routine> routin
 
 Status RunCreateFunction(SessionParts& session, const ast::CreateFunctionStatement& statement) {
   SessionCatalog& catalog = session.catalog();
+  HELIOS_TRY(const auto wrapper, WrapLibraryFunction(catalog, statement));
+  if (wrapper != nullptr) return RunCreateFunction(session, *wrapper);
   HELIOS_TRY(const Oid schema, CreationSchema(catalog, statement.name));
   HELIOS_TRY(catalog.LockName(schema, statement.name.back() + "()"));
   auto routine = std::make_shared<Routine>();

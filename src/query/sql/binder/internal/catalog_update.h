@@ -5,9 +5,11 @@
 
 namespace helios::sql::binder {
 
-// The one change of a system catalog that programs count on: Rails checks its fixtures by
-// `UPDATE pg_constraint SET convalidated = false` and VALIDATE CONSTRAINT. Returns a query that
-// does it, with a row for each constraint. Null: it is another statement.
+// The changes of system catalogs that programs count on:
+// - Rails checks its fixtures by `UPDATE pg_constraint SET convalidated = false`.
+// - Migrations save time by `UPDATE pg_index SET indisready`, a large write and REINDEX. Indexes
+//   stay maintained here, so that changes no row.
+// Returns a query that does it, with a row for each changed row. Null: it is another statement.
 const ast::SelectStatement* QueryOfCatalogUpdate(BindContext& context,
                                                  const ast::UpdateStatement& update);
 
