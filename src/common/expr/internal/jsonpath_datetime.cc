@@ -28,6 +28,10 @@ TemplateDateTime Unpack(std::string_view item) {
 }
 
 Result<TemplateDateTime> ReadIso(std::string_view text) {
+  if (text.ends_with('Z')) {
+    auto value = ReadIso(fmt::format("{}+00", text.substr(0, text.size() - 1)));
+    if (value.ok()) return value;
+  }
   std::string_view time;
   if (text.find(':') != std::string_view::npos) {
     const bool has_fraction = text.find('.') != std::string_view::npos;

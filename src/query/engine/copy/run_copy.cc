@@ -74,6 +74,12 @@ Result<files::FilePath> LocateFile(SessionCatalog& catalog, const ast::CopyState
 Status RefuseView(const catalog::Table& table, bool from) {
   if (table.table_kind == catalog::TableKind::kTable) return Status::Ok();
   if (from && sql::IsForeign(&table)) return Status::Ok();
+  if (!from && table.table_kind == catalog::TableKind::kMaterializedView) {
+    if (table.storage_id != 0) return Status::Ok();
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("cannot copy from unpopulated materialized view \"{}\"", table.name)
+        .Hint("Use the REFRESH MATERIALIZED VIEW command.");
+  }
   if (table.table_kind == catalog::TableKind::kPartitioned) {
     if (from) return Status::Ok();
     return Error(ErrorCode::kWrongObjectType)

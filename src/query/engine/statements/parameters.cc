@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/base/error_reasons.h"
+#include "query/engine/statements/explain_options.h"
 #include "query/session/statement_names.h"
 #include "query/sql/ast/maintenance.h"
 #include "query/sql/ast/object.h"
@@ -37,6 +38,7 @@ std::set<const sql::ast::Expr*> ArgumentsInBody(const sql::ast::Statement& state
 }  // namespace
 
 Status CheckNoParameters(const sql::ast::Statement& statement) {
+  if (AsksForGenericPlan(statement)) return Status::Ok();
   if (statement.kind == sql::ast::StatementKind::kPrepare) return Status::Ok();
   const std::set<const sql::ast::Expr*> arguments = ArgumentsInBody(statement);
   Status status;
@@ -52,6 +54,7 @@ Status CheckNoParameters(const sql::ast::Statement& statement) {
 }
 
 const sql::ast::Statement* QueryWithParameters(const sql::ast::Statement& statement) {
+  if (AsksForGenericPlan(statement)) return nullptr;
   const sql::ast::Statement* query = nullptr;
   if (const auto* explain = sql::ast::TryAs<sql::ast::ExplainStatement>(&statement)) {
     query = explain->query.get();

@@ -12,6 +12,7 @@
 #include "query/ddl/tables/table_options.h"
 #include "query/engine/session_impl.h"
 #include "query/engine/statements/cursor.h"
+#include "query/engine/statements/explain_options.h"
 #include "query/engine/statements/handlers.h"
 #include "query/engine/statements/statement_facts.h"
 #include "query/engine/statements/utility_fields.h"
@@ -48,52 +49,6 @@ Result<std::shared_ptr<PreparedStatement>> FindQuery(const PreparedStatements& s
   HELIOS_TRY(std::shared_ptr<PreparedStatement> prepared, FindPrepared(statements, name));
   if (prepared->statement != nullptr) return prepared;
   return Error(ErrorCode::kWrongObjectType).Message("prepared statement is not a SELECT");
-}
-
-struct ExplainFlags {
-  bool analyze = false;
-  sql::plan::ExplainOptions options;
-};
-
-Result<ExplainFlags> ParseExplainOptions(const ast::ExplainStatement& statement) {
-  ExplainFlags flags;
-  bool timing_set = false;
-  bool summary_set = false;
-  for (const ast::Option& option : statement.options) {
-    const bool on = option.value_kind == ast::OptionValueKind::kNone || option.boolean ||
-                    option.text == "on" || option.text == "true" || option.text == "1";
-    if (option.name == "analyze") {
-      flags.analyze = on;
-    } else if (option.name == "verbose") {
-      flags.options.verbose = on;
-    } else if (option.name == "costs") {
-      flags.options.costs = on;
-    } else if (option.name == "timing") {
-      timing_set = on;
-      flags.options.timing = on;
-    } else if (option.name == "summary") {
-      summary_set = true;
-      flags.options.summary = on;
-    } else if (option.name == "format") {
-      if (option.text == "json") {
-        flags.options.json = true;
-      } else if (option.text != "text") {
-        return Error(option.text == "xml" || option.text == "yaml"
-                         ? ErrorCode::kFeatureNotSupported
-                         : ErrorCode::kInvalidParameterValue)
-            .Message("unrecognized value for EXPLAIN option \"format\": \"{}\"", option.text);
-      }
-    } else if (option.name != "buffers" && option.name != "wal" && option.name != "settings") {
-      return Error(ErrorCode::kSyntaxError)
-          .Message("unrecognized EXPLAIN option \"{}\"", option.name);
-    }
-  }
-  if (timing_set && !flags.analyze) {
-    return Error(ErrorCode::kInvalidParameterValue)
-        .Message("EXPLAIN option TIMING requires ANALYZE");
-  }
-  if (!summary_set) flags.options.summary = flags.analyze;
-  return flags;
 }
 
 // One text row a line (JSON: one row in all).
@@ -238,7 +193,10 @@ Status RunExplain(SessionImpl& session, const ast::ExplainStatement& statement,
     PlanPtr plan;
     if (prepared != nullptr) {
       HELIOS_TRY(runner.EnsurePlan(*prepared));
-      HELIOS_TRY(plan, runner.PlanForValues(*prepared, prepared->plan, parameters));
+      plan = prepared->plan;
+      if (!AsksForGenericPlan(statement)) {
+        HELIOS_TRY(plan, runner.PlanForValues(*prepared, plan, parameters));
+      }
     } else {
       HELIOS_TRY(plan, runner.MakePlan(*query, portal.prepared->description.parameter_types));
     }
