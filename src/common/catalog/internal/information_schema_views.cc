@@ -137,10 +137,12 @@ constexpr StandardView kViews[] = {
      "pg_catalog.current_database() AS table_catalog, n.nspname AS table_schema, "
      "c.relname AS table_name, "
      "CASE k.contype WHEN 'c' THEN 'CHECK' WHEN 'f' THEN 'FOREIGN KEY' WHEN 'p' THEN 'PRIMARY KEY' "
-     "WHEN 'u' THEN 'UNIQUE' END AS constraint_type, "
+     "WHEN 'u' THEN 'UNIQUE' WHEN 'n' THEN 'CHECK' END AS constraint_type, "
      "CASE WHEN k.condeferrable THEN 'YES' ELSE 'NO' END AS is_deferrable, "
      "CASE WHEN k.condeferred THEN 'YES' ELSE 'NO' END AS initially_deferred, "
-     "'YES'::text AS enforced, CASE WHEN k.contype = 'u' THEN 'YES' END AS nulls_distinct "
+     "CASE WHEN k.conenforced THEN 'YES' ELSE 'NO' END AS enforced, "
+     "CASE WHEN k.contype = 'u' THEN (SELECT CASE WHEN i.indnullsnotdistinct THEN 'NO' ELSE 'YES' "
+     "END FROM pg_catalog.pg_index i WHERE i.indexrelid = k.conindid) END AS nulls_distinct "
      "FROM pg_catalog.pg_constraint k JOIN pg_catalog.pg_class c ON c.oid = k.conrelid "
      "JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace WHERE k.contype NOT IN ('t', 'x') "
      "AND @writes(c) UNION ALL SELECT pg_catalog.current_database(), n.nspname, "
@@ -149,7 +151,8 @@ constexpr StandardView kViews[] = {
      "'YES', NULL FROM pg_catalog.pg_attribute a JOIN pg_catalog.pg_class c ON c.oid = a.attrelid "
      "JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace "
      "WHERE a.attnotnull AND a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'p') "
-     "AND n.nspname <> 'pg_catalog' AND @writes(c)"},
+     "AND n.nspname <> 'pg_catalog' AND @writes(c) "
+     "AND pg_catalog.current_setting('postgresql_version') = '15'"},
     {"key_column_usage",
      "constraint_catalog constraint_schema constraint_name table_catalog table_schema "
      "table_name column_name ordinal_position position_in_unique_constraint",
@@ -215,18 +218,24 @@ constexpr StandardView kViews[] = {
     {"check_constraints", "constraint_catalog constraint_schema constraint_name check_clause",
      "SELECT pg_catalog.current_database() AS constraint_catalog, "
      "n.nspname AS constraint_schema, k.conname AS constraint_name, "
-     "pg_catalog.substring(pg_catalog.pg_get_constraintdef(k.oid), 7)::text AS check_clause "
+     "CASE WHEN k.contype = 'n' THEN (SELECT a.attname || ' IS NOT NULL' "
+     "FROM pg_catalog.pg_attribute a WHERE a.attrelid = k.conrelid AND a.attnum = k.conkey[1]) "
+     "WHEN pg_catalog.current_setting('postgresql_version') = '15' "
+     "THEN pg_catalog.substring(pg_catalog.pg_get_constraintdef(k.oid), 7) "
+     "ELSE pg_catalog.substring(pg_catalog.pg_get_constraintdef(k.oid), '^CHECK [(](.*)[)]') "
+     "END::text AS check_clause "
      "FROM pg_catalog.pg_constraint k JOIN pg_catalog.pg_namespace n ON n.oid = k.connamespace "
      "LEFT JOIN pg_catalog.pg_class c ON c.oid = k.conrelid "
      "LEFT JOIN pg_catalog.pg_type t ON t.oid = k.contypid "
-     "WHERE k.contype = 'c' AND @owns(COALESCE(c.relowner, t.typowner)) "
+     "WHERE k.contype IN ('c', 'n') AND @owns(COALESCE(c.relowner, t.typowner)) "
      "UNION ALL SELECT pg_catalog.current_database(), n.nspname, "
      "(n.oid || '_' || c.oid || '_' || a.attnum || '_not_null')::text, "
      "(a.attname || ' IS NOT NULL')::text FROM pg_catalog.pg_attribute a "
      "JOIN pg_catalog.pg_class c ON c.oid = a.attrelid "
      "JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace "
      "WHERE a.attnotnull AND a.attnum > 0 AND NOT a.attisdropped AND c.relkind IN ('r', 'p') "
-     "AND n.nspname <> 'pg_catalog' AND @owns(c.relowner)"},
+     "AND n.nspname <> 'pg_catalog' AND @owns(c.relowner) "
+     "AND pg_catalog.current_setting('postgresql_version') = '15'"},
     {"sequences",
      "sequence_catalog sequence_schema sequence_name data_type numeric_precision "
      "numeric_precision_radix numeric_scale start_value minimum_value maximum_value "

@@ -11,7 +11,7 @@ namespace helios::expr {
 namespace {
 
 // Positions of columns in rows of pg_attribute and pg_type.
-constexpr size_t kAttributeType = 2, kAttributeTypmod = 8;
+constexpr size_t kAttributeType = 2, kAttributeTypmod = 8, kAttributeFieldCountOf15 = 26;
 constexpr size_t kTypeKind = 6, kTypeBase = 25, kTypeTypmod = 26;
 
 int32_t IntegerOf(const RecordReader& row, size_t position) {
@@ -36,7 +36,9 @@ uint32_t TrueType(std::string_view attribute, std::string_view type) {
   return static_cast<uint32_t>(BelowDomain(attribute, type, kAttributeType, kTypeBase));
 }
 int32_t TrueTypmod(std::string_view attribute, std::string_view type) {
-  return BelowDomain(attribute, type, kAttributeTypmod, kTypeTypmod);
+  // Version 18 lacks attcacheoff, which stands before it.
+  const bool is_of_15 = RecordReader(attribute).field_count() == kAttributeFieldCountOf15;
+  return BelowDomain(attribute, type, kAttributeTypmod - (is_of_15 ? 0 : 1), kTypeTypmod);
 }
 
 std::optional<int32_t> CharMaxLength(uint32_t type, int32_t typmod) {

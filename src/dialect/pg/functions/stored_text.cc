@@ -9,6 +9,7 @@
 #include "common/catalog/vector_opclasses.h"
 #include "common/catalog/view_triggers.h"
 #include "common/types/text.h"
+#include "dialect/pg/functions/plain_columns.h"
 #include "query/ddl/triggers/built_in_triggers.h"
 #include "query/ddl/triggers/triggers.h"
 #include "query/exec/transition_tables.h"
@@ -252,6 +253,9 @@ std::string ShowQuery(SessionCatalog& catalog, std::string_view sql, bool pretty
   const sql::ast::StatementPtr query =
       sql::AnnotateQuery(std::move(parsed->front().statement), context);
   if (!names.empty()) sql::binder::NameOutput(names, *query);
+  auto* const select = sql::ast::TryAs<sql::ast::SelectStatement>(query.get());
+  if (select != nullptr && !names.empty() && IsVersion18(catalog.state().settings()))
+    UnqualifyColumns(select);
   const sql::ast::Statement& statement = *query;
   ShortenRelations(catalog, statement);
   std::string text = sql::Deparse(statement, {.pretty = pretty, .analyzed = true});

@@ -423,6 +423,10 @@ Status RunAlterRole(SessionCatalog& catalog, const ast::AlterRoleStatement& stat
   for (const ast::Option& option : statement.options) {
     HELIOS_TRY(ApplyOption(catalog, option, role.get()));
   }
+  // At 18 the attribute is only the default of new memberships.
+  if (role->inherit != found->inherit && IsVersion18(catalog.state().settings())) {
+    for (const Oid group : role->member_of) role->inherits_from.try_emplace(group, found->inherit);
+  }
   if (oid == catalog::kBootstrapRole && !role->superuser) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("permission denied to alter role")

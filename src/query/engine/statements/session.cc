@@ -21,6 +21,7 @@
 #include "query/session/compute_nodes/all_servers.h"
 #include "query/session/compute_nodes/session_coordinator.h"
 #include "query/session/queries/fields.h"
+#include "query/session/settings/postgresql_version.h"
 #include "query/session/settings/session_settings.h"
 #include "query/session/settings/setting_value.h"
 #include "query/session/transactions/isolation.h"
@@ -316,12 +317,17 @@ Status RunNotify(SessionCatalog& catalog, const ast::NotifyStatement& statement)
 namespace {
 
 // One of these is enough to lock a table.
-std::vector<catalog::Privilege> RightsToLock(hidb::TableLockMode mode) {
+std::vector<catalog::Privilege> RightsToLock(hidb::TableLockMode mode, bool is_version_18) {
   using catalog::Privilege;
-  if (mode == hidb::TableLockMode::kAccessShare) return {Privilege::kSelect, Privilege::kMaintain};
+  const bool only_reads = mode == hidb::TableLockMode::kAccessShare;
+  if (only_reads && !is_version_18) return {Privilege::kSelect, Privilege::kMaintain};
   std::vector<Privilege> rights = {Privilege::kUpdate, Privilege::kDelete, Privilege::kTruncate,
                                    Privilege::kMaintain};
-  if (mode == hidb::TableLockMode::kRowExclusive) rights.push_back(Privilege::kInsert);
+  if (only_reads) rights.push_back(Privilege::kSelect);
+  if (mode == hidb::TableLockMode::kRowExclusive ||
+      (is_version_18 && mode < hidb::TableLockMode::kRowExclusive)) {
+    rights.push_back(Privilege::kInsert);
+  }
   return rights;
 }
 
@@ -331,9 +337,10 @@ Status AddTablesToLock(SessionCatalog& catalog, const catalog::Table& table, Oid
                        hidb::TableLockMode mode, std::vector<const catalog::Table*>* tables) {
   HELIOS_TRY(CheckStack());
   const std::shared_ptr<const catalog::Snapshot> snapshot = catalog.Current();
-  const bool may_lock = std::ranges::any_of(RightsToLock(mode), [&](catalog::Privilege right) {
-    return HasPrivilege(*snapshot, role, table, catalog::MaskOf(right));
-  });
+  const bool may_lock = std::ranges::any_of(
+      RightsToLock(mode, IsVersion18(catalog.state().settings())), [&](catalog::Privilege right) {
+        return HasPrivilege(*snapshot, role, table, catalog::MaskOf(right));
+      });
   if (!may_lock) return PermissionDenied(table);
   if (std::ranges::count(*tables, &table) > 0) return Status::Ok();
   std::vector<const catalog::Table*> tree = catalog::PartitionTree(*snapshot, table);
