@@ -103,6 +103,8 @@ def only_in_full_tier() -> list[Stage]:
         comparable("groups", "HELIOSDB_GROUPS=3", *SQL, "test/sql"),
         Stage("compute", ("HELIOSDB_COMPUTE=2", *SQL, "test/sql")),
         Stage("compute-sessions", ("HELIOSDB_COMPUTE=1", *DIFFERENTIAL, "--reference", "pg", "--match", ".sessions")),
+        Stage("differential-18", (*DIFFERENTIAL, "--reference", "pg", "--version", "18"),
+              why_missing=peers.POSTGRESQL_18.why_missing),
         Stage("mysql-8.4", (PYTHON, "test/mysql/run.py", "--reference", "mysql"), why_missing=peers.MYSQL.why_missing),
         Stage("spark", (SERVICES_PYTHON, "test/spark/run.py")),
         Stage("layers", ("python3", "tools/check_layers.py"), read_exit_only),

@@ -4,6 +4,7 @@
     run.py --match joins        files whose name contains the word
     run.py --messages           compare error messages, details, hints and positions too
     run.py --show               print what PostgreSQL answers, to write scripts by
+    run.py --version 18         the files for PostgreSQL 15 beside 18, with postgresql_version at 18
 
 Compared are column names, type OIDs, rows in text form, command tags, SQLSTATEs and the names of
 violated constraints. Rows are compared in order where the statement orders them.
@@ -31,6 +32,7 @@ from sessions import Cast, read_steps
 
 HERE = Path(__file__).resolve().parent
 KNOWN_DIFFERENCES = HERE / "known_differences.txt"
+KNOWN_FROM_18 = HERE / "known_differences_from_18.txt"
 KNOWN_WITH_SHARDS = HERE / "known_with_shards.txt"
 
 # A server that answers nothing right should not bury the reader.
@@ -80,6 +82,7 @@ def main() -> int:
     add_target_option(parser)
     parser.add_argument("--match", default="", help="only files whose name contains this")
     parser.add_argument("--reference", choices=("pg", "pgvector"), help="only the files that this one answers")
+    parser.add_argument("--version", choices=("15", "18"), default="15", help="of the reference for plain files")
     parser.add_argument("--messages", action="store_true", help="compare error texts too")
     parser.add_argument("--show", action="store_true", help="print PostgreSQL's answers only")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1)
@@ -91,7 +94,7 @@ def main() -> int:
     )
     if arguments.show:
         for name, group in group_files(files).items():
-            with run_server(reference_of(name)) as reference:
+            with run_server(reference_of(name, arguments.version)) as reference:
                 show(group, reference.info, create_extension(reference.info) if name == "vector" else "")
         return 0
     reports = []
@@ -113,8 +116,8 @@ def group_of(path: Path) -> str:
     return prefix if prefix in ("vector", "pg18") else "pg"
 
 
-def reference_of(group: str) -> str:
-    return "pg" if group == "pg" else "pgvector"
+def reference_of(group: str, version: str = "15") -> str:
+    return "pg" if group == "pg" and version == "15" else "pgvector"
 
 
 def group_files(files: list[Path]) -> dict[str, list[Path]]:
@@ -132,14 +135,16 @@ def run_server(target: str) -> contextlib.AbstractContextManager[Server]:
 def start_servers(
     stack: contextlib.ExitStack, arguments: argparse.Namespace, group: str
 ) -> Options:
-    kind = reference_of(group)
+    kind = reference_of(group, arguments.version)
     reference = stack.enter_context(run_server(kind)).info
     target = arguments.target if arguments.target == "helios" else kind
     ours = stack.enter_context(run_server(target)).info
     known = read_known_differences(KNOWN_DIFFERENCES)
     if HAS_SHARDS:
         known |= read_known_differences(KNOWN_WITH_SHARDS)
-    if group == "pg18" and target == "helios":
+    if arguments.version == "18":
+        known |= read_known_differences(KNOWN_FROM_18)
+    if kind != "pg" and group != "vector" and target == "helios":
         with ours.connect() as connection:
             connection.query("ALTER SYSTEM SET postgresql_version = 18")
     if group != "vector":
