@@ -32,12 +32,12 @@ constexpr EntryOpclass kOpclasses[] = {
     {11202, "gist_trgm_ops", t::kText, EntryClass::kTrigrams, false, "pg_trgm", "gist"},
     {11203, "gist_hstore_ops", t::kHstore, EntryClass::kHstore, true, "hstore", "gist"},
     {11204, "gist_cube_ops", t::kCube, EntryClass::kShape, true, "cube", "gist"},
-    {11210, "range_ops", t::kAnyRange, EntryClass::kRange, true, "", "spgist"},
-    {11211, "quad_point_ops", t::kPoint, EntryClass::kShape, true, "", "spgist"},
-    {11212, "kd_point_ops", t::kPoint, EntryClass::kShape, false, "", "spgist"},
-    {11213, "box_ops", t::kBox, EntryClass::kShape, true, "", "spgist"},
-    {11214, "poly_ops", t::kPolygon, EntryClass::kShape, true, "", "spgist"},
-    {11215, "inet_ops", t::kInet, EntryClass::kNetwork, true, "", "spgist"},
+    {11240, "range_ops", t::kAnyRange, EntryClass::kRange, true, "", "spgist"},
+    {11241, "quad_point_ops", t::kPoint, EntryClass::kShape, true, "", "spgist"},
+    {11242, "kd_point_ops", t::kPoint, EntryClass::kShape, false, "", "spgist"},
+    {11243, "box_ops", t::kBox, EntryClass::kShape, true, "", "spgist"},
+    {11244, "poly_ops", t::kPolygon, EntryClass::kShape, true, "", "spgist"},
+    {11245, "inet_ops", t::kInet, EntryClass::kNetwork, true, "", "spgist"},
     {11210, "int2_ops", t::kInt2, EntryClass::kValue, true, "btree_gin"},
     {11211, "int4_ops", t::kInt4, EntryClass::kValue, true, "btree_gin"},
     {11212, "int8_ops", t::kInt8, EntryClass::kValue, true, "btree_gin"},
@@ -66,6 +66,9 @@ constexpr EntryOpclass kOpclasses[] = {
     {11235, "bool_ops", t::kBool, EntryClass::kValue, true, "btree_gin"},
     {11236, "bpchar_ops", t::kBpchar, EntryClass::kValue, true, "btree_gin"},
 };
+static_assert(std::ranges::all_of(kOpclasses, [](const EntryOpclass& opclass) {
+  return std::ranges::count(kOpclasses, opclass.oid, &EntryOpclass::oid) == 1;
+}));
 
 constexpr std::string_view kNoDefaultHint =
     "You must specify an operator class for the index or define a default operator class for the "
