@@ -68,15 +68,33 @@ Result<ExprPtr> WithShape(FormulaBinder& binder, Result<ExprPtr> json, std::stri
   return ConverterOf(binder).To(std::move(*json), type);
 }
 
-// Whether each field of `wanted`, at any depth, is found by its name in a value of `given`.
-bool HasFieldsOf(std::string_view given, std::string_view wanted) {
+// How the fields of a struct meet those of a type. A cast goes by position. So does a store, unless
+// the fields have the type's names.
+enum class FieldMatch : uint8_t { kPosition, kNameOrPosition };
+
+// Whether each field of `wanted`, at any depth, has its name in a value of `given` already.
+bool HasFieldsOf(std::string_view given, std::string_view wanted, FieldMatch match) {
   if (!given.contains('<') || !wanted.contains('<')) return true;
-  return HasFieldsOf(ElementShape(given), ElementShape(wanted)) &&
-         HasFieldsOf(ValueShape(given), ValueShape(wanted)) &&
-         std::ranges::all_of(FieldsOfShape(wanted), [given](const ShapeField& field) {
+  const std::vector<ShapeField> fields = FieldsOfShape(wanted);
+  if (match == FieldMatch::kPosition &&
+      !std::ranges::equal(FieldsOfShape(given), fields, {}, &ShapeField::name, &ShapeField::name)) {
+    return false;
+  }
+  return HasFieldsOf(ElementShape(given), ElementShape(wanted), match) &&
+         HasFieldsOf(ValueShape(given), ValueShape(wanted), match) &&
+         std::ranges::all_of(fields, [given, match](const ShapeField& field) {
            const std::optional<std::string_view> own = FieldShape(given, field.name);
-           return own.has_value() && HasFieldsOf(*own, field.shape);
+           return own.has_value() && HasFieldsOf(*own, field.shape, match);
          });
+}
+
+// A struct is copied for each of its fields, so casts of casts grow exponentially.
+Status CheckCopies(const expr::Expr& value, size_t copy_count) {
+  constexpr size_t kNodesMax = 1'000'000;
+  size_t count = 0;
+  expr::Walk(value, [&](const expr::Expr&) { return (count += copy_count) <= kNodesMax; });
+  if (count <= kNodesMax) return Status::Ok();
+  return Error(ErrorCode::kStatementTooComplex).Message("expression is too complex");
 }
 
 class DatabricksRules final : public warehouse::ExpressionRules {
@@ -85,32 +103,9 @@ class DatabricksRules final : public warehouse::ExpressionRules {
 
   std::string_view schema() const override { return kFormulaSchema; }
   bool HasFields() const override { return true; }
-  // The fields of a struct get the names and types of the column's: by position, unless they have
-  // those names.
   Result<ExprPtr> FitDeclared(FormulaBinder& binder, ExprPtr value,
                               std::string_view declared) const override {
-    const std::string shape = ShapeOf(binder, *value);
-    if (shape == declared || !shape.contains("struct<")) return value;
-    const std::vector<ShapeField> given = FieldsOfShape(shape), wanted = FieldsOfShape(declared);
-    const bool has_names = HasFieldsOf(shape, declared);
-    if (wanted.empty() && has_names) return value;
-    if (wanted.empty() || wanted.size() != given.size()) {
-      return Error(ErrorCode::kDatatypeMismatch)
-          .Message("cannot store {} as {}", shape, declared)
-          .Hint("Name the fields with named_struct().");
-    }
-    Operands pairs;
-    for (size_t i = 0; i < wanted.size(); ++i) {
-      pairs.push_back(TextConstant(wanted[i].name));
-      HELIOS_TRY(ExprPtr field, MakePart(binder, "_field", value->Clone(),
-                                         TextConstant((has_names ? wanted : given)[i].name)));
-      HELIOS_TRY(field, FitDeclared(binder, std::move(field), wanted[i].shape));
-      HELIOS_TRY(
-          pairs.emplace_back(),
-          ConverterOf(binder).To(std::move(field), TypeOfShape(binder.types(), wanted[i].shape)));
-    }
-    HELIOS_TRY(ExprPtr fitted, MakeObject(binder, /*is_map=*/false, std::move(pairs)));
-    return Call(binder, "_unless_null", std::move(value), std::move(fitted));
+    return FitFields(binder, std::move(value), declared, FieldMatch::kNameOrPosition);
   }
 
   // Structs and arrays compare part by part.
@@ -167,6 +162,34 @@ class DatabricksRules final : public warehouse::ExpressionRules {
                      : ExpressionRules::ToText(binder, std::move(value));
   }
 
+  // Gives the fields of a struct the names and types that `declared` has.
+  Result<ExprPtr> FitFields(FormulaBinder& binder, ExprPtr value, std::string_view declared,
+                            FieldMatch match) const {
+    const std::string shape = ShapeOf(binder, *value);
+    if (shape == declared || !AsciiLower(shape).contains("struct<")) return value;
+    const std::vector<ShapeField> given = FieldsOfShape(shape), wanted = FieldsOfShape(declared);
+    const bool has_names = HasFieldsOf(shape, declared, match);
+    if (wanted.empty() && has_names) return value;
+    if (wanted.empty() || wanted.size() != given.size()) {
+      return Error(ErrorCode::kDatatypeMismatch)
+          .Message("cannot convert {} to {}", shape, declared)
+          .Hint("Name the fields with named_struct().");
+    }
+    HELIOS_TRY(CheckCopies(*value, wanted.size()));
+    Operands pairs;
+    for (size_t i = 0; i < wanted.size(); ++i) {
+      pairs.push_back(TextConstant(wanted[i].name));
+      HELIOS_TRY(ExprPtr field, MakePart(binder, "_field", value->Clone(),
+                                         TextConstant((has_names ? wanted : given)[i].name)));
+      HELIOS_TRY(field, FitFields(binder, std::move(field), wanted[i].shape, match));
+      HELIOS_TRY(
+          pairs.emplace_back(),
+          ConverterOf(binder).To(std::move(field), TypeOfShape(binder.types(), wanted[i].shape)));
+    }
+    HELIOS_TRY(ExprPtr fitted, MakeObject(binder, /*is_map=*/false, std::move(pairs)));
+    return Call(binder, "_unless_null", std::move(value), std::move(fitted));
+  }
+
   Result<ExprPtr> MakeQuotient(FormulaBinder& binder, Operands operands) const {
     const std::optional<int32_t> scale = ScaleOfQuotient(*operands[0], *operands[1]);
     if (scale.has_value())
@@ -196,8 +219,9 @@ class DatabricksRules final : public warehouse::ExpressionRules {
       const std::string* const shape = warehouse::KnownText(*arguments[1]);
       if (shape == nullptr)
         return Error(ErrorCode::kInvalidParameterValue).Message("a schema must be a constant");
-      return shape->find('<') == std::string::npos ? Declare(std::move(value), *shape)
-                                                   : WithShape(binder, std::move(value), *shape);
+      if (!shape->contains('<')) return Declare(std::move(value), *shape);
+      return WithShape(binder, FitFields(binder, std::move(value), *shape, FieldMatch::kPosition),
+                       *shape);
     }
     return MakeOfOne(binder, name, std::move(value));
   }

@@ -473,6 +473,10 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
     value = context_.types().Typed(std::move(field));
   }
   for (size_t i = variable.name_count; i < names.size(); ++i) {
+    if (HasDialectFields(context_, *value)) {
+      HELIOS_TRY(value, SelectDialectField(context_, std::move(value), names[i], scope_, location));
+      continue;
+    }
     bool is_call = false;
     HELIOS_TRY(value,
                SelectFieldOrCall(context_, scope_, std::move(value), names[i], location, &is_call));

@@ -215,11 +215,22 @@ Result<ExprPtr> BindOtherName(BindContext& context, const ast::ColumnRef& ref, Q
   whole.names.assign(ref.names.begin(), ref.names.end() - 1);
   whole.location = ref.location;
   Result<ExprPtr> value = NameBinder(context, scope).Bind(whole);
-  if (!value.ok() || (*value)->type.oid != type_oid::kJsonb) return ExprPtr();
+  if (!value.ok() || !HasDialectFields(context, **value)) return ExprPtr();
+  return SelectDialectField(context, std::move(*value), ref.names.back(), scope, ref.location);
+}
+
+bool HasDialectFields(BindContext& context, const expr::Expr& value) {
+  const FormulaRules* const rules = FormulaRulesOf(context.rules());
+  return rules != nullptr && rules->HasFields() && value.type.oid == type_oid::kJsonb;
+}
+
+Result<ExprPtr> SelectDialectField(BindContext& context, ExprPtr value, const std::string& name,
+                                   QueryScope& scope, int location) {
   std::vector<ExprPtr> arguments;
-  arguments.push_back(std::move(*value));
-  arguments.push_back(NameAsConstant(ref.names.back()));
-  return MakeFormulaCall(context, *rules, "_field", std::move(arguments), scope, ref.location);
+  arguments.push_back(std::move(value));
+  arguments.push_back(NameAsConstant(name));
+  return MakeFormulaCall(context, *FormulaRulesOf(context.rules()), "_field", std::move(arguments),
+                         scope, location);
 }
 
 Result<ExprPtr> CopyIfSmall(const expr::Expr& value) {

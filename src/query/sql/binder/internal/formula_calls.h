@@ -20,6 +20,12 @@ const ast::FunctionCall* AsClauseCall(const ast::Expr* expr, std::string_view na
 // nothing.
 Result<ExprPtr> BindOtherName(BindContext& context, const ast::ColumnRef& ref, QueryScope& scope);
 
+// Whether the rules in force select the fields of this value themselves.
+bool HasDialectFields(BindContext& context, const expr::Expr& value);
+// Requires: HasDialectFields.
+Result<ExprPtr> SelectDialectField(BindContext& context, ExprPtr value, const std::string& name,
+                                   QueryScope& scope, int location);
+
 // FormulaRules::FitDeclared, under rules that have it.
 Result<ExprPtr> FitDeclared(BindContext& context, ExprPtr value, std::string_view declared,
                             QueryScope& scope);
