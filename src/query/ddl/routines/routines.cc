@@ -539,6 +539,11 @@ Status RunAlterFunction(SessionParts& session, const ast::AlterFunctionStatement
   DdlEditor editor(catalog);
   auto routine = editor.Copy<Routine>(found->oid);
   HELIOS_TRY(Definition(session, routine.get()).ReadOptions(statement.options));
+  for (const auto& [name, value] : routine->settings) {
+    if (!catalog::IsFieldSetting(name)) continue;
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("parameter \"{}\" can be set only when the routine is created", name);
+  }
   editor.Put(std::move(routine));
   editor.Save();
   return Status::Ok();
