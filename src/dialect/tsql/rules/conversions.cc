@@ -3,6 +3,7 @@
 #include <map>
 
 #include "dialect/tsql/functions/formulas.h"
+#include "dialect/tsql/rules/data_type.h"
 
 namespace helios::sql::dialect::tsql {
 
