@@ -3,6 +3,7 @@
 import hashlib
 import io
 import logging
+import re
 import threading
 import urllib.request
 from collections.abc import Iterable
@@ -14,7 +15,7 @@ from botocore.awsrequest import AWSRequest
 from botocore.credentials import Credentials
 from moto.server import create_backend_app
 from werkzeug.serving import make_server
-from werkzeug.wrappers import Request
+from werkzeug.wrappers import Request, Response
 
 KEY_ID, SECRET, REGION = "test-key", "test/secret+of+the+archive", "eu-west-1"
 WEB_TOKEN = "a.web+token"
@@ -28,6 +29,7 @@ class Store:
         self.is_away = False
         self.ignores_conditions = False
         self.loses_answers = False
+        self.omits_sizes = False  # In listings.
         self.later_ranges_status = ""  # The answer to ranges that do not begin the object.
         self.hosts: set[str] = set()
         self.encryptions: set[str | None] = set()
@@ -71,6 +73,10 @@ class Store:
             self.loses_answers = False
             list(self._moto(environment, lambda *_: print))
             return _refuse(respond, "500 Internal Server Error", "InternalError")
+        if self.omits_sizes and "list-type" in request.args:
+            listing = Response.from_app(self._moto, environment)
+            listing.set_data(re.sub(rb"<Size>\d+</Size>", b"", listing.get_data()))
+            return listing(environment, respond)
         return self._moto(environment, respond)
 
     def _is_signed(self, request: Request, body: bytes) -> bool:

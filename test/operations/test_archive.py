@@ -214,6 +214,13 @@ def test_a_web_identity_reaches_a_virtual_host_through_a_proxy(
     assert "InvalidIdentityToken" in refusal("restore", *source, *proxy, "--verify")
 
 
+def test_a_store_need_not_list_sizes(store: Store, start_server: Start) -> None:
+    store.omits_sizes = True
+    source = (f"s3://{store.bucket}/db", "--archive-endpoint", store.endpoint)
+    sync(start_server("--archive", *source).info.dsn)
+    assert heliosdb("restore", *source, "--verify").returncode == 0
+
+
 def test_what_cannot_be_archived_is_refused_by_name(archive: Path) -> None:
     data = archive.parent / "data"
     assert "data groups" in refused_start(data, "--archive", archive, "--data-group", "g2=127.0.0.1:1")

@@ -50,6 +50,17 @@ Result<std::optional<Object>> Client::Find(std::string_view name) {
 
 Status Client::List(std::string_view prefix, std::string_view after,
                     const std::function<bool(Object)>& visit) {
+  return ListPages(prefix, after, /*needs_sizes=*/true, visit);
+}
+
+Status Client::ListNames(std::string_view prefix, std::string_view after,
+                         const std::function<bool(std::string)>& visit) {
+  return ListPages(prefix, after, /*needs_sizes=*/false,
+                   [&visit](Object object) { return visit(std::move(object.name)); });
+}
+
+Status Client::ListPages(std::string_view prefix, std::string_view after, bool needs_sizes,
+                         const std::function<bool(Object)>& visit) {
   const std::string whole_prefix = prefix_ + std::string(prefix);
   std::string last = after.empty() ? "" : prefix_ + std::string(after);
   std::string token;  // After a page without keys.
@@ -66,7 +77,7 @@ Status Client::List(std::string_view prefix, std::string_view after,
     const std::vector<std::string> keys = XmlTexts(response.body, "Key");
     const std::vector<std::string> sizes = XmlTexts(response.body, "Size");
     const std::vector<std::string> etags = XmlTexts(response.body, "ETag");
-    if (is_truncated.empty() || sizes.size() != keys.size())
+    if (is_truncated.empty() || (needs_sizes && sizes.size() != keys.size()))
       return Refused("list", prefix, response);
     const std::string last_before = last;
     for (size_t i = 0; i < keys.size(); ++i) {
@@ -74,7 +85,7 @@ Status Client::List(std::string_view prefix, std::string_view after,
       Object object{.name = keys[i].substr(prefix_.size()),
                     .etag = etags.size() == keys.size() ? etags[i] : ""};
       // The next page begins behind the last key: out of order, some would be missed.
-      if (keys[i] <= last || !ReadSize(sizes[i], &object.size))
+      if (keys[i] <= last || (needs_sizes && !ReadSize(sizes[i], &object.size)))
         return Refused("list", prefix, response);
       last = keys[i];
       // Consoles show an empty folder by an object with its name.

@@ -44,6 +44,9 @@ class Client {
   // returns false.
   Status List(std::string_view prefix, std::string_view after,
               const std::function<bool(Object)>& visit);
+  // The same for a caller that needs no sizes, which a store may leave out of its listings.
+  Status ListNames(std::string_view prefix, std::string_view after,
+                   const std::function<bool(std::string)>& visit);
   // Exactly these bytes. 58030 if the object has been replaced. Requires: `byte_count` is not 0.
   Result<std::string> Read(const Object& object, uint64_t offset, size_t byte_count);
   Status Put(std::string_view name, std::string_view bytes);
@@ -61,6 +64,8 @@ class Client {
                  const Result<sys::HttpResponse>& response) const;
 
  private:
+  Status ListPages(std::string_view prefix, std::string_view after, bool needs_sizes,
+                   const std::function<bool(Object)>& visit);
   Result<sys::HttpResponse> AskOnce(SignedRequest request, std::string_view body,
                                     int64_t timeout_us);
 

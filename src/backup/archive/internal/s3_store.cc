@@ -42,11 +42,11 @@ class S3Store final : public ObjectStore {
     // Of the store itself, callers only ask whether it is empty.
     constexpr size_t kTopNamesMax = 1000;
     std::vector<std::string> names;
-    HELIOS_TRY(client_.List(folder.empty() ? "" : std::string(folder) + "/", after,
-                            [&](s3::Object object) {
-                              names.push_back(std::move(object.name));
-                              return !folder.empty() || names.size() < kTopNamesMax;
-                            }));
+    HELIOS_TRY(client_.ListNames(folder.empty() ? "" : std::string(folder) + "/", after,
+                                 [&](std::string name) {
+                                   names.push_back(std::move(name));
+                                   return !folder.empty() || names.size() < kTopNamesMax;
+                                 }));
     return names;
   }
 
