@@ -32,3 +32,8 @@ INSERT INTO event_1 (kind) VALUES (1), (1) RETURNING id;
 INSERT INTO event_low VALUES (DEFAULT, 1) RETURNING id;
 ALTER TABLE event_low DETACH PARTITION event_1;
 INSERT INTO event_1 (kind) VALUES (1);
+
+-- A NOT NULL constraint is found by its name alone.
+CREATE TABLE found_by_name (a int CONSTRAINT a_is_given NOT NULL, b int NOT NULL);
+SELECT contype, conkey FROM pg_constraint WHERE conname = 'a_is_given';
+SELECT contype, conkey FROM pg_constraint WHERE conname = 'found_by_name_b_not_null';

@@ -212,6 +212,9 @@ struct ConstraintOwners final : catalog::DerivedData::Item {
       for (const catalog::Trigger& trigger : static_cast<const catalog::Table&>(owner).triggers) {
         Add(trigger.name, owner);
       }
+      for (const catalog::Column& column : static_cast<const catalog::Table&>(owner).columns) {
+        if (!column.not_null_name.empty()) Add(column.not_null_name, owner);
+      }
     });
   }
 
@@ -274,7 +277,8 @@ Status FillPgConstraint(SessionCatalog& catalog, SystemRowBuilder& rows) {
   } else if (used.has_value()) {
     for (const catalog::Object* user : snapshot->UsersOf(*used)) collect(*user);
     if (const catalog::Table* owner = FindNotNull(*snapshot, *used).first) collect(*owner);
-  } else if (name.has_value() && !rows.is_version_18) {
+  } else if (name.has_value() && !(rows.is_version_18 && name->contains("not_null"))) {
+    // The names that NotNullOf derives are not stored, so those need a look at every table.
     for (const catalog::Object* owner : OwnersOfConstraint(snapshot, *name)) collect(*owner);
   } else {
     ForEachObject(*snapshot, std::nullopt, collect);
