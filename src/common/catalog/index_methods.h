@@ -20,7 +20,6 @@ enum class IndexKind : uint8_t {
   kHnsw,      // From near to far: storage_api/vector_index.h.
   kIvfflat,   // The same.
   kBm25,      // The same, by the scores of texts.
-  kMissing,   // Not at all: only PostgreSQL has the method.
 };
 
 // A parameter of WITH (...).
