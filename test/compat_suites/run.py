@@ -66,7 +66,8 @@ def asyncpg_command(server: Server) -> tuple[list[str], dict[str, str]]:
     if server.name == "pg":
         return options, server.info.environment
     # As the suite's own clusters: without TLS, whose transport keeps objects that tests expect gone.
-    return options, server.info.environment | {"PGSSLMODE": "disable"}
+    environment = server.info.environment | {"PGSSLMODE": "disable", "PYTHONPATH": str(HERE)}
+    return [*options, "-p", "asyncpg_plugin"], environment
 
 
 def psycopg_command(server: Server) -> tuple[list[str], dict[str, str]]:
