@@ -62,7 +62,7 @@ OWNERS = {
     "rocksdb/": ["storage/kv"],
     "pg_query": ["query/sql"],
     "postgres.h": ["query/sql"],
-    "libxml/": ["common/expr"],
+    "libxml/": ["common/types"],
     "protobuf": ["common/rpc", "storage_api"],
     "google/protobuf": ["common/rpc", "storage_api", "protocol/pinecone"],
     "grpc": ["common/rpc", "storage_api"],

@@ -88,6 +88,7 @@ class Fragment final : public ReceivedFragment {
         return Error(ErrorCode::kInvalidParameterValue)
             .Message("time zone \"{}\" not recognized", from.time_zone());
     }
+    format.is_version_18 = from.is_version_18();
     format.extra_float_digits = std::clamp(from.extra_float_digits(), -15, 3);
     format.now_us = from.now_us();
     context_.transaction_start_us = from.transaction_start_us();

@@ -29,6 +29,7 @@ void EncodeSurroundings(const expr::EvalContext& context, messages::Surroundings
   out->set_interval_style(static_cast<uint32_t>(format.interval_style));
   out->set_bytea_output(static_cast<uint32_t>(format.bytea_output));
   if (format.zone != nullptr) out->set_time_zone(format.zone->name());
+  out->set_is_version_18(format.is_version_18);
   out->set_extra_float_digits(format.extra_float_digits);
   out->set_now_us(format.now_us);
   out->set_transaction_start_us(context.transaction_start_us);

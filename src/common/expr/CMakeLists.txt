@@ -1,6 +1,6 @@
 helios_module(NAME common/expr
               DEPS common/base common/distance common/sys common/types common/textsearch
-              LIBS re2 icui18n icuuc icudata z xml2)
+              LIBS re2 icui18n icuuc icudata z)
 
 # Hot loops are vectorised in release builds.
 set_source_files_properties(
@@ -9,7 +9,3 @@ set_source_files_properties(
   PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>")
 # Bitwise operators on conditions, so that their loops have no branches; Clang suspects a slip.
 target_compile_options(helios_common_expr PRIVATE "$<$<CXX_COMPILER_ID:Clang>:-Wno-bitwise-instead-of-logical>")
-
-find_package(LibXml2 REQUIRED)
-set_source_files_properties(internal/xml_document.cc
-                            PROPERTIES COMPILE_OPTIONS "-isystem${LIBXML2_INCLUDE_DIR}")

@@ -12,6 +12,7 @@
 #include "common/types/geometry/io.h"
 #include "common/types/geometry/shapes.h"
 #include "common/types/hstore.h"
+#include "common/types/internal/number_notation.h"
 #include "common/types/internal/sink.h"
 #include "common/types/json/json.h"
 #include "common/types/json/jsonpath.h"
@@ -28,6 +29,7 @@
 #include "common/types/tid.h"
 #include "common/types/txn_snapshot.h"
 #include "common/types/uuid.h"
+#include "common/types/xml_document.h"
 
 namespace helios {
 
@@ -156,12 +158,21 @@ Status ParseDocument(Oid type, std::string_view text, ValueSink* sink) {
 }
 
 // Types whose value is a byte string of its own form.
+// An integer or numeric. The usual notation pays nothing for the others.
+template <typename Parse>
+auto ParseInAnyNotation(const Parse& parse, std::string_view text, const TextFormat& format) {
+  auto number = parse(text);
+  if (number.ok() || !format.is_version_18) return number;
+  if (const std::optional<std::string> decimal = ToDecimalNotation(text)) number = parse(*decimal);
+  return number;
+}
+
 Status ParseVarlen(SqlType type, std::string_view text, const TextFormat& format, ValueSink* sink) {
   switch (type.oid) {
     case type_oid::kBytea:
       return sink->Take(ParseBytea(text));
     case type_oid::kNumeric: {
-      HELIOS_TRY(Numeric value, Numeric::Parse(text));
+      HELIOS_TRY(Numeric value, ParseInAnyNotation(Numeric::Parse, text, format));
       HELIOS_TRY(value, value.ApplyTypmod(type.typmod));
       sink->Bytes(value.Encode());
       return Status::Ok();
@@ -173,6 +184,9 @@ Status ParseVarlen(SqlType type, std::string_view text, const TextFormat& format
     case type_oid::kTsvector:
     case type_oid::kTsquery:
       return ParseDocument(type.oid, text, sink);
+    case type_oid::kXml:
+      HELIOS_TRY(CheckXml(text, /*is_document=*/false));
+      return StoreText(type, text, sink);
     case type_oid::kBit:
     case type_oid::kVarbit: {
       HELIOS_TRY(std::string bits, ParseBits(text));
@@ -350,6 +364,9 @@ Status FormatVarlen(SqlType type, const void* value, const TextFormat& format, s
       return Status::Ok();
     case type_oid::kRecord:
       return FormatRecordText(bytes, format, out);
+    case type_oid::kLtree:
+      out->append(FormatLtree(bytes));
+      return Status::Ok();
     case type_oid::kAnyArray:
       return FormatArrayText(bytes, format, out);
     default:
@@ -418,11 +435,11 @@ Status ParseTextInto(SqlType type, std::string_view text, const TextFormat& form
       return Status::Ok();
     }
     case type_oid::kInt2:
-      return Store(ParseInt16(text), sink);
+      return Store(ParseInAnyNotation(ParseInt16, text, format), sink);
     case type_oid::kInt4:
-      return Store(ParseInt32(text), sink);
+      return Store(ParseInAnyNotation(ParseInt32, text, format), sink);
     case type_oid::kInt8:
-      return Store(ParseInt64(text), sink);
+      return Store(ParseInAnyNotation(ParseInt64, text, format), sink);
     case type_oid::kFloat4:
       return Store(ParseFloat32(text), sink);
     case type_oid::kFloat8:

@@ -13,6 +13,7 @@
 #include "common/types/io.h"
 #include "common/types/json/json.h"
 #include "common/types/lsn.h"
+#include "common/types/ltree.h"
 #include "common/types/macaddr.h"
 #include "common/types/net.h"
 #include "common/types/numeric/numeric.h"
@@ -121,6 +122,7 @@ Status ReadVarlen(SqlType type, std::string_view bytes, const TextFormat& format
       sink->Bytes(value.Encode());
       return Status::Ok();
     }
+    case type_oid::kXml:
     case type_oid::kJson:
       return ParseTextInto(type, bytes, format, sink);
     case type_oid::kJsonb:
@@ -226,7 +228,7 @@ Status WriteVarlen(SqlType type, std::string_view bytes, const TextFormat& forma
     case type_oid::kLquery:
     case type_oid::kLtxtquery:
       out->push_back(kTextVersion);
-      out->append(bytes);
+      out->append(type.oid == type_oid::kLtree ? FormatLtree(bytes) : bytes);
       return Status::Ok();
     case type_oid::kBit:
     case type_oid::kVarbit:

@@ -81,7 +81,7 @@ class LqueryReader {
         continue;
       }
       if (!IsAtLabel() || mark_count > 0) return Unexpected();
-      label->text.append(text_.substr(at_, CharacterAt(text_, at_).bytes));
+      label->text.append(EncodeLabels(text_.substr(at_, CharacterAt(text_, at_).bytes)));
       ++length;
     }
     const size_t end = position_ - mark_count;

@@ -52,8 +52,6 @@ bool HasWord(const LabelPattern& pattern, std::string_view wanted, std::string_v
   return false;
 }
 
-}  // namespace
-
 Status CheckLtree(std::string_view text) {
   const size_t levels = static_cast<size_t>(std::ranges::count(text, '.')) + 1;
   if (levels > kLtreeLevelsMax) {
@@ -79,6 +77,25 @@ Status CheckLtree(std::string_view text) {
   return Error(ErrorCode::kSyntaxError)
       .Message("ltree syntax error")
       .Detail("Unexpected end of input.");
+}
+
+}  // namespace
+
+Result<std::string> ParseLtree(std::string_view text) {
+  HELIOS_TRY(CheckLtree(text));
+  return EncodeLabels(text);
+}
+
+std::string EncodeLabels(std::string_view text) {
+  std::string path(text);
+  std::ranges::replace(path, '-', '/');
+  return path;
+}
+
+std::string FormatLtree(std::string_view path) {
+  std::string text(path);
+  std::ranges::replace(text, '/', '-');
+  return text;
 }
 
 size_t LtreeLevels(std::string_view path) {
@@ -110,7 +127,7 @@ bool IsLtreeBelow(std::string_view path, std::string_view ancestor) {
 std::string LtreeEnd(std::string_view path) {
   // UTF-8 has no such byte.
   if (path.empty()) return "\xff";
-  // The byte behind the dot, which no label has either.
+  // The byte behind the dot.
   return std::string(path) + '/';
 }
 
@@ -140,7 +157,7 @@ bool LabelPattern::AddMark(char mark) {
 }
 
 void LabelPattern::AppendTo(std::string* out) const {
-  *out += text;
+  *out += FormatLtree(text);
   if (has_words) out->push_back('%');
   if (ignores_case) out->push_back('@');
   if (is_prefix) out->push_back('*');
@@ -156,8 +173,7 @@ Result<std::string> ParseTreeType(Oid type, std::string_view text) {
     HELIOS_TRY(const Ltxtquery query, ParseLtxtquery(text));
     return FormatLtxtquery(query);
   }
-  HELIOS_TRY(CheckLtree(text));
-  return std::string(text);
+  return ParseLtree(text);
 }
 
 }  // namespace helios

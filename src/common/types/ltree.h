@@ -14,25 +14,28 @@ namespace helios {
 // The types of the extension ltree. All texts here are valid UTF-8.
 
 // ltree is a path of labels, the outermost first. A value is its text: the labels with dots between
-// them. A dot is smaller than all bytes of labels, so the texts compare bytewise as the paths do.
+// them, and a slash for each hyphen. A dot is then smaller than all bytes of labels, so values
+// compare bytewise as the paths do.
 inline constexpr size_t kLtreeLevelsMax = 65535;
-inline constexpr size_t kLtreeLabelLengthMax = 255;  // In characters.
+inline constexpr size_t kLtreeLabelLengthMax = 1000;  // In characters.
 
-// Whether the text is a path. 42601 for a malformed one, 42622 for a long label, 54000 for too
-// many.
-Status CheckLtree(std::string_view text);
+// 42601 for a malformed path, 42622 for a long label, 54000 for too many.
+Result<std::string> ParseLtree(std::string_view text);
+std::string FormatLtree(std::string_view path);
+// Labels with their hyphens as values have them.
+std::string EncodeLabels(std::string_view text);
 size_t LtreeLevels(std::string_view path);
 std::vector<std::string_view> LtreeLabels(std::string_view path);
 // The labels from number `begin` (from 0) to before `end`. Requires: begin <= end <= levels.
 std::string_view LtreePart(std::string_view path, size_t begin, size_t end);
 // Whether `path` is `ancestor` or lies below it.
 bool IsLtreeBelow(std::string_view path, std::string_view ancestor);
-// What all paths below this one are smaller than, while those behind them are not. No path itself.
+// What all paths below this one are smaller than, while those behind them are not.
 std::string LtreeEnd(std::string_view path);
 
 // What a query says of one label.
 struct LabelPattern {
-  std::string text;
+  std::string text;           // As EncodeLabels gives it.
   bool is_prefix = false;     // '*': labels that begin so.
   bool ignores_case = false;  // '@'
   bool has_words = false;     // '%': labels with all these words, which stand between underscores.

@@ -17,7 +17,7 @@ std::string Parsed(Oid type, std::string_view text) {
 }
 
 TEST(LtreeTest, TextsReadAndPrintAsInPostgres) {
-  const std::string longest(255, 'x');
+  const std::string longest(1000, 'x');
   const std::vector<std::tuple<Oid, std::string, std::string>> cases = {
       {type_oid::kLtree, "a.B_1.é", "a.B_1.é"},
       {type_oid::kLtree, "", ""},
@@ -26,7 +26,7 @@ TEST(LtreeTest, TextsReadAndPrintAsInPostgres) {
       {type_oid::kLtree, "é.b!", "ltree syntax error at character 4"},
       {type_oid::kLtree, "a.", "ltree syntax error: Unexpected end of input."},
       {type_oid::kLtree, longest + "x",
-       "label string is too long: Label length is 256, must be at most 255, at character 257."},
+       "label string is too long: Label length is 1001, must be at most 1000, at character 1002."},
       {type_oid::kLquery, "a*@%{2,}.*{0,}.!b|c{1,1}.*{,3}.d{,}", "a%@*{2,}.*.!b|c{1}.*{,3}.d{,}"},
       {type_oid::kLquery, "!*",
        "lquery syntax error at character 2: Empty labels are not allowed."},

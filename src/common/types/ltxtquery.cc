@@ -60,7 +60,7 @@ class LtxtqueryReader {
       const DecodedCharacter character = CharacterAt(text_, at_);
       if (IsLabelCode(character.code)) {
         if (has_marks) return Malformed("modifiers syntax error");
-        node.label.text.append(text_.substr(at_, character.bytes));
+        node.label.text.append(EncodeLabels(text_.substr(at_, character.bytes)));
         at_ += character.bytes - 1;
       } else if (!node.label.text.empty() && node.label.AddMark(text_[at_])) {
         has_marks = true;

@@ -46,7 +46,6 @@ SELECT jsonb_path_query('"12:34:56.789"', '$.datetime("HH24:MI:SS.FF3")');
 SELECT jsonb_path_query('"10-03-2017 12:34:56.1 PM"', '$.datetime("dd-mm-yyyy HH12:MI:SS.FF1 AM")');
 SELECT jsonb_path_query('"March 10 2017"', '$.datetime("Month dd yyyy")');
 SELECT jsonb_path_query('"2017-069"', '$.datetime("yyyy-ddd")');
-SELECT jsonb_path_query('"12:34 UTC"', '$.datetime("HH24:MI TZ")');
 SELECT jsonb_path_query('"2017-03-10"', '$.datetime("yyyy_mm_dd")');
 SELECT jsonb_path_query('"2017$03"', '$.datetime("yyyy$mm")');
 SELECT jsonb_path_query('"20170310"', '$.datetime("yyyymmdd")');

@@ -221,6 +221,14 @@ Result<Numeric> ToNumericFor(std::string_view json, std::string_view target) {
   if (type != JsonType::kNumber) return CannotCast(type, target);
   return Numeric::Parse(json);
 }
+// From version 18 on, JSON's null is NULL.
+template <typename T, auto kCast>
+Result<std::optional<T>> CastOrNull(FunctionCall& call, std::string_view json) {
+  if (call.context.text_format.is_version_18 && JsonTypeOf(json) == JsonType::kNull)
+    return std::optional<T>();
+  HELIOS_TRY(T value, kCast(json));
+  return std::optional<T>(std::move(value));
+}
 Result<Numeric> ToNumeric(std::string_view json) { return ToNumericFor(json, "numeric"); }
 Result<int16_t> ToInt16(std::string_view json) {
   HELIOS_TRY(const Numeric value, ToNumericFor(json, "smallint"));
@@ -368,13 +376,13 @@ constexpr KernelEntry kKernels[] = {
     {"jsonb_set", Map<Set>},
     {"jsonb_set_lax", SetLax},
     {"jsonb_insert", Map<Insert>},
-    {"jsonb_bool", Map<ToBool>},
-    {"jsonb_numeric", Map<ToNumeric>},
-    {"jsonb_int2", Map<ToInt16>},
-    {"jsonb_int4", Map<ToInt32>},
-    {"jsonb_int8", Map<ToInt64>},
-    {"jsonb_float4", Map<ToFloat>},
-    {"jsonb_float8", Map<ToDouble>},
+    {"jsonb_bool", Map<CastOrNull<bool, ToBool>>},
+    {"jsonb_numeric", Map<CastOrNull<Numeric, ToNumeric>>},
+    {"jsonb_int2", Map<CastOrNull<int16_t, ToInt16>>},
+    {"jsonb_int4", Map<CastOrNull<int32_t, ToInt32>>},
+    {"jsonb_int8", Map<CastOrNull<int64_t, ToInt64>>},
+    {"jsonb_float4", Map<CastOrNull<float, ToFloat>>},
+    {"jsonb_float8", Map<CastOrNull<double, ToDouble>>},
     {"json_strip_nulls_in", Map<StripNullsIn>},
 };
 

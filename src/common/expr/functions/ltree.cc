@@ -113,11 +113,6 @@ Status Turned(FunctionCall& call, Arguments arguments, size_t row_count, Vector*
 
 // --- parts of paths
 
-Result<Path> FromText(std::string_view text) {
-  HELIOS_TRY(CheckLtree(text));
-  return text;
-}
-Path ToText(Path path) { return path; }
 int32_t CountLevels(Path path) { return static_cast<int32_t>(LtreeLevels(path)); }
 
 // The sign is the order. PostgreSQL also lets the number tell where the paths begin to differ.
@@ -186,12 +181,12 @@ Result<std::string> Concatenate(Path left, Path right) {
   return path;
 }
 Result<std::string> AddText(Path path, std::string_view text) {
-  HELIOS_TRY(CheckLtree(text));
-  return Concatenate(path, text);
+  HELIOS_TRY(const std::string other, ParseLtree(text));
+  return Concatenate(path, other);
 }
 Result<std::string> AddToText(std::string_view text, Path path) {
-  HELIOS_TRY(CheckLtree(text));
-  return Concatenate(text, path);
+  HELIOS_TRY(const std::string other, ParseLtree(text));
+  return Concatenate(other, path);
 }
 
 // The longest path above all of these; nothing when one of them is empty.
@@ -262,8 +257,8 @@ ScalarFunction Make(std::string_view name, Oid result, ScalarKernel kernel) {
 
 constexpr KernelEntry kKernels[] = {
     {"ltree_cmp", Map<Order>},
-    {"ltree_from_text", Map<FromText>},
-    {"ltree_to_text", Map<ToText>},
+    {"ltree_from_text", Map<ParseLtree>},
+    {"ltree_to_text", Map<FormatLtree>},
     {"ltree_nlevel", Map<CountLevels>},
     {"ltree_subltree", Map<Subtree>},
     {"ltree_subpath", Map<Subpath>},

@@ -2,7 +2,6 @@
 #include "common/base/ascii.h"
 #include "common/base/sqlstate.h"
 #include "common/expr/internal/aggregate.h"
-#include "common/expr/internal/xml_document.h"
 #include "common/expr/json_text.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
@@ -11,10 +10,18 @@
 #include "common/types/io.h"
 #include "common/types/json/json.h"
 #include "common/types/text.h"
+#include "common/types/xml_document.h"
 
 namespace helios::expr {
 
 namespace {
+
+Result<std::unique_ptr<XmlDocument>> ParseWithinLimit(std::string_view text,
+                                                      const std::vector<std::string>& namespaces,
+                                                      const EvalContext& context) {
+  HELIOS_TRY(context.CheckMemory(text.size() * XmlDocument::kTreeBytesPerByte));
+  return XmlDocument::Parse(text, namespaces);
+}
 
 Status XmlError(std::string_view sqlstate, std::string_view message) {
   HELIOS_TRY(const ErrorCode code, ErrorCodeOf(sqlstate));
@@ -125,8 +132,8 @@ std::optional<std::string> XmlRoot(const TextFormat&, Arguments arguments, size_
   return parts.Join();
 }
 
-Result<std::string> XmlParse(FunctionCall& call, std::string_view text, bool is_document) {
-  HELIOS_TRY(CheckXml(text, is_document, call.context));
+Result<std::string> XmlParse(std::string_view text, bool is_document) {
+  HELIOS_TRY(CheckXml(text, is_document));
   return XmlParts::Of(text).Join();
 }
 
@@ -149,15 +156,15 @@ std::string XmlText(std::string_view text) {
 }
 
 template <bool kDocument>
-Result<bool> IsWellFormed(FunctionCall& call, std::string_view text) {
-  const Status status = CheckXml(text, kDocument, call.context);
+Result<bool> IsWellFormed(std::string_view text) {
+  const Status status = CheckXml(text, kDocument);
   if (status.ok() || SqlState(status.code()).starts_with("22")) return status.ok();
   return status;
 }
 
-Result<std::string_view> XmlSerialize(FunctionCall& call, std::string_view xml, bool is_document) {
+Result<std::string_view> XmlSerialize(std::string_view xml, bool is_document) {
   if (!is_document) return xml;
-  HELIOS_TRY(const bool is_one, IsWellFormed<true>(call, xml));
+  HELIOS_TRY(const bool is_one, IsWellFormed<true>(xml));
   if (is_one) return xml;
   return XmlError("2200L", "not an XML document");
 }
@@ -194,7 +201,7 @@ Status FindByXpath(FunctionCall& call, Arguments arguments, size_t row_count, Ve
       HELIOS_TRY(namespaces, NamespacesOf(arguments[2]->View(row)));
     }
     HELIOS_TRY(const auto document,
-               XmlDocument::Parse(arguments[1]->View(row), namespaces, call.context));
+               ParseWithinLimit(arguments[1]->View(row), namespaces, call.context));
     HELIOS_TRY(const auto items, document->Evaluate(arguments[0]->View(row)));
     if (call.result_type.oid == type_oid::kBool) {
       out->Set<uint8_t>(row, items.empty() ? 0 : 1);
@@ -215,7 +222,7 @@ class XmlTableRows : public TableFunctionState {
       return Error(ErrorCode::kNullNotAllowed).Message("filter expression must not be null");
     }
     HELIOS_TRY(const auto namespaces, NamespacesOf(arguments[2]->View(row)));
-    HELIOS_TRY(document_, XmlDocument::Parse(arguments[1]->View(row), namespaces, context));
+    HELIOS_TRY(document_, ParseWithinLimit(arguments[1]->View(row), namespaces, context));
     HELIOS_TRY(nodes_, document_->Select(arguments[0]->View(row)));
     for (const Vector* path : arguments.subspan(3)) paths_.emplace_back(path->View(row));
     return Status::Ok();

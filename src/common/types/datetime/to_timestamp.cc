@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <cstdlib>
 
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
@@ -307,8 +308,7 @@ class TextReader {
         return ReadInto(element, 2, greedy, &fields_.zone_minutes);
       case DateKey::kTz:
       case DateKey::kOf:
-        return Error(ErrorCode::kFeatureNotSupported)
-            .Message("formatting field \"{}\" is only supported in to_char", element.text);
+        return ReadZone(element);
       default:
         return ReadYear(element, greedy);
     }
@@ -409,6 +409,25 @@ class TextReader {
       fields_.zone_negative = true;  // Its sign went by as a separator.
     }
     return ReadInto(element, 2, greedy, &fields_.zone_hours);
+  }
+
+  // +05 or +05:30, and for TZ also an abbreviation.
+  Status ReadZone(const DateElement& element) {
+    constexpr size_t kAbbreviationBytesMax = 10;
+    const size_t longest = element.key == DateKey::kTz ? kAbbreviationBytesMax : 0;
+    for (size_t size = std::min(longest, text_.size() - at_); size > 0; --size) {
+      const auto* const zone = TimeZone::FindAbbreviation(text_.substr(at_, size));
+      if (zone == nullptr) continue;
+      at_ += size;
+      fields_.zone_negative = zone->seconds_east < 0;
+      fields_.zone_hours = std::abs(zone->seconds_east) / 3600;
+      fields_.zone_minutes = std::abs(zone->seconds_east) / 60 % 60;
+      return Status::Ok();
+    }
+    HELIOS_TRY(ReadZoneHours(element, /*greedy=*/true));
+    if (!text_.substr(at_).starts_with(':')) return Status::Ok();
+    ++at_;
+    return ReadInto(element, 2, /*greedy=*/true, &fields_.zone_minutes);
   }
 
   const std::string_view text_;

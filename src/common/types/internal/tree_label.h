@@ -7,6 +7,8 @@
 namespace helios {
 
 // Whether labels of ltree may have the character.
-inline bool IsLabelCode(uint32_t code) { return code == '_' || IsLetterOrDigitCode(code); }
+inline bool IsLabelCode(uint32_t code) {
+  return code == '_' || code == '-' || IsLetterOrDigitCode(code);
+}
 
 }  // namespace helios

@@ -556,6 +556,7 @@ void Settings::Refresh(const std::string& name) {
   } else if (name == "timezone") {
     text_format_.zone = TimeZone::Find(Raw(name));
   } else if (name == "postgresql_version") {
+    text_format_.is_version_18 = !is_of_other_dialect_ && Raw(name) == "18";
     seldom_->defaults["server_version"] = Raw(name) == "18" ? "18.1" : "15.8";
     seldom_->defaults["server_version_num"] = Raw(name) == "18" ? "180001" : "150008";
     reported_changes_.emplace_back("server_version");

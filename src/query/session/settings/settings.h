@@ -138,6 +138,8 @@ class Settings {
   // How values read and print, kept in step with the settings.
   const TextFormat& text_format() const { return text_format_; }
   TextFormat& mutable_text_format() { return text_format_; }
+  // Its values then read alike at each postgresql_version. Requires: nothing is set yet.
+  void set_is_of_other_dialect() { is_of_other_dialect_ = true; }
   // Another number for every state that a plan may depend on: all but the modes of the transaction.
   uint64_t generation() const { return generation_; }
   // The settings are again as they were under that number: what was made from them is good again.
@@ -197,6 +199,7 @@ class Settings {
   std::vector<Change> log_;
   std::vector<std::string> reported_changes_;
   TextFormat text_format_;
+  bool is_of_other_dialect_ = false;
   uint64_t generation_ = 1;
   uint64_t last_generation_ = 1;  // That was given out.
   uint64_t change_count_ = 1;

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "common/expr/evaluator.h"
+#include "common/base/status.h"
 
-namespace helios::expr {
+namespace helios {
 
 // A text with its `<?xml ...?>` taken apart. What that does not say is empty.
 struct XmlParts {
@@ -25,7 +25,7 @@ struct XmlParts {
 std::string EscapeXml(std::string_view text, bool is_attribute = false);
 
 // 2200M for a document, 2200N for content.
-Status CheckXml(std::string_view text, bool is_document, const EvalContext& context);
+Status CheckXml(std::string_view text, bool is_document);
 
 // A parsed document. It never reads a file or the network: external entities stay empty.
 //
@@ -36,12 +36,13 @@ class XmlDocument {
     std::string xml;
     std::string text;  // Its string value.
   };
+  // What a document may take in memory, for each byte of its text.
+  static constexpr size_t kTreeBytesPerByte = 32;
   using Node = void*;  // Null: the root.
 
   // `namespaces`: names and URIs in turn. 2200M.
   static Result<std::unique_ptr<XmlDocument>> Parse(std::string_view text,
-                                                    const std::vector<std::string>& namespaces,
-                                                    const EvalContext& context);
+                                                    const std::vector<std::string>& namespaces);
   ~XmlDocument();
 
   // What an XPath gives: its nodes, or one scalar.
@@ -54,4 +55,4 @@ class XmlDocument {
   std::unique_ptr<State> state_;
 };
 
-}  // namespace helios::expr
+}  // namespace helios

@@ -1,15 +1,18 @@
-#include "common/expr/internal/xml_document.h"
+#include "common/types/xml_document.h"
 
 #include <libxml/parser.h>
+#include <libxml/xmlreader.h>
 #include <libxml/xpath.h>
 #include <libxml/xpathInternals.h>
+
+#include <span>
 
 #include "common/base/sqlstate.h"
 #include "common/base/utf8.h"
 #include "common/types/io.h"
 #include "common/types/text.h"
 
-namespace helios::expr {
+namespace helios {
 
 namespace {
 
@@ -49,6 +52,25 @@ std::string LastMessage() {
   const std::string_view message =
       error == nullptr || error->message == nullptr ? "" : error->message;
   return std::string(TrimSpaces(message.substr(0, FindInvalidUtf8(message))));
+}
+
+Status InvalidDocument() {
+  return Error(ErrorCode::kInvalidXmlDocument)
+      .Message("invalid XML document")
+      .Detail("{}", LastMessage());
+}
+
+// Entities are replaced while the parser's limit on their growth holds.
+constexpr int kParseOptions = XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_IGNORE_ENC;
+
+// Keeps no tree of the text.
+bool IsWellFormed(std::string_view text) {
+  PrepareLibrary();
+  const Owned<xmlTextReader, xmlFreeTextReader> reader(xmlReaderForMemory(
+      text.data(), static_cast<int>(text.size()), nullptr, "UTF-8", kParseOptions));
+  int step = reader == nullptr || text.empty() ? -1 : 1;
+  while (step == 1) step = xmlTextReaderRead(reader.get());
+  return step == 0;
 }
 
 std::string_view PseudoAttribute(std::string_view declaration, std::string_view name) {
@@ -113,13 +135,12 @@ std::string EscapeXml(std::string_view text, bool is_attribute) {
   return escaped;
 }
 
-Status CheckXml(std::string_view text, bool is_document, const EvalContext& context) {
-  Status status = XmlDocument::Parse(text, {}, context).status();
-  if (is_document || !status.Is(ErrorCode::kInvalidXmlDocument)) return status;
-  status =
-      XmlDocument::Parse(fmt::format("<content>{}</content>", XmlParts::Of(text).body), {}, context)
-          .status();
-  if (!status.Is(ErrorCode::kInvalidXmlDocument)) return status;
+Status CheckXml(std::string_view text, bool is_document) {
+  if (IsWellFormed(text)) return Status::Ok();
+  if (is_document) return InvalidDocument();
+  if (IsWellFormed(fmt::format("<content>{}</content>", XmlParts::Of(text).body)))
+    return Status::Ok();
+  Status status = InvalidDocument();
   HELIOS_TRY(status.mutable_info().code, ErrorCodeOf("2200N"));
   status.mutable_info().message = "invalid XML content";
   return status;
@@ -148,22 +169,14 @@ struct XmlDocument::State {
 XmlDocument::XmlDocument() : state_(std::make_unique<State>()) {}
 XmlDocument::~XmlDocument() = default;
 
-Result<std::unique_ptr<XmlDocument>> XmlDocument::Parse(std::string_view text,
-                                                        const std::vector<std::string>& namespaces,
-                                                        const EvalContext& context) {
-  constexpr size_t kTreeBytesPerByte = 32;
-  HELIOS_TRY(context.CheckMemory(text.size() * kTreeBytesPerByte));
+Result<std::unique_ptr<XmlDocument>> XmlDocument::Parse(
+    std::string_view text, const std::vector<std::string>& namespaces) {
   PrepareLibrary();
   std::unique_ptr<XmlDocument> parsed(new XmlDocument());
   State& state = *parsed->state_;
-  // Entities are replaced while the parser's limit on their growth holds.
-  state.document.reset(xmlReadMemory(text.data(), static_cast<int>(text.size()), nullptr, "UTF-8",
-                                     XML_PARSE_NONET | XML_PARSE_NOENT | XML_PARSE_IGNORE_ENC));
-  if (state.document == nullptr) {
-    return Error(ErrorCode::kInvalidXmlDocument)
-        .Message("invalid XML document")
-        .Detail("{}", LastMessage());
-  }
+  state.document.reset(
+      xmlReadMemory(text.data(), static_cast<int>(text.size()), nullptr, "UTF-8", kParseOptions));
+  if (state.document == nullptr) return InvalidDocument();
   state.xpath.reset(xmlXPathNewContext(state.document.get()));
   for (size_t i = 0; i + 1 < namespaces.size(); i += 2) {
     xmlXPathRegisterNs(state.xpath.get(), Chars(namespaces[i]), Chars(namespaces[i + 1]));
@@ -203,4 +216,4 @@ Result<std::vector<XmlDocument::Node>> XmlDocument::Select(std::string_view path
   return nodes;
 }
 
-}  // namespace helios::expr
+}  // namespace helios
