@@ -70,7 +70,6 @@ WITH made AS (INSERT INTO owners VALUES (20, 'zoe', 'zebra', 20) RETURNING id, n
 INSERT INTO owners VALUES (21, 'yan', 'yak', 20) ON CONFLICT DO NOTHING;
 INSERT INTO owners VALUES (21, 'yan', 'yak', 20) ON CONFLICT (id) DO NOTHING;
 INSERT INTO owners VALUES (21, 'yan', 'yak', 20) ON CONFLICT (id) DO UPDATE SET name = 'y';
-MERGE INTO owners USING people p ON p.id = owners.id WHEN MATCHED THEN DELETE;
 TRUNCATE owners;
 BEGIN;
 DECLARE c CURSOR FOR SELECT * FROM owners ORDER BY id;

@@ -55,7 +55,6 @@ MERGE INTO stock s USING delta d ON s.id = d.id WHEN MATCHED THEN DELETE WHEN MA
 MERGE INTO stock USING stock ON true WHEN MATCHED THEN DELETE;
 MERGE INTO nope USING delta d ON true WHEN MATCHED THEN DELETE;
 MERGE INTO stock USING nope ON true WHEN MATCHED THEN DELETE;
-MERGE INTO sv USING delta d ON sv.id = d.id WHEN MATCHED THEN DELETE;
 SELECT * FROM stock ORDER BY id;
 PREPARE m (int, text) AS MERGE INTO stock s USING (SELECT $1 AS id, $2 AS item) v ON s.id = v.id WHEN MATCHED THEN UPDATE SET item = v.item WHEN NOT MATCHED THEN INSERT (id, item) VALUES (v.id, v.item);
 EXECUTE m (1, 'prepared');

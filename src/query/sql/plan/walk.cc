@@ -89,6 +89,7 @@ class ExprLister {
         return All(As<DeleteNode>(node).returning);
       case NodeKind::kMerge:
         All(As<MergeNode>(node).returning);
+        One(As<MergeNode>(node).check_option);
         for (auto& action : As<MergeNode>(node).actions) {
           One(action.condition);
           Values(action.set);

@@ -36,6 +36,8 @@ struct CheckTarget {
 
 // A foreign key of this table, to check when rows come or change.
 struct ReferenceTarget {
+  Oid constraint = kInvalidOid;
+  bool has_period = false;  // As of catalog::Constraint.
   std::string name;
   std::vector<uint32_t> columns;  // Positions in this table's layout.
   Oid parent = kInvalidOid;
@@ -56,6 +58,8 @@ struct WriteTarget;
 // A foreign key of another table (or this one) that points here: what happens to the children when
 // a row goes or its key changes.
 struct ReferencedByTarget {
+  Oid constraint = kInvalidOid;
+  bool has_period = false;  // `find_children` and `slots` leave out the key's last part, its range.
   bool has_collation_keys = false;  // Texts may be equal although their bytes differ.
   std::string name;
   std::vector<uint32_t> key_columns;  // Positions in this table's layout.
@@ -206,6 +210,8 @@ struct MergeNode : Node {
   const WriteTarget* target = nullptr;  // Owned by Plan::write_targets.
   // For each row the first that fits does its work.
   std::vector<Action> actions;
+  expr::ExprPtr check_option;  // Of inserted and updated rows, like that of InsertNode.
+  std::string check_option_view;
   // Over the child's columns, the row as it is now (of a deleted one: as it was), and the action.
   std::vector<expr::ExprPtr> returning;
   bool has_returning = false;

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "common/base/error_reasons.h"
+#include "query/exec/internal/write/instead_of.h"
 #include "query/exec/internal/write/writer.h"
 
 namespace helios::exec {
@@ -13,11 +14,18 @@ namespace {
 class Merge : public Writer {
  public:
   Merge(QueryState& query, const plan::MergeNode& node, OperatorPtr child)
-      : Writer(query, node, std::move(child), *node.target, node.returning, node.has_returning) {
-    writer_.ShowMovesApart();
-    AllowLoad(hidb::LoadKind::kUpdate);
+      : Writer(query, node, std::move(child), *node.target, node.returning, node.has_returning),
+        checked_view_(node.check_option_view) {
+    if (node.check_option != nullptr) check_option_.emplace(*node.check_option, query.eval);
+    if (HasInsteadOf(*node.target)) {
+      view_triggers_.emplace(query, *node.target);
+    } else {
+      writer_.ShowMovesApart();
+      AllowLoad(hidb::LoadKind::kUpdate);
+    }
     // The actions of a chunk come one after the other, the triggers of its rows in their order.
     evaluates_single_rows_ = node.actions.size() > 1 && HasAfterRowTriggers(*node.target);
+    evaluates_single_rows_ |= view_triggers_.has_value();
     // RETURNING needs the source of each row, and a trigger may drop some.
     evaluates_single_rows_ |= node.has_returning && (!node.target->triggers.empty() ||
                                                      node.target->partitions != nullptr);
@@ -98,6 +106,7 @@ class Merge : public Writer {
 
   // Returns how many rows have been written.
   Result<size_t> Run(Branch& branch, Chunk& rows) {
+    if (view_triggers_.has_value()) return RunInstead(*view_triggers_, branch, rows);
     if (branch.action.kind == plan::MergeNode::ActionKind::kInsert) return Insert(branch, rows);
     const Vector& column = rows.column(writer_.width());
     std::vector<std::string> keys;
@@ -122,12 +131,7 @@ class Merge : public Writer {
       NoteReturned(rows, old_rows, "DELETE");
       return keys.size();
     }
-    Chunk new_rows = FirstColumns(rows, writer_.width());
-    for (size_t i = 0; i < branch.set.size(); ++i) {
-      Vector value;
-      HELIOS_TRY(branch.set[i].Evaluate(rows, &value));
-      new_rows.column(branch.action.set[i].first) = std::move(value);
-    }
+    HELIOS_TRY(Chunk new_rows, NewRowsOf(branch, rows));
     HELIOS_TRY(writer_.BeforeUpdate(branch.action.set, &rows, &keys, &new_rows));
     if (keys.empty()) return size_t{0};
     const Chunk old_rows = FirstColumns(rows, writer_.width());
@@ -136,11 +140,34 @@ class Merge : public Writer {
                                      &branch.changed_policies));
     HELIOS_TRY(CompareRows(keys, old_rows, new_rows, branch.stored));
     HELIOS_TRY(writer_.Update(old_rows, keys, new_rows, branch.stored));
+    HELIOS_TRY(CheckOption(check_option_, checked_view_, new_rows, &branch.action.set));
     NoteReturned(rows, new_rows, "UPDATE");
     return keys.size();
   }
 
-  Result<size_t> Insert(Branch& branch, const Chunk& rows) {
+  Result<size_t> RunInstead(RowTriggers& triggers, Branch& branch, Chunk& row) {
+    if (branch.action.kind == plan::MergeNode::ActionKind::kDelete) {
+      HELIOS_TRY(triggers.Instead(catalog::Trigger::kDelete, {}, &row, nullptr));
+      if (row.row_count() > 0) NoteReturned(row, row, "DELETE");
+      return row.row_count();
+    }
+    const bool inserts = branch.action.kind == plan::MergeNode::ActionKind::kInsert;
+    HELIOS_TRY(Chunk new_row, NewRowsOf(branch, row));
+    SetColumns set;
+    for (const auto& [column, value] : branch.action.set) set.push_back(column);
+    HELIOS_TRY(triggers.Instead(inserts ? catalog::Trigger::kInsert : catalog::Trigger::kUpdate,
+                                std::move(set), inserts ? nullptr : &row, &new_row));
+    if (new_row.row_count() == 0) return size_t{0};
+    HELIOS_TRY(
+        CheckOption(check_option_, checked_view_, new_row, inserts ? nullptr : &branch.action.set));
+    NoteReturned(row, new_row, inserts ? "INSERT" : "UPDATE");
+    return new_row.row_count();
+  }
+
+  Result<Chunk> NewRowsOf(Branch& branch, const Chunk& rows) {
+    if (branch.action.kind == plan::MergeNode::ActionKind::kUpdate) {
+      return Assign(branch.action.set, branch.set, rows);
+    }
     Chunk new_rows;
     for (Expression& value : branch.values) {
       Vector column;
@@ -148,11 +175,17 @@ class Merge : public Writer {
       new_rows.AddColumn(std::move(column));
     }
     new_rows.SetRowCount(rows.row_count());
+    return new_rows;
+  }
+
+  Result<size_t> Insert(Branch& branch, const Chunk& rows) {
+    HELIOS_TRY(Chunk new_rows, NewRowsOf(branch, rows));
     HELIOS_TRY(writer_.Prepare(&new_rows, &branch.added_policies));
     if (new_rows.row_count() == 0) return size_t{0};
     std::vector<std::string> keys;
     HELIOS_TRY(writer_.MakeRowKeys(new_rows, &keys));
     HELIOS_TRY(writer_.Insert(new_rows, keys));
+    HELIOS_TRY(CheckOption(check_option_, checked_view_, new_rows, nullptr));
     NoteReturned(rows, new_rows, "INSERT");
     return keys.size();
   }
@@ -168,6 +201,9 @@ class Merge : public Writer {
     }
   }
 
+  const std::string& checked_view_;
+  std::optional<Expression> check_option_;
+  std::optional<RowTriggers> view_triggers_;  // They do all the work.
   std::vector<Branch> branches_;
   Chunk returned_;
 };

@@ -98,18 +98,17 @@ Result<NodePtr> DmlBinder::ShowTarget(const Target& target) {
     project->expressions.push_back(columns_.Make(column.id));
   }
   row_key_ = columns_.Add("(row key)", {t::kBytea, -1});
+  // Not NULL, by which MERGE knows that no row matches.
   project->expressions.push_back(
-      std::make_unique<expr::ConstantExpr>(Value::Null({t::kBytea, -1})));
+      std::make_unique<expr::ConstantExpr>(Value::Bytes({t::kBytea, -1}, "")));
   project->ids = scan_ids_;
   project->ids.push_back(row_key_);
   project->children.push_back(std::move(node));
   return project;
 }
 
-Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::RelationName& name,
-                                       const ast::Alias* alias,
-                                       const std::vector<ast::FromPtr>& from,
-                                       const ast::Expr* where, QueryScope& scope) {
+Result<NodePtr> DmlBinder::BindTargetRows(const Target& target, const ast::RelationName& name,
+                                          const ast::Alias* alias, QueryScope& scope) {
   NodePtr node;
   if (target.table->table_kind == catalog::TableKind::kView) {
     HELIOS_TRY(node, ShowTarget(target));
@@ -131,6 +130,14 @@ Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::Relation
   if (scan_ != nullptr) relation->row_key = row_key_;
   relation->writer = writer_;
   scope.relations.push_back(relation);
+  return node;
+}
+
+Result<NodePtr> DmlBinder::BindMatched(const Target& target, const ast::RelationName& name,
+                                       const ast::Alias* alias,
+                                       const std::vector<ast::FromPtr>& from,
+                                       const ast::Expr* where, QueryScope& scope) {
+  HELIOS_TRY(NodePtr node, BindTargetRows(target, name, alias, scope));
   if (!from.empty()) {
     // Items of FROM do not see the target, except as a name that is taken.
     HELIOS_TRY(NodePtr other, FromBinder(context_, scope).BindList(from));
@@ -280,7 +287,7 @@ Result<BoundQuery> DmlBinder::BindUpdate(const ast::UpdateStatement& update) {
     node->with_new_key = used.contains(node->new_key_id);
   }
   HELIOS_TRY(Secure(target, node.get()));
-  if (target.views.empty()) targets_.ReplaceComputed(*node);  // The child must give what OLD reads.
+  targets_.ReplaceComputed(*node);  // The child must give what OLD reads.
   node->children.push_back(ShapeForWrite(std::move(child), *node));
   targets_.NeedReadsBelow(target, shown_ids_);
   return Finish(std::move(node), std::move(columns));

@@ -10,6 +10,7 @@
 #include "query/sql/binder/internal/name_binder.h"
 #include "query/sql/binder/internal/set_list.h"
 #include "query/sql/binder/internal/whole_row.h"
+#include "query/sql/stored/foreign_table.h"
 
 namespace helios::sql::binder {
 
@@ -34,9 +35,6 @@ Status CheckMergeTarget(const ast::RelationName& name, const FoundTable& found) 
   if (found.object->kind() == catalog::ObjectKind::kSequence) kinds = "sequences";
   if (found.object->kind() == catalog::ObjectKind::kTable) {
     switch (static_cast<const catalog::Table&>(*found.object).table_kind) {
-      case catalog::TableKind::kView:
-        kinds = "views";
-        break;
       case catalog::TableKind::kForeign:
         kinds = "foreign tables";
         break;
@@ -50,6 +48,16 @@ Status CheckMergeTarget(const ast::RelationName& name, const FoundTable& found) 
   return Error(ErrorCode::kFeatureNotSupported)
       .Message("cannot execute MERGE on relation \"{}\"", name.name)
       .Detail("This operation is not supported for {}.", kinds);
+}
+
+std::vector<WriteVerb> ActionsOf(const ast::MergeStatement& merge) {
+  std::vector<WriteVerb> actions;
+  for (const ast::MergeWhen& when : merge.whens) {
+    if (when.action == ast::MergeAction::kInsert) actions.push_back(WriteVerb::kInsert);
+    if (when.action == ast::MergeAction::kUpdate) actions.push_back(WriteVerb::kUpdate);
+    if (when.action == ast::MergeAction::kDelete) actions.push_back(WriteVerb::kDelete);
+  }
+  return actions;
 }
 
 Status CheckSourceNames(const BindContext& context, const QueryScope& scope,
@@ -82,6 +90,10 @@ ast::ExprPtr FindInSource(const BindContext& context, const QueryScope& scope,
 // SET * or INSERT * as the clause that it stands for.
 Result<ast::MergeWhen> SpellOutStar(const BindContext& context, const QueryScope& scope,
                                     const Target& target, const ast::MergeWhen& star) {
+  if (!target.views.empty()) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("MERGE with * is not supported for views");
+  }
   ast::MergeWhen when;
   when.matched = star.matched;
   when.action = star.action;
@@ -130,12 +142,7 @@ Status DmlBinder::BindMergeInsert(const ast::MergeWhen& when, const Target& targ
                                   QueryScope& scope, plan::MergeNode::Action* action) {
   InsertRows rows(context_, targets_, target, when.columns, when.overriding);
   HELIOS_TRY(rows.FindColumns());
-  Needs& needs = context_.needs();
-  if (when.columns.empty()) needs.AddPrivilege(target.table->oid, catalog::Privilege::kInsert);
-  for (const uint32_t position : rows.columns()) {
-    needs.AddPrivilege(target.table->oid, catalog::Privilege::kInsert,
-                       target.columns[position]->number);
-  }
+  NeedInserts(target, rows.columns(), std::min(rows.columns().size(), when.values.size()));
   const size_t row_count = when.values.empty() ? 0 : 1;
   HELIOS_TRY(NodePtr source, rows.BindValues({&when.values, row_count}, scope));
   if (source->kind != plan::NodeKind::kValues) {
@@ -162,7 +169,7 @@ Result<plan::MergeNode::Action> DmlBinder::BindMergeAction(const ast::MergeWhen&
       break;
     case ast::MergeAction::kDelete:
       action.kind = plan::MergeNode::ActionKind::kDelete;
-      needs.AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
+      if (target.views.empty()) needs.AddPrivilege(target.table->oid, catalog::Privilege::kDelete);
       HELIOS_TRY(PrepareRowChanges(*target.write, nullptr, context_));
       NeedChildren(*target.write, nullptr, context_.snapshot(), &needs);
       break;
@@ -192,12 +199,7 @@ Result<NodePtr> DmlBinder::JoinSource(const ast::MergeStatement& merge, const Ta
   scope.clause = Clause::kFromSubquery;
   HELIOS_TRY(NodePtr source, FromBinder(context_, scope).Bind(*merge.source));
   HELIOS_TRY(CheckSourceNames(context_, scope, alias));
-  NodePtr scan = ScanOnly(ScanTarget(target, alias), *target.table, merge.relation);
-  target_rows_ = scan.get();
-  ScopeRelation* relation = targets_.MakeRelation(scope, target, alias, scan_ids_);
-  relation->row_key = row_key_;
-  relation->writer = writer_;
-  scope.relations.push_back(relation);
+  HELIOS_TRY(NodePtr scan, BindTargetRows(target, merge.relation, merge.alias.get(), scope));
   const bool inserts =
       std::ranges::any_of(merge.whens, [](const ast::MergeWhen& when) { return !when.matched; });
   auto join = std::make_unique<plan::JoinNode>();
@@ -222,7 +224,9 @@ Result<BoundQuery> DmlBinder::BindMerge(const ast::MergeStatement& merge) {
   HELIOS_TRY(const FoundTable found, FindTable(context_, merge.relation));
   HELIOS_TRY(CheckMergeTarget(merge.relation, found));
   HELIOS_TRY(CheckReachable(merge.whens));
-  HELIOS_TRY(const Target target, targets_.Open(merge.relation, WriteVerb::kMerge));
+  HELIOS_TRY(const Target target,
+             targets_.Open(merge.relation, WriteVerb::kMerge, ActionsOf(merge)));
+  HELIOS_TRY(RefuseForeign(target.table, "MERGE"));
   const std::string& alias = merge.alias == nullptr ? merge.relation.name : merge.alias->name;
   uint32_t in_source = kNoColumn;
   HELIOS_TRY(NodePtr join, JoinSource(merge, target, alias, scope, &in_source));
@@ -249,9 +253,12 @@ Result<BoundQuery> DmlBinder::BindMerge(const ast::MergeStatement& merge) {
   }
   std::vector<ResultColumn> columns;
   HELIOS_TRY(BindMergeReturning(merge, target, scope, node.get(), &columns));
+  HELIOS_TRY(node->check_option,
+             targets_.ViewConditions(target, shown_ids_, true, &node->check_option_view));
   NoteReadsIn(*join);
   HELIOS_TRY(Secure(target, node.get()));
   node->children.push_back(ShapeForWrite(std::move(join), *node));
+  targets_.NeedReadsBelow(target, shown_ids_);
   return Finish(std::move(node), std::move(columns));
 }
 

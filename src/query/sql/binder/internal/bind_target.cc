@@ -5,7 +5,6 @@
 #include "query/sql/ast/dml.h"
 #include "query/sql/binder/internal/dml_target.h"
 #include "query/sql/binder/internal/name_binder.h"
-#include "query/sql/binder/internal/opened_view.h"
 #include "query/sql/plan/write_nodes.h"
 #include "query/sql/stored/column_order.h"
 #include "query/sql/stored/foreign_table.h"
@@ -58,7 +57,9 @@ Oid Target::WriterFor(Oid role) const {
   return views.empty() ? role : catalog::ReadsAs(*views.back().view);
 }
 
-Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb) {
+Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb,
+                                  std::vector<WriteVerb> actions) {
+  actions_ = std::move(actions);
   if (FindTransitionTable(context_.planner().variables, name) != nullptr) {
     return Error(ErrorCode::kFeatureNotSupported)
         .Message("relation \"{}\" cannot be the target of a modifying statement", name.name);
@@ -85,11 +86,12 @@ Result<Target> TargetBinder::Open(const ast::RelationName& name, WriteVerb verb)
     return Error(ErrorCode::kWrongObjectType)
         .Message("cannot change materialized view \"{}\"", name.name);
   }
-  if (IsOpened(*target.table, verb)) {
+  HELIOS_TRY(const bool is_opened, IsOpened(*target.table));
+  if (is_opened) {
     // The table below is written with the rights of the view's owner.
     const Temporarily role(context_.needs().role(), context_.needs().role());
     HELIOS_TRY(OpenView(*target.table, verb, &target));
-    context_.needs().AddPrivilege(target.table->oid, PrivilegeOf(verb));
+    NeedActions(target.table->oid);
   } else {
     target.SeeTable(context_.snapshot(), !name.only && verb != WriteVerb::kInsert);
     if (verb == WriteVerb::kInsert && context_.rules().FollowsColumnOrder() &&

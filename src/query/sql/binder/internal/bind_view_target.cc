@@ -4,11 +4,11 @@
 #include "common/base/error_reasons.h"
 #include "common/base/stack.h"
 #include "common/catalog/view_options.h"
+#include "common/catalog/view_triggers.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/dml_target.h"
 #include "query/sql/binder/internal/name_binder.h"
-#include "query/sql/binder/internal/opened_view.h"
 #include "query/sql/binder/internal/rule_rows.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
@@ -28,6 +28,12 @@ bool HasSubquery(const ast::Expr& target) {
 }
 
 Status NotUpdatable(const catalog::Table& view, WriteVerb verb, std::string_view why) {
+  if (verb == WriteVerb::kMerge) {
+    return Error(ErrorCode::kObjectNotInPrerequisiteState, ErrorReason::kViewNotUpdatable)
+        .Message("cannot merge into view \"{}\"", view.name)
+        .Detail("{}", why)
+        .Hint("Provide an INSTEAD OF trigger for each action.");
+  }
   const bool is_insert = verb == WriteVerb::kInsert;
   const bool is_update = verb == WriteVerb::kUpdate;
   const char* command = is_insert ? "INSERT" : is_update ? "UPDATE" : "DELETE";
@@ -93,6 +99,30 @@ void NameAsView(const catalog::Table& view, size_t level, Target* target) {
 }
 }  // namespace
 
+Result<bool> TargetBinder::IsOpened(const catalog::Table& table) const {
+  if (table.table_kind != catalog::TableKind::kView) return false;
+  const auto has_trigger = [&table](WriteVerb action) {
+    return catalog::HasInsteadOf(table, action == WriteVerb::kInsert   ? catalog::Trigger::kInsert
+                                        : action == WriteVerb::kUpdate ? catalog::Trigger::kUpdate
+                                                                       : catalog::Trigger::kDelete);
+  };
+  if (std::ranges::none_of(actions_, has_trigger)) return true;
+  if (std::ranges::all_of(actions_, has_trigger)) return false;
+  return Error(ErrorCode::kFeatureNotSupported)
+      .Message("cannot merge into view \"{}\"", table.name)
+      .Detail("The view has INSTEAD OF triggers for only some of the actions.");
+}
+
+void TargetBinder::NeedActions(Oid table) {
+  for (const WriteVerb action : actions_) context_.needs().AddPrivilege(table, PrivilegeOf(action));
+}
+
+void TargetBinder::Compute(uint32_t id, ExprPtr value) {
+  // It may stand on computed columns of a view.
+  plan::ReplaceColumns(value, computed_, context_.subplans());
+  computed_[id] = std::move(value);
+}
+
 Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target* target) {
   HELIOS_TRY(CheckStack());
   if (BindsLate(view)) {
@@ -110,7 +140,7 @@ Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target
         .Message("infinite recursion detected in rules for relation \"{}\"", view.name);
   }
   context_.needs().AddLock(view.oid, view.name, hidb::TableLockMode::kRowExclusive);
-  context_.needs().AddPrivilege(view.oid, PrivilegeOf(verb));
+  NeedActions(view.oid);
   context_.needs().role() = catalog::ReadsAs(view);
   HELIOS_TRY(const FoundTable found, FindTable(context_, from.relation));
   if (found.object == nullptr || found.object->kind() != catalog::ObjectKind::kTable) {
@@ -129,7 +159,8 @@ Status TargetBinder::OpenView(const catalog::Table& view, WriteVerb verb, Target
   Target inner;
   inner.views = std::move(target->views);
   inner.table = &base;
-  if (IsOpened(base, verb)) {
+  HELIOS_TRY(const bool is_opened, IsOpened(base));
+  if (is_opened) {
     HELIOS_TRY(OpenView(base, verb, &inner));
   } else {
     inner.SeeTable(context_.snapshot(), !from.relation.only && verb != WriteVerb::kInsert);
@@ -173,10 +204,8 @@ Result<std::vector<uint32_t>> TargetBinder::AddComputed(const Target& target,
     const ViewLevel& level = target.views[column.level];
     HELIOS_TRY(ExprPtr value, BindInView(target, level, *column.value, Clause::kSelect, ids));
     HELIOS_TRY(value, types_.ResolveUnknown(std::move(value)));
-    // It may stand on computed columns of the view below.
-    plan::ReplaceColumns(value, computed_, context_.subplans());
     ids.push_back(columns_.Add("", value->type));
-    computed_[ids.back()] = std::move(value);
+    Compute(ids.back(), std::move(value));
   }
   return ids;
 }

@@ -39,6 +39,9 @@ class DmlBinder {
                        std::vector<ExprPtr>* returning, std::vector<uint32_t>* ids,
                        std::vector<ResultColumn>* columns);
   BoundQuery Finish(NodePtr node, std::vector<ResultColumn> columns);
+  // The rows of the target that its views show. It becomes the last relation of `scope`.
+  Result<NodePtr> BindTargetRows(const Target& target, const ast::RelationName& name,
+                                 const ast::Alias* alias, QueryScope& scope);
   // The rows that UPDATE and DELETE change, joined with what `from` gives.
   Result<NodePtr> BindMatched(const Target& target, const ast::RelationName& name,
                               const ast::Alias* alias, const std::vector<ast::FromPtr>& from,

@@ -57,7 +57,12 @@ class TargetBinder {
       : context_(context), types_(context.types()), columns_(context.columns()) {}
 
   // Asks for the lock on the table, and for the privilege on the views above it.
-  Result<Target> Open(const ast::RelationName& name, WriteVerb verb);
+  Result<Target> Open(const ast::RelationName& name, WriteVerb verb) {
+    return Open(name, verb, {verb});
+  }
+  // `actions`: what it does to rows, which may be several things or none for kMerge.
+  Result<Target> Open(const ast::RelationName& name, WriteVerb verb,
+                      std::vector<WriteVerb> actions);
 
   // The target as the statement sees it. `ids`: of the table's columns, then the computed ones.
   ScopeRelation* MakeRelation(QueryScope& scope, const Target& target, const std::string& alias,
@@ -67,7 +72,7 @@ class TargetBinder {
   Result<std::vector<uint32_t>> AddComputed(const Target& target, std::vector<uint32_t> ids);
   void ReplaceComputed(plan::Node& node);
   // Lets it replace this id too.
-  void Compute(uint32_t id, ExprPtr value) { computed_[id] = std::move(value); }
+  void Compute(uint32_t id, ExprPtr value);
   // The views' WHERE clauses over the columns `ids`; with `checked` only those that WITH CHECK
   // OPTION covers, and the name of the view to blame.
   Result<ExprPtr> ViewConditions(const Target& target, const std::vector<uint32_t>& ids,
@@ -84,6 +89,10 @@ class TargetBinder {
   void NeedReadsBelow(const Target& target, const std::vector<uint32_t>& shown_ids);
 
  private:
+  // Whether the statement writes the table below: true for views, unless their triggers do its
+  // work. 0A000 if they do only a part of it.
+  Result<bool> IsOpened(const catalog::Table& table) const;
+  void NeedActions(Oid table);
   Status OpenView(const catalog::Table& view, WriteVerb verb, Target* target);
   // What the query of a view reads, which is the table or the view below.
   ScopeRelation* MakeViewSource(QueryScope& scope, const Target& target, const ViewLevel& level,
@@ -104,6 +113,7 @@ class TargetBinder {
   BindContext& context_;
   TypeRules& types_;
   BoundColumns& columns_;
+  std::vector<WriteVerb> actions_;
   plan::ExprMap computed_;         // What columns of views stand for, by id.
   std::vector<ExprPtr> defaults_;  // By position; null: NULL. Empty: not loaded yet.
 };

@@ -56,9 +56,9 @@ Result<ast::RowAliases> DmlBinder::VersionNames(const std::vector<ast::TargetIte
 Status DmlBinder::AddVersion(const std::string& name, const Target& target,
                              std::vector<uint32_t> ids, ExprPtr exists, QueryScope& scope) {
   if (name.empty()) return Status::Ok();
-  if (!target.views.empty() || target.write->foreign != nullptr) {
+  if (target.write->foreign != nullptr) {
     return Error(ErrorCode::kFeatureNotSupported)
-        .Message("OLD and NEW in RETURNING are not supported for views and foreign tables");
+        .Message("OLD and NEW in RETURNING are not supported for foreign tables");
   }
   const auto define = [&](uint32_t id, ExprPtr value) {
     if (exists != nullptr) {
@@ -69,8 +69,13 @@ Status DmlBinder::AddVersion(const std::string& name, const Target& target,
     }
     targets_.Compute(id, std::move(value));
   };
-  const std::vector<uint32_t> shown = NewRowIds(target);
-  for (size_t i = 0; i < shown.size(); ++i) define(shown[i], columns_.Make(ids[i]));
+  ids.resize(target.columns.size());
+  HELIOS_TRY(ids, targets_.AddComputed(target, std::move(ids)));
+  std::vector<uint32_t> shown = NewRowIds(target);
+  for (size_t i = 0; i < ids.size(); ++i) {
+    if (i == shown.size()) shown.push_back(columns_.Add("", columns_[ids[i]].type));
+    if (!target.names[i].empty()) define(shown[i], columns_.Make(ids[i]));
+  }
   ScopeRelation* row = targets_.MakeRelation(scope, target, name, shown);
   row->columns_visible = false;
   row->is_row_version = true;
@@ -119,7 +124,8 @@ Status DmlBinder::BindMergeReturning(const ast::MergeStatement& merge, const Tar
   node->has_returning = reads_target_ = true;
   const std::vector<uint32_t> now = NewRowIds(target);
   ScopeRelation*& row = scope.relations.back();
-  row = targets_.MakeRelation(scope, target, row->alias, now);
+  HELIOS_TRY(const std::vector<uint32_t> shown, targets_.AddComputed(target, now));
+  row = targets_.MakeRelation(scope, target, row->alias, shown);
   row->is_row_version = true;
   scope.merge_action = columns_.Add("merge_action", {type_oid::kText}, &scope);
   node->returned_ids = now;

@@ -16,7 +16,7 @@ constexpr std::string_view WordOf(WriteVerb verb) {
   return kWords[static_cast<size_t>(verb)];
 }
 
-// On the whole table. MERGE asks for that of each of its actions instead.
+// On the whole table. Requires: not kMerge, which asks for that of each of its actions.
 constexpr catalog::Privilege PrivilegeOf(WriteVerb verb) {
   switch (verb) {
     case WriteVerb::kInsert:

@@ -38,8 +38,8 @@ class UnreadMarker {
         const bool moves =
             std::any_of(merge.actions.begin(), merge.actions.end(),
                         [&](const auto& action) { return MovesRows(*merge.target, action.set); });
-        if (!moves && !merge.has_returning) MarkChild(node, *merge.target, &merge.unread_columns);
-        return;
+        if (moves || merge.has_returning || merge.check_option != nullptr) return;
+        return MarkChild(node, *merge.target, &merge.unread_columns);
       }
       case NodeKind::kInsert: {
         auto& insert = static_cast<plan::InsertNode&>(node);
