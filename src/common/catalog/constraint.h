@@ -43,6 +43,7 @@ struct Constraint {
   std::vector<int16_t> on_delete_set_columns;  // SET NULL (a, b)
   // kExclusion that was declared as a key WITHOUT OVERLAPS: kPrimary or kUnique.
   std::optional<ConstraintKind> temporal_key;
+  bool has_period = false;  // kForeignKey: ranges of parents must cover that of the last column.
   bool match_full = false;
   bool deferrable = false;
   bool initially_deferred = false;

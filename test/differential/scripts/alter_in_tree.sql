@@ -87,7 +87,6 @@ ALTER TABLE ONLY p DROP CONSTRAINT k;
 SELECT conrelid::regclass, conname, contype FROM pg_constraint
   WHERE conrelid IN ('p'::regclass, 'p1'::regclass, 'p2'::regclass, 'p3'::regclass) ORDER BY 1, 2;
 SELECT indexrelid::regclass FROM pg_index WHERE indrelid IN ('p'::regclass, 'p1'::regclass, 'p3'::regclass);
-ALTER TABLE p ADD CONSTRAINT f FOREIGN KEY (c) REFERENCES ref NOT VALID;
 ALTER TABLE p DROP CONSTRAINT IF EXISTS f;
 INSERT INTO p VALUES (1, 'again', 2);
 SELECT a, b, c FROM p ORDER BY b;

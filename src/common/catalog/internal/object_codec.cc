@@ -86,6 +86,7 @@ constexpr auto kConstraintFields = [](auto& io, Constraint& constraint) {
   io.Enum("on_delete", constraint.on_delete);
   io.Enum("on_update", constraint.on_update);
   io.Field("on_delete_set_columns", constraint.on_delete_set_columns);
+  io.Field("period", constraint.has_period);
   io.Field("match_full", constraint.match_full);
   io.Field("deferrable", constraint.deferrable);
   io.Field("initially_deferred", constraint.initially_deferred);

@@ -64,11 +64,13 @@ void ShortenRelations(SessionCatalog& catalog, const sql::ast::Statement& statem
   });
 }
 
-std::string ColumnList(const catalog::Table& table, const std::vector<int16_t>& numbers) {
+std::string ColumnList(const catalog::Table& table, const std::vector<int16_t>& numbers,
+                       bool has_period = false) {
   std::string list = "(";
   for (const int16_t number : numbers) {
     const catalog::Column* column = table.FindColumn(number);
     if (list.size() > 1) list += ", ";
+    if (has_period && number == numbers.back()) list += "PERIOD ";
     list += column == nullptr ? "?" : QuoteIdentifier(column->name);
   }
   return list + ")";
@@ -97,8 +99,9 @@ std::string ShowForeignKey(SessionCatalog& catalog, const catalog::Table& table,
   if (referenced == nullptr) return "";
   const auto name = catalog.Lookup().NameOf(type_oid::kRegclass, referenced->oid);
   std::string text = fmt::format(
-      "FOREIGN KEY {} REFERENCES {}{}", ColumnList(table, constraint.columns),
-      name.value_or(referenced->name), ColumnList(*referenced, constraint.referenced_columns));
+      "FOREIGN KEY {} REFERENCES {}{}",
+      ColumnList(table, constraint.columns, constraint.has_period), name.value_or(referenced->name),
+      ColumnList(*referenced, constraint.referenced_columns, constraint.has_period));
   if (constraint.match_full) text += " MATCH FULL";
   if (constraint.on_update != catalog::ForeignKeyAction::kNoAction) {
     text += fmt::format(" ON UPDATE {}", ActionName(constraint.on_update));

@@ -160,7 +160,7 @@ void AddConstraint(const catalog::Snapshot& snapshot, const catalog::Constraint&
   rows.Set("contype",
            static_cast<char>(has_period ? constraint.temporal_key.value_or(constraint.kind)
                                         : constraint.kind));
-  rows.Set("conperiod", has_period);
+  rows.Set("conperiod", has_period || constraint.has_period);
   rows.Set("conenforced", constraint.enforced);
   rows.Set("condeferrable", constraint.deferrable);
   rows.Set("condeferred", constraint.initially_deferred);

@@ -92,7 +92,13 @@ Status CheckReferences(QueryRunner& runner, const catalog::Table& table,
     const std::string other =
         QuoteIdentifier(parent->FindColumn(key.referenced_columns[part])->name);
     columns += fmt::format("{}c.{}::text", part == 0 ? "" : ", ", child);
-    joined += fmt::format("{}p.{} = c.{}", part == 0 ? "" : " AND ", other, child);
+    const bool is_period = key.has_period && part + 1 == key.columns.size();
+    joined +=
+        is_period
+            ? fmt::format(
+                  " HAVING pg_catalog.range_agg(p.{0}) @> c.{1} AND NOT pg_catalog.isempty(c.{1})",
+                  other, child)
+            : fmt::format("{}p.{} = c.{}", part == 0 ? "" : " AND ", other, child);
     // Columns of different collations are equal when their bytes are.
     const std::shared_ptr<const catalog::Snapshot> current = runner.catalog().Current();
     const Oid collation = catalog::CollationOf(*current, *table.FindColumn(key.columns[part]));

@@ -86,6 +86,7 @@ ast::Constraint KeyAsWritten(const catalog::Snapshot& snapshot, const catalog::T
   written.referenced_columns = NamesOf(referenced, constraint.referenced_columns);
   written.match =
       constraint.match_full ? ast::ForeignKeyMatch::kFull : ast::ForeignKeyMatch::kSimple;
+  written.has_period = written.references_period = constraint.has_period;
   written.on_delete = ActionOf(constraint.on_delete);
   written.on_update = ActionOf(constraint.on_update);
   written.on_delete_columns = NamesOf(table, constraint.on_delete_set_columns);
@@ -132,8 +133,10 @@ bool IsSameReference(const catalog::Table& above, const catalog::Constraint& wan
          own.referenced_table == wanted.referenced_table &&
          own.referenced_columns == wanted.referenced_columns && own.on_delete == wanted.on_delete &&
          own.on_update == wanted.on_update && own.on_delete_set_columns == set_columns &&
-         own.match_full == wanted.match_full && own.deferrable == wanted.deferrable &&
-         own.initially_deferred == wanted.initially_deferred && own.validated == wanted.validated;
+         own.has_period == wanted.has_period && own.match_full == wanted.match_full &&
+         own.deferrable == wanted.deferrable &&
+         own.initially_deferred == wanted.initially_deferred && own.enforced == wanted.enforced &&
+         (own.validated || !wanted.validated);
 }
 
 }  // namespace

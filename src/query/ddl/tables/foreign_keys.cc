@@ -58,12 +58,65 @@ Status DeferrableKey(std::string_view kind, const catalog::Table& parent) {
       .Message("cannot use a deferrable {} for referenced table \"{}\"", kind, parent.name);
 }
 
+// The key WITHOUT OVERLAPS over these columns; without any, the primary key if it is one.
+const catalog::Constraint* FindTemporalKey(const catalog::Table& table,
+                                           const std::vector<int16_t>& columns) {
+  const auto found = std::ranges::find_if(table.constraints, [&](const catalog::Constraint& key) {
+    if (columns.empty()) return key.temporal_key == catalog::ConstraintKind::kPrimary;
+    return key.temporal_key.has_value() && SameColumns(key.columns, columns) &&
+           key.columns.back() == columns.back();
+  });
+  return found == table.constraints.end() ? nullptr : &*found;
+}
+
+Status ReferToPeriod(const catalog::Table& parent, const ast::Constraint& definition,
+                     catalog::Constraint* key) {
+  if (!definition.has_period ||
+      (!definition.referenced_columns.empty() && !definition.references_period)) {
+    return Error(ErrorCode::kInvalidForeignKey)
+        .Message("foreign key must use PERIOD on both tables to reference a key WITHOUT OVERLAPS");
+  }
+  const catalog::Constraint* const temporal = FindTemporalKey(parent, key->referenced_columns);
+  if (temporal == nullptr) {
+    return Error(ErrorCode::kInvalidForeignKey)
+        .Message("there is no key WITHOUT OVERLAPS matching given keys for referenced table \"{}\"",
+                 parent.name);
+  }
+  if (temporal->deferrable) return DeferrableKey("unique constraint", parent);
+  if (definition.on_update != ast::ForeignKeyAction::kNoAction ||
+      definition.on_delete != ast::ForeignKeyAction::kNoAction) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("a foreign key with PERIOD supports only NO ACTION");
+  }
+  if (parent.table_kind == catalog::TableKind::kPartitioned) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("a foreign key with PERIOD cannot reference partitioned table \"{}\"",
+                 parent.name);
+  }
+  if (key->referenced_columns.empty()) key->referenced_columns = temporal->columns;
+  key->index = temporal->index;
+  key->has_period = true;
+  return Status::Ok();
+}
+
 }  // namespace
 
 // Fills in the referenced columns and the index that makes them unique.
 Status TableBuilder::FindReferencedKey(const catalog::Table& parent,
                                        const ast::Constraint& definition,
                                        catalog::Constraint* key) {
+  for (const std::string& name : definition.referenced_columns) {
+    const catalog::Column* column = parent.FindColumn(name);
+    if (column == nullptr) {
+      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
+          .Message("column \"{}\" referenced in foreign key constraint does not exist", name);
+    }
+    key->referenced_columns.push_back(column->number);
+  }
+  if (definition.has_period || definition.references_period ||
+      (key->referenced_columns.empty() && FindTemporalKey(parent, {}) != nullptr)) {
+    return ReferToPeriod(parent, definition, key);
+  }
   if (definition.referenced_columns.empty()) {
     const catalog::Constraint* primary = parent.PrimaryKey();
     if (primary == nullptr) {
@@ -74,14 +127,6 @@ Status TableBuilder::FindReferencedKey(const catalog::Table& parent,
     key->referenced_columns = primary->columns;
     key->index = primary->index;
     return Status::Ok();
-  }
-  for (const std::string& name : definition.referenced_columns) {
-    const catalog::Column* column = parent.FindColumn(name);
-    if (column == nullptr) {
-      return Error(ErrorCode::kUndefinedColumn, ErrorReason::kUnknownColumn)
-          .Message("column \"{}\" referenced in foreign key constraint does not exist", name);
-    }
-    key->referenced_columns.push_back(column->number);
   }
   const std::vector<Oid>& indexes = parent.indexes;
   for (const Oid oid : indexes) {
@@ -227,14 +272,6 @@ Status TableBuilder::AddForeignKey(const ast::Constraint& definition, const std:
   }
   if (definition.match == ast::ForeignKeyMatch::kPartial) {
     return Error(ErrorCode::kFeatureNotSupported).Message("MATCH PARTIAL not yet implemented");
-  }
-  if (definition.not_valid && table_->table_kind == catalog::TableKind::kPartitioned) {
-    return Error(ErrorCode::kWrongObjectType)
-        .Message(
-            "cannot add NOT VALID foreign key on partitioned table \"{}\" referencing "
-            "relation \"{}\"",
-            table_->name, editor_.current().FindTable(key.referenced_table)->name)
-        .Detail("This feature is not yet supported on partitioned tables.");
   }
   key.match_full = definition.match == ast::ForeignKeyMatch::kFull;
   key.deferrable = definition.deferrable;

@@ -117,17 +117,20 @@ struct Constraint {
   bool initially_deferred = false;
   bool no_inherit = false;
   bool not_valid = false;
-  bool not_enforced = false;      // kCheck, kForeignKey
-  bool is_virtual = false;        // kGenerated
-  bool without_overlaps = false;  // kPrimaryKey, kUnique: of the last column.
-  LocalName local_name;           // kPrimaryKey, kUnique: instead of `name`.
+  bool not_enforced = false;       // kCheck, kForeignKey
+  bool is_virtual = false;         // kGenerated
+  bool without_overlaps = false;   // kPrimaryKey, kUnique: of the last column.
+  bool has_period = false;         // kForeignKey: PERIOD stands before the last of `columns`,
+  bool references_period = false;  // and before the last of `referenced_columns`.
+  LocalName local_name;            // kPrimaryKey, kUnique: instead of `name`.
   int location = -1;
 
   HELIOS_AST_FIELDS(Constraint, constraint, name, expr, identity_always, options, columns,
                     including, nulls_not_distinct, using_index, tablespace, exclusions,
                     access_method, where, referenced, referenced_columns, match, on_update,
                     on_delete, on_delete_columns, deferrable, initially_deferred, no_inherit,
-                    not_valid, not_enforced, is_virtual, without_overlaps, local_name)
+                    not_valid, not_enforced, is_virtual, without_overlaps, local_name, has_period,
+                    references_period)
 };
 
 struct ColumnDefinition {

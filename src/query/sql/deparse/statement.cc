@@ -276,14 +276,25 @@ std::string_view ActionWords(ForeignKeyAction action) {
 }  // namespace
 
 void Printer::PutForeignKey(const Constraint& constraint) {
+  const auto put_columns = [this](const NameList& names, bool has_period) {
+    if (!has_period) return PutNames(names);
+    Put("(");
+    for (const std::string& name : names) {
+      const bool is_last = &name == &names.back();
+      if (is_last) Put("PERIOD ");
+      PutName(name);
+      Put(is_last ? ")" : ", ");
+    }
+  };
   Put("FOREIGN KEY ");
-  PutNames(constraint.columns);
+  put_columns(constraint.columns, constraint.has_period);
   Put(" REFERENCES ");
   RelationName referenced;
   referenced.schema = constraint.referenced.schema;
   referenced.name = constraint.referenced.name;
   PutRelation(referenced);
-  if (!constraint.referenced_columns.empty()) PutNames(constraint.referenced_columns);
+  if (!constraint.referenced_columns.empty())
+    put_columns(constraint.referenced_columns, constraint.references_period);
   if (constraint.match == ForeignKeyMatch::kFull) Put(" MATCH FULL");
   if (constraint.match == ForeignKeyMatch::kPartial) Put(" MATCH PARTIAL");
   if (constraint.on_update != ForeignKeyAction::kNoAction) {

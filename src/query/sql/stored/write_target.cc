@@ -277,6 +277,8 @@ Status TargetBuilder::AddReference(const catalog::Table& table,
   }
   plan::ReferenceTarget item;
   item.name = constraint.name;
+  item.constraint = constraint.oid;
+  item.has_period = constraint.has_period;
   item.parent = parent->oid;
   item.parent_name = parent->name;
   item.parent_layout = BuildTableLayout(*parent, context_);
@@ -357,6 +359,8 @@ Result<plan::ReferencedByTarget> TargetBuilder::MakeReferencedBy(
   item.name = referenced.oid == table.oid
                   ? constraint.name
                   : KeyNameForPartition(child, constraint, table, *context_.snapshot);
+  item.constraint = constraint.oid;
+  item.has_period = constraint.has_period;
   item.child = child.oid;
   item.child_name = child.name;
   item.on_delete = constraint.on_delete;
@@ -370,8 +374,10 @@ Result<plan::ReferencedByTarget> TargetBuilder::MakeReferencedBy(
     item.key_columns.push_back(PositionOfColumn(table, key));
     item.has_collation_keys |= LooseCollation(table, key, context_) != nullptr;
   }
+  std::vector<uint32_t> equal_columns = item.child_columns;
+  if (item.has_period) equal_columns.pop_back();
   HELIOS_TRY(item.find_children,
-             MakeChildScan(child, item.child_columns, table, item.key_columns, &item.slots));
+             MakeChildScan(child, equal_columns, table, item.key_columns, &item.slots));
   const bool sets_default = constraint.on_delete == catalog::ForeignKeyAction::kSetDefault ||
                             constraint.on_update == catalog::ForeignKeyAction::kSetDefault;
   std::vector<expr::ExprPtr> defaults;

@@ -52,7 +52,7 @@ bool ForeignKeys::IsBatchable(const Action& action) {
       !static_cast<const plan::ScanNode&>(*reference.find_children).bounds.empty()) {
     return false;
   }
-  if (reference.has_collation_keys) return false;
+  if (reference.has_collation_keys || reference.has_period) return false;
   // Every key has a new value of its own.
   if (!action.new_key.empty() && reference.on_update == ForeignKeyAction::kCascade) return false;
   for (size_t i = 0; i < reference.child_columns.size(); ++i) {
@@ -123,7 +123,7 @@ Status ForeignKeys::CheckBatch(std::span<const Action> actions, bool may_be_back
       HELIOS_TRY(const bool back, KeyIsBack(*action.target, *batch.reference, action.old_key));
       if (back) continue;
     }
-    return StillReferenced(*action.target, *batch.reference, action.old_key);
+    return StillReferenced(*action.target, *batch.reference, action.old_key, ActionOf(action));
   }
   return Status::Ok();
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/error_reasons.h"
 #include "common/types/compare.h"
+#include "common/types/range.h"
 #include "query/exec/deferred_checks.h"
 #include "query/exec/internal/scan.h"
 #include "query/exec/internal/write/counted_keys.h"
@@ -85,7 +86,7 @@ Status ForeignKeys::NoteKeys(const plan::WriteTarget& target, size_t r, const Ch
 }
 
 Status ForeignKeys::FindChildren(const plan::ReferencedByTarget& reference,
-                                 const std::vector<Value>& key, bool lock,
+                                 const std::vector<Value>& key, Children wanted,
                                  std::vector<std::string>* keys, std::vector<Chunk>* rows) {
   OperatorPtr& finder = finders_[reference.find_children.get()];
   if (finder == nullptr) {
@@ -109,9 +110,10 @@ Status ForeignKeys::FindChildren(const plan::ReferencedByTarget& reference,
         }
         chunk.columns().pop_back();
         rows->push_back(CopyChunk(chunk));
-        if (!lock) return Status::Ok();  // One is enough.
+        if (wanted == Children::kSome) return Status::Ok();
       }
     }
+    if (wanted != Children::kAllLocked) return Status::Ok();
     bool all_locked = true;
     for (const std::string& row_key : *keys) all_locked &= locked.count(row_key) > 0;
     if (all_locked) return Status::Ok();
@@ -126,8 +128,29 @@ Result<bool> ForeignKeys::HasChild(const plan::ReferencedByTarget& reference,
                                    const std::vector<Value>& key) {
   std::vector<std::string> keys;
   std::vector<Chunk> rows;
-  HELIOS_TRY(FindChildren(reference, key, false, &keys, &rows));
+  HELIOS_TRY(FindChildren(reference, key, Children::kSome, &keys, &rows));
   return !keys.empty();
+}
+
+Result<bool> ForeignKeys::HasUncoveredChild(const plan::ReferencedByTarget& reference,
+                                            const std::vector<Value>& key) {
+  std::vector<std::string> keys;
+  std::vector<Chunk> children;
+  HELIOS_TRY(FindChildren(reference, key, Children::kAll, &keys, &children));
+  const std::vector<plan::ReferenceTarget>& checks = reference.child_target->references;
+  const auto check =
+      std::ranges::find(checks, reference.constraint, &plan::ReferenceTarget::constraint);
+  for (const Chunk& rows : children) {
+    const Vector& periods = rows.column(reference.child_columns.back());
+    for (size_t row = 0; row < rows.row_count(); ++row) {
+      if (periods.IsNull(row) || !RangesOverlap(periods.View(row), key.back().bytes())) continue;
+      if (check == checks.end()) return true;  // The children's side of the key is disabled.
+      Status covered = CheckReference(*reference.child_target, check - checks.begin(), rows, row);
+      if (covered.Is(ErrorCode::kForeignKeyViolation)) return true;
+      HELIOS_TRY(std::move(covered));
+    }
+  }
+  return false;
 }
 
 // Whether some row has the key after all: put there again by the same transaction.
@@ -173,13 +196,18 @@ Result<bool> ForeignKeys::KeyIsBack(const plan::WriteTarget& target,
 
 Status ForeignKeys::StillReferenced(const plan::WriteTarget& target,
                                     const plan::ReferencedByTarget& reference,
-                                    const std::vector<Value>& key) {
+                                    const std::vector<Value>& key,
+                                    catalog::ForeignKeyAction action) {
+  const bool names_restrict =
+      action == catalog::ForeignKeyAction::kRestrict && query_.eval.text_format.is_version_18;
   Status error =
-      Error(ErrorCode::kForeignKeyViolation, ErrorReason::kChildRowsLeft)
+      Error(names_restrict ? ErrorCode::kRestrictViolation : ErrorCode::kForeignKeyViolation,
+            ErrorReason::kChildRowsLeft)
           .Message(
-              "update or delete on table \"{}\" violates foreign key constraint \"{}\" on table "
+              "update or delete on table \"{}\" violates {}foreign key constraint \"{}\" on table "
               "\"{}\"",
-              target.table_name, reference.name, reference.child_name)
+              target.table_name, names_restrict ? "RESTRICT setting of " : "", reference.name,
+              reference.child_name)
           .Detail("{} is still referenced from table \"{}\".",
                   DescribeKey(query_, target, reference.key_columns,
                               ShowKey(key, query_.eval.text_format)),
@@ -196,8 +224,10 @@ Status ForeignKeys::CheckReferencedBy(const plan::WriteTarget& target, size_t in
   const plan::ReferencedByTarget& reference = target.referenced_by[index];
   HELIOS_TRY(bool back, KeyIsBack(target, reference, key));
   if (back) return Status::Ok();
-  HELIOS_TRY(bool child, HasChild(reference, key));
-  return child ? StillReferenced(target, reference, key) : Status::Ok();
+  HELIOS_TRY(const bool is_needed,
+             reference.has_period ? HasUncoveredChild(reference, key) : HasChild(reference, key));
+  if (!is_needed) return Status::Ok();
+  return StillReferenced(target, reference, key, catalog::ForeignKeyAction::kNoAction);
 }
 
 catalog::ForeignKeyAction ForeignKeys::ActionOf(const Action& action) {
@@ -234,12 +264,12 @@ Status ForeignKeys::Act(const Action& action) {
   }
   if (what == ForeignKeyAction::kRestrict) {
     HELIOS_TRY(bool child, HasChild(reference, action.old_key));
-    return child ? StillReferenced(*action.target, reference, action.old_key) : Status::Ok();
+    return child ? StillReferenced(*action.target, reference, action.old_key, what) : Status::Ok();
   }
   HELIOS_TRY(BeginTriggers(action));
   std::vector<std::string> keys;
   std::vector<Chunk> chunks;
-  HELIOS_TRY(FindChildren(reference, action.old_key, true, &keys, &chunks));
+  HELIOS_TRY(FindChildren(reference, action.old_key, Children::kAllLocked, &keys, &chunks));
   size_t first = 0;
   for (const Chunk& rows : chunks) {
     HELIOS_TRY(query_.CheckCanceled());

@@ -105,10 +105,14 @@ class ForeignKeys {
   static const std::vector<uint32_t>& SetColumnsOf(const Action& action);
   Status BeginTriggers(const Action& action);
   Status Act(const Action& action);
-  // The children of a key, locked: their columns and row keys.
+  enum class Children : uint8_t { kSome, kAll, kAllLocked };
+  // The children of a key: their columns and row keys.
   Status FindChildren(const plan::ReferencedByTarget& reference, const std::vector<Value>& key,
-                      bool lock, std::vector<std::string>* keys, std::vector<Chunk>* rows);
+                      Children wanted, std::vector<std::string>* keys, std::vector<Chunk>* rows);
   Result<bool> HasChild(const plan::ReferencedByTarget& reference, const std::vector<Value>& key);
+  // Whether the parents that are left fail to cover a child whose range overlaps that of `key`.
+  Result<bool> HasUncoveredChild(const plan::ReferencedByTarget& reference,
+                                 const std::vector<Value>& key);
   Result<bool> KeyIsBack(const plan::WriteTarget& target, const plan::ReferencedByTarget& reference,
                          const std::vector<Value>& key);
   Status WriteChildren(const Action& action, const std::vector<std::string>& keys,
@@ -117,7 +121,7 @@ class ForeignKeys {
   Status DeleteChildren(const plan::ReferencedByTarget& reference, std::vector<std::string> keys,
                         Chunk rows);
   Status StillReferenced(const plan::WriteTarget& target, const plan::ReferencedByTarget& reference,
-                         const std::vector<Value>& key);
+                         const std::vector<Value>& key, catalog::ForeignKeyAction action);
 
   QueryState& query_;
   const bool are_on_;  // False: the session takes what another server has checked.

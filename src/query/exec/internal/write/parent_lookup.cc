@@ -3,6 +3,7 @@
 #include <numeric>
 #include <optional>
 
+#include "common/types/range.h"
 #include "query/exec/internal/scan.h"
 #include "storage_api/storage_service.h"
 
@@ -14,6 +15,7 @@ constexpr uint32_t kNone = plan::PartitionMap::kNone;
 
 ParentLookup::ParentLookup(QueryState& query, const plan::ReferenceTarget& reference)
     : query_(query),
+      reference_(reference),
       partitions_(plan::PartitionsOf(reference)),
       parts_(reference.parent_index != nullptr ? KeyColumnsOf(*reference.parent_index)
                                                : KeyColumnsOf(*reference.parent_layout)) {
@@ -166,8 +168,66 @@ Status ParentLookup::FindByIndex(Holder& holder, std::span<const std::string> ke
   return Status::Ok();
 }
 
+Result<std::string> ParentLookup::ReadPeriods(const Holder& holder, const std::string& prefix,
+                                              std::string_view period,
+                                              std::vector<std::string>* row_keys) {
+  hidb::ScanRequest request;
+  request.table = holder.layout;
+  request.index = holder.index;
+  request.ranges = {{prefix, KeyPrefixEnd(prefix)}};
+  request.columns = {reference_.parent_columns.back()};
+  request.with_row_key = true;
+  request.view = query_.NewestView();
+  request.context = &query_.eval;
+  HELIOS_TRY(const auto stream, query_.context.storage->Scan(std::move(request)));
+  std::string periods;
+  while (true) {
+    Chunk rows;
+    HELIOS_TRY(stream->Next(&rows));
+    if (rows.row_count() == 0) return MakeMultirange(periods);
+    for (size_t row = 0; row < rows.row_count(); ++row) {
+      if (rows.column(0).IsNull(row) || !RangesOverlap(rows.column(0).View(row), period)) continue;
+      periods += rows.column(0).View(row);
+      row_keys->emplace_back(rows.column(1).View(row));
+    }
+  }
+}
+
+// Parents may change until they are locked, so they are read again after that.
+Result<bool> ParentLookup::FindCover(Holder& holder, std::string_view key) {
+  std::string prefix;
+  std::string period;
+  std::string_view rest = key;
+  for (const KeyColumn& part : parts_) {
+    prefix = key.substr(0, key.size() - rest.size());
+    Vector value(part.type, part.physical, 1);
+    HELIOS_TRY(DecodeKey(part, &rest, &value, 0));
+    if (&part == &parts_.back()) period = value.View(0);
+  }
+  std::vector<std::string> locked;
+  while (true) {
+    HELIOS_TRY(query_.CheckCanceled());
+    std::vector<std::string> rows;
+    HELIOS_TRY(const std::string periods, ReadPeriods(holder, prefix, period, &rows));
+    if (rows.empty()) return false;
+    if (rows == locked) return RangesContain(periods, period);
+    HELIOS_TRY(
+        holder.locker.LockStored(holder.layout->space, rows, {.mode = hidb::RowLockMode::kShare})
+            .status());
+    locked = std::move(rows);
+  }
+}
+
 Status ParentLookup::FindIn(Holder& holder, std::span<const std::string> keys,
                             std::vector<bool>* found) {
+  if (reference_.has_period) {
+    found->clear();
+    for (const std::string& key : keys) {
+      HELIOS_TRY(const bool is_covered, FindCover(holder, key));
+      found->push_back(is_covered);
+    }
+    return Status::Ok();
+  }
   if (holder.index != nullptr) return FindByIndex(holder, keys, found);
   hidb::GetRequest request;
   request.table = holder.layout;

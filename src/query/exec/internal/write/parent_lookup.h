@@ -36,6 +36,12 @@ class ParentLookup {
 
   Status FindIn(Holder& holder, std::span<const std::string> keys, std::vector<bool>* found);
   Status FindByIndex(Holder& holder, std::span<const std::string> keys, std::vector<bool>* found);
+  // With PERIOD: whether parents cover the range that ends the key. They are locked against
+  // updates.
+  Result<bool> FindCover(Holder& holder, std::string_view key);
+  // The ranges that overlap `period`, of the parents whose keys begin so, and their rows.
+  Result<std::string> ReadPeriods(const Holder& holder, const std::string& prefix,
+                                  std::string_view period, std::vector<std::string>* row_keys);
   Status LockAll(Holder& holder, std::span<const std::string> row_keys, std::vector<bool>* present);
   Result<bool> Lock(Holder& holder, const std::string& row_key);
   Result<Holder*> HolderOf(uint32_t leaf);
@@ -43,6 +49,7 @@ class ParentLookup {
   Status Route(std::span<const std::string> keys, std::vector<uint32_t>* leaves) const;
 
   QueryState& query_;
+  const plan::ReferenceTarget& reference_;
   const plan::PartitionedParent* const partitions_;  // Null: there are none.
   const std::vector<KeyColumn> parts_;
   std::vector<std::unique_ptr<Holder>> holders_;  // The table, or by leaf; null: not needed yet.

@@ -110,8 +110,8 @@ Constraint Translator::ConstraintOf(const ::Constraint& node) {
   const bool is_checked = is_foreign || result.constraint == ConstraintKind::kCheck;
   result.not_valid = is_checked && node.skip_validation;
   result.not_enforced = is_checked && !node.is_enforced;
-  if (node.fk_with_period || node.pk_with_period)
-    Unsupported("PERIOD in a foreign key", node.location);
+  result.has_period = node.fk_with_period;
+  result.references_period = node.pk_with_period;
   result.without_overlaps = node.without_overlaps;
   result.is_virtual = node.generated_kind == 'v';
   if (node.contype == CONSTR_NOTNULL) {
