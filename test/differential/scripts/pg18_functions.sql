@@ -35,3 +35,6 @@ SELECT constraint_name, constraint_type, enforced, nulls_distinct FROM informati
 SELECT constraint_name, check_clause FROM information_schema.check_constraints WHERE constraint_schema = current_schema AND constraint_name ~ 'shown|loose' ORDER BY 1;
 CREATE VIEW swapped AS SELECT -shown.a AS b, (SELECT max(s.a) FROM shown s WHERE s.b = shown.b) AS a FROM shown WHERE shown.a IN (SELECT 1) ORDER BY shown.b, shown.a + 1;
 SELECT pg_get_viewdef('swapped');
+SELECT * FROM pg_stat_checkpointer, pg_stat_io WHERE false;
+SELECT count(*) FROM pg_stat_checkpointer;
+SELECT set_config('jit_inline_above_cost', '-1', true), set_config('gin_pending_list_limit', '8MB', true);
