@@ -15,6 +15,10 @@ std::vector<const EventTrigger*> EventTriggers(const Snapshot& snapshot) {
   return triggers;
 }
 
+bool HasLoginTrigger(const Snapshot& snapshot) {
+  return std::ranges::count(EventTriggers(snapshot), "login", &EventTrigger::event) > 0;
+}
+
 const EventTrigger* FindEventTrigger(const Snapshot& snapshot, std::string_view name) {
   const std::vector<const EventTrigger*> triggers = EventTriggers(snapshot);
   const auto found = std::ranges::find(triggers, name, &Object::name);

@@ -27,6 +27,7 @@ inline constexpr Oid kEventTriggerType = 3838;
 
 // By name, in which order they fire.
 std::vector<const EventTrigger*> EventTriggers(const Snapshot& snapshot);
+bool HasLoginTrigger(const Snapshot& snapshot);
 // Null when absent.
 const EventTrigger* FindEventTrigger(const Snapshot& snapshot, std::string_view name);
 

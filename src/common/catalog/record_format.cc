@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/catalog/event_trigger.h"
 #include "common/catalog/index_methods.h"
 #include "common/catalog/mysql_collations.h"
 #include "common/catalog/routine.h"
@@ -15,6 +16,8 @@ bool NeedsFormat5(const Object& object) {
     case ObjectKind::kSearchConfiguration:
     case ObjectKind::kSearchDictionary:
       return true;
+    case ObjectKind::kEventTrigger:
+      return static_cast<const EventTrigger&>(object).event == "login";
     case ObjectKind::kRole: {
       const auto& role = static_cast<const Role&>(object);
       return !role.cannot_set.empty() || !role.inherits_from.empty();
@@ -40,7 +43,7 @@ bool NeedsFormat5(const Object& object) {
                                           IsCollationOfFormat5(one.collation);
                                  }) ||
              std::ranges::any_of(table.constraints, [](const Constraint& one) {
-               return !one.enforced || one.temporal_key.has_value();
+               return !one.enforced || one.temporal_key.has_value() || one.has_period;
              });
     }
     default:

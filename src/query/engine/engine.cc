@@ -5,6 +5,7 @@
 #include "query/ddl/schema_services.h"
 #include "query/engine/analyze/statistics_refresher.h"
 #include "query/engine/auto_sharder.h"
+#include "query/engine/events/statement_events.h"
 #include "query/engine/session_impl.h"
 #include "query/engine/system_library.h"
 #include "query/session/access/access_tokens.h"
@@ -94,7 +95,9 @@ class EngineImpl : public Engine, public OracleVerifiers {
           .Detail("{}", caught_up.info().message);
     }
     auto session = std::make_unique<SessionImpl>(core_, observer, options);
-    if (Status opened = session->Open(); !opened.ok()) {
+    Status opened = session->Open();
+    if (opened.ok() && !options.authentication.empty()) opened = FireLoginTriggers(*session);
+    if (!opened.ok()) {
       NoteRefusedLogin(options, opened);
       return opened;
     }

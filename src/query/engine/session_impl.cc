@@ -160,6 +160,7 @@ Status SessionImpl::Open() {
   HELIOS_TRY(CheckAccess(*snapshot, *user, *database));
   HELIOS_TRY(CheckConnectionLimits(core, *user, *database, options.replaced_process_id));
   Settings& settings = state_.settings();
+  if (options.dialect != nullptr) settings.set_is_of_other_dialect();
   core.options.settings->Override(SettingsFor(*catalog::CommonRecord(*snapshot), kForSystem));
   settings.FollowServer(*core.options.settings);
   if (!database->locale.empty()) {
@@ -245,7 +246,18 @@ Result<std::unique_ptr<expr::TableFunctionState>> SessionImpl::StartRoutine(
 
 bool SessionImpl::Fires(const catalog::Trigger& trigger) const { return routines_->Fires(trigger); }
 
+Oid SessionImpl::QueueingRole() const {
+  return text_format().is_version_18 ? state_.role() : kInvalidOid;
+}
+
 Result<Value> SessionImpl::Fire(const exec::TriggerCall& call) {
+  std::optional<ActingAs> queuer;
+  if (call.role != kInvalidOid && call.role != state_.role()) {
+    if (catalog_.Current()->FindRole(call.role) == nullptr) {
+      return Error(ErrorCode::kUndefinedObject).Message("invalid role OID: {}", call.role);
+    }
+    queuer.emplace(state_, call.role, ActingAs::Kind::kDefiner);
+  }
   return routines_->FireTrigger(call);
 }
 

@@ -91,6 +91,7 @@ class SessionImpl : public Session,
   bool Fires(const catalog::Trigger& trigger) const override;
   bool SkipsForeignKeys(Oid table) override { return catalog_.SkipsForeignKeys(table); }
   Result<Value> Fire(const exec::TriggerCall& call) override;
+  Oid QueueingRole() const override;
   Result<std::unique_ptr<exec::LentRights>> ActAsOwner(Oid table, uint8_t event) override;
 
   // --- what the statement handlers work with, beside the parts

@@ -41,6 +41,7 @@ class DeferredChecks {
     std::string row_key;
     std::vector<Value> key;  // Old key values (kReferencedBy), all columns (kUnique).
     hidb::CommandId command = 0;
+    Oid role = kInvalidOid;  // Of a trigger: TriggerCall::role.
   };
 
   // 53200: no memory to keep it.

@@ -26,6 +26,7 @@ struct TriggerCall {
   Value new_row;
   // Positions of the columns that an UPDATE sets. Null: of other events.
   const std::vector<uint32_t>* set = nullptr;
+  Oid role = kInvalidOid;  // From TriggerRunner::QueueingRole, if it has waited.
 };
 
 // The rights of a role, for as long as this lives.
@@ -42,6 +43,8 @@ class TriggerRunner {
   virtual bool Fires(const catalog::Trigger& trigger) const = 0;
   // Whether the session has switched off the foreign keys that this table has.
   virtual bool SkipsForeignKeys(Oid /*table*/) { return false; }
+  // As whom a trigger will run that begins to wait now. None: as whoever is current then.
+  virtual Oid QueueingRole() const = 0;
   // The row that the function wants to go on with, a record as those above; NULL: none.
   virtual Result<Value> Fire(const TriggerCall& call) = 0;
   // What a foreign key does to a table is done as its owner. 42501 when the owner has lost the

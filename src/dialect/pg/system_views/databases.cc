@@ -1,10 +1,12 @@
 // Schemas, databases and tablespaces.
 
 #include "common/catalog/built_in_grants.h"
+#include "common/catalog/event_trigger.h"
 #include "dialect/pg/system_views/system_catalog.h"
 #include "query/session/access/built_ins.h"
 #include "query/session/access/predefined_roles.h"
 #include "query/session/access/privileges.h"
+#include "query/session/engine_core.h"
 #include "query/session/known_tablespaces.h"
 #include "query/session/settings/stored_settings.h"
 
@@ -66,7 +68,8 @@ Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows) {
     rows.Set("datname", object->name);
     rows.Set("datdba", object->owner);
     rows.Set("encoding", 6);
-    rows.Set("dathasloginevt", false);
+    const auto own = catalog.state().core().catalog.Current(oid);
+    rows.Set("dathasloginevt", own != nullptr && catalog::HasLoginTrigger(*own));
     const auto& database = static_cast<const catalog::Database&>(*object);
     rows.Set("datistemplate", database.is_template);
     rows.Set("datallowconn", database.allows_connections);

@@ -6,6 +6,7 @@
 #include "common/base/error_reasons.h"
 #include "common/catalog/built_in_grants.h"
 #include "common/catalog/databases.h"
+#include "common/catalog/names.h"
 #include "common/catalog/policy.h"
 #include "common/types/io.h"
 #include "query/ddl/handlers.h"
@@ -384,11 +385,14 @@ Status RunCreateRole(SessionCatalog& catalog, const ast::CreateRoleStatement& st
   const Oid oid = role->oid;
   editor.Put(std::move(role));
   if (IsVersion18(catalog.state().settings()) && !catalog.state().IsSuperuser()) {
-    // The creator manages the role, without having its rights.
+    // The creator manages the role. It gets the role's rights only if it has asked for them.
+    HELIOS_TRY(const std::vector<std::string> wanted,
+               catalog::ParseNameList(catalog.state().settings().Raw("createrole_self_grant")));
     auto creator = editor.Copy<Role>(catalog.role());
-    for (auto* list : {&creator->member_of, &creator->admin_of, &creator->cannot_set})
-      list->push_back(oid);
-    creator->inherits_from[oid] = false;
+    creator->member_of.push_back(oid);
+    creator->admin_of.push_back(oid);
+    if (std::ranges::count(wanted, "set") == 0) creator->cannot_set.push_back(oid);
+    creator->inherits_from[oid] = std::ranges::count(wanted, "inherit") > 0;
     editor.Put(std::move(creator));
   }
   for (const ast::Option& option : statement.options) {

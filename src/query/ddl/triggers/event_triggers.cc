@@ -17,7 +17,7 @@ namespace {
 namespace ast = sql::ast;
 using catalog::EventTrigger;
 
-constexpr std::string_view kEvents[] = {"ddl_command_end", "ddl_command_start", "sql_drop",
+constexpr std::string_view kEvents[] = {"ddl_command_end", "ddl_command_start", "login", "sql_drop",
                                         "table_rewrite"};
 
 // What stands behind ALTER, CREATE and DROP in the tags of statements that event triggers may be
@@ -178,6 +178,10 @@ Result<std::vector<std::string>> ReadTags(const ast::CreateEventTriggerStatement
   }
   std::vector<std::string> read;
   if (tags == nullptr) return read;
+  if (statement.event == "login") {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("tag filtering is not supported for login event triggers");
+  }
   for (const std::string& tag : tags->list) {
     HELIOS_TRY(CheckTag(statement.event, tag));
     read.push_back(AsciiUpper(tag));

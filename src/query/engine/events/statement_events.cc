@@ -79,6 +79,10 @@ bool HasEvents(const ast::Statement& statement) {
   }
 }
 
+bool AreEventTriggersOn(SessionImpl& session) {
+  return session.state().settings().Raw("event_triggers") == "on";
+}
+
 Status Fire(const EventState& events, std::string_view event) {
   RoutineRunner& routines = events.session.routines();
   const std::shared_ptr<const catalog::Snapshot> snapshot = events.session.catalog().Current();
@@ -107,7 +111,7 @@ Status StatementEvents::Begin() {
   if (!HasEvents(statement_)) return Status::Ok();
   const std::shared_ptr<const catalog::Snapshot> snapshot = session_.catalog().Current();
   const std::vector<const catalog::EventTrigger*> triggers = catalog::EventTriggers(*snapshot);
-  if (triggers.empty()) return Status::Ok();
+  if (triggers.empty() || !AreEventTriggersOn(session_)) return Status::Ok();
   SessionState& state = session_.state();
   events_ = std::make_unique<EventState>(session_, std::string(StatementName(statement_)));
   events_->outer = static_cast<EventState*>(state.SetEvents(events_.get()));
@@ -161,6 +165,14 @@ Status EventState::BeforeRewrite(Oid table, int32_t reason) {
   Status status = Fire(*this, "table_rewrite");
   rewritten_table = kInvalidOid;
   return status;
+}
+
+Status FireLoginTriggers(SessionImpl& session) {
+  if (!catalog::HasLoginTrigger(*session.catalog().Current()) || !AreEventTriggersOn(session))
+    return Status::Ok();
+  session.block().EnsureTransaction();
+  HELIOS_TRY(Fire(EventState(session, "LOGIN"), "login"));
+  return session.block().Commit();
 }
 
 Status RequireNoRewrite(SessionState& state) {

@@ -39,6 +39,9 @@ class StatementEvents {
   std::vector<ObjectAddress> targets_;
 };
 
+// In a transaction of their own. After an error the session must end.
+Status FireLoginTriggers(SessionImpl& session);
+
 // 0A000 while triggers of table_rewrite run: the statement around them is about to save a catalog
 // that it has made from the present one.
 Status RequireNoRewrite(SessionState& state);

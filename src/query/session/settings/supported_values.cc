@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/error_reasons.h"
+#include "common/catalog/names.h"
 
 namespace helios::compute {
 
@@ -42,6 +43,13 @@ Status CheckSupported(const SettingDefinition& definition, std::string_view cano
   const bool is_temporary = name == "temp_tablespaces";
   if (is_temporary || name == "default_tablespace") {
     return CheckTablespace(definition, canonical, is_temporary, groups);
+  }
+  if (name == "createrole_self_grant") {
+    HELIOS_TRY(const std::vector<std::string> words, catalog::ParseNameList(canonical));
+    for (const std::string& word : words) {
+      if (word == "set" || word == "inherit") continue;
+      return Invalid(definition, canonical, fmt::format("Unrecognized key word: \"{}\".", word));
+    }
   }
   struct Only {
     std::string_view name;

@@ -22,6 +22,7 @@ Status Defer(QueryState& query, const TriggerCall& call) {
   check.target = &call.table;
   check.index = static_cast<int32_t>(place - triggers.begin());
   check.key = {Value::Int4(call.event), call.old_row, call.new_row};
+  check.role = call.role;
   check.command = query.context.write_command();
   return query.context.deferred->Add(std::move(check));
 }
@@ -30,7 +31,8 @@ Status FireDeferred(const DeferredChecks::Check& check, const ExecutionContext& 
   const catalog::Trigger& trigger =
       check.target->triggers[static_cast<size_t>(check.index)].trigger;
   const auto event = static_cast<uint8_t>(check.key[0].As<int32_t>());
-  return context.triggers->Fire({*check.target, trigger, event, check.key[1], check.key[2]})
+  return context.triggers
+      ->Fire({*check.target, trigger, event, check.key[1], check.key[2], nullptr, check.role})
       .status();
 }
 

@@ -284,7 +284,7 @@ Status TriggerEvents::Begin(const plan::WriteTarget& target, uint8_t event, cons
     if (trigger.trigger.Is(Trigger::kBefore)) {
       before.push_back(&trigger);
     } else {
-      table.after.emplace_back(&trigger, event);
+      table.after.push_back({&trigger, event, QueueingRole()});
     }
   }
   for (const plan::TriggerTarget* trigger : before) {
@@ -298,9 +298,9 @@ Status TriggerEvents::Add(const plan::WriteTarget& target, uint8_t event, const 
   Table& table = TableOf(target);
   if (table.rows == nullptr) table.rows = MakeBuffer();
   const auto place = static_cast<size_t>(&table - tables_.data());
-  if (runs_.empty() || runs_.back().table != place) {
+  if (runs_.empty() || runs_.back().table != place || runs_.back().role != QueueingRole()) {
     HELIOS_TRY(query_.note_memory.Add(sizeof(Run)));
-    runs_.push_back({place, 0});
+    runs_.push_back({place, 0, QueueingRole()});
   }
   runs_.back().row_count += rows.row_count();
   Chunk noted;
@@ -337,9 +337,14 @@ Status TriggerEvents::Capture(const plan::WriteTarget& target, uint8_t event, co
   return append(new_rows, transition.new_rows.get());
 }
 
-Status TriggerEvents::Call(Table& table, const Trigger& trigger, uint8_t event, Value old_row,
-                           Value new_row) {
+Oid TriggerEvents::QueueingRole() const {
+  return query_.context.triggers == nullptr ? kInvalidOid : query_.context.triggers->QueueingRole();
+}
+
+Status TriggerEvents::Call(Table& table, const Trigger& trigger, uint8_t event, Oid role,
+                           Value old_row, Value new_row) {
   TransitionCall call{{*table.target, trigger, event, std::move(old_row), std::move(new_row)}};
+  call.role = role;
   if (HasTransitionTables(trigger)) {
     const Transition& transition = TransitionOf(table, event);
     if (!trigger.old_table.empty()) call.old_rows = transition.old_rows;
@@ -349,7 +354,8 @@ Status TriggerEvents::Call(Table& table, const Trigger& trigger, uint8_t event, 
   return Fire(query_, call).status();
 }
 
-Status TriggerEvents::FireRows(Table& table, const Chunk& rows, size_t first, size_t count) {
+Status TriggerEvents::FireRows(Table& table, Oid role, const Chunk& rows, size_t first,
+                               size_t count) {
   const size_t width = table.target->layout->columns.size();
   const SqlType row_type{catalog::RowTypeOf(table.target->table), -1};
   const auto record_of = [&](size_t begin, size_t row) {
@@ -368,7 +374,7 @@ Status TriggerEvents::FireRows(Table& table, const Chunk& rows, size_t first, si
       const size_t place = static_cast<uint8_t>(places[i]) | static_cast<uint8_t>(places[i + 1])
                                                                  << 8;
       const Trigger& trigger = table.target->triggers[place].trigger;
-      HELIOS_TRY(Call(table, trigger, event, old_row, new_row));
+      HELIOS_TRY(Call(table, trigger, event, role, old_row, new_row));
     }
   }
   return Status::Ok();
@@ -394,7 +400,7 @@ Status TriggerEvents::FireWaitingRows() {
         reader.next = 0;
       }
       const size_t count = std::min(left, reader.rows.row_count() - reader.next);
-      HELIOS_TRY(FireRows(tables_[run.table], reader.rows, reader.next, count));
+      HELIOS_TRY(FireRows(tables_[run.table], run.role, reader.rows, reader.next, count));
       reader.next += count;
       left -= count;
     }
@@ -410,8 +416,8 @@ Status TriggerEvents::Finish() {
     // As PostgreSQL calls them for ON CONFLICT and MERGE.
     for (const uint8_t ended :
          {Trigger::kDelete, Trigger::kUpdate, Trigger::kInsert, Trigger::kTruncate}) {
-      for (const auto& [trigger, event] : table.after) {
-        if (event == ended) HELIOS_TRY(Call(table, trigger->trigger, event));
+      for (const auto& [trigger, event, role] : table.after) {
+        if (event == ended) HELIOS_TRY(Call(table, trigger->trigger, event, role));
       }
     }
   }

@@ -106,11 +106,16 @@ class TriggerEvents {
     uint8_t event = 0;
     std::shared_ptr<ChunkBuffer> old_rows, new_rows;  // Shared with the calls of triggers.
   };
+  struct StatementTrigger {
+    const plan::TriggerTarget* trigger;
+    uint8_t event;
+    Oid role;  // As TriggerCall::role.
+  };
   struct Table {
     const plan::WriteTarget* target;
     uint8_t begun = 0;  // Events.
     // Triggers of the statement that come after it, with their events.
-    std::vector<std::pair<const plan::TriggerTarget*, uint8_t>> after;
+    std::vector<StatementTrigger> after;
     std::shared_ptr<ChunkBuffer> rows;
     std::vector<Transition> transitions;
   };
@@ -118,9 +123,10 @@ class TriggerEvents {
   Table& TableOf(const plan::WriteTarget& target);
   std::shared_ptr<ChunkBuffer> MakeBuffer();
   Transition& TransitionOf(Table& table, uint8_t event);
-  Status Call(Table& table, const catalog::Trigger& trigger, uint8_t event, Value old_row = {},
-              Value new_row = {});
-  Status FireRows(Table& table, const Chunk& rows, size_t first, size_t count);
+  Status Call(Table& table, const catalog::Trigger& trigger, uint8_t event, Oid role,
+              Value old_row = {}, Value new_row = {});
+  Oid QueueingRole() const;
+  Status FireRows(Table& table, Oid role, const Chunk& rows, size_t first, size_t count);
 
   QueryState& query_;
   std::vector<Table> tables_;
@@ -129,6 +135,7 @@ class TriggerEvents {
   struct Run {
     size_t table;
     size_t row_count;
+    Oid role;
   };
   std::vector<Run> runs_;
 };
