@@ -27,6 +27,7 @@ def reopened(request: pytest.FixtureRequest, target: str) -> Iterator[HeliosServ
         mysql(server, "CREATE TABLE a (x VARCHAR(9), days SET('mo', 'tu'), KEY `b.c` (x(3))) COLLATE utf8mb4_bin")
         mysql(server, "CREATE TABLE `a.b` (x INT, UNIQUE KEY c (x), CONSTRAINT few CHECK (x < 5) NOT ENFORCED)")
         mysql(server, "INSERT INTO `a.b` VALUES (7)")
+        mysql(server, "CREATE DATABASE exact COLLATE utf8mb4_bin")
         for end in ("old", "new"):
             sql_server(server, f"CREATE TABLE {LONG}{end} (word varchar(3) CONSTRAINT {end}_word DEFAULT '{end}')")
             sql_server(server, f"CREATE INDEX by_word ON {LONG}{end} (word) INSERT {LONG}{end} DEFAULT VALUES")
@@ -50,6 +51,12 @@ def test_a_table_keeps_its_collation_and_a_set_its_members(reopened: HeliosServe
     mysql(reopened, "ALTER TABLE a ADD y VARCHAR(9)")
     mysql(reopened, "INSERT INTO a (y, days) VALUES ('y', 'tu,mo')")
     assert mysql(reopened, "SELECT y = 'Y', days FROM a")[1] == [(0, "mo,tu")]
+
+
+def test_a_database_keeps_its_collation(reopened: HeliosServer) -> None:
+    mysql(reopened, "CREATE TABLE exact.words (word VARCHAR(9))")
+    mysql(reopened, "INSERT INTO exact.words VALUES ('y')")
+    assert mysql(reopened, "SELECT word = 'Y' FROM exact.words")[1] == [(0,)]
 
 
 def test_a_check_stays_disabled(reopened: HeliosServer) -> None:

@@ -92,6 +92,8 @@ Status FillPgOperator(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgCast(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgAggregate(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgLanguage(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillPgSeclabel(SessionCatalog& catalog, SystemRowBuilder& rows);
+Status FillPgSeclabels(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgNamespace(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgInitPrivs(SessionCatalog& catalog, SystemRowBuilder& rows);
 Status FillPgDatabase(SessionCatalog& catalog, SystemRowBuilder& rows);

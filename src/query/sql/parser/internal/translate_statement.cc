@@ -1,6 +1,8 @@
 // Chooses the translation of a statement.
 #include <algorithm>
 
+#include "common/catalog/field_options.h"
+#include "query/sql/ast/object.h"
 #include "query/sql/parser/internal/translator.h"
 
 namespace helios::sql {
@@ -28,6 +30,18 @@ constexpr std::pair<::NodeTag, std::string_view> kMissingStatements[] = {
     {T_DropTableSpaceStmt, "DROP TABLESPACE"},
     {T_SecLabelStmt, "SECURITY LABEL"},
 };
+
+// The one label that there is: how pg_dump writes a schema's default collation. Null: another one.
+StatementPtr SchemaLabel(const ::SecLabelStmt& label) {
+  if (label.objtype != OBJECT_SCHEMA || label.provider == nullptr ||
+      std::string_view(label.provider) != catalog::kDefaultCollationOption) {
+    return nullptr;
+  }
+  auto alter = std::make_unique<AlterSchemaStatement>();
+  alter->name = pg::As<::String>(label.object)->sval;
+  if (label.label != nullptr) alter->default_collation = label.label;
+  return alter;
+}
 
 }  // namespace
 
@@ -60,6 +74,9 @@ StatementPtr Translator::TranslateStatement(const Node* node) {
     case T_AlterSubscriptionStmt:
     case T_DropSubscriptionStmt:
       return Subscription(node);
+    case T_SecLabelStmt:
+      if (StatementPtr statement = SchemaLabel(*pg::As<::SecLabelStmt>(node))) return statement;
+      break;
     default:
       break;
   }
