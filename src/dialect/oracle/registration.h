@@ -11,7 +11,8 @@ inline constexpr CatalogMarks kMarks = {.dialect = "Oracle",
                                         .view_option_is_query = true,
                                         .views_bind_late = true,
                                         .default_on_null = kOnNullMark,
-                                        .routine_prefix = plsql::kRoutineMark};
+                                        .routine_prefix = plsql::kRoutineMark,
+                                        .date_result = plsql::kDateResult};
 
 // Hands the dialect to the engine. Requires: as RegisterDialect.
 void Register();

@@ -38,6 +38,8 @@ struct CatalogMarks {
   std::string_view primary_key_suffix;  // Ends the name of such a key.
   std::string_view primary_key_option;  // Of its table, with the name of the key.
   std::string_view set_prefix;          // Begins the name of the domain of a SET column.
+  std::string_view
+      date_result;  // Stands in the body of a function that returns the dialect's DATE.
 };
 
 // Functions, so that a dialect that nobody uses is never set up. Null: it has no such part. A build

@@ -10,7 +10,6 @@
 #include "common/expr/routine_call.h"
 #include "dialect/oracle/functions/formulas.h"
 #include "dialect/oracle/oracle.h"
-#include "dialect/oracle/procedural/parser/stored.h"
 #include "query/sql/planner.h"
 #include "query/sql/resolve/expr_rules.h"
 
@@ -114,9 +113,7 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
     const auto* const own = dynamic_cast<const expr::RoutineCallExpr*>(call.get());
     const catalog::Routine* const routine =
         own == nullptr ? nullptr : context.snapshot->FindRoutine(own->function->oid);
-    if (routine != nullptr &&
-        (routine->declared_result == "date" || routine->body.contains(plsql::kDateResult)))
-      call->type = kDateType;
+    if (routine != nullptr && routine->declared_result == "date") call->type = kDateType;
     return call;
   }
 

@@ -94,9 +94,13 @@ Copies ConvertRoutine(const catalog::Routine& routine) {
       return routine.body.starts_with(prefix);
     });
   }
-  if (parts == nullptr || !routine.dialect.empty()) return {};
+  if (parts == nullptr) return {};
+  const bool lacks_result = routine.declared_result.empty() && !parts->marks.date_result.empty() &&
+                            routine.body.contains(parts->marks.date_result);
+  if (!routine.dialect.empty() && !lacks_result) return {};
   auto copy = std::make_shared<catalog::Routine>(routine);
   copy->dialect = parts->marks.dialect;
+  if (lacks_result) copy->declared_result = "date";
   return {std::move(copy)};
 }
 

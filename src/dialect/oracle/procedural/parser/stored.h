@@ -12,7 +12,7 @@ namespace helios::sql::dialect::plsql {
 // The body of such a routine begins so, and goes on with its definition as comments.
 inline constexpr std::string_view kRoutineMark = "--PL/SQL\n";
 
-// The catalog keeps no digits of a result's type, which tell a DATE from a TIMESTAMP. So a function
+// What release 0.2.0 and its dumps have in place of catalog::Routine::declared_result: a function
 // that returns a DATE has this name for its result.
 inline constexpr std::string_view kDateResult = "(date result)";
 
