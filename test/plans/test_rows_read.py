@@ -120,6 +120,11 @@ def test_a_scan_tells_what_it_has_read_and_removed(session: Session) -> None:
     assert (total(plan, "Rows Read"), total(plan, "Rows Removed by Filter")) == (30_000, 27_000)
 
 
+def test_a_right_guess_shows_one_plan(session: Session) -> None:
+    plan = explain(session, "SELECT id FROM sale WHERE id + 0 > 1 ORDER BY at, id LIMIT 2", SIZES[1])
+    assert (plan["Second Plan"], len(plan["Plans"])) == ("not needed", 1)
+
+
 def test_a_wrong_guess_is_given_up(session: Session) -> None:
     far = "SELECT id FROM sale WHERE id + 0 > 299000 ORDER BY at, id LIMIT 2"
     plan = explain(session, far, SIZES[1])

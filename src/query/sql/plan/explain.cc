@@ -103,6 +103,14 @@ NodeActuals MeasuredAt(const Node& node, const ExplainOptions& options) {
   return actuals;
 }
 
+// A second plan that was never started is left out, as PostgreSQL leaves out pruned partitions.
+void RemoveUnusedFallback(const Node& node, const ExplainOptions& options, NodeDescription* words) {
+  if (Unfolded(node).kind != NodeKind::kFallback || !IsAnalyze(options) || options.verbose) return;
+  if (options.actual(*words->children.back()).executed) return;
+  words->children.pop_back();
+  words->properties.push_back({"Second Plan", {"not needed"}});
+}
+
 class TextWriter {
  public:
   TextWriter(const Plan& plan, const ExplainOptions& options)
@@ -127,7 +135,8 @@ class TextWriter {
 
  private:
   void Write(const Node& node, int indent, const std::string& caption) {
-    const NodeDescription words = Describe(columns_, node, options_.verbose);
+    NodeDescription words = Describe(columns_, node, options_.verbose);
+    RemoveUnusedFallback(node, options_, &words);
     std::string line;
     int below = indent;
     if (!caption.empty()) {
@@ -231,7 +240,8 @@ class JsonWriter {
 
   std::string Write(const Node& node, int indent, const char* relationship,
                     const std::string& subplan_name) {
-    const NodeDescription words = Describe(columns_, node, options_.verbose);
+    NodeDescription words = Describe(columns_, node, options_.verbose);
+    RemoveUnusedFallback(node, options_, &words);
     std::vector<std::string> members;
     const auto add = [&](const std::string& name, const std::string& value) {
       members.push_back(JsonString(name) + ": " + value);
