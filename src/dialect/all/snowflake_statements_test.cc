@@ -273,6 +273,8 @@ TEST_F(SnowflakeStatements, WhatIsNotSupportedIsRefusedByName) {
       {"CREATE TABLE t (a INT) WITH TAG (a = 'b')", "the option WITH TAG"},
       {"CREATE TABLE t (a GEOGRAPHY)", "the type GEOGRAPHY"},
       {"CREATE FUNCTION f() RETURNS INT LANGUAGE PYTHON AS ''", "a function in PYTHON"},
+      {"ALTER TABLE orders SET DATA_RETENTION_TIME_IN_DAYS = 30",
+       "DATA_RETENTION_TIME_IN_DAYS above 1"},
       {"UNDROP TABLE orders", "UNDROP"},
       {"CALL raise_prices(3.5)", "CALL"},
       {"EXECUTE IMMEDIATE $$ BEGIN LET n INT := 1; RETURN n; END $$", "a block of SQL scripting"},

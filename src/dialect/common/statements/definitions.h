@@ -73,7 +73,7 @@ struct ObjectOptions {
 };
 // One option of a table, view, schema or database. False: none is here.
 bool ReadObjectOption(Parser& parser, ObjectOptions* options);
-// Whether the word here names a parameter that changes no result: DATA_RETENTION_TIME_IN_DAYS.
+// Whether the word here names a parameter that changes no result: CHANGE_TRACKING.
 bool IsHintParameter(const Parser& parser);
 // The list of TBLPROPERTIES, as options of a table.
 std::vector<ast::Option> ReadProperties(Parser& parser, bool has_values);

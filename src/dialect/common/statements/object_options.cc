@@ -60,6 +60,11 @@ bool ReadObjectOption(Parser& parser, ObjectOptions* options) {
     options->copies_grants = true;
   } else if (TakeWords(parser, "cluster", "by")) {
     SkipClustering(parser);
+  } else if (parser.Take("data_retention_time_in_days")) {
+    parser.Expect(Word::kEquals);
+    // Generated scripts spell out Snowflake's default. Whoever asks for more relies on time travel.
+    const std::string days = ReadValue(parser);
+    if (days != "0" && days != "1") parser.Refuse("DATA_RETENTION_TIME_IN_DAYS above 1");
   } else if (IsHintParameter(parser)) {
     parser.Advance();
     parser.Expect(Word::kEquals);
