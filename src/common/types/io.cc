@@ -12,7 +12,6 @@
 #include "common/types/geometry/io.h"
 #include "common/types/geometry/shapes.h"
 #include "common/types/hstore.h"
-#include "common/types/internal/number_notation.h"
 #include "common/types/internal/sink.h"
 #include "common/types/json/json.h"
 #include "common/types/json/jsonpath.h"
@@ -21,6 +20,7 @@
 #include "common/types/macaddr.h"
 #include "common/types/net.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/numeric/spelling.h"
 #include "common/types/range.h"
 #include "common/types/record.h"
 #include "common/types/search/tsquery.h"
@@ -163,7 +163,7 @@ template <typename Parse>
 auto ParseInAnyNotation(const Parse& parse, std::string_view text, const TextFormat& format) {
   auto number = parse(text);
   if (number.ok() || !format.is_version_18) return number;
-  if (const std::optional<std::string> decimal = ToDecimalNotation(text)) number = parse(*decimal);
+  if (const std::optional<std::string> decimal = PlainNumber(text)) number = parse(*decimal);
   return number;
 }
 
