@@ -12,6 +12,7 @@ from harness.helios import HeliosServer
 from harness.postgres import PostgresServer
 from harness.target import ConnInfo
 from moves import SOURCE_SETTINGS, Move, Servers, rows, takes_writes
+from streams import wait_for
 
 # Its rows span many TLS records, and the server sends them in a burst.
 LARGE_ROWS = """INSERT INTO note SELECT {} + i, (SELECT string_agg(md5(i || '/' || j), '')
@@ -68,6 +69,7 @@ def test_changes_flow_there_and_back_over_tls(servers: Servers) -> None:
         *("--target-for-source", f"sslrootcert={certificate_of(move.target)}"),
     )
     move.run("--way-back", "--detach", *certificates)
+    wait_for(lambda: bool(rows(move.source, SENDERS_USE_TLS)), "the sender")
     assert rows(move.source, SENDERS_USE_TLS) == [("t",)]
     rows(move.source, LARGE_ROWS.format(100))
     move.run("--switch")
