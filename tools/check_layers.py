@@ -138,6 +138,7 @@ NAME_DIALECTS = re.compile(
 SQL_READER = re.compile(r"\bdialect::(Parser|Lexer)\b|\b(TokenReader|LexemeScanner|ParserOf)\b|\bsql::Parse\(")
 
 # Dialects build trees (docs/adr/0093-dialects-build-trees.md).
+BUILD_TREES = ("src/dialect/", "src/protocol/pinecone/")
 SQL_WRITER = re.compile(r"\b(Quote(Literal|Identifier|QualifiedName)|Deparse)\(")
 # Those that print definitions for people, names as values, or bodies of routines.
 WRITE_SQL = re.compile(
@@ -214,7 +215,7 @@ def strip_comment(line: str) -> str:
 def check_dialect_use(name: str, code: str) -> str | None:
     if name.startswith("src/protocol/") and SQL_READER.search(code):
         return "a protocol parses no SQL: ask its dialect"
-    if name.startswith("src/dialect/") and SQL_WRITER.search(code) and not WRITE_SQL.fullmatch(name):
+    if name.startswith(BUILD_TREES) and SQL_WRITER.search(code) and not WRITE_SQL.fullmatch(name):
         return "a dialect writes no SQL: build a tree"
     if not name.startswith(KNOW_DIALECTS) and DIALECT_NAME.search(code) and not NAME_DIALECTS.fullmatch(name):
         return "the engine names no dialect: ask query/sql/dialect_registry.h"

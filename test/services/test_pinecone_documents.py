@@ -88,3 +88,14 @@ def test_rankings_are_fused(documents: Documents) -> None:
     assert ids(answer) == ["c", "a", "b"]
     assert [match.score for match in answer.matches] == pytest.approx([1 / 4 + 2 / 2, 1 / 2, 1 / 3])
     assert answer.matches[0].title == "White star"
+
+
+@pytest.mark.parametrize("name", ["it's", 'a"b', "back\\", "@0", "'@1'", "Select", "é" * 32])
+def test_a_field_may_have_any_name(pc: Pinecone, name: str) -> None:
+    pc.indexes.create(name="order", schema={"fields": {name: FIELDS["title"]}})
+    documents = pc.index("order").documents
+    documents.upsert(namespace="n", documents=[{"_id": "a", name: "red"}, {"_id": "b", name: "blue", "other": "red"}])
+    assert ids(search(documents, {"type": "text", "fields": [name], "query": "blue"})) == ["b"]
+    # These two differ in nothing but a placeholder's text.
+    assert list(documents.fetch(namespace="n", filter={name: "red"}).documents) == ["a"]
+    assert list(documents.fetch(namespace="n", filter={"other": "red"}).documents) == ["b"]

@@ -112,7 +112,7 @@ Result<uint64_t> Upsert(const Target& target, UpsertRequest request) {
   const std::string statement = UpsertStatement(target.index);
   const Embedding none;
   for (Record& record : request.records) {
-    Parameters parameters;
+    Parameters parameters(target.index.names());
     parameters.Text(space);
     parameters.Text(std::move(record.id));
     parameters.Jsonb(std::move(record.metadata));
@@ -135,7 +135,7 @@ Result<uint64_t> Update(const Target& target, UpdateRequest request) {
     return Invalid("an update by filter cannot set vectors");
   }
   HELIOS_TRY(CheckStoredEmbeddings(target.index, &request.change));
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(std::string condition,
              RecordsCondition(target.index, request.space, request.filter, &parameters));
   if (has_filter) {
@@ -162,7 +162,7 @@ Result<uint64_t> Delete(const Target& target, const DeleteRequest& request) {
   if (int{has_filter} + int{!request.ids.empty()} + int{request.deletes_all} != 1) {
     return Invalid("a delete needs one of ids, a filter and delete_all");
   }
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(std::string condition,
              RecordsCondition(target.index, request.space, request.filter, &parameters));
   if (has_filter) condition += " AND id <> ''";

@@ -3,7 +3,6 @@
 #include "common/sys/crypto.h"
 #include "common/sys/randomness.h"
 #include "protocol/pinecone/errors.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {
@@ -17,16 +16,18 @@ Status WriteComment(Database& database, const Index& index) {
   }
   // Defaults may have taken it past a limit. An index that cannot be read cannot be deleted either.
   HELIOS_TRY(Index::FromComment(index.name(), comment));
-  return database.RunOnce(
-      fmt::format("COMMENT ON TABLE {} IS {}", index.table(), sql::QuoteLiteral(comment)));
+  compute::Placeholders placeholders = index.names();
+  const std::string constant = placeholders.AddConstant(comment);
+  return database.RunOnce(fmt::format("COMMENT ON TABLE {} IS {}", index.table(), constant),
+                          placeholders);
 }
 
 // Nobody else changes the comment until the transaction ends.
 Result<Index> LockIndex(Database& database, const std::string& name) {
   HELIOS_TRY(const Index index, database.ReadIndex(name));
   HELIOS_TRY(database.RunOnce("BEGIN"));
-  HELIOS_TRY(
-      database.RunOnce(fmt::format("LOCK {} IN SHARE UPDATE EXCLUSIVE MODE", index.table())));
+  HELIOS_TRY(database.RunOnce(fmt::format("LOCK {} IN SHARE UPDATE EXCLUSIVE MODE", index.table()),
+                              index.names()));
   return database.ReadIndex(name);
 }
 
@@ -60,15 +61,19 @@ Result<Index> CreateIndex(Database& database, const JsonObject& request) {
   HELIOS_TRY(Index index, Index::FromRequest(name, request));
   // A table further along the search path would be hidden by the new one.
   Parameters parameters;
-  parameters.Text(index.table());
+  parameters.Text(name);
   HELIOS_TRY(const int64_t count,
-             database.Count("SELECT count(pg_catalog.to_regclass($1))", std::move(parameters)));
+             database.Count("SELECT count(pg_catalog.to_regclass(quote_ident($1)))",
+                            std::move(parameters)));
   if (count > 0) {
     return Error(ErrorCode::kDuplicateTable)
         .Message("an index or a table \"{}\" already exists", name);
   }
   HELIOS_TRY(database.RunOnce("CREATE EXTENSION IF NOT EXISTS vector"));
-  for (const std::string& statement : index.Definition()) HELIOS_TRY(database.RunOnce(statement));
+  compute::Placeholders placeholders = index.names();
+  for (const std::string& statement : index.Definition(&placeholders)) {
+    HELIOS_TRY(database.RunOnce(statement, placeholders));
+  }
   HELIOS_TRY(WriteComment(database, index));
   return index;
 }
@@ -88,7 +93,7 @@ Status DeleteIndex(Database& database, const std::string& name) {
         .Message("deletion protection is enabled for index \"{}\"", name)
         .Hint("Disable it with configure_index first.");
   }
-  return database.RunOnce("DROP TABLE " + index.table());
+  return database.RunOnce("DROP TABLE " + index.table(), index.names());
 }
 
 }  // namespace helios::protocol::pinecone

@@ -1,6 +1,5 @@
 #include "protocol/pinecone/database.h"
 
-#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
 
 namespace helios::protocol::pinecone {
@@ -51,14 +50,16 @@ Status IndexNotFound(std::string_view name) {
 Result<uint64_t> Database::Run(const std::string& sql, Parameters parameters,
                                const RowReader& read) {
   const int64_t now_us = clock_.MonotonicMicros();
-  auto found = statements_.find(sql);
+  const auto key = std::tie(sql, parameters.placeholders());
+  auto found = statements_.find(key);
   // A plan for a table that was empty would stay until the load is over and ANALYZE has run.
   if (found == statements_.end() || now_us - found->second.planned_us >= kKeptUsMax) {
     std::vector<Oid> types;
     for (const Value& value : parameters.values()) types.push_back(value.type().oid);
-    HELIOS_TRY(compute::PreparedPtr prepared, session_.PrepareServerSql(sql, types));
+    HELIOS_TRY(compute::PreparedPtr prepared,
+               session_.PrepareServerSql(sql, types, parameters.placeholders()));
     if (statements_.size() >= kKeptStatementsMax) statements_.clear();
-    found = statements_.insert_or_assign(sql, KnownStatement{std::move(prepared), now_us}).first;
+    found = statements_.insert_or_assign(key, KnownStatement{std::move(prepared), now_us}).first;
   }
   Result<uint64_t> count = Execute(found->second.prepared, std::move(parameters).values(), read);
   // Perhaps the table has changed under it.
@@ -66,8 +67,8 @@ Result<uint64_t> Database::Run(const std::string& sql, Parameters parameters,
   return count;
 }
 
-Status Database::RunOnce(const std::string& sql) {
-  HELIOS_TRY(const compute::PreparedPtr prepared, session_.PrepareServerSql(sql));
+Status Database::RunOnce(const std::string& sql, const compute::Placeholders& placeholders) {
+  HELIOS_TRY(const compute::PreparedPtr prepared, session_.PrepareServerSql(sql, {}, placeholders));
   return Execute(prepared, {}, nullptr).status();
 }
 
@@ -101,15 +102,16 @@ Status Database::Finish(Status outcome) {
 
 Result<Index> Database::ReadIndex(const std::string& name) {
   Parameters parameters;
-  parameters.Text(QuoteIdentifier(name));
+  parameters.Text(name);
   std::string comment;
-  HELIOS_TRY(Run(
-      "SELECT description FROM pg_catalog.pg_description WHERE objoid = pg_catalog.to_regclass($1) "
-      "AND classoid = 'pg_catalog.pg_class'::regclass AND objsubid = 0",
-      std::move(parameters), [&](const Chunk& rows, size_t row) {
-        comment = rows.column(0).View(row);
-        return Status::Ok();
-      }));
+  HELIOS_TRY(
+      Run("SELECT description FROM pg_catalog.pg_description "
+          "WHERE objoid = pg_catalog.to_regclass(quote_ident($1)) "
+          "AND classoid = 'pg_catalog.pg_class'::regclass AND objsubid = 0",
+          std::move(parameters), [&](const Chunk& rows, size_t row) {
+            comment = rows.column(0).View(row);
+            return Status::Ok();
+          }));
   if (!comment.starts_with(kCommentStart)) return IndexNotFound(name);
   Result<Index> index = Index::FromComment(name, comment);
   if (index.ok()) return index;
@@ -120,9 +122,9 @@ Result<Index> Database::ReadIndex(const std::string& name) {
 
 Result<const Index*> Database::FindIndex(const std::string& name) {
   Parameters parameters;
-  parameters.Text(QuoteIdentifier(name));
-  HELIOS_TRY(const int64_t oid,
-             Count("SELECT pg_catalog.to_regclass($1)::oid::int8", std::move(parameters)));
+  parameters.Text(name);
+  HELIOS_TRY(const int64_t oid, Count("SELECT pg_catalog.to_regclass(quote_ident($1))::oid::int8",
+                                      std::move(parameters)));
   const int64_t now_us = clock_.MonotonicMicros();
   if (const auto known = indexes_.find(name); known != indexes_.end()) {
     if (known->second.table_oid != oid) {

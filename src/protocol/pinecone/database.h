@@ -6,6 +6,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <tuple>
 #include <unordered_map>
 #include <vector>
 
@@ -30,7 +31,7 @@ class Database final : public gateway::SessionCache {
   Result<uint64_t> Run(const std::string& sql, Parameters parameters = {},
                        const RowReader& read = nullptr);
   // The same for a statement that does not come again.
-  Status RunOnce(const std::string& sql);
+  Status RunOnce(const std::string& sql, const compute::Placeholders& placeholders = {});
   // The bigint in the first column of the last row; 0 without one.
   Result<int64_t> Count(const std::string& sql, Parameters parameters);
   // Commits if `outcome` is OK, else rolls back. Gives the first error.
@@ -69,7 +70,7 @@ class Database final : public gateway::SessionCache {
 
   compute::Session& session_;
   const sys::Clock& clock_;
-  std::unordered_map<std::string, KnownStatement> statements_;  // By their text.
+  std::map<std::tuple<std::string, compute::Placeholders>, KnownStatement, std::less<>> statements_;
   compute::PortalPtr portal_;
   std::map<std::string, KnownIndex> indexes_;  // By name.
   std::unordered_map<std::string, KnownFigure> figures_;

@@ -6,7 +6,6 @@
 
 #include "protocol/pinecone/errors.h"
 #include "protocol/pinecone/record.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {
@@ -99,9 +98,9 @@ class FilterWriter {
     if (name == "$exists") {
       if (JsonTypeOf(operand) != JsonType::kBool) return Invalid("$exists takes true or false");
       return fmt::format("{}metadata ? {}", operand == "true" ? "" : "NOT ",
-                         sql::QuoteLiteral(field));
+                         parameters_.Constant(field));
     }
-    const std::string value = "metadata -> " + sql::QuoteLiteral(field);
+    const std::string value = "metadata -> " + parameters_.Constant(field);
     if (name == "$eq" || name == "$ne" || name == "$in" || name == "$nin") {
       HELIOS_TRY(const std::string test, name == "$eq" || name == "$ne"
                                              ? WriteEqual(field, value, operand)

@@ -26,7 +26,9 @@ TEST(FilterTest, AnEmptyFilterIsNoCondition) {
 
 TEST(FilterTest, ValuesBecomeParameters) {
   Parameters parameters;
-  EXPECT_EQ(ConditionOf(R"({"a": "x'", "$or": [{"b": 5.0}, {"c": {"$ne": true}}]})", &parameters),
+  const std::string condition =
+      ConditionOf(R"({"a": "x'", "$or": [{"b": 5.0}, {"c": {"$ne": true}}]})", &parameters);
+  EXPECT_EQ(parameters.placeholders().Show(condition),
             "(metadata -> 'a' ? $1 AND (CASE WHEN jsonb_typeof(metadata -> 'b') = 'number' THEN "
             "(metadata -> 'b')::numeric END = $2::numeric OR (metadata -> 'c' = $3) IS NOT TRUE))");
   ASSERT_EQ(parameters.values().size(), 3);
@@ -39,8 +41,8 @@ TEST(FilterTest, ListsOfAnyLengthShareAStatement) {
   EXPECT_EQ(ConditionOf(R"({"a": {"$nin": []}})"), "(false) IS NOT TRUE");
 }
 
-TEST(FilterTest, NamesOfFieldsAreQuoted) {
-  EXPECT_EQ(ConditionOf(R"({"'\\": {"$exists": true}})"), R"(metadata ? E'''\\')");
+TEST(FilterTest, NamesOfFieldsStayOutOfTheText) {
+  EXPECT_EQ(ConditionOf(R"({"'\\": {"$exists": true}})"), "metadata ? '@0'");
 }
 
 TEST(FilterTest, MalformedFiltersAreRefused) {

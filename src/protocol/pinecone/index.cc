@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/types/text.h"
 #include "protocol/pinecone/errors.h"
-#include "query/sql/deparse/deparse.h"
 
 namespace helios::protocol::pinecone {
 namespace {
@@ -42,18 +40,9 @@ Status ReadDenseField(const JsonObject& definition, Field* field, JsonMap* shown
     return Invalid("\"metric\" must be cosine, euclidean or dotproduct, not \"{}\"", metric);
   }
   field->metric = static_cast<Metric>(found - kMetricNames);
-  field->column = QuoteIdentifier(field->name == kDenseField ? "embedding" : field->name);
   (*shown)["dimension"] = std::to_string(field->dimension_count);
   (*shown)["metric"] = JsonString(*found);
   return Status::Ok();
-}
-
-Field SparseFieldNamed(std::string_view name) {
-  const std::string stem(name == kSparseField ? "sparse" : name);
-  return {.name = std::string(name),
-          .kind = Field::Kind::kSparse,
-          .column = QuoteIdentifier(stem + "_indices"),
-          .values_column = QuoteIdentifier(stem + "_values")};
 }
 
 Status ReadTextField(const JsonObject& definition, Field* field, JsonMap* shown) {
@@ -71,7 +60,6 @@ Status ReadTextField(const JsonObject& definition, Field* field, JsonMap* shown)
   if (stems != drops_stop_words) return Unsupported("one of stemming and stop_words alone");
   field->kind = Field::Kind::kText;
   field->configuration = stems ? found->second : "simple";
-  field->column = QuoteIdentifier(field->name + "_words");
   (*shown)["full_text_search"] =
       fmt::format(R"({{"language":"{}","stemming":{},"stop_words":{},"lowercase":true}})",
                   found->first, stems, stems);
@@ -119,7 +107,7 @@ Result<Index> Index::FromRequest(std::string name, const JsonObject& request) {
     return Unsupported("indexes made from a collection or a backup");
   }
   Index index;
-  index.table_ = QuoteIdentifier(name);
+  index.table_ = index.names_.AddName(name);
   index.name_ = std::move(name);
   HELIOS_TRY(index.ReadSchema(request));
   HELIOS_TRY(index.ReadDeployment(request));
@@ -152,9 +140,27 @@ Status Index::ReadSchema(const JsonObject& request) {
   // Such an index takes sparse values without having declared them.
   if (fields_.size() == 1 && fields_[0].name == kDenseField &&
       fields_[0].metric == Metric::kDotProduct) {
-    fields_.push_back(SparseFieldNamed(kSparseField));
+    fields_.push_back({.name = std::string(kSparseField), .kind = Field::Kind::kSparse});
   }
+  for (Field& field : fields_) NameColumns(&field);
   return Status::Ok();
+}
+
+void Index::NameColumns(Field* field) {
+  switch (field->kind) {
+    case Field::Kind::kDense:
+      field->column = names_.AddName(field->name == kDenseField ? "embedding" : field->name);
+      break;
+    case Field::Kind::kSparse: {
+      const std::string stem = field->name == kSparseField ? "sparse" : field->name;
+      field->column = names_.AddName(stem + "_indices");
+      field->values_column = names_.AddName(stem + "_values");
+      break;
+    }
+    case Field::Kind::kText:
+      field->column = names_.AddName(field->name + "_words");
+      break;
+  }
 }
 
 Status Index::AddField(const std::string& name, const JsonObject& definition) {
@@ -175,7 +181,7 @@ Status Index::AddField(const std::string& name, const JsonObject& definition) {
   if (type == "dense_vector") {
     HELIOS_TRY(ReadDenseField(definition, &fields_.emplace_back(Field{.name = name}), &shown));
   } else if (type == "sparse_vector") {
-    fields_.push_back(SparseFieldNamed(name));
+    fields_.push_back({.name = name, .kind = Field::Kind::kSparse});
   } else if (type.empty() || std::ranges::count(kMetadataTypes, type) > 0) {
     HELIOS_TRY(const bool is_filterable, definition.Flag("filterable"));
     shown["filterable"] = is_filterable ? "true" : "false";
@@ -333,7 +339,7 @@ std::string Index::Describe(std::string_view host) const {
   return ToJson(shown);
 }
 
-std::vector<std::string> Index::Definition() const {
+std::vector<std::string> Index::Definition(compute::Placeholders* placeholders) const {
   std::string columns;
   std::vector<std::string> statements(1);
   for (const Field& field : fields_) {
@@ -350,7 +356,7 @@ std::vector<std::string> Index::Definition() const {
       case Field::Kind::kText:
         columns += fmt::format(
             "{} tsvector GENERATED ALWAYS AS (to_tsvector('{}', metadata ->> {})) STORED, ",
-            field.column, field.configuration, sql::QuoteLiteral(field.name));
+            field.column, field.configuration, placeholders->AddConstant(field.name));
         break;
     }
     statements.push_back(fmt::format("CREATE INDEX ON {} USING {}", table_, method));

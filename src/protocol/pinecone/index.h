@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "protocol/pinecone/json.h"
+#include "query/session/placeholders.h"
 
 namespace helios::protocol::pinecone {
 
@@ -31,9 +32,9 @@ struct Field {
   uint32_t dimension_count = 0;  // Of kDense.
   Metric metric = Metric::kDotProduct;
   std::string configuration;  // Of kText: the name of a text search configuration.
-  // JsonString. It holds the vector, the indices of a sparse vector, or the words of a text.
+  // A placeholder. It holds the vector, the indices of a sparse vector, or the words of a text.
   std::string column;
-  std::string values_column;  // Of kSparse, quoted.
+  std::string values_column;  // Of kSparse, a placeholder too.
 };
 
 class Index {
@@ -48,11 +49,14 @@ class Index {
   std::string Comment() const;
   // In both shapes at once.
   std::string Describe(std::string_view host) const;
-  // The statements that make the table and its indexes.
-  std::vector<std::string> Definition() const;
+  // The statements that make the table and its indexes. Requires: `placeholders` is a copy of
+  // names().
+  std::vector<std::string> Definition(compute::Placeholders* placeholders) const;
 
   const std::string& name() const { return name_; }
-  const std::string& table() const { return table_; }  // JsonString.
+  const std::string& table() const { return table_; }  // A placeholder.
+  // What the placeholders of the table and the columns stand for.
+  const compute::Placeholders& names() const { return names_; }
   bool is_protected() const { return is_protected_; }
   const std::vector<Field>& fields() const { return fields_; }
   // Null: there is none. kDenseField and kSparseField find the only field of their kind.
@@ -61,6 +65,7 @@ class Index {
  private:
   Status ReadSchema(const JsonObject& request);
   Status AddField(const std::string& name, const JsonObject& definition);
+  void NameColumns(Field* field);
   Status ReadDeployment(const JsonObject& request);
   Status SetDeployment(JsonMap deployment);
   Status ReadCapacity(const JsonObject& holder);
@@ -69,6 +74,7 @@ class Index {
   std::string DescribeSpec() const;
 
   std::string name_;
+  compute::Placeholders names_;
   std::string table_;
   std::vector<Field> fields_;
   JsonMap schema_;  // Of each field, as Describe shows it.

@@ -32,7 +32,7 @@ void NameDefault(Namespace* space) {
 
 // Completes a namespace that CountByNamespace has given.
 Status AddFilterableFields(const Target& target, Namespace* space) {
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   parameters.Text(space->name);
   NameDefault(space);
   return target.database
@@ -55,7 +55,7 @@ Status NamespaceNotFound(std::string_view name) {
 }  // namespace
 
 Result<IndexStats> DescribeIndexStats(const Target& target, std::string_view filter) {
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(const std::string passes, FilterCondition(target.index, filter, &parameters));
   IndexStats stats;
   HELIOS_TRY(stats.namespaces,
@@ -75,7 +75,7 @@ Result<IndexStats> DescribeIndexStats(const Target& target, std::string_view fil
 Result<NamespacePage> ListNamespaces(const Target& target, const ListNamespacesRequest& request) {
   HELIOS_TRY(const uint32_t length, PageLength(request.limit));
   HELIOS_TRY(std::string last, LastWithPrefix(request.prefix));
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   parameters.Text(request.prefix);
   parameters.Text(std::move(last));
   HELIOS_TRY(std::vector<Namespace> spaces,
@@ -102,7 +102,7 @@ Result<Namespace> CreateNamespace(const Target& target, Namespace space) {
   for (const std::string& field : space.filterable_fields) fields.push_back(JsonString(field));
   HELIOS_TRY(std::string own,
              CanonicalMetadata(fmt::format(R"({{"filterable":{}}})", JsonbFromElements(fields))));
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   parameters.Text(std::move(name));
   parameters.Jsonb(std::move(own));
   HELIOS_TRY(
@@ -119,7 +119,7 @@ Result<Namespace> CreateNamespace(const Target& target, Namespace space) {
 }
 
 Result<Namespace> DescribeNamespace(const Target& target, std::string_view name) {
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(const std::string condition, RecordsCondition(target.index, name, {}, &parameters));
   HELIOS_TRY(std::vector<Namespace> spaces,
              CountByNamespace(target, condition, std::move(parameters)));

@@ -57,7 +57,10 @@ void FuzzJson(std::string_view body) {
   const Result<Index> index = Index::FromRequest("i", *object);
   if (!index.ok()) return;
   const Result<Index> again = Index::FromComment("i", index->Comment());
-  HELIOS_CHECK(!again.ok() || again->Definition() == index->Definition());
+  if (!again.ok()) return;
+  compute::Placeholders names = index->names(), names_again = again->names();
+  HELIOS_CHECK(again->Definition(&names_again) == index->Definition(&names));
+  HELIOS_CHECK(names_again == names);
 }
 
 void FuzzProtobuf(std::string_view message) {

@@ -28,7 +28,7 @@ RecordPage Shown(RecordPage page, const Projection& projection) {
 Result<RecordPage> Fetch(const Target& target, const FetchRequest& request) {
   if (request.ids.empty()) return Invalid("a fetch needs at least one id");
   for (const std::string& id : request.ids) HELIOS_TRY(CheckId(id));
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(std::string clauses, RecordsCondition(target.index, request.space, {}, &parameters));
   clauses += fmt::format(" AND id = ANY({})", parameters.Texts(request.ids));
   RecordPage page{.space = request.space};
@@ -39,7 +39,7 @@ Result<RecordPage> Fetch(const Target& target, const FetchRequest& request) {
 
 Result<RecordPage> List(const Target& target, const ListRequest& request) {
   HELIOS_TRY(const uint32_t length, PageLength(request.limit));
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(std::string clauses,
              RecordsCondition(target.index, request.space, request.filter, &parameters));
   // The first page begins behind the empty id, which is a namespace's own row.

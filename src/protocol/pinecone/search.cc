@@ -76,7 +76,7 @@ Status SetCandidateCount(Database& database, const QueryRequest& request) {
 
 Result<bool> IsSmallNamespace(const Target& target, const std::string& space) {
   const auto count = [&]() -> Result<double> {
-    Parameters parameters;
+    Parameters parameters(target.index.names());
     HELIOS_TRY(const std::string condition, RecordsCondition(target.index, space, {}, &parameters));
     HELIOS_TRY(const int64_t row_count,
                target.database.Count(
@@ -175,7 +175,7 @@ Result<RecordPage> Query(const Target& target, QueryRequest request) {
   if (request.query.id.empty() == request.query.embeddings.empty()) {
     return Invalid("a query needs either a vector or an id");
   }
-  Parameters parameters;
+  Parameters parameters(target.index.names());
   HELIOS_TRY(std::string condition,
              RecordsCondition(target.index, request.space, request.filter, &parameters));
   RecordPage page{.space = request.space};

@@ -105,7 +105,7 @@ class TextSearch {
   }
 
   Result<std::vector<Record>> Rank(const TextTerm& query, std::string_view filter, uint32_t top_k) {
-    Parameters parameters;
+    Parameters parameters(target_.index.names());
     HELIOS_TRY(const std::string condition,
                RecordsCondition(target_.index, space_, filter, &parameters));
     std::string columns = "id::text";
@@ -157,7 +157,7 @@ class TextSearch {
 
   // `test` may name $2, which is `argument`.
   Result<double> CountRecords(std::string_view test, std::string argument) {
-    Parameters parameters;
+    Parameters parameters(target_.index.names());
     HELIOS_TRY(const std::string condition,
                RecordsCondition(target_.index, space_, {}, &parameters));
     parameters.Text(std::move(argument));
@@ -169,7 +169,7 @@ class TextSearch {
   }
 
   Result<double> SampleLength(const Field& field) {
-    Parameters parameters;
+    Parameters parameters(target_.index.names());
     HELIOS_TRY(const std::string condition,
                RecordsCondition(target_.index, space_, {}, &parameters));
     double length = 0;
@@ -189,7 +189,8 @@ class TextSearch {
   Result<size_t> UseField(const Field& field) {
     const auto known = std::ranges::find(fields_, &field, &SearchedField::field);
     if (known != fields_.end()) return static_cast<size_t>(known - fields_.begin());
-    const std::string key = fmt::format("{}/{}/{}", target_.index.name(), field.column, space_);
+    const std::string key =
+        fmt::format("{}/{}/{}", target_.index.name(), JsonString(field.name), space_);
     const auto count = [&] { return CountRecords(field.column + " IS NOT NULL", ""); };
     const auto sample = [&] { return SampleLength(field); };
     SearchedField searched{.field = &field};

@@ -5,12 +5,14 @@
 namespace helios::compute {
 
 Result<PreparedPtr> Session::PrepareServerSql(std::string_view text,
-                                              std::span<const Oid> parameter_types) {
+                                              std::span<const Oid> parameter_types,
+                                              const Placeholders& placeholders) {
   HELIOS_TRY(std::vector<sql::RawStatement> parsed, sql::ParseServerSql(text));
   if (parsed.size() != 1) {
     return Error(ErrorCode::kSyntaxError).Message("exactly one statement is expected here");
   }
-  return Prepare(std::move(parsed[0].statement), std::string(text), parameter_types);
+  HELIOS_TRY(placeholders.FillIn(*parsed[0].statement));
+  return Prepare(std::move(parsed[0].statement), placeholders.Show(text), parameter_types);
 }
 
 Status Session::ExecuteTree(sql::ast::StatementPtr statement, std::string text, ResultSink& sink) {

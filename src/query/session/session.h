@@ -15,6 +15,7 @@
 #include "common/sys/net.h"
 #include "common/types/text_format.h"
 #include "common/types/value.h"
+#include "query/session/placeholders.h"
 #include "query/session/policy.h"
 #include "query/session/result.h"
 #include "query/session/scram_verifier.h"
@@ -99,7 +100,8 @@ class Session {
   Status ExecuteTree(sql::ast::StatementPtr statement, std::string text, ResultSink& sink);
   // One statement that the protocol has written: see sql::ParseServerSql.
   Result<PreparedPtr> PrepareServerSql(std::string_view text,
-                                       std::span<const Oid> parameter_types = {});
+                                       std::span<const Oid> parameter_types = {},
+                                       const Placeholders& placeholders = {});
   // `portal` becomes a new one, and what it was is closed. Null: it is made. An error leaves it as
   // it was, unless its transaction ends.
   virtual Status Bind(const PreparedPtr& prepared, std::vector<Value> parameters,

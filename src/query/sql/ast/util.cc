@@ -274,6 +274,10 @@ void WalkTexts(Expr& root, const std::function<void(std::string&)>& visit) {
   NameWalker<std::string>(visit).Node(root);
 }
 
+void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit) {
+  NameWalker<std::string>(visit).Node(root);
+}
+
 void ChangeRelations(Statement& root, const std::function<void(RelationName&)>& change) {
   NameWalker<RelationName>(change).Node(root);
 }

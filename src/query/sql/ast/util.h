@@ -49,6 +49,7 @@ void ChangeRelations(Expr& root, const std::function<void(RelationName&)>& chang
 
 // Visits every text in the tree: names, words and constants.
 void WalkTexts(Expr& root, const std::function<void(std::string&)>& visit);
+void WalkTexts(Statement& root, const std::function<void(std::string&)>& visit);
 
 // Visits every name of a type: those of casts, and of columns that functions in FROM have.
 using TypeVisitor = std::function<void(TypeName&)>;
