@@ -106,3 +106,8 @@ CREATE INDEX ON w (below(de, 'B'));
 SELECT id FROM w WHERE below(de, 'B') ORDER BY id;
 PREPARE p (text) AS SELECT below($1, 'B'), below($1 COLLATE "de-x-icu", 'B');
 EXECUTE p ('a');
+-- A recursive UNION has seen a text if its collation says so.
+CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+WITH RECURSIVE r (n, s) AS (SELECT 1, 'a' COLLATE any_case UNION SELECT n % 2 + 1, upper(s) FROM r) SELECT * FROM r ORDER BY n;
+WITH RECURSIVE r (s) AS (SELECT 'a'::char(3) COLLATE any_case UNION SELECT upper(s)::char(3) FROM r) SELECT * FROM r;
+WITH RECURSIVE r (s) AS (SELECT ARRAY['a' COLLATE any_case, NULL] UNION SELECT ARRAY[upper(s[1]), s[2]] FROM r) SELECT * FROM r;

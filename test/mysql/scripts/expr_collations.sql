@@ -87,3 +87,9 @@ SELECT COUNT(*) FROM (SELECT ci FROM name EXCEPT SELECT 'ZOE') x;
 SELECT LOWER(ci) FROM (SELECT ci FROM name INTERSECT SELECT 'ALICE') x;
 SELECT COUNT(DISTINCT ci, id > 0) FROM name;
 SELECT LOWER(GROUP_CONCAT(DISTINCT ci)) FROM name WHERE id < 3;
+-- A recursive UNION has seen a text if its collation says so.
+CREATE TABLE link (id INT PRIMARY KEY, origin VARCHAR(10), target VARCHAR(10));
+INSERT INTO link VALUES (1, 'a', 'b'), (2, 'B', 'A'), (3, 'b', 'é'), (4, 'e', 'E'), (5, 'e', NULL);
+WITH RECURSIVE r (n, place) AS (SELECT 1, origin FROM link WHERE id = 1 UNION SELECT n, target FROM r JOIN link ON origin = place) SELECT * FROM r ORDER BY place;
+WITH RECURSIVE r (s) AS (SELECT origin FROM link WHERE id = 1 UNION SELECT UPPER(s) FROM r) SELECT COUNT(*) FROM r;
+WITH RECURSIVE r (s) AS (SELECT origin COLLATE utf8mb4_bin FROM link WHERE id = 1 UNION SELECT UPPER(s) FROM r) SELECT COUNT(*) FROM r;

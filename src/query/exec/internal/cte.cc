@@ -99,7 +99,18 @@ class RecursiveUnion : public Operator {
  public:
   RecursiveUnion(QueryState& query, const plan::RecursiveUnionNode& node, OperatorPtr base,
                  OperatorPtr step)
-      : Operator(query, node), union_(node), base_(std::move(base)), step_(std::move(step)) {}
+      : Operator(query, node),
+        union_(node),
+        base_(std::move(base)),
+        step_(std::move(step)),
+        key_types_(node.types) {
+    for (size_t column = 0; column < node.distinct_keys.size(); ++column) {
+      const expr::ExprPtr& key = node.distinct_keys[column];
+      if (key == nullptr) continue;
+      key_types_[column] = key->type;
+      collation_keys_.push_back({column, expr::Evaluator(*key, query.eval), {}});
+    }
+  }
   ~RecursiveUnion() override {
     const auto mine = query_.work_tables.find(union_.work_table);
     if (mine != query_.work_tables.end() && mine->second == work_.get()) {
@@ -119,7 +130,7 @@ class RecursiveUnion : public Operator {
       rounds_max_ = limit.As<int64_t>();
     }
     if (union_.distinct) {
-      seen_ = std::make_unique<GroupTable>(query_, union_.types, PhysicalsOf(union_), &no_states_);
+      seen_ = std::make_unique<GroupTable>(query_, key_types_, PhysicalsOf(union_), &no_states_);
     }
     return base_->Open();
   }
@@ -151,6 +162,12 @@ class RecursiveUnion : public Operator {
   }
 
  private:
+  struct CollationKey {
+    size_t column;
+    expr::Evaluator evaluator;
+    Vector values;
+  };
+
   std::unique_ptr<ChunkBuffer> NewBuffer() {
     return std::make_unique<ChunkBuffer>(query_.memory(), query_.context.spill,
                                          query_.context.operator_memory_bytes);
@@ -158,7 +175,11 @@ class RecursiveUnion : public Operator {
 
   Status DropSeen(Chunk* rows) {
     const size_t count = rows->row_count();
-    const std::vector<const Vector*> keys = ColumnPointers(*rows);
+    std::vector<const Vector*> keys = ColumnPointers(*rows);
+    for (CollationKey& key : collation_keys_) {
+      HELIOS_TRY(key.evaluator.Evaluate(*rows, &key.values));
+      keys[key.column] = &key.values;
+    }
     std::vector<uint64_t> hashes(count);
     GroupTable::Hash(keys, count, hashes.data());
     GroupTable::Found found;
@@ -172,6 +193,8 @@ class RecursiveUnion : public Operator {
 
   const plan::RecursiveUnionNode& union_;
   OperatorPtr base_, step_;
+  std::vector<SqlType> key_types_;
+  std::vector<CollationKey> collation_keys_;
   std::unique_ptr<ChunkBuffer> work_, next_;
   StateLayout no_states_;
   std::unique_ptr<GroupTable> seen_;

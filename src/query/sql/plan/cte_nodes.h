@@ -34,6 +34,9 @@ struct RecursiveUnionNode : Node {
   RecursiveUnionNode() : Node(NodeKind::kRecursiveUnion) {}
   uint32_t work_table = 0;
   bool distinct = false;
+  // For each column, what decides in its place whether a row was seen: a key of its collation, over
+  // the positions of the row. Null, or none at all: the column itself.
+  std::vector<expr::ExprPtr> distinct_keys;
   expr::ExprPtr rounds_max;  // A bigint that reads no columns. Null: there is no limit.
 };
 struct WorkTableNode : Node {

@@ -125,13 +125,15 @@ Status CollationPass::VisitRecursive(plan::RecursiveUnionNode& node) {
   work_ids_[node.work_table] = node.children[0]->ids;
   Copy(node.children[0]->ids, node.ids);
   if (node.distinct) {
-    for (const uint32_t id : node.ids) {
-      HELIOS_TRY(const Collated collated, OfColumn(id, -1));
+    node.distinct_keys.resize(node.ids.size());
+    for (uint32_t i = 0; i < node.ids.size(); ++i) {
+      HELIOS_TRY(const Collated collated, OfColumn(node.ids[i], -1));
       if (collated.collation == kInvalidOid) continue;
       HELIOS_TRY(const catalog::Collation* collation, Deciding(collated, Use::kEquality));
-      // Texts with other letters stay apart here, as in MySQL's binary collations.
-      if (collation == nullptr || expr::HasFold(collation->locale)) continue;
-      return NotSupported("UNION in a recursive query", *collation);
+      if (collation == nullptr) continue;
+      ExprPtr column = columns_.Make(node.ids[i]);
+      As<expr::ColumnExpr>(*column).index = i;
+      HELIOS_TRY(node.distinct_keys[i], KeyFor(std::move(column), collated, Use::kEquality));
     }
   }
   return VisitNode(node.children[1]);
