@@ -5,6 +5,7 @@
 #include "common/expr/number_program.h"
 #include "common/types/numeric/numeric.h"
 #include "common/types/numeric/scaled.h"
+#include "common/types/sized_types.h"
 
 namespace helios::expr {
 
@@ -81,6 +82,8 @@ std::optional<NumberProgram::Step> FindConversion(SqlType from, SqlType to) {
   if (!HasNumbers(from) || !HasNumbers(to)) return std::nullopt;
   if (from == to || (from.oid == to.oid && to.typmod == -1)) return step;
   if (from.oid == type_oid::kBool || to.oid == type_oid::kBool) return std::nullopt;
+  // No step checks the ranges and digits that other dialects declare.
+  if (PostgreSqlTypmod(to) != to.typmod) return std::nullopt;
   if (to.oid == type_oid::kNumeric && to.typmod != -1) {
     const int32_t scale = NumericTypmodScale(to.typmod);
     if (from.oid == type_oid::kFloat8 || scale < 0) return std::nullopt;

@@ -116,3 +116,26 @@ ALTER PROCEDURE one COMMENT 'the first';
 DROP PROCEDURE one;
 DROP PROCEDURE one;
 DROP PROCEDURE IF EXISTS one;
+-- Parameters, variables and results hold what their declared types hold.
+DELIMITER //
+CREATE PROCEDURE ranged(n TINYINT, u INT UNSIGNED, big BIGINT UNSIGNED, d DOUBLE(4,1)) SELECT n, u, big, d//
+CREATE FUNCTION tiny(n INT) RETURNS TINYINT DETERMINISTIC RETURN n//
+CREATE PROCEDURE count_to(n INT) BEGIN DECLARE i TINYINT UNSIGNED DEFAULT 0; WHILE i < n DO SET i = i + 1; END WHILE; SELECT i; END//
+DELIMITER ;
+CALL ranged(-128, 4294967295, 1, 1.26e0);
+CALL ranged(128, 1, 1, 1);
+CALL ranged(1, -1, 1, 1);
+CALL ranged(1, 1, -1, 1);
+SELECT tiny(127);
+SELECT tiny(128);
+CALL count_to(255);
+CALL count_to(256);
+CREATE TABLE stock (id INT PRIMARY KEY, n TINYINT, u INT UNSIGNED);
+CREATE TRIGGER lessen BEFORE INSERT ON stock FOR EACH ROW SET NEW.u = NEW.n - 1;
+INSERT INTO stock (id, n) VALUES (1, 100);
+INSERT INTO stock (id, n) VALUES (2, 0);
+UPDATE stock SET n = n + 100 WHERE id = 1;
+SELECT * FROM stock;
+SET sql_mode = '';
+CREATE FUNCTION clamped(n INT) RETURNS TINYINT DETERMINISTIC RETURN n;
+SELECT clamped(1000);
