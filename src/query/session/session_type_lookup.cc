@@ -79,6 +79,19 @@ std::string ShownName(std::string_view registered, const SessionTypeLookup& look
   return sql::QuoteQualifiedName(call.name);
 }
 
+// What stands before the name of an extension's aggregate that the search path does not find.
+std::string QualifierOfAggregate(std::string_view name, Oid oid, const SessionTypeLookup& lookup) {
+  for (const expr::AggregateFunction* function : expr::AggregatesNamed(name)) {
+    if (function->oid != oid) continue;
+    const catalog::Extension* extension = lookup.snapshot().FindExtension(function->extension);
+    if (extension == nullptr || extension->schema == catalog::kPgCatalogSchema ||
+        std::ranges::count(lookup.search_path(), extension->schema) > 0)
+      break;
+    return QuoteIdentifier(lookup.snapshot().FindSchema(extension->schema)->name) + '.';
+  }
+  return "";
+}
+
 // The function with exactly these arguments; kInvalidOid: there is none.
 Oid FindBuiltIn(const std::string& registered, const std::vector<Oid>& wanted) {
   const auto found = Names().by_name.find(registered);
@@ -324,7 +337,8 @@ std::optional<std::string> SessionTypeLookup::NameOf(Oid reg_type, Oid oid) cons
       }
       const auto found = Names().functions.find(oid);
       if (found == Names().functions.end()) return std::nullopt;
-      std::string name = ShownName(found->second, *this);
+      std::string name =
+          QualifierOfAggregate(found->second, oid, *this) + ShownName(found->second, *this);
       if (reg_type == type_oid::kRegproc) return name;
       name += '(';
       if (const auto list = Names().arguments.find(oid); list != Names().arguments.end()) {

@@ -60,3 +60,8 @@ SELECT regexp_split_to_table('a1B2c'::text, '[0-9]');
 DROP EXTENSION citext;
 DROP EXTENSION citext CASCADE;
 SELECT column_name FROM information_schema.columns WHERE table_name = 'account' AND table_schema = current_schema() ORDER BY ordinal_position;
+CREATE SCHEMA aside;
+CREATE EXTENSION citext SCHEMA aside;
+SELECT oid::regprocedure FROM pg_proc WHERE pronamespace = 'aside'::regnamespace AND prokind = 'a' ORDER BY proname;
+DROP EXTENSION citext;
+DROP SCHEMA aside;
