@@ -309,12 +309,25 @@ Result<ExprPtr> ExprBinder::BindNullIf(const ast::NullIf& node) {
   HELIOS_TRY(ExprPtr left, Bind(*node.left));
   HELIOS_TRY(ExprPtr right, Bind(*node.right));
   const SqlType row_type = types_.BaseType(left->type);
+  // Other dialects compare a text with a number as a number, and still give the text.
+  const bool keeps_type = &types_.rules() != &PostgreSqlRules() &&
+                          types_.Category(row_type.oid) == TypeCategory::kString;
+  ExprPtr original = keeps_type ? left->Clone() : nullptr;
   HELIOS_TRY(ExprPtr equal,
              MakeOperator(context_, "=", std::move(left), std::move(right), node.location));
   if (equal->type.oid != t::kBool) {
     return Error(ErrorCode::kDatatypeMismatch)
         .Message("NULLIF requires = operator to yield boolean")
         .Position(PositionOf(node.location));
+  }
+  if (keeps_type && types_.Category(equal->children[0]->type.oid) != TypeCategory::kString) {
+    auto choice = std::make_unique<expr::CaseExpr>(original->type);
+    choice->location = node.location;
+    choice->children.push_back(std::move(equal));
+    choice->children.push_back(
+        types_.Typed(std::make_unique<expr::ConstantExpr>(Value::Null(original->type))));
+    choice->children.push_back(std::move(original));
+    return types_.Typed(std::move(choice));
   }
   auto result = std::make_unique<expr::NullIfExpr>(equal->children[0]->type,
                                                    As<expr::FunctionExpr>(*equal).function);
