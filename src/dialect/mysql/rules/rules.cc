@@ -157,6 +157,7 @@ class MySqlRules final : public ExpressionRules {
   bool FollowsColumnOrder() const override { return true; }
   bool AllowsUngroupedColumns() const override { return !Has(modes(), Mode::kOnlyFullGroupBy); }
   bool InfersDependentColumns() const override { return true; }
+  bool OrdersJoinColumnsByOuterTable() const override { return true; }
   bool LocksOuterJoins() const override { return true; }
   bool SortsDistinctByOthers() const override { return true; }
   bool HavingSeesAliases() const override { return true; }

@@ -137,6 +137,9 @@ class Rules {
   virtual bool AllowsUngroupedColumns() const { return false; }
   // Whether unique keys and equalities determine columns too, beside a primary key in GROUP BY.
   virtual bool InfersDependentColumns() const { return false; }
+  // Whether * shows the columns that USING or NATURAL merge in the order of the outer table, and
+  // then that table's other ones. It is the right one in a RIGHT JOIN, else the left one.
+  virtual bool OrdersJoinColumnsByOuterTable() const { return false; }
   // Whether FOR UPDATE takes the nullable side of an outer join.
   virtual bool LocksOuterJoins() const { return false; }
   // Whether an aggregate with DISTINCT may sort by what is no argument.

@@ -1,5 +1,6 @@
 // JOIN.
 #include <algorithm>
+#include <array>
 
 #include "common/base/error_reasons.h"
 #include "query/sql/binder/internal/binder.h"
@@ -191,7 +192,15 @@ Status JoinBinder::MergeUsing(const std::vector<std::string>& names, const Scope
     project->children.push_back(std::move(*tree));
     *tree = std::move(project);
   }
-  for (const ScopeRelation* side : {&left, &right}) {
+  std::array sides = {&left, &right};
+  if (types_.rules().OrdersJoinColumnsByOuterTable()) {
+    if (join_.join == ast::JoinKind::kRight) std::swap(sides[0], sides[1]);
+    std::ranges::sort(merged_->columns, {}, [&](const ScopeColumn& column) {
+      int count = 0;
+      return FindOnce(types_.rules(), *sides[0], column.name, &count) - sides[0]->columns.data();
+    });
+  }
+  for (const ScopeRelation* side : sides) {
     for (const ScopeColumn& column : side->columns) {
       if (!IsAmong(names, column.name)) merged_->columns.push_back(column);
     }
