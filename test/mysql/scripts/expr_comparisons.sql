@@ -233,6 +233,7 @@ SELECT id FROM v WHERE e = 1;
 SELECT id FROM v WHERE e < 'i';
 SELECT id FROM v WHERE e = s;
 SELECT id FROM v WHERE e IN ('low', 'none');
+SELECT id, NULLIF(e, 2), NULLIF(9007199254740993, CONCAT(id)), NULLIF(d, CONCAT(id)) FROM v;
 SELECT id, e + 0, CONCAT(e), UPPER(e), IFNULL(e, 'none'), LENGTH(e) FROM v;
 SELECT id, CASE e WHEN 'low' THEN 1 ELSE 2 END FROM v;
 SELECT id, IFNULL(d, 0), IF(id = 1, d, id), COALESCE(day, at), IFNULL(day, 'never') FROM v;

@@ -309,9 +309,12 @@ Result<ExprPtr> ExprBinder::BindNullIf(const ast::NullIf& node) {
   HELIOS_TRY(ExprPtr left, Bind(*node.left));
   HELIOS_TRY(ExprPtr right, Bind(*node.right));
   const SqlType row_type = types_.BaseType(left->type);
-  // Other dialects compare a text with a number as a number, and still give the text.
-  const bool keeps_type = &types_.rules() != &PostgreSqlRules() &&
-                          types_.Category(row_type.oid) == TypeCategory::kString;
+  // Other dialects convert a text and a number to compare them, and still give the left one as it
+  // is.
+  const bool keeps_type =
+      &types_.rules() != &PostgreSqlRules() && row_type.oid != t::kUnknown &&
+      right->type.oid != t::kUnknown &&
+      types_.Category(row_type.oid) != types_.Category(types_.BaseType(right->type.oid));
   ExprPtr original = keeps_type ? left->Clone() : nullptr;
   HELIOS_TRY(ExprPtr equal,
              MakeOperator(context_, "=", std::move(left), std::move(right), node.location));
@@ -320,12 +323,13 @@ Result<ExprPtr> ExprBinder::BindNullIf(const ast::NullIf& node) {
         .Message("NULLIF requires = operator to yield boolean")
         .Position(PositionOf(node.location));
   }
-  if (keeps_type && types_.Category(equal->children[0]->type.oid) != TypeCategory::kString) {
+  if (keeps_type && equal->children[0]->type.oid != row_type.oid) {
     auto choice = std::make_unique<expr::CaseExpr>(original->type);
     choice->location = node.location;
     choice->children.push_back(std::move(equal));
-    choice->children.push_back(
-        types_.Typed(std::make_unique<expr::ConstantExpr>(Value::Null(original->type))));
+    Value null = Value::Null(original->type);
+    null.SetPhysical(PhysicalTypeOf(original->type.oid, types_.lookup()));
+    choice->children.push_back(types_.Typed(std::make_unique<expr::ConstantExpr>(std::move(null))));
     choice->children.push_back(std::move(original));
     return types_.Typed(std::move(choice));
   }
