@@ -81,3 +81,8 @@ DROP FUNCTION IF EXISTS twice;
 CREATE EVENT nightly ON SCHEDULE EVERY 1 DAY STARTS '2037-01-01 00:00:00' DISABLE DO DELETE FROM audit;
 DROP EVENT nightly;
 DROP EVENT IF EXISTS nightly;
+-- What a trigger assigns to a SET is stored as an INSERT would store it.
+CREATE TABLE tagged (k INT, tags SET('a', 'b'), n INT);
+CREATE TRIGGER tag BEFORE INSERT ON tagged FOR EACH ROW SET NEW.tags = ELT(NEW.k, 'b,a', 'A', 3), NEW.n = 1;
+INSERT INTO tagged (k) VALUES (1), (2), (3), (4);
+SELECT * FROM tagged ORDER BY k;

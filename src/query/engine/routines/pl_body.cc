@@ -151,8 +151,7 @@ class PlBody : public RoutineBody {
     call.new_row = fired.new_row;
     call.old_row = fired.old_row;
     HELIOS_TRY(Value answer, Run(call));
-    HELIOS_TRY(CheckDomains(*known, fired, answer));
-    return answer;
+    return ApplyDomains(*known, fired, std::move(answer));
   }
 
  private:
@@ -167,20 +166,24 @@ class PlBody : public RoutineBody {
   };
 
   // Rows have the types below the domains of their columns.
-  Status CheckDomains(const KnownEvent& known, const exec::TriggerCall& fired,
-                      const Value& answer) {
+  Result<Value> ApplyDomains(const KnownEvent& known, const exec::TriggerCall& fired,
+                             Value answer) {
     const bool is_changed =
         !answer.is_null() && !fired.new_row.is_null() && answer.bytes() != fired.new_row.bytes();
-    if (known.domains.empty() || !is_changed) return Status::Ok();
+    if (known.domains.empty() || !is_changed) return answer;
     const std::vector<hidb::ColumnLayout>& columns = fired.table.layout->columns;
     // The writer of the rows says so.
-    if (RecordReader(answer.bytes()).field_count() != columns.size()) return Status::Ok();
+    if (RecordReader(answer.bytes()).field_count() != columns.size()) return answer;
     for (const auto& [position, domain] : known.domains) {
       const hidb::ColumnLayout& column = columns[position];
       Value value = RecordField(answer.bytes(), position, column.type, column.physical);
       HELIOS_TRY(session_.routines().pl_host().Cast(domain, &value));
+      // A dialect may rewrite the value to fit, as it orders the members of a set.
+      if (!session_.state().rules().AssignsArguments()) continue;
+      value.SetType(column.type);
+      answer = Value::Bytes(answer.type(), ReplaceRecordField(answer.bytes(), position, value));
     }
-    return Status::Ok();
+    return answer;
   }
 
   std::shared_ptr<const KnownEvent> EventOf(const exec::TriggerCall& fired) {
