@@ -111,3 +111,7 @@ CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', determini
 WITH RECURSIVE r (n, s) AS (SELECT 1, 'a' COLLATE any_case UNION SELECT n % 2 + 1, upper(s) FROM r) SELECT * FROM r ORDER BY n;
 WITH RECURSIVE r (s) AS (SELECT 'a'::char(3) COLLATE any_case UNION SELECT upper(s)::char(3) FROM r) SELECT * FROM r;
 WITH RECURSIVE r (s) AS (SELECT ARRAY['a' COLLATE any_case, NULL] UNION SELECT ARRAY[upper(s[1]), s[2]] FROM r) SELECT * FROM r;
+-- NULLIF compares keys, and gives the value itself.
+CREATE TABLE paired (a varchar(5) COLLATE any_case, b varchar(5) COLLATE any_case);
+INSERT INTO paired VALUES ('a', 'A'), ('b', 'c');
+SELECT nullif(a, b), nullif(ARRAY[a], ARRAY[b]) FROM paired ORDER BY a;

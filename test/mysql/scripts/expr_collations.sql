@@ -93,3 +93,5 @@ INSERT INTO link VALUES (1, 'a', 'b'), (2, 'B', 'A'), (3, 'b', 'é'), (4, 'e', '
 WITH RECURSIVE r (n, place) AS (SELECT 1, origin FROM link WHERE id = 1 UNION SELECT n, target FROM r JOIN link ON origin = place) SELECT * FROM r ORDER BY place;
 WITH RECURSIVE r (s) AS (SELECT origin FROM link WHERE id = 1 UNION SELECT UPPER(s) FROM r) SELECT COUNT(*) FROM r;
 WITH RECURSIVE r (s) AS (SELECT origin COLLATE utf8mb4_bin FROM link WHERE id = 1 UNION SELECT UPPER(s) FROM r) SELECT COUNT(*) FROM r;
+-- NULLIF compares the keys of two columns, and gives the text.
+SELECT id, NULLIF(origin, target), NULLIF(target, origin) FROM link ORDER BY id;

@@ -98,6 +98,13 @@ Status NotComparable(std::string_view what, const expr::Expr& expr) {
       .Position(PositionOf(expr.location));
 }
 
+// Whether it is the key of a text, or an array of such keys.
+bool HoldsKeys(const expr::Expr& value) {
+  const bool is_array =
+      value.kind == ExprKind::kCast && As<expr::CastExpr>(value).element != nullptr;
+  return TextOfCollationKey(is_array ? *As<expr::CastExpr>(value).element : value) != nullptr;
+}
+
 ExprPtr WithLocale(CollationFunction function, ExprPtr text, const std::string& locale) {
   auto call =
       std::make_unique<expr::FunctionExpr>(GetCollationFunction(function), SqlType{t::kText, -1});
@@ -193,13 +200,14 @@ Result<Collated> CollationPass::VisitComparison(ExprPtr* slot) {
   ExprPtr shown = is_null_if ? comparison.children[0]->Clone() : nullptr;
   bool has_keys = false;
   for (ExprPtr& child : comparison.children) {
-    const expr::Expr* before = child.get();
     HELIOS_TRY(child,
                KeyFor(std::move(child), inputs, IsEquality(op) ? Use::kEquality : Use::kOrder));
-    has_keys |= child.get() != before;
+    has_keys |= HoldsKeys(*child);
   }
-  if (!has_keys || comparison.children[0]->type.oid != t::kText) return result;
-  const expr::ScalarFunction* function = TextOperator(op).function;
+  const bool are_texts = comparison.children[0]->type.oid == t::kText;
+  if (!has_keys || (!are_texts && !is_null_if)) return result;
+  const expr::ScalarFunction* function =
+      are_texts ? TextOperator(op).function : As<expr::NullIfExpr>(comparison).equality;
   if (comparison.kind == ExprKind::kIsDistinct) {
     As<expr::IsDistinctExpr>(comparison).equality = function;
   } else if (comparison.kind == ExprKind::kInList) {
@@ -234,9 +242,8 @@ Status CollationPass::ApplyToCall(ExprPtr* slot, const Collated& inputs) {
     const Use use = IsEquality(comparison) ? Use::kEquality : Use::kOrder;
     bool has_keys = false;
     for (ExprPtr& child : call.children) {
-      const expr::Expr* before = child.get();
       HELIOS_TRY(child, KeyFor(std::move(child), inputs, use));
-      has_keys |= child.get() != before;
+      has_keys |= HoldsKeys(*child);
     }
     const bool are_texts = call.children[0]->type.oid == t::kText;
     if (has_keys && are_texts) {
