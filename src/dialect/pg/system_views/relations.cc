@@ -393,7 +393,7 @@ void AddTableAttributes(const catalog::Snapshot& snapshot, const catalog::Table&
     if (column.generated && column.is_virtual && rows.is_version_18) row.generated = 'v';
     row.dropped = column.dropped;
     const bool is_of_partition = table.partition_of != kInvalidOid && !column.dropped;
-    if (!column.dropped) {
+    if (!column.dropped && (rows.Reads("attinhcount") || rows.Reads("attislocal"))) {
       row.inherited_count =
           is_of_partition ? int16_t{1} : catalog::InheritedCount(snapshot, table, column);
     }

@@ -72,12 +72,17 @@ void SystemRowBuilder::CountFromZero() {
   }
 }
 
-// Two names may share a slot: then each evicts the other, and is looked for again.
+// Names that share a slot take the next free one.
 int SystemRowBuilder::FindOutput(const char* column, size_t slot) {
-  auto found = std::ranges::find(table_.columns, column, &catalog::SystemColumn::name);
+  for (size_t tried = 0; tried < std::size(known_) && known_[slot].name != nullptr; ++tried) {
+    if (known_[slot].name == column) return known_[slot].output;
+    slot = (slot + 1) % std::size(known_);
+  }
+  const std::string_view name = column;
+  auto found = std::ranges::find(table_.columns, name, &catalog::SystemColumn::name);
   HELIOS_CHECK(found != table_.columns.end());
   const auto newer =
-      std::ranges::find(found + 1, table_.columns.end(), column, &catalog::SystemColumn::name);
+      std::ranges::find(found + 1, table_.columns.end(), name, &catalog::SystemColumn::name);
   if (is_version_18 && newer != table_.columns.end()) found = newer;
   known_[slot] = {column, outputs_[found - table_.columns.begin()]};
   return known_[slot].output;
