@@ -71,6 +71,25 @@ class PageQueries:
         common = self.one_of(*ways)
         return ", ".join(column + self.one_of(common, common, self.one_of(*ways)) for column in columns)
 
+    def through_view(self, inner: str, where: str, order: str) -> str:
+        """Reads a sub-select `z` of another select list, which conditions and joins may or may not need."""
+        value = self.one_of(f"({inner})", f"coalesce(({inner}), b)", f"CASE WHEN a > 1 THEN ({inner}) END")
+        view = f"(SELECT *, {value} AS z FROM {self.one_of(*SOURCES)} t) t"
+        view = self.one_of(view, f"(SELECT *, z AS twice FROM {view}) t", f"(SELECT * FROM {view} WHERE c < 300) t")
+        few = "(SELECT k AS key FROM u WHERE k < 40 AND n = 0) few"
+        source = self.one_of(
+            view,
+            f"{view} {self.one_of('', 'LEFT')} JOIN {few} ON key = {self.one_of('id', 'c', 'z')}",
+            f"{few} {self.one_of('', 'LEFT', 'FULL')} JOIN {view} ON key = id",
+            f"{view}, LATERAL (SELECT FROM u WHERE k = {self.one_of('b', 'z')} AND n = 1) l",
+        )
+        rows = f"FROM {source} {where} {self.one_of('', '', 'AND z > 1')}"
+        return self.one_of(
+            f"SELECT count(z), sum(z * id) {rows}",
+            f"SELECT z, id {rows} ORDER BY {self.one_of('', '', 'z,')} {order} LIMIT 7",
+            f"SELECT o, (SELECT sum(z) {rows} AND c = o) FROM generate_series(1, 4) o ORDER BY o",
+        )
+
     def query(self) -> str:
         x, y = self.random.sample(COLUMNS[:-1], 2)
         source, where = f"FROM {self.one_of(*SOURCES)} t", f"WHERE {self.condition()}"
@@ -90,6 +109,7 @@ class PageQueries:
             f"SELECT id FROM t {where} {page} FOR UPDATE SKIP LOCKED",
             f"SELECT id, k, n {joined} ORDER BY {order}, k, n {limit}",
             f"SELECT id, ({inner}) {rows} {page}",
+            *[self.through_view(inner, where, order)] * 2,
             f"SELECT id, l.* {source} LEFT JOIN LATERAL ({inner}) l ON true {where} {page}",
             f"SELECT {x}, {y}, count(n) {joined} GROUP BY 1, 2 ORDER BY {self.order('1', '2')} {limit}",
             f"SELECT DISTINCT {x} {rows} ORDER BY {self.order('1')} {limit}",

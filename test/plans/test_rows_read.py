@@ -29,6 +29,8 @@ CREATE TABLE visit1 PARTITION OF visit FOR VALUES WITH (MODULUS 2, REMAINDER 1);
 INSERT INTO visit SELECT generate_series(1, {n} / 2);
 CREATE FUNCTION me() RETURNS int LANGUAGE plpgsql STABLE AS 'BEGIN RETURN 7; END';
 CREATE FUNCTION sales_in(int) RETURNS SETOF sale LANGUAGE sql STABLE AS 'SELECT * FROM sale WHERE shop = $1';
+CREATE VIEW total AS SELECT s.*, (SELECT sum(price) FROM line WHERE sale = s.id) AS due FROM sale s;
+CREATE VIEW bill AS SELECT t.*, mail FROM total t JOIN buyer b ON b.id = t.buyer;
 ANALYZE buyer, sale, line, visit
 """
 PREPARED = """
@@ -59,6 +61,12 @@ STATEMENTS = [
     "SELECT * FROM buyer b JOIN sale s ON s.buyer = b.id OR s.payer = b.id WHERE mail = 'm3'",
     "SELECT * FROM sale a JOIN sale b ON b.at BETWEEN a.at AND a.at + interval '2 min' WHERE a.id = 5",
     "SELECT k, (SELECT max(code) FROM sale WHERE shop = k) FROM generate_series(0, 3) k",
+    # Sub-selects in the select lists of views.
+    "SELECT * FROM total WHERE payer = 9",
+    "SELECT * FROM total t JOIN buyer b ON b.id = t.buyer WHERE mail = 'm3'",
+    "SELECT sum(due) FROM bill WHERE mail = 'm3'",
+    "SELECT * FROM total ORDER BY at LIMIT 5",
+    "SELECT * FROM bill ORDER BY at LIMIT 5",
     # First rows.
     "SELECT * FROM sale WHERE (at, id) > ('2020-01-05', 3) ORDER BY at, id LIMIT 5",
     "SELECT * FROM sale WHERE at > (SELECT at FROM sale WHERE id = 9000) ORDER BY at LIMIT 5",

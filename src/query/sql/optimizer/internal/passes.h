@@ -48,7 +48,7 @@ bool PlanFirstRows(PassContext& context, Estimator& estimator, AccessPaths& path
 // Returns whether any are.
 bool HoistValues(plan::NodePtr& node, PassContext& context, Estimator& estimator,
                  AccessPaths& paths, Parts parts);
-// Sub-selects in the select list of a page run for the rows of the page alone.
+// Sub-selects in select lists run only for the rows that limits, conditions and joins leave.
 void PostponeSubselects(plan::NodePtr& node, PassContext& context, Estimator& estimator);
 // Conditions between the ctids of a table and of a sub-select over it compare row keys instead.
 void ReplaceCtidSubselects(plan::Node& node, PassContext& context);
