@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,17 @@ uint16_t SignaledNumber(const ErrorInfo& error);
 
 inline constexpr uint32_t kNoVariable = UINT32_MAX;
 
+// What is stored in place of a value, and why if it means something else.
+struct Fitted {
+  std::string text;  // The type's input function reads it. Of byte strings: the bytes.
+  Status warning;
+};
+
+// What a declaration allows beyond its type, such as certain labels only. It sees the text of each
+// value but NULL, and whether a number was assigned.
+using Restriction =
+    std::function<Result<Fitted>(std::string_view variable, std::string_view text, bool is_number)>;
+
 struct ProgramVariable {
   enum class Kind : uint8_t { kValue, kRow, kCursor };
   Kind kind = Kind::kValue;
@@ -34,6 +46,7 @@ struct ProgramVariable {
   std::string written_name;
   ast::TypeName type;       // kValue
   ast::NameList collation;  // Empty: it is no text.
+  Restriction restriction;  // May be empty.
   std::string written_type;
   ast::ParameterMode mode = ast::ParameterMode::kIn;  // Of a parameter.
   uint32_t previous = kNoVariable;  // The newest one that could be seen where it is declared.

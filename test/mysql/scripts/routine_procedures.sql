@@ -136,6 +136,29 @@ INSERT INTO stock (id, n) VALUES (1, 100);
 INSERT INTO stock (id, n) VALUES (2, 0);
 UPDATE stock SET n = n + 100 WHERE id = 1;
 SELECT * FROM stock;
+DELIMITER //
+CREATE PROCEDURE labelled(e ENUM('low','high'), s SET('a','b'), d DECIMAL(4,1) UNSIGNED) SELECT e, s, d//
+CREATE FUNCTION grade(t TEXT) RETURNS ENUM('low','high') DETERMINISTIC RETURN t//
+CREATE PROCEDURE nth(n INT) BEGIN DECLARE e, f ENUM('0','1') DEFAULT '1'; SET f = n; SELECT e, f; END//
+CREATE PROCEDURE grow(t TEXT) BEGIN DECLARE s SET('a','b') DEFAULT 'b'; SET s = CONCAT(s, t); SELECT s; END//
+CREATE PROCEDURE drain(n INT) BEGIN DECLARE d DOUBLE UNSIGNED DEFAULT 500; WHILE n > 0 DO SET d = d - 1, n = n - 1; END WHILE; SELECT d; END//
+DELIMITER ;
+CALL labelled('HIGH', 'B,a,b', 1.5);
+CALL labelled(2, 3, 0);
+CALL labelled(NULL, NULL, NULL);
+CALL labelled('none', '', 1);
+CALL labelled('low', 'c', 1);
+CALL labelled('low', '', -1);
+SELECT grade('LOW');
+SELECT grade('none');
+CALL nth(1);
+CALL nth(3);
+CALL grow(',a');
+CALL grow(',c');
+CALL drain(500);
+CALL drain(501);
 SET sql_mode = '';
+CREATE PROCEDURE lenient(e ENUM('low','high'), s SET('a','b'), d DECIMAL(4,1) UNSIGNED) SELECT e, s, d;
+CALL lenient('none', 'c,b', -1);
 CREATE FUNCTION clamped(n INT) RETURNS TINYINT DETERMINISTIC RETURN n;
 SELECT clamped(1000);

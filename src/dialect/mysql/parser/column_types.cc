@@ -84,7 +84,8 @@ ast::TypeName TypeBeside(const ast::RelationName& table, std::string name, int l
 
 void ReadEnum(Parser& parser, int location, Definition* definition, ColumnType* type) {
   auto create = Make<ast::CreateTypeStatement>(location);
-  create->labels = ReadLabels(parser);
+  type->labels = ReadLabels(parser);
+  create->labels = type->labels;
   create->if_not_exists = true;
   type->type = TypeBeside(definition->table(), TypeNameOf("enum(", create->labels), location);
   if (!create->labels.empty()) type->implicit_default = create->labels[0];
@@ -93,10 +94,10 @@ void ReadEnum(Parser& parser, int location, Definition* definition, ColumnType* 
 }
 
 void ReadSet(Parser& parser, int location, Definition* definition, ColumnType* type) {
-  const std::vector<std::string> members = ReadLabels(parser);
-  type->type = TypeBeside(definition->table(), TypeNameOf(kSetPrefix, members), location);
+  type->labels = ReadLabels(parser);
+  type->type = TypeBeside(definition->table(), TypeNameOf(kSetPrefix, type->labels), location);
   type->is_text = true;
-  definition->AddBefore(MakeSetType(type->type.names, members));
+  definition->AddBefore(MakeSetType(type->type.names, type->labels));
 }
 
 struct IntegerWord {

@@ -56,7 +56,8 @@ class Definition {
 struct ColumnType {
   ast::TypeName type;
   ast::NameList collation;
-  ast::ExprPtr check;    // Over the column; null: none.
+  std::vector<std::string> labels;  // Of ENUM and SET.
+  ast::ExprPtr check;    // Over the column, for UNSIGNED behind another number than an integer.
   bool is_text = false;  // It has a collation.
   bool is_number = false;
   bool is_day = false;

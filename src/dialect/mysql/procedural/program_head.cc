@@ -6,8 +6,10 @@
 #include "common/base/sqlstate.h"
 #include "dialect/common/parser/expressions.h"
 #include "dialect/common/parser/queries.h"
+#include "dialect/mysql/modes.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/procedural/program_reader.h"
+#include "dialect/mysql/rules/fit.h"
 #include "query/sql/ast/util.h"
 
 namespace helios::sql::mysql {
@@ -47,11 +49,20 @@ Program ProgramReader::Read() {
 
 void ProgramReader::ReadType(ProgramVariable* variable) {
   const size_t begin = parser_.token().begin;
-  const bool has_labels = parser_.Is(Word::kEnum) || parser_.Is(Word::kSet);
+  const bool is_enum = parser_.Is(Word::kEnum);
+  const bool has_labels = is_enum || parser_.Is(Word::kSet);
   Definition unused(ast::RelationName{});
   ColumnType type = ReadColumnType(parser_, "value", &unused);
   variable->written_type = parser_.TextSince(begin);
   variable->type = has_labels ? dialect::MakeType("text", -1) : std::move(type.type);
+  const Fitting fitting{.is_strict = IsStrict(program_.modes)};
+  if (is_enum) {
+    variable->restriction = OnlyLabels(std::move(type.labels), fitting);
+  } else if (has_labels) {
+    variable->restriction = OnlyMembers(std::move(type.labels), fitting);
+  } else if (type.check != nullptr) {
+    variable->restriction = OnlyUnsigned(fitting);
+  }
   if (!type.is_text && !has_labels) return;
   variable->collation =
       type.collation.empty() ? CollationOf(kDefaultCollation) : std::move(type.collation);
@@ -175,9 +186,11 @@ void ProgramReader::ReadDeclaration(uint32_t first, Step* block) {
   step.kind = Step::Kind::kDeclare;
   if (parser_.Take(Word::kDefault)) step.value = ReadValue();
   for (std::string& name : names) {
-    step.targets.push_back({Declare(
-        {.name = std::move(name), .type = ast::Clone(model.type), .collation = model.collation},
-        first)});
+    step.targets.push_back({Declare({.name = std::move(name),
+                                     .type = ast::Clone(model.type),
+                                     .collation = model.collation,
+                                     .restriction = model.restriction},
+                                    first)});
   }
   block->steps.push_back(std::move(step));
 }

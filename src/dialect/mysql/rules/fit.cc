@@ -88,7 +88,12 @@ class Fitter {
   Fitted Bytes(const ByteBound& bound) const;
   Result<Fitted> Day(const TextFormat& format) const;
   Fitted Time() const;
-  Result<Fitted> Label(const catalog::UserType& type) const;
+  Fitted Unsigned() const {
+    const bool is_negative = text_.starts_with('-') && text_ != "-0";
+    return is_negative ? Fitted{"0", OutOfRange()} : Fitted{std::string(text_), {}};
+  }
+  template <typename Labels, typename TextOf = std::identity>
+  Fitted Label(const Labels& labels, TextOf text_of = {}) const;
   Fitted Members(const std::vector<std::string>& members) const;
 
  private:
@@ -198,14 +203,16 @@ Fitted Fitter::Time() const {
                                   : OutOfRange()};
 }
 
-// By its text in any case, or by its number. An enum has no value for what is neither.
-Result<Fitted> Fitter::Label(const catalog::UserType& type) const {
-  for (const catalog::EnumLabel& label : type.labels) {
-    if (EqualsIgnoringCase(label.label, TrimTrailingBlanks(text_))) return Fitted{label.label, {}};
+// By its text in any case, or by its number.
+template <typename Labels, typename TextOf>
+Fitted Fitter::Label(const Labels& labels, TextOf text_of) const {
+  for (const auto& label : labels) {
+    const std::string& text = std::invoke(text_of, label);
+    if (EqualsIgnoringCase(text, TrimTrailingBlanks(text_))) return {text, {}};
   }
   const Result<int64_t> number = ParseInt64(text_);
-  if (!number.ok() || *number < 1 || *number > std::ssize(type.labels)) return Truncated();
-  return Fitted{type.labels[*number - 1].label, {}};
+  if (!number.ok() || *number < 1 || *number > std::ssize(labels)) return {"", Truncated()};
+  return {std::invoke(text_of, labels[*number - 1]), {}};
 }
 
 // Each once, and in the order of the type. A number has a bit for each.
@@ -234,6 +241,16 @@ Fitted Fitter::Members(const std::vector<std::string>& members) const {
   return {fmt::format("{}", fmt::join(chosen, ",")), has_stranger ? Truncated() : Status::Ok()};
 }
 
+// Behind a blank a number cannot be taken for a label: 1 is the first one, also beside '1'.
+std::string LabelOrNumber(std::string_view text, bool is_number) {
+  return fmt::format("{}{}", is_number ? " " : "", text);
+}
+
+Result<Fitted> Enforce(Fitted fitted, Fitting fitting) {
+  if (fitting.is_strict) HELIOS_TRY(fitted.warning);
+  return fitted;
+}
+
 }  // namespace
 
 Result<Fitted> FitText(std::string_view text, SqlType type, std::string_view column,
@@ -253,14 +270,36 @@ Result<Fitted> FitText(std::string_view text, SqlType type, std::string_view col
   } else if (type.oid == t::kBit || (ImplicitDefault(type, lookup) == "0" && user == nullptr)) {
     fitted = fitter.Number();
   } else if (user != nullptr && !user->labels.empty()) {
-    HELIOS_TRY(fitted, fitter.Label(*user));
+    fitted = fitter.Label(user->labels, &catalog::EnumLabel::label);
+    HELIOS_TRY(fitted.warning);  // An enum has no value for what is no label.
   } else if (const auto members = SetMembersOf(type.oid, lookup); !members.empty()) {
     fitted = fitter.Members(members);
   } else {
     fitted.text = text;
   }
-  if (fitting.is_strict) HELIOS_TRY(fitted.warning);
-  return fitted;
+  return Enforce(std::move(fitted), fitting);
+}
+
+psm::Restriction OnlyLabels(std::vector<std::string> labels, Fitting fitting) {
+  return [labels = std::move(labels), fitting](std::string_view variable, std::string_view text,
+                                               bool is_number) {
+    const std::string given = LabelOrNumber(text, is_number);
+    return Enforce(Fitter(given, {t::kText}, variable, fitting).Label(labels), fitting);
+  };
+}
+
+psm::Restriction OnlyMembers(std::vector<std::string> members, Fitting fitting) {
+  return [members = std::move(members), fitting](std::string_view variable, std::string_view text,
+                                                 bool is_number) {
+    const std::string given = LabelOrNumber(text, is_number);
+    return Enforce(Fitter(given, {t::kText}, variable, fitting).Members(members), fitting);
+  };
+}
+
+psm::Restriction OnlyUnsigned(Fitting fitting) {
+  return [fitting](std::string_view variable, std::string_view text, bool /*is_number*/) {
+    return Enforce(Fitter(text, {t::kNumeric}, variable, fitting).Unsigned(), fitting);
+  };
 }
 
 std::string ImplicitDefault(SqlType type, const catalog::CatalogTypeLookup& lookup) {

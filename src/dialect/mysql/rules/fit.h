@@ -8,6 +8,7 @@
 #include "common/base/status.h"
 #include "common/catalog/type_lookup.h"
 #include "common/types/io.h"
+#include "query/sql/psm.h"
 
 namespace helios::sql::mysql {
 
@@ -17,15 +18,17 @@ struct Fitting {
   bool allows_zero_date = false;
 };
 
-struct Fitted {
-  std::string text;  // The type's input function reads it. Of byte strings: the bytes.
-  Status warning;
-};
+using psm::Fitted;
 
 // With `is_strict` what would be a warning is the error.
 Result<Fitted> FitText(std::string_view text, SqlType type, std::string_view column,
                        Fitting fitting, const catalog::CatalogTypeLookup& lookup,
                        const TextFormat& format);
+
+// For the variables of stored programs, whose types have no entry in the catalog.
+psm::Restriction OnlyLabels(std::vector<std::string> labels, Fitting fitting);
+psm::Restriction OnlyMembers(std::vector<std::string> members, Fitting fitting);
+psm::Restriction OnlyUnsigned(Fitting fitting);
 
 // What a column of the type has where NULL may not stand and nobody has said more, as Fitted::text.
 std::string ImplicitDefault(SqlType type, const catalog::CatalogTypeLookup& lookup);

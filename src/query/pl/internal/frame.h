@@ -90,6 +90,7 @@ class Frame {
   Status CheckDomain(const VariableType& type, const Value& value);
   // These take the value away.
   Status SetVariable(VariableId variable, Value* value);
+  Status SetRestricted(VariableId variable, Value* value);
   Status SetRecord(VariableId variable, Value* value);
   Status SetField(const Place& place, Value* value);
   Status SetPlace(const Place& place, Value* value);

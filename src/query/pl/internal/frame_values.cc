@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/expr/number_program.h"
+#include "common/types/io.h"
 #include "common/types/record.h"
 #include "common/types/record_field.h"
 #include "query/pl/internal/frame.h"
@@ -174,8 +175,28 @@ Status Frame::SetVariable(VariableId variable, Value* value) {
     HELIOS_TRY(CheckNull(variable));
     return slots_.Store(host_, variable, Value(type.null));
   }
+  if (tree_.variables[variable].restriction) return SetRestricted(variable, value);
   if (type.type.valid()) HELIOS_TRY(Convert(type.type, value));
   if (value->is_null()) HELIOS_TRY(CheckNull(variable));
+  return slots_.Store(host_, variable, std::move(*value));
+}
+
+Status Frame::SetRestricted(VariableId variable, Value* value) {
+  const VariableDeclaration& declaration = tree_.variables[variable];
+  const SqlType type = routine_.type(variable).type;
+  const auto* const given = FindType(value->type().oid);
+  const bool is_number = given != nullptr && given->category == TypeCategory::kNumeric;
+  HELIOS_TRY(Convert(type, value));
+  HELIOS_TRY(const std::string text, FormatTextValue(*value, host_.text_format()));
+  HELIOS_TRY(const sql::psm::Fitted fitted,
+             declaration.restriction(declaration.name, text, is_number));
+  if (!fitted.warning.ok()) {
+    HELIOS_TRY(host_.Report(Severity::kWarning, "01000", fitted.warning.info()));
+  }
+  if (fitted.text != text) {
+    *value = Value::Text(fitted.text);
+    HELIOS_TRY(Convert(type, value));
+  }
   return slots_.Store(host_, variable, std::move(*value));
 }
 

@@ -16,6 +16,7 @@ VariableDeclaration DeclarationOf(const psm::ProgramVariable& variable) {
   declaration.name = variable.name;
   if (variable.kind == psm::ProgramVariable::Kind::kValue) {
     declaration.type_text = sql::Deparse(variable.type);
+    declaration.restriction = variable.restriction;
     if (!variable.collation.empty()) {
       declaration.collation = sql::QuoteQualifiedName(variable.collation);
     }

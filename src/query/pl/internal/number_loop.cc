@@ -223,7 +223,7 @@ std::optional<Operand> Compiler::AddBound(const Expression& expression) {
 
 bool Compiler::SetVariable(VariableId variable, Operand value) {
   const std::optional<Operand> to = FindVariable(variable);
-  if (!to) return false;
+  if (!to || tree_.variables[variable].restriction) return false;
   // What the variable accepts, not what its register was first read as.
   const std::optional<Operand> converted = builder_.Convert(value, routine_.type(variable).type);
   if (!converted) return false;

@@ -119,7 +119,7 @@ Status Frame::Run(const Assign& statement) {
   const Value& old = values_[variable];
   const bool may_grow = statement.place.field.empty() && !old.is_null() &&
                         old.physical() == PhysicalType::kVarlen && !type.is_record &&
-                        !type.domain.valid();
+                        !type.domain.valid() && !tree_.variables[variable].restriction;
   bool is_set = false;
   HELIOS_TRY(Evaluate(statement.value, &scratch_, may_grow ? variable : kNone, &is_set));
   if (is_set) return slots_.Count(host_, variable, old);

@@ -54,6 +54,7 @@ struct VariableDeclaration {
   std::string collation;       // With quotation marks; empty: COLLATE is absent.
   bool is_constant = false;
   bool is_not_null = false;
+  sql::psm::Restriction restriction;  // May be empty.
   Expression initial;
   int line = 0;  // Of the declaration; 0: of none.
   std::unique_ptr<const CursorDeclaration> cursor;
