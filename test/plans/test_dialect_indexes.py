@@ -50,3 +50,12 @@ def test_an_index_finds_the_rows(words: HeliosServer, dialect: str, column: str,
         assert len(cursor.fetchall()) == count
     with psycopg.connect(words.info.dsn) as session:
         assert "Index Cond" in str(session.execute("EXPLAIN TABLE found").fetchall())
+
+
+@pytest.mark.parametrize(("outer", "inner"), [("v", "c"), ("c", "v")])
+def test_char_joins_varchar_by_an_index(words: HeliosServer, outer: str, inner: str) -> None:
+    join = f"of_mysql a JOIN of_mysql b ON b.{inner} = a.{outer} WHERE a.{inner} = 'W7'"
+    with pymysql.connect(host="127.0.0.1", port=words.mysql_port, user="helios", database="public") as link:
+        link.cursor().execute(f"CREATE OR REPLACE VIEW joined AS SELECT b.v FROM {join}")
+    with psycopg.connect(words.info.dsn) as session:
+        assert "Seq Scan" not in str(session.execute("EXPLAIN TABLE joined").fetchall())

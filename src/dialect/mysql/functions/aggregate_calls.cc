@@ -38,8 +38,8 @@ constexpr PlainAggregate kAggregates[] = {
     {"bit_xor", "bit_xor", "_as_signed"},
     {"json_arrayagg", "jsonb_agg", "_as_json_value"},
     {"json_objectagg", "jsonb_object_agg", "_as_json_value"},
-    {"max", "max", "_orderable"},
-    {"min", "min", "_orderable"},
+    {"max", "max", "_to_order"},
+    {"min", "min", "_to_order"},
     {"std", "stddev_pop", "_as_double"},
     {"stddev", "stddev_pop", "_as_double"},
     {"stddev_pop", "stddev_pop", "_as_double"},
@@ -81,6 +81,9 @@ ast::ExprPtr ReadAggregate(Parser& parser, std::string_view name, int location) 
   Convert(found->conversion, &call->args.back());
   parser.AddHeight();
   dialect::ReadOver(parser, call.get());
+  if (name == "min" || name == "max") {
+    return MakeCall({kSchema, "_from_order"}, location, ast::ExprPtr(std::move(call)));
+  }
   if (!name.starts_with("bit_")) return call;
   // Of no rows, the value that changes no bit.
   auto bits = Make<ast::Coalesce>(location);
@@ -137,7 +140,7 @@ ast::ExprPtr ReadGroupConcat(Parser& parser, int location) {
   }
   ast::ExprPtr text = args.size() == 1 ? std::move(args[0])
                                        : MakeCall({kSchema, "concat"}, location, std::move(args));
-  Convert("_as_char", &text);
+  Convert("_listed", &text);
   parser.AddHeight();
   call->args.push_back(std::move(text));
   call->args.push_back(std::move(separator));

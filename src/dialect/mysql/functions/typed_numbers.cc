@@ -1,7 +1,9 @@
 // Functions of numbers whose results have the type and the digits of their arguments.
 #include "common/types/integer_range.h"
 #include "common/types/numeric/numeric.h"
+#include "common/types/sized_types.h"
 #include "dialect/mysql/functions/typed_calls.h"
+#include "dialect/mysql/rules/datetime_text.h"
 
 namespace helios::sql::mysql {
 
@@ -10,6 +12,7 @@ namespace {
 namespace t = type_oid;
 
 constexpr int64_t kShownDigitsMax = 30;
+constexpr Oid kJsonbArray = 3807;
 
 Status MakeNumber(const Converter& converter, ExprPtr* value) {
   const Oid type = converter.NumberType(**value);
@@ -93,6 +96,7 @@ Result<ExprPtr> TypedBits(const Converter& converter, Operands& arguments) {
 template <bool kRounds>
 Result<ExprPtr> TypedRound(const Converter& converter, Operands& arguments) {
   const std::optional<int64_t> wanted = arguments.size() == 1 ? 0 : KnownInteger(*arguments[1]);
+  if (arguments[0]->type == kUnsigned64 && wanted.value_or(-1) >= 0) return std::move(arguments[0]);
   const int own_digits = DigitsOf(*arguments[0]);
   arguments[0] = Unrounded(std::move(arguments[0]));
   HELIOS_TRY(MakeNumber(converter, &arguments[0]));
@@ -199,8 +203,30 @@ ExprPtr PickAmong(const Converter& converter, const std::string& function,
                         PickAmong(converter, function, values.subspan(half)));
 }
 
+// Beside a date, literals that are dates are compared as such. Returns whether there are any.
+Result<bool> ReadLiteralsAsDates(const Converter& converter, Operands& arguments) {
+  Oid type = kInvalidOid;
+  bool has_literal = false;
+  for (const ExprPtr& argument : arguments) {
+    const ValueKind kind = converter.KindOf(*argument);
+    if (HasDate(kind)) {
+      type = kind == ValueKind::kDate && type != t::kTimestamp ? t::kDate : t::kTimestamp;
+    } else if (ReadMySqlDateTime(KnownText(*argument).value_or("")).has_value()) {
+      has_literal = true;
+    } else {
+      return false;
+    }
+  }
+  if (type == kInvalidOid || !has_literal) return false;
+  for (ExprPtr& argument : arguments) {
+    HELIOS_TRY(argument, converter.To(std::move(argument), type));
+  }
+  return true;
+}
+
 template <bool kIsGreatest>
 Result<ExprPtr> TypedExtreme(const Converter& converter, Operands& arguments) {
+  HELIOS_TRY(const bool had_texts, ReadLiteralsAsDates(converter, arguments));
   HELIOS_TRY(Oid type, converter.types().CommonType(arguments, kIsGreatest ? "GREATEST" : "LEAST"));
   std::string prefix;
   switch (KindOfType(converter.types(), type)) {
@@ -230,8 +256,10 @@ Result<ExprPtr> TypedExtreme(const Converter& converter, Operands& arguments) {
     digits = MoreDigits(digits, DigitsOf(*argument));
     HELIOS_TRY(argument, converter.To(std::move(argument), type));
   }
-  return RoundTo(PickAmong(converter, prefix + (kIsGreatest ? "larger" : "smaller"), arguments),
-                 digits);
+  ExprPtr picked = RoundTo(
+      PickAmong(converter, prefix + (kIsGreatest ? "larger" : "smaller"), arguments), digits);
+  if (had_texts) return converter.To(std::move(picked), t::kText);
+  return picked;
 }
 
 // --- arguments of aggregates
@@ -245,8 +273,7 @@ Result<ExprPtr> Summand(const Converter& converter, Operands& arguments) {
   return std::move(arguments[0]);
 }
 
-// For MIN and MAX, which take labels of an ENUM as texts. So they do binary strings, which
-// PostgreSQL's do not know.
+// For MIN and MAX, which take labels of an ENUM as texts. Stored views call it for all types.
 Result<ExprPtr> Orderable(const Converter& converter, Operands& arguments) {
   const ValueKind kind = converter.KindOf(*arguments[0]);
   if (kind == ValueKind::kEnum || kind == ValueKind::kJson || kind == ValueKind::kBytes ||
@@ -254,6 +281,43 @@ Result<ExprPtr> Orderable(const Converter& converter, Operands& arguments) {
     return converter.To(std::move(arguments[0]), t::kText);
   }
   return kind == ValueKind::kInteger ? Summand(converter, arguments) : std::move(arguments[0]);
+}
+
+// PostgreSQL has no MIN and MAX of JSON, but has them of its arrays.
+Result<ExprPtr> ToOrder(const Converter& converter, Operands& arguments) {
+  const ValueKind kind = converter.KindOf(*arguments[0]);
+  if (kind == ValueKind::kBytes) return std::move(arguments[0]);
+  if (arguments[0]->type.oid == kJsonbArray) {
+    return Error(ErrorCode::kFeatureNotSupported)
+        .Message("MIN and MAX of jsonb[] are not supported");
+  }
+  if (kind != ValueKind::kJson) return Orderable(converter, arguments);
+  HELIOS_TRY(ExprPtr value, converter.To(std::move(arguments[0]), t::kJsonb));
+  const SqlType type{kJsonbArray};
+  const auto array_of = [type](ExprPtr element) {
+    auto array = std::make_unique<expr::ArrayExpr>(type, t::kJsonb);
+    array->children.push_back(std::move(element));
+    return array;
+  };
+  static constexpr Oid kArrays[] = {t::kAnyArray, t::kAnyArray};
+  auto known = std::make_unique<expr::NullIfExpr>(type, expr::FindFunction("array_eq", kArrays));
+  known->children.push_back(array_of(std::move(value)));
+  known->children.push_back(array_of(converter.Constant(Value::Null({t::kJsonb}))));
+  return ExprPtr(std::move(known));
+}
+
+Result<ExprPtr> FromOrder(const Converter& converter, Operands& arguments) {
+  if (arguments[0]->type.oid != kJsonbArray) return std::move(arguments[0]);
+  auto first = std::make_unique<expr::SubscriptExpr>(SqlType{t::kJsonb});
+  first->children.push_back(std::move(arguments[0]));
+  first->children.push_back(converter.Constant(Value::Int4(1)));
+  return ExprPtr(std::move(first));
+}
+
+// For GROUP_CONCAT, which shows bits as their number.
+Result<ExprPtr> Listed(const Converter& converter, Operands& arguments) {
+  if (arguments[0]->type.oid == t::kBit) HELIOS_TRY(MakeNumber(converter, &arguments[0]));
+  return MakeTypedCall(converter, "_as_char", std::move(arguments));
 }
 
 constexpr TypedCall kNumberCalls[] = {
@@ -266,10 +330,13 @@ constexpr TypedCall kNumberCalls[] = {
     {"_bit_not", 1, 1, "?", TypedBits<'~'>},
     {"_bit_or", 2, 2, "??", TypedBits<'|'>},
     {"_bit_xor", 2, 2, "??", TypedBits<'^'>},
+    {"_from_order", 1, 1, "?", FromOrder},
+    {"_listed", 1, 1, "?", Listed},
     {"_orderable", 1, 1, "?", Orderable},
     {"_shift_left", 2, 2, "??", TypedBits<'<'>},
     {"_shift_right", 2, 2, "??", TypedBits<'>'>},
     {"_summand", 1, 1, "?", Summand},
+    {"_to_order", 1, 1, "?", ToOrder},
     {"abs", 1, 1, "?", TypedAbs},
     {"bin", 1, 1, "?", TypedInBase<2>},
     {"bit_count", 1, 1, "u"},

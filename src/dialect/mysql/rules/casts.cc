@@ -49,6 +49,7 @@ constexpr CastByFunction kOfAnyType[] = {
     {t::kBool, t::kBytea, "mysql._bytes"},    {t::kBool, t::kNumeric, "mysql._decimal"},
     {t::kBool, t::kFloat8, "mysql._double"},  {t::kBit, t::kInt8, "mysql._integer"},
     {t::kBit, t::kNumeric, "mysql._decimal"}, {t::kBit, t::kFloat8, "mysql._double"},
+    {t::kBpchar, t::kBytea, "mysql._bytes"},
 };
 
 uint64_t KeyOf(Oid source, Oid target) { return uint64_t{source} << 32 | target; }
@@ -88,6 +89,7 @@ const expr::Cast* FindOwnCast(Oid source, Oid target) {
                                   nullptr};
   if (source >= kFirstUserOid && target == t::kText) return &of_user;
   static const std::unordered_map<uint64_t, expr::Cast> casts = MakeCasts();
+  if (const auto own = casts.find(KeyOf(source, target)); own != casts.end()) return &own->second;
   const Oid known_source = IsText(source) ? Oid{t::kText} : source;
   if (known_source == target) return nullptr;
   const auto found = casts.find(KeyOf(known_source, target));

@@ -6,6 +6,7 @@
 #include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/casts.h"
+#include "dialect/mysql/rules/fit.h"
 
 namespace helios::sql::mysql {
 
@@ -205,6 +206,14 @@ SqlType ExpressionRules::TypeOverRows(std::string_view name, std::span<const Exp
   const SqlType type = arguments[0]->type;
   if (name != "sum" && type.oid == result && type.typmod >= 0) return type;
   return WithDigits(result, DigitsOf(*arguments[0]));
+}
+
+// A SET sorts by its number.
+Result<ExprPtr> ExpressionRules::SortValue(TypeRules& types, ExprPtr value) const {
+  const Oid type = value->type.oid;
+  if (!types.IsDomain(type) || SetMembersOf(type, *types.lookup()).empty()) return value;
+  const Converter converter(types, modes_, value->location);
+  return converter.To(std::move(value), t::kNumeric);
 }
 
 SqlType ExpressionRules::WidenForRecursion(SqlType type) const {

@@ -43,6 +43,7 @@ class ExpressionRules : public binder::Rules, public binder::ExprRules {
   expr::ExprPtr FinishChoice(expr::ExprPtr choice) const override;
   SqlType TypeOverRows(std::string_view name, std::span<const expr::ExprPtr> arguments,
                        Oid result) const override;
+  Result<expr::ExprPtr> SortValue(binder::TypeRules& types, expr::ExprPtr value) const override;
   SqlType WidenForRecursion(SqlType type) const override;
 
  protected:

@@ -113,7 +113,13 @@ Status CompareAsNumbers(const Converter& converter, ExprPtr* number, ExprPtr* ot
     if (auto exact = ExactNumberOf(*text)) *other = converter.Constant(std::move(*exact));
   }
   const std::optional<int64_t> whole = KnownInteger(**other);
-  if (type == t::kBool && (whole == 0 || whole == 1)) {
+  const IntegerRange* const range = RangeOf((*number)->type);
+  if (range != nullptr && range->name == "year" && whole.has_value() && *whole > 0 &&
+      *whole < 100) {
+    // Two digits mean a year from 1970 to 2069.
+    *other =
+        converter.Constant(Value::Int4(static_cast<int32_t>(*whole) + (*whole < 70 ? 2000 : 1900)));
+  } else if (type == t::kBool && (whole == 0 || whole == 1)) {
     *other = converter.Constant(Value::Bool(whole == 1));
   } else if (type != t::kBool && (*other)->type.oid == t::kBool && KnownValue(**other) != nullptr) {
     *other = converter.Constant(Value::Int4(KnownValue(**other)->As<uint8_t>()));
@@ -256,8 +262,12 @@ Status MakeComparable(const Converter& converter, bool is_equality, ExprPtr* lef
   HELIOS_TRY(*right, converter.Plain(std::move(*right)));
   switch (kind) {
     case ValueKind::kUnknown:
-    case ValueKind::kText:
       return Status::Ok();
+    case ValueKind::kText:
+      // PostgreSQL would make a CHAR of the VARCHAR, and so drop its blanks at the end.
+      if ((*left)->type.oid == t::kBpchar) std::swap(left, right);
+      if ((*left)->type.oid != t::kVarchar || (*right)->type.oid != t::kBpchar) return Status::Ok();
+      return ConvertBoth(converter, t::kText, left, right);
     case ValueKind::kEnum:
       return CompareAsLabels(converter, is_equality, left, right);
     case ValueKind::kBytes:

@@ -45,6 +45,8 @@ class ExprRules {
   // its arguments.
   virtual SqlType TypeOverRows(std::string_view name, std::span<const ExprPtr> arguments,
                                Oid result) const = 0;
+  // What ORDER BY compares in place of the value.
+  virtual Result<ExprPtr> SortValue(TypeRules& /*types*/, ExprPtr value) const { return value; }
   // The type of a recursive query's column that begins with this one.
   virtual SqlType WidenForRecursion(SqlType type) const = 0;
 };

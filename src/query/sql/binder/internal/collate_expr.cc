@@ -1,7 +1,9 @@
 // Collations of expressions.
 #include <algorithm>
 #include <optional>
+#include <unordered_set>
 
+#include "common/base/ascii.h"
 #include "common/base/stack.h"
 #include "common/catalog/mysql_collations.h"
 #include "common/expr/let.h"
@@ -29,6 +31,16 @@ Status CheckExplicit(const Collated& from, const Collated& other, const std::str
   return Error(ErrorCode::kCollationMismatch)
       .Message("collation mismatch between explicit collations \"{}\" and \"{}\"", first, second)
       .Position(PositionOf(from.location));
+}
+
+// An enum has no collation. One with labels that differ only by their case must keep them apart.
+bool IsTextOfCaselessLabel(const expr::Expr& cast, const catalog::Snapshot& snapshot) {
+  const catalog::UserType* const type = snapshot.FindUserType(cast.children[0]->type.oid);
+  if (cast.type.oid != type_oid::kText || type == nullptr || type->labels.empty()) return false;
+  std::unordered_set<std::string> seen;
+  return std::ranges::all_of(type->labels, [&seen](const catalog::EnumLabel& label) {
+    return seen.insert(AsciiLower(label.label)).second;
+  });
 }
 
 // Of a routine's variable, or of a field of one; kInvalidOid: it has none of its own.
@@ -171,6 +183,10 @@ Result<Collated> CollationPass::Visit(ExprPtr* slot) {
       return VisitRow(expr);
     case ExprKind::kCast: {
       HELIOS_TRY(const Collated inputs, VisitChildren(expr));
+      const ExprRules* const rules = ExprRulesOf(context_.rules());
+      if (rules != nullptr && IsTextOfCaselessLabel(expr, snapshot_)) {
+        return OfLiteral(rules->text_collation(), expr.location);
+      }
       // A domain's own collation counts, the default of its type does not.
       const Collated own = OwnOf(expr);
       const bool has_own = expr.type.oid >= kFirstUserOid && own.strength != Strength::kNone &&

@@ -4,6 +4,7 @@
 #include "common/base/stack.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/plan/walk.h"
+#include "query/sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
@@ -282,7 +283,11 @@ Status CollationPass::KeepBySides(NodePtr& node) {
 }
 
 Status CollationPass::VisitSortKeys(std::vector<plan::SortKey>* keys) {
+  const ExprRules* const rules = ExprRulesOf(context_.rules());
   for (plan::SortKey& key : *keys) {
+    if (rules != nullptr) {
+      HELIOS_TRY(key.expression, rules->SortValue(types_, std::move(key.expression)));
+    }
     HELIOS_TRY(const Collated collated, Visit(&key.expression));
     if (key.expression->kind == ExprKind::kColumn && positions_ == nullptr) {
       const auto known = known_.find(As<expr::ColumnExpr>(*key.expression).index);

@@ -37,7 +37,9 @@ Result<ExprPtr> BindDialectCall(BindContext& context, const ExprRules& rules,
   arguments.reserve(call.args.size());
   for (const ast::ExprPtr& written : call.args) {
     HELIOS_TRY(ExprPtr argument, BindExpr(context, *written, scope));
-    context.has_collate() |= context.types().Category(argument->type.oid) == TypeCategory::kString;
+    context.has_collate() |=
+        context.types().Category(argument->type.oid) == TypeCategory::kString ||
+        context.types().IsEnum(argument->type.oid);
     arguments.push_back(std::move(argument));
   }
   Result<ExprPtr> made =
