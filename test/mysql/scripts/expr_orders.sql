@@ -12,7 +12,7 @@ SELECT id, RANK() OVER (ORDER BY s) FROM t;
 SELECT MIN(j->'$.n'), MAX(j->'$.n'), MAX(j->'$.none') FROM t;
 -- mysql: (1, 9.5) (2, 10) (3, 10)
 SELECT id, MAX(j->'$.n') OVER (ORDER BY id) FROM t;
-SELECT HEX(MIN(b)), HEX(MAX(b)) FROM t;
+SELECT MIN(b), MAX(b) FROM t;
 SELECT CAST(GROUP_CONCAT(DISTINCT f) AS CHAR) FROM t;
 SELECT id, y = 7, y > 99, y BETWEEN 1 AND 9 FROM t;
 -- mysql: (1, 2024-01-31, 2024-01-05) (2, 2024-01-05, 2023-12-01) (3, NULL, NULL)

@@ -244,8 +244,9 @@ Result<ResolvedCall> CallBinder::Resolve() {
   query.may_cast = !call_.star && !call_.distinct && call_.order_by.empty() && !is_named &&
                    call_.filter == nullptr && call_.over == nullptr && !is_procedure_;
   query.routines = routines_;
-  // Other dialects mean something else by some of these names.
-  query.sees_newer = &context_.rules() == &PostgreSqlRules() &&
+  // Other dialects mean something else by some of these names, but not by these two.
+  const bool is_extreme = call_.name.back() == "min" || call_.name.back() == "max";
+  query.sees_newer = (is_extreme || &context_.rules() == &PostgreSqlRules()) &&
                      (routines_.empty() || context_.planner().settings.postgresql_version > 15);
   query.procedure = is_procedure_;
   Result<Callable> callable = context_.resolver().FindFunction(query);
