@@ -18,6 +18,7 @@ from harness.helios import HeliosServer
 
 HOST = "127.0.0.1"
 ALL_PORTS = ["--mysql-port", "0", "--tds-port", "0", "--oracle-port", "0", "--db2-port", "0"]
+ORACLE_ROWS_MAX = 100_000
 Answer = tuple[list[object], list[tuple[object, ...]]]  # Types and rows.
 
 
@@ -37,6 +38,16 @@ def post(server: HeliosServer, path: str, body: object, **headers: str) -> Any: 
         raise RefusedError(error.code) from error
 
 
+def fetch_rows(cursor: Any) -> list[Any]:  # noqa: ANN401
+    """Oracle's driver fetches in steps, each within statement_timeout, so an endless query would never end."""
+    if not isinstance(cursor, oracledb.Cursor):
+        return list(cursor.fetchall())
+    rows = cursor.fetchmany(ORACLE_ROWS_MAX)
+    if len(rows) == ORACLE_ROWS_MAX:
+        raise OverflowError(f"the answer has {ORACLE_ROWS_MAX} rows or more")
+    return rows
+
+
 def by_cursor(connection: Any, statement: str) -> Answer:  # noqa: ANN401
     with contextlib.closing(connection):
         cursor = connection.cursor()
@@ -51,7 +62,7 @@ def by_cursor(connection: Any, statement: str) -> Answer:  # noqa: ANN401
         except (pymysql.Error, pymssql.Error) as error:
             raise RefusedError(error.args[0]) from error
         types = [column[1] for column in cursor.description or ()]
-        rows = [tuple(row) for row in cursor.fetchall()] if types else []
+        rows = [tuple(row) for row in fetch_rows(cursor)] if types else []
         connection.commit()
         return types, rows
 
