@@ -10,6 +10,9 @@ from typing import Protocol
 
 from harness.wire import Connection
 
+# A server with sanitizers needs many times as long.
+ANSWER_SECONDS_MAX = float(os.environ.get("HELIOSDB_ANSWER_SECONDS", "60"))
+
 
 @dataclasses.dataclass(frozen=True)
 class ConnInfo:
@@ -60,7 +63,7 @@ class ConnInfo:
     def connect(self, **parameters: str) -> Connection:
         """Opens a raw-wire connection; `parameters` go into the startup packet."""
         return Connection.open(
-            self.host, self.port, self.user, self.database, self.password, parameters
+            self.host, self.port, self.user, self.database, self.password, parameters, ANSWER_SECONDS_MAX
         )
 
 

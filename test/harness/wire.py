@@ -19,9 +19,6 @@ SSL_REQUEST = 80877103
 GSSENC_REQUEST = 80877104
 CANCEL_REQUEST = 80877102
 
-# A server with sanitizers needs many times as long.
-ANSWER_SECONDS_MAX = float(os.environ.get("HELIOSDB_ANSWER_SECONDS", "60"))
-
 _RECEIVE_BYTES = 1 << 16
 
 
@@ -84,7 +81,7 @@ class Result:
 class Connection:
     """One session. Not thread-safe."""
 
-    def __init__(self, host: str, port: int, timeout_seconds: float = ANSWER_SECONDS_MAX) -> None:
+    def __init__(self, host: str, port: int, timeout_seconds: float = 60.0) -> None:
         self.host = host
         self.port = port
         self.socket: socket.socket | ssl.SSLSocket = socket.create_connection(
@@ -109,7 +106,7 @@ class Connection:
         database: str,
         password: str = "",
         parameters: dict[str, str] | None = None,
-        timeout_seconds: float = ANSWER_SECONDS_MAX,
+        timeout_seconds: float = 60.0,
     ) -> Self:
         connection = cls(host, port, timeout_seconds)
         try:
