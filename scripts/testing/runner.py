@@ -2,6 +2,7 @@
 
 import concurrent.futures
 import dataclasses
+import enum
 import os
 import re
 import subprocess
@@ -25,6 +26,16 @@ FAILURE = re.compile(
 FAILURE_LINE_COUNT_MAX = 12
 
 
+class Phase(enum.Enum):
+    """Each begins when the one before has ended."""
+
+    SIDE_BY_SIDE = enum.auto()
+    # For tests that do not bear others beside them.
+    ONE_BY_ONE = enum.auto()
+    # Side by side again. Compilers and sanitizers would starve the stages above.
+    OTHER_BUILDS = enum.auto()
+
+
 @dataclasses.dataclass(frozen=True)
 class Stage:
     name: str
@@ -34,8 +45,7 @@ class Stage:
     takes_target: bool = False
     # Tells what the stage needs from outside the repository and how to get it, or None if it is there.
     why_missing: Callable[[], str | None] = lambda: None
-    # It keeps all processors busy, or its tests do not bear others beside them.
-    runs_alone: bool = False
+    phase: Phase = Phase.SIDE_BY_SIDE
 
 
 @dataclasses.dataclass(frozen=True)
@@ -78,7 +88,7 @@ def run_stage(stage: Stage, logs: Path) -> Outcome:
 
 
 def run_stages(stages: Sequence[Stage], logs: Path, job_count: int) -> list[Outcome]:
-    """Starts them in their order, those that run alone last. Prints a line as each one ends."""
+    """Starts them in their order, phase by phase. Prints a line as each one ends."""
 
     def run_and_tell(stage: Stage) -> Outcome:
         outcome = run_stage(stage, logs)
@@ -86,9 +96,11 @@ def run_stages(stages: Sequence[Stage], logs: Path, job_count: int) -> list[Outc
         return outcome
 
     logs.mkdir(parents=True, exist_ok=True)
-    with concurrent.futures.ThreadPoolExecutor(job_count) as pool:
-        outcomes = list(pool.map(run_and_tell, [stage for stage in stages if not stage.runs_alone]))
-    return outcomes + [run_and_tell(stage) for stage in stages if stage.runs_alone]
+    outcomes: list[Outcome] = []
+    for phase in Phase:
+        with concurrent.futures.ThreadPoolExecutor(1 if phase is Phase.ONE_BY_ONE else job_count) as pool:
+            outcomes += pool.map(run_and_tell, [stage for stage in stages if stage.phase is phase])
+    return outcomes
 
 
 def report(outcomes: Sequence[Outcome]) -> Totals:

@@ -1,11 +1,13 @@
 """The stages of the two tiers. test/README.md says what each one proves."""
 
+import dataclasses
+
 from harness import peers
 from harness.corpora import why_sqllogictest_is_missing
 from harness.paths import ROOT
 from harness.tiers import listed_for_full_tier
 
-from testing.runner import Stage
+from testing.runner import Phase, Stage
 from testing.totals import read_ctest, read_exit_only, read_pytest
 
 PYTHON = ".venv/bin/python"
@@ -16,7 +18,8 @@ SQL = (PYTHON, "test/slt/run.py")
 DIFFERENTIAL = (PYTHON, "test/differential/run.py")
 RANDOM = (PYTHON, "test/differential/random_run.py")
 CRASH = (PYTHON, "test/crash/crash.py", "--rounds", "5")
-CTEST = ("ctest", "--output-on-failure", "--no-tests=error", "--timeout", "3600")
+DRIVER_SUITE = (PYTHON, "test/compat_suites/run.py", "--suite")
+CTEST = ("ctest", "--output-on-failure", "--no-tests=error", "--timeout", "7200")
 # Each new table has four shards in three groups, and calls of data groups are messages.
 SHARDED = ("HELIOSDB_GROUPS=3", "HELIOSDB_SHARDS=4", "HELIOSDB_FRAGMENTS=bytes")
 FIRST_TIER_UNITS = "-" + ":".join(sorted(listed_for_full_tier(ROOT / "src")))
@@ -88,13 +91,29 @@ def sanitized(preset: str, *targets: str) -> tuple[str, ...]:
     return ("scripts/sanitized", preset, *targets, "--")
 
 
-def only_in_full_tier() -> list[Stage]:
+def on_other_builds() -> list[Stage]:
+    """The longest come first."""
     asan_server = sanitized("asan", "heliosdb")
     lean = sanitized("postgresql-only", "heliosdb")
     # The others build many vector indexes, which takes hours under ASan.
     asan_unit = (f"GTEST_FILTER={FIRST_TIER_UNITS}", *sanitized("asan", "all"), *CTEST, "--test-dir", "build/asan")
     threaded = [f"helios_{module}" for module in THREADED_MODULES]
     tsan = (*sanitized("tsan", *(f"{name}_test" for name in threaded)), *CTEST, "-R", f"^({'|'.join(threaded)})$")
+    stages = [
+        Stage("asan-unit", asan_unit, read_ctest),
+        Stage("tsan", (*tsan, "--test-dir", "build/tsan"), read_ctest),
+        Stage("fuzz", (*sanitized("asan", "fuzzers"), PYTHON, "test/fuzz/run.py")),
+        Stage("asan-sql", (*asan_server, *SQL, "test/sql")),
+        Stage("asan-differential", (*asan_server, *DIFFERENTIAL, "--reference", "pg")),
+        Stage("asan-statements", (*asan_server, PYTHON, "test/fuzz/statements.py")),
+        Stage("asan-mysql", (*asan_server, PYTHON, "test/mysql/run.py")),
+        Stage("postgresql-only", (*lean, PYTHON, "-m", "pytest", "test/postgresql_only"), read_pytest),
+        Stage("postgresql-only-sql", (*lean, *SQL, "test/sql")),
+    ]
+    return [dataclasses.replace(stage, phase=Phase.OTHER_BUILDS) for stage in stages]
+
+
+def only_in_full_tier() -> list[Stage]:
     upgrade = 'HELIOSDB_OTHER_BINARY=$(scripts/last-release) && export HELIOSDB_OTHER_BINARY && exec "$@"'
     upgrades = {"group": "test/operations/test_upgrade.py", "cluster": "test/cluster/test_rolling_upgrade.py"}
     return [
@@ -110,7 +129,7 @@ def only_in_full_tier() -> list[Stage]:
         Stage("layers", ("python3", "tools/check_layers.py"), read_exit_only),
         Stage("mysqlclient", (PYTHON, "test/compat_suites/run_mysql.py", "--suite", "mysqlclient")),
         *(
-            Stage(suite, (PYTHON, "test/compat_suites/run.py", "--suite", suite), takes_target=True, runs_alone=True)
+            Stage(suite, (*DRIVER_SUITE, suite), takes_target=True, phase=Phase.ONE_BY_ONE)
             for suite in ("asyncpg", "sqlalchemy", "psycopg2", "pgx")
         ),
         *(
@@ -118,17 +137,9 @@ def only_in_full_tier() -> list[Stage]:
                 f"{name}-upgrade",
                 ("sh", "-c", upgrade, "sh", PYTHON, "-m", "pytest", "-qs", "-k", "release", path),
                 read_pytest,
-                runs_alone=True,
+                phase=Phase.ONE_BY_ONE,
             )
             for name, path in upgrades.items()
         ),
-        Stage("postgresql-only", (*lean, PYTHON, "-m", "pytest", "test/postgresql_only"), read_pytest, runs_alone=True),
-        Stage("postgresql-only-sql", (*lean, *SQL, "test/sql"), runs_alone=True),
-        Stage("asan-unit", asan_unit, read_ctest, runs_alone=True),
-        Stage("asan-sql", (*asan_server, *SQL, "test/sql"), runs_alone=True),
-        Stage("asan-differential", (*asan_server, *DIFFERENTIAL, "--reference", "pg"), runs_alone=True),
-        Stage("asan-mysql", (*asan_server, PYTHON, "test/mysql/run.py"), runs_alone=True),
-        Stage("asan-statements", (*asan_server, PYTHON, "test/fuzz/statements.py"), runs_alone=True),
-        Stage("tsan", (*tsan, "--test-dir", "build/tsan"), read_ctest, runs_alone=True),
-        Stage("fuzz", (*sanitized("asan", "fuzzers"), PYTHON, "test/fuzz/run.py"), runs_alone=True),
+        *on_other_builds(),
     ]
