@@ -49,11 +49,10 @@ bool SkipSign(std::string_view* text, bool may_be_blank) {
   return true;
 }
 
-// A year of two digits lies from 1970 to 2069.
 void CompleteYear(size_t digits, std::array<int64_t, 6>* parts) {
   int64_t& year = (*parts)[0];
   const bool is_zero = year == 0 && (*parts)[1] == 0 && (*parts)[2] == 0;
-  if (digits <= 2 && !is_zero) year += year < 70 ? 2000 : 1900;
+  if (digits <= 2 && !is_zero) year = YearOfTwoDigits(year);
 }
 
 bool MayEndBefore(std::string_view rest, MySqlReading reading) {

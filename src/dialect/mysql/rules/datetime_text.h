@@ -35,4 +35,7 @@ std::string MySqlDateText(int32_t date);
 std::string MySqlDateTimeText(int64_t timestamp, int digits);
 std::string MySqlTimeText(int64_t time_us, int digits);
 
+// A year of two digits lies from 1970 to 2069.
+inline int64_t YearOfTwoDigits(int64_t year) { return year + (year < 70 ? 2000 : 1900); }
+
 }  // namespace helios

@@ -136,9 +136,8 @@ Fitted Fitter::Number() const {
   Numeric number = read.ok() ? read->Round(bounds->scale) : Numeric::Infinity(text[0] == '-');
   const IntegerRange* const range = RangeOf(type_);
   if (range != nullptr && range->name == "year" && read.ok()) {
-    // Two digits mean a year from 1970 to 2069.
     const int64_t year = number.ToInt64().ok() ? *number.ToInt64() : -1;
-    if (year > 0 && year < 100) return {std::to_string(year + (year < 70 ? 2000 : 1900)), {}};
+    if (year > 0 && year < 100) return {std::to_string(YearOfTwoDigits(year)), {}};
     if (year != 0 && (year < 1901 || year > range->last)) return {"0", OutOfRange()};
   }
   if (Numeric::Compare(number, bounds->first) < 0) return {bounds->first.ToString(), OutOfRange()};

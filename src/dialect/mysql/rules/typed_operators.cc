@@ -114,11 +114,10 @@ Status CompareAsNumbers(const Converter& converter, ExprPtr* number, ExprPtr* ot
   }
   const std::optional<int64_t> whole = KnownInteger(**other);
   const IntegerRange* const range = RangeOf((*number)->type);
-  if (range != nullptr && range->name == "year" && whole.has_value() && *whole > 0 &&
+  const bool is_column = (*number)->kind == expr::ExprKind::kColumn;
+  if (is_column && range != nullptr && range->name == "year" && whole.has_value() && *whole > 0 &&
       *whole < 100) {
-    // Two digits mean a year from 1970 to 2069.
-    *other =
-        converter.Constant(Value::Int4(static_cast<int32_t>(*whole) + (*whole < 70 ? 2000 : 1900)));
+    *other = converter.Constant(Value::Int4(static_cast<int32_t>(YearOfTwoDigits(*whole))));
   } else if (type == t::kBool && (whole == 0 || whole == 1)) {
     *other = converter.Constant(Value::Bool(whole == 1));
   } else if (type != t::kBool && (*other)->type.oid == t::kBool && KnownValue(**other) != nullptr) {
