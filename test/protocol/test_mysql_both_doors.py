@@ -152,3 +152,8 @@ def test_what_users_overload_does_not_run_in_definitions(my: pymysql.Connection,
     ask(my, "ALTER TABLE accounts ADD KEY by_balance (balance)")
     ask(my, "ALTER TABLE accounts DROP KEY by_balance")
     assert [row[2] for row in ask(my, "SHOW KEYS FROM accounts")] == ["PRIMARY"]
+
+
+def test_max_of_arrays_of_json_is_an_array(my: pymysql.Connection, pg: psycopg.Connection) -> None:
+    pg.execute("CREATE TABLE lists AS VALUES ('{1,2}'::jsonb[]), ('{3,4}')")
+    assert ask(my, "SELECT MAX(column1) FROM lists") == [("{3,4}",)]

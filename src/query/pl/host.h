@@ -45,6 +45,7 @@ struct Reference {
   std::optional<uint32_t> field;  // Set when the names go on to a field of the record.
   size_t name_count = 1;          // Names that were used. Further ones select parts of the value.
   Oid collation = kInvalidOid;    // That the variable was declared with.
+  std::string declared_type;      // As catalog::Column::declared_type.
 
   SqlType value_type() const { return field ? shape->types[*field] : type; }
 };
@@ -67,6 +68,12 @@ class Scope {
   virtual Oid collation() const { return kInvalidOid; }
 };
 
+// What a query knows of a column's type, of which the values tell less.
+struct SourceType {
+  SqlType type;          // May be a domain.
+  std::string declared;  // As catalog::Column::declared_type.
+};
+
 // A piece of SQL, bound by a host. A routine may call itself, so a query may be run again while it
 // runs.
 class Query {
@@ -79,6 +86,10 @@ class Query {
   };
 
   virtual ~Query() = default;
+  // Of a column that has given a value of type `given`. Nothing: that type tells all.
+  virtual std::optional<SourceType> SourceOf(size_t /*column*/, Oid /*given*/) const {
+    return std::nullopt;
+  }
 
   Command command = Command::kSelect;
   // Of kCall: the variables that take the output arguments, in order. The host refuses a call whose
@@ -135,6 +146,9 @@ class Host {
   // Converts a value to the type as an assignment does, or through its text if there is no such
   // cast. Applies the type modifier and checks the constraints of a domain, for NULL too.
   virtual Status Cast(SqlType type, Value* value) = 0;
+  virtual Status CastFrom(const SourceType& /*source*/, SqlType type, Value* value) {
+    return Cast(type, value);
+  }
 
   // Binds a query. It stays with the routine and the session, and outlives catalog changes: the
   // host plans again what is stale. If it cannot do so without the scope, Evaluate and Start return

@@ -44,9 +44,10 @@ struct ProgramVariable {
   Kind kind = Kind::kValue;
   std::string name;  // In lower case.
   std::string written_name;
-  ast::TypeName type;       // kValue
-  ast::NameList collation;  // Empty: it is no text.
-  Restriction restriction;  // May be empty.
+  ast::TypeName type;         // kValue
+  ast::NameList collation;    // Empty: it is no text.
+  Restriction restriction;    // May be empty.
+  std::string declared_type;  // As catalog::Column::declared_type.
   std::string written_type;
   ast::ParameterMode mode = ast::ParameterMode::kIn;  // Of a parameter.
   uint32_t previous = kNoVariable;  // The newest one that could be seen where it is declared.

@@ -42,8 +42,9 @@ RoutinePtr FunctionOf(const catalog::Routine& routine,
 std::vector<RoutinePtr> RoutinesNamed(const ast::NameList& name, const PlannerContext& context);
 
 // Column 0, of type `from`, converted as an assignment does, or through its text if there is no
-// such cast.
-Result<expr::ExprPtr> BindAssignmentCast(SqlType from, SqlType to, PlannerContext& context);
+// such cast. `declared`: as catalog::Column::declared_type.
+Result<expr::ExprPtr> BindAssignmentCast(SqlType from, std::string_view declared, SqlType to,
+                                         PlannerContext& context);
 
 // What the names in a piece of its body mean beside columns: its arguments, as parameters of the
 // statement. `types`: the actual ones of its input.

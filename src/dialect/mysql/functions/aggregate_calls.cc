@@ -33,9 +33,9 @@ struct PlainAggregate {
   std::string_view conversion;  // Of the last argument.
 };
 constexpr PlainAggregate kAggregates[] = {
-    {"bit_and", "bit_and", "_as_signed"},
-    {"bit_or", "bit_or", "_as_signed"},
-    {"bit_xor", "bit_xor", "_as_signed"},
+    {"bit_and", "bit_and", "_as_bits"},
+    {"bit_or", "bit_or", "_as_bits"},
+    {"bit_xor", "bit_xor", "_as_bits"},
     {"json_arrayagg", "jsonb_agg", "_as_json_value"},
     {"json_objectagg", "jsonb_object_agg", "_as_json_value"},
     {"max", "max", "_to_order"},

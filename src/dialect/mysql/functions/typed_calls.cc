@@ -104,9 +104,8 @@ Result<ExprPtr> TypedCharset(const Converter& converter, Operands& arguments) {
 
 // CAST(x AS CHAR(n)), CAST(x AS BINARY(n))
 Result<ExprPtr> CastToChar(const Converter& converter, Operands& arguments) {
-  // The text of a SET has no bits.
-  if (arguments[0]->kind == expr::ExprKind::kCast &&
-      converter.types().IsDomain(arguments[0]->children[0]->type.oid)) {
+  // The text of a label has no number.
+  if (LabelsOf(converter.types(), *arguments[0]).has_value()) {
     arguments[0] = converter.Call("mysql._text", std::move(arguments[0]));
   }
   if (arguments.size() == 1) return std::move(arguments[0]);

@@ -12,7 +12,8 @@ namespace {
 namespace t = type_oid;
 
 constexpr int64_t kShownDigitsMax = 30;
-constexpr Oid kJsonbArray = 3807;
+// A jsonb[] of one element. The modifier tells it from users' arrays, which have none.
+constexpr SqlType kWrappedJsonb{3807, 1};
 
 Status MakeNumber(const Converter& converter, ExprPtr* value) {
   const Oid type = converter.NumberType(**value);
@@ -31,8 +32,16 @@ Result<ExprPtr> ConvertedArgument(const Converter&, Operands& arguments) {
   return ExprPtr(std::move(plain));
 }
 
+// Of an ENUM or SET that is no column, MySQL reads the text.
+Result<ExprPtr> CastToSigned(const Converter& converter, Operands& arguments) {
+  if (arguments[0]->kind != expr::ExprKind::kColumn) arguments[0]->declared_type = nullptr;
+  HELIOS_TRY(arguments[0], converter.ToBits(std::move(arguments[0])));
+  return ConvertedArgument(converter, arguments);
+}
+
 Result<ExprPtr> CastToUnsigned(const Converter& converter, Operands& arguments) {
-  return converter.Unsigned(std::move(arguments[0]));
+  HELIOS_TRY(ExprPtr bits, CastToSigned(converter, arguments));
+  return converter.Unsigned(std::move(bits));
 }
 
 Result<ExprPtr> CastToFloat(const Converter& converter, Operands& arguments) {
@@ -287,27 +296,23 @@ Result<ExprPtr> Orderable(const Converter& converter, Operands& arguments) {
 Result<ExprPtr> ToOrder(const Converter& converter, Operands& arguments) {
   const ValueKind kind = converter.KindOf(*arguments[0]);
   if (kind == ValueKind::kBytes) return std::move(arguments[0]);
-  if (arguments[0]->type.oid == kJsonbArray) {
-    return Error(ErrorCode::kFeatureNotSupported)
-        .Message("MIN and MAX of jsonb[] are not supported");
-  }
   if (kind != ValueKind::kJson) return Orderable(converter, arguments);
   HELIOS_TRY(ExprPtr value, converter.To(std::move(arguments[0]), t::kJsonb));
-  const SqlType type{kJsonbArray};
-  const auto array_of = [type](ExprPtr element) {
-    auto array = std::make_unique<expr::ArrayExpr>(type, t::kJsonb);
+  const auto array_of = [](ExprPtr element) {
+    auto array = std::make_unique<expr::ArrayExpr>(SqlType{kWrappedJsonb.oid}, t::kJsonb);
     array->children.push_back(std::move(element));
     return array;
   };
   static constexpr Oid kArrays[] = {t::kAnyArray, t::kAnyArray};
-  auto known = std::make_unique<expr::NullIfExpr>(type, expr::FindFunction("array_eq", kArrays));
+  auto known =
+      std::make_unique<expr::NullIfExpr>(kWrappedJsonb, expr::FindFunction("array_eq", kArrays));
   known->children.push_back(array_of(std::move(value)));
   known->children.push_back(array_of(converter.Constant(Value::Null({t::kJsonb}))));
   return ExprPtr(std::move(known));
 }
 
 Result<ExprPtr> FromOrder(const Converter& converter, Operands& arguments) {
-  if (arguments[0]->type.oid != kJsonbArray) return std::move(arguments[0]);
+  if (arguments[0]->type != kWrappedJsonb) return std::move(arguments[0]);
   auto first = std::make_unique<expr::SubscriptExpr>(SqlType{t::kJsonb});
   first->children.push_back(std::move(arguments[0]));
   first->children.push_back(converter.Constant(Value::Int4(1)));
@@ -321,11 +326,12 @@ Result<ExprPtr> Listed(const Converter& converter, Operands& arguments) {
 }
 
 constexpr TypedCall kNumberCalls[] = {
+    {"_as_bits", 1, 1, "u", ConvertedArgument},
     {"_as_decimal", 3, 3, "???", CastToDecimal},
     {"_as_double", 1, 1, "d", ConvertedArgument},
     {"_as_float", 1, 1, "d", CastToFloat},
-    {"_as_signed", 1, 1, "u", ConvertedArgument},
-    {"_as_unsigned", 1, 1, "u", CastToUnsigned},
+    {"_as_signed", 1, 1, "?", CastToSigned},
+    {"_as_unsigned", 1, 1, "?", CastToUnsigned},
     {"_bit_and", 2, 2, "??", TypedBits<'&'>},
     {"_bit_not", 1, 1, "?", TypedBits<'~'>},
     {"_bit_or", 2, 2, "??", TypedBits<'|'>},

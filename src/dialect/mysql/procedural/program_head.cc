@@ -10,6 +10,7 @@
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/procedural/program_reader.h"
 #include "dialect/mysql/rules/fit.h"
+#include "dialect/mysql/rules/labels.h"
 #include "query/sql/ast/util.h"
 
 namespace helios::sql::mysql {
@@ -55,6 +56,13 @@ void ProgramReader::ReadType(ProgramVariable* variable) {
   ColumnType type = ReadColumnType(parser_, "value", &unused);
   variable->written_type = parser_.TextSince(begin);
   variable->type = has_labels ? dialect::MakeType("text", -1) : std::move(type.type);
+  variable->declared_type = std::move(type.declared);
+  if (has_labels) {
+    variable->declared_type = FormatDeclaredLabels(
+        {is_enum ? Labels::Kind::kEnum : Labels::Kind::kSet,
+         variable == &program_.result ? Labels::Owner::kResult : Labels::Owner::kVariable,
+         type.labels});
+  }
   const Fitting fitting{.is_strict = IsStrict(program_.modes)};
   if (is_enum) {
     variable->restriction = OnlyLabels(std::move(type.labels), fitting);
@@ -189,7 +197,8 @@ void ProgramReader::ReadDeclaration(uint32_t first, Step* block) {
     step.targets.push_back({Declare({.name = std::move(name),
                                      .type = ast::Clone(model.type),
                                      .collation = model.collation,
-                                     .restriction = model.restriction},
+                                     .restriction = model.restriction,
+                                     .declared_type = model.declared_type},
                                     first)});
   }
   block->steps.push_back(std::move(step));

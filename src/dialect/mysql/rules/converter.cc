@@ -9,7 +9,7 @@
 #include "common/types/datetime/datetime.h"
 #include "common/types/numeric/numeric.h"
 #include "common/types/sized_types.h"
-#include "dialect/mysql/rules/fit.h"
+#include "dialect/mysql/declared_types.h"
 
 namespace helios::sql::mysql {
 
@@ -111,6 +111,10 @@ std::optional<int64_t> KnownInteger(const expr::Expr& value) {
 std::optional<std::string_view> KnownText(const expr::Expr& value) {
   if (KnownValue(value) == nullptr || value.type.oid != t::kText) return std::nullopt;
   return KnownValue(value)->bytes();
+}
+
+uint8_t ZeroFillOf(const expr::Expr& value) {
+  return value.declared_type == nullptr ? 0 : ZeroFillOf(*value.declared_type);
 }
 
 int DigitsOf(const expr::Expr& value) {
@@ -230,15 +234,11 @@ Oid Converter::NumberType(const expr::Expr& value) const {
   }
 }
 
-Result<ExprPtr> Converter::PlaceOfLabel(ExprPtr label) const {
-  const Oid type = label->type.oid;
+Result<ExprPtr> Converter::PlaceOfLabel(ExprPtr label,
+                                        const std::vector<std::string>& texts) const {
   auto labels = std::make_unique<expr::ArrayExpr>(SqlType{t::kTextArray, -1}, t::kText);
-  const std::vector<int64_t> keys = types_.lookup()->EnumKeys(type);
-  labels->children.reserve(keys.size());
-  for (const int64_t key : keys) {
-    const std::string text = types_.lookup()->EnumLabel(type, key).value_or("");
-    labels->children.push_back(Constant(Value::Text(text)));
-  }
+  labels->children.reserve(texts.size());
+  for (const std::string& text : texts) labels->children.push_back(Constant(Value::Text(text)));
   static constexpr Oid kDeclared[] = {t::kAnyCompatibleArray, t::kAnyCompatible};
   auto place = std::make_unique<expr::FunctionExpr>(expr::FindFunction("array_position", kDeclared),
                                                     SqlType{t::kInt4, -1});
@@ -248,6 +248,19 @@ Result<ExprPtr> Converter::PlaceOfLabel(ExprPtr label) const {
   return ExprPtr(std::move(place));
 }
 
+Result<ExprPtr> Converter::NumberOf(ExprPtr value, Labels labels) const {
+  if (labels.kind == Labels::Kind::kSet) {
+    HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kText));
+    return Unsigned(Call("mysql._set_bits", std::move(value),
+                         Constant(Value::Text(fmt::format("{}", fmt::join(labels.texts, ","))))));
+  }
+  // What is no label has become the empty text, whose number is 0.
+  labels.texts.emplace_back();
+  HELIOS_TRY(value, PlaceOfLabel(std::move(value), labels.texts));
+  const auto count = static_cast<int32_t>(labels.texts.size());
+  return Apply("%", std::move(value), Constant(Value::Int4(count)));
+}
+
 Result<ExprPtr> Converter::Simplify(ExprPtr value, Oid target) const {
   const Oid source = value->type.oid;
   if (IsPlainNumber(target) && IsHexNumber(*value)) {
@@ -255,19 +268,21 @@ Result<ExprPtr> Converter::Simplify(ExprPtr value, Oid target) const {
     if (number <= uint64_t{INT64_MAX}) return Constant(Value::Int8(static_cast<int64_t>(number)));
     return Constant(Value::Bytes({t::kNumeric}, Numeric::FromParts(number, 0).Encode()));
   }
-  if (IsPlainNumber(target) && value->kind == expr::ExprKind::kCast && types_.lookup() != nullptr) {
-    // Plain has made a text of a SET.
-    const std::vector<std::string> members =
-        SetMembersOf(value->children[0]->type.oid, *types_.lookup());
-    if (!members.empty()) {
-      HELIOS_TRY(value, types_.CoerceArgument(std::move(value), t::kText));
-      return Unsigned(Call("mysql._set_bits", std::move(value),
-                           Constant(Value::Text(fmt::format("{}", fmt::join(members, ","))))));
+  if (auto labels = IsPlainNumber(target) ? LabelsOf(types_, *value) : std::nullopt) {
+    // A derived table has only the text of a variable.
+    if (labels->owner != Labels::Owner::kVariable || value->kind != expr::ExprKind::kColumn) {
+      return NumberOf(std::move(value), std::move(*labels));
     }
   }
   if (KindOf(*value) == ValueKind::kEnum) {
-    if (IsPlainNumber(target)) return PlaceOfLabel(std::move(value));
-    return types_.CoerceArgument(std::move(value), t::kText);
+    if (!IsPlainNumber(target)) return types_.CoerceArgument(std::move(value), t::kText);
+    const std::vector<int64_t> keys = types_.lookup()->EnumKeys(source);
+    std::vector<std::string> texts;
+    texts.reserve(keys.size());
+    for (const int64_t key : keys) {
+      texts.push_back(types_.lookup()->EnumLabel(source, key).value_or(""));
+    }
+    return PlaceOfLabel(std::move(value), texts);
   }
   if (source != t::kTimestamptz && source != t::kTime) return value;
   const int digits = DigitsOf(*value);
@@ -295,6 +310,13 @@ Result<ExprPtr> Converter::To(ExprPtr value, Oid target) const {
     // PostgreSQL reads these types from a parameter's text in ways of its own.
     const bool reads_alike = IsPlainNumber(target) || value->kind == expr::ExprKind::kConstant;
     HELIOS_TRY(value, types_.CoerceArgument(std::move(value), reads_alike ? target : t::kText));
+  }
+  if (const uint8_t digits = ZeroFillOf(*value)) {
+    value->declared_type = nullptr;
+    if (target == t::kText || target == t::kBytea) {
+      value = Call("mysql._zero_filled", Call("mysql._text", std::move(value)),
+                   Constant(Value::Int8(digits)));
+    }
   }
   if (value->type.oid == target) return value;
   HELIOS_TRY(value, Simplify(std::move(value), target));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "dialect/mysql/modes.h"
+#include "dialect/mysql/rules/labels.h"
 #include "query/sql/resolve/type_rules.h"
 
 namespace helios::sql::mysql {
@@ -40,6 +41,9 @@ Oid WiderNumber(Oid left, Oid right);
 const Value* KnownValue(const expr::Expr& value);
 std::optional<int64_t> KnownInteger(const expr::Expr& value);
 std::optional<std::string_view> KnownText(const expr::Expr& value);
+
+// The least number of digits in its text. 0: it has no ZEROFILL.
+uint8_t ZeroFillOf(const expr::Expr& value);
 
 // --- digits behind the point, which a type's modifier holds. MySQL shows each value with them all.
 
@@ -78,6 +82,8 @@ class Converter {
   Result<ExprPtr> To(ExprPtr value, Oid target) const;
   // As what arithmetic takes it: bigint, numeric or double precision.
   Oid NumberType(const expr::Expr& value) const;
+  // The place of its label, or a bit for each of its members.
+  Result<ExprPtr> NumberOf(ExprPtr value, Labels labels) const;
   // Its 64 bits, as a bigint.
   Result<ExprPtr> ToBits(ExprPtr value) const;
   // A BIGINT UNSIGNED of these bits.
@@ -101,7 +107,7 @@ class Converter {
  private:
   // To a type that the kernels of conversions know, without a loss on the way to `target`.
   Result<ExprPtr> Simplify(ExprPtr value, Oid target) const;
-  Result<ExprPtr> PlaceOfLabel(ExprPtr label) const;
+  Result<ExprPtr> PlaceOfLabel(ExprPtr label, const std::vector<std::string>& texts) const;
   Result<ExprPtr> ToNumber(ExprPtr value, Oid target) const;
 
   binder::TypeRules& types_;

@@ -6,7 +6,7 @@
 #include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/casts.h"
-#include "dialect/mysql/rules/fit.h"
+#include "dialect/mysql/rules/store.h"
 
 namespace helios::sql::mysql {
 
@@ -208,12 +208,19 @@ SqlType ExpressionRules::TypeOverRows(std::string_view name, std::span<const Exp
   return WithDigits(result, DigitsOf(*arguments[0]));
 }
 
-// A SET sorts by its number.
+// Labels sort by their numbers.
 Result<ExprPtr> ExpressionRules::SortValue(TypeRules& types, ExprPtr value) const {
-  const Oid type = value->type.oid;
-  if (!types.IsDomain(type) || SetMembersOf(type, *types.lookup()).empty()) return value;
+  std::optional<Labels> labels = LabelsOf(types, *value);
+  if (!labels.has_value() || value->kind == expr::ExprKind::kCast) return value;
   const Converter converter(types, modes_, value->location);
-  return converter.To(std::move(value), t::kNumeric);
+  return converter.NumberOf(std::move(value), std::move(*labels));
+}
+
+Result<ExprPtr> ExpressionRules::ForParameter(TypeRules& types, ExprPtr value,
+                                              std::string_view declared) const {
+  if (!IsNumeric(KindOfType(types, value->type.oid)) || !ParseDeclaredLabels(declared))
+    return value;
+  return AsLabelNumber(types, std::move(value));
 }
 
 SqlType ExpressionRules::WidenForRecursion(SqlType type) const {

@@ -44,6 +44,8 @@ class ExpressionRules : public binder::Rules, public binder::ExprRules {
   SqlType TypeOverRows(std::string_view name, std::span<const expr::ExprPtr> arguments,
                        Oid result) const override;
   Result<expr::ExprPtr> SortValue(binder::TypeRules& types, expr::ExprPtr value) const override;
+  Result<ExprPtr> ForParameter(binder::TypeRules& types, ExprPtr value,
+                               std::string_view declared) const override;
   SqlType WidenForRecursion(SqlType type) const override;
 
  protected:

@@ -44,6 +44,7 @@ class Storer {
   }
   bool IsOfTime() const { return category_ == TypeCategory::kDateTime || base_ == t::kInterval; }
   bool NeedsFitting(const expr::Expr& value, Oid source) const;
+  Result<ExprPtr> TakeNumber(ExprPtr value) const;
   Result<ExprPtr> Fit(ExprPtr value) const;
   Result<ExprPtr> FromText(ExprPtr text) const;
 
@@ -125,7 +126,27 @@ Result<ExprPtr> Storer::FromText(ExprPtr text) const {
   return MakeConstant(std::move(value));
 }
 
+// Of an ENUM, SET or BIT that goes where a number or a condition is wanted. Other values stay.
+Result<ExprPtr> Storer::TakeNumber(ExprPtr value) const {
+  if (category_ != TypeCategory::kNumeric && base_ != t::kBit && base_ != t::kBool) return value;
+  const Converter converter(types_, {}, value->location);
+  const bool changes_length =
+      value->type.oid == t::kBit && type_.oid == t::kBit && value->type != type_;
+  if (changes_length || converter.KindOf(*value) == ValueKind::kEnum)
+    return converter.To(std::move(value), t::kNumeric);
+  std::optional<Labels> labels = LabelsOf(types_, *value);
+  // MySQL stores the text of a function's result.
+  if (!labels || (labels->owner == Labels::Owner::kResult && base_ != t::kBool)) return value;
+  return converter.NumberOf(std::move(value), std::move(*labels));
+}
+
 Result<ExprPtr> Storer::Store(ExprPtr value) const {
+  HELIOS_TRY(value, TakeNumber(std::move(value)));
+  // CHAR and VARCHAR take the number without its zeros.
+  if (type_.oid == t::kText && ZeroFillOf(*value) != 0) {
+    const Converter converter(types_, {}, value->location);
+    HELIOS_TRY(value, converter.To(std::move(value), t::kText));
+  }
   const Oid source = types_.BaseType(value->type.oid);
   const int location = value->location;
   const auto* const constant = BoundAs<expr::ConstantExpr>(value.get());
@@ -161,23 +182,19 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
     return Store(std::move(value));
   }
   const ValueKind kind = KindOfType(types_, source);
-  if (wants_number &&
-      (kind == ValueKind::kDateTime || kind == ValueKind::kTime || kind == ValueKind::kEnum)) {
+  if (wants_number && (kind == ValueKind::kDateTime || kind == ValueKind::kTime)) {
     HELIOS_TRY(value, Converter(types_, {}, location).To(std::move(value), t::kNumeric));
     return Store(std::move(value));
   }
   if (base_ == t::kBit && is_number) {
     HELIOS_TRY(value, Fit(std::move(value)));
     HELIOS_TRY(value, Converter(types_, {}, location).ToBits(std::move(value)));
-    return types_.Cast(std::move(value), type_, location);
+    // A routine's parameter has no length before the routine assigns it.
+    return types_.Cast(std::move(value), type_ == SqlType{t::kBit} ? SqlType{t::kBit, 64} : type_,
+                       location);
   }
   if (is_number && HasLabels()) {
-    // 1 means the first label, also where '1' is another one. Behind a blank it can only be a
-    // number.
-    Operands parts;
-    parts.push_back(MakeConstant(Value::Text(" ")));
-    parts.push_back(std::move(value));
-    HELIOS_TRY(value, MakeTypedCall(Converter(types_, {}, location), "concat", std::move(parts)));
+    HELIOS_TRY(value, AsLabelNumber(types_, std::move(value)));
   }
   if (NeedsFitting(*value, source)) {
     HELIOS_TRY(value, Fit(std::move(value)));
@@ -201,6 +218,15 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
 Result<ExprPtr> Store(TypeRules& types, ExprPtr value, SqlType type, std::string_view column,
                       Fitting fitting) {
   return Storer(types, type, column, fitting).Store(std::move(value));
+}
+
+// Behind a blank it can only be a number.
+Result<ExprPtr> AsLabelNumber(TypeRules& types, ExprPtr number) {
+  const Converter converter(types, {}, number->location);
+  Operands parts;
+  parts.push_back(MakeConstant(Value::Text(" ")));
+  parts.push_back(std::move(number));
+  return MakeTypedCall(converter, "concat", std::move(parts));
 }
 
 Result<ExprPtr> MakeImplicitDefault(TypeRules& types, const catalog::Column& column) {

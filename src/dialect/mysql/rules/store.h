@@ -14,4 +14,7 @@ Result<expr::ExprPtr> Store(binder::TypeRules& types, expr::ExprPtr value, SqlTy
 // The column's implicit default, of its type.
 Result<expr::ExprPtr> MakeImplicitDefault(binder::TypeRules& types, const catalog::Column& column);
 
+// The text for an ENUM or SET by which 1 means the first label, also where '1' is another one.
+Result<expr::ExprPtr> AsLabelNumber(binder::TypeRules& types, expr::ExprPtr number);
+
 }  // namespace helios::sql::mysql

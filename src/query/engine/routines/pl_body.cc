@@ -151,7 +151,7 @@ class PlBody : public RoutineBody {
     call.new_row = fired.new_row;
     call.old_row = fired.old_row;
     HELIOS_TRY(Value answer, Run(call));
-    return ApplyDomains(*known, fired, std::move(answer));
+    return CheckDomains(*known, fired, std::move(answer));
   }
 
  private:
@@ -166,7 +166,7 @@ class PlBody : public RoutineBody {
   };
 
   // Rows have the types below the domains of their columns.
-  Result<Value> ApplyDomains(const KnownEvent& known, const exec::TriggerCall& fired,
+  Result<Value> CheckDomains(const KnownEvent& known, const exec::TriggerCall& fired,
                              Value answer) {
     const bool is_changed =
         !answer.is_null() && !fired.new_row.is_null() && answer.bytes() != fired.new_row.bytes();
@@ -178,10 +178,6 @@ class PlBody : public RoutineBody {
       const hidb::ColumnLayout& column = columns[position];
       Value value = RecordField(answer.bytes(), position, column.type, column.physical);
       HELIOS_TRY(session_.routines().pl_host().Cast(domain, &value));
-      // A dialect may rewrite the value to fit, as it orders the members of a set.
-      if (!session_.state().rules().AssignsArguments()) continue;
-      value.SetType(column.type);
-      answer = Value::Bytes(answer.type(), ReplaceRecordField(answer.bytes(), position, value));
     }
     return answer;
   }
@@ -252,6 +248,10 @@ class PlBody : public RoutineBody {
     shape.names = table.column_names;
     for (const hidb::ColumnLayout& column : table.layout->columns) {
       shape.types.push_back(column.type);
+    }
+    // In SQL/PSM a field reads and takes values as its column does.
+    if (sql::IsPsmLanguage(shape_.routine().language)) {
+      for (const auto& [position, domain] : DomainsOf(table)) shape.types[position] = domain;
     }
     shape.collations = CollationsOf(table);
     pl::RowShapePtr& known = row_shapes_[table.table];

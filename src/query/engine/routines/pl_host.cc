@@ -111,10 +111,11 @@ const TextFormat& PlHost::text_format() {
   return session_.state().settings().text_format();
 }
 
-Result<std::unique_ptr<PlHost::Conversion>> PlHost::MakeConversion(SqlType from, SqlType to) {
+Result<std::unique_ptr<PlHost::Conversion>> PlHost::MakeConversion(const pl::SourceType& from,
+                                                                   SqlType to) {
   sql::PlannerContext context = session_.catalog().MakePlannerContext();
   context.rules = &session_.state().rules();
-  HELIOS_TRY(expr::ExprPtr cast, sql::BindAssignmentCast(from, to, context));
+  HELIOS_TRY(expr::ExprPtr cast, sql::BindAssignmentCast(from.type, from.declared, to, context));
   return std::make_unique<Conversion>(std::move(cast), session_.runner().MakeEvalContext());
 }
 
@@ -128,6 +129,10 @@ Status PlHost::Cast(SqlType type, Value* value) {
   if (from.oid == type.oid && (type.typmod < 0 || from.typmod == type.typmod) && is_builtin) {
     return Status::Ok();
   }
+  return CastFrom({from.valid() ? from : SqlType{type_oid::kText, -1}, {}}, type, value);
+}
+
+Status PlHost::CastFrom(const pl::SourceType& source, SqlType type, Value* value) {
   const TypeLookup* lookup = &session_.catalog().Lookup();
   const uint64_t generation = session_.state().settings().generation();
   const sql::binder::Rules* const rules = &session_.state().rules();
@@ -138,8 +143,8 @@ Status PlHost::Cast(SqlType type, Value* value) {
     conversions_lookup_ = session_.catalog().ShareLookup();
     conversions_generation_ = generation;
   }
-  const SqlType source = from.valid() ? from : SqlType{type_oid::kText, -1};
-  const TypePair key = {{source.oid, source.typmod}, {type.oid, type.typmod}};
+  const SqlType from = source.type;
+  const TypePair key = {{from.oid, from.typmod, source.declared}, {type.oid, type.typmod}};
   std::unique_ptr<Conversion>& kept = conversions_[key];
   if (kept == nullptr) {
     HELIOS_TRY(kept, MakeConversion(source, type));
@@ -148,7 +153,7 @@ Status PlHost::Cast(SqlType type, Value* value) {
   std::unique_ptr<Conversion> conversion = std::move(kept);
   Chunk row;
   if (value->is_null()) {
-    row.AddColumn(Vector::ConstantNull(source, PhysicalTypeOf(source.oid, lookup)));
+    row.AddColumn(Vector::ConstantNull(from, PhysicalTypeOf(from.oid, lookup)));
   } else {
     row.AddColumn(value->ToConstant());
   }

@@ -31,6 +31,7 @@ class PlHost : public pl::Host {
   Result<SqlType> ResolveType(std::string_view text) override;
   const TextFormat& text_format() override;
   Status Cast(SqlType type, Value* value) override;
+  Status CastFrom(const pl::SourceType& source, SqlType type, Value* value) override;
 
   Result<std::unique_ptr<pl::Query>> Prepare(const pl::QueryText& text,
                                              const pl::Scope& scope) override;
@@ -88,12 +89,12 @@ class PlHost : public pl::Host {
     expr::EvalContext context;
     expr::Evaluator evaluator;
   };
-  using TypePair = std::pair<std::pair<Oid, int32_t>, std::pair<Oid, int32_t>>;
+  using TypePair = std::pair<std::tuple<Oid, int32_t, std::string>, std::pair<Oid, int32_t>>;
 
   // Runs the statement to its end, and notes what it has done.
   Status RunPortal(Portal portal, const std::function<Status(pl::Rows&)>& read);
   Status NoteUse(SqlType type);
-  Result<std::unique_ptr<Conversion>> MakeConversion(SqlType from, SqlType to);
+  Result<std::unique_ptr<Conversion>> MakeConversion(const pl::SourceType& from, SqlType to);
   Result<std::unique_ptr<pl::Rows>> RunFetch(std::string_view name, pl::CursorStep step, bool move,
                                              int64_t* moved);
 

@@ -59,6 +59,7 @@ sql::Variable VariableOf(const pl::Reference& reference) {
     variable.fields.emplace_back(reference.shape->names[i], reference.shape->types[i]);
   }
   variable.collation = reference.collation;
+  variable.declared_type = reference.declared_type;
   const bool has_own = reference.field.has_value() && !reference.shape->collations.empty();
   if (has_own) variable.collation = reference.shape->collations[*reference.field];
   return variable;
@@ -318,9 +319,28 @@ Status PlQuery::TakeOutputs(const pl::Scope& scope) {
               "is not writable",
               routine.arguments[i].name);
     }
+    output_types_.push_back({routine.arguments[i].type, routine.arguments[i].declared_type});
     outputs.push_back(*found);
   }
   return Status::Ok();
+}
+
+std::optional<pl::SourceType> PlQuery::SourceOf(size_t column, Oid given) const {
+  const sql::plan::Plan* const plan = prepared_->plan.get();
+  pl::SourceType source;
+  if (column < output_types_.size()) {
+    source = output_types_[column];
+  } else if (plan != nullptr && column < plan->output.size()) {
+    source = {plan->output[column].type, plan->output[column].declared_type};
+  }
+  if (source.type.oid == given)
+    return source.declared.empty() ? std::nullopt : std::optional(source);
+  // The plan may be newer than the rows of a cursor.
+  const TypeLookup::UserType* const user =
+      session_.catalog().Lookup().FindUserType(source.type.oid);
+  const bool is_its_domain =
+      user != nullptr && user->kind == TypeLookup::UserKind::kDomain && user->base.oid == given;
+  return is_its_domain ? std::optional(source) : std::nullopt;
 }
 
 PlQuery::Basis PlQuery::FindBasis() {

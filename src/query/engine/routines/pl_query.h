@@ -38,6 +38,8 @@ class PlQuery : public pl::Query {
   // 42601, with a position in `text.text`.
   static Status CheckSyntax(const pl::QueryText& text);
 
+  std::optional<pl::SourceType> SourceOf(size_t column, Oid given) const override;
+
   // The value of an expression, by a plan only if it needs one.
   Status Evaluate(std::span<const Value> values, Value* out);
   // As pl::Host has it.
@@ -100,6 +102,7 @@ class PlQuery : public pl::Query {
   std::shared_ptr<PreparedStatement> prepared_;  // Shared with its portals.
   std::shared_ptr<PreparedStatement> cursor_;    // The same statement with the keys of its rows.
   std::vector<bool> read_slots_;                 // Whose values the statement reads.
+  std::vector<pl::SourceType> output_types_;     // Of the arguments behind `outputs`.
   Parsed parsed_;  // Until it is with the prepared statement, which does not change.
 
   std::shared_ptr<const sql::plan::Plan> plan_;  // Of `evaluation_`.

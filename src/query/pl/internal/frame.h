@@ -87,6 +87,10 @@ class Frame {
   Status InQuery(const QueryText& text, Status status) const;
 
   Status Convert(SqlType type, Value* value);
+  // For the place that is about to take it, if Query::SourceOf knows more of its type.
+  Status ConvertColumn(const Query& query, size_t column, const Place& place, Value* value);
+  // The same for the value that the expression has just given.
+  Status ConvertResult(const Expression& expression, const Place& place, Value* value);
   Status CheckDomain(const VariableType& type, const Value& value);
   // These take the value away.
   Status SetVariable(VariableId variable, Value* value);
@@ -179,7 +183,7 @@ class Frame {
   // Lets a declared handler have the condition. `is_error` false: without one it is a warning.
   Status Handle(Status condition, bool is_error = true);
   Status Run(const Command& statement);
-  Status TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row);
+  Status TakeOnlyRow(const Query& query, Rows& rows, const RowTarget& target, bool* has_row);
   Status Run(const CursorCommand& statement);
   Status Run(const Signal& statement);
   Status Run(const ReadCondition& statement);

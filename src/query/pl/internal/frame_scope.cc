@@ -61,6 +61,7 @@ Reference FrameScope::Refer(VariableId variable, size_t name_count) const {
   reference.type = declared.type;
   reference.shape = declared.shape;
   reference.collation = declared.collation;
+  reference.declared_type = frame_.tree_.variables[variable].declared_type;
   const auto place = std::ranges::lower_bound(prepared_->variables, variable);
   if (place == prepared_->variables.end() || *place != variable) {
     prepared_->variables.insert(place, variable);

@@ -100,7 +100,12 @@ Status Frame::EvaluateAs(const Expression& expression, SqlType type, Value* out)
 }
 
 Result<bool> Frame::EvaluateCondition(const Expression& expression) {
-  HELIOS_TRY(EvaluateAs(expression, {type_oid::kBool}, &scratch_));
+  HELIOS_TRY(Evaluate(expression, &scratch_));
+  if (scratch_.type().oid != type_oid::kBool) {
+    // FOUND has the type of a condition.
+    HELIOS_TRY(ConvertResult(expression, {.variable = tree_.found}, &scratch_));
+    HELIOS_TRY(Convert({type_oid::kBool}, &scratch_));
+  }
   return !scratch_.is_null() && scratch_.As<uint8_t>() != 0;
 }
 
@@ -151,6 +156,25 @@ Status Frame::Convert(SqlType type, Value* value) {
   if (!value->is_null() || base.valid()) return host_.Cast(type, value);
   *value = routine_.NullOf(type);
   return Status::Ok();
+}
+
+Status Frame::ConvertColumn(const Query& query, size_t column, const Place& place, Value* value) {
+  if (!tree_.is_psm || place.variable == kNone) return Status::Ok();
+  const std::optional<SourceType> source = query.SourceOf(column, value->type().oid);
+  if (!source.has_value()) return Status::Ok();
+  const VariableType& variable = routine_.type(place.variable);
+  if (!variable.is_record) return host_.CastFrom(*source, variable.type, value);
+  // SetField reports what is missing.
+  const RowShapePtr& shape = variable.shape != nullptr ? variable.shape : shapes_[place.variable];
+  if (shape == nullptr) return Status::Ok();
+  const size_t field = FindField(tree_, *shape, place.field);
+  if (field == shape->types.size()) return Status::Ok();
+  return host_.CastFrom(*source, shape->types[field], value);
+}
+
+Status Frame::ConvertResult(const Expression& expression, const Place& place, Value* value) {
+  const Query* const query = tree_.is_psm ? routine_.query(expression.query).query.get() : nullptr;
+  return query == nullptr ? Status::Ok() : ConvertColumn(*query, 0, place, value);
 }
 
 // Whether the domain of a variable takes the value.

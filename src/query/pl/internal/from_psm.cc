@@ -17,6 +17,7 @@ VariableDeclaration DeclarationOf(const psm::ProgramVariable& variable) {
   if (variable.kind == psm::ProgramVariable::Kind::kValue) {
     declaration.type_text = sql::Deparse(variable.type);
     declaration.restriction = variable.restriction;
+    declaration.declared_type = variable.declared_type;
     if (!variable.collation.empty()) {
       declaration.collation = sql::QuoteQualifiedName(variable.collation);
     }

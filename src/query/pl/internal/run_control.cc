@@ -123,6 +123,7 @@ Status Frame::Run(const Assign& statement) {
   bool is_set = false;
   HELIOS_TRY(Evaluate(statement.value, &scratch_, may_grow ? variable : kNone, &is_set));
   if (is_set) return slots_.Count(host_, variable, old);
+  HELIOS_TRY(ConvertResult(statement.value, statement.place, &scratch_));
   Status status = SetPlace(statement.place, &scratch_);
   if (status.ok() || statement.place.field.empty()) return status;
   return InQuery(tree_.queries[statement.value.query], std::move(status));
@@ -147,6 +148,7 @@ Status Frame::InitializeVariables(const Block& block) {
     phase_line_ = declaration.line;
     if (declaration.initial.exists()) {
       HELIOS_TRY(Evaluate(declaration.initial, &scratch_));
+      HELIOS_TRY(ConvertResult(declaration.initial, {.variable = variable}, &scratch_));
       HELIOS_TRY(SetVariable(variable, &scratch_));
     } else if (declaration.cursor != nullptr) {
       // A bound cursor is opened under its own name.

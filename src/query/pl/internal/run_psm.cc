@@ -133,7 +133,7 @@ Status Frame::Run(const ReadCondition& statement) {
 
 // --- SQL
 
-Status Frame::TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row) {
+Status Frame::TakeOnlyRow(const Query& query, Rows& rows, const RowTarget& target, bool* has_row) {
   if (rows.shape() == nullptr || rows.shape()->types.size() != target.places.size()) {
     return psm::WrongColumnCount();
   }
@@ -142,7 +142,10 @@ Status Frame::TakeOnlyRow(Rows& rows, const RowTarget& target, bool* has_row) {
   if (chunk == nullptr) return Status::Ok();
   std::vector<Value> row;
   CopyRow(*chunk, 0, &row);
-  for (size_t i = 0; i < row.size(); ++i) HELIOS_TRY(SetPlace(target.places[i], &row[i]));
+  for (size_t i = 0; i < row.size(); ++i) {
+    HELIOS_TRY(ConvertColumn(query, i, target.places[i], &row[i]));
+    HELIOS_TRY(SetPlace(target.places[i], &row[i]));
+  }
   HELIOS_TRY(chunk, rows.Next(1));
   return chunk == nullptr ? Status::Ok() : psm::MoreThanOneRow();
 }
@@ -155,7 +158,9 @@ Status Frame::Run(const Command& statement) {
     const Running running(text, *prepared->query, prepared);
     std::function<Status(Rows&)> read;
     if (statement.target.exists()) {
-      read = [&](Rows& rows) { return TakeOnlyRow(rows, statement.target, &has_row); };
+      read = [&](Rows& rows) {
+        return TakeOnlyRow(*running.query, rows, statement.target, &has_row);
+      };
     } else if (running.query->command == Query::Command::kCall) {
       read = [&](Rows& rows) { return TakeOutputs(*running.query, rows); };
     }
@@ -191,7 +196,15 @@ Status Frame::Run(const CursorCommand& statement) {
   if (chunk == nullptr) return NoData();
   std::vector<Value> row;
   CopyRow(*chunk, 0, &row);
-  for (size_t i = 0; i < row.size(); ++i) HELIOS_TRY(SetPlace(places[i], &row[i]));
+  const Query& query = *open->second.query;
+  for (size_t i = 0; i < row.size(); ++i) {
+    // The rows of a cursor keep the types of columns, but not what variables have declared.
+    const std::optional<SourceType> source = query.SourceOf(i, row[i].type().oid);
+    if (source.has_value() && source->declared.empty()) {
+      HELIOS_TRY(ConvertColumn(query, i, places[i], &row[i]));
+    }
+    HELIOS_TRY(SetPlace(places[i], &row[i]));
+  }
   return Status::Ok();
 }
 

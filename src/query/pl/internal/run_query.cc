@@ -169,6 +169,7 @@ Status Frame::TakeOutputs(const Query& query, Rows& rows) {
     Place place;
     place.variable = outputs[i].slot;
     if (outputs[i].field) place.field = outputs[i].shape->names[*outputs[i].field];
+    HELIOS_TRY(ConvertColumn(query, i, place, &row[i]));
     HELIOS_TRY(SetPlace(place, &row[i]));
   }
   return Status::Ok();

@@ -48,6 +48,7 @@ Status Frame::Run(const Return& statement) {
   if (statement.value.exists()) {
     HELIOS_TRY(Evaluate(statement.value, &result_));
     if (statement.through != kNone) {
+      HELIOS_TRY(ConvertResult(statement.value, {.variable = statement.through}, &result_));
       HELIOS_TRY(SetVariable(statement.through, &result_));
       result_ = values_[statement.through];
     }

@@ -55,6 +55,7 @@ struct VariableDeclaration {
   bool is_constant = false;
   bool is_not_null = false;
   sql::psm::Restriction restriction;  // May be empty.
+  std::string declared_type;          // As catalog::Column::declared_type.
   Expression initial;
   int line = 0;  // Of the declaration; 0: of none.
   std::unique_ptr<const CursorDeclaration> cursor;

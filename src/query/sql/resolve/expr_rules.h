@@ -47,6 +47,11 @@ class ExprRules {
                                Oid result) const = 0;
   // What ORDER BY compares in place of the value.
   virtual Result<ExprPtr> SortValue(TypeRules& /*types*/, ExprPtr value) const { return value; }
+  // What is assigned in place of the value to a routine's parameter of this declared type.
+  virtual Result<ExprPtr> ForParameter(TypeRules& /*types*/, ExprPtr value,
+                                       std::string_view /*declared*/) const {
+    return value;
+  }
   // The type of a recursive query's column that begins with this one.
   virtual SqlType WidenForRecursion(SqlType type) const = 0;
 };

@@ -87,6 +87,17 @@ Copies ConvertIndex(const catalog::Snapshot& snapshot, const catalog::Index& ind
   return {std::move(copy)};
 }
 
+// The text of a program in SQL/PSM begins with the declarations of its parameters.
+void TakeDeclaredTypes(const DialectParts& parts, catalog::Routine* routine) {
+  if (parts.read_program == nullptr) return;
+  const Result<psm::Program> program = parts.read_program(*routine);
+  // A call reports such a fault.
+  if (!program.ok() || program->parameter_count != routine->arguments.size()) return;
+  for (size_t i = 0; i < routine->arguments.size(); ++i) {
+    routine->arguments[i].declared_type = program->variables[i].declared_type;
+  }
+}
+
 Copies ConvertRoutine(const catalog::Routine& routine) {
   const DialectParts* parts = FindDialect(&CatalogMarks::routine_language, routine.language);
   if (parts == nullptr) {
@@ -101,6 +112,7 @@ Copies ConvertRoutine(const catalog::Routine& routine) {
   auto copy = std::make_shared<catalog::Routine>(routine);
   copy->dialect = parts->marks.dialect;
   if (lacks_result) copy->declared_result = "date";
+  TakeDeclaredTypes(*parts, copy.get());
   return {std::move(copy)};
 }
 

@@ -12,6 +12,7 @@
 #include "query/sql/binder/internal/guard.h"
 #include "query/sql/dialect_registry.h"
 #include "query/sql/name_rights.h"
+#include "query/sql/resolve/formula_rules.h"
 #include "query/sql/stored/describe_routine.h"
 
 namespace helios::sql {
@@ -210,11 +211,15 @@ const RoutineFunction* RoutineOf(const expr::Expr& expr) {
   return call == nullptr ? nullptr : static_cast<const RoutineFunction*>(call->owner.get());
 }
 
-Result<expr::ExprPtr> BindAssignmentCast(SqlType from, SqlType to, PlannerContext& context) {
+Result<expr::ExprPtr> BindAssignmentCast(SqlType from, std::string_view declared, SqlType to,
+                                         PlannerContext& context) {
   plan::Plan scratch;
   binder::BindContext binding(context, &scratch, *context.rules);
   binder::TypeRules& types = binding.types();
-  const auto column = [&] { return types.Typed(std::make_unique<expr::ColumnExpr>(0, from)); };
+  const auto column = [&] {
+    return binder::WithDeclaredType(types.Typed(std::make_unique<expr::ColumnExpr>(0, from)),
+                                    declared);
+  };
   if (context.rules->AssignsArguments()) {
     Result<expr::ExprPtr> assigned = types.CoerceAssignment(column(), to, "", -1);
     if (assigned.ok()) return binder::Guard(binding, std::move(*assigned));

@@ -147,6 +147,10 @@ Result<std::optional<std::string>> Pad(std::string_view text, int64_t length,
   return std::optional<std::string>(std::string(text).append(padding));
 }
 
+Result<std::optional<std::string>> ZeroFilled(std::string_view digits, int64_t width) {
+  return Pad<true>(digits, std::max(width, Length(digits)), "0");
+}
+
 // --- codes of characters
 
 int64_t Ascii(std::string_view text) { return text.empty() ? 0 : static_cast<uint8_t>(text[0]); }
@@ -400,6 +404,7 @@ constexpr KernelEntry kEntries[] = {
     {"mysql_space", Map<Space>},
     {"mysql_lpad", Map<Pad<true>>},
     {"mysql_rpad", Map<Pad<false>>},
+    {"mysql_zero_filled", Map<ZeroFilled>},
     {"mysql_ascii", Map<Ascii>},
     {"mysql_ord", Map<Ord>},
     {"mysql_hex", Map<Hex>},

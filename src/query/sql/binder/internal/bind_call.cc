@@ -57,6 +57,9 @@ Status AssignArguments(TypeRules& types, const catalog::Routine& routine,
     if (!argument.is_input() && value->kind != ExprKind::kParameter) {
       value = std::make_unique<expr::ConstantExpr>(Value::Null({t::kUnknown}));
     }
+    if (const ExprRules* const rules = ExprRulesOf(types.rules())) {
+      HELIOS_TRY(value, rules->ForParameter(types, std::move(value), argument.declared_type));
+    }
     HELIOS_TRY(value, types.CoerceAssignment(std::move(value), argument.type, argument.name, -1));
     (*listed)[i].type = value->type.oid;
   }

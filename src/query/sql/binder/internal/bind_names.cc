@@ -454,12 +454,12 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
   parameter.location = location;
   HELIOS_TRY(ExprPtr value, BindParameter(context_, parameter));
   // Formulas tell dates with a time from timestamps by their digits, and pad texts to their length.
+  // Without formulas, a variable that is assigned as a column is read as one.
   const bool needs_typmod =
-      !variable.field.has_value() &&
-      (variable.type.oid == type_oid::kTimestamp || variable.type.oid == type_oid::kBpchar);
-  if (needs_typmod && FormulaRulesOf(context_.rules()) != nullptr) {
-    value->type.typmod = variable.type.typmod;
-  }
+      FormulaRulesOf(context_.rules()) != nullptr
+          ? variable.type.oid == type_oid::kTimestamp || variable.type.oid == type_oid::kBpchar
+          : context_.rules().AssignsArguments();
+  if (needs_typmod && !variable.field.has_value()) value->type.typmod = variable.type.typmod;
   if (!variable.declared_type.empty()) {
     value = WithDeclaredType(std::move(value), variable.declared_type);
   }

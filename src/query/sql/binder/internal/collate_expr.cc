@@ -8,6 +8,7 @@
 #include "common/catalog/mysql_collations.h"
 #include "common/expr/let.h"
 #include "query/sql/binder/internal/collations.h"
+#include "query/sql/binder/internal/routine_calls.h"
 #include "query/sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
@@ -223,6 +224,12 @@ Result<Collated> CollationPass::VisitCall(ExprPtr* slot) {
   // MySQL compares the texts that come out of JSON by their bytes.
   if (call.function->drops_collation) {
     return Collated{Strength::kImplicit, catalog::kDefaultCollation, call.location};
+  }
+  if (const Oid own = CollationOfResult(context_, call); own != kInvalidOid) {
+    // The default yields to the collation of any column.
+    const ExprRules* const rules = ExprRulesOf(context_.rules());
+    if (rules != nullptr && own == rules->text_collation()) return OfLiteral(own, call.location);
+    return Collated{Strength::kImplicit, own, call.location};
   }
   HELIOS_TRY(ApplyToCall(slot, inputs));
   return ResultOf(**slot, inputs);

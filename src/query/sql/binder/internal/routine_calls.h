@@ -10,4 +10,7 @@ namespace helios::sql::binder {
 Result<ExprPtr> BindRoutineCall(BindContext& context, ResolvedCall call, QueryScope& scope,
                                 int location);
 
+// That which the called function declares. kInvalidOid: it follows from the arguments.
+Oid CollationOfResult(BindContext& context, const expr::Expr& call);
+
 }  // namespace helios::sql::binder
