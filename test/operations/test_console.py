@@ -4,6 +4,7 @@ import contextlib
 import os
 import re
 import resource
+import shutil
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -105,7 +106,9 @@ def test_each_page_of_an_empty_server_over_tls(start_server: Start, open_tab: Op
     expect(tab.page.get_by_role("alert")).to_have_text("The role or the password is wrong")
     look(tab, "login")
     tab.submit_login("helios", server.info.password)
-    expect(tab.page.get_by_text("Healthy")).to_be_visible()
+    disk = shutil.disk_usage(server.data_dir)
+    health = "Healthy" if disk.free >= disk.total / 10 else "Less than a tenth of the disk is free"
+    expect(tab.page.get_by_text(health).first).to_be_visible()
     for name in PAGES:
         tab.go(name)
         expect(tab.page.get_by_role("alert")).to_have_count(0)
