@@ -152,3 +152,16 @@ def test_a_report_by_a_small_dimension_does_not_look_up_each_fact(session: Sessi
         FROM (VALUES (0, 'a'), (1, 'b'), (2, 'c'), (3, 'd')) d (shop, name)
         JOIN sale s ON s.shop + 0 = d.shop JOIN buyer b ON b.id = s.buyer GROUP BY 1, 2, 3 ORDER BY 1, 2, 3 LIMIT 10"""
     assert "Nested Loop" not in str(explain(session, report, SIZES[1]))
+
+
+def test_an_open_range_does_not_replace_the_key_of_a_hash_join(session: Session) -> None:
+    """300 sales pass the conditions, of which the planner expects one."""
+    join = """SELECT count(*) FROM sale s JOIN buyer b ON b.id % 1000 = s.shop AND b.id > s.payer
+        WHERE s.id * 0 = 0 AND s.shop * 0 = 0 AND s.buyer * 0 = 0 AND s.id <= 300"""
+    assert total(explain(session, join, SIZES[0]), "Rows Read") < 2 * SIZES[0]
+
+
+def test_an_empty_table_gets_no_statistics(session: Session) -> None:
+    """They would go on to say that all its rows have one value."""
+    session.execute("CREATE TEMP TABLE fresh (k int); ANALYZE fresh; INSERT INTO fresh SELECT generate_series(1, 3000)")
+    assert explain(session, "SELECT * FROM fresh a JOIN fresh b USING (k)", SIZES[0])["Plan Rows"] < 3000**2 / 100

@@ -223,7 +223,10 @@ Status AnalyzeTable(QueryRunner& runner, Oid oid, const std::vector<std::string>
     if (!columns.empty() && std::ranges::find(columns, read.name) == columns.end()) continue;
     for (catalog::Column& column : changed->columns) {
       if (column.number != read.number || column.dropped || column.type != read.type) continue;
-      if (statistics[index] != nullptr) column.statistics = statistics[index];
+      // Those of an empty table would say nothing of the rows that come.
+      if (statistics[index] != nullptr && sketch.row_count() > 0) {
+        column.statistics = statistics[index];
+      }
     }
   }
   editor.Put(changed);

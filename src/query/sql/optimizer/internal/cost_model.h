@@ -81,6 +81,10 @@ inline constexpr size_t kUnitedScansMax = 16;  // For the arms of an OR.
 inline constexpr double kArmsSelectivitySlack = 1.1;
 // For more rows of the other side, a scan looks their keys up together.
 inline constexpr double kLookupsOneByOneMax = 10;
+// The part of its side that one lookup may read. In place of a hash join an open range saves
+// little, and takes quadratic time where the other side has more rows than were expected.
+inline constexpr double kLookupPartMax = 0.5;
+inline constexpr double kRangeLookupPartMax = 0.1;
 inline constexpr double kSerialLookupsMax = 1000;  // More take long enough to be worth threads.
 // A key that a scan looks up for a join, among many others in the order of the index.
 inline constexpr double kKeyLookupCost = 8;

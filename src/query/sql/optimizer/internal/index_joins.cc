@@ -108,8 +108,8 @@ bool AccessPaths::TryIndexJoin(plan::JoinNode& join, size_t inner) {
   }
   const double outer_rows = join.children[1 - inner]->estimated_rows;
   const std::vector<ExprPtr> conjuncts = plan::SplitAnd(join.condition->Clone());
-  const bool has_key =
-      std::ranges::any_of(conjuncts, [](const ExprPtr& one) { return IsEquality(*one); });
+  const auto is_equality = [](const ExprPtr& one) { return IsEquality(*one); };
+  const bool has_key = std::ranges::any_of(conjuncts, is_equality);
   // A hash join hands all its keys down to the scans, and bears a wrong estimate far better than a
   // join that runs again for each row.
   if (has_key && join.join_type == plan::JoinType::kInner && outer_rows > kLookupsOneByOneMax &&
@@ -129,9 +129,12 @@ bool AccessPaths::TryIndexJoin(plan::JoinNode& join, size_t inner) {
   if (outer_rows * kIndexLookupCost > cost_max) return false;
   std::optional<TreePlanner::Lookup> lookup =
       planner.PlanLookup(*side, *join.condition, join.join_type);
+  const bool may_use_range = has_key && !std::ranges::all_of(conjuncts, is_equality);
+  const double part_max = may_use_range ? kRangeLookupPartMax : kLookupPartMax;
   if (!lookup.has_value() || outer_rows * lookup->cost > cost_max ||
-      lookup->cost - kIndexLookupCost > whole_cost / 2)
+      lookup->cost - kIndexLookupCost > whole_cost * part_max) {
     return false;
+  }
   if (is_scan && outer_rows > kLookupsOneByOneMax && CanLookUpTogether(join, inner, conjuncts)) {
     // The scan goes where it learns the keys; TurnSemiJoins does the same for the other types.
     if (join.join_type == plan::JoinType::kInner && inner == 1)
