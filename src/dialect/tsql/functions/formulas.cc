@@ -120,6 +120,14 @@ Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arg
   if (declared == "tinyint") all_bits |= expr::kTSqlToTinyInt;
   HELIOS_TRY(expr::ExprPtr value,
              Convert(binder.types(), std::move(arguments[0]), target, all_bits, *style));
+  // DATEADD and ISNULL give a value of their argument's type.
+  if (*bits == 0 && declared.ends_with("datetime")) {
+    Operands exact;
+    exact.push_back(std::move(value));
+    HELIOS_TRY(value, MakeFormulaCall(binder, declared == "datetime" ? "_ticks" : "_minutes",
+                                      std::move(exact)));
+    HELIOS_TRY(value, Convert(binder.types(), std::move(value), target));
+  }
   return binder::WithDeclaredType(std::move(value), declared);
 }
 
