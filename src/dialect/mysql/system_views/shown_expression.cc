@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <span>
 
+#include "dialect/mysql/system_views/shown_table.h"
 #include "query/sql/ast/expr_forms.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/parser/parser.h"
@@ -28,6 +30,66 @@ constexpr Spelling kFunctions[] = {{"statement_timestamp", "now"}, {"btrim", "tr
 // Casts to others are those that MySQL makes unasked.
 constexpr Spelling kCasts[] = {{"date", "date"}, {"int8", "signed"}, {"jsonb", "json"}};
 
+// How a call that the parser makes is written. $0 is its first argument, #0 that as a bare word.
+struct CallForm {
+  std::string_view name;
+  size_t argument_count;
+  std::string_view pattern;
+};
+constexpr CallForm kCallForms[] = {
+    {"_as_json_value", 1, "$0"},
+    {"_bit_and", 2, "($0 & $1)"},
+    {"_bit_not", 1, "~($0)"},
+    {"_bit_or", 2, "($0 | $1)"},
+    {"_bit_xor", 2, "($0 ^ $1)"},
+    {"_date_add", 3, "($0 + interval $1 #2)"},
+    {"_date_sub", 3, "($0 - interval $1 #2)"},
+    {"_member_of", 2, "($0 member of ($1))"},
+    {"_own", 1, "$0"},
+    {"_shift_left", 2, "($0 << $1)"},
+    {"_shift_right", 2, "($0 >> $1)"},
+    {"_uuid", 0, "uuid()"},
+    {"div", 2, "($0 div $1)"},
+    {"extract", 2, "extract(#0 from $1)"},
+    {"get_format", 2, "get_format(#0,$1)"},
+    {"int8_of", 1, "$0"},
+    {"ltrim", 2, "trim(leading $1 from $0)"},
+    {"rtrim", 2, "trim(trailing $1 from $0)"},
+    {"timestampdiff", 3, "timestampdiff(#0,$1,$2)"},
+    {"trim", 2, "trim($1 from $0)"},
+};
+// Of conversions, the type.
+constexpr CallForm kCastForms[] = {
+    {"_as_binary", 1, "binary"},
+    {"_as_binary", 2, "binary($1)"},
+    {"_as_char", 1, "char"},
+    {"_as_char", 2, "char($1)"},
+    {"_as_datetime", 2, "datetime($1)"},
+    {"_as_decimal", 3, "decimal($1,$2)"},
+    {"_as_double", 1, "double"},
+    {"_as_float", 1, "float"},
+    {"_as_json", 1, "json"},
+    {"_as_signed", 1, "signed"},
+    {"_as_time", 2, "time($1)"},
+    {"_as_unsigned", 1, "unsigned"},
+    {"_as_year", 1, "year"},
+    {"date", 1, "date"},
+};
+
+// The functions that tell the time: a cast of one of PostgreSQL's.
+struct ClockForm {
+  std::string_view source, type, shown;
+};
+constexpr ClockForm kClockForms[] = {
+    {"statement_timestamp", "timestamp", "now"},
+    {"statement_timestamp", "date", "curdate"},
+    {"statement_timestamp", "time", "curtime"},
+    {"timezone", "timestamp", "utc_timestamp"},
+    {"timezone", "date", "utc_date"},
+    {"timezone", "time", "utc_time"},
+    {"clock_timestamp", "timestamp", "sysdate"},
+};
+
 std::string_view Spell(std::span<const Spelling> spellings, std::string_view stored,
                        std::string_view otherwise) {
   const auto found = std::ranges::find(spellings, stored, &Spelling::stored);
@@ -45,7 +107,38 @@ std::string ShowList(const ast::ExprList& list, std::string_view separator = ","
 
 const char* Not(bool is_negated) { return is_negated ? "not " : ""; }
 
+// Null: it is something else.
+const ast::FunctionCall* AsCallOf(const ast::Expr& expr, std::string_view name,
+                                  size_t argument_count) {
+  const auto* const call = ast::TryAs<ast::FunctionCall>(&expr);
+  const bool fits =
+      call != nullptr && call->name.back() == name && call->args.size() == argument_count;
+  return fits ? call : nullptr;
+}
+
+std::optional<std::string> ShowClock(const ast::Cast& cast) {
+  const ast::Expr* source = cast.operand.get();
+  if (const auto* const cut = AsCallOf(*source, "cut_time", 2)) source = cut->args[0].get();
+  if (const auto* const inner = ast::TryAs<ast::Cast>(source);
+      inner != nullptr && inner->type.names.back() == "timestamp") {
+    source = inner->operand.get();
+  }
+  const auto* const call = ast::TryAs<ast::FunctionCall>(source);
+  if (call == nullptr) return std::nullopt;
+  const bool is_utc = call->args.size() == 2 &&
+                      AsCallOf(*call->args[1], "statement_timestamp", 0) != nullptr &&
+                      Show(*call->args[0]) == "'UTC'";
+  if (!call->args.empty() && !is_utc) return std::nullopt;
+  for (const ClockForm& form : kClockForms) {
+    if (form.source != call->name.back() || form.type != cast.type.names.back()) continue;
+    const std::string digits = ShowList(cast.type.modifiers);
+    return fmt::format("{}({})", form.shown, digits == "0" ? "" : digits);
+  }
+  return std::nullopt;
+}
+
 std::string ShowCast(const ast::Cast& cast) {
+  if (std::optional<std::string> clock = ShowClock(cast)) return std::move(*clock);
   const std::string_view type = Spell(kCasts, cast.type.names.back(), "");
   if (const auto* const constant = ast::TryAs<ast::Constant>(cast.operand.get())) {
     constexpr std::string_view kNumbers[] = {"int2", "int4", "int8", "numeric", "float4", "float8"};
@@ -54,25 +147,70 @@ std::string ShowCast(const ast::Cast& cast) {
     if (cast.type.names.back() == "bytea" && constant->text.starts_with("\\x")) {
       return fmt::format("x'{}'", constant->text.substr(2));
     }
-    return Show(*constant);
+    const bool is_date = type == "date" && constant->constant_kind == ast::ConstantKind::kString &&
+                         !constant->text.ends_with("infinity");
+    return (is_date ? "DATE" : "") + Show(*constant);
   }
   if (type.empty() || type == "signed") return Show(*cast.operand);
   return fmt::format("cast({} as {})", Show(*cast.operand), type);
 }
 
+// Nothing: the call has none of the forms.
+std::optional<std::string> ShowByForm(std::span<const CallForm> forms,
+                                      const ast::FunctionCall& call) {
+  const auto form = std::ranges::find_if(forms, [&call](const CallForm& one) {
+    return AsCallOf(call, one.name, one.argument_count) != nullptr;
+  });
+  if (form == forms.end()) return std::nullopt;
+  std::string text;
+  for (size_t i = 0; i < form->pattern.size(); ++i) {
+    const char sign = form->pattern[i];
+    if (sign != '$' && sign != '#') {
+      text += sign;
+      continue;
+    }
+    std::string argument = Show(*call.args[form->pattern[++i] - '0']);
+    if (sign == '#')
+      std::erase_if(argument, [](char c) { return c != '_' && (c < 'a' || c > 'z'); });
+    text += argument;
+  }
+  return text;
+}
+
+// JSON_VALUE is the conversion of what a path finds, or else of a default.
+std::string ShowConversion(const ast::Expr& operand, std::string_view type) {
+  if (const auto* const scalar = AsCallOf(operand, "_json_scalar", 1)) {
+    const auto* const choice = ast::TryAs<ast::Coalesce>(scalar->args[0].get());
+    const ast::Expr& found = choice != nullptr ? *choice->args.front() : *scalar->args[0];
+    if (const auto* const extract = AsCallOf(found, "json_extract", 2)) {
+      // Without a length MySQL takes it for a TEXT, which no key can have.
+      return fmt::format(
+          "json_value({}{}{})", ShowList(extract->args),
+          type == "char" ? "" : fmt::format(" returning {}", type),
+          choice == nullptr ? "" : fmt::format(" default {} on empty", Show(*choice->args.back())));
+    }
+  }
+  return fmt::format("cast({} as {})", Show(operand), type);
+}
+
+// No call is left out: a dump that does not load is better than one that means something else.
 std::string ShowCall(const ast::FunctionCall& call) {
   const std::string& name = call.name.back();
-  const bool is_own = call.name.size() == 2 && call.name[0] == "mysql" && !call.args.empty();
-  if (is_own && name.starts_with("_as_")) {
-    return fmt::format("cast({} as {})", Show(*call.args[0]), name.substr(4));
+  if (call.name.size() != 2 || call.name[0] != "mysql") {
+    return fmt::format("{}({})", Spell(kFunctions, name, name), ShowList(call.args));
   }
-  // Conversions that the parser has put in.
-  if (is_own && (name.starts_with('_') || name.ends_with("_of") || name == "cut_time")) {
-    return Show(*call.args[0]);
-  }
-  if (is_own && name == "div") return "(" + ShowList(call.args, " div ") + ")";
-  return fmt::format("{}({})", is_own ? std::string_view(name) : Spell(kFunctions, name, name),
-                     ShowList(call.args));
+  if (std::optional<std::string> shown = ShowByForm(kCallForms, call)) return std::move(*shown);
+  if (const auto type = ShowByForm(kCastForms, call)) return ShowConversion(*call.args[0], *type);
+  return fmt::format("{}({})", name, ShowList(call.args));
+}
+
+// BINARY makes a text of any value first.
+std::string ShowCollate(const ast::Collate& collate) {
+  const std::string operand = Show(*collate.operand);
+  const bool is_cast = collate.operand->kind == ExprKind::kCast;
+  return fmt::format("({} collate {})",
+                     is_cast ? fmt::format("cast({} as char)", operand) : operand,
+                     ShowCollation(collate.collation.back()));
 }
 
 std::string ShowCase(const ast::Case& choice) {
@@ -99,12 +237,18 @@ std::string ShowPredicate(const ast::Expr& expr) {
   if (const auto* const test = ast::TryAs<ast::NullTest>(&expr)) {
     return fmt::format("({} is {}null)", Show(*test->operand), Not(test->negated));
   }
+  if (const auto* const test = ast::TryAs<ast::BooleanTest>(&expr)) {
+    constexpr std::string_view kTests[] = {"true",      "not true", "false",
+                                           "not false", "unknown",  "not unknown"};
+    return fmt::format("({} is {})", Show(*test->operand), kTests[static_cast<size_t>(test->test)]);
+  }
   if (const auto* const in = ast::TryAs<ast::In>(&expr)) {
     return fmt::format("({} {}in ({}))", Show(*in->operand), Not(in->negated), ShowList(in->items));
   }
   if (const auto* const like = ast::TryAs<ast::Like>(&expr)) {
-    return fmt::format("({} {}like {})", Show(*like->operand), Not(like->negated),
-                       Show(*like->pattern));
+    return fmt::format("({} {}like {}{})", Show(*like->operand), Not(like->negated),
+                       Show(*like->pattern),
+                       like->escape == nullptr ? "" : " escape " + Show(*like->escape));
   }
   if (const auto* const range = ast::TryAs<ast::Between>(&expr)) {
     return fmt::format("({} {}between {} and {})", Show(*range->operand), Not(range->negated),
@@ -143,7 +287,10 @@ std::string Show(const ast::Expr& expr) {
     case ExprKind::kCast:
       return ShowCast(As<ast::Cast>(expr));
     case ExprKind::kCollate:
-      return Show(*As<ast::Collate>(expr).operand);
+      return ShowCollate(As<ast::Collate>(expr));
+    case ExprKind::kNullIf:
+      return fmt::format("nullif({},{})", Show(*As<ast::NullIf>(expr).left),
+                         Show(*As<ast::NullIf>(expr).right));
     case ExprKind::kFunctionCall:
       return ShowCall(As<ast::FunctionCall>(expr));
     case ExprKind::kCoalesce:

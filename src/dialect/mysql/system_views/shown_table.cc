@@ -256,7 +256,9 @@ ShownColumn ShownTable::Column(const catalog::Column& column) const {
   }
   if (shown.default_is_expression) {
     shown.default_value = ShowExpression(column.default_sql.text);
-    if (shown.default_value == "now()" || shown.default_value == "CURRENT_TIMESTAMP")
+    if (shown.default_value == "now()" ||
+        shown.default_value == WithLength("now", column.type.typmod) ||
+        shown.default_value == "CURRENT_TIMESTAMP")
       shown.default_value = now;
     shown.extra = "DEFAULT_GENERATED";
   }
