@@ -2,6 +2,7 @@
 
 #include "dialect/common/functions/kernels/families.h"
 #include "dialect/databricks/registration.h"
+#include "dialect/db2/registration.h"
 #include "dialect/mysql/functions/library.h"
 #include "dialect/mysql/registration.h"
 #include "dialect/oracle/registration.h"
@@ -17,6 +18,7 @@ void RegisterDialects() {
   dialect::databricks::Register();
   dialect::tsql::Register();
   dialect::oracle::Register();
+  dialect::db2::Register();
   mysql::Register();
 }
 

@@ -2,6 +2,7 @@
 // wrong answers, so their marks stay known.
 #include "dialect/all/dialects.h"
 #include "dialect/databricks/registration.h"
+#include "dialect/db2/registration.h"
 #include "dialect/mysql/registration.h"
 #include "dialect/oracle/registration.h"
 #include "dialect/pg/library.h"
@@ -13,7 +14,7 @@ namespace helios::sql {
 void RegisterDialects() {
   for (const CatalogMarks& marks :
        {dialect::snowflake::kMarks, dialect::databricks::kMarks, dialect::tsql::kMarks,
-        dialect::oracle::kMarks, mysql::kMarks}) {
+        dialect::oracle::kMarks, dialect::db2::kMarks, mysql::kMarks}) {
     RegisterDialect({.marks = marks});
   }
 }

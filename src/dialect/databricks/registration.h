@@ -1,11 +1,13 @@
 #pragma once
 
 #include "dialect/common/view_options.h"
+#include "dialect/databricks/parser/query_readers.h"
 #include "query/sql/dialect_registry.h"
 
 namespace helios::sql::dialect::databricks {
 
 inline constexpr CatalogMarks kMarks = {.dialect = "Databricks",
+                                        .rules_schema = kFormulaSchema,
                                         .view_option = kDatabricksQueryOption,
                                         .view_option_is_query = true,
                                         .views_bind_late = true};

@@ -7,6 +7,7 @@
 namespace helios::sql::mysql {
 
 inline constexpr CatalogMarks kMarks = {.dialect = "MySQL",
+                                        .rules_schema = "mysql",
                                         .view_option = kMySqlQueryOption,
                                         .type_schema = "mysql",
                                         .routine_language = kProgramLanguage,

@@ -7,6 +7,7 @@
 namespace helios::sql::dialect::oracle {
 
 inline constexpr CatalogMarks kMarks = {.dialect = "Oracle",
+                                        .rules_schema = kFormulaSchema,
                                         .view_option = kViewOption,
                                         .view_option_is_query = true,
                                         .views_bind_late = true,

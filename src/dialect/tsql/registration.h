@@ -6,6 +6,7 @@
 namespace helios::sql::dialect::tsql {
 
 inline constexpr CatalogMarks kMarks = {.dialect = "T-SQL",
+                                        .rules_schema = kFormulaSchema,
                                         .view_option = kViewOption,
                                         .views_bind_late = true,
                                         .option_prefix = kOptionPrefix,

@@ -25,6 +25,7 @@ class ExprRules;
 // mark.
 struct CatalogMarks {
   std::string_view dialect;           // Its name in views and routines, and in messages.
+  std::string_view rules_schema;      // Qualifies its binder::kOwnRulesCall.
   std::string_view view_option;       // Its views have it, with their text as it was written.
   bool view_option_is_query = false;  // The dialect reads it again, so it must be one query.
   bool views_bind_late = false;       // They find their tables by name, each time they are read.

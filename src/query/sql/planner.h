@@ -125,10 +125,14 @@ struct TableColumn {
   std::string name;
   SqlType type;
   bool generated = false;
+  std::string declared_type = {};  // As catalog::Column::declared_type.
 };
+// Those that are not dropped, in their order.
+std::vector<TableColumn> LiveColumnsOf(const catalog::Table& table);
 
 struct BoundTableExpression {
-  expr::ExprPtr expr;  // Of `expected` type when one was given.
+  expr::ExprPtr expr;       // Of `expected` type when one was given.
+  bool is_mutable = false;  // It may give another value in another session, or later.
   catalog::Definition sql;
   std::vector<uint32_t> columns;  // Positions used, ascending.
 };

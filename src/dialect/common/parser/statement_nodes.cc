@@ -3,6 +3,7 @@
 #include "common/catalog/objects.h"
 #include "dialect/common/parser/expressions.h"
 #include "query/sql/ast/object.h"
+#include "query/sql/resolve/formula_rules.h"
 
 namespace helios::sql::dialect {
 
@@ -170,6 +171,11 @@ ast::StatementPtr MakeComment(ast::ObjectType type, ast::NameList names, std::st
   comment->is_null = text.empty();
   comment->text = std::move(text);
   return comment;
+}
+
+ast::ExprPtr WithRulesOf(std::string_view schema, ast::ExprPtr expr) {
+  const int location = expr->location;
+  return MakeCall({std::string(schema), binder::kWrittenRulesCall}, location, std::move(expr));
 }
 
 }  // namespace helios::sql::dialect

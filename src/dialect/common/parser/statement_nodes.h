@@ -25,6 +25,9 @@ ast::Option MakeOption(std::string name, std::string text);
 ast::Option MakeNumberOption(std::string name, int64_t number);
 ast::Option MakeFlagOption(std::string name, bool is_set);
 
+// For the catalog, where it is to mean what it means in a query of the dialect with this schema.
+ast::ExprPtr WithRulesOf(std::string_view schema, ast::ExprPtr expr);
+
 // Of a relation, a schema or a function.
 std::unique_ptr<ast::DropStatement> MakeDrop(ast::ObjectType type, ast::ObjectName object,
                                              bool if_exists);

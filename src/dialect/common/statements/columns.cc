@@ -5,6 +5,7 @@
 #include "common/base/ascii.h"
 #include "common/types/text.h"
 #include "dialect/common/parser/expressions.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/common/statements/definitions.h"
 #include "query/sql/deparse/deparse.h"
 #include "query/sql/stored/warehouse_tables.h"
@@ -42,7 +43,7 @@ bool ReadKeyOrCheck(Parser& parser, const System& system, const std::string* col
     check.constraint = ConstraintKind::kCheck;
     check.name = std::move(key.name);
     parser.Expect(Word::kCheck, Word::kLeftParen);
-    check.expr = ReadExpr(parser);
+    check.expr = WithRulesOf(system.rules_schema, ReadExpr(parser));
     parser.Expect(Word::kRightParen);
     parser.Take("enforced");
     return true;
@@ -100,7 +101,7 @@ void AddColumnConstraint(ConstraintKind kind, ast::ExprPtr expr, ast::ColumnDefi
 }
 
 // Where the column's values come from. False: nothing of that is here.
-bool ReadValueSource(Parser& parser, ast::ColumnDefinition* column) {
+bool ReadValueSource(Parser& parser, const System& system, ast::ColumnDefinition* column) {
   if (parser.Take(Word::kDefault)) {
     // Not so loosely that it takes the NOT of NOT NULL.
     AddColumnConstraint(ConstraintKind::kDefault, ReadExpr(parser, power::kTerm), column);
@@ -121,7 +122,8 @@ bool ReadValueSource(Parser& parser, ast::ColumnDefinition* column) {
   if (parser.Take("identity")) {
     ReadIdentity(parser, is_always, column);
   } else {
-    AddColumnConstraint(ConstraintKind::kGenerated, ReadExpr(parser, power::kTerm), column);
+    AddColumnConstraint(ConstraintKind::kGenerated,
+                        WithRulesOf(system.rules_schema, ReadExpr(parser, power::kTerm)), column);
   }
   return true;
 }
@@ -156,7 +158,7 @@ void ReadColumn(Parser& parser, const System& system, TableParts* parts) {
       note.comment = ReadString(parser);
     } else if (parser.Is(Word::kCollate)) {
       column.collation = ReadColumnCollation(parser);
-    } else if (!parser.Take(Word::kNull) && !ReadValueSource(parser, &column) &&
+    } else if (!parser.Take(Word::kNull) && !ReadValueSource(parser, system, &column) &&
                !ReadKeyOrCheck(parser, system, &column.name, parts)) {
       break;
     }

@@ -26,7 +26,8 @@ struct ColumnType {
 struct System {
   bool is_snowflake = false;  // Else it is Databricks.
   ColumnType (*read_type)(Parser& parser) = nullptr;
-  std::string_view dialect;  // As CatalogMarks has it.
+  std::string_view dialect;       // As CatalogMarks has it.
+  std::string_view rules_schema;  // Likewise.
 };
 
 // The parts of a definition, in the order in which they run. It commits what is open, and itself.

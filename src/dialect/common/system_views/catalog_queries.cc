@@ -68,7 +68,8 @@ columns AS (
     NOT a.attnotnull AS is_nullable,
     CASE WHEN a.attgenerated = '' THEN regexp_replace(pg_get_expr(d.adbin, d.adrelid),
       '^(''.*'')::[a-z0-9 ]+$', '\1') END AS default_text,
-    CASE WHEN a.attgenerated <> '' THEN pg_get_expr(d.adbin, d.adrelid) END AS generated_text,
+    CASE WHEN a.attgenerated <> '' THEN regexp_replace(pg_get_expr(d.adbin, d.adrelid),
+      '^pg_[a-z]+[.]_own[(](.*)[)]$', '\1') END AS generated_text,
     CASE a.attidentity WHEN 'a' THEN 'ALWAYS' WHEN 'd' THEN 'BY DEFAULT' END AS identity,
     s.seqstart AS identity_start, s.seqincrement AS identity_increment,
     (SELECT collname::text FROM pg_catalog.pg_collation

@@ -8,6 +8,7 @@
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/common/statements/statements.h"
 #include "dialect/db2/parser/readers.h"
+#include "dialect/db2/registration.h"
 #include "query/sql/parser/parser.h"
 
 namespace helios::sql::dialect::db2 {
@@ -59,7 +60,8 @@ ast::Constraint ReadGenerated(Parser& parser) {
   parser.Expect(Word::kAs);
   if (!parser.Take("identity")) {
     if (is_default) parser.Fail();
-    return {.constraint = ConstraintKind::kGenerated, .expr = ReadExpr(parser, power::kOperand)};
+    return {.constraint = ConstraintKind::kGenerated,
+            .expr = WithRulesOf(kMarks.rules_schema, ReadExpr(parser, power::kOperand))};
   }
   ast::Constraint identity{.constraint = ConstraintKind::kIdentity, .identity_always = !is_default};
   if (parser.Take(Word::kLeftParen)) {
@@ -100,7 +102,7 @@ std::optional<ast::Constraint> ReadConstraint(Parser& parser, bool is_of_table) 
   } else if (parser.Is(Word::kCheck) && parser.IsAhead(Word::kLeftParen)) {
     parser.Advance();
     constraint.constraint = ConstraintKind::kCheck;
-    constraint.expr = ReadExpr(parser, power::kOperand);
+    constraint.expr = WithRulesOf(kMarks.rules_schema, ReadExpr(parser, power::kOperand));
   } else if (is_of_table ? parser.Take(Word::kForeign, Word::kKey) : parser.Is(Word::kReferences)) {
     if (is_of_table) constraint.columns = parser.ReadNameList();
     ReadReferences(parser, &constraint);
@@ -189,7 +191,10 @@ ast::StatementPtr ReadView(Parser& parser, bool or_replace) {
   create->relation = parser.ReadRelation();
   create->columns = parser.ReadOptionalNameList();
   parser.Expect(Word::kAs);
+  const size_t begin = parser.token().begin;
   create->query = ReadQuery(parser);
+  create->options.push_back(
+      MakeOption(std::string(kMarks.view_option), std::string(parser.TextSince(begin))));
   return create;
 }
 

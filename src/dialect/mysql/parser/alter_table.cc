@@ -232,7 +232,8 @@ void AlterColumn(const Alter& alter) {
   parser.Expect(Word::kDefault);
   ast::ExprPtr value = dialect::ReadExpr(parser);
   TranslateValue(*value);
-  alter.changes.Add(AlterAction::kSetDefault, std::move(name)).expr = std::move(value);
+  alter.changes.Add(AlterAction::kSetDefault, std::move(name)).expr =
+      AsStoredDefault(std::move(value));
 }
 
 // The table's own new name comes last: what is behind the changes still uses the old one.

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "common/base/ascii.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "query/sql/ast/util.h"
 
@@ -80,6 +81,7 @@ void ReadDefault(Parser& parser, const ColumnType& type, ColumnRead* read) {
   }
   if (type.is_day) AdaptDay(&read->default_value);
   AdaptBytes(type, *read->column.type, &read->default_value);
+  read->default_value = AsStoredDefault(std::move(read->default_value));
 }
 
 // Set whenever the row changes, unless the statement gives a value.
@@ -95,6 +97,7 @@ void ReadGenerated(Parser& parser, ColumnRead* read) {
   ast::Constraint generated = MakeConstraint(ast::ConstraintKind::kGenerated, location);
   generated.expr = dialect::ReadExpr(parser);
   TranslateValue(*generated.expr);
+  generated.expr = dialect::WithRulesOf(kSchema, std::move(generated.expr));
   parser.Expect(Word::kRightParen);
   // A virtual column has the same values. Here they are stored.
   if (!parser.Take(Word::kStored)) parser.Take(Word::kVirtual);

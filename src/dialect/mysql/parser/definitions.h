@@ -86,6 +86,8 @@ ast::ColumnDefinition FinishColumn(ColumnRead read);
 // --- what goes into the catalog (translation.cc)
 void TranslateValue(ast::Expr& expr);
 void TranslateCondition(ast::ExprPtr& expr);
+// With MySQL's rules, if it has operators or choices. Literals and calls need none.
+ast::ExprPtr AsStoredDefault(ast::ExprPtr value);
 
 // --- keys (keys.cc)
 // A key or constraint of a table. False: none is here.

@@ -1,6 +1,7 @@
 // Keys, foreign keys and checks of CREATE TABLE and ALTER TABLE, and CREATE INDEX.
 #include <algorithm>
 
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/mysql.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "dialect/mysql/parser/derived.h"
@@ -25,6 +26,11 @@ std::vector<KeyPart> ReadParts(Parser& parser) {
     if (parser.Is(Word::kLeftParen)) {
       element.expr = dialect::ReadExpr(parser, dialect::power::kOperand);
       TranslateValue(*element.expr);
+      // These two say which column, and in which order.
+      if (element.expr->kind != ast::ExprKind::kColumnRef &&
+          element.expr->kind != ast::ExprKind::kCollate) {
+        element.expr = dialect::WithRulesOf(kSchema, std::move(element.expr));
+      }
     } else {
       element.column = parser.ReadName();
       if (parser.Take(Word::kLeftParen)) {
@@ -201,6 +207,7 @@ ast::Constraint ReadCheck(Parser& parser, std::string name) {
   parser.Expect(Word::kLeftParen);
   check.expr = dialect::ReadExpr(parser);
   TranslateCondition(check.expr);
+  check.expr = dialect::WithRulesOf(kSchema, std::move(check.expr));
   parser.Expect(Word::kRightParen);
   check.not_enforced = !parser.Take(Word::kEnforced) && parser.Take(Word::kNot, Word::kEnforced);
   return check;

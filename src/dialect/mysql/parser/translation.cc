@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/expr/function_registry.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/mysql/parser/definitions.h"
 #include "query/sql/ast/util.h"
 
@@ -103,5 +104,15 @@ class Writer {
 
 void TranslateValue(ast::Expr& expr) { Writer().WriteValue(expr); }
 void TranslateCondition(ast::ExprPtr& expr) { Writer().WriteCondition(expr); }
+
+ast::ExprPtr AsStoredDefault(ast::ExprPtr value) {
+  const bool is_plain = ast::WalkExprs(std::as_const(*value), [](const ast::Expr& part) {
+    const auto* const op = ast::TryAs<ast::Operator>(&part);
+    const bool computes = (op != nullptr && op->left != nullptr) || IsCondition(part) ||
+                          part.kind == ExprKind::kCase || part.kind == ExprKind::kCoalesce;
+    return computes ? ast::WalkStep::kStop : ast::WalkStep::kDescend;
+  });
+  return is_plain ? std::move(value) : dialect::WithRulesOf(kSchema, std::move(value));
+}
 
 }  // namespace helios::sql::mysql

@@ -223,6 +223,19 @@ Result<ExprPtr> ExpressionRules::ForParameter(TypeRules& types, ExprPtr value,
   return AsLabelNumber(types, std::move(value));
 }
 
+Result<ExprPtr> ExpressionRules::ForComputedColumn(TypeRules& types, ExprPtr value, SqlType type,
+                                                   std::string_view column) const {
+  TypeRules own = Own(types);
+  value = ForColumn(own, std::move(value), type.oid);
+  if (KindOfType(own, value->type.oid) == ValueKind::kJson &&
+      IsNumeric(KindOfType(own, type.oid))) {
+    const Converter converter(own, modes_, value->location);
+    HELIOS_TRY(value, converter.To(std::move(value), t::kNumeric));
+  }
+  HELIOS_TRY(value, Store(own, std::move(value), type, column, {.is_strict = true}));
+  return Rules::Assign(own, std::move(value), type, column, -1);
+}
+
 SqlType ExpressionRules::WidenForRecursion(SqlType type) const {
   if (IsIntegerType(type.oid) || type.oid == t::kBool) return {t::kInt8, -1};
   if (type.oid == t::kVarchar || type.oid == t::kBpchar) return {t::kText, -1};

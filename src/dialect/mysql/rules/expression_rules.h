@@ -46,6 +46,8 @@ class ExpressionRules : public binder::Rules, public binder::ExprRules {
   Result<expr::ExprPtr> SortValue(binder::TypeRules& types, expr::ExprPtr value) const override;
   Result<ExprPtr> ForParameter(binder::TypeRules& types, ExprPtr value,
                                std::string_view declared) const override;
+  Result<ExprPtr> ForComputedColumn(binder::TypeRules& types, ExprPtr value, SqlType type,
+                                    std::string_view column) const override;
   SqlType WidenForRecursion(SqlType type) const override;
 
  protected:

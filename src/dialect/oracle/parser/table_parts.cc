@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/catalog/index_methods.h"
+#include "dialect/common/parser/statement_nodes.h"
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/oracle/parser/readers.h"
 #include "dialect/oracle/parser/types.h"
@@ -102,7 +103,7 @@ std::optional<ast::Constraint> ReadConstraintBody(Parser& parser, const std::str
   } else if (parser.Is(Word::kCheck) && parser.IsAhead(Word::kLeftParen)) {
     parser.Advance();
     constraint.constraint = ConstraintKind::kCheck;
-    constraint.expr = ReadExpr(parser, power::kOperand);
+    constraint.expr = WithRulesOf(kFormulaSchema, ReadExpr(parser, power::kOperand));
   } else if (is_of_table ? parser.Take(Word::kForeign, Word::kKey) : parser.Is(Word::kReferences)) {
     if (is_of_table) constraint.columns = parser.ReadNameList();
     ReadReferences(parser, &constraint);
@@ -164,7 +165,7 @@ void ReadGeneration(Parser& parser, ColumnClauses* column) {
   parser.Expect(Word::kAs);
   if (!parser.Take("identity")) {
     column->generated = {.constraint = ConstraintKind::kGenerated,
-                         .expr = ReadExpr(parser, power::kOperand)};
+                         .expr = WithRulesOf(kFormulaSchema, ReadExpr(parser, power::kOperand))};
     parser.Take(Word::kVirtual);
     return;
   }

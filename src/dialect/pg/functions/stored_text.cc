@@ -201,12 +201,7 @@ std::string KeyOptions(const catalog::Index& index, const catalog::IndexKey& key
 }
 
 std::vector<sql::TableColumn> ColumnsOf(const catalog::Table* table) {
-  std::vector<sql::TableColumn> columns;
-  if (table == nullptr) return columns;
-  for (const catalog::Column& column : table->columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type});
-  }
-  return columns;
+  return table == nullptr ? std::vector<sql::TableColumn>() : sql::LiveColumnsOf(*table);
 }
 
 // Of all that belongs to a table, only conditions of policies have sub-selects.

@@ -12,7 +12,9 @@ ast::TypeName ReadType(Parser& parser);
 // The same with what a column keeps of the written name.
 warehouse::ColumnType ReadColumnType(Parser& parser);
 
-inline constexpr warehouse::System kSystem = {
-    .is_snowflake = true, .read_type = ReadColumnType, .dialect = kMarks.dialect};
+inline constexpr warehouse::System kSystem = {.is_snowflake = true,
+                                              .read_type = ReadColumnType,
+                                              .dialect = kMarks.dialect,
+                                              .rules_schema = kMarks.rules_schema};
 
 }  // namespace helios::sql::dialect::snowflake

@@ -439,10 +439,7 @@ Status RewriteRows(QueryRunner& runner, const catalog::Table& before, const cata
 
 Status RewriteTable(QueryRunner& runner, const catalog::Table& before, const catalog::Table& after,
                     const std::vector<std::string>& values) {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : before.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
+  const std::vector<sql::TableColumn> columns = sql::LiveColumnsOf(before);
   sql::PlannerContext context = runner.catalog().MakePlannerContext();
   context.variables = &sql::NamesOfStoredText();
   // New values are assigned, as an INSERT would: a string that is too long is an error.

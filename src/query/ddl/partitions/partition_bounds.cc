@@ -73,10 +73,7 @@ Status CheckKeyCollation(const catalog::Snapshot& snapshot, const PartitionKey::
 Result<PartitionKey::Part> MakeExpressionPart(SessionCatalog& catalog,
                                               const ast::IndexElement& element, int position,
                                               const catalog::Table& table) {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
+  const std::vector<sql::TableColumn> columns = sql::LiveColumnsOf(table);
   sql::PlannerContext context = catalog.MakePlannerContext();
   Result<sql::BoundTableExpression> bound =
       sql::BindTableExpression(*WithoutSchema(*element.expr, *catalog.Current(), table), table.name,

@@ -28,11 +28,7 @@ namespace ast = sql::ast;
 
 // What an expression over the rows that are there may name.
 std::vector<sql::TableColumn> TableAlteration::OldColumns() const {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : before_.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
-  return columns;
+  return sql::LiveColumnsOf(before_);
 }
 
 namespace {

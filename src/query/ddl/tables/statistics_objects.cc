@@ -99,10 +99,7 @@ Status CheckExpression(SessionCatalog& catalog, SqlType type, bool is_only) {
 Result<StatisticsObject::Expression> BindExpression(SessionCatalog& catalog, const ast::Expr& expr,
                                                     const catalog::Table& table,
                                                     const sql::VariableNames* names = nullptr) {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
+  const std::vector<sql::TableColumn> columns = sql::LiveColumnsOf(table);
   sql::PlannerContext context = catalog.MakePlannerContext();
   context.variables = names;
   HELIOS_TRY(

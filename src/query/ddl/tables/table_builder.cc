@@ -61,11 +61,7 @@ TableBuilder::TableBuilder(SessionCatalog& catalog, DdlEditor& editor,
 bool TableBuilder::IsNew() const { return editor_.current().FindTable(table_->oid) == nullptr; }
 
 std::vector<sql::TableColumn> TableBuilder::ExpressionColumns() const {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : table_->columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
-  return columns;
+  return sql::LiveColumnsOf(*table_);
 }
 
 Result<int16_t> TableBuilder::ColumnNumber(const std::string& name, std::string_view what) const {

@@ -185,10 +185,7 @@ Status CheckCondition(const Trigger& trigger, const std::vector<sql::TableColumn
 
 Status SetCondition(SessionCatalog& catalog, const ast::Expr& when, const catalog::Table& table,
                     Trigger* trigger) {
-  std::vector<sql::TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
+  const std::vector<sql::TableColumn> columns = sql::LiveColumnsOf(table);
   sql::PlannerContext context = catalog.MakePlannerContext();
   HELIOS_TRY(sql::BoundTableExpression bound,
              sql::BindTableExpression(when, "", columns, sql::ExpressionPurpose::kTriggerWhen,

@@ -52,9 +52,7 @@ Result<catalog::Definition> BindExpression(const std::string& text,
   if (place.kind == Kind::kDomainCheck) {
     columns = {{kDomainValueName, static_cast<const catalog::UserType&>(object).base}};
   } else if (table != nullptr) {
-    for (const catalog::Column& column : table->columns) {
-      if (!column.dropped) columns.push_back({column.name, column.type});
-    }
+    columns = LiveColumnsOf(*table);
   }
   // What each purpose forbids was checked when the definition was made.
   const ExpressionPurpose purpose = place.kind == Kind::kTriggerWhen

@@ -52,6 +52,11 @@ class ExprRules {
                                        std::string_view /*declared*/) const {
     return value;
   }
+  // The same for a default or a generated column, whichever client writes the row.
+  virtual Result<ExprPtr> ForComputedColumn(TypeRules& /*types*/, ExprPtr value, SqlType /*type*/,
+                                            std::string_view /*column*/) const {
+    return value;
+  }
   // The type of a recursive query's column that begins with this one.
   virtual SqlType WidenForRecursion(SqlType type) const = 0;
 };

@@ -47,6 +47,9 @@ class FormulaBinder {
 // schema._own(expression) reads the expression by the rules of the schema's dialect, whoever reads
 // the text around it: so a CHECK constraint means what the same words mean in WHERE.
 inline constexpr char kOwnRulesCall[] = "_own";
+// A parser puts this around an expression that is part of a table's definition. The catalog gets
+// _own in its place, or the bare expression where PostgreSQL's rules do as well.
+inline constexpr char kWrittenRulesCall[] = "_written";
 
 // Under these rules a name that is no column may be an earlier item of the select list, and $2 is
 // the second column.

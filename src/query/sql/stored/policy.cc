@@ -56,10 +56,7 @@ Result<catalog::Definition> BindPolicy(const ast::Expr& expr, const catalog::Tab
   binding.RecordNames();
   binder::QueryScope scope;
   scope.clause = binder::Clause::kPolicy;
-  std::vector<TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
+  const std::vector<TableColumn> columns = LiveColumnsOf(table);
   binder::ScopeRelation* row = binder::AddDefinitionRelation(binding, scope, table.name, columns);
   row->table = table.oid;
   if (const catalog::Schema* schema = context.snapshot->FindSchema(table.schema)) {

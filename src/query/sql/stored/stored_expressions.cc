@@ -8,6 +8,7 @@
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/binder/internal/guard.h"
+#include "query/sql/binder/internal/own_rules.h"
 #include "query/sql/definition/load.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/stored/partitions.h"
@@ -34,12 +35,7 @@ struct StoredText {
 
 std::vector<TableColumn> ColumnsOf(const StoredText& text) {
   if (text.domain != nullptr) return {{kDomainValueName, text.domain->base}};
-  std::vector<TableColumn> columns;
-  if (text.table == nullptr) return columns;
-  for (const catalog::Column& column : text.table->columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
-  return columns;
+  return text.table == nullptr ? std::vector<TableColumn>() : LiveColumnsOf(*text.table);
 }
 
 bool HasOwnCollations(const StoredText& text, const catalog::Snapshot& snapshot) {
@@ -80,6 +76,9 @@ Result<ExprPtr> Bind(const StoredText& text, PlannerContext& context, SessionLit
                           ColumnsOf(text));
   }
   auto bound = BindExpr(binding, *tree, scope);
+  if (bound.ok() && !text.column.empty()) {
+    bound = ForOwnColumn(binding, *tree, std::move(bound).value(), text.type, text.column);
+  }
   if (bound.ok()) {
     bound = types.CoerceAssignment(std::move(bound).value(), text.type, text.column, -1);
   }

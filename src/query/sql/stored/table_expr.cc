@@ -10,10 +10,12 @@
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/collations.h"
 #include "query/sql/binder/internal/guard.h"
+#include "query/sql/binder/internal/own_rules.h"
 #include "query/sql/definition/define.h"
 #include "query/sql/definition/expand.h"
 #include "query/sql/name_rights.h"
 #include "query/sql/plan/walk.h"
+#include "query/sql/resolve/formula_rules.h"
 #include "query/sql/stored/stored_expressions.h"
 
 namespace helios::sql {
@@ -138,17 +140,16 @@ bool IsMutable(const expr::Expr& expr, const ast::Expr& tree, const std::string&
 }
 
 Status CheckPurpose(const expr::Expr& expr, ExpressionPurpose purpose,
-                    const std::vector<TableColumn>& columns,
-                    const std::function<bool(const expr::Expr&)>& is_mutable) {
+                    const std::vector<TableColumn>& columns, bool is_mutable) {
   switch (purpose) {
     case ExpressionPurpose::kIndexExpression:
-      if (is_mutable(expr)) {
+      if (is_mutable) {
         return Error(ErrorCode::kInvalidObjectDefinition)
             .Message("functions in index expression must be marked IMMUTABLE");
       }
       return Status::Ok();
     case ExpressionPurpose::kIndexPredicate:
-      if (is_mutable(expr)) {
+      if (is_mutable) {
         return Error(ErrorCode::kInvalidObjectDefinition)
             .Message("functions in index predicate must be marked IMMUTABLE");
       }
@@ -161,7 +162,7 @@ Status CheckPurpose(const expr::Expr& expr, ExpressionPurpose purpose,
       }
       return Status::Ok();
     case ExpressionPurpose::kGenerated: {
-      if (is_mutable(expr)) {
+      if (is_mutable) {
         return Error(ErrorCode::kInvalidObjectDefinition)
             .Message("generation expression is not immutable");
       }
@@ -179,6 +180,51 @@ Status CheckPurpose(const expr::Expr& expr, ExpressionPurpose purpose,
     default:
       return Status::Ok();
   }
+}
+
+Result<expr::ExprPtr> CoerceForPurpose(binder::TypeRules& types, expr::ExprPtr value,
+                                       ExpressionPurpose purpose, SqlType expected,
+                                       const std::string& expected_column, int location) {
+  switch (purpose) {
+    case ExpressionPurpose::kCheck:
+    case ExpressionPurpose::kDomainCheck:
+      return types.CoerceBoolean(std::move(value), "CHECK");
+    case ExpressionPurpose::kIndexPredicate:
+      return types.CoerceBoolean(std::move(value), "WHERE");
+    case ExpressionPurpose::kRowFilter:
+      return types.CoerceBoolean(std::move(value), "PUBLICATION WHERE");
+    case ExpressionPurpose::kPolicy:
+      return types.CoerceBoolean(std::move(value), "POLICY");
+    case ExpressionPurpose::kTriggerWhen:
+      return types.CoerceBoolean(std::move(value), "WHEN");
+    case ExpressionPurpose::kAlterUsing:
+    case ExpressionPurpose::kDefault:
+    case ExpressionPurpose::kGenerated:
+    case ExpressionPurpose::kIndexExpression:
+    case ExpressionPurpose::kStatistics:
+      break;
+  }
+  if (!expected.valid()) return types.ResolveUnknown(std::move(value));
+  const Oid source = value->type.oid;
+  HELIOS_TRY(expr::ExprPtr cast,
+             types.TryCoerce(std::move(value), expected, expr::CastContext::kAssignment, location));
+  if (cast == nullptr && purpose == ExpressionPurpose::kAlterUsing) {
+    return Error(ErrorCode::kDatatypeMismatch)
+        .Message(
+            "result of USING clause for column \"{}\" cannot be cast automatically to "
+            "type {}",
+            expected_column, types.Name(expected.oid))
+        .Hint("You might need to add an explicit cast.");
+  }
+  if (cast == nullptr) {
+    return Error(ErrorCode::kDatatypeMismatch)
+        .Message("column \"{}\" is of type {} but {} expression is of type {}", expected_column,
+                 types.Name(expected.oid),
+                 purpose == ExpressionPurpose::kDefault ? "default" : "generation",
+                 types.Name(source))
+        .Hint("You will need to rewrite or cast the expression.");
+  }
+  return cast;
 }
 
 // A default is computed without a row, so that no column means anything in it.
@@ -230,7 +276,50 @@ void SpellColumns(const binder::Rules& rules, const std::vector<TableColumn>& co
   });
 }
 
+// A dialect reads the text of an instant in the zone of the session that binds it.
+bool HasInstantLiteral(const expr::Expr& expr) {
+  bool found = false;
+  expr::Walk(expr, [&found](const expr::Expr& node) {
+    found |= node.kind == expr::ExprKind::kConstant && node.type.oid == t::kTimestamptz;
+    return !found;
+  });
+  return found;
+}
+
+// To a dialect the labels of an enum are part of the column, and change only with it.
+expr::ExprPtr WithoutTextsOfLabels(expr::ExprPtr expr, const binder::TypeRules& types) {
+  return expr::Rewrite(std::move(expr), [&types](expr::ExprPtr node) {
+    const bool is_text =
+        node->kind == expr::ExprKind::kCast && types.IsEnum(node->children[0]->type.oid);
+    return is_text ? std::move(node->children[0]) : std::move(node);
+  });
+}
+
+// PostgreSQL's reading, which all its tools know, is kept where it is the same, or where the
+// dialect's would depend on the session.
+Result<BoundTableExpression> ChooseRules(
+    const ast::FunctionCall& written,
+    const std::function<Result<BoundTableExpression>(const ast::Expr&)>& bind) {
+  const ast::ExprPtr call = ast::Clone(written);
+  ast::As<ast::FunctionCall>(*call).name.back() = binder::kOwnRulesCall;
+  Result<BoundTableExpression> own = bind(*call);
+  Result<BoundTableExpression> plain = bind(*written.args[0]);
+  if (own.ok() && HasInstantLiteral(*own->expr)) return plain;
+  if (!plain.ok()) return own;
+  if (!own.ok() || expr::Equal(*own->expr, *plain->expr)) return plain;
+  return own->is_mutable && !plain->is_mutable ? std::move(plain) : std::move(own);
+}
+
 }  // namespace
+
+std::vector<TableColumn> LiveColumnsOf(const catalog::Table& table) {
+  std::vector<TableColumn> columns;
+  for (const catalog::Column& column : table.columns) {
+    if (column.dropped) continue;
+    columns.push_back({column.name, column.type, column.generated, column.declared_type});
+  }
+  return columns;
+}
 
 Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
                                                  const std::string& table_name,
@@ -238,6 +327,13 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
                                                  ExpressionPurpose purpose, SqlType expected,
                                                  const std::string& expected_column,
                                                  PlannerContext& context) {
+  const auto bind = [&](const ast::Expr& other) {
+    return BindTableExpression(other, table_name, columns, purpose, expected, expected_column,
+                               context);
+  };
+  const bool has_own_rules = binder::OwnRulesOf(written) != nullptr;
+  const auto* const call = ast::TryAs<ast::FunctionCall>(&written);
+  if (has_own_rules && call->name[1] == binder::kWrittenRulesCall) return ChooseRules(*call, bind);
   ast::ExprPtr own = ast::Clone(written);
   if (context.rules->has_variants()) SpellColumns(*context.rules, columns, *own);
   const ast::Expr& tree = *own;
@@ -260,10 +356,7 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
   Result<expr::ExprPtr> bound = binder::BindExpr(binding, tree, scope);
   if (!bound.ok()) return RefuseClosed(std::move(bound).status(), context);
   result.expr = std::move(bound).value();
-  if (definition::Expand(binding.recorded(), &own)) {
-    return BindTableExpression(*own, table_name, columns, purpose, expected, expected_column,
-                               context);
-  }
+  if (definition::Expand(binding.recorded(), &own)) return bind(*own);
   HELIOS_TRY(RequireNames(scratch.privileges, context));
   std::erase_if(scratch.privileges, [](const plan::PrivilegeNeed& need) {
     return need.privilege == catalog::Privilege::kUsage;
@@ -272,66 +365,23 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
   plan::CollectIds(*result.expr, {}, &ids);
   result.columns.assign(ids.begin(), ids.end());
   std::sort(result.columns.begin(), result.columns.end());
-  switch (purpose) {
-    case ExpressionPurpose::kCheck:
-    case ExpressionPurpose::kDomainCheck: {
-      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "CHECK"));
-      break;
-    }
-    case ExpressionPurpose::kIndexPredicate: {
-      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "WHERE"));
-      break;
-    }
-    case ExpressionPurpose::kRowFilter: {
-      HELIOS_TRY(result.expr,
-                 binding.types().CoerceBoolean(std::move(result.expr), "PUBLICATION WHERE"));
-      break;
-    }
-    case ExpressionPurpose::kPolicy: {
-      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "POLICY"));
-      break;
-    }
-    case ExpressionPurpose::kTriggerWhen: {
-      HELIOS_TRY(result.expr, binding.types().CoerceBoolean(std::move(result.expr), "WHEN"));
-      break;
-    }
-    case ExpressionPurpose::kAlterUsing:
-    case ExpressionPurpose::kDefault:
-    case ExpressionPurpose::kGenerated:
-    case ExpressionPurpose::kIndexExpression:
-    case ExpressionPurpose::kStatistics: {
-      if (expected.valid()) {
-        const Oid source = result.expr->type.oid;
-        HELIOS_TRY(expr::ExprPtr cast,
-                   binding.types().TryCoerce(std::move(result.expr), expected,
-                                             expr::CastContext::kAssignment, tree.location));
-        if (cast == nullptr && purpose == ExpressionPurpose::kAlterUsing) {
-          return Error(ErrorCode::kDatatypeMismatch)
-              .Message(
-                  "result of USING clause for column \"{}\" cannot be cast automatically to "
-                  "type {}",
-                  expected_column, binding.types().Name(expected.oid))
-              .Hint("You might need to add an explicit cast.");
-        }
-        if (cast == nullptr) {
-          return Error(ErrorCode::kDatatypeMismatch)
-              .Message("column \"{}\" is of type {} but {} expression is of type {}",
-                       expected_column, binding.types().Name(expected.oid),
-                       purpose == ExpressionPurpose::kDefault ? "default" : "generation",
-                       binding.types().Name(source))
-              .Hint("You will need to rewrite or cast the expression.");
-        }
-        result.expr = std::move(cast);
-      } else {
-        HELIOS_TRY(result.expr, binding.types().ResolveUnknown(std::move(result.expr)));
-      }
-      break;
-    }
+  const bool fills_column = purpose == ExpressionPurpose::kDefault ||
+                            purpose == ExpressionPurpose::kGenerated ||
+                            purpose == ExpressionPurpose::kAlterUsing;
+  // What has to be immutable, where that is not the whole. A dialect's assignment only checks it.
+  expr::ExprPtr judged;
+  if (has_own_rules && (fills_column || purpose == ExpressionPurpose::kCheck)) {
+    judged = WithoutTextsOfLabels(result.expr->Clone(), binding.types());
   }
-  const auto is_mutable = [&](const expr::Expr& expr) {
-    return IsMutable(expr, tree, table_name, columns, context);
-  };
-  HELIOS_TRY(CheckPurpose(*result.expr, purpose, columns, is_mutable));
+  if (fills_column && expected.valid()) {
+    HELIOS_TRY(result.expr, binder::ForOwnColumn(binding, tree, std::move(result.expr), expected,
+                                                 expected_column));
+  }
+  HELIOS_TRY(result.expr, CoerceForPurpose(binding.types(), std::move(result.expr), purpose,
+                                           expected, expected_column, tree.location));
+  result.is_mutable =
+      IsMutable(judged != nullptr ? *judged : *result.expr, tree, table_name, columns, context);
+  HELIOS_TRY(CheckPurpose(*result.expr, purpose, columns, result.is_mutable));
   if (binding.has_collate()) {
     HELIOS_TRY(binder::ApplyCollations(binding, nullptr, &result.expr));
   }

@@ -32,14 +32,6 @@ namespace helios::sql {
 namespace {
 using binder::SharedExpr;
 
-std::vector<TableColumn> ColumnsOf(const catalog::Table& table) {
-  std::vector<TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type, column.generated});
-  }
-  return columns;
-}
-
 // Keys of before would not be found by those of now.
 Status OldOrder(const catalog::Index& index) {
   return Error(ErrorCode::kObjectNotInPrerequisiteState)
@@ -216,7 +208,7 @@ Status TargetBuilder::AddConstraint(const catalog::Table& table,
 }
 
 Status TargetBuilder::AddIndexes(const catalog::Table& table, plan::WriteTarget* target) {
-  const std::vector<TableColumn> columns = ColumnsOf(table);
+  const std::vector<TableColumn> columns = LiveColumnsOf(table);
   for (Oid oid : table.indexes) {
     const catalog::Index* index = context_.snapshot->FindIndex(oid);
     if (index == nullptr || index->storage_id == 0) continue;
@@ -424,7 +416,7 @@ std::unique_ptr<plan::ScanNode> ScanOf(const catalog::Table& child, const Planne
     scan->types.push_back(scan->layout->columns[i].type);
     scan->physicals.push_back(scan->layout->columns[i].physical);
   }
-  for (const TableColumn& column : ColumnsOf(child)) scan->names.push_back(column.name);
+  for (const TableColumn& column : LiveColumnsOf(child)) scan->names.push_back(column.name);
   scan->with_row_key = true;
   scan->types.push_back({type_oid::kBytea, -1});
   scan->physicals.push_back(PhysicalType::kVarlen);

@@ -7,6 +7,7 @@
 #include "dialect/common/parser/queries.h"
 #include "dialect/common/parser/statement_nodes.h"
 #include "dialect/tsql/functions/text_bytes.h"
+#include "dialect/tsql/parser/readers.h"
 #include "dialect/tsql/procedural/internal/objects.h"
 #include "dialect/tsql/procedural/internal/stored_conditions.h"
 #include "dialect/tsql/rules/names.h"
@@ -215,6 +216,10 @@ class TableStatements {
     for (const StoredColumn& other : table_.columns) {
       if (!other.type.valid()) continue;
       HELIOS_TRY(ast::ExprPtr null, NullOf(other.type));
+      if (!other.declared_type.empty()) {
+        null = syntax::MakeConversion(std::move(null),
+                                      syntax::DataTypeOf(other.type, other.declared_type));
+      }
       row->targets.push_back({std::move(null), other.name});
     }
     auto sample = nodes::SelectFrom(std::move(row));
@@ -373,6 +378,7 @@ class TableStatements {
       if (!column.type.has_value()) continue;
       table_.columns.back().type = syntax::StoredType(*column.type);
       table_.columns.back().is_national = column.type->is_national();
+      table_.columns.back().declared_type = DeclaredTypeOf(*column.type, column.is_called_numeric);
     }
     for (const KeySpec& key : definition_.keys) {
       if (key.kind != KeySpec::Kind::kPrimary) continue;

@@ -152,7 +152,8 @@ Result<int32_t> FindArbiter(BindContext& context, const ast::OnConflict& conflic
   scope.clause = Clause::kIndexExpression;
   std::vector<TableColumn> columns;
   for (size_t i = 0; i < target.columns.size(); ++i) {
-    columns.push_back({target.names[i], target.columns[i]->type, target.columns[i]->generated});
+    columns.push_back({target.names[i], target.columns[i]->type, target.columns[i]->generated,
+                       target.columns[i]->declared_type});
   }
   AddDefinitionRelation(definition, scope, target.name, columns);
   std::vector<ExprPtr> elements;

@@ -9,6 +9,7 @@
 #include "query/sql/binder/internal/dialect_exprs.h"
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/guard.h"
+#include "query/sql/binder/internal/own_rules.h"
 #include "query/sql/binder/internal/routine_calls.h"
 #include "query/sql/binder/internal/stored_names.h"
 #include "query/sql/binder/internal/whole_row.h"
@@ -360,6 +361,9 @@ Result<ExprPtr> CallBinder::Bind() {
     for (const QueryScope* level = &scope_; level != nullptr; level = level->parent) {
       if (level->merge_action != kNoColumn) return context_.columns().Make(level->merge_action);
     }
+  }
+  if (const Rules* const own = OwnRulesOf(call_)) {
+    return BindByRules(context_, *own, *call_.args[0], scope_);
   }
   if (const ExprRules* const maker = given_ == nullptr ? MakerOfCall(context_, call_) : nullptr) {
     return BindDialectCall(context_, *maker, call_, scope_);

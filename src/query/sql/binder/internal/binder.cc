@@ -233,6 +233,7 @@ ScopeRelation* AddDefinitionRelation(BindContext& context, QueryScope& scope,
   for (const TableColumn& column : columns) {
     const uint32_t id = context.columns().Add(column.name, column.type, &scope);
     context.columns().SetRelation(id, relation);
+    context.columns().Declare(id, column.declared_type);
     relation->columns.push_back({column.name, id});
   }
   scope.relations.push_back(relation);

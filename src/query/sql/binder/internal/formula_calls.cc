@@ -130,14 +130,6 @@ Result<ExprPtr> BindPosition(BindContext& context, const ast::ColumnRef& ref, Qu
   return columns.empty() ? ExprPtr() : std::move(columns[0].expr);
 }
 
-Result<ExprPtr> BindByRules(BindContext& context, const Rules& rules, const ast::Expr& expr,
-                            QueryScope& scope) {
-  const Temporarily written(context.types().written_rules(), &rules);
-  const Temporarily stored(context.types().stored_rules(), &rules);
-  const Temporarily casts(context.types().shown_casts(), static_cast<ShownCasts*>(nullptr));
-  return BindExpr(context, expr, scope);
-}
-
 ExprPtr NameAsConstant(std::string name) {
   return std::make_unique<expr::ConstantExpr>(Value::Text(std::move(name)));
 }
@@ -171,9 +163,6 @@ Result<ExprPtr> BindFormulaCall(BindContext& context, const FormulaRules& rules,
     return Error(ErrorCode::kWrongObjectType)
         .Message("{} is not an aggregate function", call.name.back())
         .Position(PositionOf(call.location));
-  }
-  if (call.name.back() == kOwnRulesCall && call.args.size() == 1) {
-    return BindByRules(context, rules, *call.args[0], scope);
   }
   std::vector<ExprPtr> arguments;
   if (call.star) {

@@ -10,14 +10,6 @@ namespace helios::sql::binder {
 
 namespace {
 
-std::vector<TableColumn> LiveColumnsOf(const catalog::Table& table) {
-  std::vector<TableColumn> columns;
-  for (const catalog::Column& column : table.columns) {
-    if (!column.dropped) columns.push_back({column.name, column.type});
-  }
-  return columns;
-}
-
 // Adds the columns of the scope's two relations to the rows.
 NodePtr AddOldAndNew(BindContext& context, RuleRows rows, const QueryScope& scope,
                      const RuleColumns& used) {

@@ -1,0 +1,26 @@
+-- In generated columns, checks and keys an expression means what it means in a query.
+CREATE TABLE g (id INT PRIMARY KEY, d DATE, a TINYINT, b TINYINT, e ENUM('z','a'), j JSON, p DECIMAL(6,2), z INT(4) ZEROFILL);
+INSERT INTO g VALUES (1, '2024-01-31', 127, 127, 'z', '{"n": 5, "d": "2024-02-01", "t": "x"}', NULL, 7);
+ALTER TABLE g ADD c1 TEXT AS (d + 1) STORED;
+ALTER TABLE g ADD c2 INT AS (a * b * b) STORED;
+ALTER TABLE g ADD c3 TEXT AS (CONCAT(e, '-', z)) STORED;
+ALTER TABLE g ADD c4 TEXT AS (IF(e > 'a', 'later', 'earlier')) STORED;
+ALTER TABLE g ADD c5 TEXT AS (IFNULL(p, e)) STORED;
+SELECT c1, c2, c3, c4, c5 FROM g;
+ALTER TABLE g ADD d1 INT AS (JSON_UNQUOTE(JSON_EXTRACT(j, '$.n'))) STORED;
+ALTER TABLE g ADD d2 INT AS (JSON_EXTRACT(j, '$.n')) STORED;
+ALTER TABLE g ADD d3 BOOL AS (a > 1) STORED;
+ALTER TABLE g ADD d4 DATE AS (JSON_UNQUOTE(JSON_EXTRACT(j, '$.d'))) STORED;
+ALTER TABLE g ADD d5 ENUM('low','high') AS (IF(a > 1, 'high', 'low')) STORED;
+ALTER TABLE g ADD d6 TEXT AS (a > 1) STORED;
+ALTER TABLE g ADD d7 DECIMAL(12,8) AS (a / 3) STORED;
+SELECT d6, d7 FROM g;
+INSERT INTO g (id, a, j) VALUES (2, 0, '{"n": 6}');
+SELECT d1, d2, d3, d4, d5, d6, d7 FROM g ORDER BY id;
+CREATE TABLE c (a INT, b INT, code VARCHAR(5), CHECK ((a IS NULL) + (b IS NULL) = 1), CHECK (code > 9), CHECK (a LIKE '1%'));
+INSERT IGNORE INTO c VALUES (1, NULL, '10'), (1, 1, '10'), (NULL, 1, '9'), (2, NULL, '10');
+SELECT * FROM c;
+CREATE TABLE d (id INT, a VARCHAR(30) DEFAULT (DATE'2024-01-31' + 1), b TEXT DEFAULT (1 > 0), c DECIMAL(12,8) DEFAULT (1 / 3));
+INSERT INTO d (id) VALUES (1);
+ALTER TABLE d ADD e TEXT DEFAULT (2 > 1);
+SELECT * FROM d;

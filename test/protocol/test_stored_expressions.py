@@ -1,0 +1,103 @@
+"""An expression means the same in a query, a view, a check and a generated column, and after a dump."""
+
+import itertools
+from collections.abc import Callable
+from typing import NamedTuple
+
+import pytest
+from harness.helios import HeliosServer
+from harness.protocols import Answer, RefusedError, databricks, db2, mysql, oracle, postgres, snowflake, sql_server
+
+
+class Case(NamedTuple):
+    ask: Callable[[HeliosServer, str], Answer]
+    column_type: str  # Of the column v.
+    value: str
+    expression: str
+    result_type: str = ""
+
+
+def of_mysql(column_type: str, value: str, *expressions: str) -> list[Case]:
+    return [Case(mysql, column_type, value, f"CAST({one} AS CHAR)", "TEXT") for one in expressions]
+
+
+OF_MYSQL = [
+    *of_mysql("INT", "6", "v & 3", "v | 3", "v ^ 3", "~v", "v << 1", "v >> 1", "v DIV 4", "(v > 1) + (v > 2)"),
+    *of_mysql("DECIMAL(6,2)", "12.35", "CAST(v AS DECIMAL(4,1))", "CAST(v AS CHAR(3))", "NULLIF(v & 1, 1)"),
+    *of_mysql("DATE", "'2024-01-31'", "v + 1", "v + INTERVAL 1 MONTH", "v - INTERVAL '1:2' HOUR_MINUTE"),
+    *of_mysql("DATE", "'2024-01-31'", "EXTRACT(YEAR_MONTH FROM v)", "TIMESTAMPDIFF(DAY, v, '2025-01-01')"),
+    *of_mysql("TEXT", "'a%a'", "TRIM('a' FROM v)", "TRIM(LEADING 'a' FROM v)", "v LIKE 'a|%_' ESCAPE '|'"),
+    *of_mysql("TEXT", "'a'", "BINARY v = 'A'", "v COLLATE utf8mb4_bin = 'A'", "(v = 'A') IS NOT TRUE"),
+    *of_mysql("JSON", "'[1.26]'", "1 MEMBER OF (v)", "JSON_VALUE(v, '$[0]' RETURNING DECIMAL(3,1))"),
+    *of_mysql("JSON", "'[1.26]'", "JSON_VALUE(v, '$[1]' DEFAULT 'none' ON EMPTY)", "v->'$[0]' > 1"),
+    *of_mysql("ENUM('z','a')", "'z'", "v + 0", "v > 'a'"),
+]
+CASES = [
+    *OF_MYSQL,
+    Case(sql_server, "money", "1.5", "CAST(v AS int)"),
+    Case(sql_server, "money", "1.5", "v / 7"),
+    Case(sql_server, "datetime", "'2024-01-02'", "DATEADD(ms, 2, v)"),
+    Case(sql_server, "smalldatetime", "'2024-01-02'", "DATEADD(second, 40, v)"),
+    Case(sql_server, "datetime2(3)", "'2024-01-02'", "CAST(v AS varchar(30))"),
+    Case(oracle, "VARCHAR2(5)", "'10'", "CASE WHEN v > 9 THEN 1 ELSE 0 END", "NUMBER"),
+    Case(oracle, "DATE", "DATE '2024-01-02'", "v - DATE '2024-01-01'", "NUMBER"),
+    Case(db2, "CHAR(4)", "'a'", "v || 'b'", "VARCHAR(9)"),
+    Case(db2, "CHAR(4)", "'a'", "LENGTH(v)", "INTEGER"),
+    Case(snowflake, "INT", "10", "CASE WHEN v / 4 > 2 THEN 'yes' END", "STRING"),
+    Case(databricks, "INT", "10", "CASE WHEN v / 4 > 2 THEN 'yes' END", "STRING"),
+]
+_numbers = itertools.count()
+
+
+def name_of(case: Case) -> str:
+    return f"{case.ask.__name__}: {case.expression}"
+
+
+def create_with_row(server: HeliosServer, case: Case) -> str:
+    table = f"stored_{next(_numbers)}"
+    column = f"g {case.result_type} GENERATED ALWAYS" if case.result_type else "g"
+    case.ask(server, f"CREATE TABLE {table} (v {case.column_type}, {column} AS ({case.expression}))")
+    case.ask(server, f"INSERT INTO {table} (v) VALUES ({case.value})")
+    return table
+
+
+@pytest.mark.parametrize("case", CASES, ids=name_of)
+def test_definitions_agree_with_the_query(all_ports: HeliosServer, case: Case) -> None:
+    table = create_with_row(all_ports, case)
+    case.ask(all_ports, f"CREATE VIEW {table}_view AS SELECT v, g, {case.expression} AS w FROM {table}")
+    [(queried, generated, viewed)] = case.ask(all_ports, f"SELECT {case.expression}, g, w FROM {table}_view")[1]
+    assert queried is not None
+    assert repr(queried) == repr(generated) == repr(viewed)
+    case.ask(all_ports, f"ALTER TABLE {table} ADD CONSTRAINT {table}_same CHECK (g = {case.expression})")
+    with pytest.raises(RefusedError):
+        case.ask(all_ports, f"ALTER TABLE {table} ADD CONSTRAINT {table}_other CHECK (g <> {case.expression})")
+
+
+@pytest.mark.parametrize("case", OF_MYSQL, ids=name_of)
+def test_show_create_table_keeps_the_meaning(all_ports: HeliosServer, case: Case) -> None:
+    table = create_with_row(all_ports, case)
+    rows = mysql(all_ports, f"SELECT g FROM {table}")[1]
+    [(_, definition)] = mysql(all_ports, f"SHOW CREATE TABLE {table}")[1]
+    for statement in (f"DROP TABLE {table}", str(definition), f"INSERT INTO {table} (v) VALUES ({case.value})"):
+        mysql(all_ports, statement)
+    assert mysql(all_ports, f"SELECT g FROM {table}")[1] == rows
+
+
+@pytest.mark.parametrize(
+    "default", ["(now() + interval 30 day)", "curdate()", "curtime(3)", "utc_timestamp(6)", "utc_date()", "uuid()"]
+)
+def test_show_create_table_keeps_a_default(all_ports: HeliosServer, default: str) -> None:
+    table = f"stored_{next(_numbers)}"
+    mysql(all_ports, f"CREATE TABLE {table} (v VARCHAR(40) DEFAULT ({default}))")
+    assert f"DEFAULT ({default})" in str(mysql(all_ports, f"SHOW CREATE TABLE {table}")[1][0][1])
+
+
+def test_a_generated_column_is_the_same_for_other_clients(all_ports: HeliosServer) -> None:
+    mysql(all_ports, "CREATE TABLE stored_all (j JSON, n TINYINT AS (j->>'$.n'), CHECK (n > 0))")
+    postgres(all_ports, "ALTER TABLE stored_all RENAME j TO body")
+    postgres(all_ports, "INSERT INTO stored_all SELECT jsonb_build_object('n', 2.5) FROM generate_series(1, 50000)")
+    assert postgres(all_ports, "SELECT sum(n) FROM stored_all")[1] == [(150000,)]
+    with pytest.raises(RefusedError):
+        postgres(all_ports, "INSERT INTO stored_all SELECT jsonb_build_object('n', 300)")
+    checks = "SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'stored_all'::regclass"
+    assert postgres(all_ports, checks)[1] == [("CHECK ((n > 0))",)]
