@@ -101,3 +101,30 @@ def test_a_generated_column_is_the_same_for_other_clients(all_ports: HeliosServe
         postgres(all_ports, "INSERT INTO stored_all SELECT jsonb_build_object('n', 300)")
     checks = "SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'stored_all'::regclass"
     assert postgres(all_ports, checks)[1] == [("CHECK ((n > 0))",)]
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        Case(sql_server, "decimal(6,2)", "1.505", "{} / 7"),
+        Case(sql_server, "time(2)", "'10:00'", "{}"),
+        Case(sql_server, "datetime", "'2024-01-02'", "CONVERT(varchar(30), DATEADD(ms, 2, {}), 121)"),
+        Case(sql_server, "binary(3)", "0x01", "CONVERT(varchar(30), {}, 1)"),
+        Case(databricks, "DECIMAL(6,2)", "1.505", "{} / 7"),
+    ],
+    ids=name_of,
+)
+def test_parameters_and_results_compute_as_columns_do(all_ports: HeliosServer, case: Case) -> None:
+    name = f"stored_{next(_numbers)}"
+    schema, v, body = ("dbo.", "@v", "AS BEGIN RETURN {} END") if case.ask is sql_server else ("", "v", "RETURN {}")
+    shown = f"CAST({case.expression} AS varchar(40))".format
+    for statement in (
+        f"CREATE TABLE {name} (v {case.column_type})",
+        f"INSERT INTO {name} VALUES ({case.value})",
+        f"CREATE FUNCTION {name}_in({v} {case.column_type}) RETURNS varchar(40) {body.format(shown(v))}",
+        f"CREATE FUNCTION {name}_out() RETURNS {case.column_type} {body.format(case.value)}",
+    ):
+        case.ask(all_ports, statement)
+    query = f"SELECT {shown('v')}, {schema}{name}_in({case.value}), {shown(f'{schema}{name}_out()')} FROM {name}"
+    [(of_column, of_parameter, of_result)] = case.ask(all_ports, query)[1]
+    assert of_column == of_parameter == of_result

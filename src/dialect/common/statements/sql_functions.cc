@@ -7,6 +7,7 @@
 #include "dialect/common/statements/definitions.h"
 #include "dialect/common/statements/readers.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/deparse/deparse.h"
 
 namespace helios::sql::dialect::warehouse {
 
@@ -28,6 +29,13 @@ void ReadTypedName(Parser& parser, const System& system, ast::ParameterMode mode
   ColumnType type = system.read_type(parser);
   parameter.type = std::move(type.type);
   parameter.declared_type = std::move(type.declared);
+  // The catalog drops the digits of a decimal, on which those of Databricks' results depend.
+  const ast::ExprList& digits = parameter.type.modifiers;
+  if (!system.is_snowflake && mode == ast::ParameterMode::kIn && digits.size() == 2 &&
+      parameter.type.array_bounds.empty()) {
+    parameter.declared_type =
+        fmt::format("decimal({},{})", Deparse(*digits[0]), Deparse(*digits[1]));
+  }
   if (mode == ast::ParameterMode::kIn && parser.Take(Word::kDefault)) {
     parameter.default_value = ReadExpr(parser);
   }

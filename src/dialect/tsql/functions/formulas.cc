@@ -121,10 +121,10 @@ Result<expr::ExprPtr> MakeConversion(binder::FormulaBinder& binder, Operands arg
   HELIOS_TRY(expr::ExprPtr value,
              Convert(binder.types(), std::move(arguments[0]), target, all_bits, *style));
   // DATEADD and ISNULL give a value of their argument's type.
-  if (*bits == 0 && declared.ends_with("datetime")) {
+  if (*bits == 0 && BitsOfSource(binder, *arguments[1]) == expr::kTSqlFromDateTime) {
     Operands exact;
     exact.push_back(std::move(value));
-    HELIOS_TRY(value, MakeFormulaCall(binder, declared == "datetime" ? "_ticks" : "_minutes",
+    HELIOS_TRY(value, MakeFormulaCall(binder, declared == "smalldatetime" ? "_minutes" : "_ticks",
                                       std::move(exact)));
     HELIOS_TRY(value, Convert(binder.types(), std::move(value), target));
   }

@@ -239,9 +239,10 @@ ast::ExprPtr MakeVariable(Parser& parser, const std::string& name, int location)
                             ? declared->second
                             : TypeOfSessionValue(name).value_or(DataType());
   // Nobody has cut the argument of a function to its length yet.
-  const bool is_sized_text = type.is_text() && type.length != DataType::kMax && reader.is_stored;
+  const bool is_sized = (type.is_text() || StoredType(type).oid == type_oid::kBytea) &&
+                        type.length != DataType::kMax && reader.is_stored;
   if (type.kind == TypeKind::kTinyInt || type.kind == TypeKind::kChar || IsOtherKind(type) ||
-      is_sized_text) {
+      is_sized) {
     return MakeConversion(std::move(parameter), type);
   }
   // Parameters have no modifiers, and results of decimals and times depend on them.

@@ -1,5 +1,6 @@
 // What T-SQL's statements mean where PostgreSQL's mean something else.
 #include <algorithm>
+#include <charconv>
 
 #include "common/catalog/collation.h"
 #include "common/catalog/objects.h"
@@ -187,6 +188,16 @@ class TSqlRules final : public binder::FormulaRules, public binder::ExprRules {
                Assign(binder.types(), std::move(value), {t::kTimestamp}, "", -1));
     return MakeFormulaCall(binder, declared == "datetime" ? "_datetime" : "_smalldatetime",
                            std::move(arguments));
+  }
+  SqlType TypeOfResult(SqlType stored, std::string_view declared) const override {
+    DataType type = DataTypeOf(stored, declared);
+    if (type.kind >= TypeKind::kChar || !declared.starts_with(NameOf(type.kind))) return stored;
+    if (declared.ends_with(')')) {
+      const char* const end = declared.data() + declared.size();
+      std::from_chars(declared.data() + (declared.find('(') + 1), end, type.precision);
+      std::from_chars(declared.data() + (declared.find_last_of("(,") + 1), end, type.scale);
+    }
+    return type.scale >= 0 && StoredType(type).oid == stored.oid ? StoredType(type) : stored;
   }
   std::string_view CommonDeclared(const Branch& a, const Branch& b) const override {
     const auto both = [&](const auto& is) { return is(a) && is(b); };

@@ -57,6 +57,8 @@ class ExprRules {
                                             std::string_view /*column*/) const {
     return value;
   }
+  // The type of a routine's result, with the modifier that its declared type tells.
+  virtual SqlType TypeOfResult(SqlType type, std::string_view /*declared*/) const { return type; }
   // The type of a recursive query's column that begins with this one.
   virtual SqlType WidenForRecursion(SqlType type) const = 0;
 };

@@ -14,6 +14,7 @@
 #include "query/sql/binder/internal/select_alias.h"
 #include "query/sql/binder/internal/stored_names.h"
 #include "query/sql/binder/internal/whole_row.h"
+#include "query/sql/parser/parser.h"
 #include "query/sql/resolve/database_names.h"
 #include "query/sql/resolve/formula_rules.h"
 #include "query/sql/stored/collation_keys.h"
@@ -460,7 +461,11 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
           ? variable.type.oid == type_oid::kTimestamp || variable.type.oid == type_oid::kBpchar
           : context_.rules().AssignsArguments();
   if (needs_typmod && !variable.field.has_value()) value->type.typmod = variable.type.typmod;
-  if (!variable.declared_type.empty()) {
+  if (variable.type.oid == type_oid::kNumeric && variable.declared_type.starts_with("decimal(")) {
+    HELIOS_TRY(const ast::TypeName name, ParseTypeName(variable.declared_type));
+    HELIOS_TRY(const SqlType type, context_.ResolveType(name));
+    HELIOS_TRY(value, context_.types().Cast(std::move(value), type, location));
+  } else if (!variable.declared_type.empty()) {
     value = WithDeclaredType(std::move(value), variable.declared_type);
   }
   if (!variable.fields.empty()) columns_.records().SetParameter(variable.slot, variable.fields);

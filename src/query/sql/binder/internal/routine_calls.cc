@@ -9,6 +9,7 @@
 #include "query/sql/binder/internal/formula_calls.h"
 #include "query/sql/binder/internal/inline_routine.h"
 #include "query/sql/dialect_registry.h"
+#include "query/sql/resolve/expr_rules.h"
 
 namespace helios::sql::binder {
 
@@ -66,6 +67,10 @@ Result<ExprPtr> BindRoutineCall(BindContext& context, ResolvedCall call, QuerySc
     return WithDeclaredType(std::move(value), result->declared_type);
   }
   if (routine.declared_result.empty()) return value;
+  const ExprRules* const rules = ExprRulesOf(context.rules());
+  if (rules != nullptr && RoutineOf(*value) != nullptr) {
+    value->type = rules->TypeOfResult(value->type, routine.declared_result);
+  }
   return WithDeclaredType(std::move(value), routine.declared_result);
 }
 
