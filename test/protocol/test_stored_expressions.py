@@ -128,3 +128,9 @@ def test_parameters_and_results_compute_as_columns_do(all_ports: HeliosServer, c
     query = f"SELECT {shown('v')}, {schema}{name}_in({case.value}), {shown(f'{schema}{name}_out()')} FROM {name}"
     [(of_column, of_parameter, of_result)] = case.ask(all_ports, query)[1]
     assert of_column == of_parameter == of_result
+
+
+def test_the_text_of_a_timestamp_without_a_fraction_has_its_time(all_ports: HeliosServer) -> None:
+    oracle(all_ports, "CREATE TABLE stored_seconds (v TIMESTAMP(0))")
+    oracle(all_ports, "INSERT INTO stored_seconds VALUES (TIMESTAMP '2024-01-02 10:20:30')")
+    assert "10.20.30" in str(oracle(all_ports, "SELECT TO_CHAR(v) FROM stored_seconds")[1])

@@ -52,7 +52,12 @@ ExprPtr SessionFormatOf(const TypeRules& types, SqlType type) {
 Result<ExprPtr> ToText(TypeRules& types, ExprPtr value) {
   constexpr int32_t kTypmodOffset = 4;
   value = WithoutVarchar(std::move(value));
-  const SqlType type = IsDate(*value) ? kDateType : types.BaseType(value->type);
+  SqlType type = IsDate(*value) ? kDateType : types.BaseType(value->type);
+  // A TIMESTAMP(0) is stored as a DATE is, but has the format of timestamps.
+  if (type == kDateType && value->declared_type != nullptr &&
+      value->declared_type->starts_with("timestamp")) {
+    type = {t::kTimestamp};
+  }
   const Kind kind = KindOf(types, *value);
   if (kind == Kind::kInterval) {
     return Error(ErrorCode::kFeatureNotSupported)
