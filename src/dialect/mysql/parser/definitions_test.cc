@@ -164,9 +164,11 @@ TEST(MySqlDefinitions, DefaultsAreWrittenAsPostgreSqlReadsThem) {
 }
 
 TEST(MySqlDefinitions, ConditionsAreWrittenAsPostgreSqlReadsThem) {
-  EXPECT_EQ(Differs("CREATE TABLE t (a int, b int, CHECK (a AND NOT b AND TRUE))",
-                    "CREATE TABLE t (a int, b int, CHECK (a <> 0 AND NOT b <> 0 AND TRUE))"),
-            "");
+  EXPECT_EQ(
+      Differs(
+          "CREATE TABLE t (a int, b int, CHECK (a AND NOT b AND TRUE))",
+          "CREATE TABLE t (a int, b int, CHECK (mysql._written(a <> 0 AND NOT b <> 0 AND TRUE)))"),
+      "");
 }
 
 TEST(MySqlDefinitions, AlterTableIsDoneInParts) {
