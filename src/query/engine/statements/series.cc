@@ -57,9 +57,16 @@ Status RunSeries(SessionImpl& session, const ast::SeriesStatement& statement, co
     portal.prepared = std::make_shared<PreparedStatement>();
     portal.prepared->statement = ast::Clone(*part);
     portal.prepared->rules = &session.state().rules();
-    if (i == statement.main) {
+    // The rows of CREATE TABLE AS may come by an INSERT behind it.
+    const bool has_query = statement.MainPart().kind == ast::StatementKind::kCreateTableAs &&
+                           (i == statement.main || part->kind == ast::StatementKind::kInsert);
+    if (i == statement.main || has_query) {
       portal.parameters = whole.parameters;
       portal.prepared->declared_types = whole.prepared->description.parameter_types;
+    }
+    if (has_query && whole.prepared->variables != nullptr) {
+      portal.prepared->variables = whole.prepared->variables;
+      portal.prepared->declared_types = whole.prepared->declared_types;
     }
     Status status = session.StartPortal(portal, sink);
     const bool is_duplicate =
