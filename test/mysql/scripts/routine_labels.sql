@@ -66,6 +66,13 @@ SELECT s, n FROM kept WHERE id = 3;
 SELECT BIT_OR(members(e)), CAST(label('5') AS SIGNED) FROM kept;
 ALTER TABLE kept MODIFY s INT, MODIFY e INT;
 CALL loads();
+DELIMITER //
+CREATE PROCEDURE copies(v ENUM('z','a')) BEGIN CREATE TABLE copied AS SELECT v AS c; SELECT c FROM copied; END//
+DELIMITER ;
+CALL copies('z');
+INSERT INTO copied VALUES ('a');
+-- mysql: (a) (z)
+SELECT c FROM copied ORDER BY c;
 SET sql_mode = '';
 CREATE PROCEDURE unlabelled(e ENUM('5','7')) SELECT e + 0 a;
 CALL unlabelled('none');

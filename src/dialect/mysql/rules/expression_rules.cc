@@ -208,10 +208,13 @@ SqlType ExpressionRules::TypeOverRows(std::string_view name, std::span<const Exp
   return WithDigits(result, DigitsOf(*arguments[0]));
 }
 
-// Labels sort by their numbers.
+// Labels sort by their numbers. A column that is made of a variable has only texts.
 Result<ExprPtr> ExpressionRules::SortValue(TypeRules& types, ExprPtr value) const {
   std::optional<Labels> labels = LabelsOf(types, *value);
-  if (!labels.has_value() || value->kind == expr::ExprKind::kCast) return value;
+  if (!labels.has_value() || labels->owner == Labels::Owner::kVariable ||
+      value->kind == expr::ExprKind::kCast) {
+    return value;
+  }
   const Converter converter(types, modes_, value->location);
   return converter.NumberOf(std::move(value), std::move(*labels));
 }

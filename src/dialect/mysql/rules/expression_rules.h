@@ -44,10 +44,10 @@ class ExpressionRules : public binder::Rules, public binder::ExprRules {
   SqlType TypeOverRows(std::string_view name, std::span<const expr::ExprPtr> arguments,
                        Oid result) const override;
   Result<expr::ExprPtr> SortValue(binder::TypeRules& types, expr::ExprPtr value) const override;
-  Result<ExprPtr> ForParameter(binder::TypeRules& types, ExprPtr value,
-                               std::string_view declared) const override;
-  Result<ExprPtr> ForComputedColumn(binder::TypeRules& types, ExprPtr value, SqlType type,
-                                    std::string_view column) const override;
+  Result<expr::ExprPtr> ForParameter(binder::TypeRules& types, expr::ExprPtr value,
+                                     std::string_view declared) const override;
+  Result<expr::ExprPtr> ForComputedColumn(binder::TypeRules& types, expr::ExprPtr value,
+                                          SqlType type, std::string_view column) const override;
   SqlType WidenForRecursion(SqlType type) const override;
 
  protected:
