@@ -151,6 +151,7 @@ Result<int32_t> FindArbiter(BindContext& context, const ast::OnConflict& conflic
   QueryScope scope;
   scope.clause = Clause::kIndexExpression;
   std::vector<TableColumn> columns;
+  columns.reserve(target.columns.size());
   for (size_t i = 0; i < target.columns.size(); ++i) {
     columns.push_back({target.names[i], target.columns[i]->type, target.columns[i]->generated,
                        target.columns[i]->declared_type});
