@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
+#include "dialect/databricks/errors/errors.h"
 #include "protocol/databricks/internal/arrow_rows.h"
-#include "protocol/databricks/internal/errors.h"
 #include "protocol/databricks/internal/parameters.h"
 #include "protocol/databricks/internal/thrift.h"
 
@@ -84,7 +84,8 @@ TEST(SparkParameters, ArraysTakeTheWidestIntegerAndMapsBecomeJson) {
 }
 
 TEST(SparkErrors, HaveAClassAndTheSqlState) {
-  EXPECT_EQ(DescribeError(Error(ErrorCode::kUndefinedTable).Message("no t").Hint("Make it.")),
+  EXPECT_EQ(sql::dialect::databricks::DescribeError(
+                Error(ErrorCode::kUndefinedTable).Message("no t").Hint("Make it.")),
             "[TABLE_OR_VIEW_NOT_FOUND] no t. Make it. SQLSTATE: 42P01");
 }
 

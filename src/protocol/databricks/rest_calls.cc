@@ -5,8 +5,8 @@
 
 #include "common/base/error_reasons.h"
 #include "common/types/json/json.h"
+#include "dialect/databricks/errors/errors.h"
 #include "protocol/databricks/internal/calls.h"
-#include "protocol/databricks/internal/errors.h"
 #include "protocol/databricks/internal/rest_rows.h"
 
 namespace helios::protocol::databricks {
@@ -32,7 +32,7 @@ http::Response BadRequest(const Status& error) {
   if (error.Is(ErrorCode::kConnectionFailure)) {
     return RestError(404, "NOT_FOUND", error.info().message + ". " + error.info().hint);
   }
-  return RestError(400, "INVALID_PARAMETER_VALUE", DescribeError(error));
+  return RestError(400, "INVALID_PARAMETER_VALUE", sql::dialect::databricks::DescribeError(error));
 }
 
 http::Response NoStatement() {
@@ -134,7 +134,7 @@ std::string FailedStatus(const Status& error) {
   }
   return fmt::format(
       R"({{"state":"FAILED","error":{{"error_code":"BAD_REQUEST","message":{}}},"sql_state":"{}"}})",
-      Quoted(DescribeError(error)), SqlState(error.code()));
+      Quoted(sql::dialect::databricks::DescribeError(error)), SqlState(error.code()));
 }
 
 http::Response DescribeStatement(const Caller& caller, const Query& query) {

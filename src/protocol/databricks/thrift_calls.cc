@@ -8,8 +8,8 @@
 #include "common/sys/crypto.h"
 #include "common/types/bytea.h"
 #include "common/types/uuid.h"
+#include "dialect/databricks/errors/errors.h"
 #include "protocol/databricks/internal/calls.h"
-#include "protocol/databricks/internal/errors.h"
 #include "protocol/databricks/internal/listings.h"
 
 namespace helios::protocol::databricks {
@@ -93,7 +93,7 @@ Result<gateway::ResultPtr> EndedResultOf(const Query& query) {
 void WriteState(const Query& query, Query::State state, ThriftWriter& out) {
   if (state == Query::State::kFailed) {
     // Also a canceled one, since drivers raise nothing for CANCELED_STATE.
-    const std::string message = DescribeError(query.status());
+    const std::string message = sql::dialect::databricks::DescribeError(query.status());
     out.Int32(2, kStateError);
     out.String(3, SqlState(query.status().code()));
     out.String(5, message);
@@ -336,8 +336,8 @@ Answer FindAnswer(std::string_view name) {
 
 void WriteFailure(std::string_view call, const Status& error, ThriftWriter& out) {
   const bool is_of_handle = error.Is(ErrorCode::kInvalidCursorName);
-  const std::string message =
-      is_of_handle ? error.info().message + ". " + error.info().hint : DescribeError(error);
+  const std::string message = is_of_handle ? error.info().message + ". " + error.info().hint
+                                           : sql::dialect::databricks::DescribeError(error);
   out.Struct(1);
   out.Int32(1, is_of_handle ? kStatusInvalidHandle : kStatusError);
   out.String(3, SqlState(error.code()));

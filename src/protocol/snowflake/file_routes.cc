@@ -1,6 +1,6 @@
 // Uploads and downloads of staged files, by the links that PUT and GET have signed.
 #include "common/types/io.h"
-#include "dialect/snowflake/statements/errors.h"
+#include "dialect/snowflake/errors/errors.h"
 #include "dialect/snowflake/statements/seal.h"
 #include "dialect/snowflake/statements/transfers.h"
 #include "protocol/snowflake/internal/routes.h"

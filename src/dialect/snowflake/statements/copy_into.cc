@@ -8,7 +8,7 @@
 #include "common/types/io.h"
 #include "common/types/text.h"
 #include "dialect/common/parser/server_query.h"
-#include "dialect/snowflake/statements/errors.h"
+#include "dialect/snowflake/errors/errors.h"
 #include "dialect/snowflake/statements/locations.h"
 #include "dialect/snowflake/statements/picker.h"
 #include "dialect/snowflake/statements/table_load.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "common/base/status.h"
-#include "dialect/snowflake/statements/errors.h"
+#include "dialect/snowflake/errors/errors.h"
 #include "protocol/http/router.h"
 
 namespace helios::protocol::snowflake {

@@ -1,8 +1,8 @@
-#include "protocol/databricks/internal/errors.h"
+#include "dialect/databricks/errors/errors.h"
 
 #include <fmt/format.h>
 
-namespace helios::protocol::databricks {
+namespace helios::sql::dialect::databricks {
 namespace {
 
 // By SQLSTATE, or by its first characters. The first that fits counts.
@@ -58,4 +58,4 @@ std::string DescribeError(const Status& error) {
   return fmt::format("{} SQLSTATE: {}", text, sqlstate);
 }
 
-}  // namespace helios::protocol::databricks
+}  // namespace helios::sql::dialect::databricks

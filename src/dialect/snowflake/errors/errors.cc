@@ -1,7 +1,7 @@
-#include "dialect/snowflake/statements/errors.h"
+#include "dialect/snowflake/errors/errors.h"
 
 #include "common/base/error_reasons.h"
-#include "dialect/snowflake/statements/reading.h"
+#include "query/sql/lexer/lexer.h"
 
 namespace helios::protocol::snowflake {
 namespace {
@@ -16,14 +16,14 @@ struct ErrorNumber {
 constexpr ErrorNumber kErrorNumbers[] = {
 #define HELIOS_SNOWFLAKE_ERROR(code, reason, ...) \
   {ErrorCode::code, ErrorReason::reason, __VA_ARGS__},
-#include "dialect/snowflake/statements/error_numbers.def"
+#include "dialect/snowflake/errors/error_numbers.def"
 #undef HELIOS_SNOWFLAKE_ERROR
 };
 constexpr int kGeneralErrorNumber = 603;
 
 // Tools look for these words of Snowflake's. Empty: the error has none.
 std::string KnownWords(const ErrorInfo& info) {
-  const std::string name = SwapCase(info.subject(0));
+  const std::string name = sql::dialect::SwapCase(info.subject(0));
   const auto missing = [&](std::string_view kind) {
     return fmt::format("{} '{}' does not exist or not authorized.", kind, name);
   };
