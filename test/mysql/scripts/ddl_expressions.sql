@@ -24,3 +24,7 @@ CREATE TABLE d (id INT, a VARCHAR(30) DEFAULT (DATE'2024-01-31' + 1), b TEXT DEF
 INSERT INTO d (id) VALUES (1);
 ALTER TABLE d ADD e TEXT DEFAULT (2 > 1);
 SELECT * FROM d;
+-- A literal beside a TIMESTAMP leaves the rest of the expression to MySQL's rules.
+CREATE TABLE late (ts TIMESTAMP NULL, e ENUM('z','a'), CHECK (ts > '2020-01-01' AND e > 'b'), CHECK ((COALESCE(ts, ts) < '2030-01-01') + (e IS NULL) = 1));
+INSERT IGNORE INTO late VALUES ('2021-01-01', 'z'), ('2021-01-01', 'a'), ('2019-01-01', 'z'), ('2031-01-01', 'z');
+SELECT * FROM late;

@@ -1,7 +1,6 @@
 #include "query/sql/stored/table_expr.h"
 
 #include <algorithm>
-#include <functional>
 
 #include "common/expr/identity_values.h"
 #include "common/expr/routine_call.h"
@@ -16,6 +15,7 @@
 #include "query/sql/name_rights.h"
 #include "query/sql/plan/walk.h"
 #include "query/sql/resolve/formula_rules.h"
+#include "query/sql/stored/choose_rules.h"
 #include "query/sql/stored/stored_expressions.h"
 
 namespace helios::sql {
@@ -276,16 +276,6 @@ void SpellColumns(const binder::Rules& rules, const std::vector<TableColumn>& co
   });
 }
 
-// A dialect reads the text of an instant in the zone of the session that binds it.
-bool HasInstantLiteral(const expr::Expr& expr) {
-  bool found = false;
-  expr::Walk(expr, [&found](const expr::Expr& node) {
-    found |= node.kind == expr::ExprKind::kConstant && node.type.oid == t::kTimestamptz;
-    return !found;
-  });
-  return found;
-}
-
 // To a dialect the labels of an enum are part of the column, and change only with it.
 expr::ExprPtr WithoutTextsOfLabels(expr::ExprPtr expr, const binder::TypeRules& types) {
   return expr::Rewrite(std::move(expr), [&types](expr::ExprPtr node) {
@@ -293,21 +283,6 @@ expr::ExprPtr WithoutTextsOfLabels(expr::ExprPtr expr, const binder::TypeRules& 
         node->kind == expr::ExprKind::kCast && types.IsEnum(node->children[0]->type.oid);
     return is_text ? std::move(node->children[0]) : std::move(node);
   });
-}
-
-// PostgreSQL's reading, which all its tools know, is kept where it is the same, or where the
-// dialect's would depend on the session.
-Result<BoundTableExpression> ChooseRules(
-    const ast::FunctionCall& written,
-    const std::function<Result<BoundTableExpression>(const ast::Expr&)>& bind) {
-  const ast::ExprPtr call = ast::Clone(written);
-  ast::As<ast::FunctionCall>(*call).name.back() = binder::kOwnRulesCall;
-  Result<BoundTableExpression> own = bind(*call);
-  Result<BoundTableExpression> plain = bind(*written.args[0]);
-  if (own.ok() && HasInstantLiteral(*own->expr)) return plain;
-  if (!plain.ok()) return own;
-  if (!own.ok() || expr::Equal(*own->expr, *plain->expr)) return plain;
-  return own->is_mutable && !plain->is_mutable ? std::move(plain) : std::move(own);
 }
 
 }  // namespace
@@ -333,7 +308,13 @@ Result<BoundTableExpression> BindTableExpression(const ast::Expr& written,
   };
   const bool has_own_rules = binder::OwnRulesOf(written) != nullptr;
   const auto* const call = ast::TryAs<ast::FunctionCall>(&written);
-  if (has_own_rules && call->name[1] == binder::kWrittenRulesCall) return ChooseRules(*call, bind);
+  if (has_own_rules && call->name[1] == binder::kWrittenRulesCall) {
+    const auto bind_part = [&](const ast::Expr& part) {
+      return BindTableExpression(part, table_name, columns, ExpressionPurpose::kStatistics, {}, "",
+                                 context);
+    };
+    return ChooseRules(*call, purpose, {.whole = bind, .part = bind_part});
+  }
   ast::ExprPtr own = ast::Clone(written);
   if (context.rules->has_variants()) SpellColumns(*context.rules, columns, *own);
   const ast::Expr& tree = *own;

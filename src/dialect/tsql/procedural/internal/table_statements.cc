@@ -9,7 +9,6 @@
 #include "dialect/tsql/functions/text_bytes.h"
 #include "dialect/tsql/parser/readers.h"
 #include "dialect/tsql/procedural/internal/objects.h"
-#include "dialect/tsql/procedural/internal/stored_conditions.h"
 #include "dialect/tsql/rules/names.h"
 #include "dialect/tsql/tsql.h"
 #include "query/sql/ast/util.h"
@@ -140,8 +139,11 @@ class TableStatements {
       if (column != nullptr) reference->names = {column->name};
       return ast::WalkStep::kDescend;
     });
-    KeepOwnRules(table_, tree);
     return tree;
+  }
+
+  ast::ExprPtr StoredWithRules(const ast::Expr& written) const {
+    return nodes::WithRulesOf(syntax::kFormulaSchema, Stored(written));
   }
 
   Result<ast::TypeName> NameOfType(SqlType type) const {
@@ -183,7 +185,16 @@ class TableStatements {
                                 (constant->constant_kind == kString && IsStringType(type.oid)) ||
                                 (constant->constant_kind == kInteger && IsIntegerType(type.oid)));
     if (fits) return Stored(value);
-    return Converted(Stored(value), type, declared);
+    HELIOS_TRY(ast::ExprPtr converted, Converted(Stored(value), type, declared));
+    // Calls mean the same under all rules, and arithmetic is a call.
+    const bool has_only_calls = ast::WalkExprs(value, [](const ast::Expr& part) {
+      using enum ast::ExprKind;
+      const bool is_plain =
+          part.kind == kConstant || part.kind == kFunctionCall || part.kind == kCast;
+      return is_plain ? ast::WalkStep::kDescend : ast::WalkStep::kStop;
+    });
+    if (has_only_calls) return converted;
+    return nodes::WithRulesOf(syntax::kFormulaSchema, std::move(converted));
   }
 
   // --- columns
@@ -237,7 +248,7 @@ class TableStatements {
                                .declared_type = field.declared_type};
     if (IsStringType(field.type.oid)) made.collation = {"pg_catalog", syntax::kCollation};
     made.constraints.push_back(
-        {.constraint = ConstraintKind::kGenerated, .expr = Stored(*column.value.tree)});
+        {.constraint = ConstraintKind::kGenerated, .expr = StoredWithRules(*column.value.tree)});
     return made;
   }
 
@@ -304,7 +315,7 @@ class TableStatements {
       if (key.is_descending[i]) index->elements.back().direction = ast::SortDirection::kDescending;
     }
     HELIOS_TRY(index->including, StoredNamesOf(table_, key.included));
-    if (key.expr.tree != nullptr) index->where = Stored(*key.expr.tree);
+    if (key.expr.tree != nullptr) index->where = StoredWithRules(*key.expr.tree);
     later_.push_back(std::move(index));
     return Status::Ok();
   }
@@ -344,7 +355,7 @@ class TableStatements {
     made.not_valid = !definition_.checks_rows && (key.kind == kCheck || key.kind == kForeign);
     if (key.kind == kCheck) {
       made.constraint = ConstraintKind::kCheck;
-      made.expr = Stored(*key.expr.tree);
+      made.expr = StoredWithRules(*key.expr.tree);
       return made;
     }
     HELIOS_TRY(made.columns, StoredNamesOf(table_, key.columns));
