@@ -103,7 +103,10 @@ def test_a_group_changes_its_release_forth_and_back() -> None:
 
 @pytest.mark.skipif("HELIOSDB_OTHER_BINARY" not in os.environ, reason="needs the last release")
 def test_objects_of_a_new_format_wait_until_the_last_release_is_gone() -> None:
-    rule = "CREATE TABLE t (n int); CREATE RULE r AS ON DELETE TO t DO INSTEAD NOTHING"
+    statements = (
+        "CREATE TABLE t (n int); CREATE RULE r AS ON DELETE TO t DO INSTEAD NOTHING",
+        "CREATE TABLE u (code text CHECK (mysql._own(code > 9)))",
+    )
     group = Group()
     for member in group.members:
         member.binary = Path(os.environ["HELIOSDB_OTHER_BINARY"])
@@ -119,10 +122,12 @@ def test_objects_of_a_new_format_wait_until_the_last_release_is_gone() -> None:
         restart(new, HELIOSDB)
         restart(old, old.binary)
         with psycopg.connect(new.info.dsn, autocommit=True) as connection:
-            with pytest.raises(psycopg.errors.FeatureNotSupported, match="needs data format 5"):
-                connection.execute(rule)
+            for statement in statements:
+                with pytest.raises(psycopg.errors.FeatureNotSupported, match="needs data format 5"):
+                    connection.execute(statement)
             restart(old, HELIOSDB)
-            connection.execute(rule)
+            for statement in statements:
+                connection.execute(statement)
 
 
 def test_members_speak_the_newest_version_in_common_and_name_who_is_too_old() -> None:

@@ -31,6 +31,7 @@ struct BoundTree {
   // count until the copy is saved.
   Oid table = kInvalidOid;
   std::vector<RowColumn> row_columns;
+  bool has_dialect_rules = false;  // A part of it is read by the rules of another dialect.
 
   bool operator==(const BoundTree&) const = default;
 };

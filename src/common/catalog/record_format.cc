@@ -10,6 +10,30 @@
 
 namespace helios::catalog {
 
+namespace {
+
+bool HasDialectRules(const Definition& definition) {
+  return definition.tree != nullptr && definition.tree->has_dialect_rules;
+}
+
+bool IsNewIndex(const Index& index) {
+  return index.has_cells || index.method == "spgist" || index.options.contains(kOnDiskOption) ||
+         HasDialectRules(index.predicate_sql) ||
+         std::ranges::any_of(index.keys, HasDialectRules, &IndexKey::expression_sql);
+}
+
+bool IsNewColumn(const Column& column) {
+  return column.refuses_new_nulls || IsCollationOfFormat5(column.collation) ||
+         HasDialectRules(column.default_sql);
+}
+
+bool IsNewConstraint(const Constraint& constraint) {
+  return !constraint.enforced || constraint.temporal_key.has_value() || constraint.has_period ||
+         HasDialectRules(constraint.check_sql);
+}
+
+}  // namespace
+
 bool NeedsFormat5(const Object& object) {
   switch (object.kind()) {
     case ObjectKind::kRule:
@@ -28,23 +52,15 @@ bool NeedsFormat5(const Object& object) {
       return !static_cast<const Extension&>(object).version.empty() || object.name == "cube" ||
              object.name == "s3" || object.name == "pg_textsearch";
     case ObjectKind::kIndex:
-      return static_cast<const Index&>(object).has_cells ||
-             static_cast<const Index&>(object).method == "spgist" ||
-             static_cast<const Index&>(object).options.contains(kOnDiskOption);
+      return IsNewIndex(static_cast<const Index&>(object));
     case ObjectKind::kRoutine:
       return static_cast<const Routine&>(object).binds_late;
     case ObjectKind::kSubscription:
       return static_cast<const Subscription&>(object).ddl_log != kInvalidOid;
     case ObjectKind::kTable: {
       const auto& table = static_cast<const Table&>(object);
-      return std::ranges::any_of(table.columns,
-                                 [](const Column& one) {
-                                   return one.refuses_new_nulls ||
-                                          IsCollationOfFormat5(one.collation);
-                                 }) ||
-             std::ranges::any_of(table.constraints, [](const Constraint& one) {
-               return !one.enforced || one.temporal_key.has_value() || one.has_period;
-             });
+      return std::ranges::any_of(table.columns, IsNewColumn) ||
+             std::ranges::any_of(table.constraints, IsNewConstraint);
     }
     default:
       return false;

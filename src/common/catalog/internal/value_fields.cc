@@ -60,6 +60,7 @@ json EncodeTree(const BoundTree& tree) {
   json to = {{"nodes", tree.nodes}};
   for (const BoundTree::Use& use : tree.uses) to["uses"].push_back({use.object, use.column});
   if (tree.table != kInvalidOid) to["table"] = tree.table;
+  if (tree.has_dialect_rules) to["dialect_rules"] = true;
   for (const BoundTree::RowColumn& column : tree.row_columns) {
     to["row"].push_back(json::array({column.number, column.name}));
   }
@@ -74,6 +75,7 @@ std::shared_ptr<const BoundTree> DecodeTree(const json& from) {
   }
   std::ranges::sort(tree->uses);
   tree->table = from.value("table", kInvalidOid);
+  tree->has_dialect_rules = from.value("dialect_rules", false);
   for (const json& column : from.value("row", json::array())) {
     tree->row_columns.push_back({column.at(0).get<int16_t>(), column.at(1).get<std::string>()});
   }

@@ -6,6 +6,7 @@
 
 #include "common/types/reg_type.h"
 #include "query/sql/ast/util.h"
+#include "query/sql/binder/internal/own_rules.h"
 #include "query/sql/binder/internal/select_walk.h"
 #include "query/sql/definition/naming.h"
 #include "query/sql/stored/extension_functions.h"
@@ -277,6 +278,7 @@ class Definer {
       collate->collation = {collate->collation.back()};
     } else if (auto* call = ast::TryAs<ast::FunctionCall>(&expr)) {
       NameByExtension(binding_.lookup(), call);
+      bound_.has_dialect_rules |= binder::OwnRulesOf(*call) != nullptr;
     } else if (auto* column = ast::TryAs<ast::ColumnRef>(&expr)) {
       BindColumn(*column);
     } else if (auto* constant = ast::TryAs<ast::Constant>(&expr)) {
