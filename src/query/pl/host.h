@@ -31,6 +31,8 @@ struct RowShape {
   std::vector<SqlType> types;
   // Those of a table's columns, by field. Empty: as the types have it.
   std::vector<Oid> collations = {};
+  // The same for catalog::Column::declared_type.
+  std::vector<std::string> declared_types = {};
 
   bool operator==(const RowShape&) const = default;
 };
@@ -45,7 +47,7 @@ struct Reference {
   std::optional<uint32_t> field;  // Set when the names go on to a field of the record.
   size_t name_count = 1;          // Names that were used. Further ones select parts of the value.
   Oid collation = kInvalidOid;    // That the variable was declared with.
-  std::string declared_type;      // As catalog::Column::declared_type.
+  std::string declared_type;      // Of the variable or field, as catalog::Column::declared_type.
 
   SqlType value_type() const { return field ? shape->types[*field] : type; }
 };
@@ -141,6 +143,10 @@ class Host {
 
   // The type that a declaration names: `numeric(10,2)[]`, `record`, `s.t%ROWTYPE`, `t.c%TYPE`.
   virtual Result<SqlType> ResolveType(std::string_view text) = 0;
+  // Of `t.c%TYPE`, the column's catalog::Column::declared_type. Empty for other texts.
+  virtual std::string DeclaredTypeOf(std::string_view /*text*/) { return {}; }
+  // The same for RowShape::declared_types of a composite type.
+  virtual std::vector<std::string> DeclaredTypesOfFields(Oid /*type*/) { return {}; }
   // How values read and print. Its lookup knows the fields of composite types.
   virtual const TextFormat& text_format() = 0;
   // Converts a value to the type as an assignment does, or through its text if there is no such

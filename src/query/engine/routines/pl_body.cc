@@ -227,19 +227,23 @@ class PlBody : public RoutineBody {
     return domains;
   }
 
-  // Of the columns; empty: all compare as their types do.
-  std::vector<Oid> CollationsOf(const sql::plan::WriteTarget& target) {
+  // What the columns have beside their types.
+  void AddDeclarations(const sql::plan::WriteTarget& target, pl::RowShape* shape) {
     const std::shared_ptr<const catalog::Snapshot> snapshot = session_.catalog().Current();
     const catalog::Table* table = snapshot->FindTable(target.table);
-    std::vector<Oid> collations;
-    for (size_t i = 0; table != nullptr && i < target.layout->columns.size(); ++i) {
+    const size_t count = target.layout->columns.size();
+    for (size_t i = 0; table != nullptr && i < count; ++i) {
       const auto id = static_cast<int16_t>(target.layout->columns[i].id);
       const catalog::Column* column = table->FindColumn(id);
-      if (column == nullptr || column->collation == kInvalidOid) continue;
-      collations.resize(target.layout->columns.size());
-      collations[i] = column->collation;
+      if (column != nullptr && column->collation != kInvalidOid) {
+        shape->collations.resize(count);
+        shape->collations[i] = column->collation;
+      }
+      if (column != nullptr && !column->declared_type.empty()) {
+        shape->declared_types.resize(count);
+        shape->declared_types[i] = column->declared_type;
+      }
     }
-    return collations;
   }
 
   // The same object as long as the table is the same, so that what was prepared for it stays good.
@@ -253,7 +257,7 @@ class PlBody : public RoutineBody {
     if (sql::IsPsmLanguage(shape_.routine().language)) {
       for (const auto& [position, domain] : DomainsOf(table)) shape.types[position] = domain;
     }
-    shape.collations = CollationsOf(table);
+    AddDeclarations(table, &shape);
     pl::RowShapePtr& known = row_shapes_[table.table];
     if (known == nullptr || *known != shape)
       known = std::make_shared<pl::RowShape>(std::move(shape));

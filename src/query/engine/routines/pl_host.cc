@@ -106,6 +106,31 @@ Result<SqlType> PlHost::ResolveType(std::string_view text) {
   return type;
 }
 
+std::string PlHost::DeclaredTypeOf(std::string_view text) {
+  const std::optional<std::string_view> written = Before(text, "%type");
+  if (!written.has_value()) return "";
+  const Result<std::vector<std::string>> names = catalog::ParseQualifiedName(*written);
+  if (!names.ok() || names->size() < 2) return "";
+  sql::ast::RelationName relation;
+  relation.name = names->end()[-2];
+  if (names->size() > 2) relation.schema = names->end()[-3];
+  const Result<const catalog::Table*> table = FindTableOrView(session_.catalog(), relation);
+  const catalog::Column* const column = table.ok() ? (*table)->FindColumn(names->back()) : nullptr;
+  return column == nullptr ? "" : column->declared_type;
+}
+
+std::vector<std::string> PlHost::DeclaredTypesOfFields(Oid type) {
+  const std::shared_ptr<const catalog::Snapshot> snapshot = session_.catalog().Current();
+  const catalog::UserType* const composite = snapshot->FindUserType(type);
+  std::vector<std::string> declared;
+  if (composite == nullptr) return declared;
+  for (const catalog::Column& field : composite->fields) {
+    if (!field.dropped) declared.push_back(field.declared_type);
+  }
+  if (std::ranges::all_of(declared, &std::string::empty)) declared.clear();
+  return declared;
+}
+
 const TextFormat& PlHost::text_format() {
   session_.catalog().Lookup();
   return session_.state().settings().text_format();

@@ -29,6 +29,8 @@ class PlHost : public pl::Host {
   ~PlHost() override;
 
   Result<SqlType> ResolveType(std::string_view text) override;
+  std::string DeclaredTypeOf(std::string_view text) override;
+  std::vector<std::string> DeclaredTypesOfFields(Oid type) override;
   const TextFormat& text_format() override;
   Status Cast(SqlType type, Value* value) override;
   Status CastFrom(const pl::SourceType& source, SqlType type, Value* value) override;

@@ -14,6 +14,9 @@ PlRows::PlRows(PlHost& host, Portal portal) : host_(host), portal_(std::move(por
     for (const FieldDescription& field : *portal_.fields) {
       shape->names.push_back(field.name);
       shape->types.push_back(field.type);
+      if (field.declared_type.empty()) continue;
+      shape->declared_types.resize(portal_.fields->size());
+      shape->declared_types[shape->names.size() - 1] = field.declared_type;
     }
     shape_ = std::move(shape);
   }

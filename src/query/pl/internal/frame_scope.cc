@@ -41,6 +41,8 @@ Result<std::optional<Reference>> FrameScope::Find(std::span<const std::string> n
         .Message("record \"{}\" has no field \"{}\"", record, field);
   }
   reference.field = static_cast<uint32_t>(at);
+  const std::vector<std::string>& declared = reference.shape->declared_types;
+  if (at < declared.size()) reference.declared_type = declared[at];
   ++reference.name_count;
   return std::optional(std::move(reference));
 }
@@ -61,7 +63,7 @@ Reference FrameScope::Refer(VariableId variable, size_t name_count) const {
   reference.type = declared.type;
   reference.shape = declared.shape;
   reference.collation = declared.collation;
-  reference.declared_type = frame_.tree_.variables[variable].declared_type;
+  reference.declared_type = declared.declared_type;
   const auto place = std::ranges::lower_bound(prepared_->variables, variable);
   if (place == prepared_->variables.end() || *place != variable) {
     prepared_->variables.insert(place, variable);

@@ -132,8 +132,12 @@ Result<VariableType> RoutineState::ResolveType(const VariableDeclaration& declar
   if (declaration.type_of != kNone) return types_[declaration.type_of];
   VariableType variable;
   variable.type = declaration.type;
+  variable.declared_type = declaration.declared_type;
   if (!declaration.type_text.empty() && !declaration.type.valid()) {
     HELIOS_TRY(variable.type, host_.ResolveType(declaration.type_text));
+    if (variable.declared_type.empty()) {
+      variable.declared_type = host_.DeclaredTypeOf(declaration.type_text);
+    }
     const TypeInfo* const info = FindType(variable.type.oid);
     if (info != nullptr && info->is_pseudo && variable.type.oid != type_oid::kRecord &&
         info->name != "_cstring") {
@@ -167,7 +171,10 @@ RowShapePtr RoutineState::ShapeOf(Oid type) {
       lookup == nullptr ? nullptr : lookup->FindUserType(type);
   RowShapePtr shape;
   if (found != nullptr && found->kind == TypeLookup::UserKind::kComposite) {
-    shape = std::make_shared<RowShape>(RowShape{found->field_names, found->field_types});
+    shape =
+        std::make_shared<RowShape>(RowShape{.names = found->field_names,
+                                            .types = found->field_types,
+                                            .declared_types = host_.DeclaredTypesOfFields(type)});
   }
   shapes_.emplace(type, shape);
   return shape;

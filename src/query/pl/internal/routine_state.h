@@ -26,6 +26,7 @@ struct VariableType {
   // A domain may refuse values, NULL too. One over a composite type has that as its `type`.
   SqlType domain;
   Oid collation = kInvalidOid;  // Of COLLATE.
+  std::string declared_type;    // As catalog::Column::declared_type.
 };
 
 struct PreparedQuery {

@@ -461,12 +461,12 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
           ? variable.type.oid == type_oid::kTimestamp || variable.type.oid == type_oid::kBpchar
           : context_.rules().AssignsArguments();
   if (needs_typmod && !variable.field.has_value()) value->type.typmod = variable.type.typmod;
-  if (variable.type.oid == type_oid::kNumeric && variable.declared_type.starts_with("decimal(")) {
+  const bool has_digits =
+      variable.type.oid == type_oid::kNumeric && variable.declared_type.starts_with("decimal(");
+  if (has_digits) {
     HELIOS_TRY(const ast::TypeName name, ParseTypeName(variable.declared_type));
     HELIOS_TRY(const SqlType type, context_.ResolveType(name));
     HELIOS_TRY(value, context_.types().Cast(std::move(value), type, location));
-  } else if (!variable.declared_type.empty()) {
-    value = WithDeclaredType(std::move(value), variable.declared_type);
   }
   if (!variable.fields.empty()) columns_.records().SetParameter(variable.slot, variable.fields);
   context_.has_collate() |= HasCollation(context_.snapshot(), variable);
@@ -477,6 +477,7 @@ Result<ExprPtr> NameBinder::BindVariable(const ast::NameList& names, const Varia
     field->children.push_back(std::move(value));
     value = context_.types().Typed(std::move(field));
   }
+  if (!has_digits) value = WithDeclaredType(std::move(value), variable.declared_type);
   for (size_t i = variable.name_count; i < names.size(); ++i) {
     if (HasDialectFields(context_, *value)) {
       HELIOS_TRY(value, SelectDialectField(context_, std::move(value), names[i], scope_, location));

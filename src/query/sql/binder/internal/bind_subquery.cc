@@ -3,6 +3,7 @@
 #include "query/sql/binder/internal/binder.h"
 #include "query/sql/binder/internal/calls.h"
 #include "query/sql/binder/internal/expr_binder.h"
+#include "query/sql/resolve/formula_rules.h"
 
 namespace helios::sql::binder {
 
@@ -233,7 +234,9 @@ Result<ExprPtr> BindSubquery(BindContext& context, const ast::Subquery& subquery
       std::make_unique<expr::SubplanExpr>(type, test, context.AddSubplan(std::move(query.node)));
   scope.subqueries.emplace_back(&subquery, result->subplan);
   result->location = subquery.location;
-  return types.Typed(std::move(result));
+  const std::string_view declared =
+      test == Test::kScalar ? columns.DeclaredOf(query.columns[0].id) : std::string_view();
+  return WithDeclaredType(types.Typed(std::move(result)), declared);
 }
 
 }  // namespace helios::sql::binder

@@ -51,11 +51,6 @@ class DeclaredTypeFinder {
         const expr::Expr& source = *shared_->children[index];
         return source.type == value.type ? DeclaredTypeOf(context_, source) : std::string_view();
       }
-      case kSubplan: {
-        const auto& query = expr::As<expr::SubplanExpr>(value);
-        if (query.test != expr::SubplanExpr::Test::kScalar) return {};
-        return context_.columns().DeclaredOf(context_.subplans()[query.subplan]->ids.front());
-      }
       default:
         return {};
     }

@@ -6,6 +6,7 @@
 #include "common/base/error_reasons.h"
 #include "query/sql/ast/util.h"
 #include "query/sql/binder/internal/call_binder.h"
+#include "query/sql/resolve/formula_rules.h"
 #include "query/sql/resolve/open_row.h"
 #include "query/sql/stored/collation_keys.h"
 
@@ -90,7 +91,7 @@ Result<ExprPtr> SelectField(BindContext& context, ExprPtr operand, const std::st
         auto select = std::make_unique<expr::FieldSelectExpr>(column.type, position);
         select->location = location;
         select->children.push_back(std::move(operand));
-        return types.Typed(std::move(select));
+        return WithDeclaredType(types.Typed(std::move(select)), column.declared_type);
       }
       ++position;
     }
