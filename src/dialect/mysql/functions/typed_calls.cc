@@ -6,6 +6,7 @@
 
 #include "common/base/ascii.h"
 #include "common/base/error_reasons.h"
+#include "dialect/mysql/rules/float_digits.h"
 #include "dialect/mysql/rules/store.h"
 
 namespace helios::sql::mysql {
@@ -163,7 +164,11 @@ Result<ExprPtr> StoreInColumn(const Converter& converter, Operands& arguments) {
   if (FindType(type.oid) == nullptr &&
       converter.types().lookup()->FindUserType(type.oid) == nullptr)
     return Error(ErrorCode::kUndefinedObject).Message("type {} does not exist", type.oid);
-  if (converter.types().IsEnum(type.oid)) {  // Here a number is a label first.
+  // Here a number is a label first, and all texts get the number as it is shown.
+  const bool is_shown_otherwise =
+      ZeroFillOf(*arguments[0]) != 0 || FloatDigitsAmong(*arguments[0]) != kUnknownDigits;
+  if (converter.types().IsEnum(type.oid) ||
+      (is_shown_otherwise && (IsStringType(type.oid) || type.oid == t::kBytea))) {
     HELIOS_TRY(arguments[0], converter.To(std::move(arguments[0]), t::kText));
   }
   HELIOS_TRY(ExprPtr value,

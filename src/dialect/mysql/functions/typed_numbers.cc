@@ -4,6 +4,7 @@
 #include "common/types/sized_types.h"
 #include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/rules/datetime_text.h"
+#include "dialect/mysql/rules/float_digits.h"
 
 namespace helios::sql::mysql {
 
@@ -17,7 +18,10 @@ constexpr SqlType kWrappedJsonb{3807, 1};
 
 Status MakeNumber(const Converter& converter, ExprPtr* value) {
   const Oid type = converter.NumberType(**value);
+  if ((*value)->type.oid == type && ZeroFillOf(**value) == 0) return Status::Ok();
+  const int float_digits = FloatDigitsAmong(**value);
   HELIOS_TRY(*value, converter.To(std::move(*value), type));
+  *value = WithFloatDigits(std::move(*value), float_digits);
   return Status::Ok();
 }
 
@@ -25,7 +29,7 @@ Status MakeNumber(const Converter& converter, ExprPtr* value) {
 
 Result<ExprPtr> ConvertedArgument(const Converter&, Operands& arguments) {
   // The result is signed, also where the argument was not.
-  if (RangeOf(arguments[0]->type) == nullptr) return std::move(arguments[0]);
+  if (RangeOf(arguments[0]->type) == nullptr) return WithoutFloatDigits(std::move(arguments[0]));
   auto plain = std::make_unique<expr::CastExpr>(SqlType{arguments[0]->type.oid, -1},
                                                 expr::CastExpr::Method::kBinary, true);
   plain->children.push_back(std::move(arguments[0]));
@@ -129,7 +133,9 @@ Result<ExprPtr> TypedAbs(const Converter& converter, Operands& arguments) {
   const bool is_quotient = IsShownQuotient(*arguments[0]);
   arguments[0] = Unrounded(std::move(arguments[0]));
   HELIOS_TRY(MakeNumber(converter, &arguments[0]));
+  const int float_digits = FloatDigitsAmong(*arguments[0]);
   ExprPtr result = converter.Call("mysql.abs", std::move(arguments));
+  if (result->type.oid == t::kFloat8) return WithFloatDigits(std::move(result), float_digits);
   return is_quotient ? ShowQuotient(std::move(result), digits)
                      : WithDigits(std::move(result), digits);
 }
@@ -260,6 +266,10 @@ Result<ExprPtr> TypedExtreme(const Converter& converter, Operands& arguments) {
     default:
       std::tie(type, prefix) = std::pair(t::kText, "text_");
   }
+  std::vector<const expr::Expr*> all;
+  all.reserve(arguments.size());
+  for (const ExprPtr& argument : arguments) all.push_back(argument.get());
+  const int float_digits = FloatDigitsAmong(all);
   int digits = 0;
   for (ExprPtr& argument : arguments) {
     digits = MoreDigits(digits, DigitsOf(*argument));
@@ -268,7 +278,7 @@ Result<ExprPtr> TypedExtreme(const Converter& converter, Operands& arguments) {
   ExprPtr picked = RoundTo(
       PickAmong(converter, prefix + (kIsGreatest ? "larger" : "smaller"), arguments), digits);
   if (had_texts) return converter.To(std::move(picked), t::kText);
-  return picked;
+  return WithFloatDigits(std::move(picked), float_digits);
 }
 
 // --- arguments of aggregates

@@ -89,10 +89,6 @@ class Writer {
       }
     } else if (auto* const boolean = ast::TryAs<ast::Boolean>(&expr)) {
       for (ast::ExprPtr& operand : boolean->args) MakeCondition(operand);
-    } else if (auto* const choice = ast::TryAs<ast::Case>(&expr)) {
-      for (ast::CaseWhen& when : choice->whens) {
-        if (choice->operand == nullptr) MakeCondition(when.condition);
-      }
     }
     return ast::WalkStep::kDescend;
   }

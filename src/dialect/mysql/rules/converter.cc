@@ -10,6 +10,7 @@
 #include "common/types/numeric/numeric.h"
 #include "common/types/sized_types.h"
 #include "dialect/mysql/declared_types.h"
+#include "dialect/mysql/rules/choices.h"
 
 namespace helios::sql::mysql {
 
@@ -115,6 +116,20 @@ std::optional<std::string_view> KnownText(const expr::Expr& value) {
 
 uint8_t ZeroFillOf(const expr::Expr& value) {
   return value.declared_type == nullptr ? 0 : ZeroFillOf(*value.declared_type);
+}
+
+ExprPtr ZeroFilledText(ExprPtr number) {
+  const auto call = [](std::string_view name, std::initializer_list<Oid> parameters) {
+    return std::make_unique<expr::FunctionExpr>(expr::FindFunction(name, parameters),
+                                                SqlType{t::kText, -1});
+  };
+  auto width = std::make_unique<expr::ConstantExpr>(Value::Int8(ZeroFillOf(*number)));
+  ExprPtr digits = call("mysql._text", {t::kAny});
+  digits->children.push_back(std::move(number));
+  ExprPtr filled = call("mysql._zero_filled", {t::kText, t::kInt8});
+  filled->children.push_back(std::move(digits));
+  filled->children.push_back(std::move(width));
+  return filled;
 }
 
 int DigitsOf(const expr::Expr& value) {
@@ -311,12 +326,12 @@ Result<ExprPtr> Converter::To(ExprPtr value, Oid target) const {
     const bool reads_alike = IsPlainNumber(target) || value->kind == expr::ExprKind::kConstant;
     HELIOS_TRY(value, types_.CoerceArgument(std::move(value), reads_alike ? target : t::kText));
   }
-  if (const uint8_t digits = ZeroFillOf(*value)) {
+  if (ConvertsEachResult(*this, *value, target)) {
+    return ConvertEachResult(*this, std::move(value), target);
+  }
+  if (ZeroFillOf(*value) != 0) {
+    if (target == t::kText || target == t::kBytea) value = ZeroFilledText(std::move(value));
     value->declared_type = nullptr;
-    if (target == t::kText || target == t::kBytea) {
-      value = Call("mysql._zero_filled", Call("mysql._text", std::move(value)),
-                   Constant(Value::Int8(digits)));
-    }
   }
   if (value->type.oid == target) return value;
   HELIOS_TRY(value, Simplify(std::move(value), target));

@@ -44,6 +44,8 @@ std::optional<std::string_view> KnownText(const expr::Expr& value);
 
 // The least number of digits in its text. 0: it has no ZEROFILL.
 uint8_t ZeroFillOf(const expr::Expr& value);
+// Requires: it has ZEROFILL.
+ExprPtr ZeroFilledText(ExprPtr number);
 
 // --- digits behind the point, which a type's modifier holds. MySQL shows each value with them all.
 

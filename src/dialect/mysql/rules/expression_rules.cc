@@ -6,6 +6,8 @@
 #include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/parser/readers.h"
 #include "dialect/mysql/rules/casts.h"
+#include "dialect/mysql/rules/choices.h"
+#include "dialect/mysql/rules/float_digits.h"
 #include "dialect/mysql/rules/store.h"
 
 namespace helios::sql::mysql {
@@ -155,9 +157,12 @@ Result<ExprPtr> ExpressionRules::Condition(TypeRules& types, ExprPtr value,
       kind == ValueKind::kOther) {
     return Rules::Condition(types, std::move(value), construct);
   }
-  const Oid number = converter.NumberType(*value);
-  HELIOS_TRY(value, converter.To(Unrounded(std::move(value)), number));
-  HELIOS_TRY(ExprPtr zero, converter.To(converter.Constant(Value::Int4(0)), number));
+  // JSON is compared with JSON's 0. Only IF and CASE make a number of it.
+  const Oid type = kind == ValueKind::kJson && construct != "CASE/WHEN" && construct != "assignment"
+                       ? Oid{t::kJsonb}
+                       : converter.NumberType(*value);
+  HELIOS_TRY(value, converter.To(Unrounded(std::move(value)), type));
+  HELIOS_TRY(ExprPtr zero, converter.To(converter.Constant(Value::Int4(0)), type));
   return converter.Apply("<>", std::move(value), std::move(zero));
 }
 
@@ -176,23 +181,8 @@ Result<ExprPtr> ExpressionRules::MakeOperator(TypeRules& types, std::string_view
   return MakeTypedOperator(Converter(own, modes_, location), name, left, right);
 }
 
-// IFNULL(price, 0) is 0.00.
 ExprPtr ExpressionRules::FinishChoice(ExprPtr choice) const {
-  if (choice->type.typmod >= 0 && choice->type.oid != t::kNumeric) return choice;
-  if (WithDigits(choice->type.oid, 0).typmod < 0) return choice;
-  int digits = 0;
-  bool has_quotient = false;
-  const size_t count = choice->children.size();
-  for (size_t i = 0; i < count; ++i) {
-    if (choice->kind == expr::ExprKind::kCase && i % 2 == 0 && i + 1 < count) continue;
-    digits = MoreDigits(digits, DigitsOf(*choice->children[i]));
-    has_quotient |= IsShownQuotient(*choice->children[i]);
-  }
-  if (digits == kUnknownDigits || (choice->type.typmod >= 0 && !has_quotient)) return choice;
-  if (!has_quotient) return RoundTo(std::move(choice), digits);
-  for (ExprPtr& arm : choice->children) arm = Unrounded(std::move(arm));
-  choice->type.typmod = -1;
-  return ShowQuotient(std::move(choice), digits);
+  return FinishResults(std::move(choice));
 }
 
 SqlType ExpressionRules::TypeOverRows(std::string_view name, std::span<const ExprPtr> arguments,
@@ -205,7 +195,8 @@ SqlType ExpressionRules::TypeOverRows(std::string_view name, std::span<const Exp
   }
   const SqlType type = arguments[0]->type;
   if (name != "sum" && type.oid == result && type.typmod >= 0) return type;
-  return WithDigits(result, DigitsOf(*arguments[0]));
+  return WithFloatDigits(WithDigits(result, DigitsOf(*arguments[0])),
+                         FloatDigitsAmong(*arguments[0]));
 }
 
 // Labels sort by their numbers. A column that is made of a variable has only texts.

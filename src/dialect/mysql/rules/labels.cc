@@ -47,6 +47,7 @@ std::optional<Labels> LabelsOf(const binder::TypeRules& types, const expr::Expr&
   if (value.declared_type != nullptr && value.type.oid == type_oid::kText) {
     return ParseDeclaredLabels(*value.declared_type);
   }
+  if (value.kind == expr::ExprKind::kNullIf) return LabelsOf(types, *value.children[0]);
   // Converter::Plain makes a text of a SET.
   const bool is_plain = value.kind == expr::ExprKind::kCast && IsStringType(value.type.oid);
   const Oid type = is_plain ? value.children[0]->type.oid : value.type.oid;

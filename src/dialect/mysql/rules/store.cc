@@ -5,6 +5,7 @@
 #include "dialect/mysql/rules/bound.h"
 #include "dialect/mysql/rules/casts.h"
 #include "dialect/mysql/rules/converter.h"
+#include "dialect/mysql/rules/float_digits.h"
 
 namespace helios::sql::mysql {
 
@@ -146,6 +147,10 @@ Result<ExprPtr> Storer::Store(ExprPtr value) const {
   if (type_.oid == t::kText && ZeroFillOf(*value) != 0) {
     const Converter converter(types_, {}, value->location);
     HELIOS_TRY(value, converter.To(std::move(value), t::kText));
+  }
+  // The same holds for the digits of a float, and a computed one keeps them for no type.
+  if (HasComputedDigits(value->type) || (type_.oid != t::kText && value->type != type_)) {
+    value = WithoutFloatDigits(std::move(value));
   }
   const Oid source = types_.BaseType(value->type.oid);
   const int location = value->location;

@@ -12,6 +12,7 @@
 #include "common/types/text.h"
 #include "dialect/mysql/functions/typed_calls.h"
 #include "dialect/mysql/rules/datetime_text.h"
+#include "dialect/mysql/rules/float_digits.h"
 
 namespace helios::sql::mysql {
 
@@ -45,9 +46,11 @@ Oid TypeOfArithmetic(const Converter& converter, const expr::Expr& left, const e
 Result<ExprPtr> MakeNegation(const Converter& converter, ExprPtr value) {
   const Oid type = converter.NumberType(*value);
   const int digits = DigitsOf(*value);
+  const int float_digits = FloatDigitsAmong(*value);
   const bool is_quotient = IsShownQuotient(*value);
   HELIOS_TRY(value, converter.To(Unrounded(std::move(value)), type));
   value = converter.Apply("-", nullptr, std::move(value));
+  if (type == t::kFloat8) return WithFloatDigits(std::move(value), float_digits);
   return is_quotient ? ShowQuotient(std::move(value), digits)
                      : WithDigits(std::move(value), digits);
 }
@@ -55,11 +58,14 @@ Result<ExprPtr> MakeNegation(const Converter& converter, ExprPtr value) {
 Result<ExprPtr> MakeQuotient(const Converter& converter, ExprPtr left, ExprPtr right) {
   const Oid type = WiderNumber(TypeOfArithmetic(converter, *left, *right), t::kNumeric);
   const int digits = DigitsOf(*left);
+  int float_digits = FloatDigitsAmong(*left, *right);
+  if (float_digits != kUnknownDigits) float_digits += kMoreDigitsOfQuotients;
   if (digits != kUnknownDigits) left = Unrounded(std::move(left));
   right = Unrounded(std::move(right));
   HELIOS_TRY(ConvertBoth(converter, type, &left, &right));
   if (type == t::kFloat8 || digits == kUnknownDigits) {
-    return converter.Call("mysql.divide", std::move(left), std::move(right));
+    return WithFloatDigits(converter.Call("mysql.divide", std::move(left), std::move(right)),
+                           float_digits);
   }
   return ShowQuotient(converter.Call("mysql._quotient", std::move(left), std::move(right)),
                       digits + kMoreDigitsOfQuotients);
@@ -70,6 +76,7 @@ Result<ExprPtr> MakeArithmetic(const Converter& converter, std::string_view op, 
   const Oid type = TypeOfArithmetic(converter, *left, *right);
   int digits = MoreDigits(DigitsOf(*left), DigitsOf(*right));
   if (op == "*" && digits != kUnknownDigits) digits = DigitsOf(*left) + DigitsOf(*right);
+  const int float_digits = FloatDigitsAmong(*left, *right);
   const bool has_quotient = IsShownQuotient(*left) || IsShownQuotient(*right);
   const auto is_whole = [&converter](const expr::Expr& value) {
     return converter.KindOf(value) == ValueKind::kInteger || IsUnsignedValue(value);
@@ -84,6 +91,7 @@ Result<ExprPtr> MakeArithmetic(const Converter& converter, std::string_view op, 
                                    : converter.Apply(op, std::move(left), std::move(right));
   if (is_unsigned) result = converter.Call("mysql._not_negative", std::move(result));
   if (has_quotient && type == t::kNumeric) return ShowQuotient(std::move(result), digits);
+  if (type == t::kFloat8) return WithFloatDigits(std::move(result), float_digits);
   return WithDigits(std::move(result), digits);
 }
 
@@ -131,6 +139,22 @@ Status CompareAsNumbers(const Converter& converter, ExprPtr* number, ExprPtr* ot
     return Status::Ok();
   }
   return ConvertBoth(converter, TypeOfArithmetic(converter, **number, **other), number, other);
+}
+
+// A FLOAT(5,1) of 2.1 is equal to 2.1, and three times a DOUBLE(5,1) of 1.1 is equal to 3.3.
+Status RoundFloats(const Converter& converter, ExprPtr* left, ExprPtr* right) {
+  const int digits = FloatDigitsAmong(**left, **right);
+  for (ExprPtr* const side : {left, right}) {
+    const SqlType type = (*side)->type;
+    if (HasComputedDigits(type) && digits != kUnknownDigits) {
+      HELIOS_TRY(*side, converter.To(WithoutFloatDigits(std::move(*side)), t::kFloat8));
+      const SqlType rounded = WithFloatDigits(SqlType{t::kFloat8}, digits);
+      HELIOS_TRY(*side, converter.types().Cast(std::move(*side), rounded, -1));
+    } else if (type.oid == t::kFloat4 && FloatDigitsOf(type).has_value()) {
+      HELIOS_TRY(*side, converter.types().Cast(std::move(*side), {t::kFloat8, type.typmod}, -1));
+    }
+  }
+  return Status::Ok();
 }
 
 // Nothing: the number is no date.
@@ -285,12 +309,7 @@ Status MakeComparable(const Converter& converter, bool is_equality, ExprPtr* lef
     case ValueKind::kOther:
       return CompareAsOther(converter, left, right);
     default:
-      // A FLOAT(5,1) of 2.1 is equal to 2.1.
-      for (ExprPtr* const side : {left, right}) {
-        if ((*side)->type.oid != t::kFloat4 || !FloatDigitsOf((*side)->type).has_value()) continue;
-        const SqlType wide{t::kFloat8, (*side)->type.typmod};
-        HELIOS_TRY(*side, converter.types().Cast(std::move(*side), wide, -1));
-      }
+      HELIOS_TRY(RoundFloats(converter, left, right));
       return CompareAsNumbers(converter, left, right);
   }
 }

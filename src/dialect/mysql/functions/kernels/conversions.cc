@@ -9,6 +9,7 @@
 #include "common/types/embedding.h"
 #include "common/types/io.h"
 #include "common/types/json/json.h"
+#include "common/types/sized_types.h"
 #include "common/types/text.h"
 #include "dialect/mysql/functions/kernels/families.h"
 #include "dialect/mysql/rules/datetime_text.h"
@@ -101,6 +102,11 @@ Result<std::string> Written(const ArgumentRow& value, int digits) {
 }
 
 Result<std::string> AnyToBytes(const ArgumentRow& value) {
+  if (const std::optional<FloatDigits> digits = FloatDigitsOf(value.type(0))) {
+    const bool is_double = value.type(0).oid == t::kFloat8;
+    return fmt::format("{:.{}f}", is_double ? value.At<double>(0) : value.At<float>(0),
+                       digits->scale);
+  }
   return Written(value, DigitsOfType(value.type(0)));
 }
 Result<std::string> AnyToText(const ArgumentRow& value) {
@@ -113,7 +119,7 @@ Result<std::string> AnyToText(const ArgumentRow& value) {
 Result<std::string> Readable(const ArgumentRow& value) {
   const Oid type = value.type(0).oid;
   if (type == t::kBit || type == t::kVarbit) return std::to_string(NumberOfBits(value.Text(0)));
-  if (type != t::kJsonb) return AnyToBytes(value);
+  if (type != t::kJsonb) return Written(value, DigitsOfType(value.type(0)));
   const std::string_view json = value.Text(0);
   if (JsonTypeOf(json) == JsonType::kBool) return std::string(json == "true" ? "1" : "0");
   return JsonTypeOf(json) == JsonType::kString ? JsonUnescape(json) : std::string(json);
