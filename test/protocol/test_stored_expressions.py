@@ -1,9 +1,11 @@
 """An expression means the same in a query, a view, a check and a generated column, and after a dump."""
 
+import datetime
 import itertools
 from collections.abc import Callable
 from typing import NamedTuple
 
+import psycopg
 import pytest
 from harness.helios import HeliosServer
 from harness.protocols import Answer, RefusedError, databricks, db2, mysql, oracle, postgres, snowflake, sql_server
@@ -39,6 +41,7 @@ CASES = [
     Case(sql_server, "datetime", "'2024-01-02'", "DATEADD(ms, 2, v)"),
     Case(sql_server, "smalldatetime", "'2024-01-02'", "DATEADD(second, 40, v)"),
     Case(sql_server, "datetime2(3)", "'2024-01-02'", "CAST(v AS varchar(30))"),
+    Case(sql_server, "datetime", "'2024-01-02'", "CASE WHEN v = '2024-01-01 23:59:59.999' THEN 1 ELSE 0 END"),
     Case(oracle, "VARCHAR2(5)", "'10'", "CASE WHEN v > 9 THEN 1 ELSE 0 END", "NUMBER"),
     Case(oracle, "DATE", "DATE '2024-01-02'", "v - DATE '2024-01-01'", "NUMBER"),
     Case(db2, "CHAR(4)", "'a'", "v || 'b'", "VARCHAR(9)"),
@@ -134,3 +137,64 @@ def test_the_text_of_a_timestamp_without_a_fraction_has_its_time(all_ports: Heli
     oracle(all_ports, "CREATE TABLE stored_seconds (v TIMESTAMP(0))")
     oracle(all_ports, "INSERT INTO stored_seconds VALUES (TIMESTAMP '2024-01-02 10:20:30')")
     assert "10.20.30" in str(oracle(all_ports, "SELECT TO_CHAR(v) FROM stored_seconds")[1])
+
+
+SECONDS = "TIMESTAMP '2024-01-02 10:20:30.7'"
+# How a routine gets `v`: its declarations, and the statement that assigns it.
+WHOLE_SECONDS = {
+    "initial": (f"v TIMESTAMP(0) := {SECONDS};", "NULL;", "v"),
+    "assigned": ("v TIMESTAMP(0);", f"v := {SECONDS};", "v"),
+    "selected": ("v TIMESTAMP(0);", f"SELECT {SECONDS} INTO v FROM dual;", "v"),
+    "type of a column": ("v {0}.v%TYPE;", f"v := {SECONDS};", "v"),
+    "type of a row": ("r {0}%ROWTYPE;", f"r.v := {SECONDS};", "r.v"),
+}
+
+
+def create_seconds(server: HeliosServer) -> str:
+    table = f"stored_{next(_numbers)}"
+    oracle(server, f"CREATE TABLE {table} (v TIMESTAMP(0), note VARCHAR2(50))")
+    return table
+
+
+def test_a_timestamp_without_a_fraction_is_rounded_and_is_no_date(all_ports: HeliosServer) -> None:
+    table, cast = create_seconds(all_ports), f"CAST({SECONDS} AS TIMESTAMP(0))"
+    oracle(all_ports, f"CREATE TRIGGER {table}_t BEFORE INSERT ON {table} FOR EACH ROW BEGIN :NEW.note := :NEW.v; END;")
+    oracle(all_ports, f"INSERT INTO {table} (v) VALUES ({SECONDS})")
+    [texts] = oracle(all_ports, f"SELECT TO_CHAR(v), TO_CHAR({cast}), note FROM {table}")[1]
+    assert all("10.20.31" in str(text) for text in texts), texts
+    query = f"SELECT {cast} - v, CAST(v AS DATE) - CAST({SECONDS} AS DATE) > 0, TO_CHAR(CAST(v AS DATE)) FROM {table}"
+    assert oracle(all_ports, query)[1] == [(datetime.timedelta(0), 1, "02-JAN-24")]
+
+
+@pytest.mark.parametrize("way", WHOLE_SECONDS)
+def test_a_variable_of_that_type_is_the_same_in_a_block_and_a_query(all_ports: HeliosServer, way: str) -> None:
+    table = create_seconds(all_ports)
+    declarations, statement, value = WHOLE_SECONDS[way]
+    body = f"{declarations.format(table)} BEGIN {statement} RETURN TO_CHAR({value}); END;"
+    oracle(all_ports, f"CREATE FUNCTION {table}_f RETURN VARCHAR2 IS {body}")
+    insert = f"INSERT INTO {table} (note) VALUES"
+    oracle(all_ports, f"DECLARE t VARCHAR2(50); BEGIN t := {table}_f(); {insert} (t); END;")
+    [texts] = oracle(all_ports, f"SELECT note, {table}_f() FROM {table}")[1]
+    assert all("10.20.31" in str(text) for text in texts), texts
+
+
+def test_json_as_a_condition_is_the_same_in_a_generated_column(all_ports: HeliosServer) -> None:
+    """The answers are those of MySQL 8.4."""
+    mysql(all_ports, "CREATE TABLE stored_json (id INT, j JSON, a INT AS (NOT j), b INT AS (IF(j, 1, 0)))")
+    mysql(all_ports, """INSERT INTO stored_json (id, j) VALUES (1, '0'), (2, '2'), (3, '"0"'), (4, 'false')""")
+    rows = mysql(all_ports, "SELECT a, NOT j, b, IF(j, 1, 0) FROM stored_json ORDER BY id")[1]
+    assert rows == [(1, 1, 0, 0), (0, 0, 1, 1), (0, 0, 0, 0), (0, 0, 0, 0)]
+
+
+def test_a_literal_beside_an_instant_keeps_the_zone_of_its_definition(all_ports: HeliosServer) -> None:
+    columns = "ts TIMESTAMP NULL, e ENUM('z','a'), g INT AS ((ts > '2020-01-01') + (e > 'b'))"
+    mysql(all_ports, f"CREATE TABLE stored_zone ({columns})")
+    insert = "INSERT INTO stored_zone (ts, e) VALUES ('2020-01-01 01:00+00', 'z')"
+    with psycopg.connect(all_ports.info.dsn, autocommit=True, options="-c TimeZone=America/Denver") as connection:
+        assert connection.execute(f"{insert} RETURNING g").fetchall() == [(2,)]
+
+
+def test_a_key_that_would_order_labels_by_their_places_is_refused(all_ports: HeliosServer) -> None:
+    mysql(all_ports, "CREATE TABLE stored_labels (e ENUM('z','a'), UNIQUE KEY ((COALESCE(e, 'a'))))")
+    with pytest.raises(RefusedError):
+        mysql(all_ports, "CREATE UNIQUE INDEX later ON stored_labels ((e > 'a'))")

@@ -26,6 +26,8 @@ inline constexpr char kFormulaSchema[] = "pg_oracle";
 inline constexpr char kViewOption[] = "oracle_query";
 // The declared type of a column ends so if NULL stands for its default: DEFAULT ON NULL.
 inline constexpr std::string_view kOnNullMark = "on null";
+// That of a TIMESTAMP(0) begins so. Its values are stored as those of a DATE are.
+inline constexpr std::string_view kWholeSeconds = "timestamp";
 
 const Syntax& SyntaxOf();
 const binder::Rules& RulesOf();

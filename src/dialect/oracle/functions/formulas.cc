@@ -33,7 +33,7 @@ bool FitsKind(FormulaBinder& binder, std::string_view wanted, const expr::Expr& 
   if (!wanted.starts_with('?')) return true;
   const Kind kind = KindOf(binder.types(), value);
   if (wanted == "?day" || wanted == "?date") {
-    return IsDate(value) && !binder.DeclaredType(value).starts_with("timestamp") &&
+    return IsDate(value) && !binder.DeclaredType(value).starts_with(kWholeSeconds) &&
            (wanted == "?day" || value.kind != expr::ExprKind::kParameter);
   }
   if (wanted == "?text") return IsText(binder.types(), value);
@@ -192,6 +192,9 @@ Result<ExprPtr> MakeOwnCall(FormulaBinder& binder, std::string_view name, Operan
     if (target.oid == t::kUnknown || (info != nullptr && info->is_pseudo)) {
       return NoFormulaTakes(types, name, arguments);
     }
+    if (target == kDateType && binder.DeclaredType(*arguments[1]).starts_with(kWholeSeconds)) {
+      return ToWholeSeconds(types, std::move(arguments[0]));
+    }
     HELIOS_TRY(ExprPtr value, Convert(types, std::move(arguments[0]), target));
     return name == "_cast" ? types.Cast(std::move(value), target, -1) : std::move(value);
   }
@@ -199,6 +202,7 @@ Result<ExprPtr> MakeOwnCall(FormulaBinder& binder, std::string_view name, Operan
     return ReadDateTime(types, std::move(arguments[0]), std::move(arguments[1]),
                         name == "_read_zoned" ? t::kTimestamptz : t::kTimestamp);
   }
+  if (name == "_whole_seconds") return ToWholeSeconds(types, std::move(arguments[0]));
   if (name == "_key") return WithoutVarchar(std::move(arguments[0]));
   if (name == "decode") return MakeDecode(binder, std::move(arguments));
   if (name.starts_with('_')) return MakeSumOrProduct(binder, name, std::move(arguments));

@@ -30,6 +30,8 @@ bool IsDate(const expr::Expr& value);
 expr::ExprPtr WithoutVarchar(expr::ExprPtr value);
 // As Oracle converts unasked. Of the modifier only that of a DATE counts.
 Result<expr::ExprPtr> Convert(binder::TypeRules& types, expr::ExprPtr value, SqlType target);
+// To a TIMESTAMP(0), which rounds the fraction that a DATE cuts off.
+Result<expr::ExprPtr> ToWholeSeconds(binder::TypeRules& types, expr::ExprPtr value);
 // A number stays what it is.
 Result<expr::ExprPtr> ToNumber(binder::TypeRules& types, expr::ExprPtr value);
 // Converts the value if it is of another family than `model`, as NVL and DECODE do.

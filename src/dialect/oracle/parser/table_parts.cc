@@ -147,7 +147,9 @@ ast::ExprPtr ReadDefaultValue(Parser& parser, const std::optional<DataType>& typ
   };
   const bool is_converted =
       is("char") ? literal == nullptr : is_text && (is("time") || is("bytea"));
-  if (is_converted) {
+  if (is_converted && type->declared == kWholeSeconds) {
+    value = MakeFormula("_whole_seconds", -1, std::move(value));
+  } else if (is_converted) {
     value = MakeFormula("_convert", -1, std::move(value),
                         warehouse::MakeExpression(parser, "NULL::" + type->text));
   }

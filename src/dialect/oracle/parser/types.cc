@@ -10,6 +10,7 @@
 #include "dialect/common/statements/statements.h"
 #include "dialect/common/system_views/catalog_queries.h"
 #include "dialect/oracle/errors/errors.h"
+#include "dialect/oracle/oracle.h"
 #include "dialect/oracle/parser/readers.h"
 #include "query/sql/ast/util.h"
 
@@ -66,7 +67,8 @@ DataType ReadSizedRest(Parser& parser, std::string_view type, std::string declar
 DataType ReadTimestampRest(Parser& parser) {
   const int64_t digits = std::min<int64_t>(ReadOptionalSize(parser).value_or(6), 6);
   if (!parser.Take(Word::kWith)) {
-    return {fmt::format("pg_catalog.timestamp({})", digits), digits == 0 ? "timestamp" : ""};
+    return {fmt::format("pg_catalog.timestamp({})", digits),
+            std::string(digits == 0 ? kWholeSeconds : "")};
   }
   const bool is_local = parser.Take(Word::kLocal);
   parser.Expect(Word::kTime, Word::kZone);
@@ -122,9 +124,7 @@ DataType ReadDataType(Parser& parser, bool needs_length) {
   return {"pg_catalog.text"};
 }
 
-ast::TypeName ReadType(Parser& parser) {
-  const int location = parser.location();
-  const DataType type = ReadDataType(parser, /*needs_length=*/false);
+ast::TypeName MakeTypeName(Parser& parser, const DataType& type, int location) {
   const ast::ExprPtr model = warehouse::MakeExpression(parser, "NULL::" + type.text);
   const auto* const cast = ast::TryAs<ast::Cast>(model.get());
   return cast != nullptr ? ast::Clone(cast->type) : MakeType("text", location);
@@ -137,6 +137,9 @@ ast::ExprPtr MakeOracleCast(Parser& parser, ast::ExprPtr value, const DataType& 
     in_zone->name.back() = "_local_in";
   }
   parser.AddHeight();
+  if (type.declared == kWholeSeconds) {
+    return MakeFormula("_whole_seconds", location, std::move(value));
+  }
   return MakeFormula("_cast", location, std::move(value),
                      warehouse::MakeExpression(parser, "NULL::" + type.text));
 }

@@ -27,8 +27,7 @@ struct DataType {
 
 // VARCHAR2 and RAW may lack their length, and CHAR has none then, unless `needs_length`.
 DataType ReadDataType(Parser& parser, bool needs_length);
-// The same as a tree, for variables and parameters.
-ast::TypeName ReadType(Parser& parser);
+ast::TypeName MakeTypeName(Parser& parser, const DataType& type, int location);
 // As CAST does.
 ast::ExprPtr MakeOracleCast(Parser& parser, ast::ExprPtr value, const DataType& type);
 

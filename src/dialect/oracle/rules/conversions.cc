@@ -8,6 +8,7 @@
 #include "common/base/ascii.h"
 #include "dialect/oracle/errors/errors.h"
 #include "dialect/oracle/functions/formulas.h"
+#include "dialect/oracle/oracle.h"
 
 namespace helios::sql::dialect::oracle {
 namespace {
@@ -55,7 +56,7 @@ Result<ExprPtr> ToText(TypeRules& types, ExprPtr value) {
   SqlType type = IsDate(*value) ? kDateType : types.BaseType(value->type);
   // A TIMESTAMP(0) is stored as a DATE is, but has the format of timestamps.
   if (type == kDateType && value->declared_type != nullptr &&
-      value->declared_type->starts_with("timestamp")) {
+      value->declared_type->starts_with(kWholeSeconds)) {
     type = {t::kTimestamp};
   }
   const Kind kind = KindOf(types, *value);
@@ -165,8 +166,15 @@ Result<ExprPtr> Convert(TypeRules& types, ExprPtr value, SqlType target) {
     HELIOS_TRY(value, types.Cast(std::move(value), {t::kTimestamp}, location));
     value = CallOf("date_trunc", ConstantOf(Value::Text("second")), std::move(value));
   }
+  if (target == kDateType) value->declared_type = nullptr;  // It may have been a TIMESTAMP(0).
   if (value->type.oid == target.oid && (target.typmod < 0 || value->type == target)) return value;
   return types.Cast(std::move(value), target, location);
+}
+
+Result<ExprPtr> ToWholeSeconds(TypeRules& types, ExprPtr value) {
+  HELIOS_TRY(value, Convert(types, std::move(value), {t::kTimestamp}));
+  HELIOS_TRY(value, types.Cast(std::move(value), kDateType, -1));
+  return binder::WithDeclaredType(std::move(value), kWholeSeconds);
 }
 
 Result<ExprPtr> ToNumber(TypeRules& types, ExprPtr value) {

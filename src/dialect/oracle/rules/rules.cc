@@ -125,12 +125,15 @@ class OracleRules final : public binder::FormulaRules, public binder::ExprRules 
 
   // A DATE beside a TIMESTAMP(0) becomes one too.
   std::string_view CommonDeclared(const Branch& a, const Branch& b) const override {
-    if (a.type == b.type && a.declared.starts_with("timestamp")) return a.declared;
-    if (a.type == b.type && b.declared.starts_with("timestamp")) return b.declared;
+    if (a.type == b.type && a.declared.starts_with(kWholeSeconds)) return a.declared;
+    if (a.type == b.type && b.declared.starts_with(kWholeSeconds)) return b.declared;
     return FormulaRules::CommonDeclared(a, b);
   }
   Result<ExprPtr> FitDeclared(binder::FormulaBinder& binder, ExprPtr value,
                               std::string_view declared) const override {
+    if (declared.starts_with(kWholeSeconds)) {
+      return ToWholeSeconds(binder.types(), std::move(value));
+    }
     const bool is_raw = declared.starts_with("raw(");
     if (!is_raw && !declared.starts_with("byte(")) return value;
     int32_t length = INT32_MAX;

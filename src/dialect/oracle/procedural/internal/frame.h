@@ -19,9 +19,14 @@ struct Datum {
   Value value = {};                     // In a variable it has the declared type, even as NULL.
   std::vector<std::string> names = {};  // Of a record's fields.
   Row fields = {};
+  // For each field, or for the one value: it is a TIMESTAMP(0), kept in a type with a fraction.
+  std::vector<bool> has_whole_seconds = {};
   std::shared_ptr<Rows> rows = {};     // Shared by the REF CURSORs that stand for it. Null: closed.
   std::optional<bool> has_found = {};  // By the last FETCH.
 };
+
+// Gives a record a field for a column of a query.
+void AddField(const compute::FieldDescription& column, Datum* record);
 
 // ORA-06502
 Status ValueError(std::string_view what);
@@ -64,6 +69,8 @@ class Frame {
   // Counts the variables anew when enough has been stored to matter.
   Status NoteStored(const Value& value);
   Status StoreValue(Value value, Value* target);
+  // Into field `index` of a record, or into the value of another variable for 0.
+  Status StorePart(Value value, Datum* target, size_t index);
   Status Store(const plsql::Place& place, Datum datum);
   Status StoreRow(std::span<const plsql::Place> targets, Row row);
   // The variable that an OUT argument names.

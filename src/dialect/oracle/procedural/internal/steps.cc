@@ -200,10 +200,7 @@ Result<Frame::Flow> Frame::RunRows(const Step& step) {
   data_[cursor].kind = Datum::Kind::kCursor;
   HELIOS_TRY(OpenCursor(step));
   Datum& record = data_[step.variables[0]] = {.kind = Datum::Kind::kRecord};
-  for (const Column& column : data_[cursor].rows->columns()) {
-    record.names.push_back(column.field.name);
-    record.fields.push_back(Value::Null(column.field.type));
-  }
+  for (const Column& column : data_[cursor].rows->columns()) AddField(column.field, &record);
   const plsql::Place target{step.variables[0]};
   Result<Flow> flow = Repeat(step, [&] { return Fetch(cursor, {&target, 1}); });
   data_[cursor].rows = nullptr;

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/types/datetime/datetime.h"
 #include "dialect/oracle/errors/errors.h"
 #include "dialect/oracle/errors/messages.h"
+#include "dialect/oracle/oracle.h"
 #include "dialect/oracle/procedural/internal/frame.h"
 #include "dialect/oracle/procedural/parser/stored.h"
 #include "query/session/taking_sink.h"
@@ -47,6 +49,17 @@ Value DescribeError(const Status& error, bool gives_text) {
 
 }  // namespace
 
+void AddField(const compute::FieldDescription& column, Datum* record) {
+  const bool has_whole_seconds =
+      column.type == SqlType{type_oid::kTimestamp, 0} &&
+      column.declared_type.starts_with(sql::dialect::oracle::kWholeSeconds);
+  record->names.push_back(column.name);
+  // Without digits statements would take it for a DATE.
+  record->fields.push_back(
+      Value::Null(has_whole_seconds ? SqlType{type_oid::kTimestamp, 6} : column.type));
+  record->has_whole_seconds.push_back(has_whole_seconds);
+}
+
 Status ValueError(std::string_view what) {
   return sql::dialect::oracle::Numbered(
       6502, fmt::format("PL/SQL: numeric or value error{}{}", what.empty() ? "" : ": ", what));
@@ -85,14 +98,11 @@ Status Frame::Reset(plsql::VariableId id) {
   const Result<std::vector<compute::FieldDescription>> fields =
       engine_session_.Describe(std::move(sample));
   if (!fields.ok()) return Checked(fields.status());
-  for (const compute::FieldDescription& field : *fields) {
-    datum.names.push_back(field.name);
-    datum.fields.push_back(Value::Null(field.type));
-  }
+  for (const compute::FieldDescription& field : *fields) AddField(field, &datum);
   if (variable.kind == VariableKind::kRecord) {
     datum.kind = Datum::Kind::kRecord;
   } else {
-    datum = {.value = Value::Null(fields->at(0).type)};
+    datum = {.value = datum.fields.at(0), .has_whole_seconds = datum.has_whole_seconds};
   }
   return Status::Ok();
 }
@@ -211,24 +221,37 @@ Status Frame::StoreValue(Value value, Value* target) {
   return AsValueError(std::move(converted).status());
 }
 
+Status Frame::StorePart(Value value, Datum* target, size_t index) {
+  Value& part = target->kind == Datum::Kind::kRecord ? target->fields[index] : target->value;
+  HELIOS_TRY(StoreValue(std::move(value), &part));
+  if (index >= target->has_whole_seconds.size() || !target->has_whole_seconds[index] ||
+      part.is_null() || !IsFiniteTimestamp(part.As<int64_t>())) {
+    return Status::Ok();
+  }
+  constexpr int64_t kSecondUs = 1'000'000;
+  const int64_t later_us = part.As<int64_t>() + kSecondUs / 2;
+  part = Value::Fixed(part.type(), later_us - TimeOfTimestamp(later_us) % kSecondUs);
+  return Status::Ok();
+}
+
 Status Frame::Store(const plsql::Place& place, Datum datum) {
   const plsql::Variable& variable = program_.variables[place.variable];
   Datum& target = data_[place.variable];
   const bool is_null = datum.kind == Datum::Kind::kValue && datum.value.is_null();
   if (!place.field.empty()) {
     if (datum.kind != Datum::Kind::kValue) return Broken(kWrongType);
-    HELIOS_TRY(Value* const field, FindField(place));
-    return StoreValue(std::move(datum.value), field);
+    HELIOS_TRY(const Value* const field, FindField(place));
+    return StorePart(std::move(datum.value), &target, field - target.fields.data());
   }
   if (is_null && target.kind == Datum::Kind::kRecord) datum.fields.resize(target.fields.size());
   if (!is_null && datum.kind != target.kind) return Broken(kWrongType);
   if (datum.fields.size() != target.fields.size()) return Broken(kWrongType);
   if (is_null && variable.is_not_null) return ValueError("");
   for (size_t i = 0; i < datum.fields.size(); ++i) {
-    HELIOS_TRY(StoreValue(std::move(datum.fields[i]), &target.fields[i]));
+    HELIOS_TRY(StorePart(std::move(datum.fields[i]), &target, i));
   }
   if (target.kind == Datum::Kind::kValue) {
-    HELIOS_TRY(StoreValue(std::move(datum.value), &target.value));
+    HELIOS_TRY(StorePart(std::move(datum.value), &target, 0));
   }
   target.rows = std::move(datum.rows);
   target.has_found = datum.has_found;

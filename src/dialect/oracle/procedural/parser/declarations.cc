@@ -5,6 +5,7 @@
 
 #include "common/base/ascii.h"
 #include "dialect/common/parser/expressions.h"
+#include "dialect/oracle/oracle.h"
 #include "dialect/oracle/parser/types.h"
 #include "dialect/oracle/procedural/parser/reader.h"
 #include "query/sql/ast/util.h"
@@ -42,6 +43,7 @@ void TakeTypeOf(const Variable& other, Variable* variable) {
   variable->sample = other.sample;
   variable->type_text = other.type_text;
   variable->is_not_null |= other.is_not_null;
+  variable->has_whole_seconds = other.has_whole_seconds;
 }
 
 }  // namespace
@@ -123,7 +125,15 @@ void Reader::ReadTypeOf(Variable* variable) {
   } else if (parser_.Take("boolean")) {
     SetPlainType(MakeType("bool", location), variable);
   } else {
-    SetPlainType(oracle::ReadType(parser_), variable);
+    const oracle::DataType type = oracle::ReadDataType(parser_, /*needs_length=*/false);
+    if (type.declared != oracle::kWholeSeconds) {
+      return SetPlainType(oracle::MakeTypeName(parser_, type, location), variable);
+    }
+    // Without digits PL/pgSQL would take it for a DATE.
+    variable->type_text = "pg_catalog.timestamp(6)";
+    variable->has_whole_seconds = true;
+    variable->sample =
+        AddValue(oracle::MakeOracleCast(parser_, MakeNull(location), type), "NULL::timestamp(0)");
   }
 }
 

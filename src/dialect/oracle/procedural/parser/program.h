@@ -76,6 +76,7 @@ struct Variable {
   bool is_type = false;        // TYPE and SUBTYPE: others are declared as it is.
   bool is_constant = false;
   bool is_not_null = false;
+  bool has_whole_seconds = false;           // TIMESTAMP(0), where `type_text` has a fraction.
   Mode mode = Mode::kIn;                    // Of a parameter.
   std::vector<VariableId> parameters = {};  // Of a cursor.
   int32_t number = 0;                       // Of an exception. 0: the user's, without a number.

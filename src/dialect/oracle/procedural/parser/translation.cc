@@ -159,8 +159,19 @@ class PlPgSqlWriter {
     if (variable.initial == kNone) return "";
     const bool is_plain =
         variable.kind == Variable::Kind::kValue && !variable.type_text.contains('%');
-    return " := " + (is_plain ? WriteConverted(variable.initial, "NULL::" + variable.type_text)
-                              : WriteValue(variable.initial));
+    return " := " +
+           (is_plain ? WriteConverted(variable.initial, "NULL::" + variable.type_text)
+                     : WriteValue(variable.initial)) +
+           (variable.has_whole_seconds ? "::pg_catalog.timestamp(0)" : "");
+  }
+  // For the variables of the type TIMESTAMP(0) that the step has assigned.
+  std::string WriteRounding(const Step& step) const {
+    std::string text;
+    for (const Place& place : step.targets) {
+      if (!program_.variables[place.variable].has_whole_seconds) continue;
+      text += fmt::format(" {0} := {0}::pg_catalog.timestamp(0);", NameOf(place.variable));
+    }
+    return text;
   }
 
   std::string Declare(VariableId id) {
@@ -248,7 +259,7 @@ class PlPgSqlWriter {
 
   std::string WriteSteps(const std::vector<Step>& steps) {
     std::string text;
-    for (const Step& step : steps) text += WriteStep(step) + "\n";
+    for (const Step& step : steps) text += WriteStep(step) + WriteRounding(step) + "\n";
     return text.empty() ? "NULL; " : text;
   }
 
