@@ -138,7 +138,7 @@ StateResult StartListeningChannels(EvalContext& context, Arguments, size_t,
   Vector names({type_oid::kTextArray});
   HELIOS_TRY(context.session->Call("pg_listening_channels", {}, 0, &names, 0));
   if (names.IsNull(0)) return state;
-  for (std::string& name : TextElements(names.View(0))) state->Add({std::move(name)});
+  for (const std::string& name : TextElements(names.View(0))) state->Add({name});
   return state;
 }
 

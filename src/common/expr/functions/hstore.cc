@@ -251,7 +251,7 @@ StateResult StartRows(EvalContext&, Arguments arguments, size_t row, std::span<c
     TextRows::Row cells;
     if (kWithNames) cells.emplace_back(std::move(pair.name));
     if (kWithValues) cells.push_back(std::move(pair.value));
-    state->Add(std::move(cells));
+    state->Add(cells);
   }
   return state;
 }

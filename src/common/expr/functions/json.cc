@@ -31,10 +31,11 @@ Result<MaybeText> TextOf(const MaybeView& value) {
 Result<MaybeText> FieldText(std::string_view json, std::string_view key) {
   return TextOf(JsonField(json, key));
 }
-Status JsonbFieldText(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
+template <MaybeView (*kFind)(std::string_view jsonb, std::string_view place)>
+Status JsonbPartText(FunctionCall&, Arguments arguments, size_t row_count, Vector* out) {
   return internal::ForValidRows(row_count, *out, [&](size_t row, StepCounter* steps) {
     steps->Add(arguments[0]->View(row).size());
-    const MaybeView value = JsonbField(arguments[0]->View(row), arguments[1]->View(row));
+    const MaybeView value = kFind(arguments[0]->View(row), arguments[1]->View(row));
     if (!value.has_value() || value->starts_with('n') || value->contains('\\')) {
       return StoreResult(TextOf(value), out, row);
     }
@@ -57,16 +58,19 @@ Result<MaybeText> JsonbElementText(std::string_view json, int32_t index) {
   return TextOf(JsonbElement(json, index));
 }
 // A NULL in the path finds nothing.
+template <MaybeView (*kField)(std::string_view json, std::string_view key)>
 MaybeView Path(std::string_view json, std::string_view path_array) {
-  std::vector<bool> nulls;
-  const std::vector<std::string> path = TextElements(path_array, &nulls);
-  for (const bool is_null : nulls) {
-    if (is_null) return std::nullopt;
+  const ArrayReader path(path_array);
+  MaybeView part = json;
+  for (uint32_t i = 0; i < path.size() && part.has_value(); ++i) {
+    if (path.IsNull(i)) return std::nullopt;
+    part = JsonTypeOf(*part) == JsonType::kObject ? kField(*part, path.Bytes(i))
+                                                  : JsonPath(*part, {std::string(path.Bytes(i))});
   }
-  return JsonPath(json, path);
+  return part;
 }
 Result<MaybeText> PathText(std::string_view json, std::string_view path_array) {
-  return TextOf(Path(json, path_array));
+  return TextOf(Path<Field>(json, path_array));
 }
 
 // For json, whose strings PostgreSQL reads from the first to the last on its way to any part: one
@@ -274,9 +278,9 @@ StateResult StartEach(EvalContext&, Arguments arguments, size_t row, std::span<c
   }
   auto state = std::make_unique<TextRows>();
   for (const JsonMember& member : JsonMembers(json)) {
-    HELIOS_TRY(std::string key, JsonUnescape(member.key));
-    HELIOS_TRY(MaybeText value, MemberValue<kText>(member.value));
-    state->Add({std::move(key), std::move(value)});
+    HELIOS_TRY(const std::string key, JsonUnescape(member.key));
+    HELIOS_TRY(const MaybeText value, MemberValue<kText>(member.value));
+    state->Add({key, value});
   }
   return state;
 }
@@ -295,8 +299,8 @@ StateResult StartElements(EvalContext&, Arguments arguments, size_t row, std::sp
   }
   auto state = std::make_unique<TextRows>();
   for (const JsonMember& member : JsonMembers(json)) {
-    HELIOS_TRY(MaybeText value, MemberValue<kText>(member.value));
-    state->Add({std::move(value)});
+    HELIOS_TRY(const MaybeText value, MemberValue<kText>(member.value));
+    state->Add({value});
   }
   return state;
 }
@@ -311,8 +315,8 @@ StateResult StartKeys(EvalContext&, Arguments arguments, size_t row, std::span<c
   }
   auto state = std::make_unique<TextRows>();
   for (const JsonMember& member : JsonMembers(json)) {
-    HELIOS_TRY(std::string key, JsonUnescape(member.key));
-    state->Add({std::move(key)});
+    HELIOS_TRY(const std::string key, JsonUnescape(member.key));
+    state->Add({key});
   }
   return state;
 }
@@ -348,16 +352,16 @@ constexpr KernelEntry kKernels[] = {
     {"json_object_field_text", WithStringsRead<Map<FieldText>>},
     {"json_array_element", WithStringsRead<Map<Element>>},
     {"json_array_element_text", WithStringsRead<Map<ElementText>>},
-    {"json_extract_path", WithStringsRead<Map<Path>>},
+    {"json_extract_path", WithStringsRead<Map<Path<Field>>>},
     {"json_extract_path_text", WithStringsRead<Map<PathText>>},
     {"json_typeof", Map<TypeName>},
     {"json_array_length", Map<ArrayLength>},
     {"jsonb_object_field", Map<JsonbField>},
-    {"jsonb_object_field_text", JsonbFieldText},
+    {"jsonb_object_field_text", JsonbPartText<JsonbField>},
     {"jsonb_array_element", Map<JsonbElement>},
     {"jsonb_array_element_text", Map<JsonbElementText>},
-    {"jsonb_extract_path", Map<Path>},
-    {"jsonb_extract_path_text", Map<PathText>},
+    {"jsonb_extract_path", Map<Path<JsonbField>>},
+    {"jsonb_extract_path_text", JsonbPartText<Path<JsonbField>>},
     {"jsonb_typeof", Map<TypeName>},
     {"jsonb_array_length", Map<ArrayLength>},
     {"json_strip_nulls", Map<JsonStripNulls>},

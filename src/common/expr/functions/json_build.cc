@@ -1,5 +1,7 @@
 // json and jsonb made of SQL values: to_json, json_build_*, json_object, and the json aggregates.
 
+#include <algorithm>
+
 #include "common/expr/function_registry.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/kernel/array_values.h"
@@ -19,6 +21,69 @@ Status StoreJson(std::string_view json, Vector* out, size_t row) {
   }
   HELIOS_TRY(const std::string canonical, ParseJsonb(json));
   out->SetString(row, canonical);
+  return Status::Ok();
+}
+
+// Whether jsonb has this very text for the JSON value. False may be said of any.
+bool IsCanonicalScalar(std::string_view json) {
+  constexpr size_t kNumberBytesMax = 64;
+  if (json.starts_with('"')) return json.ends_with('"') && !json.contains('\\');
+  if (json == "true" || json == "false" || json == "null") return true;
+  const auto is_plain = [](char c) { return (c >= '0' && c <= '9') || c == '.' || c == '-'; };
+  return json.size() <= kNumberBytesMax && !json.starts_with("-0") &&
+         std::ranges::all_of(json, is_plain);
+}
+
+// Appends the value as a part of a jsonb, so that the whole need not be parsed.
+Status AppendAsJsonb(JsonWriter& writer, const Vector& value, size_t row, std::string* out) {
+  const size_t begin = out->size();
+  HELIOS_TRY(writer.Value(value, row, out));
+  const std::string_view written = std::string_view(*out).substr(begin);
+  if (value.type().oid == type_oid::kJsonb || IsCanonicalScalar(written)) return Status::Ok();
+  HELIOS_TRY(const std::string canonical, ParseJsonb(written));
+  out->resize(begin);
+  out->append(canonical);
+  return Status::Ok();
+}
+
+struct FixedMember {
+  std::string key;  // Quoted.
+  size_t argument;  // Of its value.
+};
+
+// The members of jsonb_build_object in the order of jsonb. None: the keys are not the same in all
+// rows, have escapes, or repeat.
+std::vector<FixedMember> FindFixedMembers(JsonWriter& writer, Arguments arguments) {
+  std::vector<FixedMember> members;
+  for (size_t i = 0; i < arguments.size(); i += 2) {
+    const Vector& key = *arguments[i];
+    FixedMember& member = members.emplace_back(FixedMember{.argument = i + 1});
+    if (!key.is_constant() || key.IsNull(0) || !writer.Key(key, 0, &member.key).ok() ||
+        !IsCanonicalScalar(member.key)) {
+      return {};
+    }
+  }
+  std::ranges::sort(members, {}, [](const FixedMember& member) {
+    return std::pair(member.key.size(), std::string_view(member.key));
+  });
+  if (std::ranges::adjacent_find(members, {}, &FixedMember::key) != members.end()) return {};
+  return members;
+}
+
+Status BuildFixedObjects(FunctionCall& call, const std::vector<FixedMember>& members,
+                         Arguments arguments, size_t row_count, Vector* out) {
+  JsonWriter writer(call.context);
+  std::string json;
+  for (size_t row = 0; row < row_count; ++row) {
+    json.clear();
+    for (const FixedMember& member : members) {
+      json.append(json.empty() ? "{" : ", ").append(member.key).append(": ");
+      writer.SetFieldNames(FieldNamesOf(call, member.argument));
+      HELIOS_TRY(AppendAsJsonb(writer, *arguments[member.argument], row, &json));
+    }
+    json.push_back('}');
+    out->SetString(row, json);
+  }
   return Status::Ok();
 }
 
@@ -61,6 +126,10 @@ Status BuildObject(FunctionCall& call, Arguments arguments, size_t row_count, Ve
               is_jsonb ? "jsonb_build_object" : "json_build_object");
   }
   JsonWriter writer(call.context);
+  if (is_jsonb && row_count > 1) {
+    const std::vector<FixedMember> members = FindFixedMembers(writer, arguments);
+    if (!members.empty()) return BuildFixedObjects(call, members, arguments, row_count, out);
+  }
   std::string json;
   for (size_t row = 0; row < row_count; ++row) {
     json = "{";

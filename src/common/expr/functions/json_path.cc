@@ -98,7 +98,7 @@ Result<std::unique_ptr<TableFunctionState>> StartQuery(EvalContext& context, Arg
   HELIOS_TRY(Items items,
              RunJsonPath(path, arguments[0]->View(row), vars, silent, ZoneOf(context, kWithZone)));
   auto state = std::make_unique<TextRows>();
-  for (std::string& item : items) state->Add({std::move(item)});
+  for (const std::string& item : items) state->Add({item});
   return state;
 }
 

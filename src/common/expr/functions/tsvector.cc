@@ -364,7 +364,7 @@ Result<std::unique_ptr<TableFunctionState>> StartLexemes(EvalContext&, Arguments
       cells[1] = places.Finish();
       cells[2] = weights.Finish();
     }
-    rows->Add(std::move(cells));
+    rows->Add(cells);
   }
   return rows;
 }

@@ -1,5 +1,6 @@
 // to_char of dates, times and intervals.
 
+#include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <optional>
@@ -55,9 +56,15 @@ class Writer {
   // A number, zero-padded unless FM; a minus takes one more column. Then its ordinal ending.
   void Number(const DateElement& element, int64_t value, int width) {
     char text[32];
-    const int padded = element.fill ? 0 : (value >= 0 ? width : width + 1);
-    std::snprintf(text, sizeof(text), "%0*lld", padded, static_cast<long long>(value));
-    Ordinal(element, text);
+    std::string_view digits(text, std::to_chars(text, text + sizeof(text), value).ptr);
+    if (value < 0) {
+      out_.push_back('-');
+      digits.remove_prefix(1);
+    }
+    for (auto shown = static_cast<int>(digits.size()); !element.fill && shown < width; ++shown) {
+      out_.push_back('0');
+    }
+    Ordinal(element, digits);
   }
 
   void Ordinal(const DateElement& element, std::string_view digits) {
@@ -318,11 +325,24 @@ Moment MomentOf(int64_t local) {
   return moment;
 }
 
+// Row after row has the same template, so each thread keeps the last one that it has read.
+Result<std::string> WriteByTemplate(const Moment& moment, std::string_view format) {
+  constexpr size_t kKeptBytesMax = 256;
+  if (format.size() > kKeptBytesMax) return Writer(moment).Write(ParseDateTemplate(format));
+  struct Parsed {
+    std::string format;
+    std::vector<DateElement> elements;
+  };
+  thread_local Parsed last;
+  if (last.format != format) last = Parsed{std::string(format), ParseDateTemplate(format)};
+  return Writer(moment).Write(last.elements);
+}
+
 }  // namespace
 
 Result<std::string> TimestampToChar(int64_t timestamp, std::string_view format) {
   if (!IsFiniteTimestamp(timestamp)) return std::string();
-  return Writer(MomentOf(timestamp)).Write(ParseDateTemplate(format));
+  return WriteByTemplate(MomentOf(timestamp), format);
 }
 
 Result<std::string> TimestamptzToChar(int64_t utc, std::string_view format, const TimeZone& zone) {
@@ -331,7 +351,7 @@ Result<std::string> TimestamptzToChar(int64_t utc, std::string_view format, cons
   Moment moment = MomentOf(utc + east * kMicrosPerSecond);
   moment.seconds_east = east;
   moment.zone_name = zone.AbbreviationAtUtc(utc);
-  return Writer(moment).Write(ParseDateTemplate(format));
+  return WriteByTemplate(moment, format);
 }
 
 Result<std::string> IntervalToChar(const Interval& interval, std::string_view format) {
@@ -346,7 +366,7 @@ Result<std::string> IntervalToChar(const Interval& interval, std::string_view fo
   moment.microsecond = static_cast<int32_t>(interval.microseconds % kMicrosPerSecond);
   // A year has 12 months of 30 days here.
   moment.day_of_year = interval.months * 30 + interval.days;
-  return Writer(moment).Write(ParseDateTemplate(format));
+  return WriteByTemplate(moment, format);
 }
 
 }  // namespace helios

@@ -6,6 +6,7 @@
 #include "common/types/fast_parse.h"
 #include "common/types/json/internal/scan.h"
 #include "common/types/json/json.h"
+#include "common/types/json/jsonb_field.h"
 
 namespace helios {
 
@@ -34,7 +35,7 @@ bool DeepContains(std::string_view left, std::string_view right) {
   JsonIterator wanted(right);
   if (JsonTypeOf(right) == JsonType::kObject) {
     for (JsonMember member; wanted.Next(&member);) {
-      const std::optional<std::string_view> found = JsonField(left, JsonKeyText(member.key));
+      const std::optional<std::string_view> found = JsonbField(left, JsonKeyText(member.key));
       if (!found.has_value()) return false;
       const JsonType type = JsonTypeOf(member.value);
       if (JsonTypeOf(*found) != type) return false;
@@ -406,7 +407,7 @@ bool JsonbContains(std::string_view left, std::string_view right) {
 bool JsonbExists(std::string_view json, std::string_view key) {
   switch (JsonTypeOf(json)) {
     case JsonType::kObject:
-      return JsonField(json, key).has_value();
+      return JsonbField(json, key).has_value();
     case JsonType::kString:
       return JsonKeyIs(json, key);
     case JsonType::kArray: {

@@ -212,6 +212,14 @@ Result<Numeric> PowerByInt(const Numeric& base, int32_t exponent) {
     if (exponent < 0) return Error(ErrorCode::kDivisionByZero).Message("division by zero");
     return Numeric::FromParts(0, scale);
   }
+  constexpr int32_t kMultipliedMax = 4;
+  if (exponent > 0 && exponent <= kMultipliedMax && base.scale() * exponent <= scale) {
+    Numeric exact = base;
+    for (int32_t i = 1; i < exponent; ++i) {
+      HELIOS_TRY(exact, Numeric::Multiply(exact, base));
+    }
+    return exact.Round(scale);
+  }
   const double log10_base =
       std::log10(std::stod(base.CoefficientDigits().substr(0, 17))) +
       (NumericOps::DecimalExponent(base) -

@@ -1,0 +1,9 @@
+-- Functions that take a shorter way for common arguments, or keep something from row to row.
+CREATE TABLE o (id int PRIMARY KEY, k int, v int, n numeric, f float8, c text, b char(4), a int[], j jsonb);
+INSERT INTO o SELECT g, CASE WHEN g % 11 <> 0 THEN g * 7 % 83 END, CASE WHEN g % 7 <> 0 THEN g % 6 END, CASE WHEN g % 13 = 0 THEN 'NaN' WHEN g % 2 = 0 THEN 1.0 * (g % 50) ELSE 1.000 * (g % 50) END, CASE g % 17 WHEN 0 THEN 'NaN' WHEN 1 THEN '-0' WHEN 2 THEN NULL ELSE g % 40 / 2.0::float8 END, CASE WHEN g % 9 <> 0 THEN 'a text that is not short ' || g % 45 END, 'b' || g % 60, CASE g % 5 WHEN 0 THEN NULL WHEN 1 THEN '{}' ELSE ARRAY[g, NULL, g % 4] END, CASE g % 6 WHEN 0 THEN NULL WHEN 1 THEN '{}' ELSE jsonb_build_object('a', g, 'b "c"', jsonb_build_array(g % 3, NULL, 'x'), 'geo', jsonb_build_object('city', 'city ' || g % 4, 'zip', NULL)) END FROM generate_series(1, 150) g;
+
+SELECT id, j #> '{geo,city}', j #>> '{geo,zip}', j #>> '{"b \"c\"",-1}', j #> '{a,0}', j #>> '{geo,NULL}', j #>> '{}', j @> '{"geo": {"city": "city 2"}}', j ? 'b "c"' FROM o WHERE id < 20 ORDER BY id;
+SELECT id, jsonb_build_object('zz', k, 'a', n, 'f', f, 'c', c || E'\t"é', 'B', b, 'aa', a, 'j', j, 7, -0.5 * v, 'json', ('{"b" : 1e2, "a":' || id || ' }')::json, 's', ' "x" '::json, 'row', ROW(k, c), 'big', f * 1e20, 'on', v > 2) FROM o WHERE id < 40 ORDER BY id;
+SELECT id, jsonb_build_object('k', k, 'k', v), jsonb_build_object('"', k, 'é', v, '', 1), jsonb_build_object(b, k) FROM o WHERE id < 5 ORDER BY id;
+SELECT id, power(n - 20, v), power((id * 1.00001) ^ 7, id % 6), (id * -123456789012.345) ^ (id % 5) FROM o WHERE id < 60 AND n <> 20 ORDER BY id;
+SELECT id, to_char(timestamp '0012-03-04 05:06:07' + id * interval '401 days 7 hours', CASE WHEN id % 3 = 0 THEN 'FMDDth "of" YYYY HH12' ELSE 'YYYY-MM-DDTH DDD CC J' END), to_char((id - 20) * interval '1 day 37 minutes', 'DD HH24:MI FMMI') FROM o WHERE id < 40 ORDER BY id;
