@@ -6,7 +6,7 @@
 #include "query/exec/internal/parallel.h"
 #include "query/exec/internal/partition_scan.h"
 #include "query/exec/internal/scan.h"
-#include "query/exec/internal/unnest.h"
+#include "query/exec/internal/set_function.h"
 #include "query/exec/internal/window.h"
 
 namespace helios::exec {
@@ -58,7 +58,7 @@ Result<OperatorPtr> BuildChild(QueryState& query, const plan::Node& node, Parall
 // Nodes with one child whose operator takes just that.
 Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, ParallelGroup* group) {
   HELIOS_TRY(OperatorPtr child, BuildChild(query, node, group));
-  if (IsUnnest(node)) return MakeUnnest(query, node, std::move(child));
+  if (CallsOneSetFunction(node)) return MakeSetFunction(query, node, std::move(child));
   switch (node.kind) {
     case NodeKind::kFilter:
       return MakeFilter(query, NodeAs<plan::FilterNode>(node), std::move(child));
@@ -110,7 +110,7 @@ Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, Par
     case NodeKind::kJoin:
       return BuildJoin(query, NodeAs<plan::JoinNode>(node), group);
     case NodeKind::kApply: {
-      if (IsUnnest(node)) return BuildUnary(query, node, group);
+      if (CallsOneSetFunction(node)) return BuildUnary(query, node, group);
       HELIOS_TRY(OperatorPtr left, BuildOperator(query, *node.children[0]));
       HELIOS_TRY(OperatorPtr right, BuildOperator(query, *node.children[1]));
       return MakeApply(query, NodeAs<plan::ApplyNode>(node), std::move(left), std::move(right));

@@ -28,8 +28,14 @@ Chunk MakeFlat(std::span<const SqlType> types, std::span<const PhysicalType> phy
   return chunk;
 }
 
-// Functions write into the columns that they are given, so these must be what they declare. Those
-// that declare none, or a polymorphic one, go by the types that they are given.
+Status RowsDoNotMatch(std::string detail) {
+  return Error(ErrorCode::kDatatypeMismatch)
+      .Message("function return row and query-specified return row do not match")
+      .Detail("{}", detail);
+}
+
+}  // namespace
+
 Status CheckDeclared(const expr::TableFunction& function, std::span<const PhysicalType> given) {
   const std::vector<Oid>& declared = function.column_types;
   if (declared.empty()) return Status::Ok();
@@ -41,14 +47,6 @@ Status CheckDeclared(const expr::TableFunction& function, std::span<const Physic
   }
   return same ? Status::Ok() : WrongColumns(function.name);
 }
-
-Status RowsDoNotMatch(std::string detail) {
-  return Error(ErrorCode::kDatatypeMismatch)
-      .Message("function return row and query-specified return row do not match")
-      .Detail("{}", detail);
-}
-
-}  // namespace
 
 Status CheckColumns(const Chunk& chunk, std::span<const PhysicalType> expected,
                     std::string_view source) {

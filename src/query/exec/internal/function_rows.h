@@ -22,6 +22,10 @@ namespace helios::exec {
 Status CheckColumns(const Chunk& chunk, std::span<const PhysicalType> expected,
                     std::string_view source);
 
+// The same for the columns that a function is to write into: they must be what it declares. Those
+// that declare none, or a polymorphic one, go by the types that they are given.
+Status CheckDeclared(const expr::TableFunction& function, std::span<const PhysicalType> given);
+
 // The rows of one call of a set-returning function, chunk by chunk.
 //
 // Thread safety: none. Lifetime: the context and the function outlive it.

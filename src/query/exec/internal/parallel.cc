@@ -4,7 +4,7 @@
 
 #include "common/expr/any_thread.h"
 #include "query/exec/internal/exchange/group_run.h"
-#include "query/exec/internal/unnest.h"
+#include "query/exec/internal/set_function.h"
 #include "query/exec/worker_pool.h"
 #include "query/sql/plan/file_scan_node.h"
 #include "query/sql/plan/partition_scan_node.h"
@@ -98,7 +98,7 @@ bool IsParallelSafe(const plan::Node& node) {
     }
     case plan::NodeKind::kProjectSet:
     case plan::NodeKind::kApply:
-      return IsUnnest(node) && IsParallelSafe(*node.children[0]);
+      return CallsOneSetFunction(node) && IsParallelSafe(*node.children[0]);
     case plan::NodeKind::kWindow:
       return HasSeparatePartitions(static_cast<const plan::WindowNode&>(node)) &&
              HasOnlySafeExpressions(node) && IsParallelSafe(*node.children[0]);
