@@ -7,6 +7,7 @@
 #include "query/exec/internal/partition_scan.h"
 #include "query/exec/internal/scan.h"
 #include "query/exec/internal/set_function.h"
+#include "query/exec/internal/temporary_index.h"
 #include "query/exec/internal/window.h"
 
 namespace helios::exec {
@@ -60,8 +61,11 @@ Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, Parall
   HELIOS_TRY(OperatorPtr child, BuildChild(query, node, group));
   if (CallsOneSetFunction(node)) return MakeSetFunction(query, node, std::move(child));
   switch (node.kind) {
-    case NodeKind::kFilter:
-      return MakeFilter(query, NodeAs<plan::FilterNode>(node), std::move(child));
+    case NodeKind::kFilter: {
+      const auto& filter = NodeAs<plan::FilterNode>(node);
+      Operator& input = *child;
+      return WithTemporaryIndex(query, filter, input, MakeFilter(query, filter, std::move(child)));
+    }
     case NodeKind::kProject:
       return MakeProject(query, NodeAs<plan::ProjectNode>(node), std::move(child));
     case NodeKind::kProjectSet:
@@ -92,8 +96,10 @@ Result<OperatorPtr> BuildUnary(QueryState& query, const plan::Node& node, Parall
 Result<OperatorPtr> BuildOperator(QueryState& query, const plan::Node& node, ParallelGroup* group) {
   HELIOS_TRY(CheckStack());
   switch (node.kind) {
-    case NodeKind::kScan:
-      return MakeScan(query, NodeAs<plan::ScanNode>(node), group);
+    case NodeKind::kScan: {
+      HELIOS_TRY(OperatorPtr scan, MakeScan(query, NodeAs<plan::ScanNode>(node), group));
+      return WithTemporaryIndex(query, NodeAs<plan::ScanNode>(node), group, std::move(scan));
+    }
     case NodeKind::kSystemScan:
       if (plan::AsFileScan(node) != nullptr) {
         return MakeFileScan(query, *plan::AsFileScan(node), group);

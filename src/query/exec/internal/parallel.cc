@@ -131,7 +131,7 @@ Result<std::unique_ptr<Source>> Source::Make(QueryState& query, const plan::Node
 
 Status Source::Open() {
   for (auto& [node, state] : group_.states) state->Reset();
-  group_.first_only = false;
+  group_.first_only = group_.wants_first_only;
   is_stopped_.store(false, std::memory_order_relaxed);
   for (OperatorPtr& copy : copies_) {
     HELIOS_TRY(copy->Open());

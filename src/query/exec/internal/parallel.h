@@ -28,6 +28,8 @@ struct ParallelGroup {
   size_t worker_count = 1;
   // Set while the first copy opens when only that copy may run (a join's build side had to spill).
   bool first_only = false;
+  // Set by a copy that will have too few rows to share: the next runs begin with `first_only`.
+  std::atomic<bool> wants_first_only{false};
   std::unordered_map<const plan::Node*, std::shared_ptr<SharedState>> states;
 
   // How many copies are read to their end. Requires: all are open.

@@ -8,6 +8,7 @@
 #include "common/types/array.h"
 #include "common/types/type_lookup.h"
 #include "query/exec/internal/dependencies.h"
+#include "query/exec/internal/hashed_in.h"
 #include "query/sql/plan/plan.h"
 
 namespace helios::exec {
@@ -16,12 +17,37 @@ namespace {
 // Answers that one subplan remembers at most.
 constexpr size_t kMemoEntriesMax = 16384;
 constexpr size_t kMemoBytesMax = size_t{8} << 20;
+// Values that IN compares with all rows of its sub-select before it hashes these.
+constexpr uint64_t kComparesWithoutHash = 16;
 
 Vector ConstantFrom(const Vector& from, size_t row) {
   Vector out(from.type(), from.physical(), /*row_count_max=*/1);
   out.CopyFrom(0, from, row);
   out.MakeConstant();
   return out;
+}
+
+Chunk ChunkOf(std::span<const Vector> columns, size_t row_count) {
+  Chunk chunk;
+  for (const Vector& column : columns) chunk.AddColumn(column);
+  chunk.SetRowCount(row_count);
+  return chunk;
+}
+
+bool StoreIfKnown(HashedIn::Answer answer, Vector* out, size_t row) {
+  switch (answer) {
+    case HashedIn::Answer::kTrue:
+    case HashedIn::Answer::kFalse:
+      out->Set<uint8_t>(row, answer == HashedIn::Answer::kTrue ? 1 : 0);
+      return true;
+    case HashedIn::Answer::kNull:
+      out->SetNull(row);
+      return true;
+    case HashedIn::Answer::kAskRowsWithNulls:
+    case HashedIn::Answer::kAskAllRows:
+      break;
+  }
+  return false;
 }
 
 }  // namespace
@@ -37,6 +63,8 @@ struct Subplans::Subplan {
   std::optional<std::string> rows_key;
   std::optional<expr::Evaluator> comparison;
   const expr::SubplanExpr* comparison_of = nullptr;
+  uint64_t compared_count = 0;
+  std::unique_ptr<HashedIn> hashed;  // Of `rows`, which do not change. Null: they are searched.
 };
 
 Subplans::Subplans(QueryState& query) : query_(query) {
@@ -68,8 +96,14 @@ Status Subplans::Run(const expr::SubplanExpr& expression, std::span<const Vector
                         expression.test == expr::SubplanExpr::Test::kAll;
   const size_t slot_count = expression.slots.size();
   HELIOS_CHECK(arguments.size() >= slot_count);
-  size_t result_bytes = 0;  // Of the long answers, when they were last looked at.
+  size_t result_bytes = 0;              // Of the long answers, when they were last looked at.
+  std::vector<HashedIn::Answer> found;  // By row; empty: there is no hash index.
   for (size_t row = 0; row < row_count; ++row) {
+    if (subplan->hashed != nullptr && found.empty()) {
+      HELIOS_TRY(found, subplan->hashed->Find(ChunkOf(arguments.subspan(slot_count), row_count)));
+    }
+    if (!found.empty() && StoreIfKnown(found[row], out, row)) continue;
+    const bool only_nulls = !found.empty() && found[row] == HashedIn::Answer::kAskRowsWithNulls;
     for (size_t i = 0; i < slot_count; ++i) {
       query_.slots[expression.slots[i]] = Value::FromVector(arguments[i], row);
     }
@@ -88,7 +122,7 @@ Status Subplans::Run(const expr::SubplanExpr& expression, std::span<const Vector
         continue;
       }
     }
-    HELIOS_TRY(Value answer, compares ? Compare(expression, *subplan, std::move(left))
+    HELIOS_TRY(Value answer, compares ? Compare(expression, *subplan, std::move(left), only_nulls)
                                       : Answer(expression, *subplan));
     answer.Store(out, row);
     if (out->physical() == PhysicalType::kVarlen &&
@@ -214,7 +248,7 @@ Result<Value> Subplans::Array(const expr::SubplanExpr& expression, Subplan& subp
 }
 
 Result<Value> Subplans::Compare(const expr::SubplanExpr& expression, Subplan& subplan,
-                                std::vector<Vector> left) {
+                                std::vector<Vector> left, bool only_rows_with_nulls) {
   std::string key = SlotKey(query_.slots, subplan.free_slots);
   if (subplan.rows == nullptr || !subplan.rows_key || *subplan.rows_key != key ||
       subplan.is_volatile) {
@@ -234,13 +268,19 @@ Result<Value> Subplans::Compare(const expr::SubplanExpr& expression, Subplan& su
     subplan.comparison.emplace(*expression.comparison, query_.eval);
     subplan.comparison_of = &expression;
   }
+  if (++subplan.compared_count == kComparesWithoutHash && subplan.free_slots.empty() &&
+      !subplan.is_volatile) {
+    HELIOS_TRY(subplan.hashed,
+               HashedIn::Make(query_, expression, subplan.root->node(), *subplan.rows));
+  }
+  ChunkBuffer& searched = only_rows_with_nulls ? subplan.hashed->rows_with_nulls() : *subplan.rows;
   // ANY stops at a true, ALL at a false; a NULL in between makes the end NULL.
   const bool any = expression.test == expr::SubplanExpr::Test::kAny;
   bool saw_null = false;
   ChunkBuffer::Cursor cursor;
   while (true) {
     Chunk rows;
-    HELIOS_TRY(subplan.rows->Read(&cursor, &rows));
+    HELIOS_TRY(searched.Read(&cursor, &rows));
     if (rows.row_count() == 0) break;
     Chunk input;
     for (const Vector& value : left) input.AddColumn(value);

@@ -29,7 +29,7 @@ class Subplans : public expr::SubplanRunner {
   Result<Value> Array(const expr::SubplanExpr& expression, Subplan& subplan);
   // kAny, kAll: `left` holds one constant vector for each left-hand value.
   Result<Value> Compare(const expr::SubplanExpr& expression, Subplan& subplan,
-                        std::vector<Vector> left);
+                        std::vector<Vector> left, bool only_rows_with_nulls);
 
   QueryState& query_;
   std::vector<std::unique_ptr<Subplan>> subplans_;

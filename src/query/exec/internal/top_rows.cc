@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "query/exec/internal/operators.h"
+#include "query/exec/internal/temporary_index.h"
 
 namespace helios::exec {
 namespace {
@@ -47,8 +48,9 @@ Result<OperatorPtr> BuildFilteredInput(QueryState& query, const plan::SortNode& 
   for (; input->kind == plan::NodeKind::kProject; input = input->children[0].get()) {
     projects.push_back(static_cast<const plan::ProjectNode*>(input));
   }
-  HELIOS_TRY(OperatorPtr built,
-             MakeFilteredScan(query, static_cast<const plan::ScanNode&>(*input), filter, group));
+  const auto& scan = static_cast<const plan::ScanNode&>(*input);
+  HELIOS_TRY(OperatorPtr built, MakeFilteredScan(query, scan, filter, group));
+  HELIOS_TRY(built, WithTemporaryIndex(query, scan, group, std::move(built)));
   for (auto project = projects.rbegin(); project != projects.rend(); ++project) {
     built = MakeProject(query, **project, std::move(built));
   }
