@@ -88,6 +88,7 @@ Status Optimize(PassContext& context) {
       each_tree([&](plan::NodePtr& tree) { PostponeSubselects(tree, context, estimator); });
     }
     FlattenTrees(context, estimator, &paths);
+    if (JoinWindowTotals(plan.root, context, estimator)) EstimateTrees(plan, estimator);
     ShareEqualInputs(context, estimator);
     JoinOrder join_order(context, estimator);
     each_tree([&](plan::NodePtr& tree) { join_order.Visit(tree); });

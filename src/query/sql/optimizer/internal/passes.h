@@ -66,6 +66,10 @@ std::optional<int64_t> IntegerOf(const expr::ExprPtr& expr);
 // Ranks of the first rows need no others: the LIMIT above them goes below the window as well.
 void LimitWindows(plan::Node& node, PassContext& context);
 
+// Aggregates `OVER ()` of many rows become an aggregate and a join. Returns whether any did.
+// Requires: estimates are filled.
+bool JoinWindowTotals(plan::NodePtr& node, PassContext& context, Estimator& estimator);
+
 // Scans of partitioned tables become scans of their partitions. Without it no such plan can run.
 Status ExpandPartitions(PassContext& context, Estimator& estimator);
 Status ExpandPartitions(plan::NodePtr& tree, PassContext& context, Estimator& estimator);
