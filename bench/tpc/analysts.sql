@@ -74,6 +74,16 @@ SELECT tag, count(*) FROM (SELECT unnest(string_to_array(tags, ',')) tag FROM ev
 SELECT tag, sum(quantity) FROM events, unnest(string_to_array(tags, ',')) t(tag) GROUP BY 1
 SELECT props ->> 'device', avg((props ->> 'items')::int) FROM events GROUP BY 1
 SELECT count(*) FROM events WHERE (props -> 'geo' ->> 'city') = 'city 7'
+SELECT max(s) FROM (SELECT amount / sum(amount) OVER () s FROM events) t
+
+-- Sub-selects and LATERAL.
+SELECT sum((SELECT sum(amount) FROM events e WHERE e.user_id = u.id)) FROM users u
+SELECT count(*) FILTER (WHERE EXISTS (SELECT 1 FROM events e WHERE e.user_id = u.id AND e.kind = 'buy')) FROM users u
+SELECT sum(n) FROM (SELECT coalesce((SELECT max(amount) FROM events e WHERE e.user_id = u.id AND kind = 'buy'), 0) n FROM users u) t
+SELECT count(e.id) FROM users u LEFT JOIN events e ON e.user_id = u.id AND e.ts = (SELECT min(ts) FROM events o WHERE o.user_id = u.id)
+SELECT sum((SELECT max(lo) FROM bands b WHERE b.lo <= e.amount)) FROM events e
+SELECT count(*) FROM events WHERE (user_id, day) NOT IN (SELECT user_id, day FROM events WHERE kind = 'buy')
+SELECT sum(x.net) FROM events e, LATERAL (SELECT e.amount * e.quantity AS gross) g, LATERAL (SELECT g.gross * 0.81 AS net) x
 
 -- Bulk writes, each with a query that reads the result.
 CREATE TABLE work AS SELECT e.id, e.ts, e.kind, e.amount, u.plan, u.age FROM events e JOIN users u ON u.id = e.user_id; SELECT sum(age) FROM work

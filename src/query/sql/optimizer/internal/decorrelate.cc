@@ -5,6 +5,8 @@
 #include "query/sql/optimizer/internal/asof_join.h"
 #include "query/sql/optimizer/internal/bound_values.h"
 #include "query/sql/optimizer/internal/build_nodes.h"
+#include "query/sql/optimizer/internal/passes.h"
+#include "query/sql/optimizer/internal/tree_copy.h"
 
 namespace helios::sql::optimizer {
 
@@ -71,6 +73,30 @@ void PutBack(NodePtr& node, std::vector<ExprPtr> conjuncts) {
     node = plan::MakeFilter(std::move(node), plan::JoinAnd(std::move(conjuncts)));
   }
 }
+
+// Whether it is a sub-select without FROM, and without effects.
+bool IsSelectList(const plan::Node& body) {
+  if (body.kind != NodeKind::kProject || body.children[0]->kind != NodeKind::kValues) return false;
+  const auto& project = static_cast<const plan::ProjectNode&>(body);
+  const auto& rows = static_cast<const plan::ValuesNode&>(*body.children[0]).rows;
+  const auto is_volatile = [](const ExprPtr& value) { return expr::ContainsVolatile(*value); };
+  return !project.shape_only && rows.size() == 1 && rows[0].empty() &&
+         std::ranges::none_of(project.expressions, is_volatile);
+}
+
+// `t, LATERAL (SELECT a + b)` adds columns to the rows of t.
+NodePtr AddSelectList(NodePtr input, NodePtr list, const PassContext& context) {
+  auto& project = static_cast<plan::ProjectNode&>(*list);
+  const std::vector<uint32_t> ids = OutputIds(*input);
+  std::vector<ExprPtr> columns;
+  columns.reserve(ids.size() + project.expressions.size());
+  for (const uint32_t id : ids) columns.push_back(ColumnOf(context, id));
+  std::ranges::move(project.expressions, std::back_inserter(columns));
+  project.expressions = std::move(columns);
+  project.ids.insert(project.ids.begin(), ids.begin(), ids.end());
+  project.children[0] = std::move(input);
+  return list;
+}
 }  // namespace
 
 bool Decorrelate::Run() {
@@ -100,12 +126,21 @@ void Decorrelate::CountCopies(const plan::Node& node) {
 void Decorrelate::Visit(NodePtr& node) {
   for (NodePtr& child : node->children) Visit(child);
   if (node->is_pipelined) return;
-  if (node->kind == NodeKind::kFilter)
-    VisitFilter(node);
-  else if (node->kind == NodeKind::kProject)
-    VisitProject(node);
-  else if (node->kind == NodeKind::kJoin)
-    VisitLateral(node);
+  switch (node->kind) {
+    case NodeKind::kFilter:
+      return VisitFilter(node);
+    case NodeKind::kProject:
+      return VisitProject(node);
+    case NodeKind::kAggregate:
+      return VisitAggregate(static_cast<plan::AggregateNode&>(*node));
+    case NodeKind::kWindow:
+      return VisitWindow(static_cast<plan::WindowNode&>(*node));
+    case NodeKind::kJoin:
+      VisitJoinCondition(static_cast<plan::JoinNode&>(*node));
+      return VisitLateral(node);
+    default:
+      return;
+  }
 }
 
 bool Decorrelate::IsCorrelated(const plan::Node& body, const plan::Node& input) const {
@@ -138,7 +173,8 @@ std::optional<Decorrelate::Ties> Decorrelate::Untie(NodePtr& input, NodePtr& bod
   if (IsVolatile(*body)) return std::nullopt;
   if (way_ == Way::kRepeatOuterRows) {
     auto repeated = std::make_unique<DependentJoin>(context_, lookup_);
-    if (lookup_.IsBetter(*input, *body) || !repeated->IsWorthIt(*input, *body)) return std::nullopt;
+    if (lookup_.IsBetter(*input, *body) || !repeated->IsWorthIt(*input, *body, estimator_))
+      return std::nullopt;
     repeated->Unnest(&input, &body, &ties.conjuncts);
     ties.repeated = std::move(repeated);
     has_changed_ = true;
@@ -183,6 +219,15 @@ void Decorrelate::VisitLateral(NodePtr& node) {
   if ((join.join_type != JoinType::kInner && join.join_type != JoinType::kLeft &&
        join.join_type != JoinType::kSingle) ||
       !IsCorrelated(*join.children[1], *join.children[0])) {
+    return;
+  }
+  const bool has_condition = join.condition != nullptr && !IsTrue(*join.condition);
+  if (IsSelectList(*join.children[1]) && (!has_condition || join.join_type == JoinType::kInner)) {
+    NodePtr wider =
+        AddSelectList(std::move(join.children[0]), std::move(join.children[1]), context_);
+    VisitProject(wider);
+    if (has_condition) wider = plan::MakeFilter(std::move(wider), std::move(join.condition));
+    node = std::move(wider);
     return;
   }
   if (TryAsOf(join.join_type != JoinType::kInner, join.condition.get(), join.children[0],
@@ -277,9 +322,7 @@ ExprPtr Decorrelate::TryMark(const expr::SubplanExpr& subplan, bool negated, Nod
                              Place place) {
   NodePtr& body = context_.plan.subplans[subplan.subplan];
   if (body == nullptr) return nullptr;
-  if (IsCorrelated(*body, *input) && (place.conditional || lookup_.IsBetter(*input, *body))) {
-    return nullptr;
-  }
+  if (IsCorrelated(*body, *input) && lookup_.IsBetter(*input, *body)) return nullptr;
   std::optional<Match> match = MatchOf(subplan, negated, place.only_truth, true, input);
   if (!match.has_value()) return nullptr;
   plan::ColumnRecord record;
@@ -416,34 +459,6 @@ ExprPtr Decorrelate::TryScalarAggregate(const expr::SubplanExpr& subplan, NodePt
   return value;
 }
 
-void Decorrelate::ReplaceInside(ExprPtr& expr, NodePtr& input, Place place) {
-  const bool negated = place.only_truth && expr->kind == ExprKind::kNot &&
-                       expr->children[0]->kind == ExprKind::kSubplan &&
-                       As<expr::SubplanExpr>(*expr->children[0]).test != Test::kScalar;
-  const expr::Expr& inside = negated ? *expr->children[0] : *expr;
-  if (inside.kind == ExprKind::kSubplan) {
-    const auto& subplan = As<expr::SubplanExpr>(inside);
-    const uint32_t number = subplan.subplan;
-    const bool is_shared = copies_[number] > 1;
-    if (const auto known = replaced_.find(number); known != replaced_.end()) {
-      (negated ? expr->children[0] : expr) = known->second->Clone();
-      return;
-    }
-    if (is_shared && negated) return ReplaceInside(expr->children[0], input, {place.conditional});
-    if (is_shared) place.only_truth = false;  // Another copy may need to know more.
-    ExprPtr column = TryMark(subplan, negated, input, place);
-    if (column == nullptr && !negated && !place.conditional) column = TryScalar(subplan, input);
-    if (column == nullptr) return;
-    if (is_shared) replaced_[number] = column->Clone();
-    expr = std::move(column);
-    return;
-  }
-  place.conditional |= expr->kind == ExprKind::kCase || expr->kind == ExprKind::kCoalesce ||
-                       expr->kind == ExprKind::kLet;
-  place.only_truth &= expr->kind == ExprKind::kAnd || expr->kind == ExprKind::kOr;
-  for (ExprPtr& child : expr->children) ReplaceInside(child, input, place);
-}
-
 void Decorrelate::VisitFilter(NodePtr& node) {
   auto& filter = static_cast<plan::FilterNode&>(*node);
   if (!expr::ContainsSubplan(*filter.predicate)) return;
@@ -478,15 +493,6 @@ void Decorrelate::VisitFilter(NodePtr& node) {
   filter.ids = input->ids;
   filter.predicate = plan::JoinAnd(std::move(rest));
   filter.children[0] = std::move(input);
-}
-
-void Decorrelate::VisitProject(NodePtr& node) {
-  auto& project = static_cast<plan::ProjectNode&>(*node);
-  for (ExprPtr& expr : project.expressions) {
-    if (expr::ContainsSubplan(*expr) && !expr::ContainsVolatile(*expr)) {
-      ReplaceInside(expr, project.children[0], {});
-    }
-  }
 }
 
 }  // namespace helios::sql::optimizer

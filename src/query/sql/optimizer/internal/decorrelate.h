@@ -4,7 +4,10 @@
 // - the same elsewhere, below OR for example: mark joins;
 // - a scalar aggregate that is correlated by equalities: grouped by them and joined;
 // - another correlated scalar sub-select: a join that allows one match;
-// - LATERAL: a plain join.
+// - LATERAL: a plain join, or a projection if it has no FROM.
+//
+// They may stand in filters, select lists, aggregates, windows and the conditions of joins. One
+// that is not asked for every row, as below CASE, becomes a join only if it cannot fail.
 //
 // A correlated sub-select first has to stand for itself. There are two ways: `outer_predicates`
 // takes the conditions with outer columns out of it, which is cheap but cannot pass aggregates and
@@ -58,13 +61,24 @@ class Decorrelate {
   struct Place {
     bool conditional = false;  // Below CASE and the like: it may not run, and then raises no error.
     bool only_truth = false;   // False and NULL do the same.
+    // In the condition of a join: the columns of the side that is not the input.
+    const plan::IdSet* other_side = nullptr;
   };
 
   void CountCopies(const plan::Node& node);
   void Visit(plan::NodePtr& node);
   void VisitFilter(plan::NodePtr& node);
   void VisitProject(plan::NodePtr& node);
+  void VisitAggregate(plan::AggregateNode& aggregate);
+  void VisitWindow(plan::WindowNode& window);
+  void VisitJoinCondition(plan::JoinNode& join);
   void VisitLateral(plan::NodePtr& node);
+  // Whether the node has sub-selects, and no other node has copies of them.
+  bool OwnsSubplans(const plan::Node& node) const;
+  // As ReplaceInside, for a whole expression. Null is none.
+  void ReplaceUnlessVolatile(expr::ExprPtr& expr, plan::NodePtr& input, Place place);
+  // Whether the sub-select may run for all rows of the input.
+  bool MayJoin(const expr::SubplanExpr& subplan, const plan::Node& input, Place place);
   // As JoinAsOf, unless an index does better.
   bool TryAsOf(bool keeps_unmatched, const expr::Expr* condition, plan::NodePtr& input,
                plan::NodePtr& body);

@@ -30,7 +30,8 @@ bool DependentJoin::Depends(const plan::Node& node) const {
 
 // --- whether
 
-bool DependentJoin::IsWorthIt(const plan::Node& input, const plan::Node& body) {
+bool DependentJoin::IsWorthIt(plan::Node& input, const plan::Node& body, Estimator& estimator) {
+  constexpr double kManyOuterRows = 20000;
   const IdSet columns = SetOf(input);
   outer_.clear();
   for (uint32_t id : plan::OuterIds(body, context_.plan.subplans)) {
@@ -42,7 +43,19 @@ bool DependentJoin::IsWorthIt(const plan::Node& input, const plan::Node& body) {
     return expr::EqualityOperator(context_.columns[id].type.oid) != nullptr;
   });
   return !outer_.empty() && comparable && IsRepeatable(input) && IsRepeatable(body) &&
-         UsesValuesAlike(body) && HasEquality(body, false);
+         UsesValuesAlike(body) &&
+         (HasEquality(body, false) ||
+          (ReadsFewRows(body, estimator) && estimator.Visit(input) >= kManyOuterRows));
+}
+
+// Of one table. To start the sub-select then takes longer than to compare a value with all rows.
+bool DependentJoin::ReadsFewRows(const plan::Node& node, Estimator& estimator) const {
+  constexpr double kFewRows = 500;
+  if (node.kind == NodeKind::kScan)
+    return estimator.TableRows(static_cast<const plan::ScanNode&>(node)) <= kFewRows;
+  // Below a LIMIT all pairs would be sorted.
+  return node.children.size() == 1 && node.kind != NodeKind::kLimit && HasRule(node) &&
+         ReadsFewRows(*node.children[0], estimator);
 }
 
 // The outer rows are all read before the first is handed on, and the sub-select runs another number

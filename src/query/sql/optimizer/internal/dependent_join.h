@@ -28,9 +28,9 @@ class DependentJoin {
   DependentJoin(PassContext& context, const CorrelatedLookup& lookup)
       : context_(context), lookup_(lookup) {}
 
-  // Whether a sub-select that uses columns of `input` may run so, and has an equality with them
-  // that makes it worth it.
-  bool IsWorthIt(const plan::Node& input, const plan::Node& body);
+  // Whether a sub-select that uses columns of `input` may run so, and gains by it: it has an
+  // equality with them, or reads few rows for very many outer ones.
+  bool IsWorthIt(plan::Node& input, const plan::Node& body, Estimator& estimator);
   // Takes the outer rows and the uses of them out of the sub-select. Then `input` reads the rows
   // from a WITH query, and `conjuncts` has the conditions that tie `body` to them.
   // Requires: IsWorthIt().
@@ -45,6 +45,7 @@ class DependentJoin {
   bool Depends(const plan::Node& node) const;
   bool IsRepeatable(const plan::Node& node) const;
   bool UsesValuesAlike(const plan::Node& body) const;
+  bool ReadsFewRows(const plan::Node& node, Estimator& estimator) const;
   bool HasEquality(const plan::Node& node, bool below_limit) const;
   bool IsEqualityWithOuter(const expr::Expr& conjunct, bool below_limit) const;
   // Whether Sink() has a rule for the node.
