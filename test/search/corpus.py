@@ -80,6 +80,18 @@ def assert_best(found: list[tuple[int, float]], wanted: Scores, limit: int) -> N
     assert [score for _, score in found] == pytest.approx([wanted[key] for key, _ in found], rel=1e-5)
 
 
+def assert_nearest(session: psycopg.Connection, distances: str, vector: str, passing: Scores, limit: int) -> None:
+    """The index ranks by short codes first, so a search may miss a row. One for more rows must then have it."""
+    found = session.execute(f"{distances} ORDER BY 2 LIMIT {limit}", (vector,)).fetchall()
+    missed = set(sorted(passing, key=passing.__getitem__)[:limit]) - set(dict(found))
+    assert len(missed) <= 1
+    assert len(found) == min(limit, len(passing))
+    assert_best(found, {key: distance for key, distance in passing.items() if key not in missed}, limit)
+    if missed:
+        more = session.execute(f"{distances} ORDER BY 2 LIMIT {4 * limit}", (vector,)).fetchall()
+        assert_best(more[:limit], passing, limit)
+
+
 def check(session: psycopg.Connection, rng: random.Random) -> None:
     """Both indexes answer as the rows that the session sees."""
     texts = {key: body.split() for key, body in session.execute("SELECT id, body FROM doc WHERE body IS NOT NULL")}
@@ -87,7 +99,7 @@ def check(session: psycopg.Connection, rng: random.Random) -> None:
         limit, query, vector = rng.choice((1, 10, 100)), any_text(rng, rng.randint(1, 5)), any_vector(rng)
         distances = f"SELECT id, embedding <-> %s::vector FROM doc WHERE {condition}"
         passing = dict(session.execute(distances, (vector,)).fetchall())
-        assert_best(session.execute(f"{distances} ORDER BY 2 LIMIT {limit}", (vector,)).fetchall(), passing, limit)
+        assert_nearest(session, distances, vector, passing, limit)
         found = session.execute(f"SELECT id, body <@> %s FROM doc WHERE {condition} ORDER BY 2 LIMIT {limit}", (query,))
         wanted = {key: score for key, score in plain_scores(texts, query).items() if key in passing}
         assert_best(found.fetchall(), wanted, limit)
