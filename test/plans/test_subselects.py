@@ -87,7 +87,7 @@ def test_a_subselect_answers_without_the_memory_for_an_index(session: Session) -
     ("statement", "avoided"),
     [
         ("SELECT price::float8 / sum(price) OVER () FROM sale", "WindowAgg"),
-        ("SELECT net FROM sale, LATERAL (SELECT price * 2 AS gross) g, LATERAL (SELECT gross - 1 AS net) n", "Nested Loop"),
+        ("SELECT net FROM sale, LATERAL (SELECT price * 2 AS due) d, LATERAL (SELECT due - 1 AS net) n", "Nested Loop"),
     ],
 )
 def test_a_plan_needs_no_operator_that_one_thread_runs(session: Session, statement: str, avoided: str) -> None:

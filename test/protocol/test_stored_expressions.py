@@ -1,6 +1,6 @@
 """An expression means the same in a query, a view, a check and a generated column, and after a dump."""
 
-import datetime
+import datetime as dt
 import itertools
 from collections.abc import Callable
 from typing import NamedTuple
@@ -163,7 +163,7 @@ def test_a_timestamp_without_a_fraction_is_rounded_and_is_no_date(all_ports: Hel
     [texts] = oracle(all_ports, f"SELECT TO_CHAR(v), TO_CHAR({cast}), note FROM {table}")[1]
     assert all("10.20.31" in str(text) for text in texts), texts
     query = f"SELECT {cast} - v, CAST(v AS DATE) - CAST({SECONDS} AS DATE) > 0, TO_CHAR(CAST(v AS DATE)) FROM {table}"
-    assert oracle(all_ports, query)[1] == [(datetime.timedelta(0), 1, "02-JAN-24")]
+    assert oracle(all_ports, query)[1] == [(dt.timedelta(0), 1, "02-JAN-24")]
 
 
 @pytest.mark.parametrize("way", WHOLE_SECONDS)

@@ -76,10 +76,11 @@ TEST_F(GatherTest, TablesInOneGroupAreJoinedThere) {
   EXPECT_EQ(rows.find("Gather"), std::string::npos) << rows;
 }
 
-// A volatile function, one that asks the session, a sub-select.
+// A volatile function, one that asks the session, a sub-select that is no join.
 TEST_F(GatherTest, WhatOnlyTheComputeNodeKnowsStaysThere) {
-  for (const char* sql : {"SELECT sum(random()) FROM t", "SELECT count(current_setting(s)) FROM t",
-                          "SELECT max((SELECT here.k FROM here WHERE here.a = t.a + 1)) FROM t"}) {
+  for (const char* sql :
+       {"SELECT sum(random()) FROM t", "SELECT count(current_setting(s)) FROM t",
+        "SELECT count(ARRAY(SELECT k FROM here WHERE here.a = t.a + 1)) FROM t"}) {
     EXPECT_EQ(Explain(sql).find("Gather"), std::string::npos) << Explain(sql);
   }
 }
