@@ -56,7 +56,12 @@ class GroupTable {
   ~GroupTable();
 
   static constexpr size_t kPartitionCount = 16;
-  static size_t PartitionOf(uint64_t hash, int depth) { return hash >> (20 + 4 * depth) & 15; }
+  // It takes no bits of the hash itself: these choose the entry, and the rows of one partition
+  // would crowd in a sixteenth of a large table.
+  static size_t PartitionOf(uint64_t hash, int depth) {
+    constexpr uint64_t kGoldenRatio = 0x9e3779b97f4a7c15;
+    return hash * kGoldenRatio >> (60 - 4 * depth) & 15;
+  }
 
   // Hashes of `count` rows of keys.
   static void Hash(std::span<const Vector* const> keys, size_t count, uint64_t* hashes);
