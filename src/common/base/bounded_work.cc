@@ -1,6 +1,7 @@
 #include "common/base/bounded_work.h"
 
 #include <malloc.h>
+#include <sys/mman.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -94,6 +95,15 @@ namespace {
 
 thread_local constinit helios::internal::BlockCache block_cache;
 
+constexpr size_t kHugePageBytes = size_t{2} << 20;
+
+// Large hash tables and sorts otherwise wait for page faults and for the TLB.
+void AskForHugePages(void* memory, size_t bytes) {
+  constexpr size_t kPageBytes = 4096;
+  const size_t offset = reinterpret_cast<uintptr_t>(memory) % kPageBytes;
+  madvise(static_cast<char*>(memory) - offset, offset + bytes, MADV_HUGEPAGE);
+}
+
 void CountFreed(void* memory) {
   // Libraries free without saying how much.
   if (helios::internal::work_meter.work != nullptr) {
@@ -111,6 +121,8 @@ void* operator new(size_t bytes) {
   void* const memory = block_cache.Allocate(bytes);
   if (memory == nullptr) [[unlikely]]
     throw std::bad_alloc();
+  if (bytes >= kHugePageBytes) [[unlikely]]
+    AskForHugePages(memory, bytes);
   return memory;
 }
 void* operator new[](size_t bytes) { return operator new(bytes); }

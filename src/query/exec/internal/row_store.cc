@@ -9,6 +9,7 @@ namespace {
 
 constexpr size_t kFirstBlockBytes = 4096;
 constexpr size_t kBlockBytesMax = size_t{256} << 10;
+constexpr size_t kHugeBlockBytes = size_t{2} << 20;
 
 struct Fixed16 {
   uint64_t words[2] = {};
@@ -114,6 +115,8 @@ RowStore::RowStore(std::shared_ptr<const RowLayout> layout, MemoryTracker* track
 
 void RowStore::NewBlock() {
   size_t bytes = std::clamp(block_bytes_, kFirstBlockBytes, kBlockBytesMax);
+  // These get huge pages, and are still a small step for whoever watches the memory.
+  if (block_bytes_ >= 10 * kHugeBlockBytes) bytes = kHugeBlockBytes + layout_->width;
   free_rows_ = std::max<size_t>(bytes / layout_->width, 1);
   bytes = free_rows_ * layout_->width;
   // Zeros: null bits start clear, and aggregate tails and padding are defined.
