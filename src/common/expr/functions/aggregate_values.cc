@@ -135,9 +135,36 @@ Status UpdateNumericExtreme(AggregateCall& call, Arguments arguments, size_t row
   return Status::Ok();
 }
 
+// The last of the greatest or least encoded numerics. None: there are other ones, or large ones.
+template <bool kMax>
+[[gnu::flatten]] std::optional<size_t> FindExtremeRow(const Vector& values, size_t row_count) {
+  if (IsScaled(values) || row_count < 2) return std::nullopt;
+  WideNumeric best;
+  size_t best_row = 0;
+  for (size_t row = 0; row < row_count; ++row) {
+    WideNumeric value;
+    if (!DecodeWideNumeric(values.At<StringRef>(row), &value)) return std::nullopt;
+    if (value.scale > best.scale && !RaiseWideScale(value.scale, &best)) return std::nullopt;
+    // Twelve bytes leave room for so many more digits.
+    constexpr int32_t kSafeDigits = 14;
+    if (best.scale - value.scale > kSafeDigits || !values.At<StringRef>(row).is_inline())
+      return std::nullopt;
+    const __int128 raised = value.coefficient * kWidePowersOfTen[best.scale - value.scale];
+    if (row > 0 && (kMax ? raised < best.coefficient : raised > best.coefficient)) continue;
+    best.coefficient = raised;
+    best_row = row;
+  }
+  return best_row;
+}
+
 template <bool kMax>
 Status UpdateNumericExtremeOne(AggregateCall& call, Arguments arguments, size_t row_count,
                                uint8_t* state) {
+  if (const std::optional<size_t> row = FindExtremeRow<kMax>(*arguments[0], row_count)) {
+    const Vector chosen = Vector::Dictionary(*arguments[0], std::make_shared<Selection>(1, *row));
+    const Vector* const argument = &chosen;
+    return UpdateNumericExtreme<kMax>(call, {&argument, 1}, 1, &state);
+  }
   if (!IsScaled(*arguments[0]) || arguments[0]->is_constant() || row_count == 0) {
     return UpdateNumericExtreme<kMax>(call, arguments, row_count,
                                       std::vector(row_count, state).data());

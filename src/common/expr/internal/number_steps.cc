@@ -132,6 +132,11 @@ bool SignStep(Operands arguments, size_t row_count, Vector* out) {
 
 bool DivideStep(Operands arguments, size_t row_count, Vector* out) {
   *out = Vector({type_oid::kNumeric}, PhysicalType::kVarlen, row_count);
+  constexpr size_t kManyRows = 64;
+  if (Vector left = arguments[0], right = arguments[1];
+      row_count >= kManyRows && ScaleNumbers(row_count, &left) && ScaleNumbers(row_count, &right)) {
+    return DivideScaledNumerics(left, right, row_count, out);
+  }
   const bool all_valid = arguments[0].validity().AllValid() && arguments[1].validity().AllValid();
   for (size_t row = 0; row < row_count; ++row) {
     if (!all_valid && (arguments[0].IsNull(row) || arguments[1].IsNull(row))) {

@@ -29,6 +29,59 @@ inline uint64_t MagnitudeOf(__int128 number) {
   return static_cast<uint64_t>(number < 0 ? -number : number);
 }
 
+// The scale of a quotient, as PostgreSQL chooses it.
+int32_t ScaleOfQuotient(int32_t weight, int32_t left_scale, int32_t right_scale) {
+  constexpr int32_t kDigitsMin = 16;
+  return std::max(kDigitsMin - 4 * weight, std::max(left_scale, right_scale));
+}
+
+// The same for many dividends of one scale: it changes only where their leading digit passes that
+// of the divisor. Those places lie a factor of 10,000 apart.
+class QuotientScales {
+ public:
+  QuotientScales() = default;
+  QuotientScales(uint64_t divisor, int32_t left_scale, int32_t right_scale) : divisor_(divisor) {
+    const LeadingDigit leading = FindLeadingDigit(divisor, right_scale);
+    const int32_t lowest_weight = -left_scale >> 2;
+    const auto unit = static_cast<uint64_t>(kWidePowersOfTen[-(4 * lowest_weight + left_scale)]);
+    first_weight_ = lowest_weight - leading.weight - 1;
+    zero_weight_ = -leading.weight - 1;
+    unsigned __int128 place = leading.digit + 1;
+    for (uint64_t& step : steps_) {
+      step =
+          static_cast<uint64_t>(std::min<unsigned __int128>((place + unit - 1) / unit, UINT64_MAX));
+      place *= 10'000;
+    }
+  }
+  uint64_t divisor() const { return divisor_; }
+  int32_t WeightOf(uint64_t dividend) const {
+    int32_t weight = first_weight_;
+    for (const uint64_t step : steps_) weight += dividend >= step ? 1 : 0;
+    return dividend == 0 ? zero_weight_ : weight;
+  }
+
+ private:
+  uint64_t divisor_ = 0;
+  int32_t first_weight_ = 0;
+  int32_t zero_weight_ = 0;
+  std::array<uint64_t, 6> steps_{};
+};
+
+inline bool DivideToScale(const WideNumeric& left, const WideNumeric& right, int32_t scale,
+                          WideNumeric* out) {
+  const uint64_t magnitude = MagnitudeOf(left.coefficient);
+  const uint64_t divisor = MagnitudeOf(right.coefficient);
+  const int32_t shift = scale + right.scale - left.scale;
+  if (scale > kScaledScaleMax || shift >= std::ssize(kWidePowersOfTen) ||
+      magnitude >= kWidePowersOfTen[kWidePowersOfTen.size() - 1 - shift]) {
+    return false;
+  }
+  const auto dividend = static_cast<unsigned __int128>(kWidePowersOfTen[shift]) * magnitude;
+  const auto quotient = static_cast<__int128>((dividend + divisor / 2) / divisor);
+  *out = {(left.coefficient < 0) == (right.coefficient < 0) ? quotient : -quotient, scale};
+  return true;
+}
+
 constexpr int32_t kRoughDigitCount = 15;
 
 // `digits`: the first kRoughDigitCount. `place`: how many of all stand before the point.
@@ -50,7 +103,6 @@ bool DecodeLongNumeric(const StringRef& encoded, WideNumeric* out) {
 }
 
 bool DivideWideNumerics(const WideNumeric& left, const WideNumeric& right, WideNumeric* out) {
-  constexpr int32_t kDigitsMin = 16;
   if (!FitsInt64(left.coefficient) || !FitsInt64(right.coefficient) || right.coefficient == 0)
     return false;
   const uint64_t magnitude = MagnitudeOf(left.coefficient),
@@ -58,15 +110,38 @@ bool DivideWideNumerics(const WideNumeric& left, const WideNumeric& right, WideN
   const LeadingDigit a = FindLeadingDigit(magnitude, left.scale);
   const LeadingDigit b = FindLeadingDigit(divisor, right.scale);
   const int32_t weight = a.weight - b.weight - (a.digit <= b.digit ? 1 : 0);
-  const int32_t scale = std::max(kDigitsMin - 4 * weight, std::max(left.scale, right.scale));
-  const int32_t shift = scale + right.scale - left.scale;
-  if (scale > kScaledScaleMax || shift >= std::ssize(kWidePowersOfTen) ||
-      magnitude >= kWidePowersOfTen[kWidePowersOfTen.size() - 1 - shift]) {
-    return false;
+  return DivideToScale(left, right, ScaleOfQuotient(weight, left.scale, right.scale), out);
+}
+
+[[gnu::flatten]] bool DivideScaledNumerics(const Vector& left, const Vector& right,
+                                           size_t row_count, Vector* out) {
+  const int32_t left_scale = ScaleOf(left);
+  const int32_t right_scale = ScaleOf(right);
+  const bool all_valid = left.validity().AllValid() && right.validity().AllValid();
+  // Divisors are mostly constants or small counts. The first one to come keeps its place.
+  std::array<QuotientScales, 16> known;
+  for (size_t row = 0; row < row_count; ++row) {
+    if (!all_valid && (left.IsNull(row) || right.IsNull(row))) {
+      out->SetNull(row);
+      continue;
+    }
+    const WideNumeric dividend{left.At<int64_t>(row), left_scale};
+    const WideNumeric divisor{right.At<int64_t>(row), right_scale};
+    const uint64_t magnitude = MagnitudeOf(divisor.coefficient);
+    if (magnitude == 0) return false;
+    QuotientScales& scales = known[magnitude % known.size()];
+    if (scales.divisor() == 0) scales = QuotientScales(magnitude, left_scale, right_scale);
+    WideNumeric quotient;
+    const bool fits =
+        scales.divisor() != magnitude
+            ? DivideWideNumerics(dividend, divisor, &quotient)
+            : DivideToScale(dividend, divisor,
+                            ScaleOfQuotient(scales.WeightOf(MagnitudeOf(dividend.coefficient)),
+                                            left_scale, right_scale),
+                            &quotient);
+    if (!fits) return false;
+    StoreWideNumeric(quotient, out, row);
   }
-  const auto dividend = static_cast<unsigned __int128>(kWidePowersOfTen[shift]) * magnitude;
-  const auto quotient = static_cast<__int128>((dividend + divisor / 2) / divisor);
-  *out = {(left.coefficient < 0) == (right.coefficient < 0) ? quotient : -quotient, scale};
   return true;
 }
 

@@ -73,6 +73,9 @@ inline bool RaiseWideScale(int32_t scale, WideNumeric* value) {
 // As Numeric::Divide. False also for a divisor of 0.
 bool DivideWideNumerics(const WideNumeric& left, const WideNumeric& right, WideNumeric* out);
 
+// The same for the rows of two scaled vectors, into a flat one of encoded numerics.
+bool DivideScaledNumerics(const Vector& left, const Vector& right, size_t row_count, Vector* out);
+
 // A code that never falls as the value rises, whatever its scale. It tells 15 digits apart.
 uint64_t RoughOrderCodeOf(const WideNumeric& value);
 uint64_t RoughOrderCodeOf(const StringRef& encoded);
