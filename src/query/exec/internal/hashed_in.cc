@@ -1,5 +1,6 @@
 #include "query/exec/internal/hashed_in.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "common/expr/any_thread.h"
@@ -94,14 +95,16 @@ HashedIn::Answer HashedIn::AnswerWithoutMatch() const {
 Result<std::vector<HashedIn::Answer>> HashedIn::Find(const Chunk& values) {
   Chunk keys;
   HELIOS_TRY(value_evaluators_.Evaluate(values, &keys));
-  const std::vector<uint64_t> hashes = RowIndex::Hash(keys);
+  const std::vector<const char*> firsts = index_.FindFirst(RowIndex::Hash(keys));
+  const bool all_valid = std::ranges::all_of(
+      keys.columns(), [](const Vector& key) { return key.validity().AllValid(); });
   std::vector<Answer> answers(values.row_count(), AnswerWithoutMatch());
   auto candidates = std::make_shared<Selection>();
   std::vector<const char*> partners;
   for (size_t row = 0; row < values.row_count(); ++row) {
-    if (HasNull(keys, row)) {
+    if (!all_valid && HasNull(keys, row)) {
       answers[row] = row_keys_.size() == 1 ? Answer::kNull : Answer::kAskAllRows;
-    } else if (const char* const partner = index_.FindFirst(hashes[row])) {
+    } else if (const char* const partner = firsts[row]) {
       answers[row] = Answer::kAskAllRows;  // Unless more than their hashes are equal.
       candidates->push_back(static_cast<SelectionIndex>(row));
       partners.push_back(partner);

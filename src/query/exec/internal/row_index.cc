@@ -103,6 +103,28 @@ const char* RowIndex::FindFirst(uint64_t hash) const {
   return SkipOtherHashes(buckets_[hash & (buckets_.size() - 1)], hash);
 }
 
+std::vector<const char*> RowIndex::FindFirst(const std::vector<uint64_t>& hashes) const {
+  std::vector<const char*> rows(hashes.size());
+  Selection open(hashes.size());
+  size_t open_count = 0;
+  for (size_t i = 0; i < hashes.size(); ++i) rows[i] = buckets_[hashes[i] & (buckets_.size() - 1)];
+  for (size_t i = 0; i < hashes.size(); ++i) {
+    open[open_count] = static_cast<SelectionIndex>(i);
+    open_count += rows[i] != nullptr ? 1 : 0;
+  }
+  while (open_count > 0) {
+    const std::span<const SelectionIndex> round(open.data(), std::exchange(open_count, 0));
+    for (const SelectionIndex i : round) __builtin_prefetch(rows[i]);
+    for (const SelectionIndex i : round) {
+      if (LinkOf(rows[i]).hash == hashes[i]) continue;
+      rows[i] = LinkOf(rows[i]).next;
+      open[open_count] = i;
+      open_count += rows[i] != nullptr ? 1 : 0;
+    }
+  }
+  return rows;
+}
+
 const char* RowIndex::FindNext(const char* row) {
   return SkipOtherHashes(LinkOf(row).next, LinkOf(row).hash);
 }

@@ -30,6 +30,8 @@ class RowIndex {
 
   // The rows of a hash, in the order in which they were added. Null: there are no more.
   const char* FindFirst(uint64_t hash) const;
+  // The same for a chunk of hashes, whose cache misses overlap.
+  std::vector<const char*> FindFirst(const std::vector<uint64_t>& hashes) const;
   static const char* FindNext(const char* row);
   Chunk Gather(const std::vector<const char*>& rows) const;
   size_t bytes() const { return store_.bytes() + bucket_memory_.bytes(); }
