@@ -134,6 +134,12 @@ size_t Chunk::ApproximateBytes() const {
     const size_t rows = column.is_constant() ? 1 : row_count_;
     bytes += rows * PhysicalWidth(column.physical());
     if (column.physical() != PhysicalType::kVarlen) continue;
+    if (column.kind() == VectorKind::kFlat && column.validity().AllValid()) {
+      for (const StringRef& value : std::span(column.Data<StringRef>(), rows)) {
+        bytes += value.is_inline() ? 0 : value.size();
+      }
+      continue;
+    }
     for (size_t row = 0; row < rows; ++row) {
       if (column.IsNull(row)) continue;
       const StringRef& value = column.At<StringRef>(row);

@@ -7,3 +7,5 @@ helios_module(NAME query/exec
               TEST_DEPS storage/node)
 # The catalog that the tests of sql work with lies outside the library that they test.
 target_sources(helios_query_exec_test PRIVATE "${CMAKE_SOURCE_DIR}/src/query/sql/test_catalog_test.cc")
+# In a batch of sources, GCC uses up its budget before it has inlined the accessors of vectors.
+target_compile_options(helios_query_exec PRIVATE "$<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>")

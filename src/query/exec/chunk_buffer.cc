@@ -23,13 +23,19 @@ void SerializeVector(const Vector& vector, size_t row_count, std::string* out) {
   out->push_back(static_cast<char>(vector.physical()));
   out->push_back(vector.is_constant() ? 1 : 0);
   const size_t rows = vector.is_constant() ? 1 : row_count;
+  // Short strings go as they lie.
+  const bool has_fixed_width =
+      vector.physical() != PhysicalType::kVarlen ||
+      (vector.kind() == VectorKind::kFlat && vector.validity().AllValid() &&
+       std::ranges::all_of(std::span(vector.Data<StringRef>(), rows), &StringRef::is_inline));
+  out->push_back(has_fixed_width ? 1 : 0);
   const size_t nulls_at = out->size();
   out->append((rows + 7) / 8, '\0');
-  for (size_t row = 0; row < rows; ++row) {
+  for (size_t row = 0; row < rows && !vector.validity().AllValid(); ++row) {
     if (vector.IsNull(row)) (*out)[nulls_at + row / 8] |= static_cast<char>(1 << (row & 7));
   }
   const size_t width = PhysicalWidth(vector.physical());
-  if (vector.physical() != PhysicalType::kVarlen) {
+  if (has_fixed_width) {
     if (vector.kind() == VectorKind::kFlat) {
       out->append(vector.RawData(), rows * width);
       return;
@@ -50,6 +56,7 @@ Status DeserializeVector(ByteReader& reader, size_t row_count, Vector* out) {
   HELIOS_TRY(int32_t typmod, reader.LittleEndian<int32_t>());
   HELIOS_TRY(uint8_t physical, reader.LittleEndian<uint8_t>());
   HELIOS_TRY(uint8_t constant, reader.LittleEndian<uint8_t>());
+  HELIOS_TRY(const uint8_t has_fixed_width, reader.LittleEndian<uint8_t>());
   if (physical > static_cast<uint8_t>(PhysicalType::kVarlen)) return Corrupted();
   const auto type = static_cast<PhysicalType>(physical);
   const size_t rows = constant != 0 ? 1 : row_count;
@@ -59,10 +66,14 @@ Status DeserializeVector(ByteReader& reader, size_t row_count, Vector* out) {
     return (static_cast<uint8_t>(nulls[row / 8]) >> (row & 7) & 1) != 0;
   };
   const size_t width = PhysicalWidth(type);
-  if (type != PhysicalType::kVarlen) {
+  if (type != PhysicalType::kVarlen || has_fixed_width != 0) {
     HELIOS_TRY(std::string_view data, reader.Bytes(rows * width));
     std::memcpy(out->RawData(), data.data(), data.size());
-    for (size_t row = 0; row < rows; ++row) {
+    if (type == PhysicalType::kVarlen &&
+        !std::ranges::all_of(std::span(out->Data<StringRef>(), rows), &StringRef::is_inline))
+      return Corrupted();
+    const bool has_nulls = nulls.find_first_not_of('\0') != std::string_view::npos;
+    for (size_t row = 0; has_nulls && row < rows; ++row) {
       if (is_null(row)) out->SetNull(row);
     }
   } else {

@@ -432,7 +432,7 @@ Result<bool> Sorter::LoadChunk(Run* run) {
 }
 
 // Whether run `a` gives its next row later than `b`.
-bool Sorter::After(const Run* a, const Run* b) const {
+inline bool Sorter::After(const Run* a, const Run* b) const {
   const int order = Compare(a->entries[a->next], b->entries[b->next]);
   return order != 0 ? order > 0 : a->order > b->order;
 }
@@ -451,25 +451,28 @@ Status Sorter::StartMerge(std::span<const std::unique_ptr<Run>> runs) {
 
 // Takes the smallest rows of all runs in the heap, until they have `bytes_max` bytes.
 Status Sorter::PopMerged(size_t rows_max, size_t bytes_max, size_t column_count, Chunk* out) {
-  const auto after = [this](const Run* a, const Run* b) { return After(a, b); };
   retired_.clear();
   std::vector<const char*> rows;
   rows.reserve(rows_max);
   std::vector<Run*> seen = heap_;
   size_t bytes = 0;
   while (rows.size() < rows_max && bytes < bytes_max && !heap_.empty()) {
-    std::pop_heap(heap_.begin(), heap_.end(), after);
-    Run* run = heap_.back();
+    Run* const run = heap_.front();
     rows.push_back(run->entries[run->next++].row);
     bytes += RowBytes(rows.back());
     if (run->next == run->entries.size()) {
       HELIOS_TRY(bool more, LoadChunk(run));
       if (!more) {
+        heap_.front() = heap_.back();
         heap_.pop_back();
-        continue;
       }
     }
-    std::push_heap(heap_.begin(), heap_.end(), after);
+    for (size_t parent = 0, child = 1; child < heap_.size();
+         parent = child, child = 2 * child + 1) {
+      if (child + 1 < heap_.size()) child += After(heap_[child], heap_[child + 1]) ? 1 : 0;
+      if (!After(heap_[parent], heap_[child])) break;
+      std::swap(heap_[parent], heap_[child]);
+    }
   }
   std::vector<std::shared_ptr<Arena>> heaps;
   if (layout_->has_varlen) {
