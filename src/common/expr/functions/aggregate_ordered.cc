@@ -1,12 +1,13 @@
 // WITHIN GROUP: percentile_cont, percentile_disc, mode, and the ranks of a hypothetical row. Rows
-// reach the states in the order that WITHIN GROUP asks for. Percentiles also take them in any
-// order, if their finalize is told the wanted one.
+// reach the states in the order that WITHIN GROUP asks for. Percentiles and mode also take them in
+// any order, if their finalize is told the wanted one.
 
 #include <cmath>
 
 #include "common/base/error_reasons.h"
 #include "common/expr/internal/aggregate.h"
 #include "common/expr/internal/hot_loop.h"
+#include "common/expr/internal/order_statistics.h"
 #include "common/expr/internal/value_list.h"
 #include "common/expr/kernel/array_values.h"
 #include "common/expr/kernel/families.h"
@@ -27,9 +28,10 @@ struct PercentileState {
   std::string_view fractions;  // A float8[], in the arena.
 };
 
-void NoteFraction(AggregateCall& call, const Vector& fraction, size_t row, PercentileState* state) {
+void NoteFraction(AggregateCall& call, Arguments arguments, size_t row, PercentileState* state) {
   state->has_rows = true;
-  if (fraction.IsNull(row)) return;
+  const Vector& fraction = *arguments[0];
+  if (arguments.size() == 1 || fraction.IsNull(row)) return;
   if (fraction.physical() == PhysicalType::kVarlen) {
     state->fractions = call.arena.Copy(fraction.View(row));
   } else {
@@ -37,24 +39,27 @@ void NoteFraction(AggregateCall& call, const Vector& fraction, size_t row, Perce
   }
 }
 
-Status UpdatePercentile(AggregateCall& call, Arguments arguments, size_t row_count,
-                        uint8_t* const* states) {
-  const Vector& values = *arguments[1];
+// mode() has no fraction.
+Status CollectValues(AggregateCall& call, Arguments arguments, size_t row_count,
+                     uint8_t* const* states) {
+  const Vector& values = *arguments.back();
+  const ValueList::Store store{
+      call.arena, call.kept == nullptr ? nullptr : static_cast<ValueSpill*>(call.kept->get())};
   const auto add = [&]<typename T>(OrderCoder<T>) {
     const FixedArgument<T> all(values, row_count);
     const int32_t scale = IsScaled(values) ? ScaleOf(values) : -1;
     const bool all_valid = values.validity().AllValid();
     for (size_t row = 0; row < row_count; ++row) {
       auto& state = StateOf<PercentileState>(states[row]);
-      if (!state.has_rows) NoteFraction(call, *arguments[0], row, &state);
+      if (!state.has_rows) NoteFraction(call, arguments, row, &state);
       if (!all_valid && values.IsNull(row)) continue;
-      T value = all.at(row);
       if constexpr (std::is_same_v<T, StringRef>) {
-        if (values.physical() == PhysicalType::kVarlen && !value.is_inline()) {
-          value = StringRef(call.arena.Copy(value.view()));
+        if (values.physical() == PhysicalType::kVarlen) {
+          state.values.AddString(store, all.at(row));
+          continue;
         }
       }
-      state.values.Add(call.arena, value, scale);
+      state.values.Add<T>(store, all.at(row), scale);
     }
   };
   if (!WithOrderCoder(values.type().oid, values.physical(), add)) add(OrderCoder<StringRef>());
@@ -69,6 +74,11 @@ Status CombinePercentiles(AggregateCall&, const uint8_t* source, uint8_t* target
     to = StateOf<PercentileState>(source);
   }
   return Status::Ok();
+}
+
+ListOrder OrderOfValues(const AggregateCall& call) {
+  if (call.sort_orders.empty()) return ListOrder::kAsAdded;
+  return call.sort_orders[0].descending ? ListOrder::kDescending : ListOrder::kAscending;
 }
 
 Status CheckFraction(double fraction) {
@@ -99,27 +109,20 @@ Result<Interval> Interpolate(const Interval& low, const Interval& high, double p
 template <typename T>
 Status FindContinuous(const AggregateCall& call, const ValueList& values, double fraction,
                       Vector* out) {
-  const size_t last = values.CountValues() - 1;
+  const size_t last = values.size() - 1;
   const double position = fraction * static_cast<double>(last);
   const auto first = static_cast<size_t>(std::floor(position));
   const auto second = static_cast<size_t>(std::ceil(position));
-  const bool descends = !call.sort_orders.empty() && call.sort_orders[0].descending;
-  values.Select(descends ? last - second : first, second - first + 1, !call.sort_orders.empty(),
-                out);
+  HELIOS_TRY(SelectByRank(values, OrderOfValues(call), first, second - first + 1, out));
   if (first == second) return Status::Ok();
   T* const both = out->Data<T>();
-  if (descends) std::swap(both[0], both[1]);
   HELIOS_TRY(both[0], Interpolate<T>(both[0], both[1], position - static_cast<double>(first)));
   return Status::Ok();
 }
 
 Status FindDiscrete(const AggregateCall& call, const ValueList& values, double fraction,
                     Vector* out) {
-  const size_t count = values.CountValues();
-  const size_t index = DiscreteIndex(fraction, count);
-  const bool descends = !call.sort_orders.empty() && call.sort_orders[0].descending;
-  values.Select(descends ? count - 1 - index : index, 1, !call.sort_orders.empty(), out);
-  return Status::Ok();
+  return SelectByRank(values, OrderOfValues(call), DiscreteIndex(fraction, values.size()), 1, out);
 }
 
 // Results in the shape of the array of fractions.
@@ -139,7 +142,7 @@ Status FinalizePercentiles(AggregateCall& call, uint8_t* const* states, size_t c
     const auto& state = StateOf<PercentileState>(states[i]);
     out->SetNull(first_row + i);
     HELIOS_TRY(CheckFraction(state.fraction.value_or(0)));
-    if (state.values.CountValues() == 0) continue;
+    if (state.values.size() == 0) continue;
     if (state.fraction.has_value()) {
       HELIOS_TRY(kFind(call, state.values, *state.fraction, &value));
       out->CopyFrom(first_row + i, value, 0);
@@ -168,81 +171,35 @@ AggregateFunction MakePercentile(decltype(AggregateFunction::finalize) finalize)
   function.order_matters = true;
   function.state_bytes = sizeof(PercentileState);
   function.init = InitState<PercentileState>;
-  function.update = UpdatePercentile;
+  function.update = CollectValues;
   function.finalize = finalize;
   function.combine = CombinePercentiles;
   function.takes_scaled = true;
   return function;
 }
 
-// --- mode: the longest run of equal values, the first of them if there are several ---
-
-struct ModeState {
-  struct Runs {
-    PhysicalType physical = PhysicalType::kInt32;
-    std::string best;
-    std::string current;
-    int64_t best_count = 0;
-    int64_t current_count = 0;
-  };
-  Runs* runs = nullptr;
-};
-void DestroyMode(uint8_t* state) { delete StateOf<ModeState>(state).runs; }
-std::string BytesOf(const Vector& vector, size_t row) {
-  if (vector.physical() == PhysicalType::kVarlen) return std::string(vector.View(row));
-  const size_t width = PhysicalWidth(vector.physical());
-  return std::string(vector.RawData() + vector.Position(row) * width, width);
-}
-bool SameBytesEqual(const std::string& bytes, const Vector& vector, size_t row,
-                    EqualFunction equal) {
-  const char* value = vector.RawData() + vector.Position(row) * PhysicalWidth(vector.physical());
-  if (vector.physical() != PhysicalType::kVarlen) return equal(bytes.data(), value);
-  const StringRef kept(bytes);
-  return equal(&kept, value);
-}
-Status UpdateMode(AggregateCall&, Arguments arguments, size_t row_count, uint8_t* const* states) {
-  const Vector& values = *arguments[0];
-  const EqualFunction equal = EqualFunctionOf(values.type().oid, values.physical());
-  if (equal == nullptr) {
+Status FinalizeMode(AggregateCall& call, uint8_t* const* states, size_t count, Vector* out,
+                    size_t first_row) {
+  if (EqualFunctionOf(out->type().oid, out->physical()) == nullptr) {
     return Error(ErrorCode::kUndefinedFunction, ErrorReason::kUnknownOperator)
         .Message("could not identify an equality operator for this type");
   }
-  for (size_t row = 0; row < row_count; ++row) {
-    ModeState& state = StateOf<ModeState>(states[row]);
-    if (state.runs == nullptr) state.runs = new ModeState::Runs();
-    ModeState::Runs& runs = *state.runs;
-    runs.physical = values.physical();
-    if (runs.current_count > 0 && SameBytesEqual(runs.current, values, row, equal)) {
-      ++runs.current_count;
-    } else {
-      runs.current = BytesOf(values, row);
-      runs.current_count = 1;
-    }
-    if (runs.current_count > runs.best_count) {
-      runs.best = runs.current;
-      runs.best_count = runs.current_count;
-    }
-  }
-  return Status::Ok();
-}
-Status FinalizeMode(AggregateCall&, uint8_t* const* states, size_t count, Vector* out,
-                    size_t first_row) {
   for (size_t i = 0; i < count; ++i) {
-    const ModeState::Runs* runs = StateOf<ModeState>(states[i]).runs;
-    const size_t row = first_row + i;
-    if (runs == nullptr) {
-      out->SetNull(row);
-    } else if (runs->physical == PhysicalType::kVarlen) {
-      out->SetString(row, runs->best);
-    } else {
-      std::memcpy(out->RawData() + row * runs->best.size(), runs->best.data(), runs->best.size());
-      out->validity().SetValid(row);
-    }
+    const ValueList& values = StateOf<PercentileState>(states[i]).values;
+    out->SetNull(first_row + i);
+    if (values.size() > 0)
+      HELIOS_TRY(SelectMostFrequent(values, OrderOfValues(call), first_row + i, out));
   }
   return Status::Ok();
 }
 
 // --- ranks of a row that is not there ---
+
+std::string BytesOf(const Vector& vector, size_t row) {
+  if (vector.physical() == PhysicalType::kVarlen) return std::string(vector.View(row));
+  const size_t width = PhysicalWidth(vector.physical());
+  return std::string(vector.RawData() + vector.Position(row) * width, width);
+}
 
 struct RankState {
   struct Seen {
@@ -325,16 +282,6 @@ AggregateFunction MakeRank() {
   function.destroy = DestroyRank;
   return function;
 }
-AggregateFunction MakeMode() {
-  AggregateFunction function;
-  function.order_matters = true;
-  function.state_bytes = sizeof(ModeState);
-  function.init = InitState<ModeState>;
-  function.update = UpdateMode;
-  function.finalize = FinalizeMode;
-  function.destroy = DestroyMode;
-  return function;
-}
 
 }  // namespace
 
@@ -347,7 +294,7 @@ std::span<const AggregateEntry> OrderedSetAggregates() {
       {"percentile_cont", "1022 1186",
        MakePercentile(FinalizePercentiles<FindContinuous<Interval>>)},
       {"percentile_disc", "*", MakePercentile(FinalizePercentiles<FindDiscrete>)},
-      {"mode", "*", MakeMode()},
+      {"mode", "*", MakePercentile(FinalizeMode)},
       {"rank", "*", MakeRank<Rank>()},
       {"dense_rank", "*", MakeRank<DenseRank>()},
       {"percent_rank", "*", MakeRank<PercentRank>()},

@@ -2,36 +2,46 @@
 
 #include <algorithm>
 
-#include "common/types/compare.h"
 #include "common/types/numeric/numeric.h"
-#include "common/types/order_code.h"
 
 namespace helios::expr {
-
 namespace {
 
-template <typename T, typename Less>
-void PutInPlace(std::vector<T>& values, size_t first, size_t count, Less less) {
-  const auto place = values.begin() + static_cast<ptrdiff_t>(first);
-  std::nth_element(values.begin(), place, values.end(), less);
-  if (count == 2) std::iter_swap(place + 1, std::min_element(place + 1, values.end(), less));
-}
+constexpr size_t kPieceBytesMin = 128;
+constexpr size_t kPieceBytesMax = 16 << 10;
+// Each piece in a file costs a read, and leaves 32 bytes in memory.
+constexpr size_t kSpilledPieceBytesMin = 512;
 
 }  // namespace
 
 ValueList::Piece* ValueList::Close() const {
-  if (newest_ != nullptr) newest_->end = end_;
+  if (newest_ != nullptr) {
+    newest_->byte_count = static_cast<uint32_t>(end_ - reinterpret_cast<char*>(newest_ + 1));
+  }
   return newest_;
 }
 
-void ValueList::AddPiece(Arena& arena, uint32_t width, int32_t scale) {
-  constexpr uint32_t kPieceValuesMax = 2048;
-  // Where forms take turns, pieces stay small.
-  piece_values_ = end_ == limit_ ? std::min(piece_values_ * 2, kPieceValuesMax) : 8;
-  const size_t byte_count = size_t{piece_values_} * width;
-  newest_ = new (arena.Allocate(sizeof(Piece) + byte_count)) Piece{Close(), nullptr, width, scale};
-  end_ = newest_->begin();
-  limit_ = end_ + byte_count;
+void ValueList::AddPiece(const Store& store, size_t byte_count, uint8_t width, int32_t scale) {
+  Piece* older = Close();
+  const size_t filled_bytes = older == nullptr ? 0 : older->byte_count;
+  size_t piece_bytes = filled_bytes + room_bytes_;
+  void* place = nullptr;
+  if (piece_bytes >= kSpilledPieceBytesMin && store.spill != nullptr && store.spill->is_wanted()) {
+    older = new (store.arena.Allocate(sizeof(Piece) + sizeof(SpillPlace))) Piece(*newest_);
+    older->is_spilled = true;
+    new (older + 1)
+        SpillPlace{store.spill, store.spill->Append({end_ - filled_bytes, filled_bytes})};
+    if (byte_count <= piece_bytes) place = newest_;
+  }
+  if (place == nullptr) {
+    // Where forms take turns, pieces stay small.
+    piece_bytes =
+        std::max(std::clamp(2 * filled_bytes, kPieceBytesMin, kPieceBytesMax), byte_count);
+    place = store.arena.Allocate(sizeof(Piece) + piece_bytes);
+  }
+  newest_ = new (place) Piece{older, 0, static_cast<int16_t>(scale), width};
+  end_ = reinterpret_cast<char*>(newest_ + 1);
+  room_bytes_ = static_cast<uint32_t>(piece_bytes);
   scale_ = scale;
 }
 
@@ -40,112 +50,58 @@ void ValueList::Take(const ValueList& other) {
   if (oldest == nullptr) return;
   while (oldest->older != nullptr) oldest = oldest->older;
   oldest->older = Close();
+  const size_t size = size_ + other.size_;
   *this = other;
+  size_ = size;
 }
 
-size_t ValueList::CountValues() const {
-  size_t count = 0;
-  for (Piece* piece = Close(); piece != nullptr; piece = piece->older)
-    count += (piece->end - piece->begin()) / piece->width;
-  return count;
+size_t ValueList::CountBytes() const {
+  size_t byte_count = 0;
+  for (const Piece* piece = Close(); piece != nullptr; piece = piece->older)
+    byte_count += piece->byte_count;
+  return byte_count;
 }
 
-// From the newest value to the oldest.
-template <typename T, typename Visit>
-void ValueList::ForEach(Visit visit) const {
-  for (Piece* piece = Close(); piece != nullptr; piece = piece->older) {
-    const auto* const begin = reinterpret_cast<const T*>(piece->begin());
-    for (const auto* value = reinterpret_cast<const T*>(piece->end); value != begin;)
-      visit(*--value);
+int32_t ValueList::FindScale() const {
+  for (const Piece* piece = newest_; scale_ >= 0 && piece != nullptr; piece = piece->older) {
+    if (piece->scale != scale_) return -1;
   }
+  return scale_;
 }
 
-// Values among which the wanted ones are; moves `first` to count among these. As in Floyd and
-// Rivest's SELECT, a sample gives two bounds that the wanted ones most likely lie between.
-template <typename Coder>
-std::vector<typename Coder::Type> ValueList::Narrow(size_t* first, size_t count) const {
-  using T = typename Coder::Type;
-  constexpr size_t kSampledValuesMin = 512;
-  const size_t total = CountValues();
-  std::vector<T> kept;
-  if (total >= kSampledValuesMin) {
-    const auto stride = static_cast<size_t>(std::cbrt(total)) | 1;
-    std::vector<uint64_t> sample;
-    size_t at = 0;
-    for (Piece* piece = Close(); piece != nullptr; piece = piece->older) {
-      for (; piece->begin() + at < piece->end; at += stride * sizeof(T))
-        sample.push_back(Coder()(piece->begin() + at));
-      at -= piece->end - piece->begin();
-    }
-    const size_t middle = *first / stride;
-    const auto margin = static_cast<size_t>(1.3 * std::sqrt(sample.size()));
-    const auto sampled = [&sample](size_t index) {
-      PutInPlace(sample, index, 1, std::less<>());
-      return sample[index];
-    };
-    const uint64_t low = middle < margin ? 0 : sampled(middle - margin);
-    const uint64_t high = middle + margin >= sample.size() ? UINT64_MAX : sampled(middle + margin);
-    size_t below_count = 0;
-    ForEach<T>([&, low, high](T value) {
-      const uint64_t code = Coder()(&value);
-      below_count += code < low ? 1 : 0;
-      if (code - low <= high - low) kept.push_back(value);
-    });
-    if (below_count <= *first && *first + count <= below_count + kept.size()) {
-      *first -= below_count;
-      return kept;
-    }
-    kept.clear();
-  }
-  kept.reserve(total);
-  ForEach<T>([&kept](T value) { kept.push_back(value); });
-  return kept;
+std::vector<const ValueList::Piece*> ValueList::ListPieces() const {
+  std::vector<const Piece*> pieces;
+  pieces.reserve(8);
+  for (const Piece* piece = Close(); piece != nullptr; piece = piece->older)
+    pieces.push_back(piece);
+  std::ranges::reverse(pieces);
+  return pieces;
 }
 
-// Each in 16 bytes, in the order of Add. Numerics are encoded.
-std::vector<StringRef> ValueList::ListWideValues() const {
-  std::vector<StringRef> values(CountValues());
-  auto to = values.rbegin();
-  for (Piece* piece = Close(); piece != nullptr; piece = piece->older) {
-    for (const char* value = piece->end; value != piece->begin(); ++to) {
-      value -= piece->width;
-      std::memcpy(static_cast<void*>(&*to), value, piece->width);
-      if (piece->scale >= 0)
-        *to = EncodeSmallNumeric(*reinterpret_cast<const int64_t*>(value), piece->scale);
+Result<std::string_view> ValueList::ReadPiece(const Piece& piece, std::string* buffer) {
+  if (!piece.is_spilled)
+    return std::string_view(reinterpret_cast<const char*>(&piece + 1), piece.byte_count);
+  const auto* const place = reinterpret_cast<const SpillPlace*>(&piece + 1);
+  HELIOS_TRY(place->file->Read(place->offset, piece.byte_count, buffer));
+  return std::string_view(*buffer);
+}
+
+void ValueList::Widen(const Piece& piece, std::string_view bytes, std::vector<StringRef>* out) {
+  out->clear();
+  for (size_t at = 0; at < bytes.size(); at += piece.width) {
+    StringRef& value = out->emplace_back();
+    if (piece.scale >= 0) {
+      value = EncodeSmallNumeric(*reinterpret_cast<const int64_t*>(&bytes[at]), piece.scale);
+    } else if (piece.width != kStringWidth) {
+      std::memcpy(static_cast<void*>(&value), &bytes[at], piece.width);
+    } else {
+      std::memcpy(static_cast<void*>(&value), &bytes[at], sizeof(value));
+      at += sizeof(value);
+      if (value.is_inline()) continue;
+      value = StringRef(bytes.substr(at, value.size()));
+      at += value.size();
     }
   }
-  return values;
-}
-
-void ValueList::Select(size_t first, size_t count, bool sorts, Vector* out) const {
-  int32_t scale = scale_;
-  for (const Piece* piece = newest_; piece != nullptr; piece = piece->older) {
-    if (piece->scale != scale) scale = -1;
-  }
-  const auto select_numbers = [&]<typename Coder>(Coder coder) {
-    auto values = Narrow<Coder>(&first, count);
-    PutInPlace(values, first, count, [coder](auto a, auto b) { return coder(&a) < coder(&b); });
-    for (size_t i = 0; i < count; ++i) {
-      if (scale >= 0) {
-        out->Set(i, EncodeSmallNumeric(static_cast<int64_t>(values[first + i]), scale));
-      } else {
-        out->Set(i, values[first + i]);
-      }
-    }
-  };
-  if (sorts && WithOrderCoder(out->type().oid, scale >= 0 ? PhysicalType::kInt64 : out->physical(),
-                              select_numbers))
-    return;
-  std::vector<StringRef> values = ListWideValues();
-  if (sorts) {
-    PutInPlace(values, first, count,
-               [compare = CompareFunctionOf(*out)](const StringRef& a, const StringRef& b) {
-                 return compare(&a, &b) < 0;
-               });
-  }
-  const size_t width = PhysicalWidth(out->physical());
-  for (size_t i = 0; i < count; ++i)
-    std::memcpy(out->RawData() + i * width, &values[first + i], width);
 }
 
 }  // namespace helios::expr

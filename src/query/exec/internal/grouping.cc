@@ -46,6 +46,11 @@ Grouping::Grouping(QueryState& query, const AggregateShape& shape, size_t set, i
   table_ = std::make_unique<GroupTable>(query, types, physicals, &shape.states, key_count_);
   for (size_t i = 0; i < calls_.size(); ++i) {
     const AggregateShape::Call& call = shape.calls[i];
+    const expr::AggregateFunction& function = *call.plan->function;
+    if (function.is_ordered_set && function.oid < kFirstUserOid && query.context.spill != nullptr) {
+      if (values_ == nullptr) values_ = std::make_shared<SpilledValues>(*query.context.spill);
+      calls_[i].kept = std::static_pointer_cast<expr::ValueSpill>(values_);
+    }
     if (call.drops_repeats) {
       std::vector<SqlType> key_types = {{type_oid::kInt8}};
       std::vector<PhysicalType> key_physicals = {PhysicalType::kInt64};
@@ -76,6 +81,18 @@ size_t Grouping::bytes() const {
     if (call.distinct != nullptr) bytes += call.distinct->bytes();
   }
   return bytes;
+}
+
+Status Grouping::Account() {
+  if (values_ != nullptr) {
+    HELIOS_TRY(values_->status());
+    // The pieces of all groups may double at about the same time.
+    const size_t byte_count = table_->bytes();
+    if (byte_count > query_.context.operator_memory_bytes ||
+        query_.memory()->WouldExceed(2 * byte_count))
+      values_->Begin();
+  }
+  return table_->Account();
 }
 
 std::vector<const Vector*> Grouping::GroupColumns(const Chunk& wide) const {
@@ -203,7 +220,7 @@ Status Grouping::Consume(const Chunk& wide) {
     found_.rows.assign(wide.row_count(), table_->OnlyGroup());
   }
   for (size_t i = 0; i < calls_.size(); ++i) HELIOS_TRY(Update(i, wide));
-  return table_->Account();
+  return Account();
 }
 
 Status Grouping::ConsumeRuns(const Chunk& wide, std::span<const SelectionIndex> first_rows) {
@@ -218,7 +235,7 @@ Status Grouping::ConsumeRuns(const Chunk& wide, std::span<const SelectionIndex> 
     found_.rows[row] = *group;
   }
   for (size_t i = 0; i < calls_.size(); ++i) HELIOS_TRY(Update(i, wide));
-  return table_->Account();
+  return Account();
 }
 
 // The rows that a call takes: they have a group, come from its origin, and pass its filter.
@@ -377,7 +394,7 @@ Status Grouping::UpdateDistinct(size_t index) {
     if (rows.row_count() == 0) break;
     SwapDistinctKey(shape_.calls[index], &rows);
     HELIOS_TRY(Feed(index, &rows));
-    HELIOS_TRY(table_->Account());
+    HELIOS_TRY(Account());
   }
   calls_[index].distinct.reset();
   return Status::Ok();
@@ -397,7 +414,7 @@ Status Grouping::UpdateSorted(size_t index) {
     }
     std::vector<Vector> arguments(rows.columns().begin() + 1, rows.columns().end());
     HELIOS_TRY(Apply(index, arguments, groups.size(), groups.data()));
-    HELIOS_TRY(table_->Account());
+    HELIOS_TRY(Account());
   }
   calls_[index].sorter.reset();
   return Status::Ok();
@@ -433,7 +450,7 @@ Status Grouping::Merge(Grouping& other, size_t partition) {
       return Status::Ok();
     }));
     batch.clear();
-    return table_->Account();
+    return Account();
   };
   for (const RowStore::Block& block : other.table_->store().blocks()) {
     for (size_t i = 0; i < block.row_count; ++i) {

@@ -11,6 +11,7 @@
 #include "query/exec/internal/key_cells.h"
 #include "query/exec/internal/repeated_keys.h"
 #include "query/exec/internal/sorter.h"
+#include "query/exec/internal/spilled_values.h"
 
 namespace helios::exec {
 
@@ -38,6 +39,7 @@ class Grouping {
   size_t bytes() const;
   // Rows that were spilled, by partition; empty: none.
   std::vector<std::unique_ptr<ChunkBuffer>>& spilled() { return spilled_; }
+  uint64_t spilled_value_bytes() const { return values_ == nullptr ? 0 : values_->byte_count(); }
   int depth() const { return depth_; }
 
  private:
@@ -45,9 +47,11 @@ class Grouping {
     // Both take rows of the group's address as int8, arguments, sort keys.
     std::unique_ptr<DistinctFilter> distinct;  // By group and arguments.
     std::unique_ptr<Sorter> sorter;
-    std::shared_ptr<void> kept;  // AggregateCall::kept, shared with nobody.
+    std::shared_ptr<void> kept;  // AggregateCall::kept.
   };
 
+  // Counts the memory of the groups. When it is short, percentiles begin to spill.
+  Status Account();
   Status FindGroups(const Chunk& wide);
   std::vector<const Vector*> GroupColumns(const Chunk& wide) const;
   void FindGroupsOf(std::span<const Vector* const> columns,
@@ -77,6 +81,7 @@ class Grouping {
   std::unique_ptr<GroupTable> table_;
   std::vector<CallState> calls_;
   std::vector<std::unique_ptr<ChunkBuffer>> spilled_;
+  std::shared_ptr<SpilledValues> values_;  // Shared with the calls that use it. Null: none does.
   GroupTable::Found found_;
   std::vector<uint64_t> hashes_;
   // Of the last chunk, where its keys repeat: the groups, and the rows of each unless they are few.

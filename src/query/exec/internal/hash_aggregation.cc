@@ -88,7 +88,10 @@ Status HashAggregation::FeedDistinct(Distinct& distinct) {
 Status HashAggregation::Finish(bool has_one_reader) {
   for (; !distincts_.empty(); distincts_.pop_back()) HELIOS_TRY(FeedDistinct(*distincts_.back()));
   for (const auto& groupings : workers_) {
-    for (const auto& grouping : groupings) memory_bytes_ += grouping->bytes();
+    for (const auto& grouping : groupings) {
+      memory_bytes_ += grouping->bytes();
+      spilled_bytes_ += grouping->spilled_value_bytes();
+    }
   }
   for (size_t set = shape_.sets.size(); set-- > 0;) HELIOS_TRY(FinishSet(set));
   if (!has_one_reader || workers_.size() == 1) return Status::Ok();
