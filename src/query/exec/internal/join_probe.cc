@@ -5,6 +5,7 @@
 #include "common/types/compare.h"
 #include "common/types/numeric/scaled.h"
 #include "common/types/selection.h"
+#include "query/exec/internal/chain_ranges.h"
 
 namespace helios::exec {
 
@@ -55,13 +56,21 @@ JoinRows::JoinRows(const plan::JoinNode& node)
 }
 
 JoinProbe::JoinProbe(QueryState& query, const JoinRows& shape)
-    : shape_(shape), vector_rows_(query.vector_rows), matcher_(*shape.layout, shape.null_safe) {
+    : query_(query),
+      shape_(shape),
+      vector_rows_(query.vector_rows),
+      matcher_(*shape.layout, shape.null_safe),
+      bounds_(FindInequalities(shape.join)) {
+  for (size_t i = 0; bounds_.has_value() && i < bounds_->size(); ++i) {
+    left_bounds_.Add(*(*bounds_)[i].left, query.eval, /*takes_scaled=*/true);
+  }
   for (const plan::JoinNode::Key& key : shape.join.keys) left_keys_.Add(*key.left, query.eval);
   if (shape.join.condition != nullptr) condition_.emplace(*shape.join.condition, query.eval);
 }
 
 void JoinProbe::Clear() {
   rows_ = Chunk();
+  ranges_ = nullptr;
   active_count_ = 0;
   pair_count_ = 0;
   all_pair_count_ = 0;
@@ -81,6 +90,7 @@ Status JoinProbe::Start(Chunk rows, const JoinTable& table) {
     scratch_.resize(count);
   }
   table.numbers() != nullptr ? StartByRank(*table.numbers()) : StartByHash();
+  if (bounds_.has_value()) StartInRanges();
   for (size_t c = 0; c < shape_.left_width; ++c) {
     if (!shape_.is_in_output[c] && !shape_.is_in_condition[c]) rows_.column(c) = shape_.nulls[c];
   }
@@ -123,6 +133,47 @@ void JoinProbe::StartByHash() {
   active_count_ = active_count;
 }
 
+// Whether walking the chains takes longer than sorting them, as those of a few rows tell.
+bool JoinProbe::HasLongChains() const {
+  constexpr size_t kSampledRows = 4;
+  constexpr size_t kChainRowsMin = 24;
+  constexpr size_t kPairsOfSortedRow = 8;
+  if (active_count_ < 2 * kSampledRows) return false;
+  size_t walked_count = 0;
+  for (size_t sample = 0; sample < kSampledRows; ++sample) {
+    const char* row = current_[active_[sample * active_count_ / kSampledRows]];
+    for (; row != nullptr; row = JoinTable::NextOf(row)) ++walked_count;
+  }
+  const size_t chain_rows = walked_count / kSampledRows;
+  return chain_rows >= kChainRowsMin &&
+         all_pair_count_ + chain_rows * active_count_ > kPairsOfSortedRow * table_->row_count();
+}
+
+// Leaves the candidates as they are unless ChainRanges can choose better ones.
+void JoinProbe::StartInRanges() {
+  if (std::exchange(ranges_, nullptr) == nullptr && !HasLongChains()) return;
+  Chunk values;
+  if (!left_bounds_.Evaluate(rows_, &values).ok()) return;
+  ranges_ =
+      table_->ShareRanges([this] { return ChainRanges::Make(query_, shape_, *bounds_, *table_); });
+  if (ranges_ == nullptr) return;
+  std::vector<RangeIndex::Part> parts(rows_.row_count());
+  for (const SelectionIndex row : std::span(active_).first(active_count_))
+    parts[row] = ranges_->PartOf(current_[row]);
+  searches_.resize(rows_.row_count());
+  active_count_ = 0;
+  for (const RangeIndex::Search& search : ranges_->index().Start(*bounds_, values, parts.data())) {
+    searches_[search.row] = search;
+    current_[search.row] = NextCandidate(search.row);
+    if (current_[search.row] != nullptr) active_[active_count_++] = search.row;
+  }
+}
+
+const char* JoinProbe::NextCandidate(SelectionIndex row) {
+  const RangeIndex::Entry* const entry = ranges_->index().Next(&searches_[row]);
+  return entry == nullptr ? nullptr : entry->row;
+}
+
 // Fills the pairs with matches of keys; at least one unless none are left.
 void JoinProbe::CollectMatches() {
   pair_count_ = 0;
@@ -153,7 +204,8 @@ void JoinProbe::CollectMatches() {
     size_t still = 0;
     for (size_t i = 0; i < active_count && !table_->is_unique(); ++i) {
       const SelectionIndex row = active[i];
-      const char* const next = JoinTable::NextOf(current[row]);
+      const char* const next =
+          ranges_ == nullptr ? JoinTable::NextOf(current[row]) : NextCandidate(row);
       __builtin_prefetch(next);
       current[row] = next;
       active[still] = row;
@@ -164,14 +216,12 @@ void JoinProbe::CollectMatches() {
   all_pair_count_ += pair_count_;
 }
 
-Vector JoinProbe::GatherRight(const JoinTable& table, size_t right_column, const char* const* rows,
-                              size_t count) const {
-  if (shape_.right_map[right_column] == UINT32_MAX) {
-    return shape_.nulls[shape_.left_width + right_column];
-  }
+Vector JoinRows::GatherRight(const JoinTable& table, size_t right_column,
+                             std::span<const char* const> rows) const {
+  if (right_map[right_column] == UINT32_MAX) return nulls[left_width + right_column];
   Vector out =
-      GatherColumn(*shape_.layout, shape_.right_map[right_column], rows, count, table.heaps());
-  out.SetType(shape_.join.children[1]->types[right_column]);
+      GatherColumn(*layout, right_map[right_column], rows.data(), rows.size(), table.heaps());
+  out.SetType(join.children[1]->types[right_column]);
   return out;
 }
 

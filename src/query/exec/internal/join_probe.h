@@ -3,10 +3,12 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "query/exec/internal/join_table.h"
 #include "query/exec/internal/operator.h"
+#include "query/exec/internal/range_index.h"
 #include "query/sql/plan/node.h"
 
 namespace helios::exec {
@@ -14,6 +16,9 @@ namespace helios::exec {
 // How a hash join keeps rows of its right side: the keys, then the columns that are no keys.
 struct JoinRows {
   explicit JoinRows(const plan::JoinNode& node);
+  // Values of one right column. `rows` are of `table`.
+  Vector GatherRight(const JoinTable& table, size_t right_column,
+                     std::span<const char* const> rows) const;
 
   const plan::JoinNode& join;
   size_t left_width, right_width;
@@ -67,11 +72,16 @@ class JoinProbe {
   }
   // Values of one right column. `rows` are of `table`.
   Vector GatherRight(const JoinTable& table, size_t right_column, const char* const* rows,
-                     size_t count) const;
+                     size_t count) const {
+    return shape_.GatherRight(table, right_column, {rows, count});
+  }
 
  private:
   void StartByRank(const NumberBits& numbers);
   void StartByHash();
+  bool HasLongChains() const;
+  void StartInRanges();
+  const char* NextCandidate(SelectionIndex row);
   void ShowPairs(const std::vector<bool>& is_wanted, bool takes_scaled, Chunk* out) const;
   void CollectMatches();
   Status ApplyCondition(uint64_t* removed);
@@ -81,11 +91,16 @@ class JoinProbe {
   template <typename IsDone>
   void DropActive(const IsDone& is_done);
 
+  QueryState& query_;
   const JoinRows& shape_;
   const size_t vector_rows_;
   const RowMatcher matcher_;
   Expressions left_keys_;
   std::optional<expr::Evaluator> condition_;
+  const std::optional<Inequalities> bounds_;  // Of the condition.
+  Expressions left_bounds_;
+  const ChainRanges* ranges_ = nullptr;       // Null: the rows at hand walk their chains.
+  std::vector<RangeIndex::Search> searches_;  // By row.
   const JoinTable* table_ = nullptr;
   Chunk rows_;
   Chunk keys_;

@@ -57,6 +57,14 @@ Status JoinTable::Append(size_t part, const Chunk& rows, bool keep_null_keys) {
   return parts_[part]->Account();
 }
 
+std::vector<const char*> JoinTable::ListChains() const {
+  std::vector<const char*> chains;
+  for (const uint64_t slot : slots_) {
+    if (slot != 0) chains.push_back(reinterpret_cast<const char*>(slot & kPointerMask));
+  }
+  return chains;
+}
+
 size_t JoinTable::bytes() const {
   size_t bytes = slots_.size() * sizeof(uint64_t);
   for (const auto& part : parts_) bytes += part->bytes();

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <span>
 #include <vector>
 
@@ -13,6 +14,8 @@
 #include "query/exec/internal/row_store.h"
 
 namespace helios::exec {
+
+class ChainRanges;
 
 // The build side of a hash join. Each thread that builds puts its rows into a row store of its own.
 //
@@ -58,6 +61,14 @@ class JoinTable {
     const uint64_t slot = slots_[hash >> shift_];
     if ((slot & Tag(hash)) == 0) return nullptr;
     return reinterpret_cast<const char*>(slot & kPointerMask);
+  }
+  // The first row of each.
+  std::vector<const char*> ListChains() const;
+  // The first caller makes them for all.
+  const ChainRanges* ShareRanges(
+      const std::function<std::shared_ptr<const ChainRanges>()>& make) const {
+    std::call_once(ranges_made_, [&] { ranges_ = make(); });
+    return ranges_.get();
   }
   void Prefetch(uint64_t hash) const { __builtin_prefetch(&slots_[hash >> shift_]); }
   static const char* NextOf(const char* row) {
@@ -120,6 +131,8 @@ class JoinTable {
   std::unique_ptr<NumberBits> numbers_;
   bool is_unique_ = false;
   std::vector<uint64_t> slots_;
+  mutable std::once_flag ranges_made_;
+  mutable std::shared_ptr<const ChainRanges> ranges_;  // Shared with nobody.
   int shift_ = 63;
   std::atomic<bool> has_null_key_{false};
   std::atomic<bool> saw_rows_{false};

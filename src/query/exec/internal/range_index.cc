@@ -1,6 +1,7 @@
 #include "query/exec/internal/range_index.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "common/expr/any_thread.h"
 #include "query/exec/internal/order_codes.h"
@@ -78,42 +79,69 @@ std::optional<Inequalities> FindInequalities(const plan::JoinNode& join) {
   return std::nullopt;
 }
 
-RangeIndex::RangeIndex(QueryState& query, const plan::Node& right)
-    : store_(std::make_shared<RowLayout>(right.types, PhysicalsOf(right), 0, 0), query.memory()),
-      reservation_(query.memory()) {}
+bool RangeIndex::Reserve(const QueryState& query, size_t row_count) {
+  const size_t bytes = row_count * sizeof(Entry);
+  if (row_count > UINT32_MAX || query.memory()->WouldExceed(2 * bytes) ||
+      !reservation_.Resize(bytes).ok())
+    return false;
+  entries_.reserve(row_count);
+  return true;
+}
+
+void RangeIndex::Add(const Inequalities& bounds, const Chunk& values, const char* const* rows,
+                     const uint32_t* numbers) {
+  ForEachCoded(bounds, values, [&](size_t row, uint64_t first, uint64_t second) {
+    entries_.push_back({first, second, rows[row], numbers[row], 0});
+  });
+}
+
+void RangeIndex::Sort(Part part) {
+  std::ranges::sort(entries_.begin() + part.begin, entries_.begin() + part.end, {}, &Entry::first);
+  for (uint32_t i = part.begin; i < part.end; ++i) {
+    uint32_t better = i;
+    while (better > part.begin && entries_[better - 1].second >= entries_[i].second)
+      better = entries_[better - 1].better;
+    entries_[i].better = better;
+  }
+}
 
 std::unique_ptr<const RangeIndex> RangeIndex::Make(QueryState& query, const plan::Node& right,
                                                    const Inequalities& bounds, ChunkBuffer& rows) {
-  std::unique_ptr<RangeIndex> index(new RangeIndex(query, right));
-  const size_t bytes = rows.row_count() * sizeof(Entry);
-  if (rows.spilled_bytes() > 0 || rows.row_count() > UINT32_MAX ||
-      query.memory()->WouldExceed(2 * (bytes + rows.memory_bytes())) ||
-      !index->reservation_.Resize(bytes).ok()) {
+  auto index = std::make_unique<RangeIndex>(query);
+  if (rows.spilled_bytes() > 0 || !index->Reserve(query, rows.row_count()) ||
+      query.memory()->WouldExceed(2 * rows.memory_bytes())) {
     return nullptr;
   }
-  std::vector<Entry>& entries = index->entries_;
-  entries.reserve(rows.row_count());
+  index->store_ = std::make_unique<RowStore>(
+      std::make_shared<RowLayout>(right.types, PhysicalsOf(right), 0, 0), query.memory());
   Expressions sides;
   for (const Inequality& bound : bounds) sides.Add(*bound.right, query.eval);
-  for (size_t chunk = 0; index->store_.row_count() < rows.row_count(); ++chunk) {
+  for (size_t chunk = 0; index->store_->row_count() < rows.row_count(); ++chunk) {
     const Chunk& some = *rows.Resident(chunk);
     char* stored[kVectorRowsMax];
-    index->store_.Append(ColumnPointers(some), nullptr, some.row_count(), stored);
+    index->store_->Append(ColumnPointers(some), nullptr, some.row_count(), stored);
     Chunk values;
-    if (!index->store_.Account().ok() || !sides.Evaluate(some, &values).ok()) return nullptr;
-    ForEachCoded(bounds, values, [&](size_t row, uint64_t first, uint64_t second) {
-      entries.push_back(
-          {first, second, stored[row], static_cast<uint32_t>(rows.ChunkBegin(chunk) + row), 0});
-    });
+    if (!index->store_->Account().ok() || !sides.Evaluate(some, &values).ok()) return nullptr;
+    uint32_t numbers[kVectorRowsMax];
+    std::iota(numbers, numbers + some.row_count(), static_cast<uint32_t>(rows.ChunkBegin(chunk)));
+    index->Add(bounds, values, stored, numbers);
   }
-  std::ranges::sort(entries, {}, &Entry::first);
-  for (size_t i = 0; i < entries.size(); ++i) {
-    auto better = static_cast<uint32_t>(i);
-    while (better > 0 && entries[better - 1].second >= entries[i].second)
-      better = entries[better - 1].better;
-    entries[i].better = better;
-  }
+  index->Sort({0, static_cast<uint32_t>(index->entries_.size())});
   return index;
+}
+
+std::vector<RangeIndex::Search> RangeIndex::Start(const Inequalities& bounds, const Chunk& values,
+                                                  const Part* parts) const {
+  std::vector<Search> searches;
+  searches.reserve(values.row_count());
+  ForEachCoded(bounds, values, [&](size_t row, uint64_t first, uint64_t second) {
+    uint32_t place = parts[row].begin;
+    for (uint32_t rest = parts[row].end - place + 1; rest > 1; rest -= rest / 2) {
+      place += rest / 2 * static_cast<uint32_t>(entries_[place + rest / 2 - 1].first <= first);
+    }
+    searches.push_back({second, place, static_cast<SelectionIndex>(row), parts[row].begin});
+  });
+  return searches;
 }
 
 std::vector<RangeIndex::Search> RangeIndex::Start(const Inequalities& bounds,
