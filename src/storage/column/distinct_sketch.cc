@@ -19,6 +19,12 @@ Status Damaged() {
 
 }  // namespace
 
+uint64_t DistinctSketch::MaskOfLowRanks() const {
+  uint8_t lowest = kRankMax;
+  for (const uint8_t rank : ranks_) lowest = std::min(lowest, rank);
+  return ~(UINT64_MAX >> lowest) / kPlaceCount;
+}
+
 void DistinctSketch::AppendTo(std::string* out) const {
   const size_t used =
       kPlaceCount - static_cast<size_t>(std::count(ranks_.begin(), ranks_.end(), uint8_t{0}));

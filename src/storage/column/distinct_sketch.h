@@ -15,6 +15,8 @@ namespace helios::column {
 // Thread safety: as a value type.
 class DistinctSketch : public DistinctCounter<10> {
  public:
+  // Add changes nothing for a hash that has one of these bits.
+  uint64_t MaskOfLowRanks() const;
   void AppendTo(std::string* out) const;
   static Result<DistinctSketch> Read(ByteReader* from);
 };

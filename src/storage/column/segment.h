@@ -79,6 +79,9 @@ class Segment {
   size_t column_count() const { return contents_.columns.size(); }
   const SegmentColumn& column(size_t index) const { return contents_.columns[index]; }
   std::optional<size_t> FindColumn(ColumnId id) const;
+  const SegmentPage& page(size_t column, size_t unit) const {
+    return contents_.pages[column][unit];
+  }
   const ZoneMap& zone(size_t column, size_t unit) const { return page(column, unit).zone; }
   // The block that holds a column of a unit.
   uint32_t block_of(size_t column, size_t unit) const { return page(column, unit).block; }
@@ -89,9 +92,6 @@ class Segment {
 
  private:
   explicit Segment(SegmentContents contents);
-  const SegmentPage& page(size_t column, size_t unit) const {
-    return contents_.pages[column][unit];
-  }
 
   SegmentContents contents_;
   // Whether a page's checksum was right, by column and unit.

@@ -6,6 +6,7 @@
 #include <type_traits>
 
 #include "common/types/numeric/numeric.h"
+#include "common/types/numeric/scaled.h"
 
 namespace helios::column {
 namespace {
@@ -81,11 +82,56 @@ bool IsFloat(PhysicalType physical) {
   return physical == PhysicalType::kFloat32 || physical == PhysicalType::kFloat64;
 }
 
+// What stands for a NULL is one of the values.
+void AddIntegerBounds(const ColumnBuffer& buffer, std::span<const int64_t> values, ZoneMap* zone) {
+  int64_t min = values[0];
+  int64_t max = values[0];
+  for (const int64_t value : values) {
+    min = std::min(min, value);
+    max = std::max(max, value);
+  }
+  zone->min = buffer.ValueOf(min);
+  zone->max = buffer.ValueOf(max);
+}
+
+// Hashes integers a vector at a time.
+void CountIntegers(const ColumnBuffer& buffer, DistinctSketch* sketch) {
+  const ColumnSpec& spec = buffer.spec();
+  uint64_t hashes[kVectorRowsMax];
+  for (size_t first = 0; first < buffer.row_count(); first += kVectorRowsMax) {
+    const auto some =
+        buffer.integers().subspan(first, std::min(kVectorRowsMax, buffer.row_count() - first));
+    Vector values = buffer.is_scaled() ? Vector(ScaledType(buffer.scale()), PhysicalType::kInt64)
+                                       : Vector(spec.type, spec.physical);
+    if (PhysicalWidth(values.physical()) == sizeof(int64_t)) {
+      std::ranges::copy(some, values.Data<int64_t>());
+    } else {
+      std::ranges::transform(some, values.Data<int32_t>(),
+                             [](int64_t value) { return static_cast<int32_t>(value); });
+    }
+    EncodeNumbers(some.size(), &values);
+    HashVector(values, some.size(), hashes, /*combine=*/false);
+    // Most hashes begin with too few zeros to raise any place.
+    const uint64_t mask = sketch->MaskOfLowRanks();
+    size_t count = 0;
+    for (const uint64_t hash : std::span(hashes, some.size())) {
+      hashes[count] = hash;
+      count += (hash & mask) == 0 ? 1 : 0;
+    }
+    for (const uint64_t hash : std::span(hashes, count)) sketch->Add(hash);
+  }
+}
+
 }  // namespace
 
+// Comparing and hashing jsonb would parse each document three times. So it has neither bounds nor
+// a filter, and its texts are counted.
 ColumnSummary::ColumnSummary(const ColumnSpec& spec)
-    : compare_(CompareFunctionOf(spec.type.oid, spec.physical)),
-      hash_(HashFunctionOf(spec.type.oid, spec.physical)) {
+    : compare_(spec.type.oid == type_oid::kJsonb ? nullptr
+                                                 : CompareFunctionOf(spec.type.oid, spec.physical)),
+      hash_(HashFunctionOf(spec.type.oid == type_oid::kJsonb ? type_oid::kText : spec.type.oid,
+                           spec.physical)),
+      has_hashes_(spec.type.oid != type_oid::kJsonb) {
   column_.spec = spec;
   column_.zone.min = Value::Null(spec.type);
   column_.zone.max = Value::Null(spec.type);
@@ -131,10 +177,10 @@ void ColumnSummary::AddBounds(const ColumnBuffer& buffer, const UnitDistinct& di
   switch (buffer.form()) {
     case ColumnBuffer::Form::kIntegers:
       // Coefficients of one scale order as their numerics, and bits of floats do not.
-      return IsFloat(buffer.spec().physical)
-                 ? find(buffer.integers(), is_less)
-                 : find(buffer.integers(),
-                        [](int64_t left, int64_t right) { return left < right; });
+      if (IsFloat(buffer.spec().physical)) return find(buffer.integers(), is_less);
+      return AddIntegerBounds(
+          buffer, distinct.integers.has_value() ? distinct.integers->entries : buffer.integers(),
+          zone);
     case ColumnBuffer::Form::kWide:
       return find(buffer.wides(), is_less);
     case ColumnBuffer::Form::kStrings:
@@ -187,6 +233,11 @@ void ColumnSummary::AddDistinct(const ColumnBuffer& buffer, const UnitDistinct& 
   }
   std::vector<uint64_t> hashes;
   const bool wants_hashes = has_hashes_ && (are_few || column_.spec.has_lookups);
+  if (!are_few && !wants_hashes && buffer.form() == ColumnBuffer::Form::kIntegers &&
+      PhysicalWidth(buffer.spec().physical) >= sizeof(int32_t)) {
+    CountIntegers(buffer, &column_.distinct);
+    return KeepHashes({}, are_few);
+  }
   VisitValues(buffer, distinct, [&](const auto& value) {
     uint64_t hash = 0;
     if constexpr (std::is_same_v<std::decay_t<decltype(value)>, int64_t>) {

@@ -1,6 +1,8 @@
 #include "storage/column/internal/distinct_values.h"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <numeric>
 
 #include "common/base/hash.h"
@@ -8,7 +10,13 @@
 namespace helios::column {
 namespace {
 
-uint64_t HashOf(const StringRef& value) { return HashBytes(value.view()); }
+uint64_t HashOf(const StringRef& value) {
+  if (!value.is_inline()) return HashBytes(value.view());
+  const auto words = std::bit_cast<WideValue>(value);
+  const auto product = static_cast<unsigned __int128>(words.low ^ 0x9e3779b97f4a7c15) *
+                       (words.high ^ 0xbf58476d1ce4e5b9);
+  return static_cast<uint64_t>(product ^ product >> 64);
+}
 uint64_t HashOf(const WideValue& value) { return HashCombine(value.low, value.high); }
 uint64_t HashOf(int64_t value) { return HashInt(static_cast<uint64_t>(value)); }
 
@@ -55,8 +63,8 @@ bool IsHopeless(size_t row, size_t entry_count, size_t entries_max, size_t row_c
 }
 
 template <typename T>
-bool FindAll(std::span<const T> values, std::span<const uint8_t> nulls, size_t entries_max,
-             DistinctValues<T>* out) {
+[[gnu::flatten]] bool FindAll(std::span<const T> values, std::span<const uint8_t> nulls,
+                              size_t entries_max, DistinctValues<T>* out) {
   EntryTable<T> table(entries_max + 1);
   out->entries.clear();
   out->codes.resize(values.size());
@@ -75,6 +83,30 @@ bool FindAll(std::span<const T> values, std::span<const uint8_t> nulls, size_t e
   return true;
 }
 
+// For values close to the first one, without hashes and sorting. False: others are among them.
+bool FindNear(std::span<const int64_t> values, DistinctValues<int64_t>* out) {
+  constexpr int64_t kReach = 256;
+  if (values.empty() || values[0] < INT64_MIN + kReach || values[0] > INT64_MAX - kReach)
+    return false;
+  const int64_t base = values[0] - kReach;
+  std::array<uint16_t, 2 * kReach> codes{};
+  for (const int64_t value : values) {
+    const uint64_t place = static_cast<uint64_t>(value) - static_cast<uint64_t>(base);
+    if (place >= codes.size()) return false;
+    codes[place] = 1;
+  }
+  out->entries.clear();
+  for (int64_t place = 0; place < 2 * kReach; ++place) {
+    if (codes[place] == 0) continue;
+    codes[place] = static_cast<uint16_t>(out->entries.size());
+    out->entries.push_back(base + place);
+  }
+  out->codes.resize(values.size());
+  std::ranges::transform(values, out->codes.begin(),
+                         [&](int64_t value) { return codes[value - base]; });
+  return true;
+}
+
 }  // namespace
 
 bool FindDistinct(std::span<const StringRef> strings, std::span<const uint8_t> nulls,
@@ -89,6 +121,7 @@ bool FindDistinct(std::span<const WideValue> values, size_t entries_max,
 
 bool FindDistinct(std::span<const int64_t> values, size_t entries_max,
                   DistinctValues<int64_t>* out) {
+  if (FindNear(values, out)) return out->entries.size() <= entries_max;
   if (!FindAll(values, {}, entries_max, out)) return false;
   std::vector<int64_t> order(out->entries.size());
   std::iota(order.begin(), order.end(), 0);

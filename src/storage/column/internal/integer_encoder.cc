@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "common/base/wide_loops.h"
 #include "common/types/vector.h"
 #include "storage/column/internal/bit_packing.h"
 #include "storage/column/internal/integer_format.h"
@@ -26,7 +27,7 @@ struct Range {
   uint32_t width() const { return BitWidth(Difference(max, min)); }
 };
 
-Range RangeOf(std::span<const int64_t> values) {
+HELIOS_WIDE_LOOPS Range RangeOf(std::span<const int64_t> values) {
   Range range{values[0], values[0]};
   for (const int64_t value : values) {
     range.min = std::min(range.min, value);
@@ -36,7 +37,7 @@ Range RangeOf(std::span<const int64_t> values) {
 }
 
 // Differences wrap around, which adding them up undoes.
-Range DifferencesOf(std::span<const int64_t> values) {
+HELIOS_WIDE_LOOPS Range DifferencesOf(std::span<const int64_t> values) {
   if (values.size() < 2) return {};
   Range range{INT64_MAX, INT64_MIN};
   for (size_t index = 1; index < values.size(); ++index) {
@@ -47,7 +48,7 @@ Range DifferencesOf(std::span<const int64_t> values) {
   return range;
 }
 
-size_t CountRuns(std::span<const int64_t> values) {
+HELIOS_WIDE_LOOPS size_t CountRuns(std::span<const int64_t> values) {
   size_t runs = 1;
   for (size_t index = 1; index < values.size(); ++index) {
     runs += values[index] != values[index - 1] ? 1 : 0;
@@ -67,8 +68,10 @@ std::string EncodePacked(std::span<const int64_t> values, SectionWriter* section
   for (size_t first = 0; first < values.size(); first += kVectorRowsMax) {
     const auto vector = values.subspan(first, std::min(values.size() - first, kVectorRowsMax));
     const Range range = RangeOf(vector);
-    const Range differences = DifferencesOf(vector);
     const uint32_t width = range.width();
+    // Mostly the first few show that they do not pay.
+    Range differences = DifferencesOf(vector.first(std::min<size_t>(vector.size(), 32)));
+    if (PaysAsDifferences(differences.width(), width)) differences = DifferencesOf(vector);
     if (!PaysAsDifferences(differences.width(), width)) {
       out.push_back(static_cast<char>(width));
       AppendVarint(&out, ToZigzag(static_cast<uint64_t>(range.min)));

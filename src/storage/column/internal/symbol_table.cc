@@ -22,10 +22,6 @@ constexpr size_t kSampleBytes = 16384;
 // Bytes taken of one string at most, so that a long one does not stand for all.
 constexpr size_t kSampleStringBytes = 256;
 
-uint64_t MaskOf(size_t length) {
-  return length >= kSymbolBytesMax ? ~uint64_t{0} : (uint64_t{1} << (8 * length)) - 1;
-}
-
 uint64_t LoadTail(const char* from, size_t length) {
   uint64_t word = 0;
   std::memcpy(&word, from, length);
@@ -59,54 +55,61 @@ std::vector<std::string_view> TakeSample(std::span<const StringRef> strings) {
 SymbolEncoder::SymbolEncoder(std::vector<Symbol> symbols) : symbols_(std::move(symbols)) {
   HELIOS_DCHECK(symbols_.size() <= kSymbolsMax);
   code_of_byte_.fill(kNoCode);
+  std::vector<uint8_t> codes;
   for (size_t code = 0; code < symbols_.size(); ++code) {
     if (symbols_[code].length == 1) {
       code_of_byte_[symbols_[code].bytes] = static_cast<uint16_t>(code);
     } else {
-      codes_by_bucket_.push_back(static_cast<uint8_t>(code));
+      codes.push_back(static_cast<uint8_t>(code));
     }
   }
-  std::sort(codes_by_bucket_.begin(), codes_by_bucket_.end(), [&](uint8_t left, uint8_t right) {
+  std::sort(codes.begin(), codes.end(), [&](uint8_t left, uint8_t right) {
     const Symbol& a = symbols_[left];
     const Symbol& b = symbols_[right];
     const size_t bucket_a = BucketOf(a.bytes);
     const size_t bucket_b = BucketOf(b.bytes);
     return bucket_a != bucket_b ? bucket_a < bucket_b : a.length > b.length;
   });
+  std::ranges::transform(codes, by_bucket_.begin(), [this](uint8_t code) {
+    const Symbol& symbol = symbols_[code];
+    return CodedSymbol{symbol.bytes, code, static_cast<uint8_t>(symbol.length),
+                       static_cast<uint8_t>(64 - 8 * symbol.length)};
+  });
   size_t at = 0;
   for (size_t bucket = 0; bucket <= kBucketCount; ++bucket) {
-    while (at < codes_by_bucket_.size() &&
-           BucketOf(symbols_[codes_by_bucket_[at]].bytes) < bucket) {
+    while (at < codes.size() && BucketOf(symbols_[codes[at]].bytes) < bucket) {
       ++at;
     }
     bucket_begins_[bucket] = static_cast<uint16_t>(at);
   }
 }
 
-uint32_t SymbolEncoder::Match(uint64_t word, size_t length) const {
+[[gnu::always_inline]] inline SymbolEncoder::CodedSymbol SymbolEncoder::Match(uint64_t word,
+                                                                              size_t length) const {
   const size_t bucket = BucketOf(word);
   for (size_t at = bucket_begins_[bucket]; at < bucket_begins_[bucket + 1]; ++at) {
-    const Symbol& symbol = symbols_[codes_by_bucket_[at]];
-    if (symbol.length <= length && (word & MaskOf(symbol.length)) == symbol.bytes) {
-      return codes_by_bucket_[at];
-    }
+    const CodedSymbol& symbol = by_bucket_[at];
+    if ((word ^ symbol.bytes) << symbol.unused_bits == 0 && symbol.length <= length) return symbol;
   }
-  return code_of_byte_[word & 0xff];
+  return {word & 0xff, code_of_byte_[word & 0xff], 1, 56};
 }
 
 char* SymbolEncoder::Encode(std::string_view text, char* out) const {
   const char* at = text.data();
   const char* const end = at + text.size();
+  const size_t tail_bytes = std::min(text.size(), kSymbolBytesMax);
+  const uint64_t tail = LoadUpTo8(end - tail_bytes, tail_bytes);
   while (at < end) {
     const auto rest = static_cast<size_t>(end - at);
-    const uint32_t code = Match(LoadUpTo8(at, rest), rest);
-    if (code == kNoCode) {
+    const CodedSymbol symbol =
+        Match(rest < kSymbolBytesMax ? tail >> 8 * (tail_bytes - rest) : LoadUpTo8(at, rest), rest);
+    if (symbol.code == kNoCode) {
       *out++ = static_cast<char>(kEscapeCode);
       *out++ = *at++;
       continue;
     }
-    *out++ = static_cast<char>(code);
-    at += symbols_[code].length;
+    *out++ = static_cast<char>(symbol.code);
+    at += symbol.length;
   }
   return out;
 }
@@ -123,7 +126,7 @@ std::vector<Symbol> SymbolEncoder::NextGeneration(std::span<const std::string_vi
     size_t before = kIds;
     for (size_t at = 0; at < text.size();) {
       const uint64_t word = LoadUpTo8(text.data() + at, text.size() - at);
-      const uint32_t code = Match(word, text.size() - at);
+      const uint32_t code = Match(word, text.size() - at).code;
       const size_t id = code == kNoCode ? kSymbolsMax + (word & 0xff) : code;
       ++counts[id];
       // Its first byte may serve better alone.

@@ -44,20 +44,27 @@ class SymbolEncoder {
   static constexpr size_t kBucketCount = 1024;
   static constexpr uint16_t kNoCode = 256;
 
+  struct CodedSymbol {
+    uint64_t bytes;
+    uint16_t code;
+    uint8_t length;
+    uint8_t unused_bits;
+  };
+
   explicit SymbolEncoder(std::vector<Symbol> symbols);
   static size_t BucketOf(uint64_t bytes) {
     return (bytes & 0xffff) * 0x9e3779b1u >> 8 & (kBucketCount - 1);
   }
-  // The longest symbol that `word`, of which `length` bytes count, begins with: its code or
-  // kNoCode.
-  uint32_t Match(uint64_t word, size_t length) const;
+  // The longest symbol that `word`, of which `length` bytes count, begins with. If there is none,
+  // the first byte with kNoCode.
+  CodedSymbol Match(uint64_t word, size_t length) const;
   std::vector<Symbol> NextGeneration(std::span<const std::string_view> sample) const;
 
   std::vector<Symbol> symbols_;  // By code.
   std::array<uint16_t, 256> code_of_byte_;
   // Symbols of two and more bytes by a hash of the first two, longer ones first.
   std::array<uint16_t, kBucketCount + 1> bucket_begins_;
-  std::vector<uint8_t> codes_by_bucket_;
+  std::array<CodedSymbol, 256> by_bucket_{};
 };
 
 // Thread safety: readers from any thread.
