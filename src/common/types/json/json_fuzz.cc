@@ -3,10 +3,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/check.h"
 #include "common/types/json/json.h"
+#include "common/types/json/jsonb_field.h"
 #include "common/types/text.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -26,5 +29,14 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   HELIOS_CHECK(*ParseJsonb(JsonbPretty(*canonical)) == *canonical);
   const JsonType type = JsonTypeOf(text);
   if (type == JsonType::kArray || type == JsonType::kObject) JsonMembers(text);
+  if (type != JsonType::kObject) return 0;
+  std::vector<JsonMember> members;
+  ListJsonbMembers(*canonical, &members);
+  HELIOS_CHECK(members.size() == JsonMembers(*canonical).size());
+  for (const JsonMember& member : members) {
+    const std::string key = *JsonUnescape(member.key);
+    HELIOS_CHECK(JsonField(*canonical, key) == member.value);
+    HELIOS_CHECK(JsonbField(*canonical, key) == member.value);
+  }
   return 0;
 }

@@ -1,5 +1,5 @@
 // Finds the commas and brackets outside of strings 64 bytes at a time (Langdale and Lemire,
-// "Parsing Gigabytes of JSON per Second", 2019). Texts with escapes are left to JsonField.
+// "Parsing Gigabytes of JSON per Second", 2019).
 #include "common/types/json/jsonb_field.h"
 
 #include <emmintrin.h>
@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <bit>
 #include <cstring>
+#include <utility>
 
 #include "common/types/json/json.h"
 
@@ -49,17 +50,29 @@ uint64_t BetweenQuotes(uint64_t quotes) {
   return quotes;
 }
 
-}  // namespace
+// The bytes behind a backslash. `*carry`: whether that is the first one, then the next block's.
+uint64_t FindEscaped(uint64_t backslashes, uint64_t* carry) {
+  uint64_t escaped = std::exchange(*carry, 0);
+  for (uint64_t left = backslashes & ~escaped; left != 0; left &= (left - 1) & ~escaped) {
+    const uint64_t lowest = left & -left;
+    escaped |= lowest << 1;
+    *carry = lowest >> 63;
+  }
+  return escaped;
+}
 
-std::optional<std::string_view> JsonbField(std::string_view jsonb, std::string_view key) {
-  if (jsonb.size() < sizeof(__m128i) || jsonb[0] != '{') return JsonField(jsonb, key);
+// Calls `visit` with the text of each member, key and value, until it returns false.
+// Requires: an object of 16 bytes or more.
+template <typename Visit>
+void ForEachMemberText(std::string_view jsonb, Visit visit) {
   uint64_t in_string = 0;
+  uint64_t escape_carry = 0;
   size_t depth = 0;
-  size_t name = 2;  // Where the name of the member at hand begins, behind its quote.
+  size_t begin = 1;
   for (size_t first = 0; first < jsonb.size(); first += kBlockBytes) {
     const BlockMarks marks = MarkBlock(jsonb, first);
-    if (marks.backslashes != 0) return JsonField(jsonb, key);
-    in_string = BetweenQuotes(marks.quotes ^ in_string >> 63);
+    const uint64_t quotes = marks.quotes & ~FindEscaped(marks.backslashes, &escape_carry);
+    in_string = BetweenQuotes(quotes ^ in_string >> 63);
     for (uint64_t bits = marks.structure & ~in_string; bits != 0; bits &= bits - 1) {
       const size_t at = first + std::countr_zero(bits);
       const char symbol = static_cast<char>(jsonb[at] | 0x20);
@@ -70,16 +83,48 @@ std::optional<std::string_view> JsonbField(std::string_view jsonb, std::string_v
       const bool ends_member = depth == 1;
       if (symbol == '}') --depth;
       if (!ends_member) continue;
-      const size_t value = name + key.size() + std::strlen("\": ");
-      if (value < at && jsonb[name + key.size()] == '"' &&
-          std::equal(key.begin(), key.end(), jsonb.begin() + name,
-                     [](char a, char b) { return a == b && a != '"'; })) {
-        return jsonb.substr(value, at - value);
-      }
-      name = at + std::strlen(", \"");
+      if (at <= begin || !visit(jsonb.substr(begin, at - begin))) return;
+      begin = at + std::strlen(", ");
     }
   }
-  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::string_view> JsonbField(std::string_view jsonb, std::string_view key) {
+  const auto is_escaped = [](unsigned char byte) {
+    return byte < ' ' || byte == '"' || byte == '\\';
+  };
+  if (jsonb.size() < sizeof(__m128i) || jsonb[0] != '{' || std::ranges::any_of(key, is_escaped)) {
+    return JsonField(jsonb, key);
+  }
+  const size_t value_begin = key.size() + std::strlen(R"("": )");
+  std::optional<std::string_view> value;
+  ForEachMemberText(jsonb, [&](std::string_view member) {
+    if (member.size() > value_begin && member[key.size() + 1] == '"' &&
+        member.substr(1).starts_with(key)) {
+      value = member.substr(value_begin);
+    }
+    return !value.has_value();
+  });
+  return value;
+}
+
+void ListJsonbMembers(std::string_view jsonb, std::vector<JsonMember>* out) {
+  out->clear();
+  if (!jsonb.starts_with('{')) return;
+  if (jsonb.size() < sizeof(__m128i)) {
+    *out = JsonMembers(jsonb);
+    return;
+  }
+  ForEachMemberText(jsonb, [out](std::string_view member) {
+    size_t quote = 1;
+    while (quote < member.size() && member[quote] != '"') quote += member[quote] == '\\' ? 2 : 1;
+    const size_t value_begin = quote + std::strlen("\": ");
+    if (value_begin < member.size())
+      out->push_back({member.substr(0, quote + 1), member.substr(value_begin)});
+    return true;
+  });
 }
 
 }  // namespace helios
