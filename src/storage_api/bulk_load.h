@@ -1,6 +1,8 @@
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,9 +30,9 @@ class BulkLoad {
 
   // Of a table: one vector for each column of its layout, without values in stored form or outside
   // their row. Other threads read them from now on: nobody may write to them any more.
-  // Deleted rows need no vectors.
+  // Numerics may be scaled. Deleted rows need no vectors.
   // Requires: keys that ascend, also from call to call.
-  virtual Status AddRows(Chunk rows, std::vector<std::string> keys) = 0;
+  virtual Status AddRows(Chunk rows, std::span<const std::string> keys) = 0;
   // Of an index. Requires: keys that ascend.
   virtual Status AddEntry(std::string_view key, std::string_view value) = 0;
   // Returns when all is stored.
@@ -52,6 +54,10 @@ struct BulkLoadRequest {
   std::string first_key;
   MemoryTracker* memory = nullptr;  // Counts what waits for its place in a file.
   LoadKind kind = LoadKind::kInsert;
+  // Without indexes and primary key, the rows may go into column segments alone (ADR 107).
+  bool has_indexes = true;
+  // Of an update: positions of the columns in which any row changes. Empty: not known.
+  std::vector<uint32_t> changed_columns = {};
 };
 
 // What a StorageService is too if it takes loads. A load has few rows at a time in memory, and
@@ -65,6 +71,9 @@ class BulkLoader {
   // Null: an insert finds keys from `first_key` on. Then the rows go through the write set.
   // Requires: takes_loads(), and until the end of the transaction nobody else writes to the space.
   virtual Result<std::unique_ptr<BulkLoad>> BeginBulkLoad(const BulkLoadRequest& request) = 0;
+  // Prepares a table for look-ups by an index: writes the rows that loads have put into column
+  // segments alone to the row store. Readers see the same before and after, also after an error.
+  virtual Status MaterializeRows(SpaceId table, const std::function<bool()>& stop) = 0;
 
  protected:
   ~BulkLoader() = default;

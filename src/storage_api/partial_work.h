@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/expr/jsonb_fields.h"
 #include "common/types/compare.h"
 #include "common/types/value.h"
 #include "common/types/vector.h"
@@ -63,7 +64,13 @@ class RowFilter {
 };
 
 struct PartialWork {
+  bool empty() const { return row_filters.empty() && fields.empty() && unused_columns.empty(); }
+
   std::vector<RowFilter*> row_filters;  // Outlive the stream.
+  // Storage may append all of these to a chunk, with numerics in any form. Messages carry none.
+  std::vector<expr::FieldRead> fields = {};
+  // Positions in ScanRequest::columns. They may be NULL in a chunk that has all `fields`.
+  std::vector<uint32_t> unused_columns = {};
 };
 
 // Takes out of `*rows`, whose columns are those of the request, what the filters drop. No rows may

@@ -291,6 +291,11 @@ hidb::GroupTransactions& Router::across_groups() { return first_.across_groups()
 
 bool Router::takes_loads() const { return hidb::FindBulkLoader(first_) != nullptr; }
 
+// Only group 0 takes loads.
+Status Router::MaterializeRows(hidb::SpaceId table, const std::function<bool()>& stop) {
+  return hidb::FindBulkLoader(first_)->MaterializeRows(table, stop);
+}
+
 Result<std::unique_ptr<hidb::BulkLoad>> Router::BeginBulkLoad(
     const hidb::BulkLoadRequest& request) {
   const SpaceMap::Home home = spaces_.Locate(request.space);

@@ -108,6 +108,7 @@ class Router final : public hidb::StorageService, public hidb::BulkLoader {
   void Abort(TxnId txn) override;
   Status StageWrites(TxnId txn, hidb::WriteSet* writes) override;
   bool takes_loads() const override;
+  Status MaterializeRows(hidb::SpaceId table, const std::function<bool()>& stop) override;
   Result<std::unique_ptr<hidb::BulkLoad>> BeginBulkLoad(
       const hidb::BulkLoadRequest& request) override;
 

@@ -336,11 +336,19 @@ class Backfill {
   uint64_t rows_done_ HELIOS_GUARDED_BY(mutex_) = 0;
 };
 
+Status PrepareLookups(QueryState& query, const plan::WriteTarget& target) {
+  hidb::BulkLoader* const loader = hidb::FindBulkLoader(*query.context.storage);
+  if (loader == nullptr) return Status::Ok();
+  return loader->MaterializeRows(target.layout->space,
+                                 [&query] { return !query.CheckCanceled().ok(); });
+}
+
 }  // namespace
 
 Status BackfillIndexes(std::shared_ptr<const plan::Plan> owner, const plan::WriteTarget& target,
                        std::span<const size_t> indexes, ExecutionContext context) {
   QueryState query(std::move(owner), std::move(context));
+  HELIOS_TRY(PrepareLookups(query, target));
   return Backfill(query, target, indexes).Run();
 }
 
@@ -403,6 +411,7 @@ Status FillPostings(QueryState& query, const plan::WriteTarget& target, const In
 Status FillIndexOnline(std::shared_ptr<const plan::Plan> owner, const plan::WriteTarget& target,
                        size_t index, ExecutionContext context) {
   QueryState query(std::move(owner), std::move(context));
+  HELIOS_TRY(PrepareLookups(query, target));
   IndexEncoder encoder(target.indexes[index], query.eval);
   const IndexedColumns columns(query, target, {&index, 1});
   hidb::ScanRequest request = columns.Request();

@@ -9,6 +9,8 @@
 #include "storage/node/archiving/archive_queue.h"
 #include "storage/node/backup.h"
 #include "storage/node/backups/part_writer.h"
+#include "storage/node/columnar/columnar_versions.h"
+#include "storage/node/columnar/combined_store.h"
 #include "storage/node/internal/across_groups.h"
 #include "storage/node/internal/change_log.h"
 #include "storage/node/internal/commit_queue.h"
@@ -106,7 +108,11 @@ Status Node::Open() {
       [this](hidb::SpaceId space) { return row_counts_->Get(space); });
   HELIOS_TRY(OpenStore());
   store_->SetMemory(CacheBytes(options_, 0, *store_));
-  collector_->SetStore(store_, log_);
+  collector_->SetStore(store_.get(), columnar_.get(), log_);
+  for (const hidb::SpaceId table : columnar_->ListTables()) {
+    // The last run may have ended before it collected what an update left.
+    if (columnar_->Find(table)->runs().size() > 1) collector_->CollectAfter(table, 0);
+  }
   data_->SetCompactionFilter(collector_->FilterFactory());
   HELIOS_TRY(const uint64_t first_txn, FirstTransaction());
   SharedMemory* const shared = options_.shared_memory;
@@ -142,10 +148,10 @@ Status Node::Open() {
   HELIOS_TRY(OpenSegments());
   // What others follow has to pass the log that they share. So do the rows for an archive.
   kv::TableLoader* const loader =
-      log_->is_shared() ? nullptr : dynamic_cast<kv::TableLoader*>(store_);
+      log_->is_shared() ? nullptr : dynamic_cast<kv::TableLoader*>(&data_->store());
   staging_ = std::make_unique<Staging>(Staging::Environment{
       *oracle_, *staged_, *log_, *highest_keys_, *scan_environment_->gaps, *vector_indexes_,
-      *segments_, archive_queue() == nullptr ? loader : nullptr, loader});
+      *segments_, *columnar_, *collector_, archive_queue() == nullptr ? loader : nullptr, loader});
   switchover_->Attach(*across_groups_, *snapshots_);
   ready_.store(true, std::memory_order_release);
   HELIOS_TRY(vector_indexes_->on_disk().Resume());
@@ -167,14 +173,15 @@ Status Node::OpenStore() {
                                            .encryption = options_.encryption}));
     data_ = own_data_.get();
   }
-  store_ = &data_->store();
+  HELIOS_TRY(columnar_, ColumnarVersions::Open(data_->store()));
+  store_ = MakeCombinedStore(*columnar_);
   log_ = options_.log;
   if (log_ != nullptr) return Status::Ok();
   if (options_.is_archived) {
-    HELIOS_TRY(own_log_, OpenArchivedLog(*store_, clock_));
+    HELIOS_TRY(own_log_, OpenArchivedLog(data_->store(), clock_));
   } else {
     HELIOS_TRY(EndArchiving(*store_));
-    own_log_ = MakeStoreLog(*store_);
+    own_log_ = MakeStoreLog(data_->store());
   }
   log_ = own_log_.get();
   return Status::Ok();
@@ -241,6 +248,8 @@ Status Node::OpenSegments() {
                       return noted;
                     },
                 .is_follower = options_.is_follower},
+      .versions = *columnar_,
+      .materialize = std::bind_front(&Node::MaterializeRows, this),
       .row_count = [this](hidb::SpaceId space) { return row_counts_->Get(space); },
       .catalog_version = [this] { return CatalogVersion(); },
       .is_layout_open =
@@ -487,6 +496,10 @@ void Node::RunMaintenance() {
   if (store_->health() == kv::Health::kServing) {
     // An error here is the disk's, and the next write reports it to its client.
     static_cast<void>(collector_->Run(stop).ok());
+    // A member of a group may get an index at any time, without being asked to make its rows.
+    for (const hidb::SpaceId table : columnar_->ListTables()) {
+      if (log_->is_shared()) static_cast<void>(MaterializeRows(table, stop).ok());
+    }
   } else if (store_->health() == kv::Health::kDiskFull) {
     collector_->FreeSpace(stop);
   }

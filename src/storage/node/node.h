@@ -70,6 +70,7 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   bool takes_loads() const override;
   Result<std::unique_ptr<hidb::BulkLoad>> BeginBulkLoad(
       const hidb::BulkLoadRequest& request) override;
+  Status MaterializeRows(hidb::SpaceId table, const std::function<bool()>& stop) override;
 
   Result<uint64_t> AllocateRowIds(hidb::SpaceId space, uint64_t count) override;
   Result<uint32_t> AllocateOids(uint32_t count) override;
@@ -183,7 +184,8 @@ class Node final : public hidb::StorageService, public hidb::BulkLoader {
   const sys::Clock& clock_;
   std::unique_ptr<DataStore> own_data_;
   DataStore* data_ = nullptr;
-  kv::KvStore* store_ = nullptr;
+  std::unique_ptr<ColumnarVersions> columnar_;
+  std::unique_ptr<kv::KvStore> store_;  // That of data_, combined with columnar_.
   std::unique_ptr<CommitLog> own_log_;
   CommitLog* log_ = nullptr;
   std::unique_ptr<GroupClock> group_clock_;  // Null: the oracle counts.

@@ -54,6 +54,7 @@ void Node::EraseDropped(const std::vector<hidb::SpaceId>& spaces,
   batch->SetFreesSpace();
   std::vector<StoredRange> ranges;
   for (hidb::SpaceId space : spaces) {
+    columnar_->Drop(space);
     AddStored(*store_, space, &ranges);
     for (std::string_view prefix :
          {kDroppedPrefix, kRowIdPrefix, kSequencePrefix, kStatisticsPrefix}) {

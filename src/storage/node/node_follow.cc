@@ -160,6 +160,7 @@ Status Node::ShowIncoming(const Record& record) {
   if (!committed.empty()) row_cache_->Clear(record.timestamp(), staged_->SpacesOf(committed));
   if (!undone.empty()) {
     vector_indexes_->NoteUndone(undone);
+    HELIOS_TRY(columnar_->Sweep(undone, /*log=*/nullptr));
     staged_->Remove(undone);
   }
   if (!erasure.spaces.empty() || !erasure.columns.empty()) {

@@ -1,5 +1,6 @@
 // Loads that pass by the write set.
-#include <numeric>
+#include <utility>
+#include <vector>
 
 #include "storage/node/loads/bulk_load.h"
 #include "storage/node/node.h"
@@ -13,13 +14,14 @@ Result<std::unique_ptr<hidb::BulkLoad>> Node::BeginBulkLoad(const hidb::BulkLoad
     // Nobody else writes to the table, so this snapshot stays its newest state.
     const std::shared_ptr<hidb::SnapshotLease> lease = LeaseOf(hidb::SnapshotHorizon::kStored);
     return BeginStoredLoad(*staging_, request,
-                           [this, lease, table = request.table](const hidb::KeyRange& range) {
+                           [this, lease, table = request.table](const hidb::KeyRange& range,
+                                                                std::vector<uint32_t> columns) {
                              hidb::ScanRequest scan;
                              scan.table = table;
                              scan.ranges = {range};
-                             scan.columns.resize(table->columns.size());
-                             std::iota(scan.columns.begin(), scan.columns.end(), 0);
+                             scan.columns = std::move(columns);
                              scan.with_row_key = true;
+                             scan.takes_scaled = true;
                              scan.view.timestamp = lease->timestamp();
                              return ScanHere(std::move(scan));
                            });
@@ -29,6 +31,13 @@ Result<std::unique_ptr<hidb::BulkLoad>> Node::BeginBulkLoad(const hidb::BulkLoad
              Exists(request.space, {request.first_key, {}}, newest, /*key=*/nullptr));
   if (is_taken) return std::unique_ptr<hidb::BulkLoad>();
   return BeginStoredLoad(*staging_, request, /*scan=*/nullptr);
+}
+
+Status Node::MaterializeRows(hidb::SpaceId table, const std::function<bool()>& stop) {
+  const Timestamp watermark = Watermark();
+  // Others replay a rollback from the log, so they must have an undecided load in the same form.
+  const bool is_replayed = log_->is_shared() || archive_queue() != nullptr;
+  return columnar_->Materialize(table, is_replayed ? watermark : kTimestampMax, watermark, stop);
 }
 
 }  // namespace helios::storage

@@ -11,6 +11,7 @@ namespace helios::storage {
 struct ScanEnvironment;
 class AcrossGroups;
 class ChangeLog;
+class ColumnarVersions;
 class Decisions;
 class GroupClock;
 class StagedRegistry;

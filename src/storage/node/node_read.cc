@@ -238,6 +238,8 @@ Result<std::unique_ptr<hidb::ScanStream>> Node::ScanHere(hidb::ScanRequest reque
     // is only written gets none.
     const bool may_cause = !request.with_row_key || segments != nullptr;
     if (may_cause && IsReadThrough(request)) segments_->NoteRead(request.table);
+    if (auto own = segments_->loaded().FindOwn(request.table->space, request.view))
+      segments = std::move(own);
     if (segments != nullptr && SpanManyRows(*segments, request.ranges)) {
       return MakeSegmentScan(*scan_environment_, std::move(request), std::move(segments));
     }

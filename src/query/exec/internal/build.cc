@@ -5,10 +5,13 @@
 #include "query/exec/internal/operators.h"
 #include "query/exec/internal/parallel.h"
 #include "query/exec/internal/partition_scan.h"
+#include "query/exec/internal/read_ahead.h"
 #include "query/exec/internal/scan.h"
 #include "query/exec/internal/set_function.h"
 #include "query/exec/internal/temporary_index.h"
 #include "query/exec/internal/window.h"
+#include "query/exec/internal/write/row_load.h"
+#include "query/sql/plan/plan.h"
 
 namespace helios::exec {
 namespace {
@@ -41,9 +44,22 @@ Result<OperatorPtr> BuildSetOperation(QueryState& query, const plan::SetOperatio
   return MakeSetOperation(query, node, std::move(children));
 }
 
+// Whether the node takes many rows, and nothing runs between them that could tell when they are
+// read.
+bool IsBulkInsert(const QueryState& query, const plan::Node& node) {
+  if (node.kind != NodeKind::kInsert || query.plan->calls_routines) return false;
+  const auto& insert = NodeAs<plan::InsertNode>(node);
+  return node.children[0]->estimated_rows >= kLoadRowsMin && !insert.has_returning &&
+         RowLoad::IsPossible(*insert.target);
+}
+
 // The first child. A window or a sort there is spared the rows that the node would drop.
 Result<OperatorPtr> BuildChild(QueryState& query, const plan::Node& node, ParallelGroup* group) {
   const plan::Node& child = *node.children[0];
+  if (IsBulkInsert(query, node)) {
+    HELIOS_TRY(OperatorPtr shared, MakeReadAhead(query, child));
+    if (shared != nullptr) return shared;
+  }
   const std::optional<LeadingRows> wanted = FindLeadingRows(node);
   if (!wanted.has_value()) return BuildOperator(query, child, group);
   const auto build = [&](ParallelGroup* of_input) -> Result<OperatorPtr> {

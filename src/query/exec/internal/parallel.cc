@@ -113,13 +113,15 @@ bool IsParallelSafe(const plan::Node& node) {
   }
 }
 
+bool Source::IsWorthSharing(const QueryState& query, const plan::Node& node) {
+  return query.context.workers != nullptr && query.context.workers->worker_count() > 1 &&
+         PipelineRows(query, node) >= query.context.parallel_rows_min && IsParallelSafe(node);
+}
+
 Result<std::unique_ptr<Source>> Source::Make(QueryState& query, const plan::Node& node,
                                              bool allow_parallel, const BuildCopy& build) {
   std::unique_ptr<Source> source(new Source(query));
-  const bool is_shared = allow_parallel && query.context.workers != nullptr &&
-                         query.context.workers->worker_count() > 1 &&
-                         PipelineRows(query, node) >= query.context.parallel_rows_min &&
-                         IsParallelSafe(node);
+  const bool is_shared = allow_parallel && IsWorthSharing(query, node);
   if (is_shared) source->group_.worker_count = query.context.workers->worker_count();
   ParallelGroup* const group = is_shared ? &source->group_ : nullptr;
   for (size_t i = 0; i < source->group_.worker_count; ++i) {

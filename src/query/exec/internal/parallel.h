@@ -66,6 +66,8 @@ class Source {
   static Result<std::unique_ptr<Source>> Make(QueryState& query, const plan::Node& node,
                                               bool allow_parallel, const BuildCopy& build = {});
 
+  static bool IsWorthSharing(const QueryState& query, const plan::Node& node);
+
   Source(QueryState& query, OperatorPtr input) : query_(query) {
     copies_.push_back(std::move(input));
   }
@@ -80,6 +82,9 @@ class Source {
   // Hands every chunk to `consume`, which may use and change it until it returns. Calls of
   // different workers come at the same time, those of one worker one after the other.
   Status ForEach(const std::function<Status(size_t worker, Chunk& chunk)>& consume);
+  // In place of ForEach: the caller reads each of the first running_count() copies to its end.
+  size_t running_count() const { return group_.running_count(); }
+  Status Next(size_t worker, Chunk* out) { return copies_[worker]->Next(out); }
   // For `consume`: Operator::input_place of the chunk at hand.
   uint64_t input_place(size_t worker) const { return copies_[worker]->input_place(); }
   // For `consume`: ForEach returns without the chunks that are left.

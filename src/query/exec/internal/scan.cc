@@ -124,6 +124,8 @@ class ScanOperator : public Operator {
   // Filters of rows know the scan's columns by their position.
   void AddFilter(hidb::RowFilter* filter) { work_->row_filters.push_back(filter); }
 
+  hidb::PartialWork* work() { return make_steps_ == nullptr ? work_.get() : nullptr; }
+
   void TakeScaled() override { takes_scaled_ = true; }
   void ExpectRows(uint64_t row_count) override { expected_count_ = row_count; }
   uint64_t input_place() const override { return morsel_; }
@@ -425,7 +427,7 @@ class ScanOperator : public Operator {
       request.limit = scan_.limit;
     }
     if (steps_ == nullptr) request.first_rows = expected_count_;
-    if (!work_->row_filters.empty()) request.work = work_;
+    if (!work_->empty()) request.work = work_;
     request.view = query_.StatementView();
     request.view.takes_newer = takes_newer_;
     request.context = &query_.eval;
@@ -554,6 +556,11 @@ Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& nod
                                     MakeSteps make_steps) {
   HELIOS_TRY(RequirePopulated(node));
   return std::make_unique<ScanOperator>(query, node, /*group=*/nullptr, std::move(make_steps));
+}
+
+hidb::PartialWork* FindPartialWork(Operator& input) {
+  auto* const scan = dynamic_cast<ScanOperator*>(&input);
+  return scan == nullptr ? nullptr : scan->work();
 }
 
 void GiveMorsels(const plan::ScanNode& node, std::vector<GivenMorsel> morsels,

@@ -36,6 +36,8 @@ Result<OperatorPtr> MakeScan(QueryState& query, const plan::ScanNode& node, Para
 using MakeSteps = std::function<Result<std::shared_ptr<const hidb::ScanSteps>>()>;
 Result<OperatorPtr> MakeSteppedScan(QueryState& query, const plan::ScanNode& node,
                                     MakeSteps make_steps);
+// What a scan asks of storage besides its rows; it may change before Open. Null: no plain scan.
+hidb::PartialWork* FindPartialWork(Operator& input);
 // Ranges of row keys, disjoint and ascending, and the Operator::input_place of their rows.
 struct GivenMorsel {
   std::vector<hidb::KeyRange> ranges;

@@ -4,6 +4,7 @@
 
 #include "common/types/compare.h"
 #include "common/types/record.h"
+#include "query/exec/internal/field_scan.h"
 #include "query/exec/internal/function_rows.h"
 #include "query/exec/internal/operators.h"
 #include "query/exec/internal/pieces.h"
@@ -155,7 +156,8 @@ class Project : public UnaryOperator {
  public:
   Project(QueryState& query, const plan::ProjectNode& node, OperatorPtr child)
       : UnaryOperator(query, node, std::move(child)),
-        expressions_(node.expressions, query.eval),
+        over_fields_(ReadFields(query, node, &child_)),
+        expressions_(over_fields_.empty() ? node.expressions : over_fields_, query.eval),
         feed_((std::ranges::any_of(node.expressions,
                                    [](const auto& one) { return HasEffects(*one); }) &&
                StopsEarly(*query.plan, node)) ||
@@ -193,6 +195,13 @@ class Project : public UnaryOperator {
   }
 
  private:
+  static std::vector<expr::ExprPtr> ReadFields(QueryState& query, const plan::ProjectNode& node,
+                                               OperatorPtr* child) {
+    if (std::ranges::count((*child)->node().types, type_oid::kJsonb, &SqlType::oid) == 0) return {};
+    const bool takes_all = !node.is_pipelined && !StopsEarly(*query.plan, node);
+    return ReadFieldsInScan(query, node.expressions, static_cast<expr::EachRow>(takes_all), child);
+  }
+
   Status NextPiece(Chunk* out) {
     while (true) {
       const size_t count = std::min(size_.rows(), input_.row_count() - next_);
@@ -216,6 +225,7 @@ class Project : public UnaryOperator {
                        [](const Expression& expression) { return expression.IsRepeatable(); });
   }
 
+  const std::vector<expr::ExprPtr> over_fields_;  // Empty: the node has the expressions.
   Expressions expressions_;
   Feed feed_;
   bool makes_strings_ = false;

@@ -9,6 +9,7 @@
 #include "common/base/codec.h"
 #include "common/types/codec/key_codec.h"
 #include "storage/kv/open.h"
+#include "storage/node/columnar/combined_store.h"
 #include "storage/node/internal/key_format.h"
 
 namespace helios::storage {
@@ -33,13 +34,15 @@ Result<UnpackedPart> UnpackedPart::Open(const PartName& name, const std::string&
   options.memory_bytes = kUnpackedMemoryBytes;
   options.encryption = encryption;
   HELIOS_TRY(part.store, kv::OpenRocksDb(std::move(options)));
+  HELIOS_TRY(part.columnar, ColumnarVersions::Open(*part.store));
+  part.combined = MakeCombinedStore(*part.columnar);
   return part;
 }
 
 CutCursor::CutCursor(const UnpackedPart& part, hidb::SpaceId space)
     : cut_(part.cut),
       space_(space),
-      iterator_(part.store->NewIterator(
+      iterator_(part.combined->NewIterator(
           FamilyOf(space),
           {.lower = SpacePrefix(space), .upper = SpaceEnd(space), .fill_cache = false})) {}
 

@@ -8,6 +8,7 @@
 #include "common/base/status.h"
 #include "storage/kv/kv_store.h"
 #include "storage/node/backups/part_files.h"
+#include "storage/node/columnar/columnar_versions.h"
 #include "storage/node/segments/segment_rows.h"
 #include "storage_api/layout.h"
 
@@ -17,6 +18,8 @@ namespace helios::storage {
 struct UnpackedPart {
   Cut cut;
   std::unique_ptr<kv::KvStore> store;
+  std::unique_ptr<ColumnarVersions> columnar;
+  std::unique_ptr<kv::KvStore> combined;  // Both of them.
 
   // Copies the files into `directory`, which the call makes. Errors as of ReadCut, and the disk's.
   static Result<UnpackedPart> Open(const PartName& name, const std::string& directory,

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/check.h"
+#include "storage/node/columnar/columnar_versions.h"
 #include "storage/node/internal/key_format.h"
 #include "storage/node/internal/local_keys.h"
 #include "storage/node/internal/posting_cursor.h"
@@ -66,26 +67,34 @@ class EmptiedKeys {
 // tombstone goes after the older versions of its key.
 class SpaceCleaner {
  public:
-  // `gaps` may be null. The store's iterator is to be made after this.
-  SpaceCleaner(kv::KvStore& store, hidb::SpaceId space, Gaps* gaps, Timestamp watermark)
+  // `columnar` and `gaps` may be null. The store's iterator is to be made after this.
+  SpaceCleaner(kv::KvStore& store, std::shared_ptr<const TableVersions> columnar,
+               hidb::SpaceId space, Gaps* gaps, Timestamp watermark)
       : store_(store),
+        columnar_(std::move(columnar)),
         family_(FamilyOf(space)),
         watermark_(watermark),
         batch_(store.NewBatch()),
         emptied_(gaps, SpacePrefix(space), watermark),
         postings_(store, space) {}
 
-  // Requires: IsVersionKey(key).
-  Status Take(std::string_view key, std::string_view value) {
+  // Requires: the iterator stands at a version.
+  Status Take(const kv::Iterator& version) {
+    const std::string_view key = version.key();
     const std::string_view user = WithoutVersion(key);
+    const bool is_columnar = columnar_ != nullptr && columnar_->Holds(key);
     if (user == covered_) {
-      Remove(key);
+      if (is_columnar) {
+        tombstone_.clear();  // Without it the row would come back.
+      } else {
+        Remove(key);
+      }
       return Status::Ok();
     }
     RemoveTombstone();
     const bool is_newer = VersionOf(key) > watermark_;
     if (!is_newer) covered_.assign(user);
-    bool is_kept = is_newer || !IsDeletion(value);
+    bool is_kept = is_newer || is_columnar || !IsDeletion(version.value());
     // The deletion of an entry that a posting list has too says so until the list is gone.
     if (!is_kept) {
       HELIOS_TRY(is_kept, postings_.Has(user.substr(kSpacePrefixBytes)));
@@ -131,6 +140,7 @@ class SpaceCleaner {
   }
 
   kv::KvStore& store_;
+  const std::shared_ptr<const TableVersions> columnar_;
   const kv::Family family_;
   const Timestamp watermark_;
   const std::unique_ptr<kv::WriteBatch> batch_;
@@ -223,6 +233,20 @@ void GarbageCollector::NoteDead(hidb::SpaceId space, uint64_t dead, uint64_t liv
   if (entry.count >= kDeadMin + live / kDeadShareDivisor) entry.due = true;
 }
 
+void GarbageCollector::CollectAfter(hidb::SpaceId space, Timestamp timestamp) {
+  const sys::MutexLock lock(mutex_);
+  due_after_.emplace(timestamp, space);
+}
+
+void GarbageCollector::MarkDue() {
+  const Timestamp watermark = watermark_();
+  const sys::MutexLock lock(mutex_);
+  while (!due_after_.empty() && due_after_.begin()->first <= watermark) {
+    dead_[due_after_.begin()->second].due = true;
+    due_after_.erase(due_after_.begin());
+  }
+}
+
 void GarbageCollector::NoteEntries(hidb::SpaceId index, uint64_t count) {
   if (count == 0) return;
   const sys::MutexLock lock(mutex_);
@@ -235,6 +259,7 @@ void GarbageCollector::Forget(hidb::SpaceId space) {
   dead_.erase(space);
   dead_.erase(hidb::OutsideSpace(space));
   entries_.erase(space);
+  std::erase_if(due_after_, [space](const auto& due) { return due.second == space; });
 }
 
 // Whoever forgets an index deletes its keys next. Nothing may be written to it any more.
@@ -270,6 +295,7 @@ bool GarbageCollector::HasWork() const {
 }
 
 Status GarbageCollector::Run(const std::function<bool()>& stop) {
+  MarkDue();
   while (!stop()) {
     std::vector<Timestamp> staged;
     hidb::SpaceId space = 0;
@@ -344,7 +370,7 @@ void GarbageCollector::FreeSpace(const std::function<bool()>& stop) {
   if (IsInGroup()) return;
   std::vector<Timestamp> undone = Undone();
   const Result<std::vector<StagedExtent>> extents = ExtentsOf(undone);
-  if (!extents.ok()) return;
+  if (!extents.ok() || !columnar_->Sweep(undone, log_).ok()) return;
   if (undone != filtered_timestamps_) {
     filtered_timestamps_ = std::move(undone);
     filtered_files_.clear();
@@ -368,13 +394,19 @@ Status GarbageCollector::CollectSpace(hidb::SpaceId space, const std::function<b
   const kv::Family family = FamilyOf(space);
   const std::string begin = SpacePrefix(space);
   const std::string end = SpaceEnd(space);
-  SpaceCleaner cleaner(*store_, space, gaps_, watermark);
+  if (columnar_->Find(space) != nullptr) {
+    HELIOS_TRY(columnar_->Collect(space, watermark, stop));
+    const auto rows = columnar_->row_store().NewIterator(family, {.lower = begin, .upper = end});
+    rows->SeekToFirst();
+    if (!rows->Valid()) return rows->status();
+  }
+  SpaceCleaner cleaner(*store_, columnar_->Find(space), space, gaps_, watermark);
   {
     kv::ReadOptions options{.lower = begin, .upper = end, .fill_cache = false};
     const auto iterator = store_->NewIterator(family, std::move(options));
     for (iterator->SeekToFirst(); iterator->Valid(); iterator->Next()) {
       if (!IsVersionKey(iterator->key())) continue;
-      HELIOS_TRY(cleaner.Take(iterator->key(), iterator->value()));
+      HELIOS_TRY(cleaner.Take(*iterator));
       if (!cleaner.is_full()) continue;
       HELIOS_TRY(cleaner.Write());
       if (stop()) return Status::Ok();
@@ -426,6 +458,7 @@ Result<bool> GarbageCollector::SweepNow(std::span<const Timestamp> staged,
                                         const std::function<bool()>& stop) {
   HELIOS_CHECK(log_ != nullptr);
   HELIOS_TRY(const std::vector<StagedExtent> extents, ExtentsOf(staged));
+  HELIOS_TRY(columnar_->Sweep(staged, log_));
   for (const StagedExtent& extent : extents) {
     HELIOS_TRY(const bool is_done, SweepExtent(extent, staged, stop));
     if (!is_done) return false;
@@ -446,7 +479,7 @@ Result<bool> GarbageCollector::SweepExtent(const StagedExtent& extent,
   const auto [begin, end] = KeysOf(extent);
   const std::unique_ptr<kv::WriteBatch> batch = log_->NewBatch();
   kv::ReadOptions options{.lower = begin, .upper = end, .fill_cache = false};
-  const auto iterator = store_->NewIterator(family, std::move(options));
+  const auto iterator = columnar_->row_store().NewIterator(family, std::move(options));
   for (iterator->SeekToFirst(); iterator->Valid(); iterator->Next()) {
     const std::string_view key = iterator->key();
     if (!IsVersionKey(key)) continue;

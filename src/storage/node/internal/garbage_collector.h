@@ -19,6 +19,8 @@
 
 namespace helios::storage {
 
+class ColumnarVersions;
+
 // Where the versions of a staged timestamp lie in one space. The extents are stored with the
 // versions.
 struct StagedExtent {
@@ -41,7 +43,7 @@ bool AddRanges(std::string_view extents, StagedRanges* ranges);
 //
 // The collector walks a space and sees every version, so it removes both kinds. It runs where
 // commits and scans have counted enough dead versions. In an inverted index, it keeps tombstones
-// that stand above a row of a posting list.
+// that stand above a row of a posting list. In a table, it keeps those above a columnar version.
 //
 // Nobody sees staged versions that were rolled back. The filter drops them where it meets them, and
 // the collector sweeps the rest. Sweeping writes deletions, for which a full disk has no room:
@@ -57,8 +59,9 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
       : watermark_(std::move(watermark)), staged_(staged), row_count_(std::move(row_count)) {}
   // Sweeping goes through the log, because it concerns all members of a group. All other garbage is
   // removed from the own store alone.
-  void SetStore(kv::KvStore* store, CommitLog* log) {
+  void SetStore(kv::KvStore* store, ColumnarVersions* columnar, CommitLog* log) {
     store_ = store;
+    columnar_ = columnar;
     log_ = log;
   }
   // Where it notes for readers what it has emptied. Before the first collection.
@@ -82,6 +85,8 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
 
   // `dead` more versions of the space are dead, or will be soon; it has at least `live` live ones.
   void NoteDead(hidb::SpaceId space, uint64_t dead, uint64_t live);
+  // The space is to be collected once the watermark has reached the timestamp.
+  void CollectAfter(hidb::SpaceId space, Timestamp timestamp);
   // Searches had to read so many more single entries of an inverted index. When they are many, they
   // are moved into its posting lists.
   void NoteEntries(hidb::SpaceId index, uint64_t count);
@@ -120,6 +125,7 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
   // The watermark, once all that lies below it in the space is there.
   Result<Timestamp> AwaitWatermark(hidb::SpaceId space) const;
   Status MoveEntries(hidb::SpaceId index, const std::function<bool()>& stop);
+  void MarkDue();
   void StopMoving(hidb::SpaceId index);
   // All that is to be swept, ascending.
   std::vector<Timestamp> Undone() const;
@@ -133,6 +139,7 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
   const std::function<Timestamp()> watermark_;
   StagedRegistry& staged_;
   kv::KvStore* store_ = nullptr;
+  ColumnarVersions* columnar_ = nullptr;
   CommitLog* log_ = nullptr;
   Gaps* gaps_ = nullptr;
   std::function<Status(hidb::SpaceId)> before_removal_;
@@ -140,6 +147,7 @@ class GarbageCollector : public std::enable_shared_from_this<GarbageCollector> {
   mutable sys::Mutex mutex_;
   std::function<uint64_t(hidb::SpaceId)> row_count_ HELIOS_GUARDED_BY(mutex_);
   std::map<hidb::SpaceId, Dead> dead_ HELIOS_GUARDED_BY(mutex_);
+  std::multimap<Timestamp, hidb::SpaceId> due_after_ HELIOS_GUARDED_BY(mutex_);
   std::map<hidb::SpaceId, Entries> entries_ HELIOS_GUARDED_BY(mutex_);  // By inverted index.
   sys::Mutex move_mutex_;  // Held while entries are written elsewhere.
   hidb::SpaceId moved_index_ HELIOS_GUARDED_BY(move_mutex_) = 0;  // 0: none, or it was dropped.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "storage/kv/open.h"
+#include "storage/node/columnar/columnar_versions.h"
 #include "storage/node/internal/key_format.h"
 #include "storage/node/internal/local_keys.h"
 #include "storage/node/internal/test_support.h"
@@ -28,8 +29,9 @@ class GarbageCollectorTest : public testing::Test {
     auto store = kv::OpenRocksDb(options);
     HELIOS_CHECK(store.ok());
     store_ = std::move(*store);
+    columnar_ = std::move(*ColumnarVersions::Open(*store_));
     log_ = MakeStoreLog(*store_);
-    collector_->SetStore(store_.get(), log_.get());
+    collector_->SetStore(store_.get(), columnar_.get(), log_.get());
   }
 
   static std::string KeyOf(std::string_view key, Timestamp version) {
@@ -66,6 +68,7 @@ class GarbageCollectorTest : public testing::Test {
   const sys::TemporaryDirectory directory_;
   StagedRegistry staged_;
   const std::shared_ptr<GarbageCollector> collector_;
+  std::unique_ptr<ColumnarVersions> columnar_;
   std::unique_ptr<CommitLog> log_;
   std::unique_ptr<kv::KvStore> store_;
 };
@@ -158,7 +161,7 @@ TEST_F(GarbageCollectorTest, AnUndoneLoadGivesItsSpaceBack) {
 // What the sweep does not find, it does not name to the other members, where it would come back.
 TEST_F(GarbageCollectorTest, InAGroupTheSweepFindsAllThatWasUndone) {
   SharedLog log(*log_);
-  collector_->SetStore(store_.get(), &log);
+  collector_->SetStore(store_.get(), columnar_.get(), &log);
   Stage(20, {"a", "b", "c"});
   collector_->Sweep({20});
   SettleFiles();
@@ -167,7 +170,7 @@ TEST_F(GarbageCollectorTest, InAGroupTheSweepFindsAllThatWasUndone) {
   EXPECT_TRUE(collector_->Run([] { return false; }).ok());
   EXPECT_FALSE(Has("b", 20));
   EXPECT_EQ(log.operation_count(), 4u) << "three versions and their record";
-  collector_->SetStore(store_.get(), log_.get());
+  collector_->SetStore(store_.get(), columnar_.get(), log_.get());
 }
 
 }  // namespace

@@ -46,7 +46,9 @@ Result<bool> RowReader::Find(std::string_view key, std::string_view* value) {
 
 // Looks for the key in `seek_key_`.
 Result<bool> RowReader::FindInStore(std::string_view* value) {
-  if (iterator_ == nullptr) iterator_ = store_.NewIterator(FamilyOf(space_), {.one_key = true});
+  if (iterator_ == nullptr)
+    iterator_ =
+        store_.NewIterator(FamilyOf(space_), {.lower = SpacePrefix(space_), .one_key = true});
   const size_t key_bytes = seek_key_.size();
   AppendVersion(&seek_key_, read_point_.newest());
   for (iterator_->Seek(seek_key_); iterator_->Valid(); iterator_->Next()) {
@@ -141,6 +143,7 @@ Result<std::vector<Timestamp>> NewestCommitted(kv::KvStore& store, RowCache& cac
     bool is_there = false;
     if (iterator == nullptr) {
       kv::ReadOptions options;
+      options.lower = SpacePrefix(space);
       options.one_key = !is_walk;
       if (is_walk) {
         options.upper = SpaceEnd(space);

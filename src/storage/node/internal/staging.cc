@@ -232,13 +232,25 @@ void Staging::EndLoads(std::span<const Timestamp> undone) {
 }
 
 Status Staging::AddLoad(Timestamp timestamp, const StagedExtent& extent,
-                        std::span<VersionFiles* const> versions) {
+                        std::span<VersionFiles* const> versions,
+                        std::span<const LoadedSegment> segments) {
   HELIOS_CHECK(timestamp != 0);
   if (environment_.loader != nullptr) {
     const std::unique_ptr<kv::WriteBatch> record = environment_.log.NewBatch();
     record->Put(kv::Family::kLocal, StagedKey(timestamp), EncodeExtents({&extent, 1}));
+    VersionSegmentList columnar;
+    for (const LoadedSegment& segment : segments) {
+      if (segment.versions.version_count == 0) continue;
+      const std::string bytes = EncodeVersionsRecord(segment.versions, segment.record.descriptor);
+      HELIOS_TRY(columnar.emplace_back(), VersionSegment::Open(extent.space, segment.id, bytes));
+      record->Put(kv::Family::kSegment, columnar.back()->RecordKey(), bytes);
+      byte_count_.fetch_add(columnar.back()->BytesBetween({}, SpaceEnd(extent.space)),
+                            std::memory_order_relaxed);
+      version_count_.fetch_add(segment.versions.version_count, std::memory_order_relaxed);
+    }
     // Files are durable at once. Without their record, a crash would leave them as committed.
-    HELIOS_TRY(environment_.log.Append(record.get(), {.sync = true}));
+    HELIOS_TRY(environment_.log.Append(record.get(), {.sync = !versions.empty()}));
+    if (!columnar.empty()) environment_.columnar.Add(extent.space, columnar);
   }
   for (VersionFiles* const some : versions) {
     HELIOS_TRY(const bool is_added, some->files().Finish());
@@ -255,6 +267,12 @@ Status Staging::AddLoad(Timestamp timestamp, const StagedExtent& extent,
                             SpacePrefix(extent.space) + extent.last);
   environment_.segments.loaded().NoteStaged(extent.space, extent.first, extent.last);
   return Status::Ok();
+}
+
+// Compactions tell the collector of garbage among rows, but they never meet columnar versions.
+void Staging::NoteSuperseding(hidb::SpaceId space, Timestamp load) {
+  if (environment_.columnar.Find(space) != nullptr)
+    environment_.collector.CollectAfter(space, load);
 }
 
 // Writes what is in the batch, and tells those who keep track of keys of all that is stored.

@@ -26,6 +26,7 @@
 namespace helios::storage {
 
 struct StagedExtent;
+class GarbageCollector;
 class VersionFiles;
 
 // Writes the buffered versions of a large transaction to the store before its commit. They have
@@ -47,6 +48,8 @@ class Staging {
     Gaps& gaps;
     VectorIndexes& vector_indexes;
     SegmentStore& segments;
+    ColumnarVersions& columnar;
+    GarbageCollector& collector;
     kv::TableLoader* loader = nullptr;          // Null: everything has to pass the log.
     kv::TableLoader* segment_loader = nullptr;  // Null: loads make no column segments.
   };
@@ -72,9 +75,12 @@ class Staging {
   // for each load.
   std::unique_ptr<kv::TableLoad> BeginVersions(const hidb::BulkLoadRequest& request,
                                                Timestamp timestamp);
-  // Adds all its versions to the store. Requires: `extent` has their keys.
+  // Adds all its versions to the store, those in files and those in segments. Requires: `extent`
+  // has their keys.
   Status AddLoad(Timestamp timestamp, const StagedExtent& extent,
-                 std::span<VersionFiles* const> versions);
+                 std::span<VersionFiles* const> versions, std::span<const LoadedSegment> segments);
+  // The load has updated or deleted rows.
+  void NoteSuperseding(hidb::SpaceId space, Timestamp load);
   // Whether the transaction of a load may have staged something else in the range.
   bool HasOthersOfTxn(Timestamp load, hidb::SpaceId space, const hidb::KeyRange& range) const;
   // These timestamps are rolled back: on return, no load stores any more versions under them.

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "storage/kv/open.h"
+#include "storage/node/columnar/columnar_versions.h"
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/internal/highest_keys.h"
 #include "storage/node/internal/key_format.h"
@@ -80,7 +81,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   GarbageCollector collector([] { return Timestamp{1} << 60; }, staged,
                              [](hidb::SpaceId) -> uint64_t { return 0; });
   const std::unique_ptr<CommitLog> log = MakeStoreLog(*store);
-  collector.SetStore(store.get(), log.get());
+  const auto columnar = ColumnarVersions::Open(*store);
+  collector.SetStore(store.get(), columnar->get(), log.get());
   static_cast<void>(collector.CollectSpace(kSpace, [] { return false; }).ok());
   return 0;
 }

@@ -1,6 +1,7 @@
 // A load is staged under one timestamp (docs/adr/0014-staged-writes.md). Its versions go into table
-// files as they come, and another thread encodes the same rows into column segments. The files
-// become a part of the store at the end of the load, the segments are read from the commit on.
+// files as they come, and other threads encode the same rows into column segments. The files
+// become a part of the store at the end of the load, the segments are read from the commit on. A
+// table without key and index gets the segments alone (docs/adr/0107-versions-in-segments.md).
 //
 // Rows and entries come faster than a thread can write them. So several take turns, with files of
 // their own.
@@ -17,8 +18,8 @@
 #include "common/types/codec/key_codec.h"
 #include "storage/node/internal/garbage_collector.h"
 #include "storage/node/loads/lane.h"
+#include "storage/node/loads/segment_lanes.h"
 #include "storage/node/loads/version_files.h"
-#include "storage/node/segments/segment_rewrite.h"
 #include "storage/node/segments/segment_store.h"
 
 namespace helios::storage {
@@ -32,55 +33,33 @@ constexpr size_t kTurnBytes = size_t{16} << 20;
 constexpr size_t kRowTurnBytes = size_t{32} << 20;
 constexpr size_t kWriterCountMax = 4;
 
-// Rows with their keys, or entries: keys and values in turn, and where each ends.
-struct Batch {
-  explicit Batch(MemoryTracker* tracker) : memory(tracker) {}
-
-  Chunk rows;
-  std::vector<std::string> keys;
-  std::string entries;
-  std::vector<size_t> ends;
-  bool begins_turn = false;
-  MemoryReservation memory;
-};
-using BatchPtr = std::shared_ptr<const Batch>;
-
-// A thread that writes versions into files.
-class Writer {
- public:
-  Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp,
-         size_t waiting_bytes_max)
-      : deletes_(request.kind == hidb::LoadKind::kDelete),
-        versions_(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
-                  hidb::XidOf(request.txn), timestamp),
-        lane_("load versions", waiting_bytes_max,
-              [this](const BatchPtr& batch) { return Write(*batch); }) {}
-
-  Lane<BatchPtr>& lane() { return lane_; }
-  // Requires: the lane has nothing to do.
-  VersionFiles& versions() { return versions_; }
-
- private:
-  Status Write(const Batch& batch) {
-    if (batch.begins_turn) versions_.EndFile();
-    if (deletes_) return versions_.AddDeletions(batch.keys);
-    if (!batch.keys.empty()) return versions_.AddRows(batch.rows, batch.keys);
-
-    const std::string_view bytes = batch.entries;
+// Entries of an index: keys and values in turn, and where each ends.
+struct EntryBatch {
+  Status WriteTo(VersionFiles& versions) const {
+    const std::string_view all = bytes;
     size_t begin = 0;
-    for (size_t i = 0; i + 1 < batch.ends.size(); i += 2) {
-      const size_t key_end = batch.ends[i];
-      const size_t value_end = batch.ends[i + 1];
-      HELIOS_TRY(versions_.AddEntry(bytes.substr(begin, key_end - begin),
-                                    bytes.substr(key_end, value_end - key_end)));
-      begin = value_end;
+    for (size_t i = 0; i + 1 < ends.size(); i += 2) {
+      HELIOS_TRY(versions.AddEntry(all.substr(begin, ends[i] - begin),
+                                   all.substr(ends[i], ends[i + 1] - ends[i])));
+      begin = ends[i + 1];
     }
     return Status::Ok();
   }
 
-  const bool deletes_;
-  VersionFiles versions_;
-  Lane<BatchPtr> lane_;
+  std::string bytes;
+  std::vector<size_t> ends;
+};
+
+// A thread that writes versions into files.
+struct Writer {
+  Writer(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp,
+         size_t waiting_bytes_max)
+      : versions(staging.BeginVersions(request, timestamp), request.space, request.table.get(),
+                 hidb::XidOf(request.txn), timestamp),
+        lane("load versions", waiting_bytes_max) {}
+
+  VersionFiles versions;
+  Lane lane;
 };
 
 class StoredLoad final : public hidb::BulkLoad {
@@ -88,121 +67,139 @@ class StoredLoad final : public hidb::BulkLoad {
   StoredLoad(Staging& staging, const hidb::BulkLoadRequest& request, Timestamp timestamp,
              ScanCommitted scan)
       : staging_(staging),
+        request_(request),
         timestamp_(timestamp),
-        memory_(request.memory),
-        extent_{request.space, request.first_key, {}},
-        entries_(std::make_shared<Batch>(memory_)) {
+        extent_{request.space, request.first_key, {}} {
     const bool has_files = staging.loader() != nullptr;
     size_t writer_count = has_files ? 2 : 1;
     if (request.table != nullptr) {
       // What waits must not take the memory that the statement's query needs.
-      const bool has_memory =
-          memory_ == nullptr || !memory_->WouldExceed(4 * kWriterCountMax * kRowTurnBytes);
+      const bool has_memory = request.memory == nullptr ||
+                              !request.memory->WouldExceed(4 * kWriterCountMax * kRowTurnBytes);
       writer_count =
           has_files && has_memory ? std::min<size_t>(sys::ProcessorCount(), kWriterCountMax) : 1;
       turn_bytes_max_ = writer_count > 1 ? kRowTurnBytes : kWaitingBytesMax;
+      segments_.emplace(
+          SegmentLanes::Environment{
+              .store = staging.segments(),
+              .loader = staging.segment_loader(),
+              .may_store_versions = has_files,
+              .lane_count = writer_count,
+              .lane_bytes_max = turn_bytes_max_,
+              .scan = std::move(scan),
+              .has_own_writes = [this](const hidb::KeyRange& range) { return HasOwnWrites(range); },
+              .write_rows = [this](const LoadRows& rows) { return WriteRows(rows); }},
+          request);
     }
     while (writers_.size() < writer_count) {
       writers_.push_back(std::make_unique<Writer>(staging, request, timestamp, turn_bytes_max_));
     }
-    if (request.kind != hidb::LoadKind::kInsert) {
-      const auto has_own_writes = [this](const hidb::KeyRange& range) {
-        return staging_.HasOthersOfTxn(timestamp_, extent_.space, range);
-      };
-      rewrite_.emplace(staging.segments(), staging.segment_loader(), request,
-                       SegmentRewrite::Source{std::move(scan), has_own_writes});
-    } else if (request.table != nullptr && staging.segment_loader() != nullptr) {
-      segments_ = staging.segments().BeginLoad(request.table, *staging.segment_loader(), memory_);
-    }
-    if (segments_ == nullptr && !rewrite_.has_value()) return;
-    segment_lane_.emplace("load segments", kWaitingBytesMax, [this](const BatchPtr& batch) {
-      if (rewrite_.has_value()) rewrite_->Add(batch->rows, batch->keys);
-      if (segments_ != nullptr) segments_->Add(batch->rows, batch->keys);
-      return Status::Ok();
-    });
   }
 
-  Status AddRows(Chunk rows, std::vector<std::string> keys) override {
+  Status AddRows(Chunk rows, std::span<const std::string> keys) override {
     HELIOS_CHECK(rows.row_count() == keys.size());
     if (keys.empty()) return Status::Ok();
     extent_.last = keys.back();
-    const auto batch = std::make_shared<Batch>(memory_);
-    const size_t byte_count = rows.ApproximateBytes() + keys.size() * sizeof(std::string);
-    batch->rows = std::move(rows);
-    batch->keys = std::move(keys);
-    HELIOS_TRY(Reserve(batch.get(), byte_count));
-    HELIOS_TRY(HandToWriter(batch, byte_count));
-    return segment_lane_.has_value() ? segment_lane_->Add(batch, byte_count) : Status::Ok();
+    LoadRows batch{std::move(rows), Vector({type_oid::kBytea}, PhysicalType::kVarlen, keys.size())};
+    for (size_t row = 0; row < keys.size(); ++row) batch.keys.SetString(row, keys[row]);
+    batch.byte_count = batch.values.ApproximateBytes() + keys.size() * sizeof(StringRef);
+    HELIOS_TRY(batch.memory, Reserve(batch.byte_count));
+    return segments_->Add(batch);
   }
 
   Status AddEntry(std::string_view key, std::string_view value) override {
     extent_.last = key;
-    std::string& bytes = entries_->entries;
-    bytes.append(key);
-    entries_->ends.push_back(bytes.size());
-    bytes.append(value);
-    entries_->ends.push_back(bytes.size());
-    return bytes.size() < kEntryBatchBytes ? Status::Ok() : HandEntries();
+    entries_.ends.push_back(entries_.bytes.append(key).size());
+    entries_.ends.push_back(entries_.bytes.append(value).size());
+    return entries_.bytes.size() < kEntryBatchBytes ? Status::Ok() : WriteEntries();
   }
 
   Status Finish() override {
-    if (!entries_->ends.empty()) HELIOS_TRY(HandEntries());
+    if (!entries_.ends.empty()) HELIOS_TRY(WriteEntries());
+    std::vector<LoadedSegment> segments;
+    if (segments_.has_value()) {
+      HELIOS_TRY(segments, segments_->Finish(extent_.last));
+    }
     std::vector<VersionFiles*> versions;
     for (const std::unique_ptr<Writer>& writer : writers_) {
-      HELIOS_TRY(writer->lane().Await());
-      if (writer->versions().version_count() > 0) versions.push_back(&writer->versions());
+      HELIOS_TRY(writer->lane.Await());
+      if (writer->versions.version_count() > 0) versions.push_back(&writer->versions);
     }
-    std::vector<LoadedSegment> segments;
-    if (segment_lane_.has_value()) {
-      HELIOS_TRY(segment_lane_->Await());
-      segments = rewrite_.has_value() ? rewrite_->Finish() : segments_->Finish();
+    if (versions.empty() && segments.empty()) return Status::Ok();
+    for (LoadedSegment& segment : segments) {
+      segment.versions.version = timestamp_;
+      segment.versions.writer = hidb::XidOf(request_.txn);
     }
-    if (versions.empty()) return Status::Ok();
-    HELIOS_TRY(staging_.AddLoad(timestamp_, extent_, versions));
-    if (!rewrite_.has_value())
+    HELIOS_TRY(staging_.AddLoad(timestamp_, extent_, versions, segments));
+    if (request_.kind == hidb::LoadKind::kInsert) {
       staging_.segments().NoteLoaded(extent_.space, {extent_.first, KeyPrefixEnd(extent_.last)});
-    staging_.segments().loaded().Add(timestamp_, {extent_.space, std::move(segments)});
+    } else {
+      staging_.NoteSuperseding(extent_.space, timestamp_);
+      // MERGE may have inserted rows meanwhile.
+      std::erase_if(segments,
+                    [this](const LoadedSegment& one) { return HasOwnWrites(one.record.range); });
+    }
+    const bool has_new_keys = request_.kind == hidb::LoadKind::kInsert && !segments.empty() &&
+                              request_.table->key_columns.empty() &&
+                              request_.table->shards == nullptr;
+    staging_.segments().loaded().Add(timestamp_,
+                                     {extent_.space, std::move(segments), has_new_keys});
     return Status::Ok();
   }
 
  private:
-  Status HandEntries() {
-    const std::shared_ptr<Batch> batch = std::exchange(entries_, std::make_shared<Batch>(memory_));
-    const size_t byte_count = batch->entries.size() + batch->ends.size() * sizeof(size_t);
-    HELIOS_TRY(Reserve(batch.get(), byte_count));
-    return HandToWriter(batch, byte_count);
+  bool HasOwnWrites(const hidb::KeyRange& range) const {
+    return staging_.HasOthersOfTxn(timestamp_, extent_.space, range);
   }
 
-  Status HandToWriter(const std::shared_ptr<Batch>& batch, size_t byte_count) {
+  Status WriteRows(const LoadRows& rows) {
+    return HandToWriter(rows.byte_count, [rows, kind = request_.kind](VersionFiles& versions) {
+      return kind == hidb::LoadKind::kDelete ? versions.AddDeletions(rows) : versions.AddRows(rows);
+    });
+  }
+
+  Status WriteEntries() {
+    const size_t byte_count = entries_.bytes.size() + entries_.ends.size() * sizeof(size_t);
+    HELIOS_TRY(auto memory, Reserve(byte_count));
+    return HandToWriter(byte_count,
+                        [entries = std::exchange(entries_, {}), memory = std::move(memory)](
+                            VersionFiles& versions) { return entries.WriteTo(versions); });
+  }
+
+  Status HandToWriter(size_t byte_count, std::function<Status(VersionFiles&)> write) {
     if (turn_bytes_ >= turn_bytes_max_ && writers_.size() > 1) {
       turn_ = (turn_ + 1) % writers_.size();
       turn_bytes_ = 0;
     }
-    batch->begins_turn = turn_bytes_ == 0;
+    const bool begins_turn = turn_bytes_ == 0;
     turn_bytes_ += byte_count;
-    return writers_[turn_]->lane().Add(batch, byte_count);
+    Writer& writer = *writers_[turn_];
+    return writer.lane.Add(byte_count, [&writer, begins_turn, write = std::move(write)] {
+      if (begins_turn) writer.versions.EndFile();
+      return write(writer.versions);
+    });
   }
 
-  Status Reserve(Batch* batch, size_t byte_count) {
-    if (batch->memory.Resize(byte_count).ok()) return Status::Ok();
+  Result<std::shared_ptr<MemoryReservation>> Reserve(size_t byte_count) {
+    auto memory = std::make_shared<MemoryReservation>(request_.memory);
+    if (memory->Resize(byte_count).ok()) return memory;
     // What waits gives its memory back.
-    for (const std::unique_ptr<Writer>& writer : writers_) HELIOS_TRY(writer->lane().Await());
-    if (segment_lane_.has_value()) HELIOS_TRY(segment_lane_->Await());
-    return batch->memory.Resize(byte_count);
+    if (segments_.has_value()) HELIOS_TRY(segments_->Drain());
+    for (const std::unique_ptr<Writer>& writer : writers_) HELIOS_TRY(writer->lane.Await());
+    HELIOS_TRY(memory->Resize(byte_count));
+    return memory;
   }
 
   Staging& staging_;
+  const hidb::BulkLoadRequest request_;
   const Timestamp timestamp_;
-  MemoryTracker* const memory_;
   StagedExtent extent_;
   std::vector<std::unique_ptr<Writer>> writers_;
   size_t turn_bytes_max_ = kTurnBytes;
-  size_t turn_ = 0;                             // The writer that gets batches now,
-  size_t turn_bytes_ = 0;                       // and what it got since the other's turn.
-  std::shared_ptr<Batch> entries_;              // Not handed on yet.
-  std::unique_ptr<SegmentLoad> segments_;       // Of inserted rows. Null: none are made.
-  std::optional<SegmentRewrite> rewrite_;       // Of updated or deleted rows.
-  std::optional<Lane<BatchPtr>> segment_lane_;  // Their thread.
+  size_t turn_ = 0;                       // The writer that gets batches now,
+  size_t turn_bytes_ = 0;                 // and what it got since the other's turn.
+  EntryBatch entries_;                    // Not handed on yet.
+  std::optional<SegmentLanes> segments_;  // None: the space is an index's.
 };
 
 }  // namespace

@@ -9,9 +9,9 @@
 
 namespace helios::storage {
 
-// Reads the newest committed rows of the load's table: all columns, then the row key.
-using ScanCommitted =
-    std::function<Result<std::unique_ptr<hidb::ScanStream>>(const hidb::KeyRange&)>;
+// Reads the newest committed rows of the load's table: these columns, then the row key.
+using ScanCommitted = std::function<Result<std::unique_ptr<hidb::ScanStream>>(
+    const hidb::KeyRange&, std::vector<uint32_t> columns)>;
 
 // Begins a load as BulkLoader::BeginBulkLoad says. Lifetime: shorter than that of `staging`.
 // Requires, of an insert: no key of the space from the first one on. The others need `scan`.

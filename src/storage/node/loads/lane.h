@@ -7,21 +7,21 @@
 
 #include "common/base/status.h"
 #include "common/sys/mutex.h"
+#include "common/sys/priority.h"
 #include "common/sys/thread.h"
 
 namespace helios::storage {
 
-// Works on items in their order, on a thread of its own, while its owner makes the next ones.
+// Runs tasks in their order, on a thread of its own, while its owner makes the next ones.
 //
 // Thread safety: none; the work runs on one thread. The destructor drops what waits.
-template <typename Item>
 class Lane {
  public:
-  using Work = std::function<Status(const Item&)>;
+  using Task = std::function<Status()>;
 
-  // `bytes_max`: of the items that wait, but for one.
-  Lane(const std::string& name, size_t bytes_max, Work work)
-      : bytes_max_(bytes_max), work_(std::move(work)), thread_(name, [this] { Run(); }) {}
+  // `bytes_max`: of what the waiting tasks hold, but for one.
+  Lane(const std::string& name, size_t bytes_max)
+      : bytes_max_(bytes_max), thread_(name, [this] { Run(); }) {}
   ~Lane() {
     {
       const sys::MutexLock lock(mutex_);
@@ -35,7 +35,7 @@ class Lane {
   Lane& operator=(const Lane&) = delete;
 
   // Waits for room. After an error of the work, returns that and works on nothing more.
-  Status Add(Item item, size_t byte_count) {
+  Status Add(size_t byte_count, Task task) {
     {
       sys::MutexLock lock(mutex_);
       while (status_.ok() && byte_count_ > 0 && byte_count_ + byte_count > bytes_max_) {
@@ -43,7 +43,7 @@ class Lane {
       }
       if (!status_.ok()) return status_;
       byte_count_ += byte_count;
-      waiting_.emplace_back(std::move(item), byte_count);
+      waiting_.emplace_back(std::move(task), byte_count);
     }
     changed_.notify_all();
     return Status::Ok();
@@ -57,16 +57,17 @@ class Lane {
 
  private:
   void Run() {
+    sys::GiveWay();
     sys::MutexLock lock(mutex_);
     while (true) {
       while (waiting_.empty() && !is_ended_) changed_.Wait(lock);
       if (waiting_.empty()) return;
-      auto [item, byte_count] = std::move(waiting_.front());
+      auto [task, byte_count] = std::move(waiting_.front());
       waiting_.pop_front();
       is_working_ = true;
       lock.Unlock();
-      Status status = work_(item);
-      item = Item();  // Frees its memory before it is counted as free.
+      Status status = task();
+      task = nullptr;  // Frees its memory before it is counted as free.
       lock.Lock();
       is_working_ = false;
       byte_count_ -= byte_count;
@@ -80,11 +81,10 @@ class Lane {
   }
 
   const size_t bytes_max_;
-  const Work work_;
   sys::Mutex mutex_;
   sys::CondVar changed_;
-  std::deque<std::pair<Item, size_t>> waiting_ HELIOS_GUARDED_BY(mutex_);
-  size_t byte_count_ HELIOS_GUARDED_BY(mutex_) = 0;  // With the item that is worked on.
+  std::deque<std::pair<Task, size_t>> waiting_ HELIOS_GUARDED_BY(mutex_);
+  size_t byte_count_ HELIOS_GUARDED_BY(mutex_) = 0;  // With the task that runs.
   bool is_working_ HELIOS_GUARDED_BY(mutex_) = false;
   bool is_ended_ HELIOS_GUARDED_BY(mutex_) = false;
   Status status_ HELIOS_GUARDED_BY(mutex_);

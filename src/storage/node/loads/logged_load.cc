@@ -31,8 +31,7 @@ LoggedLoad::LoggedLoad(CommitLog& log, Timestamp timestamp, hidb::SpaceId space,
       space_(space),
       first_key_(std::move(first_key)),
       piece_(log.NewBatch()),
-      lane_("load log", /*bytes_max=*/0,
-            [this](const Piece& piece) { return gate_->Append(log_, piece.get()); }) {}
+      lane_("load log", /*bytes_max=*/0) {}
 
 Status LoggedLoad::BeginFile(kv::Family family) {
   family_ = family;
@@ -60,7 +59,10 @@ Status LoggedLoad::HandPiece() {
   const StagedExtent extent{space_, first_key_, std::string(last_key_bytes_, '\xff')};
   piece_->Put(kv::Family::kLocal, StagedKey(timestamp_), EncodeExtents({&extent, 1}));
   const size_t byte_count = piece_->byte_count();
-  return lane_.Add(std::exchange(piece_, log_.NewBatch()), byte_count);
+  return lane_.Add(byte_count,
+                   [this, piece = std::shared_ptr(std::exchange(piece_, log_.NewBatch()))] {
+                     return gate_->Append(log_, piece.get());
+                   });
 }
 
 }  // namespace helios::storage

@@ -57,7 +57,7 @@ class LoggedLoad final : public kv::TableLoad {
   const std::shared_ptr<Gate> gate_ = std::make_shared<Gate>();
   kv::Family family_ = kv::Family::kRows;
   size_t last_key_bytes_ = 0;
-  Lane<Piece> lane_;  // Appends a piece while the next one is filled.
+  Lane lane_;  // Appends a piece while the next one is filled.
 };
 
 }  // namespace helios::storage

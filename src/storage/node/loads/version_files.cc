@@ -30,33 +30,18 @@ VersionFiles::VersionFiles(std::unique_ptr<kv::TableLoad> files, hidb::SpaceId s
     : files_(std::move(files)),
       family_(FamilyOf(space)),
       version_(VersionSuffix(timestamp)),
-      encoder_(ColumnIdsOf(table)),
-      writer_(writer),
-      is_dense_(table != nullptr && !table->columns.empty() &&
-                table->columns.back().id == table->columns.size()),
-      key_(SpacePrefix(space)) {
-  encoder_.set_writer(writer);
-}
+      encoder_(ColumnIdsOf(table), writer),
+      key_(SpacePrefix(space)) {}
 
-Status VersionFiles::AddRows(const Chunk& rows, std::span<const std::string> keys) {
-  columns_.clear();
-  for (const Vector& column : rows.columns()) columns_.push_back(&column);
-  if (is_dense_ &&
-      EncodeRowsByColumn(rows, VersionMark(/*present=*/true, Origin::kStage), writer_, &encoded_)) {
-    for (size_t row = 0; row < keys.size(); ++row) HELIOS_TRY(Put(keys[row], encoded_.At(row)));
-    return Status::Ok();
-  }
-  for (size_t row = 0; row < keys.size(); ++row) {
-    value_.assign(1, VersionMark(/*present=*/true, Origin::kStage));
-    encoder_.Encode(columns_, row, &value_);
-    HELIOS_TRY(Put(keys[row], value_));
-  }
+Status VersionFiles::AddRows(const LoadRows& rows) {
+  encoder_.Take(rows.values);
+  for (size_t row = 0; row < rows.count(); ++row) HELIOS_TRY(Put(rows.key(row), encoder_.At(row)));
   return Status::Ok();
 }
 
-Status VersionFiles::AddDeletions(std::span<const std::string> keys) {
+Status VersionFiles::AddDeletions(const LoadRows& rows) {
   value_.assign(1, VersionMark(/*present=*/false, Origin::kStage));
-  for (const std::string& key : keys) HELIOS_TRY(Put(key, value_));
+  for (size_t row = 0; row < rows.count(); ++row) HELIOS_TRY(Put(rows.key(row), value_));
   return Status::Ok();
 }
 

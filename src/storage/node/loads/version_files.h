@@ -2,14 +2,12 @@
 
 #include <cstdint>
 #include <memory>
-#include <span>
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "common/types/codec/encoded_rows.h"
-#include "common/types/codec/row_codec.h"
 #include "storage/kv/table_load.h"
+#include "storage/node/loads/load_rows.h"
+#include "storage/node/loads/staged_row_encoder.h"
 #include "storage_api/layout.h"
 
 namespace helios::storage {
@@ -25,8 +23,8 @@ class VersionFiles {
                const hidb::TableLayout* table, uint32_t writer, Timestamp timestamp);
 
   // Requires, of all three: keys that ascend, also from call to call.
-  Status AddRows(const Chunk& rows, std::span<const std::string> keys);
-  Status AddDeletions(std::span<const std::string> keys);
+  Status AddRows(const LoadRows& rows);
+  Status AddDeletions(const LoadRows& rows);
   Status AddEntry(std::string_view key, std::string_view value);
   // What comes next goes into another file: somebody else writes between.
   void EndFile() { file_bytes_ = 0; }
@@ -41,11 +39,7 @@ class VersionFiles {
   const std::unique_ptr<kv::TableLoad> files_;
   const kv::Family family_;
   const std::string version_;  // How each stored key ends.
-  RowEncoder encoder_;
-  const uint32_t writer_;
-  const bool is_dense_;  // The ids of the columns are 1 … n.
-  EncodedRows encoded_;
-  std::vector<const Vector*> columns_;
+  StagedRowEncoder encoder_;
   std::string key_;  // Begins with the space's prefix.
   std::string value_;
   uint64_t file_bytes_ = 0;  // Of the last file; 0: none has begun.

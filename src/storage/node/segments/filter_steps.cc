@@ -36,7 +36,8 @@ bool IsPlainComparison(const expr::Expr& condition) {
 
 }  // namespace
 
-std::vector<FilterStep> FilterStep::Split(const expr::Expr& filter, expr::EvalContext& context) {
+std::vector<FilterStep> FilterStep::Split(const expr::Expr& filter, uint32_t width,
+                                          expr::EvalContext& context) {
   std::vector<const expr::Expr*> conditions;
   expr::Walk(filter, [&conditions](const expr::Expr& part) {
     if (part.kind != ExprKind::kAnd) conditions.push_back(&part);
@@ -49,6 +50,15 @@ std::vector<FilterStep> FilterStep::Split(const expr::Expr& filter, expr::EvalCo
       std::vector<uint32_t> columns = ListColumns(*condition);
       auto step = is_plain ? std::ranges::find(steps, columns, &FilterStep::columns_) : steps.end();
       if (step == steps.end()) step = steps.emplace(step);
+      if (!is_plain && expr::UsesJsonbColumn(*condition)) {
+        std::vector<expr::FieldRead> reads;
+        step->over_fields_ = condition->Clone();
+        expr::ListFieldReads(step->over_fields_, expr::EachRow::kYes, width, &reads);
+        for (expr::FieldRead& read : reads) step->fields_.emplace_back(std::move(read), context);
+        condition = step->over_fields_.get();
+        columns = ListColumns(*condition);
+        std::erase_if(columns, [width](uint32_t column) { return column >= width; });
+      }
       step->columns_ = std::move(columns);
       step->conditions_.emplace_back(*condition, context);
     }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "common/expr/evaluator.h"
+#include "storage/node/segments/field_reader.h"
 
 namespace helios::storage {
 
@@ -15,16 +16,21 @@ namespace helios::storage {
 class FilterStep {
  public:
   // The steps of a filter, in their order. Comparisons that cannot fail come first, one step for
-  // those of the same columns. The other conditions keep their order.
-  static std::vector<FilterStep> Split(const expr::Expr& filter, expr::EvalContext& context);
+  // those of the same columns. The other conditions keep their order. The scan has `width` columns.
+  static std::vector<FilterStep> Split(const expr::Expr& filter, uint32_t width,
+                                       expr::EvalContext& context);
 
   // Positions in the scan's output, ascending.
   std::span<const uint32_t> columns() const { return columns_; }
+  // Fields of jsonb columns, which stand behind the scan's columns.
+  std::span<FieldReader> fields() { return fields_; }
   // The rows that pass. `rows` needs no other columns than those above.
   Status Select(const Chunk& rows, Selection* out);
 
  private:
   std::vector<uint32_t> columns_;
+  std::vector<FieldReader> fields_;
+  expr::ExprPtr over_fields_;  // The only condition, if there are fields.
   std::vector<expr::Evaluator> conditions_;
 };
 

@@ -19,6 +19,17 @@ bool HasBuffered(const hidb::WriteSet& writes, hidb::SpaceId space, const hidb::
               .empty();
 }
 
+// Nobody notes changes in it: staged ones take it away, and a scan asks for the buffered ones.
+std::shared_ptr<TableSegment> OpenUncommitted(const LoadedSegment& loaded) {
+  Result<column::Segment> columns = column::Segment::Open(loaded.record.descriptor);
+  if (!columns.ok()) return nullptr;
+  auto segment = std::make_shared<TableSegment>(loaded.id, loaded.record, std::move(*columns),
+                                                std::make_shared<std::atomic<int64_t>>(0));
+  segment->blocks = loaded.blocks;
+  segment->is_committed = false;
+  return segment;
+}
+
 }  // namespace
 
 void LoadedSegments::Add(Timestamp staged, Load load) {
@@ -41,6 +52,28 @@ void LoadedSegments::NoteStaged(hidb::SpaceId space, std::string_view first,
   }
 }
 
+std::shared_ptr<const SegmentList> LoadedSegments::FindOwn(hidb::SpaceId space,
+                                                           const hidb::ReadView& view) {
+  if (count_.load(std::memory_order_acquire) == 0 || view.writes == nullptr) return nullptr;
+  const hidb::WriteSet::Own own = view.writes->Capture();
+  if (own.staged == nullptr) return nullptr;
+  SegmentList found;
+  const sys::MutexLock lock(mutex_);
+  for (auto& [timestamp, load] : loads_) {
+    if (load.space != space || !load.has_new_keys) continue;
+    const auto staged =
+        std::ranges::find(*own.staged, timestamp, &hidb::WriteSet::Staged::timestamp);
+    if (staged == own.staged->end() || staged->command >= view.before_command) continue;
+    for (LoadedSegment& segment : load.segments) {
+      if (segment.own == nullptr) segment.own = OpenUncommitted(segment);
+      if (segment.own != nullptr) found.push_back(segment.own);
+    }
+  }
+  if (found.empty()) return nullptr;
+  std::ranges::sort(found, {}, [](const auto& segment) { return segment->range.begin; });
+  return std::make_shared<const SegmentList>(std::move(found));
+}
+
 std::vector<LoadedSegments::Load> LoadedSegments::Take(std::span<const Timestamp> staged) {
   std::vector<Load> taken;
   if (count_.load(std::memory_order_acquire) == 0) return taken;
@@ -56,19 +89,18 @@ std::vector<LoadedSegments::Load> LoadedSegments::Take(std::span<const Timestamp
 }
 
 // Slow encodings are left to those who have the time.
-std::unique_ptr<SegmentLoad> SegmentStore::BeginLoad(
-    const std::shared_ptr<const hidb::TableLayout>& table, kv::TableLoader& loader,
-    MemoryTracker* memory) {
+std::unique_ptr<SegmentFiles> SegmentStore::BeginLoad(const hidb::TableLayout& table,
+                                                      kv::TableLoader& loader) {
   const bool is_made =
-      table->has_segments && table->keeps_rows && table->compression <= CompressionMode::kQueryHigh;
+      table.has_segments && table.keeps_rows && table.compression <= CompressionMode::kQueryHigh;
   if (!is_made) return nullptr;
-  return std::make_unique<SegmentLoad>(
-      SegmentLoad::Environment{
+  return std::make_unique<SegmentFiles>(
+      SegmentFiles::Environment{
           .loader = loader,
           .next_id = [this] { return next_segment_.fetch_add(1); },
-          .hold_blocks = [this, space = table->space](
-                             uint64_t segment) { return HoldBlocks(space, segment); }},
-      table, memory);
+          .hold_blocks =
+              [this, space = table.space](uint64_t segment) { return HoldBlocks(space, segment); }},
+      table.space);
 }
 
 void SegmentStore::NoteLoaded(hidb::SpaceId space, const hidb::KeyRange& range) {

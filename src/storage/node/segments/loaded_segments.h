@@ -21,11 +21,14 @@ class LoadedSegments {
   struct Load {
     hidb::SpaceId space = 0;
     std::vector<LoadedSegment> segments;
+    bool has_new_keys = false;  // No snapshot has other rows in their ranges.
   };
 
   void Add(Timestamp staged, Load load);
   // The transaction has staged more between these keys. What a segment has there may be outdated.
   void NoteStaged(hidb::SpaceId space, std::string_view first, std::string_view last);
+  // Those that the view sees among its own writes, of loads with new keys. Null: none.
+  std::shared_ptr<const SegmentList> FindOwn(hidb::SpaceId space, const hidb::ReadView& view);
   // Takes those of the timestamps out.
   std::vector<Load> Take(std::span<const Timestamp> staged);
 

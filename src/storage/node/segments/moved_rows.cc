@@ -103,7 +103,7 @@ Status SegmentStore::KeepHolders() {
         .Message("a column segment that may hold rows is damaged")
         .Hint("Start the server outside of the group to see which table has lost rows.");
   }
-  bool has_holders = false;
+  bool has_holders = !environment_.versions.empty();
   // From here on nobody keeps their changes. A start outside of the group must not read them as if
   // these were complete.
   const std::unique_ptr<kv::WriteBatch> batch = store().NewBatch();

@@ -39,13 +39,32 @@ constexpr size_t kBatchBytes = size_t{1} << 20;
 constexpr int kSweepLooksMax = 500;
 constexpr std::chrono::milliseconds kSweepLookInterval(10);
 
-// Row ids as a column, of rows that have no other key.
-Vector RowIdsOf(const Vector& keys, size_t row_count) {
-  Vector ids({type_oid::kInt8});
-  for (size_t row = 0; row < row_count; ++row) {
-    ids.Data<int64_t>()[row] = static_cast<int64_t>(LoadBigEndian<uint64_t>(keys.View(row).data()));
+// Adds the columns of a segment to the request. `large_documents`: those read only for their
+// fields.
+std::vector<column::ColumnSpec> ChooseColumns(const std::vector<ColumnId>& left_out,
+                                              bool can_hold_rows, hidb::ScanRequest* request,
+                                              std::vector<ColumnId>* large_documents) {
+  const hidb::TableLayout& table = *request->table;
+  std::vector<column::ColumnSpec> specs;
+  for (uint32_t position = 0; position < table.columns.size(); ++position) {
+    const hidb::ColumnLayout& column = table.columns[position];
+    const bool is_left_out = std::ranges::find(left_out, column.id) != left_out.end();
+    if (is_left_out && !can_hold_rows) {
+      if (column.type.oid != type_oid::kJsonb || !ShredsFields(table)) continue;
+      large_documents->push_back(column.id);
+    }
+    request->columns.push_back(position);
+    specs.push_back({.id = column.id, .type = column.type, .physical = column.physical});
+    if (!is_left_out || !can_hold_rows) continue;
+    // As the row has it: what lies outside stays there.
+    request->unread_columns.push_back(position);
+    specs.back().type = {type_oid::kBytea};
   }
-  return ids;
+  if (can_hold_rows) {
+    request->columns.push_back(hidb::kWriterColumn);
+    specs.push_back({kWriterColumnId, {type_oid::kInt4}, PhysicalType::kInt32});
+  }
+  return specs;
 }
 
 }  // namespace
@@ -161,29 +180,16 @@ Result<std::optional<SegmentRecord>> SegmentBuilder::Build(
   request.ranges = {range};
   request.with_row_key = true;
   request.view.timestamp = record.made_at;
-  std::vector<column::ColumnSpec> specs;
-  for (uint32_t position = 0; position < table->columns.size(); ++position) {
-    const hidb::ColumnLayout& column = table->columns[position];
-    const bool is_left_out = std::ranges::find(record.left_out, column.id) != record.left_out.end();
-    if (is_left_out && !options.can_hold_rows) continue;
-    request.columns.push_back(position);
-    specs.push_back({.id = column.id, .type = column.type, .physical = column.physical});
-    if (!is_left_out) continue;
-    // As the row has it: what lies outside stays there.
-    request.unread_columns.push_back(position);
-    specs.back().type = {type_oid::kBytea};
-  }
-  if (options.can_hold_rows) {
-    request.columns.push_back(hidb::kWriterColumn);
-    specs.push_back({kWriterColumnId, {type_oid::kInt4}, PhysicalType::kInt32});
-  }
+  std::vector<ColumnId> large_documents;
+  std::vector<column::ColumnSpec> specs =
+      ChooseColumns(record.left_out, options.can_hold_rows, &request, &large_documents);
   const bool has_row_ids = table->key_columns.empty();
   if (has_row_ids) specs.push_back({kRowIdColumnId, {type_oid::kInt8}, PhysicalType::kInt64});
 
   RowShapes shapes;
   const std::unique_ptr<hidb::ScanStream> rows =
       environment_.scan_rows(std::move(request), &shapes);
-  SortingWriter writer(*table, specs);
+  SortingWriter writer(*table, specs, std::move(large_documents));
   std::string last_key;
   std::string next_key;
   Chunk chunk;
@@ -211,6 +217,7 @@ Result<std::optional<SegmentRecord>> SegmentBuilder::Build(
   record.range = {range.begin, std::move(next_key)};
   const std::vector<ColumnId> missing = CheckColumns(shapes, specs, &record.left_out);
   column::EncodedSegment encoded = writer.Finish(missing);
+  record.fields = writer.fields();
   record.descriptor = std::move(encoded.descriptor);
   HELIOS_TRY(WriteBlocks(table->space, segment, encoded.blocks));
   if (!environment_.snapshots.AwaitDurable(record.made_at)) return Canceled();

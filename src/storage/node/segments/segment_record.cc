@@ -8,6 +8,8 @@ namespace {
 constexpr uint8_t kRecordVersion = 1;
 // Of what a segment is, when its table has a sort key.
 constexpr uint8_t kSortedRecordVersion = 2;
+// The same with fields of jsonb columns.
+constexpr uint8_t kShreddedRecordVersion = 3;
 
 // Flags of a part of the sort key.
 constexpr uint8_t kIsDescending = 1;
@@ -78,22 +80,27 @@ Result<std::vector<hidb::SortKeyPart>> ReadSortKey(ByteReader* from) {
 }  // namespace
 
 std::string EncodeSegmentRecord(const SegmentRecord& record) {
-  const bool has_sort_key = !record.sort_key.empty();
-  std::string out(1, static_cast<char>(has_sort_key ? kSortedRecordVersion : kRecordVersion));
+  uint8_t version = record.sort_key.empty() ? kRecordVersion : kSortedRecordVersion;
+  if (!record.fields.empty()) version = kShreddedRecordVersion;
+  std::string out(1, static_cast<char>(version));
   AppendLittleEndian<uint64_t>(&out, record.made_at);
   AppendLengthPrefixed(&out, record.range.begin);
   AppendLengthPrefixed(&out, record.range.end);
   AppendKeys(record.first_keys, &out);
   AppendColumns(record.left_out, &out);
   AppendLengthPrefixed(&out, record.descriptor);
-  if (has_sort_key) AppendSortKey(record.sort_key, &out);
+  if (version >= kSortedRecordVersion) AppendSortKey(record.sort_key, &out);
+  for (const ShreddedField& field : record.fields) {
+    AppendVarint(&out, field.column);
+    AppendKeys(field.path, &out);
+  }
   return out;
 }
 
 Result<SegmentRecord> DecodeSegmentRecord(std::string_view bytes) {
   ByteReader from(bytes);
   HELIOS_TRY(const uint8_t version, from.LittleEndian<uint8_t>());
-  if (version != kRecordVersion && version != kSortedRecordVersion) return UnknownVersion(version);
+  if (version < kRecordVersion || version > kShreddedRecordVersion) return UnknownVersion(version);
   SegmentRecord record;
   HELIOS_TRY(record.made_at, from.LittleEndian<uint64_t>());
   HELIOS_TRY(record.range.begin, from.LengthPrefixed());
@@ -101,8 +108,13 @@ Result<SegmentRecord> DecodeSegmentRecord(std::string_view bytes) {
   HELIOS_TRY(record.first_keys, ReadKeys(&from));
   HELIOS_TRY(record.left_out, ReadColumns(&from));
   HELIOS_TRY(record.descriptor, from.LengthPrefixed());
-  if (version == kSortedRecordVersion) {
+  if (version >= kSortedRecordVersion) {
     HELIOS_TRY(record.sort_key, ReadSortKey(&from));
+  }
+  while (version == kShreddedRecordVersion && !from.empty()) {
+    HELIOS_TRY(const uint64_t column, from.Varint());
+    HELIOS_TRY(std::vector<std::string> path, ReadKeys(&from));
+    record.fields.push_back({static_cast<ColumnId>(column), std::move(path)});
   }
   return record;
 }

@@ -11,6 +11,12 @@
 
 namespace helios::storage {
 
+// A field of a jsonb column that a segment also has as columns (field_shredder.h).
+struct ShreddedField {
+  ColumnId column = 0;
+  std::vector<std::string> path;
+};
+
 // What a segment is, besides its blocks. docs/formats/kv.md has the bytes.
 struct SegmentRecord {
   hidb::KeyRange range;
@@ -22,6 +28,7 @@ struct SegmentRecord {
   std::string descriptor;  // For column::Segment.
   // What it was made for. Its rows may yet lie in the order of their keys: table_segment.h.
   std::vector<hidb::SortKeyPart> sort_key;
+  std::vector<ShreddedField> fields = {};
 };
 std::string EncodeSegmentRecord(const SegmentRecord& record);
 Result<SegmentRecord> DecodeSegmentRecord(std::string_view bytes);
@@ -48,5 +55,6 @@ std::string SegmentBlockKey(hidb::SpaceId space, uint64_t segment, uint32_t bloc
 inline constexpr uint32_t kSegmentRecordNumber = 0xffffffff;
 inline constexpr uint32_t kChangesRecordNumber = 0xfffffffe;
 inline constexpr uint32_t kStubsRecordNumber = 0xfffffffd;
+inline constexpr uint32_t kVersionsRecordNumber = 0xfffffffc;
 
 }  // namespace helios::storage

@@ -1,7 +1,6 @@
 #include "storage/node/segments/segment_scan.h"
 
 #include <algorithm>
-#include <cstring>
 #include <optional>
 #include <span>
 #include <utility>
@@ -10,10 +9,9 @@
 #include "common/expr/evaluator.h"
 #include "common/types/numeric/scaled.h"
 #include "common/types/selection.h"
-#include "storage/node/internal/outside_reader.h"
-#include "storage/node/internal/row_reader.h"
 #include "storage/node/segments/filter_steps.h"
 #include "storage/node/segments/matched_rows.h"
+#include "storage/node/segments/segment_part.h"
 #include "storage/node/segments/segment_ranges.h"
 #include "storage/node/segments/zone_filter.h"
 #include "storage_api/partial_work.h"
@@ -40,229 +38,6 @@ hidb::KeyRange Intersect(const hidb::KeyRange& a, const hidb::KeyRange& b) {
   return both;
 }
 
-// Reads the part of one segment that lies in a range, in vectors of up to kVectorRowsMax rows.
-class SegmentPart {
- public:
-  SegmentPart(const ScanEnvironment& environment, const hidb::ScanRequest& request,
-              const ReadPoint& read_point, const ZoneFilter* zones,
-              std::shared_ptr<TableSegment> segment)
-      : environment_(environment),
-        request_(request),
-        read_point_(read_point),
-        zones_(zones),
-        segment_(std::move(segment)),
-        blocks_(environment.store, request.table->space, segment_->id),
-        keys_(*segment_, *request.table, blocks_) {
-    for (const uint32_t position : request.columns) {
-      const std::optional<size_t> column =
-          segment_->columns.FindColumn(request.table->columns[position].id);
-      columns_.push_back(column);
-      readers_.emplace_back();
-      if (column.has_value()) readers_.back().emplace(segment_->columns, *column, blocks_);
-    }
-  }
-
-  // False: the segment is worn by now.
-  Result<bool> Open(const hidb::KeyRange& range, const std::vector<std::string>& own_keys) {
-    HELIOS_TRY(row_, keys_.PositionOf(range.begin, /*is_end=*/false));
-    HELIOS_TRY(row_end_, keys_.PositionOf(range.end, /*is_end=*/true));
-    HELIOS_TRY(changed_,
-               segment_->changed.Capture([this](ChangedKey* key) { return keys_.Find(key); }));
-    if (changed_ == nullptr) return false;
-    if (!own_keys.empty()) HELIOS_TRY(AddOwn(own_keys));
-    const auto below = [](const ChangedKey& changed, const std::string& key) {
-      return changed.key < key;
-    };
-    next_change_ = std::lower_bound(changed_->begin(), changed_->end(), range.begin, below);
-    change_end_ = range.end.empty()
-                      ? changed_->end()
-                      : std::lower_bound(next_change_, changed_->end(), range.end, below);
-    if (!segment_->is_sorted) return true;
-    // The range has rows anywhere in the segment. Those that have changed come last.
-    HELIOS_TRY(chosen_, keys_.RowsAt(row_, row_end_, {next_change_, change_end_}));
-    row_ = 0;
-    row_end_ = segment_->columns.row_count();
-    return true;
-  }
-
-  bool AtEnd() const { return row_ >= row_end_ && next_change_ == change_end_; }
-
-  // The next rows, before any filter but the zone maps. `is_plain` says that they are the rows from
-  // `first_row` on as the segment has them, and that `out` has no columns yet.
-  struct Rows {
-    bool is_plain = false;
-    uint32_t first_row = 0;
-    uint32_t row_count = 0;
-    std::shared_ptr<Selection> chosen = nullptr;  // Only these of them; null: all.
-  };
-  Result<Rows> Next(Chunk* out) {
-    *out = Chunk();
-    const auto vector_end = static_cast<uint32_t>((row_ / kVectorRowsMax + 1) * kVectorRowsMax);
-    const uint32_t end = std::min(row_end_, vector_end);
-    const bool has_changes =
-        next_change_ != change_end_ &&
-        (segment_->is_sorted ? row_ == row_end_ : next_change_->position < end || end == row_end_);
-    if (has_changes) {
-      HELIOS_TRY(Merge(end, out));
-      return Rows{.row_count = static_cast<uint32_t>(out->row_count())};
-    }
-    Rows rows{.is_plain = true, .first_row = row_, .row_count = end - row_};
-    row_ = end;
-    if (segment_->is_sorted) Choose(&rows);
-    return rows;
-  }
-
-  // Whether the zone maps leave any chance to the rows from `first_row` on, up to the next vector.
-  bool MayPass(uint32_t first_row) const {
-    const uint32_t unit = first_row / segment_->columns.unit_rows();
-    return MayPassFilter(unit) && MayPassRowFilters(unit);
-  }
-
-  // Column `index` of the request, of plain rows; `selection` null: of all.
-  Status ReadColumn(size_t index, const Rows& rows, const Selection* selection, Vector* out) {
-    if (!readers_[index].has_value()) {
-      // Added to the table later: these rows show what it began with.
-      const hidb::ColumnLayout& layout = request_.table->columns[request_.columns[index]];
-      *out = layout.missing.has_value() ? layout.missing->ToConstant()
-                                        : Vector::ConstantNull(layout.type, layout.physical);
-      return Status::Ok();
-    }
-    Status status = selection == nullptr
-                        ? readers_[index]->Read(rows.first_row, rows.row_count, out)
-                        : readers_[index]->Read(rows.first_row, *selection, out);
-    if (status.ok()) [[likely]]
-      return status;
-    return NameSegment(request_.table->space, segment_->id, std::move(status));
-  }
-
-  // The same for the rows' keys.
-  Status ReadKeys(const Rows& rows, const Selection* selection, Vector* out) {
-    return keys_.Read(rows.first_row, rows.row_count, selection, out);
-  }
-
- private:
-  void Choose(Rows* rows) const {
-    const uint8_t* const is_chosen = chosen_.data() + rows->first_row;
-    if (std::memchr(is_chosen, 0, rows->row_count) == nullptr) return;  // Mostly all are.
-    rows->chosen = std::make_shared<Selection>();
-    for (uint32_t row = 0; row < rows->row_count; ++row) {
-      if (is_chosen[row] != 0) rows->chosen->push_back(static_cast<SelectionIndex>(row));
-    }
-    if (rows->chosen->empty()) rows->row_count = 0;
-  }
-  bool MayPassFilter(uint32_t unit) const {
-    return zones_ == nullptr || std::ranges::all_of(zones_->columns(), [&](uint32_t column) {
-             return !columns_[column].has_value() ||
-                    zones_->MayPass(column, segment_->columns.zone(*columns_[column], unit));
-           });
-  }
-  bool MayPassRowFilters(uint32_t unit) const {
-    if (request_.work == nullptr) return true;
-    return std::ranges::all_of(request_.work->row_filters, [&](hidb::RowFilter* filter) {
-      if (filter->columns().size() != 1) return true;
-      const std::optional<size_t> column = columns_[filter->columns()[0]];
-      if (!column.has_value()) return true;
-      const column::ZoneMap& zone = segment_->columns.zone(*column, unit);
-      return filter->MaySelect(zone.min, zone.max, zone.null_count > 0);
-    });
-  }
-
-  // Keys that the reader's transaction has written and not stored yet.
-  Status AddOwn(const std::vector<std::string>& own_keys) {
-    auto all = std::make_shared<ChangedKeyList>(*changed_);
-    for (const std::string& own : own_keys) {
-      const auto at = std::ranges::lower_bound(*all, own, {}, &ChangedKey::key);
-      if (at != all->end() && at->key == own) continue;
-      ChangedKey key{.key = own};
-      HELIOS_TRY(keys_.Find(&key));
-      all->insert(at, std::move(key));
-    }
-    changed_ = std::move(all);
-    return Status::Ok();
-  }
-
-  // Rows of the segment up to `end` and changed ones between them, as many as fit a chunk.
-  Status Merge(uint32_t end, Chunk* out) {
-    const hidb::TableLayout& table = *request_.table;
-    *out = MakeOutput(table, request_.columns, WantsRowKeys(request_), kVectorRowsMax);
-    if (rows_ == nullptr) {
-      rows_ = std::make_unique<RowReader>(
-          RowReader::Sources{environment_.store, environment_.row_cache, nullptr,
-                             environment_.segments, MemoryOf(request_)},
-          table.space, read_point_, request_.view);
-      decoder_.emplace(WantedColumns(table, request_.columns, {}));
-      outside_.emplace(environment_.store, environment_.outside_reads, table, request_.columns,
-                       read_point_, request_.view, OutsideReader::Order::kByKey);
-    }
-    std::vector<Vector*> targets;
-    for (size_t i = 0; i < request_.columns.size(); ++i) targets.push_back(&out->column(i));
-    Vector* const keys = WantsRowKeys(request_) ? &out->columns().back() : nullptr;
-    const Rows rows{.is_plain = true, .first_row = row_, .row_count = end - row_};
-    std::vector<Vector> unchanged(request_.columns.size());
-    for (size_t i = 0; rows.row_count > 0 && i < unchanged.size(); ++i) {
-      HELIOS_TRY(ReadColumn(i, rows, nullptr, &unchanged[i]));
-      EncodeNumbers(rows.row_count, &unchanged[i]);
-    }
-    Vector unchanged_keys;
-    if (keys != nullptr && rows.row_count > 0) {
-      HELIOS_TRY(ReadKeys(rows, nullptr, &unchanged_keys));
-    }
-    size_t count = 0;
-    while (count < kVectorRowsMax) {
-      const bool is_change = next_change_ != change_end_ && next_change_->position <= row_ &&
-                             (next_change_->position < end || end == row_end_);
-      if (!is_change) {
-        if (row_ == end) break;
-        for (size_t i = 0; i < unchanged.size(); ++i) {
-          targets[i]->CopyFrom(count, unchanged[i], row_ - rows.first_row);
-        }
-        if (keys != nullptr) keys->CopyFrom(count, unchanged_keys, row_ - rows.first_row);
-        ++count;
-        ++row_;
-        continue;
-      }
-      std::string_view value;
-      HELIOS_TRY(const bool is_visible, rows_->Find(next_change_->key, &value));
-      if (is_visible) {
-        if (!targets.empty()) {
-          HELIOS_TRY(decoder_->Decode(value, targets, count));
-          if (!decoder_->outside().empty()) {
-            outside_->Note(next_change_->key, count, decoder_->outside());
-          }
-        }
-        if (keys != nullptr) keys->SetString(count, next_change_->key);
-        ++count;
-      }
-      if (next_change_->is_row && row_ < row_end_) ++row_;
-      ++next_change_;
-    }
-    out->SetRowCount(count);
-    HELIOS_TRY(outside_->Read({}, nullptr, out));
-    return read_point_.AwaitDurable();
-  }
-
-  const ScanEnvironment& environment_;
-  const hidb::ScanRequest& request_;
-  const ReadPoint& read_point_;
-  const ZoneFilter* const zones_;
-  const std::shared_ptr<TableSegment> segment_;
-  StoredBlocks blocks_;
-  SegmentKeys keys_;
-  std::vector<std::optional<size_t>> columns_;  // In the segment, by the request's.
-  std::vector<std::optional<column::ColumnReader>> readers_;
-  uint32_t row_ = 0;
-  uint32_t row_end_ = 0;
-  std::vector<uint8_t>
-      chosen_;  // Of a sorted segment: 1 for rows that are in the range, unchanged.
-  std::shared_ptr<const ChangedKeyList> changed_;
-  ChangedKeyList::const_iterator next_change_;
-  ChangedKeyList::const_iterator change_end_;
-  // For changed rows; made when first needed.
-  std::unique_ptr<RowReader> rows_;
-  std::optional<RowDecoder> decoder_;
-  std::optional<OutsideReader> outside_;
-};
-
 class SegmentScan final : public hidb::ScanStream {
  public:
   // `matched`: reads the rows that the request finds; null: it wants columns alone.
@@ -274,9 +49,12 @@ class SegmentScan final : public hidb::ScanStream {
                     /*shows_rows=*/!request_.with_row_key),
         segments_(std::move(segments)),
         matched_(std::move(matched)) {
+    expr::EvalContext& context = request_.context != nullptr ? *request_.context : no_context_;
+    for (size_t i = 0; request_.work != nullptr && i < request_.work->fields.size(); ++i) {
+      fields_.emplace_back(request_.work->fields[i], context);
+    }
     if (request_.filter != nullptr) {
-      expr::EvalContext& context = request_.context != nullptr ? *request_.context : no_context_;
-      steps_ = FilterStep::Split(*request_.filter, context);
+      steps_ = FilterStep::Split(*request_.filter, width(), context);
       zones_.emplace(*request_.filter, request_.context);
     }
     CutIntoPieces();
@@ -313,13 +91,35 @@ class SegmentScan final : public hidb::ScanStream {
   hidb::SegmentReport segment_report() const override { return report_; }
 
  private:
-  bool IsUsable(const TableSegment& segment) const {
+  // With room for the row key, at which a filter may look.
+  uint32_t width() const { return static_cast<uint32_t>(request_.columns.size() + 1); }
+  bool IsUnused(size_t column) const {
+    return request_.work != nullptr &&
+           std::ranges::count(request_.work->unused_columns, column) > 0;
+  }
+
+  // Whether nothing is read of a column but fields that the segment has.
+  bool HasAllFields(const TableSegment& segment, uint32_t column) {
+    const ColumnId id = request_.table->columns[request_.columns[column]].id;
+    const auto is_there = [&](const FieldReader& field) {
+      return field.read().column != column || segment.FindField(id, field.read().path).has_value();
+    };
+    return IsUnused(column) && std::ranges::all_of(fields_, is_there) &&
+           std::ranges::all_of(steps_, [&](FilterStep& step) {
+             return std::ranges::count(step.columns(), column) == 0 &&
+                    std::ranges::all_of(step.fields(), is_there);
+           });
+  }
+
+  bool IsUsable(const TableSegment& segment) {
     if (segment.made_at > read_point_.timestamp() || !segment.is_readable()) return false;
     if (segment.is_sorted && !request_.any_order) return false;
-    return std::ranges::none_of(request_.columns, [&](uint32_t position) {
-      const ColumnId id = request_.table->columns[position].id;
-      return std::ranges::find(segment.left_out, id) != segment.left_out.end();
-    });
+    for (uint32_t column = 0; column < request_.columns.size(); ++column) {
+      const ColumnId id = request_.table->columns[request_.columns[column]].id;
+      if (std::ranges::count(segment.left_out, id) > 0 && !HasAllFields(segment, column))
+        return false;
+    }
+    return true;
   }
 
   void CutIntoPieces() {
@@ -329,8 +129,8 @@ class SegmentScan final : public hidb::ScanStream {
       }
     }
     const hidb::WriteSet::Buffer* const buffer = read_point_.buffered(request_.table->space);
-    bool has_many_own =
-        read_point_.has_own_staged() && read_point_.has_staged(request_.table->space);
+    bool has_many_own = segments_->front()->is_committed && read_point_.has_own_staged() &&
+                        read_point_.has_staged(request_.table->space);
     for (const hidb::KeyRange& range : request_.ranges) {
       if (buffer == nullptr || has_many_own) break;
       for (hidb::WriteSet::Write& own :
@@ -371,7 +171,10 @@ class SegmentScan final : public hidb::ScanStream {
     const bool finds_most =
         returned_ * (has_whole_rows ? kMatchedShareOfColumnsMax : kMatchedShareMax) >
         searched_count_;
-    if (piece.segment != nullptr && (matched_ == nullptr || searched_count_ == 0 || !finds_most)) {
+    // The rows of a table without key may lie nowhere else.
+    const bool reads_all = (searched_count_ > 0 && finds_most) ||
+                           (has_whole_rows && request_.table->key_columns.empty());
+    if (piece.segment != nullptr && (matched_ == nullptr || !reads_all)) {
       part_ = std::make_unique<SegmentPart>(environment_, request_, read_point_,
                                             zones_.has_value() ? &*zones_ : nullptr, piece.segment);
       HELIOS_TRY(const bool is_usable, part_->Open(piece.range, OwnIn(piece.range)));
@@ -432,10 +235,23 @@ class SegmentScan final : public hidb::ScanStream {
       RepeatRowKeys(request_, out);
       return Status::Ok();
     }
-    const size_t passed_count = selection != nullptr ? selection->size() : row_count;
+    return ReadPassed(rows, selection, out);
+  }
+
+  // Completes the plain rows that are left.
+  Status ReadPassed(const SegmentPart::Rows& rows, const std::shared_ptr<Selection>& selection,
+                    Chunk* out) {
+    const size_t passed_count = selection != nullptr ? selection->size() : rows.row_count;
+    for (FieldReader& field : fields_) {
+      HELIOS_TRY(Vector values, ShowField(rows, field, selection, out));
+      out->AddColumn(std::move(values));
+    }
     for (size_t i = 0; i < request_.columns.size(); ++i) {
       Vector& column = out->column(i);
-      if (reach_[i] == Reach::kNone) {
+      if (IsUnused(i)) {
+        const hidb::ColumnLayout& layout = request_.table->columns[request_.columns[i]];
+        column = Vector::ConstantNull(layout.type, layout.physical);
+      } else if (reach_[i] == Reach::kNone) {
         HELIOS_TRY(part_->ReadColumn(i, rows, selection.get(), &column));
       } else if (reach_[i] == Reach::kAll && selection != nullptr) {
         column = Vector::Dictionary(column, selection);
@@ -464,6 +280,19 @@ class SegmentScan final : public hidb::ScanStream {
     return has_more ? Vector::Dictionary(column, selection) : column;
   }
 
+  // The same for a field of a jsonb column.
+  Result<Vector> ShowField(const SegmentPart::Rows& rows, FieldReader& field,
+                           const std::shared_ptr<Selection>& selection, Chunk* out) {
+    Vector values;
+    if (rows.is_plain) {
+      HELIOS_TRY(const bool is_stored, part_->ReadField(field, rows, selection.get(), &values));
+      if (is_stored) return values;
+    }
+    HELIOS_TRY(values, ShowColumn(rows, field.read().column, selection, out));
+    return field.FromDocuments(std::move(values),
+                               selection == nullptr ? rows.row_count : selection->size());
+  }
+
   // Drops those of the rows that are left which do not pass the step.
   Status TakeStep(const SegmentPart::Rows& rows, FilterStep* step,
                   std::shared_ptr<Selection>* selection, Chunk* out) {
@@ -474,6 +303,10 @@ class SegmentScan final : public hidb::ScanStream {
     values.SetRowCount(row_count);
     for (const uint32_t i : step->columns()) {
       HELIOS_TRY(values.column(i), ShowColumn(rows, i, *selection, out));
+    }
+    if (!step->fields().empty()) values.columns().resize(width());
+    for (FieldReader& field : step->fields()) {
+      HELIOS_TRY(values.columns().emplace_back(), ShowField(rows, field, *selection, out));
     }
     auto kept = std::make_shared<Selection>();
     HELIOS_TRY(step->Select(values, kept.get()));
@@ -538,6 +371,7 @@ class SegmentScan final : public hidb::ScanStream {
   const std::unique_ptr<MatchedRows> matched_;
   expr::EvalContext no_context_;
   std::vector<FilterStep> steps_;
+  std::vector<FieldReader> fields_;  // That the caller wants.
   std::optional<ZoneFilter> zones_;
   // Of which of the rows at hand each column was read so far.
   enum class Reach : uint8_t { kNone, kAll, kSelected };

@@ -165,6 +165,9 @@ Status SegmentStore::Make(const std::shared_ptr<const hidb::TableLayout>& table,
                           const std::function<bool()>& is_current) {
   const sys::MutexLock make_lock(make_mutex_);
   const SegmentUse use = UseOf(*table);
+  if (!table->has_segments || !table->keeps_rows || !table->sort_key.empty()) {
+    HELIOS_TRY(environment_.materialize(table->space, [this] { return is_stopping_.load(); }));
+  }
   if (use == SegmentUse::kCopies) HELIOS_TRY(RestoreTable(table->space));
   if (!table->has_segments) {
     Discard(table->space);
@@ -270,7 +273,10 @@ void SegmentStore::EraseUnused() {
   std::vector<std::pair<hidb::SpaceId, uint64_t>> unused;
   {
     const sys::MutexLock lock(unused_->mutex);
-    unused = std::exchange(unused_->segments, {});
+    for (const auto& [space, segment] : std::exchange(unused_->segments, {})) {
+      (environment_.versions.NeedsBlocks(space, segment) ? unused_->segments : unused)
+          .emplace_back(space, segment);
+    }
   }
   if (unused.empty()) return;
   const std::unique_ptr<kv::WriteBatch> batch = store().NewBatch();

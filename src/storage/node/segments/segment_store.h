@@ -13,6 +13,7 @@
 #include "common/sys/mutex.h"
 #include "common/sys/thread.h"
 #include "storage/kv/kv_store.h"
+#include "storage/node/columnar/columnar_versions.h"
 #include "storage/node/segments/loaded_segments.h"
 #include "storage/node/segments/open_rows.h"
 #include "storage/node/segments/segment_builder.h"
@@ -24,7 +25,8 @@ namespace helios::storage {
 
 // Makes column segments of tables that queries scan, and keeps them beside the rows. A segment is a
 // copy, and may go at any time. Tables with storage_format HCC are the exception: their rows move
-// into the segments (ADR 38, moved_rows.cc).
+// into the segments (ADR 38, moved_rows.cc). The blocks of a segment also stay while
+// ColumnarVersions reads them.
 //
 // A record beside the blocks of each segment lets the next start find it, with the keys that are
 // known to have changed. Later changes are found by their versions in the store. Garbage collection
@@ -35,6 +37,9 @@ class SegmentStore {
  public:
   struct Environment {
     SegmentBuilder::Environment build;
+    ColumnarVersions& versions;
+    // Moves the columnar versions of a table into the row store.
+    std::function<Status(hidb::SpaceId, const ColumnarVersions::Stop&)> materialize;
     std::function<uint64_t(hidb::SpaceId)> row_count;
     std::function<uint64_t()> catalog_version;
     // Whether a transaction has changed a table's layout and may yet take that back. Then its reads
@@ -53,6 +58,7 @@ class SegmentStore {
   ~SegmentStore();
 
   Status Open();
+  kv::KvStore& store() const { return environment_.build.store; }
 
   // Null: there are none.
   std::shared_ptr<const SegmentList> Find(hidb::SpaceId table) const;
@@ -76,9 +82,8 @@ class SegmentStore {
   Status KeepChanges(hidb::SpaceId space);
 
   // --- segments that are made while their rows are loaded (loaded_segments.cc)
-  // For rows that lie above all others of the table. Null: they are to get no segments yet.
-  std::unique_ptr<SegmentLoad> BeginLoad(const std::shared_ptr<const hidb::TableLayout>& table,
-                                         kv::TableLoader& loader, MemoryTracker* memory);
+  // Null: the rows of a load are to get no segments yet.
+  std::unique_ptr<SegmentFiles> BeginLoad(const hidb::TableLayout& table, kv::TableLoader& loader);
   // The store has new versions in the range, which nobody can see yet.
   void NoteLoaded(hidb::SpaceId space, const hidb::KeyRange& range);
   // Those of loads that may yet be undone.
@@ -104,7 +109,6 @@ class SegmentStore {
     uint64_t catalog_version = 0;
   };
 
-  kv::KvStore& store() const { return environment_.build.store; }
   std::shared_ptr<TableSegments> TableOf(hidb::SpaceId space) const;
   std::shared_ptr<TableSegments> MakeTable(hidb::SpaceId space);
   std::vector<std::pair<hidb::SpaceId, std::shared_ptr<TableSegments>>> Tables() const;

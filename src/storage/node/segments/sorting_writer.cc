@@ -38,14 +38,21 @@ column::SegmentOptions OptionsOf(const hidb::TableLayout& table) {
 }  // namespace
 
 SortingWriter::SortingWriter(const hidb::TableLayout& table,
-                             std::vector<column::ColumnSpec> columns)
-    : columns_(std::move(columns)), options_(OptionsOf(table)), key_columns_(KeyColumnsOf(table)) {
+                             std::vector<column::ColumnSpec> columns, std::vector<ColumnId> large)
+    : columns_(std::move(columns)),
+      large_(std::move(large)),
+      shreds_fields_(
+          ShredsFields(table) &&
+          std::ranges::any_of(
+              columns_, [](const auto& column) { return column.type.oid == type_oid::kJsonb; })),
+      options_(OptionsOf(table)),
+      key_columns_(KeyColumnsOf(table)) {
   if (key_columns_.empty()) key_columns_.push_back(kRowIdColumnId);
   for (const hidb::SortKeyPart& part : table.sort_key) {
     const auto column = std::ranges::find(columns_, part.column, &column::ColumnSpec::id);
     // The segment lacks the column. What follows in the key would only sort rows that are equal in
     // it.
-    if (column == columns_.end()) break;
+    if (column == columns_.end() || std::ranges::count(large_, column->id) > 0) break;
     parts_.push_back(
         {static_cast<size_t>(column - columns_.begin()), {part.descending, part.nulls_first}});
   }
@@ -53,6 +60,26 @@ SortingWriter::SortingWriter(const hidb::TableLayout& table,
 }
 
 size_t SortingWriter::Append(const Chunk& rows, size_t first_row) {
+  if (!shreds_fields_) return AppendShredded(rows, first_row);
+  if (!shredder_.has_value()) {
+    shredder_.emplace(columns_, rows);
+    columns_.insert(columns_.end(), shredder_->specs().begin(), shredder_->specs().end());
+    if (writer_.has_value()) writer_.emplace(columns_, options_);
+  }
+  Chunk shredded = rows;
+  shredder_->Shred(&shredded);
+  for (size_t index = 0; index < rows.column_count(); ++index) {
+    if (std::ranges::count(large_, columns_[index].id) == 0) continue;
+    shredded.column(index) = Vector::ConstantNull(columns_[index].type);
+  }
+  return AppendShredded(shredded, first_row);
+}
+
+std::vector<ShreddedField> SortingWriter::fields() const {
+  return shredder_.has_value() ? shredder_->fields() : std::vector<ShreddedField>();
+}
+
+size_t SortingWriter::AppendShredded(const Chunk& rows, size_t first_row) {
   if (writer_.has_value()) return writer_->Append(rows, first_row);
   size_t row = first_row;
   const size_t piece_max = BytesOf(rows, 0, rows.row_count()) > kChunkBytesMax ? 1 : kVectorRowsMax;
@@ -210,7 +237,13 @@ column::EncodedSegment SortingWriter::Finish(std::span<const ColumnId> left_out)
     const std::vector<uint32_t> order = FindOrder();
     order.empty() ? WriteUnsorted() : WriteSorted(order);
   }
-  return writer_->Finish(left_out);
+  std::vector<ColumnId> dropped = large_;
+  dropped.insert(dropped.end(), left_out.begin(), left_out.end());
+  for (size_t field = 0; shredder_.has_value() && field < shredder_->fields().size(); ++field) {
+    if (std::ranges::count(left_out, shredder_->fields()[field].column) == 0) continue;
+    dropped.insert(dropped.end(), {TypedColumnOf(field), UntypedColumnOf(field)});
+  }
+  return writer_->Finish(dropped);
 }
 
 }  // namespace helios::storage

@@ -9,9 +9,16 @@
 #include "common/types/compare.h"
 #include "common/types/vector.h"
 #include "storage/column/segment_writer.h"
+#include "storage/node/segments/field_shredder.h"
 #include "storage_api/layout.h"
 
 namespace helios::storage {
+
+// Whether the table's segments get columns for fields of jsonb. Not where its owner wants them
+// small.
+inline bool ShredsFields(const hidb::TableLayout& table) {
+  return table.keeps_rows && table.compression <= CompressionMode::kQueryHigh;
+}
 
 // Writes the rows of one column segment in the order of the table's sort key. Without a sort key
 // they are written as they come.
@@ -22,8 +29,10 @@ namespace helios::storage {
 // Thread safety: none.
 class SortingWriter {
  public:
-  // `columns`: as the rows have them, row ids included.
-  SortingWriter(const hidb::TableLayout& table, std::vector<column::ColumnSpec> columns);
+  // `columns`: as the rows have them, row ids included. `large`: jsonb columns of which the
+  // segment gets only the fields.
+  SortingWriter(const hidb::TableLayout& table, std::vector<column::ColumnSpec> columns,
+                std::vector<ColumnId> large = {});
 
   // Takes rows from `first_row` on until the segment is full, and returns how many it took.
   // Requires: rows in the order of their keys, also from call to call.
@@ -33,7 +42,9 @@ class SortingWriter {
   // What it holds in memory besides the last unit.
   size_t held_bytes() const;
 
-  // As of column::SegmentWriter.
+  std::vector<ShreddedField> fields() const;
+
+  // As of column::SegmentWriter. The fields of columns that are left out have no columns either.
   column::EncodedSegment Finish(std::span<const ColumnId> left_out = {});
 
  private:
@@ -41,12 +52,16 @@ class SortingWriter {
     size_t column;  // In columns_.
     SortOrder order;
   };
+  size_t AppendShredded(const Chunk& rows, size_t first_row);
   void TakeRows(const Chunk& rows, size_t first_row, size_t count);
   void WriteUnsorted();
   void WriteSorted(const std::vector<uint32_t>& order);
   std::vector<uint32_t> FindOrder() const;
 
-  const std::vector<column::ColumnSpec> columns_;
+  std::vector<column::ColumnSpec> columns_;
+  const std::vector<ColumnId> large_;
+  const bool shreds_fields_;
+  std::optional<FieldShredder> shredder_;  // Made for the first rows.
   const column::SegmentOptions options_;
   std::vector<ColumnId> key_columns_;  // By which rows are found.
   std::vector<Part> parts_;            // Of the sort key.

@@ -5,6 +5,7 @@
 #include "common/base/codec.h"
 #include "common/types/codec/key_codec.h"
 #include "common/types/numeric/scaled.h"
+#include "storage/node/segments/field_shredder.h"
 
 namespace helios::storage {
 namespace {
@@ -14,6 +15,15 @@ Status WrongRowNumber() {
 }
 
 }  // namespace
+
+// Row ids as a column, of rows that have no other key.
+Vector RowIdsOf(const Vector& keys, size_t row_count) {
+  Vector ids({type_oid::kInt8});
+  for (size_t row = 0; row < row_count; ++row) {
+    ids.Data<int64_t>()[row] = static_cast<int64_t>(LoadBigEndian<uint64_t>(keys.View(row).data()));
+  }
+  return ids;
+}
 
 Status NameSegment(hidb::SpaceId table, uint64_t segment, Status status) {
   if (!status.Is(ErrorCode::kDataCorrupted)) return status;
@@ -45,6 +55,18 @@ std::shared_ptr<const hidb::TableLayout> RowLayoutOf(const column::Segment& colu
     layout->key_columns.push_back(static_cast<uint32_t>(column - layout->columns.begin()));
   }
   return layout;
+}
+
+std::optional<size_t> TableSegment::FindField(ColumnId column,
+                                              const std::vector<std::string>& path) const {
+  for (size_t field = 0; field < fields.size(); ++field) {
+    if (fields[field].column == column && fields[field].path == path &&
+        columns.FindColumn(TypedColumnOf(field)).has_value() &&
+        columns.FindColumn(UntypedColumnOf(field)).has_value()) {
+      return field;
+    }
+  }
+  return std::nullopt;
 }
 
 uint32_t TableSegment::UnitOf(std::string_view key) const {
@@ -230,10 +252,17 @@ Status SegmentKeys::Read(uint32_t first_row, size_t row_count, const Selection* 
   const uint32_t vector_begin = first_row - first_row % static_cast<uint32_t>(kVectorRowsMax);
   HELIOS_TRY(ReadKeys(vector_begin));
   const size_t count = selection != nullptr ? selection->size() : row_count;
+  const bool has_row_ids = table_.key_columns.empty();
   std::string key;
   for (size_t row = 0; row < count; ++row) {
-    const size_t place = selection != nullptr ? (*selection)[row] : row;
-    HELIOS_TRY(KeyOf(first_row - vector_begin + place, &key));
+    const size_t place =
+        first_row - vector_begin + (selection != nullptr ? (*selection)[row] : row);
+    if (has_row_ids) {
+      const uint64_t big_endian = __builtin_bswap64(values_[0].At<uint64_t>(place));
+      out->SetString(row, {reinterpret_cast<const char*>(&big_endian), sizeof(big_endian)});
+      continue;
+    }
+    HELIOS_TRY(KeyOf(place, &key));
     out->SetString(row, key);
   }
   return Status::Ok();

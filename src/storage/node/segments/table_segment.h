@@ -28,6 +28,9 @@ inline constexpr ColumnId kRowNumberColumnId = ColumnId{1} << 17;
 // Whether a column of a segment is one that the table has, or had.
 constexpr bool IsTableColumn(ColumnId id) { return id != kRowIdColumnId && id < kInKeyOrder; }
 
+// The values of the column kRowIdColumnId for these row keys.
+Vector RowIdsOf(const Vector& keys, size_t row_count);
+
 // Names the segment in an error about damage.
 Status NameSegment(hidb::SpaceId table, uint64_t segment, Status status);
 
@@ -62,6 +65,7 @@ struct TableSegment {
         first_keys(std::move(record.first_keys)),
         left_out(std::move(record.left_out)),
         sort_key(std::move(record.sort_key)),
+        fields(std::move(record.fields)),
         is_sorted(columns.FindColumn(kRowNumberColumnId).has_value()),
         changed(columns.row_count() / kWornShare, std::move(changed_bytes_left)) {}
 
@@ -73,6 +77,8 @@ struct TableSegment {
            (range.end.empty() || key < range.end);
   }
 
+  // The position in `fields`. None: the segment has no columns of this field.
+  std::optional<size_t> FindField(ColumnId column, const std::vector<std::string>& path) const;
   // The unit in which a key would lie.
   uint32_t UnitOf(std::string_view key) const;
 
@@ -91,6 +97,7 @@ struct TableSegment {
   const std::vector<std::string> first_keys;  // Every kVectorRowsMax-th, in their order.
   const std::vector<ColumnId> left_out;       // As of the record.
   const std::vector<hidb::SortKeyPart> sort_key;
+  const std::vector<ShreddedField> fields;
   const bool is_sorted;
   ChangedKeys changed;
   // How the row store has its rows, so that it can hold them; null: it cannot. Set before others
@@ -101,6 +108,7 @@ struct TableSegment {
   std::atomic<bool> is_emptied{false};  // All rows that it can hold have been replaced by stubs.
   // False after a start, until the keys that changed after `noted_up_to` are found.
   std::atomic<bool> is_complete{true};
+  bool is_committed = true;  // False: only the transaction that has loaded it reads it.
   Timestamp noted_up_to = 0;
   // Lives as long as the blocks may be read: its deleter gives them free.
   std::shared_ptr<const void> blocks;

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <string>
+#include <string_view>
 #include <unordered_set>
 #include <vector>
 
@@ -28,13 +30,22 @@ class CountedKeys {
 
   // False: it is there already. 53200 when there is no memory to keep it.
   Result<bool> Insert(const std::string& key) {
-    if (!keys_.insert(key).second) return false;
+    if (ends_.empty() || KeyEndingAt(ends_.back()) < key) {
+      ends_.push_back(ascending_.append(key).size());
+      HELIOS_TRY(reservation_.Add(2 * (sizeof(size_t) + key.size())));
+      return true;
+    }
+    if (IsAmongAscending(key) || !keys_.insert(key).second) return false;
     HELIOS_TRY(reservation_.Add(sizeof(Node) + key.size()));
     return true;
   }
-  bool Contains(const std::string& key) const { return keys_.contains(key); }
+  bool Contains(const std::string& key) const {
+    return IsAmongAscending(key) || keys_.contains(key);
+  }
   void Clear() {
     keys_.clear();
+    ascending_ = std::string();
+    ends_ = std::vector<size_t>();
     reservation_.Clear();
   }
 
@@ -44,6 +55,19 @@ class CountedKeys {
     std::string key;
     void* link_and_slot[4];
   };
+  // Requires: an element of ends_.
+  std::string_view KeyEndingAt(const size_t& end) const {
+    const size_t begin = &end == ends_.data() ? 0 : *(&end - 1);
+    return std::string_view(ascending_).substr(begin, end - begin);
+  }
+  bool IsAmongAscending(std::string_view key) const {
+    return std::ranges::binary_search(ends_, key, {},
+                                      [this](const size_t& end) { return KeyEndingAt(end); });
+  }
+
+  // Keys that came above all before them, as those of a scan do, need no hash table.
+  std::string ascending_;
+  std::vector<size_t> ends_;
   std::unordered_set<std::string> keys_;
   GrowingReservation reservation_;
 };

@@ -7,6 +7,7 @@
 #include "query/exec/chunk_buffer.h"
 #include "query/exec/internal/expressions.h"
 #include "query/exec/internal/write/exclusion.h"
+#include "query/exec/internal/write/index_encoder.h"
 #include "query/sql/plan/plan.h"
 #include "storage_api/outside_values.h"
 #include "storage_api/storage_service.h"
@@ -74,10 +75,11 @@ Result<RowLoad::Way> RowLoad::Choose(const Chunk& rows, const std::vector<std::s
     is_given_up_ = true;
     return Way::kWriteSet;
   }
+  const bool has_new_ids = kind_ == hidb::LoadKind::kInsert && target_.layout->key_columns.empty();
   // The commands go on when a default or the like runs statements, which may read the table.
-  const bool fits = query_.context.write_command() == command_ &&
-                    (!has_some || last_key_ < keys.front()) &&
-                    std::ranges::is_sorted(keys, std::less_equal<>()) && !HasOutsideValues(rows);
+  const bool fits =
+      query_.context.write_command() == command_ && (!has_some || last_key_ < keys.front()) &&
+      (has_new_ids || std::ranges::is_sorted(keys, std::less_equal<>())) && !HasOutsideValues(rows);
   if (fits) return load_ != nullptr ? Way::kLoad : Way::kHeld;
   return Interrupt();
 }
@@ -85,7 +87,17 @@ Result<RowLoad::Way> RowLoad::Choose(const Chunk& rows, const std::vector<std::s
 Result<RowLoad::Way> RowLoad::ChooseForUpdate(const Chunk& old_rows, const Chunk& rows,
                                               const std::vector<std::string>& keys, bool is_plain) {
   if (is_given_up_) return Way::kWriteSet;
-  return is_plain && !HasOutsideValues(old_rows) ? Choose(rows, keys) : Interrupt();
+  Chunk replaced;
+  replaced.SetRowCount(keys.size());
+  for (uint32_t column = 0; column < rows.column_count(); ++column) {
+    if (HaveSameValues(old_rows.column(column), rows.column(column), keys.size())) continue;
+    replaced.AddColumn(old_rows.column(column));
+    if (std::ranges::count(changed_columns_, column) > 0) continue;
+    changed_columns_.push_back(column);
+    // Storage relies on the list that the load began with.
+    is_plain &= load_ == nullptr;
+  }
+  return is_plain && !HasOutsideValues(replaced) ? Choose(rows, keys) : Interrupt();
 }
 
 Result<RowLoad::Way> RowLoad::Interrupt() {
@@ -105,6 +117,14 @@ bool RowLoad::HasOutsideValues(const Chunk& rows) const {
     if (column.physical() != PhysicalType::kVarlen || outside_above == hidb::kNeverOutside) {
       continue;
     }
+    const auto is_short = [outside_above](const StringRef& value) {
+      return value.size() <= outside_above;
+    };
+    const size_t stored_count =
+        column.kind() == VectorKind::kFlat ? rows.row_count() : column.entry_count();
+    if (stored_count > 0 && column.validity().AllValid() &&
+        std::ranges::all_of(std::span(column.Data<StringRef>(), stored_count), is_short))
+      continue;
     for (size_t row = 0; row < rows.row_count(); ++row) {
       if (!column.IsNull(row) && column.At<StringRef>(row).size() > outside_above) return true;
     }
@@ -134,11 +154,13 @@ Status RowLoad::Begin() {
                                            .table = target_.layout,
                                            .first_key = held_.front().keys.front(),
                                            .memory = query_.memory(),
-                                           .kind = kind_}));
+                                           .kind = kind_,
+                                           .has_indexes = !target_.indexes.empty(),
+                                           .changed_columns = changed_columns_}));
   if (load_ == nullptr) return Status::Ok();
   held_memory_.Clear();  // The load counts them.
   for (Held& held : std::exchange(held_, {})) {
-    HELIOS_TRY(load_->AddRows(std::move(held.rows), std::move(held.keys)));
+    HELIOS_TRY(load_->AddRows(std::move(held.rows), held.keys));
   }
   return Status::Ok();
 }

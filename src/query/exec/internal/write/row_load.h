@@ -81,7 +81,8 @@ class RowLoad {
   size_t held_bytes_ = 0;
   GrowingReservation held_memory_;
   std::unique_ptr<hidb::BulkLoad> load_;
-  std::string last_key_;  // Of what is held or in the load.
+  std::vector<uint32_t> changed_columns_;  // By updates so far.
+  std::string last_key_;                   // Of what is held or in the load.
 };
 
 }  // namespace helios::exec

@@ -438,12 +438,14 @@ Status TableWriter::Update(const Chunk& old_rows, const std::vector<std::string>
                                           !keys_change && stored.old_rows.empty())
                  : RowLoad::Way::kWriteSet);
   HELIOS_TRY(std::vector<EntryChange> changes, ChangesOf(old_rows, new_rows, keys_change));
-  HELIOS_TRY(LockAgainstReferences(old_keys, [&](size_t row) {
-    return (keys_change && new_keys[row] != old_keys[row]) ||
-           std::ranges::any_of(changes, [row](const EntryChange& change) {
-             return change.index.target().layout->unique && change.Moves(row);
-           });
-  }));
+  const bool moves_keys = keys_change || !changes.empty();
+  if (moves_keys)
+    HELIOS_TRY(LockAgainstReferences(old_keys, [&](size_t row) {
+      return (keys_change && new_keys[row] != old_keys[row]) ||
+             std::ranges::any_of(changes, [row](const EntryChange& change) {
+               return change.index.target().layout->unique && change.Moves(row);
+             });
+    }));
   KeyLocks locks;
   Rivals rivals(query_);
   size_t row_key_rivals = 0;

@@ -11,12 +11,16 @@ namespace helios::exec {
 
 Status TableWriter::MakeRowKeys(const Chunk& rows, std::vector<std::string>* keys) {
   const size_t count = rows.row_count();
-  keys->assign(count, std::string());
+  keys->clear();
+  keys->resize(count);
   if (key_columns_.empty()) {
     HELIOS_TRY(uint64_t first,
                query_.context.storage->AllocateRowIds(target_.layout->space, count));
     for (size_t row = 0; row < count; ++row) {
-      HELIOS_TRY(const uint64_t id, MakeRowId(rows, row, first + row));
+      uint64_t id = first + row;
+      if (!target_.layout->shard_columns.empty()) {
+        HELIOS_TRY(id, MakeRowId(rows, row, id));
+      }
       AppendBigEndian<uint64_t>(&(*keys)[row], id);
     }
     return Status::Ok();
@@ -33,7 +37,6 @@ Status TableWriter::MakeRowKeys(const Chunk& rows, std::vector<std::string>* key
 // Of a table without a primary key. `count`: what storage has given. The lower bits of an id say in
 // which shard the row lies; those of the count do if the table has no shard key.
 Result<uint64_t> TableWriter::MakeRowId(const Chunk& rows, size_t row, uint64_t count) {
-  if (target_.layout->shard_columns.empty()) return count;
   HELIOS_TRY(const hidb::Slot slot, SlotOfValues(rows, row));
   return count << (8 * sizeof(slot)) | slot;
 }

@@ -4,6 +4,7 @@
 #include <unordered_set>
 
 #include "query/exec/internal/operators.h"
+#include "query/exec/internal/read_ahead.h"
 #include "query/exec/internal/write/exclusion.h"
 #include "query/exec/internal/write/foreign_writer.h"
 #include "query/exec/internal/write/instead_of.h"
@@ -46,7 +47,7 @@ class Insert : public Writer {
     // A client may read a part of what RETURNING gives and go on with something else.
     if (node.on_conflict == plan::InsertNode::OnConflict::kError && !node.has_returning &&
         !finishes_each_row_) {
-      writer_.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/false);
+      writer_.BeginLoad(hidb::LoadKind::kInsert, /*keeps_rows=*/IsReadAhead(*child_));
       writes_as_given_ = node.target->generated.empty() && node.target->triggers.empty() &&
                          node.target->partitions == nullptr;
     }
@@ -425,6 +426,8 @@ class RowChanger : public Writer {
     const Vector& column = rows->column(writer_.width());
     auto kept = std::make_shared<Selection>();
     keys->clear();
+    keys->reserve(count);
+    kept->reserve(count);
     for (size_t row = 0; row < count; ++row) {
       if (column.IsNull(row)) continue;
       std::string key(column.View(row));
