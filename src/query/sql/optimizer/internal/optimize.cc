@@ -105,6 +105,7 @@ Status Optimize(PassContext& context) {
     EstimateTrees(plan, estimator);
     each_tree([&](plan::NodePtr& tree) { UseKeyOrder(tree, context, estimator, paths); });
     Prune(context).Run();
+    if (PushFields(*plan.root, context, estimator)) Prune(context).Run();
     MarkUnreadColumns(context);
     each_tree([&](plan::NodePtr& tree) { paths.TurnSemiJoins(*tree); });
   } else {

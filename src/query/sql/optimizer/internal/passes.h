@@ -66,6 +66,10 @@ std::optional<int64_t> IntegerOf(const expr::ExprPtr& expr);
 // Ranks of the first rows need no others: the LIMIT above them goes below the window as well.
 void LimitWindows(plan::Node& node, PassContext& context);
 
+// Fields of jsonb columns are read right above their scans. Returns whether the plan has changed.
+// Requires: paths are chosen, and scans have only columns that are read.
+bool PushFields(plan::Node& node, PassContext& context, Estimator& estimator);
+
 // Aggregates `OVER ()` of many rows become an aggregate and a join. Returns whether any did.
 // Requires: estimates are filled.
 bool JoinWindowTotals(plan::NodePtr& node, PassContext& context, Estimator& estimator);
