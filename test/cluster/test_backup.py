@@ -45,6 +45,8 @@ ALTER TABLE item DROP COLUMN old;
 CREATE TABLE cold (id int PRIMARY KEY, v int) WITH (storage_format = 'HCC');
 INSERT INTO cold SELECT g, g % 1000 FROM generate_series(1, 20000) g;
 VACUUM cold;
+CREATE TABLE loaded TABLESPACE pg_default AS SELECT generate_series(1, 60000) AS n;
+DELETE FROM loaded WHERE n % 1000 = 0;
 CREATE TABLE note (line text) TABLESPACE g3;
 INSERT INTO note VALUES ('first'), ('second');
 CREATE TABLE keyed (client int) WITH (shards = 6, shard_key = 'client');
@@ -68,6 +70,7 @@ QUERIES = (
     *INDEXED.values(),
     "SELECT count(*), md5(string_agg(body, '' ORDER BY id)) FROM item",
     "SELECT count(*), sum(v), sum(id) FROM cold",
+    "SELECT count(*), sum(n) FROM loaded",
     "SELECT line FROM note ORDER BY 1",
     "SELECT (SELECT sum(client) FROM keyed), (SELECT sum(n) FROM drifted)",
     "SELECT lo_get(4711)",

@@ -351,7 +351,8 @@ def test_group_begins_with_the_data_of_one() -> None:
         alone = HeliosServer(data_dir=first.data_dir)
         alone.start()
         with psycopg.connect(alone.info.dsn, autocommit=True) as connection:
-            connection.execute("CREATE TABLE old AS SELECT generate_series(1, 1000) AS a")
+            connection.execute("CREATE TABLE old AS SELECT generate_series(1, 100000) AS a")
+            connection.execute("DELETE FROM old WHERE a = 1")
         alone.close()
         shutil.copytree(first.data_dir, witness.data_dir)
         assert f'the witness {witness.address} has data in "{witness.data_dir}"' in refusal(witness)
@@ -360,7 +361,7 @@ def test_group_begins_with_the_data_of_one() -> None:
         group.await_whole()
         for member in (first, second):
             with psycopg.connect(member.info.dsn) as connection:
-                assert connection.execute("SELECT sum(a) FROM old").fetchone() == (500500,)
+                assert connection.execute("SELECT sum(a) FROM old").fetchone() == (5000049999,)
         # A second copy would take back what the follower has told the leader to have.
         assert second.log_path.read_text().count("the data are copied") == 1
     finally:

@@ -316,6 +316,28 @@ def test_a_run_without_the_archive_leaves_a_gap(start_server: Start, archive: Pa
         assert ask(new.info.dsn, "SELECT n FROM unseen") == (1,)
 
 
+def test_rows_loaded_before_the_archive_began_are_restored(start_server: Start, archive: Path) -> None:
+    plain = start_server()
+    ask(plain.info.dsn, "CREATE TABLE loaded AS SELECT generate_series(1, 90000) AS n")
+    plain.stop()
+    server = HeliosServer(data_dir=plain.data_dir, options=["--archive", str(archive)])
+    server.start()
+    sums = "SELECT count(*), sum(n) FROM loaded"
+    try:
+        sync(server.info.dsn)
+        for change in (
+            "DELETE FROM loaded WHERE n % 1000 = 0",
+            "UPDATE loaded SET n = -n WHERE n > 30000",
+            "CREATE INDEX ON loaded (n)",
+        ):
+            ask(server.info.dsn, change)
+            sync(server.info.dsn)
+            with restored(archive) as new:
+                assert ask(new.info.dsn, sums) == ask(server.info.dsn, sums)
+    finally:
+        server.close()
+
+
 def test_the_server_takes_base_copies_and_removes_old_ones(start_server: Start, archive: Path) -> None:
     server = start_server("--archive", str(archive), "--archive-base-interval", "1s", "--archive-keep", "1ms")
     dsn = server.info.dsn

@@ -15,7 +15,7 @@ Pair = tuple[psycopg.Connection, psycopg.Connection]
 ODD_VALUES = [None, True, "", "12", " 7", "NaN", 'a"b\\', "é\n", [1, {"n": 2}], {}, {"x": 1}, 2**31, 10**25, -0.001]
 FIELD_READS = [
     *(f"doc {operator} '{key}'" for operator in ("->", "->>") for key in ("n", "price", "tag", "odd", "geo", "rare")),
-    *(f"(doc ->> '{key}')::{to}" for key in ("n", "price", "big", "odd") for to in ("int", "int8", "float8", "numeric")),
+    *(f"(doc ->> '{key}')::{to}" for key in ("n", "price", "big", "odd") for to in ("int", "int8", "float", "numeric")),
     *(f"(doc -> '{key}')::{to}" for key in ("n", "price") for to in ("int", "float8", "numeric(8,1)")),
     "doc -> 'geo' ->> 'city'",
     "doc #>> '{geo,city}'",
@@ -33,8 +33,8 @@ FIELD_QUERIES = [
 DOCUMENT_CHANGES = {
     "plain": "VACUUM docs",
     "changed": "VACUUM docs; UPDATE docs SET doc = '{\"n\": 5}' WHERE id % 6000 < 2; DELETE FROM docs WHERE id = 140",
-    "large": "UPDATE docs SET doc = doc || jsonb_build_object('text', repeat('x', 3000)) WHERE id % 50 = 0; VACUUM docs; "
-    "UPDATE docs SET doc = '{\"n\": 5}' WHERE id % 91 < 2; DELETE FROM docs WHERE id % 140 = 0",
+    "large": "UPDATE docs SET doc = doc || jsonb_build_object('text', repeat('x', 3000)) WHERE id % 50 = 0; "
+    "VACUUM docs; UPDATE docs SET doc = '{\"n\": 5}' WHERE id % 91 < 2; DELETE FROM docs WHERE id % 140 = 0",
 }
 NUMBERS = """CREATE TABLE numbers AS SELECT i, i % 3 AS few, i % 5000 AS many, nullif(h % 1000, 5)::int AS n,
     CASE h % 50 WHEN 0 THEN 'NaN' WHEN 1 THEN '-Infinity' WHEN 2 THEN NULL ELSE h / 7.0 END::float8 AS x,
@@ -132,7 +132,9 @@ def test_percentiles_and_modes(pair: Pair, memory: str) -> None:
         for key in ("n", "x DESC", "price", "span", "word DESC", "few", "i")
         for function in ("percentile_disc(ARRAY[0, 0.001, 0.5, 0.97, 1])", "mode()")
     ]
-    calls += [f"percentile_cont(ARRAY[0.3333333, 0.9]) WITHIN GROUP (ORDER BY {key})" for key in ("x", "few DESC", "span")]
+    calls += [
+        f"percentile_cont(ARRAY[0.3333333, 0.9]) WITHIN GROUP (ORDER BY {key})" for key in ("x", "few DESC", "span")
+    ]
     pair[0].execute(f"SET work_mem = '{memory}'")
     for groups in ("()", "few", "many"):
         compare(pair, f"SELECT {', '.join(calls)} FROM numbers GROUP BY {groups}")
