@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/memory.h"
 #include "common/sys/testing/temporary_directory.h"
 #include "storage/node/data_store.h"
 #include "storage/node/internal/key_format.h"
@@ -52,6 +53,7 @@ class ColumnarVersionsTest : public testing::Test {
                                            .space = kTableSpace,
                                            .table = TestTable(),
                                            .first_key = RowKey(step),
+                                           .memory = &memory_,
                                            .kind = kind,
                                            .has_indexes = false})
                           .value();
@@ -124,6 +126,7 @@ class ColumnarVersionsTest : public testing::Test {
     ASSERT_TRUE(data_->store().Write(batch.get(), false).ok());
   }
 
+  MemoryTracker memory_{"test", 0};
   sys::TemporaryDirectory directory_;
   std::unique_ptr<DataStore> data_;
   std::unique_ptr<Node> node_;

@@ -29,7 +29,7 @@ class GarbageCollectorTest : public testing::Test {
     auto store = kv::OpenRocksDb(options);
     HELIOS_CHECK(store.ok());
     store_ = std::move(*store);
-    columnar_ = std::move(*ColumnarVersions::Open(*store_));
+    columnar_ = ColumnarVersions::Open(*store_).value();
     log_ = MakeStoreLog(*store_);
     collector_->SetStore(store_.get(), columnar_.get(), log_.get());
   }

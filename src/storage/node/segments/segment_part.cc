@@ -182,6 +182,7 @@ Status SegmentPart::Merge(uint32_t end, Chunk* out) {
                      read_point_, request_.view, OutsideReader::Order::kByKey);
   }
   std::vector<Vector*> targets;
+  targets.reserve(request_.columns.size());
   for (size_t i = 0; i < request_.columns.size(); ++i) targets.push_back(&out->column(i));
   Vector* const keys = WantsRowKeys(request_) ? &out->columns().back() : nullptr;
   const Rows rows{
